@@ -23,10 +23,11 @@ import { type Account, type ActionAccount, type Consequence, createAccount } fro
 import { type PlacedHarm, placeHarms } from './placeHarms.ts'
 import { describeQuiet } from './quietActions.ts'
 import { listRecoveries, RECOVERY } from './recovery.ts'
+import { lowerFirst } from './replyText.ts'
 import { listRequestLines } from './requestLines.ts'
 import type { System } from './requestWatch.ts'
 import { StartPoints } from './startPoints.ts'
-import { findVerdict, isContradicted, lowerFirst, type Verdict } from './verdict.ts'
+import { findVerdict, isContradicted, type Verdict } from './verdict.ts'
 
 /** How far the account looks ahead of the playhead. Under heavy load, `MAX_ROWS_AHEAD` ends the lookahead sooner. */
 const LOOKAHEAD_US = 3_000_000
@@ -232,5 +233,5 @@ function setTense(line: Consequence, spec: WorldSpec, isPresent: boolean): Conse
   const text = line.text.replace(/\[([a-z ]+)\|([a-z ]+)\]/g, isPresent ? '$1' : '$2')
   if (text === line.text) return line
   const isOldTrouble = line.topic === 'verdict' && line.tone === 'stuck'
-  return { ...line, text: isOldTrouble ? `Still stuck: ${lowerFirst(text, spec)}` : text }
+  return { ...line, text: isOldTrouble ? `Still stuck: ${lowerFirst(text, spec.nodes)}` : text }
 }

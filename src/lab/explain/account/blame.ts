@@ -5,11 +5,12 @@ import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { World } from '../../../engine/world.ts'
 import { firstChangeUs } from '../../run/timeline/timeline.ts'
 import { type Action, isRandomFault, isRepair } from './actions.ts'
+import { happensByChance } from './faultSets.ts'
 import { type Finding, FindingLog, isSafetyHarm, requestHarmOf, Series } from './findings.ts'
 import { Oracle, type Question, TOLERANCE_US } from './oracle.ts'
 import { findFaultBehind } from './repairCause.ts'
 import { Replay, SECOND_US, secondBefore, TICK_US } from './replay.ts'
-import { findAnswerCause, findRequestCause } from './requestCause.ts'
+import { findAnswerCause, findLaterCause, findRequestCause, isAfterRecovery } from './requestCause.ts'
 import type { System } from './requestWatch.ts'
 import { detailOf, MAX_RERUN_US, type Subject } from './reruns.ts'
 
@@ -178,7 +179,9 @@ export class Blame {
       const finding = series.items[causes.length]!
       const cause = this.blame(finding, series, causes.length)
       causes.push(cause?.id ?? null)
-      if (cause !== null) this.effectsOf(cause.id, topic).add(finding)
+      if (cause !== null && isAfterRecovery(this.log, cause, finding))
+        this.effectsOf(cause.id, topic).add({ ...finding, isAfterRecovery: true })
+      else if (cause !== null) this.effectsOf(cause.id, topic).add(finding)
       else if (finding.tone === 'harm')
         this.effectsOf(this.listPastSuspects(finding) === null ? UNTRACED : NO_FAULT, topic).add(finding)
     }
@@ -206,11 +209,31 @@ export class Blame {
       this.findPastCause(finding, question)
     if (cause === null) return null
     const fault = isRepair(cause) ? (findFaultBehind(this, this.suspects, cause, finding) ?? cause) : cause
-    if (question.harmed !== undefined) return fault
+    return question.harmed === undefined
+      ? this.refine(fault, [...older, ...recent], finding, question)
+      : fault
+  }
+
+  /** Checks the cause that the rates suggest against what is known about this particular harm. */
+  private refine(
+    blamed: Action,
+    suspects: readonly Action[],
+    finding: Finding,
+    { countSince }: Question,
+  ): Action | null {
+    const { reruns } = this.oracle
+    const { row, seenUs } = finding
+    if (this.system.isSampled || finding.tone !== 'harm') return blamed
+    if (!isSafetyHarm(finding)) {
+      const cause = findRequestCause(reruns, suspects, blamed, finding)
+      // A fault shifts the timing of everything after it, which can bring about an ordinary conflict or deadlock.
+      const isLate = isAfterRecovery(this.log, cause, finding) && seenUs <= MAX_RERUN_US
+      return isLate && happensByChance(this, this.suspects, [finding]) ? null : cause
+    }
     const server = this.log.successes.between(seenUs, seenUs).find((each) => each.row === row)?.server
-    return server !== undefined && isSafetyHarm(finding) && !this.system.isSampled
-      ? findAnswerCause(this.oracle.reruns, [...older, ...recent], fault, finding, server)
-      : findRequestCause(this.oracle.reruns, [...older, ...recent], fault, finding)
+    return server === undefined
+      ? findLaterCause(reruns, suspects, blamed, finding, countSince)
+      : findAnswerCause(reruns, suspects, blamed, finding, server)
   }
 
   /**

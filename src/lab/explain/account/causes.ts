@@ -118,8 +118,9 @@ function countIfPrevented({ blame }: Subject, findings: readonly Finding[], edit
 
 function describeRules({ rules }: Sim, { ids, left }: Needed): string {
   const titles = listNodes(rules.filter(({ id }) => ids.includes(id)).map(({ title }) => `“${title}”`))
-  const [subject, them] = ids.length === 1 ? ['A disabled rule', 'it'] : ['Disabled rules', 'them']
-  return `${subject} caused this: ${titles}. With ${them} restored, ${describeLeft(left)}.`
+  const [subject, them] =
+    ids.length === 1 ? ['A protocol rule was', 'the rule'] : ['Protocol rules were', 'the rules']
+  return `${subject} disabled (${titles}). With ${them} restored, ${describeLeft(left)}.`
 }
 
 function describeSettings({ settings }: Sim, { ids, left }: Needed): string {
@@ -137,9 +138,8 @@ function describeLeft(count: number): string {
 
 function nameFaults({ describe }: Subject, actions: readonly Action[]): string {
   const times = listNodes([...new Set(actions.map(({ atUs }) => `${milliseconds(atUs)} ms`))])
-  return actions.length === 1
-    ? `the action at ${times} (${lowerDoer(describe(actions[0]!))})`
-    : `the actions at ${times}`
+  const names = actions.map((action) => lowerDoer(describe(action))).join('; ')
+  return `the ${actions.length === 1 ? 'action' : 'actions'} at ${times} (${names})`
 }
 
 function lowerDoer(text: string): string {

@@ -11,7 +11,9 @@ export interface Episode {
 }
 
 export function listEpisodes(cause: Action, findings: readonly Finding[]): readonly Episode[] {
-  const harms = findings.filter((each) => requestHarmOf(each) !== null).sort((a, b) => a.row - b.row)
+  const harms = findings
+    .filter((each) => requestHarmOf(each) !== null && !each.isAfterRecovery)
+    .sort((a, b) => a.row - b.row)
   const clients = new Set(harms.map(({ node }) => node))
   return [...clients].map((client) => ({ cause, client, harms: harms.filter(({ node }) => node === client) }))
 }

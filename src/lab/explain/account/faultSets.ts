@@ -2,19 +2,26 @@
 // noise. This module checks a whole line against reruns that omit exactly the named actions.
 
 import { type Action, isRepair } from './actions.ts'
-import type { Blame } from './blame.ts'
 import { type Finding, type FindingLog, requestHarmOf, sumCounts } from './findings.ts'
-import { isWithinExpected } from './oracle.ts'
+import { isWithinExpected, type Oracle } from './oracle.ts'
+import { secondBefore } from './replay.ts'
+import { SLACK_US } from './requestCause.ts'
 import { detailOf } from './reruns.ts'
 
 /** With more faults than this around a harm, only the blamed action is named, because each subset costs a rerun. */
 const MAX_CANDIDATES = 4
 /** Other faults are tested as causes only if they occur within this interval of the blamed action. */
 const MAX_APART_US = 20_000_000
-/** A harm in a rerun still counts as the same harm if it occurs up to this much later. */
-const SLACK_US = 500_000
+/** Reruns that look for a rare harm continue for this long after the actual one. */
+const RARE_HARM_SEARCH_US = 6_000_000
 /** Counts below this threshold are compared exactly. Larger ones have a tolerance of three standard deviations. */
 const MIN_NOISY_COUNT = 10
+
+/** The actual run's findings, and its reruns. */
+interface Evidence {
+  readonly log: FindingLog
+  readonly oracle: Oracle
+}
 
 /** Counts the harm from `fromUs` on, in a rerun without these actions. */
 type Counter = (removed: readonly Action[], fromUs: number) => number
@@ -24,7 +31,7 @@ type Counter = (removed: readonly Action[], fromUs: number) => number
  * unless the reruns clear that action. It is empty if the findings need no fault.
  */
 export function findFaultSet(
-  blame: Blame,
+  run: Evidence,
   actions: readonly Action[],
   blamed: Action | null,
   all: readonly Finding[],
@@ -40,31 +47,54 @@ export function findFaultSet(
   )
   if (others.length === 0 || others.length + unchecked.length > MAX_CANDIDATES) return unchecked
   const count: Counter = (removed, fromUs) => {
-    const detail = detailOf(findings[0]!)
-    const log = removed.length === 0 ? blame.log : blame.oracle.reruns.runEdited({ removed }, detail, untilUs)
-    return countLike(log, findings, fromUs, untilUs)
+    if (removed.length === 0) return countLike(run.log, findings, fromUs, untilUs)
+    // A rerun logs nothing before it departs from the actual run.
+    const forkUs = Math.min(...removed.map(({ atUs }) => atUs))
+    const rerun = run.oracle.reruns.runEdited({ removed }, detailOf(findings[0]!), untilUs)
+    const startUs = Math.max(fromUs - 1, secondBefore(forkUs) || -1)
+    return countLike(run.log, findings, fromUs, startUs) + countLike(rerun, findings, startUs + 1, untilUs)
   }
   if (blamed !== null) return findWith(blamed, others, sumCounts(findings), count)
-  // A rare harm may be absent from one fault-free rerun by chance, but then it is not known to happen without a fault.
-  return count(others, 0) > 0 ? [] : minimize(others, (kept) => count(kept, 0) === 0)
+  if (count(others, 0) > 0 || happensByChance(run, others, findings)) return []
+  return minimize(others, (kept) => count(kept, 0) === 0)
+}
+
+/** True if such harm occurs without these faults under some other random numbers. One rerun can miss a rare harm. */
+export function happensByChance(
+  { oracle }: Evidence,
+  removed: readonly Action[],
+  findings: readonly Finding[],
+): boolean {
+  const untilUs = findings.at(-1)!.seenUs + RARE_HARM_SEARCH_US
+  const occursWith = (salt: string) =>
+    countLike(
+      oracle.reruns.runEdited({ removed, salt }, detailOf(findings[0]!), untilUs),
+      findings,
+      0,
+      untilUs,
+    ) > 0
+  return oracle.rareSalts.some(occursWith)
 }
 
 /** Returns the earlier faults that were still in force at `blamed`, and without which the findings do not occur. */
 export function findEnablers(
-  blame: Blame,
+  run: Evidence,
   actions: readonly Action[],
   blamed: Action,
   findings: readonly Finding[],
 ): readonly Action[] {
-  const untilUs = findings.at(-1)!.seenUs + blame.oracle.aheadUs
+  const untilUs = findings.at(-1)!.seenUs + run.oracle.aheadUs
   const earlier = actions
     .slice(0, actions.indexOf(blamed))
     .filter(
       (each) => each.untilUs >= blamed.atUs && untilUs - each.atUs <= 2 * MAX_APART_US && !each.isRequest,
     )
   const isNeeded = (fault: Action) => {
-    const log = blame.oracle.reruns.runEdited({ removed: [fault] }, detailOf(findings[0]!), untilUs)
-    return countLike(log, findings, blamed.atUs, untilUs) === 0
+    const log = run.oracle.reruns.runEdited({ removed: [fault] }, detailOf(findings[0]!), untilUs)
+    // If the fault only decided which node had a role, such as the leader's, the user would have chosen another node.
+    const rolesIn = ({ occurrences }: FindingLog) =>
+      JSON.stringify([...(occurrences.get(blamed.id)?.roles ?? [])])
+    return countLike(log, findings, blamed.atUs, untilUs) === 0 && rolesIn(log) === rolesIn(run.log)
   }
   return earlier.length < MAX_CANDIDATES ? earlier.filter(isNeeded) : []
 }

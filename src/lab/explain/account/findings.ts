@@ -35,6 +35,8 @@ export interface Finding extends EventRef, AccountEvent {
   readonly harmed?: Request | undefined
   /** True for a request that ended without success but may have taken effect. */
   readonly isUnknown?: boolean
+  /** True for a request that began after its client had recovered from the fault that is blamed. */
+  readonly isAfterRecovery?: boolean
 }
 
 /** The fields that identify an operation in a rerun, where the operation's id may differ. */

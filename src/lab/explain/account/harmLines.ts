@@ -49,9 +49,25 @@ export class HarmTally {
 
   /** Returns one line for each kind of harm among these findings. */
   list(harms: readonly Finding[]): readonly HarmLine[] {
+    const later = this.listByKind(harms.filter(({ isAfterRecovery }) => isAfterRecovery))
+    return [
+      ...this.listByKind(harms.filter(({ isAfterRecovery }) => !isAfterRecovery)),
+      ...later.map((harm) => ({ ...harm, line: describeLater(harm.line) })),
+    ]
+  }
+
+  private listByKind(harms: readonly Finding[]): readonly HarmLine[] {
     const kinds = groupByKind(harms)
     const isTold = (kind: string) => kinds.get(kind)?.some(({ row }) => row <= this.horizon.playheadRow)
-    if (isTold('errors') || isTold('slow')) kinds.delete('stalls')
+    // A stall needs no line of its own if its request is reported as late or failed.
+    const reported = new Set(harms.flatMap(({ topic, wait }) => (topic === 'stalls' ? [] : wait)))
+    const stalls = kinds
+      .get('stalls')
+      ?.filter(({ wait }) => !reported.has(wait) && !this.failed.has(wait!) && wait!.endRow !== undefined)
+    if (isTold('errors') || isTold('slow')) {
+      if (stalls?.length) kinds.set('stalls', stalls)
+      else kinds.delete('stalls')
+    }
     return [...kinds].map(([kind, visible]) => {
       const topic = isViolation({ topic: kind }) ? VIOLATION : kind
       const all = visible.filter(({ row }) => row <= Math.max(visible[0]!.row, this.horizon.playheadRow))
@@ -87,6 +103,11 @@ function groupByKind(harms: readonly Finding[]): Map<string, Finding[]> {
     kinds.get(kind)!.push(harm)
   }
   return kinds
+}
+
+function describeLater(line: Consequence): Consequence {
+  const explanation = 'The fault had ended by then, so it may only have shifted the timing.'
+  return { ...line, text: `${line.text}, after the recovery`, explanation }
 }
 
 /** Appends a note to a failure line that explains why it is not attributed to any action. */

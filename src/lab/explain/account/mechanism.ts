@@ -7,10 +7,11 @@ import { milliseconds } from '../../../kit/system/words.ts'
 import { pictureView } from '../../run/frame/clusterOf.ts'
 import type { Horizon, Ranked } from './consequences.ts'
 import type { Delay, Finding } from './findings.ts'
+import { lowerFirst } from './replyText.ts'
 
 /** The display priority of the lines that say how requests ended. They rank just below the system's main events. */
 const FATE_RANK = 3.5
-const MAX_FATES = 2
+const MAX_FATES = 3
 const MAX_MECHANISMS = 2
 /** The mechanisms of a line are chosen from a sample of at most this many of its harms. */
 const MAX_COMPARED = 200
@@ -24,7 +25,7 @@ export function sampleDelays(whyNot: WhyNot, world: World, seenUs: number): Read
   for (const { about, answer } of whyNot(pictureView(world, null))) {
     if (about.operation === undefined || delays.has(about.operation)) continue
     const isBlocked = answer.facts.some(({ holds }) => !holds)
-    delays.set(about.operation, { seenUs, text: answer.say, isBlocked })
+    delays.set(about.operation, { seenUs, text: lowerFirst(answer.say, world.nodes), isBlocked })
   }
   return delays
 }
@@ -42,8 +43,7 @@ export function explainDelays(
   const patterns = delays.map(({ text }) => patternOf(text, client))
   const weights = patterns.map((pattern) => patterns.filter((each) => each === pattern).length)
   const { seenUs, text } = delays[weights.indexOf(Math.max(...weights))]!
-  const reason = text.replace(/^(The|An?|It|No|Only)\b(?= [a-z\d])/, (word) => word.toLowerCase())
-  return `Why ${client} had no reply at ${milliseconds(seenUs)} ms: ${reason}.`
+  return `Why ${client} had no reply at ${milliseconds(seenUs)} ms: ${text}.`
 }
 
 /** Explains a line's harms: the first mechanism, and the most frequent other one. */
@@ -59,7 +59,7 @@ export function describeMechanisms(findings: readonly Finding[], obscurity: Obsc
   const [first, ...others] = groups.values()
   if (first === undefined) return undefined
   const chosen = [first, ...others.sort((a, b) => b.length - a.length)].slice(0, MAX_MECHANISMS)
-  return chosen.map(([text]) => text).join(' ')
+  return chosen.map(([text]) => text).join('\n')
 }
 
 /** Reduces a sentence to what it shares with the same sentence about another request. */

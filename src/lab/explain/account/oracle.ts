@@ -40,6 +40,8 @@ export interface Question {
 export class Oracle {
   readonly reruns: Reruns
   readonly aheadUs: number
+  /** Salts for the reruns that look for a rare harm in a run without faults. */
+  readonly rareSalts: readonly string[]
   private readonly salts: readonly string[]
   private actions: readonly Action[] = []
 
@@ -49,6 +51,7 @@ export class Oracle {
     // requests to estimate a rate.
     this.aheadUs = system.isSampled ? SECOND_US : TOLERANCE_US
     this.salts = system.isSampled ? [] : SALTS
+    this.rareSalts = system.isSampled ? [] : [...SALTS, 'third', 'fourth', 'fifth', 'sixth']
   }
 
   setSubject(subject: Subject): void {

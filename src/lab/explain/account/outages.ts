@@ -47,6 +47,7 @@ export function listOutages(
       isState: true,
       row: start.row,
       atUs: start.atUs,
+      until: { row, atUs: nowUs },
     } as const
     return [{ cause: first.cause, line, rank: 0 }]
   }

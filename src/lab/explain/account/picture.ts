@@ -49,7 +49,7 @@ export interface Consequence extends AccountLine {
   readonly until?: { readonly row: number; readonly atUs: number }
   /** Why the failure was possible, such as "Async replication does not protect against this." */
   readonly explanation?: string
-  /** How the harm came about, such as who waited for whom. */
+  /** How the harm came about, such as who waited for whom. Several mechanisms are separated by line breaks. */
   readonly mechanism?: string
   /** The number of client-visible failures that this line covers. No failure is counted in more than one line. */
   readonly count?: number
@@ -80,7 +80,8 @@ export function withoutFuture({ actions, otherHarms = [] }: Account, row: number
 
 /** Returns the mechanism and the explanation of a line, without those that an earlier line of the list has given. */
 export function listDetails(lines: readonly Consequence[], index: number): readonly string[] {
-  const detailsOf = ({ mechanism, explanation }: Consequence) => [mechanism ?? [], explanation ?? []].flat()
+  const detailsOf = ({ mechanism, explanation }: Consequence) =>
+    [mechanism?.split('\n') ?? [], explanation ?? []].flat()
   const told = lines.slice(0, index).flatMap(detailsOf)
   return detailsOf(lines[index]!).filter((text) => !told.includes(text))
 }

@@ -39,7 +39,10 @@ export function placeHarms(
   for (const [source, effects] of blame.effects)
     for (const harm of tally.list(tally.listVisible(effects))) {
       const home = chooseHome(source, harm, findFaults(source, harm))
-      placed.set(home, (placed.get(home) ?? []).concat(harm.visible))
+      placed.set(
+        home,
+        (placed.get(home) ?? []).concat(home === source ? harm.visible : harm.visible.map(forgetRecovery)),
+      )
     }
   return new Map(
     [...placed].map(([source, findings]) => [
@@ -47,6 +50,10 @@ export function placeHarms(
       tally.list(findings).map((harm) => place(source, harm)),
     ]),
   )
+}
+
+function forgetRecovery({ isAfterRecovery: _, ...finding }: Finding): Finding {
+  return finding
 }
 
 /** Counts the other faults in force. A time before the blamed action says least about it. */

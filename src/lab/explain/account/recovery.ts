@@ -176,19 +176,32 @@ function describeRecovery(
 ): Ranked {
   const lastHarmUs = Math.max(...own.map(({ harms }) => harms.at(-1)!.seenUs))
   const successes = own.map(({ success }) => success).sort((a, b) => a.row - b.row)
-  const { row, atUs } = successes.find(({ seenUs }) => seenUs >= lastHarmUs)!
+  const { row, atUs } = findSampledEnd(own.at(-1)!) ?? successes.find(({ seenUs }) => seenUs >= lastHarmUs)!
   const last = successes.at(-1)!
   const clients = [...new Set(own.flatMap(({ client }) => client ?? []))].sort()
-  const isStillHarmed = ({ cause, client, harms }: Episode) =>
-    !clients.includes(client ?? '') &&
-    client !== undefined &&
-    (harms.at(-1)!.seenUs > last.seenUs
-      ? own.some((each) => each.cause === cause)
-      : !all.some((each) => each.client === client && each.success.row <= last.row))
+  const isConcurrent = ({ cause, harms }: Episode) =>
+    harms[0]!.seenUs <= last.seenUs || own.some((each) => each.cause === cause)
+  const hasRecovered = ({ client, harms }: Episode) =>
+    all.some(
+      (each) =>
+        each.client === client && harms.at(-1)!.row <= each.success.row && each.success.row <= last.row,
+    )
+  const isStillHarmed = (episode: Episode) =>
+    episode.client !== undefined &&
+    !clients.includes(episode.client) &&
+    isConcurrent(episode) &&
+    !hasRecovered(episode)
   const subject = episodes.some(isStillHarmed) ? `Requests from ${listNodes(clients)}` : 'Requests'
   const text = `${subject} ${describeChange(log, own)}`
-  const until = last.row > row && { until: { row: last.row, atUs: last.atUs } }
+  const until = last.row > row && clients.length > 0 && { until: { row: last.row, atUs: last.atUs } }
   return { line: { text, tone: 'safe', topic: RECOVERY, isState: true, row, atUs, ...until }, rank: 0 }
+}
+
+/** Under load only a sample of the successes is recorded, so the last failure marks the recovery more precisely. */
+function findSampledEnd({ client, harms, success, owner }: Recovery): Finding | undefined {
+  const last = harms.at(-1)!
+  const isClose = success.seenUs - last.seenUs < SECOND_US && last.atUs > owner.atUs
+  return client === undefined && isClose ? last : undefined
 }
 
 /** Distinguishes the end of an outage from the end of a period in which only some requests were harmed. */

@@ -55,11 +55,16 @@ export function describeRetried(client: string, servers: readonly string[], repl
   return `${start}${new Set(servers).size > 1 ? ', then' : ' and'}${reply.slice(client.length)}`
 }
 
-/** Lowercases the first word unless it names a node, and avoids a second colon in the sentence. */
+/** Lowercases the first word, unless it is a node name or an acronym. */
+export function lowerFirst(text: string, nodes: readonly { readonly id: string }[]): string {
+  return text.replace(/^[A-Z][a-z]*\b/, (word) =>
+    nodes.some(({ id }) => id === word) ? word : word.toLowerCase(),
+  )
+}
+
+/** Avoids a second colon in the sentence. */
 function asClause(text: string, nodes: readonly { readonly id: string }[]): string {
-  return text
-    .replace(/^[A-Z][a-z]+\b/, (word) => (nodes.some(({ id }) => id === word) ? word : word.toLowerCase()))
-    .replace(/: (.*)$/, ' ($1)')
+  return lowerFirst(text, nodes).replace(/: (.*)$/, ' ($1)')
 }
 
 function describeAnswer(sim: Sim, operation: Operation): string {

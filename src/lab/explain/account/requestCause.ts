@@ -12,6 +12,9 @@ const MAX_TESTED = 4
 /** Requests are tested only this soon after a fault. In a longer outage, they keep the cause that `Oracle` finds. */
 const MAX_AGE_US = 20_000_000
 
+/** A harm in a rerun still counts as the same harm if it occurs up to this much later. */
+export const SLACK_US = 500_000
+
 /** Returns the latest fault without which this request is unharmed, or `blamed` if no single fault makes the difference. */
 export function findRequestCause(
   reruns: Reruns,
@@ -61,6 +64,38 @@ export function findAnswerCause(
   const occursWithout = (removed: readonly Action[]) =>
     reruns.runEdited({ removed }, 'outcome', untilUs).countBetween(topic, own.atUs, untilUs) > 0
   return occursWithout([blamed]) && !occursWithout([blamed, own]) ? own : blamed
+}
+
+/**
+ * For harm to data while several faults are in force, prefers a later fault to `blamed` if it causes such harm on its
+ * own, and the rerun without it has fewer cases so far. `countSince` counts the actual cases up to this one.
+ */
+export function findLaterCause(
+  reruns: Reruns,
+  suspects: readonly Action[],
+  blamed: Action,
+  { topic, seenUs }: Finding,
+  countSince: (fromUs: number) => number,
+): Action {
+  const later = suspects.filter((each) => each.atUs > blamed.atUs && each.untilUs > each.atUs)
+  if (seenUs - blamed.atUs > MAX_AGE_US) return blamed
+  const countWithout = (removed: readonly Action[], fromUs: number, untilUs: number) =>
+    reruns.runEdited({ removed }, 'outcome', untilUs).countBetween(topic, fromUs, untilUs)
+  const isCause = (fault: Action) =>
+    countWithout([fault], fault.atUs, seenUs + SLACK_US) < countSince(fault.atUs) &&
+    countWithout([blamed], fault.atUs, seenUs + TOLERANCE_US) > 0 &&
+    countWithout([blamed, fault], fault.atUs, seenUs + TOLERANCE_US) === 0
+  return later.slice(-MAX_TESTED).findLast(isCause) ?? blamed
+}
+
+/** True if the request began after its client had been served normally again since the end of `fault`. */
+export function isAfterRecovery(log: FindingLog, fault: Action, { wait }: Finding): boolean {
+  if (wait === undefined || fault.untilUs === fault.atUs || wait.request.invokedUs <= fault.untilUs)
+    return false
+  const since = log.successes.between(fault.untilUs, wait.request.invokedUs)
+  return since.some(
+    ({ client, atUs, latencyUs }) => client === wait.request.client && atUs - latencyUs > fault.untilUs,
+  )
 }
 
 function isTarget(node: string, command: Command): boolean {

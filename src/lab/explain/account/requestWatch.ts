@@ -187,12 +187,9 @@ export class RequestWatch {
     const explained = hasFailed && lines !== undefined ? this.explain(operation) : {}
     const reason = lines?.some(({ mechanism }) => mechanism === explained.mechanism) ? {} : explained
     lines?.push({ ...describeReply(system, operation, world), topic: 'reply', row, atUs, ...reason })
-    if (
-      wait !== undefined &&
-      operation.f !== 'read' &&
-      !isUnknownWrite(operation) &&
-      log.interruptedUs.has(operation.id)
-    )
+    const isTold =
+      operation.f === 'read' || isUnknownWrite(operation) || this.explainFailure(operation) !== null
+    if (wait !== undefined && log.interruptedUs.has(operation.id) && !isTold)
       wait.fate = { text: describeInterrupted(system, operation, world), row, atUs }
   }
 

@@ -47,6 +47,8 @@ export interface Edit {
   readonly keepsDisks?: Action
   readonly restoredRules?: readonly string[]
   readonly settings?: Settings
+  /** Reseeds the random streams where the first removed fault was. */
+  readonly salt?: string
 }
 
 type Plan = Pick<ReplayPlan, 'spec' | 'start' | 'fromUs'>
@@ -84,13 +86,14 @@ export class Reruns {
   }
 
   runEdited(edit: Edit, detail: Detail, untilUs: number): FindingLog {
-    const { removed = [], keepsDisks, restoredRules, settings } = edit
+    const { removed = [], keepsDisks, restoredRules, settings, salt } = edit
     const name = JSON.stringify([
       detail,
       removed.map(({ id }) => id),
       keepsDisks?.id,
       restoredRules,
       settings,
+      salt,
     ])
     if (!this.isCached(name)) this.keys.set(name, this.prepare(planEdit(this.subject!, edit), detail, 0))
     return this.resume(name, untilUs)
@@ -140,18 +143,23 @@ export class Reruns {
 }
 
 function planEdit({ spec, starts, actions }: Subject, edit: Edit): Plan {
-  const { removed = [], keepsDisks, restoredRules = [], settings } = edit
+  const { removed = [], keepsDisks, restoredRules = [], settings, salt } = edit
   const faultIds = removed.flatMap(({ interventions }) => interventions.map(({ id }) => id))
   const isObsolete = (action: Action) =>
     isRepair(action) && action.ends.length > 0 && action.ends.every((id) => faultIds.includes(id))
   const interventions = actions
     .filter((action) => !removed.includes(action) && !isObsolete(action))
     .flatMap((action) => (action === keepsDisks ? action.interventions.map(keepDisk) : action.interventions))
+  if (salt !== undefined) interventions.push(rerollAt(Math.min(...removed.map(({ atUs }) => atUs)), salt))
   const broken = spec.broken.filter((rule) => !restoredRules.includes(rule))
   const edited = { ...spec, interventions, broken, settings: { ...spec.settings, ...settings } }
   if (restoredRules.length > 0 || settings !== undefined) return { spec: edited, start: null, fromUs: 0 }
   const fromUs = secondBefore(Math.min(...[keepsDisks ?? [], removed].flat().map(({ atUs }) => atUs)))
   return { spec: edited, start: starts.find(fromUs), fromUs }
+}
+
+function rerollAt(atUs: number, salt: string): Intervention {
+  return { id: 'reroll', atUs, do: { kind: 'dice', salt } }
 }
 
 function healsOf({ interventions }: Action, atUs: number): readonly Intervention[] {
@@ -183,8 +191,7 @@ function planRerun(
   const heals = undone
     .filter(({ atUs, untilUs }) => atUs < healUs && untilUs >= healUs)
     .flatMap((action) => healsOf(action, healUs))
-  const reroll: readonly Intervention[] =
-    salt === null ? [] : [{ id: 'reroll', atUs: Math.max(healUs, suspect.atUs), do: { kind: 'dice', salt } }]
+  const reroll = salt === null ? [] : [rerollAt(Math.max(healUs, suspect.atUs), salt)]
   const fromUs = secondBefore(Math.max(healUs, Math.min(...undone.map(({ atUs }) => atUs))))
   return {
     spec: { ...spec, interventions: [...kept, ...heals, ...reroll] },

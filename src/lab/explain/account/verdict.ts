@@ -1,7 +1,6 @@
 // Builds the closing line for an action that caused no harm. The line either explains why the system kept working, or
 // says that the system was already stuck.
 
-import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import { percentile } from '../../../kit/metrics/metric.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isRepair } from './actions.ts'
@@ -10,6 +9,7 @@ import type { Horizon } from './consequences.ts'
 import { type FindingLog, isSafetyHarm, isViolation, requestHarmOf, type Tick } from './findings.ts'
 import type { Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
+import { lowerFirst } from './replyText.ts'
 
 /**
  * How long to wait before concluding that an action caused no harm. While a request is pending, the wait is extended up
@@ -111,7 +111,7 @@ function describeSafety(blame: Blame, action: Action, tick: Tick): string {
   const hasTraffic = log.successes.countBetween(atUs, tick.seenUs) > 0
   if (tick.isWaiting) return 'No additional harm to clients'
   const reason = findReason(log, action, tick)
-  const because = reason === null ? '' : `: ${lowerFirst(reason, blame.spec)}`
+  const because = reason === null ? '' : `: ${lowerFirst(reason, blame.spec.nodes)}`
   if (log.countAll(({ tone }) => tone === 'harm', atUs, tick.seenUs) > 0)
     return `No additional harm to clients${because}`
   const latency = describeLatency(blame, action, tick)
@@ -164,11 +164,4 @@ function pairLatencies(
       pairs[i]!.push(...list.slice(0, length).map(({ latencyUs }) => latencyUs))
   }
   return pairs
-}
-
-/** Lowercases the first word, unless it is a node name or an acronym. */
-export function lowerFirst(text: string, { nodes }: WorldSpec): string {
-  return text.replace(/^[A-Z][a-z]*\b/, (word) =>
-    nodes.some(({ id }) => id === word) ? word : word.toLowerCase(),
-  )
 }

@@ -21,7 +21,7 @@ const END_US = 11_000_000
 const SLACK_US = 500_000
 const TIMEOUT_MS = 3_600_000
 /** Other random numbers for the fault-free run. A rare harm needs no fault if any of these runs has it. */
-const SALTS = ['a', 'b', 'c', 'd', 'e', 'f']
+const SALTS = [...'abcdefghijklmnopqrstuvwxyz']
 
 type Counts = Readonly<Record<string, number>>
 

@@ -1,0 +1,92 @@
+// When faults overlap, each harm is listed under the fault that caused that particular harm, and recoveries are told
+// per client.
+
+import { expect, test } from 'vitest'
+import { withoutFuture } from '../../../../src/lab/explain/account/picture.ts'
+import { open, play } from './runs.ts'
+
+/** Returns a function that lists the lines of a topic, each with the action under which it appears. */
+async function explain(session) {
+  const { actions } = withoutFuture(await session.account(), session.state.frame.row)
+  const lines = actions.flatMap(({ text, consequences }) =>
+    consequences.map((line) => ({ ...line, under: text })),
+  )
+  return (topic) => lines.filter((line) => line.topic === topic)
+}
+
+test('two faults fail different clients, which recover at different repairs', async () => {
+  const script = '2000 crash n2; 3000 pause n3; 6000 resume n3; 7000 restart n2; 11000'
+  const about = await explain(play(open('quorum/sandbox-2', { seed: '27' }), script))
+  expect(about('errors')).toMatchObject([
+    { under: 'You crashed n2', mechanism: expect.not.stringContaining('Alice') },
+    { under: 'You paused n3', mechanism: expect.not.stringContaining('Bob') },
+  ])
+  expect(about('errors')[1].explanation).toContain('without the action at 2,000 ms (you crashed n2)')
+  expect(about('recovery').map(({ under, text }) => [under, text])).toEqual([
+    ['You resumed n3', 'Requests from Alice succeeded again'],
+    ['You restarted n2', 'Requests succeeded again'],
+  ])
+})
+
+test('a stale read is listed under the fault on the server that answered it', async () => {
+  const script = '2000 r1 stop; 2200 sever r2,w; 8000 heal; 12000'
+  const about = await explain(play(open('events/sandbox', { seed: '6' }), script))
+  expect(about('staleReads').map(({ under, mechanism }) => [under, mechanism.slice(0, 2)])).toEqual([
+    ['You stopped r1 from following the log', 'r1'],
+    ['You cut the link between r2 and w', 'r2'],
+  ])
+})
+
+test('a later fault gets the harm that it adds to an earlier one', async () => {
+  const session = open('gossip/sandbox', { seed: '9', settings: { indirectProbes: 0 } })
+  const about = await explain(play(session, '2000 sever n1,n2; 6000 loss 0.2; 11000 heal; 16000'))
+  expect(about('falsePositives').map(({ count }) => count)).toEqual([1, 2])
+})
+
+test('a fault that only enabled the harm is named, and points to it', async () => {
+  const session = play(open('transactions/sandbox-2', { seed: '8' }), '1800')
+  session.inject({ kind: 'lyingDisk', node: 'BankA' })
+  const about = await explain(play(session, '4000 crash BankA; 4600 restart BankA; 10000'))
+  expect(about('lostWrites')).toMatchObject([
+    {
+      under: 'You crashed BankA',
+      explanation: expect.stringContaining('you made BankA’s disk ignore fsync'),
+    },
+  ])
+  expect(about('part')[0]).toMatchObject({ under: 'You made BankA’s disk ignore fsync' })
+  expect(about('violation').every(({ under }) => under === 'You crashed BankA')).toBe(true)
+})
+
+test('an earlier crash is not a cause merely because it decided who the next leader was', async () => {
+  const session = play(
+    open('raft/sandbox-2', { seed: '8' }),
+    '2510 crash n2; 5000 sever n3,n1,n2,n4,n5; 8000',
+  )
+  const [, second] = (await explain(session))('slow')
+  expect(second.causes.actions).toHaveLength(1)
+  expect(second.explanation).toBeUndefined()
+})
+
+test('lost writes are dated by those that stayed lost', async () => {
+  const session = open('replication/sandbox-2', { seed: '22' })
+  session.setAtStart({ broken: ['ignoresLease', 'noFencing'] })
+  const about = await explain(
+    play(session, '2000 cut n1,Alice; 4000 Alice write key=x value=77; 6000 heal; 10000'),
+  )
+  const [line] = about('lostWrites')
+  expect(line.text).toContain('more only temporarily')
+  expect(line.atUs).toBeGreaterThan(6_000_000)
+})
+
+test('a deadlock long after a restart is kept apart from the outage', async () => {
+  const session = play(open('transactions/sandbox-2', { seed: '9' }), '2000')
+  await session.editSandbox({ kind: 'trigger', id: 'afterYes' })
+  const about = await explain(play(session, '4000 restart BankB; 6500 c1 audit; 9000'))
+  expect(about('errors').map(({ text }) => text)).toEqual([
+    '2 requests failed',
+    '2 requests failed, after the recovery',
+  ])
+  expect(about('recovery')).toMatchObject([
+    { under: 'You restarted BankB', text: 'Requests succeeded again' },
+  ])
+})
