@@ -31,7 +31,7 @@ test.each(['raft', 'replication', 'quorum', 'hashing', 'transactions', 'paxos', 
     const mechanisms = lines.flatMap(({ mechanism }) => mechanism ?? [])
     expect(mechanisms).not.toEqual([])
     for (const text of mechanisms)
-      expect(text).toMatch(/^Why c1( had no reply at|’s .* failed:) .*(cut off|reach)/)
+      expect(text).toMatch(/^Why c1( had no reply at|’s .* (failed|was not confirmed):) .*(cut off|reach)/)
   },
 )
 
