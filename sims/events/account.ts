@@ -28,9 +28,15 @@ type View = AccountView<EventsSystem>
 /** A read model always lags a little. Lag up to this value is not reported. */
 const NORMAL_LAG_US = 400_000
 
-const ORDERS: Readonly<Record<string, (order: Order, node: NodeId) => string>> = {
+const ORDERS: Readonly<Record<string, (order: Order, node: NodeId) => string | null>> = {
   deposit: ({ key, amount }) => `deposited ${amount} in ${key}`,
   withdraw: ({ key, amount }) => `asked to withdraw ${amount} from ${key}`,
+  read: ({ key, level }) =>
+    level === 'writer'
+      ? `read ${key} at the writer`
+      : level === 'own'
+        ? `read ${key} with read-your-writes consistency`
+        : null,
   stop: (_, node) => `stopped ${node} from following the log`,
   follow: (_, node) => `told ${node} to follow the log again`,
   rebuild: ({ upTo }, node) =>
@@ -50,7 +56,7 @@ export const account: AccountWords<EventsSystem> = {
     applies: (_, node, view) => describeCatchUp(view, node),
     passesOver: ({ count }, node) => ({ text: `${node} ignored ${pluralize(count, 'redelivered event')}` }),
     repeated: ({ client }, node) => ({
-      text: `${node} recognized ${client}’s retry by its idempotency key`,
+      text: `${node} recognized ${client}’s repeated request by its idempotency key`,
       isMinor: true,
     }),
     rebuilt: ({ upTo }, node) => ({
@@ -66,6 +72,10 @@ export const account: AccountWords<EventsSystem> = {
   conditions,
   explainHarm,
   resolution,
+  contactOf({ id, client }, { nodes }) {
+    const memory = nodesRunning(nodes, 'client').find((node) => node.id === client)?.memory
+    return memory?.task && memory.operation === id ? memory.server : undefined
+  },
   role: (node, { nodes }) => (nodesRunning(nodes, 'writer')[0]!.id === node ? 'the writer' : null),
   order: (order, node) => ORDERS[order.name]?.(order, node) ?? null,
   reply({ f, outcome, result }) {

@@ -46,13 +46,14 @@ export const account: AccountWords<System> = {
         return {
           text: `${node} ${isEmpty ? 'came back with an empty table' : 'had nothing to replay from its WAL'}`,
         }
-      const rest = discarded === 0 ? '' : ` and discarded ${discarded} without a commit record`
+      const verb = view.broken?.replaysUncommitted ? 'also replayed' : 'discarded'
+      const rest = discarded === 0 ? '' : ` and ${verb} ${discarded} without a commit record`
       return { text: `${node} replayed ${pluralize(redone, 'transaction')} from its WAL${rest}` }
     },
-    aborted: ({ xid, why }, node) =>
+    aborted: ({ xid, why }, node, view) =>
       why === 'connectionLost'
         ? {
-            text: `${node} rolled back T${xid}, whose session it had lost, and released its locks`,
+            text: `${node} rolled back T${xid} and released its locks, because ${describeSessionEnd(view)}`,
             repeats: (count) => `${pluralize(count, 'more transaction')} ${were(count)} rolled back`,
           }
         : null,
@@ -96,6 +97,12 @@ function databaseIn({ nodes }: View): NodeView<'database'> {
   return nodesRunning(nodes, 'database')[0]!
 }
 
+/** A transaction is rolled back either by the session sweep or, on the spot, by its client's next BEGIN. */
+function describeSessionEnd(view: View): string {
+  const isReplaced = databaseIn(view).memory?.sessions.some(({ heardUs }) => heardUs === view.nowUs)
+  return isReplaced ? 'its client had begun a new transaction' : 'its session had timed out'
+}
+
 function conditions(view: View): readonly Condition[] {
   const { id, memory } = databaseIn(view)
   if (memory === null || haltedStatusOf(view, id) !== null)
@@ -135,8 +142,10 @@ function reply(operation: Operation): string {
   const abort = ABORTS[error]
   if (abort !== undefined)
     return `${xid === 0 ? 'The transaction' : `T${xid}`} ${abort}${isRetried ? `. ${client} retried it` : ''}`
-  const cause = error === 'timeout' ? `${client} timed out` : `${client} had lost its connection`
-  return outcome === 'unknown' ? `${cause}: T${xid} may or may not have committed` : cause
+  const cause = error === 'timeout' ? `${client} timed out` : `${client}’s connection was lost`
+  return outcome === 'unknown'
+    ? `${cause}: T${xid} may or may not have committed`
+    : `The statement failed, because ${cause}`
 }
 
 function describeSuccess({ verb, key }: Statement, { rows }: Reply): string {

@@ -78,8 +78,12 @@ export const account: AccountWords<TransactionsSystem> = {
       text: `${node} aborted transaction ${tx}${(why === 'lockTimeout' && blameLockHolder(view, tx)) || because(why)}`,
       repeats: (count) => `${pluralize(count, 'more transaction')} ${were(count)} aborted before the vote`,
     }),
-    decides: ({ tx, outcome }, node) =>
-      outcome === 'abort' ? { text: `${node} decided to abort transaction ${tx}` } : null,
+    decides: ({ tx, outcome }, node, view) =>
+      outcome === 'abort'
+        ? {
+            text: `${node} decided to abort transaction ${tx}${because(memoryOf(view, node)?.requests[requestOf(tx)]?.why)}`,
+          }
+        : null,
     commits: ({ tx }, node, view) => describeRelease(view, node, tx, 'commit'),
     aborts: ({ tx }, node, view) => describeRelease(view, node, tx, 'abort'),
     givesUp: (_, node) => ({ subject: node, text: 'timed out before voting and rolled back' }),
@@ -95,12 +99,8 @@ export const account: AccountWords<TransactionsSystem> = {
     presumes: ({ tx, outcome }, node) => ({
       text: `${node} had no record of transaction ${tx}, so it presumed ${outcome}`,
     }),
-    tellsInquirer: ({ from, tx, outcome }, node) => ({
-      text: `${node} told ${from} that ${tx} had ${pastTense(outcome)}`,
-    }),
-    tellsPeer: ({ from, tx, outcome }, node) => ({
-      text: `${node} told ${from} that ${tx} had ${pastTense(outcome)}`,
-    }),
+    tellsInquirer: ({ from, tx, outcome }, node, view) => describeAnswer(view, node, from, tx, outcome),
+    tellsPeer: ({ from, tx, outcome }, node, view) => describeAnswer(view, node, from, tx, outcome),
     abortsAlone: ({ tx }, node) => ({
       topic: `abortsAlone ${node}`,
       text: `${node} aborted ${tx} on its own, despite its yes vote`,
@@ -116,6 +116,9 @@ export const account: AccountWords<TransactionsSystem> = {
     endsCircle: ({ tx }, node) => ({ text: `${node} aborted ${tx} to end a deadlock` }),
     asksStep: ({ tx, site, attempt }, node) =>
       attempt > 1 ? { text: `${node} retried ${site}’s step of saga ${tx}`, isMinor: true } : null,
+    noAnswer: ({ tx }, node) => ({
+      text: `${node} ran out of retries for a step of saga ${tx} and gave up on it`,
+    }),
     undoes: ({ name }, node) => describeCompensation(node, name.split('/')[0]!),
     outcomeUnknown: ({ card }, node) => ({ text: `${node} could not tell whether ${card} had been charged` }),
     keyKnown: () => ({
@@ -156,6 +159,19 @@ export const account: AccountWords<TransactionsSystem> = {
   },
 }
 
+/** Reports the answer to an inquiry about a transaction's outcome, unless a partition blocks that answer. */
+function describeAnswer(
+  view: View,
+  node: NodeId,
+  inquirer: NodeId,
+  tx: string,
+  outcome: string | null,
+): AccountEvent | null {
+  return canTalk(view, node, inquirer)
+    ? { text: `${node} told ${inquirer} that ${tx} had ${pastTense(outcome)}` }
+    : null
+}
+
 /** Reports the end of a long wait for a transaction's outcome. */
 function describeRelease(view: View, node: NodeId, tx: string, outcome: string): AccountEvent | null {
   const doubt = view.truth.past.findLast(
@@ -172,7 +188,14 @@ function describeResend(view: View, node: NodeId): string | null {
   const isDecided = Object.values(deals).every(({ phase }) => phase === 'tells')
   if (!isDecided || Object.keys(deals).length === 0 || Object.keys({ ...tasks, ...sagas }).length > 0)
     return null
-  return `${node} recovered its decision on ${listNodes(Object.keys(deals))} from its log and sent it to the participants`
+  const names = Object.keys(deals)
+  const isAwaited = nodesRunning(view.nodes, 'participant').some(
+    ({ memory }) => memory === null || names.some((tx) => tx in memory.tasks),
+  )
+  const rest = isAwaited
+    ? 'sent it to the participants'
+    : 'resent it, although no participant was waiting for it'
+  return `${node} recovered its decision on ${listNodes(names)} from its log and ${rest}`
 }
 
 /** A suffix that lists the node's unfinished transactions. Empty if there are none or too many to name. */
@@ -263,10 +286,17 @@ function findWaitingCoordinators(view: View): readonly Condition[] {
   return sites.flatMap(({ id, memory }) =>
     Object.values(memory?.deals ?? {}).flatMap((transaction) => {
       const absent = findSilentParticipant(view, id, transaction)
-      if (absent === null) return []
+      if (absent === null || isReplyInFlight(view, id, transaction.tx)) return []
       const text = `${id} [cannot|could not] commit ${requestOf(transaction.tx)} without ${describeAbsent(view, [absent])}`
       return [stuck('participant', text)]
     }),
+  )
+}
+
+/** A message that left before the participant became unreachable may still arrive. */
+function isReplyInFlight(view: View, coordinator: NodeId, tx: string): boolean {
+  return (view.inFlight?.() ?? []).some(
+    ({ to, message, doom }) => to === coordinator && doom === null && 'tx' in message && message.tx === tx,
   )
 }
 

@@ -32,13 +32,20 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
     case 'staleReads':
     case 'wrongReads':
     case 'readYourWrites':
-      return explainRead(view.truth.ledger.badReads.findLast((read) => read.row === row))
+      return explainRead(
+        view.truth.ledger.badReads.findLast((read) => read.row === row),
+        view,
+      )
     case 'lostWrites':
     case 'noLostWrite':
       return explainLoss(row, view)
     case 'isFold':
     case 'shownStays':
       return explainOrphans(view)
+    case 'rebuildsSame':
+      return view.broken?.rebuildsOnTop
+        ? 'The rebuild kept the old balances, so it counts their events twice.'
+        : null
     case 'eventsSkipped':
     case 'nothingLost':
       return explainFlaw(view, 'firstLost')
@@ -61,9 +68,11 @@ function nameEvent(event: Event): string {
   return `event ${event.n} (${effect})`
 }
 
-function explainRead(read: ReadSource | undefined): string | null {
+function explainRead(read: ReadSource | undefined, { broken }: View): string | null {
   if (read === undefined) return null
   const { server, client, missed, cause } = read
+  if (cause === 'corrupt' && broken?.rebuildsOnTop && !broken.snapshotOnly)
+    return `${server} served ${client}’s read. It had been rebuilt on top of its old balances.`
   return missed === null
     ? `${server} served ${client}’s read. ${READ_CAUSES[cause]}.`
     : `${server} served ${client}’s read without ${nameEvent(missed)}, because ${READ_CAUSES[cause]}.`
@@ -96,9 +105,10 @@ function explainFlaw(view: View, kind: 'firstLost' | 'firstTwice'): string | nul
   // With several flawed models, or with unchecked batches, the state does not show which crash caused the flaw.
   if (flawed.length !== 1 || view.broken?.takesAnyBatch) return null
   const { id, event } = flawed[0]!
+  const impact = event!.kind === 'refused' ? ' That event changes no balance.' : ''
   return kind === 'firstLost'
-    ? `${id} crashed after committing its offset but before applying ${nameEvent(event!)}, so it resumes after that event.`
-    : `${id} crashed after applying ${nameEvent(event!)} but before committing its offset, so it fetched the event again after restarting.`
+    ? `${id} crashed after committing its offset but before applying ${nameEvent(event!)}, so it resumes after that event.${impact}`
+    : `${id} crashed after applying ${nameEvent(event!)} but before committing its offset, so it fetched the event again after restarting.${impact}`
 }
 
 function explainAppend(row: number, { truth }: View, how: string): string | null {

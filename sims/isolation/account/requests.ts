@@ -55,6 +55,8 @@ export function resolution(operation: Operation, view: View): string | null {
 
 export function explainHarm(topic: string, row: number, view: View): string | null {
   if (topic === 'lostWrites' || topic === 'durability') return explainLoss(row, view)
+  if (topic === 'atomicRecovery' && view.broken?.replaysUncommitted)
+    return 'Recovery also replayed the writes of transactions that had no commit record.'
   if (!ANOMALY_TOPICS.includes(topic)) return null
   const anomaly = view.truth.wrong.findLast((each) => each.row === row)
   return anomaly === undefined ? null : `${anomaly.explanation}.`

@@ -52,7 +52,8 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
         explainWipe(view, row) ??
         explainErasure(view, writes) ??
         explainSplit(view, row) ??
-        explainPartial(writes, null)
+        explainPartial(writes, null) ??
+        (topic === 'wholeOrUndone' ? explainRepeatedStep(view, writes) : null)
       )
     case 'serializable':
       return explainRollback(writes)
@@ -224,6 +225,13 @@ function explainPartial(writes: readonly Write[], error: number | null): string 
   if (partial.length === 0 || (error !== null && sumDeltas(partial, isAccount) !== error)) return null
   const missing = partial[0]!.isStep ? 'a matching step or compensation' : 'a matching commit'
   return `${listNodes(listTransactions(partial))} had applied only one side (${describeDeltas(partial)}), without ${missing}.`
+}
+
+function explainRepeatedStep({ truth }: View, writes: readonly Write[]): string | null {
+  const write = writes.findLast(({ tx }) =>
+    Object.values(truth.sagas[tx]?.net ?? {}).some((count) => count > 1),
+  )
+  return write === undefined ? null : `A step of ${write.tx} was applied more than once.`
 }
 
 function describeWriteAt(writes: readonly Write[], row: number, how: string): string | null {

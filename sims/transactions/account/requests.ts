@@ -3,7 +3,7 @@
 import { type AccountView, joinWithAnd, type NodeId, type Operation } from '../../../src/kit/index.ts'
 import { listAppliedParts } from '../observer/effects.ts'
 import type { Setback } from '../observer/setbacks.ts'
-import { requestOf } from '../observer/truth.ts'
+import { openSpans, requestOf, type Span } from '../observer/truth.ts'
 import { isSagaIn, isSite } from '../protocol/state.ts'
 import type { SiteView, TransactionsSystem } from '../system.ts'
 
@@ -18,12 +18,59 @@ const IMMEDIATE_ABORTS: Readonly<Record<string, string>> = {
   locked: 'validation found that another transaction had locked one of its rows',
 }
 
+/** How many records at the end of a log are searched for a saga that has just failed. */
+const RECENT_RECORDS = 200
+
 export function failure({ id, outcome, result }: Operation, view: View): string | null {
   if (outcome !== 'fail') return null
+  const name = view.truth.ledger.requests[id]?.request ?? ''
+  if (isSagaIn(view.settings) && (result === 'noStep' || result === 'lockTimeout' || result === 'held'))
+    return explainFailedStep(name, result, view)
+  if (result === 'lockTimeout') return explainDeadlock(name, view)
   if (result !== 'tooSlow' && result !== 'noVote') return IMMEDIATE_ABORTS[String(result)] ?? null
-  const { requests, setbacks } = view.truth.ledger
-  const setback = setbacks.latest.findLast(({ request }) => request === requests[id]?.request)
+  const setback = view.truth.ledger.setbacks.latest.findLast(({ request }) => request === name)
   return setback === undefined ? null : explainTimeout(setback, view)
+}
+
+function explainFailedStep(request: string, why: 'noStep' | 'lockTimeout' | 'held', view: View): string {
+  const site = findFailedSite(request, view)
+  const step = site === undefined ? 'a step of its saga' : `its saga’s step at ${site}`
+  if (why === 'noStep') return `${step} ran out of retries without a reply`
+  return view.settings.protocol === 'orchestrated'
+    ? `${step} ran out of retries, and its last attempt found a row locked by another saga`
+    : `${step} found a row locked by another saga`
+}
+
+/** The site of the step at which an orchestrator began to compensate. A read-only saga leaves no such record. */
+function findFailedSite(request: string, { nodes, truth, broken }: View): NodeId | undefined {
+  if (broken?.undoesForward) return undefined
+  for (const { disk } of nodes.filter(isSite))
+    for (const record of disk.log.slice(-RECENT_RECORDS))
+      if (record.role === 'saga' && record.kind === 'turned' && record.request === request)
+        return truth.sagas[record.tx]?.parts[record.step]?.site
+  return undefined
+}
+
+/** Explains a lock timeout if the request and one other transaction were each waiting for the other's locks. */
+function explainDeadlock(request: string, { truth }: View): string | null {
+  const wait = truth.past.findLast(({ tx, kind }) => kind === 'waits' && requestOf(tx) === request)
+  if (wait === undefined) return null
+  const spans = [...truth.past, ...openSpans(truth)]
+  const current = spans.filter(
+    ({ fromUs, untilUs }) => fromUs < wait.untilUs && (untilUs < 0 || untilUs >= wait.untilUs),
+  )
+  // Spans do not name rows, so the blocker is known only if no third transaction holds locks at that site.
+  const findBlocker = ({ node, tx }: Span): string | null => {
+    const holders = current.filter((each) => each.kind === 'locks' && each.node === node && each.tx !== tx)
+    return holders.length === 1 ? holders[0]!.tx : null
+  }
+  const rival = findBlocker(wait)
+  const counterpart = spans.findLast(
+    ({ tx, kind, fromUs, untilUs }) =>
+      tx === rival && kind === 'waits' && fromUs < wait.untilUs && (untilUs < 0 || untilUs > wait.fromUs),
+  )
+  if (counterpart === undefined || findBlocker(counterpart) !== wait.tx) return null
+  return `it deadlocked with ${rival} until the lock timeout: it waited for ${rival} at ${wait.node}, and ${rival} waited for it at ${counterpart.node}`
 }
 
 function explainTimeout({ coordinator, silent, phase, sentUs, atUs }: Setback, view: View): string | null {

@@ -22,3 +22,8 @@ test('a read model catches up after a partition heals', async () => {
   expect(text).toContain('r2 could not fetch events from the writer')
   expect(text).toContain('r2 caught up with the log')
 })
+
+test('a read that a stopped read model cannot answer is followed to the next read model', async () => {
+  const script = '2000 r1 stop; 2500 c1 deposit key=x amount=50; 3000 c1 read key=x level=own; 6000'
+  expect(await accountText('events', script, { seed: '12' })).toContain('c1 retried at r2 and got x=')
+})

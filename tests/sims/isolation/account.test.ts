@@ -23,3 +23,8 @@ test('a lost update names both transactions', async () => {
   const text = await accountText('isolation', `${reads}; ${writes}; 5000`, { settings })
   expect(text).toMatch(/T\d+ overwrote T\d+’s update without having read it/)
 })
+
+test('a rollback after a partition is traced to the session timeout', async () => {
+  const text = await accountText('isolation', `${UPDATE}; 2500 cut Alice; 9000`, MANUAL)
+  expect(text).toContain('db rolled back T101 and released its locks, because its session had timed out')
+})

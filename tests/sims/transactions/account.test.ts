@@ -32,3 +32,19 @@ test('a request to a crashed coordinator is not described as lost in the network
   expect(text).toContain('c1’s request left no effect at any participant')
   expect(text).toContain('k1 was down and never answered the request')
 })
+
+test('a failed saga names the step that ran out of retries', async () => {
+  const setup = { seed: '5', settings: { protocol: 'orchestrated' } }
+  const text = await accountText('transactions', '2000 pause BankB; 5000 resume BankB; 9000', setup)
+  expect(text).toContain('its saga’s step at BankB ran out of retries without a reply')
+  expect(text).toContain('its last attempt found a row locked by another saga')
+})
+
+test('a lock timeout that ends a deadlock names the other transaction', async () => {
+  const transfers = '2000 c1 transfer from=a1 to=a2 amount=1; 2000 c2 transfer from=a2 to=a1 amount=1'
+  const script = `${transfers}; 5000`
+  const texts: string[] = []
+  for (const seed of ['1', '2', '3', '4'])
+    texts.push(await accountText('transactions', script, { seed, settings: { workloadEveryUs: 0 } }))
+  expect(texts.join('\n')).toMatch(/it deadlocked with c\d\.1 until the lock timeout/)
+})
