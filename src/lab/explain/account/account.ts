@@ -153,7 +153,9 @@ export class AccountBuilder {
     const hasFault = this.actions.some(({ isRequest }) => !isRequest)
     return [NO_FAULT, UNTRACED]
       .flatMap((key) =>
-        this.listHarms(null, harms.get(key)).map((line) => describeOtherHarm(line, key === NO_FAULT)),
+        this.listHarms(null, harms.get(key)).map((line) =>
+          hasFault ? describeOtherHarm(line, key === NO_FAULT) : line,
+        ),
       )
       .filter(({ topic }) => topic !== 'stalls' && (hasFault || topic !== 'slow'))
       .sort((a, b) => a.row - b.row)

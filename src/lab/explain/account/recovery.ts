@@ -9,6 +9,7 @@ import type { Horizon, Ranked } from './consequences.ts'
 import type { Episode } from './episodes.ts'
 import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, type Success } from './findings.ts'
 import { listOutages } from './outages.ts'
+import type { Consequence } from './picture.ts'
 import { SECOND_US, TICK_US } from './replay.ts'
 
 export const RECOVERY = 'recovery'
@@ -51,7 +52,7 @@ export function listRecoveries(
   )
 }
 
-/** Reports the end of a complete outage if its cause went on to harm further requests. */
+/** Reports the end of a complete outage, unless that was also the end of the harm. */
 function listPartialRecoveries(
   blame: Blame,
   actions: readonly Action[],
@@ -62,29 +63,41 @@ function listPartialRecoveries(
   const lines = new Map<Action, readonly Ranked[]>()
   for (const cause of new Set(episodes.map((each) => each.cause))) {
     const own = episodes.filter((each) => each.cause === cause && each.client !== undefined)
-    const [first] = own
-      .flatMap((episode) => {
-        const start = { ...episode, harms: episode.harms.slice(0, 1) }
-        const success = findRecovery(blame.log, start, lastUs)
-        return success === undefined ? [] : [{ start, success }]
-      })
-      .sort((a, b) => a.success.row - b.success.row)
+    const first = findEndOfOutage(blame.log, own, lastUs)
     if (first === undefined) continue
     const { row, atUs } = first.success
-    const isFinal = own.every(({ harms }) => harms.at(-1)!.row <= row)
-    const isTold = recoveries.some(({ success, cause: other }) => other !== cause && success.row === row)
-    if (isFinal || isTold || blame.log.successes.countBetween(atUs - MIN_OUTAGE_US, atUs - 1) > 0) continue
-    const line = {
+    const isLast = own.every(({ harms }) => harms.at(-1)!.row <= row)
+    const isTold = recoveries.some(({ success, cause: other }) =>
+      other === cause ? isLast && success.atUs - atUs < SECOND_US : success.row === row,
+    )
+    if (isTold) continue
+    const line: Consequence = {
       text: 'Some requests succeeded again',
       tone: 'event',
       topic: RECOVERY,
       isState: true,
       row,
       atUs,
-    } as const
-    lines.set(findEnder(blame, actions, first.start, first.success, false) ?? cause, [{ line, rank: 0 }])
+    }
+    lines.set(findEnder(blame, actions, first, first.success, false) ?? cause, [{ line, rank: 0 }])
   }
   return lines
+}
+
+/** Returns the first success of any of these clients after its first harm, if no client had one shortly before. */
+function findEndOfOutage(
+  log: FindingLog,
+  episodes: readonly Episode[],
+  lastUs: number,
+): (Episode & { readonly success: Success }) | undefined {
+  const [first] = episodes
+    .flatMap(({ cause, client, harms }) => {
+      const [success] = listSuccesses(log, client, harms[0]!.seenUs, lastUs)
+      return success === undefined ? [] : [{ cause, client, harms: harms.slice(0, 1), success }]
+    })
+    .sort((a, b) => a.success.row - b.success.row)
+  const atUs = first?.success.atUs ?? 0
+  return log.successes.countBetween(atUs - MIN_OUTAGE_US, atUs - 1) === 0 ? first : undefined
 }
 
 /** Lists the client's correct answers in a period. */

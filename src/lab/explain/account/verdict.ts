@@ -130,20 +130,17 @@ function findReason(log: FindingLog, { atUs }: Action, { safe }: Tick): string |
 /** Describes the change in latency since the action, compared with a rerun without it. Null if the change is small. */
 function describeLatency({ log, oracle }: Blame, action: Action, { seenUs }: Tick): string | null {
   const [actual, other] = pairLatencies(log, oracle.logWithout(action, seenUs), action.atUs, seenUs)
-  if (actual.length < 2) return null
+  if (actual.length === 0) return null
   const describeChange = (fraction: number, { factor, minUs }: typeof P50_CHANGE) => {
     const [afterUs, beforeUs] = [percentile(actual, fraction)!, percentile(other, fraction)!]
     const [lowUs, highUs] = [Math.min(afterUs, beforeUs), Math.max(afterUs, beforeUs)]
     if (highUs < factor * lowUs || highUs - lowUs < minUs) return null
     return `${afterUs > beforeUs ? 'rose' : 'fell'} from ${milliseconds(beforeUs)} ms to ${milliseconds(afterUs)} ms`
   }
-  const [p50, worst] = [describeChange(0.5, P50_CHANGE), describeChange(1, WORST_CHANGE)]
-  const change = p50
-    ? `p50 latency ${p50}`
-    : worst?.startsWith('rose')
-      ? `the highest latency ${worst}`
-      : null
-  return change?.includes('rose') ? `No request failed, but ${change}` : change
+  const p50 = actual.length > 1 ? describeChange(0.5, P50_CHANGE) : null
+  if (p50 !== null) return `${p50.startsWith('rose') ? 'No request failed, but ' : ''}p50 latency ${p50}`
+  const worst = describeChange(1, WORST_CHANGE)
+  return worst?.startsWith('rose') ? `No request failed, but the highest latency ${worst}` : null
 }
 
 /** Lists the latencies of the requests that started in a period, taking as many of each client from both runs. */
