@@ -53,7 +53,7 @@ export function addCauses(
     settings && describeSettings(sim, settings),
     enablers.length > 0 && `It would not have happened without ${nameFaults(subject, enablers)}.`,
     redundant.length > 0 &&
-      `Even without this, similar harm would have followed from ${nameFaults(subject, redundant)}.`,
+      `Even without this, some such harm would have followed from ${nameFaults(subject, redundant)}.`,
   ]
     .filter(Boolean)
     .join(' ')

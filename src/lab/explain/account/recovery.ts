@@ -52,7 +52,7 @@ export function listRecoveries(
   )
 }
 
-/** Reports the end of a complete outage, unless that was also the end of the harm. */
+/** Reports the first success while harm goes on: if it ended a complete outage, or no full recovery is known. */
 function listPartialRecoveries(
   blame: Blame,
   actions: readonly Action[],
@@ -63,14 +63,16 @@ function listPartialRecoveries(
   const lines = new Map<Action, readonly Ranked[]>()
   for (const cause of new Set(episodes.map((each) => each.cause))) {
     const own = episodes.filter((each) => each.cause === cause && each.client !== undefined)
-    const first = findEndOfOutage(blame.log, own, lastUs)
+    const first = findFirstSuccess(blame.log, own, lastUs)
     if (first === undefined) continue
     const { row, atUs } = first.success
     const isLast = own.every(({ harms }) => harms.at(-1)!.row <= row)
     const isTold = recoveries.some(({ success, cause: other }) =>
       other === cause ? isLast && success.atUs - atUs < SECOND_US : success.row === row,
     )
-    if (isTold) continue
+    const isFinalKnown = recoveries.some((each) => each.cause === cause)
+    if (isTold || (isFinalKnown && blame.log.successes.countBetween(atUs - MIN_OUTAGE_US, atUs - 1) > 0))
+      continue
     const line: Consequence = {
       text: 'Some requests succeeded again',
       tone: 'event',
@@ -84,8 +86,8 @@ function listPartialRecoveries(
   return lines
 }
 
-/** Returns the first success of any of these clients after its first harm, if no client had one shortly before. */
-function findEndOfOutage(
+/** Returns the first success of any of these clients after its first harm. */
+function findFirstSuccess(
   log: FindingLog,
   episodes: readonly Episode[],
   lastUs: number,
@@ -96,8 +98,7 @@ function findEndOfOutage(
       return success === undefined ? [] : [{ cause, client, harms: harms.slice(0, 1), success }]
     })
     .sort((a, b) => a.success.row - b.success.row)
-  const atUs = first?.success.atUs ?? 0
-  return log.successes.countBetween(atUs - MIN_OUTAGE_US, atUs - 1) === 0 ? first : undefined
+  return first
 }
 
 /** Lists the client's correct answers in a period. */

@@ -143,16 +143,14 @@ function describeLatency({ log, oracle }: Blame, action: Action, { seenUs }: Tic
   return worst?.startsWith('rose') ? `No request failed, but the highest latency ${worst}` : null
 }
 
-/** Lists the latencies of the requests that started in a period, taking as many of each client from both runs. */
+/** Lists the latencies of the requests that were answered in a period, taking as many of each client from both runs. */
 function pairLatencies(
   actual: FindingLog,
   other: FindingLog,
   fromUs: number,
   untilUs: number,
 ): [number[], number[]] {
-  const started = ({ successes }: FindingLog) =>
-    successes.between(fromUs, untilUs).filter(({ seenUs, latencyUs }) => seenUs - latencyUs >= fromUs)
-  const both = [started(actual), started(other)]
+  const both = [actual, other].map(({ successes }) => successes.between(fromUs, untilUs))
   const pairs: [number[], number[]] = [[], []]
   for (const client of new Set(both[0]!.map((each) => each.client))) {
     const own = both.map((all) => all.filter((each) => each.client === client))
