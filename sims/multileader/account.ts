@@ -17,11 +17,11 @@ import {
   safe,
   stuck,
 } from '../../src/kit/index.ts'
-import { explainHarm, regionOf } from './account/harms.ts'
+import { explainHarm } from './account/harms.ts'
 import type { RegionRecord } from './observer/truth.ts'
 import { isConflict } from './protocol/resolution.ts'
 import { formatValue } from './protocol/text.ts'
-import { BALANCE, CART, countMissing, hasSeen, type Value } from './protocol/writes.ts'
+import { BALANCE, CART, countMissing, hasSeen, regionOf, type Value } from './protocol/writes.ts'
 import type { System } from './system.ts'
 
 type View = AccountView<System>

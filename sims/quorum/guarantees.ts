@@ -13,7 +13,8 @@ export const invariants = defineGuarantees([
       'Regular register: with R + W > N, a read that begins after a write was acknowledged returns that write or a newer one.',
     paper: 'Gifford 1979; Dynamo §4.5',
     fields: ['key', 'value', 'write', 'agoUs'],
-    broken: 'A read of {key} returned {value}, although {write} had been acknowledged {agoUs:ms} before',
+    broken:
+      'A read of {key} returned {value}, although the value {write} had been acknowledged {agoUs:ms} before',
     unless: (settings: QuorumSettings) => (quorumsOverlap(settings) ? null : 'R+W is not more than N'),
   },
   {

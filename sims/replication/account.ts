@@ -30,6 +30,9 @@ import type { NodeView, Reason, ReplicationSystem } from './system.ts'
 
 type View = AccountView<ReplicationSystem>
 
+/** A request that has waited for less than this is not reported as held up. */
+const MIN_HELD_UP_US = 400_000
+
 const REQUESTS: Readonly<Record<string, string>> = {
   wipe: 'deleted everything',
   snapshot: 'took a backup',
@@ -87,6 +90,12 @@ export const account: AccountWords<ReplicationSystem> = {
       text: `${node} discarded ${count} log ${count === 1 ? 'entry' : 'entries'} that the primary did not have`,
     }),
     fallsBack: (_, node) => ({ text: `${node} fell back to async replication` }),
+    answersAnyway: (_, node) => ({
+      text: `${node} stopped waiting for its replicas and acknowledged writes alone`,
+    }),
+    aloneForgotten: ({ count }, node) => ({
+      text: `${node} discarded ${pluralize(count, 'write')} that it had accepted while it was cut off`,
+    }),
     waitsAgain: (_, node) => ({ text: `${node} went back to waiting for its replicas` }),
     refused: (_, node) => ({ subject: node, text: 'rejected requests for lack of a lease', isMinor: true }),
     takenAlone: ({ key, value }, node) => ({
@@ -98,7 +107,7 @@ export const account: AccountWords<ReplicationSystem> = {
     }),
     conflict: ({ key, policy }) => ({ text: `Both sides had written ${key}: ${RESOLUTIONS[policy]}` }),
   },
-  conditions,
+  conditions: (view) => [...conditions(view), ...describeRejoin(view)],
   role(node, view) {
     if (managerIn(view).id === node) return 'the failover manager'
     const group = groupIn(view)
@@ -204,6 +213,22 @@ function conditions(view: View): readonly Condition[] {
       ? `Async replication [does|did] not wait for ${listNodes([...new Set([...away, ...lagging])].sort())}`
       : `Writes [need|needed] ${pluralize(group.acks, 'replica')} to confirm them, and ${primary} still [has|had] ${reached}`
   return [...stranded, safe(reason)]
+}
+
+/** Reports that a request is held up by the reconfiguration that adds a replica to the group. */
+function describeRejoin(view: View): readonly Condition[] {
+  const { base, pending } = managerIn(view).disk
+  if (base === null || pending === null) return []
+  const added = pending.members.filter((id) => !base.members.includes(id))
+  const isHeldUp = nodesRunning(view.nodes, 'client').some(
+    ({ memory }) =>
+      memory?.task &&
+      memory.level !== 'eventual' &&
+      view.nowUs - view.history[memory.operation]!.invokedUs > MIN_HELD_UP_US,
+  )
+  if (added.length === 0 || !isHeldUp) return []
+  const text = `Requests [wait|waited] while the group [is|was] reconfigured to add ${listNodes(added)}`
+  return [{ topic: 'rejoining', tone: 'event', text }]
 }
 
 function describeBlockedFailover(view: View, group: Configuration | null): string | null {

@@ -54,7 +54,7 @@ export const invariants = defineGuarantees([
     paper: 'Lamport, Malkhi and Zhou 2009',
     fields: ['replica', 'index', 'write', 'otherWrite'],
     broken:
-      '{replica} has committed {write} as entry {index}, where another replica had committed {otherWrite}',
+      '{replica} has committed request {write} as entry {index}, where another replica had committed request {otherWrite}',
     unless: whyLogsMayDiverge,
   },
   {

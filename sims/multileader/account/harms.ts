@@ -4,15 +4,13 @@ import {
   type AccountView,
   ALL_COPIES_LOST,
   haltedStatusOf,
-  isCut,
   milliseconds,
-  type NodeId,
   nodesRunning,
   type WrongOperation,
 } from '../../../src/kit/index.ts'
 import { isLastWriteWins } from '../protocol/resolution.ts'
 import { formatTask } from '../protocol/text.ts'
-import { hasSeen, type Write } from '../protocol/writes.ts'
+import { hasSeen, regionOf, type Write } from '../protocol/writes.ts'
 import type { System } from '../system.ts'
 
 type View = AccountView<System>
@@ -22,10 +20,6 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
   const wrong = view.truth.wrong.find((each) => each.incident.row === row && each.word === word)
   if (wrong === undefined) return null
   return word === 'stale' ? explainStaleRead(wrong, view) : explainLoss(wrong, view)
-}
-
-export function regionOf({ actor }: Write): NodeId {
-  return actor.split('@')[0]!
 }
 
 function nameOf(write: Write): string {
@@ -52,7 +46,7 @@ function explainStaleRead({ operation, truth, incident }: WrongOperation, view: 
     return `${region} answered ${client} without ${nameOf(missed)}, which it had lost with its disk.`
   const answer = `${region} answered ${client} before it had ${nameOf(missed)} from ${source}`
   const then = { faults: view.faults.filter(({ sinceUs }) => sinceUs <= incident.atUs) }
-  if (isCut(then, source, region)) return `${answer}, because the link between them was cut.`
+  if (view.truth.cutOffReads.includes(operation)) return `${answer}, because the link between them was cut.`
   const halt = haltedStatusOf(then, source)
   if (halt !== null) return `${answer}, which was ${halt}.`
   const ageUs = incident.atUs - view.history[missed.id]!.completedUs!

@@ -1,24 +1,28 @@
 // Checks each reply that a client receives.
 
-import { type Operation, recordIncident } from '../../../src/kit/index.ts'
+import { isCut, type NodeId, type Operation, recordIncident } from '../../../src/kit/index.ts'
 import { isConflict } from '../protocol/resolution.ts'
 import { formatTask } from '../protocol/text.ts'
-import { hasSeen, type Vector, type Write } from '../protocol/writes.ts'
+import { hasSeen, regionOf, type Vector, type Write } from '../protocol/writes.ts'
 import type { ClientView } from '../system.ts'
 import { debit } from './data.ts'
+import { findDrop } from './drops.ts'
 import { reportLoss, retain } from './lineage.ts'
 import { markWrong, type Scope } from './truth.ts'
 
 const ASYNC = 'Replication is asynchronous, so a region answers before it has the writes of the others.'
 const SIBLINGS = 'Concurrent writes are kept as siblings, which the application must resolve.'
+const MAX_CUT_OFF_READS = 100
 const NONE: Readonly<Record<string, Write>> = Object.freeze({})
 
 export function observeClient(scope: Scope, { id, memory }: ClientView): void {
   const { truth, world } = scope
+  const drop = memory?.task ? findDrop(world, memory.operation, id, memory.region) : null
+  if (drop !== null) truth.drops[id] = drop
   const pending = truth.pending[id]
   const operation = pending ? world.history[pending.id]! : null
   if (memory !== null && operation?.outcome === 'ok') {
-    if (operation.f === 'read') checkRead(scope, operation, pending!.acked, memory.seen)
+    if (operation.f === 'read') checkRead(scope, operation, pending!.acked, memory.seen, memory.region)
     else onAcknowledged(scope, operation.id)
   }
   if (memory === null || memory.task === null) truth.pending[id] = null
@@ -44,12 +48,15 @@ function onAcknowledged(scope: Scope, id: number): void {
  * Checks a read for conflicts and staleness. To avoid counting a lost write twice, reads that miss a lost write do not
  * count as stale.
  */
-function checkRead(scope: Scope, read: Operation, acked: typeof NONE, seen: Vector): void {
+function checkRead(scope: Scope, read: Operation, acked: typeof NONE, seen: Vector, region: NodeId): void {
   const { truth, world } = scope
   if (isConflict(read.key, read.result)) recordIncident(truth.conflictingReads, world, SIBLINGS)
   const missed = Object.values(acked).find(
     (write) => !hasSeen(seen, write) && truth.references[write.id]! > 0,
   )
-  if (missed !== undefined)
-    markWrong(scope, { operation: read.id, word: 'stale', truth: formatTask(missed) }, ASYNC)
+  if (missed === undefined) return
+  markWrong(scope, { operation: read.id, word: 'stale', truth: formatTask(missed) }, ASYNC)
+  if (!isCut(world, regionOf(missed), region)) return
+  truth.cutOffReads.push(read.id)
+  if (truth.cutOffReads.length > MAX_CUT_OFF_READS) truth.cutOffReads.shift()
 }

@@ -6,6 +6,7 @@ import { noIncidents } from '../../../src/kit/index.ts'
 import { OPENING_BALANCE, type Vector, type Write } from '../protocol/writes.ts'
 import type { Resolution } from '../settings.ts'
 import type { System } from '../system.ts'
+import type { Drop } from './drops.ts'
 
 export interface RegionRecord {
   readonly id: kit.NodeId
@@ -72,6 +73,9 @@ export interface Truth {
    */
   uncoordinated: Record<string, number>
   wrong: kit.WrongOperation[]
+  drops: Record<kit.NodeId, Drop>
+  /** The ids of the latest stale reads whose region was cut off from the source of the missed write. */
+  cutOffReads: number[]
   conflictingReads: kit.Incidents
   duplicateWrites: kit.Incidents
   resurrections: kit.Incidents
@@ -115,6 +119,8 @@ export function startTruth(nodes: readonly kit.NodeView[]): Truth {
     maxSyncUs: 0,
     uncoordinated: {},
     wrong: [],
+    drops: {},
+    cutOffReads: [],
     conflictingReads: noIncidents(),
     duplicateWrites: noIncidents(),
     resurrections: noIncidents(),

@@ -63,3 +63,7 @@ export function countMissing(vector: Vector, other: Vector): number {
 export function deltaOf({ op, arg }: Task): number {
   return op === 'deposit' ? Number(arg) : -Number(arg)
 }
+
+export function regionOf({ actor }: Write): string {
+  return actor.split('@')[0]!
+}

@@ -41,13 +41,14 @@ function explainWait(view: PictureView, { id, client }: kit.Operation): Answer {
   const { memory } = kit.nodeNamed(view, client, 'client')
   if (memory?.operation !== id) return toAnswer(false, `${client} crashed after it sent the request`)
   const server = memory.isForHome ? view.truth.regions[0]!.id : memory.region
+  const drop = view.truth.drops[client]
   const flight = view.inFlight.find(({ message }) => 'id' in message && message.id === id)
   return (
     withContext(findObstacle(view, client, memory.region), `${client} uses only its own region`) ??
     withContext(findObstacle(view, memory.region, server), 'The home region must approve withdrawals') ??
     (flight && toAnswer(true, `The ${flight.message.type.toLowerCase()} is on its way to ${flight.to}`)) ??
     findSync(view, server) ??
-    toAnswer(false, kit.explainSilence(view, client, memory.region))
+    toAnswer(false, drop?.operation === id ? drop.text : kit.explainSilence(view, client, memory.region))
   )
 }
 

@@ -78,7 +78,7 @@ function explainSloppyTimeout(operation: Operation, coordinator: NodeId, view: V
 }
 
 function describeStates(ids: readonly NodeId[], view: View): string {
-  const stateOf = (id: NodeId) => haltedStatusOf(view, id) ?? 'cut off'
+  const stateOf = (id: NodeId) => haltedStatusOf(view, id) ?? 'unreachable'
   const clauses = [...new Set(ids.map(stateOf))].map((state) => {
     const group = ids.filter((id) => stateOf(id) === state)
     return `${listNodes(group)} ${group.length === 1 ? 'was' : 'were'} ${state}`

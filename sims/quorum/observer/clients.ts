@@ -9,6 +9,7 @@ import { quorumSizesOf, versionsAt } from '../protocol/state.ts'
 import { type ConflictMode, covers, hasAll, type Version, valueText } from '../protocol/versions.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { checkLost } from './copies.ts'
+import { findDrop } from './drops.ts'
 import { expectReadRepair } from './liveness.ts'
 import { judgeRead } from './reads.ts'
 import { sideOf } from './sides.ts'
@@ -24,6 +25,7 @@ export function watchClient(
 ): void {
   const { memory } = view
   if (memory === null) return
+  memo.drop = findDrop(world, memory.operation, view.id, memory.coordinator) ?? memo.drop
   if (memory.finished !== memo.finished) {
     memo.finished = memory.finished
     const { answer } = memory

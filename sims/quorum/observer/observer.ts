@@ -13,7 +13,9 @@ export const observer: Observer = {
       process === 'replica' ? { isUp: false, data: { ...disk.data }, hints: disk.hints } : null,
     ),
     clients: nodes.map(({ process }) =>
-      process === 'client' ? { finished: -1, put: -1, operation: -1, side: null, isStrict: false } : null,
+      process === 'client'
+        ? { finished: -1, put: -1, operation: -1, side: null, isStrict: false, drop: null }
+        : null,
     ),
     puts: [],
     shown: [],

@@ -5,6 +5,7 @@ import type { Incidents, NodeId, WrongOperation } from '../../../src/kit/index.t
 import type { Data } from '../protocol/merkle.ts'
 import type { Hint } from '../protocol/state.ts'
 import { isSameWrite, type Version } from '../protocol/versions.ts'
+import type { Drop } from './drops.ts'
 import type { Side } from './sides.ts'
 
 /** A write whose new version the client has already sent out. Immutable. */
@@ -70,6 +71,7 @@ export interface ClientMemo {
   side: Side | null
   /** Whether the latest operation must be rejected if it cannot reach a full quorum. */
   isStrict: boolean
+  drop: Drop | null
 }
 
 /** The number of operations started on one side of a partition, and the number that succeeded. */

@@ -4,7 +4,6 @@ import {
   type AccountView,
   ALL_COPIES_LOST,
   haltedStatusOf,
-  isDisconnected,
   isLossy,
   listNodes,
   milliseconds,
@@ -65,7 +64,7 @@ function explainStaleRead(
 ): string | null {
   const { client, key, result, level } = view.history[operation]!
   const { clients, chief, promotedUs } = view.truth
-  const replica = clients.find((memo) => memo?.stale?.operation === operation)?.stale?.replica
+  const stale = clients.find((memo) => memo?.stale?.operation === operation)?.stale
   const value = result === null ? `no ${key}` : `${key}=${displayValue(result)}`
   if (
     view.truth.wrong.some(
@@ -73,7 +72,8 @@ function explainStaleRead(
     )
   )
     return `${client} read ${value} from a replica that still had that lost write.`
-  if (replica === undefined) return null
+  if (!stale) return null
+  const { replica, cutOffFrom } = stale
   const now = latest === `${key}=null` ? `${key} had been deleted` : `the latest was ${latest}`
   const answer = `${replica} answered ${client} with ${value} from its own copy, while ${now}.`
   if (replica === chief)
@@ -82,14 +82,15 @@ function explainStaleRead(
       : answer
   if (level === 'strong' && promotedUs >= 0 && view.settings.protocol !== 'chain')
     return `${answer} It still acted as primary after ${chief} had replaced it.`
-  const cause = explainLag(replica, view, then)
+  const cause = cutOffFrom
+    ? `It was cut off from the primary, ${cutOffFrom}`
+    : explainLag(replica, view, then)
   return cause === null ? answer : `${answer} ${cause}.`
 }
 
 function explainLag(replica: NodeId, view: View, then: Earlier): string | null {
   const { chief } = view.truth
   const { applyDelayUs, shipDelayUs } = view.settings
-  if (isDisconnected(then, chief, replica)) return `It was cut off from the primary, ${chief}`
   if (hasSlowLink(then, chief, replica)) return `Writes reached it late over the slow link from ${chief}`
   const network = { ...then, settings: view.settings }
   if (slownessText(network, replica) !== null) return 'It was too slow to keep up'

@@ -2,17 +2,20 @@
 
 import {
   type AccountView,
+  canTalk,
   type Json,
   joinWithAnd,
   mayStillArrive,
   nodesRunning,
   type Operation,
   pluralize,
+  unavailabilityReason,
 } from '../../../src/kit/index.ts'
 import { type Truth, versionNumber, versionsOf, type WriteRecord } from '../observer/truth.ts'
 import { REFUSED } from '../protocol/client.ts'
 import { idOf } from '../protocol/log.ts'
 import { displayValue } from '../protocol/machine.ts'
+import { currentOf } from '../protocol/master.ts'
 import type { ReplicationMessage } from '../protocol/messages.ts'
 import type { ReplicationSystem } from '../system.ts'
 import { explainUnavailability } from '../unavailability.ts'
@@ -36,11 +39,32 @@ export function findHolders({ nodes }: View, id: string): readonly string[] {
 
 export function failure(operation: Operation, view: View): string | null {
   const cause = explainUnavailability(view, operation, 'past')
+  const wait = cause === null ? explainMissingAcks(operation, view) : null
+  if (wait !== null) return `its retries ran out, and ${wait}`
   if (operation.result === REFUSED)
     return cause === null
       ? 'a replica without a lease rejected it, and no retry succeeded'
       : `it was rejected for lack of a lease, and ${cause}`
-  return cause && `its retries ran out, and ${cause}`
+  if (cause !== null) return `its retries ran out, and ${cause}`
+  // A request that ends within one client timeout was rejected on every attempt.
+  const isRejected = view.nowUs - operation.invokedUs < view.settings.clientTimeoutUs
+  return isRejected
+    ? 'its retries ran out, because no replica that it asked was ready to serve as primary'
+    : null
+}
+
+/** Describes a write that the primary has in its log, but cannot commit because of a replica that it cannot reach. */
+function explainMissingAcks({ id }: Operation, view: View): string | null {
+  const write = findWrite(view.truth, id)
+  const group = currentOf(nodesRunning(view.nodes, 'master')[0]!.disk)
+  if (write === undefined || write.sinceUs >= 0 || group === null || group.shape === 'chain') return null
+  const primary = group.members[0]!
+  const absent = group.members.filter((member) => !canTalk(view, primary, member))
+  const reached = group.members.length - 1 - absent.length
+  if (absent.length === 0 || reached >= group.acks || !findHolders(view, write.id).includes(primary))
+    return null
+  const states = absent.map((member) => `${member} was ${unavailabilityReason(view, member)}`)
+  return `${primary} could not get enough replicas to confirm the write while ${joinWithAnd(states)}`
 }
 
 export function resolution({ id }: Operation, view: View): string | null {

@@ -8,6 +8,7 @@ import type { ClientMemory } from '../protocol/client.ts'
 import { idOf } from '../protocol/log.ts'
 import { appendItem, displayValue } from '../protocol/machine.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
+import { findDrop } from './drops.ts'
 import { markDropped } from './durability.ts'
 import { markWriteLost } from './logChecks.ts'
 import {
@@ -33,6 +34,7 @@ export function watchClient(
 ): void {
   const { memory } = view
   if (memory === null) return
+  memo.drop = findDrop(world, memory.operation, view.id, memory.server) ?? memo.drop
   if (memory.finished !== memo.finished) {
     memo.finished = memory.finished
     if (memory.finished >= 0) onEnded(truth, world, view.id, memory, memo, report)
@@ -158,7 +160,11 @@ function judgeRead(
   remember(truth.seen, memory.clientId, key, place)
   if (behind.any > 0 || isLost(truth, id)) onStale(truth, world, operation, place, behind, report)
   if (behind.any > 0 && memory.task === null && memory.attempts <= 1)
-    memo.stale = { operation: operation.id, replica: memory.server }
+    memo.stale = {
+      operation: operation.id,
+      replica: memory.server,
+      cutOffFrom: isDisconnected(world, truth.chief, memory.server) ? truth.chief : null,
+    }
   if (behind.any > 0) checkReadGuarantees(truth, world, operation, memo, behind, report)
 }
 

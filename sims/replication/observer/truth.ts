@@ -8,6 +8,7 @@ import { displayValue } from '../protocol/machine.ts'
 import type { Level } from '../protocol/messages.ts'
 import type { ReplicationSettings } from '../settings.ts'
 import type { Report, WorldView } from '../system.ts'
+import type { Drop } from './drops.ts'
 import type { GroupChanges } from './groupChanges.ts'
 
 /** A write that took effect or was acknowledged. Frozen: an update replaces the record. */
@@ -83,7 +84,8 @@ export interface ClientMemo {
    * The client's latest stale read and the replica that served it. Not recorded if the read was retried and the serving
    * replica is uncertain.
    */
-  stale: { readonly operation: number; readonly replica: string } | null
+  stale: { readonly operation: number; readonly replica: string; readonly cutOffFrom: NodeId | null } | null
+  drop: Drop | null
 }
 
 export type Side = 'reached' | 'cutOff'
@@ -191,6 +193,7 @@ export function freshClientMemo(): ClientMemo {
     ownFloor: 0,
     seenFloor: 0,
     stale: null,
+    drop: null,
     side: null,
   }
 }

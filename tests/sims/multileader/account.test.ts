@@ -18,3 +18,15 @@ test('a stale read and a lost write name the regions involved', async () => {
 test('a write to a crashed region never takes effect', async () => {
   expect(await explain('2000 crash n2; 2100 c2 write key=x value=7; 6000')).toContain('It never took effect')
 })
+
+test('a stale read names a cut that healed just after it', async () => {
+  const text = await explain(
+    '2000 cut n1,c1; 2500 c1 write key=x value=7; 3010 c2 read key=x; 3120 heal; 5000',
+  )
+  expect(text).toContain('n2 answered c2 before it had x=7 from n1, because the link between them was cut')
+})
+
+test('a request that was sent to a crashed region says so after the restart', async () => {
+  const text = await explain('2000 crash n2; 2050 c2 read key=x; 2120 restart n2; 5000')
+  expect(text).toContain('c2’s request to n2 was lost while n2 was down')
+})

@@ -14,7 +14,7 @@ test('a rejected write names the missing replica, and is not rolled back', async
 test('a request to a crashed coordinator is not called lost in the network', async () => {
   const session = open('quorum', { settings: { workloadEveryUs: 0 } })
   const text = await explained(play(session, '2000 crash n1; 2100 c1 read key=x; 2200 restart n1; 5000'))
-  expect(text).toContain('n1 is reachable now, but c1’s request or the reply was dropped earlier')
+  expect(text).toContain('c1’s request to n1 was lost while n1 was down')
 })
 
 test('a stale read names the replicas that had the write', async () => {

@@ -34,3 +34,9 @@ test('a late synchronous write names the replica that it waits for', async () =>
     'n1 waits for n2 to confirm the write, but n2 has crashed',
   )
 })
+
+test('a request that was sent to a crashed replica says so after the restart', async () => {
+  const session = open('replication', { settings: { workloadEveryUs: 0 } })
+  const text = await explained(play(session, '2000 crash n1; 2050 c1 read key=x; 2120 restart n1; 5000'))
+  expect(text).toContain('c1’s request to n1 was lost while n1 was down')
+})

@@ -74,7 +74,8 @@ function explainClientLink(scene: Scene, coordinator: Replica, client: string, m
   if (isMessageInFlight(view, client, id, (message) => isForCurrentRequest(message, memory)))
     return `${client}’s request is in flight to ${id}`
   if (isDisconnected(view, client, id)) return `${client} is cut off from ${id}, which it asked`
-  return explainSilence(view, client, id)
+  const drop = view.truth.clients.find((memo) => memo?.drop?.operation === memory.operation)?.drop
+  return drop?.text ?? explainSilence(view, client, id)
 }
 
 function explainQuorumWait(

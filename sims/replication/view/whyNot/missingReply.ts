@@ -94,5 +94,6 @@ function explainMissingReply(
     return [scene.chief?.id === server ? `${client} is cut off from the primary, ${server}` : cut]
   }
   if (index > 0) return explainPendingEntry(scene, { ...asked, memory: asked.memory }, index)
-  return [explainSilence(view, client, server)]
+  const drop = view.truth.clients.find((memo) => memo?.drop?.operation === memory.operation)?.drop
+  return [drop?.server === server ? drop.text : explainSilence(view, client, server)]
 }
