@@ -95,14 +95,16 @@ function describeDeath({ member }: { readonly member: NodeId }, node: NodeId, vi
 function describeRefresh(
   { from }: { readonly from: NodeId },
   client: NodeId,
-  { truth }: View,
+  view: View,
 ): AccountEvent | null {
-  const { instances, previous } = truth.clients[client]!
+  const { instances, previous } = view.truth.clients[client]!
   const dropped = previous.filter((id) => !instances.includes(id))
   const added = instances.filter((id) => !previous.includes(id))
   if (previous.length === 0 || dropped.length + added.length === 0) return null
   const change = dropped.length > 0 ? `stopped using ${listNodes(dropped)}` : `used ${listNodes(added)} again`
-  return { topic: change, subject: client, text: `refreshed its list from ${from} and ${change}` }
+  const isMistake = dropped.length > 0 && dropped.every((id) => haltedStatusOf(view, id) === null)
+  const reason = isMistake ? `, which ${from} wrongly listed as dead` : ''
+  return { topic: change, subject: client, text: `refreshed its list from ${from} and ${change}${reason}` }
 }
 
 /** Reports running members that stay listed as dead although no fault keeps the correction from spreading. */
@@ -130,14 +132,17 @@ function findLastingDeaths(view: View, running: readonly NodeId[]): readonly Con
     : []
 }
 
-/** Reports clients whose unexpired cache holds a crashed instance that their registry already lists as dead. */
+/**
+ * Reports clients whose unexpired cache holds a crashed instance that their registry already lists as dead, or lacks
+ * an instance that has rejoined.
+ */
 function findStaleCaches(view: View): readonly Condition[] {
   const members = nodesRunning(view.nodes, 'member')
   return nodesRunning(view.nodes, 'client').flatMap(({ id, memory }) => {
     if (memory?.fetchedUs == null || memory.fetchedUs + view.settings.cacheTtlUs - view.nowUs < NOTABLE_US)
       return []
     const listed = members.find((each) => each.id === memory.registry)?.memory?.members
-    return memory.instances
+    const stale = memory.instances
       .filter((each) => listed?.[each]?.status === 'dead' && haltedStatusOf(view, each) === 'down')
       .map(
         (each): Condition => ({
@@ -146,6 +151,21 @@ function findStaleCaches(view: View): readonly Condition[] {
           text: `${id} still [has|had] ${each} in its cached list, although ${each} was declared dead`,
         }),
       )
+    const missing = membersIn(view)
+      .filter(
+        (each) =>
+          listed?.[each]?.status === 'alive' &&
+          haltedStatusOf(view, each) === null &&
+          !memory.instances.includes(each),
+      )
+      .map(
+        (each): Condition => ({
+          topic: `uncached ${each}`,
+          tone: 'event',
+          text: `${id} [does|did] not use ${each} yet, because its cached list [has|had] not expired`,
+        }),
+      )
+    return [...stale, ...missing]
   })
 }
 

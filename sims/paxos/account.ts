@@ -7,6 +7,7 @@ import {
   canTalk,
   haltedStatusOf,
   listNodes,
+  majoritySize,
   type NodeId,
   nodesRunning,
   type Operation,
@@ -54,10 +55,14 @@ export const account: AccountWords<System> = {
       if (canTalk(view, node, owner) || view.broken?.sharesBallots) return null
       return { text: `${node} adopted ${key}=${value}, which ${owner} had proposed` }
     },
-    recovered(_, node, { nodes, truth }) {
+    recovered(_, node, { nodes, truth, broken }) {
       const { log } = nodesRunning(nodes, 'acceptor').find(({ id }) => id === node)!.disk
       const forgotten = truth.forgotten[node] ?? []
-      const text = forgotten.length > 0 ? describeLoss(log, forgotten) : describeRecovery(log)
+      const isSafe = !truth.hasLostState && !broken?.skipsFsync
+      const text =
+        forgotten.length === 0
+          ? describeRecovery(log)
+          : `${describeLoss(log, forgotten)}${isSafe ? ' (safe: an acceptor replies only after fsync)' : ''}`
       return { topic: text, subject: node, text, isMinor: forgotten.length === 0 }
     },
   },
@@ -116,7 +121,7 @@ function conditions(view: View): readonly Condition[] {
   const others = proposers.filter((id) => !able.includes(id))
   const reason =
     reached < acceptors.length
-      ? `${reached} of ${pluralize(acceptors.length, 'acceptor')} still [form|formed] a majority`
+      ? `${reached} of ${pluralize(acceptors.length, 'acceptor')} still ${reached === 1 ? '[forms|formed]' : '[form|formed]'} a ${reached < majoritySize(acceptors.length) ? 'quorum' : 'majority'}`
       : others.length > 0
         ? `${listNodes(able)} [can|could] propose without ${listNodes(others)}`
         : 'Every proposer [reaches|reached] every acceptor'

@@ -10,6 +10,7 @@ import {
   haltedStatusOf,
   isCut,
   listNodes,
+  majoritySize,
   type NodeId,
   nodesRunning,
   type Operation,
@@ -19,7 +20,7 @@ import {
   strandedClients,
   stuck,
 } from '../../src/kit/index.ts'
-import { describeStepDown } from './account/elections.ts'
+import { describeStepDown, findSplitVote } from './account/elections.ts'
 import { explainHarm, resolution } from './account/writes.ts'
 import { isBarred, isQuorum, majorityOf } from './protocol/configuration.ts'
 import { compactedIndex, entryAt, lastLogIndex } from './protocol/log.ts'
@@ -179,12 +180,25 @@ function conditions(view: View): readonly Condition[] {
     ...(old === undefined
       ? []
       : [{ topic: 'oldLeader', tone: 'event' as const, text: `${old.id} still believed it was the leader` }]),
+    ...findSplitVote(view),
     safe(
-      isWhole
+      isWhole && full.length === 0
         ? `The leader, ${hub}, [reaches|reached] every voter`
-        : `${reached} of ${pluralize(voters.length, 'node')} still [form|formed] a majority`,
+        : describeQuorum(
+            voters.filter((id) => reaches(hub)(id) && !full.includes(id)).length,
+            voters.length,
+            full,
+          ),
     ),
   ]
+}
+
+/** With the majority rule disabled, a quorum can be smaller than a majority. */
+function describeQuorum(count: number, total: number, full: readonly NodeId[]): string {
+  const verb = count === 1 ? '[forms|formed]' : '[form|formed]'
+  const quorum = count < majoritySize(total) ? 'a quorum' : 'a majority'
+  const without = full.length > 0 ? ` without ${listNodes(full)}` : ''
+  return `${count} of ${pluralize(total, 'node')} still ${verb} ${quorum}${without}`
 }
 
 /** True if the leader's heartbeats keep resetting the election timer of every node that could replace the leader. */

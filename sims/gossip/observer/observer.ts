@@ -45,7 +45,7 @@ export interface Truth {
   claims: Record<kit.NodeId, readonly Claim[]>
   falsePositives: kit.Incidents
   /** How the most recent false positives came about. */
-  falseAlarms: { readonly row: number; readonly text: string | null }[]
+  falseAlarms: { readonly row: number; readonly text: string }[]
   misrouted: kit.Incidents
   messages: number
   periods: number

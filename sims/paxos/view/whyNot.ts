@@ -48,7 +48,9 @@ function explainProposer(view: PictureView, id: kit.NodeId, client: kit.NodeId, 
   const quorum = quorumSize(acceptors.length, view.broken)
   const reachable = acceptors.filter((node) => obstacleBetween(view, id, node.id) === null).length
   if (reachable < quorum)
-    return obstacle(`${id} can reach ${reachable} of ${acceptors.length} acceptors, and needs ${quorum}`)
+    return obstacle(
+      `${id} needs ${quorum} of ${acceptors.length} acceptors, but ${describeMissing(view, id)}`,
+    )
   if (attempt === undefined) return explainRead(view, id, client, key, quorum)
   if (attempt.rejections > 0)
     return obstacle(
@@ -96,6 +98,23 @@ function isExchangeOver(view: PictureView, id: kit.NodeId, key: string): boolean
     ({ from, to, message }) => (from === id || to === id) && 'key' in message && message.key === key,
   )
   return !isBusy && !isInFlight
+}
+
+/** Names the acceptors that cannot answer the proposer, grouped by fault: "a1 is down and a2 is paused". */
+function describeMissing(view: PictureView, proposer: kit.NodeId): string {
+  const acceptors = kit.nodesRunning(view.nodes, 'acceptor').map(({ id }) => id)
+  const faultOf = (id: kit.NodeId): string | null => {
+    const halt = kit.haltText(view, id)
+    if (halt !== null) return halt === 'is paused' ? 'paused' : 'down'
+    if (kit.isCut(view, proposer, id)) return 'unreachable'
+    return kit.isCut(view, id, proposer) ? 'unable to reach it' : null
+  }
+  return [...new Set(acceptors.flatMap((id) => faultOf(id) ?? []))]
+    .map((fault) => {
+      const ids = acceptors.filter((id) => faultOf(id) === fault)
+      return `${kit.listNodes(ids)} ${ids.length === 1 ? 'is' : 'are'} ${fault}`
+    })
+    .join(' and ')
 }
 
 function obstacleBetween(view: PictureView, from: kit.NodeId, to: kit.NodeId): string | null {

@@ -1,8 +1,18 @@
-// Describes why a leader stepped down.
+// Describes why a leader stepped down, and why an election had no winner.
 
-import { type AccountEvent, type AccountView, isCut, type NodeId, pluralize } from '../../../src/kit/index.ts'
+import {
+  type AccountEvent,
+  type AccountView,
+  type Condition,
+  canTalk,
+  isCut,
+  listNodes,
+  type NodeId,
+  pluralize,
+} from '../../../src/kit/index.ts'
+import { majorityOf } from '../protocol/configuration.ts'
 import type { RaftSystem } from '../system.ts'
-import { serversIn } from '../view/members.ts'
+import { latestConfiguration, serversIn } from '../view/members.ts'
 
 type View = AccountView<RaftSystem>
 type Fields = RaftSystem['notes']['steppedDown']['fields']
@@ -24,7 +34,8 @@ function describeDisruption(term: number, node: NodeId, view: View): AccountEven
     ({ id, disk, memory }) => disk.currentTerm === term && disk.votedFor === id && !memory?.isSuccessor,
   )
   if (leaders[`t${ledTerm}`] !== node || candidates.length === 0) return null
-  const { id } = candidates[0]!
+  const termFrom = serversIn(view.nodes).find(({ id }) => id === node)!.memory?.termFrom
+  const { id } = candidates.find((each) => each.id === termFrom) ?? candidates[0]!
   if (isCut(view, node, id))
     return {
       topic: 'deafCandidate',
@@ -35,4 +46,24 @@ function describeDisruption(term: number, node: NodeId, view: View): AccountEven
   const cause =
     term > ledTerm + 1 ? `${id} had raised its term in failed elections, which` : `${id}’s higher term`
   return { topic: 'higherTerm', text: `${cause} forced ${node} to step down` }
+}
+
+/** Reports a term in which the votes are divided so that no candidate can still win. */
+export function findSplitVote(view: View): readonly Condition[] {
+  const servers = serversIn(view.nodes)
+  const { voters, outgoing } = latestConfiguration(servers)
+  const term = Math.max(...servers.map(({ disk }) => disk.currentTerm))
+  if (outgoing.length > 0 || view.truth.ledTerm >= term || view.broken?.votesTwice) return []
+  const votes = servers
+    .filter(({ id }) => voters.includes(id))
+    .map(({ id, disk }) => ({ id, votedFor: disk.currentTerm === term ? disk.votedFor : null }))
+  const candidates = votes.filter(({ id, votedFor }) => votedFor === id).map(({ id }) => id)
+  const canWin = (candidate: NodeId) =>
+    votes.filter(
+      ({ id, votedFor }) => votedFor === candidate || (votedFor === null && canTalk(view, candidate, id)),
+    ).length >= majorityOf(voters, view.broken ?? {})
+  const areRivals = candidates.length > 1 && candidates.every((id) => canTalk(view, candidates[0]!, id))
+  if (!areRivals || candidates.some(canWin)) return []
+  const text = `Split vote: ${listNodes(candidates)} were candidates in term ${term}, and none had a majority`
+  return [{ topic: 'splitVote', tone: 'event', text }]
 }

@@ -22,3 +22,12 @@ test('a split that outlasts the heal is reported', async () => {
   const text = await run('2000 cut n4,n5; 12000 heal; 14000', { syncEveryUs: 60_000_000 })
   expect(text).toContain('split from n1, n2 and n3, because only a full sync contacts a dead member')
 })
+
+test('a long cache is reported as the reason why a restarted instance is not used', async () => {
+  const text = await run('2000 crash n2; 13000 restart n2; 17000', { cacheTtlUs: 10_000_000 })
+  expect(text).toContain('not use n2 yet, because its cached list')
+})
+
+test('a client that drops a running instance names the member that misled it', async () => {
+  expect(await run('2000 cut n4; 8000')).toMatch(/stopped using n4, which n\d wrongly listed as dead/)
+})

@@ -23,3 +23,8 @@ test('a second chosen value names the acceptors that forgot the first', async ()
   )
   expect(text).toContain('a1 and a2 had accepted x=5 but lost that record in a crash')
 })
+
+test('a proposer without a majority names the missing acceptors and their faults', async () => {
+  const text = await run('2000 crash a1; 2100 pause a2; 2500 c1 write key=x value=5; 8000')
+  expect(text).toContain('needs 2 of 3 acceptors, but a1 is down and a2 is paused')
+})

@@ -164,7 +164,12 @@ test.each<[number, Intervention[], Settings, string]>([
   [65, [], {}, 'The reply from p1 is in flight'],
   [30, [crash('p', 25, 'p1')], {}, 'c1 asked p1, which has crashed'],
   [30, [crash('c', 25, 'c1')], {}, 'c1 crashed and no longer waits'],
-  [30, [cut('cut', 1, isolate('p1', ['a1', 'a2']))], {}, 'p1 can reach 1 of 3 acceptors, and needs 2'],
+  [
+    30,
+    [cut('cut', 1, isolate('p1', ['a1', 'a2']))],
+    {},
+    'p1 needs 2 of 3 acceptors, but a1 and a2 are unreachable',
+  ],
   [25, [], { stableLeader: true }, 'p1 has to become the leader first'],
   [
     50,

@@ -33,3 +33,8 @@ test('a stale read names the server that answered it', async () => {
 test('a server says what it lost with its disk', async () => {
   expect(await run('2000 wipe n3; 3000 restart n3; 5000')).toContain('n3 rejoined with an empty log')
 })
+
+test('a split vote is reported', async () => {
+  const text = await run('2000 crash n1; 2200 n2 timeout; 2200 n3 timeout; 5000')
+  expect(text).toContain('Split vote: n2 and n3 were candidates in term 2')
+})

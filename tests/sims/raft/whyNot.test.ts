@@ -251,7 +251,7 @@ describe('why has a client no answer', () => {
       80,
     )
     expect(answerTo(lost, ask).say).toBe(
-      'c1’s request to n1, or the answer, was dropped by an earlier crash or network fault',
+      'n1 is reachable now, but c1’s request or the reply was dropped earlier',
     )
   })
 
@@ -274,7 +274,7 @@ describe('why has a client no answer', () => {
     )
     const helpless = quiet({ servers: 3 }, plan(write(10)), 25)
     expect(answerTo(helpless, ask).say).toBe(
-      'No server is the leader, so each refuses c1’s request until one wins an election',
+      'No server is the leader, so c1’s request cannot be served until one wins an election',
     )
   })
 

@@ -9,6 +9,7 @@ import {
   isCut,
   isDisconnected,
   isMessageInFlight,
+  isSlow,
   type Message,
   noAnswerQuestions,
   nodeNamed,
@@ -122,7 +123,13 @@ function diagnoseRequest(scene: Scene, request: Request): Finding {
       `${id} ${server.memory?.role === 'leader' ? '' : 'is not the leader and '}refused, so ${client} waits before it retries`,
       '§8',
     )
-  if (isRefused) return makeFinding(`${id} refused, so ${client} has to look for the leader`, '§8')
+  if (isRefused)
+    return makeFinding(
+      server.memory?.role === 'leader'
+        ? `${id} refused, so ${client} has to retry`
+        : `${id} is not the leader and refused, so ${client} is still looking for the leader`,
+      '§8',
+    )
   if (isMessageInFlight(view, id, client, (message) => isReplyTo(message, memory)))
     return makeFinding(`${id}’s reply is in flight`)
   const halt = haltText(view, id)
@@ -167,7 +174,7 @@ function numberOf(message: Message): number {
 /**
  * Explains why the server has not yet replied to a client's write that it has appended. Null if there is no such write.
  */
-function writeAt(scene: Scene, server: Server, { client, memory }: Request): Finding | null {
+function writeAt(scene: Scene, server: Server, { memory }: Request): Finding | null {
   const isMine = (each: { readonly clientId: string; readonly sequenceNum: number }) =>
     each.clientId === (memory.session ?? memory.clientId) && each.sequenceNum === memory.sequenceNum
   const { id, disk } = server
@@ -179,7 +186,7 @@ function writeAt(scene: Scene, server: Server, { client, memory }: Request): Fin
   const other = scene.committed[index - 1]?.entry
   if (other !== undefined && !isSameEntry(entry, other))
     return makeFinding(
-      `${id} has the ${what} as entry ${index}, but the leader of term ${other.term} has replaced ${id} and committed another entry there`,
+      `${id} cannot commit the ${what}: the leader of term ${other.term} has replaced it and committed a different entry ${index}`,
       '§5.3',
     )
   if (other !== undefined && index > server.memory.commitIndex)
@@ -201,8 +208,10 @@ function writeAt(scene: Scene, server: Server, { client, memory }: Request): Fin
   const { matchIndex } = server.memory
   const shortfall = describeShortfall(scene, server, (each) => (matchIndex[each] ?? 0) >= index, true)
   if (shortfall !== null) return makeFinding(`${id} cannot commit the ${what} yet: ${shortfall}`, '§5.3, §8')
+  if (isSlow(scene.view, id) && copies.ids.length >= copies.needed)
+    return makeFinding(`${id} is slow and has not yet processed the acknowledgements for the ${what}`, '§5.3')
   return makeFinding(
-    `The ${what} is entry ${index} of ${id}, on ${copies.of} and not committed; ${neededText(copies)} to answer ${client}`,
+    `${id} has not committed the ${what} yet: entry ${index} is stored on ${copies.of}, and ${neededText(copies)}`,
     '§5.3, §8',
   )
 }

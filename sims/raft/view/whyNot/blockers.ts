@@ -52,7 +52,7 @@ export function explainRefusal(scene: Scene, server: Server, client: NodeId): st
   if (leader === null) {
     const { holds, of, needed } = limitingTally(talliesOf(scene, server, (each) => !haltText(view, each)))
     return holds
-      ? `No server is the leader, so each refuses ${client}’s request until one wins an election`
+      ? `No server is the leader, so ${client}’s request cannot be served until one wins an election`
       : `No leader can be elected with ${of} running; that takes ${needed} votes`
   }
   if (memory === null || memory.role === 'leader') return null
