@@ -62,6 +62,7 @@ export {
   mayStillArrive,
   slownessText,
 } from './explain/delivery.ts'
+export { type Drop, findDrop } from './explain/drops.ts'
 export {
   haltText,
   isCut,

@@ -1,12 +1,11 @@
 // Checks each reply that a client receives.
 
-import { isCut, type NodeId, type Operation, recordIncident } from '../../../src/kit/index.ts'
+import { findDrop, isCut, type NodeId, type Operation, recordIncident } from '../../../src/kit/index.ts'
 import { isConflict } from '../protocol/resolution.ts'
 import { formatTask } from '../protocol/text.ts'
 import { hasSeen, regionOf, type Vector, type Write } from '../protocol/writes.ts'
 import type { ClientView } from '../system.ts'
 import { debit } from './data.ts'
-import { findDrop } from './drops.ts'
 import { reportLoss, retain } from './lineage.ts'
 import { markWrong, type Scope } from './truth.ts'
 

@@ -2,11 +2,11 @@
 // region's logical clocks.
 
 import type * as kit from '../../../src/kit/index.ts'
+import type { Drop } from '../../../src/kit/index.ts'
 import { noIncidents } from '../../../src/kit/index.ts'
 import { OPENING_BALANCE, type Vector, type Write } from '../protocol/writes.ts'
 import type { Resolution } from '../settings.ts'
 import type { System } from '../system.ts'
-import type { Drop } from './drops.ts'
 
 export interface RegionRecord {
   readonly id: kit.NodeId

@@ -3,13 +3,13 @@
 // apply only to operations that were actually served by full quorums, regardless of the settings.
 
 import type { NodeId, Operation } from '../../../src/kit/index.ts'
+import { findDrop } from '../../../src/kit/index.ts'
 import type { Answer, ClientMemory, Task } from '../protocol/client.ts'
 import type { Level } from '../protocol/messages.ts'
 import { quorumSizesOf, versionsAt } from '../protocol/state.ts'
 import { type ConflictMode, covers, hasAll, type Version, valueText } from '../protocol/versions.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { checkLost } from './copies.ts'
-import { findDrop } from './drops.ts'
 import { expectReadRepair } from './liveness.ts'
 import { judgeRead } from './reads.ts'
 import { sideOf } from './sides.ts'

@@ -1,11 +1,10 @@
 // The observer's global state: when each write began and was acknowledged, what each read returned, and what each node
 // held after the last event. Staleness is determined from this state alone.
 
-import type { Incidents, NodeId, WrongOperation } from '../../../src/kit/index.ts'
+import type { Drop, Incidents, NodeId, WrongOperation } from '../../../src/kit/index.ts'
 import type { Data } from '../protocol/merkle.ts'
 import type { Hint } from '../protocol/state.ts'
 import { isSameWrite, type Version } from '../protocol/versions.ts'
-import type { Drop } from './drops.ts'
 import type { Side } from './sides.ts'
 
 /** A write whose new version the client has already sent out. Immutable. */

@@ -2,13 +2,18 @@
 // versions returned to any client, versions that its own client wrote, and versions that its own client read. Each key
 // is checked separately, which is sufficient for linearizability of reads and writes.
 
-import { allowedBecause, isDisconnected, markWrong, type Operation } from '../../../src/kit/index.ts'
+import {
+  allowedBecause,
+  findDrop,
+  isDisconnected,
+  markWrong,
+  type Operation,
+} from '../../../src/kit/index.ts'
 import { whyNotDurable, whyNotFresh, whyNotOneHistory } from '../guaranteeLimits.ts'
 import type { ClientMemory } from '../protocol/client.ts'
 import { idOf } from '../protocol/log.ts'
 import { appendItem, displayValue } from '../protocol/machine.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { findDrop } from './drops.ts'
 import { markDropped } from './durability.ts'
 import { markWriteLost } from './logChecks.ts'
 import {

@@ -2,13 +2,12 @@
 // writes clients have seen, and the current primary. The observer uses it to measure how stale each reply is, in
 // versions and in time.
 
-import type { CrashRecord, EventRef, Json, NodeId, WrongOperation } from '../../../src/kit/index.ts'
+import type { CrashRecord, Drop, EventRef, Json, NodeId, WrongOperation } from '../../../src/kit/index.ts'
 import type { Entry } from '../protocol/log.ts'
 import { displayValue } from '../protocol/machine.ts'
 import type { Level } from '../protocol/messages.ts'
 import type { ReplicationSettings } from '../settings.ts'
 import type { Report, WorldView } from '../system.ts'
-import type { Drop } from './drops.ts'
 import type { GroupChanges } from './groupChanges.ts'
 
 /** A write that took effect or was acknowledged. Frozen: an update replaces the record. */

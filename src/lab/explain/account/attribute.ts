@@ -4,8 +4,8 @@
 import { type CausalRun, chainOf } from '../../run/timeline/causes.ts'
 import { type Action, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
-import { type Finding, requestHarmOf } from './findings.ts'
-import { noteTopic, TICK_US } from './replay.ts'
+import { type Finding, requestHarmOf, TICK_US } from './findings.ts'
+import { noteTopic } from './replay.ts'
 
 /** At most this many events at the head of a chain are tested with a rerun. */
 const MAX_TESTED = 3

@@ -6,6 +6,12 @@ import type { Operation } from '../../../kit/engineTypes.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
 import type { Consequence } from './picture.ts'
 
+/**
+ * The interval at which the system is checked for conditions that block or allow progress. The check also runs after
+ * every intervention.
+ */
+export const TICK_US = 250_000
+
 export interface Finding extends EventRef, AccountEvent {
   readonly topic: string
   readonly tone: Consequence['tone']

@@ -56,9 +56,10 @@ function forgetRecovery({ isAfterRecovery: _, ...finding }: Finding): Finding {
   return finding
 }
 
-/** Counts the other faults in force. A time before the blamed action says least about it. */
+/** Counts the other faults in force. A time outside the blamed fault says least about it. */
 function rateObscurity(blamed: Action | undefined, actions: readonly Action[], us: number): number {
-  if (blamed !== undefined && us < blamed.atUs) return actions.length
+  const hasEnded = blamed !== undefined && blamed.atUs < blamed.untilUs && blamed.untilUs <= us
+  if (hasEnded || us < (blamed?.atUs ?? 0)) return actions.length
   return actions.filter((each) => each !== blamed && each.atUs <= us && us < each.untilUs).length
 }
 

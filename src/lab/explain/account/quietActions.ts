@@ -26,7 +26,13 @@ export function describeQuiet(
   const part = findPart(subject, action, harms, isSilent)
   if (part !== undefined) return [part]
   const tick = subject.blame.log.tickAt(action.atUs + SETTLE_US)
-  if (!isSilent || tick === undefined || action.atUs + SETTLE_US > lastUs) return []
+  if (
+    !isSilent ||
+    lines.some(({ tone }) => tone === 'harm') ||
+    tick === undefined ||
+    action.atUs + SETTLE_US > lastUs
+  )
+    return []
   const text = `No ${isRepair(action) ? 'change for' : 'harm to'} clients was traced to this`
   return [{ text, tone: 'event', topic: 'verdict', isState: true, row: tick.row, atUs: tick.atUs }]
 }

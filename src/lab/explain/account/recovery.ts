@@ -7,10 +7,17 @@ import { type Action, isRandomFault } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Horizon, Ranked } from './consequences.ts'
 import type { Episode } from './episodes.ts'
-import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, type Success } from './findings.ts'
+import {
+  type Finding,
+  type FindingLog,
+  isSafetyHarm,
+  requestHarmOf,
+  type Success,
+  TICK_US,
+} from './findings.ts'
 import { listOutages } from './outages.ts'
 import type { Consequence } from './picture.ts'
-import { SECOND_US, TICK_US } from './replay.ts'
+import { SECOND_US } from './replay.ts'
 
 export const RECOVERY = 'recovery'
 /** A gap between two successful requests counts as a complete outage if it lasts at least this long. */

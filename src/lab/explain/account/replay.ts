@@ -12,16 +12,11 @@ import type { Intervention, Scalar } from '../../../kit/engineTypes.ts'
 import { nameFields } from '../../../kit/system/notes.ts'
 import { fill } from '../../../kit/system/words.ts'
 import { MAX_ROWS } from '../../run/timeline/timeline.ts'
-import { type FindingLog, type Occurrence, VIOLATION } from './findings.ts'
+import { type FindingLog, type Occurrence, TICK_US, VIOLATION } from './findings.ts'
 import { HarmAudit } from './harmAudit.ts'
 import { RequestWatch, type System } from './requestWatch.ts'
 
 export const SECOND_US = 1_000_000
-/**
- * The interval at which the system is checked for conditions that block or allow progress. The check also runs after
- * every intervention.
- */
-export const TICK_US = 250_000
 /** A request that has been pending this long may still fail, so it is too early to report that there was no impact. */
 const LONG_WAIT_US = 500_000
 /** The note codes that a client records when it cannot execute a command immediately. */

@@ -9,6 +9,7 @@ import type { Reruns } from './reruns.ts'
 
 /** Each tested fault costs one short rerun per harmed request. */
 const MAX_TESTED = 4
+const COMMAND_EFFECT_US = 1_000_000
 /** Requests are tested only this soon after a fault. In a longer outage, they keep the cause that `Oracle` finds. */
 const MAX_AGE_US = 20_000_000
 
@@ -25,12 +26,17 @@ export function findRequestCause(
   const { wait, seenUs } = finding
   if (wait === undefined || seenUs - (suspects.at(-1)?.atUs ?? 0) > MAX_AGE_US) return blamed
   const { request } = wait
-  const active = suspects.filter((each) => !isRepair(each) && each.untilUs >= request.invokedUs)
+  const active = suspects.filter((each) => !isRepair(each) && mayAffect(each, request))
   if (active.every((each) => each === blamed)) return blamed
   const untilUs = seenUs + TOLERANCE_US
   const isSavedWithout = (fault: Action) =>
     isUnharmed(reruns.runWithoutFrom(fault, request.invokedUs, untilUs), request, finding, untilUs)
   return active.slice(-MAX_TESTED).findLast(isSavedWithout) ?? blamed
+}
+
+/** A command, such as a promotion, has no end, so it is assumed to act for `COMMAND_EFFECT_US`. */
+function mayAffect({ atUs, untilUs }: Action, { invokedUs }: Request): boolean {
+  return (untilUs === atUs ? atUs + COMMAND_EFFECT_US : untilUs) >= invokedUs
 }
 
 /** True if the request was answered in this log without a harm of the finding's kind. */

@@ -7,7 +7,7 @@ import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
 import { requestStatus } from '../../../kit/outcome/requests.ts'
 import { STALL_MARGIN_US } from '../../../kit/outcome/stalls.ts'
 import type { Sim, WhyNot } from '../../../kit/system/sim.ts'
-import type { FindingLog, RequestHarm } from './findings.ts'
+import { type FindingLog, type RequestHarm, TICK_US } from './findings.ts'
 import { explainDelays, sampleDelays } from './mechanism.ts'
 import type { Consequence } from './picture.ts'
 import { describeInterrupted, describeReply, describeResolution, nameRequest } from './replyText.ts'
@@ -123,8 +123,10 @@ export class RequestWatch {
   /** For each request that has been pending for at least `NOTABLE_WAIT_US`, records why it has no reply yet. */
   private sampleDelays(seenUs: number): void {
     const { system, world, log } = this
+    // With a short timeout, every request must be sampled at least once before its client gives up.
+    const notableUs = Math.min(NOTABLE_WAIT_US, clientTimeoutUs(world.settings) - TICK_US)
     const ids = this.pending
-      .filter(({ operation }) => seenUs - operation.invokedUs >= NOTABLE_WAIT_US)
+      .filter(({ operation }) => seenUs - operation.invokedUs >= notableUs)
       .map(({ operation }) => operation.id)
       .filter((id) => (log.delays.get(id)?.length ?? 0) < MAX_SAMPLES)
     if (ids.length === 0 || system.isSampled) return

@@ -101,7 +101,8 @@ export class Reruns {
 
   /** Reruns without a fault from `us` on. If it began earlier, it is healed just before then. */
   runWithoutFrom(fault: Action, us: number, untilUs: number): FindingLog {
-    if (fault.atUs > us) return this.runEdited({ removed: [fault] }, 'events', untilUs)
+    if (fault.atUs > us || fault.untilUs === fault.atUs)
+      return this.runEdited({ removed: [fault] }, 'events', untilUs)
     const { spec, starts } = this.subject!
     const heals = healsOf(fault, Math.max(fault.atUs + 1, us - 1))
     const fromUs = secondBefore(us - 1)

@@ -1,13 +1,10 @@
 // Remembers which fault dropped a client's request, because the fault may end before the client stops waiting.
 
-import {
-  haltedStatusOf,
-  isDisconnected,
-  isLossy,
-  type NodeId,
-  slownessText,
-  type WorldView,
-} from '../../../src/kit/index.ts'
+import type { WorldView } from '../../engine/observer.ts'
+import type { NodeId } from '../../engine/process.ts'
+import { haltedStatusOf } from '../account/reachability.ts'
+import { isLossy, slownessText } from './delivery.ts'
+import { isDisconnected } from './obstacles.ts'
 
 export interface Drop {
   readonly operation: number
