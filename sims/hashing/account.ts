@@ -131,6 +131,14 @@ function describeMove(view: View): AccountEvent | null {
     ...new Set(moved.map((key) => ownersOf(each, key)[0]!)),
   ])
   const topic = `moved ${listMembers(layout)} ${layout.scheme} ${moved.length}`
+  const [target] = targets!
+  const isNew = targets!.length === 1 && !isMember(before, target!)
+  const replicas = isNew || copiesIn(layout) === 1 ? null : describeNewReplicas(before, layout)
+  if (replicas !== null)
+    return {
+      topic,
+      text: `${replicas}, and ${moved.length === 0 ? 'none' : formatThousands(moved.length)} changed primary`,
+    }
   if (moved.length === 0) {
     // If a layout change reverses an unfinished rebalancing, there is no net movement, although keys changed owner in
     // between.
@@ -140,15 +148,23 @@ function describeMove(view: View): AccountEvent | null {
         : 'No key changed its owner'
     return { topic, text }
   }
-  const [target] = targets!
   const where = targets!.length === 1 ? ` to ${target}` : sources!.length === 1 ? ` off ${sources![0]}` : ''
-  const isNew = targets!.length === 1 && !isMember(before, target!)
   const copies = isNew ? keys.filter((key) => ownersOf(layout, key).indexOf(target!) > 0).length : 0
   const also = copies > 0 ? `, which also replicates ${formatThousands(copies)} more` : ''
   return {
     topic,
     text: `${formatThousands(moved.length)} of ${pluralize(keys.length, 'key')} ${where === '' ? 'changed owner' : `moved${where}`}${also}`,
   }
+}
+
+function describeNewReplicas(before: Layout, after: Layout): string | null {
+  const keys = keysOf(after)
+  const gains = keys
+    .map((key) => ownersOf(after, key).filter((id) => !ownersOf(before, key).includes(id)))
+    .filter((ids) => ids.length > 0)
+  if (gains.length === 0) return null
+  const nodes = listNodes([...new Set(gains.flat())].sort())
+  return `${nodes} took on replicas of ${formatThousands(gains.length)} of ${pluralize(keys.length, 'key')}`
 }
 
 function listMembers({ members }: Layout): string {
@@ -158,7 +174,10 @@ function listMembers({ members }: Layout): string {
 function conditions(view: View): readonly Condition[] {
   const directory = nodesRunning(view.nodes, 'directory')[0]!
   const map = directory.disk.view
-  if (map === null || view.faults.length === 0) return []
+  if (view.faults.length === 0) return []
+  // A directory whose disk was wiped has no cluster map, but the clients still have theirs.
+  if (map === null)
+    return view.truth.layout === null ? [] : checkDirectory(view, directory.id, view.truth.layout)
   if (map.was !== null) {
     // With one replica per key, rebalancing cannot finish unless the previous owners are reachable too.
     const members = [...map.now.members, ...(copiesIn(map.was) === 1 ? map.was.members : [])]
@@ -179,12 +198,16 @@ function conditions(view: View): readonly Condition[] {
           ),
         ]
   const found = cacheKeyConditions(view, map.now, () => checkKeys(view, map.now))
-  if (found.length > 0 || haltedStatusOf(view, directory.id) === null) return found
-  return map.now.scheme === 'directory'
+  return found.length > 0 ? found : checkDirectory(view, directory.id, map.now)
+}
+
+function checkDirectory(view: View, directory: NodeId, { scheme }: Layout): readonly Condition[] {
+  if (haltedStatusOf(view, directory) === null) return []
+  return scheme === 'directory'
     ? [
         stuck(
           'directory',
-          `Clients [cannot|could not] look up keys: the directory [is|was] ${unavailabilityReason(view, directory.id)}`,
+          `Clients [cannot|could not] look up keys: the directory [is|was] ${unavailabilityReason(view, directory)}`,
         ),
       ]
     : [safe('Clients routed requests by their own copy of the cluster map')]

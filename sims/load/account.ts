@@ -44,7 +44,7 @@ export const account: AccountWords<LoadSystem> = {
       text: `The request failed after ${milliseconds(failure.waitUs)} ms: ${explainFailure(view, node, failure)}`,
     }),
     timedOut: ({ server }, node, view) =>
-      isAtFault(view, node, server)
+      isAtFault(view, node, server) && !isCutOffAlone(view, node, server)
         ? { subject: server, text: 'did not answer in time', isMinor: true }
         : null,
     again: (_, node) => ({ subject: node, text: 'retried requests', isMinor: true }),
@@ -54,10 +54,10 @@ export const account: AccountWords<LoadSystem> = {
       text: REJECTIONS[why] ?? 'rejected requests',
     }),
     expired: (_, node) => ({ subject: node, text: 'dropped requests that were past their deadline' }),
-    bypasses: ({ box }) => ({
-      topic: `bypasses ${box}`,
-      text: `Requests bypassed ${box} and went to the origin`,
-    }),
+    bypasses: ({ box }, node, view) =>
+      view.nodes.some((cache) => boxPlan(cache).box === box && isCutOffAlone(view, node, cache.id))
+        ? { topic: `cut off from ${box}`, subject: node, text: `bypassed ${box} and called the origin` }
+        : { topic: `bypasses ${box}`, text: `Requests bypassed ${box} and went to the origin` },
     noBudget: (_, node) => ({ subject: node, text: 'ran out of retry budget' }),
     uncounted: (_, node) => ({
       subject: node,
@@ -72,7 +72,14 @@ export const account: AccountWords<LoadSystem> = {
             text: `${state === 'open' ? 'opened' : 'closed'} the circuit breaker for ${box}`,
           },
     ejected: ({ server }, node) => ({ topic: `ejected ${server}`, subject: node, text: `ejected ${server}` }),
-    takenOut: ({ server }) => ({ subject: server, text: 'failed health checks and left the rotation' }),
+    takenOut: ({ server }, node, view) =>
+      isCutOffAlone(view, node, server)
+        ? {
+            topic: `unreachable ${server}`,
+            subject: node,
+            text: `could not reach ${server} and stopped routing to it`,
+          }
+        : { subject: server, text: 'failed health checks and left the rotation' },
     takenBack: ({ server }) => ({ subject: server, text: 'passed health checks and rejoined the rotation' }),
     visibleAgain: (_, node) => ({ subject: node, text: 'requeued jobs after their visibility timeout' }),
     sessionOver: ({ worker, box }) => ({ subject: worker, text: `dropped out of the consumer group ${box}` }),
@@ -148,6 +155,13 @@ function isAtFault(view: View, caller: string, server: string): boolean {
   )
 }
 
+/** True if `caller` cannot reach `server` but one of its peers can, so the server itself has not failed. */
+function isCutOffAlone(view: View, caller: string, server: string): boolean {
+  if (canTalk(view, caller, server)) return false
+  const { box } = boxPlan(view.nodes.find(({ id }) => id === caller)!)
+  return view.nodes.some((peer) => boxPlan(peer).box === box && canTalk(view, peer.id, server))
+}
+
 /** Reports that a caller routes to unhealthy servers again, because too few healthy ones remain. */
 function findPanic(node: NodeView): readonly Condition[] {
   return (node.memory?.calls ?? []).flatMap(({ box, servers, usable }) => {
@@ -175,7 +189,17 @@ function findQueue(node: NodeView): readonly Condition[] {
       ? node.memory?.cells.waiting
       : isServer(node) && node.memory && lengthOf(node.memory.queue)
   if (!waiting || waiting < LONG_QUEUE) return []
-  const { box } = boxPlan(node)
+  const { box, hangs } = boxPlan(node)
+  if (hangs)
+    return [
+      {
+        topic: `hung ${box}`,
+        tone: 'event',
+        subject: node.id,
+        text: 'queued requests without serving them',
+        node: node.id,
+      },
+    ]
   const text = isQueue(node) ? 'built up a backlog' : 'built up a queue of requests'
   return [{ topic: `queue ${box}`, tone: 'event', subject: node.id, text, node: node.id }]
 }

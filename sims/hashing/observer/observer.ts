@@ -46,6 +46,7 @@ export const observer: Observer = {
     ideal: 0,
     totalMoved: 0,
     firstKeyLoss: null,
+    lossyUs: 0,
     everLost: {},
     everMember: {},
     rejoinUs: {},
@@ -55,6 +56,8 @@ export const observer: Observer = {
 
   after(truth, world, node, report) {
     const view = world.nodes[node]!
+    const isLossy = world.faults.some(({ command }) => LOSSY_FAULTS.has(command.kind))
+    truth.lossyUs = isLossy ? world.nowUs : world.disturbedUs
     if (world.settings.meanwhile === 'miss') truth.missUs = world.nowUs
     if (view.process === 'store' || view.process === 'cache') watchTally(truth, node, view.memory)
     if (view.process === 'directory') watchDepartures(truth, world, view.disk.view)
@@ -75,6 +78,8 @@ function watchTally({ tallies, past }: Truth, node: number, memory: Partial<Tall
     own[what] = memory?.[what] ?? 0
   }
 }
+
+const LOSSY_FAULTS: ReadonlySet<string> = new Set(['crash', 'pause', 'cut', 'loss', 'hold'])
 
 const COUNTED = ['takenBytes', 'forwarded', 'hits', 'reads'] as const
 

@@ -98,6 +98,8 @@ export interface Truth {
   /** Keys that changed owner, summed over all changes. */
   totalMoved: number
   firstKeyLoss: EventRef | null
+  /** The last time at which a fault may have lost a message or a request. */
+  lossyUs: number
   /** Keys that lost all their replicas at some point, even if a client has rewritten them since. */
   everLost: Record<string, true>
   /** Nodes that have been in any cluster map. */

@@ -11,12 +11,13 @@ import {
   type NodeId,
   noAnswerQuestions,
   nodeNamed,
+  nodesRunning,
   type Operation,
   timeUntilTimerText,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
 import type { ClientMemory, Task } from '../protocol/clientState.ts'
-import { allOwners, isMember, ownersOf, quorumSizeOf, type View } from '../protocol/layout.ts'
+import { allOwners, copiesIn, isMember, ownersOf, quorumSizeOf, type View } from '../protocol/layout.ts'
 import type { StoreMessage } from '../protocol/messages.ts'
 import { targetOf } from '../protocol/routing.ts'
 import { maxSilentSources } from '../protocol/transfer.ts'
@@ -51,6 +52,7 @@ function noAnswer(view: PictureView, { id, client }: Operation): Answer {
     ...nodeFacts(view, memory, task),
     ...retryFact(view, client, task),
   ]
+  if (facts.every(({ holds }) => holds)) facts.unshift(...deadlineFacts(view, client, task))
   const blocked = facts.find(({ holds }) => !holds)
   const say = blocked?.text ?? explainTransit(view, client, task)
   return { say, facts, rule: task.step === 'scan' ? 'a query waits for its slowest shard' : 'r + w > n' }
@@ -77,12 +79,17 @@ function routeFacts(view: PictureView, client: NodeId, memory: ClientMemory, tas
     const from = canTalk(view, client, target) ? target : client
     const absent = owners.filter((id) => !canTalk(view, from, id))
     if (owners.length - absent.length >= needed || (owners.length === 1 && was === null)) continue
-    const states = absent.map((id) => `${id} ${haltText(view, id) ?? `is cut off from ${from}`}`)
+    const unreachable = absent.filter((id) => haltText(view, id) === null)
+    const states = absent.filter((id) => !unreachable.includes(id)).map((id) => `${id} ${haltText(view, id)}`)
+    if (unreachable.length > 0)
+      states.push(
+        `${from === client ? from : `the coordinator, ${from},`} is cut off from ${joinWithAnd(unreachable)}`,
+      )
     const kind = was === null ? '' : layout === now ? 'new ' : 'old '
     const quorum =
       owners.length === 1 ? `its ${kind}owner` : `${needed} of its ${owners.length} ${kind}replicas`
     return blocked(
-      `${was === null ? '' : 'During rebalancing, '}${key} needs ${quorum}, but ${joinWithAnd(states)}`,
+      `${key} needs ${quorum}${was === null ? '' : ' during rebalancing'}, but ${joinWithAnd(states)}`,
     )
   }
   const isHeld = nodeNamed(view, target, 'store').memory?.waiting.some(
@@ -102,15 +109,51 @@ function databaseFacts(view: PictureView, cache: NodeId): readonly Fact[] {
   ]
 }
 
+/** Explains an attempt that its coordinator dropped, because the replicas' replies came after its deadline. */
+function deadlineFacts(view: PictureView, client: NodeId, task: Task): readonly Fact[] {
+  const latest = viewIn(view)
+  const timer = nodeNamed(view, client, 'client').timers.retry
+  if (latest === null || timer === undefined || !isAbandoned(view, task)) return []
+  const { now, was } = latest
+  const needed = quorumSizeOf(task.step === 'put' ? now.writes : now.reads, copiesIn(now))
+  const mayBeLost = view.truth.lossyUs >= timer.setUs || view.settings.lossProbability > 0
+  if (mayBeLost || (needed === 1 && was === null)) return []
+  const cause = view.faults.some(({ command }) => command.kind === 'latency')
+    ? 'The network is slow, so the'
+    : 'The'
+  const text = `${cause} coordinator timed out before a quorum of replicas replied, and ${client} waits for its own timeout`
+  return [{ holds: false, text }]
+}
+
+/** True if no message of a single-key request is in flight, and no store is working on the request. */
+function isAbandoned(view: PictureView, { step, names }: Task): boolean {
+  const stores = nodesRunning(view.nodes, 'store')
+  if (step === 'scan' || names.length !== 1 || stores.length === 0) return false
+  // A reply that waits for a slow fsync is not in flight yet.
+  if (view.faults.some(({ command }) => command.kind === 'slowDisk')) return false
+  if (view.inFlight.some(({ message }) => isAbout(message, names[0]!))) return false
+  return stores
+    .flatMap(({ memory }) => [
+      ...(memory?.ops ?? []).map(({ request }) => request),
+      ...[...(memory?.waiting ?? []), ...(memory?.parked ?? [])].map(({ message }) => message),
+    ])
+    .every((request) => !isAbout(request, names[0]!))
+}
+
 /** Explains a wait during which every node that the request needs is up and reachable. */
-function explainTransit(view: PictureView, client: NodeId, { f, names, attempts }: Task): string {
+function explainTransit(view: PictureView, client: NodeId, task: Task): string {
+  const { f, names, attempts } = task
   const isMoving = view.inFlight.some(
     ({ message }) => isAbout(message, names[0] ?? '') || message.type === 'Scan',
   )
   const has = (kind: string) => view.faults.some(({ command }) => command.kind === kind)
   if ((!isMoving || attempts > 0) && (has('loss') || view.settings.lossProbability > 0))
     return `The network dropped a message of this request, which costs ${client} a whole timeout`
-  if (!isMoving || !has('latency')) return 'Its request or the answer is on the way'
+  if (isAbandoned(view, task)) return `The last attempt got no reply, so ${client} waits for its timeout`
+  if (!isMoving || !has('latency'))
+    return attempts > 0
+      ? `An earlier attempt timed out, and ${client} is retrying`
+      : 'The request or its reply is in flight'
   return `The network is slow${f === 'write' ? ', and a write needs two round trips: one for the version and one for the value' : ''}`
 }
 

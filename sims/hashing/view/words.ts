@@ -182,7 +182,7 @@ const timers: Words['timers'] = {
   view: '{node} has no pending membership change',
   retry: '{node} already has its answer',
   pull: '{node} tells the directory again that it has all its keys',
-  ops: 'All replicas have answered, so {node} needs no hint',
+  ops: '{node}’s deadline for replica replies passes',
   hints: '{node} has no hints to deliver',
 }
 

@@ -130,7 +130,7 @@ function heldAnswer(view: PictureView, server: NodeId, id: NodeId, again: readon
     }
   const say =
     closedFor === 'restart'
-      ? `${server} was down and has forgotten the holder, so it waits for a whole TTL`
+      ? `${server} lost track of the holder in a crash, so it waits one TTL before granting the lock`
       : `The last holder never released it, so ${server} waits before it grants the lock again`
   return {
     say,
@@ -152,7 +152,11 @@ function explainHolder(
   const fileHalt = haltText(view, file) ?? (isDisconnected(view, worker, file) ? 'it cannot reach' : null)
   if (fileHalt !== null) return `, and ${worker} waits for ${file}, which ${fileHalt}`
   const isReleased = view.truth.grants.findLast((grant) => grant.token === token)?.isLetGo
-  return isReleased ? `, and its release has not reached ${server}` : ''
+  if (isReleased) return `, and its release has not reached ${server}`
+  if (view.faults.some(({ command }) => command.kind === 'slowDisk' && command.node === file))
+    return `, and ${file}’s disk is slow`
+  const isSlow = view.faults.some(({ command }) => command.kind === 'latency' && command.links === 'all')
+  return isSlow ? ', and the slow network lengthens every job' : ''
 }
 
 /** Says why an exchange between two running, connected nodes takes long, as a suffix that may be empty. */
@@ -172,13 +176,16 @@ function explainDelay(view: PictureView, from: NodeId, to: NodeId): string {
 function clientAnswer(view: PictureView, client: NodeId): Answer {
   const id = workerOf(view.nodes, client)
   const halt = haltText(view, id)
-  if (halt !== null) return singleFactAnswer(`${id}, which it has asked, ${halt}`)
+  if (halt !== null) return singleFactAnswer(`${client}’s worker, ${id}, ${halt}`)
   const memory = nodeNamed(view, id, 'worker').memory!
   if (isDisconnected(view, client, id)) return singleFactAnswer(`${client} is cut off from ${id}`)
   if (memory.job?.client !== client) {
     if (memory.queue.some((job) => job.client === client))
       return singleFactAnswer(`${id} has another job to do first`, true)
-    return singleFactAnswer(`The request or its response is in flight or was lost`, true)
+    return singleFactAnswer(
+      `The request or its response is in flight or was lost${explainDelay(view, client, id)}`,
+      true,
+    )
   }
   if (memory.phase === 'asks') return lockAnswer(view, id)
   const file = idOf(view, 'storage')

@@ -8,7 +8,15 @@ import { isReplicated, isServer } from '../parts/roles.ts'
 import type { Call } from '../protocol/call/callState.ts'
 import type { NodeView } from '../system.ts'
 import { REASONS } from '../view/words.ts'
-import { countQueued, explainBacklog, explainShard, explainTimeout, LONG_QUEUE, type View } from './waits.ts'
+import {
+  countQueued,
+  explainBacklog,
+  explainShard,
+  explainTimeout,
+  LONG_QUEUE,
+  OVERLOAD,
+  type View,
+} from './waits.ts'
 
 interface Failure {
   readonly request: number
@@ -83,6 +91,12 @@ function explainFull(view: View, servers: readonly NodeView[]): string | null {
   const [first] = full
   if (first === undefined) return null
   const reason = explainBacklog(view, first)
+  // The queues of an overloaded service fill one after another. One sentence covers them all, so it is not repeated.
+  const { box } = boxPlan(first)
+  const isPool =
+    first.process === 'service' && view.nodes.some((node) => node !== first && boxPlan(node).box === box)
+  if (isPool && full.every((node) => boxPlan(node).box === box && explainBacklog(view, node) === OVERLOAD))
+    return `${box} was overloaded, and its servers rejected the requests that did not fit in their queues`
   if (full.length === 1) return `${first.id}’s queue was full, because ${reason}`
   const ids = listNodes(full.map(({ id }) => id))
   const hung = full.filter((node) => boxPlan(node).hangs).map(({ id }) => id)

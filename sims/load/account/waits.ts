@@ -12,6 +12,7 @@ export type View = AccountView<LoadSystem>
 
 /** A queue is reported once it reaches this length. Shorter queues are normal in a healthy system. */
 export const LONG_QUEUE = 10
+export const OVERLOAD = 'requests arrived faster than it could serve them'
 /** A cache counts as cold for this long after a restart. */
 const COLD_US = 3_000_000
 /** A request that times out is among the oldest open calls, so the search for it stops early. */
@@ -134,7 +135,7 @@ export function explainBacklog(view: View, node: NodeView): string {
   const isPoolFull = isServer(node) && threads > 0 && activeJobCount(node.memory!.jobs) >= threads
   const awaited = isPoolFull && node.memory!.workers.idle.length > 0 ? listHops(view, node)[0] : undefined
   if (awaited !== undefined) return `its threads were tied up in calls to ${awaited.server.id}`
-  return explainMisses(view, node) ?? 'requests arrived faster than it could serve them'
+  return explainMisses(view, node) ?? OVERLOAD
 }
 
 function explainMisses(view: View, store: NodeView): string | null {

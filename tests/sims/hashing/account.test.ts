@@ -27,3 +27,19 @@ test('a member can be removed after its disk was wiped', () => {
   const session = play(open('hashing/sandbox'), '2000 wipe B; 2100')
   expect(session.menu('B').map(({ id }) => id)).toContain('remove')
 })
+
+test('a rebalance with replicas counts the new replicas as well as the primaries', async () => {
+  expect(await tell('2000 B leave; 4000', { settings: { copies: 2 } })).toMatch(
+    /A and C took on replicas of \d+ of 12 keys, and \d+ changed primary/,
+  )
+})
+
+test('a coordinator that times out on a slow network is the reason for a wait', async () => {
+  expect(await tell('2000 lag A,B 70; 2001 lag A,C 70; 8000', { settings: { copies: 3 } })).toContain(
+    'the coordinator timed out before a quorum of replicas replied',
+  )
+})
+
+test('clients keep routing when the directory loses its disk', async () => {
+  expect(await tell('2000 wipe dir; 4000')).toContain('routed requests by their own copy')
+})

@@ -49,7 +49,7 @@ describe('why has a client no answer', () => {
   })
 
   test('nothing is wrong, and it is under way', async () => {
-    expect(await after(101, [100, read('post:007')])).toBe('Its request or the answer is on the way')
+    expect(await after(101, [100, read('post:007')])).toBe('The request or its reply is in flight')
   })
 
   test('of three copies two must say, and one is left', async () => {

@@ -31,7 +31,7 @@ test('a lock that is not given', () => {
     'lock has crashed, and only it can grant the lock',
   )
   expect(said('server-restarts', 200)[LOCK]).toBe(
-    'lock was down and has forgotten the holder, so it waits for a whole TTL',
+    'lock lost track of the holder in a crash, so it waits one TTL before granting the lock',
   )
   expect(said('two-holders', 500, { settings: { lockDelayUs: 300_000 } })[LOCK]).toBe(
     'The last holder never released it, so lock waits before it grants the lock again',
@@ -57,9 +57,7 @@ test('a write that was refused', () => {
 
 test('a client that has no answer', () => {
   const c2 = 'Why hasn’t c2 received a reply?'
-  expect(said('two-holders', 300)['Why hasn’t c1 received a reply?']).toBe(
-    'w1, which it has asked, is paused',
-  )
+  expect(said('two-holders', 300)['Why hasn’t c1 received a reply?']).toBe('c1’s worker, w1, is paused')
   expect(said('two-holders', 300)[c2]).toBe('The lock is held by w1, with token 33, and w1 is paused')
   expect(said('two-holders', 205)[c2]).toBe('The request or its response is in flight or was lost')
   expect(said('two-holders', 550)[c2]).toBe('w2 is working on it: 0 of 1 writes are done')

@@ -31,3 +31,21 @@ test('a request that the user sends gets its result', async () => {
     /The request failed after .* users waited for lb, which was down/,
   )
 })
+
+test('an overloaded service is given as the reason once', async () => {
+  const text = await tell('500 pause lb; 2000 resume lb; 3000', { line: 'users (400 req/s) -> lb -> api x3' })
+  expect(text).not.toContain('requests arrived faster')
+  expect(text).toContain('api was overloaded')
+})
+
+test('an unresponsive server is not described as a busy one', async () => {
+  expect(await tell('1000 degrade api1 hangs=true; 3000', { line })).toContain(
+    'api1 queued requests without serving them',
+  )
+})
+
+test('a cache that only one server cannot reach is not reported as failed', async () => {
+  const text = await tell('1000 sever api1,cache; 3000', { line: `${line} -> cache -> db` })
+  expect(text).toContain('api1 could not reach cache and stopped routing to it')
+  expect(text).not.toContain('cache failed health checks')
+})
