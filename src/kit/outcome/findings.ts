@@ -61,6 +61,9 @@ export type OutcomeView<Truth, S extends SystemTypes = AnySystem> = Pick<
   readonly truth: Truth
 }
 
+/** Only the latest incidents keep their events, because every checkpoint copies the list. */
+const MAX_DATED = 32
+
 export function noIncidents(): Incidents {
   return { count: 0, first: null, explanation: null }
 }
@@ -72,7 +75,7 @@ export function recordIncident(
   explanation: string | null = null,
 ): void {
   incidents.count++
-  incidents.events = [{ row, atUs: nowUs }]
+  incidents.events = [...(incidents.events ?? []).slice(1 - MAX_DATED), { row, atUs: nowUs }]
   if (incidents.first !== null) return
   incidents.first = { row, atUs: nowUs }
   incidents.explanation = explanation

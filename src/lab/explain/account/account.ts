@@ -9,7 +9,7 @@ import type { Sim } from '../../../kit/system/sim.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
 import { createInterventionLookup, namesOf } from '../../run/words/narrate.ts'
-import { type Action, groupActions } from './actions.ts'
+import { type Action, groupActions, isClientCommand } from './actions.ts'
 import { describeAction } from './actionText.ts'
 import { Blame, NO_FAULT, UNTRACED } from './blame.ts'
 import { addCauses } from './causes.ts'
@@ -172,7 +172,7 @@ export class AccountBuilder {
     const verdict = isHarmless ? this.verdictOn(action, horizon.lastUs) : null
     const isSuperseded =
       verdict === null ||
-      (verdict.isEarly && events.length > 0) ||
+      ((verdict.isEarly || isClientCommand(action)) && events.length > 0) ||
       (verdict.line.tone === 'safe' && followUps.length > 0)
     const ranked = [...events, ...followUps, ...(isSuperseded ? [] : [{ line: verdict.line, rank: 2 }])]
     if (!isContradicted(this.blame.log, action, this.nextAfter(action), horizon))

@@ -110,3 +110,8 @@ export function isEndedBy({ interventions }: Action, { ends }: Action): boolean 
 export function isRandomFault({ interventions }: Action): boolean {
   return interventions.some((each) => ['loss', 'latency', 'reorder', 'duplicate'].includes(each.do.kind))
 }
+
+/** True for a command to a client that is not recorded as a request, such as one request under load. */
+export function isClientCommand({ isOnClient, interventions }: Action): boolean {
+  return isOnClient && interventions.every((each) => each.do.kind === 'tell')
+}

@@ -3,15 +3,16 @@
 
 import { expect, test } from 'vitest'
 import { withoutFuture } from '../../../../src/lab/explain/account/picture.ts'
+import type { Session } from '../../../../src/lab/session/session.ts'
 import { open, play } from './runs.ts'
 
 /** Returns a function that lists the lines of a topic, each with the action under which it appears. */
-async function explain(session) {
+async function explain(session: Session) {
   const { actions } = withoutFuture(await session.account(), session.state.frame.row)
   const lines = actions.flatMap(({ text, consequences }) =>
     consequences.map((line) => ({ ...line, under: text })),
   )
-  return (topic) => lines.filter((line) => line.topic === topic)
+  return (topic: string) => lines.filter((line) => line.topic === topic)
 }
 
 test('two faults fail different clients, which recover at different repairs', async () => {
@@ -21,7 +22,7 @@ test('two faults fail different clients, which recover at different repairs', as
     { under: 'You crashed n2', mechanism: expect.not.stringContaining('Alice') },
     { under: 'You paused n3', mechanism: expect.not.stringContaining('Bob') },
   ])
-  expect(about('errors')[1].explanation).toContain('without the action at 2,000 ms (you crashed n2)')
+  expect(about('errors')[1]?.explanation).toContain('without the action at 2,000 ms (you crashed n2)')
   expect(about('recovery').map(({ under, text }) => [under, text])).toEqual([
     ['You resumed n3', 'Requests from Alice succeeded again'],
     ['You restarted n2', 'Requests succeeded again'],
@@ -31,7 +32,7 @@ test('two faults fail different clients, which recover at different repairs', as
 test('a stale read is listed under the fault on the server that answered it', async () => {
   const script = '2000 r1 stop; 2200 sever r2,w; 8000 heal; 12000'
   const about = await explain(play(open('events/sandbox', { seed: '6' }), script))
-  expect(about('staleReads').map(({ under, mechanism }) => [under, mechanism.slice(0, 2)])).toEqual([
+  expect(about('staleReads').map(({ under, mechanism }) => [under, mechanism?.slice(0, 2)])).toEqual([
     ['You stopped r1 from following the log', 'r1'],
     ['You cut the link between r2 and w', 'r2'],
   ])
@@ -63,8 +64,8 @@ test('an earlier crash is not a cause merely because it decided who the next lea
     '2510 crash n2; 5000 sever n3,n1,n2,n4,n5; 8000',
   )
   const [, second] = (await explain(session))('slow')
-  expect(second.causes.actions).toHaveLength(1)
-  expect(second.explanation).toBeUndefined()
+  expect(second?.causes?.actions).toHaveLength(1)
+  expect(second?.explanation).toBeUndefined()
 })
 
 test('lost writes are dated by those that stayed lost', async () => {
@@ -74,8 +75,8 @@ test('lost writes are dated by those that stayed lost', async () => {
     play(session, '2000 cut n1,Alice; 4000 Alice write key=x value=77; 6000 heal; 10000'),
   )
   const [line] = about('lostWrites')
-  expect(line.text).toContain('more only temporarily')
-  expect(line.atUs).toBeGreaterThan(6_000_000)
+  expect(line?.text).toContain('more only temporarily')
+  expect(line?.atUs).toBeGreaterThan(6_000_000)
 })
 
 test('a deadlock long after a restart is kept apart from the outage', async () => {
@@ -89,4 +90,14 @@ test('a deadlock long after a restart is kept apart from the outage', async () =
   expect(about('recovery')).toMatchObject([
     { under: 'You restarted BankB', text: 'Requests succeeded again' },
   ])
+})
+
+test('between whole seconds, stale reads under load still add up to the outcome', async () => {
+  const line = 'users(200/s, 50 keys, 20% writes) -> api -> db(2 replicas, async, read from replicas)'
+  const session = play(open('load', { line }), '2000 loss 0.01; 5500')
+  const { actions, otherHarms = [] } = withoutFuture(await session.account(), session.state.frame.row)
+  const lines = [...actions.flatMap(({ consequences }) => consequences), ...otherHarms]
+  const told = lines.filter(({ topic }) => topic === 'staleReads').reduce((sum, { count }) => sum + count!, 0)
+  expect(told).toBeGreaterThan(0)
+  expect(told).toBe(session.state.frame.outcome.outcome.staleReads)
 })
