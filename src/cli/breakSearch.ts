@@ -1,6 +1,6 @@
 // Runs a failure search on all CPU cores. Used by both the CLI and the programmatic API.
 
-import { SIMS } from '../app/registry.ts'
+import { SYSTEMS } from '../app/systems.ts'
 import { findPlace, type RunDocument } from '../document/document.ts'
 import type { SettingValue } from '../kit/system/worldSpec.ts'
 import { quoted } from '../kit/util/result.ts'
@@ -28,8 +28,12 @@ export interface BreakQuestion extends Omit<SearchRequest, 'subject'>, SearchCon
 /** Searches for a failing run and shrinks the first one found. `source` is a system, a scenario, a link or a file. */
 export async function findFailure(source: string, question: BreakQuestion = {}): Promise<SearchResult> {
   const { cluster, grammar, anyCluster, settings, rules, signal, onProgress, onFailure, ...rest } = question
-  const request = { ...rest, subject: await resolveSubject(source, question), seed: seedFrom(rest.seed, '1') }
-  return withRunners((runners) => requestSearch(runners, request, { signal, onProgress, onFailure }))
+  // The workers start while this thread loads the system.
+  return withRunners(async (runners) => {
+    const subject = await resolveSubject(source, question)
+    const request = { ...rest, subject, seed: seedFrom(rest.seed, '1') }
+    return requestSearch(runners, request, { signal, onProgress, onFailure })
+  })
 }
 
 async function resolveSubject(source: string, question: BreakQuestion): Promise<SearchSubject> {
@@ -38,14 +42,13 @@ async function resolveSubject(source: string, question: BreakQuestion): Promise<
   if (anyCluster && cluster !== undefined)
     throw new BadInput('--any-cluster draws the clusters: leave out --cluster')
   if (anyCluster && !isSystem(source))
-    throw new BadInput(
-      `--any-cluster needs a system, not ${quoted(source)}; try ${SIMS.map(({ id }) => id).join(', ')}`,
-    )
+    throw new BadInput(`--any-cluster needs a system, not ${quoted(source)}; try ${SYSTEMS.ids.join(', ')}`)
   if (isSystem(source) && cluster === undefined && (anyCluster || rules.length > 0)) {
+    await SYSTEMS.of(source)
     const changes = changesFrom(placeNamed(source), set, rules)
     return { system: source, rules: [...new Set(changes.broken)], settings: changes.settings }
   }
-  const isOwn = isSystem(source) && findPlace(SIMS, `${source}/own`) !== null
+  const isOwn = isSystem(source) && findPlace(await SYSTEMS.of(`${source}/own`), `${source}/own`) !== null
   const changes = {
     set,
     switch: rules,

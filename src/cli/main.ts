@@ -13,9 +13,11 @@ import { BadInput } from './badInput.ts'
 import { CHECK_HELP } from './checkOptions.ts'
 import { COMMAND } from './command.ts'
 import { allowLongRuns } from './heap.ts'
+import { tuneV8ForSearch } from './searchTuning.ts'
 
 export async function main(args: readonly string[]): Promise<void> {
   allowLongRuns()
+  if (args[0] === 'break') tuneV8ForSearch()
   process.stdout.on('error', exitOnBrokenPipe)
   process.exitCode = await runCommand(args)
 }

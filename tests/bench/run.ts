@@ -6,6 +6,7 @@
 import { spawnSync } from 'node:child_process'
 import { appendFileSync } from 'node:fs'
 import * as branches from './branches.bench.ts'
+import * as breakCommand from './break.bench.ts'
 import * as bundle from './bundle.bench.ts'
 import * as check from './check.bench.ts'
 import * as commands from './commands.bench.ts'
@@ -57,6 +58,7 @@ const BENCHES: Readonly<Record<string, { readonly measure: (args: readonly strin
   bundle,
   opening,
   commands,
+  break: breakCommand,
 }
 const ALONE = '--alone'
 

@@ -70,20 +70,10 @@ export async function requestSearch(
   request: SearchRequest,
   { signal, onProgress, onFailure }: SearchControl = {},
 ): Promise<SearchResult> {
-  const runner = runners[0]!
-  const log = new AttemptLog(await requestTask(runner, 'budget', { request }))
-  let hasFailed = false
-  const work = async (each: Runner) => {
-    while (!log.isOver && !signal?.aborted && !hasFailed) {
-      const { first, count } = log.claim()
-      log.record(first, count, await requestTask(each, 'attempts', { request, first, count }))
-      onProgress?.(log.progress())
-    }
-  }
-  await Promise.all(runners.map(work)).catch((error) => {
-    hasFailed = true
-    throw error
-  })
+  // Every worker gets this task, so that all of them load the system at the same time.
+  const budget = await Promise.race(runners.map((each) => requestTask(each, 'budget', { request })))
+  const log = new AttemptLog(budget)
+  const runner = await runAttempts(runners, request, log, { signal, onProgress })
   const attempt = log.success ?? log.fallback
   while (attempt !== null && !signal?.aborted) {
     const progress = await requestTask(runner, 'shrink', { request, attempt })
@@ -94,7 +84,36 @@ export async function requestSearch(
   const result = await requestTask(runner, 'result', { request, attempt, tried, isCancelled: !log.isOver })
   if (!result.found) return result
   onFailure?.(result)
-  return { ...result, safer: await requestSafer(runners, request, signal, onProgress) }
+  const helpers = runners.filter((each) => each !== runner)
+  return { ...result, safer: await requestSafer([runner, ...helpers], request, signal, onProgress) }
+}
+
+/**
+ * Runs attempts until the search is over, and returns the first worker that becomes free. The other workers may still
+ * be running later attempts, whose results are not needed.
+ */
+async function runAttempts(
+  runners: readonly Runner[],
+  request: SearchRequest,
+  log: AttemptLog,
+  { signal, onProgress }: SearchControl,
+): Promise<Runner> {
+  let hasEnded = false
+  const work = async (runner: Runner) => {
+    while (!log.isOver && !signal?.aborted && !hasEnded) {
+      const { first, count } = log.claim()
+      const results = await requestTask(runner, 'attempts', { request, first, count })
+      if (hasEnded) break
+      log.record(first, count, results)
+      onProgress?.(log.progress())
+    }
+    return runner
+  }
+  try {
+    return await Promise.race(runners.map(work))
+  } finally {
+    hasEnded = true
+  }
 }
 
 /** Tracks attempts and their results. A result is counted only after all earlier attempts have reported. */

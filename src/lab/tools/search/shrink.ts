@@ -53,6 +53,8 @@ export class Shrinker {
   private readonly dice: RandomSource
   private readonly baseBudget: number
   private readonly meter: Meter = { runs: 0, events: 0 }
+  /** The event counts of the candidates that did not fail since `best` last changed. Many candidates are drawn twice. */
+  private readonly passed = new Map<string, number>()
 
   constructor(space: SearchSpace, found: FailingRun) {
     this.space = space
@@ -225,7 +227,18 @@ export class Shrinker {
   }
 
   private tryWithin(candidate: Candidate, horizon: Horizon): boolean {
-    const found = runUntilFailure(candidate, this.goal, horizon, this.meter)
+    const { meter, passed } = this
+    const key = JSON.stringify([candidate.document, candidate.moves, horizon])
+    const knownEvents = passed.get(key)
+    if (knownEvents !== undefined) {
+      // A skipped run still counts against the budget, so that skipping it does not change the result.
+      meter.runs++
+      meter.events += knownEvents
+      return false
+    }
+    const eventsBefore = meter.events
+    const found = runUntilFailure(candidate, this.goal, horizon, meter)
+    if (found === null) passed.set(key, meter.events - eventsBefore)
     return found !== null && this.accept(found)
   }
 
@@ -237,8 +250,10 @@ export class Shrinker {
     if (limits !== null && countFaults(moves) > Math.max(1, countFaults(this.best.moves))) return false
     if (hasFaultBefore(moves, startUpUs)) return false
     const confirmed = confirmFailure(this.space, found, this.meter)
-    this.best = confirmed ?? this.best
-    return confirmed !== null
+    if (confirmed === null) return false
+    this.best = confirmed
+    this.passed.clear()
+    return true
   }
 
   private horizonUs(): number {

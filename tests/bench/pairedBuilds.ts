@@ -1,0 +1,136 @@
+// Runs a command on two builds of the command line: the working tree and an earlier commit. The builds run alternately,
+// and each ratio is taken within a pair of runs, so that a drift in the machine's speed affects both sides equally.
+
+import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { type Figure, median, told } from './measure.ts'
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+const DEFAULT_PAIRS = 5
+
+/** The current location of the Node build's configuration, and its location in earlier commits. */
+const CONFIG_PATHS = ['dev/vite.node.config.ts', 'vite.node.config.ts']
+
+/** A preloaded module that writes the CPU time of all threads to file descriptor 3 when the process exits. */
+const CPU_REPORTER = `data:text/javascript,${encodeURIComponent(`
+  import { writeSync } from 'node:fs'
+  import { isMainThread } from 'node:worker_threads'
+  if (isMainThread) process.on('exit', () => writeSync(3, JSON.stringify(process.cpuUsage())))
+`)}`
+
+interface Timing {
+  /** The CPU time of all threads. */
+  readonly cpuMs: number
+  /** The wall-clock time until the command first writes to standard output. */
+  readonly firstOutputMs: number
+  readonly wallMs: number
+}
+
+interface Pair {
+  readonly before: Timing
+  readonly now: Timing
+}
+
+export interface Comparison {
+  readonly commit: string
+  readonly pairs: readonly Pair[]
+}
+
+/** Builds both versions and times each command on them. Every run must exit with `exitCode`. */
+export async function compareBuilds(
+  commit: string,
+  pairsText: string | undefined,
+  commands: readonly string[],
+  exitCode: number,
+): Promise<Comparison[]> {
+  const pairCount = Number(pairsText ?? DEFAULT_PAIRS)
+  if (!Number.isInteger(pairCount) || pairCount < 1)
+    throw new Error(`The number of pairs must be a positive integer, not "${pairsText}".`)
+  const folder = mkdtempSync(join(tmpdir(), 'netsplit-bench-'))
+  try {
+    const before = build(extract(commit, folder), join(folder, 'before'))
+    const now = build(ROOT, join(folder, 'now'))
+    const comparisons: Comparison[] = []
+    for (const command of commands) {
+      const time = (entry: string) => timeCommand(entry, command, exitCode)
+      const pairs: Pair[] = []
+      for (let i = 0; i < pairCount; i++)
+        pairs.push(
+          i % 2 === 0
+            ? { before: await time(before), now: await time(now) }
+            : { now: await time(now), before: await time(before) },
+        )
+      comparisons.push({ commit, pairs })
+    }
+    return comparisons
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
+  }
+}
+
+/** Reports the median ratio of one kind of time. `limit` is the highest acceptable ratio, or null if there is no goal. */
+export function listRatioFigures(
+  name: string,
+  { commit, pairs }: Comparison,
+  kind: keyof Timing,
+  limit: number | null,
+): Figure[] {
+  const ratios = pairs.map(({ before, now }) => now[kind] / before[kind])
+  const ratio = median(ratios)
+  const figure = told(`${name}, to ${commit}`, `× ${ratio.toFixed(2)}`)
+  const clock = kind === 'cpuMs' ? 'CPU time' : 'wall-clock time'
+  const seconds = (side: keyof Pair) =>
+    `${(median(pairs.map((pair) => pair[side][kind])) / 1000).toFixed(2)} s`
+  return [
+    limit === null ? figure : { ...figure, goal: `at most × ${limit.toFixed(2)}`, isMet: ratio <= limit },
+    told('… range of the pairs', `${Math.min(...ratios).toFixed(2)}–${Math.max(...ratios).toFixed(2)}`),
+    told(`… ${clock} now`, seconds('now')),
+    told(`… ${clock} at ${commit}`, seconds('before')),
+  ]
+}
+
+/** Extracts a commit and returns its root. It uses the checkout's dependencies, so only Netsplit's code differs. */
+function extract(commit: string, folder: string): string {
+  const [archive, root] = [join(folder, 'source.tar'), join(folder, 'source')]
+  mkdirSync(root)
+  execFileSync('git', ['archive', '--output', archive, commit], { cwd: ROOT })
+  execFileSync('tar', ['-xf', archive, '-C', root])
+  symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'), 'junction')
+  return root
+}
+
+/** Builds the command line and returns the path of its entry point. */
+function build(root: string, outDir: string): string {
+  const config = CONFIG_PATHS.find((path) => existsSync(join(root, path)))
+  if (config === undefined) throw new Error('The commit has no Node build of the command line.')
+  const vite = join(ROOT, 'node_modules/vite/bin/vite.js')
+  const args = [vite, 'build', '--logLevel', 'error', '--config', config, '--outDir', outDir]
+  execFileSync(process.execPath, args, { cwd: root, stdio: 'inherit' })
+  // Node needs the package's "type" field to load the build as ES modules.
+  copyFileSync(join(root, 'package.json'), join(outDir, 'package.json'))
+  return join(outDir, 'netsplit.js')
+}
+
+async function timeCommand(entry: string, command: string, exitCode: number): Promise<Timing> {
+  const args = ['--import', CPU_REPORTER, entry, ...command.split(' ')]
+  const startMs = performance.now()
+  const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit', 'pipe'] })
+  let firstOutputMs: number | null = null
+  let usage = ''
+  child.stdout!.on('data', () => {
+    firstOutputMs ??= performance.now() - startMs
+  })
+  child.stdio[3]!.on('data', (chunk) => {
+    usage += chunk
+  })
+  const [status] = await once(child, 'close')
+  const wallMs = performance.now() - startMs
+  if (status !== exitCode) throw new Error(`"${command}" exited with ${status} in ${entry}.`)
+  if (firstOutputMs === null) throw new Error(`"${command}" printed nothing in ${entry}.`)
+  const { user, system } = JSON.parse(usage) as NodeJS.CpuUsage
+  return { cpuMs: (user + system) / 1000, firstOutputMs, wallMs }
+}
