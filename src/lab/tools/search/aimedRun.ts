@@ -9,7 +9,7 @@ import { createWorld, type World } from '../../../engine/world.ts'
 import type { RandomSource } from '../../../kit/chaos/random.ts'
 import { isFault } from '../../explain/impact/isFault.ts'
 import { estimateHopUs, isSoleInstance, listNodes, type Roster } from './cluster.ts'
-import { drawLogUniform, drawSome } from './draws.ts'
+import { drawLogUniform, drawSome, drawSubset, type IdFilter } from './draws.ts'
 import { type DrawnMove, MOVES, type MoveContext } from './moves.ts'
 import { type Meter, runMetered } from './replay.ts'
 import {
@@ -18,6 +18,7 @@ import {
   countFaults,
   countFaultyNodes,
   hasDuration,
+  healAt,
   isWithinLimits,
   losesDisk,
   type Move,
@@ -27,7 +28,7 @@ import {
   toInterventions,
   toSpec,
 } from './schedule.ts'
-import type { Tactic } from './tactic.ts'
+import type { CommandPlan, Tactic } from './tactic.ts'
 import { detectFailure, type Goal } from './targets.ts'
 import type { FaultLimits } from './types.ts'
 
@@ -40,6 +41,12 @@ const MAX_ACTIVE_US = 30_000_000
 const RECENT_MESSAGES = 8
 /** The fraction of a system's menu actions that one run uses. */
 const ACTION_SHARE = 0.4
+
+interface PlannedCommand {
+  readonly atUs: number
+  readonly trigger: string | null
+  readonly node: NodeId
+}
 
 export class AimedRun {
   readonly world: World
@@ -54,7 +61,9 @@ export class AimedRun {
   readonly hopUs: number
   /** For each kind of event: whether it is a trigger in this run, and the row of its last occurrence. */
   private readonly triggers = new Map<string, { readonly isChosen: boolean; row: number }>()
-  private readonly actions = new Map<string, boolean>()
+  /** The operator commands that are still due, in time order. No fault is injected until all have been sent. */
+  private readonly planned: PlannedCommand[] = []
+  private filterActions: IdFilter
 
   /**
    * `prefix` holds fault and request steps that are already scheduled. None of them may start after the tactic's start
@@ -65,6 +74,7 @@ export class AimedRun {
     this.setup = setup
     this.limits = limits
     this.dice = dice
+    this.filterActions = drawSubset(dice, ACTION_SHARE)
     this.roster = listNodes(setup.place)
     this.trace = new Trace(this.roster.everyone)
     this.world = createWorld(toSpec({ ...this.candidate, moves: [] }), { trace: this.trace })
@@ -79,6 +89,7 @@ export class AimedRun {
   /** Executes the run. Stops early if a guarantee violation satisfies the goal. */
   play(tactic: Tactic, goal: Goal, maxEvents: number, meter: Meter): void {
     const { world } = this
+    this.filterActions = tactic.filterActions ?? this.filterActions
     let violations = 0
     const goesOn = () => {
       if (world.violations.length > violations && detectFailure(goal, this.candidate, world)) return false
@@ -100,11 +111,11 @@ export class AimedRun {
    * Generates a permanent network fault that starts shortly before `us`, on the node that handled the event at `us`.
    * Call this method after `play`.
    */
-  drawEarlierFault(us: number, shapes: readonly string[]): Move[] {
+  drawEarlierFault(us: number, earliestUs: number, shapes: readonly string[]): Move[] {
     const { dice, trace, roster, hopUs } = this
     const node = roster.everyone[trace.node(trace.rowAt(us))]!
     const drawn = MOVES[dice.pick(shapes)]?.draw(this.drawContext(false, node))
-    const atUs = Math.max(1, us - drawLogUniform(dice, hopUs / 4, 16 * hopUs))
+    const atUs = Math.max(1, earliestUs, us - drawLogUniform(dice, hopUs / 4, 16 * hopUs))
     return drawn ? [{ ...drawn, atUs, untilUs: NEVER }] : []
   }
 
@@ -115,15 +126,19 @@ export class AimedRun {
     let moveUs = after(tactic.startUs, tactic.moveGapUs)
     let requestUs = after(0, tactic.requestGapUs)
     let eventsLeft = tactic.activeEvents
-    while (eventsLeft > 0 && this.strikes < tactic.maxMoves && goesOn()) {
-      const tickUs = Math.min(moveUs, requestUs, MAX_ACTIVE_US)
+    while (eventsLeft > 0 && (this.strikes < tactic.maxMoves || this.planned.length > 0) && goesOn()) {
+      const commandUs = this.planned[0]?.atUs ?? NEVER
+      const tickUs = Math.min(moveUs, requestUs, commandUs, MAX_ACTIVE_US)
       if (world.step(tickUs)) {
         if (world.nowUs < tactic.startUs) continue
         if (eventsLeft-- === tactic.activeEvents && tactic.strikesAtStart)
           this.strike(tactic, '', world.nowUs + 1)
         else this.react(tactic)
       } else if (tickUs === MAX_ACTIVE_US) return
-      else if (tickUs === requestUs) {
+      else if (tickUs === commandUs) {
+        const { trigger, node } = this.planned.shift()!
+        this.move(tactic, { shape: 'operator', trigger }, tickUs + 1, node)
+      } else if (tickUs === requestUs) {
         this.move(tactic, { shape: 'request', trigger: null }, tickUs + 1)
         requestUs = after(tickUs, tactic.requestGapUs)
       } else {
@@ -138,8 +153,7 @@ export class AimedRun {
     const lastUs = Math.max(world.nowUs, this.moves.at(-1)?.atUs ?? 0)
     if (tactic.healsAtEnd) {
       const healUs = lastUs + drawLogUniform(dice, this.hopUs, 2_000_000)
-      const isOpen = (move: Move) => move.untilUs === NEVER && hasDuration(move.command)
-      this.schedule(this.moves.map((move) => (isOpen(move) ? { ...move, untilUs: healUs } : move)))
+      this.schedule(healAt(this.moves, healUs))
     }
     const endsUs = this.moves.map(({ untilUs }) => untilUs).filter((us) => us !== NEVER)
     const untilUs = Math.max(lastUs, ...endsUs) + tactic.tailUs
@@ -187,6 +201,7 @@ export class AimedRun {
   }
 
   private strike(tactic: Tactic, trigger: string | null, atUs: number): void {
+    if (this.planned.length > 0) return
     const focused = tactic.focus?.filter((origin) => origin.trigger === trigger) ?? []
     const shape = this.dice.pick(focused)?.shape ?? this.dice.pick(tactic.shapes)
     if (shape === undefined) return
@@ -195,11 +210,23 @@ export class AimedRun {
       return
     this.strikes++
     if (isFaultShape) this.faults++
+    if (isFaultShape && tactic.commands !== undefined) return this.planCommands(tactic.commands, trigger)
     if (!hasDuration(this.moves.at(-1)!.command) || this.dice.unit() >= tactic.burstChance) return
     const { servers } = this.roster
     const burst = { ...tactic, maxActive: NEVER }
     for (const node of drawSome(this.dice, servers, this.dice.pick([2, servers.length])))
       if (this.limits === null) this.move(burst, { shape, trigger }, atUs, node)
+  }
+
+  /** Plans the operator commands that follow the latest fault. Each is generated only when it is due. */
+  private planCommands({ count, gapUs, victimChance }: CommandPlan, trigger: string | null): void {
+    const { dice } = this
+    const fault = this.moves.at(-1)!
+    for (let i = 0, atUs = fault.atUs; i < count; i++) {
+      atUs += drawLogUniform(dice, ...gapUs)
+      const victim = dice.unit() < victimChance ? fault.victims[0] : undefined
+      this.planned.push({ atUs, trigger, node: victim ?? dice.pick(this.roster.servers) })
+    }
   }
 
   /**
@@ -211,7 +238,8 @@ export class AimedRun {
     const node =
       victim ??
       (isSameNode ? this.moves.findLast(({ victims }) => victims.length > 0)?.victims[0] : undefined)
-    const drawn = MOVES[origin.shape]!.draw(this.drawContext(origin.trigger !== null, node))
+    const context = this.drawContext(origin.trigger !== null, node)
+    const drawn = MOVES[origin.shape]!.draw({ ...context, isDirected: victim !== undefined })
     if (drawn === null || this.isPointless(drawn, earliestUs)) return false
     const atUs = Math.max(earliestUs, this.moves.at(-1)?.atUs ?? 0)
     const range = hasDuration(drawn.command) ? tactic.durationUs : null
@@ -287,14 +315,9 @@ export class AimedRun {
       node,
       peer: peer ?? node,
       message,
-      usesAction: this.usesAction,
+      filterActions: this.filterActions,
       ...roster,
     }
-  }
-
-  private readonly usesAction = (id: string): boolean => {
-    if (!this.actions.has(id)) this.actions.set(id, this.dice.unit() < ACTION_SHARE)
-    return this.actions.get(id)!
   }
 
   /**

@@ -3,14 +3,16 @@
 
 import { nodesOf } from '../../../document/document.ts'
 import type { Intervention } from '../../../engine/intervention.ts'
-import type { World } from '../../../engine/world.ts'
 import { createRandomSource, type RandomSource } from '../../../kit/chaos/random.ts'
 import { chaosFor } from '../batch/trial.ts'
 import { AimedRun } from './aimedRun.ts'
+import { playCompound } from './compound.ts'
+import { playEndings } from './endings.ts'
 import { classifyCommand } from './moves.ts'
 import { findNearMissUs } from './nearMiss.ts'
 import {
   type FailingRun,
+  type FinishedRun,
   fullHorizonOf,
   goalOf,
   MAX_RUN_EVENTS,
@@ -21,6 +23,7 @@ import {
 import {
   type Candidate,
   hasDuration,
+  hasFaultBefore,
   losesDisk,
   type Move,
   NEVER,
@@ -29,8 +32,9 @@ import {
 } from './schedule.ts'
 import { drawSetup, settingsOf } from './setups.ts'
 import type { SearchSpace } from './space.ts'
-import { drawContinuation, drawTactic, type Pace } from './tactic.ts'
-import { detectFailure, type Goal, minWaitUs } from './targets.ts'
+import { withStartUpOf } from './startUp.ts'
+import { drawContinuation, drawTactic, measurePace } from './tactic.ts'
+import { detectFailure, type Goal } from './targets.ts'
 import { spaceOfAttempt } from './traffic.ts'
 
 /**
@@ -50,6 +54,8 @@ const FALLBACK_ATTEMPTS = 40
  */
 const FIRST_LATE_ATTEMPT = 250
 const CONTINUATIONS = 10
+/** From this attempt on, each attempt of a search for a disabled rule also calls `playEndings` and `playCompound`. */
+const FIRST_COMPOUND_ATTEMPT = 500
 /**
  * The kinds of partition that may be injected before a near miss (a disabled rule taking effect without a violation).
  * Unless the node at fault is isolated, the rest of the cluster often repairs the damage.
@@ -61,24 +67,25 @@ const PARTITIONS = ['alone', 'deaf', 'mute', 'splitPair']
  */
 const RESTORED_MARGIN_US = 500_000
 
-interface FinishedRun {
-  readonly candidate: Candidate
-  readonly world: World
-}
-
 export function runAttempt(whole: SearchSpace, attempt: number, meter: Meter): FailingRun | null {
   const space = spaceOfAttempt(whole, attempt)
-  const dice = createRandomSource(space.seed, `attempt ${attempt}`)
   const goals = [space.goal, ...(attempt < FALLBACK_ATTEMPTS && space.fallback ? [space.fallback] : [])]
-  const chaosEvery = CHAOS_EVERY[attempt < FIRST_LATE_ATTEMPT ? 'early' : 'late']
-  const isChaos = space.fixed === null && (attempt + 1) % chaosEvery === 0
-  for (const played of isChaos ? [playChaos(space, dice, meter)] : playAimed(space, dice, attempt, meter))
+  for (const played of playRuns(space, attempt, meter))
     for (const goal of goals) {
       const run = locateFailure(played, goal, meter)
       const confirmed = run && confirmFailure(space, run, meter)
       if (confirmed) return confirmed
     }
   return null
+}
+
+function* playRuns(space: SearchSpace, attempt: number, meter: Meter): Generator<FinishedRun> {
+  const dice = createRandomSource(space.seed, `attempt ${attempt}`)
+  const chaosEvery = CHAOS_EVERY[attempt < FIRST_LATE_ATTEMPT ? 'early' : 'late']
+  if (space.fixed === null && (attempt + 1) % chaosEvery === 0) yield playChaos(space, dice, meter)
+  else yield* playAimed(space, dice, attempt, meter)
+  if (space.rules.length > 0 && attempt >= FIRST_COMPOUND_ATTEMPT)
+    yield* playCompound(space, createRandomSource(space.seed, `compound ${attempt}`), meter)
 }
 
 /** Finds the moment at which a finished run first showed a failure. Returns null if the run did not fail. */
@@ -93,12 +100,14 @@ export function locateFailure(
 
 /** Yields one targeted run. If that run was a near miss, also yields runs that continue from it. */
 function* playAimed(
-  space: SearchSpace,
+  whole: SearchSpace,
   dice: RandomSource,
   attempt: number,
   meter: Meter,
 ): Generator<FinishedRun> {
-  const run = new AimedRun(drawSetup(space, dice), space.limits, dice)
+  const setup = drawSetup(whole, dice)
+  const space = withStartUpOf(whole, setup)
+  const run = new AimedRun(setup, space.limits, dice)
   const pace = measurePace(space.goal, run)
   const tactic = drawTactic(space, dice, pace, attempt)
   run.play(tactic, space.goal, MAX_RUN_EVENTS, meter)
@@ -109,22 +118,15 @@ function* playAimed(
   const prefix = trimMoves(run.candidate.moves, fromUs)
   for (let i = 0; i < CONTINUATIONS; i++) {
     const earlier =
-      i % 2 === 0 && space.faults.includes('partition') ? run.drawEarlierFault(fromUs, PARTITIONS) : []
+      i % 2 === 0 && space.faults.includes('partition')
+        ? run.drawEarlierFault(fromUs, space.startUpUs, PARTITIONS)
+        : []
     const moves = [...prefix, ...earlier].sort((a, b) => a.atUs - b.atUs)
     const next = new AimedRun(run.candidate, space.limits, dice, moves)
     next.play(drawContinuation(space, dice, pace, tactic, fromUs), space.goal, MAX_RUN_EVENTS, meter)
     yield next
   }
-}
-
-export function measurePace({ targets }: Goal, { world, hopUs, candidate }: AimedRun): Pace {
-  const comeback = candidate.place.sim.comeback?.(world.settings)
-  return {
-    hopUs,
-    waitUs: targets.includes('outage') || targets.includes('blocked') ? minWaitUs(world) : 0,
-    isQuiet: world.settings.workloadEveryUs === 0,
-    recoveryUs: comeback?.withinUs ?? null,
-  }
+  if (attempt >= FIRST_COMPOUND_ATTEMPT) yield* playEndings(space, run.candidate, fromUs, dice, meter)
 }
 
 function playChaos(space: SearchSpace, dice: RandomSource, meter: Meter): FinishedRun {
@@ -134,9 +136,10 @@ function playChaos(space: SearchSpace, dice: RandomSource, meter: Meter): Finish
   const { place, document } = setup
   const healUs = dice.pick([4, 13, 13]) * 1_000_000
   const settings = settingsOf(place, document.settings)
-  const moves = toMoves(chaosFor(sim, place.scenario.topology, settings, plan, document.seed, healUs)).filter(
-    ({ command }) => [...space.faults, 'operator'].includes(classifyCommand(command)),
-  )
+  const { startUpUs } = withStartUpOf(space, setup)
+  const moves = toMoves(chaosFor(sim, place.scenario.topology, settings, plan, document.seed, healUs))
+    .filter(({ command }) => [...space.faults, 'operator'].includes(classifyCommand(command)))
+    .filter((move) => !hasFaultBefore([move], startUpUs))
   const candidate: Candidate = { ...setup, moves }
   const horizon = { untilUs: healUs + 7_000_000, maxEvents: CHAOS_EVENTS }
   return { candidate, world: runToHorizon(candidate, horizon, meter) }

@@ -23,6 +23,28 @@ export function drawSome<T>(dice: RandomSource, items: readonly T[], count: numb
   )
 }
 
+/** Selects the usable ids among those that are currently offered. */
+export type IdFilter = (offered: readonly string[]) => readonly string[]
+
+/** Returns a filter that keeps a random `share` of all ids. Each id is decided when it is first offered. */
+export function drawSubset(dice: RandomSource, share: number): IdFilter {
+  const decided = new Map<string, boolean>()
+  const isKept = (id: string) => {
+    if (!decided.has(id)) decided.set(id, dice.unit() < share)
+    return decided.get(id)!
+  }
+  return (offered) => offered.filter(isKept)
+}
+
+/** Returns a filter that keeps only one id, which it picks from the first ids that are offered. */
+export function drawFavorite(dice: RandomSource): IdFilter {
+  let favorite: string | undefined
+  return (offered) => {
+    favorite ??= dice.pick(offered)
+    return offered.filter((id) => id === favorite)
+  }
+}
+
 export function drawRunSeed(dice: RandomSource): string {
   return String(dice.integer(1, 99_999))
 }

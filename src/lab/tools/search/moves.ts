@@ -18,7 +18,7 @@ import {
 import type { RandomSource } from '../../../kit/chaos/random.ts'
 import type { ActionSpec, NodeAction, Sim } from '../../../kit/system/sim.ts'
 import type { Roster } from './cluster.ts'
-import { drawRoundUs, drawSome } from './draws.ts'
+import { drawRoundUs, drawSome, type IdFilter } from './draws.ts'
 import type { FaultKind } from './types.ts'
 
 export interface MoveContext extends Roster {
@@ -29,12 +29,12 @@ export interface MoveContext extends Roster {
   /** The server that the step targets. `peer` is a node that communicates with that server. */
   readonly node: NodeId
   readonly peer: NodeId
+  /** True if an operator command must concern `node` and go to the leader. Otherwise it may concern any node. */
+  readonly isDirected?: boolean
   /** A recently sent message that is still in flight, or null. */
   readonly message: MessageRef | null
-  /**
-   * True if the menu action with this id is enabled in this run. Each run enables only a random subset of the actions.
-   */
-  readonly usesAction: (id: string) => boolean
+  /** Selects the menu actions that are enabled in this run. Each run enables only some of the actions. */
+  readonly filterActions: IdFilter
 }
 
 export interface DrawnMove {
@@ -243,7 +243,10 @@ function isIdle({ history }: World, client: Node): boolean {
 
 function drawOperation(context: MoveContext): DrawnMove | null {
   const { sim, world, dice, everyone } = context
-  const node = world.nodes[world.indexOf[dice.pick([context.node, context.peer, dice.pick(everyone)])]!]!
+  const target = context.isDirected
+    ? context.node
+    : dice.pick([context.node, context.peer, dice.pick(everyone)])
+  const node = world.nodes[world.indexOf[target]!]!
   const isClient = context.clients.includes(node.id)
   const actions =
     isClient && !isIdle(world, node)
@@ -259,8 +262,19 @@ function drawOperation(context: MoveContext): DrawnMove | null {
     ),
     ...(chaosCommands.length === 0 ? [] : [['chaosCommands', () => dice.pick(chaosCommands)] as const]),
   ]
-  const command = dice.pick(sources.filter(([id]) => context.usesAction(id)))?.[1]() ?? null
-  return command && { command, victims: [] }
+  const enabled = context.filterActions(sources.map(([id]) => id))
+  const command = dice.pick(sources.filter(([id]) => enabled.includes(id)))?.[1]() ?? null
+  return command && { command: context.isDirected ? sendToLeader(context, command) : command, victims: [] }
+}
+
+/**
+ * Makes a client send its command to the latest leader, unless the command already names a server in `to`. Otherwise
+ * the client may keep asking a deposed leader.
+ */
+function sendToLeader({ sim, world, clients }: MoveContext, command: Command): Command {
+  const to = sim.leader(world.nodes)
+  if (to === null || command.kind !== 'tell' || !clients.includes(command.node)) return command
+  return { ...command, order: { ...command.order, to: command.order.to ?? to } }
 }
 
 function actionCommand(world: World, node: Node, action: ActionSpec | undefined): Command | null {

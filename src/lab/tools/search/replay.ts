@@ -14,6 +14,11 @@ export interface FailingRun extends Candidate {
   readonly endUs: number
 }
 
+export interface FinishedRun {
+  readonly candidate: Candidate
+  readonly world: World
+}
+
 export interface Meter {
   runs: number
   events: number

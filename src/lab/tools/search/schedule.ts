@@ -93,6 +93,13 @@ export function trimMoves(moves: readonly Move[], us: number): Move[] {
     .map((move) => (move.untilUs > us ? { ...move, untilUs: NEVER } : move))
 }
 
+/** Heals every permanent fault at `us`. */
+export function healAt(moves: readonly Move[], us: number): Move[] {
+  return moves.map((move) =>
+    move.untilUs === NEVER && hasDuration(move.command) ? { ...move, untilUs: us } : move,
+  )
+}
+
 export function activeAt(moves: readonly Move[], us: number): Move[] {
   return moves.filter(({ atUs, untilUs, command }) => atUs <= us && us < untilUs && hasDuration(command))
 }

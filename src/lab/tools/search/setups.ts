@@ -54,6 +54,27 @@ export function drawSetup(
 }
 
 /**
+ * Picks a setup like `drawSetup`, but with two to four servers if the system can run on them. With so few servers, a
+ * single fault or membership change decides whether there is a quorum. Half of these setups use the default settings,
+ * because optional features often repair damage before it can be seen.
+ */
+export function drawSmallSetup(space: SearchSpace, dice: RandomSource): Setup {
+  const { sim } = space
+  const setup = drawSetup(space, dice)
+  const { place, document } = setup
+  if (sim.kit === undefined || dice.unit() < 0.2) return setup
+  const cluster = toCluster(sim, defaultPlaceOf(sim).scenario)
+  const small = placeOfCluster(
+    sim,
+    resizeServers(sim, cluster, () => dice.integer(2, 4)),
+  )
+  if (small === null) return setup
+  const plain = { ...defaultSettings(sim), ...sim.traffic, ...space.pinned }
+  const settings = dice.pick([plain, settingsOf(place, document.settings)])
+  return createSetup(small, settings, document.broken, document.seed)
+}
+
+/**
  * Picks one of the goal's guarantees and resamples the settings until that guarantee applies, up to a retry limit. A
  * run cannot violate a guarantee that its settings waive.
  */
@@ -93,16 +114,19 @@ function drawPlace(
  * Enlarges the smallest cluster. Stale reads and lost updates usually need two clients, and quorum errors often need
  * four or five servers.
  */
-function varySmallest({ kit }: Sim, cluster: Cluster, dice: RandomSource): Cluster {
+function varySmallest(sim: Sim, cluster: Cluster, dice: RandomSource): Cluster {
+  return resizeServers(sim, cluster, (count) => (dice.unit() < 0.4 ? count + dice.integer(1, 2) : count))
+}
+
+/** Changes the number of servers, and adds a second client if there is only one. */
+function resizeServers({ kit }: Sim, cluster: Cluster, drawCount: (count: number) => number): Cluster {
   const countOf = ({ name }: NodeKind) => ofKind(cluster.nodes, name).length
   const [main, client] = [kit!.kinds[0]!, kit!.kinds.find(({ isClient }) => isClient)]
   // Nodes with individual names, such as the databases of a shop, are not interchangeable, so do not add more of them.
   const isNumbered = ofKind(cluster.nodes, main.name).every(({ id }, i) => id === main.prefix + (i + 1))
-  const larger =
-    isNumbered && dice.unit() < 0.4
-      ? resizeCluster(cluster, main, countOf(main) + dice.integer(1, 2))
-      : cluster
-  const { nodes } = client && countOf(client) === 1 ? resizeCluster(larger, client, 2) : larger
+  const count = isNumbered ? drawCount(countOf(main)) : countOf(main)
+  const resized = count === countOf(main) ? cluster : resizeCluster(cluster, main, count)
+  const { nodes } = client && countOf(client) === 1 ? resizeCluster(resized, client, 2) : resized
   const rankOf = ({ kind }: ClusterNode) => cluster.nodes.findIndex((node) => node.kind === kind)
   return { ...cluster, nodes: [...nodes].sort((a, b) => rankOf(a) - rankOf(b)) }
 }

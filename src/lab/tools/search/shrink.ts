@@ -4,7 +4,7 @@
 
 import { createRandomSource, type RandomSource } from '../../../kit/chaos/random.ts'
 import { AimedRun } from './aimedRun.ts'
-import { confirmFailure, locateFailure, measurePace } from './attempt.ts'
+import { confirmFailure, locateFailure } from './attempt.ts'
 import { drawRunSeed } from './draws.ts'
 import {
   type FailingRun,
@@ -24,7 +24,8 @@ import {
 } from './schedule.ts'
 import { withSeed } from './setups.ts'
 import type { SearchSpace } from './space.ts'
-import { drawFocusedTactic, drawSingleFaultTactic } from './tactic.ts'
+import { withStartUpOf } from './startUp.ts'
+import { drawFocusedTactic, drawSingleFaultTactic, measurePace } from './tactic.ts'
 import { type Goal, needsOutcome } from './targets.ts'
 import { drawEnding, drawVariation, listSimplerSetups, listTidierMoves, withMoves } from './variations.ts'
 
@@ -204,7 +205,12 @@ export class Shrinker {
       keptUs === undefined
         ? new AimedRun(withSeed(simpler ?? best, drawRunSeed(dice)), space.limits, dice)
         : new AimedRun(best, space.limits, dice, trimMoves(best.moves, keptUs))
-    const focused = drawFocusedTactic(space, dice, measurePace(this.goal, run), best)
+    const focused = drawFocusedTactic(
+      withStartUpOf(space, run.candidate),
+      dice,
+      measurePace(this.goal, run),
+      best,
+    )
     const tactic = keptUs === undefined ? focused : { ...focused, startUs: keptUs }
     run.play(tactic, this.goal, costOf(best) - overheadOf(run.candidate), meter)
     let found = locateFailure(run, this.goal, meter)
@@ -243,7 +249,7 @@ export class Shrinker {
   }
 
   private accept(found: FailingRun): boolean {
-    const { limits, startUpUs } = this.space
+    const { limits, startUpUs } = withStartUpOf(this.space, found)
     const moves = trimMoves(found.moves, found.endUs)
     if (limits !== null && !isWithinLimits(found.moves, limits)) return false
     // Reject a run that has more faults than the best run so far, even if it is shorter.

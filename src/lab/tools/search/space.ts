@@ -54,7 +54,7 @@ export interface SearchSpace {
   readonly fallback: Goal | null
   readonly faults: readonly FaultKind[]
   readonly limits: FaultLimits | null
-  /** No fault starts before this time. It is 0 for a whole-system search, whose clusters vary. */
+  /** No fault starts before this time. A whole-system search sets it for each run, with `withStartUpOf`. */
   readonly startUpUs: number
   readonly budget: Budget
 }

@@ -6,8 +6,16 @@ import { createWorld } from '../../../engine/world.ts'
 import { MS } from '../../../kit/util/time.ts'
 import { estimateHopUs, listNodes } from './cluster.ts'
 import { type Setup, toSpec } from './schedule.ts'
+import type { SearchSpace } from './space.ts'
 
 const PROBE = { untilUs: 1000 * MS, maxEvents: 2_000 }
+/** The probe ends early once start-up has caused no event for this many times `estimateHopUs`. */
+const QUIET_HOPS = 4
+
+/** Returns the search space of the runs on one setup. The start-up time of a whole-system search depends on the setup. */
+export function withStartUpOf(space: SearchSpace, setup: Setup): SearchSpace {
+  return space.fixed === null ? { ...space, startUpUs: measureStartUpUs(setup) } : space
+}
 
 /**
  * Returns the time by which the messages and fsyncs caused by booting the servers have finished. A margin of one
@@ -19,8 +27,9 @@ export function measureStartUpUs(setup: Setup): number {
   const trace = new Trace(everyone)
   const world = createWorld(toSpec({ ...setup, moves: [] }), { trace })
   const startUpRows = new Set<number>()
+  const hopUs = estimateHopUs(world)
   let endUs = 0
-  while (world.rows < PROBE.maxEvents && world.step(PROBE.untilUs)) {
+  while (world.rows < PROBE.maxEvents && world.step(Math.min(PROBE.untilUs, endUs + QUIET_HOPS * hopUs))) {
     const { row } = world
     const kind = trace.kind(row)
     const isServerBoot = kind === 'boot' && servers.includes(everyone[trace.node(row)]!)
@@ -28,5 +37,5 @@ export function measureStartUpUs(setup: Setup): number {
     startUpRows.add(row)
     endUs = world.nowUs
   }
-  return endUs === 0 ? 0 : endUs + estimateHopUs(world)
+  return endUs === 0 ? 0 : endUs + hopUs
 }

@@ -3,11 +3,21 @@
 
 import type { RandomSource } from '../../../kit/chaos/random.ts'
 import { MS, S } from '../../../kit/util/time.ts'
-import { drawLogUniform, drawSome } from './draws.ts'
+import type { AimedRun } from './aimedRun.ts'
+import { drawLogUniform, drawSome, type IdFilter } from './draws.ts'
 import { classifyCommand, MOVES, type MoveKind } from './moves.ts'
 import type { FailingRun } from './replay.ts'
 import { type MoveOrigin, NEVER } from './schedule.ts'
 import type { SearchSpace } from './space.ts'
+import { type Goal, minWaitUs } from './targets.ts'
+
+export interface CommandPlan {
+  readonly count: number
+  /** The range of the delay before each command. */
+  readonly gapUs: readonly [min: number, max: number]
+  /** The probability that a command targets the faulty node. Otherwise it targets a random server. */
+  readonly victimChance: number
+}
 
 export interface Tactic {
   /** Keys of `MOVES`. A key that is listed several times is picked more often. */
@@ -30,6 +40,10 @@ export interface Tactic {
    */
   readonly sameNodeChance: number
   readonly burstChance: number
+  /** Decides which menu actions are enabled. If omitted, each run makes its own random choice. */
+  readonly filterActions?: IdFilter
+  /** If set, operator commands follow each fault. */
+  readonly commands?: CommandPlan
   /** The triggers that are always enabled in this run, each with the kind of fault or request that it injects. */
   readonly focus: readonly MoveOrigin[] | null
   /**
@@ -61,7 +75,7 @@ export interface Tactic {
 }
 
 /** The duration of a quiet period that is long enough to check the protocols' liveness guarantees. */
-const CALM_US = 22 * S
+export const CALM_US = 22 * S
 const CALM_EVENTS = 4000
 const MAX_EVENTS = 200_000
 const MAX_FOCUSED_MOVES = 12
@@ -80,6 +94,16 @@ export interface Pace {
   readonly isQuiet: boolean
   /** The system's declared limit on recovery time after the last fault, or null if it declares none. */
   readonly recoveryUs: number | null
+}
+
+export function measurePace({ targets }: Goal, { world, hopUs, candidate }: AimedRun): Pace {
+  const comeback = candidate.place.sim.comeback?.(world.settings)
+  return {
+    hopUs,
+    waitUs: targets.includes('outage') || targets.includes('blocked') ? minWaitUs(world) : 0,
+    isQuiet: world.settings.workloadEveryUs === 0,
+    recoveryUs: comeback?.withinUs ?? null,
+  }
 }
 
 export function drawTactic(space: SearchSpace, dice: RandomSource, pace: Pace, attempt: number): Tactic {
@@ -138,7 +162,7 @@ export function drawContinuation(
   const tactic = {
     ...(dice.unit() < 0.3 ? before : fresh),
     shapes: dice.pick([before.shapes, fresh.shapes, [...before.shapes, ...fresh.shapes]]),
-    startUs,
+    startUs: Math.max(space.startUpUs, startUs),
     strikesAtStart: dice.unit() < 0.6,
     maxMoves: dice.pick([1, 2, 4, 8, 16]),
     activeEvents: dice.pick([100, 300, 600]),

@@ -4,11 +4,12 @@ import { expect, test } from 'vitest'
 import { SIMS } from '../../../../src/app/registry.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
 import { runAttempt } from '../../../../src/lab/tools/search/attempt.ts'
-import { runToHorizon, runUntilFailure } from '../../../../src/lab/tools/search/replay.ts'
+import { type FailingRun, runToHorizon, runUntilFailure } from '../../../../src/lab/tools/search/replay.ts'
 import { countFaults, losesDisk, type Move, NEVER } from '../../../../src/lab/tools/search/schedule.ts'
 import { withSeed } from '../../../../src/lab/tools/search/setups.ts'
 import { Shrinker } from '../../../../src/lab/tools/search/shrink.ts'
 import { createSpace, type SearchSpace } from '../../../../src/lab/tools/search/space.ts'
+import { measureStartUpUs } from '../../../../src/lab/tools/search/startUp.ts'
 import type { SearchRequest } from '../../../../src/lab/tools/search/types.ts'
 import { documentOf, search } from '../../../search/measure.ts'
 
@@ -27,6 +28,20 @@ test('neither the search nor the shrinker injects a fault before the initial dat
     const stores = runToHorizon(run, horizon, newMeter()).nodes.filter(({ process }) => process === 'store')
     expect(stores.filter(({ disk }) => disk.view === null).map(({ id }) => id)).toEqual([])
   }
+})
+
+test('a whole-system search injects no fault before the start-up of the cluster that it drew', () => {
+  const space = spaceOf({ subject: { system: 'hashing' }, faults: ['diskLoss'], target: 'lostWrite' })
+  const found: FailingRun[] = []
+  for (let attempt = 0; found.length < 6; attempt++) {
+    const run = runAttempt(space, attempt, newMeter())
+    if (run !== null) found.push(run)
+  }
+  const shrinker = new Shrinker(space, found[0]!)
+  const steps = shrinker.steps()
+  for (let i = 0; i < 200; i++) steps.next()
+  for (const run of [...found, shrinker.best])
+    expect(run.moves.find(losesDisk)!.atUs).toBeGreaterThanOrEqual(measureStartUpUs(run))
 })
 
 test('a failure that was found with two faults is shown with one, if one is enough', () => {
