@@ -54,8 +54,11 @@ const FALLBACK_ATTEMPTS = 40
  */
 const FIRST_LATE_ATTEMPT = 250
 const CONTINUATIONS = 10
-/** From this attempt on, each attempt of a search for a disabled rule also calls `playEndings` and `playCompound`. */
-const FIRST_COMPOUND_ATTEMPT = 500
+/**
+ * In a search for a disabled rule, these attempts also call `playEndings` and `playCompound`. The range is limited so
+ * that most of the budget remains for failures that only many ordinary attempts find.
+ */
+const COMPOUND_ATTEMPTS = { from: 500, until: 1500 }
 /**
  * The kinds of partition that may be injected before a near miss (a disabled rule taking effect without a violation).
  * Unless the node at fault is isolated, the rest of the cluster often repairs the damage.
@@ -84,8 +87,12 @@ function* playRuns(space: SearchSpace, attempt: number, meter: Meter): Generator
   const chaosEvery = CHAOS_EVERY[attempt < FIRST_LATE_ATTEMPT ? 'early' : 'late']
   if (space.fixed === null && (attempt + 1) % chaosEvery === 0) yield playChaos(space, dice, meter)
   else yield* playAimed(space, dice, attempt, meter)
-  if (space.rules.length > 0 && attempt >= FIRST_COMPOUND_ATTEMPT)
+  if (isCompound(space, attempt))
     yield* playCompound(space, createRandomSource(space.seed, `compound ${attempt}`), meter)
+}
+
+function isCompound({ rules }: SearchSpace, attempt: number): boolean {
+  return rules.length > 0 && attempt >= COMPOUND_ATTEMPTS.from && attempt < COMPOUND_ATTEMPTS.until
 }
 
 /** Finds the moment at which a finished run first showed a failure. Returns null if the run did not fail. */
@@ -126,7 +133,7 @@ function* playAimed(
     next.play(drawContinuation(space, dice, pace, tactic, fromUs), space.goal, MAX_RUN_EVENTS, meter)
     yield next
   }
-  if (attempt >= FIRST_COMPOUND_ATTEMPT) yield* playEndings(space, run.candidate, fromUs, dice, meter)
+  if (isCompound(space, attempt)) yield* playEndings(space, run.candidate, fromUs, dice, meter)
 }
 
 function playChaos(space: SearchSpace, dice: RandomSource, meter: Meter): FinishedRun {

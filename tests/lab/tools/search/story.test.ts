@@ -1,11 +1,18 @@
 // A found failure names its true cause: no fault during start-up, no more faults than needed, and the disabled rule.
 
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { SIMS } from '../../../../src/app/registry.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
+import { AimedRun } from '../../../../src/lab/tools/search/aimedRun.ts'
 import { runAttempt } from '../../../../src/lab/tools/search/attempt.ts'
-import { type FailingRun, runToHorizon, runUntilFailure } from '../../../../src/lab/tools/search/replay.ts'
-import { countFaults, losesDisk, type Move, NEVER } from '../../../../src/lab/tools/search/schedule.ts'
+import { runToHorizon, runUntilFailure } from '../../../../src/lab/tools/search/replay.ts'
+import {
+  countFaults,
+  hasFaultBefore,
+  losesDisk,
+  type Move,
+  NEVER,
+} from '../../../../src/lab/tools/search/schedule.ts'
 import { withSeed } from '../../../../src/lab/tools/search/setups.ts'
 import { Shrinker } from '../../../../src/lab/tools/search/shrink.ts'
 import { createSpace, type SearchSpace } from '../../../../src/lab/tools/search/space.ts'
@@ -31,17 +38,15 @@ test('neither the search nor the shrinker injects a fault before the initial dat
 })
 
 test('a whole-system search injects no fault before the start-up of the cluster that it drew', () => {
-  const space = spaceOf({ subject: { system: 'hashing' }, faults: ['diskLoss'], target: 'lostWrite' })
-  const found: FailingRun[] = []
-  for (let attempt = 0; found.length < 6; attempt++) {
-    const run = runAttempt(space, attempt, newMeter())
-    if (run !== null) found.push(run)
-  }
-  const shrinker = new Shrinker(space, found[0]!)
-  const steps = shrinker.steps()
-  for (let i = 0; i < 200; i++) steps.next()
-  for (const run of [...found, shrinker.best])
-    expect(run.moves.find(losesDisk)!.atUs).toBeGreaterThanOrEqual(measureStartUpUs(run))
+  const space = spaceOf({ subject: { system: 'events', rules: ['ignoresNumber'] } })
+  const play = vi.spyOn(AimedRun.prototype, 'play')
+  for (const first of [0, 500])
+    for (let attempt = first; attempt < first + 8; attempt++) runAttempt(space, attempt, newMeter())
+  const runs = (play.mock.contexts as AimedRun[]).map(({ candidate }) => candidate)
+  play.mockRestore()
+  const faulty = runs.filter(({ moves }) => countFaults(moves) > 0)
+  expect(faulty.length).toBeGreaterThan(10)
+  expect(faulty.filter((run) => hasFaultBefore(run.moves, measureStartUpUs(run))).length).toBe(0)
 })
 
 test('a failure that was found with two faults is shown with one, if one is enough', () => {
