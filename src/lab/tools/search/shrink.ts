@@ -4,7 +4,7 @@
 
 import { createRandomSource, type RandomSource } from '../../../kit/chaos/random.ts'
 import { AimedRun } from './aimedRun.ts'
-import { confirmFailure, locateFailure, measurePace } from './attempt.ts'
+import { confirmFailure, locateFailure } from './attempt.ts'
 import { drawRunSeed } from './draws.ts'
 import {
   type FailingRun,
@@ -24,7 +24,8 @@ import {
 } from './schedule.ts'
 import { withSeed } from './setups.ts'
 import type { SearchSpace } from './space.ts'
-import { drawFocusedTactic, drawSingleFaultTactic } from './tactic.ts'
+import { withStartUpOf } from './startUp.ts'
+import { drawFocusedTactic, drawSingleFaultTactic, measurePace } from './tactic.ts'
 import { type Goal, needsOutcome } from './targets.ts'
 import { drawEnding, drawVariation, listSimplerSetups, listTidierMoves, withMoves } from './variations.ts'
 
@@ -53,6 +54,8 @@ export class Shrinker {
   private readonly dice: RandomSource
   private readonly baseBudget: number
   private readonly meter: Meter = { runs: 0, events: 0 }
+  /** The event counts of the candidates that did not fail since `best` last changed. Many candidates are drawn twice. */
+  private readonly passed = new Map<string, number>()
 
   constructor(space: SearchSpace, found: FailingRun) {
     this.space = space
@@ -202,7 +205,12 @@ export class Shrinker {
       keptUs === undefined
         ? new AimedRun(withSeed(simpler ?? best, drawRunSeed(dice)), space.limits, dice)
         : new AimedRun(best, space.limits, dice, trimMoves(best.moves, keptUs))
-    const focused = drawFocusedTactic(space, dice, measurePace(this.goal, run), best)
+    const focused = drawFocusedTactic(
+      withStartUpOf(space, run.candidate),
+      dice,
+      measurePace(this.goal, run),
+      best,
+    )
     const tactic = keptUs === undefined ? focused : { ...focused, startUs: keptUs }
     run.play(tactic, this.goal, costOf(best) - overheadOf(run.candidate), meter)
     let found = locateFailure(run, this.goal, meter)
@@ -225,20 +233,33 @@ export class Shrinker {
   }
 
   private tryWithin(candidate: Candidate, horizon: Horizon): boolean {
-    const found = runUntilFailure(candidate, this.goal, horizon, this.meter)
+    const { meter, passed } = this
+    const key = JSON.stringify([candidate.document, candidate.moves, horizon])
+    const knownEvents = passed.get(key)
+    if (knownEvents !== undefined) {
+      // A skipped run still counts against the budget, so that skipping it does not change the result.
+      meter.runs++
+      meter.events += knownEvents
+      return false
+    }
+    const eventsBefore = meter.events
+    const found = runUntilFailure(candidate, this.goal, horizon, meter)
+    if (found === null) passed.set(key, meter.events - eventsBefore)
     return found !== null && this.accept(found)
   }
 
   private accept(found: FailingRun): boolean {
-    const { limits, startUpUs } = this.space
+    const { limits, startUpUs } = withStartUpOf(this.space, found)
     const moves = trimMoves(found.moves, found.endUs)
     if (limits !== null && !isWithinLimits(found.moves, limits)) return false
     // Reject a run that has more faults than the best run so far, even if it is shorter.
     if (limits !== null && countFaults(moves) > Math.max(1, countFaults(this.best.moves))) return false
     if (hasFaultBefore(moves, startUpUs)) return false
     const confirmed = confirmFailure(this.space, found, this.meter)
-    this.best = confirmed ?? this.best
-    return confirmed !== null
+    if (confirmed === null) return false
+    this.best = confirmed
+    this.passed.clear()
+    return true
   }
 
   private horizonUs(): number {

@@ -1,14 +1,22 @@
 // A found failure names its true cause: no fault during start-up, no more faults than needed, and the disabled rule.
 
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { SIMS } from '../../../../src/app/registry.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
+import { AimedRun } from '../../../../src/lab/tools/search/aimedRun.ts'
 import { runAttempt } from '../../../../src/lab/tools/search/attempt.ts'
 import { runToHorizon, runUntilFailure } from '../../../../src/lab/tools/search/replay.ts'
-import { countFaults, losesDisk, type Move, NEVER } from '../../../../src/lab/tools/search/schedule.ts'
+import {
+  countFaults,
+  hasFaultBefore,
+  losesDisk,
+  type Move,
+  NEVER,
+} from '../../../../src/lab/tools/search/schedule.ts'
 import { withSeed } from '../../../../src/lab/tools/search/setups.ts'
 import { Shrinker } from '../../../../src/lab/tools/search/shrink.ts'
 import { createSpace, type SearchSpace } from '../../../../src/lab/tools/search/space.ts'
+import { measureStartUpUs } from '../../../../src/lab/tools/search/startUp.ts'
 import type { SearchRequest } from '../../../../src/lab/tools/search/types.ts'
 import { documentOf, search } from '../../../search/measure.ts'
 
@@ -27,6 +35,18 @@ test('neither the search nor the shrinker injects a fault before the initial dat
     const stores = runToHorizon(run, horizon, newMeter()).nodes.filter(({ process }) => process === 'store')
     expect(stores.filter(({ disk }) => disk.view === null).map(({ id }) => id)).toEqual([])
   }
+})
+
+test('a whole-system search injects no fault before the start-up of the cluster that it drew', () => {
+  const space = spaceOf({ subject: { system: 'events', rules: ['ignoresNumber'] } })
+  const play = vi.spyOn(AimedRun.prototype, 'play')
+  for (const first of [0, 500])
+    for (let attempt = first; attempt < first + 8; attempt++) runAttempt(space, attempt, newMeter())
+  const runs = (play.mock.contexts as AimedRun[]).map(({ candidate }) => candidate)
+  play.mockRestore()
+  const faulty = runs.filter(({ moves }) => countFaults(moves) > 0)
+  expect(faulty.length).toBeGreaterThan(10)
+  expect(faulty.filter((run) => hasFaultBefore(run.moves, measureStartUpUs(run))).length).toBe(0)
 })
 
 test('a failure that was found with two faults is shown with one, if one is enough', () => {
