@@ -61,8 +61,8 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
   failure?(operation: Operation, view: AccountView<S>): string | null
   /**
    * For a request whose client never learned the outcome, describes what became of it once that is certain, as a
-   * clause: "took effect: n3 committed it" or "never took effect: n1 discarded it". Called four times per simulated
-   * second until it returns a clause.
+   * clause: "took effect: n3 committed it" or "never took effect: n1 discarded it". Called after every message
+   * until it returns a clause.
    */
   resolution?(operation: Operation, view: AccountView<S>): string | null
   /**

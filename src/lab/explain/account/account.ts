@@ -9,7 +9,7 @@ import type { Sim } from '../../../kit/system/sim.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
 import { createInterventionLookup, namesOf } from '../../run/words/narrate.ts'
-import { type Action, groupActions, isClientCommand } from './actions.ts'
+import { type Action, groupActions, isClientCommand, isRepair } from './actions.ts'
 import { describeAction } from './actionText.ts'
 import { Blame, NO_FAULT, UNTRACED } from './blame.ts'
 import { addCauses } from './causes.ts'
@@ -132,8 +132,18 @@ export class AccountBuilder {
     const findingsOf = ({ id }: Action) => harms.get(id)?.flatMap(({ visible }) => visible) ?? []
     const episodes = this.actions.flatMap((action) => listEpisodes(action, findingsOf(action)))
     const recoveries = listRecoveries(this.blame, this.actions, episodes, playhead, horizon)
+    // A write that takes effect only after a repair is listed under that repair.
+    const fates = this.actions.flatMap((cause) =>
+      describeFates(findingsOf(cause), horizon).map((fate) => {
+        const isBetween = (each: Action) =>
+          isRepair(each) &&
+          fate.endRow < (this.blame.log.occurrences.get(each.id)?.row ?? -1) &&
+          each.atUs <= fate.line.atUs
+        return { ...fate, owner: this.actions.findLast(isBetween) ?? cause }
+      }),
+    )
     return (action) => {
-      const followUps = [...recoveries.get(action.id)!, ...describeFates(findingsOf(action), horizon)]
+      const followUps = [...recoveries.get(action.id)!, ...fates.filter(({ owner }) => owner === action)]
       const lines = this.listEffects(action, this.listHarms(action, harms.get(action.id)), followUps, horizon)
       return [...lines, ...describeQuiet(this, action, lines, harms, horizon)].sort((a, b) => a.row - b.row)
     }

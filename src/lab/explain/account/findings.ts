@@ -56,6 +56,8 @@ export interface Wait {
   readonly request: Request
   readonly startRow: number
   endRow?: number
+  /** Which server answered the request in the end, and after how long. */
+  answer?: string
   /** How the request ended. Set only if a fault began while the request was in progress. */
   fate?: EventRef & { readonly text: string }
   /** What became of the request after its client gave up. */
@@ -225,6 +227,7 @@ export class FindingLog {
       if (wait.resolution !== undefined && wait.resolution.atUs > us) delete wait.resolution
       if ((wait.endRow ?? -1) <= lastRow) continue
       delete wait.endRow
+      delete wait.answer
       delete wait.fate
     }
     const isKept = ({ seenUs }: Delay) => seenUs <= us

@@ -26,7 +26,7 @@ export interface HarmLine {
 
 /** Counts a run's client-visible failures up to the playhead. */
 export class HarmTally {
-  private readonly horizon: Horizon
+  readonly horizon: Horizon
   private readonly failed = new Set<Wait>()
   private readonly retracted: ReadonlyMap<Finding, number>
 

@@ -12,7 +12,7 @@ import { lowerFirst } from './replyText.ts'
 /** The display priority of the lines that say how requests ended. They rank just below the system's main events. */
 const FATE_RANK = 3.5
 const MAX_FATES = 3
-const MAX_MECHANISMS = 2
+const MAX_MECHANISMS = 3
 /** The mechanisms of a line are chosen from a sample of at most this many of its harms. */
 const MAX_COMPARED = 200
 
@@ -46,20 +46,40 @@ export function explainDelays(
   return `Why ${client} had no reply at ${milliseconds(seenUs)} ms: ${text}.`
 }
 
-/** Explains a line's harms: the first mechanism, and the most frequent other one. */
-export function describeMechanisms(findings: readonly Finding[], obscurity: Obscurity): string | undefined {
+/**
+ * Explains a line's harms: the first mechanism, and the most frequent other ones. The answer to a late request is
+ * added if it arrived by `row`.
+ */
+export function describeMechanisms(
+  findings: readonly Finding[],
+  obscurity: Obscurity,
+  row: number,
+): string | undefined {
   const stride = Math.ceil(findings.length / MAX_COMPARED)
   const groups = new Map<string, string[]>()
-  for (const { mechanism, delays = [], node = '' } of findings.filter((_, i) => i % stride === 0)) {
+  for (const { mechanism, delays = [], node = '', wait } of findings.filter((_, i) => i % stride === 0)) {
     const text = mechanism ?? explainDelays(node, delays, obscurity)
     if (text === undefined) continue
     const pattern = patternOf(text, node)
-    groups.set(pattern, [...(groups.get(pattern) ?? []), text])
+    const answer = wait?.answer !== undefined && wait.endRow! <= row ? ` ${wait.answer}` : ''
+    groups.set(pattern, [...(groups.get(pattern) ?? []), text + answer])
   }
   const [first, ...others] = groups.values()
   if (first === undefined) return undefined
   const chosen = [first, ...others.sort((a, b) => b.length - a.length)].slice(0, MAX_MECHANISMS)
-  return chosen.map(([text]) => text).join('\n')
+  const opening = findings.length === 1 ? explainOpening(findings[0]!, obscurity, groups) : []
+  return [...opening, ...chosen.map(([text]) => text)].join('\n')
+}
+
+/** Returns what first held up a request, if that differs from the reasons that are already `told`. */
+function explainOpening(
+  { delays = [], node = '' }: Finding,
+  obscurity: Obscurity,
+  told: ReadonlyMap<string, unknown>,
+): readonly string[] {
+  const opening = delays.filter(({ isBlocked, seenUs }) => isBlocked && obscurity(seenUs) === 0).slice(0, 1)
+  const text = explainDelays(node, opening)
+  return text === undefined || told.has(patternOf(text, node)) ? [] : [text]
 }
 
 /** Reduces a sentence to what it shares with the same sentence about another request. */
@@ -69,14 +89,21 @@ function patternOf(text: string, client: string): string {
 }
 
 /** Says what became of the first harmed writes that a fault interrupted, or whose clients never learned the outcome. */
-export function describeFates(findings: readonly Finding[], { lastRow, lastUs }: Horizon): readonly Ranked[] {
+export function describeFates(
+  findings: readonly Finding[],
+  { lastRow, lastUs }: Horizon,
+): readonly (Ranked & { readonly endRow: number })[] {
   const waits = new Set(findings.flatMap(({ wait, topic }) => (topic === 'stalls' ? [] : (wait ?? []))))
   return [...waits]
-    .flatMap(
-      ({ resolution, fate }) =>
-        [resolution, fate].find((each) => each && each.row <= lastRow && each.atUs <= lastUs) ?? [],
-    )
-    .sort((a, b) => a.row - b.row)
+    .flatMap(({ resolution, fate, endRow }) => {
+      const known = [resolution, fate].find((each) => each && each.row <= lastRow && each.atUs <= lastUs)
+      return known === undefined ? [] : [{ known, endRow: endRow ?? known.row }]
+    })
+    .sort((a, b) => a.known.row - b.known.row)
     .slice(0, MAX_FATES)
-    .map((fate) => ({ rank: FATE_RANK, line: { ...fate, tone: 'event', topic: 'fate' } }))
+    .map(({ known, endRow }) => ({
+      rank: FATE_RANK,
+      endRow,
+      line: { ...known, tone: 'event', topic: 'fate' },
+    }))
 }

@@ -29,7 +29,11 @@ export function placeHarms(
   }
   const place = (source: string, harm: HarmLine): PlacedHarm => {
     const blamed = actions.find(({ id }) => id === source)
-    const mechanism = describeMechanisms(harm.findings, (us) => rateObscurity(blamed, actions, us))
+    const mechanism = describeMechanisms(
+      harm.findings,
+      (us) => rateObscurity(blamed, actions, us),
+      tally.horizon.playheadRow,
+    )
     const faults = findFaults(source, harm)
     const isSoleCause = blamed !== undefined && faults?.length === 1 && harm.line.topic !== 'stalls'
     const enablers = isSoleCause ? findEnablers(blame, actions, blamed, harm.findings) : []

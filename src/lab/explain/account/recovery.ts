@@ -74,8 +74,9 @@ function listPartialRecoveries(
     if (first === undefined) continue
     const { row, atUs } = first.success
     const isLast = own.every(({ harms }) => harms.at(-1)!.row <= row)
-    const isTold = recoveries.some(({ success, cause: other }) =>
-      other === cause ? isLast && success.atUs - atUs < SECOND_US : success.row === row,
+    const isTold = recoveries.some(
+      ({ success, cause: other }) =>
+        success.row === row || (other === cause && isLast && success.atUs - atUs < SECOND_US),
     )
     const isFinalKnown = recoveries.some((each) => each.cause === cause)
     if (isTold || (isFinalKnown && blame.log.successes.countBetween(atUs - MIN_OUTAGE_US, atUs - 1) > 0))
@@ -172,8 +173,7 @@ function findEnder(
     return (
       listSuccesses(log, client, Math.max(action.atUs, harms.at(-1)!.seenUs), seenUs + SECOND_US).length ===
         0 ||
-      (isFinal && log.countAll(isItsHarm, seenUs, untilUs) > 0) ||
-      isStuckAfter(log, client, seenUs)
+      (isFinal && (log.countAll(isItsHarm, seenUs, untilUs) > 0 || isStuckAfter(log, client, seenUs)))
     )
   }
   const later = actions

@@ -194,6 +194,7 @@ export class Replay {
 
   private read(): void {
     this.requests.update(this.notes.isIntervention, this.notes.sender)
+    if (this.notes.sender !== undefined) this.requests.resolveOldest()
     for (const note of this.notes.collected) this.readNote(note)
     while (this.loggedViolations < this.world.violations.length) this.readViolation()
   }

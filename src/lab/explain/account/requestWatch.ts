@@ -7,6 +7,7 @@ import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
 import { requestStatus } from '../../../kit/outcome/requests.ts'
 import { STALL_MARGIN_US } from '../../../kit/outcome/stalls.ts'
 import type { Sim, WhyNot } from '../../../kit/system/sim.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
 import { type FindingLog, type RequestHarm, TICK_US } from './findings.ts'
 import { explainDelays, sampleDelays } from './mechanism.ts'
 import type { Consequence } from './picture.ts'
@@ -20,6 +21,7 @@ const NOTABLE_WAIT_US = 200_000
 const MAX_SAMPLES = 24
 /** A request with an unknown outcome is followed for this long after its client gave up. */
 const MAX_UNRESOLVED_US = 30_000_000
+const MAX_WATCHED = 3
 
 interface Pending {
   readonly operation: Operation
@@ -100,6 +102,12 @@ export class RequestWatch {
       if (!isLate && !interruptedUs.has(operation.id)) interruptedUs.set(operation.id, this.world.nowUs)
   }
 
+  /** Call after every message of the actual run, so that the first few resolutions get their exact time. */
+  resolveOldest(): void {
+    if (this.unresolved.length === 0) return
+    this.unresolved = this.unresolved.filter((each, i) => i >= MAX_WATCHED || !this.resolve(each, this.world))
+  }
+
   /** Call at every tick of the actual run. */
   sample(view: AccountView): void {
     this.sampleDelays(view.nowUs)
@@ -175,6 +183,8 @@ export class RequestWatch {
     if (operation.outcome === 'pending') return
     if (isUnknownWrite(operation)) this.unresolved.push(operation)
     if (!hasFailed) this.answeredUs = atUs
+    if (!hasFailed && wait !== undefined && this.sender !== undefined)
+      wait.answer = `In the end ${this.sender} answered, after ${milliseconds(atUs - operation.invokedUs)} ms.`
     if (operation.outcome === 'ok')
       this.log.successes.add({
         row,

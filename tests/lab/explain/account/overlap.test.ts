@@ -2,6 +2,7 @@
 // per client.
 
 import { expect, test } from 'vitest'
+import { measureOutcome } from '../../../../src/kit/outcome/measure.ts'
 import { withoutFuture } from '../../../../src/lab/explain/account/picture.ts'
 import type { Session } from '../../../../src/lab/session/session.ts'
 import { open, play } from './runs.ts'
@@ -99,5 +100,6 @@ test('between whole seconds, stale reads under load still add up to the outcome'
   const lines = [...actions.flatMap(({ consequences }) => consequences), ...otherHarms]
   const told = lines.filter(({ topic }) => topic === 'staleReads').reduce((sum, { count }) => sum + count!, 0)
   expect(told).toBeGreaterThan(0)
-  expect(told).toBe(session.state.frame.outcome.outcome.staleReads)
+  const { sim } = session.recording.place
+  expect(told).toBe(measureOutcome(sim, session.world()).outcome.staleReads)
 })

@@ -108,7 +108,7 @@ describe('isolation', () => {
         "You restarted db → db had nothing to replay from its WAL → No client was affected",
         "You ran BEGIN as c1 → T101 began",
         "You ran DELETE a as c1 → T101 deleted a",
-        "You crashed c1 → c2 waited for a row lock held by c1, which was down → db rolled back T101, whose session it had lost, and released its locks → Requests succeeded again",
+        "You crashed c1 → c2 waited for a row lock held by c1, which was down → db rolled back T101 and released its locks, because its session had timed out",
         "You ran DELETE a as c2 → T102 waited for T101’s row lock on a → T102 deleted a",
       ]
     `)
@@ -143,8 +143,8 @@ describe('multileader', () => {
   test('a partition is blamed for its own lost write, although writes are lost anyway', async () => {
     expect(await run('multileader', {}, '4000 cut EU,c1; 8000 heal; 11000')).toMatchInlineSnapshot(`
       [
-        "You cut off EU and c1 → EU and US diverged: each had writes that the other lacked → 6 reads returned stale data",
-        "You healed everything → Anti-entropy sent EU 2 writes that it had missed → The acknowledged write x=13 was lost",
+        "You cut off EU and c1 → EU and US diverged: each had writes that the other lacked → 6 reads returned stale data → The acknowledged write x=13 was lost",
+        "You healed everything → Anti-entropy sent EU 2 writes that it had missed → Afterwards, harm appeared that is listed under “You cut off EU and c1”",
       ]
     `)
   })
@@ -260,7 +260,7 @@ test('gossip: a crash is detected, a cut link is bypassed, and a paused member i
       "You looked up the instances → c1 got a list of 5 instances, including n3, which was down",
       "You restarted n3 → n3 rejoined with a higher incarnation number → c1 refreshed its list from n1 and used n3 again → No request failed: every member listed all the others as alive",
       "You cut the link between n1 and n2 → No request failed: indirect probes can bypass the cut → n2 reached n1 with an indirect probe through n3",
-      "You paused n4 → 1 false positive: a live member was declared dead → n5 declared n4 dead → 1 request ended with an unknown outcome → Requests succeeded again → c1 refreshed its list from n1 and stopped using n4",
+      "You paused n4 → n5 suspected n4 → 1 false positive: a live member was declared dead → n5 declared n4 dead → 1 request ended with an unknown outcome → Requests succeeded again → c1 refreshed its list from n1 and stopped using n4",
       "You resumed n4 → n4 rejoined with a higher incarnation number → c1 refreshed its list from n1 and used n4 again → No request failed: indirect probes can bypass the cut",
     ]
   `)
@@ -274,7 +274,7 @@ test('a rare wrong answer that first occurred at startup is not blamed on a harm
   session.setInterventions(nudge)
   expect(await told(play(session, '8000'))).toMatchInlineSnapshot(`
     [
-      "You slowed c2’s disk to 3 ms per fsync",
+      "You slowed c2’s disk to 3 ms per fsync → No harm to clients was traced to this",
     ]
   `)
 })
