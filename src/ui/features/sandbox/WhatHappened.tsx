@@ -220,7 +220,7 @@ function Consequences({ lines, formatTime, seenRow, reachedRow }: ConsequencesPr
 
 /** A line that sums up several events shows the times of the first and the last. */
 function formatPeriod({ atUs, until }: Consequence, formatTime: (us: number) => string): string {
-  return [...new Set([atUs, until?.atUs ?? atUs].map(formatTime))].join(' to ')
+  return [...new Set([atUs, until?.atUs ?? atUs].map(formatTime))].join('\nto ')
 }
 
 function Miss({ line, reachedRow }: { line: Consequence; reachedRow: number }) {
