@@ -59,6 +59,13 @@ export const account: AccountWords<EventsSystem> = {
       text: `${node} recognized ${client}’s repeated request by its idempotency key`,
       isMinor: true,
     }),
+    retries: ({ previous, server }, node) =>
+      previous === server
+        ? null
+        : {
+            topic: `failover ${previous}`,
+            text: `${node} got no reply from ${previous} and failed over to ${server}`,
+          },
     rebuilt: ({ upTo }, node) => ({
       topic: `rebuilt ${node}`,
       text: `${node} finished replaying ${pluralize(upTo, 'event')}`,

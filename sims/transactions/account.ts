@@ -56,7 +56,7 @@ const ABORT_REASONS: Readonly<Record<string, string>> = {
   noStep: 'a step got no response',
   unheard: 'the outcome of the charge was unknown',
   restarted: 'the coordinator had restarted',
-  unknownHere: 'a participant had lost its work',
+  unknownHere: 'a participant had discarded its work after a timeout or a crash',
   changed: 'a row that it read had changed',
   locked: 'another transaction had locked a row',
   held: 'another saga had reserved a row',
@@ -86,7 +86,10 @@ export const account: AccountWords<TransactionsSystem> = {
         : null,
     commits: ({ tx }, node, view) => describeRelease(view, node, tx, 'commit'),
     aborts: ({ tx }, node, view) => describeRelease(view, node, tx, 'abort'),
-    givesUp: (_, node) => ({ subject: node, text: 'timed out before voting and rolled back' }),
+    givesUp: (_, node) => ({
+      subject: node,
+      text: 'timed out waiting for a prepare request and rolled back',
+    }),
     recovers: ({ inDoubt, open }, node, view) =>
       inDoubt + open === 0
         ? null

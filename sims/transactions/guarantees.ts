@@ -99,8 +99,7 @@ export const invariants = defineGuarantees([
       'Serializability: what committed transactions read and wrote equals the result of running them one after the other (no G0, G1, G-single, G2).',
     paper: 'Papadimitriou 1979; Adya 1999',
     fields: ['anomaly', 'tx', 'other', 'key'],
-    broken:
-      '{anomaly}: {tx} and {other} could not have run one after the other, in any order, as row {key} shows',
+    broken: '{tx} and {other} are not serializable: they conflict on row {key} (anomaly {anomaly})',
     unless: (settings: TransactionSettings) =>
       isSaga(settings) ? 'others can read and write between two steps of a saga' : null,
   },

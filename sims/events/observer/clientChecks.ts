@@ -93,7 +93,7 @@ function judgeRead(
   const right = balanceIn(expectedBalances(world, upTo), key)
   if (value !== right) {
     truth.wrong.push({ operation: id, word: 'wrong', truth: `${key}=${right}` })
-    recordSource(truth, world, client, from, null)
+    recordSource(truth, world, operation, from, null)
     report.note('wrongRead', client, key, value, right)
     return
   }
@@ -104,35 +104,42 @@ function judgeRead(
   const now = `${key}=${balanceIn(truth.balances, key)}`
   const own = logIn(world)[first - 1]!.client === client ? { against: 'read your writes' } : {}
   truth.wrong.push({ operation: id, word: 'stale', truth: now, versions: missing.length, behindUs, ...own })
-  recordSource(truth, world, client, from, logIn(world)[first - 1]!)
+  recordSource(truth, world, operation, from, logIn(world)[first - 1]!)
   report.note('staleRead', client, `${key}=${value}`, missing.length, behindUs)
 }
 
 function recordSource(
   truth: Truth,
   world: WorldView,
-  client: string,
+  { client, invokedUs }: Operation,
   server: string,
   missed: Event | null,
 ): void {
   const { badReads } = truth.ledger
-  const cause = missed === null ? findDefect(truth, server) : findDelay(world, server)
+  // The cause may have ended while the reply was in flight, so the whole duration of the read is considered.
+  const cause =
+    missed === null ? findDefect(truth, server, invokedUs) : findDelay(truth, world, server, invokedUs)
   badReads.push(Object.freeze({ row: world.row, client, server, missed, cause }))
   if (badReads.length > MAX_BAD_READS) badReads.shift()
 }
 
-function findDefect({ models }: Truth, server: string): ReadSource['cause'] {
-  const { hasOrphans = false, lost = 0, twice = 0 } = models[server] ?? {}
-  if (hasOrphans) return 'orphans'
+function findDefect({ models }: Truth, server: string, sinceUs: number): ReadSource['cause'] {
+  const { hasOrphans = false, orphansUntilUs = -1, lost = 0, twice = 0 } = models[server] ?? {}
+  if (hasOrphans || orphansUntilUs >= sinceUs) return 'orphans'
   if (lost > 0) return 'skipped'
   return twice > 0 ? 'repeated' : 'corrupt'
 }
 
-function findDelay(world: WorldView, server: string): ReadSource['cause'] {
+function findDelay(
+  { models }: Truth,
+  world: WorldView,
+  server: string,
+  sinceUs: number,
+): ReadSource['cause'] {
   const disk = nodesRunning(world.nodes, 'projector').find(({ id }) => id === server)?.disk
   if (disk !== undefined && isAtStop(disk)) return 'stopped'
   if (!canTalk(world, server, nodesRunning(world.nodes, 'writer')[0]!.id)) return 'writerAway'
-  return disk?.isRebuilding ? 'rebuilding' : 'lag'
+  return disk?.isRebuilding || (models[server]?.rebuiltUs ?? -1) >= sinceUs ? 'rebuilding' : 'lag'
 }
 
 /**

@@ -24,7 +24,10 @@ export function watchModel(
   const { disk } = view
   const { memory } = view
   watchShown(memo, world, view.id, disk, report)
-  if (disk.model.upTo === 0) memo.hasOrphans = false
+  if (disk.model.upTo === 0 && memo.hasOrphans) {
+    memo.hasOrphans = false
+    memo.orphansUntilUs = world.nowUs
+  }
   watchRebuild(memo, world, disk)
   watchSettings(memo, world, disk.model)
   checkFold(memo, world, view.id, disk.model, report)
@@ -58,6 +61,7 @@ function watchRebuild(memo: ModelMemo, { nowUs }: WorldView, { isRebuilding, mod
   const isAnother = model.generation !== memo.generation
   if (isRebuilding && (memo.rebuildSinceUs < 0 || isAnother)) memo.rebuildSinceUs = nowUs
   if (isRebuilding || memo.rebuildSinceUs < 0) return
+  memo.rebuiltUs = nowUs
   memo.rebuildUs = Math.max(memo.rebuildUs, nowUs - memo.rebuildSinceUs)
   memo.rebuildSinceUs = -1
 }

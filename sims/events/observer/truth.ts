@@ -28,6 +28,8 @@ export interface ModelMemo {
   sawBlind: boolean
   /** True if the read model has applied events that the log has since lost. */
   hasOrphans: boolean
+  /** When the model last discarded such events, or -1. */
+  orphansUntilUs: number
   /**
    * `shownSinceUs` is when this model began serving reads. `shownUpTo` is the highest event number that its replies
    * have reflected.
@@ -39,6 +41,8 @@ export interface ModelMemo {
   /** The start time of the current rebuild, and the duration of the longest rebuild. Both are -1 if there is none. */
   rebuildSinceUs: number
   rebuildUs: number
+  /** When the latest rebuild finished, or -1. */
+  rebuiltUs: number
 }
 
 export interface ClientMemo {
@@ -98,10 +102,12 @@ export function freshModel(): ModelMemo {
     sawAfter: false,
     sawBlind: false,
     hasOrphans: false,
+    orphansUntilUs: -1,
     shownSinceUs: 0,
     shownUpTo: 0,
     movedUs: 0,
     rebuildSinceUs: -1,
     rebuildUs: -1,
+    rebuiltUs: -1,
   }
 }

@@ -27,3 +27,13 @@ test('a read that a stopped read model cannot answer is followed to the next rea
   const script = '2000 r1 stop; 2500 c1 deposit key=x amount=50; 3000 c1 read key=x level=own; 6000'
   expect(await accountText('events', script, { seed: '12' })).toContain('c1 retried at r2 and got x=')
 })
+
+test('a read that times out at a crashed read model is followed to its failover', async () => {
+  const text = await accountText('events', '3038 crash r2; 9000', { seed: '10' })
+  expect(text).toContain('c2 got no reply from r2 and failed over to r1')
+})
+
+test('a stale read is traced to a rebuild that finished while the reply was in flight', async () => {
+  const text = await accountText('events', '3000 r1 rebuild; 3010 c1 read key=x; 5000', { seed: '40' })
+  expect(text).toContain('because it was rebuilding its read model')
+})
