@@ -266,6 +266,9 @@ function checkKeys(view: View, layout: Layout): readonly Condition[] {
     (policy) => reached.filter((count) => count < quorumSizeOf(policy, copies)).length,
   ) as [number, number]
   const fewest = reached.reduce((a, b) => Math.min(a, b), copies)
+  const isOnlyPartitioned = view.faults.every(({ command }) => command.kind === 'cut')
+  if (isOnlyPartitioned && copies === 1 && fewest === 1)
+    return [safe('Every key’s owner [is|was] still reachable from a client')]
   if (unreadable + unwritable === 0)
     return fewest === copies ? [] : [safe(`Every key still [has|had] ${fewest} of its ${copies} replicas`)]
   const what = unreadable === unwritable ? 'read or written' : unreadable > unwritable ? 'read' : 'written'

@@ -12,6 +12,7 @@ import {
   type NodeId,
   nodesRunning,
   pluralize,
+  safe,
   stuck,
   waitFor,
 } from '../../src/kit/index.ts'
@@ -71,6 +72,15 @@ export const account: AccountWords<LeasesSystem> = {
     outcome === 'ok' ? `The job finished and left the file at ${result}` : null,
 }
 
+/** Explains why a clock jump is harmless. Drift also affects a monotonic clock, so it gets no such explanation. */
+function explainClockJump({ faults, settings }: View): readonly Condition[] {
+  const isOnlyJumps =
+    faults.length > 0 && faults.every(({ command }) => command.kind === 'clock' && !command.driftPpm)
+  return isOnlyJumps && settings.clock === 'monotonic'
+    ? [safe('Leases are timed by a monotonic clock, which a jump of the wall clock does not affect')]
+    : []
+}
+
 function conditions(view: View): readonly Condition[] {
   const lock = nodesRunning(view.nodes, 'lock')[0]!
   const storage = nodesRunning(view.nodes, 'storage')[0]!
@@ -90,6 +100,7 @@ function conditions(view: View): readonly Condition[] {
   const isHolderGone = holder !== undefined && next.length > 0 && !canTalk(view, holder, lock.id)
   const awaited = view.broken?.noTtl ? 'lock, which never expires' : 'lease to expire'
   return [
+    ...explainClockJump(view),
     ...blocked(inPhase('asks'), lock.id, 'the lock server'),
     ...blocked(inPhase('reads', 'writes'), storage.id, 'the storage'),
     ...(isHolderGone ? [stuck('lease', `${waitFor(next)} ${holder}’s ${awaited}`)] : []),

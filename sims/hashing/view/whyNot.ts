@@ -17,7 +17,15 @@ import {
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
 import type { ClientMemory, Task } from '../protocol/clientState.ts'
-import { allOwners, copiesIn, isMember, ownersOf, quorumSizeOf, type View } from '../protocol/layout.ts'
+import {
+  allOwners,
+  copiesIn,
+  isMember,
+  type Layout,
+  ownersOf,
+  quorumSizeOf,
+  type View,
+} from '../protocol/layout.ts'
 import type { StoreMessage } from '../protocol/messages.ts'
 import { targetOf } from '../protocol/routing.ts'
 import { maxSilentSources } from '../protocol/transfer.ts'
@@ -73,29 +81,36 @@ function routeFacts(view: PictureView, client: NodeId, memory: ClientMemory, tas
         )
   const { now, was } = viewIn(view) ?? memory.view!
   if (!view.nodes.some(({ process }) => process === 'store')) return databaseFacts(view, target)
+  const isMoving = was !== null && !hasSameOwners(was, now, key)
   for (const layout of was === null ? [now] : [now, was]) {
     const owners = ownersOf(layout, key)
     const needed = quorumSizeOf(task.step === 'put' ? layout.writes : layout.reads, owners.length)
     const from = canTalk(view, client, target) ? target : client
     const absent = owners.filter((id) => !canTalk(view, from, id))
-    if (owners.length - absent.length >= needed || (owners.length === 1 && was === null)) continue
+    if (owners.length - absent.length >= needed || (owners.length === 1 && !isMoving)) continue
     const unreachable = absent.filter((id) => haltText(view, id) === null)
     const states = absent.filter((id) => !unreachable.includes(id)).map((id) => `${id} ${haltText(view, id)}`)
     if (unreachable.length > 0)
       states.push(
         `${from === client ? from : `the coordinator, ${from},`} is cut off from ${joinWithAnd(unreachable)}`,
       )
-    const kind = was === null ? '' : layout === now ? 'new ' : 'old '
+    const kind = !isMoving ? '' : layout === now ? 'new ' : 'old '
     const quorum =
       owners.length === 1 ? `its ${kind}owner` : `${needed} of its ${owners.length} ${kind}replicas`
     return blocked(
-      `${key} needs ${quorum}${was === null ? '' : ' during rebalancing'}, but ${joinWithAnd(states)}`,
+      `${key} needs ${quorum}${isMoving ? ' during rebalancing' : ''}, but ${joinWithAnd(states)}`,
     )
   }
   const isHeld = nodeNamed(view, target, 'store').memory?.waiting.some(
     ({ message }) => message.client === client,
   )
   return isHeld ? blocked(`${target} holds the request until ${key} has moved to it`) : []
+}
+
+function hasSameOwners(was: Layout, now: Layout, key: string): boolean {
+  const before = ownersOf(was, key)
+  const after = ownersOf(now, key)
+  return before.length === after.length && before.every((id) => after.includes(id))
 }
 
 function databaseFacts(view: PictureView, cache: NodeId): readonly Fact[] {

@@ -37,7 +37,7 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
   const connected = Math.max(
     ...members.map((id) => members.filter((other) => canTalk(view, id, other)).length),
   )
-  const counts = `${connected} of ${members.length} nodes of ${name}`
+  const counts = `${connected} of ${members.length} ${name} nodes`
   const needed = countNeeded(plan)
   if (connected === 0) return null
   if (connected < needed) {

@@ -43,3 +43,13 @@ test('a coordinator that times out on a slow network is the reason for a wait', 
 test('clients keep routing when the directory loses its disk', async () => {
   expect(await tell('2000 wipe dir; 4000')).toContain('routed requests by their own copy')
 })
+
+test('a key that stays with its owner during a rebalance has no old or new owner', async () => {
+  const text = await tell('2000 D join; 2050 crash A; 5000', { seed: '5' })
+  expect(text).toContain('A, which has cumin, has crashed')
+  expect(text).not.toContain('new owner during rebalancing')
+})
+
+test('a cut between stores is harmless while clients reach every owner', async () => {
+  expect(await tell('2000 sever A,B; 5000')).toContain('still reachable from a client')
+})

@@ -16,3 +16,9 @@ test('a reissued token is traced to the lock server’s disk', async () => {
 test('lost updates are traced to the storage’s disk', async () => {
   expect(await tell('3000 wipe file; 4000')).toContain('held the only copy of these writes')
 })
+
+test('a clock jump is harmless only with a monotonic clock', async () => {
+  const script = '2000 skew lock 500; 6000'
+  expect(await tell(script)).toContain('timed by a monotonic clock')
+  expect(await tell(script, { settings: { clock: 'wall' } })).not.toContain('monotonic')
+})

@@ -29,7 +29,7 @@ test.each([
   ['db (semi-sync, 1 replica)', '1000 crash db-2', /a semi-sync primary needs 2 to serve reads or writes/],
   ['db (sync)', '1000 crash db-1', /api resent the calls that were waiting for the database/],
   ['db (raft)', '1000 crash db-1', /database leader, db-1 → db-\d was elected leader/],
-  ['db (raft)', '1000 crash db-1,db-2', /Only 1 of 3 nodes of db is available, and a majority needs 2/],
+  ['db (raft)', '1000 crash db-1,db-2', /Only 1 of 3 db nodes is available, and a majority needs 2/],
   [
     'db (semi-sync, 3 replicas)',
     '1000 crash db-1,db-2',
