@@ -3,10 +3,14 @@
 import { type Action, isEndedBy, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Horizon } from './consequences.ts'
-import { isSafetyHarm } from './findings.ts'
+import { type FindingLog, isSafetyHarm, requestHarmOf } from './findings.ts'
+import { isWithinExpected } from './oracle.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { SETTLE_US } from './verdict.ts'
+
+/** A run is compared with its rerun for this long after the action. */
+const MAX_COMPARED_US = 5_000_000
 
 interface Subject {
   readonly blame: Blame
@@ -25,16 +29,25 @@ export function describeQuiet(
   const isSilent = lines.every(({ row, atUs }) => row > playheadRow && atUs > action.atUs + SETTLE_US)
   const part = findPart(subject, action, harms, isSilent)
   if (part !== undefined) return [part]
-  const tick = subject.blame.log.tickAt(action.atUs + SETTLE_US)
-  if (
-    !isSilent ||
-    lines.some(({ tone }) => tone === 'harm') ||
-    tick === undefined ||
-    action.atUs + SETTLE_US > lastUs
-  )
-    return []
-  const text = `No ${isRepair(action) ? 'change for' : 'harm to'} clients was traced to this`
-  return [{ text, tone: 'event', topic: 'verdict', isState: true, row: tick.row, atUs: tick.atUs }]
+  const settledUs = action.atUs + SETTLE_US
+  const isHarmNear = lines.some(({ tone, atUs }) => tone === 'harm' && atUs <= settledUs + SETTLE_US)
+  if (!isSilent || isHarmNear || settledUs > lastUs) return []
+  const { row, atUs } = subject.blame.log.tickAt(settledUs)!
+  const text =
+    describeInfluence(subject.blame, action, Math.min(lastUs, action.atUs + MAX_COMPARED_US)) ??
+    `No ${isRepair(action) ? 'change for' : 'harm to'} clients was traced to this`
+  return [{ text, tone: 'event', topic: 'verdict', isState: true, row, atUs }]
+}
+
+/** Says whether the action clearly changed how many requests another fault harmed. */
+function describeInfluence({ log, oracle }: Blame, action: Action, untilUs: number): string | null {
+  const count = (each: FindingLog) =>
+    each.countAll((first) => requestHarmOf(first) === 'errors', action.atUs, untilUs)
+  const [actual, other] = [log, oracle.reruns.runEdited({ removed: [action] }, 'events', untilUs)].map(
+    count,
+  ) as [number, number]
+  if (isWithinExpected(Math.max(actual, other), Math.max(1, Math.min(actual, other)))) return null
+  return `${actual > other ? 'More' : 'Fewer'} requests failed afterwards than would have without this`
 }
 
 /** A part in harm to data is always reported. A part in failed or late requests is reported if the action has no line. */
