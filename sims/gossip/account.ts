@@ -125,11 +125,22 @@ function findLastingDeaths(view: View, running: readonly NodeId[]): readonly Con
       : 'only a full sync contacts a dead member'
     return [
       stuck('split', `${listNodes(rest)} [stay|stayed] split from ${listNodes(side)}, because ${reason}`),
+      ...findOmissions(view, running),
     ]
   }
   return view.broken?.keepsIncarnation
     ? [stuck('staysDead', `Other members still [list|listed] ${listNodes(accused)} as dead`)]
     : []
+}
+
+/** Reports the running members that a client does not use while the cluster is split. */
+function findOmissions({ nodes }: View, running: readonly NodeId[]): readonly Condition[] {
+  return nodesRunning(nodes, 'client').flatMap(({ id, memory }): Condition[] => {
+    if (memory?.fetchedUs == null) return []
+    const omitted = running.filter((each) => !memory.instances.includes(each))
+    const text = `${id}’s list still omitted ${listNodes(omitted)}`
+    return omitted.length === 0 ? [] : [{ topic: `omitted ${id}`, tone: 'event', text }]
+  })
 }
 
 /**

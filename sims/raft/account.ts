@@ -20,7 +20,7 @@ import {
   strandedClients,
   stuck,
 } from '../../src/kit/index.ts'
-import { describeStepDown, findSplitVote } from './account/elections.ts'
+import { describeCandidacy, describeStepDown, findSplitVote } from './account/elections.ts'
 import { explainHarm, resolution } from './account/writes.ts'
 import { isBarred, isQuorum, majorityOf } from './protocol/configuration.ts'
 import { compactedIndex, entryAt, lastLogIndex } from './protocol/log.ts'
@@ -44,11 +44,7 @@ const OPERATOR_ORDERS: Readonly<Record<string, (order: Order) => string>> = {
 
 export const account: AccountWords<RaftSystem> = {
   events: {
-    candidate: (_, node) => ({
-      text: `${node} started an election`,
-      repeats: (count) => `${pluralize(count, 'more election')} followed`,
-      isMinor: true,
-    }),
+    candidate: describeCandidacy,
     elected: ({ votes }, node, { nodes }) => {
       const servers = serversIn(nodes)
       const { voters } = configurationOf(servers.find(({ id }) => id === node)!, servers)

@@ -30,7 +30,12 @@ function explainNoReply(view: PictureView, { id, client, invokedUs }: kit.Operat
   const lookup =
     (memory.fetchedUs ?? -1) > invokedUs ? `; ${client} first spent a round trip on refreshing its list` : ''
   if (kit.isMessageInFlight(view, member, client, isThisRequest))
-    return answerWith(`The reply from ${member} is in flight${lookup}`, true)
+    return answerWith(
+      memory.isLookingUp
+        ? `${client} is refreshing its list first, and the reply from ${member} is in flight`
+        : `The reply from ${member} is in flight${lookup}`,
+      true,
+    )
   const halt = kit.haltText(view, member)
   const chosen = memory.isLookingUp
     ? `${client} asked ${member} for the list`

@@ -2,6 +2,7 @@
 
 import {
   type AccountView,
+  formatThousands,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -13,10 +14,21 @@ type View = AccountView<System>
 
 const CONFLICT_TOPICS = ['agreement', 'conflicts', 'lostWrites']
 
+const CONFLICT_CAUSES: Readonly<Record<string, string>> = {
+  ignoresAccepted: 'A proposer ignored the accepted value that phase 1 reported, and proposed its own.',
+  adoptsFirstReported: 'A proposer adopted the first reported value, not the one with the highest ballot.',
+  ignoresPromise: 'An acceptor accepted an old ballot after it had promised a higher one.',
+}
+
 export function resolution(operation: Operation, view: View): string | null {
   const { key, value } = operation
   const chosen = view.truth.registers[key]?.chosen ?? []
-  if (chosen.includes(Number(value))) return `took effect: the acceptors chose ${key}=${value}`
+  const chosenUs = view.truth.registers[key]?.chosenUs[chosen.indexOf(Number(value))]
+  if (chosenUs !== undefined) {
+    const when = chosenUs > operation.completedUs! ? 'after' : 'before'
+    const time = `${formatThousands(Math.round(chosenUs / 1000))} ms`
+    return `took effect: the acceptors chose ${key}=${value} at ${time}, ${when} ${operation.client} gave up`
+  }
   if (chosen.length > 0) return `never took effect: ${key}=${chosen[0]} was chosen instead`
   return mayBeProposed(operation, view) ? null : 'never took effect: no acceptor or proposer had it'
 }
@@ -45,7 +57,15 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
   )
   if (forgetful.length > 0)
     return `${listNodes(forgetful)} had accepted ${key}=${chosen[0]} but lost that record in a crash, so the next proposer was free to propose ${key}=${chosen[1]}.`
-  return first.some((id) => second.includes(id)) ? votes : `${votes} The quorums did not overlap.`
+  if (!first.some((id) => second.includes(id))) return `${votes} The quorums did not overlap.`
+  const cause = explainDisabledRule(view)
+  return cause === undefined ? votes : `${votes} ${cause}`
+}
+
+/** Explains a conflict that only one disabled rule can have caused. */
+function explainDisabledRule({ truth, broken = {} }: View): string | undefined {
+  const rules = Object.entries(broken).flatMap(([rule, isDisabled]) => (isDisabled ? [rule] : []))
+  return truth.hasLostState ? undefined : CONFLICT_CAUSES[rules.join()]
 }
 
 function findConflictedKey(row: number, { truth, history }: View): string | undefined {

@@ -12,6 +12,8 @@ interface Register {
   proposed: number[]
   /** The chosen values, in order. Choosing more than one value violates agreement. */
   chosen: number[]
+  /** The time at which each value in `chosen` was chosen. */
+  chosenUs: number[]
   /** For each proposal, the acceptors that have ever stored it on disk. Keyed by ballot and value. */
   votes: Record<string, kit.NodeId[]>
   /** The writes that succeeded, as operation ids. */
@@ -105,7 +107,14 @@ function followLog({ written, forgotten }: Truth, node: kit.NodeOf<System, 'acce
 function registerOf(truth: Truth, key: string): Register {
   if (!(key in truth.registers)) {
     truth.keys.push(key)
-    truth.registers[key] = { proposed: [], chosen: [], votes: {}, acknowledged: [], revealedRow: null }
+    truth.registers[key] = {
+      proposed: [],
+      chosen: [],
+      chosenUs: [],
+      votes: {},
+      acknowledged: [],
+      revealedRow: null,
+    }
   }
   return truth.registers[key]!
 }
@@ -160,6 +169,7 @@ function choose(truth: Truth, world: World, key: string, value: number, report: 
   const register = registerOf(truth, key)
   if (register.chosen.includes(value)) return
   register.chosen.push(value)
+  register.chosenUs.push(world.nowUs)
   report.note('truth', key, value)
   if (!register.proposed.includes(value)) report.violate('validity', key, value)
   truth.chosenCount++

@@ -1,4 +1,4 @@
-// Describes why a leader stepped down, and why an election had no winner.
+// Describes why an election began, why a leader stepped down, and why an election had no winner.
 
 import {
   type AccountEvent,
@@ -17,13 +17,29 @@ import { latestConfiguration, serversIn } from '../view/members.ts'
 type View = AccountView<RaftSystem>
 type Fields = RaftSystem['notes']['steppedDown']['fields']
 
+export function describeCandidacy(
+  { why, term }: RaftSystem['notes']['candidate']['fields'],
+  node: NodeId,
+  { truth }: View,
+): AccountEvent {
+  const isTransfer = why === 'handedOver'
+  const transfer = truth.fullDiskTransfer
+  if (isTransfer && transfer?.to === node && transfer.term === term - 1)
+    return {
+      topic: 'fullLeader',
+      text: `${transfer.from} had no disk space for writes, so it began a leadership transfer to ${node}`,
+    }
+  return {
+    text: `${node} started an election${isTransfer ? ' at the leader’s request' : ''}`,
+    repeats: (count) => `${pluralize(count, 'more election')} followed`,
+    isMinor: true,
+  }
+}
+
 export function describeStepDown({ why, term }: Fields, node: NodeId, view: View): AccountEvent {
   if (why === 'quorumLost')
     return { topic: why, subject: node, text: 'stepped down because no majority answered (CheckQuorum)' }
   if (why === 'removed') return { topic: why, text: `${node} stepped down because it was no longer a voter` }
-  const transfer = view.truth.fullDiskTransfer
-  if (transfer?.from === node && transfer.term === term - 1)
-    return { topic: 'fullLeader', subject: node, text: 'ran out of disk space and gave up leadership' }
   return describeDisruption(term, node, view) ?? { subject: node, text: 'stepped down as leader' }
 }
 

@@ -68,8 +68,15 @@ function mayStillArrive({ id, client }: Operation, view: View): boolean {
 
 export function explainHarm(topic: string, row: number, view: View): string | null {
   if (LOSS_TOPICS.includes(topic)) return explainLoss(view)
+  if (topic !== 'staleReads' && topic !== 'freshReads') return null
   const read = view.truth.staleReads.find((each) => each.row === row)
-  return read && (topic === 'staleReads' || topic === 'freshReads') ? explainStaleRead(read, view) : null
+  return (read && explainStaleRead(read, view)) ?? explainDivergedRead(view)
+}
+
+function explainDivergedRead({ truth, settings }: View): string | null {
+  return truth.hasDiverged && settings.reads !== 'local' && settings.reads !== 'lease'
+    ? 'Servers committed different entries at the same log index, so a read could miss an acknowledged write.'
+    : null
 }
 
 function explainStaleRead({ server, successor, isCutOff }: StaleRead, { settings }: View): string | null {

@@ -106,7 +106,7 @@ function recordStaleRead(state: Truth, world: WorldView, server: NodeId): void {
 }
 
 const STALE_BECAUSE: Readonly<Record<string, string>> = {
-  local: 'A local read does not confirm that the server is still the leader.',
+  local: 'A local read does not confirm that the server has the latest committed write.',
   lease: 'A lease read is only safe while clock drift stays within its bound.',
 }
 

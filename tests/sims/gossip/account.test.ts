@@ -21,6 +21,7 @@ test('a long cache is reported as the reason why a dead instance is still used',
 test('a split that outlasts the heal is reported', async () => {
   const text = await run('2000 cut n4,n5; 12000 heal; 14000', { syncEveryUs: 60_000_000 })
   expect(text).toContain('split from n1, n2 and n3, because only a full sync contacts a dead member')
+  expect(text).toContain('list still omitted n4 and n5')
 })
 
 test('a long cache is reported as the reason why a restarted instance is not used', async () => {

@@ -9,7 +9,7 @@ const run = (script: string, settings = {}) => explained(play(open('paxos', { se
 test('a write that its client gave up on is chosen when the majority returns', async () => {
   const script = '2000 crash a1; 3000 cut a2; 3500 c1 write key=x value=55; 11000 restart a1; 14000'
   const text = await run(script, { workloadEveryUs: 0 })
-  expect(text).toContain('It took effect: the acceptors chose x=55')
+  expect(text).toMatch(/It took effect: the acceptors chose x=55 at 11,\d{3} ms, after c1 gave up/)
 })
 
 test('a write that reached no proposer never takes effect', async () => {

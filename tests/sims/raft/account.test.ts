@@ -38,3 +38,15 @@ test('a split vote is reported', async () => {
   const text = await run('2000 crash n1; 2200 n2 timeout; 2200 n3 timeout; 5000')
   expect(text).toContain('Split vote: n2 and n3 were candidates in term 2')
 })
+
+test('a retry that cannot leave the minority names the leader that holds the first attempt', async () => {
+  const text = await run('2000 cut n1,c1; 2001 c1 write key=x value=77; 9000')
+  expect(text).toMatch(/n1 cannot commit the write/)
+  expect(text).not.toContain('c1 is cut off from n2, which it asked')
+})
+
+test('an election that a leadership transfer started says so', async () => {
+  expect(await run('2000 c1 transfer server=n2; 4000')).toContain(
+    'n2 started an election at the leader’s request',
+  )
+})

@@ -116,7 +116,7 @@ function diagnoseRequest(scene: Scene, request: Request): Finding {
   const isRefusal = (message: Message) =>
     isReplyTo(message, memory) && (message as ClientReply).status === 'NOT_LEADER'
   const isRefused = memory.isBackingOff || isMessageInFlight(view, id, client, isRefusal)
-  const refusal = isRefused ? explainRefusal(scene, server, client) : null
+  const refusal = isRefused ? explainRefusal(scene, server, client, request.isRead) : null
   if (refusal !== null) return makeFinding(refusal, '§8')
   if (memory.isBackingOff)
     return makeFinding(
@@ -140,15 +140,29 @@ function diagnoseRequest(scene: Scene, request: Request): Finding {
     ? (readAt(scene, server, request) ?? readAtFollower(scene, server, request))
     : writeAt(scene, server, request)
   if (isHere !== null) return isHere
-  if (isDisconnected(view, client, id)) return makeFinding(`${client} is cut off from ${id}, which it asked`)
+  if (isDisconnected(view, client, id)) return explainCutOff(scene, id, request)
   if (server.unsyncedWrites > 0) return makeFinding(`${id} answers when its disk has the write`, 'Figure 2')
   return makeFinding(explainSilence(view, client, id))
+}
+
+/** Explains a request that cannot reach its server. A leader that holds an earlier attempt is named first. */
+function explainCutOff(scene: Scene, id: string, request: Request): Finding {
+  const { view, servers } = scene
+  const { client, isRead } = request
+  const holders = servers.filter(
+    (each) =>
+      each.memory?.role === 'leader' && !haltText(view, each.id) && !isDisconnected(view, client, each.id),
+  )
+  const [earlier] = holders.flatMap((each) => (isRead ? readAt : writeAt)(scene, each, request) ?? [])
+  return earlier === undefined
+    ? makeFinding(`${client} is cut off from ${id}, which it asked`)
+    : makeFinding(`${earlier.text}; ${client}’s retry cannot reach ${id}`, earlier.rule)
 }
 
 /** Explains a request in flight. If the server is going to refuse it, the reason for that matters more. */
 function explainPendingRequest(scene: Scene, server: Server, { client, memory, isRead }: Request): string {
   const needsLeader = !isRead || !['local', 'follower'].includes(scene.view.settings.reads)
-  const refusal = needsLeader && memory.attempts > 1 ? explainRefusal(scene, server, client) : null
+  const refusal = needsLeader && memory.attempts > 1 ? explainRefusal(scene, server, client, isRead) : null
   return (
     refusal ??
     explainTransit(scene.view, client, server.id) ??

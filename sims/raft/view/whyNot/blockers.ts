@@ -46,7 +46,7 @@ export function describeShortfall(
 }
 
 /** Explains why a server that is not the leader cannot send the client to a working leader. Null if it can. */
-export function explainRefusal(scene: Scene, server: Server, client: NodeId): string | null {
+export function explainRefusal(scene: Scene, server: Server, client: NodeId, isRead: boolean): string | null {
   const { leader, view } = scene
   const { id, memory } = server
   if (leader === null) {
@@ -58,7 +58,7 @@ export function explainRefusal(scene: Scene, server: Server, client: NodeId): st
   if (memory === null || memory.role === 'leader') return null
   const halt = haltText(view, leader.id)
   if (halt !== null) return `The leader, ${leader.id}, ${halt}, and no other server has won an election yet`
-  const shortfall = describeShortfall(scene, leader, () => false, false)
+  const shortfall = describeShortfall(scene, leader, () => false, !isRead)
   if (shortfall !== null) return `The leader, ${leader.id}, is blocked: ${shortfall}`
   if (memory.leader !== null) return null
   return isCut(view, leader.id, id)
