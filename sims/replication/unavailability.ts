@@ -3,6 +3,7 @@
 import {
   canTalk,
   haltedStatusOf,
+  isCut,
   type NodeId,
   type Operation,
   unavailabilityReason,
@@ -28,6 +29,8 @@ export function explainUnavailability(
   if (halt !== null)
     return `${name} ${is} ${halt}${managerHalt ? ` and ${cannot} be replaced while ${manager.id} ${is} ${managerHalt}` : ''}`
   if (!canTalk(view, client, server)) return `${name} ${is} cut off from ${client}`
+  if (managerHalt === null && isCut(view, manager.id, server) && !isCut(view, server, manager.id))
+    return `${name} ${cannot} receive lease renewals from ${manager.id}. Its heartbeats ${tense === 'past' ? 'still reached' : 'still reach'} ${manager.id}, so it ${is} not replaced`
   if (!canTalk(view, server, manager.id))
     return `${name} ${cannot} renew its lease while ${manager.id} ${is} ${unavailabilityReason(view, manager.id)}`
   const change = manager.memory?.change

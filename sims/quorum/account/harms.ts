@@ -36,8 +36,15 @@ function explainStaleRead(wrong: WrongOperation, view: View): string | null {
   if (missed === undefined) return null
   const [version] = truth.shown.findLast(({ operation }) => operation === wrong.operation)?.versions ?? []
   const returned = version && putOf(truth, version)
-  if (returned && settings.conflicts === 'lww' && compareByStamp(version, missed.version) > 0)
-    return explainInversion(missed, returned, view)
+  if (returned && settings.conflicts === 'lww') {
+    const result = `${client} read ${nameOf(returned)}`
+    if (compareByStamp(version, missed.version) > 0) {
+      const inversion = explainInversion(missed, returned, view)
+      return inversion && `${result} after ${nameOf(missed)} was acknowledged. ${inversion}`
+    }
+    if (isBefore(missed, returned))
+      return `${result}, which counts as stale because the older ${nameOf(missed)} outranks it. The replicas that answered did not have ${nameOf(missed)}.`
+  }
   const read = `The replicas that answered ${client}’s read`
   return missed.heldAt.length < missed.copies
     ? `${describeCopies(missed)}. ${read} did not have it.`

@@ -14,11 +14,12 @@ import {
   pluralize,
   unavailabilityReason,
 } from '../../../src/kit/index.ts'
+import { reflectsVersion } from '../observer/visibility.ts'
 import { REFUSED } from '../protocol/client.ts'
 import { LEVELS } from '../protocol/messages.ts'
 import { preferenceList } from '../protocol/ring.ts'
 import { type QuorumSizes, quorumSizesOf, versionsAt } from '../protocol/state.ts'
-import { isSameWrite, type Version } from '../protocol/versions.ts'
+import { isSameWrite, type Version, valueText } from '../protocol/versions.ts'
 import type { QuorumSystem } from '../system.ts'
 
 type View = AccountView<QuorumSystem>
@@ -101,5 +102,12 @@ export function resolution({ id, key }: Operation, view: View): string | null {
   const isCarrier = (message: object) =>
     ('version' in message && has([message.version as Version])) ||
     ('versions' in message && has(message.versions as Version[]))
-  return isPending || mayStillArrive(view, isCarrier) ? null : 'left no copy on any replica'
+  if (isPending || mayStillArrive(view, isCarrier)) return null
+  // The write may have been stored and read before a newer one replaced it.
+  const successor = replicas
+    .flatMap(({ disk }) => versionsAt(disk, key))
+    .find((version) => reflectsVersion([version], put.version, view.settings.conflicts))
+  return successor === undefined
+    ? 'left no copy on any replica'
+    : `was superseded by ${key}=${valueText(successor.value)}`
 }

@@ -171,7 +171,8 @@ function checkLwwWinner(
     word: 'lost',
     truth: `${put.key}=${valueText(winner.value)} in its place`,
   }
-  markWrong(truth, world, answer, 'Last write wins discards the write with the lower timestamp.')
+  const rank = world.broken?.trustsClock ? 'timestamp' : 'version number'
+  markWrong(truth, world, answer, `Last write wins discards the write with the lower ${rank}.`)
   if (isMet) report.violate('noLostWrite', text, `${put.key}=${valueText(winner.value)}`, put.operation)
 }
 

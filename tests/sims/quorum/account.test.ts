@@ -22,3 +22,18 @@ test('a stale read names the replicas that had the write', async () => {
   const script = '2000 cut n1,c1; 2500 c1 write key=x value=77; 3000 c2 read key=x; 5000'
   expect(await explained(play(session, script))).toContain('x=77 was acknowledged while only n1 had it')
 })
+
+test('a read of the latest write says why it counts as stale when an older write outranks it', async () => {
+  const session = open('quorum', { line: 'n*3 + c*2', settings: { r: 1, w: 1, workloadEveryUs: 0 } })
+  const writes = '2100 c2 write key=x value=5; 2400 c2 write key=x value=6; 2800 c1 write key=x value=77'
+  const text = await explained(play(session, `2000 cut n1,c1; ${writes}; 3200 c1 read key=x; 5000`))
+  expect(text).toContain('c1 read x=77, which counts as stale because the older x=6 outranks it')
+})
+
+test('an unconfirmed write that a later write replaced is not said to have left no copy', async () => {
+  const session = open('quorum', { line: 'n*3 + c*2', settings: { w: 3, workloadEveryUs: 0 } })
+  const writes = '2500 c1 write key=x value=77; 2800 c2 write key=x value=78'
+  const text = await explained(play(session, `2000 crash n3; ${writes}; 6000`))
+  expect(text).toContain('was superseded by x=78')
+  expect(text).not.toContain('left no copy')
+})

@@ -40,3 +40,11 @@ test('a request that was sent to a crashed replica says so after the restart', a
   const text = await explained(play(session, '2000 crash n1; 2050 c1 read key=x; 2120 restart n1; 5000'))
   expect(text).toContain('c1’s request to n1 was lost while n1 was down')
 })
+
+test('a read that goes to the former primary says that the client did not know of the failover', async () => {
+  const session = open('replication', { settings: { workloadEveryUs: 0 } })
+  const script = '2000 crash n1; 3600 c1 write key=x value=77; 5000 c1 read key=x; 5100 restart n1; 7000'
+  expect(await explained(play(session, script))).toMatch(
+    /lost while n1 was down\. Clients are not told that n\d/,
+  )
+})

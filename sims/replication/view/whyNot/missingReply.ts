@@ -70,15 +70,16 @@ function explainMissingReply(
   if (memory.isBackingOff) return [`${server} refused, so ${client} waits before it asks the next replica`]
   const halt = haltText(view, server)
   const { chief, promotedUs } = view.truth
-  if (
-    halt !== null &&
+  const guess = view.history[memory.operation]!.f === 'read' ? memory.reader : memory.writer
+  const isGuessOutdated =
     promotedUs >= 0 &&
     chief !== server &&
     memory.level !== 'eventual' &&
-    memory.writer === server
-  )
-    return [`${client} asked ${server}, which ${halt}. Clients are not told that ${chief} took over`]
-  if (halt !== null || asked?.memory == null) return [`${client} asked ${server}, which ${halt ?? 'is down'}`]
+    guess === server &&
+    (guess === memory.writer || view.settings.protocol !== 'chain')
+  const takeover = isGuessOutdated ? `. Clients are not told that ${chief} took over` : ''
+  if (halt !== null) return [`${client} asked ${server}, which ${halt}${takeover}`]
+  if (asked?.memory == null) return [`${client} asked ${server}, which is down`]
   if (isMessageInFlight(view, client, server, isRequest))
     return [`${client}’s request is in flight to ${server}`]
   const waits = asked.memory.reads.find((read) => read.client === client && read.sequenceNum === sequenceNum)
@@ -95,5 +96,5 @@ function explainMissingReply(
   }
   if (index > 0) return explainPendingEntry(scene, { ...asked, memory: asked.memory }, index)
   const drop = view.truth.clients.find((memo) => memo?.drop?.operation === memory.operation)?.drop
-  return [drop?.server === server ? drop.text : explainSilence(view, client, server)]
+  return [drop?.server === server ? `${drop.text}${takeover}` : explainSilence(view, client, server)]
 }
