@@ -145,6 +145,7 @@ export class AccountBuilder {
     return (action) => {
       const followUps = [...recoveries.get(action.id)!, ...fates.filter(({ owner }) => owner === action)]
       const lines = this.listEffects(action, this.listHarms(action, harms.get(action.id)), followUps, horizon)
+      if (this.run.isCounterexample) return lines
       return [...lines, ...describeQuiet(this, action, lines, harms, horizon)].sort((a, b) => a.row - b.row)
     }
   }
@@ -178,10 +179,10 @@ export class AccountBuilder {
     horizon: Horizon,
   ): readonly Consequence[] {
     const events = listEvents(this.blame.effects.get(action.id) ?? new Map(), horizon)
-    const isHarmless = harms.length === 0 && events.every(({ line }) => line.tone === 'event')
-    const verdict = isHarmless ? this.verdictOn(action, horizon.lastUs) : null
+    const verdict = harms.length === 0 ? this.verdictOn(action, horizon.lastUs) : null
     const isSuperseded =
       verdict === null ||
+      (verdict.line.tone === 'stuck' && events.some(({ line }) => line.tone === 'stuck')) ||
       ((verdict.isEarly || isClientCommand(action)) && events.length > 0) ||
       (verdict.line.tone === 'safe' && followUps.length > 0)
     const ranked = [...events, ...followUps, ...(isSuperseded ? [] : [{ line: verdict.line, rank: 2 }])]

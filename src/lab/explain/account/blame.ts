@@ -225,7 +225,7 @@ export class Blame {
     const { row, seenUs } = finding
     if (this.system.isSampled || finding.tone !== 'harm') return blamed
     if (!isSafetyHarm(finding)) {
-      const cause = findRequestCause(reruns, suspects, blamed, finding)
+      const cause = findRequestCause(this.log, reruns, suspects, blamed, finding)
       // A fault shifts the timing of everything after it, which can bring about an ordinary conflict or deadlock.
       const isLate = isAfterRecovery(this.log, cause, finding) && seenUs <= MAX_RERUN_US
       return isLate && happensByChance(this, this.suspects, [finding]) ? null : cause

@@ -151,6 +151,15 @@ export interface Success extends EventRef {
   readonly server: string | undefined
 }
 
+/** A message to or from a client that a fault dropped. */
+interface Drop {
+  readonly client: string
+  /** The id of the intervention that started the fault. */
+  readonly fault: string
+  readonly seenUs: number
+  readonly count: 1
+}
+
 /** A decrease in a failure count, for example when a write that seemed lost reappears. */
 interface Retraction extends EventRef {
   readonly topic: string
@@ -183,6 +192,7 @@ export class FindingLog {
   readonly ticks = new Series<Tick>()
   readonly successes = new Series<Success>()
   readonly retractions = new Series<Retraction>()
+  readonly drops = new Series<Drop>()
   /** The clients that have sent a request. */
   readonly clients = new Set<string>()
   /** Keyed by intervention id. */
@@ -219,7 +229,7 @@ export class FindingLog {
   }
 
   dropAfter(us: number): void {
-    for (const series of [...this.topics.values(), this.ticks, this.successes, this.retractions])
+    for (const series of [...this.topics.values(), this.ticks, this.successes, this.retractions, this.drops])
       series.dropAfter(us)
     const lastRow = this.ticks.items.at(-1)?.row ?? -1
     for (const [id, wait] of this.waits) {

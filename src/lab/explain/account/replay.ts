@@ -3,17 +3,18 @@
 
 import type { Snapshot } from '../../../engine/snapshot.ts'
 import { isRunTooLarge } from '../../../engine/stateSize.ts'
-import { ROW_INTERVENTION, Trace, type TraceNote } from '../../../engine/trace.ts'
+import type { TraceNote } from '../../../engine/trace.ts'
 import { createWorld, type World } from '../../../engine/world.ts'
 import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import { haltedStatusOf } from '../../../kit/account/reachability.ts'
 import type { AccountView } from '../../../kit/account/words.ts'
-import type { Intervention, Scalar } from '../../../kit/engineTypes.ts'
+import type { Intervention } from '../../../kit/engineTypes.ts'
 import { nameFields } from '../../../kit/system/notes.ts'
 import { fill } from '../../../kit/system/words.ts'
 import { MAX_ROWS } from '../../run/timeline/timeline.ts'
 import { type FindingLog, type Occurrence, TICK_US, VIOLATION } from './findings.ts'
 import { HarmAudit } from './harmAudit.ts'
+import { NoteCollector } from './noteCollector.ts'
 import { RequestWatch, type System } from './requestWatch.ts'
 
 export const SECOND_US = 1_000_000
@@ -51,44 +52,6 @@ export function secondBefore(us: number): number {
   return Math.max(0, Math.floor((us - 1) / SECOND_US) * SECOND_US)
 }
 
-/** Keeps only the notes of the current event. */
-class NoteCollector extends Trace {
-  collected: TraceNote[] = []
-  isIntervention = false
-  /** The sender of the message that the current event delivered. */
-  sender: string | undefined
-  /** The senders of the messages in flight, by message id; null if they are not tracked. */
-  senders: Map<number, string> | null = null
-  isWanted: (code: string) => boolean = () => false
-
-  override row(_atUs: number, kind: number): void {
-    this.isIntervention = kind === ROW_INTERVENTION
-    this.sender = undefined
-    if (this.collected.length > 0) this.collected = []
-  }
-
-  override note(node: number, code: string, a?: Scalar, b?: Scalar, c?: Scalar, d?: Scalar): void {
-    if (!this.isWanted(code)) return
-    const params = [a, b, c, d].filter((param) => param !== undefined)
-    this.collected.push({ node: this.nodeIds[node] ?? '', code, params })
-  }
-
-  override sent(id: number, from: number): void {
-    this.senders?.set(id, this.nodeIds[from]!)
-  }
-
-  override delivered(id: number): void {
-    this.sender = this.senders?.get(id)
-    this.senders?.delete(id)
-  }
-
-  override lost(id: number): void {
-    this.senders?.delete(id)
-  }
-
-  override rescheduled(): void {}
-}
-
 export class Replay {
   readonly log: FindingLog
   /** The log is complete up to this time; -1 before the first event. */
@@ -111,8 +74,7 @@ export class Replay {
     this.world = createWorld(spec, { trace: this.notes })
     if (start !== null) this.world.restore(start)
     while (fromUs > 0 && this.world.step(fromUs));
-    if (plan.explainsWaits && !system.isSampled)
-      this.notes.senders = new Map(this.world.inFlight().map(({ id, from }) => [id, from]))
+    if (plan.explainsWaits && !system.isSampled) this.watchMessages()
     this.maxRows = this.world.rows + MAX_ROWS
     this.loggedViolations = this.world.violations.length
     this.untilUs = fromUs > 0 ? fromUs : -1
@@ -134,6 +96,15 @@ export class Replay {
       // keep the findings so far.
       if (!isRunTooLarge(error)) throw error
       this.maxRows = 0
+    }
+  }
+
+  private watchMessages(): void {
+    const { world, log, notes } = this
+    notes.flights = new Map(world.inFlight().map(({ id, from, to }) => [id, { from, to }]))
+    notes.onDrop = ({ from, to }, fault) => {
+      const client = [from, to].find((id) => log.clients.has(id))
+      if (client !== undefined) log.drops.add({ client, fault, seenUs: world.nowUs, count: 1 })
     }
   }
 

@@ -2,7 +2,7 @@
 // request. These reruns leave everything before the request unchanged, and end one fault just before it starts.
 
 import type { Command } from '../../../engine/intervention.ts'
-import { type Action, isRepair } from './actions.ts'
+import { type Action, isRandomFault, isRepair } from './actions.ts'
 import { type Finding, type FindingLog, isSameRequest, type Request, requestHarmOf } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import type { Reruns } from './reruns.ts'
@@ -16,8 +16,12 @@ const MAX_AGE_US = 20_000_000
 /** A harm in a rerun still counts as the same harm if it occurs up to this much later. */
 export const SLACK_US = 500_000
 
-/** Returns the latest fault without which this request is unharmed, or `blamed` if no single fault makes the difference. */
+/**
+ * Returns the latest fault without which this request is unharmed. A command or a random fault can make that difference
+ * by chance, so a fault that dropped one of the request's messages comes before them.
+ */
 export function findRequestCause(
+  log: FindingLog,
   reruns: Reruns,
   suspects: readonly Action[],
   blamed: Action,
@@ -31,7 +35,16 @@ export function findRequestCause(
   const untilUs = seenUs + TOLERANCE_US
   const isSavedWithout = (fault: Action) =>
     isUnharmed(reruns.runWithoutFrom(fault, request.invokedUs, untilUs), request, finding, untilUs)
-  return active.slice(-MAX_TESTED).findLast(isSavedWithout) ?? blamed
+  const savers = active.slice(-MAX_TESTED).filter(isSavedWithout)
+  const drops = log.drops.between(request.invokedUs, seenUs).filter(({ client }) => client === request.client)
+  const hasDropped = ({ interventions }: Action) =>
+    interventions.some(({ id }) => drops.some(({ fault }) => fault === id))
+  const isSteady = (action: Action) => action.untilUs > action.atUs && !isRandomFault(action)
+  const direct = active.filter(hasDropped)
+  const steady =
+    savers.findLast(isSteady) ??
+    (isSteady(blamed) && savers.length === 0 ? blamed : direct.findLast(isSteady))
+  return steady ?? savers.findLast(hasDropped) ?? savers.at(-1) ?? blamed
 }
 
 /** A command, such as a promotion, has no end, so it is assumed to act for `COMMAND_EFFECT_US`. */

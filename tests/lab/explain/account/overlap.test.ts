@@ -2,7 +2,6 @@
 // per client.
 
 import { expect, test } from 'vitest'
-import { measureOutcome } from '../../../../src/kit/outcome/measure.ts'
 import { withoutFuture } from '../../../../src/lab/explain/account/picture.ts'
 import type { Session } from '../../../../src/lab/session/session.ts'
 import { open, play } from './runs.ts'
@@ -100,6 +99,5 @@ test('between whole seconds, stale reads under load still add up to the outcome'
   const lines = [...actions.flatMap(({ consequences }) => consequences), ...otherHarms]
   const told = lines.filter(({ topic }) => topic === 'staleReads').reduce((sum, { count }) => sum + count!, 0)
   expect(told).toBeGreaterThan(0)
-  const { sim } = session.recording.place
-  expect(told).toBe(measureOutcome(sim, session.world()).outcome.staleReads)
+  expect(told).toBe(session.outcome().staleReads)
 })
