@@ -6,11 +6,25 @@ import type { World } from '../../../engine/world.ts'
 import { firstChangeUs } from '../../run/timeline/timeline.ts'
 import { type Action, isRandomFault, isRepair } from './actions.ts'
 import { happensByChance } from './faultSets.ts'
-import { type Finding, FindingLog, isSafetyHarm, requestHarmOf, Series, TICK_US } from './findings.ts'
+import {
+  type Finding,
+  FindingLog,
+  isSafetyHarm,
+  requestHarmOf,
+  Series,
+  type Success,
+  TICK_US,
+} from './findings.ts'
 import { Oracle, type Question, TOLERANCE_US } from './oracle.ts'
 import { findFaultBehind } from './repairCause.ts'
 import { Replay, SECOND_US, secondBefore } from './replay.ts'
-import { findAnswerCause, findLaterCause, findRequestCause, isAfterRecovery } from './requestCause.ts'
+import {
+  findAnswerCause,
+  findExactCause,
+  findLaterCause,
+  findRequestCause,
+  isAfterRecovery,
+} from './requestCause.ts'
 import type { System } from './requestWatch.ts'
 import { detailOf, MAX_RERUN_US, type Subject } from './reruns.ts'
 
@@ -207,11 +221,20 @@ export class Blame {
       (question.harmed ? null : this.continuedCause(question, series, index)) ??
       this.oracle.findCause(question, older) ??
       this.findPastCause(finding, question)
-    if (cause === null) return null
+    if (cause === null) {
+      const answer = question.harmed === undefined ? this.findWrongAnswer(finding) : undefined
+      return answer ? findExactCause(this.oracle.reruns, [...older, ...recent], finding, answer) : null
+    }
     const fault = isRepair(cause) ? (findFaultBehind(this, this.suspects, cause, finding) ?? cause) : cause
     return question.harmed === undefined
       ? this.refine(fault, [...older, ...recent], finding, question)
       : fault
+  }
+
+  /** Returns the answer that the finding is about, if it is an anomaly that a client saw. */
+  private findWrongAnswer(finding: Finding): Success | undefined {
+    if (this.system.isSampled || !isSafetyHarm(finding)) return undefined
+    return this.log.successes.between(finding.seenUs, finding.seenUs).find(({ row }) => row === finding.row)
   }
 
   /** Checks the cause that the rates suggest against what is known about this particular harm. */
@@ -222,7 +245,7 @@ export class Blame {
     { countSince }: Question,
   ): Action | null {
     const { reruns } = this.oracle
-    const { row, seenUs } = finding
+    const { seenUs } = finding
     if (this.system.isSampled || finding.tone !== 'harm') return blamed
     if (!isSafetyHarm(finding)) {
       const cause = findRequestCause(this.log, reruns, suspects, blamed, finding)
@@ -230,7 +253,7 @@ export class Blame {
       const isLate = isAfterRecovery(this.log, cause, finding) && seenUs <= MAX_RERUN_US
       return isLate && happensByChance(this, this.suspects, [finding]) ? null : cause
     }
-    const server = this.log.successes.between(seenUs, seenUs).find((each) => each.row === row)?.server
+    const server = this.findWrongAnswer(finding)?.server
     return server === undefined
       ? findLaterCause(reruns, suspects, blamed, finding, countSince)
       : findAnswerCause(reruns, suspects, blamed, finding, server)

@@ -83,7 +83,8 @@ export function listDetails(lines: readonly Consequence[], index: number): reado
   const detailsOf = ({ mechanism, explanation }: Consequence) =>
     [mechanism?.split('\n') ?? [], explanation ?? []].flat()
   const told = lines.slice(0, index).flatMap(detailsOf)
-  return detailsOf(lines[index]!).filter((text) => !told.includes(text))
+  const own = detailsOf(lines[index]!)
+  return own.filter((text, i) => ![...told, ...own.slice(0, i)].some((earlier) => earlier.includes(text)))
 }
 
 export function createAccount(actions: Account['actions'], otherHarms: readonly Consequence[]): Account {

@@ -147,7 +147,9 @@ function isStuckAfter(log: FindingLog, client: string | undefined, us: number): 
     const named = text.split(/[^\w-]+/).filter((word) => log.clients.has(word))
     return client === undefined || named.length === 0 || named.includes(client)
   }
-  return [us, us + TICK_US].every((at) => log.tickAt(at)?.stuck.some(concernsClient))
+  // The next check may show that the system was no longer stuck, unless an action came first.
+  const isActedOn = [...log.occurrences.values()].some(({ atUs }) => us < atUs && atUs <= us + TICK_US)
+  return (isActedOn ? [us] : [us, us + TICK_US]).every((at) => log.tickAt(at)?.stuck.some(concernsClient))
 }
 
 /** True for a fault that lets requests succeed intermittently. */
@@ -231,5 +233,5 @@ function describeChange(log: FindingLog, own: readonly Recovery[]): string {
     listSuccesses(log, client, harms[0]!.seenUs, success.seenUs - 1).length > 0
   if (!own.every(wasServed)) return 'succeeded again'
   const hasFailed = own.some(({ harms }) => harms.some((each) => requestHarmOf(each) === 'errors'))
-  return hasFailed ? 'stopped failing' : 'were answered in time again'
+  return hasFailed ? 'stopped failing' : 'stopped timing out'
 }

@@ -7,7 +7,7 @@ import type { TraceNote } from '../../../engine/trace.ts'
 import { createWorld, type World } from '../../../engine/world.ts'
 import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import { haltedStatusOf } from '../../../kit/account/reachability.ts'
-import type { AccountView } from '../../../kit/account/words.ts'
+import type { AccountEvent, AccountView } from '../../../kit/account/words.ts'
 import type { Intervention } from '../../../kit/engineTypes.ts'
 import { nameFields } from '../../../kit/system/notes.ts'
 import { fill } from '../../../kit/system/words.ts'
@@ -45,6 +45,11 @@ export interface ReplayPlan {
 
 export function noteTopic(code: string): string {
   return `note ${code}`
+}
+
+/** Failures get one topic per mechanism, because each mechanism may be due to a different fault. */
+function failureTopic({ mechanism = '' }: AccountEvent): string {
+  return `errors ${mechanism.replace(/ [\d.,]+/g, '')}`
 }
 
 /** Returns the last whole second strictly before `us`, or 0 if there is none. */
@@ -195,7 +200,8 @@ export class Replay {
     if (this.plan.logsEveryNote) log.add({ topic: noteTopic(code), tone: 'event', text: '', ...place })
     const fields = nameFields(system.sim.words.fields?.[code], params)
     const event = system.words.events?.[code]?.(fields, node, world)
-    if (event) log.add({ topic: code, tone: event.topic === 'errors' ? 'harm' : 'event', ...event, ...place })
+    if (event?.topic === 'errors') log.add({ ...event, topic: failureTopic(event), tone: 'harm', ...place })
+    else if (event) log.add({ topic: code, tone: 'event', ...event, ...place })
   }
 
   private tick(seenUs: number): void {

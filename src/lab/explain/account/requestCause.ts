@@ -3,7 +3,14 @@
 
 import type { Command } from '../../../engine/intervention.ts'
 import { type Action, isRandomFault, isRepair } from './actions.ts'
-import { type Finding, type FindingLog, isSameRequest, type Request, requestHarmOf } from './findings.ts'
+import {
+  type Finding,
+  type FindingLog,
+  isSameRequest,
+  type Request,
+  requestHarmOf,
+  type Success,
+} from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import type { Reruns } from './reruns.ts'
 
@@ -115,6 +122,29 @@ export function isAfterRecovery(log: FindingLog, fault: Action, { wait }: Findin
   return since.some(
     ({ client, atUs, latencyUs }) => client === wait.request.client && atUs - latencyUs > fault.untilUs,
   )
+}
+
+/**
+ * For a wrong answer of a kind that also occurs without faults, returns the latest fault without which the very same
+ * request, sent at the same time, gets a correct answer.
+ */
+export function findExactCause(
+  reruns: Reruns,
+  suspects: readonly Action[],
+  { topic, seenUs }: Finding,
+  answer: Success,
+): Action | null {
+  const untilUs = seenUs + SLACK_US
+  const startOf = ({ atUs, latencyUs }: Success) => atUs - latencyUs
+  const isCause = (fault: Action) => {
+    const log = reruns.runEdited({ removed: [fault] }, 'outcome', untilUs)
+    const same = log.successes
+      .between(startOf(answer), untilUs)
+      .find((each) => each.client === answer.client && startOf(each) === startOf(answer))
+    return same !== undefined && log.countBetween(topic, same.seenUs, same.seenUs) === 0
+  }
+  const active = suspects.filter((each) => each.untilUs >= seenUs && seenUs - each.atUs <= MAX_AGE_US)
+  return active.slice(-MAX_TESTED).findLast(isCause) ?? null
 }
 
 function isTarget(node: string, command: Command): boolean {
