@@ -96,10 +96,7 @@ export const account: AccountWords<RaftSystem> = {
     },
     operatorFailed: ({ op, servers, status }) => ({
       topic: `${op} ${servers} failed`,
-      text:
-        status === 'NO_ANSWER'
-          ? 'No leader confirmed the change'
-          : `The change failed: ${operationReasons[status as keyof typeof operationReasons]}`,
+      text: describeFailedChange(op === 'transfer' ? 'leadership transfer' : 'change', status),
     }),
     serverUnknown: ({ server }) => ({ text: `The command had no effect: there is no server ${server}` }),
   },
@@ -117,6 +114,12 @@ export const account: AccountWords<RaftSystem> = {
   explainHarm,
   contactOf: ({ client }, { nodes }) =>
     nodesRunning(nodes, 'client').find(({ id }) => id === client)?.memory?.server,
+}
+
+function describeFailedChange(noun: string, status: string): string {
+  return status === 'NO_ANSWER'
+    ? `No leader confirmed the ${noun}`
+    : `The ${noun} failed: ${operationReasons[status as keyof typeof operationReasons]}`
 }
 
 function describeRestart(_: unknown, node: NodeId, { nodes, truth, broken }: View): AccountEvent {

@@ -5,7 +5,7 @@ import * as kit from '../../../src/kit/index.ts'
 import { overrides } from '../protocol/membership.ts'
 import type { ClientMemory, Entry, MemberMemory, Report, System, World } from '../system.ts'
 import { type Claim, type Source, traceEntry } from './claims.ts'
-import { explainFalseAlarm } from './falseAlarms.ts'
+import { explainFalseAlarm, findFault } from './falseAlarms.ts'
 import { checkLiveness } from './liveness.ts'
 
 /** The observer's last snapshot of a running member. */
@@ -46,6 +46,8 @@ export interface Truth {
   falsePositives: kit.Incidents
   /** How the most recent false positives came about. */
   falseAlarms: { readonly row: number; readonly text: string }[]
+  /** Maps each suspected member to the fault that was active when the latest probe raised a suspicion against it. */
+  probeFaults: Record<kit.NodeId, { readonly incarnation: number; readonly text: string | null }>
   misrouted: kit.Incidents
   messages: number
   periods: number
@@ -70,6 +72,7 @@ export const observer: kit.Observer<Truth, System> = {
     claims: {},
     falsePositives: kit.noIncidents(),
     falseAlarms: [],
+    probeFaults: {},
     misrouted: kit.noIncidents(),
     messages: 0,
     periods: 0,
@@ -128,6 +131,7 @@ function observeMember(
     const earlier = seen.entries[entry.member]!
     if (entry.status === earlier.status && entry.incarnation === earlier.incarnation) continue
     if (entry.status !== 'alive') traceEntry(truth, id, entry, isProbed, world.nowUs)
+    if (isProbed && entry.status === 'suspect') recordProbeFault(truth, world, id, entry)
     seen.entries[entry.member] = entry
     seen.changedUs[entry.member] = world.nowUs
     if (overrides(earlier, entry))
@@ -135,6 +139,16 @@ function observeMember(
     if (entry.status === 'dead') countDeath(truth, world, id, entry, report)
   }
   trackCrash(truth, world, report)
+}
+
+function recordProbeFault(
+  truth: Truth,
+  world: World,
+  prober: kit.NodeId,
+  { member, incarnation }: Entry,
+): void {
+  const text = findFault(world, prober, member, `${prober} and ${member}`)
+  truth.probeFaults[member] = { incarnation, text }
 }
 
 function countDeath(
@@ -148,7 +162,9 @@ function countDeath(
   truth.declared[member] = incarnation
   if (!(member in truth.members)) return
   kit.recordIncident(truth.falsePositives, world, NO_ACCURACY)
-  const alarm = { row: world.row, text: explainFalseAlarm(world, observer, member) }
+  const probe = truth.probeFaults[member]
+  const earlierFault = probe?.incarnation === incarnation ? probe.text : null
+  const alarm = { row: world.row, text: explainFalseAlarm(world, observer, member, earlierFault) }
   truth.falseAlarms = [...truth.falseAlarms.slice(1 - MAX_FALSE_ALARMS), alarm]
   report.note('falsePositive', observer, member)
 }

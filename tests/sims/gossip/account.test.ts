@@ -32,3 +32,10 @@ test('a long cache is reported as the reason why a restarted instance is not use
 test('a client that drops a running instance names the member that misled it', async () => {
   expect(await run('2000 cut n4; 8000')).toMatch(/stopped using n4, which n\d wrongly listed as dead/)
 })
+
+test('a false positive names a partition that healed before the suspicion timed out', async () => {
+  const texts: string[] = []
+  for (const healMs of [3900, 4300, 4700, 5100]) texts.push(await run(`2000 cut n4,n5; ${healMs} heal; 7000`))
+  expect(texts.join('\n')).toMatch(/dead because the partition blocked probes or acks between n\d and n\d/)
+  expect(texts.join('\n')).not.toContain('a probe got no ack in time')
+})

@@ -50,3 +50,9 @@ test('an election that a leadership transfer started says so', async () => {
     'n2 started an election at the leader’s request',
   )
 })
+
+test('a failed leadership transfer is not called a change', async () => {
+  expect(await run('2000 pause n3; 2300 c1 transfer server=n3; 6000')).toContain(
+    'The leadership transfer failed',
+  )
+})

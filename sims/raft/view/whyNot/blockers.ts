@@ -62,6 +62,6 @@ export function explainRefusal(scene: Scene, server: Server, client: NodeId, isR
   if (shortfall !== null) return `The leader, ${leader.id}, is blocked: ${shortfall}`
   if (memory.leader !== null) return null
   return isCut(view, leader.id, id)
-    ? `${id} cannot hear the leader, ${leader.id}, so it can neither serve nor redirect ${client}`
+    ? `${client} is still looking for the leader, ${leader.id}; ${id} cannot hear it and so cannot redirect`
     : null
 }
