@@ -16,7 +16,7 @@ import type { EventsSystem } from '../system.ts'
 type View = AccountView<EventsSystem>
 
 const READ_CAUSES: Readonly<Record<ReadSource['cause'], string>> = {
-  stopped: 'it had been told to stop following the log',
+  stopped: 'it was stopped and no longer followed the log',
   rebuilding: 'it was rebuilding its read model',
   writerAway: 'it could not fetch from the writer',
   lag: 'it had not fetched and applied that event yet',

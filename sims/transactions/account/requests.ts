@@ -1,11 +1,18 @@
 // Explains why a request was aborted, and what became of a request whose client gave up.
 
-import { type AccountView, joinWithAnd, type NodeId, type Operation } from '../../../src/kit/index.ts'
+import {
+  type AccountView,
+  joinWithAnd,
+  type NodeId,
+  type Operation,
+  unavailabilityReason,
+} from '../../../src/kit/index.ts'
 import { listAppliedParts } from '../observer/effects.ts'
 import type { Setback } from '../observer/setbacks.ts'
 import { openSpans, requestOf, type Span } from '../observer/truth.ts'
 import { isSagaIn, isSite } from '../protocol/state.ts'
 import type { SiteView, TransactionsSystem } from '../system.ts'
+import { findAbsentParty } from '../view/blockers.ts'
 
 type View = AccountView<TransactionsSystem>
 
@@ -26,7 +33,7 @@ export function failure({ id, outcome, result }: Operation, view: View): string 
   const name = view.truth.ledger.requests[id]?.request ?? ''
   if (isSagaIn(view.settings) && (result === 'noStep' || result === 'lockTimeout' || result === 'held'))
     return explainFailedStep(name, result, view)
-  if (result === 'lockTimeout') return explainDeadlock(name, view)
+  if (result === 'lockTimeout') return explainDeadlock(name, view) ?? explainLockWait(name, view)
   if (result !== 'tooSlow' && result !== 'noVote') return IMMEDIATE_ABORTS[String(result)] ?? null
   const setback = view.truth.ledger.setbacks.latest.findLast(({ request }) => request === name)
   return setback === undefined ? null : explainTimeout(setback, view)
@@ -73,12 +80,47 @@ function explainDeadlock(request: string, { truth }: View): string | null {
   return `it deadlocked with ${rival} until the lock timeout: it waited for ${rival} at ${wait.node}, and ${rival} waited for it at ${counterpart.node}`
 }
 
+/** Explains a lock timeout if the only lock holder at that site was waiting for an unavailable node. */
+function explainLockWait(request: string, view: View): string | null {
+  const { truth, settings } = view
+  const wait = truth.past.findLast(
+    ({ tx, kind, fromUs, untilUs }) =>
+      kind === 'waits' && requestOf(tx) === request && untilUs - fromUs >= settings.lockTimeoutUs,
+  )
+  if (wait === undefined) return null
+  const holders = [...truth.past, ...openSpans(truth)]
+    .filter(
+      ({ kind, node, tx }) => (kind === 'locks' || kind === 'doubts') && node === wait.node && tx !== wait.tx,
+    )
+    .filter(({ fromUs, untilUs }) => fromUs < wait.untilUs && (untilUs < 0 || untilUs >= wait.untilUs))
+  const [holder, ...others] = new Set(holders.map(({ tx }) => tx))
+  if (holder === undefined || others.length > 0) return null
+  const awaited = describeAwaited(holder, wait, view)
+  return awaited === null
+    ? null
+    : `it timed out at ${wait.node} waiting for a lock that ${holder} held while waiting for ${awaited}`
+}
+
+/** Names the unavailable node that a lock's holder was waiting for, or returns null if there is none. */
+function describeAwaited(holder: string, wait: Span, view: View): string | null {
+  const { waits, latest } = view.truth.ledger.setbacks
+  const pending = [...latest, ...Object.values(waits).flatMap((each) => Object.values(each))].findLast(
+    ({ tx }) => tx === holder,
+  )
+  const crashed = pending?.silent.find((site) => wasDown(site, pending.sentUs, wait.untilUs, view))
+  if (crashed !== undefined) return `${crashed}, which had crashed`
+  const absent = findAbsentParty(view, wait.node, holder)
+  return absent === null ? null : `${absent}, which was ${unavailabilityReason(view, absent)}`
+}
+
+/** Whether the site's latest outage overlaps the interval. */
+function wasDown(site: NodeId, fromUs: number, untilUs: number, { truth }: View): boolean {
+  const outage = truth.ledger.setbacks.outages[site]
+  return outage !== undefined && outage.fromUs < untilUs && (outage.untilUs ?? untilUs) > fromUs
+}
+
 function explainTimeout({ coordinator, silent, phase, sentUs, atUs }: Setback, view: View): string | null {
-  const wasDown = (site: NodeId) => {
-    const outage = view.truth.ledger.setbacks.outages[site]
-    return outage !== undefined && outage.fromUs < atUs && (outage.untilUs ?? atUs) > sentUs
-  }
-  const site = silent.find(wasDown)
+  const site = silent.find((each) => wasDown(each, sentUs, atUs, view))
   if (site === undefined) return null
   const awaited = phase === 'votes' ? 'vote' : 'reply'
   return `${site} had crashed, so ${coordinator} timed out waiting for its ${awaited} and aborted the transaction`

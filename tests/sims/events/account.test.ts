@@ -5,7 +5,7 @@ import { accountText } from '../accountText.ts'
 
 test('a stale read names its read model, the missed event and the cause', async () => {
   const text = await accountText('events', '2000 r1 stop; 8000', { seed: '6' })
-  expect(text).toContain('r1 served c1’s read without event 4 (x+20), because it had been told to stop')
+  expect(text).toContain('r1 served c1’s read without event 4 (x+20), because it was stopped')
 })
 
 test('a read model stays wrong after the log is wiped, until it is rebuilt', async () => {

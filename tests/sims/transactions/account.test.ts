@@ -48,3 +48,12 @@ test('a lock timeout that ends a deadlock names the other transaction', async ()
     texts.push(await accountText('transactions', script, { seed, settings: { workloadEveryUs: 0 } }))
   expect(texts.join('\n')).toMatch(/it deadlocked with c\d\.1 until the lock timeout/)
 })
+
+test('a lock timeout names the holder and the crashed participant that it waited for', async () => {
+  const script =
+    '2000 crash BankA; 2100 c1 transfer from=a1 to=a2 amount=1; 2400 c2 transfer from=a2 to=a1 amount=1; 2700 restart BankA; 5000'
+  const text = await accountText('transactions', script, { settings: { workloadEveryUs: 0 } })
+  expect(text).toContain(
+    'it timed out at BankB waiting for a lock that c1.1 held while waiting for BankA, which had crashed',
+  )
+})
