@@ -2,6 +2,7 @@
 
 import {
   type AccountView,
+  ALL_COPIES_LOST,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -15,8 +16,9 @@ type View = AccountView<HashingSystem>
 export function explainHarm(topic: string, row: number, view: View): string | null {
   const { wrong, firstKeyLoss } = view.truth
   if (topic === 'keysLost') {
-    const cause = firstKeyLoss?.row === row ? explainLoss(view, firstKeyLoss.atUs) : null
-    return `${cause === null ? '' : `${cause} `}A key counts as lost until a client writes it again.`
+    if (firstKeyLoss?.row !== row) return null
+    const cause = explainLoss(view, firstKeyLoss.atUs) ?? ALL_COPIES_LOST
+    return `${cause} A key counts as lost until a client writes it again.`
   }
   const answer = wrong.find(({ incident }) => incident.row === row)
   if (answer === undefined) return null

@@ -3,6 +3,7 @@
 import {
   type Fact,
   haltText,
+  isCut,
   isDisconnected,
   isMessageInFlight,
   type NodeId,
@@ -149,8 +150,9 @@ function explainHolder(
   if (halt !== null) return `, and ${worker} ${halt}`
   if (isDisconnected(view, worker, server)) return `, and ${worker} is cut off from ${server}`
   const file = idOf(view, 'storage')
-  const fileHalt = haltText(view, file) ?? (isDisconnected(view, worker, file) ? 'it cannot reach' : null)
+  const fileHalt = haltText(view, file) ?? (isCut(view, worker, file) ? 'it cannot reach' : null)
   if (fileHalt !== null) return `, and ${worker} waits for ${file}, which ${fileHalt}`
+  if (isCut(view, file, worker)) return `, and ${worker} waits for ${file}, whose replies cannot reach it`
   const isReleased = view.truth.grants.findLast((grant) => grant.token === token)?.isLetGo
   if (isReleased) return `, and its release has not reached ${server}`
   if (view.faults.some(({ command }) => command.kind === 'slowDisk' && command.node === file))
@@ -197,6 +199,7 @@ function clientAnswer(view: PictureView, client: NodeId): Answer {
     )
   const fileHalt = haltText(view, file)
   if (fileHalt !== null) return singleFactAnswer(`${id} waits for ${file}, which ${fileHalt}`)
-  if (isDisconnected(view, id, file)) return singleFactAnswer(`${id} is cut off from ${file}`)
+  if (isCut(view, id, file)) return singleFactAnswer(`${id} is cut off from ${file}`)
+  if (isCut(view, file, id)) return singleFactAnswer(`${id} waits for ${file}, whose replies cannot reach it`)
   return singleFactAnswer(`${id} waits for ${file}’s response${explainDelay(view, id, file)}`, true)
 }

@@ -86,7 +86,7 @@ function balancingActions({ id, process }: NodeView, { calls }: BoxPlan): readon
     ...CHOICES.map(([choose, title, name]) => asks(choose, title, name, { choose })),
     asks('ejects', 'Eject servers after 5 consecutive errors', 'outlier ejection', { ejectAfter: 5 }),
     ...(calls[box]!.checkUs > 0
-      ? [asks('unchecked', 'Disable health checks', 'no health checks', { checkUs: 0 })]
+      ? [asks('unchecked', 'Disable health checks', 'skip health checks', { checkUs: 0 })]
       : []),
   ]
 }

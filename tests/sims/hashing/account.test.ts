@@ -53,3 +53,10 @@ test('a key that stays with its owner during a rebalance has no old or new owner
 test('a cut between stores is harmless while clients reach every owner', async () => {
   expect(await tell('2000 sever A,B; 5000')).toContain('still reachable from a client')
 })
+
+test('the definition of a lost key is given once', async () => {
+  const { actions } = await play(open('hashing/sandbox', { seed: '313' }), '2270 wipe C; 8000').account()
+  const lines = actions.flatMap(({ consequences }) => consequences)
+  const losses = JSON.stringify(lines.filter(({ text }) => text.includes('last copy')))
+  expect(losses.match(/A key counts as lost/g)).toHaveLength(1)
+})

@@ -22,3 +22,15 @@ test('a clock jump is harmless only with a monotonic clock', async () => {
   expect(await tell(script)).toContain('timed by a monotonic clock')
   expect(await tell(script, { settings: { clock: 'wall' } })).not.toContain('monotonic')
 })
+
+test('a one-way partition is explained by the direction that is blocked', async () => {
+  const session = play(open('leases'), '2000')
+  const links = [
+    ['file', 'w1'],
+    ['file', 'w2'],
+  ] as const
+  session.injectAll(null, [{ kind: 'cut', name: 'replies blocked', links }])
+  const text = JSON.stringify((await play(session, '8000').account()).actions)
+  expect(text).toContain('waits for file, whose replies cannot reach it')
+  expect(text).not.toMatch(/which it cannot reach|cut off from file/)
+})
