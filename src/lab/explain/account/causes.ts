@@ -53,7 +53,7 @@ export function addCauses(
     settings && describeSettings(sim, settings),
     enablers.length > 0 && `It would not have happened without ${nameFaults(subject, enablers)}.`,
     redundant.length > 0 &&
-      `Even without this, some such harm would have followed from ${nameFaults(subject, redundant)}.`,
+      `This action alone does not explain all of it: ${nameFaults(subject, redundant)} can cause the same kind of harm.`,
   ]
     .filter(Boolean)
     .join(' ')

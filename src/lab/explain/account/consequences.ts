@@ -13,7 +13,7 @@ const MAX_CONSEQUENCES = 8
 /** The number of lines in an action's summary that are reserved for how the system responded. */
 const MIN_RESPONSES = 4
 /** The maximum number of findings that are scanned for the node names to list in one line. */
-const MAX_SUBJECTS = 2_000
+const MAX_SUBJECTS = 200
 
 /**
  * How much of the run the "What happened" panel covers. Lines are listed up to `lastRow`, but their counts include only
@@ -35,7 +35,18 @@ export interface Ranked {
 export function listEvents(effects: ReadonlyMap<string, Series>, horizon: Horizon): readonly Ranked[] {
   const visible = [...effects.values()].filter(({ items: [first] }) => first && isVisible(first, horizon))
   const events = visible.filter(({ items }) => items[0]!.tone !== 'harm')
-  return events.flatMap((series) => describeTopic(series, horizon))
+  return mergeGroups(events).flatMap((series) => describeTopic(series, horizon))
+}
+
+/** Replaces the series of a group with one that holds the first finding of each. */
+function mergeGroups(all: readonly Series[]): readonly Series[] {
+  const groups = new Map<string, Series>()
+  for (const first of all.map(({ items }) => items[0]!).sort((a, b) => a.row - b.row)) {
+    if (first.group === undefined) continue
+    if (!groups.has(first.group)) groups.set(first.group, new Series())
+    groups.get(first.group)!.add({ ...first, topic: first.group })
+  }
+  return [...all.filter(({ items }) => items[0]!.group === undefined), ...groups.values()]
 }
 
 /** Selects the consequences to show, in time order: all harmful ones, plus the most important of the rest. */

@@ -32,6 +32,8 @@ export interface Finding extends EventRef, AccountEvent {
    */
   readonly wait?: Wait
   readonly isCondition?: boolean
+  /** Findings of several topics share one line if they have the same group. */
+  readonly group?: string
   /** Formats the harm for a given count. `text` describes this finding alone, and may be empty. */
   readonly counted?: (count: number) => string
   readonly explanation?: string | undefined

@@ -134,7 +134,9 @@ function findRecovery(
 ): Success | undefined {
   const lastHarmUs = harms.at(-1)!.seenUs
   // Under load, some requests succeed between failures, so the failures must be seen to stop.
-  if (client === undefined && lastUs - lastHarmUs < SECOND_US) return undefined
+  const isFailing = () =>
+    log.countAll((first) => requestHarmOf(first) === 'errors', lastHarmUs + 1, lastHarmUs + SECOND_US) > 0
+  if (client === undefined && (lastUs - lastHarmUs < SECOND_US || isFailing())) return undefined
   const fromUs =
     client !== undefined && isDegradation(cause) ? Math.max(lastHarmUs, cause.untilUs) : lastHarmUs
   if (fromUs > lastUs) return undefined

@@ -12,7 +12,7 @@ import type { Intervention } from '../../../kit/engineTypes.ts'
 import { nameFields } from '../../../kit/system/notes.ts'
 import { fill } from '../../../kit/system/words.ts'
 import { MAX_ROWS } from '../../run/timeline/timeline.ts'
-import { type FindingLog, type Occurrence, TICK_US, VIOLATION } from './findings.ts'
+import { type Finding, type FindingLog, type Occurrence, TICK_US, VIOLATION } from './findings.ts'
 import { HarmAudit } from './harmAudit.ts'
 import { NoteCollector } from './noteCollector.ts'
 import { RequestWatch, type System } from './requestWatch.ts'
@@ -201,7 +201,15 @@ export class Replay {
     const fields = nameFields(system.sim.words.fields?.[code], params)
     const event = system.words.events?.[code]?.(fields, node, world)
     if (event?.topic === 'errors') log.add({ ...event, topic: failureTopic(event), tone: 'harm', ...place })
-    else if (event) log.add({ topic: code, tone: 'event', ...event, ...place })
+    else if (event) log.add(this.bySubject({ topic: code, tone: 'event', ...event, ...place }))
+  }
+
+  /** Under load, which component is affected is not a matter of chance, so each is attributed separately. */
+  private bySubject(finding: Finding): Finding {
+    const { topic, subject } = finding
+    return this.system.isSampled && subject
+      ? { ...finding, topic: `${topic} ${subject}`, group: topic }
+      : finding
   }
 
   private tick(seenUs: number): void {
@@ -212,7 +220,7 @@ export class Replay {
     const view: AccountView = Object.create(world, { nowUs: { value: seenUs } })
     const conditions = (hasBooted && this.system.words.conditions?.(view)) || []
     for (const condition of conditions)
-      if (condition.tone !== 'safe') log.add({ isCondition: true, ...condition, ...place })
+      if (condition.tone !== 'safe') log.add(this.bySubject({ isCondition: true, ...condition, ...place }))
     const textsOf = (tone: string) => conditions.filter((each) => each.tone === tone).map(({ text }) => text)
     if (this.plan.explainsWaits) this.requests.sample(view)
     const isWaiting = this.requests.longestWaitUs() > LONG_WAIT_US
