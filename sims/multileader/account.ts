@@ -36,7 +36,9 @@ const INDEPENDENT = 'Each region [can|could] accept writes without waiting for t
 export const account: AccountWords<System> = {
   events: {
     discards: ({ change, other }, node) => ({
-      text: `${node} discarded ${change}, whose timestamp was lower than that of ${other}`,
+      text: `${node} discarded ${change}, whose timestamp was lower than that of ${
+        change === other ? 'another write of the same value' : other
+      }`,
       isMinor: true,
     }),
     conflict: ({ value }, node) => ({ text: `${node} kept concurrent writes as siblings: ${value}` }),
@@ -44,6 +46,8 @@ export const account: AccountWords<System> = {
       text: `${node} merged concurrent writes by union into ${describeCart(value)}`,
     }),
     repairs({ peer, count }, node, view) {
+      // Across a one-way partition, the digest arrives but the writes sent in response do not.
+      if (!canTalk(view, node, peer)) return null
       const { log } = nodesRunning(view.nodes, 'leader').find(({ id }) => id === node)!.disk
       const { counts } = view.truth.regions.find(({ id }) => id === peer)!
       const isMissed = (id: number) => view.nowUs - view.history[id]!.invokedUs >= MIN_MISSED_US

@@ -30,23 +30,19 @@ function writesIn({ truth }: View): readonly Write[] {
   return truth.lineage.flatMap((each) => (each ? [each.write] : []))
 }
 
-function explainStaleRead({ operation, truth, incident }: WrongOperation, view: View): string | null {
-  const { client, invokedRow } = view.history[operation]!
+function explainStaleRead({ operation, incident }: WrongOperation, view: View): string | null {
+  const { client } = view.history[operation]!
   const region = nodesRunning(view.nodes, 'client').find(({ id }) => id === client)?.memory?.region
   if (region === undefined) return null
-  const missed = writesIn(view).findLast(
-    (write) =>
-      formatTask(write) === truth &&
-      write.actor !== view.truth.regions.find(({ id }) => id === region)!.actor &&
-      (view.history[write.id]!.completedRow ?? invokedRow) < invokedRow,
-  )
-  if (missed === undefined) return null
+  const record = view.truth.missedWrites.find(({ read }) => read === operation)
+  if (record === undefined) return null
+  const { missed, wasCut } = record
   const source = regionOf(missed)
   if (source === region)
     return `${region} answered ${client} without ${nameOf(missed)}, which it had lost with its disk.`
   const answer = `${region} answered ${client} before it had ${nameOf(missed)} from ${source}`
   const then = { faults: view.faults.filter(({ sinceUs }) => sinceUs <= incident.atUs) }
-  if (view.truth.cutOffReads.includes(operation)) return `${answer}, because the link between them was cut.`
+  if (wasCut) return `${answer}, because the link between them was cut.`
   const halt = haltedStatusOf(then, source)
   if (halt !== null) return `${answer}, which was ${halt}.`
   const ageUs = incident.atUs - view.history[missed.id]!.completedUs!

@@ -11,7 +11,7 @@ import { markWrong, type Scope } from './truth.ts'
 
 const ASYNC = 'Replication is asynchronous, so a region answers before it has the writes of the others.'
 const SIBLINGS = 'Concurrent writes are kept as siblings, which the application must resolve.'
-const MAX_CUT_OFF_READS = 100
+const MAX_MISSED_WRITES = 100
 const NONE: Readonly<Record<string, Write>> = Object.freeze({})
 
 export function observeClient(scope: Scope, { id, memory }: ClientView): void {
@@ -55,7 +55,6 @@ function checkRead(scope: Scope, read: Operation, acked: typeof NONE, seen: Vect
   )
   if (missed === undefined) return
   markWrong(scope, { operation: read.id, word: 'stale', truth: formatTask(missed) }, ASYNC)
-  if (!isCut(world, regionOf(missed), region)) return
-  truth.cutOffReads.push(read.id)
-  if (truth.cutOffReads.length > MAX_CUT_OFF_READS) truth.cutOffReads.shift()
+  truth.missedWrites.push({ read: read.id, missed, wasCut: isCut(world, regionOf(missed), region) })
+  if (truth.missedWrites.length > MAX_MISSED_WRITES) truth.missedWrites.shift()
 }

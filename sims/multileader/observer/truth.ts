@@ -74,8 +74,8 @@ export interface Truth {
   uncoordinated: Record<string, number>
   wrong: kit.WrongOperation[]
   drops: Record<kit.NodeId, Drop>
-  /** The ids of the latest stale reads whose region was cut off from the source of the missed write. */
-  cutOffReads: number[]
+  /** For each of the latest stale reads, the write that it missed and whether the link from its source was cut. */
+  missedWrites: { readonly read: number; readonly missed: Write; readonly wasCut: boolean }[]
   conflictingReads: kit.Incidents
   duplicateWrites: kit.Incidents
   resurrections: kit.Incidents
@@ -120,7 +120,7 @@ export function startTruth(nodes: readonly kit.NodeView[]): Truth {
     uncoordinated: {},
     wrong: [],
     drops: {},
-    cutOffReads: [],
+    missedWrites: [],
     conflictingReads: noIncidents(),
     duplicateWrites: noIncidents(),
     resurrections: noIncidents(),

@@ -43,7 +43,7 @@ function explainStaleRead(wrong: WrongOperation, view: View): string | null {
       return inversion && `${result} after ${nameOf(missed)} was acknowledged. ${inversion}`
     }
     if (isBefore(missed, returned))
-      return `${result}, which counts as stale because the older ${nameOf(missed)} outranks it. The replicas that answered did not have ${nameOf(missed)}.`
+      return `${result} from replicas that did not have ${nameOf(missed)}. Last write wins ranks ${nameOf(missed)} higher although it was written earlier, so this read counts as stale.`
   }
   const read = `The replicas that answered ${client}’s read`
   return missed.heldAt.length < missed.copies

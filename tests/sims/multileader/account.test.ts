@@ -30,3 +30,10 @@ test('a request that was sent to a crashed region says so after the restart', as
   const text = await explain('2000 crash n2; 2050 c2 read key=x; 2120 restart n2; 5000')
   expect(text).toContain('c2’s request to n2 was lost while n2 was down')
 })
+
+test('a stale read names the region whose write it missed when another wrote the same value', async () => {
+  const writes = '2200 c1 write key=x value=7; 2500 c2 write key=x value=7'
+  const session = open('multileader', { line: 'n*3 + c*3', settings: { workloadEveryUs: 0 } })
+  const text = await explained(play(session, `2000 cut n1,c1; ${writes}; 3000 c3 read key=x; 5000`))
+  expect(text).toContain('n3 answered c3 before it had x=7 from n1, because the link between them was cut')
+})
