@@ -21,7 +21,7 @@ import { describeOtherHarm, HarmTally } from './harmLines.ts'
 import { describeFates } from './mechanism.ts'
 import { type Account, type ActionAccount, type Consequence, createAccount } from './picture.ts'
 import { type PlacedHarm, placeHarms } from './placeHarms.ts'
-import { describeQuiet } from './quietActions.ts'
+import { describeQuiet, describeRestarts } from './quietActions.ts'
 import { listRecoveries, RECOVERY } from './recovery.ts'
 import { lowerFirst } from './replyText.ts'
 import { listRequestLines } from './requestLines.ts'
@@ -146,7 +146,8 @@ export class AccountBuilder {
       const followUps = [...recoveries.get(action.id)!, ...fates.filter(({ owner }) => owner === action)]
       const lines = this.listEffects(action, this.listHarms(action, harms.get(action.id)), followUps, horizon)
       if (this.run.isCounterexample) return lines
-      return [...lines, ...describeQuiet(this, action, lines, harms, horizon)].sort((a, b) => a.row - b.row)
+      const quiet = describeQuiet(this, action, lines, harms, horizon)
+      return [...describeRestarts(this, action, lines), ...lines, ...quiet].sort((a, b) => a.row - b.row)
     }
   }
 

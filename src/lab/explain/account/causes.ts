@@ -113,7 +113,10 @@ function countIfPrevented({ blame }: Subject, findings: readonly Finding[], edit
   const last = findings.at(-1)!
   const untilUs = last.seenUs + blame.oracle.aheadUs
   const left = countLike(blame.oracle.reruns.runEdited(edit, detailOf(last), untilUs), findings, 0, untilUs)
-  return isWithinExpected(countLike(blame.log, findings, 0, last.seenUs), left) ? null : left
+  const actual = countLike(blame.log, findings, 0, last.seenUs)
+  // A rule changes nothing until it acts, so any drop in a small count of anomalies is due to the rule.
+  const isExact = edit.restoredRules !== undefined && isSafetyHarm(last)
+  return (isExact ? isAtMost(actual, left) : isWithinExpected(actual, left)) ? null : left
 }
 
 function describeRules({ rules }: Sim, { ids, left }: Needed): string {

@@ -2,7 +2,7 @@
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
-import type { Finding, Series } from './findings.ts'
+import { type Finding, Series } from './findings.ts'
 import type { Consequence } from './picture.ts'
 
 /**

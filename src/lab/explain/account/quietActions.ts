@@ -1,5 +1,6 @@
 // Describes the part that an action played in harm that is listed elsewhere, so that no action is left without a line.
 
+import { listNodes } from '../../../kit/account/reachability.ts'
 import { type Action, isEndedBy, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Horizon } from './consequences.ts'
@@ -16,6 +17,30 @@ interface Subject {
   readonly blame: Blame
   readonly actions: readonly Action[]
   readonly describe: (action: Action) => string
+}
+
+/** Names the nodes that a heal restarted, unless the action's own lines mention them. */
+export function describeRestarts(
+  { blame, actions }: Subject,
+  action: Action,
+  lines: readonly Consequence[],
+): readonly Consequence[] {
+  const occurrence = blame.log.occurrences.get(action.id)
+  if (
+    occurrence === undefined ||
+    !action.interventions.every(({ do: each }) => each.kind === 'heal' && !each.fault)
+  )
+    return []
+  const told = lines.filter(({ atUs }) => atUs === action.atUs).flatMap(({ text }) => text.split(/[^\w-]+/))
+  const nodes = actions
+    .flatMap(({ interventions }) => interventions)
+    .flatMap(({ id, do: each }) =>
+      each.kind === 'crash' && action.ends.includes(id) && !told.includes(each.node) ? each.node : [],
+    )
+  const { row, atUs } = occurrence
+  return nodes.length === 0
+    ? []
+    : [{ text: `${listNodes(nodes)} restarted`, tone: 'event', topic: 'restart', isState: true, row, atUs }]
 }
 
 /** Returns the line to add to an action's own `lines`, if there is one. */
