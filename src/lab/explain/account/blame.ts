@@ -250,7 +250,7 @@ export class Blame {
     if (!isSafetyHarm(finding)) {
       const cause = findRequestCause(this.log, reruns, suspects, blamed, finding)
       // A fault shifts the timing of everything after it, which can bring about an ordinary conflict or deadlock.
-      const isLate = isAfterRecovery(this.log, cause, finding) && seenUs <= MAX_RERUN_US
+      const isLate = cause !== null && isAfterRecovery(this.log, cause, finding) && seenUs <= MAX_RERUN_US
       return isLate && happensByChance(this, this.suspects, [finding]) ? null : cause
     }
     const server = this.findWrongAnswer(finding)?.server

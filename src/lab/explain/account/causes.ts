@@ -136,7 +136,7 @@ function describeSettings({ settings }: Sim, { ids, left }: Needed): string {
 function describeLeft(count: number): string {
   return count === 0
     ? 'this does not happen'
-    : `the count for the whole run drops to ${formatThousands(count)}`
+    : `only ${formatThousands(count)} such ${count === 1 ? 'case remains' : 'cases remain'} in the whole run`
 }
 
 function nameFaults({ describe }: Subject, actions: readonly Action[]): string {

@@ -112,7 +112,7 @@ function describeLater(line: Consequence): Consequence {
 
 /** Appends a note to a failure line that explains why it is not attributed to any action. */
 export function describeOtherHarm(line: Consequence, isWithoutFault: boolean): Consequence {
-  const reason = isWithoutFault ? 'also happens without any fault' : 'not caused by a recent action'
+  const reason = isWithoutFault ? 'such harm also happens without any fault' : 'not caused by a recent action'
   return { ...line, text: `${line.text} (${reason})` }
 }
 

@@ -49,7 +49,12 @@ export function listRecoveries(
     return { ...episode, success, owner }
   })
   const partial = listPartialRecoveries(blame, actions, episodes, recoveries, lastUs)
-  const outages = listOutages(blame.log, episodes, playhead.row, Math.min(playhead.us, lastUs))
+  const outages = listOutages(
+    blame.log,
+    episodes.filter(({ client }) => client !== undefined),
+    playhead.row,
+    Math.min(playhead.us, lastUs),
+  )
   return new Map(
     actions.map((action) => {
       const own = recoveries.filter(({ owner }) => owner === action)
@@ -82,7 +87,7 @@ function listPartialRecoveries(
     if (isTold || (isFinalKnown && blame.log.successes.countBetween(atUs - MIN_OUTAGE_US, atUs - 1) > 0))
       continue
     const line: Consequence = {
-      text: 'Some requests succeeded again',
+      text: own.some(hasFailed) ? 'Some requests succeeded again' : 'The first delayed request was answered',
       tone: 'event',
       topic: RECOVERY,
       isState: true,
@@ -184,13 +189,15 @@ function findEnder(
     .slice(actions.indexOf(cause) + 1)
     .filter(({ isRequest, atUs }) => !isRequest && atUs <= seenUs)
   const repair = later.find(({ atUs }) => atUs === cause.untilUs)
-  if (repair !== undefined && isDegradation(cause) && client !== undefined) return repair
+  const wasWaiting =
+    repair !== undefined && (harms.at(-1)!.wait?.endRow ?? -1) > actual.occurrences.get(repair.id)!.row
+  if (repair !== undefined && client !== undefined && isDegradation(cause)) return repair
   // An action that was followed by a success and then by more harm has not ended that harm, unless it ended the fault.
   const isInTime = (action: Action) =>
     action === repair ||
     listSuccesses(actual, client, action.atUs, harms.at(-1)!.seenUs).length === 0 ||
     client === undefined
-  return later.filter(isInTime).slice(-MAX_TESTED).findLast(isNeeded)
+  return later.filter(isInTime).slice(-MAX_TESTED).findLast(isNeeded) ?? (wasWaiting ? repair : undefined)
 }
 
 function describeRecovery(
@@ -229,11 +236,14 @@ function findSampledEnd({ client, harms, success, owner }: Recovery): Finding | 
   return client === undefined && isClose ? last : undefined
 }
 
+function hasFailed({ harms }: Episode): boolean {
+  return harms.some((each) => requestHarmOf(each) === 'errors')
+}
+
 /** Distinguishes the end of an outage from the end of a period in which only some requests were harmed. */
 function describeChange(log: FindingLog, own: readonly Recovery[]): string {
   const wasServed = ({ client, harms, success }: Recovery) =>
     listSuccesses(log, client, harms[0]!.seenUs, success.seenUs - 1).length > 0
   if (!own.every(wasServed)) return 'succeeded again'
-  const hasFailed = own.some(({ harms }) => harms.some((each) => requestHarmOf(each) === 'errors'))
-  return hasFailed ? 'stopped failing' : 'stopped timing out'
+  return own.some(hasFailed) ? 'stopped failing' : 'stopped timing out'
 }

@@ -25,7 +25,7 @@ export const SLACK_US = 500_000
 
 /**
  * Returns the latest fault without which this request is unharmed. A command or a random fault can make that difference
- * by chance, so a fault that dropped one of the request's messages comes before them.
+ * by chance, so a fault that dropped one of the request's messages comes before them. Null if no fault is to blame.
  */
 export function findRequestCause(
   log: FindingLog,
@@ -33,13 +33,17 @@ export function findRequestCause(
   suspects: readonly Action[],
   blamed: Action,
   finding: Finding,
-): Action {
+): Action | null {
   const { wait, seenUs } = finding
   if (wait === undefined || seenUs - (suspects.at(-1)?.atUs ?? 0) > MAX_AGE_US) return blamed
   const { request } = wait
   const active = suspects.filter((each) => !isRepair(each) && mayAffect(each, request))
-  if (active.every((each) => each === blamed)) return blamed
   const untilUs = seenUs + TOLERANCE_US
+  if (active.every((each) => each === blamed)) {
+    // A request that was already blocked, as in a deadlock, is harmed without the fault too.
+    const other = blamed.atUs > request.invokedUs && reruns.runWithoutFrom(blamed, request.invokedUs, untilUs)
+    return other && findSame(other, request, finding, untilUs) ? null : blamed
+  }
   const isSavedWithout = (fault: Action) =>
     isUnharmed(reruns.runWithoutFrom(fault, request.invokedUs, untilUs), request, finding, untilUs)
   const savers = active.slice(-MAX_TESTED).filter(isSavedWithout)
@@ -48,10 +52,8 @@ export function findRequestCause(
     interventions.some(({ id }) => drops.some(({ fault }) => fault === id))
   const isSteady = (action: Action) => action.untilUs > action.atUs && !isRandomFault(action)
   const direct = active.filter(hasDropped)
-  const steady =
-    savers.findLast(isSteady) ??
-    (isSteady(blamed) && savers.length === 0 ? blamed : direct.findLast(isSteady))
-  return steady ?? savers.findLast(hasDropped) ?? savers.at(-1) ?? blamed
+  const fallback = direct.includes(blamed) && isSteady(blamed) ? blamed : direct.findLast(isSteady)
+  return savers.findLast(isSteady) ?? fallback ?? savers.findLast(hasDropped) ?? savers.at(-1) ?? blamed
 }
 
 /** A command, such as a promotion, has no end, so it is assumed to act for `COMMAND_EFFECT_US`. */
@@ -59,16 +61,24 @@ function mayAffect({ atUs, untilUs }: Action, { invokedUs }: Request): boolean {
   return (untilUs === atUs ? atUs + COMMAND_EFFECT_US : untilUs) >= invokedUs
 }
 
-/** True if the request was answered in this log without a harm of the finding's kind. */
+function findSame(
+  log: FindingLog,
+  request: Request,
+  { topic }: Finding,
+  untilUs: number,
+): Finding | undefined {
+  const harms = log.topics.get(topic)?.between(request.invokedUs, untilUs)
+  return harms?.find(({ wait }) => isSameRequest(wait?.request, request))
+}
+
+/** True if the request was answered in this log without such harm. A clear failure is better than an unknown outcome. */
 function isUnharmed(log: FindingLog, request: Request, finding: Finding, untilUs: number): boolean {
-  const harms = log.topics.get(finding.topic)?.between(request.invokedUs, untilUs) ?? []
-  const isIts = (each: Request | undefined) => isSameRequest(each, request)
-  const answers = log.successes.between(request.invokedUs, untilUs)
-  return (
-    requestHarmOf(finding) !== 'stalls' &&
-    !harms.some(({ wait }) => isIts(wait?.request)) &&
-    answers.some(({ client, atUs, latencyUs }) => isIts({ client, invokedUs: atUs - latencyUs }))
-  )
+  if (requestHarmOf(finding) === 'stalls') return false
+  const same = findSame(log, request, finding, untilUs)
+  if (same !== undefined) return finding.isUnknown === true && !same.isUnknown
+  return log.successes
+    .between(request.invokedUs, untilUs)
+    .some(({ client, atUs, latencyUs }) => isSameRequest({ client, invokedUs: atUs - latencyUs }, request))
 }
 
 /**

@@ -135,12 +135,15 @@ function describeLatency({ log, oracle }: Blame, action: Action, { seenUs }: Tic
     const [afterUs, beforeUs] = [percentile(actual, fraction)!, percentile(other, fraction)!]
     const [lowUs, highUs] = [Math.min(afterUs, beforeUs), Math.max(afterUs, beforeUs)]
     if (highUs < factor * lowUs || highUs - lowUs < minUs) return null
-    return `${afterUs > beforeUs ? 'rose' : 'fell'} from ${milliseconds(beforeUs)} ms to ${milliseconds(afterUs)} ms`
+    return {
+      isWorse: afterUs > beforeUs,
+      text: `was ${milliseconds(afterUs)} ms, against ${milliseconds(beforeUs)} ms without this`,
+    }
   }
-  const p50 = actual.length > 1 ? describeChange(0.5, P50_CHANGE) : null
-  if (p50 !== null) return `${p50.startsWith('rose') ? 'No request failed, but ' : ''}p50 latency ${p50}`
+  const p50 = actual.length > 2 ? describeChange(0.5, P50_CHANGE) : null
+  if (p50 !== null) return `${p50.isWorse ? 'No request failed, but ' : ''}p50 latency ${p50.text}`
   const worst = describeChange(1, WORST_CHANGE)
-  return worst?.startsWith('rose') ? `No request failed, but the highest latency ${worst}` : null
+  return worst?.isWorse ? `No request failed, but the highest latency ${worst.text}` : null
 }
 
 /** Lists the latencies of the requests that were answered in a period, taking as many of each client from both runs. */
