@@ -102,9 +102,17 @@ function describeRefresh(
   const added = instances.filter((id) => !previous.includes(id))
   if (previous.length === 0 || dropped.length + added.length === 0) return null
   const change = dropped.length > 0 ? `stopped using ${listNodes(dropped)}` : `used ${listNodes(added)} again`
-  const isMistake = dropped.length > 0 && dropped.every((id) => haltedStatusOf(view, id) === null)
-  const reason = isMistake ? `, which ${from} wrongly listed as dead` : ''
+  const reason = describeMistake(view, from, dropped)
   return { topic: change, subject: client, text: `refreshed its list from ${from} and ${change}${reason}` }
+}
+
+/** Returns a clause that names the dropped instances that are running, or an empty string if there are none. */
+function describeMistake(view: View, registry: NodeId, dropped: readonly NodeId[]): string {
+  const running = dropped.filter((id) => haltedStatusOf(view, id) === null)
+  if (running.length === 0) return ''
+  return running.length === dropped.length
+    ? `, which ${registry} wrongly listed as dead`
+    : `; ${registry} wrongly listed ${listNodes(running)} as dead`
 }
 
 /** Reports running members that stay listed as dead although no fault keeps the correction from spreading. */

@@ -5,6 +5,7 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
+  describeAbsent,
   haltedStatusOf,
   listNodes,
   majoritySize,
@@ -34,6 +35,10 @@ export const account: AccountWords<System> = {
       next !== proposer && canTalk(view, node, next) && countReached(view, next) >= quorumOf(view)
         ? { topic: `left ${proposer}`, text: `${node} timed out on ${proposer} and retried at ${next}` }
         : null,
+    forwards: ({ leader }, node, view) =>
+      canTalk(view, node, leader)
+        ? null
+        : { text: `${node} forwarded a write to the leader, ${describeAbsent(view, [leader])}` },
     leaderTimedOut: (_, node) => ({ text: `${node} timed out waiting for the leader`, isMinor: true }),
     elected: ({ ballot }, node) => ({
       text: `${node} became the leader with ballot ${ballot}`,
@@ -154,6 +159,9 @@ function findDuel({ nodes }: View, able: readonly NodeId[]): readonly Condition[
 function reply({ f, key, outcome, result }: Operation, view: View): string | null {
   if (f !== 'write' || result === null) return null
   if (outcome !== 'ok') return `Declined: ${key}=${result} had been chosen`
+  const first = view.truth.registers[key]?.chosen[0]
+  if (first !== undefined && first !== result)
+    return `Chosen, although ${key}=${first} had already been chosen`
   const acceptors = nodesRunning(view.nodes, 'acceptor')
   const lacking = acceptors
     .filter(({ disk }) => !disk.log.findLast((record) => record.key === key && record.value === result))

@@ -45,6 +45,11 @@ const OPERATOR_ORDERS: Readonly<Record<string, (order: Order) => string>> = {
 export const account: AccountWords<RaftSystem> = {
   events: {
     candidate: describeCandidacy,
+    preCandidate: ({ why }, node) =>
+      why === 'told'
+        ? { text: `${node} asked for pre-votes: it starts an election only if a majority grants them` }
+        : null,
+    timeoutIgnored: (_, node) => ({ text: `${node} ignored it: a leader has no election timeout` }),
     elected: ({ votes }, node, { nodes }) => {
       const servers = serversIn(nodes)
       const { voters } = configurationOf(servers.find(({ id }) => id === node)!, servers)
@@ -85,7 +90,9 @@ export const account: AccountWords<RaftSystem> = {
       isMinor: true,
     }),
     diskFull: (_, node) => ({ topic: `diskFull ${node}`, text: `${node} could not store new entries` }),
-    transferAbandoned: ({ target }, node) => ({ text: `${node} aborted the transfer to ${target}` }),
+    transferAbandoned: ({ target }, node, view) => ({
+      text: `The leadership transfer failed: ${node} timed out waiting for ${canTalk(view, node, target) ? target : describeAbsent(view, [target])}`,
+    }),
     operatorDone: ({ op, servers }, _, { nodes }) => {
       const { voters, learners } = latestConfiguration(serversIn(nodes))
       const change =
@@ -94,10 +101,14 @@ export const account: AccountWords<RaftSystem> = {
           : `The voters became ${voters.join(', ')}`
       return op === 'transfer' ? null : { topic: `${op} ${servers}`, text: change }
     },
-    operatorFailed: ({ op, servers, status }) => ({
-      topic: `${op} ${servers} failed`,
-      text: describeFailedChange(op === 'transfer' ? 'leadership transfer' : 'change', status),
-    }),
+    operatorFailed({ op, servers, status }) {
+      // The `transferAbandoned` event has already reported a transfer that timed out.
+      if (op === 'transfer' && status === 'TIMEOUT') return null
+      return {
+        topic: `${op} ${servers} failed`,
+        text: describeFailedChange(op === 'transfer' ? 'leadership transfer' : 'change', status),
+      }
+    },
     serverUnknown: ({ server }) => ({ text: `The command had no effect: there is no server ${server}` }),
   },
   conditions,

@@ -41,7 +41,8 @@ function explainNoReply(view: PictureView, { id, client, invokedUs }: kit.Operat
     ? `${client} asked ${member} for the list`
     : `${client} picked ${member} from its list`
   if (halt !== null) return answerWith(`${chosen}, but ${member} ${halt}`, false)
-  if (kit.isDisconnected(view, client, member)) return answerWith(`${chosen}, but is cut off from it`, false)
+  if (kit.isCut(view, client, member)) return answerWith(`${chosen}, but is cut off from it`, false)
+  if (kit.isCut(view, member, client)) return answerWith(`${chosen}, but the replies are blocked`, false)
   if (kit.isMessageInFlight(view, client, member, isThisRequest))
     return answerWith(
       kit.explainTransit(view, client, member) ?? `The request is on its way to ${member}${lookup}`,

@@ -22,9 +22,17 @@ test('a second chosen value names the acceptors that forgot the first', async ()
     '2000 c1 write key=x value=5; 3000 wipe a1; 3100 wipe a2; 3500 crash a3,p1,p2; 4000 restart a1,a2,p1,p2; 5000 c2 write key=x value=6; 9000',
   )
   expect(text).toContain('a1 and a2 had accepted x=5 but lost that record in a crash')
+  expect(text).toContain('Chosen, although x=5 had already been chosen')
 })
 
 test('a proposer without a majority names the missing acceptors and their faults', async () => {
   const text = await run('2000 crash a1; 2100 pause a2; 2500 c1 write key=x value=5; 8000')
   expect(text).toContain('needs 2 of 3 acceptors, but a1 is down and a2 is paused')
+})
+
+test('a write that is forwarded to a paused leader says so', async () => {
+  const script = '1000 c1 write key=x value=5; 2000 pause p1; 2500 c2 write key=y value=6; 6000'
+  expect(await run(script, { stableLeader: true, workloadEveryUs: 0 })).toMatch(
+    /p2 forwarded a write to the leader, p1, which (is|was) paused/,
+  )
 })

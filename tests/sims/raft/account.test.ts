@@ -52,7 +52,18 @@ test('an election that a leadership transfer started says so', async () => {
 })
 
 test('a failed leadership transfer is not called a change', async () => {
-  expect(await run('2000 pause n3; 2300 c1 transfer server=n3; 6000')).toContain(
-    'The leadership transfer failed',
+  const text = await run('2000 pause n3; 2300 c1 transfer server=n3; 6000')
+  expect(text).toMatch(/The leadership transfer failed: n1 timed out waiting for n3, which (is|was) paused/)
+  expect(text.match(/transfer failed/g)).toHaveLength(1)
+})
+
+test('a triggered election timeout that starts no election says why', async () => {
+  expect(await run('2000 n1 timeout; 4000')).toContain('a leader has no election timeout')
+  expect(await run('2000 n2 timeout; 4000', { preVote: true })).toContain('n2 asked for pre-votes')
+})
+
+test('a request to a crashed server says when no other server could serve it either', async () => {
+  expect(await run('2000 crash n1,n2,n3; 2001 c1 write key=x value=88; 9000')).toContain(
+    'no server can reach a quorum of 2',
   )
 })

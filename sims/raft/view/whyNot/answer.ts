@@ -133,7 +133,8 @@ function diagnoseRequest(scene: Scene, request: Request): Finding {
   if (isMessageInFlight(view, id, client, (message) => isReplyTo(message, memory)))
     return makeFinding(`${id}’s reply is in flight`)
   const halt = haltText(view, id)
-  if (halt !== null) return makeFinding(`${client} asked ${id}, which ${halt}`)
+  if (halt !== null)
+    return makeFinding(`${client} asked ${id}, which ${halt}${describeLostMajority(scene, server, request)}`)
   if (isMessageInFlight(view, client, id, (message) => isRequest(message, memory)))
     return makeFinding(explainPendingRequest(scene, server, request))
   const isHere = request.isRead
@@ -145,10 +146,25 @@ function diagnoseRequest(scene: Scene, request: Request): Finding {
   return makeFinding(explainSilence(view, client, id))
 }
 
+function needsLeader({ view }: Scene, { isRead }: Request): boolean {
+  return !isRead || !['local', 'follower'].includes(view.settings.reads)
+}
+
+/** Returns a clause that explains why no other server can help either, or an empty string if a majority is running. */
+function describeLostMajority(scene: Scene, server: Server, request: Request): string {
+  if (!needsLeader(scene, request)) return ''
+  const tallyFor = (each: Server) => limitingTally(talliesOf(scene, each, (id) => !haltText(scene.view, id)))
+  // During a membership change, servers can have different configurations.
+  if (scene.servers.some((each) => tallyFor(each).holds)) return ''
+  const { of, needed } = tallyFor(scene.leader ?? server)
+  return `; with ${of} running, no server can reach a quorum of ${needed}`
+}
+
 /** Explains a request that cannot reach its server. A leader that holds an earlier attempt is named first. */
 function explainCutOff(scene: Scene, id: string, request: Request): Finding {
   const { view, servers } = scene
   const { client, isRead } = request
+  if (!isCut(view, client, id)) return makeFinding(`${client} can send to ${id}, but the replies are blocked`)
   const holders = servers.filter(
     (each) =>
       each.memory?.role === 'leader' && !haltText(view, each.id) && !isDisconnected(view, client, each.id),
@@ -160,12 +176,18 @@ function explainCutOff(scene: Scene, id: string, request: Request): Finding {
 }
 
 /** Explains a request in flight. If the server is going to refuse it, the reason for that matters more. */
-function explainPendingRequest(scene: Scene, server: Server, { client, memory, isRead }: Request): string {
-  const needsLeader = !isRead || !['local', 'follower'].includes(scene.view.settings.reads)
-  const refusal = needsLeader && memory.attempts > 1 ? explainRefusal(scene, server, client, isRead) : null
+function explainPendingRequest(scene: Scene, server: Server, request: Request): string {
+  const { client, memory, isRead } = request
+  const isSearching = needsLeader(scene, request) && (memory.attempts > 1 || memory.redirects > 0)
+  const refusal = isSearching ? explainRefusal(scene, server, client, isRead) : null
+  const search =
+    isSearching && scene.leader !== null && scene.leader.id !== server.id
+      ? `${client} has not found the current leader, ${scene.leader.id}, and is trying ${server.id}`
+      : null
   return (
     refusal ??
     explainTransit(scene.view, client, server.id) ??
+    search ??
     `${client}’s request is on the way to ${server.id}`
   )
 }
