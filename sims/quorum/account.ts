@@ -6,16 +6,19 @@ import {
   type Condition,
   canTalk,
   haltedStatusOf,
+  isSlow,
   listNodes,
   type NodeId,
   nodesRunning,
   type Operation,
   pluralize,
   safe,
+  slownessText,
   stuck,
 } from '../../src/kit/index.ts'
 import { explainHarm } from './account/harms.ts'
 import { failure, resolution } from './account/requests.ts'
+import { LEVELS } from './protocol/messages.ts'
 import { preferenceList } from './protocol/ring.ts'
 import { quorumSizesOf, versionsAt } from './protocol/state.ts'
 import { valueText } from './protocol/versions.ts'
@@ -55,7 +58,7 @@ export const account: AccountWords<QuorumSystem> = {
     siblings: ({ key, count }, node) => ({ text: `${node} kept ${count} conflicting versions of ${key}` }),
     merges: ({ key, count }, node) => ({ text: `${node} merged ${count} conflicting values of ${key}` }),
   },
-  conditions,
+  conditions: (view) => [...conditions(view), ...describeSlowQuorum(view)],
   order({ name, key, value = null, level = 'default' }) {
     if (level === 'default') return null
     return `${name === 'read' ? `read ${key}` : `wrote ${key}=${valueText(value)}`} at level “${level}”`
@@ -94,7 +97,7 @@ function conditions(view: View): readonly Condition[] {
   if (cases.length === 0) return []
   const { client, key, reached } = cases.reduce((a, b) => (b.reached < a.reached ? b : a))
   if (reached < 0) return [stuck('noQuorum', `${client} [cannot|could not] reach any node`)]
-  if (reached === copies) return [safe(`Every key [has|had] all of its replicas`)]
+  if (reached === copies) return [safe('All replicas of every key [are|were] reachable')]
   const replicas = `${reached} of ${pluralize(copies, 'replica')}`
   if (reached >= Math.max(r, w))
     return [safe(`${replicas} ${reached === 1 ? '[is|was]' : '[are|were]'} enough for R=${r} and W=${w}`)]
@@ -102,6 +105,33 @@ function conditions(view: View): readonly Condition[] {
   const unmet = [...(reached < r ? [`R=${r}`] : []), ...(reached < w ? [`W=${w}`] : [])].join(' and ')
   if (reached === 0) return [stuck('noQuorum', `${client} [cannot|could not] reach any replica of ${key}`)]
   return [stuck('noQuorum', `${client} [can|could] reach ${replicas} of ${key}, too few for ${unmet}`)]
+}
+
+/** Reports that a request in progress cannot reach its quorum without a slow replica. */
+function describeSlowQuorum(view: View): readonly Condition[] {
+  const ring = ringIn(view)
+  for (const { id, memory } of nodesRunning(view.nodes, 'client')) {
+    if (!memory?.task || !canTalk(view, id, memory.coordinator)) continue
+    const { key, level } = view.history[memory.operation]!
+    const sizes = quorumSizesOf(
+      LEVELS.find((each) => each === level) ?? 'default',
+      ring.length,
+      view.settings,
+    )
+    const isWriting = memory.stage === 'putting'
+    const need = isWriting ? sizes.w : sizes.r
+    const reached = preferenceList(ring, key, sizes.copies).filter((each) =>
+      canTalk(view, memory.coordinator, each),
+    )
+    // A slow disk delays only writes.
+    const slow = reached.filter((each) =>
+      isWriting ? slownessText(view, each) !== null : isSlow(view, each),
+    )
+    if (reached.length < need || reached.length - slow.length >= need) continue
+    const text = `Requests [wait|waited] for a slow replica (${listNodes(slow.sort())}), because too few others [can|could] form a quorum`
+    return [{ topic: 'slowQuorum', tone: 'event', text }]
+  }
+  return []
 }
 
 function reply({ f, key, value, outcome }: Operation, view: View): string | null {

@@ -13,6 +13,7 @@ import {
   type Operation,
   pluralize,
   safe,
+  slownessText,
   strandedClients,
   stuck,
   unavailabilityReason,
@@ -64,6 +65,10 @@ export const account: AccountWords<ReplicationSystem> = {
       const text = `${node} promoted ${primary} to ${groupIn(view)?.shape === 'chain' ? 'head' : 'primary'}`
       const restored = describeRestored(primary, view)
       if (restored !== null) return { topic: 'restored', text: `${text}: ${restored}` }
+      // A requested promotion has its own topic, because a failover might have followed without the request.
+      const { requested } = view.truth.groupChanges
+      if (requested?.epoch === epoch && requested.replica === primary)
+        return { topic: `promotes ${primary} on request`, text }
       return (
         describePassedOver(view) ?? {
           text,
@@ -97,7 +102,8 @@ export const account: AccountWords<ReplicationSystem> = {
       text: `${node} discarded ${pluralize(count, 'write')} that it had accepted while it was cut off`,
     }),
     waitsAgain: (_, node) => ({ text: `${node} went back to waiting for its replicas` }),
-    refused: (_, node) => ({ subject: node, text: 'rejected requests for lack of a lease', isMinor: true }),
+    refused: (_, node, view) => describeMissingLease(node, view),
+    notReady: (_, node, view) => describeInterruption(node, view),
     takenAlone: ({ key, value }, node) => ({
       text: `${node} accepted ${key}=${value} without replicating it`,
     }),
@@ -107,7 +113,7 @@ export const account: AccountWords<ReplicationSystem> = {
     }),
     conflict: ({ key, policy }) => ({ text: `Both sides had written ${key}: ${RESOLUTIONS[policy]}` }),
   },
-  conditions: (view) => [...conditions(view), ...describeRejoin(view)],
+  conditions: (view) => [...conditions(view), ...describeRejoin(view), ...describeSlowAcks(view)],
   role(node, view) {
     if (managerIn(view).id === node) return 'the failover manager'
     const group = groupIn(view)
@@ -139,6 +145,42 @@ function describeFence(why: Reason, replica: NodeId, manager: NodeId): AccountEv
   return why === 'neverReady'
     ? { topic, text: `${manager} started over, because ${replica} had not brought the new group in sync` }
     : null
+}
+
+/** A replica that is cut off from a running failover manager has its own topic, because it has its own cause. */
+function describeMissingLease(node: NodeId, view: View): AccountEvent {
+  const { id } = managerIn(view)
+  const isCutOff = haltedStatusOf(view, id) === null && !canTalk(view, node, id)
+  const event = { subject: node, text: 'rejected requests for lack of a lease', isMinor: true }
+  return isCutOff ? { ...event, topic: `no lease ${node}` } : event
+}
+
+/** Describes a rejection by a primary that keeps its role while a replica is added to or removed from the group. */
+function describeInterruption(node: NodeId, view: View): AccountEvent | null {
+  const { base, pending } = managerIn(view).disk
+  if (base?.members[0] !== node || pending?.members[0] !== node) return null
+  const added = pending.members.filter((id) => !base.members.includes(id))
+  const removed = base.members.filter((id) => !pending.members.includes(id))
+  if (added.length + removed.length === 0) return null
+  const change = added.length > 0 ? `add ${listNodes(added)}` : `remove ${listNodes(removed)}`
+  return {
+    topic: `interrupted to ${change}`,
+    text: `${node} rejected requests while the group was reconfigured to ${change}`,
+  }
+}
+
+/** Reports that writes cannot collect enough acknowledgements without a slow replica. */
+function describeSlowAcks(view: View): readonly Condition[] {
+  const group = groupIn(view)
+  if (group === null || group.shape === 'chain') return []
+  const primary = group.members[0]!
+  const { memory } = replicaNamed(view, primary)
+  if (memory === null || memory.isAsync || memory.waiting.length === 0) return []
+  const reached = group.members.slice(1).filter((id) => canTalk(view, primary, id))
+  const slow = reached.filter((id) => slownessText(view, id) !== null)
+  if (reached.length < group.acks || reached.length - slow.length >= group.acks) return []
+  const text = `Writes [need|needed] confirmation from a slow replica (${listNodes(slow)})`
+  return [{ topic: 'slowAcks', tone: 'event', text }]
 }
 
 function managerIn({ nodes }: View): NodeView<'master'> {

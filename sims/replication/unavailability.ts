@@ -35,7 +35,9 @@ export function explainUnavailability(
     return `${name} ${cannot} renew its lease while ${manager.id} ${is} ${unavailabilityReason(view, manager.id)}`
   const change = manager.memory?.change
   if (change) {
-    const silent = group.members.filter((id) => change.fenced[id] === undefined)
+    const silent = group.members.filter(
+      (id) => change.fenced[id] === undefined && !canTalk(view, manager.id, id),
+    )
     const wait = silent.length === 0 ? '' : `, with no answer from ${silent.join(' or ')}`
     return `${manager.id} ${is} withholding leases during a reconfiguration${wait}`
   }

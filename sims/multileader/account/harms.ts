@@ -4,6 +4,7 @@ import {
   type AccountView,
   ALL_COPIES_LOST,
   haltedStatusOf,
+  joinWithAnd,
   milliseconds,
   nodesRunning,
   type WrongOperation,
@@ -46,7 +47,8 @@ function explainStaleRead({ operation, incident }: WrongOperation, view: View): 
   const halt = haltedStatusOf(then, source)
   if (halt !== null) return `${answer}, which was ${halt}.`
   const ageUs = incident.atUs - view.history[missed.id]!.completedUs!
-  return `${answer}, which had acknowledged that write ${milliseconds(ageUs)} ms earlier.`
+  const repair = view.broken?.noAntiEntropy ? ' Without anti-entropy, a missed write is never resent.' : ''
+  return `${answer}, which had acknowledged that write ${milliseconds(ageUs)} ms earlier.${repair}`
 }
 
 function explainLoss({ operation, incident }: WrongOperation, view: View): string | null {
@@ -66,8 +68,25 @@ function explainLoss({ operation, incident }: WrongOperation, view: View): strin
   )
   const older = rivals.findLast((write) => hasSeen(lost.vector, write))
   if (older !== undefined)
-    return `${accepted} after ${nameOf(older)} from ${regionOf(older)}, but gave it a lower timestamp.`
+    return `${accepted} after ${nameOf(older)} from ${regionOf(older)}, but gave it a lower timestamp.${describeSkew(lost, older, view)}`
   const rival = rivals.find((write) => stampOf(write) > stampOf(lost)) ?? rivals[0]
   if (rival === undefined) return null
-  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.`
+  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeSkew(lost, rival, view)}`
+}
+
+/** Returns a sentence, with a leading space, about a clock offset that favored the winner. Empty if there was none. */
+function describeSkew(lost: Write, winner: Write, { faults, history, settings }: View): string {
+  if (settings.resolution !== 'wallClock' || regionOf(lost) === regionOf(winner)) return ''
+  const skews = [lost, winner].flatMap((write) =>
+    faults.flatMap(({ command, sinceUs }) => {
+      if (command.kind !== 'clock' || command.node !== regionOf(write) || command.driftPpm !== 0) return []
+      const { offsetUs } = command
+      if (sinceUs > history[write.id]!.invokedUs || (write === lost ? offsetUs >= 0 : offsetUs <= 0))
+        return []
+      return `${command.node}’s clock was ${milliseconds(Math.abs(offsetUs))} ms ${offsetUs < 0 ? 'behind' : 'ahead'}`
+    }),
+  )
+  if (skews.length === 0) return ''
+  const stamps = `${milliseconds(lost.wallUs)} ms against ${milliseconds(winner.wallUs)} ms`
+  return ` ${joinWithAnd(skews)}, and ${nameOf(lost)} lost with a timestamp of ${stamps}.`
 }

@@ -3,6 +3,7 @@
 import {
   type AccountView,
   canTalk,
+  haltedStatusOf,
   type Json,
   joinWithAnd,
   mayStillArrive,
@@ -38,9 +39,9 @@ export function findHolders({ nodes }: View, id: string): readonly string[] {
 }
 
 export function failure(operation: Operation, view: View): string | null {
-  const cause = explainUnavailability(view, operation, 'past')
-  const wait = cause === null ? explainMissingAcks(operation, view) : null
+  const wait = explainMissingAcks(operation, view)
   if (wait !== null) return `its retries ran out, and ${wait}`
+  const cause = findOutage(operation, view)
   if (operation.result === REFUSED)
     return cause === null
       ? 'a replica without a lease rejected it, and no retry succeeded'
@@ -53,12 +54,20 @@ export function failure(operation: Operation, view: View): string | null {
     : null
 }
 
+/** Explains why the group could not serve the request. An outage that began after its last attempt does not count. */
+function findOutage(operation: Operation, view: View): string | null {
+  const rejection = view.truth.clients.find((memo) => memo?.rejection?.operation === operation.id)?.rejection
+  if (rejection && view.nowUs - rejection.atUs < view.settings.clientTimeoutUs) return rejection.outage
+  return explainUnavailability(view, operation, 'past') ?? rejection?.outage ?? null
+}
+
 /** Describes a write that the primary has in its log, but cannot commit because of a replica that it cannot reach. */
 function explainMissingAcks({ id }: Operation, view: View): string | null {
   const write = findWrite(view.truth, id)
   const group = currentOf(nodesRunning(view.nodes, 'master')[0]!.disk)
   if (write === undefined || write.sinceUs >= 0 || group === null || group.shape === 'chain') return null
   const primary = group.members[0]!
+  if (haltedStatusOf(view, primary) !== null) return null
   const absent = group.members.filter((member) => !canTalk(view, primary, member))
   const reached = group.members.length - 1 - absent.length
   if (absent.length === 0 || reached >= group.acks || !findHolders(view, write.id).includes(primary))
@@ -71,8 +80,12 @@ export function resolution({ id }: Operation, view: View): string | null {
   const write = findWrite(view.truth, id)
   if (write === undefined) return null
   const holders = findHolders(view, write.id)
-  if (holders.length > 0)
-    return write.sinceUs >= 0 && !write.isLost ? `took effect anyway, on ${joinWithAnd(holders)}` : null
+  if (holders.length > 0) {
+    if (write.sinceUs < 0 || write.isLost) return null
+    // A former primary may hold an uncommitted copy, which it will discard.
+    const { chief } = view.truth
+    return `took effect anyway, on ${holders.includes(chief) ? chief : joinWithAnd(holders)}`
+  }
   const isCarrier = (message: ReplicationMessage) =>
     message.type === 'Request'
       ? idOf(message) === write.id

@@ -14,6 +14,7 @@ import type { ClientMemory } from '../protocol/client.ts'
 import { idOf } from '../protocol/log.ts'
 import { appendItem, displayValue } from '../protocol/machine.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
+import { explainUnavailability } from '../unavailability.ts'
 import { markDropped } from './durability.ts'
 import { markWriteLost } from './logChecks.ts'
 import {
@@ -40,6 +41,7 @@ export function watchClient(
   const { memory } = view
   if (memory === null) return
   memo.drop = findDrop(world, memory.operation, view.id, memory.server) ?? memo.drop
+  if (memory.task !== null && memory.isBackingOff) recordRejection(world, memory, memo)
   if (memory.finished !== memo.finished) {
     memo.finished = memory.finished
     if (memory.finished >= 0) onEnded(truth, world, view.id, memory, memo, report)
@@ -47,6 +49,13 @@ export function watchClient(
   if (memory.operation === memo.operation) return
   memo.operation = memory.operation
   if (memory.task !== null) onBegun(truth, world, view.id, memory, memo)
+}
+
+function recordRejection(world: WorldView, { operation, attempts }: ClientMemory, memo: ClientMemo): void {
+  const earlier = memo.rejection?.operation === operation ? memo.rejection : null
+  if (earlier?.attempt === attempts) return
+  const outage = explainUnavailability(world, world.history[operation]!, 'past') ?? earlier?.outage ?? null
+  memo.rejection = { operation, attempt: attempts, atUs: world.nowUs, outage }
 }
 
 function onBegun(

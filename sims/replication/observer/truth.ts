@@ -85,6 +85,16 @@ export interface ClientMemo {
    */
   stale: { readonly operation: number; readonly replica: string; readonly cutOffFrom: NodeId | null } | null
   drop: Drop | null
+  rejection: Rejection | null
+}
+
+/** The latest rejection that a client received. Its cause is recorded because it may end before the client gives up. */
+export interface Rejection {
+  readonly operation: number
+  readonly attempt: number
+  readonly atUs: number
+  /** Why the group could not serve the operation, as of the latest rejection at which a reason was known. */
+  readonly outage: string | null
 }
 
 export type Side = 'reached' | 'cutOff'
@@ -193,6 +203,7 @@ export function freshClientMemo(): ClientMemo {
     seenFloor: 0,
     stale: null,
     drop: null,
+    rejection: null,
     side: null,
   }
 }

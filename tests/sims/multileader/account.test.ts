@@ -37,3 +37,10 @@ test('a stale read names the region whose write it missed when another wrote the
   const text = await explained(play(session, `2000 cut n1,c1; ${writes}; 3000 c3 read key=x; 5000`))
   expect(text).toContain('n3 answered c3 before it had x=7 from n1, because the link between them was cut')
 })
+
+test('a lost write names the clock that lowered its timestamp', async () => {
+  const text = await explain(
+    '2000 skew n2 -1500; 3000 c1 write key=x value=7; 3020 c2 write key=x value=8; 5000',
+  )
+  expect(text).toContain('n2’s clock was 1,500 ms behind, and x=8 lost with a timestamp of')
+})

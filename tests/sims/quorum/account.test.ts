@@ -37,3 +37,10 @@ test('an unconfirmed write that a later write replaced is not said to have left 
   expect(text).toContain('was superseded by x=78')
   expect(text).not.toContain('left no copy')
 })
+
+test('a slow replica is reported only once a quorum needs it', async () => {
+  const explain = (script: string) =>
+    explained(play(open('quorum', { settings: { workloadEveryUs: 0 } }), `2000 slow n3 60; ${script}; 4000`))
+  expect(await explain('2450 c1 write key=x value=7')).not.toContain('slow replica')
+  expect(await explain('2100 crash n2; 2450 c1 write key=x value=7')).toContain('for a slow replica (n3)')
+})

@@ -48,3 +48,26 @@ test('a read that goes to the former primary says that the client did not know o
     /lost while n1 was down\. Clients are not told that n\d/,
   )
 })
+
+test('a write that waits for a replica is not blamed on a later outage', async () => {
+  const session = open('replication', { settings: { acks: 'all', workloadEveryUs: 0 } })
+  const text = await explained(
+    play(session, '2000 crash n3; 2050 c1 write key=x value=77; 2100 crash m; 7000'),
+  )
+  expect(text).toContain('n1 could not get enough replicas to confirm the write while n3 was down')
+  expect(text).not.toContain('was not confirmed: it was rejected for lack of a lease')
+})
+
+test('a read that is rejected while a replica rejoins says so', async () => {
+  const session = open('replication', { settings: { workloadEveryUs: 100_000 } })
+  expect(await explained(play(session, '2000 crash n3; 4000 restart n3; 6000'))).toMatch(
+    /restarted n3.*n1 rejected requests while the group was reconfigured to add n3/,
+  )
+})
+
+test('a synchronous write names the slow replica that it needs', async () => {
+  const session = open('replication', { settings: { acks: 'all', workloadEveryUs: 0 } })
+  expect(await explained(play(session, '2000 slow n2 100; 2450 c1 write key=x value=7; 4000'))).toContain(
+    'Writes needed confirmation from a slow replica (n2)',
+  )
+})

@@ -67,7 +67,11 @@ function explainMissingReply(
   const outage = explainUnavailability(view, view.history[memory.operation]!, 'present')
   if (isRejected && outage !== null) return [`No replica accepts the request, because ${outage}`]
   if (answering !== undefined) return [`The reply from ${answering.id} is in flight`]
-  if (memory.isBackingOff) return [`${server} refused, so ${client} waits before it asks the next replica`]
+  if (memory.isBackingOff) {
+    const earlier = view.truth.clients.find((memo) => memo?.rejection?.operation === memory.operation)
+    const reason = earlier?.rejection?.outage ? `. Just before, ${earlier.rejection.outage}` : ''
+    return [`${server} rejected the request, so ${client} is backing off before it retries${reason}`]
+  }
   const halt = haltText(view, server)
   const { chief, promotedUs } = view.truth
   const guess = view.history[memory.operation]!.f === 'read' ? memory.reader : memory.writer
