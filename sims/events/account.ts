@@ -18,7 +18,7 @@ import {
   stuck,
   waitFor,
 } from '../../src/kit/index.ts'
-import { describeDefects, explainHarm, isDefective } from './account/harms.ts'
+import { describeDefects, explainHarm, failure, isDefective } from './account/harms.ts'
 import { isAtStop } from './protocol/state.ts'
 import type { EventsSystem, NodeView } from './system.ts'
 import { lagOf } from './view/lag.ts'
@@ -78,6 +78,7 @@ export const account: AccountWords<EventsSystem> = {
   },
   conditions,
   explainHarm,
+  failure,
   resolution,
   contactOf({ id, client }, { nodes }) {
     const memory = nodesRunning(nodes, 'client').find((node) => node.id === client)?.memory

@@ -38,7 +38,7 @@ export const invariants = defineGuarantees([
     formal: 'Replay: a read model rebuilt from the first event equals the fold of the log.',
     paper: YOUNG,
     fields: ['model', 'upTo'],
-    broken: '{model} was rebuilt, and differs from the log up to event {upTo}',
+    broken: '{model}’s rebuilt balances do not match the log at offset {upTo}',
   },
   {
     id: 'catchesUp',

@@ -19,7 +19,7 @@ import {
   waitFor,
 } from '../../src/kit/index.ts'
 import { explainHarm } from './account/harms.ts'
-import { failure, resolution } from './account/requests.ts'
+import { failure, findSoleCoordinator, hasTimedOut, resolution } from './account/requests.ts'
 import { requestOf } from './observer/truth.ts'
 import { majorityOf } from './protocol/paxosCommit/acceptorGroup.ts'
 import { isSagaIn, isSite, memoryOf } from './protocol/state.ts'
@@ -108,9 +108,9 @@ export const account: AccountWords<TransactionsSystem> = {
       topic: `abortsAlone ${node}`,
       text: `${node} aborted ${tx} on its own, despite its yes vote`,
     }),
-    finishesAlone: ({ tx, outcome }, node) => ({
+    finishesAlone: ({ tx, outcome }, node, view) => ({
       topic: `finishesAlone ${node}`,
-      text: `${node} ${pastTense(outcome)} ${tx} without the coordinator`,
+      text: `${node} ${pastTense(outcome)} ${tx} without the coordinator${nameAbsentPeers(view, node, tx)}`,
     }),
     takesOver: ({ tx }, node) => ({ text: `${node} took over transaction ${tx}` }),
     clusterSays: ({ tx, outcome }, node) => ({
@@ -138,12 +138,9 @@ export const account: AccountWords<TransactionsSystem> = {
       ...findMissingMajorities(view),
     ].slice(0, 1),
   role(node, view) {
-    const coordinators = nodesRunning(view.nodes, 'coordinator')
     if (view.nodes.find(({ id }) => id === node)!.process === 'provider') return 'the payment provider'
-    const { protocol, place } = view.settings
-    const isUnused = protocol === 'choreographed' || place === 'beside'
-    if (coordinators.length !== 1 || coordinators[0]!.id !== node || isUnused) return null
-    return protocol === 'orchestrated' ? 'the orchestrator' : 'the coordinator'
+    if (findSoleCoordinator(view) !== node) return null
+    return view.settings.protocol === 'orchestrated' ? 'the orchestrator' : 'the coordinator'
   },
   order: (order) => ORDERS[order.name]?.(order) ?? null,
   reply,
@@ -173,6 +170,12 @@ function describeAnswer(
   return canTalk(view, node, inquirer)
     ? { text: `${node} told ${inquirer} that ${tx} had ${pastTense(outcome)}` }
     : null
+}
+
+/** A suffix that names the participants of `tx` that `node` cannot consult. Empty if it reaches all of them. */
+function nameAbsentPeers(view: View, node: NodeId, tx: string): string {
+  const absent = (view.truth.fates[tx]?.writers ?? []).filter((id) => id !== node && !canTalk(view, node, id))
+  return absent.length === 0 ? '' : `, and without ${describeAbsent(view, absent)}`
 }
 
 /** Reports the end of a long wait for a transaction's outcome. */
@@ -243,6 +246,7 @@ function describeFailure({ id, f, result }: Operation, view: View): string {
 function reply(operation: Operation, view: View): string | null {
   const { outcome, result } = operation
   const isSaga = isSagaIn(view.settings)
+  if (hasTimedOut(operation)) return outcome === 'fail' ? 'The audit got no reply' : null
   if (outcome === 'fail') return describeFailure(operation, view)
   if (outcome !== 'ok') return null
   if (result !== null) return `The accounts added up to ${result}`

@@ -120,7 +120,7 @@ export const invariants = defineGuarantees([
     formal: 'Idempotence: of the transactions that carry one request at most one commits.',
     paper: 'Helland 2007',
     fields: ['request', 'site', 'other', 'tx'],
-    broken: '{request} took effect twice at {site}: as {other}, and as {tx}',
+    broken: '{request} took effect twice at {site}',
   },
   {
     id: 'notOversold',
@@ -137,7 +137,7 @@ export const invariants = defineGuarantees([
       'A saga runs as T1 … Tn, or as T1 … Tj Cj … C1: when it ends, either every step is in effect or none.',
     paper: 'Garcia-Molina and Salem 1987',
     fields: ['tx', 'name'],
-    broken: '{tx} was left half finished: step {name} is in the wrong state',
+    broken: 'Saga {tx} was neither applied exactly once nor fully compensated (step {name})',
     unless: onlySaga,
   },
   {
@@ -146,7 +146,7 @@ export const invariants = defineGuarantees([
     formal: 'Compensations run in the reverse order of their steps: Cj before Cj-1.',
     paper: 'Garcia-Molina and Salem 1987',
     fields: ['tx', 'name', 'later'],
-    broken: '{name} was compensated before step {later} of {tx}',
+    broken: 'Step {name} was compensated while step {later} of {tx} was still in effect',
     unless: onlySaga,
   },
   {

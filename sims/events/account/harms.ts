@@ -3,14 +3,17 @@
 import {
   type AccountView,
   type Condition,
+  canTalk,
   listNodes,
   type NodeId,
   nodesRunning,
+  type Operation,
   stuck,
 } from '../../../src/kit/index.ts'
 import type { ReadSource } from '../observer/ledger.ts'
 import { flawsNow } from '../observer/modelChecks.ts'
 import { type Event, eventText } from '../protocol/log.ts'
+import { isAtStop, servedModelOf } from '../protocol/state.ts'
 import type { EventsSystem } from '../system.ts'
 
 type View = AccountView<EventsSystem>
@@ -46,6 +49,10 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
       return view.broken?.rebuildsOnTop
         ? 'The rebuild kept the old balances, so it counts their events twice.'
         : null
+    case 'catchesUp':
+      return view.broken?.neverAsksAgain
+        ? 'A fetch went unanswered, and the read model never retried it.'
+        : null
     case 'eventsSkipped':
     case 'nothingLost':
       return explainFlaw(view, 'firstLost')
@@ -68,11 +75,49 @@ function nameEvent(event: Event): string {
   return `event ${event.n} (${effect})`
 }
 
-function explainRead(read: ReadSource | undefined, { broken }: View): string | null {
+/** Whether a read model that lacks event `n` has no fetch under way and nothing left to apply. */
+function hasStoppedFetching(view: View, server: NodeId, n: number): boolean {
+  const model = nodesRunning(view.nodes, 'projector').find(({ id }) => id === server)
+  if (model === undefined) return false
+  const { disk, memory, paused } = model
+  const writer = nodesRunning(view.nodes, 'writer')[0]!
+  if (memory === null || paused || writer.paused) return false
+  const isFetching = (view.inFlight?.() ?? []).some(
+    ({ to, message }) => message.type === 'Fetch' || (message.type === 'Events' && to === server),
+  )
+  return !isFetching && memory.pending.length === 0 && disk.offset < n
+}
+
+/** Explains a read-your-writes read that timed out while waiting at more than one read model. */
+export function failure({ id, client, f }: Operation, view: View): string | null {
+  if (f !== 'read') return null
+  const writer = nodesRunning(view.nodes, 'writer')[0]!.id
+  const request = view.truth.ledger.requestNumbers[id]
+  const waits = nodesRunning(view.nodes, 'projector').flatMap(({ id: model, disk, memory }) => {
+    const read = memory?.reads.find((each) => each.client === client && each.n === request)
+    if (read === undefined) return []
+    const obstacle = canTalk(view, model, writer) ? 'was still' : 'could not fetch from the writer and was'
+    const text = `${model} ${isAtStop(disk) ? 'was stopped' : obstacle} at event ${servedModelOf(disk).upTo}`
+    return [{ needed: read.after, text }]
+  })
+  return waits.length < 2
+    ? null
+    : `it had to include event ${waits[0]!.needed}, but ${waits.map(({ text }) => text).join(', and ')}`
+}
+
+function explainRead(read: ReadSource | undefined, view: View): string | null {
+  const { broken } = view
   if (read === undefined) return null
   const { server, client, missed, cause } = read
   if (cause === 'corrupt' && broken?.rebuildsOnTop && !broken.snapshotOnly)
     return `${server} served ${client}’s read. It had been rebuilt on top of its old balances.`
+  if (
+    cause === 'lag' &&
+    missed !== null &&
+    broken?.neverAsksAgain &&
+    hasStoppedFetching(view, server, missed.n)
+  )
+    return `${server} served ${client}’s read without ${nameEvent(missed)}, because it never retried a fetch that went unanswered.`
   return missed === null
     ? `${server} served ${client}’s read. ${READ_CAUSES[cause]}.`
     : `${server} served ${client}’s read without ${nameEvent(missed)}, because ${READ_CAUSES[cause]}.`

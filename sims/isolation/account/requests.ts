@@ -57,6 +57,8 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
   if (topic === 'lostWrites' || topic === 'durability') return explainLoss(row, view)
   if (topic === 'atomicRecovery' && view.broken?.replaysUncommitted)
     return 'Recovery also replayed the writes of transactions that had no commit record.'
+  if (topic === 'noDeadlock')
+    return 'Each transaction in the cycle waits for a row lock that the next one holds.'
   if (!ANOMALY_TOPICS.includes(topic)) return null
   const anomaly = view.truth.wrong.findLast((each) => each.row === row)
   return anomaly === undefined ? null : `${anomaly.explanation}.`

@@ -23,13 +23,13 @@ export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
 }
 
 function explain(view: PictureView, operation: Operation): [say: string, isProgressing: boolean] {
-  const { id, client, key, abandonedUs } = operation
+  const { id, client, abandonedUs } = operation
   const server = findDatabase(view)
   const isIts = (message: Message) => 'n' in message && message.n === id
   if (abandonedUs !== undefined) return [`${client} crashed and no longer waits`, false]
   if (haltText(view, client) !== null) return [`${client} ${haltText(view, client)}`, false]
   const holder = findBlocker(server.memory?.store, operation)
-  if (holder !== undefined && !server.paused) return [explainLock(view, holder, key), false]
+  if (holder !== undefined && !server.paused) return [explainLock(view, holder, operation), false]
   if (isMessageInFlight(view, server.id, client, isIts))
     return [`The reply from ${server.id} is in flight`, true]
   const halt = haltText(view, server.id)
@@ -48,10 +48,14 @@ function explain(view: PictureView, operation: Operation): [say: string, isProgr
   return ['The statement or its reply was lost, so the client will retransmit it', false]
 }
 
-function explainLock(view: PictureView, holder: number, key: string): string {
+function explainLock(view: PictureView, holder: number, { id: request, key }: Operation): string {
   const { id, memory } = findDatabase(view)
   const session = findTransaction(memory!.store, holder)?.session ?? id
   const lock = `T${holder} holds the row lock on ${key}`
+  const { active, waiters } = memory!.store
+  const xid = active.find((each) => each.request === request)?.xid
+  if (waiters.some((each) => each.xid === holder && each.holder === xid))
+    return `${lock} and waits for a lock that T${xid} holds, and ${id} has not broken this deadlock`
   return canTalk(view, id, session)
     ? `${lock} until it commits or aborts`
     : `${lock} until its session times out, because its client, ${session}, is ${unavailabilityReason(view, session)}`

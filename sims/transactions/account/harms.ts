@@ -21,7 +21,9 @@ interface Write {
   readonly tx: string
   readonly row: number
   readonly position: number
-  readonly isStep: boolean
+  /** The name of the saga step, such as "c1.1/2". Null for a commit. */
+  readonly step: string | null
+  readonly isCompensation: boolean
   readonly effects: readonly Effect[]
   /** How much the write changed each of its rows. */
   readonly deltas: readonly Effect[]
@@ -53,13 +55,17 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
         explainErasure(view, writes) ??
         explainSplit(view, row) ??
         explainPartial(writes, null) ??
-        (topic === 'wholeOrUndone' ? explainRepeatedStep(view, writes) : null)
+        (topic === 'wholeOrUndone' ? explainRepeatedStep(writes) : null)
       )
     case 'serializable':
       return explainRollback(writes)
     case 'ac1':
+    case 'ac2':
     case 'inconsistentOutcomes':
-      return explainSplit(view, row)
+      return explainForgottenCommit(view, writes, row) ?? (topic === 'ac2' ? null : explainSplit(view, row))
+    case 'inReverse':
+    case 'abortedButApplied':
+      return explainRepeatedStep(listCompensatedSaga(writes))
     case 'onceOnly':
     case 'duplicateWrites':
       return describeWriteAt(writes, row, 'again: a retry or a duplicated message was not deduplicated')
@@ -83,14 +89,15 @@ function listWrites({ truth }: View, lastRow: number): readonly Write[] {
       key,
       value: value - (findValue(writes, key) ?? truth.initial[key] ?? 0),
     }))
-    const { tx, role } = record
+    const { tx } = record
     if (effects.length > 0)
       writes.push({
         site,
         tx,
         row,
         position: length,
-        isStep: role === 'step',
+        step: record.role === 'step' ? record.name : null,
+        isCompensation: record.kind === 'undone',
         effects,
         deltas,
         erasedRow: null,
@@ -223,15 +230,39 @@ function explainPartial(writes: readonly Write[], error: number | null): string 
   }
   const partial = live.filter(({ tx }) => balances.get(requestOf(tx)) !== 0)
   if (partial.length === 0 || (error !== null && sumDeltas(partial, isAccount) !== error)) return null
-  const missing = partial[0]!.isStep ? 'a matching step or compensation' : 'a matching commit'
+  const repeated = explainRepeatedStep(partial)
+  if (repeated !== null) return repeated
+  const missing = partial[0]!.step !== null ? 'a matching step or compensation' : 'a matching commit'
   return `${listNodes(listTransactions(partial))} had applied only one side (${describeDeltas(partial)}), without ${missing}.`
 }
 
-function explainRepeatedStep({ truth }: View, writes: readonly Write[]): string | null {
-  const write = writes.findLast(({ tx }) =>
-    Object.values(truth.sagas[tx]?.net ?? {}).some((count) => count > 1),
-  )
-  return write === undefined ? null : `A step of ${write.tx} was applied more than once.`
+/** The writes of the saga that was compensated most recently. */
+function listCompensatedSaga(writes: readonly Write[]): readonly Write[] {
+  const last = writes.findLast(({ isCompensation }) => isCompensation)
+  return writes.filter(({ tx }) => tx === last?.tx)
+}
+
+const times = (count: number) => ['once', 'twice'][count - 1] ?? `${count} times`
+
+/** Describes the latest saga step that was applied more than once. */
+function explainRepeatedStep(writes: readonly Write[]): string | null {
+  const steps = writes.filter(({ step, erasedRow }) => step !== null && erasedRow === null)
+  const countRuns = ({ step }: Write, isCompensation: boolean) =>
+    steps.filter((each) => each.step === step && each.isCompensation === isCompensation).length
+  const write = steps.findLast((each) => countRuns(each, false) > 1)
+  if (write === undefined) return null
+  const undone = countRuns(write, true)
+  const rest = undone === 0 ? '' : ` and was compensated ${times(undone)}`
+  return `Step ${write.step} ran ${times(countRuns(write, false))} at ${write.site}${rest}.`
+}
+
+/** Explains an abort record at a participant whose crash had erased its commit of the same transaction. */
+function explainForgottenCommit({ truth }: View, writes: readonly Write[], row: number): string | null {
+  const abort = truth.ledger.changes.findLast((each) => each.row === row && each.record?.kind === 'abort')
+  const commit = listErased(writes).find(({ site, tx }) => site === abort?.site && tx === abort?.record?.tx)
+  return commit === undefined
+    ? null
+    : `${commit.site}’s crash had erased its commit of ${commit.tx}, and it later logged an abort for that transaction.`
 }
 
 function describeWriteAt(writes: readonly Write[], row: number, how: string): string | null {

@@ -4,6 +4,7 @@ import {
   type AccountView,
   joinWithAnd,
   type NodeId,
+  nodesRunning,
   type Operation,
   unavailabilityReason,
 } from '../../../src/kit/index.ts'
@@ -28,7 +29,32 @@ const IMMEDIATE_ABORTS: Readonly<Record<string, string>> = {
 /** How many records at the end of a log are searched for a saga that has just failed. */
 const RECENT_RECORDS = 200
 
-export function failure({ id, outcome, result }: Operation, view: View): string | null {
+/** Whether the client gave up without a reply. A read-only request that ends this way counts as failed. */
+export function hasTimedOut({ outcome, result }: Operation): boolean {
+  return outcome === 'unknown' || (outcome === 'fail' && result === null)
+}
+
+/** The node that coordinates every request, or null if that depends on the request. */
+export function findSoleCoordinator({ nodes, settings }: View): NodeId | null {
+  const coordinators = nodesRunning(nodes, 'coordinator')
+  const isUnused = settings.protocol === 'choreographed' || settings.place === 'beside'
+  return coordinators.length === 1 && !isUnused ? coordinators[0]!.id : null
+}
+
+/** Explains a timeout by a crash that interrupted the request, which may at first have waited for something else. */
+function explainInterruption({ client, invokedUs, completedUs }: Operation, view: View): string | null {
+  const coordinator = findSoleCoordinator(view)
+  const outage = coordinator === null ? undefined : view.truth.ledger.setbacks.outages[coordinator]
+  const retriedUs = (completedUs ?? view.nowUs) - view.settings.clientTimeoutUs
+  if (outage === undefined || outage.fromUs <= invokedUs || outage.fromUs > retriedUs) return null
+  return (outage.untilUs ?? view.nowUs) > retriedUs
+    ? `${coordinator} crashed while the request was pending, and was still down when ${client} last retried`
+    : null
+}
+
+export function failure(operation: Operation, view: View): string | null {
+  const { id, outcome, result } = operation
+  if (hasTimedOut(operation)) return explainInterruption(operation, view)
   if (outcome !== 'fail') return null
   const name = view.truth.ledger.requests[id]?.request ?? ''
   if (isSagaIn(view.settings) && (result === 'noStep' || result === 'lockTimeout' || result === 'held'))

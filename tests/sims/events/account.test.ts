@@ -37,3 +37,19 @@ test('a stale read is traced to a rebuild that finished while the reply was in f
   const text = await accountText('events', '3000 r1 rebuild; 3010 c1 read key=x; 5000', { seed: '40' })
   expect(text).toContain('because it was rebuilding its read model')
 })
+
+test('a read that waits at both read models says what held back each of them', async () => {
+  const script =
+    '2000 r1 stop; 2000 sever r2,w; 2500 c1 deposit key=x amount=50; 3000 c1 read key=x level=own; 6000'
+  expect(await accountText('events', script, { settings: { workloadEveryUs: 0 } })).toContain(
+    'it had to include event 1, but r1 was stopped at event 0, and r2 could not fetch from the writer',
+  )
+})
+
+test('a stale read is traced to a fetch that was never retried', async () => {
+  const script = '2000 crash w; 2500 restart w; 3000 c1 deposit key=x amount=50; 4000 c1 read key=x; 6000'
+  const setup = { settings: { workloadEveryUs: 0 }, broken: ['neverAsksAgain'] }
+  expect(await accountText('events', script, setup)).toContain(
+    'it never retried a fetch that went unanswered',
+  )
+})

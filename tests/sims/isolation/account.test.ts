@@ -28,3 +28,11 @@ test('a rollback after a partition is traced to the session timeout', async () =
   const text = await accountText('isolation', `${UPDATE}; 2500 cut Alice; 9000`, MANUAL)
   expect(text).toContain('db rolled back T101 and released its locks, because its session had timed out')
 })
+
+test('a wait in an undetected deadlock is traced to the deadlock, even if the other client is down', async () => {
+  const cycle =
+    '2300 Bob begin; 2500 Bob update key=b add=1; 2700 Alice update key=b add=1; 2900 Bob update key=a add=1'
+  const setup = { ...MANUAL, broken: ['noDeadlockDetection'] }
+  const text = await accountText('isolation', `${UPDATE}; ${cycle}; 3500 crash Alice; 10000`, setup)
+  expect(text).toContain('waits for a lock that T102 holds, and db has not broken this deadlock')
+})

@@ -57,3 +57,28 @@ test('a lock timeout names the holder and the crashed participant that it waited
     'it timed out at BankB waiting for a lock that c1.1 held while waiting for BankA, which had crashed',
   )
 })
+
+test('a request that first waited for a participant is traced to the later coordinator crash', async () => {
+  const script =
+    '2000 pause BankB; 2100 c1 transfer from=a1 to=a2 amount=1; 2200 c2 audit; 2500 crash k1; 5000 restart k1; 8000'
+  const text = await accountText('transactions', script, { settings: { workloadEveryUs: 0 } })
+  expect(text).toContain('k1 crashed while the request was pending, and was still down when c1 last retried')
+  expect(text).toContain('The audit got no reply')
+  expect(text).not.toMatch(/the transaction was aborted/i)
+})
+
+test('a 3PC participant that decides alone names the peer that it could not consult', async () => {
+  const script = '2000 sever BankA,BankB; 2100 c1 transfer from=a1 to=a2 amount=1; 2250 crash k1; 5000'
+  const settings = { workloadEveryUs: 0, protocol: 'threePhase' }
+  expect(await accountText('transactions', script, { settings })).toContain(
+    'without the coordinator, and without BankB, which was unreachable',
+  )
+})
+
+test('a repeated saga step is counted, and is not described as a missing step', async () => {
+  const script = '2000 lag BankB 500; 2100 c1 transfer from=a1 to=a2 amount=1; 4500 heal; 5000 c2 audit; 7000'
+  const setup = { settings: { workloadEveryUs: 0, protocol: 'orchestrated' }, broken: ['noStepKey'] }
+  const text = await accountText('transactions', script, setup)
+  expect(text).toContain('Step c1.1/2 ran twice at BankB')
+  expect(text).not.toContain('only one side')
+})
