@@ -55,6 +55,9 @@ export const account: AccountWords<LeasesSystem> = {
     waitsOut: ({ ttlUs }) => ({
       text: `The lock server had forgotten the holder, so it began to wait out the ${milliseconds(ttlUs)} ms TTL`,
     }),
+    knowsAgain: ({ worker, token }) => ({
+      text: `${worker} presented token ${token}, so the lock server recognized it as the holder again`,
+    }),
     startsFree: () => ({ text: 'The lock server had forgotten the holder and treated the lock as free' }),
   },
   conditions,

@@ -3,6 +3,7 @@
 import { boxPlan } from '../../src/design/plan.ts'
 import { failedRequest } from '../../src/kit/account/words.ts'
 import {
+  type AccountEvent,
   type AccountWords,
   type Condition,
   canTalk,
@@ -79,7 +80,7 @@ export const account: AccountWords<LoadSystem> = {
             subject: node,
             text: `could not reach ${server} and stopped routing to it`,
           }
-        : { subject: server, text: 'failed health checks and left the rotation' },
+        : describeUnhealthy(view, node, server),
     takenBack: ({ server }) => ({ subject: server, text: 'passed health checks and rejoined the rotation' }),
     visibleAgain: (_, node) => ({ subject: node, text: 'requeued jobs after their visibility timeout' }),
     sessionOver: ({ worker, box }) => ({ subject: worker, text: `dropped out of the consumer group ${box}` }),
@@ -153,6 +154,22 @@ function isAtFault(view: View, caller: string, server: string): boolean {
   return (
     !canTalk(view, caller, server) || hangs || Object.keys(calls).length === 0 || findQueue(node).length > 0
   )
+}
+
+/** A slow server flaps: without traffic its queue drains, so it passes the health checks and is overloaded again. */
+function describeUnhealthy(view: View, caller: string, server: string): AccountEvent {
+  const text = 'failed health checks and left the rotation'
+  const [from, to] = [caller, server].map((id) => view.nodes.find((node) => node.id === id)!)
+  const { slower, hangs } = boxPlan(to!)
+  if (from!.process !== 'balancer' || slower <= 1 || hangs || !canTalk(view, caller, server))
+    return { subject: server, text }
+  return {
+    topic: `flapping ${caller} ${server}`,
+    text: `${server} ${text}`,
+    repeats: (count) =>
+      `${server} was flapping: it rejoined while still slow and left the rotation ${pluralize(count, 'more time')}`,
+    isRepeatImportant: true,
+  }
 }
 
 /** True if `caller` cannot reach `server` but one of its peers can, so the server itself has not failed. */

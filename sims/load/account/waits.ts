@@ -25,6 +25,8 @@ interface Hop {
   readonly sentUs: number
   readonly isParked: boolean
   readonly request: number
+  /** Set if the call goes to the origin because the caller gave up on a cache. */
+  readonly isBypass?: boolean
 }
 
 export function countQueued(node: NodeView): number {
@@ -35,19 +37,35 @@ export function countQueued(node: NodeView): number {
 export function explainTimeout(view: View, users: NodeView, request: number, waitUs: number): string | null {
   const sinceUs = view.nowUs - waitUs
   let hop = findFirstHop(view, users, request, sinceUs)
+  // A slow server may forward the request so late that nothing further down the chain explains the timeout.
+  let slowHop: string | null = null
   for (let depth = 0; hop !== undefined && depth < MAX_HOPS; depth++) {
     const { caller, server, sentUs } = hop
+    if (hasFault(view, 'slow', server.id)) slowHop ??= describeSlow(caller, server.id)
     if (!canTalk(view, caller, server.id)) return explainUnreachable(view, caller, server.id)
     if (hop.isParked) return explainShard(view, server.id)
     // A call that took less than half of the wait is not the reason for the timeout.
-    const next = listHops(view, server).filter((each) => 2 * each.sentUs <= view.nowUs + sentUs)
+    const open = listHops(view, server)
+    const next = open.filter((each) => 2 * each.sentUs <= view.nowUs + sentUs)
     const own = next.find((each) => each.request === request)
-    const clause: string | null = own === undefined ? explainServer(view, hop) : null
+    const clause: string | null =
+      own === undefined ? (explainServer(view, hop) ?? explainLateBypass(open, request)) : null
     if (clause !== null) return clause
-    if (next.length === 0) return explainNetwork(view, hop)
+    if (next.length === 0) return slowHop ?? explainNetwork(view, hop, sinceUs)
     hop = own ?? next[0]
   }
-  return null
+  return slowHop
+}
+
+function explainLateBypass(open: readonly Hop[], request: number): string | null {
+  const hop = open.find((each) => each.request === request && each.isBypass)
+  return hop === undefined
+    ? null
+    : `${hop.caller} waited for the cache before bypassing it, and ${hop.server.id} did not answer in the time that was left`
+}
+
+function describeSlow(caller: NodeId, server: NodeId): string {
+  return `${caller} waited for ${server}, which was running slowly`
 }
 
 /** The users' call has just been closed, so this finds the server that holds the request or the users' oldest call. */
@@ -65,10 +83,13 @@ function listHops({ nodes }: View, node: NodeView): readonly Hop[] {
   if (memory === null || !('tries' in memory)) return []
   const hops: Hop[] = []
   for (const { box, first } of memory.calls) {
-    const servers = boxPlan(node).calls[box]!.to.map((id) => nodes.find((each) => each.id === id)!)
+    const { to, onlyIfDown = 0 } = boxPlan(node).calls[box]!
+    const isBypass = onlyIfDown !== 0
+    const servers = to.map((id) => nodes.find((each) => each.id === id)!)
     for (let at = first, count = 0; at >= 0 && count < MAX_SCANNED; count++) {
       const { server, sentUs, isParked, job, after } = memory.tries.list[at]!
-      hops.push({ caller, server: servers[server]!, sentUs, isParked, request: memory.jobs.list[job]!.n })
+      const request = memory.jobs.list[job]!.n
+      hops.push({ caller, server: servers[server]!, sentUs, isParked, request, isBypass })
       at = after
     }
   }
@@ -89,14 +110,15 @@ function explainServer(view: View, { caller, server, sentUs }: Hop): string | nu
     return `${caller} waited for a call that was lost while ${id} was down`
   if (countQueued(server) >= LONG_QUEUE)
     return `a long queue built up at ${id}, because ${explainBacklog(view, server)}`
-  if (slower > 1 || hasFault(view, 'slow', id)) return `${caller} waited for ${id}, which was running slowly`
+  if (slower > 1 || hasFault(view, 'slow', id)) return describeSlow(caller, id)
   if (hasFault(view, 'slowDisk', id)) return `${caller} waited for ${id}, whose disk was slow`
   return explainShard(view, id)
 }
 
-function explainNetwork(view: View, { caller, server, sentUs }: Hop): string | null {
+function explainNetwork(view: View, { caller, server, sentUs }: Hop, sinceUs: number): string | null {
   const has = (kind: string) => view.faults.some(({ command }) => command.kind === kind)
-  if (has('loss') || view.settings.lossProbability > 0) return 'the network dropped a call or its reply'
+  if (has('loss') || view.truth.lossUs >= sinceUs || view.settings.lossProbability > 0)
+    return 'the network dropped a call or its reply'
   if (has('latency')) return 'the network delays along the call chain added up to more than the timeout'
   return view.disturbedUs > sentUs
     ? `${caller} got no reply to a call that it had sent to ${server.id} earlier`

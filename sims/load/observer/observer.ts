@@ -42,6 +42,8 @@ export interface Truth {
   readonly jobs: ObservedJobs
   readonly keys: Freshness
   readonly scalers: Record<string, ObservedScaler>
+  /** The time of the last event during a message loss fault, or -1. Calls still time out after the fault ends. */
+  lossUs: number
 }
 
 export const observer: Observer = {
@@ -55,12 +57,14 @@ export const observer: Observer = {
     jobs: emptyObservedJobs(),
     keys: emptyFreshness(),
     scalers: {},
+    lossUs: -1,
   }),
 
   outcomeBytes: ({ ledger }) => estimateBytes(ledger.entries),
 
   after(truth, world, index, report) {
     const node = world.nodes[index]!
+    for (const { command } of world.faults) if (command.kind === 'loss') truth.lossUs = world.nowUs
     updateLedger(truth.ledger, world, index)
     checkJobs(truth.jobs, world, node, report)
     checkFreshness(truth.keys, world, node, report)

@@ -49,3 +49,20 @@ test('a cache that only one server cannot reach is not reported as failed', asyn
   expect(text).toContain('api1 could not reach cache and stopped routing to it')
   expect(text).not.toContain('cache failed health checks')
 })
+
+async function tellSandbox(script: string): Promise<string> {
+  const { actions } = await play(open('load/sandbox', { seed: '5201' }), script).account()
+  return JSON.stringify(
+    actions.flatMap(({ consequences }) => consequences.map(({ text, mechanism }) => [text, mechanism])),
+  )
+}
+
+test('a timeout after a late bypass names the wait for the cache', async () => {
+  const text = await tellSandbox('2130 pause cache; 4000')
+  expect(text).toContain('waited for the cache before bypassing it')
+  expect(text).not.toContain('got no reply to a call')
+})
+
+test('a slow server that rejoins the rotation is reported as flapping', async () => {
+  expect(await tellSandbox('1860 degrade api1 slower=5; 11000')).toContain('api1 was flapping')
+})
