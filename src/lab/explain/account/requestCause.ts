@@ -36,6 +36,7 @@ export function findRequestCause(
 ): Action | null {
   const { wait, seenUs } = finding
   if (wait === undefined || seenUs - (suspects.at(-1)?.atUs ?? 0) > MAX_AGE_US) return blamed
+  if (requestHarmOf(finding) === 'stalls') return blamed
   const { request } = wait
   const active = suspects.filter((each) => !isRepair(each) && mayAffect(each, request))
   const untilUs = seenUs + TOLERANCE_US
@@ -52,7 +53,9 @@ export function findRequestCause(
     interventions.some(({ id }) => drops.some(({ fault }) => fault === id))
   const isSteady = (action: Action) => action.untilUs > action.atUs && !isRandomFault(action)
   const direct = active.filter(hasDropped)
-  const fallback = direct.includes(blamed) && isSteady(blamed) ? blamed : direct.findLast(isSteady)
+  // While the system is stuck, the request would have been harmed whichever node it went to.
+  const isKept = isSteady(blamed) && (direct.includes(blamed) || Boolean(log.tickAt(seenUs)?.stuck.length))
+  const fallback = isKept ? blamed : direct.findLast(isSteady)
   return savers.findLast(isSteady) ?? fallback ?? savers.findLast(hasDropped) ?? savers.at(-1) ?? blamed
 }
 
@@ -73,7 +76,6 @@ function findSame(
 
 /** True if the request was answered in this log without such harm. A clear failure is better than an unknown outcome. */
 function isUnharmed(log: FindingLog, request: Request, finding: Finding, untilUs: number): boolean {
-  if (requestHarmOf(finding) === 'stalls') return false
   const same = findSame(log, request, finding, untilUs)
   if (same !== undefined) return finding.isUnknown === true && !same.isUnknown
   return log.successes
@@ -135,8 +137,8 @@ export function isAfterRecovery(log: FindingLog, fault: Action, { wait }: Findin
 }
 
 /**
- * For a wrong answer of a kind that also occurs without faults, returns the latest fault without which the very same
- * request, sent at the same time, gets a correct answer.
+ * For a wrong answer of a kind that also occurs without faults, returns the latest fault on the answering server
+ * without which the very same request, sent at the same time, gets a correct answer.
  */
 export function findExactCause(
   reruns: Reruns,
@@ -154,10 +156,15 @@ export function findExactCause(
     return same !== undefined && log.countBetween(topic, same.seenUs, same.seenUs) === 0
   }
   const active = suspects.filter((each) => each.untilUs >= seenUs && seenUs - each.atUs <= MAX_AGE_US)
-  return active.slice(-MAX_TESTED).findLast(isCause) ?? null
+  const onServer = active.filter(({ interventions }) =>
+    interventions.some((each) => isTarget(answer.server, each.do)),
+  )
+  return onServer.slice(-MAX_TESTED).findLast(isCause) ?? null
 }
 
-function isTarget(node: string, command: Command): boolean {
+function isTarget(node: string | undefined, command: Command): boolean {
   if ('node' in command) return command.node === node
-  return 'links' in command && command.links !== 'all' && command.links.every((link) => link.includes(node))
+  return (
+    'links' in command && command.links !== 'all' && command.links.every((link) => link.includes(node ?? ''))
+  )
 }

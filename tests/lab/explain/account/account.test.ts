@@ -16,7 +16,7 @@ describe('each system', () => {
       await run('raft', FIVE, '3000 crash n1; 6000 c1 write key=x value=77; 7000 restart n1; 10000'),
     ).toMatchInlineSnapshot(`
       [
-        "You crashed the leader, n1 → n3 started an election → n3 won with 3 of 5 votes → 2 requests waited past the client timeout → Some requests succeeded again → Requests succeeded again",
+        "You crashed the leader, n1 → n3 started an election → n3 won with 3 of 5 votes → 2 requests waited past the client timeout → Requests succeeded again",
         "You wrote x=77 → Committed without n1",
         "You restarted n1 → n1 recovered from disk → n1 caught up with the leader’s log → No request failed: the leader, n3, reaches every voter",
       ]
@@ -143,7 +143,7 @@ describe('each system', () => {
       await run('raft', { ...FIVE, sims }, '3000 crash n1; 5000 c1 write key=x value=7; 6000'),
     ).toMatchInlineSnapshot(`
       [
-        "You crashed the leader, n1 → n3 has not heard from a leader for 630 ms, so it becomes a candidate in term 2 → n3 has 3 votes and needs 3, so it leads term 2 → 2 requests waited past the client timeout → Some requests succeeded again → Requests succeeded again",
+        "You crashed the leader, n1 → n3 has not heard from a leader for 630 ms, so it becomes a candidate in term 2 → n3 has 3 votes and needs 3, so it leads term 2 → 2 requests waited past the client timeout → Requests succeeded again",
         "You wrote x=7 → c1 got an acknowledgement",
       ]
     `)
