@@ -4,9 +4,10 @@
 import type { World } from '../../../engine/world.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
 import type { EventRef, Incidents } from '../../../kit/outcome/findings.ts'
+import type { Traffic } from '../../../kit/outcome/traffic.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import { formatThousands } from '../../../kit/util/result.ts'
-import type { Finding, FindingLog } from './findings.ts'
+import { type Finding, type FindingLog, requestHarmOf } from './findings.ts'
 import type { System } from './requestWatch.ts'
 
 interface Harm extends Incidents {
@@ -72,9 +73,7 @@ export class HarmAudit {
         n === count ? text : n > 1 ? `${formatThousands(n)} ${title}` : `1 more case of ${title}`
       return [{ ...harm, topic: id, counted: words.harms?.[id] ?? fallback }]
     })
-    const slow =
-      findings.traffic === undefined ? [] : [{ ...findings.traffic.slow, topic: 'slow', counted: String }]
-    return [...common, ...own, ...slow]
+    return [...common, ...own, ...(findings.traffic === undefined ? [] : listLate(findings.traffic))]
   }
 
   /**
@@ -99,7 +98,9 @@ export class HarmAudit {
       // Prefer this incident's own explanation, because the overall explanation may describe only the first incident.
       const own = known.find(({ row }) => row === each.row)?.explanation
       const explained = own ?? (each.row === first?.row || harm.count === added ? explanation : null)
-      const mechanism = this.isExplained && this.system.words.explainHarm?.(topic, each.row, this.world)
+      const mechanism =
+        this.isExplained &&
+        this.system.words.explainHarm?.(requestHarmOf(harm) ?? topic, each.row, this.world)
       this.log.add({
         topic,
         ...(mechanism && { mechanism }),
@@ -134,6 +135,14 @@ export class HarmAudit {
   private now(seenUs: number): EventRef & Pick<Finding, 'seenUs'> {
     return { row: this.world.row, atUs: this.world.nowUs, seenUs }
   }
+}
+
+/** Overdue requests have their own topic, because each is retracted once it is answered or fails. */
+function listLate({ slow, overdue }: Traffic): readonly Harm[] {
+  return [
+    { ...slow, topic: 'slow', counted: String },
+    { count: overdue.count, first: null, explanation: null, topic: 'slow overdue', counted: String },
+  ]
 }
 
 /** Copies the event lists, because an observer may keep adding to them. */

@@ -68,7 +68,7 @@ export class HarmTally {
       if (stalls?.length) kinds.set('stalls', stalls)
       else kinds.delete('stalls')
     }
-    return [...kinds].map(([kind, visible]) => {
+    const lines = [...kinds].map(([kind, visible]): HarmLine => {
       const topic = isViolation({ topic: kind }) ? VIOLATION : kind
       const all = visible.filter(({ row }) => row <= Math.max(visible[0]!.row, this.horizon.playheadRow))
       const lasting = all.filter((each) => each.count > (this.retracted.get(each) ?? 0))
@@ -78,6 +78,7 @@ export class HarmTally {
       const words = { ...this.describe(topic, all), ...(explanation && { explanation }) }
       return { line: { tone: 'harm', topic, ...words, ...place }, findings, visible }
     })
+    return lines.filter(({ line }) => line.topic !== 'slow' || line.count! > 0)
   }
 
   private describe(kind: string, findings: readonly Finding[]): Pick<Consequence, 'text' | 'count'> {
@@ -87,6 +88,8 @@ export class HarmTally {
     const text = describeTotal(kind, findings, total)
     if (temporary === 0) return { text, count: total }
     const count = total - temporary
+    // A late request that then failed is counted as failed.
+    if (kind === 'slow') return { text: describeTotal(kind, findings, count), count }
     if (count === 0) return { text: `${text}, but only temporarily`, count }
     return {
       text: `${describeTotal(kind, findings, count, true)}, and ${formatThousands(temporary)} more only temporarily`,

@@ -62,10 +62,8 @@ function judgeCauses(
   { topic, causes, atUs, until }: Consequence,
 ): string | null {
   if (causes === undefined) return 'has no causes'
-  const countIn = (
-    run: readonly Intervention[],
-    untilUs = Math.min(END_US, (until?.atUs ?? atUs) + SLACK_US),
-  ) => countHarms(session, run, untilUs, true)[topic!] ?? 0
+  const countIn = (run: readonly Intervention[], untilUs = (until?.atUs ?? atUs) + SLACK_US) =>
+    countHarms(session, run, untilUs, true)[topic!] ?? 0
   const countWithout = (ids: readonly string[]) =>
     countIn(interventions.filter(({ id }) => !ids.includes(id) && !ids.includes(id.replace('-end', ''))))
   const { actions } = causes
@@ -126,3 +124,7 @@ test(
   },
   TIMEOUT_MS,
 )
+
+test('under load, requests that are still overdue are counted as late', async () => {
+  expect((await checkRun('load', 9057)).contradictions).toEqual([])
+})
