@@ -9,7 +9,7 @@ import { formatThousands } from '../../../kit/util/result.ts'
 import type { Action } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { countLike, isAtMost, minimize } from './faultSets.ts'
-import { type Finding, isSafetyHarm } from './findings.ts'
+import { type Finding, isSafetyHarm, isViolation } from './findings.ts'
 import { isWithinExpected } from './oracle.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
@@ -53,7 +53,7 @@ export function addCauses(
     settings && describeSettings(sim, settings),
     enablers.length > 0 && `It would not have happened without ${nameFaults(subject, enablers)}.`,
     redundant.length > 0 &&
-      `This action alone does not explain all of it: ${nameFaults(subject, redundant)} can cause the same kind of harm.`,
+      `Without this action, harm of the same kind would still follow from ${nameFaults(subject, redundant)}.`,
   ]
     .filter(Boolean)
     .join(' ')
@@ -114,8 +114,9 @@ function countIfPrevented({ blame }: Subject, findings: readonly Finding[], edit
   const untilUs = last.seenUs + blame.oracle.aheadUs
   const left = countLike(blame.oracle.reruns.runEdited(edit, detailOf(last), untilUs), findings, 0, untilUs)
   const actual = countLike(blame.log, findings, 0, last.seenUs)
-  // A rule changes nothing until it acts, so any drop in a small count of anomalies is due to the rule.
-  const isExact = edit.restoredRules !== undefined && isSafetyHarm(last)
+  // Once a disabled rule has broken a guarantee, even a small drop in the anomalies is taken to be due to that rule.
+  const isBroken = blame.log.countAll(isViolation, 0, untilUs) > 0
+  const isExact = edit.restoredRules !== undefined && isSafetyHarm(last) && isBroken
   return (isExact ? isAtMost(actual, left) : isWithinExpected(actual, left)) ? null : left
 }
 

@@ -88,7 +88,10 @@ function findPart(
       const isCause = enablers.includes(action) || faults?.includes(action)
       const isRevealed = isSafety && isEndedBy(other, action) && isRepair(action) && line.atUs >= action.atUs
       if (!(isRevealed || (isCause && (isSafety || isSilent))) || line.atUs < action.atUs) return []
-      const text = `${isRevealed ? 'Afterwards, harm appeared that is' : 'This contributed to the harm'} listed under “${describe(other)}”`
+      const part = enablers.includes(action)
+        ? 'This contributed to the harm'
+        : 'This can also cause the kind of harm that is'
+      const text = `${isRevealed ? 'Afterwards, harm appeared that is' : part} listed under “${describe(other)}”`
       return [{ text, tone: 'event', topic: 'part', isState: true, row: line.row, atUs: line.atUs } as const]
     }),
   )

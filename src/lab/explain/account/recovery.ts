@@ -74,7 +74,9 @@ function listPartialRecoveries(
 ): ReadonlyMap<Action, readonly Ranked[]> {
   const lines = new Map<Action, readonly Ranked[]>()
   for (const cause of new Set(episodes.map((each) => each.cause))) {
-    const own = episodes.filter((each) => each.cause === cause && each.client !== undefined)
+    const own = episodes.filter(
+      (each) => each.cause === cause && each.client !== undefined && !isStallOnly(each),
+    )
     const first = findFirstSuccess(blame.log, own, lastUs)
     if (first === undefined) continue
     const { row, atUs } = first.success
@@ -236,6 +238,10 @@ function findSampledEnd({ client, harms, success, owner }: Recovery): Finding | 
   return client === undefined && isClose ? last : undefined
 }
 
+function isStallOnly({ harms }: Episode): boolean {
+  return harms.every((each) => requestHarmOf(each) === 'stalls')
+}
+
 function hasFailed({ harms }: Episode): boolean {
   return harms.some((each) => requestHarmOf(each) === 'errors')
 }
@@ -244,6 +250,6 @@ function hasFailed({ harms }: Episode): boolean {
 function describeChange(log: FindingLog, own: readonly Recovery[]): string {
   const wasServed = ({ client, harms, success }: Recovery) =>
     listSuccesses(log, client, harms[0]!.seenUs, success.seenUs - 1).length > 0
-  if (!own.every(wasServed)) return 'succeeded again'
+  if (!own.every(wasServed) || own.every(isStallOnly)) return 'succeeded again'
   return own.some(hasFailed) ? 'stopped failing' : 'stopped timing out'
 }
