@@ -222,7 +222,8 @@ export class Blame {
       this.oracle.findCause(question, older) ??
       this.findPastCause(finding, question)
     if (cause === null) {
-      const answer = question.harmed === undefined ? this.findWrongAnswer(finding) : undefined
+      const answer =
+        topic === 'staleReads' && question.harmed === undefined ? this.findWrongAnswer(finding) : undefined
       return answer ? findExactCause(this.oracle.reruns, [...older, ...recent], finding, answer) : null
     }
     const fault = isRepair(cause) ? (findFaultBehind(this, this.suspects, cause, finding) ?? cause) : cause

@@ -12,8 +12,8 @@ import { detailOf } from './reruns.ts'
 const MAX_CANDIDATES = 4
 /** Other faults are tested as causes only if they occur within this interval of the blamed action. */
 const MAX_APART_US = 20_000_000
-/** A harm is said to occur without a fault only if this many reruns with other random numbers have it. */
-const MIN_CHANCE_RERUNS = 2
+/** Reruns that look for a rare harm continue for this long after the actual one. */
+const RARE_HARM_SEARCH_US = 8_000_000
 /** Counts below this threshold are compared exactly. Larger ones have a tolerance of three standard deviations. */
 const MIN_NOISY_COUNT = 10
 
@@ -65,7 +65,7 @@ export function happensByChance(
   removed: readonly Action[],
   findings: readonly Finding[],
 ): boolean {
-  const untilUs = findings.at(-1)!.seenUs + oracle.aheadUs
+  const untilUs = findings.at(-1)!.seenUs + RARE_HARM_SEARCH_US
   const occursWith = (salt: string) =>
     countLike(
       oracle.reruns.runEdited({ removed, salt }, detailOf(findings[0]!), untilUs),
@@ -73,7 +73,7 @@ export function happensByChance(
       0,
       untilUs,
     ) > 0
-  return oracle.rareSalts.filter(occursWith).length >= MIN_CHANCE_RERUNS
+  return oracle.rareSalts.some(occursWith)
 }
 
 /** Returns the earlier faults that were still in force at `blamed`, and without which the findings do not occur. */

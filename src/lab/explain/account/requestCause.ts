@@ -137,7 +137,7 @@ export function isAfterRecovery(log: FindingLog, fault: Action, { wait }: Findin
 }
 
 /**
- * For a wrong answer of a kind that also occurs without faults, returns the latest fault on the answering server
+ * For a stale read in a system that also has them without faults, returns the latest fault on the answering server
  * without which the very same request, sent at the same time, gets a correct answer.
  */
 export function findExactCause(

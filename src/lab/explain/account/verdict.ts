@@ -115,7 +115,7 @@ function describeSafety(blame: Blame, action: Action, tick: Tick): string {
   if (log.countAll(({ tone }) => tone === 'harm', atUs, tick.seenUs) > 0)
     return `No additional harm to clients${because}`
   const latency = describeLatency(blame, action, tick)
-  if (latency !== null) return latency
+  if (latency !== null) return reason === null ? latency : `${latency}. ${reason}`
   return hasTraffic ? `No request failed${because}` : (reason ?? 'No client was affected')
 }
 

@@ -14,6 +14,8 @@ import { trialSpec } from '../../../../src/lab/tools/batch/trial.ts'
 import { IS_LONG } from '../../../effort.ts'
 
 const END_US = 3_000_000
+/** Eight consequences, the nodes that a heal restarted, and the action's part in other harm. */
+const MAX_OTHER_LINES = 10
 
 async function check(sim: Sim, spec: WorldSpec, endUs: number, name: string): Promise<void> {
   const timeline = new Timeline(spec)
@@ -28,7 +30,7 @@ async function check(sim: Sim, spec: WorldSpec, endUs: number, name: string): Pr
   )
   const claimed = { errors: 0, staleReads: 0 }
   for (const action of actions) {
-    assert.ok(action.consequences.filter(({ tone }) => tone !== 'harm').length <= 5, name)
+    assert.ok(action.consequences.filter(({ tone }) => tone !== 'harm').length <= MAX_OTHER_LINES, name)
     for (const line of [action, ...action.consequences]) {
       const label = `${name}: ${line.text}`
       if (process.env.SHOW) console.log(`@${sim.id} ${line.text}`)
