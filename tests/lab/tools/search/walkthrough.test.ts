@@ -38,9 +38,11 @@ const findLostWrite = () => (lostWrite ??= find(onDesign('primary + 2 replicas, 
 test('an async database in a design loses a write, and semi-sync keeps it', async () => {
   const { walkthrough, safer, failure, document } = await findLostWrite()
   const failing = await play(walkthrough)
-  expect([failing.first.requests, failing.last.lostWrites]).toEqual([0, 1])
+  // At the higher request rate, two writes are acknowledged within the replication lag.
+  const lost = IS_LONG ? 2 : 1
+  expect([failing.first.requests, failing.last.lostWrites]).toEqual([0, lost])
   expect(failing.captions).toContain('The search crashed the database primary, db-1.')
-  expect(failing.verdict).toBe('1 acknowledged write lost')
+  expect(failing.verdict).toMatch(new RegExp(`^${lost} acknowledged writes? lost$`))
   expect(safer!.title).toBe('With semi-sync replication on db')
   expect(safer!.document.added).toEqual(document.added)
   expect(showsFailure(safer!.document, failure)).toBe(false)
