@@ -69,8 +69,9 @@ function explainMissingReply(
   if (answering !== undefined) return [`The reply from ${answering.id} is in flight`]
   if (memory.isBackingOff) {
     const earlier = view.truth.clients.find((memo) => memo?.rejection?.operation === memory.operation)
-    const reason = earlier?.rejection?.outage ? `. Just before, ${earlier.rejection.outage}` : ''
-    return [`${server} rejected the request, so ${client} is backing off before it retries${reason}`]
+    const reason = earlier?.rejection?.outage
+    if (reason) return [`${client} was rejected, because ${reason}`]
+    return [`${server} rejected the request, so ${client} is backing off before it retries`]
   }
   const halt = haltText(view, server)
   const { chief, promotedUs } = view.truth
