@@ -105,6 +105,7 @@ const STATES: readonly State[] = [
     show: async (page) => {
       await page.keyboard.press('Control+k')
       await page.keyboard.type('Lose messages everywhere')
+      await expect(page.locator('.palette-menu [data-focused]')).toContainText('Lose messages')
       await page.keyboard.press('Enter')
       await expect(page.getByRole('button', { name: 'Lose them' })).toBeVisible()
     },
