@@ -89,7 +89,7 @@ export interface ClientMemo {
 }
 
 /** The latest rejection that a client received. Its cause is recorded because it may end before the client gives up. */
-export interface Rejection {
+interface Rejection {
   readonly operation: number
   readonly attempt: number
   readonly atUs: number
