@@ -23,7 +23,7 @@ export interface Product {
 /** The provider scales a managed service, so its workers are never the bottleneck. */
 const MANAGED = { managed: true, workers: 1_000 }
 /** This panic threshold is so low that unhealthy servers get traffic only when no server is healthy. */
-const LAST_RESORT_PANIC = 0.005
+export const LAST_RESORT_PANIC = 0.005
 
 /** If a label names two products, as "Aurora PostgreSQL" does, the earlier row wins. */
 export const PRODUCTS: readonly Product[] = [
@@ -169,6 +169,14 @@ export const PRODUCTS: readonly Product[] = [
     kind: 'service',
     options: { ...MANAGED, serviceUs: 100 * MS },
     note: 'Its service time is an assumption, and it has no quota unless you set a rate limit.',
+  },
+  {
+    id: 'client-devices',
+    title: 'Client devices',
+    aliases: [],
+    kind: 'service',
+    options: { ...MANAGED, serviceUs: MS },
+    note: 'One node receives the pushes to all clients. Open connections and offline devices are not simulated.',
   },
 ]
 

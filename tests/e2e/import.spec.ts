@@ -49,6 +49,25 @@ test('pasted Mermaid is corrected, imported, and undone in one step', async ({ p
   expect(await boardOf(page)).toEqual(before)
 })
 
+test('a proposed flow is edited step by step, and a correction can be undone', async ({ page }) => {
+  await open(page)
+  await paste(page, SHOP)
+  await page.getByRole('tab', { name: 'Flows' }).click()
+  const writes = page.getByRole('list', { name: 'Steps of Order Service: write' })
+  await button(page, 'Change Order Service → Kafka in Order Service: write').click()
+  await page.getByRole('menuitem', { name: 'Remove step' }).click()
+  await expect(writes).not.toContainText('Mailer')
+  await expect(dialog(page)).toContainText('“Mailer” has no traffic')
+  await button(page, 'Undo correction').click()
+  await expect(writes).toContainText('Mailer')
+  expect(await findings(page)).toEqual([])
+  await button(page, 'Add step to Order Service: read').press('Enter')
+  await page.getByRole('menuitem', { name: 'Order Service → Kafka' }).press('Enter')
+  await expect(page.getByRole('list', { name: 'Steps of Order Service: read' })).toContainText('Mailer')
+  await importButton(page).click()
+  await expect.poll(async () => (await boardOf(page)).design?.flows?.[1]?.hops.at(-1)?.to).toBe('Mailer')
+})
+
 test('a drawing dropped on a lesson opens as a design, and its link restores it', async ({ page }) => {
   await openLab(page)
   await drop(page, 'sketch.excalidraw', SKETCH)

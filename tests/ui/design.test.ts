@@ -134,6 +134,18 @@ test.each([false, true])('faults, positions and groups follow a rename (in a dra
   expect(lab.getState()).toMatchObject({ board: { canvas: EMPTY_CANVAS }, run: { interventions: [] } })
 })
 
+test.each([false, true])(
+  'faults outlive a replaced design unless it is unrelated (%s)',
+  async (isUnrelated) => {
+    const { lab, editor } = await openEditor(START)
+    const board = editor.store.get().board!
+    await editor.edit(rename('users', 'shoppers'))
+    await lab.inject({ kind: 'crash', node: 'api' })
+    await editor.replace(board, 'Import a design', isUnrelated)
+    expect(lab.getState().run.interventions).toHaveLength(isUnrelated ? 0 : 1)
+  },
+)
+
 test('moves, design edits and faults share one undo history', async () => {
   const { lab, editor } = await openEditor(START)
   const read = () => [editor.store.get().board, lab.getState().board, lab.getState().run.interventions.length]

@@ -26,6 +26,7 @@ import {
 } from '../../../src/design/legacy/grammar1/options.ts'
 import { SCALING_DEFAULTS } from '../../../src/design/legacy/grammar1/scaling.ts'
 import { productDefaults } from '../../../src/design/options/products.ts'
+import { LAST_RESORT_PANIC } from '../../../src/design/products.ts'
 import { MS } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { type Wire, wiresFrom } from './wiring.ts'
@@ -153,8 +154,6 @@ const CHECK_US = S
  */
 const INLINE_CACHE_CHECKS = { healthCheckUs: 200_000, unhealthyThreshold: 2 }
 export const LOOKUP_TIMEOUT_US = 50_000
-/** This panic threshold is so low that unhealthy servers get traffic only when no server is healthy. */
-const LAST_RESORT_PANIC = 0.005
 
 export interface Wired {
   readonly design: Design

@@ -1,8 +1,9 @@
-// Exports a board as a Mermaid flowchart. Mermaid has no flows or positions, so those are left out.
+// Exports a board as a Mermaid flowchart. Mermaid has no flows or positions, so flows are listed in comments.
 
 import type { Board, Group } from '../canvas.ts'
 import { databaseOf } from '../database.ts'
 import { type Component, type Connection, labelOf, type Options } from '../design.ts'
+import { rateOf } from '../flowRates.ts'
 import { isQueueKind, type Kind } from '../kinds.ts'
 import { connectionOptions, optionsOfKind } from '../options/catalog.ts'
 import { formatOption } from '../options/match.ts'
@@ -21,7 +22,7 @@ const SHAPES: Readonly<Record<Kind, readonly [open: string, close: string]>> = {
   log: ['[[', ']]'],
 }
 
-export function toMermaid({ design: { components, connections }, canvas }: Board): string {
+export function toMermaid({ design: { components, connections, flows = [] }, canvas }: Board): string {
   // Names cannot be ids, because Mermaid reserves words such as "end".
   const ids = new Map(components.map(({ name }, i) => [name, `n${i + 1}`]))
   const lines = [
@@ -37,6 +38,10 @@ export function toMermaid({ design: { components, connections }, canvas }: Board
       'g',
     ),
     ...canvas.notes.map(({ text }, i) => `t${i + 1}>${printText(text)}]:::netsplit-note`),
+    ...flows.map(
+      (flow) =>
+        `%% Flow ${printText(flow.name)} at ${rateOf(flow)} req/s: ${flow.hops.map(({ from, to }) => `${ids.get(from)} to ${ids.get(to)}`).join(', ')}`,
+    ),
   ]
   return `flowchart LR\n${lines.map((line) => `  ${line}\n`).join('')}`
 }

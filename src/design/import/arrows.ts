@@ -1,7 +1,9 @@
 // Decides who calls whom. People draw responses, data flow and subscriptions with the same arrow as a call.
 
-import { note } from '../../kit/topology/grammar.ts'
 import {
+  calleesOf,
+  callersOf,
+  createPart,
   findOpposite,
   findReached,
   type Graph,
@@ -17,11 +19,12 @@ import {
   linksTo,
   measureDepths,
   type Part,
+  PUSH,
   reverse,
   setMode,
 } from './graph.ts'
 import { CORRECTED, type Corrections } from './imported.ts'
-import { mention } from './wording.ts'
+import { nameOf, shorten } from './wording.ts'
 
 const RESPONSE =
   /^(?:\d+\W+)?(?:res|resp|responses?|reply|returns?|results?|ack|200|(?:cache )?hit)\b|\bresponse$/i
@@ -38,11 +41,17 @@ const CONTROL = /^(?:(?:auto.?)?deploys?|git push|provisions?|configures?|health
 
 type Rule = (link: Link, graph: Graph) => void
 
+/** Runs before roles are guessed, because the direction of its arrows is evidence for what a shape is. */
+export function applyReversals({ links }: Graph, corrections: Corrections['arrows'] = []): void {
+  for (const link of links)
+    if (corrections.findLast(({ id }) => id === link.id)?.isReversed) reverse(link, CORRECTED)
+}
+
 export function interpretArrows(graph: Graph, corrections: Corrections['arrows'] = []): void {
   const apply = (rule: Rule) => {
     for (const link of graph.links) if (isActive(link) && !link.isCorrected) rule(link, graph)
   }
-  for (const link of graph.links) {
+  for (const link of graph.links.filter(isActive)) {
     if (link.from.exported && link.to.exported)
       Object.assign(link, {
         mode: link.isDotted ? 'async' : 'sync',
@@ -50,7 +59,6 @@ export function interpretArrows(graph: Graph, corrections: Corrections['arrows']
         isCorrected: true,
       })
     const choice = corrections.findLast(({ id }) => id === link.id)
-    if (choice?.isReversed) reverse(link, CORRECTED)
     if (choice !== undefined) Object.assign(link, { mode: choice.mode, reason: CORRECTED, isCorrected: true })
     ignoreImpossible(link)
   }
@@ -60,8 +68,9 @@ export function interpretArrows(graph: Graph, corrections: Corrections['arrows']
   apply((link) => markWebhook(link, graph, depths))
   apply((link) => ignoreResponse(link, graph, depths))
   followDataFlow(graph)
+  apply(readPush)
+  addDevices(graph)
   for (const rule of [
-    ignorePush,
     orientTelemetry,
     orientConsumer,
     addSubscription,
@@ -71,14 +80,12 @@ export function interpretArrows(graph: Graph, corrections: Corrections['arrows']
     chooseMode,
   ])
     apply(rule)
-  ignoreDuplicates(graph)
 }
 
 function ignoreImpossible(link: Link): void {
   const { from, to } = link
   if (from.role === 'note' || to.role === 'note') setMode(link, 'ignored', 'One end is a note')
   else if (from === to) setMode(link, 'ignored', 'Work inside a component is part of its service time')
-  else if (link.isCorrected && isActive(link) && isUsers(to)) setMode(link, 'ignored', 'Users take no calls')
   else if (link.mode === 'async' && isUsers(from)) setMode(link, 'sync', 'Users always wait for a response')
 }
 
@@ -98,7 +105,7 @@ function measureFromClients(graph: Graph): Map<Part, number> {
     ({ length }) => length > 0,
   )
   const listNext = (part: Part) => [
-    ...linksFrom(graph, part).map(({ to }) => to),
+    ...calleesOf(graph, part),
     ...linksTo(graph, part)
       .filter(({ heads }) => heads !== 1)
       .map(({ from }) => from),
@@ -130,7 +137,7 @@ function markWebhook(link: Link, graph: Graph, depths: ReadonlyMap<Part, number>
 function ignoreResponse(link: Link, graph: Graph, depths: ReadonlyMap<Part, number>): void {
   const opposite = findOpposite(graph, link)
   if (opposite === undefined || isQueue(link.from) || isQueue(link.to)) return
-  if (isCallback(link) || isCallback(opposite)) return
+  if ([link, opposite].some((each) => isCallback(each) || isLabeledPush(each))) return
   // A function that a bucket triggers also reads from that bucket, which is not a response.
   const isTrigger = ({ from, to }: Link) =>
     isStore(from) &&
@@ -144,8 +151,8 @@ function ignoreResponse(link: Link, graph: Graph, depths: ReadonlyMap<Part, numb
     4 * Number(RESPONSE.test(each.label)) +
     2 * Number(pointsBack(each, depths)) +
     Number(each.isDotted)
-  const response = opposite.isCorrected || score(link) > score(opposite) ? link : opposite
-  setMode(response, 'ignored', 'It is the response to the opposite arrow')
+  const response = score(link) > score(opposite) ? link : opposite
+  if (!response.isCorrected) setMode(response, 'ignored', 'It is the response to the opposite arrow')
 }
 
 /** Some diagrams point from the data to the users. Requests travel the other way. */
@@ -155,7 +162,12 @@ function followDataFlow(graph: Graph): void {
   for (const reader of readers)
     for (const link of linksTo(graph, reader)) {
       const { from } = link
-      const isPushed = hasSenders && isUsers(reader) && !isProxy(from) && from.meaning !== 'frontend'
+      const isPushed =
+        isLabeledPush(link) ||
+        (hasSenders &&
+          isUsers(reader) &&
+          !isProxy(from) &&
+          ![from, reader].some(({ meaning }) => meaning === 'frontend'))
       if (
         link.isCorrected ||
         link.isReversed ||
@@ -171,11 +183,56 @@ function followDataFlow(graph: Graph): void {
     }
 }
 
-function ignorePush(link: Link, graph: Graph): void {
-  if (!isUsers(link.to)) return
-  if (link.from.role === 'cdn' && linksTo(graph, link.from).every(({ from }) => isStore(from)))
-    reverse(link, 'Users request content from a CDN')
-  else setMode(link, 'ignored', 'Responses need no arrow, and pushes to users are not simulated')
+function isLabeledPush({ from, to, label, heads }: Link): boolean {
+  return (
+    (isUsers(to) || (to.meaning === 'frontend' && !isUsers(from) && !isProxy(from))) &&
+    heads === 1 &&
+    PUSH.test(label) &&
+    !RESPONSE.test(label)
+  )
+}
+
+/** An arrow to users is a response if they are waiting for its sender, and otherwise a push. */
+function readPush(link: Link, graph: Graph): void {
+  const { from, to } = link
+  // A push to a frontend reaches the people who use it.
+  const viewers = callersOf(graph, to).find(isUsers)
+  if (viewers && !isUsers(to) && isLabeledPush(link)) link.to = viewers
+  if (!isUsers(to)) return
+  const awaited = measureDepths([to], (part) => (isQueue(part) ? [] : calleesOf(graph, part)))
+  const isPush =
+    isLabeledPush(link) ||
+    isQueue(from) ||
+    PUSH.test(from.label) ||
+    (!awaited.has(from) && linksTo(graph, from).length > 0)
+  if (from.role === 'cdn' && !findOpposite(graph, link)) reverse(link, 'Users request content from a CDN')
+  else if (/\b(?:get|post|fetch|read|download)\b/i.test(link.label))
+    reverse(link, 'The label names a request')
+  else if (isUsers(from) || isTelemetry(from)) setMode(link, 'ignored', 'It carries no requests')
+  else if (isPush && !RESPONSE.test(link.label) && (!isData(from) || isLabeledPush(link)))
+    setMode(link, 'async', 'It is a push to the users’ devices')
+  else setMode(link, 'ignored', 'It is read as a response. Choose Async if it is a push')
+}
+
+/** Users take no calls, so pushes go to a component that stands for their devices. */
+function addDevices(graph: Graph): void {
+  for (const users of graph.parts.filter((part) => isUsers(part) && linksTo(graph, part).length > 0)) {
+    if (linksFrom(graph, users).length === 0 && users.reason !== CORRECTED) {
+      Object.assign(users, {
+        role: 'client-devices',
+        reason: 'Users who only receive pushes',
+        isCertain: false,
+      })
+      continue
+    }
+    const label = `${shorten(nameOf(users.label), 40)} devices`
+    const devices = createPart(
+      { id: `devices of ${users.id}`, label, shape: 'box', ...(users.bounds && { bounds: users.bounds }) },
+      'client-devices',
+    )
+    graph.parts = [...graph.parts, devices]
+    for (const link of linksTo(graph, users)) link.to = devices
+  }
 }
 
 function orientTelemetry(link: Link, graph: Graph): void {
@@ -246,11 +303,6 @@ function callFromBrowser(link: Link, graph: Graph): void {
   if (from.role !== 'object-store' || !(to.role === 'gateway' || to.role === 'balancer')) return
   const users = graph.parts.find((part) => isUsers(part) && findReached(graph, [part]).has(from))
   if (users === undefined || linksTo(graph, to).length > 1) return
-  graph.notices.push(
-    note(
-      `${mention(from)} hosts a site that runs in the browser, so ${mention(users)} calls ${mention(to)}.`,
-    ),
-  )
   Object.assign(link, { from: users, reason: 'A static site makes its calls from the browser' })
 }
 
@@ -258,7 +310,11 @@ function orientRead(link: Link, graph: Graph): void {
   const { from, to, label } = link
   if (isStore(to) && CAPTURES.test(from.label) && linksTo(graph, from).length === 0)
     return reverse(link, 'It follows the database’s changes')
-  if (!isData(from) || isData(to) || isQueue(to) || isTelemetry(to)) return
+  const isFetched =
+    from.role === 'provider' && /\bAPIs?\b/.test(from.label) && linksTo(graph, from).length === 0
+  if (isFetched && to.role === 'service' && !CALLBACK.test(`${label} ${to.label}`))
+    return reverse(link, 'It shows data being read, so the reader calls')
+  if (!isData(from) || isData(to) || isQueue(to) || isTelemetry(to) || to.role === 'client-devices') return
   if (isStore(from) && (CHANGES.test(label) || CAPTURES.test(to.label)) && !isProxy(to)) return
   const hasOtherWork = linksTo(graph, to).some((other) => !isData(other.from))
   const isBehindCache = linksFrom(graph, to).some(
@@ -277,10 +333,10 @@ export function isCallback({ mode, label, isCorrected }: Link): boolean {
 }
 
 function ignoreCallback(link: Link, graph: Graph): void {
-  const isReturn = RESPONSE.test(link.label) || CALLBACK.test(link.label)
+  const isReturn = RESPONSE.test(link.label) && link.to.role !== 'provider'
   if (isCallback(link)) return
   if (isReturn && !isQueue(link.from) && !isQueue(link.to) && findReached(graph, [link.to]).has(link.from))
-    setMode(link, 'ignored', 'It is a response or a callback')
+    setMode(link, 'ignored', 'It is a response')
 }
 
 function chooseMode(link: Link, graph: Graph): void {
@@ -291,13 +347,17 @@ function chooseMode(link: Link, graph: Graph): void {
 
 function explainAsync({ from, to, label, isDotted }: Link, graph: Graph): string | null {
   if (isQueue(from) || isUsers(from)) return null
+  if (to.role === 'client-devices') return 'It is a push to the users’ devices'
   if (isStore(from)) return 'Change data capture: writes are passed on after they commit'
   const isRoute =
     isProxy(from) &&
     linksFrom(graph, from).every((other) => (isTelemetry(to) ? isTelemetry(other.to) : other.isDotted))
-  if (isRoute) return null
+  if (isRoute || (isProxy(from) && !isTelemetry(to) && /^\/|route/i.test(label))) return null
   if (isTelemetry(to)) return 'Users do not wait for telemetry'
-  if (NO_WAIT.test(label) || (to.meaning === 'worker' && /queue|background/i.test(`${label} ${to.label}`)))
+  if (
+    NO_WAIT.test(label) ||
+    (to.meaning === 'worker' && /queue|background|celery/i.test(`${label} ${to.label}`))
+  )
     return 'The label says that the caller does not wait'
   const needsResponse =
     ['cache', 'cdn', 'balancer'].includes(from.role) ||
@@ -307,8 +367,10 @@ function explainAsync({ from, to, label, isDotted }: Link, graph: Graph): string
   return isDotted && !isHouseStyle && !needsResponse ? 'Drawn dotted' : null
 }
 
-function ignoreDuplicates(graph: Graph): void {
+export function ignoreDuplicates(graph: Graph): void {
   for (const link of graph.links.filter(isActive)) {
+    ignoreImpossible(link)
+    if (!isActive(link)) continue
     const same = linksFrom(graph, link.from).filter(({ to }) => to === link.to)
     const kept =
       same.find(({ isCorrected }) => isCorrected) ?? same.find(({ mode }) => mode === 'sync') ?? same[0]!

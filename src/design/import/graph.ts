@@ -22,6 +22,7 @@ export interface Part extends DiagramNode {
 
 export interface Link extends Pick<DiagramEdge, 'isDotted' | 'heads'> {
   readonly id: string
+  readonly drawn: readonly [from: Part, to: Part]
   label: string
   /** The caller and the callee. If `isReversed` is set, the arrow was drawn the other way. */
   from: Part
@@ -41,6 +42,7 @@ export interface Graph {
   readonly notices: Notice[]
 }
 
+export const PUSH = /push|notif|socket|\b(?:wss?|sse|sms|e-?mail)\b|real.?time|broadcast|signalr/i
 export const UNLABELED = 'Unlabeled'
 
 export function createPart(node: DiagramNode, role: ShapeRole = 'service'): Part {
@@ -63,6 +65,7 @@ export function createLink(
   const id = `${from.id} -> ${to.id}`
   return {
     id,
+    drawn: [from, to],
     from,
     to,
     label,
@@ -90,6 +93,9 @@ export function linksFrom({ links }: Graph, part: Part): Link[] {
 export function linksTo({ links }: Graph, part: Part): Link[] {
   return links.filter((link) => link.to === part && isActive(link))
 }
+
+export const calleesOf = (graph: Graph, part: Part): Part[] => linksFrom(graph, part).map(({ to }) => to)
+export const callersOf = (graph: Graph, part: Part): Part[] => linksTo(graph, part).map(({ from }) => from)
 
 export function findOpposite({ links }: Graph, { from, to }: Link): Link | undefined {
   return links.find((link) => link.from === to && link.to === from && isActive(link))
@@ -125,5 +131,5 @@ export function measureDepths<T>(starts: readonly T[], next: (item: T) => readon
 }
 
 export function findReached(graph: Graph, starts = graph.parts.filter(isUsers)): Map<Part, number> {
-  return measureDepths(starts, (part) => linksFrom(graph, part).map(({ to }) => to))
+  return measureDepths(starts, (part) => calleesOf(graph, part))
 }

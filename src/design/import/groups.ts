@@ -1,8 +1,9 @@
 // Resolves the arrows that start or end at a group, so that every arrow connects two shapes.
 
 import { type Notice, note } from '../../kit/topology/grammar.ts'
-import { type Diagram, type DiagramEdge, type DiagramGroup, MAX_ARROWS } from './diagram.ts'
+import { type Diagram, type DiagramEdge, type DiagramGroup, type DiagramNode, MAX_ARROWS } from './diagram.ts'
 import { unionOf } from './geometry.ts'
+import type { Corrections } from './imported.ts'
 import { findProductTerm, findTerm, type Meaning, stemOf } from './vocabulary.ts'
 import { mention, titleOf } from './wording.ts'
 
@@ -19,8 +20,19 @@ const PASSIVE: readonly (Meaning | undefined)[] = [
 ]
 
 /** Stops early if the arrows multiply beyond `MAX_ARROWS`. */
-export function resolveGroups(drawn: Diagram, notices: Notice[]): Diagram {
-  const diagram = drawn.groups.reduce((current, { id }) => collapse(current, id, notices), drawn)
+export function resolveGroups(
+  drawn: Diagram,
+  notices: Notice[],
+  choices: Corrections['groups'] = [],
+): Diagram {
+  const diagram = drawn.groups.reduce((current, { id }) => {
+    const group = current.groups.find((each) => each.id === id)
+    if (group === undefined || group.members.length === 0) return current
+    const chosen = choices.findLast((each) => each.id === id)?.isComponent
+    return (chosen ?? (group.members.length > 1 && isOneComponent(group, current)))
+      ? collapse(current, chosen ? withoutData(group, current) : group, notices)
+      : current
+  }, drawn)
   const edges: DiagramEdge[] = []
   const subjects = new Map(
     diagram.nodes.map(({ id, label }) => [id, stemOf(titleOf(label)).replace(/s? .*/, '') || id]),
@@ -63,9 +75,21 @@ function isOneComponent({ id, label, members }: DiagramGroup, { nodes, edges, gr
   )
 }
 
-function collapse(diagram: Diagram, id: string, notices: Notice[]): Diagram {
-  const group = diagram.groups.find((each) => each.id === id)
-  if (group === undefined || group.members.length < 2 || !isOneComponent(group, diagram)) return diagram
+function isPassive({ label, shape }: DiagramNode): boolean {
+  return shape === 'cylinder' || PASSIVE.includes(findTerm(titleOf(label))?.meaning)
+}
+
+/** A service's frame often includes its database, which stays a component of its own. */
+function withoutData(group: DiagramGroup, { nodes }: Diagram): DiagramGroup {
+  const members = nodes
+    .filter((node) => group.members.includes(node.id) && !isPassive(node))
+    .map(({ id }) => id)
+  return members.length === 0 || isPassive({ ...group, shape: 'box' }) ? group : { ...group, members }
+}
+
+function collapse(diagram: Diagram, group: DiagramGroup, notices: Notice[]): Diagram {
+  const { id } = group
+  const move = (each: string) => (isInside(each) ? id : each)
   const isInside = (each: string) => group.members.includes(each)
   const members = diagram.nodes.filter((node) => isInside(node.id))
   const bounds = members.flatMap((node) => node.bounds ?? [])
@@ -73,18 +97,20 @@ function collapse(diagram: Diagram, id: string, notices: Notice[]): Diagram {
   const box = {
     id,
     label: group.label,
-    shape: 'box' as const,
+    shape: members.every(({ shape }) => shape === 'cylinder') ? ('cylinder' as const) : ('box' as const),
     ...(bounds.length > 0 && { bounds: unionOf(bounds) }),
   }
   return {
     ...diagram,
     nodes: [...diagram.nodes.filter((node) => !isInside(node.id)), box],
-    edges: diagram.edges.filter(({ from, to }) => !isInside(from) && !isInside(to)),
+    edges: diagram.edges
+      .map((edge) => ({ ...edge, from: move(edge.from), to: move(edge.to) }))
+      .filter(({ from, to }) => from !== id || to !== id),
     groups: diagram.groups
-      .filter((other) => other !== group)
+      .filter((other) => other.id !== id)
       .map((other) => ({
         ...other,
-        members: [...new Set(other.members.map((each) => (isInside(each) ? id : each)))],
+        members: [...new Set(other.members.map(move))],
       })),
   }
 }
@@ -100,9 +126,7 @@ function listEnds(
   const members = nodes.filter(
     ({ id, shape }) => group.members.includes(id) && id !== edge.from && id !== edge.to && shape !== 'note',
   )
-  const active = members.filter(
-    ({ label, shape }) => shape !== 'cylinder' && !PASSIVE.includes(findTerm(titleOf(label))?.meaning),
-  )
+  const active = members.filter((node) => !isPassive(node))
   const ids = (end === 'from' && active.length > 0 ? active : members).map(({ id }) => id)
   const inner = edges.filter(({ from, to }) => ids.includes(from) && ids.includes(to))
   const isPeer = (id: string) =>

@@ -2,12 +2,12 @@
 
 import type { Notice } from '../../kit/topology/grammar.ts'
 import type { Board } from '../canvas.ts'
-import type { Flow } from '../design.ts'
+import type { Flow, Hop } from '../design.ts'
 import type { Kind } from '../kinds.ts'
 import type { Format } from './detect.ts'
 
 /** What a shape becomes: a kind of component, a generic row of the product table, or a note. */
-export type ShapeRole = Kind | 'gateway' | 'object-store' | 'provider' | 'note'
+export type ShapeRole = Kind | 'gateway' | 'object-store' | 'provider' | 'client-devices' | 'note'
 
 export interface KindGuess {
   /** The shape's id in the source, which corrections refer to. */
@@ -23,8 +23,12 @@ export interface KindGuess {
   readonly mergedInto?: string | null
 }
 
-/** Which requests take an arrow. */
-export type ArrowAccess = 'read' | 'write' | 'both'
+export interface GroupGuess {
+  readonly id: string
+  readonly label: string
+  readonly members: readonly string[]
+  readonly isComponent: boolean
+}
 
 export interface ArrowChoice {
   readonly mode: 'sync' | 'async' | 'ignored'
@@ -37,7 +41,7 @@ export interface ArrowGuess extends ArrowChoice {
   readonly from: string
   readonly to: string
   readonly label: string
-  readonly access?: ArrowAccess | undefined
+  readonly access?: 'read' | 'write' | 'both' | undefined
   /** Empty for an ordinary call. */
   readonly reason: string
 }
@@ -49,6 +53,7 @@ export interface FlowGuess {
 
 export interface Guesses {
   readonly kinds: readonly KindGuess[]
+  readonly groups: readonly GroupGuess[]
   readonly arrows: readonly ArrowGuess[]
   readonly flows: readonly FlowGuess[]
   /** The titles of the file's diagrams, and the index of the imported one. */
@@ -56,14 +61,28 @@ export interface Guesses {
   readonly page: number
 }
 
-export const NO_GUESSES: Guesses = { kinds: [], arrows: [], flows: [], pages: [], page: 0 }
+export const NO_GUESSES: Guesses = { kinds: [], groups: [], arrows: [], flows: [], pages: [], page: 0 }
+
+/** An edit of the flow `name`. It refers to a step by its ends, so that it survives other corrections. */
+export type FlowEdit = { readonly name: string } & (
+  | { readonly type: 'add' | 'remove' | 'split'; readonly hop: Hop }
+  | { readonly type: 'operation'; readonly hop: Hop; readonly operation: Hop['operation'] }
+  | { readonly type: 'writes'; readonly writes: number }
+  | { readonly type: 'start'; readonly from: string; readonly hop: Hop; readonly writes: number }
+)
+
+/** The share of writes in a flow that both reads and writes. */
+export const MIXED_WRITES = 0.1
 
 /** Lists rather than records, because ids are arbitrary text. The last entry for an id applies. */
 export interface Corrections {
   readonly page?: number
   readonly kinds?: readonly { readonly id: string; readonly role: ShapeRole }[]
   readonly arrows?: readonly ({ readonly id: string } & ArrowChoice)[]
-  readonly accesses?: readonly { readonly id: string; readonly access: ArrowAccess }[]
+  readonly groups?: readonly Pick<GroupGuess, 'id' | 'isComponent'>[]
+  /** The shapes that also start work on their own, as on a timer. */
+  readonly sources?: readonly string[]
+  readonly flowEdits?: readonly FlowEdit[]
   /** `into: null` keeps a shape separate. */
   readonly merges?: readonly { readonly id: string; readonly into: string | null }[]
   /** Whether to keep the proposed flows that `flows` does not list. */

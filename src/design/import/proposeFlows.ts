@@ -1,13 +1,12 @@
 // Proposes request flows for a design: one per route, split into reads and writes where their paths differ.
 
 import { type Connection, type Design, type Flow, MAX_FLOWS } from '../design.ts'
-import type { ArrowAccess } from './imported.ts'
+import { MIXED_WRITES } from './imported.ts'
 import { proposeHops } from './proposeHops.ts'
-import { assignRates } from './rates.ts'
-import { type AccessHints, Routes } from './routes.ts'
+import { assignRates, BACKGROUND_USERS } from './rates.ts'
+import { type Access, Routes } from './routes.ts'
 import { shorten } from './wording.ts'
 
-const MIXED_WRITES = 0.1
 const MAX_TITLE_LENGTH = 26
 
 interface Request {
@@ -16,16 +15,20 @@ interface Request {
   readonly suffix: string
 }
 
-export function proposeFlows(design: Design, hints: AccessHints = {}): Flow[] {
-  const routes = new Routes(design, hints)
-  const senders = design.components.filter(({ kind }) => kind === 'users')
-  const paths = senders.map(({ name }) => listPaths(name, routes))
+export function proposeFlows(design: Design): Flow[] {
+  return assignRates(design, traceFlows(new Routes(design)))
+}
+
+/** The proposed flows, without rates. */
+export function traceFlows(routes: Routes): Flow[] {
+  const senders = routes.design.components.filter(({ kind }) => kind === 'users')
+  const paths = senders.map(({ name }) => [
+    ...listPaths(name, 'read', routes),
+    ...listPaths(name, 'write', routes),
+  ])
   // Every group of users takes each route that it can reach. If that makes too many flows, they divide the routes.
   const all = paths.reduce<Flow[]>((earlier, own) => coverPaths(own, routes, earlier), [])
-  return assignRates(
-    design,
-    all.length <= MAX_FLOWS ? all : coverPaths(paths.flat(), routes, []).slice(0, MAX_FLOWS),
-  )
+  return all.length <= MAX_FLOWS ? all : coverPaths(paths.flat(), routes, []).slice(0, MAX_FLOWS)
 }
 
 /** Adds flows until the last connection of every path is used. */
@@ -49,13 +52,13 @@ function coverPaths(paths: readonly Connection[][], routes: Routes, earlier: rea
   return flows
 }
 
-/** The shortest path from the users to each connection. */
-function listPaths(users: string, routes: Routes): Connection[][] {
+/** The shortest path from the users to each connection that reads or writes can take. */
+function listPaths(users: string, access: Access, routes: Routes): Connection[][] {
   const shortest = new Map<string, Connection[]>([[users, []]])
   const paths: Connection[][] = []
   for (const [name, before] of shortest)
     for (const call of routes.callsOf(name)) {
-      if (before.some(({ from }) => from === call.to)) continue
+      if (!routes.allows(call, access) || before.some(({ from }) => from === call.to)) continue
       paths.push([...before, call])
       if (!shortest.has(call.to)) shortest.set(call.to, paths.at(-1)!)
     }
@@ -70,14 +73,17 @@ function listRequests(path: readonly Connection[], routes: Routes, used: Readonl
   const touchesData = (calls: readonly Connection[]) => calls.some(({ to }) => routes.isData(to))
   const isWithin = (some: readonly Connection[], all: readonly Connection[]) =>
     some.every((call) => all.includes(call))
-  const isChosen = (access: ArrowAccess) => path.some((call) => routes.isChosen(call, access))
-  if (isChosen('read') && !isChosen('write') && !routes.isData(path.at(-1)!.to)) return [onlyRead]
   if (required.includes('write')) return [onlyWrite]
   if (required.includes('read')) return [onlyRead]
+  // Jobs and feeds exist to change data.
+  const isJob =
+    routes.titleOf(path[0]!.from) === BACKGROUND_USERS &&
+    !['service', 'frontend'].includes(routes.meanings.get(path[0]!.to) ?? '')
+  if (isJob && isWithin(reads, writes)) return [onlyWrite]
   if (isWithin(reads, writes) && isWithin(writes, reads))
-    return [{ ...onlyRead, writes: touchesData(reads) || isChosen('both') ? MIXED_WRITES : 0 }]
-  if (!isChosen('both') && isWithin(reads, writes) && !touchesData(reads)) return [onlyWrite]
-  if (!isChosen('both') && isWithin(writes, reads) && !touchesData(writes)) return [onlyRead]
+    return [{ ...onlyRead, writes: touchesData(reads) ? MIXED_WRITES : 0 }]
+  if (isWithin(reads, writes) && !touchesData(reads)) return [onlyWrite]
+  if (isWithin(writes, reads) && !touchesData(writes)) return [onlyRead]
 
   return [
     { ...onlyRead, suffix: ': read' },
@@ -88,7 +94,13 @@ function listRequests(path: readonly Connection[], routes: Routes, used: Readonl
 /** The last routing decision, which leads to the component that handles the request. */
 function findHandler(calls: readonly Connection[], routes: Routes, call = calls[0]!): Connection {
   const next = calls.find((each) => each.from === call.to && routes.isRoute(each))
-  return next === undefined ? call : findHandler(calls, routes, next)
+  return next === undefined
+    ? call
+    : findHandler(
+        calls.filter(({ to }) => to !== call.from && to !== call.to),
+        routes,
+        next,
+      )
 }
 
 function nameRequest(

@@ -9,10 +9,14 @@ export function proposeHops(calls: readonly Connection[], routes: Routes, writes
   const hops: Hop[] = []
   const visited = new Set<string>()
   const taken = new Set<Connection>()
-  const chooseCalls = (stop: string): Connection[] => {
+  const chooseCalls = (stop: string, isBackground: boolean): Connection[] => {
     const own = calls.filter(({ from }) => from === nameAt(stop))
     if (isQueueKind(routes.get(nameAt(stop)).kind)) return chooseConsumers(own)
-    return visitAt(stop) === 1 ? own : own.filter((call) => isRepeated(call, routes))
+    return visitAt(stop) === 1
+      ? own
+      : own.filter(
+          (call) => isBackground && !(routes.isRoute(call) && visitAt(stop) > 2) && isRepeated(call, routes),
+        )
   }
   // Consumers that publish back to the broker take turns, as in a saga. The others get the last message.
   const chooseConsumers = (own: readonly Connection[]): Connection[] => {
@@ -25,10 +29,16 @@ export function proposeHops(calls: readonly Connection[], routes: Routes, writes
   }
   const visit = (from: string, isBackground = false): void => {
     visited.add(from)
-    const own = chooseCalls(from)
+    const own = chooseCalls(from, isBackground)
     for (const call of own) taken.add(call)
     for (const call of own) {
       if (hops.length >= MAX_HOPS) return
+      // A later visit has already pushed the result.
+      if (
+        routes.get(call.to).product === 'client-devices' &&
+        hops.some((hop) => hop.from === call.from && hop.to === call.to)
+      )
+        continue
       const to = stopOf(call.to, chooseVisit(hops, from, call.to))
       const isParallel = own.find(({ step }) => step === call.step) !== call
       const operation = routes.operationOf(call, writes, isBackground)
@@ -41,9 +51,13 @@ export function proposeHops(calls: readonly Connection[], routes: Routes, writes
   return hops
 }
 
-/** On a later visit, a gateway routes the request again, and a service records the result in its databases. */
+/** On a later visit, a gateway routes the request again, and a service records the result and pushes it. */
 function isRepeated(call: Connection, routes: Routes): boolean {
   // Publishing again would bring the same message back forever.
   if (isQueueKind(routes.get(call.to).kind)) return false
-  return routes.isRoute(call) || (!call.isAsync && routes.get(call.to).kind === 'store')
+  return (
+    routes.isRoute(call) ||
+    routes.get(call.to).product === 'client-devices' ||
+    (!call.isAsync && routes.get(call.to).kind === 'store')
+  )
 }

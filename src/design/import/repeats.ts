@@ -1,10 +1,8 @@
 // Merges boxes that stand for the same component, because the user says so or because a broker is drawn twice.
 
-import { note } from '../../kit/topology/grammar.ts'
 import { type Graph, isQueue, linksFrom, linksTo, mergeInto, type Part, survivorOf } from './graph.ts'
 import { CORRECTED, type Corrections } from './imported.ts'
 import { isReplica, mergeReplica } from './replicas.ts'
-import { mention } from './wording.ts'
 
 export function mergeRepeats(graph: Graph, choices: Corrections['merges'] = []): void {
   const drawn = graph.parts
@@ -22,9 +20,6 @@ export function mergeRepeats(graph: Graph, choices: Corrections['merges'] = []):
     )!
     if (first === part || ![first, part].some((each) => isDeadEnd(each, graph))) continue
     mergeInto(graph, part, first, 'The same broker, drawn again')
-    graph.notices.push(
-      note(`Two boxes named ${mention(part)} were merged, because one lacked producers or consumers.`),
-    )
   }
 }
 

@@ -1,15 +1,15 @@
 // Merges the boxes that draw one component: replicas, shards, numbered servers, or a queue and its dead-letter queue.
 
-import { note } from '../../kit/topology/grammar.ts'
 import {
+  callersOf,
   type Graph,
-  isActive,
   isQueue,
   type Link,
   linksFrom,
   linksTo,
   mergeInto,
   type Part,
+  setMode,
 } from './graph.ts'
 import { CORRECTED } from './imported.ts'
 import { findProductTerm, stemOf } from './vocabulary.ts'
@@ -59,20 +59,16 @@ export function mergeReplica(replica: Part, primary: Part, graph: Graph): void {
   const isBetween = ({ from, to }: Link) =>
     (to === replica && from.role === replica.role) || (from === replica && to === primary)
   const text = [replica, ...graph.links.filter(isBetween)].map(({ label }) => label).join(' ')
-  for (const { from } of linksTo(graph, replica).filter((link) => isBetween(link) && link.from !== primary))
-    graph.notices.push(
-      note(`${mention(from)} → ${mention(replica)} was left out: a replica has one primary.`),
-    )
-  graph.links = graph.links.filter((link) => !isBetween(link))
+  for (const link of graph.links.filter(isBetween))
+    setMode(link, 'ignored', `Replication is part of ${mention(primary)}`)
   const isRead =
     /read/i.test(replica.label) ||
     (!/standby/i.test(replica.label) && linksTo(graph, replica).some(({ from }) => from.role !== 'store'))
-  mergeInto(graph, replica, primary, 'A replica')
-  const merged = `${mention(replica)} was merged into ${mention(primary)}`
-  graph.notices.push(
-    note(
-      primary.role === 'cache' ? `${merged}: cache replication is not simulated.` : `${merged} as a replica.`,
-    ),
+  mergeInto(
+    graph,
+    replica,
+    primary,
+    primary.role === 'cache' ? 'Cache replication is not simulated' : 'It runs as a replica',
   )
   if (primary.role === 'cache') return
   const count = Number(
@@ -95,9 +91,9 @@ export function mergeReplica(replica: Part, primary: Part, graph: Graph): void {
 }
 
 function mergeDeadLetters(part: Part, graph: Graph): void {
-  const senders = linksTo(graph, part).map(({ from }) => from)
+  const senders = callersOf(graph, part)
   const queues = senders
-    .flatMap((sender) => (isQueue(sender) ? sender : linksTo(graph, sender).map(({ from }) => from)))
+    .flatMap((sender) => (isQueue(sender) ? sender : callersOf(graph, sender)))
     .filter((each) => isQueue(each) && each !== part)
   if (queues.length === 0 || part.reason === CORRECTED) return
   for (const queue of queues) queue.options = { deadLetterAfter: DEAD_LETTER_ATTEMPTS }
@@ -111,10 +107,10 @@ function mergeDeadLetters(part: Part, graph: Graph): void {
 export function mergeCopies(graph: Graph): void {
   const sets = new Map<string, Part[]>()
   for (const part of graph.parts.filter(isCopy)) {
-    const callers = linksTo(graph, part).map(({ from }) => from)
+    const callers = callersOf(graph, part)
     if (part.role !== 'store' && callers.every(({ role }) => role === 'balancer' || role === 'queue'))
       continue
-    const ids = callers.map(({ id }) => id)
+    const ids = [...new Set(callers.map(({ id }) => id))]
     const key = [
       part.role,
       stemOf(titleOf(part.label)),
@@ -124,20 +120,16 @@ export function mergeCopies(graph: Graph): void {
   }
   for (const [first, ...others] of sets.values()) {
     if (first === undefined || others.length === 0) continue
-    for (const other of others) mergeInto(graph, other, first, 'A numbered copy')
+    for (const other of others)
+      mergeInto(
+        graph,
+        other,
+        first,
+        `Numbered copies run as its ${first.role === 'store' ? 'shards' : 'servers'}`,
+      )
     if (first.role === 'store') first.options = { ...first.options, shards: others.length + 1 }
     else first.count = others.length + 1
-    graph.notices.push(
-      note(
-        `${mention(first, ...others)} were merged into one component, as its ${first.role === 'store' ? 'shards' : 'servers'}.`,
-      ),
-    )
   }
-  graph.links = graph.links.filter(
-    (link) =>
-      !isActive(link) ||
-      (link.from !== link.to && linksFrom(graph, link.from).find(({ to }) => to === link.to) === link),
-  )
 }
 
 function isCopy({ role, label, isSeparate, exported }: Part): boolean {

@@ -17,8 +17,10 @@ import {
   NO_GUESSES,
   type ShapeRole,
 } from './imported.ts'
-import { proposeFlows } from './proposeFlows.ts'
+import { traceFlows } from './proposeFlows.ts'
+import { assignRates } from './rates.ts'
 import { chooseProduct, kindOfRole, roleOfComponent } from './roleProducts.ts'
+import { Routes } from './routes.ts'
 import { findTerm } from './vocabulary.ts'
 
 type Edit = (design: Design) => DesignEditResult
@@ -62,7 +64,8 @@ export function reviseDesign(
       ? { ...written, ...choice, reason: CORRECTED }
       : written
   })
-  const { design, flows } = addFlows(revised, corrections)
+  const { design, flows, notices: unapplied } = addFlows(revised, corrections)
+  notices.push(...unapplied)
   if (design.flows)
     notices.push(
       note(
@@ -88,12 +91,12 @@ function addFlows(design: Design, corrections: Corrections): ReturnType<typeof c
   const components = design.components.map((each) =>
     isGateway(each) ? { ...each, product: 'gateway' } : withRate(each),
   )
-  const proposed = isClosedLoop
-    ? []
-    : proposeFlows({ ...design, components }).filter(({ options }) => options.rate !== 0)
+  const routes = new Routes({ ...design, components })
+  const traced = isClosedLoop ? [] : traceFlows(routes)
+  const proposed = assignRates(routes.design, traced).filter(({ options }) => options.rate !== 0)
   const isRouted = design.connections.some(({ options }) => 'share' in options || 'operations' in options)
   const keepsFlows = !isRouted && new Set(proposed.map(({ from }) => from)).size < proposed.length
-  return chooseFlows(design, proposed, { keepsFlows, ...corrections })
+  return chooseFlows(design, traced, routes, { keepsFlows, ...corrections })
 }
 
 /** In text an omitted rate means the default rate, which flows must divide rather than lower. */

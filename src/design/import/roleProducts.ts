@@ -5,13 +5,15 @@ import type { Kind } from '../kinds.ts'
 import { findProduct, guessProduct, type Product } from '../products.ts'
 import type { ShapeRole } from './imported.ts'
 
+export const GENERIC_PRODUCTS = ['gateway', 'object-store', 'provider', 'client-devices'] as const
+
 export function kindOfRole(role: ShapeRole): Kind {
   return findProduct(role)?.kind ?? (role as Kind)
 }
 
 export function roleOfComponent({ kind, product }: Pick<Component, 'kind' | 'product'>): ShapeRole {
   if (product === 's3') return 'object-store'
-  return product === 'gateway' || product === 'provider' || product === 'object-store' ? product : kind
+  return GENERIC_PRODUCTS.find((id) => id === product) ?? kind
 }
 
 /** The product that the label names if it fits the role, or else the role's generic product. */

@@ -3,7 +3,7 @@
 
 import { type Component, type Connection, type Design, labelOf } from '../design.ts'
 import { isQueueKind, isRouterKind } from '../kinds.ts'
-import type { ArrowAccess } from './imported.ts'
+import { measureDepths } from './graph.ts'
 import { findTerm, type Meaning, stemOf } from './vocabulary.ts'
 import { nameOf } from './wording.ts'
 
@@ -15,8 +15,8 @@ export interface AccessHints {
   readonly labeled?: AccessHint
   /** The URL path on the arrow, if it has one. */
   readonly urlPath?: (connection: Connection) => string | undefined
-  /** The user's choice, which overrides every guess. */
-  readonly chosen?: (connection: Connection) => ArrowAccess | undefined
+  /** The user asked for the call, so it is made even if its callee is waiting. */
+  readonly isChosen?: (connection: Connection) => boolean
 }
 
 const SIDE_EFFECT = /pay|stripe|billing|notif|mail|sms|twilio|sendgrid|\bses\b|push|audit|fan.?out|index/i
@@ -28,15 +28,26 @@ const READ_SERVICE = /\b(?:read(?:er)?|query|search|redirect)\b/i
 export class Routes {
   private readonly components: ReadonlyMap<string, Component>
   private readonly calls: ReadonlyMap<string, readonly Connection[]>
-  private readonly meanings: ReadonlyMap<string, Meaning | undefined>
+  readonly meanings: ReadonlyMap<string, Meaning | undefined>
   private readonly hints: AccessHints
+  /** The components that reads and writes can get to. */
+  private readonly reached: Record<Access, ReadonlyMap<string, number>>
+  readonly design: Design
 
-  constructor({ components, connections }: Design, hints: AccessHints) {
+  constructor(design: Design, hints: AccessHints = {}) {
+    const { components, connections } = design
     const requests = connections.filter(({ options }) => !options.sharedLimit && !options.leaseOnly)
     this.components = new Map(components.map((each) => [each.name, each]))
     this.calls = new Map(components.map(({ name }) => [name, requests.filter(({ from }) => from === name)]))
     this.meanings = new Map(components.map(({ name }) => [name, findTerm(this.titleOf(name))?.meaning]))
     this.hints = hints
+    this.design = design
+    const users = components.filter(({ kind }) => kind === 'users').map(({ name }) => name)
+    const reach = (access: Access) =>
+      measureDepths(users, (name) =>
+        this.callsOf(name).flatMap((call) => ((this.guessAccess(call) ?? access) === access ? call.to : [])),
+      )
+    this.reached = { read: reach('read'), write: reach('write') }
   }
 
   get(name: string): Component {
@@ -61,7 +72,9 @@ export class Routes {
       this.callsOf(from).every((each) => !this.isData(each.to) && !isQueueKind(this.get(each.to).kind))
     const isFrontend =
       kind === 'service' && ['frontend', 'users'].includes(this.meanings.get(from) ?? '') && isRelay()
-    const isRouter = isRouterKind(kind) || product === 'gateway' || isFrontend
+    const hasBackends = () =>
+      this.callsOf(from).some((each) => !this.isData(each.to) && !isQueueKind(this.get(each.to).kind))
+    const isRouter = isRouterKind(kind) || (product === 'gateway' && hasBackends()) || isFrontend
     const isCheck =
       (['cache', 'limiter'].includes(this.get(to).kind) || this.get(to).product === 'redis') &&
       this.callsOf(to).every((each) => this.isData(each.to))
@@ -82,8 +95,12 @@ export class Routes {
 
   /** Continues a path through gateways and balancers to a component that handles the request. */
   extend(path: readonly Connection[], used: ReadonlySet<Connection>): readonly Connection[] {
+    const access = path.map((call) => this.accessOf(call)).find(Boolean)
     const routes = this.callsOf(path.at(-1)!.to).filter(
-      (call) => this.isRoute(call) && path.every(({ from }) => from !== call.to),
+      (call) =>
+        this.isRoute(call) &&
+        (!access || this.allows(call, access)) &&
+        path.every(({ from }) => from !== call.to),
     )
     const next = routes.find((call) => !used.has(call)) ?? routes[0]
     return next === undefined ? path : this.extend([...path, next], used)
@@ -92,28 +109,34 @@ export class Routes {
   /** What a step does at a database, if not what its request does. Background work records even a read, such as a click. */
   operationOf(call: Connection, writes: number, isBackground: boolean): Access | undefined {
     if (!this.isData(call.to)) return undefined
-    if (this.accessOf(call) === 'read') return writes > 0 ? 'read' : undefined
-    const isRecord = isBackground || (this.isChosen(call, 'both') && this.hints.labeled?.(call) === 'write')
+    if (this.guessAccess(call) === 'read') return writes > 0 ? 'read' : undefined
+    const isRecord =
+      isBackground || this.hints.labeled?.(call) === 'write' || this.hints.labeled?.(call) === 'track'
     return isRecord && writes < 1 && this.get(call.to).kind === 'store' ? 'write' : undefined
   }
 
-  isChosen(call: Connection, access: ArrowAccess): boolean {
-    return this.hints.chosen?.(call) === access
+  allows(call: Connection, access: Access): boolean {
+    return (this.accessOf(call) ?? access) === access
   }
 
   isData(name: string): boolean {
     return ['store', 'cache'].includes(this.get(name).kind)
   }
 
+  /** The only requests that take a call. If none of those reach its caller, the others take it: a read can cause a write. */
   accessOf(call: Connection): Access | undefined {
+    const access = this.guessAccess(call)
+    return access && this.reached[access].has(call.from) ? access : undefined
+  }
+
+  private guessAccess(call: Connection): Access | undefined {
     const { from, to, isAsync, options } = call
-    const chosen = this.hints.chosen?.(call)
-    if (chosen !== undefined) return chosen === 'both' ? undefined : chosen
     if (this.hints.labeled?.(call) === 'track') return undefined
     if (options.operations === 'reads') return 'read'
     if (options.operations === 'writes' || (isAsync && this.get(from).kind === 'store')) return 'write'
     if (this.meanings.get(to) === 'telemetry' || isQueueKind(this.get(from).kind)) return undefined
-    if (isQueueKind(this.get(to).kind)) return 'write'
+    if (isQueueKind(this.get(to).kind) || this.get(to).product === 'client-devices') return 'write'
+    if (isAsync && this.meanings.get(to) === 'worker') return 'write'
     if (this.get(from).kind === 'cdn' && this.isData(to)) return 'read'
     const title = this.get(to).kind === 'service' ? this.titleOf(to) : ''
     const hint = this.get(to).kind === 'cache' ? undefined : this.hints.labeled?.(call)
@@ -125,17 +148,16 @@ export class Routes {
 
   /**
    * Lists the calls of a request that starts along `path`, in the order in which they are made. Beyond the path it
-   * prefers routes that are not yet `used`. It never calls a component that is waiting for it.
+   * prefers routes that are not yet `used`. Unless the user asks, it never calls a component that is waiting for it.
    */
   trace(path: readonly Connection[], access: Access, used: ReadonlySet<Connection>): Connection[] {
     const chosen = new Map<string, Connection[]>()
     const visit = (name: string, stack: readonly string[], isBackground: boolean): void => {
       const forced = path.find(({ from }) => from === name)
-      const fits = (call: Connection) =>
-        call === forced || (this.accessOf(call) ?? access) === access || isBackground
+      const fits = (call: Connection) => call === forced || this.allows(call, access) || isBackground
       const isDetached = ({ isAsync }: Connection) => isAsync === true || isQueueKind(this.get(name).kind)
       const possible = this.callsOf(name).filter(
-        (call) => (isDetached(call) || !stack.includes(call.to)) && fits(call),
+        (call) => (isDetached(call) || !stack.includes(call.to) || this.hints.isChosen?.(call)) && fits(call),
       )
       const routes = possible.filter((call) => this.isRoute(call))
       const route =

@@ -32,7 +32,7 @@ function addPart(graph: Graph, label: string, role: ShapeRole): Part {
   return part
 }
 
-/** Of the calls in a cycle, the one that leads back toward the users is dropped. */
+/** Of the calls in a cycle, the one that leads back toward the users is dropped, unless the user chose it. */
 export function breakCycles(graph: Graph): void {
   const roots = graph.parts.filter((part) => linksTo(graph, part).length === 0)
   const depths = findReached(graph, roots.some(isUsers) ? roots.filter(isUsers) : roots)
@@ -40,16 +40,15 @@ export function breakCycles(graph: Graph): void {
   const calls = graph.links.filter(
     (link) => isActive(link) && !isQueue(link.from) && !isStore(link.from) && !isCallback(link),
   )
-  calls.sort((a, b) => Number(b.isCorrected) - Number(a.isCorrected) || depthOf(a.from) - depthOf(b.from))
+  calls.sort((a, b) => depthOf(a.from) - depthOf(b.from))
   const accepted: Graph = { ...graph, links: [] }
   for (const link of calls) {
-    if (findReached(accepted, [link.to]).has(link.from))
-      setMode(link, 'ignored', 'It closes a cycle, so it is read as a response')
-    else accepted.links.push(link)
+    if (!findReached(accepted, [link.to]).has(link.from)) accepted.links.push(link)
+    else if (!link.isCorrected) setMode(link, 'ignored', 'It closes a cycle, so it is read as a response')
   }
 }
 
-export function addSources(graph: Graph): void {
+export function addSources(graph: Graph, chosen: readonly string[] = []): void {
   const users = graph.parts.find((part) => isUsers(part) && linksFrom(graph, part).length > 0)
   if (users !== undefined) connectEdge(graph, users)
   const entries = listEntries(graph)
@@ -60,7 +59,11 @@ export function addSources(graph: Graph): void {
   addSource(
     graph,
     BACKGROUND_USERS,
-    entries.filter((part) => !main.includes(part)),
+    graph.parts.filter(
+      (part) =>
+        (entries.includes(part) && !main.includes(part)) ||
+        (part.role === 'service' && chosen.includes(part.id)),
+    ),
   )
 }
 
@@ -93,9 +96,7 @@ function addSource(graph: Graph, label: string, entries: readonly Part[]): void 
   if (entries.length === 0) return
   const users = addPart(graph, label, 'users')
   graph.links.push(...entries.map((entry) => createLink(users, entry)))
-  graph.notices.push(
-    note(`Nothing calls ${mention(...entries)}, so ${mention(users)} was added to send requests.`),
-  )
+  graph.notices.push(note(`${mention(users)} was added to send requests to ${mention(...entries)}.`))
 }
 
 export function addConsumers(graph: Graph): void {
@@ -109,12 +110,12 @@ export function addConsumers(graph: Graph): void {
     const links = linksFrom(graph, queue).filter(({ to }) => kindOfRole(to.role) !== 'service')
     if (links.length === 0) continue
     const consumer = addPart(graph, 'Consumer', 'service')
-    graph.links = graph.links.map((link) => (links.includes(link) ? createLink(consumer, link.to) : link))
+    for (const link of links)
+      Object.assign(link, {
+        from: consumer,
+        mode: 'sync',
+        reason: 'A consumer was added to move the messages',
+      })
     graph.links.push(createLink(queue, consumer))
-    graph.notices.push(
-      note(
-        `${mention(consumer)} was added to move messages from ${mention(queue)} to ${mention(...links.map(({ to }) => to))}.`,
-      ),
-    )
   }
 }

@@ -13,6 +13,8 @@ export interface Term {
   readonly text: string
   readonly meaning: Meaning
   readonly isProduct: boolean
+  /** The term is the name's head noun. "Cache" is that in "Page cache", but not in "Cache policy". */
+  readonly isHead?: boolean
 }
 
 /** These add to the words of `KIND_WORDS`, and override them. Phrases are written without spaces. */
@@ -20,6 +22,7 @@ const WORDS: Partial<Record<Meaning, string>> = {
   users: `actor person shopper buyer seller rider driver player viewer admin administrator operator guest student teacher
     patient merchant employee staff passenger creator sensor laptop desktop cli mobileapp mobileapplication clientapp
     clientapplication iosapp androidapp nativeapp desktopapp usuario usuário utilisateur benutzer cliente navegador navigateur
+    developer analyst doctor owner author member recipient caller camera kiosk tablet smartphone postman curl apiconsumer
     пользователь клиент 用户 客户端 浏览器 ユーザ 利用者 ブラウザ クライアント 사용자 클라이언트`,
   frontend: `frontend ui spa pwa web website webapp webapplication frontendapp frontendapplication userinterface portal
     dashboard adminpanel storefront chromeextension browserextension react reactjs reactapp vue vuejs angular svelte nextjs nextjsapp nuxt flutter
@@ -28,9 +31,9 @@ const WORDS: Partial<Record<Meaning, string>> = {
   balancer: 'ingresscontroller globalaccelerator mongos балансировщик 负载均衡',
   dns: 'dns route53',
   service: `engine manager controller orchestrator agent adapter module fastapi springboot nestjs cloudrun ledger dataflow
-    servicio serviço сервис 服务 서비스`,
+    vllm ollama gunicorn uvicorn laravel servicio serviço сервис 服务 서비스`,
   worker: `worker workerservice consumer consumerservice subscriber listener processor indexer relay job cron cronjob
-    kafkaconnect kafkastream celery sidekiq flink spark etl`,
+    scheduler timer airflow kafkaconnect kafkastream celery sidekiq flink spark etl`,
   cache: 'caching кэш 缓存 キャッシュ',
   store: `replica standby slave secondary follower readmodel datalake filesystem outbox datenbank basededatos
     bancodedados volume 存储 бд 数据库 データベース 데이터베이스`,
@@ -38,7 +41,7 @@ const WORDS: Partial<Record<Meaning, string>> = {
     'objectstore objectstorage blob blobstore blobstorage bucket filestorage cloudstorage storageaccount 对象存储',
   queue: 'dlq backgroundjob очередь 队列',
   log: 'eventbus eventlog commitlog topic eventstreaming eventgrid',
-  provider: `provider external externalapi externalservice thirdparty thirdpartyapi thirdpartyservice providerapi
+  provider: `provider externalapi externalservice thirdparty thirdpartyapi thirdpartyservice providerapi
     paymentgateway paymentprocessor smsgateway psp bank smtp llm 外部服务 第三方`,
   telemetry: `monitoring metrics logging logs tracing traces telemetry observability alerting paging apm logshipper
     logcollector logaggregator logaggregation`,
@@ -56,13 +59,17 @@ const PRODUCT_NAMES: Partial<Record<Meaning, string>> = {
   worker: 'debezium',
   provider: `stripe paypal adyen razorpay braintree plaid twilio sendgrid mailgun ses apns fcm openai anthropic claude
     gemini groq bedrock auth0 okta cognito clerk slack googlemaps cloudinary resend postmark brevo revenuecat supabaseauth
-    firebaseauth mapbox algolia openrouter huggingface elevenlabs deepseek mercadopago`,
+    firebaseauth mapbox algolia openrouter huggingface elevenlabs deepseek mercadopago mistral cohere perplexity vertexai gpt
+    chatgpt deepgram tavily serpapi telegram whatsapp discord wechat alipay facebook instagram twitter youtube spotify
+    reddit linkedin gmail googleoauth googledrive googlesheets googlecalendar github gitlab entra azuread
+    shopify salesforce hubspot zendesk jira notion airtable mailchimp onesignal vonage pusher klarna paystack vnpay
+    binance coinbase fedex dhl recaptcha rekognition textract`,
   telemetry: `prometheus grafana loki tempo jaeger zipkin datadog sentry splunk newrelic cloudwatch cloudtrail xray
     opentelemetry otel elk kibana logstash fluentd fluentbit filebeat promtail alertmanager pagerduty
-    applicationinsights appinsights azuremonitor loganalytics`,
+    applicationinsights appinsights azuremonitor loganalytics posthog mixpanel langfuse langsmith dynatrace`,
   tooling: `terraform jenkins githubactions gitlabci argocd helm ansible cloudformation codepipeline codebuild
     codedeploy ecr dockerhub eureka consul nacos iam kms acm certificatemanager keymanagementservice secretsmanager secretmanager
-    keyvault certbot`,
+    keyvault certbot letsencrypt pgadmin phpmyadmin adminer mongoexpress redisinsight kafkaui kafdrop portainer flower flyway`,
 }
 
 function define(meaning: string, words: readonly string[], isProduct: boolean) {
@@ -86,15 +93,18 @@ const MAX_PHRASE_WORDS = 3
 const COPY_MARK =
   /^(?:\d+|[a-z]|one|two|three|blue|green|canary|stable|active|passive|primary|secondary|standby|backup|az|us|eu|ap|europe|asia|east|west|north|south|central)$/i
 /** Alone, these words name a database. Beside another term they do not: "API replica". */
-export const REPLICATION_ROLE = /^(?:primary|master|secondary|standby|slave|follower|replica)s?$/i
+const REPLICATION_ROLE = /^(?:primary|master|secondary|standby|slave|follower|replica)s?$/i
+/** Words after a head noun that leave its meaning alone. */
+const FILLER =
+  /^(?:app|application|cluster|tier|layer|fleet|system|stack|platform|container|server|instance|node|pod)s?$/i
 const SERVER = /^(?:server|instance|node|pod|host|vm)s?$/i
-const AGENT_NOUN =
+export const AGENT_NOUN =
   /^(?!(?:clust|lay|ti|ord|contain|lead|count|clo|dock|vect|mast|follow)(?:er|or)s?$)[a-z]{3,}(?:er|or)s?$/i
 
 function splitWords(text: string): string[] {
   const spaced = text
     .replace(UNSPACED, ' $& ')
-    .replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2')
+    .replace(/(\p{L}\p{Ll})(\p{Lu})/gu, '$1 $2')
     .replace(/([A-Z]{2})([A-Z][a-z]{2})/g, '$1 $2')
   return spaced.match(/\p{L}+|\d+/gu) ?? []
 }
@@ -122,7 +132,7 @@ const OVERRIDES: Partial<Record<Meaning, readonly Meaning[]>> = {
   'object-store': ['store', 'frontend', 'telemetry'],
   provider: ['service', 'gateway', 'users'],
   cdn: ['cache', 'gateway', 'balancer', 'dns'],
-  tooling: ['service', 'store', 'users'],
+  tooling: ['service', 'store', 'users', 'frontend'],
 }
 
 /** Finds the term that decides what a name means. That is usually the last: a "User DB" is a database. */
@@ -130,7 +140,12 @@ export function findTerm(text: string): Term | undefined {
   const words = splitWords(text)
   const term = chooseTerm(listTerms(words), words.findLast((word) => /^\D{2}/.test(word)) ?? '')
   const typed = term && new RegExp(term.text.replace(/ /g, '.?')).exec(text)?.[0]
-  return term && { ...term, text: typed ?? term.text }
+  const after = words.slice(words.lastIndexOf(term?.text.split(' ').at(-1) ?? '') + 1)
+  const isHead =
+    term?.meaning === 'telemetry' ||
+    (!REPLICATION_ROLE.test(term?.text ?? '') &&
+      after.every((word) => [FILLER, COPY_MARK, REPLICATION_ROLE].some((pattern) => pattern.test(word))))
+  return term && { ...term, text: typed ?? term.text, isHead }
 }
 
 function chooseTerm(terms: readonly Term[], lastWord: string): Term | undefined {
@@ -141,6 +156,9 @@ function chooseTerm(terms: readonly Term[], lastWord: string): Term | undefined 
     ) ?? terms.at(-1)
   const service: Term = { text: lastWord, meaning: 'service', isProduct: false }
   if (head === undefined) return SERVER.test(lastWord) ? service : undefined
+  // In "Vue app", the first word says more.
+  const client = terms.findLast(({ meaning }) => meaning === 'frontend')
+  if (client && /^app/i.test(lastWord) && head.text === lastWord) return client
   const isData = ['store', 'queue', 'log', 'object-store', 'cache'].includes(head.meaning)
   const stronger = terms.find(({ meaning, isProduct }) =>
     meaning === 'telemetry' ? isProduct || !isData : isProduct && OVERRIDES[meaning]?.includes(head.meaning),

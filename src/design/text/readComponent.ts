@@ -102,6 +102,15 @@ export function readComponent(node: TextNode): Component {
 function readComponentOptions(node: TextNode, { kind, product }: ComponentType): Options {
   const nodes = listOptions(node)
   takeOption(nodes, 'as')
+  for (const option of nodes.values()) {
+    const count = /^(?:x|(?:servers|instances|count) *= *)(\d+)$/.exec(option.text)?.[1]
+    if (count)
+      fail(
+        option,
+        `${quote(option.text)} is not an option. Write the count after the kind: ${childOf(node, 'Type')!.text} * ${count}`,
+        remove(option),
+      )
+  }
   const own = readOptions(nodes, optionsOfKind(kind), kind === 'users' ? 'users' : `this ${nounOf(kind)}`)
   const preset = inheritedOptions(
     product,

@@ -180,6 +180,8 @@ export interface LineEdit {
   readonly title?: string
   /** Maps old node names to new ones, so that interventions follow a renamed node. */
   readonly renamed?: Readonly<Record<string, string>>
+  /** The new system is unrelated to the old one, so the user's interventions are dropped. */
+  readonly isUnrelated?: boolean
   /**
    * Defaults to the grammar version of `LabState.line`. To upgrade a design's text, submit the same text with grammar
    * 2.

@@ -131,7 +131,7 @@ export abstract class TopologyEditor extends SessionEditor {
     const { title = 'Change the system', renamed = {} } = edit
     const { branches, playhead } = this
     const isAtOpening = playhead.row === this.recording.telling.openingRow
-    const recipe = topologyRecipe(stockPlaceOf(this.sims, this.document), part, renamed)
+    const recipe = topologyRecipe(stockPlaceOf(this.sims, this.document), part, renamed, edit.isUnrelated)
     if (!branches.edit(title, playhead, recipe, 'list', canvas)) return
     if (branches.story !== null && !branches.isHanded)
       branches.tell(applyRenamesToStory(branches.story, renamed), null)

@@ -158,18 +158,6 @@ test('Redis saves a call only where it can be a cache, and the preview names tha
   )
 })
 
-test.each([
-  ['read', undefined],
-  ['write', 1],
-  ['both', 0.1],
-] as const)('an arrow that is set to %s overrides its label', (access, writes) => {
-  const { board, guesses } = read('Users -->|POST| api --> db', {
-    accesses: [{ id: 'Users -> api', access }],
-  })
-  expect(board.design.flows!.map(({ options }) => options.writes)).toEqual([writes])
-  expect(guesses.arrows.map((arrow) => arrow.access)).toEqual([access, access])
-})
-
 test('a consumer that only reads a database does not write to it', () => {
   const { guesses } = read('Users --> api --> queue --> worker -->|read| db')
   expect(guesses.arrows.map(({ access }) => access)).toEqual(['write', 'write', 'write', 'read'])
@@ -266,17 +254,44 @@ test('correcting one source leaves the guess for another alone', () => {
   )
 })
 
-test('the preview says that a loop runs once, and that a choice could not be applied', () => {
-  const textOf = ({ notices }: Imported) => notices.map(({ text }) => text).join()
-  expect(textOf(read('Users --> api --> queue --> worker --> queue'))).toContain('goes around once')
-  const accesses = [
-    { id: 'Users -> api', access: 'read' },
-    { id: 'api -> db', access: 'write' },
-  ] as const
-  expect(textOf(read('Users --> api --> db', { accesses }))).toContain('differ from your choice')
+test('the preview names the arrow at which a loop is cut', () => {
+  expect(read('Users --> api --> queue --> worker --> queue').notices[0]!.text).toContain(
+    'Not taken on every visit: “worker” → “queue”',
+  )
 })
 
 test('a replica that the user merges stays a replica', () => {
   const { board } = read('Users --> api --> db & replica', { merges: [{ id: 'replica', into: 'db' }] })
   expect(board.design.components[2]!.options.replicas).toBe(1)
+})
+
+test.each([
+  ['api --> X["Ranker<br>uses Postgres"] --> db', 'service', 'It points at “db”'],
+  ['api --> X[(MinIO)]', 'object-store', '“MinIO” in the label; drawn as a cylinder'],
+  ['subgraph Ours;api;end;api --> X[Zorblax]', 'provider', 'Outside its callers’ frame'],
+  ['subgraph Ours;api --> X[Zorblax];end', 'service', 'Nothing says what it is'],
+  ['subgraph External;X[Tax service];end;api --> X', 'provider', '“External” in the group’s name'],
+  ['subgraph External;X[Database];end;api --> X', 'store', '“Database” in the label'],
+])('the evidence in %s makes X a %s', (source, role, reason) => {
+  expect(read(`Users --> api;${source}`).guesses.kinds.find(({ id }) => id === 'X')).toMatchObject({
+    role,
+    reason,
+  })
+})
+
+test('a push reaches the users’ devices, and a response does not', () => {
+  expect(callsOf(read('Users --> api --> queue --> worker --> Users; api --> Users'))).toBe(
+    'Users>api api>queue queue>worker worker~Users-devices',
+  )
+})
+
+test('a replica needs no arrow', () => {
+  expect(read('Users --> api --> db; replica').board.design.components[2]!.options.replicas).toBe(1)
+})
+
+test('a read causes a write if only reads reach the writer', () => {
+  const { flows } = read('Users -->|GET| api -->|insert| db').board.design
+  expect(flows!.map(({ options, hops }) => [options.writes, hops[1]!.operation])).toEqual([
+    [undefined, 'write'],
+  ])
 })

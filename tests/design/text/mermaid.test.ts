@@ -52,3 +52,8 @@ test('groups nest, and a component in two overlapping groups stays in the larger
     'Side: indexer',
   ])
 })
+
+test('flows and their rates are listed in comments', () => {
+  const text = 'design 3; u: users; api: service; flow buy from u [rate=25/s] { u -> api }'
+  expect(toMermaid(boardOf(text))).toContain('%% Flow "buy" at 25 req/s: n1 to n2')
+})

@@ -179,6 +179,8 @@ describe('errors', () => {
     ['«flow Buy now from» u {}', 'in quotes', '"Buy now"'],
     ['x: «load balancer»', 'hyphen', 'load-balancer'],
     ['x: service «x3»', 'A count starts with *', '* 3'],
+    ['x: service [«x3»]', 'service * 3'],
+    ['x: service [«servers=2»]', 'service * 2'],
     ['x: service [«timeout»=1s]', 'Set it on a connection'],
     ['x: balancer [routing=«leastconn»]', 'least-connections', 'least-connections'],
     ['x: service «in eu, us»', 'server count of 2'],

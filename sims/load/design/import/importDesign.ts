@@ -9,7 +9,7 @@ import { type Corrections, type Imported, NO_GUESSES } from '../../../../src/des
 import { interpretDiagram } from '../../../../src/design/import/interpret.ts'
 import { parseMermaid } from '../../../../src/design/import/mermaid.ts'
 import { reviseDesign } from '../../../../src/design/import/reviseDesign.ts'
-import { type Notice, note, type Result, type TextReading } from '../../../../src/design/index.ts'
+import { labelOf, type Notice, note, type Result, type TextReading } from '../../../../src/design/index.ts'
 import { parseBoard } from '../../../../src/design/text/parse.ts'
 import { compileDesign } from '../compile.ts'
 import { describeLookup } from '../notes.ts'
@@ -65,12 +65,27 @@ function fromDiagram(format: keyof typeof READERS, text: string, corrections: Co
   if (nodes.length === 0 && pages.length < 2)
     return { ok: false, error: 'The diagram has no shapes with text or arrows' }
   const imported = interpretDiagram(diagram.value, corrections)
-  return imported.ok ? { ok: true, value: verify({ ...imported.value, format }, MAX_FIXES) } : imported
+  if (!imported.ok) return imported
+  // Without flows, a fix could remove an arrow that the audit has already passed.
+  return {
+    ok: true,
+    value: verify({ ...imported.value, format }, imported.value.board.design.flows ? MAX_FIXES : 0),
+  }
 }
 
 /** No arrow shows which call a cache hit skips. */
 function explainCaches(wires: readonly Wire[]): Notice[] {
-  return wires.filter(({ role }) => role === 'lookup').map((lookup) => note(describeLookup(lookup, wires)))
+  return wires.flatMap((wire) => {
+    if (wire.role === 'lookup') return note(describeLookup(wire, wires))
+    const isBypass = wire.uses?.some(
+      ({ role, from, connections }) => role === 'fallback' && connections[0]!.from === from.name,
+    )
+    return isBypass
+      ? note(
+          `${labelOf(wire.from)} reaches ${labelOf(wire.targets[0]!)} through a cache, and directly only while that is down.`,
+        )
+      : []
+  })
 }
 
 /** Applies up to `fixes` of the compiler's own fixes, and attaches what it still objects to. */

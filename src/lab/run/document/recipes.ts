@@ -55,6 +55,7 @@ export function topologyRecipe(
   place: Place,
   part: TopologyPart,
   renamed: Readonly<Record<string, string>> = {},
+  isUnrelated = false,
 ): Recipe {
   return (draft) => {
     const before = current(draft)
@@ -75,7 +76,7 @@ export function topologyRecipe(
         delete (draft.settings as Record<string, unknown>)[key]
     const planned = change.after.scenario.interventions.map(({ id }) => id)
     for (const id of Object.keys(draft.planned)) if (!planned.includes(id)) delete draft.planned[id]
-    draft.added = remapInterventions(before.added, change) as never
+    draft.added = remapInterventions(isUnrelated ? [] : before.added, change) as never
     draft.disabled = draft.disabled.filter((id) => draft.added.some((one) => one.id === id))
   }
 }

@@ -145,11 +145,11 @@ export class Editor {
     return this.edit({ title, canvas, apply: (value) => ({ ok: true, value }) })
   }
 
-  /** Replaces the whole board. The run restarts only if the design differs. */
-  async replace(board: Board, title: string): Promise<void> {
+  /** Replaces the whole board. The run restarts only if the design differs. An unrelated design inherits no faults. */
+  async replace(board: Board, title: string, isUnrelated = false): Promise<void> {
     const refusal = await this.enqueue(async () => {
       const isSame = isSameJson(board.design, this.store.get().board?.design) && !this.store.get().needsReview
-      return isSame ? this.commitCanvas(board.canvas) : this.commit(board, title)
+      return isSame ? this.commitCanvas(board.canvas) : this.commit(board, title, undefined, isUnrelated)
     })
     this.report(refusal)
   }
@@ -265,7 +265,12 @@ export class Editor {
     return null
   }
 
-  private async commit(board: Board, title: string, select?: Edit['select']): Promise<string | null> {
+  private async commit(
+    board: Board,
+    title: string,
+    select?: Edit['select'],
+    isUnrelated = false,
+  ): Promise<string | null> {
     const { lab, view } = this.workspace
     // A board over the format's limits could not be read back from its link.
     for (const checked of [checkDesign(board.design), checkCanvas(board.canvas)])
@@ -277,7 +282,7 @@ export class Editor {
     this.show(model, board.canvas, select)
     await this.record(async () => {
       this.renames = chainRenames(this.renames, renames)
-      const isRunning = model.problem === null && (await this.run(model, board.canvas, title))
+      const isRunning = model.problem === null && (await this.run(model, board.canvas, title, isUnrelated))
       if (isRunning) this.renames = new Map()
       view.set({ draft: isRunning ? null : await writeDraft(board) })
     })
@@ -286,14 +291,19 @@ export class Editor {
   }
 
   /** Resolves to false if the lab refuses the design. */
-  private async run(model: DesignModel, canvas: Canvas, title: string): Promise<boolean> {
+  private async run(
+    model: DesignModel,
+    canvas: Canvas,
+    title: string,
+    isUnrelated: boolean,
+  ): Promise<boolean> {
     const { lab, player } = this.workspace
     player.pause()
     const running = this.renames.size > 0 ? await lab.describeDesign() : null
     const renamed = running === null ? {} : pairServers(running, model, this.renames)
     // After an edit the lab replays the run up to the playhead, which is slow if the playhead is far into the run.
     await lab.seek({ to: 'opening' })
-    const { board } = await lab.setDesign(model.design, { title, renamed, canvas })
+    const { board } = await lab.setDesign(model.design, { title, renamed, canvas, isUnrelated })
     return isSameJson(board.design, model.design)
   }
 

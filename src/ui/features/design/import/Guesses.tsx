@@ -3,28 +3,29 @@
 import { ArrowLeftRight } from 'lucide-react'
 import { useState } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components'
-import { type Design, findComponent, labelOf } from '../../../../design/design.ts'
+import type { Design } from '../../../../design/design.ts'
 import {
-  type ArrowAccess,
   type ArrowGuess,
   CORRECTED,
   type Corrections,
-  type FlowGuess,
+  type GroupGuess,
   type Imported,
   type KindGuess,
   type ShapeRole,
 } from '../../../../design/import/imported.ts'
+import { GENERIC_PRODUCTS } from '../../../../design/import/roleProducts.ts'
 import { titleOf } from '../../../../design/import/wording.ts'
 import { KINDS } from '../../../../design/kinds.ts'
 import { findProduct } from '../../../../design/products.ts'
-import { endOf, labelVisit, nameAt, visitAt } from '../../../../design/visits.ts'
+import { FlowGuesses } from './FlowGuesses.tsx'
 
 const ROLES = [
   ...KINDS.map(({ kind, title }) => [kind, title]),
-  ...['gateway', 'object-store', 'provider'].map((id) => [id, findProduct(id)!.title]),
+  ...GENERIC_PRODUCTS.map((id) => [id, findProduct(id)!.title]),
   ['note', 'Note'],
 ]
 const MERGE = 'merge '
+const TRAFFIC = { read: 'Reads', write: 'Writes', both: 'Reads and writes' }
 const MODES = [
   ['sync', 'Sync'],
   ['async', 'Async'],
@@ -66,6 +67,9 @@ export function Guesses({ guesses, design, onCorrect, onPointAtFlow }: Props) {
           {kinds.map((guess) => (
             <KindRow key={guess.id} guess={guess} all={guesses.kinds} onCorrect={onCorrect} />
           ))}
+          {guesses.groups.map((guess) => (
+            <GroupRow key={`group ${guess.id}`} guess={guess} all={guesses.kinds} onCorrect={onCorrect} />
+          ))}
         </ul>
       </TabPanel>
       <TabPanel id="arrows">
@@ -76,22 +80,7 @@ export function Guesses({ guesses, design, onCorrect, onPointAtFlow }: Props) {
         </ul>
       </TabPanel>
       <TabPanel id="flows">
-        <ul onPointerLeave={() => onPointAtFlow(null)} onBlur={() => onPointAtFlow(null)}>
-          {guesses.flows.map((guess) => (
-            <FlowRow
-              key={guess.flow.name}
-              guess={guess}
-              design={design}
-              onCorrect={onCorrect}
-              onPointAtFlow={onPointAtFlow}
-            />
-          ))}
-        </ul>
-        <small>
-          {design.flows
-            ? 'A gateway sends each flow one way, and a service makes its calls in order, except those that a cache hit saves. You can edit steps and rates after the import.'
-            : 'Without flows, every request takes every connection.'}
-        </small>
+        <FlowGuesses {...{ guesses, design, onCorrect, onPointAtFlow }} />
       </TabPanel>
     </Tabs>
   )
@@ -104,8 +93,7 @@ function KindRow({
 }: RowProps<KindGuess> & { readonly all: readonly KindGuess[] }) {
   const targets = all.filter(
     (other) =>
-      other.id === mergedInto ||
-      (other.id !== id && other.mergedInto === null && other.role === role && role !== 'note'),
+      other.id === mergedInto || (other.id !== id && other.mergedInto === null && other.role !== 'note'),
   )
   const choose = (value: string) =>
     onCorrect(
@@ -147,18 +135,11 @@ function ArrowRow({
     <li>
       <div>
         <b>{name}</b>
-        <small>{[label && `“${label}”`, isReversed && 'Reversed', reason].filter(Boolean).join(' · ')}</small>
-        {access && (
-          <select
-            aria-label={`Requests on ${name}`}
-            value={access}
-            onChange={(event) => onCorrect({ accesses: [{ id, access: event.target.value as ArrowAccess }] })}
-          >
-            <option value="both">Reads and writes</option>
-            <option value="read">Reads only</option>
-            <option value="write">Writes only</option>
-          </select>
-        )}
+        <small>
+          {[label && `“${label}”`, isReversed && 'Reversed', reason, access && TRAFFIC[access]]
+            .filter(Boolean)
+            .join(' · ')}
+        </small>
       </div>
       <fieldset aria-label={name}>
         {MODES.map(([value, title]) => (
@@ -185,29 +166,39 @@ function ArrowRow({
   )
 }
 
-function FlowRow({
-  guess: { flow, isKept },
-  design,
+function GroupRow({
+  guess: { id, label, members, isComponent },
+  all,
   onCorrect,
-  onPointAtFlow,
-}: RowProps<FlowGuess> & Omit<Props, 'guesses'>) {
-  const { name, from, hops, options } = flow
-  const stops = [...new Set([from, ...hops.map(endOf)])].map((each) =>
-    labelVisit(titleOf(labelOf(findComponent(design, nameAt(each)) ?? { name: each })), visitAt(each)),
-  )
+}: RowProps<GroupGuess> & { readonly all: readonly KindGuess[] }) {
+  const title = titleOf(label) || 'Unlabeled'
+  const inside = all.filter((each) => members.includes(each.id))
+  if (inside.length === 0 && !isComponent) return null
+  const choose = (value: string) =>
+    onCorrect({
+      groups: [{ id, isComponent: value === 'component' }],
+      kinds: ROLES.some(([role]) => role === value)
+        ? members.map((member) => ({ id: member, role: value as ShapeRole }))
+        : [],
+    })
+  const isUniform = inside.every(({ role, reason }) => role === inside[0]!.role && reason === CORRECTED)
   return (
-    <li onPointerEnter={() => onPointAtFlow(name)} onFocus={() => onPointAtFlow(name)}>
-      <label>
-        <input
-          type="checkbox"
-          checked={isKept}
-          onChange={() => onCorrect({ flows: [{ name, isKept: !isKept }] })}
-        />
-        <span>
-          <b>{name}</b>
-          <small>{`${options.rate} req/s, ${Math.round(100 * Number(options.writes ?? 0))}% writes · ${stops.join(', ')}`}</small>
-        </span>
-      </label>
+    <li>
+      <div>
+        <b>{`Group: ${title}`}</b>
+        {!isComponent && <small>{inside.map((each) => titleOf(each.label)).join(', ')}</small>}
+      </div>
+      <select
+        aria-label={`Group ${title}`}
+        value={isComponent ? 'component' : isUniform ? inside[0]!.role : 'frame'}
+        onChange={(event) => choose(event.target.value)}
+      >
+        <option value="frame">Separate boxes</option>
+        <option value="component">One component</option>
+        {ROLES.map(([value, role]) => (
+          <option key={value} value={value}>{`Each: ${role}`}</option>
+        ))}
+      </select>
     </li>
   )
 }

@@ -34,7 +34,7 @@ const MAX_SHOWN_LENGTH = 100_000
 const close = () => importStore.set({ request: null })
 
 /** Replaces the design on screen. From any other page, the board opens as a new design. */
-async function accept(workspace: Workspace, board: Board): Promise<void> {
+async function accept(workspace: Workspace, board: Board, isConversion: boolean): Promise<void> {
   const { lab, view } = workspace
   close()
   const state = lab.getState()
@@ -42,13 +42,13 @@ async function accept(workspace: Workspace, board: Board): Promise<void> {
     hasCanvas(state) && location.hash.startsWith(`#/${state.scenario.id}`) && view.get().watched === null
   if (!isShown) await openLink(workspace, 'load/own')
   view.set({ designView: 'design', selection: null })
-  await getEditor(workspace).replace(board, 'Import a design')
+  await getEditor(workspace).replace(board, 'Import a design', !isConversion)
   if (!isShown) goToLab(await linkHere(workspace))
 }
 
 export function ImportDialog({ request }: { readonly request: ImportRequest }) {
   const workspace = useWorkspace()
-  const { text, reading, isPending, setText, correct } = usePreview(request)
+  const { text, reading, isPending, setText, correct, undo } = usePreview(request)
   const notice = useViewPart((view) => view.notice)
   const imported = reading?.ok ? reading.value : null
   const isLong = text.length > MAX_SHOWN_LENGTH
@@ -88,6 +88,9 @@ export function ImportDialog({ request }: { readonly request: ImportRequest }) {
           {notice ||
             (imported ? summarize(imported) : isPending ? 'Reading…' : 'Nothing leaves your browser.')}
         </p>
+        <button type="button" className="btn" aria-label="Undo correction" disabled={!undo} onClick={undo}>
+          Undo
+        </button>
         <button type="button" className="btn" onClick={close}>
           Cancel
         </button>
@@ -95,7 +98,7 @@ export function ImportDialog({ request }: { readonly request: ImportRequest }) {
           type="button"
           className="primary"
           disabled={isPending || !imported?.board.design.components.length}
-          onClick={() => accept(workspace, imported!.board)}
+          onClick={() => accept(workspace, imported!.board, Boolean(request.changes))}
         >
           {request.changes ? 'Convert' : 'Import'}
         </button>
@@ -145,7 +148,11 @@ interface PreviewProps {
 function Preview({ imported: { board, guesses, notices, warnings = [] }, changes, onCorrect }: PreviewProps) {
   const [flow, setFlow] = useState<string | null>(null)
   const [isZoomed, setZoomed] = useState(false)
-  const lines = [...new Set([...changes, ...warnings, ...notices.map(({ text }) => text)])]
+  const urgent = [
+    ...notices.filter(({ severity }) => severity === 'warning').map(({ text }) => text),
+    ...warnings,
+  ]
+  const lines = [...new Set([...changes, ...urgent, ...notices.map(({ text }) => text)])]
   return (
     <div className="import-preview">
       <div className="import-result">
@@ -176,7 +183,7 @@ function Preview({ imported: { board, guesses, notices, warnings = [] }, changes
             <h3>{`Changes and warnings (${lines.length})`}</h3>
             <ul>
               {lines.map((line) => (
-                <li key={line} data-warning={warnings.includes(line) || undefined}>
+                <li key={line} data-warning={urgent.includes(line) || undefined}>
                   {line}
                 </li>
               ))}

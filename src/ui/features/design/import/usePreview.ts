@@ -13,6 +13,8 @@ interface Input {
   readonly text: string
   readonly corrections: Corrections
   readonly delayMs: number
+  /** The input before the last correction. */
+  readonly previous?: Input
 }
 
 function startInput(request: ImportRequest, text = request.text, delayMs = 0): Input {
@@ -27,7 +29,9 @@ function merge(old: Corrections, added: Corrections): Corrections {
     ...old,
     kinds: [...(old.kinds ?? []), ...(added.kinds ?? [])],
     arrows: [...(old.arrows ?? []), ...(added.arrows ?? [])],
-    accesses: [...(old.accesses ?? []), ...(added.accesses ?? [])],
+    groups: [...(old.groups ?? []), ...(added.groups ?? [])],
+    sources: [...(old.sources ?? []), ...(added.sources ?? [])],
+    flowEdits: [...(old.flowEdits ?? []), ...(added.flowEdits ?? [])],
     merges: [...(old.merges ?? []), ...(added.merges ?? [])],
     flows: [...(old.flows ?? []), ...(added.flows ?? [])],
   }
@@ -63,7 +67,8 @@ export function usePreview(request: ImportRequest) {
     reading: result?.reading ?? null,
     isPending: result?.input !== input,
     setText: (text: string) => setInput(startInput(request, text, TYPING_DELAY_MS)),
+    undo: input.previous && (() => setInput({ ...input.previous!, delayMs: 0 })),
     correct: (added: Corrections) =>
-      setInput((old) => ({ ...old, delayMs: 0, corrections: merge(old.corrections, added) })),
+      setInput((old) => ({ ...old, previous: old, delayMs: 0, corrections: merge(old.corrections, added) })),
   }
 }
