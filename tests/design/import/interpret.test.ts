@@ -295,3 +295,15 @@ test('a read causes a write if only reads reach the writer', () => {
     [undefined, 'write'],
   ])
 })
+
+test('a flow with a push runs without errors', () => {
+  const { design } = read('Users --> api --> db; api -->|push| Users').board
+  const world = createWorld(
+    worldSpec(sim, placeOf(OWN, { design }).scenario, '1', defaultSettings(sim), [], []),
+  )
+  world.advanceTo(2_000_000)
+  const writes = measureOutcome(sim, world).outcome.flows![1]!
+  expect(design.flows![1]!.hops.at(-1)!.to).toBe('Users-devices')
+  expect(writes).toMatchObject({ failed: 0, dropped: 0 })
+  expect(writes.confirmed).toBeGreaterThan(5)
+})
