@@ -13,6 +13,7 @@ import {
   safe,
   stuck,
 } from '../../src/kit/index.ts'
+import { backupEvents, describeBackupOrder } from './account/backups.ts'
 import {
   describePromotion,
   describeSuspicion,
@@ -43,6 +44,7 @@ const REJECTIONS: Readonly<Record<string, string>> = {
 
 export const account: AccountWords<LoadSystem> = {
   events: {
+    ...backupEvents,
     gaveUp: (failure, node, view) => ({
       ...failedRequest(
         `Requests ${failure.why === 'timeout' ? 'timed out' : 'failed'}: ${explainFailure(view, node, failure)}.`,
@@ -183,7 +185,7 @@ export const account: AccountWords<LoadSystem> = {
       ? `asked to promote ${node}`
       : name === 'ask'
         ? `sent ${isBroken === true ? 'a poison message' : 'one request'}`
-        : null,
+        : describeBackupOrder(name, node),
   degradation: describeIncident,
   isCommand: ({ isBroken }) => isBroken === true,
   harms: {

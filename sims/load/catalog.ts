@@ -23,6 +23,7 @@ export const catalog: Catalog = {
     'load/notifications': 'push',
   },
   termStories: {
+    backup: ['load/backups'],
     'leader-election': ['load/leader-vs-balancer'],
     'tail-latency': ['load/monolith-vs-services'],
     availability: ['load/monolith-vs-services'],

@@ -5,6 +5,7 @@ import { MAX_RATE } from '../../src/design/index.ts'
 import { boxPlan, usersPlan } from '../../src/design/plan.ts'
 import { listNodes, type Plan, type ScenarioNode } from '../../src/kit/index.ts'
 import type { Degradation, Incident } from '../../src/kit/sandbox/sandbox.ts'
+import { listBackupIncidents } from './backupOrders.ts'
 
 const SPIKE_FACTOR = 10
 const HOT_SHARE = 0.8
@@ -19,7 +20,12 @@ export function listIncidents(nodes: readonly ScenarioNode[]): readonly Incident
   const services = groupByComponent(
     nodes.filter(({ process, plan }) => (process === 'service' || process === 'worker') && !plan?.managed),
   )
-  return [...users.flatMap(listSpikes), createHotKey(users), ...services.map(createBadVersion)]
+  return [
+    ...users.flatMap(listSpikes),
+    createHotKey(users),
+    ...services.map(createBadVersion),
+    ...listBackupIncidents(nodes),
+  ]
 }
 
 function groupByComponent(nodes: readonly ScenarioNode[]): Group[] {

@@ -7,6 +7,7 @@ import type { Audit, QueuedJob } from './ledger/audit.ts'
 import { downstreamOf } from './ledger/design.ts'
 import { classifyJobs, dirtyCopies } from './ledger/losses.ts'
 import { auditLedger, findLosses } from './ledger/partitions.ts'
+import { recoveryDetails } from './ledger/restores.ts'
 import { summarizeFlows, summarizeTraffic } from './ledger/traffic.ts'
 import type { Truth } from './observer/observer.ts'
 import { countUndelivered, hasAsyncCall } from './parts/asyncCalls.ts'
@@ -45,6 +46,7 @@ export function outcome(view: View): Findings {
       dirtyWrites(nodes, open),
       queuedRequests(nodes),
       ...databaseDetails(view),
+      ...recoveryDetails(view),
       ...droppedCalls(view),
       ...undeliveredChanges(nodes),
       p99OverGoal(view, traffic.p99Us),

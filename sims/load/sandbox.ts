@@ -143,6 +143,8 @@ export const sandbox: Sandbox<LoadSystem> = {
   comparison: {
     levels: [
       'backlog',
+      'rpoMs',
+      'rtoMs',
       'dirtyWrites',
       'queuedRequests',
       'unreplicatedWrites',

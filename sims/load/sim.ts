@@ -8,6 +8,7 @@ import { checkDesign } from '../../src/design/schema.ts'
 import type { DesignSupport } from '../../src/design/support.ts'
 import { printDesign } from '../../src/design/text/print.ts'
 import { defineSim } from '../../src/kit/index.ts'
+import { orderConflict, orderProblem } from './backupOrders.ts'
 import { underLoad } from './capacity/underLoad.ts'
 import { challenges } from './challenges/index.ts'
 import { chaosTopologies, faultPlans } from './chaos.ts'
@@ -22,6 +23,7 @@ import { faultProblem } from './faultProblem.ts'
 import { invariants, rules } from './guarantees.ts'
 import { observer } from './observer/observer.ts'
 import { outcome } from './outcome.ts'
+import { backupStorage } from './protocol/backup/storage.ts'
 import { withAutoscaling } from './protocol/components/autoscaled.ts'
 import { cache } from './protocol/components/cache.ts'
 import { withLeaderElection } from './protocol/components/elected.ts'
@@ -61,6 +63,7 @@ export const sim = defineSim<LoadSystem>({
       'Partitioned logs modeled on Kafka: consumer groups, offsets, session timeouts, eager and cooperative rebalancing',
       'Versioned caches: TTL, LRU eviction, cache-aside, write-through, write-back and early refresh',
       'Databases that run the real primary-replica, Raft or quorum protocol, with shards, regions and replica reads',
+      'Snapshots, log archiving and point-in-time recovery',
       'Idempotency keys, and leader election by a lease in a database, with fencing tokens',
       'Rate limiters modeled on Envoy and nginx: per server, per user, or shared between gateways',
       'An autoscaler modeled on Kubernetes, including server startup time',
@@ -87,6 +90,7 @@ export const sim = defineSim<LoadSystem>({
       service: withAutoscaling(withLeaderElection(service)),
       cache,
       store,
+      backup: backupStorage,
       queue,
       log,
       worker: withAutoscaling(withLeaderElection(worker)),
@@ -98,6 +102,7 @@ export const sim = defineSim<LoadSystem>({
       'service',
       'cache',
       'store',
+      'backup',
       'queue',
       'log',
       'worker',
@@ -128,6 +133,8 @@ export const sim = defineSim<LoadSystem>({
     ],
     nodeActions,
     faultProblem,
+    orderProblem,
+    orderConflict,
   },
   messages: { describe, look, arrival },
   view: {

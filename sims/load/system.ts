@@ -7,6 +7,7 @@ import type { invariants, rules } from './guarantees.ts'
 import type { Truth } from './observer/observer.ts'
 import type { MissReason } from './parts/entries.ts'
 import type { FailureReason, LoadMessage } from './parts/messages.ts'
+import type { StorageDisk, StorageMemory } from './protocol/backup/storage.ts'
 import type { Breaker } from './protocol/call/breaker.ts'
 import type { Versions } from './protocol/call/callState.ts'
 import type { CacheMemory } from './protocol/components/cache.ts'
@@ -35,6 +36,7 @@ export interface Fields
   whose: string
   why: FailureReason
   cause: MissReason
+  obstacle: 'restoring' | 'noSnapshot'
   state: Breaker['state']
 }
 
@@ -67,6 +69,9 @@ export interface LoadSystem {
     | 'delay'
     | 'power'
     | 'renew'
+    | 'snapshot'
+    | 'archive'
+    | 'backupRetry'
     | 'next'
     | 'think'
     | 'poll'
@@ -78,6 +83,7 @@ export interface LoadSystem {
   nodes: {
     balancer: { disk: Versions; memory: ServiceMemory }
     service: { disk: Versions; memory: ServiceMemory }
+    backup: { disk: StorageDisk; memory: StorageMemory }
     cache: { disk: Versions; memory: CacheMemory }
     store: { disk: Versions; memory: StoreMemory }
     worker: { disk: Versions; memory: WorkerMemory }

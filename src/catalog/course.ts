@@ -58,6 +58,7 @@ export const CHAPTERS: readonly Chapter[] = [
     lessons: [
       'replication/read-your-writes',
       'replication/old-primary',
+      'load/backups',
       'quorum/fast-or-consistent',
       'quorum/sloppy-quorum',
       'multileader/intro',

@@ -25,6 +25,7 @@ const LABELS: Readonly<Record<string, Label>> = {
   'hashing/latest-posts': ['Hash vs range sharding'],
   'replication/read-your-writes': ['Read your writes'],
   'replication/old-primary': ['Failover and the old primary'],
+  'load/backups': ['Backups, RPO and RTO'],
   'quorum/fast-or-consistent': ['Read and write quorums'],
   'quorum/sloppy-quorum': ['Sloppy quorums'],
   'multileader/intro': ['Multi-leader replication'],

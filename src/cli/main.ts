@@ -97,6 +97,12 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .option('--until <time>', 'simulated duration, e.g. 20s or 3400ms')
     .option('--set <key=value>', 'change a setting (repeatable)', collect, [])
     .option('--switch <rule>', 'disable a protocol rule (repeatable)', collect, [])
+    .option(
+      '--incident <id@time>',
+      'start an incident in a design, e.g. badDelete.db@5s (repeatable)',
+      collect,
+      [],
+    )
     .option('--events', 'print one sentence per event; with --json, every event as `trace`')
     .option('--json', 'print the result as JSON')
     .action(async (scenario, options) => {

@@ -21,15 +21,19 @@ export interface RunOptions extends TopologyOptions {
   readonly until?: string
   readonly set: readonly string[]
   readonly switch: readonly string[]
+  readonly incident?: readonly string[]
   readonly events?: boolean
   readonly json?: boolean
 }
 
 /** Runs to the end and returns the exit code. Unlike `replay`, it does not stop at a link's playhead. */
 export async function run(name: string, options: RunOptions): Promise<number> {
-  const { document, notices } = await loadRun(name, options)
-  const { sim, scenario } = scenarioOf(SYSTEMS.loaded(), document)
-  const endUs = untilUs(options.until, Math.max(scenario.durationUs, document.at?.us ?? 0))
+  const { document: loaded, notices } = await loadRun(name, options)
+  const { sim, scenario } = scenarioOf(SYSTEMS.loaded(), loaded)
+  const endUs = untilUs(options.until, Math.max(scenario.durationUs, loaded.at?.us ?? 0))
+  const document = options.incident?.length
+    ? await (await import('./incidents.ts')).addIncidents(loaded, options.incident, endUs)
+    : loaded
   const trace = new Trace(scenario.topology.map(({ id }) => id))
   const world = createWorld(specOf(document), { trace })
   world.advanceTo(endUs)

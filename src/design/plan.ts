@@ -221,6 +221,8 @@ export interface BoxPlan extends AdmissionPlan, WorkPlan {
   readonly flowCount?: number
   /** Set for a database with change data capture. */
   readonly capturesChanges?: true
+  /** For a database that takes snapshots, the node that stores them. */
+  readonly backupStorage?: NodeId
   readonly calls: Readonly<Record<string, CallPlan>>
 }
 

@@ -135,6 +135,8 @@ function expectCard(node: PictureNode, view: PictureView): Parts {
       return expectLog(node)
     case 'scaler':
       return { servers: node.memory?.servers ?? null, needed: node.memory?.wishes.at(-1)?.servers ?? null }
+    case 'backup':
+      throw new Error('Backup storage is checked in tests/sims/load/backups')
     case 'balancer': {
       const usable = node.memory?.calls[0]?.usable
       const items = usable ? ['api1', 'api2'].map((id, i) => (usable.includes(i) ? id : `${id} unused`)) : []
@@ -160,6 +162,7 @@ function checkFigure({ flow }: Frame, view: PictureView): void {
       node.process === 'queue' ||
       node.process === 'log' ||
       node.process === 'users' ||
+      node.process === 'backup' ||
       node.process === 'scaler'
     )
       return

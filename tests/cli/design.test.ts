@@ -40,6 +40,42 @@ test('every way to pass a design gives the run that the page has', SLOW, async (
     expect(await fingerprintOf(...source), source.join(' ')).toBe(frame.fingerprint)
 })
 
+const BACKED_UP = [
+  'load',
+  '--until',
+  '6s',
+  '--cluster',
+  'design 3\nusers: users; db: store [snapshot-interval=2s]; users -> db',
+]
+const withIncidents = (...incidents: string[]) => [
+  'run',
+  ...BACKED_UP,
+  ...incidents.flatMap((each) => ['--incident', each]),
+]
+
+test.each([[['badDelete.db@3s']], [['loseDisks.db@3s', 'loseDisks.db@3.5s']]])(
+  'run reports the cost of a restore after %s',
+  async (incidents) => {
+    const { outcome, account } = await json(...withIncidents(...incidents, 'restore.db@4s'))
+    expect(outcome.details.rpoMs).toBeCloseTo(1000, -1)
+    expect(outcome.details.rtoMs).toBeGreaterThan(1000)
+    expect(JSON.stringify(account)).toContain(`1 s (RPO) and ${outcome.lostWrites} acknowledged writes lost`)
+  },
+)
+
+test.each([
+  ['try hotKey, badDelete.db', ['delete@1s']],
+  ['needs a time', ['restore.db']],
+  ['raise --until', ['restore.db@7s']],
+  ['already running', ['restore.db@3s', 'restore.db@3001ms']],
+])('--incident is refused: %s', async (error, incidents) => {
+  expect(await netsplit(withIncidents(...incidents))).toMatchObject({
+    status: 2,
+    out: '',
+    err: expect.stringContaining(error),
+  })
+})
+
 test('run reports each flow', async () => {
   const { outcome, components } = await json('run', ...SHOP, '--until', '2s')
   const { out } = await netsplit(['run', ...SHOP, '--until', '2s'])

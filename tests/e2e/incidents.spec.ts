@@ -37,3 +37,25 @@ test('a bad version fails one flow until it is rolled back, and a spike raises i
   await choose('Spike “Checkout”', 1)
   await expect(cells('Checkout').first()).toHaveText(/^[23]\d\d$/)
 })
+
+test('a bad delete empties the database, and a restore reports its cost', async ({ page }) => {
+  await openLab(page, `${stockLink('load/sandbox')}&t=1000ms`)
+  const text = SHOP.replace('replication=sync', 'replication=sync, snapshot-interval=2s')
+  await page.evaluate((text) => window.netsplit.lab.setLine(text).then(() => {}), text)
+  const seek = (us: number) => page.evaluate((us) => window.netsplit.lab.seek({ us }).then(() => {}), us)
+  const [stage, account] = [page.locator('.area-stage'), page.getByRole('region', { name: 'What happened' })]
+  const choose = async (name: string, reported: string) => {
+    await page.getByRole('button', { name: 'Incident' }).click()
+    await page.getByRole('menuitem', { name }).click()
+    await expect(account).toContainText(reported)
+  }
+
+  await seek(3_000_000)
+  await choose('Run a bad delete on db', 'You ran a bad delete')
+  await seek((await moment(page)).atUs + 1_000_000)
+  await expect(stage).toContainText('table dropped')
+  await choose('Restore db from its backup', 'You started a restore')
+  await seek((await moment(page)).atUs + 3_000_000)
+  await expect(stage).toContainText(/RPO 1 s, RTO [\d.]+ s/)
+  await expect(account).toContainText('data loss window of 1 s (RPO)')
+})

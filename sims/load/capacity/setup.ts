@@ -44,7 +44,7 @@ export function scalersOf(nodes: Nodes): readonly ScalerPlan[] {
  */
 export function scaleOut(nodes: Nodes): Nodes {
   return nodes
-    .filter(({ process }) => process !== 'scaler')
+    .filter(({ process }) => process !== 'scaler' && process !== 'backup')
     .map((node) => {
       const { scaled: _scaled, calls, ...plan } = node.plan!
       const toAll = Object.entries(calls as Record<string, Plan>).map(

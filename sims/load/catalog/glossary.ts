@@ -182,6 +182,24 @@ export const glossary: readonly Topic[] = [
         stories: 'load: scaled-too-late',
       },
       {
+        names: 'recovery point objective, RPO',
+        says: 'How much recent data you can afford to lose, measured in time. It determines how often you back up.',
+        also: 'data loss window, disaster recovery',
+        stories: 'load: backups',
+      },
+      {
+        names: 'recovery time objective, RTO',
+        says: 'How long you can afford to be down after a disaster, including the time to notice it and to restore.',
+        also: 'restore time, disaster recovery',
+        stories: 'load: backups',
+      },
+      {
+        names: 'point-in-time recovery',
+        says: 'Restoring a snapshot, then replaying the archived log up to a chosen moment, such as just before a bad delete.',
+        also: 'PITR, WAL archiving, log archive, DROP TABLE',
+        stories: 'load: backups',
+      },
+      {
         names: 'capacity planning',
         says: 'Estimating how much load a system can handle and which component is the bottleneck.',
         also: 'bottleneck, load test, back of the envelope, system design, scale 10x, 10 times the traffic, throughput limit',

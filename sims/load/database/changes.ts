@@ -3,6 +3,7 @@
 
 import { decodePayload } from '../../../src/kit/system/hosted.ts'
 import { advanceFeeds, type ChangeLog } from '../protocol/changes/feed.ts'
+import { TABLE_KEY } from './backups.ts'
 import { type Host, submit } from './operations.ts'
 
 export function publishChanges(host: Host, isTick: boolean): void {
@@ -16,7 +17,8 @@ function changeLogOf(host: Host): ChangeLog {
   return {
     length: protocol.log!.applied(state.memory),
     recordAt(position) {
-      const payload = decodePayload(protocol.log!.entriesOn(state.disk)[position]!.value)
+      const { key, value } = protocol.log!.entriesOn(state.disk)[position]!
+      const payload = key === TABLE_KEY ? null : decodePayload(value)
       return payload === null ? null : JSON.parse(payload)
     },
     loadCursor: (name) => protocol.latest(state, name),

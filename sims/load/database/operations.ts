@@ -12,6 +12,7 @@ import type { LoadCtx } from '../protocol/call/callState.ts'
 import { recordChange } from '../protocol/changes/feed.ts'
 import { finishRequest } from '../protocol/components/service.ts'
 import { countRequest, keyField, passesFence } from '../protocol/components/store.ts'
+import { restoredVersionOf, tableStatusOf } from './backups.ts'
 import type { Scope } from './scope.ts'
 import type { DatabaseMemory } from './server.ts'
 import { versionAt } from './versions.ts'
@@ -39,6 +40,8 @@ export function startOperation(host: Host, at: number): void {
   if (job.why !== '' || countRequest(memory, job, ctx)) return finishRequest(memory, at, ctx)
   if (memory.term === 0 && needsLeader(job, scope)) return fail(host, at, 'moved')
   if (memory.operations.length >= MAX_OPERATIONS) return fail(host, at, 'full')
+  const status = tableStatusOf(host)
+  if (status !== 'online' && job.about?.tags?.swap === undefined) return fail(host, at, status)
   ctx.note('submits', job.n)
   const swap = job.about?.tags?.swap
   if (swap !== undefined && scope.protocol.latest(host.state, swap.name) === swap.expected)
@@ -179,11 +182,8 @@ function succeed(host: Host, operation: Operation, found: number): void {
  * Returns the version to report to the caller. A read from the leader reports a higher version than any write from an
  * earlier term, so that a cache does not keep serving a write that was lost in a failover.
  */
-function versionOf(
-  { memory, state, scope }: Host,
-  { job, session, value }: Operation,
-  found: number,
-): number {
+function versionOf(host: Host, { job, session, value }: Operation, found: number): number {
+  const { memory, state, scope } = host
   const { protocol } = scope
   const { key, writes } = memory.jobs.list[job]!.about!
   if (writes && protocol.log === undefined) return value!
@@ -191,7 +191,11 @@ function versionOf(
     const { index } = protocol.log!.session(state.memory, session)!
     return versionAt(protocol.log!.termAt(state.disk, index), index)
   }
-  return Math.max(value === null ? found : protocol.latest(state, keyField(key!)), versionAt(memory.term, 0))
+  return Math.max(
+    value === null ? found : protocol.latest(state, keyField(key!)),
+    versionAt(memory.term, 0),
+    restoredVersionOf(host),
+  )
 }
 
 export function fail({ memory, ctx }: Host, at: number, why: FailureReason): void {

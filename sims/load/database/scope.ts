@@ -40,6 +40,11 @@ function listNotes(protocol: Protocol): ReadonlyMap<string, NoteSpec> {
 
 const NOTES = new Map(Object.values(PROTOCOLS).map((protocol) => [protocol, listNotes(protocol)]))
 
+/** The log entry of a restore holds a whole table, so a note quotes only the status of a marker. */
+function abbreviate(value: Scalar | undefined): Scalar | undefined {
+  return (typeof value === 'string' && /^-?\d+ \{"status":"(\w+)"/.exec(value)?.[1]) || value
+}
+
 export class Scope implements Ctx {
   readonly id: NodeId
   readonly settings: Settings
@@ -96,7 +101,7 @@ export class Scope implements Ctx {
   note(code: string, a?: Scalar, b?: Scalar, c?: Scalar, d?: Scalar): void {
     const spec = this.host.isRecorded ? NOTES.get(this.protocol)!.get(code) : undefined
     if (spec === undefined) return
-    const values = [a, b, c, d]
+    const values = [a, b, c, d].map(abbreviate)
     for (const at of spec.reasons)
       if (Object.hasOwn(this.protocol.words.reasons, String(values[at])))
         values[at] = prefixed(this.protocol, String(values[at]))

@@ -5,11 +5,13 @@ import { boxPlan } from '../../../src/design/plan.ts'
 import type { AnyProcess, Ctx, NodeState } from '../../../src/kit/index.ts'
 import { answerProbe, type Leadership, noLeadership, redirectCaller, setTerm } from '../parts/leadership.ts'
 import { type DataReceipt, noReceipts, type Proposal, type Receipts } from '../parts/receipts.ts'
+import { dropTable, isForAgent, onAgentMessage } from '../protocol/backup/agent.ts'
 import { advanceJob } from '../protocol/call/call.ts'
 import type { LoadCtx, Versions } from '../protocol/call/callState.ts'
 import type { Capture } from '../protocol/changes/feed.ts'
 import { defineService, type ServiceMemory } from '../protocol/components/service.ts'
 import type { DatabaseName, Process } from '../system.ts'
+import { createReplicaAgent, followLog, logMarker, type ReplicaAgent } from './backups.ts'
 import { publishChanges } from './changes.ts'
 import { fail, type Host, needsLeader, type Operation, onReply, startOperation } from './operations.ts'
 import { isProtocolMessage, PROTOCOLS, type Protocol, prefixed } from './protocols.ts'
@@ -24,6 +26,7 @@ export interface DatabaseMemory extends ServiceMemory, Leadership {
   serial: number
   clock: number
   capture: Capture | null
+  backup?: ReplicaAgent
   receipts: Receipts<DataReceipt | Proposal>
 }
 
@@ -68,6 +71,7 @@ function host(
       else {
         updateTerm(event)
         if (m.type === 'Probe') answerProbe(state.memory, from, ctx)
+        else if (isForAgent(m)) onAgentMessage(agentOf(event), m, (marker) => logMarker(event, marker), ctx)
         else if (m.type === 'Ask' && state.memory.term === 0 && needsLeader({ about: m }, event.scope))
           redirectCaller(state.memory, from, m, ctx)
         else base.onMessage(state, from, m, ctx)
@@ -85,7 +89,8 @@ function host(
 
     onOrder(state, order, ctx) {
       const event = enter(state, ctx)
-      process.onOrder?.(event.state, order, event.scope)
+      if (order.name === 'dropTable') dropTable(agentOf(event), (marker) => logMarker(event, marker), ctx)
+      else process.onOrder?.(event.state, order, event.scope)
       finish(event)
     },
 
@@ -106,6 +111,13 @@ function enter({ disk, memory }: State, ctx: LoadCtx): Host {
   return { memory, state: { disk, memory: memory.protocol }, scope: new Scope(ctx as Ctx), ctx }
 }
 
+function agentOf(event: Host): ReplicaAgent {
+  event.memory.backup ??= createReplicaAgent()
+  updateTerm(event)
+  followLog(event)
+  return event.memory.backup
+}
+
 function updateTerm({ memory, state, scope, ctx }: Host): void {
   const { log } = scope.protocol
   const term = log?.leaderTerm(state, ctx.id) ?? 0
@@ -121,6 +133,7 @@ function updateTerm({ memory, state, scope, ctx }: Host): void {
 function afterEvent(event: Host): void {
   const { memory, scope } = event
   updateTerm(event)
+  followLog(event)
   while (scope.replies.length > 0 || memory.processed.length > 0) {
     const reply = scope.replies.shift()
     if (reply === undefined) startOperation(event, memory.processed.shift()!)

@@ -12,7 +12,7 @@ export function listComponents(scenario: Scenario, { requests }: Truth): Compone
   const written = (resolved?.ok ? resolved.value : designOf(scenario))?.components ?? []
   const totals = new Map<string, ComponentTotal>()
   topology.forEach(({ process, plan }, i) => {
-    if (process === 'scaler') return
+    if (process === 'scaler' || process === 'backup') return
     const name = String(plan!.box)
     const kind =
       written.find((each) => each.name === name)?.kind ??

@@ -25,6 +25,7 @@ import {
   TAKE_DEFAULTS,
 } from '../../../src/design/legacy/grammar1/options.ts'
 import { SCALING_DEFAULTS } from '../../../src/design/legacy/grammar1/scaling.ts'
+import { BACKUP_DEFAULTS } from '../../../src/design/options/backups.ts'
 import { productDefaults } from '../../../src/design/options/products.ts'
 import { LAST_RESORT_PANIC } from '../../../src/design/products.ts'
 import { MS } from '../../../src/kit/index.ts'
@@ -211,7 +212,7 @@ function databaseDefaults(component: Component): Options {
     mode: ___,
     ...details
   } = { managerRegion: null, mode: null, ...replication }
-  return { replication: 'none', shards, idempotencyKeys: false, ...details }
+  return { replication: 'none', shards, idempotencyKeys: false, ...BACKUP_DEFAULTS, ...details }
 }
 
 export function distanceUs(design: Design, a: string, b: string): number {

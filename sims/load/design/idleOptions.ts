@@ -28,6 +28,8 @@ const REQUIREMENTS: readonly Requirement[] = [
   [['burst', 'perUser', 'algorithm', 'undelayed', 'sharedLimit'], (all) => all.rateLimit, 'set “Rate limit”'],
   [['undelayed'], (all) => all.algorithm === 'leaky', 'choose the leaky bucket algorithm'],
   [['flushUs'], (all) => all.writePolicy === 'back', 'choose the write-back policy'],
+  [['restoreRate'], (all) => all.snapshotIntervalUs, 'set “Snapshot interval”'],
+  [['replayRate'], (all) => all.archiveIntervalUs, 'set “Log archive interval”'],
   [['waitsForStandby'], (all) => all.replication === 'sync', 'choose sync replication'],
   [['semiSyncTimeoutUs'], (all) => all.replication === 'semi-sync', 'choose semi-sync replication'],
   [['unhealthyThreshold', 'healthyThreshold'], hasHealthChecks, 'set “Health check interval”'],

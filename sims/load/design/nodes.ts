@@ -18,6 +18,7 @@ import { SCALING_DEFAULTS, withScaler } from '../../../src/design/legacy/grammar
 import { mergeWithSharedShape } from '../../../src/design/mergeRecords.ts'
 import { type CallPlan, type GroupPlan, MAX_EJECTED, type ShardPlan } from '../../../src/design/plan.ts'
 import type { Json, Plan, ScenarioNode } from '../../../src/kit/index.ts'
+import { buildStorageNode, hasBackups, storageIdOf } from './backups.ts'
 import { findChangedKeyspaces } from './changeKeyspace.ts'
 import { buildShard, countUnits, type DesignNode, isReplicated, listNodes, routingOf } from './databases.ts'
 import {
@@ -71,7 +72,7 @@ export function buildNodes(wired: Wired): readonly ScenarioNode[] {
     .filter(isAutoscaled)
     .reduce(
       (all, { name, options }) => withScaler(all, name, toPlan({ ...SCALING_DEFAULTS }, options)),
-      nodes,
+      nodes.concat(design.components.filter(hasBackups).map(buildStorageNode)) as readonly ScenarioNode[],
     )
 }
 
@@ -126,6 +127,7 @@ function buildPlan(component: Component, region: string | null, wired: Wired): P
       optionsInEffect(component, wired).startsAssigned === true && { startsAssigned: true }),
     ...describeDeduplication(component, wired),
     ...describeElection(component, wired),
+    ...(hasBackups(component) && { backupStorage: storageIdOf(component) }),
     ...buildFlowFields(component, wired),
     calls: Object.fromEntries(calls),
     ...(takes.length > 0 && { takes: Object.fromEntries(takes) }),

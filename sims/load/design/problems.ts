@@ -21,6 +21,7 @@ import {
 import { labelIn } from '../../../src/design/naming.ts'
 import { endOf, findStopsFrom, startOf } from '../../../src/design/visits.ts'
 import { MAX_NODES } from '../../../src/kit/topology/topology.ts'
+import { findBackupProblem, hasBackups, storageIdOf } from './backups.ts'
 import { countNodes, listNodes } from './databases.ts'
 import { isAutoscaled, type Wired } from './defaults.ts'
 import { type Estimates, totalOf } from './demand.ts'
@@ -51,6 +52,7 @@ export function findStructuralProblem(wired: Wired): Problem | null {
       findCacheProblem(each, wired) ??
       findCaptureProblem(each, wired) ??
       findScalingProblem(each, wired) ??
+      findBackupProblem(each, wired.design) ??
       findElectionProblem(each, wired),
   )
   return findCycleProblem(wired) ?? problems.find((problem) => problem !== null) ?? null
@@ -203,7 +205,7 @@ export function findSizeProblem(
   sliced: Design,
   estimates: Estimates,
 ): Problem | null {
-  const nodes = sliced.components.reduce((sum, each) => sum + countNodes(each), 0)
+  const nodes = sliced.components.reduce((sum, each) => sum + countNodes(each) + Number(hasBackups(each)), 0)
   const loadOf = (component: Component) => totalOf(estimates.demandOf(component))
   const overloaded = design.components.find(
     ({ name }, i) =>
@@ -250,6 +252,7 @@ function findIdCollision(design: Design, sliced: Design): Problem | null {
     for (const id of [
       ...listNodes(component).map((node) => node.id),
       ...(isAutoscaled(component) ? [`${name}-scaler`] : []),
+      ...(hasBackups(component) ? [storageIdOf(component)] : []),
     ]) {
       const other = owners.get(id)
       owners.set(id, name)

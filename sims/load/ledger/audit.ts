@@ -9,6 +9,7 @@ import { markField } from '../parts/epochs.ts'
 import { isMarked } from '../parts/marks.ts'
 import { type Delivery, NO_PATH, type RequestId, requestKey } from '../parts/receipts.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
+import { storeWriteId } from '../protocol/backup/standalone.ts'
 import { keyField } from '../protocol/components/store.ts'
 import { idOf, queuesOf } from '../protocol/queue/ids.ts'
 import type { NodeView } from '../system.ts'
@@ -63,6 +64,7 @@ export interface QueuedJob {
 
 interface Stored {
   readonly fact: Of<'stored'>
+  isRewritten?: true
   readonly copies: readonly Copy[]
 }
 
@@ -151,8 +153,8 @@ export class Audit {
    */
   newest(store: number, key: number, beforeRow = Number.POSITIVE_INFINITY): Visible | null {
     let newest: Visible | null = null
-    for (const { fact, copies } of [...(this.stored[store]!.get(key) ?? [])].reverse())
-      for (const copy of copies) {
+    for (const { fact, copies, isRewritten } of [...(this.stored[store]!.get(key) ?? [])].reverse())
+      for (const copy of isRewritten ? [] : copies) {
         const row = Math.max(copy.accepted.row, copy.write.acknowledged?.row ?? beforeRow)
         if (row < beforeRow && fact.version > (newest?.version ?? 0) && copy.siblings.find(survives) === copy)
           newest = { version: fact.version, row }
@@ -242,14 +244,20 @@ export class Audit {
     else this.dirty.delete(key)
   }
 
-  private survey(entry: LedgerEntry, { versions, jobs, isFailover }: Of<'surveyed'>): void {
+  private survey(
+    entry: LedgerEntry,
+    { versions, jobs, isFailover, writeIds, isRewrite }: Of<'surveyed'>,
+  ): void {
+    const ids = writeIds && new Set(writeIds)
     const { shard } = boxPlan(this.design.nodes[entry.node]!)
     const isHeld = ({ fact: { key, version, job, epoch } }: Stored) =>
       version > 0
         ? (versions[shard !== undefined && epoch > 0 ? termField(epoch) : keyField(key)] ?? 0) >= version
         : isMarked(versions[markField(job, epoch)] ?? 0, job)
     for (const each of [...this.stored[entry.node]!.values()].flat()) {
-      if (!isHeld(each)) this.destroy(each.copies, entry)
+      if (isRewrite) each.isRewritten = true
+      if (!(ids?.has(each.fact.writeId ?? storeWriteId(each.fact)) ?? isHeld(each)))
+        this.destroy(each.copies, entry)
       else if (isFailover) this.restore(each.copies)
     }
     for (const job of this.unprocessed) {

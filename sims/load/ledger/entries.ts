@@ -20,6 +20,10 @@ export type Fact =
       readonly versions: Versions
       readonly jobs: number
       readonly isFailover?: boolean
+      /** Replaces `versions` where a bad delete or a restore can leave gaps: the ids of the surviving writes. */
+      readonly writeIds?: readonly number[]
+      /** Set if the table was replaced, so that earlier versions cannot be compared with later ones. */
+      readonly isRewrite?: true
       readonly explanation?: string
     }
 
@@ -116,7 +120,9 @@ function pack(partition: Partition): void {
   const { archive, recent } = partition
   const shapes: Shape[] = []
   const rows = recent.map(({ row, atUs, node, after, fact }, i) => {
-    let shape = shapes.findIndex(([kind]) => kind === fact.kind)
+    let shape = shapes.findIndex(
+      ([kind, fields]) => kind === fact.kind && fields.includes('writeId') === 'writeId' in fact,
+    )
     if (shape < 0) shape = shapes.push([fact.kind, Object.keys(fact).filter((field) => field !== 'kind')]) - 1
     const values: unknown[] = [
       shape,

@@ -17,6 +17,7 @@ import { isDatabase, isQueue, isReplicated, isWriteBack } from '../parts/roles.t
 import { keyField } from '../protocol/components/store.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import { backingStores, countComponents, countGroups, downstreamOf, groupsFor, homeOf } from './design.ts'
+import { type Disasters, recordWipe, surveyTables, watchTable } from './disasters.ts'
 import { addEntry, type Entries, type Fact, noEntries } from './entries.ts'
 import { wasOverwritten } from './partitions.ts'
 import { freshShard, type ShardRecord, watchShard } from './shards.ts'
@@ -55,6 +56,7 @@ export interface Ledger {
   readonly outdatedNumbers: number[]
   outdatedCount: number
   readonly hasOneStore: boolean
+  readonly disasters: Disasters
   // The following arrays are indexed by node.
   readonly receiptsSeen: number[]
   readonly resendsSeen: number[]
@@ -85,6 +87,7 @@ export function emptyLedger(nodes: readonly NodeView[]): Ledger {
     outdatedReads: {},
     outdatedNumbers: [],
     outdatedCount: 0,
+    disasters: {},
     hasOneStore: countComponents(nodes.filter(isDatabase)) === 1,
     receiptsSeen: nodes.map(() => 0),
     resendsSeen: nodes.map(() => 0),
@@ -117,6 +120,19 @@ export function updateLedger(ledger: Ledger, world: WorldView, index: number): v
   const shard = ledger.shards[home] ?? null
   if (shard !== null && process !== 'failoverManager')
     watchShard(shard, world, index, (fact) => append(ledger, world, home, fact))
+  if (process === 'store' || shard !== null) watchDisasters(ledger, world, index)
+}
+
+function watchDisasters(ledger: Ledger, world: WorldView, index: number): void {
+  const [node, home] = [world.nodes[index]!, ledger.homes[index]!]
+  const shard = ledger.shards[home]
+  if (node.memory === null) {
+    // A Raft group that has lost every disk starts again from term 1.
+    if (recordWipe(ledger.disasters, world, home) && shard) Object.assign(shard, { term: 0, proposals: [] })
+  } else if (!shard || shard.leader === index) {
+    const survey = watchTable(ledger.disasters, node, home, world.nowUs)
+    if (survey !== null) append(ledger, world, home, survey)
+  }
 }
 
 function recordDrops({ tally, dropsSeen }: Ledger, node: NodeView, index: number): void {
@@ -222,6 +238,9 @@ function recordCrash(ledger: Ledger, world: WorldView, index: number): void {
   const versions = node.process === 'store' ? { ...node.disk } : {}
   append(ledger, world, index, {
     kind: 'surveyed',
+    ...(node.process === 'store' && surveyTables([node])),
+    // A crash can undo a bad delete that was not synced yet.
+    ...(ledger.disasters[index]?.status === 'dropped' && { isFailover: true }),
     versions,
     jobs: isQueue(node) ? node.disk.jobs.length : 0,
   })

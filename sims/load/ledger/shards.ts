@@ -3,14 +3,17 @@
 
 import { boxPlan, type ShardPlan } from '../../../src/design/plan.ts'
 import { hasFault, listNodes, type NodeId } from '../../../src/kit/index.ts'
+import { entryIdAt } from '../database/backups.ts'
 import { PROTOCOLS, type Protocol } from '../database/protocols.ts'
 import { indexOf, versionAt } from '../database/versions.ts'
 import type { Proposal } from '../parts/receipts.ts'
 import { keyField } from '../protocol/components/store.ts'
 import type { DatabaseName, NodeView, WorldView } from '../system.ts'
+import { surveyTables } from './disasters.ts'
 import { type Fact, termField } from './entries.ts'
 
 type Server = NodeView<DatabaseName>
+type Stored = Extract<Fact, { kind: 'stored' }>
 type Log = NonNullable<Protocol['log']>
 
 export interface ShardRecord {
@@ -94,7 +97,7 @@ export function watchShard(
           ? 'applied'
           : 'open'
         : statusInLog(protocol.log, proposal, node, world.nodes[record.leader]!)
-    if (status === 'applied') add(store(record, proposal, world, shard))
+    if (status === 'applied') add(identify(store(record, proposal, world, shard), node, protocol))
     return status === 'open'
   })
 }
@@ -118,12 +121,18 @@ function statusInLog(
   return log.session(memory, session)?.index === index ? 'applied' : 'void'
 }
 
+function identify(fact: Stored, node: Server, { log }: Protocol): Stored {
+  return boxPlan(node).backupStorage
+    ? { writeId: entryIdAt(log!, node.disk, indexOf(fact.version)), ...fact }
+    : fact
+}
+
 function store(
   record: ShardRecord,
   proposal: Proposal,
   world: WorldView,
   { settings, members }: ShardPlan,
-): Fact {
+): Stored {
   const { n, size, from, job, path, epoch, key, version } = proposal
   const { nowUs, farthestUs = 0 } = world
   const field = keyField(key)
@@ -162,6 +171,7 @@ function survey(world: WorldView, shard: ShardPlan, ids: readonly string[], isFa
     versions,
     jobs: 0,
     isFailover,
+    ...(log && surveyTables(world.nodes.filter(({ id }) => ids.includes(id)))),
     explanation: explainLoss(world, shard, isFailover),
   }
 }

@@ -45,7 +45,9 @@ export function checkFreshness(freshness: Freshness, world: WorldView, node: Nod
 }
 
 function afterStore({ written, seen }: Freshness, { id, memory }: NodeView<'store'>, nowUs: number): void {
-  const { writes, written: latest } = memory!
+  const { writes, written: latest, backup } = memory!
+  // A restore reuses version numbers, so they no longer tell when a cached value was replaced.
+  if (backup?.table.markerId) return void delete written[id]
   if (latest === null || writes === seen[id]) return
   seen[id] = writes
   written[id] ??= {}

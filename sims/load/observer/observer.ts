@@ -1,6 +1,7 @@
 // Checks the guarantees after every event. It inspects only the node on which the event happened.
 
 import { boxPlan } from '../../../src/design/plan.ts'
+import { hasDisasterSince } from '../ledger/disasters.ts'
 import { estimateBytes } from '../ledger/entries.ts'
 import { emptyLedger, type Ledger, updateLedger } from '../ledger/ledger.ts'
 import { lengthOf } from '../parts/fifo.ts'
@@ -114,7 +115,9 @@ function afterUsers(truth: Truth, world: WorldView, node: NodeView<'users'>, rep
   if (known !== wanted) report.violate('accounted', node.id, wanted, known)
   truth.recovery[node.id] ??= initialRecovery(world)
   const failure = checkRecovery(truth.recovery[node.id]!, world, node, truth.levels)
-  if (failure !== null) report.violate('comesBack', failure.afterS, failure.inTime, failure.wanted, node.id)
+  // Healing faults does not bring back a table.
+  if (failure !== null && !hasDisasterSince(truth.ledger.disasters, world.disturbedUs))
+    report.violate('comesBack', failure.afterS, failure.inTime, failure.wanted, node.id)
 }
 
 function afterServer(truth: Truth, seen: ObservedServer, node: NodeView<ServerName>, report: Report): void {

@@ -3,6 +3,7 @@
 
 import type { DataOperation } from '../../../src/design/flowPlan.ts'
 import type { LimiterKind } from '../../../src/design/plan.ts'
+import type { BackupMessage } from '../protocol/backup/messages.ts'
 import type { LogMessage } from '../protocol/queue/logMessages.ts'
 import type { QueueMessage } from '../protocol/queue/messages.ts'
 import type { ScalerMessage } from '../protocol/scaler/messages.ts'
@@ -33,6 +34,9 @@ export type FailureReason =
   | 'moved'
   | 'noLeader'
   | 'noQuorum'
+  /** The database's table was dropped, or is offline for a restore. */
+  | 'dropped'
+  | 'restoring'
   /** The database has seen a higher fencing token. */
   | 'fenced'
 
@@ -176,6 +180,7 @@ export type LoadMessage =
   | Role
   | Invalidate
   | Fill
+  | BackupMessage
   | QueueMessage
   | LogMessage
   | ScalerMessage

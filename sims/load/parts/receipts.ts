@@ -54,6 +54,8 @@ export type DataReceipt =
       readonly epoch: number
       readonly key: number
       readonly version: number
+      /** Identifies the log entry, in a replicated database with backups. */
+      readonly writeId?: number
     })
   | (Delivery & { readonly kind: 'deduplicated' })
   | (Delivery & { readonly kind: 'processed' })

@@ -8,7 +8,7 @@ export function isQueue(node: NodeView): node is NodeView<'queue' | 'log'> {
 }
 
 export function isServer<Node extends NodeView>(node: Node): node is Node & NodeView<ServerName> {
-  return node.process !== 'users' && node.process !== 'scaler' && !isQueue(node)
+  return node.process !== 'users' && node.process !== 'scaler' && node.process !== 'backup' && !isQueue(node)
 }
 
 /** True if the node belongs to a replicated database. The database's failover manager also counts. */

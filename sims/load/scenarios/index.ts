@@ -2,6 +2,7 @@
 
 import type { Scenario } from '../system.ts'
 import { architecture } from './architecture/index.ts'
+import { backups } from './backups/lesson.ts'
 import { caches } from './caches/index.ts'
 import { designs } from './designs/index.ts'
 import { jobs } from './jobs/index.ts'
@@ -18,6 +19,7 @@ export const scenarios: readonly Scenario[] = [
   ...caches,
   ...jobs,
   ...architecture,
+  backups,
   own,
   sandbox,
   ...designs,

@@ -11,12 +11,14 @@ import {
   queuePart,
   tablePart,
 } from '../../../src/kit/index.ts'
+import { TABLE_KEY } from '../database/backups.ts'
 import { PROTOCOLS } from '../database/protocols.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { countOf } from '../parts/lru.ts'
 import { committedOffsetOf, partsFor } from '../protocol/components/log.ts'
 import { keyField } from '../protocol/components/store.ts'
 import type { PictureNode, PictureView, ServerName } from '../system.ts'
+import { drawRows, drawStorage, labelMarker } from './backups.ts'
 import { formatVersion, type ShownEntry, versionOn } from './cacheEntries.ts'
 
 type Card = Pick<DrawnNode, 'headline' | 'parts'>
@@ -42,6 +44,8 @@ export function drawCard(
           counterPart('needed', node.memory?.wishes.at(-1)?.servers),
         ],
       }
+    case 'backup':
+      return { parts: drawStorage(node) }
     case 'failoverManager':
       return drawManager(node)
     case 'replica':
@@ -50,7 +54,13 @@ export function drawCard(
     case 'quorumNode':
       return { parts: [...drawVersions(view, (key) => versionOn(node, key)), ...drawWork(node)] }
     case 'store':
-      return { parts: [...drawVersions(view, (key) => node.disk[keyField(key)] ?? 0), ...drawWork(node)] }
+      return {
+        parts: [
+          ...drawVersions(view, (key) => node.disk[keyField(key)] ?? 0),
+          ...drawRows(node),
+          ...drawWork(node),
+        ],
+      }
     case 'cache':
       return { parts: [drawEntries(node, cached), ...drawWork(node)] }
     case 'balancer':
@@ -133,16 +143,16 @@ function drawVersions({ nodes }: Pick<PictureView, 'nodes'>, versionOf: (key: nu
 function drawReplica(node: PictureNode<'replica' | 'raftNode'>): Card {
   const { disk, memory, syncedLengths } = node
   const log = PROTOCOLS[boxPlan(node).shard!.protocol].log!
-  const entries: readonly { readonly key?: string; readonly stampUs?: number }[] = log.entriesOn(disk)
+  const entries = log.entriesOn(disk)
   const applied = memory && log.applied(memory.protocol)
   const isRaft = node.process === 'raftNode'
   const end = logPart('log', { first: 1, last: entries.length }, (index) => {
     const term = log.termAt(disk, index)
-    const { key } = entries[index - 1]!
+    const { key, value } = entries[index - 1]!
     return {
       // All keys other than data keys hold leases or fencing tokens. Their names are too long for a cell, so they are
       // shown as "lease".
-      text: !key ? 'no-op' : /^k\d+$/.test(key) ? key : 'lease',
+      text: !key ? 'no-op' : key === TABLE_KEY ? labelMarker(value) : /^k\d+$/.test(key) ? key : 'lease',
       hue: hueOf(term),
       ...(applied !== null && { state: index <= applied ? 'committed' : 'pending' }),
       isVolatile: index > (syncedLengths.log ?? 0),
@@ -150,7 +160,13 @@ function drawReplica(node: PictureNode<'replica' | 'raftNode'>): Card {
   })
   return {
     headline: isRaft ? counterPart('term', disk.currentTerm) : counterPart('epoch', disk.epoch),
-    parts: [end, counterPart('log end', entries.length), counterPart('applied', applied), ...drawWork(node)],
+    parts: [
+      end,
+      counterPart('log end', entries.length),
+      counterPart('applied', applied),
+      ...drawRows(node),
+      ...drawWork(node),
+    ],
   }
 }
 

@@ -15,7 +15,9 @@ import {
   type ShardStatus,
 } from '../database/status.ts'
 import { auditLedger, findLosses } from '../ledger/partitions.ts'
+import { findOfflineStatus } from '../ledger/restores.ts'
 import type { PictureView } from '../system.ts'
+import { OFFLINE_LABELS } from './backups.ts'
 
 export function describeDatabases(view: PictureView): readonly FlowDatabase[] {
   const all = listShards(view.nodes)
@@ -121,6 +123,8 @@ function findProblem(view: PictureView, shards: readonly ShardStatus[]): string 
       leader?.memory?.term === 0 && plan.manager !== null && !canTalk(view, leader.id, plan.manager),
   )
   if (unleased.length > 0) return `primary has no lease${inShards(unleased.length)}`
+  const offline = findOfflineStatus(view, shards[0]!.box)
+  if (offline !== null) return OFFLINE_LABELS[offline]
   const homes = shards.map(({ members }) => view.nodes.findIndex(({ id }) => id === members[0]!.id))
   const { byNode } = findLosses(auditLedger(view.truth.ledger.entries, view.nodes), view.nodes)
   const lost = homes.reduce((sum, home) => sum + (byNode[home] ?? 0), 0)

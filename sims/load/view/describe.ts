@@ -63,6 +63,29 @@ const own = describeMessages<LoadMessage>(
       arrival: (m, from, to) => `${from} stores key ${m.key} in ${to}`,
     },
 
+    BackupRequest: {
+      mark: 'heartbeat',
+      label: 'backup request',
+      arrival: (m, from, to) =>
+        `${from} asks ${to} for ${m.wantsSnapshot ? 'a snapshot' : 'new log entries'}`,
+    },
+    BackupUpload: {
+      mark: 'reply',
+      label: (m) => (m.isSnapshot ? 'snapshot' : 'log segment'),
+      details: (m) => `position=${m.position}`,
+      arrival: (m, from, to) => `${to} receives a ${m.isSnapshot ? 'snapshot' : 'log segment'} from ${from}`,
+    },
+    RestoreStep: {
+      mark: 'request',
+      label: 'restore',
+      arrival: (_m, from, to) => `${to} receives the next step of a restore from ${from}`,
+    },
+    RestoreStatus: {
+      mark: 'reply',
+      label: 'restore status',
+      arrival: (_m, from, to) => `${from} confirms a step of a restore to ${to}`,
+    },
+
     Take: {
       mark: 'heartbeat',
       label: 'poll',

@@ -15,7 +15,7 @@ export function nodeActions(node: NodeView): readonly NodeAction[] {
   if (node.process === 'users') return usersActions(node.id, usersPlan(node))
   if (node.process === 'queue') return queueActions(node)
   if (node.process === 'scaler') return scalerActions(node)
-  if (node.process === 'failoverManager') return []
+  if (node.process === 'failoverManager' || node.process === 'backup') return []
   const plan = boxPlan(node)
   return [
     ...promotion(node),

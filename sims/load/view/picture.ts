@@ -17,6 +17,7 @@ import { isReplicated } from '../parts/roles.ts'
 import type { Call } from '../protocol/call/callState.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { PictureNode, PictureView } from '../system.ts'
+import { describeStorage, describeTable } from './backups.ts'
 import { describeFloor, isBackedBy, listEntries, listStored, type ShownEntry } from './cacheEntries.ts'
 import { drawCard } from './cards.ts'
 import { describeDatabases } from './databases.ts'
@@ -49,6 +50,7 @@ export const GLYPHS: Readonly<Record<string, readonly [Glyph, string]>> = {
   raftNode: ['provider', 'D'],
   quorumNode: ['provider', 'D'],
   failoverManager: ['coordinator', 'F'],
+  backup: ['provider', 'B'],
   cache: ['provider', 'C'],
   queue: ['coordinator', 'Q'],
   log: ['coordinator', 'Q'],
@@ -56,7 +58,7 @@ export const GLYPHS: Readonly<Record<string, readonly [Glyph, string]>> = {
   scaler: ['coordinator', 'A'],
 }
 
-const SHAPES: Readonly<Record<string, BoxShape>> = { worker: 'service', log: 'queue' }
+const SHAPES: Readonly<Record<string, BoxShape>> = { backup: 'store', worker: 'service', log: 'queue' }
 
 const ROLES: Readonly<Record<string, string>> = {
   balancer: 'load balancer',
@@ -162,6 +164,7 @@ function isInOutage({ truth, nowUs }: PictureView): boolean {
 function listSections(view: PictureView, node: PictureNode): BoxSection[] {
   const { process } = node
   if (process === 'queue' || process === 'log') return ['work']
+  if (process === 'backup') return ['backup']
   if (process === 'users' || process === 'scaler') return []
   const plan = boxPlan(node)
   const index = view.nodes.indexOf(node)
@@ -201,6 +204,7 @@ function boxOf(
     ...(node.process === 'balancer' && { algorithms: nameAlgorithms(plan) }),
     ...(node.process === 'scaler' && { scales: scalerPlan(node).to }),
   }
+  if (node.process === 'backup') return { ...common, ...describeStorage(view, node) }
   if (node.memory === null)
     return { ...common, ...(node.process !== 'users' && crashedServerParts(plan, view)), says: ['crashed'] }
   if (node.process === 'users') return { ...common, ...describeUsers(at, lately), ...countSent(node) }
@@ -232,6 +236,7 @@ function boxOf(
         ? null
         : { count: waiting, of: view.broken.unbounded === true ? null : plan.places, tries: triesOf(memory) },
     bucket: describeLimiter(node, view),
+    ...describeTable(node),
     ...describeOccupancy(node, callers, view.nowUs),
     says,
     load,

@@ -18,7 +18,13 @@ import { whyScaled } from './scalerWhy.ts'
 export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
   const scaled = nodesRunning(view.nodes, 'scaler').filter(({ memory }) => memory !== null)
   const others = view.nodes.flatMap((node) => {
-    if (node.memory === null || node.process === 'users' || node.process === 'scaler') return []
+    if (
+      node.memory === null ||
+      node.process === 'users' ||
+      node.process === 'scaler' ||
+      node.process === 'backup'
+    )
+      return []
     if (node.process === 'queue') return whyQueued(view, node)
     if (node.process === 'log') return whyBehind(node, view.nodes)
     return [

@@ -101,7 +101,7 @@ export const glossary: readonly Topic[] = [
       {
         names: 'data loss',
         says: 'A write that was acknowledged disappears.',
-        also: 'lost write, durability, RPO, acked write lost',
+        also: 'lost write, durability, acked write lost',
         stories:
           'replication: sync-vs-async, acked-and-lost, semi-sync, fallback, clocks, old-primary; quorum: older-wins; hashing: same-host',
       },
@@ -126,7 +126,7 @@ export const glossary: readonly Topic[] = [
       {
         names: 'backup',
         says: 'A point-in-time copy of the data. Unlike a replica, it survives an accidental DELETE.',
-        also: 'restore, snapshot, recovery point, RPO, accidental delete, point-in-time recovery',
+        also: 'restore, snapshot, accidental delete',
         stories: 'replication: mistake',
       },
     ],

@@ -4,6 +4,7 @@
 import { modeOf, PRIMARY_MODES, type ReplicationMode } from '../database.ts'
 import type { Component, Options } from '../design.ts'
 import { isQueueKind, type Kind } from '../kinds.ts'
+import { BACKUP_OPTIONS } from './backups.ts'
 import { CALL_OPTIONS, CONSUMER_OPTIONS, ROUTING_OPTIONS } from './calls.ts'
 import { CACHE_OPTIONS, DATABASE_OPTIONS, ELECTION_OPTIONS, QUEUE_OPTIONS } from './data.ts'
 import { PRODUCT_OPTIONS } from './products.ts'
@@ -26,6 +27,7 @@ export const COMPONENT_GROUPS: readonly OptionGroup[] = [
   { title: 'Load balancing', options: ROUTING_OPTIONS },
   { title: 'Autoscaling', options: SCALING_OPTIONS },
   { title: 'Leader election', options: ELECTION_OPTIONS },
+  { title: 'Backups', options: BACKUP_OPTIONS },
   { title: 'Product behavior', options: PRODUCT_OPTIONS },
 ]
 

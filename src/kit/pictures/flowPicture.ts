@@ -6,7 +6,7 @@ import type { PartValue } from './nodeParts.ts'
 export type BoxShape = 'users' | 'balancer' | 'service' | 'cache' | 'store' | 'queue' | 'scaler'
 
 /** The sections of a server's card. `work` is the queue with its workers. */
-export type BoxSection = 'limiter' | 'work' | 'threads' | 'entries' | 'fetching'
+export type BoxSection = 'limiter' | 'work' | 'threads' | 'entries' | 'fetching' | 'backup'
 
 /** A request is `abandoned` once its caller has stopped waiting for it, usually after a timeout. */
 export type RequestKind = 'request' | 'retry' | 'abandoned'
@@ -105,6 +105,16 @@ export interface ReplicaPicture {
   readonly link?: 'stopped' | 'catch-up'
 }
 
+/** The contents of a database's backup storage. */
+export interface BackupPicture {
+  /** A server of the database. */
+  readonly source: string
+  readonly snapshot: string
+  readonly archive: string
+  /** The restore in progress, or the result of the latest one. `progress` runs from 0 to 1. */
+  readonly restore: { readonly progress: number; readonly lines: readonly string[] } | null
+}
+
 /** One node. Nodes with the same `box` belong to one component and are drawn as a group. */
 export interface BoxPicture {
   readonly node: string
@@ -147,6 +157,14 @@ export interface BoxPicture {
   readonly fetching?: RequestLine
   /** A database's versions of the keys that its caches show. */
   readonly stored?: readonly PartValue[]
+  /** For a database with backups or after a bad delete: its row count, and why its table is unavailable. */
+  readonly table?: {
+    readonly rows: string
+    readonly warning: string | null
+    /** A bad delete that is logged but not yet applied. */
+    readonly statement?: string
+  }
+  readonly backup?: BackupPicture
   /** A rate limiter's tokens, or the count in its window: current level, capacity and labels. */
   readonly bucket: {
     readonly level: number

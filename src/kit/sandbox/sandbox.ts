@@ -123,8 +123,9 @@ export interface Incident {
   readonly title: string
   /** What the incident does or, if it has no faults, why it is unavailable. */
   readonly help: string
-  readonly endTitle: string
-  readonly faults: readonly Degradation[]
+  /** Omitted if the commands are one-time orders, which leave no fault to end. */
+  readonly endTitle?: string
+  readonly faults: readonly Command[]
 }
 
 export interface OutcomeFigure {

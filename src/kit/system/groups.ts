@@ -208,6 +208,8 @@ export interface SimControls<S extends SystemTypes = AnySystem> {
     order: Order,
     topology: readonly ScenarioNode[],
   ) => string | null
+  /** Returns why a valid order cannot be carried out in the current state, or null. It is checked when a user gives one. */
+  orderConflict?(node: NodeOf<S>, order: Order, nodes: readonly NodeOf<S>[]): string | null
   /** The timer that the `align` command fires on several nodes at once, or null if there is none. */
   readonly alignable: {
     readonly timer: TimerName<S>

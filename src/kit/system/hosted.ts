@@ -58,7 +58,13 @@ interface HostedLog<Disk, Memory> {
    * Returns the log entries on a disk. `stampUs` is the time at which the leader accepted an entry, if the protocol
    * records it.
    */
-  entriesOn(disk: Disk): readonly { readonly key: string; readonly value: Json; readonly stampUs?: number }[]
+  entriesOn(disk: Disk): readonly {
+    readonly key: string
+    readonly value: Json
+    readonly clientId: string
+    readonly sequenceNum: number
+    readonly stampUs?: number
+  }[]
   /** Returns the term or epoch of the entry at a 1-based index, or 0 if there is no such entry. */
   termAt(disk: Disk, index: number): number
   /** Returns the number of entries that the server has applied. */

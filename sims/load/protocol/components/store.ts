@@ -10,6 +10,8 @@ import { isMarked, withMark } from '../../parts/marks.ts'
 import { addReceipt, type DataReceipt, noReceipts, pathOf, type Receipts } from '../../parts/receipts.ts'
 import { isWrite } from '../../parts/requestMetadata.ts'
 import type { Process } from '../../system.ts'
+import { type Agent, dropTable, isForAgent, onAgentMessage } from '../backup/agent.ts'
+import { agentOf, appendToLog, applyMarker, bootAgent, storeWriteId } from '../backup/standalone.ts'
 import { advanceJob } from '../call/call.ts'
 import type { LoadCtx, Versions } from '../call/callState.ts'
 import { advanceFeeds, type Capture } from '../changes/feed.ts'
@@ -28,12 +30,13 @@ export interface StoreMemory extends ServiceMemory {
   effectEpoch: number
   receipts: Receipts
   capture: Capture | null
+  backup?: Agent
 }
 
 const base = defineService<StoreMemory>(
   'store',
   { begin: (memory, at, ctx) => advanceJob(memory, at, ctx, readOrWrite), done: readOrWrite },
-  (disk) => ({
+  (disk, ctx) => ({
     versions: { ...disk },
     writes: 0,
     written: null,
@@ -42,6 +45,7 @@ const base = defineService<StoreMemory>(
     effectEpoch: 0,
     receipts: noReceipts(),
     capture: null,
+    ...bootAgent(disk, ctx),
   }),
 )
 
@@ -54,8 +58,15 @@ export const store: Process<Versions, StoreMemory> = {
   },
 
   onMessage(state, from, message, ctx) {
-    base.onMessage(state, from, message, ctx)
-    publishChanges(state.memory, false, ctx)
+    const { memory } = state
+    if (isForAgent(message))
+      onAgentMessage(agentOf(memory), message, (marker) => applyMarker(memory, marker, ctx), ctx)
+    else base.onMessage(state, from, message, ctx)
+    publishChanges(memory, false, ctx)
+  },
+
+  onOrder({ memory }, { name }, ctx) {
+    if (name === 'dropTable') dropTable(agentOf(memory), (marker) => applyMarker(memory, marker, ctx), ctx)
   },
 
   onTimer(state, timer, ctx) {
@@ -90,7 +101,9 @@ export function countRequest({ limits }: ServiceMemory, job: Job, ctx: LoadCtx):
 function readOrWrite(memory: StoreMemory, at: number, ctx: LoadCtx): void {
   const job = memory.jobs.list[at]!
   const { key, writes = false, tags } = job.about ?? {}
-  countRequest(memory, job, ctx)
+  const isCounted = countRequest(memory, job, ctx)
+  const status = memory.backup?.table.marker.status ?? 'online'
+  if (status !== 'online' && !isCounted && tags?.swap === undefined) job.why ||= status
   if (tags !== undefined && job.why === '') applyTags(memory, job, ctx)
   const isKnown = job.why === '' && isWrite(job.about) && isRepeated(memory, job, ctx)
   if (key !== undefined && job.why === '' && tags?.swap === undefined) {
@@ -98,12 +111,21 @@ function readOrWrite(memory: StoreMemory, at: number, ctx: LoadCtx): void {
     job.found = { version, asOfUs: ctx.now() }
   }
   const hasWritten = job.why === '' && isWrite(job.about)
-  if (hasWritten) addReceipt(memory.receipts, receiptFor(job, isKnown), ctx)
-  if (boxPlan(ctx).capturesChanges) {
-    if (hasWritten && !isKnown) appendToOutbox(memory.versions, job, ctx)
-    ctx.sync()
-  }
+  if (hasWritten) recordWrite(memory, receiptFor(job, isKnown), ctx)
+  if (boxPlan(ctx).capturesChanges && hasWritten && !isKnown) appendToOutbox(memory.versions, job, ctx)
+  if (syncsLast(ctx)) ctx.sync()
   finishRequest(memory, at, ctx)
+}
+
+/** With an outbox or a log, the request's one sync comes last, so that a write never survives without its record. */
+function syncsLast(ctx: LoadCtx): boolean {
+  return boxPlan(ctx).capturesChanges === true || boxPlan(ctx).backupStorage !== undefined
+}
+
+function recordWrite(memory: StoreMemory, receipt: DataReceipt, ctx: LoadCtx): void {
+  addReceipt(memory.receipts, receipt, ctx)
+  if (memory.backup === undefined || receipt.kind !== 'stored') return
+  appendToLog(memory, { id: storeWriteId(receipt), rows: { [keyField(receipt.key)]: receipt.version } }, ctx)
 }
 
 function receiptFor({ n, size, from, about, found }: Job, isKnown: boolean): DataReceipt {
@@ -154,8 +176,7 @@ export function passesFence(job: Job, highestToken: number, ctx: LoadCtx): boole
 function save(versions: Record<string, number>, name: string, value: number, ctx: LoadCtx): void {
   versions[name] = value
   ctx.write(name, value)
-  // With an outbox, the request's one sync comes last, so that a write never survives without its record.
-  if (!boxPlan(ctx).capturesChanges) ctx.sync()
+  if (!syncsLast(ctx)) ctx.sync()
 }
 
 function isRepeated(memory: StoreMemory, job: Job, ctx: LoadCtx): boolean {

@@ -77,7 +77,7 @@ export class HarmAudit {
         series.add({ topic: harm.topic, count: undone, undoneRows, undoing, ...this.now(nowUs) })
       }
       if (change + undone > 0) this.report(harm, change + undone, nowUs)
-      if (change < 0 && harm.topic === 'lostWrites') this.reportRecovery(nowUs)
+      if (change < 0 && harm.topic === 'lostWrites') this.reportRecovery(-change, nowUs)
     }
     if (this.isExplained) this.followRequests(nowUs)
     this.harms = byTopic(harms)
@@ -178,8 +178,8 @@ export class HarmAudit {
       .map(([id]) => world.history[Number(id)]!)
   }
 
-  private reportRecovery(nowUs: number): void {
-    const text = 'A write that was missing reappeared'
+  private reportRecovery(writes: number, nowUs: number): void {
+    const text = writes === 1 ? 'A write that was missing reappeared' : 'Writes that were missing reappeared'
     this.log.add({ topic: 'writeRecovered', tone: 'event', text, count: 1, ...this.now(nowUs) })
   }
 

@@ -71,7 +71,24 @@ export function interventionsHere(
     const id = freshId({ ...document, added: [...document.added, ...interventions] }, place.scenario)
     interventions.push({ id, ...moment, do: normalizeCommand(command) })
   }
-  return interventionsProblem(place, interventions, document.added.length) ?? interventions
+  return (
+    interventionsProblem(place, interventions, document.added.length) ??
+    findConflict(place, world, commands) ??
+    interventions
+  )
+}
+
+function findConflict(
+  { sim }: Place,
+  { nodes, indexOf }: World,
+  commands: readonly Command[],
+): string | null {
+  const conflicts = commands.map((command) =>
+    command.kind === 'tell'
+      ? sim.orderConflict?.(nodes[indexOf[command.node]!]!, command.order, nodes)
+      : null,
+  )
+  return conflicts.find(Boolean) ?? null
 }
 
 /**

@@ -20,7 +20,7 @@ export function incidentAction(
   })
   const active = findFaults(lab.getState(), (command) => faults.some((fault) => isSameJson(fault, command)))
   const heals = active.map((fault): Command => ({ kind: 'heal', fault }))
-  if (heals.length > 0) return action({ ...inject(endTitle, heals), group: 'Heal and undo' })
+  if (endTitle && heals.length > 0) return action({ ...inject(endTitle, heals), group: 'Heal and undo' })
   return action({
     ...inject(title, faults),
     group: 'Break',

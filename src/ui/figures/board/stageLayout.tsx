@@ -61,9 +61,10 @@ function layOutIn(
     const [at, body] = [locate(findCard(component.name)!), centre(component.body)]
     return { ...component, x: at.x - body.x, y: at.y - body.y }
   })
-  // An autoscaler has no card, so it goes next to the component that it scales.
+  // An autoscaler or backup storage has no card, so it goes next to the component that it serves.
   for (const extra of sized.filter(({ name }) => !findCard(name))) {
-    const near = findCard(graph.calls.find(({ from }) => from === extra.name)?.to) ?? extra
+    const call = graph.calls.find(({ from, to }) => from === extra.name || to === extra.name)
+    const near = findCard(call?.to) ?? findCard(call?.from) ?? extra
     components.push(findFreeSpot(centerOn(extra, locate(near)), [...components, ...notes], 32))
   }
   const frames = arrangement.frames.map((frame) => growFrame(frame, arrangement.frames, components, scale))
@@ -91,7 +92,8 @@ function sizeComponent(component: FlowComponent, card: Card | undefined, style: 
     ...component,
     title: card?.product && style !== TILES ? `${name} (${card.product})` : name,
   }
-  const { servers: places, ...shape } = style === TILES ? measureTile(titled, card) : measure(titled, style)
+  const isTile = style === TILES && !component.sections.includes('backup')
+  const { servers: places, ...shape } = isTile ? measureTile(titled, card) : measure(titled, style)
   return { ...titled, ...shape, places, x: 0, y: 0, details: card?.details ?? [] }
 }
 

@@ -97,7 +97,9 @@ function Replica({ component, replica, region }: Props & { replica: ReplicaPictu
   const box = servers.get(node)?.box
   const duty = isStale ? 'stale' : role
   const state = box === undefined || box.status === 'up' ? duty : box.status
-  const queue = box !== undefined && hasBacklog(box) ? [`${box.waiting!.count} waiting`] : []
+  const queue = box !== undefined && hasBacklog(box) && `${box.waiting!.count} waiting`
+  // A row count takes the lag's usual place.
+  const note = box?.table?.statement || queue || (box?.table && lag)
   const load =
     typeof box?.load === 'number' && box.status === 'up' ? `${Math.round(box.load * 100)}% busy` : ''
   const hasRegions = components.some((each) => each.servers.some((server) => server.region !== null))
@@ -114,8 +116,14 @@ function Replica({ component, replica, region }: Props & { replica: ReplicaPictu
       <b>{kind === 'manager' ? 'M' : role[0]!.toUpperCase()}</b>
       {component.form === 'ring' && !!box?.queued?.count && <Tray line={box.queued} width={56} height={11} />}
       {component.form === 'ring' && kind !== 'manager' && (
-        <span className="flow-caption" data-stale={isStale}>
-          <Lines lines={[`${node} ${state}`, [spread, lag ?? load].filter(Boolean).join(', '), ...queue]} />
+        <span className="flow-caption" data-stale={isStale} data-offline={box?.table?.warning ?? undefined}>
+          <Lines
+            lines={[
+              `${node} ${state}`,
+              [spread, box?.table?.rows ?? lag ?? load].filter(Boolean).join(', '),
+              ...(note ? [note] : []),
+            ]}
+          />
         </span>
       )}
       {component.form === 'ring' && kind === 'manager' && (

@@ -3,7 +3,7 @@
 import type { BoxPicture, BoxSection } from '../../../kit/pictures/flowPicture.ts'
 import { CacheEntries } from './CacheEntries.tsx'
 import { describeSample } from './labels.ts'
-import { Lines } from './Server.tsx'
+import { Lines, Meter } from './Server.tsx'
 import { useScene } from './scene.ts'
 import { type Detail, SECTION_PX, TRAY_PX } from './shapes.ts'
 import { Tray, Work } from './Work.tsx'
@@ -16,8 +16,22 @@ interface Props {
 
 /** A larger pool or quota is drawn to scale with this many cells. */
 const MAX_CELLS = 40
-const CONTENTS = { limiter: Limiter, work: Serving, threads: Threads, entries: Entries, fetching: Fetching }
-const SUBJECTS = { limiter: 'limiter', work: null, threads: 'workers', entries: 'entries', fetching: 'queue' }
+const CONTENTS = {
+  limiter: Limiter,
+  work: Serving,
+  threads: Threads,
+  entries: Entries,
+  fetching: Fetching,
+  backup: Backup,
+}
+const SUBJECTS = {
+  limiter: 'limiter',
+  work: null,
+  threads: 'workers',
+  entries: 'entries',
+  fetching: 'queue',
+  backup: null,
+}
 
 export function Sections({ sections, ...props }: Props & { readonly sections: readonly BoxSection[] }) {
   const { mark } = useScene()
@@ -109,6 +123,24 @@ function Threads({ box: { threads }, detail }: Props) {
 
 function Entries({ box, detail, width }: Props) {
   return <CacheEntries boxes={[box]} widthPx={width} isLarge={detail !== 'small'} />
+}
+
+function Backup({ box: { node, backup } }: Props) {
+  const { mark } = useScene()
+  if (backup === undefined) return null
+  return (
+    <div className="flow-backup">
+      {(['snapshot', 'archive'] as const).map((part) => (
+        <div key={part} {...mark(`${node}/${part}`)}>
+          <Lines lines={[backup[part]]} />
+        </div>
+      ))}
+      <div {...mark(`${node}/restore`)}>
+        <Meter share={backup.restore?.progress ?? 0} />
+        <Lines lines={backup.restore?.lines ?? ['No restore running']} />
+      </div>
+    </div>
+  )
 }
 
 function Fetching({ box: { fetching }, detail, width }: Props) {

@@ -25,7 +25,7 @@ export interface FlowCall {
   readonly from: string
   readonly to: string
   /** If the role is 'scaling', the caller is an autoscaler that starts and stops the callee's servers. */
-  readonly role: 'call' | 'fallback' | 'scaling'
+  readonly role: 'call' | 'fallback' | 'scaling' | 'backup'
 }
 
 export interface FlowGraph {
@@ -54,6 +54,7 @@ export function buildGraph(
     if (isToShard) sharded.add(owners.get(to))
   }
   for (const { node, scales = [] } of boxes) for (const to of scales) add(node, to, 'scaling')
+  for (const { node, backup } of boxes) if (backup) add(backup.source, node, 'backup')
   const components = [...new Set(owners.values())].map((name): FlowComponent => {
     const own = boxes.filter(({ box }) => box === name)
     const ids = own.map(({ node }) => node)

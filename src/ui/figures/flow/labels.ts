@@ -63,8 +63,9 @@ export function listServerLines({ box, out, breaker }: ServerView): string[] {
   return [
     out,
     breaker,
+    box.table && `${box.table.rows}, ${box.table.warning ?? first}`,
     !box.sections.includes('limiter') && bucket?.says,
-    queued > 0 ? `${first}, ${withCommas(queued)} waiting` : first,
+    queued > 0 ? `${first}, ${withCommas(queued)} waiting` : !box.table && first,
     queued > 0 && queued === waiting?.of && 'queue full',
     !box.threads && others.join(', '),
   ].filter((line): line is string => Boolean(line))
@@ -90,7 +91,9 @@ export function listGroupLines(
   ]
   const states = views.flatMap(({ box, out, breaker }) =>
     box.status === 'up'
-      ? (out?.split(/[,:]/)[0] ?? (box.isStandby ? 'on standby' : breaker === null ? [] : 'behind a breaker'))
+      ? (out?.split(/[,:]/)[0] ??
+        box.table?.warning ??
+        (box.isStandby ? 'on standby' : breaker === null ? [] : 'behind a breaker'))
       : box.status,
   )
   const regions = servers.flatMap(({ region }) => (region === null ? [] : `in ${region}`))
@@ -112,6 +115,7 @@ export function describeComponent(views: readonly ServerView[], database: FlowDa
       ),
     ) ||
     (!database?.isRoutine && database?.warning) ||
+    boxes.find(({ table }) => table?.warning)?.table?.warning ||
     (boxes.some(({ isOverloaded }) => isOverloaded) && `${withCommas(waiting)} waiting`)
   if (alarm) return { text: alarm, isAlarming: true }
   // Jobs that wait out their visibility timeout are a backlog too.
@@ -147,6 +151,11 @@ export function describeServer({ box, badges, out }: ServerView, role?: string):
     status !== 'up' && !says.includes(status) && status,
     ...says,
     box.failing,
+    box.table?.rows,
+    box.table?.warning,
+    box.backup?.snapshot,
+    box.backup?.archive,
+    ...(box.backup?.restore?.lines ?? []),
     workers && `${workers.busy} of ${workers.of} workers busy`,
     waiting && shape !== 'queue' && `${withCommas(waiting.count)} waiting`,
     bucket?.says,
@@ -174,6 +183,7 @@ export function nameEnds({ from, to, senders, receivers }: Route): readonly [str
 /** Describes a route for screen readers, e.g. "users calls db 284 times per second, 141 retries, 280 failures". */
 export function describeRoute(route: Route, { sum, cut, partly, disturbed }: RouteView): string {
   const [from, to] = nameEnds(route)
+  if (route.role === 'backup') return `${from} is backed up to ${to}`
   if (route.role === 'scaling') return `${from} starts and stops ${to}`
   return [
     `${from} calls ${to} ${formatCount(sum.perS)} times per second`,

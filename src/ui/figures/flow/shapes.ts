@@ -33,15 +33,16 @@ export interface Shape {
 export const WIDE_CARD_PX = 340
 export const TRAY_PX = { small: 18, medium: 42, large: 68 }
 export const SECTION_PX: Readonly<Record<Detail, Readonly<Record<BoxSection, number>>>> = {
-  small: { limiter: 27, work: 20, threads: 26, entries: 20, fetching: 16 },
-  medium: { limiter: 60, work: 100, threads: 60, entries: 50, fetching: 62 },
-  large: { limiter: 50, work: 126, threads: 60, entries: 52, fetching: 62 },
+  small: { limiter: 27, work: 20, threads: 26, entries: 20, fetching: 16, backup: 98 },
+  medium: { limiter: 60, work: 100, threads: 60, entries: 50, fetching: 62, backup: 98 },
+  large: { limiter: 50, work: 126, threads: 60, entries: 52, fetching: 62, backup: 98 },
 }
 /** The height of a card without its sections. */
 const HEAD_PX = { medium: 60, large: 50 }
 const PLATE = { w: 156, h: 68, compactH: 48 }
 const STACKED = { w: 144, h: 40, gap: 8 }
 const ROW = { w: 370, h: 30, gap: 4 }
+const BACKUP_PX = 210
 const MAX_ROWS = 12
 /** The extra height of a cache's row of entries. */
 const ENTRIES_PX = 18
@@ -80,6 +81,10 @@ export function measure(component: FlowComponent, { isVertical, isExpanded, card
   if (shape === 'users') return measureGlyph('users', ids[0]!, [48, 42], titlePx, isVertical)
   if (shape === 'balancer' && !sections.includes('limiter'))
     return measureGlyph('bar', ids[0]!, isVertical ? [64, 16] : [16, 64], titlePx, isVertical)
+  if (sections.includes('backup')) {
+    const [w, h] = [Math.max(BACKUP_PX, titlePx), PLATE.compactH + sectionsPx('small')]
+    return frame('plate', w, h, [[ids[0]!, { x: 0, y: 0, w, h }]])
+  }
   const detail =
     cardPx === undefined || sections.length === 0 ? 'small' : cardPx < WIDE_CARD_PX ? 'medium' : 'large'
   const w = Math.max(detail === 'small' ? PLATE.w : cardPx!, titlePx)

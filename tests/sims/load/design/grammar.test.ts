@@ -29,7 +29,9 @@ function withoutAdditions(nodes: readonly ScenarioNode[]) {
 }
 
 test('every stock line and random design means what it meant', () => {
-  const stock = sim.scenarios.map((each) => (each.grammar === 2 ? each.inGrammar1?.line : each.line))
+  const stock = sim.scenarios
+    .filter(({ design }) => !design)
+    .map((each) => (each.grammar === 2 ? each.inGrammar1?.line : each.line))
   // The steps that the released prompts offered. Old links contain them.
   const steps = JSON.parse(readFileSync('tests/sims/testdata/released-design-lines.json', 'utf8'))
   const random = Array.from({ length: tries(300) }, (_, seed) => sim.randomDesigns!.draw(String(seed)))

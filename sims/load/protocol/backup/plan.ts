@@ -1,0 +1,14 @@
+// The configuration of a database's backup storage node.
+
+import type { BACKUP_DEFAULTS } from '../../../../src/design/options/backups.ts'
+import type { NodeId, Plan } from '../../../../src/kit/index.ts'
+
+export interface StoragePlan extends Readonly<typeof BACKUP_DEFAULTS> {
+  readonly database: string
+  /** The servers of each shard. */
+  readonly sources: readonly (readonly NodeId[])[]
+}
+
+export function storagePlan({ plan }: { readonly plan: Plan }): StoragePlan {
+  return plan as unknown as StoragePlan
+}

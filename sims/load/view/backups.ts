@@ -1,0 +1,111 @@
+// Display data for backups: each server's rows, and the storage's snapshot, archive and restore.
+
+import { boxPlan } from '../../../src/design/plan.ts'
+import { counterPart, decodeValue, type Json, type NodePart, pluralize } from '../../../src/kit/index.ts'
+import type { BackupPicture, BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'
+import { S } from '../../../src/kit/util/time.ts'
+import { MARKER_VALUES, TABLE_KEY } from '../database/backups.ts'
+import { PROTOCOLS } from '../database/protocols.ts'
+import { agentOn } from '../ledger/disasters.ts'
+import { countLostWrites, measureRecovery } from '../ledger/restores.ts'
+import { isReplicated } from '../parts/roles.ts'
+import { storagePlan } from '../protocol/backup/plan.ts'
+import { type Backup, isRunning, type Restore } from '../protocol/backup/storage.ts'
+import { positionOf } from '../protocol/backup/table.ts'
+import type { NodeView, PictureNode, PictureView } from '../system.ts'
+
+type Storage = PictureNode<'backup'>
+
+export const OFFLINE_LABELS = { dropped: 'table dropped', restoring: 'offline for a restore' }
+
+/** Rounds to a tenth of a second, but never shows a short window as zero. */
+export function formatSpan(us: number): string {
+  return us > 0 && us < S / 10 ? `${Math.ceil(us / 1000)} ms` : `${Number((us / S).toFixed(1))} s`
+}
+
+export function describeTable(node: NodeView): Pick<BoxPicture, 'table'> {
+  const table = agentOn(node)?.table
+  if (table === undefined) return {}
+  const { status } = table.marker
+  return {
+    table: {
+      rows: pluralize(table.rowCount, 'row'),
+      warning: status === 'online' ? null : OFFLINE_LABELS[status],
+      ...(status === 'online' && hasLoggedDrop(node) && { statement: 'DROP TABLE' }),
+    },
+  }
+}
+
+function hasLoggedDrop(node: NodeView): boolean {
+  if (!isReplicated(node)) return false
+  const state = { disk: node.disk, memory: node.memory!.protocol }
+  return PROTOCOLS[boxPlan(node).shard!.protocol].latest(state, TABLE_KEY) === MARKER_VALUES.dropped
+}
+
+export function drawRows(node: NodeView): NodePart[] {
+  const table = agentOn(node)?.table
+  return table || boxPlan(node).backupStorage ? [counterPart('rows', table?.rowCount)] : []
+}
+
+export function labelMarker(value: Json): string {
+  return decodeValue(value) === MARKER_VALUES.dropped ? 'drop' : 'load'
+}
+
+function summarize({ disk }: Storage) {
+  const backups = Object.values(disk.backups)
+  if (backups.length === 0) return null
+  const sum = (count: (backup: Backup) => number) => backups.reduce((total, each) => total + count(each), 0)
+  return {
+    rows: sum(({ rowCount }) => rowCount),
+    archived: sum(({ writes }) => writes.length),
+    position: sum(positionOf),
+    snapshotUs: Math.min(...backups.map(({ snapshotUs }) => snapshotUs)),
+    asOfUs: Math.min(...backups.map(({ asOfUs }) => asOfUs)),
+  }
+}
+
+export function drawStorage(node: Storage): NodePart[] {
+  const stored = summarize(node)
+  return [
+    counterPart('snapshot at', stored && formatSpan(stored.snapshotUs)),
+    counterPart('snapshot rows', stored?.rows),
+    counterPart('archived writes', stored?.archived),
+    counterPart('log position', stored?.position),
+  ]
+}
+
+export function describeStorage(view: PictureView, node: Storage): Pick<BoxPicture, 'backup' | 'says'> {
+  const { sources, archiveIntervalUs, snapshotIntervalUs } = storagePlan(node)
+  const stored = summarize(node)
+  const log = stored ? `${pluralize(stored.archived, 'write')}, to ${formatSpan(stored.asOfUs)}` : 'none yet'
+  const backup = {
+    source: sources[0]![0]!,
+    snapshot: `Snapshot: ${stored ? `${pluralize(stored.rows, 'row')} at ${formatSpan(stored.snapshotUs)}` : 'none yet'}`,
+    archive: `Log: ${archiveIntervalUs > 0 ? log : 'not archived'}`,
+    restore: describeRestore(view, node),
+  }
+  const isProtected = Object.values(node.disk.backups).some((each) => each.isProtected)
+  const status = isProtected ? 'paused until a restore' : `snapshot every ${formatSpan(snapshotIntervalUs)}`
+  return { backup, says: [node.up ? status : 'crashed'] }
+}
+
+function describeRestore(view: PictureView, node: Storage): BackupPicture['restore'] {
+  const { database } = storagePlan(node)
+  const [slowest] = Object.values(node.disk.restores)
+    .filter(isRunning)
+    .map((restore) => describeProgress(restore, node))
+    .sort((a, b) => a.progress - b.progress)
+  if (slowest !== undefined) return slowest
+  const recovery = measureRecovery(view, database)
+  if (recovery === null) return null
+  const cost = `RPO ${formatSpan(recovery.rpoUs)}, RTO ${formatSpan(recovery.rtoUs)}`
+  return { progress: 1, lines: [cost, `${pluralize(countLostWrites(view, database), 'write')} lost`] }
+}
+
+function describeProgress({ phase, loadingSinceUs, loadUs, replayUs }: Restore, node: Storage) {
+  const elapsedUs = phase === 'starting' ? 0 : node.clock.monotonicUs - loadingSinceUs
+  const progress = Math.min(0.99, elapsedUs / Math.max(1, loadUs + replayUs))
+  const work = elapsedUs < loadUs ? 'loading the snapshot' : 'replaying the log'
+  const activity = phase === 'loading' ? work : `waiting for ${storagePlan(node).database}`
+  return { progress, lines: [`Restoring: ${Math.floor(100 * progress)}%`, activity] }
+}
