@@ -86,7 +86,7 @@ export const backups: Scenario = {
     {
       at: deletion,
       say: 'At 7.8 s, an engineer mistakes production for a test database and sends DROP TABLE to the primary.',
-      about: 'db-1: DROP TABLE',
+      about: ['db-1', 'db: DROP TABLE'],
       why: 'DROP TABLE deletes a table with all its rows. The statement is valid and authorized, so the primary accepts it.',
     },
     {

@@ -33,9 +33,10 @@ export function Replicas({ component, children }: Props & { readonly children: R
   const regions = listRegions(component)
   const lag = replicas.find((replica) => replica.lag !== null)?.lag
   const [load] = listGroupLines(component, views)
+  const statement = views.map(({ box }) => box.table?.statement).find(Boolean)
   const lines =
     form === 'shards'
-      ? [[mode, regions.length > 1 && regions.join(' + '), lag], [load]]
+      ? [[mode, regions.length > 1 && regions.join(' + '), lag], [statement ?? load]]
       : warning === null
         ? [isModeOnLinks ? [] : [mode, load]]
         : []
