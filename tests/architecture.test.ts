@@ -91,6 +91,7 @@ const SUBLAYERS = {
 /** The only files through which a system may import another system. */
 const STANDS_ON: Readonly<Record<string, RegExp>> = {
   'sims/transactions/raft.ts': /^sims\/raft\//,
+  'sims/load/stream/kafka.ts': /^sims\/kafka\/hosted\.ts$/,
   'sims/load/database/protocols.ts': /^sims\/\w+\/hosted\.ts$/,
 }
 

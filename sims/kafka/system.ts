@@ -8,6 +8,8 @@ import type { notes } from './view/words.ts'
 
 export const PARTITIONS = ['P0', 'P1', 'P2'] as const
 export type Partition = (typeof PARTITIONS)[number]
+/** A host may have more partitions than the type lists. It creates their logs on each broker's disk. */
+export const partitionAt = (index: number) => `P${index}` as Partition
 export type ByPartition<T> = Partial<Record<Partition, T>>
 
 /** The controller's record of a partition. `version` rises with every change, and `epoch` with every election. */
@@ -44,7 +46,8 @@ export type ProduceError =
   | 'OUT_OF_ORDER_SEQUENCE_NUMBER'
 
 type About = { partition: Partition; epoch: number }
-export type Produce = { type: 'Produce'; partition: Partition } & Batch
+/** With `firstOpen`, the producer has no limit on requests in flight, and has finished with all earlier sequences. */
+export type Produce = { type: 'Produce'; partition: Partition; firstOpen?: number } & Batch
 type Produced = { type: 'Produced'; id: number; key: string; value: number; offset: number } & About
 export type Refused = {
   type: 'Refused'
@@ -120,6 +123,8 @@ export interface BrokerMemory {
   replicas: ByPartition<Replica>
   /** The leaders of all partitions, which clients ask for. */
   states: ByPartition<PartitionState>
+  /** Set by a host that calls `answerFetches` itself, to send several partitions in one reply. */
+  defersFetches?: true
 }
 
 export type ControllerDisk = {

@@ -28,7 +28,8 @@ import { rules } from './guarantees.ts'
 import { describeIncident } from './incidents.ts'
 import { lengthOf } from './parts/fifo.ts'
 import { nameOrigin } from './parts/origin.ts'
-import { isQueue, isServer } from './parts/roles.ts'
+import { isKafka, isQueue, isServer } from './parts/roles.ts'
+import { describeKafkaRole, describeStreams, kafkaEvents } from './stream/account.ts'
 import type { LoadSystem, NodeView } from './system.ts'
 
 /** A restart is reported by the first check of the conditions that follows it. */
@@ -45,6 +46,7 @@ const REJECTIONS: Readonly<Record<string, string>> = {
 export const account: AccountWords<LoadSystem> = {
   events: {
     ...backupEvents,
+    ...kafkaEvents,
     gaveUp: (failure, node, view) => ({
       ...failedRequest(
         `Requests ${failure.why === 'timeout' ? 'timed out' : 'failed'}: ${explainFailure(view, node, failure)}.`,
@@ -165,6 +167,7 @@ export const account: AccountWords<LoadSystem> = {
     ...view.nodes.flatMap(findProviderOutage),
     ...findOutages(view),
     ...describeShards(view),
+    ...describeStreams(view),
     ...view.nodes.flatMap(findQueue),
     ...findColdCaches(view),
     ...view.nodes.flatMap(findPanic),
@@ -179,7 +182,7 @@ export const account: AccountWords<LoadSystem> = {
     slow: ledger.tally.slow,
     deadLetters: ledger.deadLetters,
   }),
-  role: describeRole,
+  role: (id, view) => describeRole(id, view) ?? describeKafkaRole(id, view),
   order: ({ name, isBroken }, node) =>
     name === 'promote'
       ? `asked to promote ${node}`
@@ -258,7 +261,9 @@ function findOutages(view: View): readonly Condition[] {
   )
   const found = new Map<string, Condition>()
   for (const caller of callers)
-    for (const [box, { to, cache, groups, asyncMode, lease }] of Object.entries(boxPlan(caller).calls)) {
+    for (const [box, { to, cache, groups, streams, asyncMode, lease }] of Object.entries(
+      boxPlan(caller).calls,
+    )) {
       const reached = to.filter((id) => canTalk(view, caller.id, id)).length
       if (reached === to.length || found.get(box)?.tone === 'stuck') continue
       if (
@@ -276,11 +281,14 @@ function findOutages(view: View): readonly Condition[] {
       if (reached === 0 && cache !== undefined) continue
       // In a replicated group, availability depends on which servers are reachable rather than how many, so do not
       // report that only some are reachable.
-      if (reached > 0 && groups !== undefined) continue
+      if (reached > 0 && (groups ?? streams) !== undefined) continue
+      // A single Kafka node that is cut off does not stop the consumers.
+      if (isKafka(caller) && to.some((id) => !haltedStatusOf(view, id) && !canTalk(view, caller.id, id)))
+        continue
       // A server that has left the rotation no longer holds up any request.
       if (caller.process === 'service' && !isRoutedTo(view, caller)) continue
       const outage = isQueue(caller)
-        ? `No ${box} server [can|could] consume from ${caller.id}`
+        ? `No ${box} server [can|could] consume from ${isKafka(caller) ? boxPlan(caller).box : caller.id}`
         : `${to.every((id) => haltedStatusOf(view, id) !== null) ? boxPlan(caller).box : caller.id} [cannot|could not] reach ${to.length === 1 ? to[0] : `any ${box} server`}`
       found.set(
         box,

@@ -10,6 +10,11 @@ export function faultProblem(
 ): string | null {
   if (command.kind === 'crash' && command.loseDisk && plan.managed)
     return `${label} is a managed service, so it cannot lose its disk; crash it for a provider outage`
+  if (
+    process === 'controller' &&
+    (command.kind === 'lyingDisk' || (command.kind === 'crash' && command.loseDisk))
+  )
+    return `${label} stands for a replicated quorum, so it cannot lose data; crash it instead`
   if (command.kind !== 'degrade') return null
   const { hotShare, flows, isBadVersion, errors } = command.plan
   if (isBadVersion !== undefined && process !== 'service' && process !== 'worker')

@@ -37,6 +37,8 @@ import { worker } from './protocol/components/worker.ts'
 import { randomDesigns } from './randomDesigns.ts'
 import { scenarios } from './scenarios/index.ts'
 import { settings } from './settings.ts'
+import { broker } from './stream/broker.ts'
+import { controller } from './stream/controller.ts'
 import type { LoadSystem } from './system.ts'
 import { comeback, timeCharts } from './view/charts.ts'
 import { arrival, describe, look } from './view/describe.ts'
@@ -61,6 +63,7 @@ export const sim = defineSim<LoadSystem>({
       'Bounded queues, workers, timeouts, retries with backoff and budgets, circuit breakers and connection pools',
       'Job queues modeled on SQS: durable jobs, visibility timeouts and dead-letter queues',
       'Partitioned logs modeled on Kafka: consumer groups, offsets, session timeouts, eager and cooperative rebalancing',
+      'Kafka brokers that run the real replication protocol: in-sync replicas, acks, elections and idempotent producers',
       'Versioned caches: TTL, LRU eviction, cache-aside, write-through, write-back and early refresh',
       'Databases that run the real primary-replica, Raft or quorum protocol, with shards, regions and replica reads',
       'Snapshots, log archiving and point-in-time recovery',
@@ -75,6 +78,7 @@ export const sim = defineSim<LoadSystem>({
       'Applying a replicated write takes disk and network time, but no worker',
       'A failover takes about half a second, far less than in most production databases',
       'A primary needs a lease from its one failover manager, so it stops serving while the manager is down',
+      'Kafka brokers have no throughput limit, and their one controller also coordinates the consumer groups',
       'Idempotency keys never expire',
     ],
     absent: [
@@ -93,6 +97,8 @@ export const sim = defineSim<LoadSystem>({
       backup: backupStorage,
       queue,
       log,
+      broker,
+      controller,
       worker: withAutoscaling(withLeaderElection(worker)),
       scaler,
       ...databaseProcesses,
@@ -108,6 +114,8 @@ export const sim = defineSim<LoadSystem>({
       'worker',
       'scaler',
       ...DATABASE_PROCESSES,
+      'broker',
+      'controller',
     ],
     settings,
     rules,

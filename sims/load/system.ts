@@ -20,6 +20,8 @@ import type { UsersMemory } from './protocol/components/users.ts'
 import type { WorkerMemory } from './protocol/components/worker.ts'
 import type { QueueDisk } from './protocol/queue/disk.ts'
 import type { LoadSettings } from './settings.ts'
+import type { ControllerDisk, ControllerMemory } from './stream/controller.ts'
+import type { BrokerDisk, BrokerMemory } from './stream/state.ts'
 import type { notes } from './view/words.ts'
 
 /**
@@ -32,6 +34,10 @@ export interface Fields
     kit.NodeId
   > {
   box: string
+  broker: string
+  brokers: string
+  partition: string
+  record: string
   members: string
   whose: string
   why: FailureReason
@@ -50,7 +56,7 @@ type ProtocolNotes = Record<
 
 /** One timer for each component that a node calls or consumes from. */
 type ComponentTimer =
-  `${'timeout' | 'probe' | 'check' | 'sweep' | 'extend' | 'commit' | 'heartbeat'} ${string}`
+  `${'timeout' | 'probe' | 'metadata' | 'check' | 'sweep' | 'extend' | 'commit' | 'heartbeat'} ${string}`
 
 /** The contents of a database node's disk are defined by the replication protocol that the node hosts. */
 type DatabaseNode = { disk: Versions; memory: DatabaseMemory }
@@ -77,6 +83,8 @@ export interface LoadSystem {
     | 'poll'
     | 'again'
     | 'changes'
+    | 'replicate'
+    | `kafka ${'heartbeat' | 'sessions'}`
     | `work ${number}`
     | ComponentTimer
   settings: LoadSettings
@@ -92,6 +100,8 @@ export interface LoadSystem {
     raftNode: DatabaseNode
     quorumNode: DatabaseNode
     log: { disk: LogDisk; memory: LogMemory }
+    broker: { disk: BrokerDisk; memory: BrokerMemory }
+    controller: { disk: ControllerDisk; memory: ControllerMemory }
     queue: { disk: QueueDisk; memory: QueueMemory }
     scaler: { disk: ScalerDisk; memory: ScalerMemory }
     users: { disk: Versions; memory: UsersMemory }

@@ -136,7 +136,7 @@ export function normalize(design: Design): Design {
 }
 
 export function serverCountOf({ kind, count, options }: Omit<Component, 'name' | 'placement'>): number {
-  const servers = options.managed ? 1 : count
+  const servers = Number(options.brokers) || (options.managed ? 1 : count)
   return kind === 'store' ? (groupSizeOf(options) ?? Number(options.shards ?? servers)) : servers
 }
 

@@ -28,6 +28,7 @@ import { checkLabel, checkName, hasLabel, labelIn, toNames } from './naming.ts'
 import { componentOptions, connectionOptions, keepOptions } from './options/catalog.ts'
 import { formatValue } from './options/match.ts'
 import { checkValue, type OptionSpec } from './options/spec.ts'
+import { hasBrokers } from './stream.ts'
 import { endOf, fromStops, startOf, toStops } from './visits.ts'
 import { withZoneDistances } from './zones.ts'
 
@@ -156,7 +157,7 @@ export function setKind(design: Design, name: string, kind: Kind): DesignEditRes
     ...component,
     ...(product !== undefined && kind === component.kind && { product }),
     kind,
-    count: kind === 'users' ? 1 : component.count,
+    count: kind === 'users' || hasBrokers(component) ? 1 : component.count,
     options: keepOptions(component.options, componentOptions({ kind, options: component.options })),
   }))
   return edited.ok ? accept(repairFlows(edited.value)) : edited
@@ -168,6 +169,7 @@ export function setCount(design: Design, name: string, count: number): DesignEdi
   const max = kind === 'users' ? MAX_NODES - 1 : MAX_SERVERS
   if (!Number.isInteger(count) || count < 1 || count > max)
     return refuse(`The server count must be a whole number from 1 to ${formatThousands(max)}`)
+  if (hasBrokers({ options })) return setOption(design, name, 'brokers', count)
   if (kind !== 'store' && options.managed && count > 1)
     return refuse(`${name} is a managed service: one node stands for all of its servers`)
   if (kind !== 'store') return update(design, name, (component) => ({ ...component, count }))
@@ -215,7 +217,12 @@ export function setSlice(design: Design, slice: number): DesignEditResult {
 }
 
 /** Mutually exclusive options: setting one clears the other. */
-const EXCLUSIVE_OPTIONS: Readonly<Record<string, string>> = { capacity: 'serviceUs', serviceUs: 'capacity' }
+const EXCLUSIVE_OPTIONS: Readonly<Record<string, string>> = {
+  capacity: 'serviceUs',
+  serviceUs: 'capacity',
+  brokers: 'managed',
+  managed: 'brokers',
+}
 
 /** A null value restores the option's default. */
 export function setOption(
@@ -230,7 +237,7 @@ export function setOption(
   if (problem !== null) return refuse(problem)
   const changed = withValue(
     withValue(component.options, key, value),
-    value === null ? '' : (EXCLUSIVE_OPTIONS[key] ?? ''),
+    value ? (EXCLUSIVE_OPTIONS[key] ?? '') : '',
     null,
   )
   // Without replication, the server count is the number of shards. Move that count to the `shards` option when
@@ -242,7 +249,7 @@ export function setOption(
   if (group.protocol === 'quorum' && (group.n > group.nodes || Math.max(group.r, group.w) > group.n))
     return refuse('R and W can be at most N, and N at most the number of nodes')
   const count =
-    key === 'shards' || key === 'replication'
+    key === 'shards' || key === 'replication' || hasBrokers(component)
       ? serverCountOf({ ...component, options, count: 1 })
       : component.count
   if (count > MAX_SERVERS) return refuse(`A component can have ${formatThousands(MAX_SERVERS)} servers`)

@@ -3,6 +3,7 @@
 
 import type { NodeId, Plan, Settings } from '../kit/index.ts'
 import type { FlowHopPlan, FlowPlan, Keyspace } from './flowPlan.ts'
+import type { ProducerPlan, StreamPlan } from './stream.ts'
 
 export type Choice = 'turns' | 'random' | 'two' | 'least' | 'key'
 export type LimiterKind = 'bucket' | 'gcra' | 'leaky' | 'fixed' | 'sliding' | 'log'
@@ -51,6 +52,8 @@ export interface CallPlan {
   /** Each server's fraction of the traffic, if a balancer has weighted targets. */
   readonly weights?: readonly number[]
   readonly groups?: readonly GroupPlan[]
+  /** The Kafka clusters whose brokers are in `to`. */
+  readonly streams?: readonly ProducerPlan[]
   /**
    * Set if the callee stores the caller's leader lease. `also` means that the callee stores data too, and `only` means
    * that it stores just the lease.
@@ -235,6 +238,8 @@ export interface TakePlan {
   readonly commitUs?: number
   /** The log's session timeout, if it is not the default. */
   readonly logSessionUs?: number
+  /** Set if the log has brokers. `from` is then its controller, which coordinates the group. */
+  readonly stream?: StreamPlan
 }
 
 export interface WorkerPlan extends BoxPlan {

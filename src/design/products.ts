@@ -97,8 +97,8 @@ export const PRODUCTS: readonly Product[] = [
     title: 'Kafka',
     aliases: ['msk'],
     kind: 'log',
-    options: { managed: true },
-    note: 'One node stands for the whole cluster. Broker failures are simulated only in the Kafka sandbox.',
+    options: { brokers: 3 },
+    note: 'Broker failures are simulated only if it has brokers. Here they fail over in about 0.5 s (Kafka: 9 s) and have no throughput limit.',
   },
   {
     id: 'sqs',
@@ -203,7 +203,9 @@ export function guessProduct(label: string, kind?: Kind): Product | undefined {
 /** The product's options, overridden by `own`. Product options that `own` makes inapplicable are dropped. */
 export function productOptions({ kind, options }: Product, own: Options = {}): Options {
   const specs = componentOptions({ kind, options: { ...options, ...own } })
-  const applicable = specs.filter(({ key }) => key !== 'serviceUs' || !('capacity' in own))
+  const applicable = specs.filter(
+    ({ key }) => (key !== 'serviceUs' || !('capacity' in own)) && (key !== 'brokers' || !own.managed),
+  )
   return { ...keepOptions(options, applicable), ...own }
 }
 
@@ -231,6 +233,8 @@ function withoutProduct({ product, ...component }: Component): Component {
 function withProduct(component: Component, { id, options }: Product): Component {
   const all = { ...component.options, ...options }
   if (options.managed) for (const key of ['replication', 'shards']) delete all[key]
+  if (options.brokers) delete all.managed
+  if (options.brokers && component.options.brokers) all.brokers = component.options.brokers
   if ('serviceUs' in options) delete all.capacity
   if ('replicas' in component.options) all.replicas = component.options.replicas!
   return withOptions({ ...component, product: id }, all)
@@ -239,7 +243,8 @@ function withProduct(component: Component, { id, options }: Product): Component 
 function withOptions(component: Component, all: Options): Component {
   const options = keepOptions(all, componentOptions({ kind: component.kind, options: all }))
   // The nodes of a replication group must not turn into shards.
-  const count = modeOf(options) === modeOf(component.options) ? component.count : 1
+  const count =
+    modeOf(options) === modeOf(component.options) && !component.options.brokers ? component.count : 1
   return { ...component, options, count }
 }
 

@@ -2,13 +2,18 @@
 
 import assert from 'node:assert/strict'
 import { describe, expect, test } from 'vitest'
-import { designNodes } from '../../sims/load/design/compile.ts'
+import { designNodes, nodesOfDesign } from '../../sims/load/design/compile.ts'
+import { importDesign } from '../../sims/load/design/import/importDesign.ts'
+import { isKafka } from '../../sims/load/parts/roles.ts'
 import { sim } from '../../sims/load/sim.ts'
+import { logOf } from '../../sims/load/stream/state.ts'
 import type { PictureNode, PictureView, ServerName } from '../../sims/load/system.ts'
 import { describeGuarantee } from '../../sims/load/view/guarantee.ts'
 import { boxPlan, cachePlan, queuePlan, usersPlan, workerPlan } from '../../src/design/plan.ts'
 import type { NodeView } from '../../src/kit/engineTypes.ts'
+import { nodesRunning } from '../../src/kit/index.ts'
 import type { Frame } from '../../src/lab/run/frame.ts'
+import { need } from '../design/designs.ts'
 import { tries } from '../effort.ts'
 import { openDesign } from '../ui/flow/systems.ts'
 import { sampleMoments, testCards } from './checkCards.ts'
@@ -25,6 +30,7 @@ const DESIGNS = {
   'write-back': 'users(60/s, 5 keys, 30% writes) -> cache(write-back) -> db',
   queue: 'users(40/s) -> api -> queue -> worker(1 worker, 60ms, autoscale 1-3)',
   log: 'users(40/s, 5 keys) -> api -> kafka(4 partitions) -> worker*2',
+  brokers: 'users(40/s, 5 keys) -> api -> kafka(4 partitions) -> worker',
 }
 
 const versionText = (version: number) =>
@@ -99,7 +105,12 @@ function expectService(node: PictureNode<'service' | 'worker'>): Parts {
   if (node.process === 'worker' && workerPlan(node).takes.kafka) {
     const lanes = node.memory?.consumers[0]?.lanes ?? []
     parts['next offset'] = {
-      rows: Object.fromEntries(lanes.map(({ part, next }) => [`kafka p${part}`, next])),
+      rows: Object.fromEntries(
+        lanes.map(({ part, next }) => [
+          `kafka ${workerPlan(node).takes.kafka!.stream ? 'P' : 'p'}${part}`,
+          next,
+        ]),
+      ),
     }
   }
   return parts
@@ -111,6 +122,27 @@ function expectLog(node: PictureNode<'log'>): Parts {
     `${node.disk.groups.worker?.next[part] ?? 0} / ${node.memory?.parts[part]?.length ?? '–'}`,
   ])
   return { records: node.disk.jobs.length, 'committed / end offset': { rows: Object.fromEntries(rows) } }
+}
+
+function expectKafka(node: PictureNode<'broker' | 'controller'>, { nodes }: PictureView): Parts {
+  const states =
+    node.process === 'controller'
+      ? Object.values(node.disk.states)
+      : Object.values(node.memory?.protocol.replicas ?? {}).map(({ state }) => state)
+  const rows = states.map(({ partition, leader, isr }) => [
+    partition,
+    `${leader ? `leader ${leader}` : 'offline'}, ISR ${isr.join(' ')}`.replaceAll('kafka-', ''),
+  ])
+  const partitions = { rows: Object.fromEntries(rows) }
+  if (node.process === 'broker')
+    return { partitions, leads: node.memory && states.filter(({ leader }) => leader === node.id).length }
+  const lanes = nodesRunning(nodes, 'worker')[0]!.memory?.consumers[0]?.lanes
+  const lags = states.map(({ leader, isr }, part) => {
+    const { disk } = nodesRunning(nodes, 'broker').find(({ id }) => id === (leader ?? isr[0]))!
+    const next = lanes?.find((lane) => lane.part === part)?.next ?? node.disk.groups.worker?.next[part] ?? 0
+    return Math.max(0, logOf(disk, part).length - next)
+  })
+  return { partitions, 'consumer lag': { rows: { worker: lags.reduce((a, b) => a + b, 0) } } }
 }
 
 function expectCard(node: PictureNode, view: PictureView): Parts {
@@ -133,6 +165,9 @@ function expectCard(node: PictureNode, view: PictureView): Parts {
       }
     case 'log':
       return expectLog(node)
+    case 'broker':
+    case 'controller':
+      return expectKafka(node, view)
     case 'scaler':
       return { servers: node.memory?.servers ?? null, needed: node.memory?.wishes.at(-1)?.servers ?? null }
     case 'backup':
@@ -161,6 +196,7 @@ function checkFigure({ flow }: Frame, view: PictureView): void {
     if (
       node.process === 'queue' ||
       node.process === 'log' ||
+      isKafka(node) ||
       node.process === 'users' ||
       node.process === 'backup' ||
       node.process === 'scaler'
@@ -185,7 +221,8 @@ const scenarios = Object.entries(DESIGNS).map(([name, line]) => ({
   ...sandbox,
   id: `load/${name}`,
   line,
-  topology: designNodes(line),
+  topology:
+    name === 'brokers' ? need(nodesOfDesign(need(importDesign(line)).board.design)) : designNodes(line),
 }))
 
 testCards(

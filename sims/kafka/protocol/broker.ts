@@ -14,7 +14,6 @@ import type {
 } from '../system.ts'
 import { onFetchReply, resendFetch, startFollowing } from './follower.ts'
 import { advance, checkFollowers, type Local, onFetch, refuseWaiting } from './leader.ts'
-import { listPartitions } from './log.ts'
 import { mergeStates } from './metadata.ts'
 import { onProduce, refuse } from './produce.ts'
 
@@ -50,7 +49,7 @@ export const broker: Process<BrokerDisk, BrokerMemory> = {
   },
   onTimer(state, _timer, ctx) {
     sendHeartbeat(state, ctx)
-    for (const partition of listPartitions(state.memory.replicas)) {
+    for (const partition of Object.keys(state.memory.replicas) as Partition[]) {
       const local = findLocal(state, partition, ctx)!
       const {
         state: { leader },
@@ -65,7 +64,7 @@ export const broker: Process<BrokerDisk, BrokerMemory> = {
   },
 }
 
-function findLocal({ disk, memory }: State, partition: Partition, ctx: BrokerCtx): Local | undefined {
+export function findLocal({ disk, memory }: State, partition: Partition, ctx: BrokerCtx): Local | undefined {
   const replica = memory.replicas[partition]
   return replica && { partition, replica, disk, memory, ctx }
 }

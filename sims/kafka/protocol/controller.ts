@@ -7,9 +7,9 @@ import {
   type ControllerMemory,
   type Ctx,
   type Heartbeat,
-  PARTITIONS,
   type PartitionState,
   type Process,
+  partitionAt,
 } from '../system.ts'
 import { checkGroup, onCommit, onGroupHeartbeat, onJoin } from './coordinator.ts'
 
@@ -54,7 +54,7 @@ function createPartitions(node: State, ctx: ControllerCtx): void {
     publish(
       node,
       {
-        partition: PARTITIONS[i]!,
+        partition: partitionAt(i),
         replicas,
         isr: replicas,
         leader: replicas[0]!,

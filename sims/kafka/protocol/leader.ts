@@ -120,7 +120,7 @@ export function advance(local: Local): void {
   for (const { client, offset } of replica.waiting)
     if (offset < replica.highWatermark) acknowledge(local, client, offset)
   replica.waiting = replica.waiting.filter(({ offset }) => offset >= replica.highWatermark)
-  answerFetches(local, false)
+  if (!local.memory.defersFetches) answerFetches(local, false)
 }
 
 export function acknowledge({ partition, replica, disk, ctx }: Local, client: NodeId, offset: number): void {
@@ -143,7 +143,7 @@ export function refuseWaiting({ partition, replica, disk, ctx }: Local, error: P
   }
 }
 
-function answerFetches(
+export function answerFetches(
   { partition, replica: { parked, highWatermark }, disk, ctx }: Local,
   isDue: boolean,
 ): void {

@@ -17,9 +17,14 @@ export function findEpochEnd(log: readonly Entry[], epoch: number): number {
 }
 
 /** The offsets of a producer's latest sequenced batches, newest first. They come from the log, so they survive a failover. */
-export function findRecentBatches(log: readonly Entry[], producerId: string, start: number): number[] {
+export function findRecentBatches(
+  log: readonly Entry[],
+  producerId: string,
+  start: number,
+  count: number,
+): number[] {
   const offsets: number[] = []
-  for (let offset = log.length - 1; offset >= start && offsets.length < MAX_IN_FLIGHT; offset--)
+  for (let offset = log.length - 1; offset >= start && offsets.length < count; offset--)
     if (log[offset]!.producerId === producerId && log[offset]!.sequence !== null) offsets.push(offset)
   return offsets
 }

@@ -3,9 +3,15 @@
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { BrokerDisk, Ctx, Produce, ProduceError, Refused } from '../system.ts'
 import { acknowledge, advance, isUnderMinIsr, type Local } from './leader.ts'
-import { findRecentBatches, formatRecord } from './log.ts'
+import { findRecentBatches, formatRecord, MAX_IN_FLIGHT } from './log.ts'
 
-export function onProduce(local: Local, client: NodeId, request: Produce): void {
+/** `createPayload` supplies a host's own fields for the entry. It is called only if the batch is appended. */
+export function onProduce(
+  local: Local,
+  client: NodeId,
+  request: Produce,
+  createPayload?: () => object,
+): void {
   const { partition, replica, ctx } = local
   if (request.acks === 'all' && isUnderMinIsr(local))
     return refuse(client, request, 'NOT_ENOUGH_REPLICAS', ctx)
@@ -16,7 +22,7 @@ export function onProduce(local: Local, client: NodeId, request: Produce): void 
       epoch: replica.state.epoch,
       nextSequence,
     })
-  const offset = duplicate ?? append(local, request)
+  const offset = duplicate ?? append(local, request, createPayload?.())
   if (request.acks === 'leader') acknowledge(local, client, offset)
   if (request.acks === 'all' && !replica.waiting.some((each) => each.offset === offset))
     replica.waiting.push({ client, offset })
@@ -26,25 +32,29 @@ export function onProduce(local: Local, client: NodeId, request: Produce): void 
 /** Finds the offset of an earlier copy, and the sequence number that is due. None is due in a producer's old epoch. */
 function checkSequence(
   { partition, replica, disk, ctx }: Local,
-  { producerId, producerEpoch, sequence }: Produce,
+  { producerId, producerEpoch, sequence, firstOpen }: Produce,
 ): { duplicate?: number | undefined; nextSequence: number | null } {
   if (sequence === null) return { nextSequence: null }
   const log = disk[partition]
   const start = ctx.broken.forgetsSequences ? replica.epochStart : 0
-  const recent = findRecentBatches(log, producerId, start)
-  const last = log[recent[0] ?? -1]
-  if (last === undefined) return { nextSequence: start > 0 ? sequence : 0 }
+  const last = log[findRecentBatches(log, producerId, start, 1)[0] ?? -1]
+  if (last === undefined) return { nextSequence: start > 0 ? sequence : (firstOpen ?? 0) }
   if (last.producerEpoch !== producerEpoch)
     return { nextSequence: producerEpoch > last.producerEpoch ? 0 : null }
-  const duplicate = recent.find(
+  const depth = firstOpen === undefined ? MAX_IN_FLIGHT : last.sequence! - sequence + 1
+  const duplicate = findRecentBatches(log, producerId, start, depth).find(
     (offset) => log[offset]!.producerEpoch === producerEpoch && log[offset]!.sequence === sequence,
   )
-  return { duplicate, nextSequence: last.sequence! + 1 }
+  return { duplicate, nextSequence: Math.max(last.sequence! + 1, firstOpen ?? 0) }
 }
 
-function append({ replica, disk, ctx }: Local, { type: _, partition, ...batch }: Produce): number {
+function append(
+  { replica, disk, ctx }: Local,
+  { type: _, partition, ...batch }: Produce,
+  payload?: object,
+): number {
   const offset = disk[partition].length
-  ctx.append(partition, { epoch: replica.state.epoch, ...batch })
+  ctx.append(partition, { epoch: replica.state.epoch, ...batch, ...payload })
   ctx.sync()
   ctx.note('appends', formatRecord(batch), partition, offset)
   return offset

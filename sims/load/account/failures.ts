@@ -8,6 +8,7 @@ import type { FailureReason } from '../parts/messages.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
 import { isReplicated, isServer } from '../parts/roles.ts'
 import type { Call } from '../protocol/call/callState.ts'
+import { explainBroker } from '../stream/outages.ts'
 import type { NodeView } from '../system.ts'
 import { REASONS } from '../view/words.ts'
 import {
@@ -111,13 +112,19 @@ function explainError(
           ({ usable, servers }, { process }) => process === 'balancer' && usable.length < servers.length,
         )
       )
+    case 'underMinIsr':
+      return (
+        path.map(({ id }) => explainBroker(view, id)).find((text) => text?.includes('min.insync')) ?? null
+      )
     case 'noLeader':
     case 'noQuorum':
       return (
         servers
           .filter(isReplicated)
           .map(({ id }) => explainShard(view, id))
-          .find(Boolean) ?? null
+          .find(Boolean) ??
+        path.map(({ id }) => explainBroker(view, id)).find(Boolean) ??
+        null
       )
     default:
       return null

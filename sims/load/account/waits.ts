@@ -19,6 +19,7 @@ import { hopsOfAllVisits } from '../parts/hops.ts'
 import { activeJobCount } from '../parts/jobs.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
 import { isServer } from '../parts/roles.ts'
+import { explainBroker } from '../stream/outages.ts'
 import type { LoadSystem, NodeView } from '../system.ts'
 
 export type View = AccountView<LoadSystem>
@@ -281,7 +282,7 @@ function explainOutage(view: View, id: NodeId, faults: Faults): string | null {
 export function explainShard(view: View, id: NodeId): string | null {
   const shard = listShards(view.nodes).find(({ plan }) => plan.members.includes(id))
   const outage = explainOutage(view, id, view)
-  if (shard === undefined || outage !== null) return outage
+  if (shard === undefined || outage !== null) return outage ?? explainBroker(view, id)
   const { name, plan, leader } = shard
   const absent = plan.members.filter((other) => !canTalk(view, id, other))
   if (plan.protocol === 'quorum') return null

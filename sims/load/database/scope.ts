@@ -2,10 +2,10 @@
 // client are collected for the host, which replies to the request.
 
 import { boxPlan, type ShardPlan } from '../../../src/design/plan.ts'
-import type { Ctx, Json, Message, NodeId, Plan, Scalar, Settings } from '../../../src/kit/index.ts'
+import type { Ctx, Message, NodeId, Scalar, Settings } from '../../../src/kit/index.ts'
+import { HostedContext } from '../parts/hostedContext.ts'
 import { isProtocolMessage, PROTOCOLS, type Protocol, prefixed } from './protocols.ts'
 
-const EMPTY_OBJECT = Object.freeze({})
 const settingsByPlan = new WeakMap<ShardPlan, Settings>()
 
 export function settingsOfShard(shard: ShardPlan): Settings {
@@ -45,19 +45,14 @@ function abbreviate(value: Scalar | undefined): Scalar | undefined {
   return (typeof value === 'string' && /^-?\d+ \{"status":"(\w+)"/.exec(value)?.[1]) || value
 }
 
-export class Scope implements Ctx {
-  readonly id: NodeId
+export class Scope extends HostedContext implements Ctx {
   readonly settings: Settings
-  readonly plan: Plan = EMPTY_OBJECT
-  readonly broken = EMPTY_OBJECT
   readonly shard: ShardPlan
   readonly protocol: Protocol
   readonly replies: { readonly session: string; readonly message: Message }[] = []
-  private readonly host: Ctx
 
   constructor(host: Ctx) {
-    this.host = host
-    this.id = host.id
+    super(host)
     this.shard = boxPlan(host).shard!
     this.protocol = PROTOCOLS[this.shard.protocol]
     this.settings = settingsOfShard(this.shard)
@@ -106,67 +101,5 @@ export class Scope implements Ctx {
       if (Object.hasOwn(this.protocol.words.reasons, String(values[at])))
         values[at] = prefixed(this.protocol, String(values[at]))
     this.host.note(spec.code, ...values)
-  }
-
-  invoke(): never {
-    throw new Error('assertion failed: a hosted server is no client')
-  }
-
-  complete(): never {
-    return this.invoke()
-  }
-
-  // The remaining properties and methods delegate to the node's own context.
-
-  get dice(): Ctx['dice'] {
-    return this.host.dice
-  }
-
-  get isSynced(): boolean {
-    return this.host.isSynced
-  }
-
-  get isRecorded(): boolean {
-    return this.host.isRecorded
-  }
-
-  now(): number {
-    return this.host.now()
-  }
-
-  wallNow(): number {
-    return this.host.wallNow()
-  }
-
-  random(purpose: string): number {
-    return this.host.random(purpose)
-  }
-
-  randomInteger(purpose: string, min: number, max: number): number {
-    return this.host.randomInteger(purpose, min, max)
-  }
-
-  write(key: string, value: Json): void {
-    this.host.write(key, value)
-  }
-
-  put(key: string, name: string, value: Json): void {
-    this.host.put(key, name, value)
-  }
-
-  append(key: never, item: never): void {
-    this.host.append(key, item)
-  }
-
-  truncate(key: never, length: number): void {
-    this.host.truncate(key, length)
-  }
-
-  discard(key: never, count: number): void {
-    this.host.discard(key, count)
-  }
-
-  sync(): void {
-    this.host.sync()
   }
 }

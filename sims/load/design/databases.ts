@@ -3,6 +3,7 @@
 import { type Component, databaseOf, isElected, type Replication } from '../../../src/design/index.ts'
 import { idsOf } from '../../../src/design/legacy/grammar1/nodes.ts'
 import type { GroupPlan, ShardPlan } from '../../../src/design/plan.ts'
+import { hasBrokers } from '../../../src/design/stream.ts'
 import { majoritySize, type Settings } from '../../../src/kit/index.ts'
 
 export interface DesignNode {
@@ -22,6 +23,7 @@ export function countUnits(component: Component): number {
 }
 
 export function countNodes(component: Component): number {
+  if (hasBrokers(component)) return component.count + 1
   if (!isReplicated(component)) return component.count
   const { shards, replication } = databaseOf(component)
   return shards * (component.count + (replication.protocol === 'primary-replica' ? 1 : 0))
@@ -33,6 +35,7 @@ export function countNodes(component: Component): number {
  */
 export function listNodes(component: Component): DesignNode[] {
   const { shards, replication, regions } = databaseOf(component)
+  if (hasBrokers(component)) return listBrokers(component, regions)
   if (replication.protocol === 'none')
     return idsOf(component).map((id, i) => ({ id, region: regions[i] ?? null, shard: 0, isManager: false }))
   return Array.from({ length: shards }).flatMap((_, shard) => {
@@ -49,6 +52,22 @@ export function listNodes(component: Component): DesignNode[] {
       { id: `${prefix}-manager`, region: replication.managerRegion, shard, isManager: true },
     ]
   })
+}
+
+/**
+ * Consecutive brokers share partitions, so they alternate between regions, as with Kafka's rack awareness. The
+ * controller stands for a quorum across all regions, and is in none.
+ */
+function listBrokers({ name, count }: Component, regions: readonly string[]): DesignNode[] {
+  const sites = regions
+    .map((region, i) => ({ region, rank: i - regions.indexOf(region) }))
+    .sort((a, b) => a.rank - b.rank)
+  return Array.from({ length: count + 1 }, (_, i) => ({
+    id: `${name}-${i < count ? i + 1 : 'controller'}`,
+    region: sites[i]?.region ?? null,
+    shard: 0,
+    isManager: i === count,
+  }))
 }
 
 export function buildShard(
@@ -98,6 +117,14 @@ export function writeDelayUs(
   distanceUs: (a: string, b: string) => number,
 ): number {
   const { replication, regions } = databaseOf(component)
+  if (hasBrokers(component)) {
+    // Every region leads some partitions.
+    const farthestUs = (from: string) => 2 * Math.max(0, ...regions.map((to) => distanceUs(from, to)))
+    return (
+      (origin === null ? 0 : farthestUs(origin)) +
+      (component.options.acks === '1' ? 0 : Math.max(0, ...regions.map(farthestUs)))
+    )
+  }
   if (replication.protocol === 'none' || regions.length === 0) return 0
   const entry = replication.protocol === 'quorum' && regions.includes(origin!) ? origin! : regions[0]!
   const roundTripsUs = regions.map((region) => 2 * distanceUs(entry, region)).sort((a, b) => a - b)

@@ -28,6 +28,7 @@ import { SCALING_DEFAULTS } from '../../../src/design/legacy/grammar1/scaling.ts
 import { BACKUP_DEFAULTS } from '../../../src/design/options/backups.ts'
 import { productDefaults } from '../../../src/design/options/products.ts'
 import { LAST_RESORT_PANIC } from '../../../src/design/products.ts'
+import { streamOptionsOf } from '../../../src/design/stream.ts'
 import { MS } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { type Wire, wiresFrom } from './wiring.ts'
@@ -175,6 +176,7 @@ export function optionsInEffect(component: Component, wired: Wired): Options {
     ...BY_KIND[kind],
     ...productDefaults(kind),
     ...(kind === 'users' && workloadDefaults(options)),
+    ...(kind === 'log' && streamOptionsOf(options)),
     ...(kind === 'store' && databaseDefaults(component)),
     ...options,
   }

@@ -9,6 +9,7 @@ import {
   isQueueKind,
   type Options,
 } from '../../../src/design/index.ts'
+import { hasBrokers } from '../../../src/design/stream.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { mix } from '../parts/hash.ts'
 import { countUnits, isReplicated, writeDelayUs } from './databases.ts'
@@ -206,12 +207,12 @@ export class Estimates {
   }
 
   /**
-   * The latency of a write to a replicated database, from whichever of the caller's regions has the highest latency.
+   * The latency of a write to a replicated database or Kafka, from whichever of the caller's regions has the highest latency.
    * Returns 0 if the call makes no such writes.
    */
   writeLatencyUs(wire: Wire): number {
     const target = wire.targets[0]!
-    if (!isReplicated(target) || this.flowOf(wire, target).writes === 0) return 0
+    if (!hasBrokers(target) && (!isReplicated(target) || this.flowOf(wire, target).writes === 0)) return 0
     const { placement } = wire.from
     const origins = placement.length > 0 ? placement.map(({ region }) => region) : [null]
     const distance = (a: string, b: string) => distanceUs(this.wired.design, a, b)

@@ -24,6 +24,11 @@ const REQUIREMENTS: readonly Requirement[] = [
     'turn on “Autoscaling”',
   ],
   [['leaseUs', 'fencing'], (all) => all.leaderElection, 'turn on “Leader election”'],
+  [
+    ['acks', 'minInsyncReplicas', 'uncleanElection', 'idempotence', 'brokerSessionUs'],
+    (all) => all.brokers,
+    'set “Brokers”',
+  ],
   [['thinkUs'], (all) => all.concurrentUsers, 'set “Concurrent users”'],
   [['burst', 'perUser', 'algorithm', 'undelayed', 'sharedLimit'], (all) => all.rateLimit, 'set “Rate limit”'],
   [['undelayed'], (all) => all.algorithm === 'leaky', 'choose the leaky bucket algorithm'],

@@ -17,6 +17,7 @@ import { CALL_DEFAULTS, TAKE_DEFAULTS } from '../../../src/design/legacy/grammar
 import { SCALING_DEFAULTS, withScaler } from '../../../src/design/legacy/grammar1/scaling.ts'
 import { mergeWithSharedShape } from '../../../src/design/mergeRecords.ts'
 import { type CallPlan, type GroupPlan, MAX_EJECTED, type ShardPlan } from '../../../src/design/plan.ts'
+import { hasBrokers, type ProducerPlan } from '../../../src/design/stream.ts'
 import type { Json, Plan, ScenarioNode } from '../../../src/kit/index.ts'
 import { buildStorageNode, hasBackups, storageIdOf } from './backups.ts'
 import { findChangedKeyspaces } from './changeKeyspace.ts'
@@ -37,6 +38,7 @@ import {
 } from './defaults.ts'
 import { hasFlows } from './flowCalls.ts'
 import { buildAsyncFields, buildFlowFields } from './flowPlans.ts'
+import { buildStream } from './streams.ts'
 import { asyncModeOf, callKeyOf, isAwaited } from './wire.ts'
 import {
   carriesRequests,
@@ -64,7 +66,7 @@ export function buildNodes(wired: Wired): readonly ScenarioNode[] {
       const plan = plans.get(region)!
       const node = isReplicated(component)
         ? hostNode(component, shard, isManager, plan, design)
-        : { process, plan }
+        : { process: hasBrokers(component) ? (isManager ? 'controller' : 'broker') : process, plan }
       return { id, ...labelNode(component, id), ...node, ...locatedIn(region, regions, distances) }
     })
   })
@@ -116,7 +118,7 @@ function buildPlan(component: Component, region: string | null, wired: Wired): P
   ])
   const takes = wiresTo(wired.wires, component)
     .filter(({ role }) => role === 'consume')
-    .map((wire) => [wire.from.name, buildTake(wire)])
+    .map((wire) => [wire.from.name, buildTake(wire, wired)])
   return {
     box: name,
     ...(toPlan(planTemplateOf(kind), optionsInEffect(component, wired)) as Plan),
@@ -125,6 +127,7 @@ function buildPlan(component: Component, region: string | null, wired: Wired): P
     ...(isManaged(component) && { managed: true }),
     ...(kind === 'log' &&
       optionsInEffect(component, wired).startsAssigned === true && { startsAssigned: true }),
+    ...(hasBrokers(component) && { stream: buildStream(component, wired) }),
     ...describeDeduplication(component, wired),
     ...describeElection(component, wired),
     ...(hasBackups(component) && { backupStorage: storageIdOf(component) }),
@@ -173,6 +176,13 @@ function buildGroups(wire: Wire, { design }: Wired): GroupPlan[] {
   })
 }
 
+function buildProducers(wire: Wire, wired: Wired): ProducerPlan[] {
+  return wire.targets.filter(hasBrokers).map((target) => {
+    const stream = buildStream(target, wired)
+    return { ...stream, probeUs: PROBE_US + roundTripUs(wire, wired.design) + 2 * stream.roundTripUs }
+  })
+}
+
 function buildCall(wire: Wire, region: string | null, wired: Wired): CallPlan {
   const { design, wires } = wired
   const groups = buildGroups(wire, wired)
@@ -210,6 +220,7 @@ function buildCall(wire: Wire, region: string | null, wired: Wired): CallPlan {
         .flatMap((own, i) => own.map(() => Number(options[i]!.share) / own.length)),
     }),
     ...(groups.length > 0 && { groups }),
+    ...(targets.some(hasBrokers) && { streams: buildProducers(wire, wired) }),
     ...((own.maxEjected ?? MAX_EJECTED) !== MAX_EJECTED && { maxEjected: own.maxEjected }),
     ...(canResend(options[0]!) && !('retryBudget' in options[0]!) && { isUnbudgeted: true }),
     ...(findLeaseWire(from, wires) === wire && { lease: options[0]!.leaseOnly ? 'only' : 'also' }),
@@ -221,10 +232,11 @@ function buildCall(wire: Wire, region: string | null, wired: Wired): CallPlan {
   }) as CallPlan
 }
 
-function buildTake(wire: Wire): Json {
+function buildTake(wire: Wire, wired: Wired): Json {
   const { from, connections } = wire
   const options = callOptionsInEffect(wire, connections[0]!)
   const { sessionUs } = from.options
+  const stream = hasBrokers(from) && buildStream(from, wired)
   return {
     ...toPlan({ ...TAKE_DEFAULTS }, options),
     ...(from.kind === 'log' && {
@@ -232,7 +244,7 @@ function buildTake(wire: Wire): Json {
       ...(sessionUs !== undefined &&
         sessionUs !== planTemplateOf('log').sessionUs && { logSessionUs: sessionUs }),
     }),
-    from: idsOf(from),
+    ...(stream ? { from: [stream.controller], stream } : { from: idsOf(from) }),
   }
 }
 

@@ -28,6 +28,7 @@ import { type Estimates, totalOf } from './demand.ts'
 import { hasFlows, reachableHops, totalRateOf } from './flowCalls.ts'
 import { formatRate, type Problem } from './problem.ts'
 import { resize } from './slice.ts'
+import { findStreamProblem } from './streams.ts'
 import { asyncModeOf, isAwaited, wiresOfFlow } from './wire.ts'
 import {
   downstreamOf,
@@ -49,6 +50,7 @@ export function findStructuralProblem(wired: Wired): Problem | null {
   const problems = wired.design.components.map(
     (each) =>
       findReversedConsumer(each, wired) ??
+      findStreamProblem(each, wired.design) ??
       findCacheProblem(each, wired) ??
       findCaptureProblem(each, wired) ??
       findScalingProblem(each, wired) ??

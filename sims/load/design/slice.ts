@@ -14,6 +14,7 @@ import {
   type OptionValue,
 } from '../../../src/design/index.ts'
 import { FLOW_DEFAULTS } from '../../../src/design/options/flows.ts'
+import { hasBrokers } from '../../../src/design/stream.ts'
 import { countUnits, isReplicated } from './databases.ts'
 import { optionsInEffect, type Wired } from './defaults.ts'
 import { type Estimates, totalOf } from './demand.ts'
@@ -129,7 +130,7 @@ function sliceComponent(component: Component, wired: Wired): Component {
   const { slice } = wired.design
   const divide = (amount: number) => Math.max(1, Math.round(amount / slice))
   const isUsers = component.kind === 'users'
-  const keepsCount = isUsers || isReplicated(component)
+  const keepsCount = isUsers || isReplicated(component) || hasBrokers(component)
   const placement = component.placement.map(({ region, count }) => ({
     region,
     count: keepsCount ? count : divide(count),

@@ -13,6 +13,7 @@ import {
   regionsOf,
   warning,
 } from '../../../src/design/index.ts'
+import { hasBrokers } from '../../../src/design/stream.ts'
 import { exp } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { checkChangedKeyspaces } from './changeKeyspace.ts'
@@ -88,7 +89,7 @@ const checkCapacity: Rule = ({ component, label, incoming, outgoing, estimates, 
 
 /** A partition is processed one record at a time, however many consumers there are. */
 function checkPartitions({ from, targets: [consumer] }: Wire, estimates: Estimates): string | false {
-  const partitions = estimates.number(from, 'partitions') * from.count
+  const partitions = estimates.number(from, 'partitions') * (hasBrokers(from) ? 1 : from.count)
   const perS = (partitions * S) / estimates.responseUs(consumer!)
   const demand = totalOf(estimates.demandOf(consumer!))
   const isTighter = perS < (estimates.capacityOf(consumer!) ?? 0)

@@ -1,6 +1,7 @@
 // Computes the cost of a design. The units are the same in every challenge and are not real vendor prices.
 
 import type { Cost, Kind, UnitCost } from '../../../src/design/index.ts'
+import { hasBrokers } from '../../../src/design/stream.ts'
 import { listNodes } from '../design/databases.ts'
 import { type GradedDesign, hasRole, isExternal } from './roles.ts'
 
@@ -15,11 +16,15 @@ export const UNIT_COSTS: Readonly<Record<Exclude<Kind, 'users'>, UnitCost>> = {
   log: { title: 'Event log', cost: 10 },
 }
 
+/** A managed log stands for a cluster of this size, so simulating its brokers costs no more. */
+const BROKERS_PER_LOG = 3
+
 /** An autoscaled service is charged at its maximum. Failover managers are free. */
 export function priceDesign(graded: GradedDesign): Cost {
   const items = graded.design.components.flatMap((component) => {
     if (component.kind === 'users' || isExternal(graded, component)) return []
-    const units = listNodes(component).filter(({ isManager }) => !isManager).length
+    const servers = listNodes(component).filter(({ isManager }) => !isManager).length
+    const units = hasBrokers(component) ? Math.ceil(servers / BROKERS_PER_LOG) : servers
     const { cost } = UNIT_COSTS[hasRole(graded, component, 'counter') ? 'cache' : component.kind]
     return [{ component: component.name, units, cost: units * cost }]
   })

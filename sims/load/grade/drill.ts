@@ -1,10 +1,12 @@
 // Runs one drill on one seed: warm-up, faults, and time for the last requests to finish.
 
+import { hasBrokers } from '../../../src/design/stream.ts'
 import type { Link } from '../../../src/engine/intervention.ts'
 import { type Command, createWorld, type World } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { unreplicatedIn } from '../database/findings.ts'
 import { listShards, type Server } from '../database/status.ts'
+import { findMostExposed, listClusters } from '../stream/status.ts'
 import type { Drill } from './challenge.ts'
 import { findTarget, type InjectedFault, planFaultInjection } from './faults.ts'
 import { type GradedDesign, selectComponents } from './roles.ts'
@@ -31,7 +33,9 @@ export function runDrill(graded: GradedDesign, drill: Drill, turn: number, world
   const { warmupS = DEFAULT_WARMUP_S, seconds, faults } = drill
   const deadlineUs = (graded.challenge.deadlineS ?? DEFAULT_DEADLINE_S) * S
   const run = new Run(world)
-  const awaitsLog = warmupS > 0 && selectComponents(graded, 'log').length > 0
+  const awaitsLog =
+    warmupS > 0 &&
+    selectComponents(graded, 'log').some((log) => !hasBrokers(log) || log.options.startsAssigned === false)
   run.advanceTo((warmupS + (awaitsLog ? LOG_STARTUP_S : 0)) * S)
   if (faults[0]?.kind === 'destroy') awaitWrite(run, findTarget(graded, faults[0], turn)?.name, world)
   const startUs = run.nowUs
@@ -66,10 +70,12 @@ function awaitWrite(run: Run, database: string | undefined, world: World): void 
   const shards = listShards(run.nodes).filter(({ box }) => box === database)
   const { acks, w } = shards[0]?.plan.settings ?? {}
   if (w === 1) dropNextCopies(run, database!, world)
+  const cluster = listClusters(run.nodes).find(({ box, plan }) => box === database && plan.acks === '1')
   let seen = run.acknowledgedWrites
   run.advanceTo(run.nowUs + 2 * S, () => {
     if (run.acknowledgedWrites === seen) return false
     seen = run.acknowledgedWrites
+    if (cluster) return findMostExposed(cluster) !== null
     return acks !== 'none' || unreplicatedIn(run, shards) > 0
   })
 }

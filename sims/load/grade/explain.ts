@@ -2,6 +2,7 @@
 
 import { isElected, isQueueKind, type Measurement } from '../../../src/design/index.ts'
 import { boxPlan, type CallPlan, queuePlan } from '../../../src/design/plan.ts'
+import { hasBrokers } from '../../../src/design/stream.ts'
 import { percent, pluralize } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { explainOutage } from '../database/findings.ts'
@@ -12,6 +13,7 @@ import { downstreamOf as componentsBehind, type Wire } from '../design/wiring.ts
 import { downstreamOf } from '../ledger/design.ts'
 import type { FailureReason } from '../parts/messages.ts'
 import type { Call } from '../protocol/call/callState.ts'
+import { explainBrokerLoss } from '../stream/outages.ts'
 import { type ComponentUsage, measureBetween } from '../window.ts'
 import { type DrillRun, SAMPLES_PER_S } from './drill.ts'
 import { listUsers } from './roles.ts'
@@ -116,6 +118,7 @@ function describeExposure({ strikes, run }: Span): string | null {
   const isDown = run.nodes.some((node) => !node.up && boxPlan(node).box === component?.name)
   if (!component || !isDown || strikes[0]!.commands.length > 1) return null
   const { name, kind } = component
+  if (hasBrokers(component)) return explainBrokerLoss(run.nodes, name)
   if (kind === 'store' && !isReplicated(component)) return `${name} has no replica to take over.`
   const isShort = ({ box, plan, members }: ShardStatus) =>
     box === name && members.filter(({ up }) => up).length < countNeeded(plan)
@@ -221,10 +224,13 @@ export function explainBacklog(span: Span, { atUs, oldest, waitingJobs }: Sample
   const hasFailures = behind.some((node) =>
     to.totals[run.nodes.indexOf(node)]?.calls.some(({ bad }) => bad > 0),
   )
-  const isLog = holder.process === 'log'
+  const isLog = holder.process === 'log' || holder.process === 'broker'
+  const brokerLoss =
+    strikes.some(({ component }) => component?.name === box) && explainBrokerLoss(run.nodes, box)
   const isStuck =
     hasFailures && waitingJobs <= MAX_STUCK_JOBS && atUs - oldest.atUs > 3 * queuePlan(holder).visibleUs
   const reasons: readonly (readonly [applies: unknown, text: string])[] = [
+    [brokerLoss, String(brokerLoss)],
     [struck && isConsumerLost && countNodes(struck) === 1, `${struck?.name} has no other server.`],
     [
       isLog && isConsumerLost,

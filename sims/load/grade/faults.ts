@@ -7,6 +7,7 @@ import { findLeader, listShards } from '../database/status.ts'
 import { listNodes } from '../design/databases.ts'
 import { distanceUs } from '../design/defaults.ts'
 import { wiresTo } from '../design/wiring.ts'
+import { findMostExposed, listClusters } from '../stream/status.ts'
 import type { Fault, ServerFault } from './challenge.ts'
 import { type GradedDesign, isExternal, listUsers, selectComponents } from './roles.ts'
 import type { Run } from './run.ts'
@@ -130,6 +131,9 @@ function commandFor(fault: ServerFault, node: NodeId, graded: GradedDesign, comp
 function pickServer(component: Component, followsWrite: boolean, run: Run): NodeId {
   const { nodes, truth, coordinator } = run
   if (followsWrite && coordinator !== null) return coordinator
+  const cluster = listClusters(nodes).find(({ box }) => box === component.name)
+  const exposed = followsWrite && cluster && findMostExposed(cluster)
+  if (exposed) return exposed
   const loadOf = (id: NodeId) => truth.requests[nodes.findIndex((node) => node.id === id)]!
   const busiestOf = (ids: readonly NodeId[]) =>
     ids.reduce((best, id) => (loadOf(id) > loadOf(best) ? id : best))

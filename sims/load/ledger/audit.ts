@@ -11,19 +11,13 @@ import { type Delivery, NO_PATH, type RequestId, requestKey } from '../parts/rec
 import { NO_FLOW } from '../parts/requestMetadata.ts'
 import { storeWriteId } from '../protocol/backup/standalone.ts'
 import { keyField } from '../protocol/components/store.ts'
-import { idOf, queuesOf } from '../protocol/queue/ids.ts'
-import type { NodeView } from '../system.ts'
-import {
-  callerOf,
-  countGroups,
-  countPathsTo,
-  downstreamOf,
-  groupsFor,
-  passesJobsOn,
-  poolOf,
-} from './design.ts'
+import { idOf } from '../protocol/queue/ids.ts'
+import type { PartitionSurvey } from '../stream/state.ts'
+import type { analyze } from './analysis.ts'
+import { callerOf, countGroups } from './design.ts'
 import { explainDuplicate, type RecordedResend } from './duplicateCause.ts'
 import { type Fact, type LedgerEntry, termField } from './entries.ts'
+import { isInLog } from './streams.ts'
 
 type Of<Kind> = Extract<Fact, { kind: Kind }>
 
@@ -87,29 +81,6 @@ export interface Visible {
   readonly row: number
 }
 
-/**
- * Derives the design information that audits need, such as each node's downstream nodes. This is expensive, so audits
- * share the result.
- */
-export function analyze(nodes: readonly NodeView[]) {
-  return {
-    nodes,
-    queues: queuesOf({
-      group: (name) => nodes.filter(({ process }) => process === name).map(({ id }) => id),
-    }),
-    downstream: memoize((node: number) => downstreamOf(nodes[node]!, nodes)),
-    passesJobsOn: memoize((node: number) =>
-      memoize((flow: number) => memoize((leg: number) => passesJobsOn(nodes[node]!, nodes, flow, leg))),
-    ),
-    groups: memoize((node: number) => memoize((leg: number) => groupsFor(nodes[node]!, leg))),
-    pool: memoize((box: string) => poolOf(box, nodes)),
-    sender: memoize((id: string) => {
-      const node = nodes.find((each) => each.id === id)!
-      return { plan: boxPlan(node), paths: countPathsTo(node, nodes) }
-    }),
-  }
-}
-
 /** The audit of one partition of the ledger. */
 export class Audit {
   readonly duplicates: (EventRef & { readonly explanation: string | null })[] = []
@@ -123,6 +94,8 @@ export class Audit {
   /** Stored writes by node and key, oldest first. */
   private readonly stored: readonly Map<number, Stored[]>[]
   private readonly design: ReturnType<typeof analyze>
+  /** The newest survey of each Kafka partition. */
+  private readonly surveys = new Map<string, { entry: LedgerEntry; survey: PartitionSurvey }>()
   private readonly routes = new Map<string, Route>()
 
   constructor(design: ReturnType<typeof analyze>) {
@@ -142,6 +115,7 @@ export class Audit {
     else if (fact.kind === 'buffered') this.buffer(entry, fact)
     else if (fact.kind === 'resent')
       listAt(this.resends, requestKey(fact)).push({ ...fact, caller: this.design.nodes[entry.node]! })
+    else if (fact.kind === 'surveyed' && fact.partition) this.surveyPartition(entry, fact.partition)
     else if (fact.kind === 'surveyed') this.survey(entry, fact)
     else if (fact.kind === 'flushing') this.startFlush(entry, fact.key)
     else this.confirmFlush(entry, fact.key)
@@ -206,6 +180,8 @@ export class Audit {
       const job = { key, at, group, accepted: entry, copies: this.accept(entry, fact, i), isDestroyed: false }
       this.jobs.set(key, job)
       this.unprocessed.add(job)
+      // A deposed leader may still accept records.
+      this.checkRecord(job)
     }
   }
 
@@ -267,6 +243,26 @@ export class Audit {
     }
     for (const { copy } of [...this.dirty.values()].flat())
       if (copy.accepted.node === entry.node) this.destroy([copy], entry)
+  }
+
+  private partitionKey({ node }: LedgerEntry, part: number): string {
+    return `${boxPlan(this.design.nodes[node]!).box} ${part}`
+  }
+
+  private surveyPartition(entry: LedgerEntry, survey: PartitionSurvey): void {
+    const key = this.partitionKey(entry, survey.part)
+    if (survey.epoch < (this.surveys.get(key)?.survey.epoch ?? 0)) return
+    this.surveys.set(key, { entry, survey })
+    for (const job of this.unprocessed) this.checkRecord(job)
+  }
+
+  private checkRecord(job: QueuedJob): void {
+    const { place } = job.accepted.fact as Of<'enqueued'>
+    const latest = place && this.surveys.get(this.partitionKey(job.accepted, place[0]))
+    if (!latest) return
+    job.isDestroyed = !isInLog(place, latest.survey)
+    if (job.isDestroyed) this.destroy(job.copies, latest.entry)
+    else this.restore(job.copies)
   }
 
   private destroy(copies: readonly Copy[], entry: LedgerEntry): void {
@@ -369,12 +365,4 @@ function survives({ destroyed }: Copy): boolean {
 function listAt<Key, Item>(lists: Map<Key, Item[]>, key: Key): Item[] {
   if (!lists.has(key)) lists.set(key, [])
   return lists.get(key)!
-}
-
-function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
-  const values = new Map<Key, Value>()
-  return (key) => {
-    if (!values.has(key)) values.set(key, compute(key))
-    return values.get(key)!
-  }
 }

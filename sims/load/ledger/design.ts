@@ -131,7 +131,7 @@ export function countPathsTo(target: NodeView, nodes: readonly NodeView[]): numb
 
 /** The number of jobs per record: one for each consumer group of a log, and 1 for a queue. */
 export function countGroups(queue: NodeView): number {
-  return queue.process === 'log' ? Math.max(1, Object.keys(boxPlan(queue).calls).length) : 1
+  return queue.process !== 'queue' ? Math.max(1, Object.keys(boxPlan(queue).calls).length) : 1
 }
 
 /** The groups that have a job for each record of the leg. A record that no group reads stays in the first one's backlog. */

@@ -6,6 +6,7 @@ import type { EventRef } from '../../../src/kit/index.ts'
 import type { DataReceipt, RequestId } from '../parts/receipts.ts'
 import type { Resend } from '../parts/resends.ts'
 import type { Versions } from '../protocol/call/callState.ts'
+import type { PartitionSurvey } from '../stream/state.ts'
 
 export type Fact =
   | Exclude<DataReceipt, { kind: 'hit' }>
@@ -19,6 +20,8 @@ export type Fact =
       readonly kind: 'surveyed'
       readonly versions: Versions
       readonly jobs: number
+      /** Set if the survey covers one Kafka partition instead of a node. */
+      readonly partition?: PartitionSurvey
       readonly isFailover?: boolean
       /** Replaces `versions` where a bad delete or a restore can leave gaps: the ids of the surviving writes. */
       readonly writeIds?: readonly number[]

@@ -13,8 +13,9 @@ import {
   type UserReceipt,
 } from '../parts/receipts.ts'
 import type { Resend } from '../parts/resends.ts'
-import { isDatabase, isQueue, isReplicated, isWriteBack } from '../parts/roles.ts'
+import { isDatabase, isKafka, isQueue, isReplicated, isWriteBack } from '../parts/roles.ts'
 import { keyField } from '../protocol/components/store.ts'
+import type { Takeover } from '../stream/state.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import { backingStores, countComponents, countGroups, downstreamOf, groupsFor, homeOf } from './design.ts'
 import { type Disasters, recordWipe, surveyTables, watchTable } from './disasters.ts'
@@ -22,6 +23,7 @@ import { addEntry, type Entries, type Fact, noEntries } from './entries.ts'
 import { wasOverwritten } from './partitions.ts'
 import { freshShard, type ShardRecord, watchShard } from './shards.ts'
 import { explainStaleRead } from './staleCause.ts'
+import { surveyDestroyed, surveyTakeover } from './streams.ts'
 import {
   abandonRequests,
   emptyTally,
@@ -158,7 +160,7 @@ function recordReceipt(
   ledger: Ledger,
   world: WorldView,
   node: number,
-  receipt: UserReceipt | DataReceipt | Proposal,
+  receipt: UserReceipt | DataReceipt | Proposal | Takeover,
 ): void {
   switch (receipt.kind) {
     case 'started':
@@ -173,6 +175,9 @@ function recordReceipt(
       if (has(ledger.outdatedNumbers, n)) checkStaleRead(ledger, world, receipt, startRow)
       return
     }
+    case 'takeover':
+      if (receipt.epoch > 1) append(ledger, world, node, surveyTakeover(world.nodes[node]!, receipt))
+      return
     case 'hit':
       return recordRead(ledger, world, node, receipt)
     case 'proposed':
@@ -233,6 +238,9 @@ function recordCrash(ledger: Ledger, world: WorldView, index: number): void {
   ledger.receiptsSeen[index] = 0
   ledger.resendsSeen[index] = 0
   if (node.process === 'users') return abandonRequests(ledger.tally, index, world.nowUs)
+  if (node.process === 'broker')
+    for (const fact of surveyDestroyed(node, world.nodes)) append(ledger, world, index, fact)
+  if (isKafka(node)) return
   const mayHoldWrites = node.process === 'store' || isQueue(node) || isWriteBack(node)
   if (!mayHoldWrites) return
   const versions = node.process === 'store' ? { ...node.disk } : {}

@@ -5,9 +5,11 @@ import { queuePlan } from '../../../src/design/plan.ts'
 import { type EventRef, type Incidents, incidentsAt } from '../../../src/kit/index.ts'
 import { isSubscribed } from '../parts/hops.ts'
 import { legOf } from '../parts/requestMetadata.ts'
-import { committedOffsetOf, partitionOf } from '../protocol/components/log.ts'
+import { partitionOf } from '../protocol/components/log.ts'
+import { committedOffsetOf } from '../protocol/queue/coordinator.ts'
 import type { NodeView } from '../system.ts'
 import { type Audit, type Copy, jobKey, type QueuedJob, type Write } from './audit.ts'
+import { createSkipTest } from './streams.ts'
 
 type Status = 'waiting' | 'dead' | 'gone'
 export type UnprocessedJobs = Readonly<Record<Status, QueuedJob[]>>
@@ -17,7 +19,13 @@ export function classifyJobs(audits: readonly Audit[], nodes: readonly NodeView[
   const unprocessed = audits.flatMap((audit) => [...audit.unprocessed])
   if (unprocessed.length === 0) return jobs
   const readers = nodes.map((node) =>
-    node.process === 'log' ? logStatus(node) : node.process === 'queue' ? queueStatus(node) : null,
+    node.process === 'log'
+      ? logStatus(node)
+      : node.process === 'queue'
+        ? queueStatus(node)
+        : node.process === 'broker'
+          ? brokerStatus(node, nodes)
+          : null,
   )
   for (const job of unprocessed) jobs[job.isDestroyed ? 'gone' : readers[job.accepted.node]!(job)].push(job)
   if (jobs.gone.length === 0) return jobs
@@ -32,6 +40,12 @@ function queueStatus({ disk }: NodeView<'queue'>): (job: QueuedJob) => Status {
   for (const at of done) statuses[at] = 'gone'
   for (const at of dead) statuses[at] = 'dead'
   return ({ at }) => statuses[at]!
+}
+
+function brokerStatus(node: NodeView, nodes: readonly NodeView[]): (job: QueuedJob) => Status {
+  const isSkipped = createSkipTest(node, nodes)
+  return ({ accepted: { fact }, group }) =>
+    fact.kind === 'enqueued' && isSkipped(fact.place!, group) ? 'gone' : 'waiting'
 }
 
 function logStatus(node: NodeView<'log'>): (job: QueuedJob) => Status {

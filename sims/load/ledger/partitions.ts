@@ -4,7 +4,8 @@
 
 import { type Incidents, incidentsAt, noIncidents } from '../../../src/kit/index.ts'
 import type { NodeView } from '../system.ts'
-import { Audit, analyze, type Visible } from './audit.ts'
+import { analyze } from './analysis.ts'
+import { Audit, type Visible } from './audit.ts'
 import { type Archive, type Entries, type LedgerEntry, type Partition, unpack } from './entries.ts'
 import { classifyJobs, findLostWrites, type Losses } from './losses.ts'
 

@@ -1,12 +1,14 @@
 // Checks the job guarantees: no job is deleted before a worker has finished it, and none takes effect twice. The
 // observer records finished jobs itself, because workers forget them in a crash.
 
-import { queuePlan } from '../../../src/design/plan.ts'
+import { countGroups } from '../ledger/design.ts'
 import { markField } from '../parts/epochs.ts'
 import { add, has, isMarked, withMark } from '../parts/marks.ts'
-import { isQueue } from '../parts/roles.ts'
-import { committedOffsetOf, type LogDisk, partsFor } from '../protocol/components/log.ts'
+import { isKafka, isQueue } from '../parts/roles.ts'
+import { type LogDisk, partsFor } from '../protocol/components/log.ts'
+import { committedOffsetOf } from '../protocol/queue/coordinator.ts'
 import { idOf, jobIndexOf, queueOf, queuesOf as queuesIn } from '../protocol/queue/ids.ts'
+import { findRecord } from '../stream/status.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 
 export interface ObservedJobs {
@@ -130,8 +132,7 @@ function queuesOf({ nodes }: WorldView): readonly string[] {
 function requestOf(world: WorldView, job: number): number {
   const queues = queuesOf(world)
   const id = queueOf(queues, job)
-  const { process, disk, plan } = world.nodes.filter(isQueue).find((node) => node.id === id)!
-  const groups = process === 'log' ? Object.keys(queuePlan({ plan }).calls).length : 1
-  const { jobs } = disk
-  return jobs[Math.floor(jobIndexOf(queues, job) / groups)]?.n ?? 0
+  const queue = world.nodes.filter(isQueue).find((node) => node.id === id)!
+  const at = Math.floor(jobIndexOf(queues, job) / countGroups(queue))
+  return (isKafka(queue) ? findRecord(queue, at, world.nodes) : queue.disk.jobs[at])?.n ?? 0
 }

@@ -99,7 +99,8 @@ export const observer: Observer = {
 
 function requestsOf(node: NodeView): number {
   if (node.process === 'users') return node.memory!.wanted
-  if (isQueue(node)) return node.memory!.receipts.total
+  if (node.process === 'broker') return node.memory!.requests
+  if (isQueue(node) && node.process !== 'controller') return node.memory!.receipts.total
   return isServer(node) ? node.memory!.came - (node.memory!.lease?.calls ?? 0) : 0
 }
 

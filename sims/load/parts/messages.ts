@@ -7,6 +7,7 @@ import type { BackupMessage } from '../protocol/backup/messages.ts'
 import type { LogMessage } from '../protocol/queue/logMessages.ts'
 import type { QueueMessage } from '../protocol/queue/messages.ts'
 import type { ScalerMessage } from '../protocol/scaler/messages.ts'
+import type { ProduceHeader, StreamMessage } from '../stream/messages.ts'
 import type { Stamped } from './epochs.ts'
 
 export type FailureReason =
@@ -37,6 +38,7 @@ export type FailureReason =
   /** The database's table was dropped, or is offline for a restore. */
   | 'dropped'
   | 'restoring'
+  | 'underMinIsr'
   /** The database has seen a higher fencing token. */
   | 'fenced'
 
@@ -100,6 +102,7 @@ export interface Ask extends RequestMetadata {
   readonly askedUs?: number
   /** Captured changes, which a queue or log appends in this order instead of the request itself. */
   readonly batch?: readonly Change[]
+  readonly produce?: ProduceHeader
 }
 
 /** A committed write, as change data capture sends it. */
@@ -183,4 +186,5 @@ export type LoadMessage =
   | BackupMessage
   | QueueMessage
   | LogMessage
+  | StreamMessage
   | ScalerMessage

@@ -35,6 +35,9 @@ export function pathOf(about: RequestMetadata | null): Path | null {
   return Object.freeze([flowOf(about), tags.lineage ?? 0, tags.branch ?? 0, legOf(about)] as const)
 }
 
+/** Where a broker appended a batch. */
+export type LogPlace = readonly [part: number, epoch: number, position: number]
+
 export type UserReceipt =
   | { readonly kind: 'started' | 'failed'; readonly slot: number; readonly n: number; readonly flow: number }
   | (RequestId & {
@@ -59,7 +62,12 @@ export type DataReceipt =
     })
   | (Delivery & { readonly kind: 'deduplicated' })
   | (Delivery & { readonly kind: 'processed' })
-  | (Delivery & { readonly kind: 'enqueued'; readonly at: number; readonly count: number })
+  | (Delivery & {
+      readonly kind: 'enqueued'
+      readonly at: number
+      readonly count: number
+      readonly place: LogPlace | null
+    })
   | (Delivery & { readonly kind: 'buffered'; readonly key: number })
   /** The target of change data capture has acknowledged a change. */
   | (RequestId & { readonly kind: 'published'; readonly branch: number })

@@ -3,8 +3,12 @@
 import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
 import type { DatabaseName, NodeView, ServerName } from '../system.ts'
 
-export function isQueue(node: NodeView): node is NodeView<'queue' | 'log'> {
-  return node.process === 'queue' || node.process === 'log'
+export function isQueue(node: NodeView): node is NodeView<'queue' | 'log' | 'broker' | 'controller'> {
+  return node.process === 'queue' || node.process === 'log' || isKafka(node)
+}
+
+export function isKafka(node: NodeView): node is NodeView<'broker' | 'controller'> {
+  return node.process === 'broker' || node.process === 'controller'
 }
 
 export function isServer<Node extends NodeView>(node: Node): node is Node & NodeView<ServerName> {

@@ -15,10 +15,12 @@ import { TABLE_KEY } from '../database/backups.ts'
 import { PROTOCOLS } from '../database/protocols.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { countOf } from '../parts/lru.ts'
-import { committedOffsetOf, partsFor } from '../protocol/components/log.ts'
+import { partsFor } from '../protocol/components/log.ts'
 import { keyField } from '../protocol/components/store.ts'
+import { committedOffsetOf } from '../protocol/queue/coordinator.ts'
 import type { PictureNode, PictureView, ServerName } from '../system.ts'
 import { drawRows, drawStorage, labelMarker } from './backups.ts'
+import { drawKafkaCard } from './brokers.ts'
 import { formatVersion, type ShownEntry, versionOn } from './cacheEntries.ts'
 
 type Card = Pick<DrawnNode, 'headline' | 'parts'>
@@ -37,6 +39,9 @@ export function drawCard(
       return drawQueue(node)
     case 'log':
       return { headline: counterPart('records', node.disk.jobs.length), parts: [drawPartitions(node)] }
+    case 'broker':
+    case 'controller':
+      return drawKafkaCard(node, view.nodes)
     case 'scaler':
       return {
         parts: [
@@ -217,8 +222,11 @@ function drawPartitions(node: PictureNode<'log'>): NodePart {
 
 function drawOffsets(node: PictureNode<'worker'>): NodePart[] {
   if (Object.values(workerPlan(node).takes).every(({ commitUs }) => commitUs === undefined)) return []
-  const rows = (node.memory?.consumers ?? []).flatMap(({ log, lanes }) =>
-    lanes.map(({ part, next }) => ({ key: `${log} p${part}`, text: String(next) })),
+  const rows = (node.memory?.consumers ?? []).flatMap(({ box, log, leaders, lanes }) =>
+    lanes.map(({ part, next }) => ({
+      key: leaders ? `${box} P${part}` : `${log} p${part}`,
+      text: String(next),
+    })),
   )
   return [tablePart('next offset', TABLE_LINES, rows)]
 }

@@ -11,6 +11,15 @@ const attempt = {
   details: (m: Pick<Ask, 'n' | 'try'>) => `#${m.n}${m.try > 1 ? ` try=${m.try}` : ''}`,
 } as const
 
+const KAFKA_LABELS: Readonly<Record<string, string>> = {
+  Fetch: 'replica fetch',
+  Records: 'fetch response',
+  Diverged: 'log mismatch',
+  Heartbeat: 'heartbeat',
+  Metadata: 'metadata update',
+  AlterIsr: 'proposed ISR',
+}
+
 const own = describeMessages<LoadMessage>(
   {
     Ask: {
@@ -147,6 +156,27 @@ const own = describeMessages<LoadMessage>(
       arrival: (_m, from, to) => `${from} commits its offsets to ${to}`,
     },
 
+    Kafka: {
+      mark: (m) => (m.batches > 0 ? 'request' : 'heartbeat'),
+      label: (m) => KAFKA_LABELS[m.subject]!,
+      details: (m) => `${m.subject}${m.batches > 0 ? ` +${m.batches}` : ''}`,
+      arrival: (m, from, to) => `${to} receives a ${KAFKA_LABELS[m.subject]} from ${from}`,
+    },
+    FindLeaders: {
+      mark: 'heartbeat',
+      label: 'metadata request',
+      arrival: (_m, from, to) => `${from} asks ${to} for the partition leaders`,
+    },
+    Leaders: {
+      mark: 'heartbeat',
+      label: 'metadata',
+      arrival: (_m, from, to) => `${to} receives the partition leaders from ${from}`,
+    },
+    Truncated: {
+      mark: 'refusal',
+      details: (m) => `part=${m.part} end=${m.end}`,
+      arrival: (m, from, to) => `${from} tells ${to} that P${m.part} was truncated to offset ${m.end}`,
+    },
     Measure: { mark: 'heartbeat', arrival: (_m, from, to) => `${from} asks ${to} for its utilization` },
     Measured: {
       mark: 'heartbeat',

@@ -11,6 +11,7 @@ import type { Call } from '../protocol/call/callState.ts'
 import type { CacheMemory } from '../protocol/components/cache.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { UsersMemory } from '../protocol/components/users.ts'
+import { clusterOf } from '../stream/status.ts'
 import type { NodeView } from '../system.ts'
 import { addFlowGauges } from './flowStats.ts'
 import { groupLagsOf } from './lag.ts'
@@ -28,7 +29,9 @@ export function gauges(nodes: readonly NodeView[], nowUs: number): readonly numb
   for (const node of nodes) {
     if (node.process === 'users') addUsers(row, node.memory)
     else if (node.process === 'queue') addQueue(row, node)
-    else if (node.process === 'log') addLog(row, node, nodes)
+    else if (node.process === 'log' || node.process === 'controller') addLog(row, node, nodes)
+    // The controller's gauges cover its whole cluster.
+    else if (node.process === 'broker') addZeros(row, SIZES.box)
     else if (node.process === 'scaler') addScaler(row, node, nodes)
     else addBox(row, node.memory, nowUs)
     if (node.process === 'cache') addCache(row, node.memory)
@@ -74,10 +77,13 @@ function addQueue(row: number[], { disk, memory }: NodeView<'queue'>): void {
 /**
  * Appends the number of records in the log, the number that all groups have processed, and the largest consumer lag.
  */
-function addLog(row: number[], log: NodeView<'log'>, nodes: readonly NodeView[]): void {
-  const { jobs } = log.disk
+function addLog(row: number[], log: NodeView<'log' | 'controller'>, nodes: readonly NodeView[]): void {
+  const records =
+    log.process === 'log'
+      ? log.disk.jobs.length
+      : clusterOf(log, nodes).brokers.reduce((sum, { disk }) => sum + disk.accepted, 0)
   const lag = Math.max(0, ...groupLagsOf(log, nodes).map(({ all }) => all))
-  row.push(jobs.length, jobs.length - lag, 0, lag)
+  row.push(records, Math.max(0, records - lag), 0, lag)
 }
 
 function addCall(row: number[], call: Call | undefined, servers: number): void {

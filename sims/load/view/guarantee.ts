@@ -1,6 +1,7 @@
 // Describes a design's guarantees for the sandbox.
 
 import { boxPlan, cachePlan, type ShardPlan } from '../../../src/design/plan.ts'
+import { streamPlan } from '../../../src/design/stream.ts'
 import type { ScenarioNode } from '../../../src/kit/index.ts'
 
 type Node = Pick<ScenarioNode, 'process'> & { readonly plan: NonNullable<ScenarioNode['plan']> }
@@ -20,9 +21,13 @@ function describeWrites(nodes: readonly Node[], shards: readonly ShardPlan[]): s
     return 'A cache crash can lose acknowledged writes.'
   if (shards.some(({ settings }) => settings.acks === 'none'))
     return 'A failover can lose acknowledged writes.'
+  const streams = nodes.filter(({ process }) => process === 'controller').map(streamPlan)
+  if (streams.some(({ acks }) => acks === '1')) return 'A broker crash can lose acknowledged records.'
+  if (streams.some(({ uncleanElection }) => uncleanElection))
+    return 'An unclean election can lose acknowledged records.'
   if (shards.some(({ settings }) => settings.semiSyncTimeoutUs))
     return 'Acknowledged writes survive a crash, unless the primary has fallen back to async.'
-  if (nodes.some(({ process }) => process === 'queue' || process === 'log'))
+  if (nodes.some(({ process }) => process === 'queue' || process === 'log' || process === 'broker'))
     return 'Queued jobs survive a crash, but can be delivered more than once.'
   return shards.length > 0 ? 'Acknowledged writes survive a crash.' : null
 }

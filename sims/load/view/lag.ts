@@ -2,7 +2,10 @@
 // the consumers' in-memory offsets are used as well.
 
 import { boxPlan } from '../../../src/design/plan.ts'
-import { committedOffsetOf, partsFor } from '../protocol/components/log.ts'
+import { partsFor } from '../protocol/components/log.ts'
+import { committedOffsetOf } from '../protocol/queue/coordinator.ts'
+import { offsetAfter } from '../stream/state.ts'
+import { clusterOf, leaderLogOf, listPositions } from '../stream/status.ts'
 import type { NodeView } from '../system.ts'
 
 export interface GroupLag {
@@ -12,13 +15,28 @@ export interface GroupLag {
   readonly all: number
 }
 
-export function groupLagsOf(log: NodeView<'log'>, nodes: readonly NodeView[]): readonly GroupLag[] {
+export function groupLagsOf(
+  log: NodeView<'log' | 'controller'>,
+  nodes: readonly NodeView[],
+): readonly GroupLag[] {
+  if (log.process === 'controller') return clusterLagsOf(log, nodes)
   const { disk, memory } = log
   return (memory?.groups ?? []).map(({ box }, group) => {
     const next = memory!.parts.map((_, part) => committedOffsetOf(disk, box, part))
     for (const [part, offset] of consumerOffsetsOf(log.id, box, nodes))
       next[part] = Math.max(next[part]!, offset)
     const byPart = partsFor(memory!, group).map((records, part) => records.length - next[part]!)
+    return { box, byPart, all: byPart.reduce((sum, count) => sum + count, 0) }
+  })
+}
+
+function clusterLagsOf(controller: NodeView, nodes: readonly NodeView[]): GroupLag[] {
+  const cluster = clusterOf(controller, nodes)
+  return Object.keys(boxPlan(controller).calls).map((box, group) => {
+    const byPart = listPositions(cluster, box, nodes).map((next, part) => {
+      const log = leaderLogOf(cluster, part)
+      return Math.max(0, offsetAfter(log, log.length, group) - next)
+    })
     return { box, byPart, all: byPart.reduce((sum, count) => sum + count, 0) }
   })
 }

@@ -2,12 +2,18 @@
 
 import type { Fact, WhyNotQuestion } from '../../../src/kit/index.ts'
 import { pluralize } from '../../../src/kit/index.ts'
+import { inTense, listOutages } from '../stream/outages.ts'
+import { clusterOf } from '../stream/status.ts'
 import type { PictureNode, PictureView } from '../system.ts'
 import { groupLagsOf } from './lag.ts'
 
-export function whyBehind(log: PictureNode<'log'>, nodes: PictureView['nodes']): readonly WhyNotQuestion[] {
+export function whyBehind(
+  log: PictureNode<'log' | 'controller'>,
+  view: PictureView,
+): readonly WhyNotQuestion[] {
   const { groups } = log.memory!
-  return groupLagsOf(log, nodes).flatMap(({ box, byPart, all }, i) => {
+  const [outage] = log.process === 'controller' ? listOutages(view, clusterOf(log, view.nodes)) : []
+  return groupLagsOf(log, view.nodes).flatMap(({ box, byPart, all }, i) => {
     if (all === 0) return []
     const { members, untilUs } = groups[i]!
     const isRebalancing = untilUs > 0
@@ -27,7 +33,7 @@ export function whyBehind(log: PictureNode<'log'>, nodes: PictureView['nodes']):
         id: `behind ${box}`,
         ask: `Why is ${box} ${pluralize(all, 'record')} behind?`,
         about: { node: log.id },
-        answer: { say, facts, rule: null },
+        answer: { say: outage ? inTense(outage, 'present') : say, facts, rule: null },
       },
     ]
   })

@@ -25,7 +25,14 @@ export function roundSampleRatio(ratio: number): number {
 export function indexCallers({ nodes }: PictureView): Callers {
   const callers = new Map<string, CallerMemory | null>()
   for (const { id, process, memory } of nodes)
-    if (process !== 'queue' && process !== 'log' && process !== 'scaler') callers.set(id, memory)
+    if (
+      process !== 'queue' &&
+      process !== 'log' &&
+      process !== 'scaler' &&
+      process !== 'broker' &&
+      process !== 'controller'
+    )
+      callers.set(id, memory)
   return callers
 }
 

@@ -13,11 +13,12 @@ import type {
 import type { Glyph } from '../../../src/kit/pictures/picture.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { lengthOf } from '../parts/fifo.ts'
-import { isReplicated } from '../parts/roles.ts'
+import { isKafka, isReplicated } from '../parts/roles.ts'
 import type { Call } from '../protocol/call/callState.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { PictureNode, PictureView } from '../system.ts'
 import { describeStorage, describeTable } from './backups.ts'
+import { describeClusters } from './brokers.ts'
 import { describeFloor, isBackedBy, listEntries, listStored, type ShownEntry } from './cacheEntries.ts'
 import { drawCard } from './cards.ts'
 import { describeDatabases } from './databases.ts'
@@ -54,11 +55,19 @@ export const GLYPHS: Readonly<Record<string, readonly [Glyph, string]>> = {
   cache: ['provider', 'C'],
   queue: ['coordinator', 'Q'],
   log: ['coordinator', 'Q'],
+  broker: ['coordinator', 'B'],
+  controller: ['coordinator', 'C'],
   worker: ['participant', 'W'],
   scaler: ['coordinator', 'A'],
 }
 
-const SHAPES: Readonly<Record<string, BoxShape>> = { backup: 'store', worker: 'service', log: 'queue' }
+const SHAPES: Readonly<Record<string, BoxShape>> = {
+  backup: 'store',
+  worker: 'service',
+  log: 'queue',
+  broker: 'queue',
+  controller: 'queue',
+}
 
 const ROLES: Readonly<Record<string, string>> = {
   balancer: 'load balancer',
@@ -135,7 +144,7 @@ function flowOf(view: PictureView): FlowPicture {
     [...places.users, ...places.boxes, ...places.scalers].map((place) => [place.node, place.at]),
   )
   const callers = indexCallers(view)
-  const databases = describeDatabases(view)
+  const databases = [...describeDatabases(view), ...describeClusters(view)]
   return {
     boxes: view.nodes.map((node, i) => boxOf(view, node, at.get(i)!, lately, callers)),
     ...(databases.length > 0 && { databases }),
@@ -211,7 +220,7 @@ function boxOf(
   if (node.process === 'queue') return { ...common, ...queueBox(node, MAX_CELLS) }
   if (node.process === 'log') return { ...common, ...logBox(node, view.nodes) }
   if (node.process === 'scaler') return { ...common, ...scalerBox(node) }
-  if (node.process === 'failoverManager') return { ...common, says: [] }
+  if (node.process === 'failoverManager' || isKafka(node)) return { ...common, says: [] }
   const { memory } = node
   const { came, busyUs } = boxBetween(lately.before, lately.now, at)
   const load = plan.workers === 0 ? null : busyUs / S / lately.seconds / plan.workers

@@ -14,8 +14,10 @@ import {
 import type { BoxPicture, FlowPicture, WirePicture } from '../../../src/kit/pictures/flowPicture.ts'
 import { auditLedger, findLosses } from '../ledger/partitions.ts'
 import { nameOrigin } from '../parts/origin.ts'
-import { isServer } from '../parts/roles.ts'
+import { isQueue, isServer } from '../parts/roles.ts'
 import type { Call } from '../protocol/call/callState.ts'
+import { inTense, listOutages } from '../stream/outages.ts'
+import { listClusters } from '../stream/status.ts'
 import type { PictureNode, PictureView, ServerName } from '../system.ts'
 import { explainDatabases, type Reason } from './databaseReasons.ts'
 
@@ -32,7 +34,12 @@ export function findReasons(view: PictureView, flow: FlowPicture): ReadonlyMap<N
   const incoming = new Map<NodeId, WirePicture[]>(view.nodes.map(({ id }) => [id, []]))
   for (const wire of flow.wires) incoming.get(wire.to)!.push(wire)
   const servers = explainServers(view, flow, incoming)
-  const all = [...explainDatabases(view), ...servers.values(), ...explainCalls(view, flow, incoming, servers)]
+  const all = [
+    ...explainDatabases(view),
+    ...explainClusters(view),
+    ...servers.values(),
+    ...explainCalls(view, flow, incoming, servers),
+  ]
   const reasons = new Map<NodeId, string>()
   const given = new Set<string>()
   for (const [node, text] of all) {
@@ -45,6 +52,12 @@ export function findReasons(view: PictureView, flow: FlowPicture): ReadonlyMap<N
     if (free !== undefined) reasons.set(free, text)
   }
   return reasons
+}
+
+function explainClusters(view: PictureView): Reason[] {
+  return listClusters(view.nodes).flatMap((cluster) =>
+    listOutages(view, cluster).map((outage): Reason => [cluster.controller.id, inTense(outage, 'present')]),
+  )
 }
 
 type Incoming = ReadonlyMap<NodeId, readonly WirePicture[]>
@@ -97,7 +110,7 @@ function explainCalls(
   const componentOf = new Map(view.nodes.map((node) => [node.id, boxPlan(node).box]))
   const failing = new Set(wires.filter(isFailing).map(({ from }) => componentOf.get(from)))
   for (const node of view.nodes) {
-    if (node.paused || node.memory === null || node.process === 'queue' || node.process === 'log') continue
+    if (node.paused || node.memory === null || isQueue(node)) continue
     const { box: component, calls } = boxPlan(node)
     for (const call of node.memory.calls) {
       const key = `${component} ${call.box}`
@@ -139,7 +152,10 @@ function explainRouting(view: PictureView, caller: NodeId, call: Call, plan: Cal
           : 'has no server to call'
     return `${to[down]} failed ${pluralize(fall, 'health check')} in a row, so ${caller} ${effect}`
   }
-  const absent = plan.groups ? undefined : usable.map((i) => to[i]!).find((id) => !canTalk(view, caller, id))
+  const absent =
+    plan.groups || plan.streams
+      ? undefined
+      : usable.map((i) => to[i]!).find((id) => !canTalk(view, caller, id))
   if (absent === undefined) return null
   const until =
     checkUs > 0

@@ -26,7 +26,8 @@ export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
     )
       return []
     if (node.process === 'queue') return whyQueued(view, node)
-    if (node.process === 'log') return whyBehind(node, view.nodes)
+    if (node.process === 'broker') return []
+    if (node.process === 'log' || node.process === 'controller') return whyBehind(node, view)
     return [
       ...whyWaiting(node),
       ...whyNoTraffic(view, node),

@@ -2,6 +2,7 @@
 
 import { defineWords, milliseconds, noteReader, type Operation } from '../../../src/kit/index.ts'
 import { withProtocolWords } from '../database/protocols.ts'
+import { kafkaNotes } from '../stream/kafka.ts'
 import type { LoadSystem } from '../system.ts'
 
 export const REASONS: Readonly<Record<string, string>> = {
@@ -20,10 +21,12 @@ export const REASONS: Readonly<Record<string, string>> = {
   dropped: 'the table was dropped',
   restoring: 'the database is being restored',
   noSnapshot: 'there is no snapshot yet',
+  underMinIsr: 'the partition has too few in-sync replicas',
   fenced: 'the fencing token is outdated',
 }
 
 export const notes = {
+  ...kafkaNotes,
   'refused(request, why)': '{node} rejects request {request}: {why:reason}',
   'delayed(request, waitUs)': '{node} admits request {request} but delays it by {waitUs:ms}',
   'uncounted(request, why)':
@@ -147,6 +150,10 @@ const ownWords = defineWords({
     decide: 'The autoscaler decides without the missing measurements',
     power: 'The server finishes starting or draining',
     group: 'The log checks its consumer groups for timeouts',
+    metadata: '{node} checks for overdue calls to Kafka',
+    replicate: '{node} sends new records to its followers',
+    'kafka heartbeat': '{node} sends a heartbeat',
+    'kafka sessions': '{node} checks for expired broker sessions',
     poll: 'The worker polls for jobs',
     renew: '{node} tries to acquire or renew the lease',
     work: '{node} finishes its work on a request',

@@ -5,6 +5,7 @@ import { modeOf, PRIMARY_MODES, type ReplicationMode } from '../database.ts'
 import type { Component, Options } from '../design.ts'
 import { isQueueKind, type Kind } from '../kinds.ts'
 import { BACKUP_OPTIONS } from './backups.ts'
+import { BROKER_OPTIONS } from './brokers.ts'
 import { CALL_OPTIONS, CONSUMER_OPTIONS, ROUTING_OPTIONS } from './calls.ts'
 import { CACHE_OPTIONS, DATABASE_OPTIONS, ELECTION_OPTIONS, QUEUE_OPTIONS } from './data.ts'
 import { PRODUCT_OPTIONS } from './products.ts'
@@ -22,6 +23,7 @@ export const COMPONENT_GROUPS: readonly OptionGroup[] = [
   { title: 'Caches and CDNs', options: CACHE_OPTIONS },
   { title: 'Databases', options: DATABASE_OPTIONS },
   { title: 'Queues and event logs', options: QUEUE_OPTIONS },
+  { title: 'Kafka brokers', options: BROKER_OPTIONS },
   { title: 'Servers', options: SERVER_OPTIONS },
   { title: 'Rate limiting', options: LIMIT_OPTIONS },
   { title: 'Load balancing', options: ROUTING_OPTIONS },

@@ -79,7 +79,12 @@ function printComponent(component: Component, { positions }: Canvas): string {
 }
 
 function printCount({ kind, count, options }: Component): string {
-  if (count === 1 || (kind === 'store' && ('shards' in options || groupSizeOf(options) !== null))) return ''
+  if (
+    count === 1 ||
+    options.brokers ||
+    (kind === 'store' && ('shards' in options || groupSizeOf(options) !== null))
+  )
+    return ''
   return kind === 'store' || isQueueKind(kind) ? `* ${count} shards` : `* ${count}`
 }
 

@@ -12,8 +12,10 @@ import {
 } from '../design.ts'
 import { isQueueKind, KINDS, type Kind, nounOf } from '../kinds.ts'
 import { kindOfName } from '../legacy/grammar2/kindWords.ts'
+import { MAX_BROKERS } from '../options/brokers.ts'
 import { optionsOfKind } from '../options/catalog.ts'
 import { findProduct, guessProduct, PRODUCTS } from '../products.ts'
+import { hasBrokers } from '../stream.ts'
 import { type Fix, fail, failUnknown, findSimilar, insertAt, quote, remove, replaceWith } from './problem.ts'
 import { listOptions, type OptionNodes, readOptions, takeOption } from './readOptions.ts'
 import { childOf, childrenOf, readInteger, readName, readString, type TextNode } from './syntax.ts'
@@ -145,6 +147,7 @@ function readCount(node: TextNode, kind: Kind, options: Options): Pick<Component
   const count = clause ? readInteger(childOf(clause, 'Quantity')!, 'count', 1, MAX_SERVERS) : 1
   const actual = serverCountOf({ kind, count, options })
   if (!clause) return { count: actual, options }
+  if (hasBrokers({ options })) return readBrokerCount(node, clause, options)
   if (options.managed && count > 1)
     fail(
       clause,
@@ -158,7 +161,7 @@ function readCount(node: TextNode, kind: Kind, options: Options): Pick<Component
   if (isQueueKind(kind) && count > 1 && !isShards)
     fail(
       clause,
-      `${quote(clause.text)} would be ${count} independent ${nounOf(kind)}s, because brokers are not simulated. Remove it, or write “* ${count} shards”`,
+      `${quote(clause.text)} would be ${count} independent ${nounOf(kind)}s, without replication. ${kind === 'log' ? `Set [brokers=${count}]` : 'Remove it'}, or write “* ${count} shards”`,
       remove(clause),
       replaceWith(clause, `* ${count} shards`),
     )
@@ -169,6 +172,19 @@ function readCount(node: TextNode, kind: Kind, options: Options): Pick<Component
       replaceWith(clause, `* ${count}`),
     )
   return { count, options }
+}
+
+function readBrokerCount(
+  node: TextNode,
+  clause: TextNode,
+  options: Options,
+): Pick<Component, 'count' | 'options'> {
+  if (childOf(clause, 'Keyword'))
+    fail(clause, 'Kafka has partitions instead of shards. Set them as in [partitions=12]', remove(clause))
+  if (listOptions(node).has('brokers'))
+    fail(clause, 'The number of brokers is set twice. Remove one', remove(clause))
+  const count = readInteger(childOf(clause, 'Quantity')!, 'number of brokers', 1, MAX_BROKERS)
+  return { count, options: { ...options, brokers: count } }
 }
 
 function failDatabaseCount(node: TextNode, clause: TextNode, count: number, options: Options): never {

@@ -17,6 +17,7 @@ const OPTION_NAMES: Readonly<Record<string, string>> = {
   commitUs: 'commit-interval',
   extendUs: 'extend-interval',
   flushUs: 'flush-interval',
+  brokerSessionUs: 'broker-session-timeout',
   sessionUs: 'session-timeout',
   visibilityUs: 'visibility-timeout',
 }

@@ -80,6 +80,8 @@ export interface FlowDatabase {
   readonly box: string
   /** The label on the links between replicas: "async", "Raft". */
   readonly mode: string
+  /** Shown instead of the servers' utilization, as "lag 12" is for Kafka. */
+  readonly summary?: string
   readonly shards: readonly (readonly ReplicaPicture[])[]
   /**
    * A warning such as "14 writes not replicated", "14 acknowledged writes lost" or "no primary"; null if the database
@@ -97,6 +99,8 @@ export interface ReplicaPicture {
   readonly kind: 'leader' | 'follower' | 'manager'
   /** Replication lag, such as "70 ms behind"; null if the replica is up to date or lag does not apply. */
   readonly lag: string | null
+  /** Shown instead of the utilization, as "leads 4 of 12" is for a broker. */
+  readonly duty?: string
   /** True if the failover manager has removed this replica from the configuration. */
   readonly isStale?: true
   /**

@@ -1,8 +1,9 @@
 // Runs one seed of `sweep load --chaos --any-cluster` and audits its recovery more strictly than the sweep, which is
 // satisfied by one successful request.
 
-import { committedOffsetOf, type LogMemory } from '../../../sims/load/protocol/components/log.ts'
+import type { LogMemory } from '../../../sims/load/protocol/components/log.ts'
 import type { ServiceMemory } from '../../../sims/load/protocol/components/service.ts'
+import { committedOffsetOf } from '../../../sims/load/protocol/queue/coordinator.ts'
 import { randomDesigns } from '../../../sims/load/randomDesigns.ts'
 import { own } from '../../../sims/load/scenarios/own.ts'
 import { sim } from '../../../sims/load/sim.ts'

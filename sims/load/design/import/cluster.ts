@@ -13,6 +13,7 @@ import { BETWEEN_ZONES_US } from '../../../../src/kit/topology/regionText.ts'
 import { compileDesign } from '../compile.ts'
 import { describeProduct } from '../productNotes.ts'
 import { wireDesign } from '../wiring.ts'
+import { removeBrokers } from './brokers.ts'
 import { type FreeText, importFreeText } from './freeText.ts'
 import { importDesign } from './importDesign.ts'
 import { checkMermaid, type MermaidCheck } from './mermaidCheck.ts'
@@ -71,10 +72,11 @@ function withNestedZones(imported: FreeText, { nestedZones }: MermaidCheck): Fre
 function importDiagram(text: string): TextReading<ClusterReading> {
   const imported = importDesign(text)
   if (!imported.ok) return imported
-  const { nodes } = compileDesign(imported.value.board.design)
+  const design = removeBrokers(imported.value.board.design)
+  const { nodes } = compileDesign(design)
   if (!nodes.ok) return nodes
   const change =
     'Grammar 2 refuses or misreads this flowchart, so it was imported as a diagram, as with --design.'
-  const { board, notices } = imported.value
-  return { ok: true, value: { design: board.design, notices: [warning(`${change} ${ADVICE}`), ...notices] } }
+  const { notices } = imported.value
+  return { ok: true, value: { design, notices: [warning(`${change} ${ADVICE}`), ...notices] } }
 }

@@ -44,11 +44,11 @@ const manage: Corrector = ({ component, product, wired, isModeGuessed }) => {
 const MAX_WORKERS = 10_000
 const MAX_CAPACITY = 1_000_000_000
 
-const kafka: Corrector = ({ component, product, wired }) => {
+const kafka: Corrector = ({ component, wired }) => {
   const { name, count, options } = component
   if (spansRegions(component, wired)) return null
   const change = count > 1 ? `${name} is one replicated log instead of ${count} unreplicated ones.` : null
-  return { options: { ...options, ...product.options }, change }
+  return { options: { ...options, managed: true }, change }
 }
 
 const postgres: Corrector = ({ component: { name, options }, product, isModeGuessed }) => {

@@ -10,6 +10,8 @@ import type { Job } from '../../parts/jobs.ts'
 import type { Answer, FailureReason, LoadMessage } from '../../parts/messages.ts'
 import { foundVersionOf } from '../../parts/requestMetadata.ts'
 import { recordResend } from '../../parts/resends.ts'
+import { routeToLeader } from '../../stream/client.ts'
+import { onLeaders, onMetadataTimer } from '../../stream/producer.ts'
 import type { Timer } from '../../system.ts'
 import { type CallAttempt, findAttempt } from './attempts.ts'
 import { onCacheEnd, updateCaches } from './caching.ts'
@@ -88,13 +90,14 @@ function startAttempt<Memory extends CallerMemory>(
   const call = memory.calls[plan.call]!
   if (plan.counts && ctx.broken.countsLocally === true) return settle(memory, at, '', plan, ctx, done)
   const key = routingKey(job, plan, ctx)
-  const server =
+  const chosen =
     call.driver === null ? routeHop(call, plan, job, key, ctx) : routeByRole(call, plan, job, key, ctx)
+  const server = call.producers === null ? chosen : routeToLeader(call.producers, plan, chosen, key)
   const why = failFastReason(memory, call, plan, server, ctx)
   if (why !== '') return settle(memory, at, onCacheEnd(job, call, plan, why, true, ctx), plan, ctx, done)
   const c = send(memory, index, at, number, server, ctx)
   // Calls to a sharded callee are not hedged, because only one server has the key.
-  if (plan.hedgeUs > 0 && number === 1 && !isSharded(plan) && call.driver === null)
+  if (plan.hedgeUs > 0 && number === 1 && !isSharded(plan) && call.driver === null && call.producers === null)
     addToAgenda(memory, plan.hedgeUs, c, HEDGE, ctx)
 }
 
@@ -109,6 +112,7 @@ export function onCallMessage<Memory extends CallerMemory>(
   if (m.type === 'Answer') onAnswer(memory, from, m, ctx, done)
   else if (m.type === 'Alive') onAlive(memory.calls, from, m, ctx)
   else if (m.type === 'Ready') onReady(memory.calls, from, m, ctx)
+  else if (m.type === 'Leaders') onLeaders(memory, from, m, ctx)
   else if (m.type === 'Role') onRole(memory, from, m, ctx)
 }
 
@@ -245,6 +249,10 @@ export function onCallTimer<Memory extends CallerMemory>(
     }
     if (call.driver !== null && timer === `probe ${call.box}`) {
       onProbeTimer(memory, call, ctx)
+      return true
+    }
+    if (call.producers !== null && timer === `metadata ${call.box}`) {
+      onMetadataTimer(memory, call, ctx)
       return true
     }
     if (timer.startsWith('sweep ') && timer === `sweep ${call.box}`) {

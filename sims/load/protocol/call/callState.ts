@@ -4,6 +4,7 @@
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Alive } from '../../parts/messages.ts'
+import { createProducer, type Producer } from '../../stream/client.ts'
 import type { Ctx, Timer } from '../../system.ts'
 import type { Ready } from '../scaler/messages.ts'
 import type { ListEnds } from './attempts.ts'
@@ -43,6 +44,8 @@ export interface Call extends ListEnds {
    * replica.
    */
   driver: Driver | null
+  /** One for each of the plan's `streams`. */
+  producers: Producer[] | null
   /** By flow, the round-robin position of a flow that uses only some of the servers. */
   flowTurns: Record<number, number> | null
   /** Null for a synchronous call. */
@@ -108,6 +111,7 @@ function freshCall(box: string, plan: CallPlan): Call {
     isSwept: false,
     active: 0,
     driver: plan.groups === undefined ? null : freshDriver(plan),
+    producers: plan.streams?.map(createProducer) ?? null,
     flowTurns: null,
     detached: plan.asyncMode === undefined ? null : { open: 0, dropped: {}, ended: [] },
     asked: 0,

@@ -100,7 +100,8 @@ export function onMoved(memory: CallerMemory, one: CallAttempt, from: NodeId, ct
   const plan = plansOf(ctx)[call.box]!
   if (plan.to[one.server] !== from) return
   one.isParked = true
-  if (doubtLeader(call, plan, one.server)) probeShard(call, plan, one.server, ctx)
+  if (shardOf(plan, one.server) && doubtLeader(call, plan, one.server))
+    probeShard(call, plan, one.server, ctx)
 }
 
 export function onRole(memory: CallerMemory, from: NodeId, { term }: Role, ctx: LoadCtx): void {
@@ -133,7 +134,7 @@ function followLeader(memory: CallerMemory, call: Call, leader: number, term: nu
   }
 }
 
-function resend(memory: CallerMemory, one: CallAttempt, server: number, ctx: LoadCtx): void {
+export function resend(memory: CallerMemory, one: CallAttempt, server: number, ctx: LoadCtx): void {
   const call = memory.calls[one.call]!
   const breaker = breakerOf(call, one.server)
   if (breaker !== breakerOf(call, server)) releaseProbe(breaker, one.sentUs)

@@ -4,6 +4,7 @@ import type { CallPlan } from '../../../../src/design/plan.ts'
 import { hopsOf } from '../../parts/hops.ts'
 import type { FailureReason } from '../../parts/messages.ts'
 import { recordResend } from '../../parts/resends.ts'
+import { watchProducers } from '../../stream/producer.ts'
 import { type CallAttempt, closeAttempt, findAttempt, isFull, openAttempt } from './attempts.ts'
 import { releaseProbe, tryAcquirePermit } from './breaker.ts'
 import { breakerOf } from './callOutcome.ts'
@@ -45,6 +46,7 @@ export function send(
   }
   transmit(memory, findAttempt(memory.tries, c)!, ctx)
   if (call.driver !== null) watchCalls(call, plan, ctx)
+  if (call.producers !== null) watchProducers(call, plan, ctx)
   return c
 }
 

@@ -9,6 +9,7 @@ import type { Job, Jobs } from '../../parts/jobs.ts'
 import { buildSharedLimitRequest, type SharedLimitRequest } from '../../parts/limits.ts'
 import type { Ask, RequestMetadata } from '../../parts/messages.ts'
 import { isWrite, withLeg, withMetadata } from '../../parts/requestMetadata.ts'
+import { assignSequence, streamIndexOf } from '../../stream/client.ts'
 import type { CallAttempt, CallAttempts } from './attempts.ts'
 import { cacheKeyOf, keyIn } from './caching.ts'
 import type { Call, LoadCtx } from './callState.ts'
@@ -91,7 +92,14 @@ export function transmit(memory: CallerMemory, one: CallAttempt, ctx: LoadCtx): 
     (call.driver !== null && (isWrite(about) || about?.tags?.swap !== undefined)
       ? { connection: connectionOf(call.driver, one.c) }
       : null)
-  ctx.send(plan.to[one.server]!, extra === null ? request : Object.assign({}, request, extra))
+  const producer = call.producers?.[streamIndexOf(plan, plan.to[one.server])]
+  const header = producer && {
+    produce: assignSequence(producer, memory.tries, one, routingKey(job, plan, ctx)),
+  }
+  ctx.send(
+    plan.to[one.server]!,
+    extra === null && !header ? request : Object.assign({}, request, extra, header),
+  )
 }
 
 function flowTagOf({ about }: Job): RequestMetadata | null {

@@ -5,7 +5,7 @@
 // so they get one change per key at a time.
 
 import { branchId } from '../../parts/branches.ts'
-import { hashOf } from '../../parts/hash.ts'
+import { hashOf, mix } from '../../parts/hash.ts'
 import { type Hop, hopsIn } from '../../parts/hops.ts'
 import { type Job, newJob } from '../../parts/jobs.ts'
 import type { Change } from '../../parts/messages.ts'
@@ -89,7 +89,9 @@ export function advanceFeeds(memory: CapturingMemory, log: ChangeLog, isTick: bo
     collectResults(memory, feed, ctx)
     readChanges(feed, log, ctx)
     if (isTick) onTick(feed, calls[feed.call]!, log)
-    if (calls[feed.call]!.takesBatches) sendBatch(memory, feed, ctx)
+    const stream = calls[feed.call]!.streams?.[0]
+    if (stream) sendByPartition(memory, feed, stream.partitions, ctx)
+    else if (calls[feed.call]!.takesBatches) sendBatch(memory, feed, ctx)
     else sendByKey(memory, feed, calls[feed.call]!, ctx)
   }
   if (capture.isTimerSet || !capture.feeds.some((feed) => feed.hasUnsavedProgress || feed.isBackingOff))
@@ -136,6 +138,23 @@ function sendBatch(memory: CapturingMemory, feed: Feed, ctx: LoadCtx): void {
   deliver(memory, feed, feed.pending.slice(0, MAX_BATCH), ctx)
 }
 
+/** Each partition has its own leader, and gets one batch at a time. */
+function sendByPartition(memory: CapturingMemory, feed: Feed, partitions: number, ctx: LoadCtx): void {
+  const { pending, deliveries } = feed
+  if (feed.isBackingOff || pending.length === deliveries.length) return
+  const partOf = ({ change }: PendingChange) => mix(change.key ?? change.size) % partitions
+  const oldest = pending.slice(0, MAX_BATCH)
+  const ready = new Set(oldest.map(partOf))
+  for (const { changes } of deliveries) ready.delete(partOf(changes[0]!))
+  for (const part of ready)
+    deliver(
+      memory,
+      feed,
+      oldest.filter((each) => partOf(each) === part),
+      ctx,
+    )
+}
+
 function sendByKey(memory: CapturingMemory, feed: Feed, { pool }: Hop, ctx: LoadCtx): void {
   const { pending, deliveries } = feed
   const hasRoom = () => !feed.isBackingOff && deliveries.length < (pool || MAX_DELIVERIES)
@@ -175,10 +194,15 @@ function collectResults({ calls, receipts }: CapturingMemory, feed: Feed, ctx: L
       ctx.note('changesWait', box)
       continue
     }
-    const first = feed.pending.findIndex(({ position }) => position === changes[0]!.position)
-    feed.pending.splice(first, changes.length)
+    removeDelivered(feed, changes)
     feed.hasUnsavedProgress = true
     for (const { n, size, tags } of changes.map(({ change }) => change))
       addReceipt(receipts, { kind: 'published', n, size, branch: tags!.branch! }, ctx)
   }
+}
+
+function removeDelivered({ pending }: Feed, changes: readonly PendingChange[]): void {
+  const delivered = new Set(changes.map(({ position }) => position))
+  const end = pending.findIndex(({ position }) => position === changes.at(-1)!.position) + 1
+  pending.splice(0, end, ...pending.slice(0, end).filter(({ position }) => !delivered.has(position)))
 }

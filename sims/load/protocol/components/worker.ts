@@ -20,6 +20,8 @@ import {
   nextRecord,
   onConsumerMessage,
   onConsumerTimer,
+  readsFrom,
+  resetFetches,
 } from '../queue/consumer.ts'
 import { type JobDelivery, POISON_SIZE, POLL_US } from '../queue/messages.ts'
 import { defineService, finishRequest, type ServiceMemory, type Waiting } from './service.ts'
@@ -64,10 +66,11 @@ export const worker: Process<Versions, WorkerMemory> = {
   onMessage(state, from, m, ctx) {
     const { memory } = state
     memory.finished = []
-    const consumer = memory.consumers.find(({ log }) => log === from)
+    const consumer = memory.consumers.find((each) => readsFrom(each, from, ctx))
     // A worker may also produce to the log that it consumes, so a message from the log can be a reply to one of the
     // worker's own calls.
-    const isReply = m.type === 'Answer' || m.type === 'Alive'
+    const isReply = m.type === 'Answer' || m.type === 'Alive' || m.type === 'Leaders'
+    if (consumer !== undefined && m.type === 'Leaders') onConsumerMessage(consumer, m, ctx)
     if (consumer !== undefined && !isReply) onConsumerMessage(consumer, m, ctx)
     else if (m.type === 'Job') {
       onJobDelivered(memory, from, m, ctx)
@@ -149,7 +152,7 @@ function freeCapacityOf(memory: WorkerMemory, ctx: LoadCtx): number {
 
 /** Resets outstanding fetches so that they are sent again, because they may have been lost. */
 function resetPolls({ sources, consumers }: WorkerMemory, ctx: LoadCtx): void {
-  for (const consumer of consumers) consumer.asked = []
+  for (const consumer of consumers) resetFetches(consumer, ctx)
   for (const source of sources) if (source.asked > 0) Object.assign(source, { asked: 0, round: ctx.now() })
   ctx.setTimer('poll', POLL_US)
 }

@@ -4,6 +4,8 @@
 import { type TakePlan, workerPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { LoadMessage } from '../../parts/messages.ts'
+import { initialLeaders, mergeLeaders, refreshLeaders } from '../../stream/client.ts'
+import type { PartitionLeader, Truncated } from '../../stream/messages.ts'
 import type { Timer } from '../../system.ts'
 import type { LoadCtx } from '../call/callState.ts'
 import type { Assign, Offsets, Records } from './logMessages.ts'
@@ -22,11 +24,15 @@ interface AssignedPartition {
   /** The time at which a failed record is retried. Later records wait behind it. */
   againUs: number
   isRevoked: boolean
+  lastEpoch: number
 }
 
 export interface Consumer {
   readonly box: string
+  /** The log or, if it has brokers, its controller. */
   readonly log: NodeId
+  /** Null for a log without brokers. */
+  readonly leaders: PartitionLeader[] | null
   generation: number
   /** True if the consumer must join or rejoin the group. */
   mustJoin: boolean
@@ -71,13 +77,15 @@ function heartbeatUs(box: string, ctx: LoadCtx): number {
 }
 
 export function consumersOf(ctx: LoadCtx): Consumer[] {
-  return Object.entries(workerPlan(ctx).takes).flatMap(([box, { from, commitUs }]) => {
+  return Object.entries(workerPlan(ctx).takes).flatMap(([box, { from, commitUs, stream }]) => {
     if (commitUs === undefined) return []
     ctx.setTimer(`commit ${box}`, commitUs)
     ctx.setTimer(`heartbeat ${box}`, heartbeatUs(box, ctx))
+    if (stream) refreshLeaders(stream, ctx)
     return from.map((log) => ({
       box,
       log,
+      leaders: stream ? initialLeaders(stream) : null,
       generation: 0,
       mustJoin: true,
       lanes: [],
@@ -122,19 +130,46 @@ function leave(consumer: Consumer, ctx: LoadCtx): void {
 }
 
 function fetch(consumer: Consumer, ctx: LoadCtx): void {
-  const { lanes, asked, log } = consumer
+  const { lanes, asked, log, leaders } = consumer
   const from: Offsets = lanes
     .filter(({ part, records }) => records.length === 0 && !asked.includes(part))
     .map(({ part, end }) => [part, end])
   if (from.length === 0) return
   asked.push(...from.map(([part]) => part))
-  ctx.send(log, { type: 'Fetch', from })
+  if (leaders === null) return ctx.send(log, { type: 'Fetch', from })
+  for (const broker of new Set(from.map(([part]) => leaders[part]!.leader!))) {
+    const own = from.filter(([part]) => leaders[part]!.leader === broker)
+    const lastEpochs = own.map(([part]) => lanes.find((lane) => lane.part === part)!.lastEpoch)
+    ctx.send(broker, { type: 'Fetch', from: own, lastEpochs })
+  }
+}
+
+export function readsFrom({ box, log, leaders }: Consumer, node: NodeId, ctx: LoadCtx): boolean {
+  return log === node || (leaders !== null && takePlan(box, ctx).stream!.brokers.includes(node))
+}
+
+/** Sends the outstanding fetches again, because they may have been lost or gone to a former leader. */
+export function resetFetches(consumer: Consumer, ctx: LoadCtx): void {
+  const { stream } = takePlan(consumer.box, ctx)
+  if (stream && consumer.asked.length > 0) refreshLeaders(stream, ctx)
+  consumer.asked = []
 }
 
 export function onConsumerMessage(consumer: Consumer, m: LoadMessage, ctx: LoadCtx): void {
   if (m.type === 'Assign') onAssign(consumer, m)
   else if (m.type === 'Rejoin') onRejoin(consumer, m.keeps)
   else if (m.type === 'Records') onRecords(consumer, m, ctx)
+  else if (m.type === 'Truncated') onTruncated(consumer, m)
+  else if (m.type === 'Leaders' && mergeLeaders(consumer.leaders!, m).length > 0) consumer.asked = []
+}
+
+/** A busy partition first finishes its records, and is told again after the next poll. */
+function onTruncated(consumer: Consumer, { part, offset, end }: Truncated): void {
+  const lane = consumer.lanes.find((one) => one.part === part)
+  if (lane?.next !== offset || lane.end !== offset) return
+  Object.assign(lane, { next: end, end, lastEpoch: 0 })
+  consumer.isAhead = true
+  consumer.asked = consumer.asked.filter((one) => one !== part)
 }
 
 /**
@@ -162,6 +197,7 @@ function freshAssignment(part: number, offset: number): AssignedPartition {
     sinceUs: 0,
     againUs: 0,
     isRevoked: false,
+    lastEpoch: 0,
   }
 }
 
@@ -170,12 +206,13 @@ function onRejoin(consumer: Consumer, keeps: boolean): void {
   consumer.mustJoin = true
 }
 
-function onRecords(consumer: Consumer, { part, offset, jobs }: Records, ctx: LoadCtx): void {
+function onRecords(consumer: Consumer, { part, offset, jobs, lastEpoch = 0 }: Records, ctx: LoadCtx): void {
   consumer.asked = consumer.asked.filter((one) => one !== part)
   const lane = consumer.lanes.find((one) => one.part === part)
   if (lane === undefined || lane.end !== offset) return
   lane.records.push(...jobs)
   lane.end += jobs.length
+  lane.lastEpoch = lastEpoch
   if (ctx.broken.deletesFirst === true) commit(consumer, [[part, lane.end]], ctx)
 }
 

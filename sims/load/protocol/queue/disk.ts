@@ -5,7 +5,7 @@ import type { NodeId } from '../../../../src/kit/index.ts'
 import { type Stamped, stamp } from '../../parts/epochs.ts'
 import { hashOf, mix } from '../../parts/hash.ts'
 import type { Ask, Change, RequestMetadata } from '../../parts/messages.ts'
-import { addReceipt, pathOf, type Receipts } from '../../parts/receipts.ts'
+import { addReceipt, type DataReceipt, type LogPlace, pathOf, type Receipts } from '../../parts/receipts.ts'
 import { legOf, metadataOf } from '../../parts/requestMetadata.ts'
 import type { Ctx } from '../../system.ts'
 import { addCell, type Cells, noCells, skipCell } from './cells.ts'
@@ -31,18 +31,23 @@ function tagJob(job: Stored, nth: number, { box, tagsJobs }: QueuePlan): Stored 
 
 /** Returns the jobs that a request adds to a queue or log of `length` jobs, and records their receipts. */
 export function acceptJobs(
-  { receipts, bootUs }: { readonly receipts: Receipts; readonly bootUs: number },
+  { receipts, bootUs }: { readonly receipts: Receipts<unknown>; readonly bootUs: number },
   length: number,
   from: NodeId,
   ask: Ask,
   ctx: Pick<Ctx<object>, 'now' | 'plan'>,
+  place: LogPlace | null = null,
 ): Stored[] {
   const jobs: Stored[] = []
   const requests: readonly Change[] = ask.batch ?? [ask]
   for (const request of requests) {
     const { n, size, job = 0, jobs: count = 1 } = request
     const [at, path] = [length + jobs.length, pathOf(request)]
-    addReceipt(receipts, { kind: 'enqueued', n, size, from, job, path, at, count }, ctx)
+    addReceipt(
+      receipts,
+      { kind: 'enqueued', n, size, from, job, path, at, count, place } satisfies DataReceipt,
+      ctx,
+    )
     const stored = stamp({ n, size, atUs: ctx.now(), about: metadataOf(request) }, 0, bootUs)
     for (let i = 0; i < count; i++) jobs.push(tagJob(stored, i, queuePlan(ctx)))
   }

@@ -6,9 +6,9 @@ import type { Ctx } from '../../system.ts'
 
 type Queues = readonly NodeId[]
 
-/** All queue and log nodes, in a stable order. */
+/** All queues, logs and brokers, in a stable order. */
 export function queuesOf(ctx: Pick<Ctx<object>, 'group'>): Queues {
-  return [...ctx.group('queue'), ...ctx.group('log')]
+  return [...ctx.group('queue'), ...ctx.group('log'), ...ctx.group('broker')]
 }
 
 /** Computes a job's id. The id is never 0, because 0 is reserved for "no job". */

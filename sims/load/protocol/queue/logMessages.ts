@@ -38,9 +38,11 @@ interface Heartbeat {
   readonly generation: number
 }
 
-interface Fetch {
+export interface Fetch {
   readonly type: 'Fetch'
   readonly from: Offsets
+  /** For a broker: the leader epoch of the last record fetched from each partition, which reveals a truncation. */
+  readonly lastEpochs?: readonly number[]
 }
 
 export interface Records {
@@ -48,6 +50,7 @@ export interface Records {
   readonly part: number
   readonly offset: number
   readonly jobs: readonly JobDelivery[]
+  readonly lastEpoch?: number
 }
 
 interface Commit {

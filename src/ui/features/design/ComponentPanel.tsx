@@ -21,7 +21,7 @@ import { nameWithRegion } from '../../actions/regions.ts'
 import { KindIcon } from '../../figures/flow/KindIcon.tsx'
 import { OptionGroups, Options, QuantityField, SelectField, TextField } from './Fields.tsx'
 import { focusPanel, More, Notices, PanelHeader } from './panelParts.tsx'
-import { isManaged, listApplicableOptions, useShownOptions } from './shownOptions.ts'
+import { hasBrokers, isManaged, listApplicableOptions, useShownOptions } from './shownOptions.ts'
 import { useEditor } from './useEditor.ts'
 import { useSampledFrame } from './useSampledFrame.ts'
 
@@ -81,9 +81,11 @@ export function ComponentPanel({ component, model }: Props) {
       {kind === 'users' && model.flows.length > 0 && (
         <p className="design-notice">Each request flow sets its own rate, writes and keys.</p>
       )}
-      {kind !== 'store' && kind !== 'users' && !isManaged(component) && servers}
+      {kind !== 'store' && kind !== 'users' && !isManaged(component) && !hasBrokers(component) && servers}
       <Options fields={shown} onSet={onSet} />
-      {component.database !== null && model.problem === null && <ReplicaStates name={name} />}
+      {(component.database !== null || hasBrokers(component)) && model.problem === null && (
+        <ReplicaStates name={name} />
+      )}
       <Calls component={component} model={model} />
       <Notices notices={notices} severity="note" />
       <More>
@@ -189,12 +191,14 @@ function ReplicaStates({ name }: { readonly name: string }) {
   return (
     <details className="design-more">
       <summary>Watch the replicas</summary>
-      {shards.flat().map(({ node, role, lag }) => {
+      {shards.flat().map(({ node, role, lag, duty }) => {
         const { status, says = [] } = boxes.find((box) => box.node === node) ?? {}
         return (
           <p key={node} className="design-replica">
             <b>{nameWithRegion(node, cluster.map)}</b>{' '}
-            <span>{status === 'up' ? [role, lag ?? says[0]].filter(Boolean).join(', ') : status}</span>
+            <span>
+              {status === 'up' ? [role, lag ?? duty ?? says[0]].filter(Boolean).join(', ') : status}
+            </span>
           </p>
         )
       })}

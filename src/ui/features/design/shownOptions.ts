@@ -5,9 +5,12 @@ import type { Design } from '../../../design/design.ts'
 import type { ComponentModel, OptionField } from '../../../design/model.ts'
 import { FLOW_DEFAULTS } from '../../../design/options/flows.ts'
 
+const BROKER_SETTINGS = ['acks', 'minInsyncReplicas', 'uncleanElection', 'idempotence']
+
 /** Options whose defaults decide the result as soon as another option is turned on. */
 const DEPENDENTS: Readonly<Record<string, readonly string[]>> = {
   replication: ['readFrom'],
+  brokers: BROKER_SETTINGS,
   autoscaling: ['minServers', 'targetUtilization', 'startupUs'],
   leaderElection: ['leaseUs', 'fencing'],
   hedgeUs: ['retryBudget'],
@@ -26,6 +29,10 @@ export function listApplicableOptions(component: ComponentModel, { flows }: Desi
     ...(isManaged(component) ? ['replication', 'shards'] : []),
   ]
   return component.options.filter(({ key }) => !omitted.includes(key))
+}
+
+export function hasBrokers({ options }: ComponentModel): boolean {
+  return options.some(({ key, value }) => key === 'brokers' && value)
 }
 
 export function isManaged({ options }: ComponentModel): boolean {

@@ -32,7 +32,7 @@ export function Replicas({ component, children }: Props & { readonly children: R
   const views = component.servers.flatMap(({ id }) => servers.get(id) ?? [])
   const regions = listRegions(component)
   const lag = replicas.find((replica) => replica.lag !== null)?.lag
-  const [load] = listGroupLines(component, views)
+  const load = database.summary ?? listGroupLines(component, views)[0]
   const statement = views.map(({ box }) => box.table?.statement).find(Boolean)
   const lines =
     form === 'shards'
@@ -105,30 +105,31 @@ function Replica({ component, replica, region }: Props & { replica: ReplicaPictu
     typeof box?.load === 'number' && box.status === 'up' ? `${Math.round(box.load * 100)}% busy` : ''
   const hasRegions = components.some((each) => each.servers.some((server) => server.region !== null))
   const where = hasRegions ? describeRegion(region) : null
+  const noun = kind === 'manager' ? role.split(' ').at(-1)! : role
   const spread = findRegion(component) === null && region
   return (
     <Server
       id={node}
       place={component.places.get(node)!}
       className={`flow-replica ${kind}`}
-      duty={[role, isStale && 'stale', where, lag].filter(Boolean).join(', ')}
+      duty={[role, isStale && 'stale', where, lag, replica.duty].filter(Boolean).join(', ')}
       title={[node, where].filter(Boolean).join(' ')}
     >
-      <b>{kind === 'manager' ? 'M' : role[0]!.toUpperCase()}</b>
+      <b>{noun[0]!.toUpperCase()}</b>
       {component.form === 'ring' && !!box?.queued?.count && <Tray line={box.queued} width={56} height={11} />}
       {component.form === 'ring' && kind !== 'manager' && (
         <span className="flow-caption" data-stale={isStale} data-offline={box?.table?.warning ?? undefined}>
           <Lines
             lines={[
               `${node} ${state}`,
-              [spread, box?.table?.rows ?? lag ?? load].filter(Boolean).join(', '),
+              [spread, box?.table?.rows ?? lag ?? replica.duty ?? load].filter(Boolean).join(', '),
               ...(note ? [note] : []),
             ]}
           />
         </span>
       )}
       {component.form === 'ring' && kind === 'manager' && (
-        <span className="flow-caption flow-line">{`manager ${where ?? ''}`}</span>
+        <span className="flow-caption flow-line">{`${noun} ${where ?? ''}`}</span>
       )}
     </Server>
   )

@@ -118,6 +118,7 @@ export function describeComponent(views: readonly ServerView[], database: FlowDa
     boxes.find(({ table }) => table?.warning)?.table?.warning ||
     (boxes.some(({ isOverloaded }) => isOverloaded) && `${withCommas(waiting)} waiting`)
   if (alarm) return { text: alarm, isAlarming: true }
+  if (database?.summary) return { text: database.summary, isAlarming: false }
   // Jobs that wait out their visibility timeout are a backlog too.
   const inFlight =
     boxes.length === 1 && waiting === 0 && boxes[0]!.says.find((text) => /^[\d,]{2,} in flight/.test(text))

@@ -1,0 +1,83 @@
+// Draws a Kafka cluster: its place in the flow picture, and the cards of its brokers and controller.
+
+import { counterPart, type DrawnNode, type NodePart, pluralize, tablePart } from '../../../src/kit/index.ts'
+import type { FlowDatabase, ReplicaPicture } from '../../../src/kit/pictures/flowPicture.ts'
+import { auditLedger, findLosses } from '../ledger/partitions.ts'
+import type { kafka } from '../stream/kafka.ts'
+import { type Cluster, clusterOf, listClusters, listLed } from '../stream/status.ts'
+import type { NodeView, PictureView } from '../system.ts'
+import { groupLagsOf } from './lag.ts'
+
+const TABLE_LINES = 6
+
+export function describeClusters(view: PictureView): FlowDatabase[] {
+  return listClusters(view.nodes).map((cluster) => {
+    const { box, plan, controller } = cluster
+    const manager: ReplicaPicture = { node: controller.id, role: 'controller', kind: 'manager', lag: null }
+    const lag = Math.max(0, ...groupLagsOf(controller, view.nodes).map(({ all }) => all))
+    return {
+      box,
+      mode: `acks=${plan.acks}`,
+      summary: `lag ${lag}`,
+      shards: [[...cluster.brokers.map((broker) => describeBroker(cluster, broker)), manager]],
+      warning: findWarning(view, cluster),
+    }
+  })
+}
+
+function describeBroker(cluster: Cluster, { id }: NodeView): ReplicaPicture {
+  const led = listLed(cluster, id).length
+  const isOut = cluster.states.some(({ replicas, isr }) => replicas.includes(id) && !isr.includes(id))
+  const duty = led === 0 && isOut ? 'not in ISR' : `leads ${led} of ${cluster.plan.partitions}`
+  return { node: id, role: 'broker', kind: 'follower', lag: null, duty }
+}
+
+function findWarning({ nodes, truth }: PictureView, { plan, brokers, states }: Cluster): string | null {
+  const describe = (text: string, applies: (state: kafka.PartitionState) => boolean) => {
+    const count = states.filter(applies).length
+    return count === 0 ? null : `${pluralize(count, 'partition')} ${text}`
+  }
+  const outage =
+    describe('offline', ({ leader }) => !brokers.some(({ id, up }) => up && id === leader)) ??
+    describe('below min ISR', ({ isr }) => isr.length < plan.minInsyncReplicas)
+  if (outage !== null) return outage
+  const { byNode } = findLosses(auditLedger(truth.ledger.entries, nodes), nodes)
+  const lost = nodes.reduce((sum, { id }, i) => sum + (plan.brokers.includes(id) ? byNode[i]! : 0), 0)
+  if (lost > 0) return `${pluralize(lost, 'acknowledged write')} lost`
+  return describe('under-replicated', ({ isr, replicas }) => isr.length < replicas.length)
+}
+
+/** Each card shows what its node believes, so an isolated broker still lists the partitions that it has lost. */
+export function drawKafkaCard(
+  node: NodeView<'broker' | 'controller'>,
+  nodes: readonly NodeView[],
+): Pick<DrawnNode, 'headline' | 'parts'> {
+  const cluster = clusterOf(node, nodes)
+  if (node.process === 'controller') {
+    const lags = groupLagsOf(node, nodes).map(({ box, all }) => ({ key: box, text: String(all) }))
+    return {
+      parts: [
+        drawPartitions(cluster, cluster.states),
+        ...(lags.length > 0 ? [tablePart('consumer lag', Math.min(3, lags.length), lags)] : []),
+      ],
+    }
+  }
+  const states = Object.values(node.memory?.protocol.replicas ?? {}).map(({ state }) => state)
+  const led = states.filter(({ leader }) => leader === node.id)
+  return {
+    headline: counterPart('leads', node.memory && led.length),
+    parts: [drawPartitions(cluster, [...new Set([...led, ...states])])],
+  }
+}
+
+/** Brokers are shown by number. The partitions with the fewest in-sync replicas come first. */
+function drawPartitions({ plan }: Cluster, states: readonly kafka.PartitionState[]): NodePart {
+  const numberOf = (id: string) => plan.brokers.indexOf(id) + 1
+  const rows = [...states]
+    .sort((a, b) => a.isr.length - b.isr.length)
+    .map(({ partition, leader, isr }) => ({
+      key: partition,
+      text: `${leader === null ? 'offline' : `leader ${numberOf(leader)}`}, ISR ${isr.map(numberOf).join(' ')}`,
+    }))
+  return tablePart('partitions', Math.min(TABLE_LINES, plan.partitions), rows)
+}
