@@ -72,6 +72,10 @@ export const account: kit.AccountWords<System> = {
       leader: `Appended by the leader of ${result}`,
       none: `Sent to ${result} without waiting`,
     })[acks],
+  obstacle({ id, client }, view) {
+    const send = kit.nodeNamed(view, client, 'client').memory?.sends.find(({ batch }) => batch.id === id)
+    return send?.error ? `${send.broker} refused it with ${send.error}, and ${client} kept retrying` : null
+  },
   resolution: ({ id }, { truth }) =>
     Object.values(truth.logs).some(
       ({ ids, committed }) => committed > 0 && ids.lastIndexOf(id, committed - 1) >= 0,

@@ -20,7 +20,11 @@ const oracle: Oracle = ({ id, process, disk, memory }, { settings, truth }) => {
     const ownerOf = (i: number) =>
       memory?.group.members.find(({ owned }: { owned: number[] }) => owned.includes(i))?.id ?? 'nobody'
     return {
-      'in sync': rowsOf(disk.states, (key) => disk.states[key].isr.join(' ')),
+      'in sync': rowsOf(
+        disk.states,
+        (key) =>
+          `${disk.states[key].isr.join(' ')}, ${disk.states[key].leader ? `${disk.states[key].leader} leads` : 'no leader'}`,
+      ),
       group: rowsOf(disk.states, (key, i) => `${ownerOf(i)}, offset ${disk.offsets[key] ?? 0}`),
     }
   }

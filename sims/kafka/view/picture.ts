@@ -5,7 +5,14 @@ import { placeReplicas } from '../protocol/controller.ts'
 import { listRequired } from '../protocol/leader.ts'
 import { formatRecord, listPartitions } from '../protocol/log.ts'
 import { controllerOf, minIsrOf } from '../protocol/metadata.ts'
-import { PARTITIONS, type Partition, type PictureView, type Replica, type System } from '../system.ts'
+import {
+  PARTITIONS,
+  type Partition,
+  type PartitionState,
+  type PictureView,
+  type Replica,
+  type System,
+} from '../system.ts'
 
 type Node<P extends kit.ProcessName<System>> = kit.NodeOf<System, P>
 
@@ -13,7 +20,8 @@ const listShown = ({ settings }: PictureView) => PARTITIONS.slice(0, settings.pa
 
 export function picture(view: PictureView): ReturnType<kit.Sim['picture']> {
   const nodes = view.nodes.map((node) => {
-    if (node.process === 'client') return drawProducer(node, view)
+    if (node.process === 'client')
+      return { ...drawProducer(node, view), ...(node.memory?.isRefused && { isRefused: true as const }) }
     const card =
       node.process === 'broker'
         ? drawBroker(node, view)
@@ -152,12 +160,16 @@ function drawController({ disk, memory }: Node<'controller'>, view: PictureView)
     caption: 'controller',
     value: `ISR ${disk.states.P0?.isr.length ?? 0}`,
     parts: [
-      tabulate('in sync', (partition) => disk.states[partition]!.isr.join(' ')),
+      tabulate('in sync', (partition) => describeIsr(disk.states[partition]!)),
       ...(hasGroup ? [group] : []),
     ],
     detail:
       offline.length > 0 ? `offline: ${offline.join(', ')}` : memory?.group.untilUs ? 'rebalancing' : fenced,
   }
+}
+
+function describeIsr({ isr, leader }: PartitionState): string {
+  return `${isr.join(' ')}, ${leader === null ? 'no leader' : `${leader} leads`}`
 }
 
 function drawConsumer({ id, memory }: Node<'consumer'>, view: PictureView): kit.DrawnNode {

@@ -12,6 +12,7 @@ import {
   type Options,
 } from '../design.ts'
 import { type DesignEditResult, setCount, setOption, toIdentifier } from '../edit.ts'
+import { readBrokerOptions } from '../options/brokers.ts'
 import { componentOptions, connectionOptions, impliedMode, optionsOfKind } from '../options/catalog.ts'
 import { formatOption } from '../options/match.ts'
 import { productOptions } from '../products.ts'
@@ -106,6 +107,7 @@ function buildComponent(part: Part, name: string, graph: Graph): Built {
   const stated = {
     ...((isTelemetry(part) || isClient) && role === 'service' && LIGHTWEIGHT),
     ...part.options,
+    ...(!exported && product?.id === 'kafka' && readBrokerOptions(label)),
     ...(exported ? readSettings(exported.settings, optionsOfKind(kind)) : readComponentOptions(label, kind)),
   }
   const report = (error: string) =>

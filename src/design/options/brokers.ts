@@ -1,6 +1,7 @@
 // The options of an event log that runs on Kafka brokers.
 
 import { MS, S } from '../../kit/util/time.ts'
+import type { Options } from '../design.ts'
 import { choiceOption, forKinds, numberOption, switchOption } from './spec.ts'
 
 export const MAX_BROKERS = 12
@@ -57,3 +58,13 @@ export const BROKER_OPTIONS = forKinds(
     ),
   ],
 )
+
+/** Reads what a label such as "Kafka (5 brokers, acks=1)" states. The frozen phrase matcher skips these options. */
+export function readBrokerOptions(label: string): Options {
+  const brokers = /\b([1-9]\d*) brokers?\b/i.exec(label)?.[1]
+  const acks = /\backs[\s=:]*(1|all)\b/i.exec(label)?.[1]
+  return {
+    ...(Number(brokers) <= MAX_BROKERS && { brokers: Number(brokers) }),
+    ...(acks && { acks: acks.toLowerCase() }),
+  }
+}

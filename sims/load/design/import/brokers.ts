@@ -1,16 +1,11 @@
 // Chooses Kafka's model in imported text. A new design gets brokers, whereas `--cluster` keeps the one managed node.
 
-import { readComponentOptions } from '../../../../src/design/import/labelOptions.ts'
-import { type Design, normalize, parseDesign } from '../../../../src/design/index.ts'
-import { BROKER_OPTIONS, MAX_BROKERS } from '../../../../src/design/options/brokers.ts'
-import { keepOptions } from '../../../../src/design/options/catalog.ts'
+import { type Design, type Notice, normalize, parseDesign } from '../../../../src/design/index.ts'
+import { BROKER_OPTIONS, MAX_BROKERS, readBrokerOptions } from '../../../../src/design/options/brokers.ts'
 import { findProduct } from '../../../../src/design/products.ts'
 import { hasBrokers } from '../../../../src/design/stream.ts'
 import type { FreeText } from './freeText.ts'
 import { rewriteText } from './rewrites.ts'
-
-/** What the reader says about a log without brokers. */
-const OUTDATED_NOTICE = /broker|acks ?= ?(?:1|all)|replicated log|without replication/i
 
 export function addBrokers(imported: FreeText, original: string): FreeText {
   const { text } = rewriteText(original)
@@ -22,7 +17,7 @@ export function addBrokers(imported: FreeText, original: string): FreeText {
     const { count, placement } =
       parsed.value.design.components.find(({ name }) => name === component.name) ?? component
     const { managed: _, startsAssigned: __, ...own } = component.options
-    const stated = keepOptions(readComponentOptions(text.slice(from, to), 'log'), BROKER_OPTIONS)
+    const stated = readBrokerOptions(text.slice(from, to))
     const size = count > 1 ? { brokers: Math.min(MAX_BROKERS, count) } : findProduct('kafka')!.options
     return { ...component, placement, options: { ...own, ...size, ...stated } }
   })
@@ -30,10 +25,23 @@ export function addBrokers(imported: FreeText, original: string): FreeText {
   return {
     ...imported,
     design: normalize({ ...imported.design, components }),
-    notices: imported.notices.filter(
-      ({ component = '', text }) => !(names.includes(component) && OUTDATED_NOTICE.test(text)),
+    notices: imported.notices.flatMap((notice) =>
+      names.includes(notice.component ?? '') ? reviseNotice(notice) : notice,
     ),
   }
+}
+
+/** The reader's notices assume a log without brokers. */
+function reviseNotice(notice: Notice): Notice[] {
+  if (!/replicated log|without replication/.test(notice.text)) return [notice]
+  const ignored = /^.* is ignored/.exec(notice.text)?.[0]
+  if (ignored === undefined || Object.keys(readBrokerOptions(ignored)).length > 0) return []
+  return [
+    {
+      ...notice,
+      text: `${ignored}: Kafka has up to ${MAX_BROKERS} brokers here, up to 3 replicas, and acks=1 or all.`,
+    },
+  ]
 }
 
 export function removeBrokers(design: Design): Design {

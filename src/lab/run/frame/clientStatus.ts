@@ -30,12 +30,12 @@ export function clientStatusOf(
   const isAnswered = (operation: Operation) => requestStatus(operation, isAnswer) === 'answered'
   return nodes
     .filter(({ glyph }) => glyph === 'client')
-    .map(({ id, label = id }) => {
+    .map(({ id, label = id, isRefused = false }) => {
       const own = recent.filter(({ client, abandonedUs }) => client === id && abandonedUs === undefined)
       const answered = own.findLastIndex(isAnswered)
       const unanswered = own.slice(answered + 1)
       const last = own[answered]
-      const outage = findOutage(unanswered, nowUs)
+      const outage = findOutage(unanswered, nowUs, isRefused)
       const slots = fillSlots(own, nowUs, (each) =>
         wrong[each.id] ? 'wrong' : isAnswered(each) ? 'ok' : 'failed',
       )
@@ -51,7 +51,11 @@ export function clientStatusOf(
     })
 }
 
-function findOutage(unanswered: readonly Operation[], nowUs: number): ClientStatus['outage'] {
+function findOutage(
+  unanswered: readonly Operation[],
+  nowUs: number,
+  isRefused: boolean,
+): ClientStatus['outage'] {
   // The outage starts after the client's last long idle period.
   const pause = unanswered.findLastIndex(
     ({ completedUs }, i) =>
@@ -61,7 +65,7 @@ function findOutage(unanswered: readonly Operation[], nowUs: number): ClientStat
   const durationUs = nowUs - (streak[0]?.invokedUs ?? nowUs)
   return durationUs < LATE_US
     ? null
-    : { durationUs, hasErrors: streak.some(({ outcome }) => outcome === 'fail') }
+    : { durationUs, hasErrors: isRefused || streak.some(({ outcome }) => outcome === 'fail') }
 }
 
 function fillSlots(

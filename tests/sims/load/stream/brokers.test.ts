@@ -91,10 +91,9 @@ test('without idempotence, a failover repeats and reorders records', () => {
     ...crashAt(1, 'bus-1'),
     stopAt(2),
   ]
-  const result = watch(pipeline('[idempotence=off]'), 3, faults)
-  console.log(result.duplicateWrites, result.reordered, result.failed)
+  const result = watch(pipeline('[idempotence=off]', 800), 3, faults)
   expect(Math.min(result.duplicateWrites!, result.reordered)).toBeGreaterThan(0)
-  expect(watch(pipeline(), 3, faults)).toMatchObject({ duplicateWrites: 0, reordered: 0 })
+  expect(watch(pipeline('', 800), 3, faults)).toMatchObject({ duplicateWrites: 0, reordered: 0 })
 })
 
 test('writes are refused below min.insync.replicas', () => {
