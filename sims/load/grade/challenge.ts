@@ -99,7 +99,7 @@ export interface Requirement {
 export interface Drill {
   readonly text: string
   /**
-   * The duration of the warm-up: 2 s by default, or 0 for a cold start. For a design with an event log, 6 s are added
+   * The duration of the warm-up: 2 s by default, or 0 for a cold start. For an event log without brokers, 6 s are added
    * so that the log's consumer groups can form.
    */
   readonly warmupS?: number

@@ -134,7 +134,11 @@ test('every option, choice and product has a name of its own', () => {
   for (const specs of KINDS.flatMap(({ kind }) => [optionsOfKind(kind), connectionOptions(kind)])) {
     const choices = specs.map((spec) => spec.choices.map((choice) => choiceName(spec, choice)))
     for (const names of [['as', 'again', 'parallel', ...specs.map(optionName)], ...choices])
-      expect([...new Set(names)].filter((name) => IDENTIFIER.test(name) && name !== 'default')).toEqual(names)
+      expect(
+        [...new Set(names)].filter(
+          (name) => (IDENTIFIER.test(name) || /^\d$/.test(name)) && name !== 'default',
+        ),
+      ).toEqual(names)
   }
   for (const { id } of PRODUCTS) expect(designOf(`x: ${id}`).components.at(-1)).toMatchObject({ product: id })
 })

@@ -4,12 +4,12 @@
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Alive } from '../../parts/messages.ts'
-import { createProducer, type Producer } from '../../stream/client.ts'
 import type { Ctx, Timer } from '../../system.ts'
 import type { Ready } from '../scaler/messages.ts'
 import type { ListEnds } from './attempts.ts'
 import { type Breaker, freshBreaker } from './breaker.ts'
 import { freshHealth, type Health, recordHealthCheck, sweep, usableOf } from './health.ts'
+import { createProducer, type Producer } from './kafkaClient.ts'
 import { type Driver, freshDriver } from './roles.ts'
 
 /** A store's disk contents: the version of each key, which is the number of writes to it. */

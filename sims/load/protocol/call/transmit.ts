@@ -9,10 +9,10 @@ import type { Job, Jobs } from '../../parts/jobs.ts'
 import { buildSharedLimitRequest, type SharedLimitRequest } from '../../parts/limits.ts'
 import type { Ask, RequestMetadata } from '../../parts/messages.ts'
 import { isWrite, withLeg, withMetadata } from '../../parts/requestMetadata.ts'
-import { assignSequence, streamIndexOf } from '../../stream/client.ts'
 import type { CallAttempt, CallAttempts } from './attempts.ts'
 import { cacheKeyOf, keyIn } from './caching.ts'
 import type { Call, LoadCtx } from './callState.ts'
+import { assignSequence, streamIndexOf } from './kafkaClient.ts'
 import { connectionOf } from './roles.ts'
 
 export interface CallerMemory {

@@ -4,10 +4,10 @@
 import { type TakePlan, workerPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { LoadMessage } from '../../parts/messages.ts'
-import { initialLeaders, mergeLeaders, refreshLeaders } from '../../stream/client.ts'
 import type { PartitionLeader, Truncated } from '../../stream/messages.ts'
 import type { Timer } from '../../system.ts'
 import type { LoadCtx } from '../call/callState.ts'
+import { initialLeaders, mergeLeaders, refreshLeaders } from '../call/kafkaClient.ts'
 import type { Assign, Offsets, Records } from './logMessages.ts'
 import { type JobDelivery, POLL_US } from './messages.ts'
 

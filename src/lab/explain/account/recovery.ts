@@ -95,7 +95,9 @@ function listPartialRecoveries(
     // Under a slowdown or random loss, successes and failures alternate from the start.
     if (first === undefined || (isDegradation(cause) && first.success.atUs < cause.untilUs)) continue
     const { row, atUs } = first.success
-    const isLast = own.every(({ harms }) => harms.at(-1)!.row <= row)
+    const isLast = own.every(
+      ({ harms }) => harms.at(-1)!.row <= row || (harms.at(-1)!.wait?.request.invokedUs ?? atUs) < atUs,
+    )
     const isTold = recoveries.some(
       ({ success, cause: other }) =>
         success.row === row || (other === cause && isLast && success.atUs - atUs < SECOND_US),
@@ -212,9 +214,11 @@ function findEnder(
   const repair = later.find(({ atUs }) => atUs === cause.untilUs)
   if (repair !== undefined && client !== undefined && isDegradation(cause)) return repair
   // An action that was followed by a success and then by more harm has not ended that harm, unless it ended the fault.
+  // A client with several requests in flight can be harmed after a success, so what counts is when the request began.
+  const lastStartUs = harms.at(-1)!.wait?.request.invokedUs ?? harms.at(-1)!.seenUs
   const isInTime = (action: Action) =>
     action === repair ||
-    listSuccesses(actual, client, action.atUs, harms.at(-1)!.seenUs).length === 0 ||
+    listSuccesses(actual, client, action.atUs, lastStartUs).length === 0 ||
     client === undefined
   return later.filter(isInTime).slice(-MAX_TESTED).findLast(isNeeded)
 }

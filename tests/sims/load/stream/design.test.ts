@@ -1,7 +1,7 @@
 // How a design gets Kafka brokers, which settings are refused, and how challenges grade it.
 
 import { expect, test } from 'vitest'
-import { chat } from '../../../../sims/load/challenges/chat.ts'
+import { challenge } from '../../../../sims/load/challenges/chat.ts'
 import { compileDesign } from '../../../../sims/load/design/compile.ts'
 import { readCluster } from '../../../../sims/load/design/import/cluster.ts'
 import { importDesign } from '../../../../sims/load/design/import/importDesign.ts'
@@ -91,12 +91,12 @@ test.each([
   const design = designOf(
     `bus: ${type}; worker: service; flow f from users [rate=20/s, writes=100%] { users -> bus -> worker }`,
   )
-  const graded = { ...compileDesign(design).wired, challenge: chat }
+  const graded = { ...compileDesign(design).wired, challenge: challenge }
   for (let seed = 1; seed <= 10; seed++) {
     const { world } = run(design, 0, [], seed)
     runDrill(
       graded,
-      { id: 'destroy', title: 'Destroy a broker', seconds: 2, faults: [{ kind: 'destroy', target: 'log' }] },
+      { text: 'Destroy a broker', seconds: 2, faults: [{ kind: 'destroy', target: 'log' }] },
       0,
       world,
     )

@@ -1,14 +1,14 @@
 // Makes a caller follow partition leaders. Like a database driver, it resends within one attempt, so the call's
 // timeout acts as Kafka's delivery timeout.
 
-import type { CallPlan } from '../../../src/design/plan.ts'
-import type { NodeId } from '../../../src/kit/index.ts'
-import { findAttempt } from '../protocol/call/attempts.ts'
-import { type Call, type LoadCtx, plansOf } from '../protocol/call/callState.ts'
-import { resend } from '../protocol/call/driver.ts'
-import { type CallerMemory, transmit } from '../protocol/call/transmit.ts'
-import { mergeLeaders, refreshLeaders, streamIndexOf } from './client.ts'
-import type { Leaders } from './messages.ts'
+import type { CallPlan } from '../../../../src/design/plan.ts'
+import type { NodeId } from '../../../../src/kit/index.ts'
+import type { Leaders } from '../../stream/messages.ts'
+import { findAttempt } from './attempts.ts'
+import { type Call, type LoadCtx, plansOf } from './callState.ts'
+import { resend } from './driver.ts'
+import { mergeLeaders, refreshLeaders, streamIndexOf } from './kafkaClient.ts'
+import { type CallerMemory, transmit } from './transmit.ts'
 
 /** All clusters of a call share the first one's timer. */
 export function watchProducers({ box, producers }: Call, { streams }: CallPlan, ctx: LoadCtx): void {

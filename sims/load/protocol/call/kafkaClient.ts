@@ -1,12 +1,12 @@
 // What a Kafka client knows: the leader of each partition and, in a producer, the sequence numbers in flight.
 
-import type { CallPlan } from '../../../src/design/plan.ts'
-import type { StreamPlan } from '../../../src/design/stream.ts'
-import type { NodeId } from '../../../src/kit/index.ts'
-import { mix } from '../parts/hash.ts'
-import { type CallAttempt, type CallAttempts, findAttempt } from '../protocol/call/attempts.ts'
-import type { Ctx } from '../system.ts'
-import type { Leaders, PartitionLeader, ProduceHeader } from './messages.ts'
+import type { CallPlan } from '../../../../src/design/plan.ts'
+import type { StreamPlan } from '../../../../src/design/stream.ts'
+import type { NodeId } from '../../../../src/kit/index.ts'
+import { mix } from '../../parts/hash.ts'
+import type { Leaders, PartitionLeader, ProduceHeader } from '../../stream/messages.ts'
+import type { Ctx } from '../../system.ts'
+import { type CallAttempt, type CallAttempts, findAttempt } from './attempts.ts'
 
 export interface Producer {
   readonly leaders: PartitionLeader[]
