@@ -3,6 +3,7 @@
 import { boxPlan, usersPlan } from '../../src/design/plan.ts'
 import { type Detail, type Findings, incidentsAt, type OutcomeView, pluralize } from '../../src/kit/index.ts'
 import { databaseDetails, explainOutage } from './database/findings.ts'
+import { checkInvariants } from './invariants/index.ts'
 import type { Audit, QueuedJob } from './ledger/audit.ts'
 import { downstreamOf } from './ledger/design.ts'
 import { classifyJobs, dirtyCopies } from './ledger/losses.ts'
@@ -41,6 +42,7 @@ export function outcome(view: View): Findings {
     }),
     ...((staleReads.count > 0 || measuresReads(view)) && { staleReads: { ...staleReads } }),
     details: [
+      ...checkInvariants(truth.ledger.history, nodes),
       backlog(view, jobs.waiting),
       deadLetters(view, jobs.dead.length),
       dirtyWrites(nodes, open),

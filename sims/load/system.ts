@@ -40,6 +40,7 @@ export interface Fields
   record: string
   members: string
   whose: string
+  access: string
   why: FailureReason
   cause: MissReason
   obstacle: 'restoring' | 'noSnapshot'

@@ -2,7 +2,7 @@
 // and read repair. A write first reads the key, as the standalone quorum store's client does. The written value also
 // serves as the write's timestamp.
 
-import type { HostedProtocol } from '../../src/kit/index.ts'
+import { encodeValue, type HostedProtocol } from '../../src/kit/index.ts'
 import type { Get, GetReply, Put, PutReply, QuorumMessage } from './protocol/messages.ts'
 import { replica } from './protocol/quorum.ts'
 import { type Disk, type Memory, versionsAt } from './protocol/state.ts'
@@ -25,15 +25,27 @@ export const hosted: HostedProtocol<Disk, Memory> = {
     handoffAfterUs: 150_000 + roundTripUs,
     giveUpAfterUs: 300_000 + 2 * roundTripUs,
   }),
-  toMessage({ serial, key, value, isForWrite = false }, { id: writer }): Get | Put {
+  toMessage({ serial, key, value, payload, isForWrite = false }, { id: writer }): Get | Put {
     if (value === null) return { type: 'Get', serial, key, level: 'default', isAsk: isForWrite }
-    const version = Object.freeze({ value, writer, n: value, stamp: value, seen: EMPTY_VECTOR })
+    const version = Object.freeze({
+      value: encodeValue(value, payload),
+      writer,
+      n: value,
+      stamp: value,
+      seen: EMPTY_VECTOR,
+    })
     return { type: 'Put', serial, key, level: 'default', shows: String(value), stamp: value, writer, version }
   },
-  toReply: ({ serial, status, stamp }: GetReply | PutReply) => ({
+  toReply: ({
+    serial,
+    status,
+    stamp,
+    versions,
+  }: (GetReply | PutReply) & Partial<Pick<GetReply, 'versions'>>) => ({
     serial,
     status: status === 'OK' ? 'ok' : 'unavailable',
     value: stamp,
+    stored: versions?.find((version) => version.stamp === stamp)?.value ?? null,
   }),
   latest: ({ disk }, key) => highestStamp(versionsAt(disk, key)),
   holdings: ({ data, hints }, incoming) =>

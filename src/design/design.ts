@@ -3,6 +3,7 @@
 import type { Distance } from '../kit/topology/topology.ts'
 import { groupSizeOf } from './database.ts'
 import type { Kind } from './kinds.ts'
+import type { OperationId } from './operations.ts'
 
 export type OptionValue = number | boolean | string
 /** Option values by key. An omitted option has its default value. */
@@ -56,8 +57,10 @@ export interface Hop {
   readonly toVisit?: number
   /** The hop runs in parallel with the same caller's previous hop. */
   readonly isParallel?: true
-  /** What the hop does at a database or cache. By default, a read request reads and a write request writes. */
-  readonly operation?: 'read' | 'write'
+  /** What the hop does at its callee. By default, a read request reads and a write request writes. */
+  readonly operation?: OperationId
+  /** Values of the operation's `HOP_OPTIONS`. Omitted if there are none. */
+  readonly options?: Options
 }
 
 /** One type of request, such as "Checkout", with its own rate and path. */

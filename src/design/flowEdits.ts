@@ -10,6 +10,7 @@ import {
   type OptionValue,
 } from './design.ts'
 import { checkOption, type DesignEditResult, labelIn, withValue } from './edit.ts'
+import { fitOperation, hopOptions, withoutOperation } from './operations.ts'
 import { keepOptions } from './options/catalog.ts'
 import { FLOW_OPTIONS } from './options/flows.ts'
 import {
@@ -165,8 +166,28 @@ export function setHopOperation(
   index: number,
   operation: Hop['operation'],
 ): DesignEditResult {
-  return updateHop(design, name, index, ({ operation: _, ...hop }) =>
-    operation ? { ...hop, operation } : hop,
+  return updateHop(design, name, index, (hop) =>
+    operation
+      ? fitOperation({ ...hop, operation }, findComponent(design, hop.to)!.kind)
+      : withoutOperation(hop),
+  )
+}
+
+/** A null value restores the option's default. */
+export function setHopOption(
+  design: Design,
+  name: string,
+  index: number,
+  key: string,
+  value: OptionValue | null,
+): DesignEditResult {
+  const hop = findFlow(design, name)?.hops[index]
+  if (hop === undefined) return refuse(`“${quoted(name)}” has no step ${index + 1}`)
+  const { kind } = findComponent(design, hop.to)!
+  const error = checkOption(hopOptions(hop.operation, kind), `Step ${index + 1}`, key, value)
+  if (error) return refuse(error)
+  return updateHop(design, name, index, () =>
+    fitOperation({ ...hop, options: withValue(hop.options ?? {}, key, value) }, kind),
   )
 }
 
@@ -187,8 +208,7 @@ export function rerouteFlows(design: Design, calls: readonly Connection[], via: 
     const before = hops.flatMap((hop) => {
       if (!moved.includes(hop)) return hop
       if (isCache) return { ...hop, to: stop }
-      const { operation: _, ...call } = hop
-      return moved.find(({ from }) => from === hop.from) === hop ? { ...call, to: stop } : []
+      return moved.find(({ from }) => from === hop.from) === hop ? { ...withoutOperation(hop), to: stop } : []
     })
     const after = isCache ? [{ to: callee }] : moved.filter(({ from }) => from === moved[0]!.from)
     return [...before, ...after.map((hop) => ({ ...hop, from: stop }))]

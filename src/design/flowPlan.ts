@@ -1,5 +1,8 @@
 // The parts of a node's plan that describe request flows.
 
+import type { ActionId } from './actions.ts'
+import type { OperationId } from './operations.ts'
+
 /** What a request does with its key. */
 export type DataOperation = 'read' | 'write'
 
@@ -16,7 +19,29 @@ export type FlowPlan = {
   readonly writes: number
   /** True if one of the flow's hops writes even for a read request. */
   readonly hasWriteHop: boolean
+  readonly action?: ActionId
+  /** Set if users learn the result from a push gateway, so that a response only accepts the request. */
+  readonly awaitsPush?: boolean
 }
+
+/** A hop's operation with all of its `HOP_OPTIONS`, in a flow with an action. */
+export type DataStep = {
+  readonly operation: OperationId
+  readonly key: 'subject' | 'request' | 'id'
+  readonly each: 'once' | 'followers' | 'followees' | 'celebrities'
+  /** The number of calls or jobs that `each` stands for, and this call's index among them. */
+  readonly count: number
+  readonly item?: number
+  readonly ttlUs: number
+  readonly attempts: number
+  readonly onDuplicate: 'continue' | 'stop'
+  readonly by: number
+  readonly min?: number
+  readonly max?: number
+  readonly rangeSize: number
+}
+
+export type GeneratorPlan = { readonly generator: 'random' | 'snowflake'; readonly clockGuard: boolean }
 
 /** What a flow adds to one use of a call. The call's timeout, pool, breaker and health checks are shared. */
 export interface FlowHopPlan {
@@ -30,6 +55,11 @@ export interface FlowHopPlan {
   readonly operation?: DataOperation
   /** Set if the callee goes on to write, so that no cache on the way may answer the request. */
   readonly leadsToWrite?: true
+  readonly data?: DataStep
+  /** Set if a cache passes its caller's operation on to its origin. */
+  readonly relaysAccess?: true
+  readonly leadsToPush?: true
+  readonly leadsToId?: true
   /** Indexes into the call's `to`, if the flow uses only some of a balancer's targets. */
   readonly servers?: readonly number[]
   /** The range into which the key is translated for the cache that this hop calls. */

@@ -2,6 +2,7 @@
 
 import { type Design, type Flow, findComponent, type Hop } from './design.ts'
 import { isCacheKind, type Kind } from './kinds.ts'
+import { fitOperation } from './operations.ts'
 import { findStopsFrom, renumberVisits, startOf } from './visits.ts'
 
 export function holdsData(kind: Kind): boolean {
@@ -31,15 +32,14 @@ function repairHops(flow: Flow, design: Design): Hop[] {
   const reached = findStopsFrom(flow.hops.filter(isConnected), flow.from)
   // The callers whose current group of parallel hops still has a member.
   const started = new Set<string>()
-  return flow.hops.flatMap(({ isParallel, operation, ...hop }) => {
+  return flow.hops.flatMap(({ isParallel, ...hop }) => {
     if (!isParallel) started.delete(startOf(hop))
     if (!reached.has(startOf(hop)) || !isConnected(hop)) return []
     const hasPartner = started.has(startOf(hop))
     started.add(startOf(hop))
     return {
-      ...hop,
+      ...fitOperation(hop, findComponent(design, hop.to)!.kind),
       ...(isParallel && hasPartner && { isParallel }),
-      ...(operation && holdsData(findComponent(design, hop.to)!.kind) && { operation }),
     }
   })
 }

@@ -2,7 +2,7 @@
 // differ from the defaults.
 
 import type { NodeId, Plan, Settings } from '../kit/index.ts'
-import type { FlowHopPlan, FlowPlan, Keyspace } from './flowPlan.ts'
+import type { FlowHopPlan, FlowPlan, GeneratorPlan, Keyspace } from './flowPlan.ts'
 import type { ProducerPlan, StreamPlan } from './stream.ts'
 
 export type Choice = 'turns' | 'random' | 'two' | 'least' | 'key'
@@ -222,6 +222,10 @@ export interface BoxPlan extends AdmissionPlan, WorkPlan {
   readonly hops?: readonly (readonly HopPlan[])[]
   /** The number of flows, if `hops` also holds later visits. */
   readonly flowCount?: number
+  /** By leg, the generator that gives arriving requests an id. */
+  readonly generators?: Readonly<Record<number, GeneratorPlan>>
+  /** What the component does in the outside world: it notifies users, or charges their cards. */
+  readonly effect?: 'push' | 'charge'
   /** Set for a database with change data capture. */
   readonly capturesChanges?: true
   /** For a database that takes snapshots, the node that stores them. */

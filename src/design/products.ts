@@ -80,7 +80,7 @@ export const PRODUCTS: readonly Product[] = [
     title: 'S3',
     aliases: [],
     kind: 'store',
-    options: MANAGED,
+    options: { ...MANAGED, wholeObjects: true },
     note: 'Request limits per prefix and object sizes are not simulated.',
   },
   {
@@ -159,7 +159,7 @@ export const PRODUCTS: readonly Product[] = [
     title: 'Object store',
     aliases: ['object storage', 'blob store', 'blob storage', 'gcs'],
     kind: 'store',
-    options: MANAGED,
+    options: { ...MANAGED, wholeObjects: true },
     note: 'Object sizes and bandwidth are not simulated.',
   },
   {

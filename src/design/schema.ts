@@ -23,8 +23,8 @@ import {
   serverCountOf,
 } from './design.ts'
 import { checkName } from './edit.ts'
-import { holdsData } from './flowRepair.ts'
 import { KINDS } from './kinds.ts'
+import { describeHome, hopOptions, OPERATION_IDS, operationsAt } from './operations.ts'
 import { connectionOptions, optionsOfKind } from './options/catalog.ts'
 import { FLOW_OPTIONS } from './options/flows.ts'
 import { checkValue, type OptionSpec } from './options/spec.ts'
@@ -76,7 +76,8 @@ const hop = fields({
   fromVisit: v.optional(wholeNumber(2, MAX_HOPS)),
   toVisit: v.optional(wholeNumber(2, MAX_HOPS)),
   isParallel: flag,
-  operation: v.optional(oneOf(['read', 'write'])),
+  operation: v.optional(oneOf(OPERATION_IDS)),
+  options: v.optional(anyRecord.wrapped),
 })
 const distance = fields({
   between: v.strictTuple([name, name], 'Use a list of two regions'),
@@ -198,11 +199,13 @@ function* checkFlow(flow: Flow, design: Design): Errors {
   if (findComponent(design, flow.from)!.kind !== 'users')
     yield `${subject} starts at ${flow.from}. Start it at a users component`
   yield* checkOptions(subject, flow.options, FLOW_OPTIONS)
-  for (const { from, to, operation } of flow.hops) {
+  for (const { from, to, operation, options = {} } of flow.hops) {
     if (!design.connections.some((call) => call.from === from && call.to === to))
       yield `${subject} uses ${from} -> ${to}, which is not a connection. Add the connection or remove the hop`
-    if (operation !== undefined && !holdsData(findComponent(design, to)!.kind))
-      yield `${subject} has a ${operation} at ${to}, which is not a database or cache. Remove the operation`
+    const { kind } = findComponent(design, to)!
+    if (operation !== undefined && !operationsAt(kind).includes(operation))
+      yield `${subject} has “${operation}” at ${to}, which is not ${describeHome(operation)}. Remove the operation`
+    yield* checkOptions(`The step ${from} -> ${to}`, options, hopOptions(operation, kind))
   }
 }
 

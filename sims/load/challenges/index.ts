@@ -21,6 +21,12 @@ export const CHALLENGES = {
   'load/payments': () => import('./payments.ts'),
   'load/home-page': () => import('./homePage.ts'),
   'load/singleton-job': () => import('./singletonJob.ts'),
+  'load/flash-sale': () => import('./flashSale.ts'),
+  'load/short-codes': () => import('./shortCodes.ts'),
+  'load/messaging': () => import('./messaging.ts'),
+  'load/timelines': () => import('./timelines.ts'),
+  'load/dispatch': () => import('./dispatch.ts'),
+  'load/charges': () => import('./charges.ts'),
 }
 
 export const challenges = Object.fromEntries(

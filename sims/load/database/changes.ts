@@ -1,10 +1,10 @@
 // Change data capture from a replicated database. The leader tails its applied log entries. The feeds' positions are
 // keys in the same log, so a new leader resumes where the old one last saved them.
 
-import { decodePayload } from '../../../src/kit/system/hosted.ts'
 import { advanceFeeds, type ChangeLog } from '../protocol/changes/feed.ts'
 import { TABLE_KEY } from './backups.ts'
 import { type Host, submit } from './operations.ts'
+import { parsePayload } from './payload.ts'
 
 export function publishChanges(host: Host, isTick: boolean): void {
   const { memory, ctx } = host
@@ -18,8 +18,7 @@ function changeLogOf(host: Host): ChangeLog {
     length: protocol.log!.applied(state.memory),
     recordAt(position) {
       const { key, value } = protocol.log!.entriesOn(state.disk)[position]!
-      const payload = key === TABLE_KEY ? null : decodePayload(value)
-      return payload === null ? null : JSON.parse(payload)
+      return key === TABLE_KEY ? null : (parsePayload(value).change ?? null)
     },
     loadCursor: (name) => protocol.latest(state, name),
     saveCursor(name, position) {

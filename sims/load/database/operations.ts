@@ -4,6 +4,7 @@
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { NodeState } from '../../../src/kit/index.ts'
 import type { HostedReply, HostedRequest } from '../../../src/kit/system/hosted.ts'
+import { applyAccess, type Row } from '../data/rows.ts'
 import type { Job } from '../parts/jobs.ts'
 import type { FailureReason } from '../parts/messages.ts'
 import { addReceipt, pathOf } from '../parts/receipts.ts'
@@ -13,12 +14,16 @@ import { recordChange } from '../protocol/changes/feed.ts'
 import { finishRequest } from '../protocol/components/service.ts'
 import { countRequest, keyField, passesFence } from '../protocol/components/store.ts'
 import { restoredVersionOf, tableStatusOf } from './backups.ts'
+import { type Evaluation, evaluate, rowAtVersion } from './conditions.ts'
+import { parsePayload, serializePayload } from './payload.ts'
 import type { Scope } from './scope.ts'
 import type { DatabaseMemory } from './server.ts'
 import { versionAt } from './versions.ts'
 
 export interface Operation extends HostedRequest {
   readonly job: number
+  /** The row of the reply, if it was decided before the protocol ran. */
+  readonly result?: { readonly row?: Row; readonly isRefused?: true }
 }
 
 /** The context for handling one event on one database server. */
@@ -33,6 +38,8 @@ export interface Host {
 /** Bounds the number of requests that wait for replicas, like a connection limit. */
 const MAX_OPERATIONS = 1_000
 const READER = 'reader'
+/** The key of entries that change nothing, and only wait for the entries before them to commit. */
+const BARRIER = 'barrier'
 
 export function startOperation(host: Host, at: number): void {
   const { memory, scope, ctx } = host
@@ -110,21 +117,51 @@ function writeToLog(host: Host, at: number, key: string, value: number | null): 
   const { box, capturesChanges } = boxPlan(ctx)
   const change = capturesChanges && value === null && recordChange(job, `${box} ${session} ${serial}`, ctx)
   const operation = { session, serial, key, value: value ?? version, isForWrite: false, job: at }
-  submit(host, change ? { payload: JSON.stringify(change), ...operation } : operation)
+  const access = about!.tags?.access
+  const evaluation = access && evaluate(scope.protocol, state, operation, access, ctx.wallNow())
+  if (evaluation?.kind === 'resent') return submit(host, { ...operation, key: BARRIER })
+  if (evaluation?.kind === 'refused') return confirmRefusal(host, operation, evaluation)
+  submit(
+    host,
+    Object.assign(serializePayload({ ...evaluation?.payload, ...(change && { change }) }), operation),
+  )
   if (value === null && log.entriesOn(state.disk).length >= index) propose(host, job, version, session)
+}
+
+/** A refusal is a read, so it needs a committed row and a leader that has not been deposed. */
+function confirmRefusal(
+  host: Host,
+  { job, key }: Operation,
+  { row, isCommitted }: Extract<Evaluation, { kind: 'refused' }>,
+): void {
+  const { memory, ctx } = host
+  const result = { isRefused: true, ...(row && { row }) } as const
+  const serial = ++memory.serial
+  const session = isCommitted ? READER : `${BARRIER} ${ctx.id}@${memory.tries.bootUs}/${serial}`
+  submit(host, {
+    session,
+    serial,
+    key: isCommitted ? key : BARRIER,
+    value: isCommitted ? null : 0,
+    job,
+    result,
+  })
 }
 
 /**
  * Submits a quorum write. The new version comes from a hybrid logical clock in milliseconds. The new version is greater
  * than the version being replaced, and is unique to this coordinator.
  */
-function writeToQuorum(host: Host, { job, key }: Operation, found: number): void {
+function writeToQuorum(host: Host, { job, key }: Operation, { value: found, stored }: HostedReply): void {
   const { memory, scope, ctx } = host
   const { members } = scope.shard
   memory.clock =
     Math.max(memory.clock, Math.floor(found / members.length), Math.floor(ctx.wallNow() / 1000)) + 1
   const value = memory.clock * members.length + members.indexOf(ctx.id)
-  submit(host, { session: READER, serial: ++memory.serial, key, value, isForWrite: false, job })
+  const access = memory.jobs.list[job]!.about!.tags?.access
+  const result = access && { row: applyAccess(parsePayload(stored).row, access, ctx.wallNow())! }
+  const operation = { session: READER, serial: ++memory.serial, key, value, isForWrite: false, job }
+  submit(host, result ? { result, ...serializePayload(result), ...operation } : operation)
   propose(host, memory.jobs.list[job]!, value, '')
 }
 
@@ -156,7 +193,8 @@ export function onReply(host: Host, session: string, reply: HostedReply): void {
   for (let at = operations.findIndex(isAnswered); at >= 0; at = operations.findIndex(isAnswered)) {
     const operation = operations.splice(at, 1)[0]!
     if (reply.status !== 'ok') fail(host, operation.job, reply.status === 'moved' ? 'moved' : 'noQuorum')
-    else if (operation.isForWrite) writeToQuorum(host, operation, reply.value)
+    else if (operation.isForWrite) writeToQuorum(host, operation, reply)
+    else if (host.memory.jobs.list[operation.job]!.about?.tags?.access) answerWithRow(host, operation, reply)
     else succeed(host, operation, reply.value)
   }
 }
@@ -175,6 +213,24 @@ function succeed(host: Host, operation: Operation, found: number): void {
     }
   }
   if (isWrite(about)) ctx.note('commits', n)
+  finishRequest(memory, operation.job, ctx)
+}
+
+function answerWithRow(host: Host, operation: Operation, { value: found, stored }: HostedReply): void {
+  const {
+    memory,
+    state,
+    scope: { protocol },
+    ctx,
+  } = host
+  const job = memory.jobs.list[operation.job]!
+  const { n, size, about } = job
+  const version = operation.result?.isRefused ? 0 : versionOf(host, operation, found)
+  const row = protocol.log
+    ? rowAtVersion(protocol, state, about!.writes ? version : found)
+    : parsePayload(stored).row
+  job.found = { version, asOfUs: ctx.now(), ...(operation.result ?? (row && { row })) }
+  if (!about!.writes) addReceipt(memory.receipts, { kind: 'hit', n, size, key: about!.key!, version }, ctx)
   finishRequest(memory, operation.job, ctx)
 }
 

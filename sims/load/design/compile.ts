@@ -23,6 +23,7 @@ import { findMissingPart } from './missing.ts'
 import { findMisleadingNames } from './names.ts'
 import { buildNodes } from './nodes.ts'
 import { findNotes } from './notes.ts'
+import { findOperationProblem } from './operationProblems.ts'
 import type { Problem } from './problem.ts'
 import { findSizeProblem, findStructuralProblem } from './problems.ts'
 import { resolveDesign, unresolveDesign } from './resolve.ts'
@@ -129,6 +130,7 @@ function findProblem(wired: Wired, estimates: Estimates): Problem | null {
   return (
     findMissingPart(wired) ??
     findStructuralProblem(wired) ??
+    findOperationProblem(wired.design) ??
     findIndivisible(wired, estimates) ??
     findSizeProblem(wired, sliceDesign(wired), estimates)
   )

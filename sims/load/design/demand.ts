@@ -70,9 +70,11 @@ function sumOf(demands: readonly Demand[]): Demand {
 
 /** The demand that a hop passes on, before its share and its caches apply. */
 function applyOperation(demand: Demand, wire: Wire): Demand {
-  const { operation } = wire.connections[0]!
+  const { operation, data } = wire.connections[0]!
   const isCapture = asyncModeOf(wire) === 'changes'
-  const perS = isCapture ? demand.writes : totalOf(demand)
+  const calls = data?.operation === 'id' ? 1 / data.rangeSize : (data?.count ?? 1)
+  const perS = (isCapture ? demand.writes : totalOf(demand)) * calls
+  if (data?.operation === 'publish') return { ...demand, fanOut: calls }
   if (operation === 'read') return { ...demand, reads: perS, writes: 0 }
   return operation === 'write' || isCapture ? { ...demand, reads: 0, writes: perS } : demand
 }

@@ -1,10 +1,13 @@
 // Turns a flow's hops into calls: each has its connection's options, a step, and what the hop does.
 
+import { ACTIONS } from '../../../src/design/actions.ts'
 import type { Flow, Hop } from '../../../src/design/design.ts'
 import { type Connection, type Design, findComponent, isQueueKind } from '../../../src/design/index.ts'
+import { actionOf } from '../../../src/design/operations.ts'
 import { FLOW_DEFAULTS } from '../../../src/design/options/flows.ts'
 import { endOf, findStopsFrom, fromStops, nameAt, startOf, toStops } from '../../../src/design/visits.ts'
 import { hashOf } from '../parts/hash.ts'
+import { compileHops } from './dataSteps.ts'
 import { type Call, isAsyncCall } from './wire.ts'
 
 export function hasFlows({ flows = [] }: Design): boolean {
@@ -29,9 +32,13 @@ export function reachableHops(design: Design, flow: Flow): Hop[] {
 export function workloadOfFlow(design: Design, flow: Flow) {
   const hops = reachableHops(design, flow)
   const option = (key: keyof typeof FLOW_DEFAULTS) => Number(flow.options[key] ?? FLOW_DEFAULTS[key])
-  const hasWriteHop = hops.some(({ operation }) => operation === 'write')
-  const keys = option('keys') || (hasWriteHop ? FLOW_DEFAULTS.keys : 0)
-  return { rate: hops.length === 0 ? 0 : option('rate'), keys, writes: option('writes'), hasWriteHop }
+  const rate = hops.length === 0 ? 0 : option('rate')
+  const action = actionOf(flow)
+  const hasWriteHop = action ? ACTIONS[action].writes : hops.some(({ operation }) => operation === 'write')
+  const keys = option('keys') || (hasWriteHop || action ? FLOW_DEFAULTS.keys : 0)
+  if (action === undefined) return { rate, keys, writes: option('writes'), hasWriteHop }
+  const awaitsPush = hasWriteHop && hops.some(({ to }) => findComponent(design, to)!.options.notifiesUsers)
+  return { rate, keys, writes: Number(hasWriteHop), hasWriteHop, action, awaitsPush }
 }
 
 /** The flow's fraction of its users' requests. If no flow has a rate, closed-loop users pick among them evenly. */
@@ -53,10 +60,14 @@ export function totalRateOf(design: Design, users: string): number {
 
 /** The ends of the calls are stops. */
 export function listFlowCalls(design: Design, flow: Flow): Call[] {
-  const hops = withCounters(design, reachableHops(design, flow).map(toStops))
+  const hops = compileHops(
+    design,
+    withCounters(design, reachableHops(design, flow).map(toStops)),
+    actionOf(flow),
+  )
   const writers = findWriters(design, hops)
   return hops.map((hop, i) => {
-    const { from, to, operation } = hop
+    const { from, to, isParallel: _, ...effects } = hop
     const own = hops.slice(0, i + 1).filter((each) => each.from === from)
     return {
       ...connectionOf(design, fromStops(hop))!,
@@ -64,7 +75,7 @@ export function listFlowCalls(design: Design, flow: Flow): Call[] {
       to,
       step: own.slice(1).filter(({ isParallel }) => !isParallel).length,
       pathId: hashOf(`${to}#${own.filter((each) => each.to === to).length}`),
-      ...(operation && { operation }),
+      ...effects,
       ...(writers.has(to) && { leadsToWrite: true }),
     }
   })

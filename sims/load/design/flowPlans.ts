@@ -1,16 +1,19 @@
 // Builds the parts of a node's plan that come from flows and asynchronous connections.
 
 import type { FlowPlan } from '../../../src/design/flowPlan.ts'
+import { holdsData } from '../../../src/design/flowRepair.ts'
 import { type Component, type Design, isCacheKind, isQueueKind } from '../../../src/design/index.ts'
+import { actionOf } from '../../../src/design/operations.ts'
 import type { CachePlan, CallPlan, HopPlan, UsersPlan } from '../../../src/design/plan.ts'
 import type { Plan } from '../../../src/kit/index.ts'
 import { ON_ARRIVAL } from '../parts/hops.ts'
 import { isReplicated, listNodes } from './databases.ts'
+import { buildDataFields } from './dataSteps.ts'
 import { callOptionsInEffect, type Wired } from './defaults.ts'
 import { FlowCaches } from './flowCaches.ts'
 import { hasFlows, shareOfFlow, totalRateOf, workloadOfFlow } from './flowCalls.ts'
-import { asyncModeOf, callKeyOf, isAwaited, type Stop, shareOfHop, type Wire } from './wire.ts'
-import { wiresFrom, wiresTo } from './wiring.ts'
+import { asyncModeOf, callKeyOf, isAwaited, type Stop, shareOfHop, type Wire, wiresOfFlow } from './wire.ts'
+import { originOf, wiresFrom, wiresTo } from './wiring.ts'
 
 export function buildFlowFields(component: Component, wired: Wired): Plan {
   const { design, wires } = wired
@@ -33,6 +36,7 @@ export function buildFlowFields(component: Component, wired: Wired): Plan {
     ...fields,
     ...(kind === 'users' && describeWorkload(component, design)),
     ...(isCacheKind(kind) && describeCache(component, caches, wires)),
+    ...buildDataFields(component, design),
     hops,
     ...(hops.length > design.flows!.length && { flowCount: design.flows!.length }),
   } as unknown as Plan
@@ -90,6 +94,19 @@ function buildHop(use: Wire, wire: Wire, wired: Wired, caches: FlowCaches): HopP
     ...(unlessHit && { unlessHit }),
     ...(onlyIfDown && { onlyIfDown }),
     ...cacheFields,
+    ...(actionOf(wired.design.flows![use.flow!]!) && describeData(use, wired.wires)),
+  }
+}
+
+function describeData(use: Wire, wires: readonly Wire[]): Partial<HopPlan> {
+  const { from, targets, role, connections, flow } = use
+  // A lookup is for the rows that its origin reads.
+  const origin = role === 'lookup' ? originOf(use, wiresOfFlow(wires, flow!)) : use
+  const data = origin.connections[0]!.data ?? connections[0]!.data
+  return {
+    ...(data ? { data } : isCacheKind(from.kind) && holdsData(targets[0]!.kind) && { relaysAccess: true }),
+    ...(connections.some(({ leadsToPush }) => leadsToPush) && { leadsToPush: true }),
+    ...(connections.some(({ leadsToId }) => leadsToId) && { leadsToId: true }),
   }
 }
 

@@ -42,7 +42,10 @@ const checkUnused: Rule = ({ component, name, label, incoming, outgoing, wired: 
     (wire) => wire.uses!.length === 0 && carriesRequests(wire) && wire !== findLeaseWire(component, wires),
   )
   return [
-    component.kind !== 'users' && incoming.length === 0 && `Nothing calls ${label}, so it gets no requests.`,
+    component.kind !== 'users' &&
+      !component.options.notifiesUsers &&
+      incoming.length === 0 &&
+      `Nothing calls ${label}, so it gets no requests.`,
     ...unused.map(
       (wire) =>
         `No flow uses the connection from ${label} to ${namesOf([wire]).join(' and ')}, so it is idle.`,

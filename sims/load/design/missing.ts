@@ -74,11 +74,11 @@ function findConsumer(queue: Component, { design, wires }: Wired): Problem | nul
   const insert: Edit = (next, consumer) => {
     const connections = next.connections.map((call) => (isDelivery(call) ? { ...call, to: consumer } : call))
     const rerouted = replaceHops({ ...next, connections }, (hop) => {
-      const { operation, ...delivery } = hop
+      const { operation, options, ...delivery } = hop
       return isDelivery(hop)
         ? [
             { ...delivery, to: consumer },
-            { from: consumer, to: hop.to, ...(operation && { operation }) },
+            { from: consumer, to: hop.to, ...(operation && { operation }), ...(options && { options }) },
           ]
         : [hop]
     })

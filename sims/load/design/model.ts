@@ -24,6 +24,7 @@ import {
   regionsOf,
   type TextReading,
 } from '../../../src/design/index.ts'
+import { actionOf } from '../../../src/design/operations.ts'
 import { FLOW_DEFAULTS, FLOW_OPTIONS } from '../../../src/design/options/flows.ts'
 import { stopOf, toStops } from '../../../src/design/visits.ts'
 import { type Compiled, compile, compileDesign } from './compile.ts'
@@ -63,11 +64,16 @@ function describe(compiled: Compiled, written: Design): DesignModel {
     connections: design.connections.map((each, i) =>
       describeConnection(each, written.connections[i]!.options, wired),
     ),
-    flows: (design.flows ?? []).map(({ name, options, hops }, i) => ({
-      name,
-      roles: listRoles(hops.map(toStops), wiresOfFlow(wired.wires, i)),
+    flows: (design.flows ?? []).map((flow, i) => ({
+      name: flow.name,
+      roles: listRoles(flow.hops.map(toStops), wiresOfFlow(wired.wires, i)),
       options: FLOW_OPTIONS.map((spec) =>
-        describeOption(spec, 'users', { ...FLOW_DEFAULTS, ...options }, options),
+        describeOption(
+          spec,
+          'users',
+          { ...FLOW_DEFAULTS, ...flow.options, action: actionOf(flow) ?? 'none' },
+          flow.options,
+        ),
       ),
     })),
     distances: pairsOf(regionsOf(design)).map((between) => ({

@@ -12,7 +12,8 @@ import {
 import type { CallPlan } from '../../../src/design/plan.ts'
 
 /** A connection, or one use of it by a flow. */
-export type Call = Connection & Pick<FlowHopPlan, 'operation' | 'leadsToWrite' | 'pathId'>
+export type Call = Connection &
+  Pick<FlowHopPlan, 'operation' | 'leadsToWrite' | 'pathId' | 'data' | 'leadsToPush' | 'leadsToId'>
 
 /** A component or, in a flow's wires, a copy that stands for a later visit to it. */
 export interface Stop extends Component {

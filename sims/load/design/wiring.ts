@@ -13,6 +13,7 @@ import {
   isRouterKind,
 } from '../../../src/design/index.ts'
 import { fromStops, nameAt, visitAt } from '../../../src/design/visits.ts'
+import { isSameJson } from '../../../src/kit/index.ts'
 import { connectionOf, hasFlows, listFlowCalls } from './flowCalls.ts'
 import { shareWires } from './sharedWires.ts'
 import { alwaysWrites, type Call, isAsyncCall, type Stop, type Wire, wiresOfFlow } from './wire.ts'
@@ -145,7 +146,9 @@ function findOrigin(lookup: Call, design: Graph): Call | undefined {
     ({ options }) => !options.sharedLimit && !options.leaseOnly && options.operations !== 'writes',
   )
   const isBackend = ({ to }: Connection) => kindOf(to) === 'service' || isRouterKind(kindOf(to))
-  const store = candidates.find((call) => kindOf(call.to) === 'store' && !alwaysWrites(call))
+  const store = candidates.find(
+    (call) => kindOf(call.to) === 'store' && !alwaysWrites(call) && readsRowsOf(lookup, call),
+  )
   // A hit must not skip a service, such as a payment provider, in a request that goes on to write.
   return (
     store ??
@@ -153,6 +156,12 @@ function findOrigin(lookup: Call, design: Graph): Call | undefined {
       ? undefined
       : candidates.find(isBackend))
   )
+}
+
+/** A lookup that names no rows is for whichever rows its origin reads. */
+function readsRowsOf({ data: wanted }: Call, { data }: Call): boolean {
+  if (wanted === undefined || (wanted.key === 'subject' && wanted.each === 'once')) return true
+  return wanted.key === data?.key && wanted.each === data.each
 }
 
 /** True if the cache's options require the cache, rather than its caller, to call the origin. */
@@ -299,6 +308,7 @@ function canReplace({ role, connections: [direct] }: Wire, toCache: Call): boole
   if (toCache.pathId === undefined) return true
   return (
     role !== 'fallback' &&
+    (toCache.data === undefined || isSameJson(direct!.data ?? null, toCache.data)) &&
     (direct!.operation === toCache.operation ||
       (direct!.operation === 'read' && toCache.operation === undefined))
   )
@@ -307,9 +317,15 @@ function canReplace({ role, connections: [direct] }: Wire, toCache: Call): boole
 /** A fallback stands for both hops through the cache, so the origin sees the same operation and the same lineage. */
 function bypass(direct: Call, toCache: Call, toOrigin: Call): Call {
   if (toCache.pathId === undefined) return direct
-  const { operation: _, ...call } = direct
+  const { operation: _operation, data: _data, ...call } = direct
+  const data = toOrigin.data ?? toCache.data
   const operation = toOrigin.operation ?? toCache.operation
-  return { ...call, pathId: (toCache.pathId + (toOrigin.pathId ?? 0)) >>> 0, ...(operation && { operation }) }
+  return {
+    ...call,
+    pathId: (toCache.pathId + (toOrigin.pathId ?? 0)) >>> 0,
+    ...(operation && { operation }),
+    ...(data && { data }),
+  }
 }
 
 function compactSteps(wires: readonly Wire[]): Wire[] {

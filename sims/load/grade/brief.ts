@@ -1,5 +1,6 @@
 // Writes the text of a challenge. Figures come from the challenge's data, so the text always matches what is graded.
 
+import { ACTIONS } from '../../../src/design/actions.ts'
 import {
   type ChallengeBrief,
   type Component,
@@ -12,7 +13,7 @@ import { formatThousands, joinWithAnd, type Scenario } from '../../../src/kit/in
 import { optionsInEffect } from '../design/defaults.ts'
 import type { Challenge, Limit, Metric, Requirement } from './challenge.ts'
 import { serverOptionsOf } from './conditions.ts'
-import { UNIT_COSTS } from './cost.ts'
+import { MANAGED_NODES, UNIT_COSTS } from './cost.ts'
 import { DEFAULT_DEADLINE_S } from './drill.ts'
 import { METRICS } from './metrics.ts'
 import { parseChallengeDesign } from './roles.ts'
@@ -73,7 +74,9 @@ export function writeBrief(challenge: Challenge, { id, title, line }: Scenario):
       ...requirements.map(describeRequirement),
       describeBudget(challenge),
     ],
-    workload: groups.map((users) => `${users.name}: ${describeOptions(users)}`),
+    workload:
+      challenge.flows?.map(({ name, action, rate }) => `${name}: ${rate} req/s. ${ACTIONS[action].help}`) ??
+      groups.map((users) => `${users.name}: ${describeOptions(users)}`),
     slice:
       slice === undefined
         ? null
@@ -88,7 +91,15 @@ export function writeBrief(challenge: Challenge, { id, title, line }: Scenario):
         : [`Components without a region run in ${challenge.homeRegion}`]),
       `A request that takes over ${challenge.deadlineS ?? DEFAULT_DEADLINE_S} s counts as an error`,
     ],
-    budget: { limit: challenge.budget, unitCosts: Object.values(UNIT_COSTS) },
+    budget: {
+      limit: challenge.budget,
+      unitCosts: [
+        ...Object.values(UNIT_COSTS),
+        ...(challenge.flows
+          ? [{ title: 'Managed database', cost: MANAGED_NODES * UNIT_COSTS.store.cost }]
+          : []),
+      ],
+    },
     hints,
     notSimulated: [
       ...notSimulated,

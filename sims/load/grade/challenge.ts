@@ -1,11 +1,16 @@
 // The format of a graded challenge. docs/challenges.md explains it with an example.
 
-import type { Mistake, ModelAnswer } from '../../../src/design/index.ts'
+import type { ActionId } from '../../../src/design/actions.ts'
+import type { Mistake, ModelAnswer, Options } from '../../../src/design/index.ts'
+import type { InvariantId } from '../invariants/index.ts'
+import type { FixedFlow } from '../scenarios/designs/actions.ts'
 
 export interface Challenge {
   readonly task: string
   /** Design text that declares each group of users, and any distances between regions. */
   readonly workload: string
+  /** If set, the design needs one flow for each of these actions, and its text is in grammar 3. */
+  readonly flows?: readonly FixedFlow[]
   /**
    * If set, all groups of users make the same calls as the first group, so a design cannot wire the groups differently.
    */
@@ -20,12 +25,14 @@ export interface Challenge {
   readonly mayBeInMemory?: 'database' | { readonly name: string }
   /** The session timeout of logs that set none, if a drill is far shorter than the default. */
   readonly sessionUs?: number
+  /** The same for the visibility timeout of queues. */
+  readonly visibilityUs?: number
   readonly givens?: readonly Given[]
   /** The system's functional requirement. It is checked against the wiring before anything runs. */
   readonly job: {
     readonly text: string
-    /** Alternative sets of routes. The design must satisfy every route in at least one set. */
-    readonly anyOf: readonly (readonly Route[])[]
+    /** Alternative sets of routes. The design must satisfy every route in at least one set. Unused with `flows`. */
+    readonly anyOf?: readonly (readonly Route[])[]
   }
   readonly requirements: readonly Requirement[]
   readonly budget: number
@@ -45,6 +52,8 @@ export interface Challenge {
 export interface Given {
   /** The component in design notation, such as "thumbs:service (2 workers, 200ms)". */
   readonly declaration: string
+  /** Options that the notation cannot express. */
+  readonly options?: Options
   readonly text: string
   /**
    * Set if a third party runs the component. It then costs nothing, and can be selected only by name, not by role. Its
@@ -54,10 +63,19 @@ export interface Given {
 }
 
 /**
- * `service` includes consumers, `cache` includes CDNs, and `queue` includes logs. A `limiter` is a component with a
+ * `service` includes consumers, unlike `api`. `cache` includes CDNs, and `queue` includes logs. A `limiter` is a component with a
  * rate limit, and a `counter` stores the state of a shared rate limit.
  */
-export type Role = 'service' | 'consumer' | 'database' | 'cache' | 'queue' | 'log' | 'limiter' | 'counter'
+export type Role =
+  | 'service'
+  | 'api'
+  | 'consumer'
+  | 'database'
+  | 'cache'
+  | 'queue'
+  | 'log'
+  | 'limiter'
+  | 'counter'
 export type Selector = Role | { readonly name: string }
 export type Operation = 'reads' | 'writes'
 
@@ -107,13 +125,20 @@ export interface Drill {
   readonly faults: readonly Fault[]
 }
 
-export type Fault = { readonly atS?: number; readonly forS?: number } & FaultEffect
+export type Fault = {
+  readonly atS?: number
+  readonly forS?: number
+  /** Limits the fault to this action's traffic, or to the components that its flow uses. */
+  readonly action?: ActionId
+} & FaultEffect
 
 type FaultEffect =
   /** Multiplies the traffic. With `isOneKey`, all requests are for the most popular key. */
   | { readonly kind: 'traffic'; readonly factor: number; readonly users?: string; readonly isOneKey?: true }
   /** Sends a poison message: a single request whose job always fails. */
   | { readonly kind: 'poison' }
+  /** Restarts every server of every service at once. */
+  | { readonly kind: 'deploy' }
   /** One request that creates `jobs` jobs in each queue that it reaches. */
   | { readonly kind: 'fanOut'; readonly jobs: number; readonly users: string }
   /**
@@ -138,6 +163,10 @@ export type ServerFault =
   | { readonly kind: 'crash' | 'destroy' | 'pause' | 'isolate' }
   /** The server keeps running, but its outgoing messages are held until the fault ends. */
   | { readonly kind: 'delay' }
+  /** The server cannot replicate while the fault lasts, and is then destroyed. */
+  | { readonly kind: 'failover' }
+  /** The wall clock steps back by half a second. */
+  | { readonly kind: 'clock' }
   | { readonly kind: 'slow'; readonly factor: number }
   /** `share` is the fraction of requests that fail, or of responses that are lost. */
   | { readonly kind: 'errors' | 'lostResponses'; readonly share: number }
@@ -158,6 +187,8 @@ export type Metric =
   | 'activeServers'
   | 'orphanedWrites'
   | 'outdatedWrites'
+  | 'unanswered'
+  | InvariantId
 
 /**
  * A bound on a metric. The request filters `users` and `only` apply to the error rate, latency and goodput. Fractions

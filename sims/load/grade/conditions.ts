@@ -21,6 +21,7 @@ import { hasFlows } from '../design/flowCalls.ts'
 import { resolveDesign } from '../design/resolve.ts'
 import { sliceDesign } from '../design/slice.ts'
 import { wireDesign } from '../design/wiring.ts'
+import { fixActionFlows } from './actionFlows.ts'
 import type { Challenge } from './challenge.ts'
 import { copyFlows, fixFlows, renameUsers } from './flowTraffic.ts'
 import {
@@ -35,6 +36,8 @@ import {
 
 /** Hardware options, which the challenge fixes and a design cannot choose. */
 const HARDWARE = ['workers', 'serviceUs', 'capacity', 'distribution', 'resampled', 'lagUs', 'startupUs']
+/** Only a component that the challenge provides can act on the outside world. */
+const EFFECTS = ['notifiesUsers', 'chargesCards']
 const COUNTER: Options = { serviceUs: 200 }
 
 export interface Conditioned {
@@ -60,7 +63,9 @@ export function applyConditions(challenge: Challenge, written: Wired): Result<Co
         `The latency between ${joinWithAnd(between)} is fixed at ${distanceUs(after.design, ...between) / 1000}ms.`,
       )
   if (!hasFlows(design)) return { ok: true, value: { design, overrides } }
-  const traffic = fixFlows(design)
+  const traffic = challenge.flows
+    ? { ok: true as const, value: fixActionFlows(design, challenge.flows) }
+    : fixFlows(design)
   if (!traffic.ok) return traffic
   overrides.push(...traffic.value.overrides)
   return { ok: true, value: { design: { ...design, flows: traffic.value.flows }, overrides } }
@@ -201,12 +206,19 @@ function fixComponent(component: Component, graded: GradedDesign, workload: Desi
     : kind === 'store' && hasRole(graded, component, 'counter')
       ? COUNTER
       : serverOptionsOf(challenge, kind)
-  const { sessionUs } = challenge
+  const { sessionUs, visibilityUs } = challenge
   const canFailOver = graded.wires.some(({ from, targets }) => from.name === name && targets[0]!.count > 1)
   const defaults = sessionUs !== undefined &&
     canFailOver &&
     hasRole(graded, component, 'log') && { sessionUs }
-  return place({ ...component, options: { ...defaults, ...replace(HARDWARE, fixed) } })
+  return place({
+    ...component,
+    options: {
+      ...defaults,
+      ...(kind === 'queue' && visibilityUs && { visibilityUs }),
+      ...replace([...HARDWARE, ...EFFECTS], fixed),
+    },
+  })
 }
 
 function wireResolved(written: Design): Wired {

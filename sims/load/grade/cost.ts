@@ -1,6 +1,6 @@
 // Computes the cost of a design. The units are the same in every challenge and are not real vendor prices.
 
-import type { Cost, Kind, UnitCost } from '../../../src/design/index.ts'
+import { type Cost, isManaged, type Kind, type UnitCost } from '../../../src/design/index.ts'
 import { hasBrokers } from '../../../src/design/stream.ts'
 import { listNodes } from '../design/databases.ts'
 import { type GradedDesign, hasRole, isExternal } from './roles.ts'
@@ -18,13 +18,18 @@ export const UNIT_COSTS: Readonly<Record<Exclude<Kind, 'users'>, UnitCost>> = {
 
 /** A managed log stands for a cluster of this size, so simulating its brokers costs no more. */
 const BROKERS_PER_LOG = 3
+/** In challenges with actions, a managed database costs as much as the replicas that it stands for. */
+export const MANAGED_NODES = 3
 
 /** An autoscaled service is charged at its maximum. Failover managers are free. */
 export function priceDesign(graded: GradedDesign): Cost {
   const items = graded.design.components.flatMap((component) => {
     if (component.kind === 'users' || isExternal(graded, component)) return []
     const servers = listNodes(component).filter(({ isManager }) => !isManager).length
-    const units = hasBrokers(component) ? Math.ceil(servers / BROKERS_PER_LOG) : servers
+    const isManagedStore = graded.challenge.flows && component.kind === 'store' && isManaged(component)
+    const units = isManagedStore
+      ? MANAGED_NODES
+      : Math.ceil(servers / (hasBrokers(component) ? BROKERS_PER_LOG : 1))
     const { cost } = UNIT_COSTS[hasRole(graded, component, 'counter') ? 'cache' : component.kind]
     return [{ component: component.name, units, cost: units * cost }]
   })

@@ -6,6 +6,7 @@ import { type Command, createWorld, type World } from '../../../src/kit/index.ts
 import { S } from '../../../src/kit/util/time.ts'
 import { unreplicatedIn } from '../database/findings.ts'
 import { listShards, type Server } from '../database/status.ts'
+import { listFlows } from '../parts/flows.ts'
 import { findMostExposed, listClusters } from '../stream/status.ts'
 import type { Drill } from './challenge.ts'
 import { findTarget, type InjectedFault, planFaultInjection } from './faults.ts'
@@ -29,12 +30,19 @@ export interface DrillRun {
 }
 
 /** Runs one drill. If several components match a fault's target, `turn` selects which one is hit. */
-export function runDrill(graded: GradedDesign, drill: Drill, turn: number, world: World): DrillRun {
+export function runDrill(
+  graded: GradedDesign,
+  drill: Drill,
+  turn: number,
+  world: World,
+  awaitsPushes = false,
+): DrillRun {
   const { warmupS = DEFAULT_WARMUP_S, seconds, faults } = drill
   const deadlineUs = (graded.challenge.deadlineS ?? DEFAULT_DEADLINE_S) * S
   const run = new Run(world)
   const awaitsLog =
     warmupS > 0 &&
+    !graded.challenge.flows &&
     selectComponents(graded, 'log').some((log) => !hasBrokers(log) || log.options.startsAssigned === false)
   run.advanceTo((warmupS + (awaitsLog ? LOG_STARTUP_S : 0)) * S)
   if (faults[0]?.kind === 'destroy') awaitWrite(run, findTarget(graded, faults[0], turn)?.name, world)
@@ -55,9 +63,10 @@ export function runDrill(graded: GradedDesign, drill: Drill, turn: number, world
     })
   }
   const pending = run.requests.filter(({ endUs }) => endUs === null)
+  const hasPushes = awaitsPushes && listFlows(run.nodes).some(({ awaitsPush }) => awaitsPush)
   run.advanceTo(run.nowUs + deadlineUs, () => {
     while (pending.length > 0 && pending.at(-1)!.endUs !== null) pending.pop()
-    return pending.length === 0
+    return pending.length === 0 && !hasPushes
   })
   return { graded, run, strikes, deadlineUs }
 }

@@ -39,7 +39,7 @@ export function formatShare(share: number): string {
 
 /** Builds a finding whose explanation lists the faults that the drill injected, followed by `text`. */
 export function withCause({ strikes }: Span, text: string, component?: string): Finding {
-  const cause = strikes.map((strike) => `${strike.text}. `).join('')
+  const cause = [...new Set(strikes.map((strike) => strike.text && `${strike.text}. `))].join('')
   return {
     explanation: `${cause}${text}`.trim(),
     component: component ?? strikes[0]?.component?.name ?? null,
@@ -83,6 +83,11 @@ export function explainErrors(span: Span, errors: readonly Request[]): Finding {
     const name = findRefuser(span)
     return withCause(span, `The rate limit of ${name} rejected requests.`, name)
   }
+  if (why === 'conflict')
+    return withCause(
+      span,
+      'Requests conflicted with others, and their step ran out of attempts. Allow more, or avoid the conflict.',
+    )
   const outage = explainOutage(span.run).outageExplanation
   if (outage !== undefined) return withCause(span, outage)
   const bottleneck = findBottleneck(span, listAwaited(span))

@@ -4,16 +4,18 @@ import { type Component, findComponent, isManaged, regionsOf } from '../../../sr
 import type { Link } from '../../../src/engine/intervention.ts'
 import { type Command, formatThousands, type NodeId } from '../../../src/kit/index.ts'
 import { findLeader, listShards } from '../database/status.ts'
-import { listNodes } from '../design/databases.ts'
+import { isReplicated, listNodes } from '../design/databases.ts'
 import { distanceUs } from '../design/defaults.ts'
 import { wiresTo } from '../design/wiring.ts'
 import { findMostExposed, listClusters } from '../stream/status.ts'
+import { findFlow } from './actionFlows.ts'
 import type { Fault, ServerFault } from './challenge.ts'
 import { type GradedDesign, isExternal, listUsers, selectComponents } from './roles.ts'
 import type { Run } from './run.ts'
 
 /** Locations closer than this are zones of the same region. */
 const MIN_REGION_DISTANCE_US = 10_000
+const CLOCK_STEP_US = -500_000
 const ONE_KEY = ' on a single key'
 
 export interface InjectedFault {
@@ -37,12 +39,13 @@ export function countTargets(graded: GradedDesign, fault: Fault): number {
 /** Managed storage survives the loss of a server. The design's own services get no such exemption. */
 function listTargets(
   graded: GradedDesign,
-  { kind, target, isWhole }: Extract<Fault, ServerFault>,
+  { kind, target, isWhole, action }: Extract<Fault, ServerFault>,
 ): Component[] {
-  const losesServer = kind === 'destroy' || (kind === 'crash' && !isWhole)
-  return selectComponents(graded, target).filter(
-    (each) => !(losesServer && isManaged(each) && each.kind !== 'service'),
-  )
+  const losesServer = kind === 'destroy' || kind === 'failover' || (kind === 'crash' && !isWhole)
+  const hops = action && findFlow(graded.design, action)?.hops
+  return selectComponents(graded, target)
+    .filter(({ name }) => hops?.some(({ to }) => to === name) ?? true)
+    .filter((each) => !(losesServer && isManaged(each) && each.kind !== 'service'))
 }
 
 export function findTarget(graded: GradedDesign, fault: Fault, turn: number): Component | null {
@@ -58,7 +61,8 @@ export function planFaultInjection(
   run: Run,
 ): InjectedFault | null {
   if (fault.kind === 'region') return loseRegion(graded, turn)
-  if (fault.kind === 'traffic') return changeTraffic(graded, fault)
+  if (fault.kind === 'traffic') return fault.action ? spikeFlow(graded, fault) : changeTraffic(graded, fault)
+  if (fault.kind === 'deploy') return restartServices(graded)
   if (fault.kind === 'poison') {
     const node = listNodes(listUsers(graded)[0]!)[0]!.id
     const commands: Command[] = [{ kind: 'tell', node, order: { name: 'ask', isBroken: true } }]
@@ -72,6 +76,7 @@ export function planFaultInjection(
   const component = findTarget(graded, fault, turn)
   if (component === null) return null
   const servers = fault.isWhole ? idsOf(component) : [pickServer(component, fault.kind === 'destroy', run)]
+  if (fault.kind === 'failover') return failOver(servers[0]!, component)
   return {
     commands: servers.map((node) => commandFor(fault, node, graded, component)),
     text: `${fault.isWhole ? component.name : servers[0]} ${VERBS[fault.kind]}`,
@@ -82,6 +87,8 @@ export function planFaultInjection(
 const VERBS: Readonly<Record<ServerFault['kind'], string>> = {
   crash: 'crashed',
   destroy: 'was destroyed',
+  failover: 'stopped replicating, and was then destroyed',
+  clock: 'had its clock set back',
   pause: 'stopped responding',
   isolate: 'was cut off',
   delay: 'had its messages delayed',
@@ -94,13 +101,66 @@ function idsOf(component: Component): NodeId[] {
   return listNodes(component).flatMap(({ id, isManager }) => (isManager ? [] : id))
 }
 
-function commandFor(fault: ServerFault, node: NodeId, graded: GradedDesign, component: Component): Command {
+function failOver(node: NodeId, component: Component): InjectedFault {
+  const destroy: Command = { kind: 'crash', node, loseDisk: true }
+  if (!isReplicated(component))
+    return { commands: [destroy], undo: [], text: `${node} ${VERBS.destroy}`, component }
+  const links = idsOf(component)
+    .filter((id) => id !== node)
+    .map((id): Link => [node, id])
+  return {
+    commands: [{ kind: 'cut', name: `${node} cannot replicate`, links }],
+    undo: [destroy],
+    text: `${node} ${VERBS.failover}`,
+    component,
+  }
+}
+
+function restartServices(graded: GradedDesign): InjectedFault {
+  const commands = selectComponents(graded, 'service')
+    .flatMap(idsOf)
+    .flatMap((node): Command[] => [
+      { kind: 'crash', node },
+      { kind: 'restart', node },
+    ])
+  return { commands, text: 'The services restarted', component: null }
+}
+
+function spikeFlow(
+  graded: GradedDesign,
+  { action, factor }: Extract<Fault, { kind: 'traffic' }>,
+): InjectedFault {
+  const flow = findFlow(graded.design, action!)!
+  const scale = (by: number): Command[] => [
+    {
+      kind: 'plan',
+      name: `“${flow.name}” traffic to ${formatThousands(Number(flow.options.rate) * by)} req/s`,
+      nodes: idsOf(findComponent(graded.design, flow.from)!),
+      plan: { flows: { [graded.design.flows!.indexOf(flow)]: { factor: by } } },
+    },
+  ]
+  return {
+    commands: scale(factor),
+    undo: scale(1),
+    text: `“${flow.name}” traffic rose ${factor}×`,
+    component: null,
+  }
+}
+
+function commandFor(
+  fault: Exclude<ServerFault, { kind: 'failover' }>,
+  node: NodeId,
+  graded: GradedDesign,
+  component: Component,
+): Command {
   switch (fault.kind) {
     case 'crash':
     case 'pause':
       return { kind: fault.kind, node }
     case 'destroy':
       return { kind: 'crash', node, loseDisk: true }
+    case 'clock':
+      return { kind: 'clock', node, offsetUs: CLOCK_STEP_US, driftPpm: 0 }
     case 'slow':
       return { kind: 'degrade', name: `${fault.factor}× slower`, node, plan: { slower: fault.factor } }
     case 'errors':

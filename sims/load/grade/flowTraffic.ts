@@ -13,6 +13,7 @@ import {
   type Options,
   type Result,
 } from '../../../src/design/index.ts'
+import { actionOf } from '../../../src/design/operations.ts'
 import { FLOW_DEFAULTS, FLOW_OPTIONS } from '../../../src/design/options/flows.ts'
 import { isSameJson } from '../../../src/kit/index.ts'
 import { connectionOf, reachableHops } from '../design/flowCalls.ts'
@@ -25,6 +26,12 @@ export interface FixedFlows {
 /** The design's users must already have the challenge's options. */
 export function fixFlows(design: Design): Result<FixedFlows> {
   const written = design.flows!
+  const acting = written.find(actionOf)
+  if (acting)
+    return {
+      ok: false,
+      error: `This challenge sends only plain reads and writes. Remove the action and the other operations from the flow “${acting.name}”`,
+    }
   const fixed = new Map<Flow, Flow>()
   for (const users of listUsers({ design })) {
     const own = written.filter((flow) => flow.from === users.name && reachableHops(design, flow).length > 0)

@@ -13,6 +13,7 @@ import type {
   TrialResult,
 } from '../../../src/design/index.ts'
 import type { Scenario, World } from '../../../src/kit/index.ts'
+import { findBrokenFlow } from './actionFlows.ts'
 import {
   describeBudget,
   describeJob,
@@ -58,7 +59,7 @@ function prepare(challenge: Challenge, design: string | object): TextReading<Sub
   if (!submitted.ok) return submitted
   const { wired, ...conditioned } = submitted.value
   const graded: GradedDesign = { ...wired, challenge }
-  const brokenRoute = findBrokenRoute(graded)
+  const brokenRoute = challenge.flows ? findBrokenFlow(graded, challenge.flows) : findBrokenRoute(graded)
   const trials =
     brokenRoute === null ? challenge.requirements.flatMap((each) => listTrials(graded, each)) : []
   const cost = priceDesign(graded)
@@ -86,7 +87,9 @@ function prepare(challenge: Challenge, design: string | object): TextReading<Sub
  */
 function listTrials(graded: GradedDesign, requirement: Requirement): DrillTrial[] {
   const { title, drill } = requirement
-  const targets = drill.faults.map((fault) => countTargets(graded, fault))
+  const targets = drill.faults
+    .filter(({ kind }) => kind !== 'deploy')
+    .map((fault) => countTargets(graded, fault))
   const count = targets.length > 0 && Math.max(...targets) === 0 ? 0 : Math.max(SEEDS, ...targets)
   return Array.from({ length: count }, (_, turn) => ({
     requirement,
@@ -103,7 +106,13 @@ function runTrial(
   world: World,
 ): Result<TrialResult> {
   try {
-    const drilled = runDrill(graded, drill, turn, world)
+    const drilled = runDrill(
+      graded,
+      drill,
+      turn,
+      world,
+      limits.some(({ metric }) => metric === 'unanswered'),
+    )
     const { interventions, samples } = drilled.run
     const measurements = limits.map((limit) => measure(drilled, limit))
     return { ok: true, value: { interventions, startUs: samples[0]!.atUs + 1, measurements } }

@@ -4,6 +4,7 @@ import { findComponent, type Measurement } from '../../../src/design/index.ts'
 import { boxPlan } from '../../../src/design/plan.ts'
 import { formatThousands, type Incidents, pluralize } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
+import { INVARIANTS, type InvariantId } from '../invariants/index.ts'
 import { downstreamOf } from '../ledger/design.ts'
 import { auditLedger, findLosses } from '../ledger/partitions.ts'
 import type { Limit, Metric } from './challenge.ts'
@@ -19,6 +20,7 @@ import {
   type Span,
   withCause,
 } from './explain.ts'
+import { measureInvariant, measureUnanswered } from './invariants.ts'
 import { componentOf, isSameName } from './roles.ts'
 import type { Request } from './run.ts'
 
@@ -31,7 +33,14 @@ interface MetricSpec {
 const round = (value: number) => formatThousands(value >= 10 ? Math.round(value) : Number(value.toFixed(1)))
 const countOf = (noun: string) => (count: number) => (count === 0 ? `no ${noun}s` : pluralize(count, noun))
 
+const INVARIANT_METRICS = Object.entries(INVARIANTS).map(([id, { noun }]) => [
+  id,
+  { format: countOf(noun), measure: (span: Span) => measureInvariant(span, id as InvariantId) },
+])
+
 export const METRICS: Readonly<Record<Metric, MetricSpec>> = {
+  ...(Object.fromEntries(INVARIANT_METRICS) as Record<InvariantId, MetricSpec>),
+  unanswered: { format: (share) => `${formatShare(share)} without a result`, measure: measureUnanswered },
   errorRate: { format: (share) => `${formatShare(share)} errors`, measure: measureErrors },
   p50Ms: {
     format: (ms) => `${round(ms)} ms p50`,
@@ -70,7 +79,10 @@ function describeMethod({ run, from, to, deadlineUs }: Span, { metric, afterS }:
   const formatTime = (us: number) => `${(Math.floor(us / 100_000) / 10).toFixed(1)} s`
   const start = afterS ? `${formatTime(from.atUs)} (${afterS} s into the drill)` : formatTime(from.atUs)
   const window = `from ${start} to ${formatTime(to.atUs)}`
+  if (metric in INVARIANTS) return `Counted from what users were told, up to ${formatTime(run.nowUs)}.`
   switch (metric) {
+    case 'unanswered':
+      return `Measured on requests sent ${window}. Each must be confirmed or declined within ${deadlineUs / S} s.`
     case 'errorRate':
     case 'goodput':
       return `Measured on requests sent ${window}. No reply within ${deadlineUs / S} s counts as an error.`

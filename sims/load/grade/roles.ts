@@ -18,7 +18,10 @@ export function parseChallengeDesign(text: string) {
 const declared = new WeakMap<Given, Component>()
 
 export function componentOf(given: Given): Component {
-  if (!declared.has(given)) declared.set(given, parseChallengeDesign(given.declaration).components[0]!)
+  if (!declared.has(given)) {
+    const component = parseChallengeDesign(given.declaration).components[0]!
+    declared.set(given, { ...component, options: { ...component.options, ...given.options } })
+  }
   return declared.get(given)!
 }
 
@@ -42,6 +45,7 @@ export function hasRole(graded: GradedDesign, component: Component, selector: Se
   const callers = wiresTo(graded.wires, component)
   const roles: Record<Role, boolean> = {
     service: kind === 'service',
+    api: kind === 'service' && callers.some(({ role }) => role !== 'consume'),
     consumer: callers.some(({ role }) => role === 'consume'),
     database: kind === 'store' && callers.some(carriesRequests),
     cache: isCacheKind(kind),

@@ -52,7 +52,7 @@ interface Walk {
  * found in the set that the design comes closest to satisfying.
  */
 export function findBrokenRoute(graded: GradedDesign): string | null {
-  const problems = graded.challenge.job.anyOf.map((routes) =>
+  const problems = graded.challenge.job.anyOf!.map((routes) =>
     routes.flatMap((route) => checkRoute(graded, route)),
   )
   return problems.sort((a, b) => a.length - b.length)[0]![0] ?? null

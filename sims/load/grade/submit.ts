@@ -2,6 +2,8 @@
 
 import { type Submission, serializeDesign, type TextReading } from '../../../src/design/index.ts'
 import { checkDesign } from '../../../src/design/schema.ts'
+import { isDesignText } from '../../../src/design/text/detect.ts'
+import { parseBoard } from '../../../src/design/text/parse.ts'
 import { printDesign } from '../../../src/design/text/print.ts'
 import { type CompiledText, compile, compileDesign } from '../design/compile.ts'
 import type { Wired } from '../design/defaults.ts'
@@ -18,10 +20,15 @@ function compileRunnable(line: string): TextReading<CompiledText> {
   return compiled.value.nodes.ok ? compiled : compiled.value.nodes
 }
 
-/** Text stays in grammar 2, so that its scorecard and links are as released. */
+/** Text in grammar 2 stays in it, so that its scorecard and links are as released. */
 export function submitText(challenge: Challenge, text: string): TextReading<Submitted> {
+  if (isDesignText(text)) {
+    const board = parseBoard(text)
+    return board.ok ? submitDesign(challenge, board.value.design) : board
+  }
   const compiled = compileRunnable(text)
   if (!compiled.ok) return compiled
+  if (challenge.flows) return submitDesign(challenge, compiled.value.wired.design)
   const { written } = compiled.value
   const conditioned = applyConditions(challenge, { design: written, wires: wireDesign(written) })
   if (!conditioned.ok) return { ...conditioned, from: 0, to: text.length }

@@ -3,6 +3,7 @@
 // when the outcome is requested.
 
 import { asProcess, type Incidents, noIncidents, recordIncident } from '../../../src/kit/index.ts'
+import { emptyHistory, type History, updateHistory } from '../invariants/history.ts'
 import { countDrops, hasAsyncCall } from '../parts/asyncCalls.ts'
 import { add, has } from '../parts/marks.ts'
 import {
@@ -48,6 +49,7 @@ interface OutdatedRead {
 export interface Ledger {
   readonly tally: Tally
   readonly entries: Entries
+  readonly history: History | null
   readonly staleReads: Incidents
   readonly deadLetters: Incidents
   /**
@@ -84,6 +86,7 @@ export function emptyLedger(nodes: readonly NodeView[]): Ledger {
   return {
     tally: emptyTally(nodes),
     entries: noEntries(!nodes.some((node) => isWriteBack(node) && downstreamOf(node, nodes).some(isQueue))),
+    history: emptyHistory(nodes),
     staleReads: noIncidents(),
     deadLetters: noIncidents(),
     outdatedReads: {},
@@ -111,6 +114,7 @@ export function updateLedger(ledger: Ledger, world: WorldView, index: number): v
       recordReceipt(ledger, world, index, latest[i]!)
     ledger.receiptsSeen[index] = total
   }
+  if (ledger.history !== null) updateHistory(ledger.history, world, index)
   if (memory !== null && 'tries' in memory) recordResends(ledger, world, index, memory.tries.resends)
   if (ledger.dropsSeen[index] !== null) recordDrops(ledger, world.nodes[index]!, index)
   if (process === 'queue') {
@@ -166,11 +170,17 @@ function recordReceipt(
     case 'started':
       return startRequest(ledger.tally, world, node, receipt.slot, receipt.flow)
     case 'failed':
-      endRequest(ledger.tally, world, node, receipt.slot, false)
+      endRequest(ledger.tally, world, node, receipt.slot, 'failed')
       return
     case 'succeeded': {
       const { slot, n, size, isWrite } = receipt
-      const startRow = endRequest(ledger.tally, world, node, slot, true).row
+      const startRow = endRequest(
+        ledger.tally,
+        world,
+        node,
+        slot,
+        receipt.isDeclined ? 'declined' : 'confirmed',
+      ).row
       if (isWrite || ledger.feedsQueue[node]) append(ledger, world, node, { kind: 'acknowledged', n, size })
       if (has(ledger.outdatedNumbers, n)) checkStaleRead(ledger, world, receipt, startRow)
       return

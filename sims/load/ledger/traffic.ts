@@ -28,11 +28,15 @@ interface FlowTally {
   readonly name: string
   requests: number
   confirmed: number
+  declined: number
   failed: number
   readonly latencies: number[]
 }
 
+type Ending = 'confirmed' | 'declined' | 'failed'
+
 export interface Tally {
+  /** Includes declined requests, which got a valid answer. */
   succeeded: number
   /** The pending requests, indexed by node and then by the request's slot in that node. */
   readonly pending: (Pending | null)[][]
@@ -69,6 +73,7 @@ export function emptyTally(nodes: readonly NodeView[]): Tally {
       name,
       requests: 0,
       confirmed: 0,
+      declined: 0,
       failed: 0,
       latencies: [],
     })),
@@ -91,9 +96,9 @@ export function startRequest(
   if (flow !== NO_FLOW) tally.flows[flow]!.requests++
 }
 
-function endFlowRequest(flow: FlowTally, isOk: boolean, latencyUs: number): void {
-  flow[isOk ? 'confirmed' : 'failed']++
-  if (isOk) addLatency(flow.latencies, latencyUs)
+function endFlowRequest(flow: FlowTally, ending: Ending, latencyUs: number): void {
+  flow[ending]++
+  if (ending === 'confirmed') addLatency(flow.latencies, latencyUs)
 }
 
 /** Records the end of a request, and returns the event at which the request started. */
@@ -102,14 +107,15 @@ export function endRequest(
   world: WorldView,
   node: number,
   slot: number,
-  isOk: boolean,
+  ending: Ending,
 ): EventRef {
+  const isOk = ending !== 'failed'
   const { nowUs } = world
   const request = tally.pending[node]![slot]!
   const silence = isOk ? currentSilence(tally, nowUs) : null
   if (silence !== null) tally.silences.push(silence)
   tally.pending[node]![slot] = null
-  if (request.flow !== NO_FLOW) endFlowRequest(tally.flows[request.flow]!, isOk, nowUs - request.atUs)
+  if (request.flow !== NO_FLOW) endFlowRequest(tally.flows[request.flow]!, ending, nowUs - request.atUs)
   if (!isOk || nowUs > request.dueUs) {
     recordIncident(isOk ? tally.slow : tally.errors, world)
     recordBadWait(tally.outages, request.atUs, nowUs)
@@ -158,9 +164,10 @@ export function summarizeTraffic(tally: Tally, nowUs: number): Traffic {
   const overdue = pending.filter(({ dueUs }) => nowUs > dueUs)
   const outages = { ...tally.outages, gaps: [...tally.outages.gaps] }
   for (const { atUs } of overdue) recordBadWait(outages, atUs, nowUs)
+  const declined = tally.flows.reduce((sum, flow) => sum + flow.declined, 0)
   return {
-    succeeded: tally.succeeded,
-    declined: 0,
+    succeeded: tally.succeeded - declined,
+    declined,
     pending: pending.length + tally.abandoned,
     errors: { ...tally.errors },
     overdue: incidentsAt([...overdue, ...tally.abandonedOverdue]),
@@ -173,16 +180,16 @@ export function summarizeTraffic(tally: Tally, nowUs: number): Traffic {
 }
 
 export function summarizeFlows({ flows, dropped }: Tally): FlowOutcome[] {
-  return flows.map(({ name, requests, confirmed, failed, latencies }, flow) => {
+  return flows.map(({ name, requests, confirmed, declined, failed, latencies }, flow) => {
     const latencyMs = (share: number) => (confirmed === 0 ? null : latencyAtUs(latencies, share)! / 1000)
     return {
       name,
       requests,
       confirmed,
-      declined: 0,
+      declined,
       failed,
       dropped: dropped[flow] ?? 0,
-      pending: requests - confirmed - failed,
+      pending: requests - confirmed - declined - failed,
       p50Ms: latencyMs(0.5),
       p99Ms: latencyMs(0.99),
     }

@@ -1,6 +1,7 @@
 // Checks the guarantees after every event. It inspects only the node on which the event happened.
 
 import { boxPlan } from '../../../src/design/plan.ts'
+import { estimateHistoryBytes } from '../invariants/history.ts'
 import { hasDisasterSince } from '../ledger/disasters.ts'
 import { estimateBytes } from '../ledger/entries.ts'
 import { emptyLedger, type Ledger, updateLedger } from '../ledger/ledger.ts'
@@ -64,7 +65,7 @@ export const observer: Observer = {
     faultUs: -1,
   }),
 
-  outcomeBytes: ({ ledger }) => estimateBytes(ledger.entries),
+  outcomeBytes: ({ ledger }) => estimateBytes(ledger.entries) + estimateHistoryBytes(ledger.history),
 
   after(truth, world, index, report) {
     const node = world.nodes[index]!

@@ -9,6 +9,8 @@ export interface Entry extends FoundVersion {
   readonly tookUs: number
   /** True for a dirty value in a write-back cache, which has not been flushed to the store. */
   readonly isUnsaved: boolean
+  /** Set for a row that a step wrote into the cache, which has no version from a store. */
+  readonly isDirect?: true
 }
 
 export interface Entries {
@@ -16,13 +18,13 @@ export interface Entries {
   /** Indexed by LRU slot. */
   list: (Entry | null)[]
   /** For each key, the latest written version that the cache knows of. */
-  floors: number[]
+  floors: Record<number, number>
 }
 
 export type MissReason = 'absent' | 'stale' | 'written' | 'longTail'
 
 export function noEntries(): Entries {
-  return { order: emptyLru(), list: [], floors: [] }
+  return { order: emptyLru(), list: [], floors: {} }
 }
 
 export function floorOf({ floors }: Entries, key: number): number {
@@ -31,8 +33,7 @@ export function floorOf({ floors }: Entries, key: number): number {
 
 /** Records a write, after which older versions of the key must not be cached. */
 export function raiseFloor(entries: Entries, key: number, version: number): void {
-  while (entries.floors.length <= key) entries.floors.push(0)
-  if (version > entries.floors[key]!) entries.floors[key] = version
+  if (version > floorOf(entries, key)) entries.floors[key] = version
 }
 
 /** The entry for a key, even if it has expired, or null. */

@@ -2,7 +2,7 @@
 
 import type { FlowHopPlan } from '../../../src/design/flowPlan.ts'
 import { mergeWithSharedShape } from '../../../src/design/mergeRecords.ts'
-import { boxPlan, type CallPlan } from '../../../src/design/plan.ts'
+import { boxPlan, type CallPlan, type HopPlan } from '../../../src/design/plan.ts'
 import type { Plan } from '../../../src/kit/index.ts'
 import type { Job } from './jobs.ts'
 import { legOf, NO_FLOW } from './requestMetadata.ts'
@@ -49,7 +49,33 @@ function resolveHops(node: Planned): Hop[][] {
       call,
     ]),
   )
-  return [plain, ...hops.map((own) => own.map((hop) => mergeWithSharedShape(shared.get(hop.box)!, hop)))]
+  return [
+    plain,
+    ...hops.map((own) =>
+      own.flatMap(expandFanOut).map((hop) => mergeWithSharedShape(shared.get(hop.box)!, hop)),
+    ),
+  ]
+}
+
+/** A fan-out is one parallel hop per item, unless a queue makes the jobs. */
+function expandFanOut(hop: HopPlan): HopPlan[] {
+  const { data, pathId = 0 } = hop
+  if (data === undefined || data.count === 1 || data.operation === 'publish') return [hop]
+  return Array.from({ length: data.count }, (_, item) => ({
+    ...hop,
+    pathId: pathId + item,
+    data: { ...data, item },
+  }))
+}
+
+export function cacheBitsOf(job: Job, { data }: Hop): number {
+  return data?.item === undefined ? job.cacheBits : (job.itemCacheBits?.[data.item] ?? 0)
+}
+
+export function setCacheBit(job: Job, hop: Hop): void {
+  const bits = cacheBitsOf(job, hop) | hop.cache!.bit
+  if (hop.data?.item === undefined) job.cacheBits = bits
+  else job.itemCacheBits = Object.assign(job.itemCacheBits ?? {}, { [hop.data.item]: bits })
 }
 
 /** Whether a queue or log delivers the leg's jobs to the consumer with this call index. */

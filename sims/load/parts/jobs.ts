@@ -2,6 +2,7 @@
 // Slots are reused.
 
 import type { NodeId } from '../../../src/kit/index.ts'
+import type { RequestData } from '../data/request.ts'
 import { callEpoch } from './epochs.ts'
 import type { Ask, FailureReason, RequestMetadata } from './messages.ts'
 import { type FoundVersion, metadataOf } from './requestMetadata.ts'
@@ -18,7 +19,7 @@ export interface Job {
   readonly atUs: number
   /** The request's deadline, or 0 if none is known. */
   readonly dueUs: number
-  readonly about: RequestMetadata | null
+  about: RequestMetadata | null
   /**
    * A job makes its downstream calls in sequential steps. `step` is the current step, and `open` is the number of its
    * calls that have not finished.
@@ -30,6 +31,8 @@ export interface Job {
   found: FoundVersion | null
   /** A bitmask that records which lookaside caches had the key and which inline caches were down. */
   cacheBits: number
+  /** The same bitmask for each call of a fan-out. */
+  itemCacheBits?: Record<number, number>
   /** The lookaside caches that missed and still need to be filled. */
   misses: Miss[] | null
   /** True if the job only makes one asynchronous call. It holds no thread, and is not a request of this node. */
@@ -67,6 +70,14 @@ export function addJob(jobs: Jobs, job: Job): number {
 export function removeJob({ list, free }: Jobs, at: number): void {
   list[at] = null
   free.push(at)
+}
+
+export function updateData(job: Job, changes: Partial<RequestData>): RequestData {
+  const data = Object.assign({}, job.about!.tags!.data!, changes)
+  job.about = Object.freeze(
+    Object.assign({}, job.about, { tags: Object.assign({}, job.about!.tags, { data }) }),
+  )
+  return data
 }
 
 /** Creates a job for a request that originates on this node. */

@@ -2,8 +2,8 @@
 // need no objects.
 
 export interface Lru {
-  /** The slot of each key, or -1 if it has none. */
-  places: number[]
+  /** The slot of each key, or -1 if it has lost its slot. The keys of rows are too sparse for an array. */
+  places: Record<number, number>
   /** Indexed by slot: the key, and the slots of the next newer and next older keys. */
   keys: number[]
   newer: number[]
@@ -16,7 +16,7 @@ export interface Lru {
 const NONE = -1
 
 export function emptyLru(): Lru {
-  return { places: [], keys: [], newer: [], older: [], newest: NONE, oldest: NONE, free: [] }
+  return { places: {}, keys: [], newer: [], older: [], newest: NONE, oldest: NONE, free: [] }
 }
 
 export function countOf({ keys, free }: Lru): number {
@@ -36,7 +36,6 @@ export function touch(lru: Lru, place: number): void {
 /** Adds a key that is not yet present, and returns its slot. */
 export function add(lru: Lru, key: number): number {
   const place = lru.free.pop() ?? lru.keys.length
-  while (lru.places.length <= key) lru.places.push(NONE)
   lru.places[key] = place
   lru.keys[place] = key
   linkFirst(lru, place)

@@ -3,6 +3,8 @@
 
 import type { DataOperation } from '../../../src/design/flowPlan.ts'
 import type { LimiterKind } from '../../../src/design/plan.ts'
+import type { RequestData } from '../data/request.ts'
+import type { Access, Row } from '../data/rows.ts'
 import type { BackupMessage } from '../protocol/backup/messages.ts'
 import type { LogMessage } from '../protocol/queue/logMessages.ts'
 import type { QueueMessage } from '../protocol/queue/messages.ts'
@@ -41,6 +43,8 @@ export type FailureReason =
   | 'underMinIsr'
   /** The database has seen a higher fencing token. */
   | 'fenced'
+  /** Another request took the id or changed the row, on every attempt. */
+  | 'conflict'
 
 /** Request tags, which are passed on from call to call. */
 export interface Tags {
@@ -57,6 +61,12 @@ export interface Tags {
   readonly operation?: DataOperation
   /** Identifies the asynchronous call or captured change that this work belongs to. No user waits for it. */
   readonly branch?: number
+  /** Set if the request's flow has an action. */
+  readonly data?: RequestData
+  /** What the receiving store or cache does with the row. */
+  readonly access?: Access
+  /** Tells a queue that each of the request's jobs is for another follower. */
+  readonly fansOut?: boolean
   readonly fence?: { readonly name: string; readonly token: number }
   /** A compare-and-set operation. The response carries the value that is stored after the operation. */
   readonly swap?: { readonly name: string; readonly expected: number; readonly next: number }
@@ -127,6 +137,11 @@ export interface Answer extends Stamped {
   readonly ageUs?: number
   /** Set by a lookaside cache on a miss: the time of the miss, on the cache's clock. */
   readonly missedUs?: number
+  /** The request's data after the steps of a service. */
+  readonly data?: RequestData
+  /** The row that was read or written or, with `isRefused`, that made a condition fail. */
+  readonly row?: Row
+  readonly isRefused?: true
 }
 
 /** A health check. It waits in the server's request queue like an ordinary request. */
@@ -172,6 +187,7 @@ export interface Fill {
   readonly missedUs: number
   /** The age of the value when it was read, if it came from another cache. */
   readonly ageUs: number
+  readonly row?: Row
 }
 
 export type LoadMessage =

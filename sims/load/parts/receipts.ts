@@ -44,6 +44,7 @@ export type UserReceipt =
       readonly kind: 'succeeded'
       readonly slot: number
       readonly isWrite: boolean
+      readonly isDeclined: boolean
       readonly version: number
     })
 

@@ -4,6 +4,7 @@
 
 import type { UsersPlan } from '../../../src/design/plan.ts'
 import { firstWhere } from '../../../src/kit/index.ts'
+import type { Row } from '../data/rows.ts'
 import type { Ctx } from '../system.ts'
 import { callEpoch, stamp } from './epochs.ts'
 import type { Answer, Ask, FailureReason, RequestMetadata, Tags } from './messages.ts'
@@ -12,6 +13,9 @@ import type { Answer, Ask, FailureReason, RequestMetadata, Tags } from './messag
 export interface FoundVersion {
   readonly version: number
   readonly asOfUs: number
+  readonly row?: Row
+  /** Set if the row made the condition of a write fail. */
+  readonly isRefused?: true
 }
 
 /**
@@ -128,7 +132,8 @@ export function answerTo({ n, c, about, found }: Served, why: FailureReason, now
 }
 
 /** Returns the key's version from a reply, or null if the reply has no version. */
-export function foundVersionOf({ version, askedUs, ageUs }: Answer): FoundVersion | null {
+export function foundVersionOf({ version, askedUs, ageUs, row }: Answer): FoundVersion | null {
   if (version === undefined || askedUs === undefined || ageUs === undefined) return null
-  return Object.freeze({ version, asOfUs: askedUs - ageUs })
+  const asOfUs = askedUs - ageUs
+  return Object.freeze(row === undefined ? { version, asOfUs } : { version, asOfUs, row })
 }

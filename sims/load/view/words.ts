@@ -23,6 +23,7 @@ export const REASONS: Readonly<Record<string, string>> = {
   noSnapshot: 'there is no snapshot yet',
   underMinIsr: 'the partition has too few in-sync replicas',
   fenced: 'the fencing token is outdated',
+  conflict: 'it conflicted with another request on every attempt',
 }
 
 export const notes = {
@@ -80,6 +81,12 @@ export const notes = {
   'commits(request)': '{node} acknowledges the write of request {request}',
   'committed(request, server)': '{node} receives the acknowledgement of request {request} from {server}',
   'reads(request, key, version)': '{node} serves version {version} of key {key} for request {request}',
+  'accesses(request, access)': 'For request {request}, {node} {access}',
+  'generates(request, id)': '{node} generates id {id} for request {request}',
+  'declines(request)': '{node} declines request {request}',
+  'conflicts(request, attempt)':
+    'Request {request} conflicts with another, so {node} starts attempt {attempt}',
+  'notifies(request)': '{node} notifies the user of request {request}',
   'leads(term)': '{node} takes the lead and accepts requests',
   'redirects(request)': '{node} is not the primary or leader, so it turns request {request} away',
   'switches(server)': '{node} switches to the new primary or leader, {server}',

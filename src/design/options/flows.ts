@@ -1,8 +1,17 @@
-// The options of a request flow. They replace the options of the same name on the flow's users.
+// The options of a request flow. Its workload replaces the options of the same name on the flow's users.
 
+import { ACTIONS } from '../actions.ts'
 import { USERS_OPTIONS } from './servers.ts'
-import type { OptionSpec } from './spec.ts'
+import { choiceOption, forKinds, type OptionSpec } from './spec.ts'
 
 export const FLOW_DEFAULTS = { rate: 100, writes: 0, keys: 100 } as const
 
-export const FLOW_OPTIONS: readonly OptionSpec[] = USERS_OPTIONS.filter(({ key }) => key in FLOW_DEFAULTS)
+const ACTION = choiceOption('action', 'Action', [
+  ['none', 'None', 'off', 'Requests read or write a key, but carry no data'],
+  ...Object.entries(ACTIONS).map(([id, { title, help }]) => [id, title, title, help] as const),
+])
+
+export const FLOW_OPTIONS: readonly OptionSpec[] = [
+  ...USERS_OPTIONS.filter(({ key }) => key in FLOW_DEFAULTS),
+  ...forKinds(['users'], [ACTION]),
+]

@@ -17,6 +17,27 @@ export const PRODUCT_OPTIONS = forKinds(
       { since: 3, kinds: ['service', 'store', 'queue', 'log'] },
     ),
     switchOption(
+      'wholeObjects',
+      'Stores whole objects',
+      ['whole objects'],
+      'An object can only be replaced, so there is no increment or append',
+      { since: 3 },
+    ),
+    switchOption(
+      'chargesCards',
+      'Charges cards',
+      ['charges cards'],
+      'Every write of a payment is a charge. An insert is a charge with an idempotency key',
+      { since: 3 },
+    ),
+    switchOption(
+      'notifiesUsers',
+      'Notifies users',
+      ['notifies users'],
+      'In a flow with an action, users learn the result when this service is called, and not from the response',
+      { since: 3, kinds: ['service'] },
+    ),
+    switchOption(
       'waitsForStandby',
       'Sync waits for a standby',
       ['waits for a standby', 'continues without a standby'],

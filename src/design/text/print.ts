@@ -13,6 +13,7 @@ import {
   spread,
 } from '../design.ts'
 import { isQueueKind } from '../kinds.ts'
+import { HOP_OPTIONS } from '../operations.ts'
 import { connectionOptions, optionsOfKind } from '../options/catalog.ts'
 import { FLOW_OPTIONS } from '../options/flows.ts'
 import type { OptionSpec } from '../options/spec.ts'
@@ -131,6 +132,7 @@ function printFlow({ connections }: Design, { name, from, options, hops }: Flow)
       isAsync: connections.find((call) => isSamePair(call, hop))?.isAsync,
       isParallel: hop.isParallel === true && earlier.length > 0,
       items: [
+        ...printOptions(hop.options ?? {}, HOP_OPTIONS),
         ...(earlier.some((each) => isSameHop(each, hop)) ? ['again'] : []),
         ...printVisits(hop, hops.slice(0, i)),
       ],

@@ -1,6 +1,6 @@
 // Joins connections or hops into chains, such as `a -> b -> (c + d)`, without changing their order.
 
-import type { Hop } from '../design.ts'
+import type { Hop, Options } from '../design.ts'
 import { toStops } from '../visits.ts'
 
 type Pair = Pick<Hop, 'from' | 'to'>
@@ -17,9 +17,14 @@ export function isSamePair(a: Pair, b: Pair): boolean {
   return a.from === b.from && a.to === b.to
 }
 
-/** Two hops over one connection are clearly separate calls only if one reads and the other writes. */
+/** Two hops over one connection are clearly separate calls only if their operations or options differ. */
 export function isSameHop(a: Call, b: Call): boolean {
-  return isSamePair(toStops(a), toStops(b)) && (!a.operation || !b.operation || a.operation === b.operation)
+  const isSameOperation = a.operation === b.operation && printSorted(a.options) === printSorted(b.options)
+  return isSamePair(toStops(a), toStops(b)) && (!a.operation || !b.operation || isSameOperation)
+}
+
+function printSorted(options: Options = {}): string {
+  return Object.entries(options).sort().join()
 }
 
 export function withOptions(head: string, items: readonly string[]): string {

@@ -2,12 +2,13 @@
 // several lines can share the start of a path.
 
 import { type Connection, type Hop, MAX_CONNECTIONS, MAX_HOPS } from '../design.ts'
-import { holdsData } from '../flowRepair.ts'
+import { hopOptions } from '../operations.ts'
 import { connectionOptions } from '../options/catalog.ts'
 import { chooseVisit, findLatestVisit, fromStops, startOf, stopOf } from '../visits.ts'
 import { isSameHop, isSamePair } from './printChains.ts'
-import { fail, failUnknown, insertAt, quote, remove, replaceWith } from './problem.ts'
+import { fail, insertAt, quote, remove, replaceWith } from './problem.ts'
 import { readReference, type Scope } from './readComponent.ts'
+import { readOperation } from './readOperation.ts'
 import { listOptions, type OptionNodes, readOptions, takeOption } from './readOptions.ts'
 import { childOf, childrenOf, descendantsOf, type TextNode } from './syntax.ts'
 import { optionName } from './vocabulary.ts'
@@ -19,8 +20,6 @@ interface Call {
   readonly target: TextNode
   readonly options: OptionNodes
 }
-
-const UNSUPPORTED_OPERATIONS = ['insert', 'update', 'increment', 'append', 'publish', 'id', 'delete']
 
 /** Adds the connections of a chain outside a flow. */
 export function readConnections(chain: TextNode, scope: Scope, connections: Connection[]): void {
@@ -37,7 +36,7 @@ export function readConnections(chain: TextNode, scope: Scope, connections: Conn
       if (call.hop.operation)
         fail(
           call.target,
-          `${quote(call.target.text)} only works inside a flow. On a connection, write [operations=${call.hop.operation}s]`,
+          `${quote(call.target.text)} only works inside a flow. On a connection, write [operations=${call.hop.operation === 'read' ? 'reads' : 'writes'}]`,
         )
       if (!isKnown(call) || call.options.size > 0) isRedundant = false
       checkParallel(call, connections)
@@ -142,7 +141,8 @@ function failRepeated(call: Call): never {
 
 function failHopOptions(call: Call, scope: Scope): never {
   const { hop, arrow, target, options } = call
-  readOptions(options, connectionOptions(scope.kinds.get(hop.from)!), describe(call))
+  const own = hopOptions(hop.operation, scope.kinds.get(hop.to)!)
+  readOptions(options, [...own, ...connectionOptions(scope.kinds.get(hop.from)!)], describe(call))
   const nodes = [...options.values()]
   const line = `${hop.from} ${arrow.text} ${hop.to} [${nodes.map(({ text }) => text).join(', ')}]`
   const message = `${quote(nodes[0]!.text)} belongs to the connection, which all flows share. Write ${quote(line)} outside the flow`
@@ -198,31 +198,16 @@ function readStage(from: string, arrow: TextNode, stage: TextNode, scope: Scope)
     if (to === from) fail(target, `${quote(to)} cannot call itself. Remove this arrow`)
     if (scope.kinds.get(to) === 'users')
       fail(target, `${quote(to)} only sends requests. Responses need no arrow, so remove this one`)
-    const operation = readOperation(target)
-    if (operation && !holdsData(scope.kinds.get(to)!))
-      fail(target, `${quote(to)} is not a database or cache. Remove “.${operation}”`, replaceWith(target, to))
     const options = listOptions(target, stage)
+    const operation = readOperation(target, to, scope.kinds.get(to)!, options)
     const isParallel = takeFlag(options, 'parallel') || i > 0
     return {
-      hop: { from, to, ...(isParallel && { isParallel }), ...(operation && { operation }) },
+      hop: { from, to, ...(isParallel && { isParallel }), ...operation },
       arrow,
       target,
       options,
     }
   })
-}
-
-function readOperation(target: TextNode): Hop['operation'] {
-  const node = childOf(target, 'Operation')
-  if (!node) return undefined
-  if (node.text === 'read' || node.text === 'write') return node.text
-  if (!UNSUPPORTED_OPERATIONS.includes(node.text)) failUnknown(node, 'operation', ['read', 'write'])
-  const span = { from: node.from, to: target.to }
-  return fail(
-    span,
-    `The operation “.${node.text}” is not supported. Use .read or .write`,
-    replaceWith(span, 'write', 'Use .write'),
-  )
 }
 
 function takeFlag(options: OptionNodes, name: string): boolean {

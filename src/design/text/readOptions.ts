@@ -2,6 +2,7 @@
 
 import type { Options, OptionValue } from '../design.ts'
 import { nounOf } from '../kinds.ts'
+import { HOP_OPTIONS } from '../operations.ts'
 import { COMPONENT_GROUPS, CONNECTION_GROUPS } from '../options/catalog.ts'
 import { checkValue, type NumberType, type OptionSpec } from '../options/spec.ts'
 import { fail, failUnknown, findSimilar, quote, remove, replaceWith } from './problem.ts'
@@ -85,7 +86,10 @@ function findHome(name: string): string | null {
   )
   if (call)
     return `a connection, as in ${call.kinds.includes('service') ? 'api -> db' : 'queue -> worker'} [${exampleOf(call)}]`
-  return own ? `a component of this kind: ${own.kinds.map(nounOf).join(', ')}` : null
+  if (own) return `a component of this kind: ${own.kinds.map(nounOf).join(', ')}`
+  return HOP_OPTIONS.some((spec) => optionName(spec) === name)
+    ? 'a step that names its operation, as in api -> db.read [key=request]'
+    : null
 }
 
 function exampleOf(spec: OptionSpec): string {

@@ -3,7 +3,7 @@
 
 import type { WorldView } from '../../engine/observer.ts'
 import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
-import type { FlowOutcome } from './outcome.ts'
+import type { FlowOutcome, HarmStep } from './outcome.ts'
 import type { Traffic } from './traffic.ts'
 
 export interface EventRef {
@@ -29,6 +29,7 @@ export interface Incidents {
    * happened" panel takes its timestamps from these events.
    */
   events?: readonly Incident[]
+  steps?: readonly HarmStep[]
 }
 
 /** System-specific results. A system omits the fields that it does not measure, and they are reported as null. */

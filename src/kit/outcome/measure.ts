@@ -117,8 +117,16 @@ function toHarm(
   describe: (count: number) => string,
 ): Harm | null {
   if (incidents === undefined || incidents.count === 0) return null
-  const { count, explanation, first } = incidents
-  return { kind, count, text: describe(count), explanation, event: first!.row + 1, atMs: first!.atUs / 1000 }
+  const { count, explanation, first, steps } = incidents
+  return {
+    kind,
+    count,
+    text: describe(count),
+    explanation,
+    event: first!.row + 1,
+    atMs: first!.atUs / 1000,
+    ...(steps && { steps }),
+  }
 }
 
 function toMs(us: number | null): number | null {

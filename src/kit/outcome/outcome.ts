@@ -57,4 +57,13 @@ export interface Harm {
   /** The 1-based number of the event at which the failure first occurred. Violations use the same numbering. */
   readonly event: number
   readonly atMs: number
+  /** For a broken domain invariant, what the requests behind the first violation did, in order. */
+  readonly steps?: readonly HarmStep[]
+}
+
+/** One event of the requests behind a harm. */
+export interface HarmStep extends Pick<Harm, 'event' | 'atMs'> {
+  readonly request: number
+  readonly node: string
+  readonly text: string
 }

@@ -15,7 +15,7 @@ export interface HostedRequest {
   readonly key: string
   /** The value to write; null for a read. */
   readonly value: number | null
-  /** Data that a protocol with a log replicates along with the value. */
+  /** Data that the protocol replicates along with the value. */
   readonly payload?: string
   /** Set if the read is only a preliminary step of a write. */
   readonly isForWrite?: boolean
@@ -27,6 +27,8 @@ export interface HostedReply {
   readonly status: 'ok' | 'moved' | 'unavailable'
   /** The value that a read returned; 0 if the key has none. */
   readonly value: number
+  /** From a protocol without a log, the value that a read found, together with its payload. */
+  readonly stored?: Json
 }
 
 export interface HostedProtocol<Disk = unknown, Memory = unknown>

@@ -3,8 +3,8 @@
 // only while the cache is down.
 
 import type { Keyspace } from '../../../../src/design/flowPlan.ts'
-import type { CallPlan } from '../../../../src/design/plan.ts'
-import { type Hop, hopsOf, isWriteHop } from '../../parts/hops.ts'
+import { rowKeyOf } from '../../data/caller.ts'
+import { type Hop, hopsOf, isWriteHop, setCacheBit } from '../../parts/hops.ts'
 import type { Job } from '../../parts/jobs.ts'
 import type { Answer, FailureReason, RequestMetadata } from '../../parts/messages.ts'
 import type { CallAttempt } from './attempts.ts'
@@ -30,14 +30,15 @@ export function cacheKeyOf(about: RequestMetadata | null, hop: Hop): RequestMeta
 export function onCacheEnd(
   job: Job,
   { box }: Call,
-  { cache }: CallPlan,
+  hop: Hop,
   why: FailureReason,
   isDown: boolean,
   ctx: LoadCtx,
 ): FailureReason {
+  const { cache } = hop
   if (cache === undefined || why === '') return why
   if (cache.mode === 'inline' && (!isDown || why === 'pool')) return why
-  if (cache.mode === 'inline') job.cacheBits |= cache.bit
+  if (cache.mode === 'inline') setCacheBit(job, hop)
   ctx.note('bypasses', job.n, box)
   return ''
 }
@@ -54,17 +55,17 @@ export function updateCaches(
   ctx: LoadCtx,
 ): void {
   const hops = hopsOf(job, ctx)
-  const { cache, unlessHit, invalidates, to } = hops[one.hop]!
+  const { cache, unlessHit, invalidates, to, data } = hops[one.hop]!
   if (cache?.mode === 'lookaside') {
     const { missedUs, version } = answer
     if (missedUs !== undefined)
       job.misses = [...(job.misses ?? []), { hop: one.hop, server: to[one.server]!, missedUs }]
     if (version === undefined) return
-    job.cacheBits |= cache.bit
+    setCacheBit(job, hops[one.hop]!)
   }
-  const key = job.about?.key
+  const key = rowKeyOf(job.about, hops[one.hop]!) ?? job.about?.key
   if ((unlessHit ?? invalidates) === undefined || key === undefined) return
-  const { version = 0, ageUs = 0 } = answer
+  const { version = 0, ageUs = 0, row } = answer
   const writes = isWriteHop(job, hops[one.hop]!)
   if (writes && invalidates !== undefined) {
     for (const { box, keyspace } of invalidates)
@@ -72,7 +73,7 @@ export function updateCaches(
     return
   }
   hops.forEach((hop, index) => {
-    if (((hop.cache?.bit ?? 0) & (unlessHit ?? 0)) === 0) return
+    if (((hop.cache?.bit ?? 0) & (unlessHit ?? 0)) === 0 || hop.data?.item !== data?.item) return
     const keyspace = hop.keyspace ?? hop.cache!.keyspace
     const miss = job.misses?.findLast((each) => each.hop === index)
     if (writes) invalidate(calls[hop.call]!, keyspace, key, version, ctx)
@@ -83,6 +84,7 @@ export function updateCaches(
         version,
         missedUs: miss.missedUs,
         ageUs,
+        ...(row && { row }),
       })
   })
 }

@@ -3,6 +3,8 @@
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
+import { onDataReply } from '../../data/caller.ts'
+import { generateId, takeLeasedId } from '../../data/ids.ts'
 import { nextDue, schedule } from '../../parts/agenda.ts'
 import { callEpoch } from '../../parts/epochs.ts'
 import { type Hop, hopsOf } from '../../parts/hops.ts'
@@ -42,6 +44,8 @@ const MAX_BACKOFF_US = 20_000_000
 const MAX_TRIES = 1000
 /** Marks an agenda entry as a hedged request rather than a retry. */
 const HEDGE = -1
+/** Marks an agenda entry as a job whose id generator waits for the clock. */
+const AWAITS_ID = -2
 
 /** Starts the calls of the job's next step, or calls `done` if the job has failed or has no steps left. */
 export function advanceJob<Memory extends CallerMemory>(
@@ -52,6 +56,8 @@ export function advanceJob<Memory extends CallerMemory>(
 ): void {
   const job = memory.jobs.list[at]!
   const hops = hopsOf(job, ctx)
+  const waitUs = job.step < 0 && job.about?.tags?.data ? generateId(memory, job, ctx) : 0
+  if (waitUs > 0) return addToAgenda(memory, waitUs, at, AWAITS_ID, ctx)
   if (job.why !== '' || job.open !== 0 || !beginNextStep(job, hops)) return done(memory, at, ctx)
   const { step } = job
   for (let i = 0; i < hops.length; i++) {
@@ -89,6 +95,8 @@ function startAttempt<Memory extends CallerMemory>(
   const plan = hopsOf(job, ctx)[index]!
   const call = memory.calls[plan.call]!
   if (plan.counts && ctx.broken.countsLocally === true) return settle(memory, at, '', plan, ctx, done)
+  if (plan.data?.operation === 'id' && takeLeasedId(memory, job, plan.box, ctx))
+    return settle(memory, at, '', plan, ctx, done)
   const key = routingKey(job, plan, ctx)
   const chosen =
     call.driver === null ? routeHop(call, plan, job, key, ctx) : routeByRole(call, plan, job, key, ctx)
@@ -132,6 +140,7 @@ function onAnswer<Memory extends CallerMemory>(
   if (found !== null && (m.flow === undefined || !hopOf(memory, one, ctx).isCacheOnly)) job.found = found
   if (job.isDetached) ctx.note('asyncReply', job.n, from)
   if (m.why === '') updateCaches(job, memory.calls, one, m, ctx)
+  if (m.why === '' && job.about?.tags?.data) onDataReply(memory, job, hopOf(memory, one, ctx), m, ctx)
   endAttempt(memory, one, m.why, ctx, done)
 }
 
@@ -312,6 +321,7 @@ function runAgenda<Memory extends CallerMemory>(
   for (let entry = nextDue(memory.agenda, nowUs); entry !== null; entry = nextDue(memory.agenda, nowUs)) {
     const { of, what } = entry
     if (what === HEDGE) hedge(memory, of, ctx)
+    else if (what === AWAITS_ID) advanceJob(memory, of, ctx, done)
     else startAttempt(memory, Math.floor(what / MAX_TRIES), of, what % MAX_TRIES, ctx, done)
   }
   const next = memory.agenda[0]

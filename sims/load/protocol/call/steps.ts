@@ -1,7 +1,8 @@
 // Determines which calls a request makes in each step.
 
+import { isDecided } from '../../data/caller.ts'
 import { hashOf, mix, unit } from '../../parts/hash.ts'
-import { type Hop, isWriteHop } from '../../parts/hops.ts'
+import { cacheBitsOf, type Hop, isWriteHop } from '../../parts/hops.ts'
 import type { Job } from '../../parts/jobs.ts'
 
 /**
@@ -21,7 +22,8 @@ export function beginNextStep(job: Job, hops: readonly Hop[]): boolean {
 /** True if the job makes this hop. The choice is deterministic, so every retry of a request makes the same calls. */
 export function needsCall(job: Job, hop: Hop): boolean {
   if (isLeaseJob(job)) return hop.lease !== undefined
-  if (hop.lease === 'only' || hop.asyncMode === 'changes' || isSkipped(job, hop)) return false
+  if (hop.lease === 'only' || hop.asyncMode === 'changes' || isSkipped(job, hop) || isDecided(job, hop))
+    return false
   return isInShare(job.size, hop)
 }
 
@@ -36,6 +38,6 @@ export function isInShare(size: number, { share, box }: Hop): boolean {
 function isSkipped(job: Job, hop: Hop): boolean {
   const { only, unlessHit = 0, onlyIfDown = 0 } = hop
   if (only !== undefined && (only === 'writes') !== isWriteHop(job, hop)) return true
-  if ((job.cacheBits & unlessHit) !== 0 && !isWriteHop(job, hop)) return true
-  return onlyIfDown !== 0 && (job.cacheBits & onlyIfDown) === 0
+  if ((cacheBitsOf(job, hop) & unlessHit) !== 0 && !isWriteHop(job, hop)) return true
+  return onlyIfDown !== 0 && (cacheBitsOf(job, hop) & onlyIfDown) === 0
 }

@@ -1,6 +1,8 @@
 // Builds and sends the request message of an open call.
 
 import { boxPlan, type CallPlan, cachePlan } from '../../../../src/design/plan.ts'
+import { leaseLineage, rowKeyOf, withStep } from '../../data/caller.ts'
+import type { DataMemory } from '../../data/events.ts'
 import type { Entry } from '../../parts/agenda.ts'
 import { jobEpoch, stamp } from '../../parts/epochs.ts'
 import { hashOf } from '../../parts/hash.ts'
@@ -15,7 +17,7 @@ import type { Call, LoadCtx } from './callState.ts'
 import { assignSequence, streamIndexOf } from './kafkaClient.ts'
 import { connectionOf } from './roles.ts'
 
-export interface CallerMemory {
+export interface CallerMemory extends DataMemory {
   jobs: Jobs
   tries: CallAttempts
   calls: Call[]
@@ -30,9 +32,11 @@ export interface CallerMemory {
  * Returns the routing key for a request. Requests to a shared rate limit counter are routed by the limit key, so that
  * all requests with the same limit key reach the shard that holds their counter.
  */
-export function routingKey(job: Job, plan: CallPlan, ctx: LoadCtx): number {
+export function routingKey(job: Job, plan: Hop, ctx: LoadCtx): number {
   const limit = sharedLimit(job, plan, ctx)
-  return limit === null ? (originKeyOf(job, ctx) ?? job.size) : hashOf(limit.whose)
+  return limit === null
+    ? (rowKeyOf(job.about, plan) ?? originKeyOf(job, ctx) ?? job.size)
+    : hashOf(limit.whose)
 }
 
 function sharedLimit({ about, from }: Job, { counts }: CallPlan, ctx: LoadCtx): SharedLimitRequest | null {
@@ -56,8 +60,8 @@ export function metadataFor(job: Job, hop: Hop, ctx: LoadCtx, server = 0): Reque
   const { about } = job
   if (about?.tags?.flow === undefined) return cacheKeyOf(about, hop)
   const { operation, pathId = 0 } = hop
-  const key = originKeyOf(job, ctx)
-  const lineage = ((about.tags.lineage ?? 0) + pathId) >>> 0
+  const key = rowKeyOf(about, hop) ?? originKeyOf(job, ctx)
+  const lineage = ((about.tags.lineage ?? 0) + pathId + leaseLineage(job, hop, ctx)) >>> 0
   const tags = Object.assign(
     {},
     withLeg(about.tags, hop.legs?.[server]),
@@ -65,7 +69,7 @@ export function metadataFor(job: Job, hop: Hop, ctx: LoadCtx, server = 0): Reque
     operation && { operation },
   )
   const access = key !== undefined && { key: keyIn(hop.keyspace, key), writes: isWriteHop(job, hop) }
-  return Object.assign({}, about, { tags }, access)
+  return withStep(Object.assign({}, about, { tags }, access), hop)
 }
 
 export function transmit(memory: CallerMemory, one: CallAttempt, ctx: LoadCtx): void {

@@ -4,6 +4,9 @@
 // A queue or log gets one batch at a time, which keeps the shard's order. Other targets process changes concurrently,
 // so they get one change per key at a time.
 
+import { rowKeyOf, withStep } from '../../data/caller.ts'
+import type { RequestData } from '../../data/request.ts'
+import { isIdSource } from '../../data/rows.ts'
 import { branchId } from '../../parts/branches.ts'
 import { hashOf, mix } from '../../parts/hash.ts'
 import { type Hop, hopsIn } from '../../parts/hops.ts'
@@ -25,6 +28,7 @@ export type ChangeRecord = readonly [
   flow: number,
   jobs: number,
   leg?: number,
+  data?: RequestData,
 ]
 
 /** A shard's committed writes, and the durable positions of its feeds. */
@@ -73,6 +77,8 @@ export function recordChange({ n, size, about }: Job, identity: string, ctx: Loa
   const flow = flowOf(about)
   if (!hopsIn(ctx, legOf(about)).some((hop) => hop.asyncMode === 'changes')) return null
   const record = [hashOf(identity), n, size, about!.key ?? 0, flow, about!.jobs ?? 1] as const
+  const data = about!.tags?.data
+  if (data) return isIdSource(about!.key!) ? null : Object.freeze([...record, legOf(about), data] as const)
   return Object.freeze(legOf(about) === flow ? record : ([...record, legOf(about)] as const))
 }
 
@@ -115,7 +121,7 @@ function readChanges(feed: Feed, log: ChangeLog, ctx: LoadCtx): void {
   for (; feed.next < log.length; feed.next++) {
     const record = log.recordAt(feed.next)
     if (record === null) continue
-    const [id, n, size, key, flow, jobs, leg] = record
+    const [id, n, size, key, flow, jobs, leg, data] = record
     const hops = hopsIn(ctx, leg ?? flow)
     const hop = hops.findIndex((each) => each.call === feed.call && isInShare(size, each))
     if (hop < 0) continue
@@ -125,7 +131,7 @@ function readChanges(feed: Feed, log: ChangeLog, ctx: LoadCtx): void {
     const change = {
       n,
       size,
-      tags: withLeg(tags, leg),
+      tags: withLeg(data ? { data, ...tags } : tags, leg),
       ...(key > 0 && { key, writes: true }),
       ...(jobs !== 1 && { jobs }),
     }
@@ -159,7 +165,7 @@ function sendByKey(memory: CapturingMemory, feed: Feed, { pool }: Hop, ctx: Load
   const { pending, deliveries } = feed
   const hasRoom = () => !feed.isBackingOff && deliveries.length < (pool || MAX_DELIVERIES)
   if (pending.length === deliveries.length || !hasRoom()) return
-  const keyOf = ({ change }: PendingChange) => change.key ?? change.size
+  const keyOf = ({ change }: PendingChange) => change.tags?.data?.subject ?? change.key ?? change.size
   const busyKeys = new Set(deliveries.map(({ changes }) => keyOf(changes[0]!)))
   for (let i = 0; i < Math.min(pending.length, MAX_BATCH) && hasRoom(); i++) {
     if (busyKeys.has(keyOf(pending[i]!))) continue
@@ -170,7 +176,12 @@ function sendByKey(memory: CapturingMemory, feed: Feed, { pool }: Hop, ctx: Load
 
 /** The changes in one batch can belong to different visits to the target. */
 function toBatchItem({ change, hop }: PendingChange, ctx: LoadCtx): Change {
-  return { ...change, tags: withLeg(change.tags!, hopsIn(ctx, legOf(change))[hop]!.legs?.[0]) }
+  const plan = hopsIn(ctx, legOf(change))[hop]!
+  const key = rowKeyOf(change, plan)
+  return withStep(
+    { ...change, tags: withLeg(change.tags!, plan.legs?.[0]), ...(key && { key }) },
+    plan,
+  ) as Change
 }
 
 function deliver(memory: CapturingMemory, feed: Feed, changes: readonly PendingChange[], ctx: LoadCtx): void {

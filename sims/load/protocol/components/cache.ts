@@ -10,6 +10,7 @@
 
 import { type CachePlan, cachePlan } from '../../../../src/design/plan.ts'
 import { ln } from '../../../../src/kit/index.ts'
+import { applyAccess } from '../../data/rows.ts'
 import {
   drop,
   type Entries,
@@ -133,9 +134,10 @@ function hit(memory: CacheMemory, at: number, key: number, entry: Entry, ctx: Lo
   const job = memory.jobs.list[at]!
   touchEntry(memory.entries, key)
   memory.hits++
-  memory.told = entry.isUnsaved ? null : { key, version: entry.version }
+  const isVersioned = !entry.isUnsaved && !entry.isDirect
+  memory.told = !isVersioned ? null : { key, version: entry.version }
   job.found = entry
-  if (!entry.isUnsaved)
+  if (isVersioned)
     addReceipt(memory.receipts, { kind: 'hit', n: job.n, size: job.size, key, version: entry.version }, ctx)
   ctx.note('hit', job.n, key, entry.version)
   finishRequest(memory, at, ctx)
@@ -177,12 +179,18 @@ function reportMiss(memory: CacheMemory, at: number, key: number, why: MissReaso
  * extend the entry's lifetime. A fill is ignored if the cache has restarted since the miss, because the cache has
  * forgotten any invalidations from before the restart.
  */
-function onFill(memory: CacheMemory, { key, version, missedUs, ageUs }: Fill, ctx: LoadCtx): void {
+function onFill(memory: CacheMemory, { key, version, missedUs, ageUs, row }: Fill, ctx: LoadCtx): void {
   if (missedUs < memory.sinceUs) return
   fill(
     memory,
     key,
-    { version, asOfUs: missedUs - ageUs, tookUs: ctx.now() - missedUs, isUnsaved: false },
+    {
+      version,
+      asOfUs: missedUs - ageUs,
+      tookUs: ctx.now() - missedUs,
+      isUnsaved: false,
+      ...(row && { row }),
+    },
     ctx,
   )
 }
@@ -241,7 +249,7 @@ function onCallsDone(memory: CacheMemory, at: number, ctx: LoadCtx): void {
  */
 function cacheResponse(memory: CacheMemory, at: number, key: number, ctx: LoadCtx): void {
   const { about, atUs } = memory.jobs.list[at]!
-  if (about!.writes) return drop(memory.entries, key)
+  if (about!.writes || about!.tags?.data) return drop(memory.entries, key)
   const entry = { version: 0, asOfUs: atUs, tookUs: ctx.now() - atUs, isUnsaved: false }
   memory.jobs.list[at]!.found = entry
   fill(memory, key, entry, ctx)
@@ -254,12 +262,7 @@ function onOriginReply(memory: CacheMemory, m: Answer, ctx: LoadCtx): void {
   const { writes = false, askedUs = 0 } = m
   const key = keyOfReply(memory, m, ctx)
   if (found === null || key === undefined || askedUs < memory.sinceUs) return
-  const entry = {
-    version: found.version,
-    asOfUs: found.asOfUs,
-    tookUs: ctx.now() - askedUs,
-    isUnsaved: false,
-  }
+  const entry = { tookUs: ctx.now() - askedUs, isUnsaved: false, ...found }
   if (writes) return onWriteAcknowledged(memory, key, entry, ctx)
   if (findAttempt(memory.tries, m.c) === null) {
     if (ctx.broken.coldStart === true) return
@@ -289,9 +292,15 @@ function put(memory: CacheMemory, key: number, entry: Entry, ctx: LoadCtx): void
 
 // Handling writes.
 
-/** Handles a write that ends at the cache. It deletes a copy of an origin's value, or else stores the only copy. */
+/** Handles a write that ends at the cache. It stores a row or the only copy, and otherwise deletes the cached value. */
 function writeDirectly(memory: CacheMemory, at: number, key: number, ctx: LoadCtx): void {
-  if (cachePlan(ctx).origins!.length === 0)
+  const job = memory.jobs.list[at]!
+  const access = job.about!.tags?.access
+  if (access !== undefined) {
+    const row = applyAccess(entryOf(memory.entries, key)?.row, access, ctx.wallNow())!
+    job.found = { version: floorOf(memory.entries, key), asOfUs: ctx.now(), row }
+    put(memory, key, { tookUs: 0, isUnsaved: false, isDirect: true, ...job.found }, ctx)
+  } else if (cachePlan(ctx).origins!.length === 0)
     put(memory, key, { version: 0, asOfUs: ctx.now(), tookUs: 0, isUnsaved: false }, ctx)
   else if (entryOf(memory.entries, key)?.isUnsaved === false) {
     drop(memory.entries, key)

@@ -5,6 +5,7 @@
 import { mergeWithSharedShape } from '../../../../src/design/mergeRecords.ts'
 import { type BoxPlan, boxPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
+import { concludeAction } from '../../data/server.ts'
 import { nextDue, schedule } from '../../parts/agenda.ts'
 import { stamp } from '../../parts/epochs.ts'
 import { emptyFifo, type Fifo, lengthOf, push, takeNewest, takeOldest } from '../../parts/fifo.ts'
@@ -289,5 +290,8 @@ export function finishRequest(memory: ServiceMemory, at: number, ctx: LoadCtx): 
   if (why === '') memory.served++
   else if (why === 'limit') memory.refused++
   else memory.failed++
-  if (from !== null) ctx.send(from, stamp(withFlow(answerTo(job, why, ctx.now()), job.about), job.callEpoch))
+  if (from === null) return
+  const answer = withFlow(answerTo(job, why, ctx.now()), job.about)
+  if (why === '' && job.about?.tags?.data) Object.assign(answer, concludeAction(memory, job, ctx))
+  ctx.send(from, stamp(answer, job.callEpoch))
 }

@@ -2,6 +2,7 @@
 // reply is sent, so a crash cannot lose an acknowledged write.
 
 import { boxPlan } from '../../../../src/design/plan.ts'
+import { applyAccess, type Row } from '../../data/rows.ts'
 import { jobEpoch, markField } from '../../parts/epochs.ts'
 import { mix } from '../../parts/hash.ts'
 import type { Job } from '../../parts/jobs.ts'
@@ -105,6 +106,7 @@ function readOrWrite(memory: StoreMemory, at: number, ctx: LoadCtx): void {
   const status = memory.backup?.table.marker.status ?? 'online'
   if (status !== 'online' && !isCounted && tags?.swap === undefined) job.why ||= status
   if (tags !== undefined && job.why === '') applyTags(memory, job, ctx)
+  if (tags?.access !== undefined && job.why === '') return accessRow(memory, at, ctx)
   const isKnown = job.why === '' && isWrite(job.about) && isRepeated(memory, job, ctx)
   if (key !== undefined && job.why === '' && tags?.swap === undefined) {
     const version = writes && !isKnown ? write(memory, key, ctx) : (memory.versions[keyField(key)] ?? 0)
@@ -126,6 +128,54 @@ function recordWrite(memory: StoreMemory, receipt: DataReceipt, ctx: LoadCtx): v
   addReceipt(memory.receipts, receipt, ctx)
   if (memory.backup === undefined || receipt.kind !== 'stored') return
   appendToLog(memory, { id: storeWriteId(receipt), rows: { [keyField(receipt.key)]: receipt.version } }, ctx)
+}
+
+/** The disk field that holds a key's row. */
+export function rowField(key: number): string {
+  return `row ${key}`
+}
+
+function accessRow(memory: StoreMemory, at: number, ctx: LoadCtx): void {
+  const job = memory.jobs.list[at]!
+  const { key = 0, tags } = job.about!
+  const stored = memory.versions[rowField(key)] as unknown as Row | undefined
+  const result = tags!.access!.operation === 'read' ? stored : writeRow(memory, job, stored, ctx)
+  const row = result ?? stored
+  job.found = {
+    version: memory.versions[keyField(key)] ?? 0,
+    asOfUs: ctx.now(),
+    ...(row && { row }),
+    ...(result === null && { isRefused: true }),
+  }
+  finishRequest(memory, at, ctx)
+}
+
+/** Returns null if the write is refused. An idempotency key is stored with its result, which a retry then gets again. */
+function writeRow(memory: StoreMemory, job: Job, stored: Row | undefined, ctx: LoadCtx): Row | null {
+  const { versions } = memory
+  const { key = 0, tags } = job.about!
+  const resultField = `result ${job.n}:${job.size}:${tags!.lineage}`
+  if (resultField in versions) {
+    ctx.note('knownKey', job.n)
+    return versions[resultField] as unknown as Row
+  }
+  const row = applyAccess(stored, tags!.access!, ctx.wallNow())
+  if (row === null) return null
+  const version = (versions[keyField(key)] ?? 0) + 1
+  const fields = {
+    [keyField(key)]: version,
+    [rowField(key)]: row,
+    ...(boxPlan(ctx).dedupe === 'requests' && { [resultField]: row }),
+  }
+  for (const [name, value] of Object.entries(fields)) ctx.write(name, value as number)
+  Object.assign(versions, fields)
+  appendToOutbox(versions, job, ctx)
+  ctx.sync()
+  memory.writes++
+  memory.written = { key, version }
+  job.found = { version, asOfUs: ctx.now() }
+  addReceipt(memory.receipts, receiptFor(job, false), ctx)
+  return row
 }
 
 function receiptFor({ n, size, from, about, found }: Job, isKnown: boolean): DataReceipt {

@@ -5,6 +5,7 @@
 import { usersPlan } from '../../../../src/design/plan.ts'
 import { ln, type NodeState } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
+import { beginAction, endAction } from '../../data/workload.ts'
 import { type Entry, nextDue, schedule } from '../../parts/agenda.ts'
 import {
   arrivalRateOf,
@@ -160,13 +161,16 @@ function startRequest(memory: UsersMemory, ctx: LoadCtx, options: RequestOptions
   const plan = usersPlan(ctx)
   const flow = options.flow ?? drawFlow(plan, memory.n, ctx)
   if (flow === null) return
+  const plain = drawFlowRequest(plan, flow, ctx)
+  const hasAction = plan.flows?.[flow]?.action !== undefined
+  const drawnAbout = hasAction ? beginAction(memory, plain!, plan.flows![flow]!, ctx) : plain
+  if (hasAction && drawnAbout === null) return isClosedLoop ? think(memory, ctx, MIN_THINK_US) : undefined
   if (options.isOrdered) memory.ordered.push(memory.n + 1)
   const drawn = Math.floor(ctx.random('size') * TWO_32)
   const size = isBroken ? POISON_SIZE : drawn
   const atUs = ctx.now()
   memory.wanted++
   if (flow !== NO_FLOW) memory.flows[flow]!.sent++
-  const drawnAbout = drawFlowRequest(plan, flow, ctx)
   const jobs = manyJobs > 0 ? manyJobs : plan.jobs
   const about = jobs === 1 ? drawnAbout : Object.freeze({ ...drawnAbout, jobs })
   const job = newJob({ n: ++memory.n, size, about, atUs })
@@ -187,6 +191,7 @@ function completeRequest(memory: UsersMemory, at: number, ctx: LoadCtx): void {
   const { n, why, atUs, about } = memory.jobs.list[at]!
   const waitedUs = ctx.now() - atUs
   addReceipt(memory.receipts, receiptFor(memory.jobs.list[at]!, at, ctx), ctx)
+  if (about?.tags?.data) endAction(memory, about.tags.data, why === '', ctx)
   removeJob(memory.jobs, at)
   memory.waitedUs += waitedUs
   memory.latencies[latencyBucketOf(waitedUs)]!++
@@ -220,7 +225,15 @@ function receiptFor({ n, size, why, about, found }: Job, slot: number, ctx: Load
   const hasWriteHop = usersPlan(ctx).flows?.[flow]?.hasWriteHop === true
   // The version that a request wrote says nothing about what it read before.
   const version = hasWriteHop ? 0 : (found?.version ?? 0)
-  return { kind: 'succeeded', slot, n, size, isWrite: hasWriteHop || about?.writes === true, version }
+  return {
+    kind: 'succeeded',
+    slot,
+    n,
+    size,
+    isWrite: hasWriteHop || about?.writes === true,
+    isDeclined: about?.tags?.data?.verdict === 'declined',
+    version,
+  }
 }
 
 function think(memory: UsersMemory, ctx: LoadCtx, minUs = 0): void {

@@ -4,6 +4,8 @@
 
 import { workerPlan } from '../../../../src/design/plan.ts'
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
+import { report } from '../../data/events.ts'
+import { concludeAction } from '../../data/server.ts'
 import { jobEpoch, stamp } from '../../parts/epochs.ts'
 import { lengthOf } from '../../parts/fifo.ts'
 import { activeJobCount, removeJob } from '../../parts/jobs.ts'
@@ -172,6 +174,8 @@ function asRequest(given: JobDelivery): LoadMessage {
 function begin(memory: WorkerMemory, at: number, ctx: LoadCtx): void {
   const job = memory.jobs.list[at]!
   if (job.size === POISON_SIZE) job.why = 'error'
+  const { job: id, tags } = job.about ?? {}
+  if (id !== undefined && tags?.data) report(memory, { kind: 'consumed', data: tags.data }, ctx)
   advanceJob(memory, at, ctx, finish)
 }
 
@@ -186,6 +190,7 @@ function finish(memory: WorkerMemory, at: number, ctx: LoadCtx): void {
   const isTaken = consumer !== undefined || memory.sources.some(({ queue }) => queue === from)
   if (!isTaken || why !== '') return finishRequest(memory, at, ctx)
   const job = about!.job!
+  if (about!.tags?.data) concludeAction(memory, memory.jobs.list[at]!, ctx)
   removeJob(memory.jobs, at)
   memory.served++
   memory.finished.push(job)

@@ -2,6 +2,8 @@
 
 import { type QueuePlan, queuePlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
+import { subjectKey } from '../../data/logic.ts'
+import { followerOf } from '../../data/population.ts'
 import { type Stamped, stamp } from '../../parts/epochs.ts'
 import { hashOf, mix } from '../../parts/hash.ts'
 import type { Ask, Change, RequestMetadata } from '../../parts/messages.ts'
@@ -26,7 +28,17 @@ export interface Stored extends Stamped {
 function tagJob(job: Stored, nth: number, { box, tagsJobs }: QueuePlan): Stored {
   if (!tagsJobs) return job
   const lineage = (mix((job.about?.tags?.lineage ?? 0) ^ hashOf(box)) + nth) >>> 0
-  return Object.assign({}, job, { lineage })
+  return Object.assign(
+    {},
+    job,
+    { lineage },
+    job.about?.tags?.fansOut && { about: forFollower(job.about, nth) },
+  )
+}
+
+function forFollower({ tags }: RequestMetadata, nth: number): RequestMetadata {
+  const data = { follower: followerOf(tags!.data!.subject, nth), ...tags!.data! }
+  return { key: subjectKey(data), writes: true, tags: Object.assign({}, tags, { data }) }
 }
 
 /** Returns the jobs that a request adds to a queue or log of `length` jobs, and records their receipts. */

@@ -35,7 +35,7 @@ export function jobDeliveryOf(
   group = 0,
 ): JobDelivery {
   const { key, writes = false, user, tags } = about ?? {}
-  const { flow, operation } = tags ?? {}
+  const { flow, operation, data } = tags ?? {}
   return {
     type: 'Job',
     n,
@@ -50,6 +50,7 @@ export function jobDeliveryOf(
         ...(flow !== undefined && { flow }),
         ...(leg !== undefined && { leg }),
         ...(operation && { operation }),
+        ...(data && { data }),
       },
     }),
     ...(flow !== undefined && { flow }),

@@ -2,23 +2,56 @@
 // freely.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { printDesign } from '../../../../src/design/text/print.ts'
 import { type NarratedMoment, nodesRunning, withFields } from '../../../../src/kit/index.ts'
 import { once } from '../../../../src/kit/util/once.ts'
 import { S } from '../../../../src/kit/util/time.ts'
-import { lazyDesignNodes } from '../../design/compile.ts'
+import { lazyDesignNodes, nodesOfDesign } from '../../design/compile.ts'
 import type { Scenario, Story } from '../../system.ts'
 import { nodeAt } from '../measure.ts'
+import { ACTION_PROMPTS, type ActionPrompt, buildStartingDesign } from './actions.ts'
 import { FLOWS } from './flows.ts'
 import type { Prompt } from './prompt.ts'
 import { REQUESTS } from './requests.ts'
 
 const SECONDS = 8
 
-export const designs: readonly Scenario[] = [...REQUESTS, ...FLOWS].map(designOf)
+export const designs: readonly Scenario[] = [
+  ...[...REQUESTS, ...FLOWS].map(designOf),
+  ...ACTION_PROMPTS.map(actionDesignOf),
+]
 
 function designOf(prompt: Prompt): Scenario {
-  const { id, title, blurb, line, lineInGrammar1: released, asks } = prompt
+  const { line, lineInGrammar1: released, asks } = prompt
   const topology = lazyDesignNodes(line)
+  return {
+    ...firstDraft(prompt),
+    line,
+    grammar: 2,
+    get topology() {
+      return topology()
+    },
+    ...(released !== undefined && { inGrammar1: lazyGrammar1Variant(released) }),
+    interview: { asks },
+  }
+}
+
+function actionDesignOf(prompt: ActionPrompt): Scenario {
+  const design = buildStartingDesign(prompt)
+  const nodes = once(() => nodesOfDesign(design))
+  return {
+    ...firstDraft(prompt),
+    design,
+    line: printDesign(design),
+    get topology() {
+      const reading = nodes()
+      if (!reading.ok) throw new Error(`assertion failed: ${prompt.id}: ${reading.error}`)
+      return reading.value
+    },
+  }
+}
+
+function firstDraft({ id, title, blurb }: Prompt | ActionPrompt): Omit<Scenario, 'topology'> {
   return {
     id: `load/${id}`,
     sim: 'load',
@@ -28,12 +61,6 @@ function designOf(prompt: Prompt): Scenario {
     question: 'What breaks first, and what would you add?',
     minutes: 15,
     seed: '1',
-    line,
-    grammar: 2,
-    get topology() {
-      return topology()
-    },
-    ...(released !== undefined && { inGrammar1: lazyGrammar1Variant(released) }),
     settings: {},
     rules: [],
     interventions: [],
@@ -51,7 +78,6 @@ function designOf(prompt: Prompt): Scenario {
         show: 'chart',
       },
     ],
-    interview: { asks },
     claims: [{ text: 'Nearly all requests succeed', holds: isHealthy }],
   }
 }

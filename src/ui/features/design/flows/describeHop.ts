@@ -59,7 +59,11 @@ function findOperation(design: Design, { hops, options }: Flow, hop: Hop): 'read
     !hop.operation && kindOf(design, hop.from) === 'cache'
       ? hops.filter((each) => endOf(each) === startOf(hop))
       : [hop]
-  const [only = ofRequest, other] = new Set(sources.map(({ operation }) => operation ?? ofRequest))
+  const [only = ofRequest, other] = new Set(
+    sources.map(({ operation }) =>
+      operation === undefined ? ofRequest : operation === 'read' ? operation : 'write',
+    ),
+  )
   return other === undefined ? only : 'both'
 }
 

@@ -1,0 +1,73 @@
+// The conditions, drills and design text that the challenges with actions share.
+
+import type { ActionId } from '../../../src/design/actions.ts'
+import type { Component, Options } from '../../../src/design/design.ts'
+import { MS, S } from '../../../src/kit/util/time.ts'
+import type { Challenge, Drill, Given } from '../grade/challenge.ts'
+import { type ActionPrompt, SERVERS } from '../scenarios/designs/actions.ts'
+
+const describeServer = ({ workers, serviceUs }: Options): string =>
+  `${workers} workers, ${Number(serviceUs) / MS}ms`
+
+/** The drills are far shorter than the default timers of queues and logs. */
+export function conditionsOf({
+  flows,
+}: ActionPrompt): Pick<Challenge, 'flows' | 'workload' | 'servers' | 'sessionUs' | 'visibilityUs'> {
+  return {
+    flows,
+    workload: `users (${flows.reduce((sum, { rate }) => sum + rate, 0)} req/s)`,
+    servers: { service: describeServer(SERVERS.service), store: describeServer(SERVERS.store) },
+    sessionUs: 2 * S,
+    visibilityUs: 2 * S,
+  }
+}
+
+export function external({ name, kind, options }: Component, text: string): Given {
+  return { declaration: `${name}:${kind} (${describeServer(options)})`, options, text, isExternal: true }
+}
+
+export const LOST_RESPONSES: Drill = {
+  text: 'A service does its work, but 5% of its responses are lost.',
+  seconds: 4,
+  faults: [{ kind: 'lostResponses', share: 0.05, target: 'api', isWhole: true }],
+}
+
+export function failover(action: ActionId): Drill {
+  return {
+    text: 'A database’s replicas fall half a second behind. Then its primary is destroyed, with its disk.',
+    seconds: 4.5,
+    faults: [{ kind: 'failover', target: 'database', action, forS: 0.5 }],
+  }
+}
+
+export const SEMI_SYNC = 'replication=semi-sync, replicas=2'
+export const ASYNC = 'replication=async, replicas=2'
+export const RAFT = 'replication=raft'
+export const PUSH_TEXT = 'push: service [workers=1000, service-time=15ms, managed, notifies-users]'
+
+export const service = (name: string, count = 2): string =>
+  `${name}: service * ${count} [workers=8, service-time=10ms]`
+export const database = (options: string, name = 'db'): string =>
+  `${name}: database [${['workers=4, service-time=5ms', options].filter(Boolean).join(', ')}]`
+
+/** Design text with a balancer, an API and retrying clients. Each of `paths` continues a flow from "users -> lb -> ". */
+export function designText(
+  { flows }: ActionPrompt,
+  declarations: readonly string[],
+  paths: readonly string[],
+): string {
+  const printed = flows.map(
+    ({ name, action, rate, keys }, i) =>
+      `flow ${JSON.stringify(name)} from users [rate=${rate}/s, ${keys ? `keys=${keys}, ` : ''}action=${action}] {\n  users -> lb -> ${paths[i]!.replaceAll('; ', '\n  ')}\n}`,
+  )
+  return [
+    'design 3',
+    'users: users',
+    'lb: balancer',
+    service('api'),
+    ...declarations,
+    'users -> lb [timeout=600ms, retries=2]',
+    'lb -> api [timeout=550ms]',
+    ...printed,
+  ].join('\n')
+}

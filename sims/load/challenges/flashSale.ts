@@ -1,0 +1,121 @@
+// Flash sale: the check of the stock and its change must be one step, which survives retries and failovers.
+
+import { S } from '../../../src/kit/util/time.ts'
+import { SALE } from '../data/population.ts'
+import type { Challenge, Limit } from '../grade/challenge.ts'
+import { FLASH_SALE, PUSH } from '../scenarios/designs/actions.ts'
+import {
+  ASYNC,
+  conditionsOf,
+  database,
+  designText,
+  external,
+  failover,
+  LOST_RESPONSES,
+  RAFT,
+  SEMI_SYNC,
+} from './actions.ts'
+import { SERVER_CRASH } from './drills.ts'
+
+const design = (store: string, path: string): string => designText(FLASH_SALE, [database(store)], [path])
+const DECREMENT = 'api -> db.increment [by=-1, min=0]'
+const EXACT: readonly Limit[] = [
+  { metric: 'oversold', max: 0 },
+  { metric: 'falseSellOuts', max: 0 },
+]
+
+export const challenge: Challenge = {
+  ...conditionsOf(FLASH_SALE),
+  task: `Every ${SALE.everyUs / S} s, ${SALE.items} new items go on sale with ${SALE.stock} units each, and about twice as many people try to buy them. Never confirm more purchases than there are units, and never say “sold out” while a unit is left.`,
+  givens: [
+    external(
+      PUSH,
+      'Optional. If the flow calls it, buyers learn the result from it, and the response only accepts the request',
+    ),
+  ],
+  job: { text: 'A service decides every purchase, and keeps the stock in a database.' },
+  requirements: [
+    {
+      id: 'race',
+      title: 'Concurrent buyers',
+      goal: 'Sell exactly the stock',
+      drill: {
+        text: 'Traffic doubles as a sale opens.',
+        seconds: 4,
+        faults: [{ kind: 'traffic', factor: 2, atS: 2 }],
+      },
+      limits: [...EXACT, { metric: 'unanswered', max: 0.05 }],
+    },
+    {
+      id: 'retry',
+      title: 'Lost responses',
+      goal: 'Take one unit per buyer when responses are lost',
+      drill: LOST_RESPONSES,
+      limits: [...EXACT, { metric: 'unanswered', max: 0.02 }],
+    },
+    {
+      id: 'server',
+      title: 'Server crash',
+      goal: 'Survive the loss of an application server',
+      drill: SERVER_CRASH,
+      limits: [EXACT[0]!, { metric: 'unanswered', max: 0.05, afterS: 4.5 }],
+    },
+    {
+      id: 'failover',
+      title: 'Database failover',
+      goal: 'Keep the count through a failover',
+      drill: failover('buy'),
+      limits: [EXACT[0]!, { metric: 'unanswered', max: 0.05, afterS: 2.5 }],
+    },
+  ],
+  budget: 200,
+  hints: [
+    'Two buyers can read the same stock before either of them writes. Select the Buy flow, and look at the operations that a step can use.',
+    'An atomic increment with a minimum checks and changes the stock in one step. A conditional update does too, but needs several attempts.',
+    'A buyer whose response is lost must retry. Without an idempotency key, the retry takes a second unit.',
+    'An async primary confirms a sale before any replica knows of it.',
+  ],
+  notSimulated: [
+    'Payment, carts and reservations that expire',
+    'Transactions across rows, and row locks',
+    'Bots and fairness between buyers',
+  ],
+  answers: [
+    {
+      title: 'Bounded decrement on a semi-sync primary',
+      line: design(`${SEMI_SYNC}, idempotency-keys`, DECREMENT),
+      why: 'The database checks and changes the stock in one step, recognizes retries, and confirms only what a replica has.',
+    },
+    {
+      title: 'Optimistic concurrency on Raft',
+      line: design(
+        `${RAFT}, idempotency-keys`,
+        'api -> db.read [key=request]; api -> db.read; api -> db.update [attempts=10]; api -> db.insert [key=request]',
+      ),
+      why: 'A buyer who loses the race reads again. The order row lets a retry succeed after the item has sold out. Conflicts grow with the number of buyers per item.',
+    },
+  ],
+  mistakes: [
+    {
+      title: 'Read, then write',
+      line: design(`${RAFT}, idempotency-keys`, 'api -> db.read; api -> db.write'),
+      why: 'Consensus orders the writes, but two buyers still read the same stock.',
+      fails: ['race', 'retry', 'server', 'failover'],
+      metric: 'oversold',
+    },
+    {
+      title: 'Retries without idempotency keys',
+      line: design(SEMI_SYNC, DECREMENT),
+      why: 'A retry takes a second unit, which nobody gets.',
+      fails: ['retry'],
+      metric: 'falseSellOuts',
+    },
+    {
+      title: 'Async replication',
+      line: design(`${ASYNC}, idempotency-keys`, DECREMENT),
+      why: 'The new primary lacks the last sales, and sells those units again.',
+      fails: ['failover'],
+      metric: 'oversold',
+    },
+  ],
+}

@@ -1,0 +1,112 @@
+// Timelines: fan-out on write fails for celebrities, and fan-out on read fails for everyone else.
+
+import { formatThousands } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
+import { GRACE_US, NETWORK } from '../data/population.ts'
+import type { Challenge, Limit } from '../grade/challenge.ts'
+import { TIMELINES } from '../scenarios/designs/actions.ts'
+import { conditionsOf, database, designText, service } from './actions.ts'
+import { SERVER_CRASH } from './drills.ts'
+
+const STORE = 'api -> posts.append'
+const PUSH = `${STORE}; api -> jobs.publish [each=followers] -> fanout -> feeds.append`
+const PULL = 'api -> posts.read [each=celebrities]'
+const FAN_OUT = ['jobs: queue [visibility-timeout=2s]', service('fanout'), database('', 'feeds')]
+const REPLICAS = database('replication=async, replicas=2, read-from=replicas', 'posts')
+const FRESH: Limit = { metric: 'staleFeeds', max: 0 }
+const conditions = conditionsOf(TIMELINES)
+
+export const challenge: Challenge = {
+  ...conditions,
+  servers: { ...conditions.servers, cache: '1 workers, 1ms' },
+  task: `Each of ${formatThousands(NETWORK.users)} users follows ${NETWORK.followees} others, and all follow ${NETWORK.celebrities} celebrities. A feed must contain every recent post that is older than ${GRACE_US / S} s. A post goes to its author’s list, and a read loads the reader’s own feed, unless the step sets “For each”.`,
+  job: { text: 'A service stores every post in a database, and serves the feeds.' },
+  requirements: [
+    {
+      id: 'celebrity',
+      title: 'Celebrity burst',
+      goal: 'Keep feeds fresh when celebrities post',
+      drill: {
+        text: 'For a second, celebrities post thirty times as often.',
+        warmupS: 1,
+        seconds: 7,
+        faults: [{ kind: 'traffic', factor: 30, action: 'celebrity-post', forS: 1 }],
+      },
+      limits: [
+        FRESH,
+        { metric: 'errorRate', only: 'writes', max: 0.01 },
+        { metric: 'errorRate', only: 'reads', max: 0.01 },
+      ],
+    },
+    {
+      id: 'reads',
+      title: 'Read peak',
+      goal: 'Serve feeds quickly',
+      drill: {
+        text: 'Five times as many feeds are read.',
+        warmupS: 1,
+        seconds: 2,
+        faults: [{ kind: 'traffic', factor: 5, action: 'read-feed' }],
+      },
+      limits: [
+        { metric: 'errorRate', max: 0.01 },
+        { metric: 'p99Ms', only: 'reads', max: 300 },
+      ],
+    },
+    {
+      id: 'server',
+      title: 'Server crash',
+      goal: 'Survive the loss of an application server',
+      drill: SERVER_CRASH,
+      limits: [FRESH, { metric: 'errorRate', max: 0.01, afterS: 4.5 }],
+    },
+  ],
+  budget: 200,
+  hints: [
+    'Fan-out on read loads the list of each followee. Multiply that by the read rate.',
+    'Fan-out on write appends each post to the feed of each follower. Multiply that by a celebrity’s followers.',
+    'The two kinds of post are separate flows, so they can take different paths. A read can merge several lists.',
+    'Every feed read loads the same two celebrity lists. Replicas or a cache can serve those.',
+  ],
+  notSimulated: [
+    'Ranking, pagination and media',
+    'Changes to the follower graph, and looking it up',
+    'Database failures, and rebuilding a lost feed',
+  ],
+  answers: [
+    {
+      title: 'Push ordinary posts, and pull celebrities from replicas',
+      line: designText(TIMELINES, [REPLICAS, ...FAN_OUT], [PUSH, STORE, `api -> feeds.read; ${PULL}`]),
+      why: 'A post costs 50 appends and a read costs three lookups, however many followers a celebrity has.',
+    },
+    {
+      title: 'Push ordinary posts, and pull celebrities from a cache',
+      line: designText(
+        TIMELINES,
+        [database('', 'posts'), 'cache: cache', ...FAN_OUT],
+        [PUSH, STORE, `api -> feeds.read; api -> cache.read [each=celebrities]; ${PULL}`],
+      ),
+      why: 'Two hot keys are ideal for a cache, and each celebrity post invalidates only one.',
+    },
+  ],
+  mistakes: [
+    {
+      title: 'Push everything',
+      line: designText(TIMELINES, [database('', 'posts'), ...FAN_OUT], [PUSH, PUSH, 'api -> feeds.read']),
+      why: 'Celebrity posts build a backlog, and everyone’s posts wait behind it.',
+      fails: ['celebrity'],
+      metric: 'staleFeeds',
+    },
+    {
+      title: 'Pull everything',
+      line: designText(
+        TIMELINES,
+        [database('shards=6', 'posts')],
+        [STORE, STORE, `api -> posts.read [each=followees]; ${PULL}`],
+      ),
+      why: 'Each feed costs 52 reads.',
+      fails: ['reads'],
+      metric: 'errorRate',
+    },
+  ],
+}

@@ -1,0 +1,52 @@
+// A node's state for requests with an action, and the events that it reports to the ledger. No handler reads the events.
+
+import { addReceipt, noReceipts, type Receipts } from '../parts/receipts.ts'
+import type { Ctx } from '../system.ts'
+import type { RequestData } from './request.ts'
+import type { Access, Row } from './rows.ts'
+
+export type DataEvent = { readonly data: RequestData } & (
+  | { readonly kind: 'sent'; readonly awaitsPush: boolean }
+  | { readonly kind: 'answered' | 'failed' | 'pushed' | 'consumed' }
+  | { readonly kind: 'generated'; readonly generator: 'random' | 'snowflake' | 'range' }
+  | {
+      readonly kind: 'accessed'
+      readonly key: number
+      readonly access: Access
+      /** The row after the operation. */
+      readonly result: Row | null
+      readonly isRefused: boolean
+    }
+)
+
+export interface DataState {
+  readonly receipts: Receipts<DataEvent>
+  /** By database, the leased ids that are left. */
+  readonly ranges: Record<string, { next: number; readonly last: number }>
+  readonly snowflake: { tick: number; sequence: number }
+  /** A load generator's codes: those that it has not resolved yet, and the latest that it has. */
+  readonly newCodes: { readonly code: number; readonly atUs: number }[]
+  readonly knownCodes: number[]
+  heartbeats: number
+}
+
+export interface DataMemory {
+  /** Absent until the node handles a request with an action. */
+  data?: DataState
+}
+
+export function dataStateOf(memory: DataMemory): DataState {
+  memory.data ??= {
+    receipts: noReceipts(),
+    ranges: {},
+    snowflake: { tick: -1, sequence: 0 },
+    newCodes: [],
+    knownCodes: [],
+    heartbeats: 0,
+  }
+  return memory.data
+}
+
+export function report(memory: DataMemory, event: DataEvent, ctx: Pick<Ctx<object>, 'now'>): void {
+  addReceipt(dataStateOf(memory).receipts, Object.freeze(event), ctx)
+}

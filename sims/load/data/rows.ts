@@ -1,0 +1,107 @@
+// Rows, and what each operation does to one. Every kind of store applies operations with these functions.
+
+const TABLES = [
+  'counter',
+  'stock',
+  'driver',
+  'code',
+  'message',
+  'online',
+  'payment',
+  'posts',
+  'feed',
+  'request',
+  'record',
+  'list',
+  'sequence',
+  'ids',
+] as const
+
+export type Table = (typeof TABLES)[number]
+export type Value = number | readonly number[]
+
+export interface Row {
+  readonly value: Value
+  /** The number of writes that led to this row. */
+  readonly revision: number
+  /** The request that wrote the row, and the id that it had generated. */
+  readonly writer: number
+  readonly id?: number
+  /** On the store's wall clock. */
+  readonly expiresUs?: number
+}
+
+/** One operation, as a store receives it. */
+export interface Access {
+  readonly operation: 'read' | 'write' | 'insert' | 'update' | 'increment' | 'append'
+  /** The value to write or append. For an increment, the value of a row that does not exist yet. */
+  readonly value: Value
+  readonly writer: number
+  readonly id?: number
+  /** The revision that a conditional update expects, which is 0 for no row. */
+  readonly expected?: number
+  readonly by?: number
+  readonly min?: number
+  readonly max?: number
+  readonly ttlUs?: number
+}
+
+/** Tables are ranges of one numeric key space, so that routing, caches and the ledger treat a row like any other key. */
+const ROWS_PER_TABLE = 100_000_000_000
+const MAX_LIST_LENGTH = 100
+
+export function rowKey(table: Table, id: number): number {
+  return (TABLES.indexOf(table) + 1) * ROWS_PER_TABLE + (Math.abs(id) % ROWS_PER_TABLE)
+}
+
+export function tableOf(key: number): Table | undefined {
+  return TABLES[Math.floor(key / ROWS_PER_TABLE) - 1]
+}
+
+/** "stock:3" for a row, and "3" for a plain key. */
+export function nameKey(key: number): string {
+  return tableOf(key) === undefined ? String(key) : `${tableOf(key)}:${key % ROWS_PER_TABLE}`
+}
+
+/** Whether the row only hands out ids. Such a row records nothing about a request. */
+export function isIdSource(key: number): boolean {
+  return tableOf(key) === 'sequence' || tableOf(key) === 'ids'
+}
+
+export function unlessExpired(row: Row | undefined, wallUs: number): Row | undefined {
+  return row?.expiresUs !== undefined && row.expiresUs <= wallUs ? undefined : row
+}
+
+export function listIn(value: Value | undefined): readonly number[] {
+  return typeof value === 'object' ? value : []
+}
+
+export function appendTo(list: Value | undefined, item: Value): readonly number[] {
+  return listIn(list).concat(item).slice(-MAX_LIST_LENGTH)
+}
+
+/** Returns the new row, or null if the operation's condition does not hold. */
+export function applyAccess(stored: Row | undefined, access: Access, wallUs: number): Row | null {
+  const value = nextValue(unlessExpired(stored, wallUs), access)
+  if (value === null) return null
+  const { writer, id, ttlUs } = access
+  return Object.freeze({
+    value,
+    revision: (stored?.revision ?? 0) + 1,
+    writer,
+    ...(id !== undefined && { id }),
+    ...(ttlUs !== undefined && { expiresUs: wallUs + ttlUs }),
+  })
+}
+
+function nextValue(
+  row: Row | undefined,
+  { operation, value, expected, by = 1, min, max }: Access,
+): Value | null {
+  if (operation === 'insert') return row === undefined ? value : null
+  if (operation === 'update') return (row?.revision ?? 0) === expected ? value : null
+  if (operation === 'append') return appendTo(row?.value, value)
+  if (operation !== 'increment') return value
+  const sum = Number(row?.value ?? value) + by
+  return sum < (min ?? sum) || sum > (max ?? sum) ? null : sum
+}

@@ -1,0 +1,131 @@
+// Refuses the data operations that a component cannot provide, or that make no sense in their flow.
+
+import { ACTIONS, type ActionId } from '../../../src/design/actions.ts'
+import {
+  type Component,
+  type Design,
+  type Flow,
+  findComponent,
+  type Hop,
+  labelOf,
+  normalize,
+} from '../../../src/design/design.ts'
+import { setKind, setOption } from '../../../src/design/edit.ts'
+import { isCacheKind } from '../../../src/design/kinds.ts'
+import { actionOf, OPERATIONS } from '../../../src/design/operations.ts'
+import { reachableHops } from './flowCalls.ts'
+import type { Problem } from './problem.ts'
+
+interface Step {
+  readonly design: Design
+  readonly action: ActionId
+  readonly hop: Hop
+  readonly earlier: readonly Hop[]
+  readonly callee: Component
+}
+
+export function findOperationProblem(design: Design): Problem | null {
+  return design.flows?.flatMap((flow) => checkFlow(design, flow))[0] ?? null
+}
+
+function checkFlow(design: Design, flow: Flow): Problem[] {
+  const action = actionOf(flow)
+  if (action === undefined) return []
+  return reachableHops(design, flow).flatMap((hop, i, hops) => {
+    const step = { design, action, hop, earlier: hops.slice(0, i), callee: findComponent(design, hop.to)! }
+    const problem = checkStore(step) ?? checkFanOut(step) ?? checkInputs(step)
+    return problem
+      ? { ...problem, error: `In “${flow.name}”: ${problem.error}`, flow: flow.name, component: hop.to }
+      : []
+  })
+}
+
+function checkStore({ design, action, hop: { operation = 'read' }, callee }: Step): Problem | null {
+  const { name, kind, options } = callee
+  const label = labelOf(callee)
+  const set = (key: string, value: string) => {
+    const edited = setOption(design, name, key, value)
+    return edited.ok ? edited.value : undefined
+  }
+  if (options.writePolicy === 'back' && ACTIONS[action].writes)
+    return {
+      error: `${label} is a write-back cache, which is not simulated for flows with an action. Use write-through`,
+      fix: set('writePolicy', 'through'),
+    }
+  if (operation === 'read' || operation === 'write') return null
+  const lacks = `${label} cannot provide “${OPERATIONS[operation].title}”`
+  if (isCacheKind(kind))
+    return {
+      error: `${lacks}, because a cache can evict or lose the row at any time. Run it as a database, as Redis can`,
+      fix: asDatabase(design, callee),
+    }
+  if (options.replication === 'quorum')
+    return {
+      error: `${lacks}. It is leaderless, so two coordinators could both act on the same old value. Use Raft or a primary`,
+      fix: set('replication', 'raft'),
+    }
+  if (options.wholeObjects && operation !== 'insert' && operation !== 'update')
+    return {
+      error: `${lacks}, because it only replaces whole objects. Use a read and a conditional update, or a database`,
+    }
+  return null
+}
+
+function asDatabase(design: Design, { name, product }: Component): Design | undefined {
+  const edited = setKind(design, name, 'store')
+  if (!edited.ok) return undefined
+  const components = edited.value.components.map((each) =>
+    each.name === name && product ? { ...each, product } : each,
+  )
+  return normalize({ ...edited.value, components })
+}
+
+function checkFanOut({
+  design,
+  action,
+  hop: { from, operation, options = {} },
+  earlier,
+}: Step): Problem | null {
+  const { each = 'once', key = 'subject' } = options
+  if (each === 'once') return null
+  if (key !== 'subject') return { error: `each=${each} chooses its own keys. Remove key=${key}` }
+  if (each !== 'followers')
+    return action === 'read-feed' && operation === 'read'
+      ? null
+      : { error: `each=${each} works only on a read, in a flow whose action is read-feed. Remove it` }
+  if (ACTIONS[action].subject !== 'author' || operation === 'read')
+    return {
+      error: 'each=followers works only on a write, append or publish, in a flow that posts. Remove it',
+    }
+  if (earlier.some((hop) => hop.operation === 'publish' && hop.options?.each === each))
+    return {
+      error:
+        'each=followers is set twice. The publish step already makes one job per follower, so remove the later one',
+    }
+  return findComponent(design, from)!.kind === 'store' && operation !== 'publish'
+    ? { error: 'change data capture cannot fan out to a database. Put a service or a queue in between' }
+    : null
+}
+
+function checkInputs({ action, hop: { operation, options = {} }, earlier, callee }: Step): Problem | null {
+  const follows = (...operations: string[]) => earlier.some((hop) => operations.includes(hop.operation ?? ''))
+  if (
+    !ACTIONS[action].writes &&
+    ['write', 'insert', 'update'].includes(operation ?? '') &&
+    options.key !== 'request'
+  )
+    return {
+      error: `“${ACTIONS[action].title}” has nothing to ${operation} at ${labelOf(callee)}. Remove the step: a cache is filled after a miss without one`,
+    }
+  if (operation === 'update' && !follows('read'))
+    return {
+      error: `the conditional update at ${labelOf(callee)} has nothing to compare. Add a read before it`,
+    }
+  if (options.key === 'id' && action !== 'resolve' && !follows('id', 'increment'))
+    return {
+      error: `the step to ${labelOf(callee)} has key=id, but no earlier step generates an id. Add one, or use another key`,
+    }
+  return Number(options.min) > Number(options.max)
+    ? { error: `min=${options.min} is above max=${options.max}. Change one of them` }
+    : null
+}

@@ -1,0 +1,173 @@
+// Invariants of requests that compete for something scarce: units of stock, drivers and counter values.
+
+import type { ActionId } from '../../../src/design/actions.ts'
+import { pluralize } from '../../../src/kit/index.ts'
+import { subjectKey } from '../data/logic.ts'
+import { SALE } from '../data/population.ts'
+import { numberOf } from '../data/request.ts'
+import { nameKey } from '../data/rows.ts'
+import { type Accessed, isConfirmed, isDeclined, type Request, readsOf, writesOf } from './history.ts'
+import {
+  bySubject,
+  type Evidence,
+  type Explanation,
+  groupBy,
+  type Invariant,
+  inOrderTold,
+  type Violation,
+} from './invariant.ts'
+
+export const oversold: Invariant = {
+  action: 'buy',
+  noun: 'oversold unit',
+  check: ({ requestsOf }) =>
+    findExcess(
+      bySubject(requestsOf('buy').filter(isConfirmed)),
+      SALE.stock,
+      (item) => `Item ${item} had ${SALE.stock} units, but one more buyer was confirmed.`,
+    ),
+}
+
+export const doubleAssignments: Invariant = {
+  action: 'request-ride',
+  noun: 'double assignment',
+  check: ({ requestsOf }) =>
+    findExcess(
+      bySubject(requestsOf('request-ride').filter(isConfirmed)),
+      1,
+      (driver) => `Two riders were promised driver ${driver}.`,
+    ),
+}
+
+export const lostUpdates: Invariant = {
+  action: 'count',
+  noun: 'lost update',
+  check({ requestsOf }) {
+    const counted = requestsOf('count').filter(
+      (each) => isConfirmed(each) && each.told!.data.value !== undefined && claimsOf(each).length > 0,
+    )
+    const groups = groupBy(counted, ({ subject, told }) => `${subject} ${told!.data.value}`)
+    return findExcess(groups, 1, (counter) => `Two requests were told the same value of counter ${counter}.`)
+  },
+}
+
+export const falseSellOuts: Invariant = {
+  action: 'buy',
+  noun: 'false sell-out',
+  check: (evidence) =>
+    findFalseDeclines(
+      evidence,
+      'buy',
+      SALE.stock,
+      (item, rivals) =>
+        `Item ${item} was reported sold out when at most ${rivals} of its ${SALE.stock} units could have been bought.`,
+    ),
+}
+
+export const falseDeclines: Invariant = {
+  action: 'request-ride',
+  noun: 'false decline',
+  check: (evidence) =>
+    findFalseDeclines(
+      evidence,
+      'request-ride',
+      1,
+      (driver) => `A rider was declined, although no other rider could have driver ${driver}.`,
+    ),
+}
+
+function claimsOf(request: Request): Accessed[] {
+  return writesOf(request).filter(({ key }) => key === subjectKey(request.sent.data))
+}
+
+function findExcess(
+  groups: Map<unknown, Request[]>,
+  supply: number,
+  summarize: (subject: number) => string,
+): Violation[] {
+  return [...groups.values()].map(inOrderTold).flatMap((winners) =>
+    winners.slice(supply).map(({ told, subject }) => ({
+      at: told!,
+      explain: () => {
+        const [first, second] = findCollision(winners.slice(0, supply + 1))
+        return { text: `${summarize(subject)} ${explainCollision(first, second)}`, requests: [first, second] }
+      },
+    })),
+  )
+}
+
+/** The first two requests that left the same value, and so took the same unit. Failing that, the last two. */
+function findCollision(winners: readonly Request[]): readonly [Request, Request] {
+  const groups = groupBy(winners, (each) => claimsOf(each)[0]?.result?.value)
+  const pair = [...groups.values()].find(({ length }) => length > 1)?.slice(0, 2) ?? winners.slice(-2)
+  const rowOf = (request: Request) => (claimsOf(request)[0] ?? request.told!).row
+  return pair.sort((a, b) => rowOf(a) - rowOf(b)) as [Request, Request]
+}
+
+function explainCollision(first: Request, second: Request): string {
+  const name = nameKey(subjectKey(first.sent.data))
+  const [a, b] = [first, second].map((each) => claimsOf(each).find(({ row }) => row < each.told!.row))
+  if (a === undefined || b === undefined)
+    return `Request ${numberOf((a ? second : first).id)} was confirmed before any step had changed ${name}.`
+  const { operation, by, min, max } = b.access
+  const read = readsOf(second).findLast(({ key, row }) => key === b.key && row < b.row)
+  if (operation === 'write' && read === undefined)
+    return `Request ${numberOf(second.id)} overwrote ${name} without having read it.`
+  if (operation === 'write' && read!.row < a.row)
+    return `Requests ${numberOf(first.id)} and ${numberOf(second.id)} both read ${name} before either write took effect, and a plain write checks nothing.`
+  if (b.result!.revision <= a.result!.revision) return explainMissingWrite(a, b)
+  if (a.result!.expiresUs !== undefined && a.result!.expiresUs <= b.atUs)
+    return `The TTL of ${name} expired while it was still needed.`
+  if (operation === 'increment')
+    return `The increment by ${by} is atomic, but ${min === undefined && max === undefined ? 'has no minimum or maximum to stop it' : `its bound lets ${name} reach ${b.result!.value}`}.`
+  return `Request ${numberOf(second.id)} acted on a value of ${name} that did not reflect request ${numberOf(first.id)}${read ? `, which it read from ${read.node}` : ''}.`
+}
+
+export function explainMissingWrite(write: Accessed, later: Accessed): string {
+  const start = `${write.node} acknowledged a write of ${nameKey(write.key)}`
+  if (write.box !== later.box)
+    return `${start}, but the next request used ${later.box}, which did not have it.`
+  return write.node === later.node
+    ? `${start}, but no longer had it for the next request.`
+    : `${start} that ${later.node} did not have when it served the next request.`
+}
+
+/** A request whose result is unknown may have succeeded, so it counts as a rival. */
+function findFalseDeclines(
+  { requestsOf }: Evidence,
+  action: ActionId,
+  supply: number,
+  summarize: (subject: number, rivals: number) => string,
+): Violation[] {
+  return [...bySubject(requestsOf(action)).values()].flatMap((all) => {
+    const rivals = all.filter((each) => !isDeclined(each))
+    const exhaustedRow = rivals[supply - 1]?.sent.row ?? Number.POSITIVE_INFINITY
+    return all
+      .filter((each) => isDeclined(each) && each.told!.row < exhaustedRow)
+      .map((declined) => ({
+        at: declined.told!,
+        explain: () =>
+          explainDecline(
+            declined,
+            all,
+            summarize(declined.subject, rivals.filter(({ sent }) => sent.row < declined.told!.row).length),
+          ),
+      }))
+  })
+}
+
+function explainDecline(declined: Request, all: readonly Request[], summary: string): Explanation {
+  const countClaims = (request: Request) =>
+    claimsOf(request).filter(({ box }, _, [first]) => box === first!.box).length
+  const culprit = all.find((each) => countClaims(each) > Number(!isDeclined(each)))
+  if (culprit === undefined)
+    return { text: `${summary} Check the condition of the step that declined it.`, requests: [declined] }
+  const { box, key } = claimsOf(culprit)[0]!
+  const what = isDeclined(culprit)
+    ? 'and was then declined itself. A retry must look for its own earlier success first, such as a row with key=request'
+    : `${pluralize(countClaims(culprit), 'time')}. ${box} needs an idempotency key to recognize a repeated request`
+  return {
+    text: `${summary} Request ${numberOf(culprit.id)} changed ${nameKey(key)} ${what}.`,
+    requests: [...new Set([culprit, declined])],
+  }
+}

@@ -1,0 +1,62 @@
+// The invariant of a news feed: it holds the recent posts of everyone whom the reader follows.
+
+import { firstWhere } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
+import { follows, GRACE_US, isCelebrity } from '../data/population.ts'
+import { numberOf } from '../data/request.ts'
+import { listIn, nameKey, rowKey } from '../data/rows.ts'
+import { explainMissingWrite } from './claims.ts'
+import { type Recorded, type Request, readsOf, writesOf } from './history.ts'
+import type { Explanation, Invariant } from './invariant.ts'
+
+/** Lists are bounded, so older posts may drop out. */
+const MAX_POST_AGE_US = 15 * S
+
+export const staleFeeds: Invariant = {
+  action: 'read-feed',
+  noun: 'stale feed',
+  check({ requestsOf }) {
+    const posts = requestsOf('post', 'celebrity-post')
+      .filter(({ answered }) => answered && answered.data.verdict !== 'declined')
+      .sort((a, b) => a.answered!.row - b.answered!.row)
+    const countBefore = (atUs: number) => firstWhere(posts.length, (i) => posts[i]!.answered!.atUs >= atUs)
+    return requestsOf('read-feed').flatMap((read) => {
+      const { answered, sent, subject } = read
+      if (answered === undefined) return []
+      const missing = posts
+        .slice(countBefore(sent.atUs - MAX_POST_AGE_US), countBefore(sent.atUs - GRACE_US))
+        .find((post) => follows(subject, post.subject) && !listIn(answered.data.value).includes(post.id))
+      return missing ? { at: answered, explain: () => explainMissingPost(missing, read) } : []
+    })
+  },
+}
+
+function explainMissingPost(post: Request, read: Request): Explanation {
+  const keys = [rowKey('feed', read.subject), rowKey('posts', post.subject)]
+  const ageS = ((read.sent.atUs - post.answered!.atUs) / S).toFixed(1)
+  const author = isCelebrity(post.subject) ? 'a celebrity' : `user ${post.subject}`
+  return {
+    text: `The feed of user ${read.subject} lacked post ${numberOf(post.id)} by ${author}, ${ageS} s after it was posted. ${findCause(post, read)}`,
+    requests: [post, read],
+    shows: (event: Recorded) =>
+      event.kind === 'accessed'
+        ? keys.includes(event.key)
+        : (event.data.follower ?? read.subject) === read.subject,
+  }
+}
+
+function findCause(post: Request, request: Request): string {
+  const writes = writesOf(post).filter(({ row }) => row < request.answered!.row)
+  for (const read of readsOf(request)) {
+    const write = writes.find(({ key, row }) => key === read.key && row < read.row)
+    if (write === undefined) continue
+    const isOverwritten =
+      write.access.operation === 'write' && (read.result?.revision ?? 0) > write.result!.revision
+    return isOverwritten
+      ? `A later write replaced the whole list ${nameKey(read.key)}.`
+      : explainMissingWrite(write, read)
+  }
+  return readsOf(request).length === 0
+    ? 'The request read no list.'
+    : 'The post had not been added to any of the lists that the request read.'
+}

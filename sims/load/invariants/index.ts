@@ -1,0 +1,61 @@
+// Checks the domain invariants of a run's actions against its history.
+
+import { type Detail, firstWhere, incidentsAt, pluralize } from '../../../src/kit/index.ts'
+import { listFlows } from '../parts/flows.ts'
+import type { NodeView } from '../system.ts'
+import { misorderedMessages, undeliveredMessages, wrongPresence } from './chat.ts'
+import { doubleAssignments, falseDeclines, falseSellOuts, lostUpdates, oversold } from './claims.ts'
+import { brokenCodes } from './codes.ts'
+import { staleFeeds } from './feeds.ts'
+import { type History, listRequests, type Recorded } from './history.ts'
+import type { Evidence } from './invariant.ts'
+import { doubleCharges, missingCharges, unrecordedCharges } from './payments.ts'
+import { listSteps } from './steps.ts'
+
+export const INVARIANTS = {
+  lostUpdates,
+  oversold,
+  falseSellOuts,
+  doubleAssignments,
+  falseDeclines,
+  brokenCodes,
+  misorderedMessages,
+  undeliveredMessages,
+  wrongPresence,
+  doubleCharges,
+  missingCharges,
+  unrecordedCharges,
+  staleFeeds,
+}
+
+export type InvariantId = keyof typeof INVARIANTS
+
+export function gatherEvidence({ pages, latest }: History): Evidence {
+  const events = ([] as Recorded[]).concat(...pages, latest)
+  const requests = listRequests(events)
+  return {
+    requestsOf: (...actions) => requests.filter(({ action }) => actions.includes(action)),
+    eventAfter: (atUs) => events[firstWhere(events.length, (i) => events[i]!.atUs > atUs)],
+  }
+}
+
+export function checkInvariant(id: InvariantId, evidence: Evidence): Required<Pick<Detail, 'harm'>> & Detail {
+  const { noun, check } = INVARIANTS[id]
+  const violations = check(evidence).sort((a, b) => a.at.row - b.at.row)
+  const first = violations[0]?.explain()
+  const harm = {
+    ...incidentsAt(violations.map(({ at: { row, atUs } }) => ({ row, atUs }))),
+    text: pluralize(violations.length, noun),
+    ...(first && { explanation: first.text, steps: listSteps(first) }),
+  }
+  return { id, title: `${noun}s`, value: violations.length, harm }
+}
+
+export function checkInvariants(history: History | null, nodes: readonly NodeView[]): Detail[] {
+  if (history === null) return []
+  const evidence = gatherEvidence(history)
+  const actions = listFlows(nodes).map(({ action }) => action)
+  return (Object.keys(INVARIANTS) as InvariantId[])
+    .filter((id) => actions.includes(INVARIANTS[id].action))
+    .map((id) => checkInvariant(id, evidence))
+}

@@ -1,0 +1,66 @@
+// The invariants of payments: a confirmed payment is charged exactly once, and every charge is on record.
+
+import { S } from '../../../src/kit/util/time.ts'
+import { GRACE_US } from '../data/population.ts'
+import { numberOf } from '../data/request.ts'
+import { isIdSource } from '../data/rows.ts'
+import { type Accessed, isConfirmed, type Recorded, type Request, writesOf } from './history.ts'
+import type { Invariant } from './invariant.ts'
+
+const chargesOf = (payment: Request): Accessed[] =>
+  writesOf(payment).filter(({ holder }) => holder === 'provider')
+
+export const doubleCharges: Invariant = {
+  action: 'pay',
+  noun: 'double charge',
+  check: ({ requestsOf }) =>
+    requestsOf('pay').flatMap((payment) => {
+      const [first, second] = chargesOf(payment)
+      if (second === undefined) return []
+      const text = `Payment ${numberOf(payment.id)} was charged twice. ${explainSecondCharge(first!, second)}`
+      return { at: second, explain: () => ({ text, requests: [payment] }) }
+    }),
+}
+
+function explainSecondCharge(first: Accessed, { box, key, access }: Accessed): string {
+  if (key !== first.key)
+    return `The second call to ${box} had a new idempotency key. The key must belong to the payment, not to the attempt.`
+  if (access.operation === 'insert')
+    return `${box} no longer had the idempotency key when the call was repeated.`
+  return `The call to ${box} was repeated without an idempotency key. No local record can tell whether an unanswered call went through.`
+}
+
+export const missingCharges: Invariant = {
+  action: 'pay',
+  noun: 'missing charge',
+  check: ({ requestsOf, eventAfter }) =>
+    requestsOf('pay')
+      .filter(isConfirmed)
+      .flatMap((payment) => {
+        const at = eventAfter(payment.told!.atUs + GRACE_US)
+        if (at === undefined || chargesOf(payment).some(({ row }) => row < at.row)) return []
+        const wasSkipped = payment.events.some(({ data }) => data.verdict === 'confirmed')
+        const text = `Payment ${numberOf(payment.id)} was confirmed, but had not been charged ${GRACE_US / S} s later.${wasSkipped ? ' It found its own record and skipped the charge.' : ''}`
+        return { at, explain: () => ({ text, requests: [payment] }) }
+      }),
+}
+
+/** A retry that finds the payment's row shows that it is on record, too. A row that expires is no record. */
+function showsRecord(event: Recorded): boolean {
+  if (event.kind !== 'accessed' || event.holder !== 'database' || isIdSource(event.key)) return false
+  return event.result?.writer === event.data.request && event.result.expiresUs === undefined
+}
+
+export const unrecordedCharges: Invariant = {
+  action: 'pay',
+  noun: 'unrecorded charge',
+  check: ({ requestsOf, eventAfter }) =>
+    requestsOf('pay').flatMap((payment) => {
+      const [charge] = chargesOf(payment)
+      const at = charge && eventAfter(charge.atUs + GRACE_US)
+      if (at === undefined || payment.events.some((event) => event.row < at.row && showsRecord(event)))
+        return []
+      const text = `Payment ${numberOf(payment.id)} was charged, but ${GRACE_US / S} s later no database had confirmed a permanent record of it. Nothing recorded the intent before the charge.`
+      return { at, explain: () => ({ text, requests: [payment] }) }
+    }),
+}
