@@ -124,14 +124,14 @@ export const challenge: Challenge = {
       title: 'Local deduplication only',
       line: design('api -> db.read; api -> provider.write; api -> db.insert'),
       why: 'After a lost response there is no record yet, so the retry charges again.',
-      fails: ['once'],
+      fails: ['once', 'provider', 'record', 'failover'],
       metric: 'doubleCharges',
     },
     {
       title: 'Treating the intent as the charge',
       line: design('api -> db.insert [on-duplicate=stop]; api -> provider.insert'),
       why: 'A retry finds the intent and confirms, although the first attempt never charged.',
-      fails: ['provider'],
+      fails: ['provider', 'server'],
       metric: 'missingCharges',
     },
     {

@@ -18,7 +18,7 @@ const conditions = conditionsOf(TIMELINES)
 
 export const challenge: Challenge = {
   ...conditions,
-  servers: { ...conditions.servers, cache: '1 workers, 1ms' },
+  servers: { ...conditions.servers, cache: '4 workers, 5ms' },
   task: `Each of ${formatThousands(NETWORK.users)} users follows ${NETWORK.followees} others, and all follow ${NETWORK.celebrities} celebrities. A feed must contain every recent post that is older than ${GRACE_US / S} s. A post goes to its author’s list, and a read loads the reader’s own feed, unless the step sets “For each”.`,
   job: { text: 'A service stores every post in a database, and serves the feeds.' },
   requirements: [

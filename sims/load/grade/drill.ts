@@ -21,11 +21,15 @@ const LOG_STARTUP_S = 6
 /** The time allowed for a write to commit. It is long enough for a disk sync. */
 const COMMIT_US = 20_000
 
+interface Strike extends InjectedFault {
+  readonly atUs: number
+}
+
 export interface DrillRun {
   readonly graded: GradedDesign
   /** The run's samples cover the duration of the drill. */
   readonly run: Run
-  readonly strikes: readonly InjectedFault[]
+  readonly strikes: readonly Strike[]
   readonly deadlineUs: number
 }
 
@@ -47,7 +51,7 @@ export function runDrill(
   run.advanceTo((warmupS + (awaitsLog ? LOG_STARTUP_S : 0)) * S)
   if (faults[0]?.kind === 'destroy') awaitWrite(run, findTarget(graded, faults[0], turn)?.name, world)
   const startUs = run.nowUs
-  const strikes: InjectedFault[] = []
+  const strikes: Strike[] = []
   const endings: (readonly Command[])[] = []
   for (let tick = 0; tick <= seconds * SAMPLES_PER_S; tick++) {
     if (tick > 0) run.advanceTo(startUs + (tick * S) / SAMPLES_PER_S)
@@ -58,7 +62,7 @@ export function runDrill(
       const strike = tick === atS * SAMPLES_PER_S ? planFaultInjection(graded, fault, turn, run) : null
       if (strike === null) return
       const ids = strike.commands.map((command) => run.inject(command))
-      strikes.push(strike)
+      strikes.push({ ...strike, atUs: run.nowUs })
       endings[i] = strike.undo ?? ids.map((id) => ({ kind: 'heal', fault: id }))
     })
   }

@@ -22,11 +22,12 @@ export function measureInvariant(span: Span, id: InvariantId): Measurement {
     gatherEvidence(span.run.truth.ledger.history!),
   ).harm
   const delay = first && DEADLINES.includes(id) ? explainDelay(span, first.atUs) : null
+  const strikes = span.strikes.filter(({ atUs }) => first !== null && atUs < first.atUs)
   const text = [explanation, delay?.explanation].filter(Boolean).join(' ')
   return {
     value: count,
     atUs: first?.atUs ?? span.from.atUs,
-    ...withCause(span, text, delay?.component ?? undefined),
+    ...withCause({ ...span, strikes }, text, delay?.component ?? undefined),
   }
 }
 

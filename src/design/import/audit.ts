@@ -88,7 +88,11 @@ function findAccess(flows: readonly Flow[], isOnArrow: (hop: Hop) => boolean): A
   const [first, ...others] = flows.flatMap(({ hops, options: { writes = 0 } }) =>
     hops
       .filter(isOnArrow)
-      .map(({ operation }) => operation ?? (writes === 0 ? 'read' : writes === 1 ? 'write' : 'both')),
+      .map(
+        ({ operation }) =>
+          (operation && (operation === 'read' ? operation : 'write')) ??
+          (writes === 0 ? 'read' : writes === 1 ? 'write' : 'both'),
+      ),
   )
   return others.every((access) => access === first) ? first : 'both'
 }

@@ -270,7 +270,10 @@ function serve<Memory extends ServiceMemory>(
 
 function work(memory: ServiceMemory, at: number, plan: BoxPlan, ctx: LoadCtx): void {
   const worker = assignWorker(memory.workers, at, ctx.now())
-  ctx.setTimer(timerOf(worker), workUs(memory.jobs.list[at]!.size, plan.box, plan, ctx))
+  const { size, about } = memory.jobs.list[at]!
+  // The steps of one request are different work, or a whole fan-out would be slow at once.
+  const seed = about?.tags?.data ? size ^ about.tags.lineage! : size
+  ctx.setTimer(timerOf(worker), workUs(seed, plan.box, plan, ctx))
 }
 
 function onWorked<Memory extends ServiceMemory>(
