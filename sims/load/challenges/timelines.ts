@@ -18,7 +18,7 @@ const conditions = conditionsOf(TIMELINES)
 
 export const challenge: Challenge = {
   ...conditions,
-  servers: { ...conditions.servers, cache: '4 workers, 5ms' },
+  servers: { ...conditions.servers, cache: 'rate limit 800/s, burst 200' },
   task: `Each of ${formatThousands(NETWORK.users)} users follows ${NETWORK.followees} others, and all follow ${NETWORK.celebrities} celebrities. A feed must contain every recent post that is older than ${GRACE_US / S} s. A post goes to its author’s list, and a read loads the reader’s own feed, unless the step sets “For each”.`,
   job: { text: 'A service stores every post in a database, and serves the feeds.' },
   requirements: [
@@ -83,7 +83,7 @@ export const challenge: Challenge = {
       title: 'Push ordinary posts, and pull celebrities from a cache',
       line: designText(
         TIMELINES,
-        [database('', 'posts'), 'cache: cache', ...FAN_OUT],
+        [database('', 'posts'), 'cache: cache [rate-limit=800/s, burst=200]', ...FAN_OUT],
         [PUSH, STORE, `api -> feeds.read; api -> cache.read [each=celebrities]; ${PULL}`],
       ),
       why: 'Two hot keys are ideal for a cache, and each celebrity post invalidates only one.',
@@ -94,7 +94,7 @@ export const challenge: Challenge = {
       title: 'Push everything',
       line: designText(TIMELINES, [database('', 'posts'), ...FAN_OUT], [PUSH, PUSH, 'api -> feeds.read']),
       why: 'Celebrity posts build a backlog, and everyone’s posts wait behind it.',
-      fails: ['celebrity'],
+      fails: ['celebrity', 'reads', 'server'],
       metric: 'staleFeeds',
     },
     {

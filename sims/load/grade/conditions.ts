@@ -163,9 +163,7 @@ export function serverOptionsOf({ servers = {} }: Challenge, kind: Kind): Option
     : kind === 'service' || kind === 'store'
       ? servers[kind]
       : undefined
-  return text === undefined
-    ? {}
-    : parseChallengeDesign(`x:${isCacheKind(kind) ? 'service' : kind} (${text})`).components[0]!.options
+  return text === undefined ? {} : parseChallengeDesign(`x:${kind} (${text})`).components[0]!.options
 }
 
 function fixComponent(component: Component, graded: GradedDesign, workload: Design): Component {
