@@ -29,7 +29,7 @@ import { describeIncident } from './incidents.ts'
 import { lengthOf } from './parts/fifo.ts'
 import { nameOrigin } from './parts/origin.ts'
 import { isKafka, isQueue, isServer } from './parts/roles.ts'
-import { describeKafkaRole, describeStreams, kafkaEvents } from './stream/account.ts'
+import { describeKafkaRole, describeStreams, explainLostRecords, kafkaEvents } from './stream/account.ts'
 import type { LoadSystem, NodeView } from './system.ts'
 
 /** A restart is reported by the first check of the conditions that follows it. */
@@ -175,8 +175,12 @@ export const account: AccountWords<LoadSystem> = {
     ...findMissedFailovers(view),
   ],
   tolerance: explainTolerance,
-  explainHarm: (topic, _, view) =>
-    topic === 'slow' ? explainLateReplies(view) : explainViolation(topic, view),
+  explainHarm: (topic, row, view) =>
+    topic === 'slow'
+      ? explainLateReplies(view)
+      : topic === 'lostWrites'
+        ? explainLostRecords(row, view)
+        : explainViolation(topic, view),
   runningHarms: ({ truth: { ledger } }) => ({
     staleReads: ledger.staleReads,
     slow: ledger.tally.slow,

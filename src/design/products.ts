@@ -98,7 +98,7 @@ export const PRODUCTS: readonly Product[] = [
     aliases: ['msk'],
     kind: 'log',
     options: { brokers: 3 },
-    note: 'Broker failures are simulated only if it has brokers. Here they fail over in about 0.5 s (Kafka: 9 s) and have no throughput limit.',
+    note: 'Here brokers have no throughput limit, and failover takes about 0.5 s. Kafka’s default is 9 s.',
   },
   {
     id: 'sqs',

@@ -20,11 +20,8 @@ const oracle: Oracle = ({ id, process, disk, memory }, { settings, truth }) => {
     const ownerOf = (i: number) =>
       memory?.group.members.find(({ owned }: { owned: number[] }) => owned.includes(i))?.id ?? 'nobody'
     return {
-      'in sync': rowsOf(
-        disk.states,
-        (key) =>
-          `${disk.states[key].isr.join(' ')}, ${disk.states[key].leader ? `${disk.states[key].leader} leads` : 'no leader'}`,
-      ),
+      'in sync': rowsOf(disk.states, (key) => disk.states[key].isr.join(' ')),
+      leader: rowsOf(disk.states, (key) => disk.states[key].leader ?? 'none'),
       group: rowsOf(disk.states, (key, i) => `${ownerOf(i)}, offset ${disk.offsets[key] ?? 0}`),
     }
   }

@@ -91,7 +91,7 @@ export const ordering: Scenario = {
     'Kafka orders records within a partition, not across partitions. Records that must stay in order must be partitioned by the same key.',
   topology: topology(2, 1),
   unusedNodes: ['k1'],
-  unusedParts: ['P0 high watermark', 'P1 high watermark'],
+  unusedParts: ['leader', 'P0 high watermark', 'P1 high watermark'],
   settings: { ...TIMING, partitions: 2, replicationFactor: 1, minInsyncReplicas: 1, partitionByKey: false },
   interventions: [
     slowLink('slow', 120),

@@ -91,7 +91,7 @@ export const rebalance: Scenario = {
   learnt:
     'A dead consumer’s partitions wait for its session timeout. The next owner resumes at the committed offset, so records can be processed twice.',
   topology: topology(1, 2),
-  unusedParts: ['P0 high watermark', 'P1 high watermark', 'in sync'],
+  unusedParts: ['leader', 'P0 high watermark', 'P1 high watermark', 'in sync'],
   settings: { ...TIMING, partitions: 2, replicationFactor: 1, minInsyncReplicas: 1 },
   interventions: [
     kit.write('x', 290, 'c1', 'x', 1),

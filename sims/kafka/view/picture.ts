@@ -5,14 +5,7 @@ import { placeReplicas } from '../protocol/controller.ts'
 import { listRequired } from '../protocol/leader.ts'
 import { formatRecord, listPartitions } from '../protocol/log.ts'
 import { controllerOf, minIsrOf } from '../protocol/metadata.ts'
-import {
-  PARTITIONS,
-  type Partition,
-  type PartitionState,
-  type PictureView,
-  type Replica,
-  type System,
-} from '../system.ts'
+import { PARTITIONS, type Partition, type PictureView, type Replica, type System } from '../system.ts'
 
 type Node<P extends kit.ProcessName<System>> = kit.NodeOf<System, P>
 
@@ -160,16 +153,13 @@ function drawController({ disk, memory }: Node<'controller'>, view: PictureView)
     caption: 'controller',
     value: `ISR ${disk.states.P0?.isr.length ?? 0}`,
     parts: [
-      tabulate('in sync', (partition) => describeIsr(disk.states[partition]!)),
+      tabulate('in sync', (partition) => disk.states[partition]!.isr.join(' ')),
+      tabulate('leader', (partition) => disk.states[partition]!.leader ?? 'none'),
       ...(hasGroup ? [group] : []),
     ],
     detail:
       offline.length > 0 ? `offline: ${offline.join(', ')}` : memory?.group.untilUs ? 'rebalancing' : fenced,
   }
-}
-
-function describeIsr({ isr, leader }: PartitionState): string {
-  return `${isr.join(' ')}, ${leader === null ? 'no leader' : `${leader} leads`}`
 }
 
 function drawConsumer({ id, memory }: Node<'consumer'>, view: PictureView): kit.DrawnNode {

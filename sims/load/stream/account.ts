@@ -44,11 +44,6 @@ export const kafkaEvents: AccountWords<LoadSystem>['events'] = {
     subject: node,
     text: 'discarded records that the new leader did not have',
   }),
-  'kafka deduplicates': (_, node) => ({
-    subject: node,
-    text: 'recognized resent records, and stored them once',
-    isMinor: true,
-  }),
 }
 
 export function describeStreams(view: View): Condition[] {
@@ -62,7 +57,7 @@ export function describeStreams(view: View): Condition[] {
     }
     if (problems.length > 0 || states.every(({ isr, replicas }) => isr.length === replicas.length))
       return problems
-    return [safe(`Every partition of ${box} still [has|had] a leader and enough in-sync replicas`)]
+    return [safe(`Every partition of ${box} still had a leader and enough in-sync replicas`)]
   })
 }
 
@@ -91,4 +86,10 @@ export function describeKafkaRole(id: string, { nodes }: View): string | null {
   if (node.process === 'controller') return 'the Kafka controller'
   const { length } = listLed(clusterOf(node, nodes), id)
   return length === 0 ? 'a follower' : `the leader of ${pluralize(length, 'partition')}`
+}
+
+/** Explains the writes that were lost at `row`, if that is when a partition lost records. */
+export function explainLostRecords(row: number, { truth }: View): string | null {
+  const fact = truth.ledger.entries.shared.findLast((entry) => entry.row === row)?.fact
+  return (fact?.kind === 'surveyed' && fact.partition && fact.explanation) || null
 }

@@ -45,7 +45,7 @@ function findOutage(
     ? null
     : outage(
         'follower',
-        `[cannot|could not] commit records on ${leader} without ${listNodes(absent)}, still in the ISR`,
+        `[cannot|could not] commit records on ${leader}, which [waits|waited] for the in-sync ${absent.length === 1 ? 'replica' : 'replicas'} ${listNodes(absent)}`,
       )
 }
 

@@ -8,7 +8,7 @@ import { type Cluster, clusterOf, listClusters, listLed } from '../stream/status
 import type { NodeView, PictureView } from '../system.ts'
 import { groupLagsOf } from './lag.ts'
 
-const TABLE_LINES = 6
+const TABLE_LINES = 4
 
 export function describeClusters(view: PictureView): FlowDatabase[] {
   return listClusters(view.nodes).map((cluster) => {

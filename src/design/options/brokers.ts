@@ -19,7 +19,7 @@ export const BROKER_OPTIONS = forKinds(
     ),
     choiceOption(
       'acks',
-      'Acknowledgments',
+      'Producer acks',
       [
         ['all', 'acks=all', 'acks=all', 'The leader replies once every in-sync replica has the record'],
         ['1', 'acks=1', 'acks=1', 'The leader replies before replicating, so its crash can lose the record'],

@@ -42,7 +42,7 @@ export function Tile({ component }: { readonly component: PlacedComponent }) {
             className={`flow-replica ${replica.kind}`}
             duty={replica.role}
           >
-            <b>{replica.kind === 'manager' ? 'M' : replica.role[0]!.toUpperCase()}</b>
+            <b>{replica.role.split(' ').at(-1)![0]!.toUpperCase()}</b>
           </Server>
         ) : (
           <Server key={id} id={id} place={place} className="flow-slot">

@@ -12,6 +12,7 @@ import { setProduct } from '../../../../src/design/products.ts'
 import { measureOutcome } from '../../../../src/kit/outcome/measure.ts'
 import { requestGrade } from '../../../../src/lab/tools/pool/requestGrade.ts'
 import { need } from '../../../design/designs.ts'
+import { open, play } from '../../../lab/explain/account/runs.ts'
 import { failuresOf, runner } from '../grading.ts'
 import { designOf, run, warningsOf } from '../requestFlows/running.ts'
 
@@ -102,4 +103,15 @@ test.each([
     )
     expect(measureOutcome(sim, world).outcome.lostWrites! > 0).toBe(isLossy)
   }
+})
+
+test.each([
+  ['[acks=1]', '500 crash bus-1; 2500', /elected bus-2.*With acks=1/],
+  ['', '500 crash bus-1,bus-2; 2500', /Requests failed: bus refused writes.*min.insync.replicas is 2/],
+])('the account of kafka %s after %s names the setting', async (options, script, expected) => {
+  const session = open('load')
+  session.setDesign(
+    designOf(`bus: kafka ${options}; flow f from users [rate=500/s, writes=100%] { users -> bus }`),
+  )
+  expect(JSON.stringify(await play(session, script).account())).toMatch(expected)
 })
