@@ -2,7 +2,7 @@
 // marker is an ordinary write to a reserved key.
 
 import { boxPlan } from '../../../src/design/plan.ts'
-import type { NodeState } from '../../../src/kit/index.ts'
+import { decodeValue, type NodeState } from '../../../src/kit/index.ts'
 import { decodePayload } from '../../../src/kit/system/hosted.ts'
 import { type Agent, createAgent, reportProgress } from '../protocol/backup/agent.ts'
 import {
@@ -22,11 +22,13 @@ export interface ReplicaAgent extends Agent {
   /** The index and term of the last log entry that the table includes. */
   index: number
   indexTerm: number
+  /** The index of the latest restore. Earlier entries no longer define any row. */
+  restoredIndex: number
   /** Each session's latest serial number. A resent write can be in the log twice, but is applied once. */
   readonly serials: Record<string, number>
 }
 
-interface Replica {
+export interface Replica {
   readonly memory: { readonly term: number; backup?: ReplicaAgent }
   readonly state: NodeState<unknown, unknown>
   readonly scope: Scope
@@ -41,7 +43,7 @@ const DROP_SESSION = 'drop table'
 export const MARKER_VALUES = { dropped: -1, restoring: -2 }
 
 export function createReplicaAgent(): ReplicaAgent {
-  return { index: 0, indexTerm: 0, serials: {}, ...createAgent() }
+  return { index: 0, indexTerm: 0, restoredIndex: 0, serials: {}, ...createAgent() }
 }
 
 /** Versions alone do not identify entries, because a Raft group that loses every disk reuses its terms. */
@@ -57,6 +59,7 @@ function readUpTo(agent: ReplicaAgent, log: Log, disk: unknown, end: number): vo
     if (sequenceNum <= (agent.serials[clientId] ?? -1)) continue
     agent.serials[clientId] = sequenceNum
     const id = entryIdAt(log, disk, agent.index)
+    if (key === TABLE_KEY && decodeValue(value) > 0) agent.restoredIndex = agent.index
     if (key === TABLE_KEY) applyEntry(agent.table, { id, marker: JSON.parse(decodePayload(value)!) })
     else if (isRowKey(key)) applyEntry(agent.table, { id, rows: { [key]: value } })
   }

@@ -1,14 +1,11 @@
 // Evaluates a row operation at the leader, against the end of its log. The result is then replicated as a plain write,
 // so the protocols need no conditional operations of their own.
 
-import type { NodeState } from '../../../src/kit/index.ts'
 import type { HostedRequest } from '../../../src/kit/system/hosted.ts'
 import { type Access, applyAccess, type Row } from '../data/rows.ts'
+import type { Replica } from './backups.ts'
 import { type Payload, parsePayload } from './payload.ts'
-import type { Protocol } from './protocols.ts'
 import { indexOf } from './versions.ts'
-
-type State = NodeState<unknown, unknown>
 
 export type Evaluation =
   | { readonly kind: 'accepted'; readonly payload: Payload }
@@ -18,12 +15,13 @@ export type Evaluation =
   | { readonly kind: 'refused'; readonly row: Row | null; readonly isCommitted: boolean }
 
 export function evaluate(
-  protocol: Protocol,
-  state: State,
+  replica: Replica,
   { session, serial, key }: HostedRequest,
   access: Access,
   wallUs: number,
 ): Evaluation {
+  const { state } = replica
+  const { protocol } = replica.scope
   const log = protocol.log!
   const origin = `${session} ${serial}`
   const unapplied = log.entriesOn(state.disk).slice(log.applied(state.memory))
@@ -33,12 +31,17 @@ export function evaluate(
     unapplied.some(({ value }) => String(value).includes(`"${origin}"`))
   )
     return { kind: 'resent' }
-  const latest = rowAtVersion(protocol, state, protocol.latest(state, key))
+  const latest = rowAtVersion(replica, key, protocol.latest(state, key))
   const row = applyAccess(latest, access, wallUs)
   if (row !== null) return { kind: 'accepted', payload: { row, origin } }
   return { kind: 'refused', row: latest ?? null, isCommitted: unapplied.every((entry) => entry.key !== key) }
 }
 
-export function rowAtVersion({ log }: Protocol, { disk }: State, version: number): Row | undefined {
-  return parsePayload(log!.entriesOn(disk)[indexOf(version) - 1]?.value).row
+export function rowAtVersion(
+  { memory: { backup }, state, scope }: Replica,
+  key: string,
+  version: number,
+): Row | undefined {
+  if (backup && indexOf(version) < backup.restoredIndex) return parsePayload(backup.table.base.rows[key]).row
+  return parsePayload(scope.protocol.log!.entriesOn(state.disk)[indexOf(version) - 1]?.value).row
 }

@@ -118,7 +118,7 @@ function writeToLog(host: Host, at: number, key: string, value: number | null): 
   const change = capturesChanges && value === null && recordChange(job, `${box} ${session} ${serial}`, ctx)
   const operation = { session, serial, key, value: value ?? version, isForWrite: false, job: at }
   const access = about!.tags?.access
-  const evaluation = access && evaluate(scope.protocol, state, operation, access, ctx.wallNow())
+  const evaluation = access && evaluate(host, operation, access, ctx.wallNow())
   if (evaluation?.kind === 'resent') return submit(host, { ...operation, key: BARRIER })
   if (evaluation?.kind === 'refused') return confirmRefusal(host, operation, evaluation)
   submit(
@@ -219,7 +219,6 @@ function succeed(host: Host, operation: Operation, found: number): void {
 function answerWithRow(host: Host, operation: Operation, { value: found, stored }: HostedReply): void {
   const {
     memory,
-    state,
     scope: { protocol },
     ctx,
   } = host
@@ -227,7 +226,7 @@ function answerWithRow(host: Host, operation: Operation, { value: found, stored 
   const { n, size, about } = job
   const version = operation.result?.isRefused ? 0 : versionOf(host, operation, found)
   const row = protocol.log
-    ? rowAtVersion(protocol, state, about!.writes ? version : found)
+    ? rowAtVersion(host, keyField(about!.key!), about!.writes ? version : found)
     : parsePayload(stored).row
   job.found = { version, asOfUs: ctx.now(), ...(operation.result ?? (row && { row })) }
   if (!about!.writes) addReceipt(memory.receipts, { kind: 'hit', n, size, key: about!.key!, version }, ctx)

@@ -65,7 +65,8 @@ export function appendToLog(store: Store, entry: TableEntry, ctx: LoadCtx): void
 }
 
 export function applyMarker(store: Store, marker: Marker, ctx: LoadCtx): void {
-  for (const key of Object.keys(store.versions).filter(isRowKey)) write(store, key, 0, ctx)
+  const fields = Object.keys(store.versions).filter((key) => isRowKey(key) || key.startsWith('row '))
+  for (const key of fields) write(store, key, 0, ctx)
   for (const [key, value] of Object.entries(marker.contents?.rows ?? {})) write(store, key, value, ctx)
   appendToLog(store, { id: hashId(`${marker.status} ${ctx.now()}`), marker }, ctx)
   ctx.sync()

@@ -8,7 +8,15 @@ import type { LoadCtx } from '../call/callState.ts'
 import { balancer, type ServiceMemory } from '../components/service.ts'
 import type { BackupMessage, BackupUpload } from './messages.ts'
 import { storagePlan } from './plan.ts'
-import { type Marker, positionOf, type RowWrite, replay, type Snapshot, writeIdAt } from './table.ts'
+import {
+  countRows,
+  type Marker,
+  positionOf,
+  type RowWrite,
+  replay,
+  type Snapshot,
+  writeIdAt,
+} from './table.ts'
 
 export interface Backup {
   readonly base: Snapshot
@@ -150,7 +158,7 @@ function onUpload({ disk, memory }: State, shard: string, upload: BackupUpload, 
     saveBackup(shard, { ...old, isProtected: true }, ctx)
     return ctx.note('keepsBackup')
   }
-  const rowCount = Object.keys(base.rows).length
+  const rowCount = countRows(base)
   saveBackup(shard, { base, rowCount, snapshotUs: asOfUs, writes: [], ...stamp }, ctx)
   ctx.note('snapshots', rowCount, position)
 }

@@ -53,6 +53,11 @@ export function isRowKey(key: string): boolean {
   return /^k\d+$/.test(key)
 }
 
+/** An unreplicated store keeps a row's data in a second field, which does not count. */
+export function countRows({ rows }: Pick<Snapshot, 'rows'>): number {
+  return Object.keys(rows).filter(isRowKey).length
+}
+
 /** Ids have 52 bits, because 32 would collide in a long run. */
 export function hashId(identity: string): number {
   return hashOf(identity) * TWO_20 + (hashOf(`#${identity}`) % TWO_20)
@@ -60,7 +65,7 @@ export function hashId(identity: string): number {
 
 export function applyEntry(table: Table, entry: TableEntry): void {
   if ('rows' in entry) {
-    for (const key in entry.rows) if (!(key in table.rows)) table.rowCount++
+    for (const key in entry.rows) if (isRowKey(key) && !(key in table.rows)) table.rowCount++
     Object.assign(table.rows, entry.rows)
     table.writes.push(Object.freeze(entry))
     return
@@ -69,7 +74,7 @@ export function applyEntry(table: Table, entry: TableEntry): void {
   table.marker = Object.freeze(marker)
   table.markerId = entry.id
   table.rows = { ...contents?.rows }
-  table.rowCount = Object.keys(table.rows).length
+  table.rowCount = countRows(table)
   if (contents === undefined) return
   table.base = Object.freeze(contents)
   table.writes = []

@@ -127,7 +127,10 @@ function syncsLast(ctx: LoadCtx): boolean {
 function recordWrite(memory: StoreMemory, receipt: DataReceipt, ctx: LoadCtx): void {
   addReceipt(memory.receipts, receipt, ctx)
   if (memory.backup === undefined || receipt.kind !== 'stored') return
-  appendToLog(memory, { id: storeWriteId(receipt), rows: { [keyField(receipt.key)]: receipt.version } }, ctx)
+  const { key, version } = receipt
+  const row = memory.versions[rowField(key)]
+  const rows = { [keyField(key)]: version, ...(row && { [rowField(key)]: row }) }
+  appendToLog(memory, { id: storeWriteId(receipt), rows }, ctx)
 }
 
 /** The disk field that holds a key's row. */
@@ -138,7 +141,8 @@ export function rowField(key: number): string {
 function accessRow(memory: StoreMemory, at: number, ctx: LoadCtx): void {
   const job = memory.jobs.list[at]!
   const { key = 0, tags } = job.about!
-  const stored = memory.versions[rowField(key)] as unknown as Row | undefined
+  // A bad delete leaves 0 in the field.
+  const stored = (memory.versions[rowField(key)] || undefined) as unknown as Row | undefined
   const result = tags!.access!.operation === 'read' ? stored : writeRow(memory, job, stored, ctx)
   const row = result ?? stored
   job.found = {
@@ -170,11 +174,11 @@ function writeRow(memory: StoreMemory, job: Job, stored: Row | undefined, ctx: L
   for (const [name, value] of Object.entries(fields)) ctx.write(name, value as number)
   Object.assign(versions, fields)
   appendToOutbox(versions, job, ctx)
-  ctx.sync()
   memory.writes++
   memory.written = { key, version }
   job.found = { version, asOfUs: ctx.now() }
-  addReceipt(memory.receipts, receiptFor(job, false), ctx)
+  recordWrite(memory, receiptFor(job, false), ctx)
+  ctx.sync()
   return row
 }
 

@@ -1,9 +1,10 @@
 // Bad deletes and restores: their effect on each kind of database, their interplay with faults, and their errors.
 
 import { describe, expect, test } from 'vitest'
+import { parsePayload } from '../../../../sims/load/database/payload.ts'
 import { compileDesign } from '../../../../sims/load/design/compile.ts'
 import { sim } from '../../../../sims/load/sim.ts'
-import type { Command } from '../../../../src/kit/index.ts'
+import type { Command, Json } from '../../../../src/kit/index.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
 import { crashAt } from '../design/running.ts'
 import { designOf, stopAt } from '../requestFlows/running.ts'
@@ -38,6 +39,23 @@ describe.each(MODES)('replication=%s', (mode) => {
     const [before, after] = [runSteps(text, 7, steps), runSteps(text, 10, steps)]
     expect(tablesOf(after).map(({ rows }) => rows)).toEqual(tablesOf(before).map(({ rows }) => rows))
     expect(after.outcome).toMatchObject({ lostWrites: 0, details: { rpoMs: 0 } })
+  })
+
+  test.each([
+    ['badDelete', ARCHIVED],
+    ['badDelete', 'snapshot-interval=2s'],
+    ['loseDisks', ARCHIVED],
+  ])('after %s with %s, a counter continues from its restored value', (incident, options) => {
+    const text = `api: service; db: store [replication=${mode}, ${options}]
+      flow count from users [rate=40/s, keys=1] { users -> api -> db.increment }`
+    const result = runSteps(text, 8, [[3.15, incident], [3.3, { kind: 'heal' }], [3.5, 'restore'], stopAt(7)])
+    const [{ rows, rowCount }] = tablesOf(result)
+    const stored = Object.values<Json>(rows).at(-1)
+    const lost = result.outcome.lostWrites!
+    expect(mode === 'none' ? stored : parsePayload(stored).row).toMatchObject({
+      value: result.flow('count').confirmed - lost,
+    })
+    expect([rowCount, lost === 0]).toEqual([1, incident === 'badDelete' && options === ARCHIVED])
   })
 
   test('a restore survives a bad network, with a cache and change data capture attached', () => {
