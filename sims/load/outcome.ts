@@ -42,7 +42,7 @@ export function outcome(view: View): Findings {
     }),
     ...((staleReads.count > 0 || measuresReads(view)) && { staleReads: { ...staleReads } }),
     details: [
-      ...checkInvariants(truth.ledger.history, nodes),
+      ...checkInvariants(truth.ledger.history, nodes, nowUs),
       backlog(view, jobs.waiting),
       deadLetters(view, jobs.dead.length),
       dirtyWrites(nodes, open),

@@ -26,7 +26,7 @@ const EXACT: readonly Limit[] = [
 
 export const challenge: Challenge = {
   ...conditionsOf(FLASH_SALE),
-  task: `Every ${SALE.everyUs / S} s, ${SALE.items} new items go on sale with ${SALE.stock} units each, and about twice as many people try to buy them. Never confirm more purchases than there are units, and never say “sold out” while a unit is left.`,
+  task: `Every ${SALE.everyUs / S} s, ${SALE.items} new items go on sale with ${SALE.stock} units each, and buyers outnumber the units two to one. Never confirm more purchases than there are units, and never say “sold out” while a unit is left.`,
   givens: [
     external(
       PUSH,

@@ -120,6 +120,7 @@ export const challenge: Challenge = {
   notSimulated: [
     'WebSocket connections, and routing to the recipient’s server',
     'Group fan-out, read receipts and fetching the history',
+    'Loss of a cache',
   ],
   answers: [
     {

@@ -78,7 +78,11 @@ export const challenge: Challenge = {
     'A Snowflake id is unique only while the clock never goes back.',
     'A counter that loses its last increment hands out a whole range twice.',
   ],
-  notSimulated: ['Code length, base 62 and guessable codes', 'Custom aliases, expiry and click analytics'],
+  notSimulated: [
+    'Code length, base 62 and guessable codes',
+    'Custom aliases, expiry and click analytics',
+    'Loss of a cache',
+  ],
   answers: [
     {
       title: 'Random codes with an insert',

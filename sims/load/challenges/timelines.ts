@@ -71,7 +71,7 @@ export const challenge: Challenge = {
   notSimulated: [
     'Ranking, pagination and media',
     'Changes to the follower graph, and looking it up',
-    'Database failures, and rebuilding a lost feed',
+    'Loss of a database or cache, and rebuilding a lost feed',
   ],
   answers: [
     {

@@ -19,7 +19,7 @@ const STALLED_US = 1.5 * S
 export function measureInvariant(span: Span, id: InvariantId): Measurement {
   const { count, first, explanation } = checkInvariant(
     id,
-    gatherEvidence(span.run.truth.ledger.history!),
+    gatherEvidence(span.run.truth.ledger.history!, span.run.nowUs),
   ).harm
   const delay = first && DEADLINES.includes(id) ? explainDelay(span, first.atUs) : null
   const strikes = span.strikes.filter(({ atUs }) => first !== null && atUs < first.atUs)
@@ -47,7 +47,7 @@ function explainDelay(drilled: Span, atUs: number): Finding | null {
 export function measureUnanswered(span: Span): Measurement {
   const { run, from, to, deadlineUs, graded } = span
   const isInSpan = (atUs: number) => atUs >= from.atUs && atUs < to.atUs
-  const requests = gatherEvidence(run.truth.ledger.history!)
+  const requests = gatherEvidence(run.truth.ledger.history!, run.nowUs)
     .requestsOf(...graded.challenge.flows!.map(({ action }) => action))
     .filter(({ sent }) => isInSpan(sent.atUs))
   const late = requests.filter(({ sent, told }) => told === undefined || told.atUs - sent.atUs > deadlineUs)

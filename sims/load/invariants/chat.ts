@@ -60,11 +60,11 @@ function explainOrder(earlier: Request, later: Request): Explanation {
 export const undeliveredMessages: Invariant = {
   action: 'send-message',
   noun: 'undelivered message',
-  check: ({ requestsOf, eventAfter }) =>
+  check: ({ requestsOf, deadlineFor }) =>
     requestsOf('send-message').flatMap((message) => {
       const { answered, sent, told, id } = message
-      const at = answered && answered.data.verdict !== 'declined' && eventAfter(answered.atUs + GRACE_US)
-      if (!at || (isDelivered(message) && told!.row < at.row)) return []
+      const at = answered && answered.data.verdict !== 'declined' && deadlineFor(answered)
+      if (!at || (isDelivered(message) && told!.row <= at.row)) return []
       const text = `Message ${numberOf(id)} was acknowledged, but had not reached its recipient ${GRACE_US / S} s later.${sent.awaitsPush ? '' : ' The flow calls no service that notifies users.'}`
       return { at, explain: () => ({ text, requests: [message] }) }
     }),

@@ -1,6 +1,7 @@
 // Checks the domain invariants of a run's actions against its history.
 
 import { type Detail, firstWhere, incidentsAt, pluralize } from '../../../src/kit/index.ts'
+import { GRACE_US } from '../data/population.ts'
 import { listFlows } from '../parts/flows.ts'
 import type { NodeView } from '../system.ts'
 import { misorderedMessages, undeliveredMessages, wrongPresence } from './chat.ts'
@@ -30,12 +31,16 @@ export const INVARIANTS = {
 
 export type InvariantId = keyof typeof INVARIANTS
 
-export function gatherEvidence({ pages, latest }: History): Evidence {
+export function gatherEvidence({ pages, latest }: History, nowUs: number): Evidence {
   const events = ([] as Recorded[]).concat(...pages, latest)
   const requests = listRequests(events)
   return {
     requestsOf: (...actions) => requests.filter(({ action }) => actions.includes(action)),
-    eventAfter: (atUs) => events[firstWhere(events.length, (i) => events[i]!.atUs > atUs)],
+    deadlineFor({ atUs: startUs }) {
+      const atUs = startUs + GRACE_US
+      const last = events[firstWhere(events.length, (i) => events[i]!.atUs > atUs) - 1]!
+      return atUs < nowUs ? { row: last.row, atUs: atUs + 1 } : undefined
+    },
   }
 }
 
@@ -51,9 +56,13 @@ export function checkInvariant(id: InvariantId, evidence: Evidence): Required<Pi
   return { id, title: `${noun}s`, value: violations.length, harm }
 }
 
-export function checkInvariants(history: History | null, nodes: readonly NodeView[]): Detail[] {
+export function checkInvariants(
+  history: History | null,
+  nodes: readonly NodeView[],
+  nowUs: number,
+): Detail[] {
   if (history === null) return []
-  const evidence = gatherEvidence(history)
+  const evidence = gatherEvidence(history, nowUs)
   const actions = listFlows(nodes).map(({ action }) => action)
   return (Object.keys(INVARIANTS) as InvariantId[])
     .filter((id) => actions.includes(INVARIANTS[id].action))

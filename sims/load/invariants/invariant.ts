@@ -22,8 +22,8 @@ export interface Explanation {
 export interface Evidence {
   /** The requests with these actions, in the order in which they were sent. */
   requestsOf(...actions: ActionId[]): Request[]
-  /** The first event after a deadline, or undefined if there has been none. */
-  eventAfter(atUs: number): EventRef | undefined
+  /** The moment at which the effect of an event is overdue, or undefined if that is still to come. */
+  deadlineFor(start: EventRef): EventRef | undefined
 }
 
 export interface Invariant {

@@ -33,12 +33,12 @@ function explainSecondCharge(first: Accessed, { box, key, access }: Accessed): s
 export const missingCharges: Invariant = {
   action: 'pay',
   noun: 'missing charge',
-  check: ({ requestsOf, eventAfter }) =>
+  check: ({ requestsOf, deadlineFor }) =>
     requestsOf('pay')
       .filter(isConfirmed)
       .flatMap((payment) => {
-        const at = eventAfter(payment.told!.atUs + GRACE_US)
-        if (at === undefined || chargesOf(payment).some(({ row }) => row < at.row)) return []
+        const at = deadlineFor(payment.told!)
+        if (at === undefined || chargesOf(payment).some(({ row }) => row <= at.row)) return []
         const wasSkipped = payment.events.some(({ data }) => data.verdict === 'confirmed')
         const text = `Payment ${numberOf(payment.id)} was confirmed, but had not been charged ${GRACE_US / S} s later.${wasSkipped ? ' It found its own record and skipped the charge.' : ''}`
         return { at, explain: () => ({ text, requests: [payment] }) }
@@ -54,11 +54,11 @@ function showsRecord(event: Recorded): boolean {
 export const unrecordedCharges: Invariant = {
   action: 'pay',
   noun: 'unrecorded charge',
-  check: ({ requestsOf, eventAfter }) =>
+  check: ({ requestsOf, deadlineFor }) =>
     requestsOf('pay').flatMap((payment) => {
       const [charge] = chargesOf(payment)
-      const at = charge && eventAfter(charge.atUs + GRACE_US)
-      if (at === undefined || payment.events.some((event) => event.row < at.row && showsRecord(event)))
+      const at = charge && deadlineFor(charge)
+      if (at === undefined || payment.events.some((event) => event.row <= at.row && showsRecord(event)))
         return []
       const text = `Payment ${numberOf(payment.id)} was charged, but ${GRACE_US / S} s later no database had confirmed a permanent record of it. Nothing recorded the intent before the charge.`
       return { at, explain: () => ({ text, requests: [payment] }) }

@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest'
 import { CHALLENGES } from '../../../sims/load/challenges/index.ts'
-import { compile } from '../../../sims/load/design/compile.ts'
 import { selectComponents } from '../../../sims/load/grade/roles.ts'
+import { submitText } from '../../../sims/load/grade/submit.ts'
 import { designs } from '../../../sims/load/scenarios/designs/index.ts'
 import { someStories } from '../../effort.ts'
 import { briefOf, failuresOf, grade } from './grading.ts'
@@ -14,11 +14,15 @@ const sampled = someStories(ids, 3)
 
 /** A text that makes the promise needs a requirement that matches, as JSON. Nothing measures the last ones. */
 const PROMISES = [
-  [/exactly once|(each \w+|charge) once|one charge|twice(?! the)/i, /duplicateWrites/],
+  [
+    /exactly once|(each \w+|charge) once|one charge|twice(?! the)/i,
+    /duplicateWrites|doubleCharges|doubleAssignments/,
+  ],
   [/never lose|or lose|keep (the history|the metadata|every)/i, /lostWrites/],
   [/viral|(single|one) (cell|chunk|photo)/i, /isOneKey/],
   [/stay (up and )?fast|quickly|not wait/i, /p\d\dMs/],
-  [/in order|ordered|consistent|at a time|never wait/i, /^$/],
+  [/in order|ordered/i, /misorderedMessages/],
+  [/consistent|at a time|never wait/i, /^$/],
 ]
 
 for (const id of ids) {
@@ -47,11 +51,11 @@ for (const id of ids) {
     test('names the kinds of server in its answers that no drill takes down', () => {
       const faults = challenge.requirements.flatMap(({ drill }) => drill.faults)
       const targets = faults.flatMap((each) =>
-        'target' in each && ['crash', 'destroy', 'pause'].includes(each.kind) ? each.target : [],
+        'target' in each && ['crash', 'destroy', 'pause', 'failover'].includes(each.kind) ? each.target : [],
       )
       const listed = challenge.notSimulated.filter((text) => text.startsWith('Loss of')).join()
       for (const { line } of answers) {
-        const compiled = compile(line)
+        const compiled = submitText(challenge, line)
         if (!compiled.ok) throw new Error(compiled.error)
         const graded = { ...compiled.value.wired, challenge }
         const struck = targets.flatMap((target) => selectComponents(graded, target))

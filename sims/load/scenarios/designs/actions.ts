@@ -119,7 +119,7 @@ export const CHARGES: ActionPrompt = {
 export const TIMELINES: ActionPrompt = {
   id: 'timelines',
   title: 'Design a news feed',
-  blurb: 'Keep every feed fresh, even when a celebrity posts.',
+  blurb: 'Serve fresh feeds, even when a celebrity posts.',
   flows: [
     { name: 'Post', action: 'post', rate: 2, steps: [APPEND] },
     { name: 'Celebrity post', action: 'celebrity-post', rate: 1, steps: [APPEND] },

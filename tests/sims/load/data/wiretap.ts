@@ -1,0 +1,64 @@
+// Records a run's requests from its messages alone, without the ledger or the nodes' reports.
+
+import { compileDesign } from '../../../../sims/load/design/compile.ts'
+import { sim } from '../../../../sims/load/sim.ts'
+import { createWorld } from '../../../../src/engine/world.ts'
+import { measureOutcome } from '../../../../src/kit/outcome/measure.ts'
+import { defaultSettings, worldSpec } from '../../../../src/kit/system/worldSpec.ts'
+import { need } from '../../../design/designs.ts'
+import { OWN } from '../design/running.ts'
+
+export function runTapped(design, seed, interventions, untilUs) {
+  const topology = need(compileDesign(design).nodes)
+  const spec = worldSpec(
+    sim,
+    { ...OWN.scenario, topology },
+    String(seed),
+    defaultSettings(sim),
+    [],
+    interventions,
+  )
+  const requests = new Map()
+  const now = () => ({ row: world.rows, us: world.nowUs })
+  const onSend = (node, message) => {
+    const { type, n, why, tags, data, row } = message
+    if (node === 'users' && type === 'Ask' && !requests.has(n))
+      requests.set(n, { n, ...tags.data, sent: now(), charges: [] })
+    if (type !== 'Answer' || why !== '') return
+    const request = requests.get(n)
+    if (node === 'push') request.push ??= { ...now(), ...data }
+    if (node === 'provider' && !message.isRefused) request.charges.push(now())
+    if (node.startsWith('db') && row?.writer === n) request.record ??= now()
+  }
+  const tap =
+    (handler, name) =>
+    (state, ...args) => {
+      const ctx = args.pop()
+      const { inTime } = state.memory
+      const send = (to, message) => {
+        onSend(ctx.id, message)
+        ctx.send(to, message)
+      }
+      handler(
+        state,
+        ...args,
+        new Proxy(ctx, { get: (_, key) => (key === 'send' ? send : (ctx[key]?.bind?.(ctx) ?? ctx[key])) }),
+      )
+      const reply = args[1]
+      if (name === 'users' && state.memory.inTime > inTime)
+        requests.get(reply.n).reply = { ...now(), ...reply.data, value: reply.row?.value }
+    }
+  const nodes = spec.nodes.map(({ process, ...node }) => {
+    const handlers = Object.entries(process).filter(([key]) => key.startsWith('on'))
+    return {
+      ...node,
+      process: {
+        ...process,
+        ...Object.fromEntries(handlers.map(([key, handler]) => [key, tap(handler, node.id)])),
+      },
+    }
+  })
+  const world = createWorld({ ...spec, nodes })
+  world.advanceTo(untilUs)
+  return { requests: [...requests.values()], world, outcome: measureOutcome(sim, world).outcome }
+}
