@@ -148,7 +148,8 @@ function sendBatch(memory: CapturingMemory, feed: Feed, ctx: LoadCtx): void {
 function sendByPartition(memory: CapturingMemory, feed: Feed, partitions: number, ctx: LoadCtx): void {
   const { pending, deliveries } = feed
   if (feed.isBackingOff || pending.length === deliveries.length) return
-  const partOf = ({ change }: PendingChange) => mix(change.key ?? change.size) % partitions
+  const partOf = ({ change, hop }: PendingChange) =>
+    mix(rowKeyOf(change, hopsIn(ctx, legOf(change))[hop]!) ?? change.key ?? change.size) % partitions
   const oldest = pending.slice(0, MAX_BATCH)
   const ready = new Set(oldest.map(partOf))
   for (const { changes } of deliveries) ready.delete(partOf(changes[0]!))

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { challenge } from '../../../../sims/load/challenges/chat.ts'
+import { challenge as messaging } from '../../../../sims/load/challenges/messaging.ts'
 import { compileDesign } from '../../../../sims/load/design/compile.ts'
 import { readCluster } from '../../../../sims/load/design/import/cluster.ts'
 import { importDesign } from '../../../../sims/load/design/import/importDesign.ts'
@@ -114,4 +115,14 @@ test.each([
     designOf(`bus: kafka ${options}; flow f from users [rate=500/s, writes=100%] { users -> bus }`),
   )
   expect(JSON.stringify(await play(session, script).account())).toMatch(expected)
+})
+
+test('brokers keep each conversation in order, also behind change data capture', async () => {
+  const text = messaging.answers[0]!.line.replace(/outbox: .*/, 'outbox: kafka').replace(
+    'api -> outbox.publish',
+    'db ~> outbox',
+  )
+  expect(text).toContain('db ~> outbox')
+  const scorecard = await requestGrade([runner], { challenge: 'load/messaging', design: imported(text) })
+  expect(failuresOf(scorecard!)).toEqual([])
 })
