@@ -3,6 +3,7 @@
 import { isNotApplicable } from '../kit/challenge/score.ts'
 import type { GradedRequirement, Scorecard } from '../lab/tools/grade/types.ts'
 import { type GradeQuestion, gradeDesign } from './gradeDesign.ts'
+import { formatSteps } from './harmSteps.ts'
 import { INTERRUPTED, interruptibly, progressLine } from './progress.ts'
 
 export interface GradeOptions extends Pick<GradeQuestion, 'cluster' | 'design' | 'grammar'> {
@@ -39,6 +40,7 @@ function describeRequirement(requirement: GradedRequirement, width: number): str
     required === null ? text : `${measured?.text ?? 'no request succeeded'} (required: ${required.text})`
   const details = [
     explanation,
+    ...formatSteps(requirement.steps),
     status === 'failed' && watch !== null && `Watch it (seed ${seed}): ${watch.link}`,
   ]
   return [

@@ -12,6 +12,7 @@ import { fill, milliseconds } from '../kit/system/words.ts'
 import { type Account, withoutFuture } from '../lab/explain/account/picture.ts'
 import { formatAccount } from '../lab/explain/account/text.ts'
 import { applyLabels } from '../lab/run/words/labels.ts'
+import { formatSteps } from './harmSteps.ts'
 
 export interface Report {
   readonly scenario: string
@@ -106,9 +107,10 @@ function outcomeLines(measured: MeasuredOutcome): string[] {
   const { outcome } = measured
   const details = detailMetrics(measured).filter(({ amount, isBroken }) => amount !== 0 && !isBroken)
   return [
-    ...outcome.harms.map(
-      (harm) => `${describeHarm(harm)} First at event ${harm.event}, ${milliseconds(harm.atMs * 1000)} ms.`,
-    ),
+    ...outcome.harms.flatMap((harm) => [
+      `${describeHarm(harm)} First at event ${harm.event}, ${milliseconds(harm.atMs * 1000)} ms.`,
+      ...formatSteps(harm.steps),
+    ]),
     describeRequests(outcome),
     describeService(outcome),
     details.map((metric) => `${metric.title} ${metricText(metric)}`).join(', '),

@@ -10,7 +10,7 @@ import {
   type OptionValue,
 } from './design.ts'
 import { checkOption, type DesignEditResult, labelIn, withValue } from './edit.ts'
-import { fitOperation, hopOptions, withoutOperation } from './operations.ts'
+import { actionOf, fitOperation, hopOptions, withoutOperation } from './operations.ts'
 import { keepOptions } from './options/catalog.ts'
 import { FLOW_OPTIONS } from './options/flows.ts'
 import {
@@ -65,15 +65,12 @@ export function setFlowOption(
   key: string,
   value: OptionValue | null,
 ): DesignEditResult {
-  return updateFlow(
-    design,
-    name,
-    (flow) =>
-      checkOption(FLOW_OPTIONS, name, key, value) ?? {
-        ...flow,
-        options: withValue(flow.options, key, value),
-      },
-  )
+  return updateFlow(design, name, (flow) => {
+    const changed = { ...flow, options: withValue(flow.options, key, value) }
+    if (key === 'action' && value === 'none' && actionOf(changed))
+      return `Without an action, a step can only read or write, with no options. Change the steps of ${name} first`
+    return checkOption(FLOW_OPTIONS, name, key, value) ?? changed
+  })
 }
 
 /** Lists the hops that each visit on the flow's path could add: unused connections first, latest visit first. */
@@ -173,21 +170,23 @@ export function setHopOperation(
   )
 }
 
-/** A null value restores the option's default. */
+/** A null value restores the option's default. A hop that names no operation takes on the `implied` one. */
 export function setHopOption(
   design: Design,
   name: string,
   index: number,
   key: string,
   value: OptionValue | null,
+  implied?: Hop['operation'],
 ): DesignEditResult {
   const hop = findFlow(design, name)?.hops[index]
   if (hop === undefined) return refuse(`“${quoted(name)}” has no step ${index + 1}`)
   const { kind } = findComponent(design, hop.to)!
-  const error = checkOption(hopOptions(hop.operation, kind), `Step ${index + 1}`, key, value)
+  const { operation = implied, options = {} } = hop
+  const error = checkOption(hopOptions(operation, kind), `Step ${index + 1}`, key, value)
   if (error) return refuse(error)
   return updateHop(design, name, index, () =>
-    fitOperation({ ...hop, options: withValue(hop.options ?? {}, key, value) }, kind),
+    fitOperation({ ...hop, operation: operation!, options: withValue(options, key, value) }, kind),
   )
 }
 

@@ -6,6 +6,7 @@ import type { Distance, Refusal, Span } from '../kit/topology/topology.ts'
 import type { Database } from './database.ts'
 import type { Design, OptionValue, Placement } from './design.ts'
 import type { Kind } from './kinds.ts'
+import type { OperationId } from './operations.ts'
 import type { Choice, OptionType } from './options/spec.ts'
 
 export interface OptionField {
@@ -66,10 +67,22 @@ export interface ConnectionModel {
   readonly options: readonly OptionField[]
 }
 
+export interface StepModel {
+  /** The operation in effect, which the action implies if the hop names none. */
+  readonly operation: OperationId | null
+  /** The step can do without an operation. */
+  readonly isOptional: boolean
+  /** What the operation acts on, such as "the item’s stock". */
+  readonly row: string
+  readonly options: readonly OptionField[]
+}
+
 interface FlowModel {
   readonly name: string
   /** The role of each hop, which can differ from its connection's role in other flows. */
   readonly roles: readonly ConnectionRole[]
+  /** One for each hop. Empty if the flow has no action. */
+  readonly steps: readonly StepModel[]
   readonly options: readonly OptionField[]
 }
 

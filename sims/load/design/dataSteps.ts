@@ -45,7 +45,7 @@ export function compileHops(
 }
 
 /** An inline cache needs the operation on only one of its two sides. */
-function defaultOperation(
+export function defaultOperation(
   design: Design,
   hops: readonly Hop[],
   { from, to }: Hop,

@@ -25,10 +25,11 @@ import {
   type TextReading,
 } from '../../../src/design/index.ts'
 import { actionOf } from '../../../src/design/operations.ts'
-import { FLOW_DEFAULTS, FLOW_OPTIONS } from '../../../src/design/options/flows.ts'
+import { FLOW_DEFAULTS, flowOptions } from '../../../src/design/options/flows.ts'
 import { stopOf, toStops } from '../../../src/design/visits.ts'
 import { type Compiled, compile, compileDesign } from './compile.ts'
 import { callOptionsInEffect, distanceUs, optionsInEffect, PER_CALL_OPTIONS, type Wired } from './defaults.ts'
+import { describeSteps } from './stepModel.ts'
 import { type Wire, wiresOfFlow } from './wire.ts'
 
 export function describeDesign(design: Design): DesignModel {
@@ -67,7 +68,8 @@ function describe(compiled: Compiled, written: Design): DesignModel {
     flows: (design.flows ?? []).map((flow, i) => ({
       name: flow.name,
       roles: listRoles(flow.hops.map(toStops), wiresOfFlow(wired.wires, i)),
-      options: FLOW_OPTIONS.map((spec) =>
+      steps: describeSteps(design, flow, (spec, values, own) => describeOption(spec, 'store', values, own)),
+      options: flowOptions(actionOf(flow)).map((spec) =>
         describeOption(
           spec,
           'users',
@@ -154,7 +156,8 @@ function describeOption(spec: OptionSpec, kind: Kind, values: Options, written: 
     key,
     title,
     help,
-    group: [...COMPONENT_GROUPS, ...CONNECTION_GROUPS].find(({ options }) => options.includes(spec))!.title,
+    group:
+      [...COMPONENT_GROUPS, ...CONNECTION_GROUPS].find(({ options }) => options.includes(spec))?.title ?? '',
     type,
     unit: UNITS[type] ?? null,
     min,

@@ -157,7 +157,7 @@ function scoreRequirement(
       .reduce((a, b) => (excessOf(limit, b) > excessOf(limit, a) ? b : a)),
   )
   const missed = worstRuns.find((each) => excessOf(each.limit, each) > 0)
-  const { limit, trial, value, atUs, method, explanation, component } = missed ?? worstRuns[0]!
+  const { limit, trial, value, atUs, method, explanation, component, steps } = missed ?? worstRuns[0]!
   return {
     ...common,
     status: missed ? 'failed' : 'passed',
@@ -167,6 +167,7 @@ function scoreRequirement(
     seed: trials[trial]!.seed,
     method,
     ...(missed && { explanation, component }),
+    ...(missed && steps && { steps }),
     worst: { trial, atUs: missed ? atUs : results[trial]!.startUs },
   }
 }

@@ -17,7 +17,7 @@ const DEADLINES: readonly InvariantId[] = ['undeliveredMessages', 'missingCharge
 const STALLED_US = 1.5 * S
 
 export function measureInvariant(span: Span, id: InvariantId): Measurement {
-  const { count, first, explanation } = checkInvariant(
+  const { count, first, explanation, steps } = checkInvariant(
     id,
     gatherEvidence(span.run.truth.ledger.history!, span.run.nowUs),
   ).harm
@@ -26,6 +26,7 @@ export function measureInvariant(span: Span, id: InvariantId): Measurement {
   const text = [explanation, delay?.explanation].filter(Boolean).join(' ')
   return {
     value: count,
+    ...(steps && { steps }),
     atUs: first?.atUs ?? span.from.atUs,
     ...withCause({ ...span, strikes }, text, delay?.component ?? undefined),
   }

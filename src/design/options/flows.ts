@@ -1,6 +1,6 @@
 // The options of a request flow. Its workload replaces the options of the same name on the flow's users.
 
-import { ACTIONS } from '../actions.ts'
+import { ACTIONS, type ActionId } from '../actions.ts'
 import { USERS_OPTIONS } from './servers.ts'
 import { choiceOption, forKinds, type OptionSpec } from './spec.ts'
 
@@ -15,3 +15,13 @@ export const FLOW_OPTIONS: readonly OptionSpec[] = [
   ...USERS_OPTIONS.filter(({ key }) => key in FLOW_DEFAULTS),
   ...forKinds(['users'], [ACTION]),
 ]
+
+/** Whether requests draw their subject from the flow's keys. Other actions have a fixed population. */
+export function drawsKeys(action: ActionId | undefined): boolean {
+  return action === undefined || action === 'count' || action === 'send-message'
+}
+
+/** The options that have an effect on a flow with this action. */
+export function flowOptions(action: ActionId | undefined): readonly OptionSpec[] {
+  return FLOW_OPTIONS.filter(({ key }) => (key === 'writes' ? !action : key !== 'keys' || drawsKeys(action)))
+}

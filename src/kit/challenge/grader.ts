@@ -3,6 +3,7 @@
 
 import type { Intervention } from '../../engine/intervention.ts'
 import type { World } from '../../engine/world.ts'
+import type { HarmStep } from '../outcome/outcome.ts'
 import type { TextReading } from '../topology/topology.ts'
 import type { Result } from '../util/result.ts'
 import type { ChallengeBrief } from './brief.ts'
@@ -49,6 +50,8 @@ export interface Measurement {
   readonly atUs: number
   readonly explanation: string | null
   readonly component: string | null
+  /** For a broken invariant, what the requests behind its first violation did. */
+  readonly steps?: readonly HarmStep[]
 }
 
 export interface ScoredRequirement extends RequirementScore {

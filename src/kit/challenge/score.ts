@@ -1,5 +1,7 @@
 // The score of a design on a challenge, as plain data.
 
+import type { HarmStep } from '../outcome/outcome.ts'
+
 export interface RequirementScore {
   readonly id: string
   /** The requirement's name, such as "Primary crash". */
@@ -27,6 +29,8 @@ export interface RequirementScore {
    */
   readonly explanation: string | null
   readonly component: string | null
+  /** For a broken invariant, what the requests behind its first violation did. */
+  readonly steps?: readonly HarmStep[]
 }
 
 export interface Figure {

@@ -2,6 +2,7 @@
 
 import { isSandboxId } from '../../document/links/stockLink.ts'
 import type { Link } from '../../kit/engineTypes.ts'
+import type { Harm } from '../../kit/outcome/outcome.ts'
 import type { Mark } from '../../kit/pictures/picture.ts'
 import type { FeedLine, MenuItem } from '../../lab/run/frame.ts'
 import type { LabState } from '../../lab/session/state.ts'
@@ -128,6 +129,8 @@ export interface View {
   /** An edited design that cannot run yet, as its link stores it. The run still uses the last valid design. */
   readonly draft: string | null
   readonly watched: WatchedDrill | null
+  /** The broken invariant whose steps are shown, and the run to which they belong. */
+  readonly collision: { readonly harm: Harm; readonly runKey: string } | null
 }
 
 export const DEFAULT_DIAGRAM_SETTINGS: DiagramSettings = {
@@ -189,6 +192,7 @@ export const OPENING_VIEW = {
   designView: null,
   draft: null,
   watched: null,
+  collision: null,
   summedUp: null,
   announcedRow: null,
   isComparing: false,

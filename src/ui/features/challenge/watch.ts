@@ -3,6 +3,7 @@
 
 import { toStoredSession } from '../../../lab/session/storedSession.ts'
 import type { GradedRequirement } from '../../../lab/tools/grade/types.ts'
+import { showCollision } from '../../state/hooks/useCollision.ts'
 import { identifyRun } from '../../state/hooks/useGradedDrill.ts'
 import { addHistoryEntry, routeOf } from '../../state/hooks/useRoute.ts'
 import { linkHere, openLink } from '../../state/openLink.ts'
@@ -21,4 +22,5 @@ export async function watchDrill(workspace: Workspace, requirement: GradedRequir
   if (state.trouble?.isKept) return
   const moment = { row: state.frame.row, atUs: state.frame.atUs }
   view.set({ watched: { requirement, moment, runKey: identifyRun(state), design } })
+  showCollision(workspace, requirement.metric)
 }

@@ -178,3 +178,14 @@ export function OptionGroups({ fields, onSet }: Parameters<typeof Options>[0]) {
     </fieldset>
   ))
 }
+
+/** An option with its help text in view. */
+export function ExplainedOption({ field, onSet }: Parameters<typeof Option>[0]) {
+  const help = field.help || field.choices.find(({ value }) => value === field.value)?.help
+  return (
+    <div>
+      <Option field={field} onSet={onSet} />
+      <small className="design-help">{`${help}.`}</small>
+    </div>
+  )
+}

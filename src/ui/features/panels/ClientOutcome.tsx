@@ -4,6 +4,7 @@ import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
 import { describeHarm, describeRequests, describeService } from '../../../kit/outcome/text.ts'
 import { formatSimTime } from '../../base/format.ts'
 import { useWorkspace } from '../../state/workspace.ts'
+import { CollisionButton } from '../sandbox/CollisionButton.tsx'
 
 export function ClientOutcome({ outcome }: { outcome: RunOutcome }) {
   const { player } = useWorkspace()
@@ -14,7 +15,9 @@ export function ClientOutcome({ outcome }: { outcome: RunOutcome }) {
         <ul className="harms">
           {outcome.harms.map((harm, i) => (
             <li key={harm.kind} className="broken" title={describeHarm(harm)}>
-              <span>{i === 0 ? describeHarm(harm) : `${harm.text}.`}</span>
+              <span>
+                {i === 0 ? describeHarm(harm) : `${harm.text}.`} <CollisionButton kind={harm.kind} />
+              </span>
               <button
                 type="button"
                 className="plain data"

@@ -7,6 +7,7 @@ import type { LabState } from '../../../lab/session/state.ts'
 import { formatDuration, formatGroupedInteger } from '../../base/format.ts'
 import { useLabPart } from '../../state/workspace.ts'
 import { ResultMark } from '../panels/Result.tsx'
+import { CollisionButton } from './CollisionButton.tsx'
 
 export const AVAILABILITY: OutcomeFigure = { id: 'availability', title: 'Availability' }
 const FAILED: OutcomeFigure = { id: 'errors', title: 'Failed requests' }
@@ -33,8 +34,27 @@ export function LiveOutcome({
           <Figure key={figure.id} {...figure} />
         ))}
       </dl>
+      <BrokenInvariants />
       {other !== null && <p className="sandbox-harm">{other}</p>}
     </div>
+  )
+}
+
+export function BrokenInvariants() {
+  const kinds = useLabPart(({ frame }) =>
+    frame.clients?.outcome.harms.flatMap(({ kind, steps }) => (steps ? kind : [])).join(' '),
+  )
+  return kinds ? kinds.split(' ').map((kind) => <BrokenInvariant key={kind} kind={kind} />) : null
+}
+
+function BrokenInvariant({ kind }: { readonly kind: string }) {
+  const text = useLabPart(
+    ({ frame }) => frame.clients?.outcome.harms.find((harm) => harm.kind === kind)?.text,
+  )
+  return (
+    <p className="sandbox-harm" data-invariant>
+      <span translate="no">{text}</span> <CollisionButton kind={kind} />
+    </p>
   )
 }
 
@@ -78,7 +98,7 @@ function formatFigure(id: string, value: number | null): string {
  */
 function findOtherHarm({ frame }: LabState, figures: readonly OutcomeFigure[]): string | null {
   const shown = ['errors', 'slow', 'overdue', 'stalls', ...figures.map(({ id }) => id)]
-  const harm = frame.clients?.outcome.harms.find(({ kind }) => !shown.includes(kind))
+  const harm = frame.clients?.outcome.harms.find(({ kind, steps }) => !steps && !shown.includes(kind))
   const violated = frame.promises.find(({ broken }) => broken !== null)
   return violated ? `Guarantee violated: “${violated.title}”` : (harm?.text ?? null)
 }

@@ -1,7 +1,7 @@
 // The sandbox's stage, with an overlay for drawing partitions. Node positions are read from the DOM, so the same
 // gesture works on a cluster, a ring and a design.
 
-import { type RefObject, useMemo, useRef, useState } from 'react'
+import { type ReactNode, type RefObject, use, useMemo, useRef, useState } from 'react'
 import type { Frame } from '../../../lab/run/frame.ts'
 import type { Tool, Tools } from '../../../lab/session/sandbox/tools.ts'
 import { ActionMenu } from '../../actions/ActionMenu.tsx'
@@ -11,7 +11,9 @@ import { formatNameList } from '../../actions/names.ts'
 import { stageItemKey } from '../../base/selectable.ts'
 import { useDrag } from '../../base/useDrag.ts'
 import { type Box, boxAt, type Point, pathOf } from '../../figures/shared/geometry.ts'
+import { SubjectContext } from '../../figures/shared/subject.ts'
 import { findSide, type StrokeNode } from '../../figures/stage/stroke.ts'
+import { useCollision } from '../../state/hooks/useCollision.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import type { StageHandlers } from '../stage/figureProps.ts'
@@ -72,14 +74,24 @@ export function Scene({ toolbox: { actor, menu, openMenu } }: { readonly toolbox
   return (
     <>
       <Hint actor={actor} isDrawing={value === 'drawing'} {...context} />
-      <StageView ref={box} handlers={handlers} tool={context.tool}>
-        {(stroke !== null || nodes.length > 0) && (
-          <Preview stroke={stroke} side={nodes.filter(({ id }) => context.side.includes(id))} />
-        )}
-      </StageView>
+      <CollisionSubject>
+        <StageView ref={box} handlers={handlers} tool={context.tool}>
+          {(stroke !== null || nodes.length > 0) && (
+            <Preview stroke={stroke} side={nodes.filter(({ id }) => context.side.includes(id))} />
+          )}
+        </StageView>
+      </CollisionSubject>
       {menu !== null && <TargetMenu menu={menu} box={box} />}
     </>
   )
+}
+
+/** Highlights the node of the collision's current step. */
+function CollisionSubject({ children }: { readonly children: ReactNode }) {
+  const harm = useCollision()
+  const key = useLabPart(({ frame }) => harm?.steps?.find(({ event }) => event === frame.row + 1)?.node)
+  const inherited = use(SubjectContext)
+  return <SubjectContext value={key ? [{ key, text: '' }] : inherited}>{children}</SubjectContext>
 }
 
 function measureNodes(box: HTMLElement, { cluster }: Frame): DrawnNode[] {

@@ -17,6 +17,7 @@ import { Boundary } from '../../base/Boundary.tsx'
 import { lazyView } from '../../base/lazy.ts'
 import { Header } from '../../features/header/Header.tsx'
 import { Tradeoff } from '../../features/lesson/Tradeoff.tsx'
+import { listCollisionSteps, stepThroughCollision } from '../../features/sandbox/collisionSteps.ts'
 import { RunLimit } from '../../features/sandbox/RunLimit.tsx'
 import { Scene } from '../../features/sandbox/Scene.tsx'
 import { Toolbar } from '../../features/sandbox/Toolbar.tsx'
@@ -25,6 +26,7 @@ import { useToolbox } from '../../features/sandbox/useTools.ts'
 import { stepThroughAccount } from '../../features/sandbox/WhatHappened.tsx'
 import { StageView } from '../../features/stage/StageView.tsx'
 import { FullTransport, Transport } from '../../features/transport/Transport.tsx'
+import { useCollision } from '../../state/hooks/useCollision.ts'
 import { useGradedDrill } from '../../state/hooks/useGradedDrill.ts'
 import { addHistoryEntry, goTo } from '../../state/hooks/useRoute.ts'
 import { canEditCluster } from '../../state/view.ts'
@@ -40,6 +42,7 @@ const ClusterTools = lazyView(
 const ClusterPanel = lazyView(
   async () => (await import('../../features/cluster/ClusterEditor.tsx')).ClusterPanel,
 )
+const Collision = lazyView(async () => (await import('../../features/sandbox/Collision.tsx')).Collision)
 
 export function SandboxMode() {
   const { player } = useWorkspace()
@@ -65,10 +68,19 @@ function Experiment({ sandbox }: { readonly sandbox: SandboxPicture }) {
   const isWriting = useIsWriting()
   const wantsEditor = useViewPart((view) => view.isEditingCluster)
   const isEditing = useLabPart(canEditCluster) && wantsEditor
+  const harm = useCollision()
+  const collision = useMemo(
+    () => harm && { harm, steps: listCollisionSteps(harm, account.actions) },
+    [harm, account],
+  )
   const step = useCallback(
-    (by: 1 | -1) =>
-      isWriting ? workspace.player.seek({ by: 'landmark', step: by }) : stepThroughAccount(workspace, by),
-    [workspace, isWriting],
+    (by: 1 | -1) => {
+      if (isWriting) return workspace.player.seek({ by: 'landmark', step: by })
+      return collision
+        ? stepThroughCollision(workspace, collision.steps, by)
+        : stepThroughAccount(workspace, by)
+    },
+    [workspace, isWriting, collision],
   )
   const compare = async () => {
     workspace.player.pause()
@@ -82,6 +94,8 @@ function Experiment({ sandbox }: { readonly sandbox: SandboxPicture }) {
       side={
         isEditing ? (
           <ClusterPanel />
+        ) : collision ? (
+          <Collision {...collision} />
         ) : (
           <SandboxPanel sandbox={sandbox} account={account} drill={drill} onCompare={compare} />
         )

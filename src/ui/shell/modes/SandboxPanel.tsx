@@ -7,6 +7,7 @@ import type { DrillResult } from '../../../lab/tools/grade/drillAccount.ts'
 import { DrillOutcome } from '../../features/challenge/DrillOutcome.tsx'
 import { FindFailure } from '../../features/find/FindFailure.tsx'
 import { ClientStatus } from '../../features/sandbox/ClientStatus.tsx'
+import { BrokenInvariants } from '../../features/sandbox/LiveOutcome.tsx'
 import { Settings } from '../../features/sandbox/Settings.tsx'
 import { WhatHappened } from '../../features/sandbox/WhatHappened.tsx'
 
@@ -24,6 +25,7 @@ export function SandboxPanel({ sandbox, account, drill, onCompare }: Props) {
   return (
     <>
       {drill ? <DrillOutcome requirement={drill.requirement} /> : <ClientStatus figures={sandbox.figures} />}
+      {drill && <BrokenInvariants />}
       <Settings controls={sandbox.controls} guarantee={sandbox.guarantee} />
       <WhatHappened account={account} triggers={sandbox.triggers} isDrill={drill !== null} />
       <div className="sandbox-next">

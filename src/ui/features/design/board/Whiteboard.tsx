@@ -10,6 +10,7 @@ import { withBoxes } from '../../../figures/board/moves.ts'
 import { centerOn } from '../../../figures/board/space.ts'
 import { MAX_ZOOM } from '../../../figures/flow/useViewport.ts'
 import { boxAt, enclose, type Point, type Size } from '../../../figures/shared/geometry.ts'
+import { labelOperations } from '../flows/describeOperation.ts'
 import { useEditorPart } from '../useEditor.ts'
 import { Arrows } from './Arrows.tsx'
 import { BoardBar } from './BoardBar.tsx'
@@ -106,7 +107,14 @@ function useGeometry() {
   const model = useEditorPart((state) => state.model)
   const arrangement = useBoardPart((state) => state.arrangement)
   const preview = useBoardPart((state) => state.preview)
-  const links = useMemo(() => (model ? listLinks(model.design, model.connections) : []), [model])
+  const selectedFlow = useEditorPart((state) => state.selectedFlow)
+  const links = useMemo(() => {
+    if (!model) return []
+    const all = listLinks(model.design, model.connections)
+    const index = model.flows.findIndex(({ name }) => name === selectedFlow)
+    const flow = model.design.flows?.[index]
+    return flow ? all.map((link) => labelOperations(link, flow, model.flows[index]!.steps)) : all
+  }, [model, selectedFlow])
   const settled = useMemo(
     () => routeArrows(links, arrangement.cards, arrangement.notes),
     [links, arrangement],

@@ -2,13 +2,13 @@
 
 import { Plus, Trash2 } from 'lucide-react'
 import { useEffect, useRef } from 'react'
-import { type Design, type Flow, labelOf } from '../../../../design/design.ts'
+import { type Design, type Flow, labelOf, type OptionValue } from '../../../../design/design.ts'
 import { removeFlow, renameFlow, setFlowOption, setFlows } from '../../../../design/flowEdits.ts'
 import type { DesignModel, OptionField } from '../../../../design/model.ts'
 import { ActionsButton } from '../../../actions/Menus.tsx'
 import { isChallenge } from '../../../state/view.ts'
 import { useLabPart } from '../../../state/workspace.ts'
-import { Options, TextField } from '../Fields.tsx'
+import { ExplainedOption, Options, TextField } from '../Fields.tsx'
 import { focusPanel, menuItem } from '../panelParts.tsx'
 import { useEditor, useEditorPart } from '../useEditor.ts'
 import { Cards, flowStyle } from './Cards.tsx'
@@ -121,8 +121,12 @@ function NoFlows() {
 function Settings({ flow, fields }: { readonly flow: Flow; readonly fields: readonly OptionField[] }) {
   const editor = useEditor()
   const title = `Change ${flow.name}`
+  const onSet = ({ key }: OptionField, value: OptionValue | null) =>
+    editor.tryEdit({ title, apply: (design, name) => setFlowOption(design, name, key, value) })
+  const action = fields.find(({ key }) => key === 'action')!
   return (
     <>
+      <ExplainedOption field={action} onSet={onSet} />
       <TextField
         title="Flow name"
         text={flow.name}
@@ -130,12 +134,7 @@ function Settings({ flow, fields }: { readonly flow: Flow; readonly fields: read
           editor.tryEdit({ title, apply: (design, name) => renameFlow(design, name, typed) })
         }
       />
-      <Options
-        fields={fields}
-        onSet={({ key }, value) =>
-          editor.tryEdit({ title, apply: (design, name) => setFlowOption(design, name, key, value) })
-        }
-      />
+      <Options fields={fields.filter((field) => field !== action)} onSet={onSet} />
       <button
         type="button"
         className="btn"

@@ -1,14 +1,13 @@
 // The numbered steps of the selected flow, and the controls that add, reorder and remove them.
 
 import { Ellipsis, MousePointerClick, Plus } from 'lucide-react'
-import type { Design, Flow, Hop } from '../../../../design/design.ts'
+import type { Design, Flow } from '../../../../design/design.ts'
 import { labelIn } from '../../../../design/edit.ts'
 import {
   findSibling,
   listNextHops,
   moveHop,
   removeHop,
-  setHopOperation,
   setHopParallel,
 } from '../../../../design/flowEdits.ts'
 import { labelVisit, startOf } from '../../../../design/visits.ts'
@@ -17,7 +16,8 @@ import type { Editor } from '../editor.ts'
 import { addStep } from '../edits.ts'
 import { focusPanel, menuItem, recoverFocus } from '../panelParts.tsx'
 import { useEditor, useEditorPart } from '../useEditor.ts'
-import { describeHop, hasOperation, hasOrder } from './describeHop.ts'
+import { describeHop, hasOrder } from './describeHop.ts'
+import { Operation } from './Operation.tsx'
 
 interface Props {
   readonly design: Design
@@ -71,17 +71,12 @@ export function Steps({ design, flow }: Props) {
 
 function Step({ design, flow, index }: StepProps) {
   const editor = useEditor()
-  const hop = flow.hops[index]!
-  const role = useEditorPart(({ model }) => model?.flows.find(({ name }) => name === flow.name)?.roles[index])
-  const setOperation = (value: string) =>
-    editor.edit({
-      title: `Change step ${index + 1}`,
-      apply: (old, name) => setHopOperation(old, name, index, (value || undefined) as Hop['operation']),
-    })
+  const model = useEditorPart((state) => state.model?.flows.find(({ name }) => name === flow.name))
+  const step = model?.steps[index]
   return (
     <li>
       <b aria-hidden>{index + 1}</b>
-      <p>{describeHop(design, flow, index, role ?? 'call')}</p>
+      <p>{describeHop(design, flow, index, model?.roles[index] ?? 'call', step)}</p>
       <ActionsButton
         label={`Change step ${index + 1}`}
         className="btn ic"
@@ -89,18 +84,7 @@ function Step({ design, flow, index }: StepProps) {
       >
         <Ellipsis size={16} aria-hidden />
       </ActionsButton>
-      {hasOperation(design, hop) && (
-        <select
-          className="text-input"
-          aria-label={`Operation of step ${index + 1}`}
-          value={hop.operation ?? ''}
-          onChange={({ target }) => setOperation(target.value)}
-        >
-          <option value="">Same as the request</option>
-          <option value="read">Always read</option>
-          <option value="write">Always write</option>
-        </select>
-      )}
+      <Operation {...{ design, flow, index, step }} />
     </li>
   )
 }

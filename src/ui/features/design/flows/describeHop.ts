@@ -1,15 +1,24 @@
 // Describes the steps of a flow in plain sentences.
 
+import { ACTIONS } from '../../../../design/actions.ts'
 import { type Design, type Flow, findComponent, type Hop } from '../../../../design/design.ts'
 import { labelIn } from '../../../../design/edit.ts'
 import { findSibling } from '../../../../design/flowEdits.ts'
 import { isCacheKind, isQueueKind, isRouterKind, type Kind } from '../../../../design/kinds.ts'
-import type { ConnectionRole } from '../../../../design/model.ts'
+import type { ConnectionRole, StepModel } from '../../../../design/model.ts'
+import { actionOf } from '../../../../design/operations.ts'
 import { FLOW_DEFAULTS } from '../../../../design/options/flows.ts'
 import { formatQuantity } from '../../../../design/options/quantity.ts'
 import { endOf, labelVisit, startOf } from '../../../../design/visits.ts'
+import { describeGenerator, describeOperation } from './describeOperation.ts'
 
-export function describeHop(design: Design, flow: Flow, index: number, role: ConnectionRole): string {
+export function describeHop(
+  design: Design,
+  flow: Flow,
+  index: number,
+  role: ConnectionRole,
+  step?: StepModel,
+): string {
   const hop = flow.hops[index]!
   const from = labelVisit(labelIn(design, hop.from), hop.fromVisit)
   const to = labelVisit(labelIn(design, hop.to), hop.toVisit)
@@ -17,17 +26,24 @@ export function describeHop(design: Design, flow: Flow, index: number, role: Con
   const { isAsync, options } = design.connections.find(
     (call) => call.from === hop.from && call.to === hop.to,
   )!
-  if (isQueueKind(caller)) return `${to} consumes from ${from}`
-  if (caller === 'store' && isAsync) return `${from} streams its committed writes to ${to}`
+  const generator = describeGenerator(step)
+  if (isQueueKind(caller))
+    return generator ? `${from} delivers to ${to}${generator}` : `${to} consumes from ${from}`
+  if (caller === 'store' && isAsync) return `${from} streams its committed writes to ${to}${generator}`
+  const isCharge = step?.operation === 'write' && findComponent(design, hop.to)!.options.chargesCards
+  const operation = isCharge ? `charges the card at ${to}` : step && describeOperation(step, to)
+  const verb =
+    step && hasOperation(design, hop) ? 'passes the request to' : chooseVerb(design, flow, hop, role)
   const call =
     caller === 'users'
-      ? `A request goes from ${from} to ${to}`
-      : `${from} ${chooseVerb(design, flow, hop, role)} ${to}`
+      ? `A request ${operation ?? `goes from ${from} to ${to}`}`
+      : `${from} ${operation ?? `${verb} ${to}`}`
   const previous = hop.isParallel && findSibling(flow, index, -1)
   const share = Number(options.share ?? 1)
   const isAfterCache = role === 'miss' || isCacheKind(caller)
   const clauses = [
     isAsync && ' without waiting',
+    generator,
     isAfterCache && findOperation(design, flow, hop) === 'read' && ' on a cache miss',
     role === 'fallback' && ' while the cache is down',
     role === 'balanced'
@@ -52,8 +68,10 @@ function chooseVerb(design: Design, flow: Flow, hop: Hop, role: ConnectionRole):
 }
 
 /** A cache passes on the operations that it receives. */
-function findOperation(design: Design, { hops, options }: Flow, hop: Hop): 'read' | 'write' | 'both' {
-  const { writes = FLOW_DEFAULTS.writes } = options
+function findOperation(design: Design, flow: Flow, hop: Hop): 'read' | 'write' | 'both' {
+  const { hops, options } = flow
+  const action = actionOf(flow)
+  const writes = action ? Number(ACTIONS[action].writes) : (options.writes ?? FLOW_DEFAULTS.writes)
   const ofRequest = writes === 0 ? 'read' : writes === 1 ? 'write' : 'both'
   const sources =
     !hop.operation && kindOf(design, hop.from) === 'cache'
