@@ -1,6 +1,7 @@
 // Grades a design on all CPU cores. Used by both the CLI and the programmatic API.
 
 import { SYSTEMS } from '../app/systems.ts'
+import { designOf } from '../design/support.ts'
 import { scenarioOf } from '../document/document.ts'
 import type { GradeControl, Scorecard } from '../lab/tools/grade/types.ts'
 import { requestGrade } from '../lab/tools/pool/requestGrade.ts'
@@ -19,8 +20,10 @@ export interface GradeQuestion extends GradeControl {
 /** Grades a design. `source` is a challenge id, or a link or file that opens a challenge. Returns null if cancelled. */
 export async function gradeDesign(source: string, question: GradeQuestion = {}): Promise<Scorecard | null> {
   const document = await loadRunDocument(source, question)
-  const { id, line = '', grammar } = scenarioOf(SYSTEMS.loaded(), document).scenario
-  const { design, canvas } = document
+  const { scenario } = scenarioOf(SYSTEMS.loaded(), document)
+  const { id, line = '', grammar } = scenario
+  const design = designOf(scenario)
+  const { canvas } = document
   const request = { challenge: id, ...(design ? { design } : { line }), ...(canvas && { canvas }) }
   const scorecard = await withRunners((runners) => requestGrade(runners, request, question))
   const { settings, broken, added } = document

@@ -51,7 +51,7 @@ export async function run(name: string, options: RunOptions): Promise<number> {
         ...report,
         account: await accountOf(sim, scenario, world),
         components,
-        ...((document.grammar ?? document.design) && { notices }),
+        ...((document.grammar ?? scenario.design) && { notices }),
         ...(options.events && { trace: eventsOf(narrated) }),
       }),
     )

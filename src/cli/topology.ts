@@ -4,7 +4,7 @@ import { SYSTEMS } from '../app/systems.ts'
 import { type Board, EMPTY_CANVAS } from '../design/canvas.ts'
 import { detectFormat } from '../design/import/detect.ts'
 import { designsOf } from '../design/support.ts'
-import { placeOf, type RunDocument, stockPlaceOf, withCanvas } from '../document/document.ts'
+import { placeOf, type RunDocument, scenarioOf, stockPlaceOf, withCanvas } from '../document/document.ts'
 import {
   checkRunnableDesign,
   findRefusal,
@@ -48,7 +48,7 @@ export async function applyTopologyOptions(
     return withDesignFile(document, toDesignFile(design))
   }
   if (cluster === undefined) {
-    if (grammar !== undefined && document.design !== undefined)
+    if (grammar !== undefined && scenarioOf(SYSTEMS.loaded(), document).scenario.design !== undefined)
       throw new BadInput('--grammar applies to text, but this run stores a design')
     return { ...run, document: withText(document, cluster, grammar) }
   }

@@ -1,5 +1,6 @@
 // Builds the `LabState` that the page receives: the run, the current frame, the comparison and the available actions.
 
+import { designOf } from '../../design/support.ts'
 import type { Place, RunDocument } from '../../document/document.ts'
 import { grammarForEdits } from '../../document/line.ts'
 import { isSameJson } from '../../kit/util/sameJson.ts'
@@ -51,7 +52,7 @@ export function composeLabState(parts: SessionParts): LabState {
     status: 'ready',
     ...parts.cards,
     line: lineOf(recording.place, document),
-    board: boardOf(branches),
+    board: boardOf(recording.place, branches),
     story: branches.isHanded ? null : branches.story,
     here: momentAt(recording.timeline.trace, playhead),
     isHanded: branches.isHanded,
@@ -85,8 +86,8 @@ export function composeLabState(parts: SessionParts): LabState {
 let latestBoard: LabState['board'] | null = null
 
 /** Returns the same object until the board changes, so that the worker does not resend it with every frame. */
-function boardOf({ document, canvas }: Branches): LabState['board'] {
-  const board = { design: document.design ?? null, canvas }
+function boardOf({ scenario }: Place, { canvas }: Branches): LabState['board'] {
+  const board = { design: designOf(scenario) ?? null, canvas }
   if (latestBoard === null || !isSameJson(board, latestBoard)) latestBoard = board
   return latestBoard
 }

@@ -46,7 +46,7 @@ export abstract class TopologyEditor extends SessionEditor {
     if (!checked.ok) return this.refuse(checked.error, JSON.stringify(design ?? null))
     const canvas = checkCanvas(edit.canvas ?? this.branches.canvas)
     if (!canvas.ok) return this.refuse(canvas.error, JSON.stringify(edit.canvas))
-    if (isSameJson(checked.value, this.document.design)) return this.setCanvas(canvas.value)
+    if (isSameJson(checked.value, this.recording.place.scenario.design)) return this.setCanvas(canvas.value)
     this.setTopology({ design: checked.value }, { title: 'Change the design', ...edit }, canvas.value)
   }
 
@@ -72,7 +72,11 @@ export abstract class TopologyEditor extends SessionEditor {
     return described && (this.designs?.describe(described) ?? null)
   }
 
-  resolveDesign(text: string): TextReading<Design> {
+  resolveDesign(text: string): TextReading<Design> | Promise<TextReading<Design>> {
+    if (this.isExplicit(text))
+      return this.readDesignText(text).then((model) =>
+        model.ok ? { ok: true, value: model.value.design } : model,
+      )
     return (
       this.designs?.resolve(text, LATEST_GRAMMAR) ?? {
         ok: false,

@@ -9,7 +9,7 @@ import {
   normalize,
   type Options,
 } from '../../../../src/design/design.ts'
-import { MS } from '../../../../src/kit/util/time.ts'
+import { MS, S } from '../../../../src/kit/util/time.ts'
 
 export interface FixedFlow {
   readonly name: string
@@ -105,7 +105,11 @@ export const MESSAGING: ActionPrompt = {
     { name: 'Heartbeat', action: 'heartbeat', rate: 20, steps: [WRITE] },
     { name: 'Presence', action: 'check-presence', rate: 10, steps: [READ] },
   ],
-  extras: [component('queue', 'queue'), component('deliver', 'service', SERVERS.service), PUSH],
+  extras: [
+    component('queue', 'queue', { visibilityUs: 2 * S }),
+    component('deliver', 'service', SERVERS.service),
+    PUSH,
+  ],
 }
 
 export const CHARGES: ActionPrompt = {

@@ -63,7 +63,8 @@ export const FLOWS: readonly Prompt[] = [
   },
   {
     id: 'orders',
-    title: 'Design orders and inventory',
+    title: 'Isolate a checkout’s dependencies',
+    isSuperseded: true,
     blurb:
       'Never charge for an out-of-stock item, and keep showing products when the payment provider hangs.',
     line: 'users (60 req/s, 50% writes, 1000 keys) -> shop (8 workers, 5ms, 20 threads) -> stock:store\nshop -[parallel, writes only]-> payment:store (32 workers, 60ms)',
@@ -83,7 +84,8 @@ export const FLOWS: readonly Prompt[] = [
   },
   {
     id: 'ride-matching',
-    title: 'Design ride matching',
+    title: 'Scale driver location updates',
+    isSuperseded: true,
     blurb: 'Drivers report their locations, riders search nearby, and one area is a hot spot.',
     line: 'drivers:users (50 req/s, 100% writes, 50 keys) -> dispatch (8 workers, 2ms)\nriders:users (30 req/s, 0% writes, 50 keys) -> dispatch\ndispatch -> cells:store (2 workers, 10ms)',
     lineInGrammar1:
@@ -121,7 +123,8 @@ export const FLOWS: readonly Prompt[] = [
   },
   {
     id: 'payments',
-    title: 'Design a payment system',
+    title: 'Keep a durable ledger',
+    isSuperseded: true,
     blurb: 'A response is lost. Was the customer charged once, twice or not at all?',
     line: 'users (50 req/s, 100% writes, 1000 keys) -> api -> ledger',
     lineInGrammar1: 'users(20/s, 1s timeout) -> api(8 workers, 5ms) -> ledger:store(4 workers, 20ms)',

@@ -17,12 +17,12 @@ import { REQUESTS } from './requests.ts'
 const SECONDS = 8
 
 export const designs: readonly Scenario[] = [
-  ...[...REQUESTS, ...FLOWS].map(designOf),
   ...ACTION_PROMPTS.map(actionDesignOf),
+  ...[...REQUESTS, ...FLOWS].map(designOf),
 ]
 
 function designOf(prompt: Prompt): Scenario {
-  const { line, lineInGrammar1: released, asks } = prompt
+  const { line, lineInGrammar1: released, asks, isSuperseded } = prompt
   const topology = lazyDesignNodes(line)
   return {
     ...firstDraft(prompt),
@@ -32,7 +32,7 @@ function designOf(prompt: Prompt): Scenario {
       return topology()
     },
     ...(released !== undefined && { inGrammar1: lazyGrammar1Variant(released) }),
-    interview: { asks },
+    interview: { asks, ...(isSuperseded && { isSuperseded }) },
   }
 }
 
@@ -43,6 +43,8 @@ function actionDesignOf(prompt: ActionPrompt): Scenario {
     ...firstDraft(prompt),
     design,
     line: printDesign(design),
+    grammar: 2,
+    interview: { asks: [] },
     get topology() {
       const reading = nodes()
       if (!reading.ok) throw new Error(`assertion failed: ${prompt.id}: ${reading.error}`)

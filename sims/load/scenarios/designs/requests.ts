@@ -6,7 +6,8 @@ import type { Prompt } from './prompt.ts'
 export const REQUESTS: readonly Prompt[] = [
   {
     id: 'url-shortener',
-    title: 'Design a URL shortener',
+    title: 'Scale short-link redirects',
+    isSuperseded: true,
     blurb: 'A read-heavy workload: links are created once and followed many times.',
     line: 'users (150 req/s, 5% writes, 200 keys) -> api -> db (2 workers)',
     lineInGrammar1: 'users(120/s, 2000 keys, 1% writes) -> api(4 workers, 5ms) -> db(4 workers, 200/s)',
@@ -62,7 +63,8 @@ export const REQUESTS: readonly Prompt[] = [
   },
   {
     id: 'chat',
-    title: 'Design a chat service',
+    title: 'Scale message delivery',
+    isSuperseded: true,
     blurb: 'Every message is stored and delivered promptly, even at peak load or after a crash.',
     line: 'users (50 req/s, 100% writes, 2000 keys) -> gateway (5ms) -> db\ngateway -> kafka (2 partitions) -> deliver (5ms) -> push (32 workers, 20ms)',
     lineInGrammar1:
@@ -99,7 +101,8 @@ export const REQUESTS: readonly Prompt[] = [
   },
   {
     id: 'news-feed',
-    title: 'Design a news feed',
+    title: 'Scale feed reads',
+    isSuperseded: true,
     blurb: 'Should you fan out on read or fan out on write?',
     line: 'posters:users (5 req/s, 100% writes, 5000 keys, fan-out 20) -> api (10ms) -> posts:store\nreaders:users (100 req/s, 0% writes, 5000 keys) -> lb -> merger x2 (50ms) -> posts',
     lineInGrammar1: 'users(80/s, 500 keys, 5% writes) -> api(8 workers, 5ms) -> posts:store(8 workers, 40ms)',
