@@ -22,7 +22,7 @@ const HOUSE_WORDS: readonly (readonly [RegExp, string])[] = [
   [/\b(?:brings?|comes?) home\b/, 'hinted handoff'],
   [/\bthe later clock wins\b/, 'last write wins'],
   [/\blids?\b/, 'load limit'],
-  [/\bcelebrit(?:y|ies)\b/, 'hot key'],
+  [/\bcelebrit(?:y|ies)\b(?![ -]post)/, 'hot key'],
   [/\bthe crowd\b/, 'traffic, or hot key'],
   [/\b(?:by|at|knows?|earlier|later|latest) (?:no |the )?views?\b/, 'cluster map'],
   [/\bwhat fails together\b/, 'failure domain'],

@@ -2,7 +2,8 @@
 
 import type { ActionId } from '../../../src/design/actions.ts'
 import type { Component, Options } from '../../../src/design/design.ts'
-import { MS, S } from '../../../src/kit/util/time.ts'
+import { MS } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import type { Challenge, Drill, Given } from '../grade/challenge.ts'
 import { type ActionPrompt, SERVERS } from '../scenarios/designs/actions.ts'
 
@@ -30,6 +31,13 @@ export const LOST_RESPONSES: Drill = {
   text: 'A service does its work, but 5% of its responses are lost.',
   seconds: 4,
   faults: [{ kind: 'lostResponses', share: 0.05, target: 'api', isWhole: true }],
+}
+
+export const BROKER_LOSS: Drill = {
+  text: 'A Kafka broker is destroyed, with its disk, just after it acknowledges a record.',
+  warmupS: 1,
+  seconds: 6,
+  faults: [{ kind: 'destroy', target: 'log' }],
 }
 
 export function failover(action: ActionId): Drill {

@@ -4,7 +4,16 @@ import { S } from '../../../src/kit/util/time.ts'
 import { GRACE_US } from '../data/population.ts'
 import type { Challenge, Limit } from '../grade/challenge.ts'
 import { CHARGES, PROVIDER } from '../scenarios/designs/actions.ts'
-import { conditionsOf, database, designText, external, failover, SEMI_SYNC, service } from './actions.ts'
+import {
+  BROKER_LOSS,
+  conditionsOf,
+  database,
+  designText,
+  external,
+  failover,
+  SEMI_SYNC,
+  service,
+} from './actions.ts'
 import { SERVER_CRASH } from './drills.ts'
 
 const PROVIDER_TEXT = 'provider: database [workers=1000, service-time=30ms, managed, charges-cards]'
@@ -90,6 +99,13 @@ export const challenge: Challenge = {
       goal: 'Keep the records through a failover',
       drill: failover('pay'),
       limits: [{ metric: 'lostWrites', max: 0 }, ONCE[0]!, { metric: 'errorRate', max: 0.02, afterS: 2.5 }],
+    },
+    {
+      id: 'broker',
+      title: 'Broker loss',
+      goal: 'Charge what a lost Kafka broker had accepted',
+      drill: BROKER_LOSS,
+      limits: ONCE,
     },
   ],
   budget: 200,

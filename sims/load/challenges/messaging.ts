@@ -5,6 +5,7 @@ import { GRACE_US } from '../data/population.ts'
 import type { Challenge, Limit } from '../grade/challenge.ts'
 import { MESSAGING, PUSH } from '../scenarios/designs/actions.ts'
 import {
+  BROKER_LOSS,
   conditionsOf,
   database,
   designText,
@@ -15,7 +16,7 @@ import {
   service,
 } from './actions.ts'
 
-const LOG = 'log [partitions=12, session-timeout=2s]'
+const LOG = 'kafka [session-timeout=2s]'
 const QUEUE = 'queue [visibility-timeout=2s]'
 const STORE = 'api -> db.insert'
 
@@ -67,7 +68,7 @@ export const challenge: Challenge = {
       drill: {
         text: 'Every second, one user vanishes and another comes online.',
         warmupS: 1,
-        seconds: 8,
+        seconds: 11,
         faults: [],
       },
       limits: [
@@ -109,6 +110,13 @@ export const challenge: Challenge = {
       drill: failover('send-message'),
       limits: [{ metric: 'lostWrites', max: 0 }, ORDERED, { metric: 'errorRate', max: 0.01, afterS: 2.5 }],
     },
+    {
+      id: 'broker',
+      title: 'Broker loss',
+      goal: 'Deliver what a lost Kafka broker had accepted',
+      drill: BROKER_LOSS,
+      limits: [DELIVERED, ORDERED, { metric: 'errorRate', max: 0.01, afterS: 4.5 }],
+    },
   ],
   budget: 240,
   hints: [
@@ -124,7 +132,7 @@ export const challenge: Challenge = {
   ],
   answers: [
     {
-      title: 'A log keyed by conversation, and presence in Redis',
+      title: 'Kafka keyed by conversation, and presence in Redis',
       line: design(LOG, STORE, 'presence'),
       why: 'Each conversation stays in one partition. A failed delivery holds up its partition, which is the price of order.',
     },
@@ -150,8 +158,15 @@ export const challenge: Challenge = {
       metric: 'misorderedMessages',
     },
     {
+      title: 'Kafka with acks=1',
+      line: design('kafka [acks=1, session-timeout=2s]', STORE),
+      why: 'The leader acknowledges messages that no follower has.',
+      fails: ['broker'],
+      metric: 'undeliveredMessages',
+    },
+    {
       title: 'An online flag',
-      line: design(LOG, STORE, 'db', ''),
+      line: design(QUEUE, `api -> db.increment; ${STORE}`, 'db', ''),
       why: 'Vanished clients never clear it.',
       fails: ['presence'],
       metric: 'wrongPresence',

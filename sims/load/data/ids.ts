@@ -1,8 +1,8 @@
 // Id generators: random ids, Snowflake ids, and ranges leased from a database.
 
 import { boxPlan } from '../../../src/design/plan.ts'
+import { MS } from '../../../src/kit/index.ts'
 import { MAX_NODES } from '../../../src/kit/topology/topology.ts'
-import { MS } from '../../../src/kit/util/time.ts'
 import { type Job, updateData } from '../parts/jobs.ts'
 import { legOf } from '../parts/requestMetadata.ts'
 import type { LoadCtx } from '../protocol/call/callState.ts'

@@ -2,7 +2,8 @@
 
 import type { ActionId } from '../../../src/design/actions.ts'
 import type { DataStep } from '../../../src/design/flowPlan.ts'
-import { MS, S } from '../../../src/kit/util/time.ts'
+import { MS } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 
 /** New items keep going on sale, so that a fault at any time meets a sale in progress. */
 export const SALE = { items: 2, stock: 20, everyUs: 2 * S }

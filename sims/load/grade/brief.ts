@@ -103,7 +103,7 @@ export function writeBrief(challenge: Challenge, { id, title, line }: Scenario):
     hints,
     notSimulated: [
       ...notSimulated,
-      'Failures and capacity limits of load balancers and queues, which count as managed services',
+      `Failures and capacity limits of load balancers and queues${requirements.some(({ id }) => id === 'broker') ? ' other than Kafka' : ''}, which count as managed services`,
     ],
     start: line!,
     drills: requirements.map((each) => ({ id: each.id, title: each.title, text: each.drill.text })),

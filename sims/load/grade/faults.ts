@@ -1,6 +1,13 @@
 // Turns a drill's faults into commands for a design's servers, at the time each fault is injected.
 
-import { type Component, findComponent, isManaged, regionsOf } from '../../../src/design/index.ts'
+import {
+  type Component,
+  findComponent,
+  isManaged,
+  isQueueKind,
+  regionsOf,
+} from '../../../src/design/index.ts'
+import { hasBrokers } from '../../../src/design/stream.ts'
 import type { Link } from '../../../src/engine/intervention.ts'
 import { type Command, formatThousands, type NodeId } from '../../../src/kit/index.ts'
 import { findLeader, listShards } from '../database/status.ts'
@@ -45,7 +52,13 @@ function listTargets(
   const hops = action && findFlow(graded.design, action)?.hops
   return selectComponents(graded, target)
     .filter(({ name }) => hops?.some(({ to }) => to === name) ?? true)
-    .filter((each) => !(losesServer && isManaged(each) && each.kind !== 'service'))
+    .filter(
+      (each) =>
+        !(
+          losesServer &&
+          (isQueueKind(each.kind) ? !hasBrokers(each) : isManaged(each) && each.kind !== 'service')
+        ),
+    )
 }
 
 export function findTarget(graded: GradedDesign, fault: Fault, turn: number): Component | null {

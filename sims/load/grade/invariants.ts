@@ -3,6 +3,7 @@
 import type { Measurement } from '../../../src/design/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { checkInvariant, gatherEvidence, type InvariantId } from '../invariants/index.ts'
+import { auditLedger, findLosses } from '../ledger/partitions.ts'
 import {
   describeOpenBreaker,
   explainBacklog,
@@ -38,7 +39,10 @@ function explainDelay(drilled: Span, atUs: number): Finding | null {
   if (breaker !== null) return { explanation: breaker, component: null }
   const sample = span.run.samples.findLast((each) => each.atUs <= atUs)
   if (sample?.oldest && sample.atUs - sample.oldest.atUs >= STALLED_US) return explainBacklog(span, sample)
-  const hasDrops = Object.values(span.run.truth.ledger.tally.dropped).some((count) => count > 0)
+  const { nodes, truth } = span.run
+  const { count, explanation } = findLosses(auditLedger(truth.ledger.entries, nodes), nodes).incidents
+  if (count > 0) return { explanation, component: null }
+  const hasDrops = Object.values(truth.ledger.tally.dropped).some((count) => count > 0)
   return hasDrops
     ? { explanation: 'Fire-and-forget calls failed, and nothing repeats those.', component: null }
     : null

@@ -9,7 +9,8 @@ import {
   normalize,
   type Options,
 } from '../../../../src/design/design.ts'
-import { MS, S } from '../../../../src/kit/util/time.ts'
+import { MS } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 
 export interface FixedFlow {
   readonly name: string

@@ -13,7 +13,7 @@ const UPDATE = 'db.read; api -> db.update [attempts=30]'
 const design = (store, steps, action = 'buy', more = '') =>
   `api: service * 2 [workers=32]; db: ${store}; ${more}; users -> api [timeout=5s]; api -> db [timeout=4s]
   flow f from users [rate=80/s, action=${action}] { users -> api -> ${steps} }`
-const replicated = (mode) => `database [replication=${mode}]`
+const replicated = (mode) => `database [queue-size=1000, replication=${mode}]`
 const sell = (mode, steps, faults = []) =>
   SEEDS.map((seed) => run(design(replicated(mode), steps), 4, [...faults, stopAt(1.9)], seed).outcome)
 const CRASH = [[0.35, { kind: 'crash', node: 'db-1' }]]
