@@ -13,6 +13,7 @@ export const SLOW_FILES: readonly string[] = [
   'tests/sims/load/knee.test.ts',
   'tests/sims/load/challenges.test.ts',
   'tests/sims/load/fairGrading.test.ts',
+  'tests/sims/load/guides.test.ts',
   'tests/thumbnails.test.ts',
   'tests/lab/scenarios.test.ts',
   'tests/lab/laws.test.ts',

@@ -10,6 +10,8 @@ export interface Chapter {
     readonly scenario: string
     /** One of the scenario's practice tasks. Omit it for a design challenge. */
     readonly practice?: string
+    /** The chapter's task in an earlier release. Having solved it still counts. */
+    readonly replaces?: string
   }
 }
 
@@ -51,7 +53,7 @@ export const CHAPTERS: readonly Chapter[] = [
       'hashing/celebrity',
       'hashing/latest-posts',
     ],
-    task: { title: 'A URL shortener', scenario: 'load/url-shortener' },
+    task: { title: 'A news feed', scenario: 'load/timelines', replaces: 'load/url-shortener' },
   },
   {
     title: 'Replication and quorums',
@@ -89,7 +91,7 @@ export const CHAPTERS: readonly Chapter[] = [
       'transactions/one-says-no',
       'transactions/unknown-payment',
     ],
-    task: { title: 'A payment system', scenario: 'load/payments' },
+    task: { title: 'A payment system', scenario: 'load/charges', replaces: 'load/payments' },
   },
   {
     title: 'Events and messaging',

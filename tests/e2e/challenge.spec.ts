@@ -22,7 +22,8 @@ test('the URL shortener is built by mouse, loses a write with async, and passes 
   await openLab(page, '#/')
   await page.getByRole('link', { name: /design a system/ }).click()
   await expect(page.getByRole('region', { name: 'Design challenges' }).getByRole('link')).toHaveCount(16)
-  await page.getByRole('link', { name: 'Design a URL shortener' }).click()
+  await page.getByText('More (6)').click()
+  await page.getByRole('link', { name: 'Scale short-link redirects' }).click()
   await expect(page.getByRole('heading', { name: 'Requirements' })).toBeVisible()
   const cost = page.locator('.challenge-cost')
   const startCost = await cost.innerText()
@@ -73,7 +74,6 @@ test('the URL shortener is built by mouse, loses a write with async, and passes 
     /^(\d+) of \1 requirements met(, 1 not applicable)?\s*$/,
     GRADING,
   )
-  await expect(status(page).getByRole('link', { name: 'Next chapter' })).toBeVisible()
 })
 
 test('grading is canceled by keyboard, hints come one at a time, and answers only on request', {

@@ -86,3 +86,10 @@ test('solved tasks survive later lessons and a round trip through a file', () =>
   expect(parse(serialize(progress))?.tasks).toEqual([FIRST_TASK])
   expect(parse('{"netsplit":"progress","version":1,"tasks":[7,"a/b"]}')?.tasks).toEqual(['a/b'])
 })
+
+test('a solved task still counts after its chapter gets a new one', () => {
+  const solved = STEPS.filter(({ kind, id }) => kind === 'task' && id !== 'load/charges').map(({ id }) => id)
+  const progress = { ...afterLessons(CORE_LESSONS.length), tasks: solved }
+  expect(findStepToResume(progress)?.id).toBe('load/charges')
+  expect(findStepToResume(recordTask(progress, 'load/payments'))).toBeNull()
+})

@@ -34,7 +34,9 @@ export const challenges = Object.fromEntries(
     const scenario: Scenario = designs.find((each) => each.id === id)!
     const loadGrader = () =>
       load().then(({ challenge }) =>
-        import('../grade/grader.ts').then(({ createGrader }): Grader => createGrader(challenge, scenario)),
+        import('./guides/index.ts').then(
+          ({ createGuidedGrader }): Grader => createGuidedGrader(challenge, scenario),
+        ),
       )
     return [id, loadGrader]
   }),

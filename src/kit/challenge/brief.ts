@@ -27,6 +27,7 @@ export interface ChallengeBrief {
   readonly drills: readonly DrillBrief[]
   readonly answers: readonly ModelAnswer[]
   readonly mistakes: readonly Mistake[]
+  readonly guide?: InterviewGuide
 }
 
 /** The cost of one unit, in abstract cost units rather than any vendor's prices. */
@@ -54,4 +55,31 @@ export interface ModelAnswer {
 /** A plausible design that fails exactly the requirements in `fails`. */
 export interface Mistake extends ModelAnswer {
   readonly fails: readonly string[]
+}
+
+export interface InterviewGuide {
+  /** The task as a candidate gets it, without the requirements. */
+  readonly prompt: string
+  /** What a candidate should ask. The requirement with the same id is hidden from them until it is revealed. */
+  readonly clarifications: readonly {
+    readonly id: string
+    readonly question: string
+    readonly answer: string
+  }[]
+  readonly followUps: readonly FollowUpBrief[]
+  readonly rubric: readonly RubricRow[]
+}
+
+/** A question, and the drill that answers it for the design on the canvas. */
+export interface FollowUpBrief extends DrillBrief {
+  readonly question: string
+  readonly expected: string
+  /** False if the drill goes beyond the requirements, so that even a model answer may miss its target. */
+  readonly isGraded: boolean
+}
+
+export interface RubricRow {
+  readonly topic: string
+  readonly weak: string
+  readonly strong: string
 }

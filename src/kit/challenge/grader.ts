@@ -13,6 +13,8 @@ export interface Grader {
   readonly brief: ChallengeBrief
   /** Takes text in grammar 2, or a stored design. */
   prepare(design: string | object): TextReading<Submission>
+  /** A grader whose only drill is this follow-up of the interviewer's guide. */
+  forFollowUp?(id: string): Grader | undefined
 }
 
 /** A design that has been prepared for grading, with the challenge's overrides applied. */

@@ -5,6 +5,7 @@ import { goTo } from '../state/hooks/useRoute.ts'
 import { openLink } from '../state/openLink.ts'
 import { startSandbox } from '../state/sandbox.ts'
 import { type DesignView, hasCanvas } from '../state/view.ts'
+import { writeRevealed } from '../state/viewParts.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 import { holdPlayback } from './playback.ts'
@@ -54,7 +55,10 @@ export async function editDesign(workspace: Workspace): Promise<void> {
  */
 export function reviewLink({ lab, view }: Workspace): Promise<string> {
   const { draft } = view.get()
-  return lab.link({ for: 'interviewer', see: draft === null ? [] : [`draft:${draft}`] })
+  return lab.link({
+    for: 'interviewer',
+    see: [...writeRevealed(view.get()), ...(draft === null ? [] : [`draft:${draft}`])],
+  })
 }
 
 export function showDesignAs(workspace: Workspace, designView: DesignView): void {

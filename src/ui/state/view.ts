@@ -1,6 +1,7 @@
 // View state: what the page shows and what is selected. All views share one selection. None of this is part of a run.
 
 import { isSandboxId } from '../../document/links/stockLink.ts'
+import type { FollowUpBrief } from '../../kit/challenge/brief.ts'
 import type { Link } from '../../kit/engineTypes.ts'
 import type { Harm } from '../../kit/outcome/outcome.ts'
 import type { Mark } from '../../kit/pictures/picture.ts'
@@ -66,6 +67,7 @@ export interface RequestedChain {
 
 /** A grading run that the user is watching in place of the design. */
 export interface WatchedDrill extends DrillResult {
+  readonly followUp?: FollowUpBrief | undefined
   /** Identifies the run as it was when graded, so that later changes to the run can be detected. */
   readonly runKey: string
   /** The design's session, saved so that it can be restored. */
@@ -129,6 +131,8 @@ export interface View {
   /** An edited design that cannot run yet, as its link stores it. The run still uses the last valid design. */
   readonly draft: string | null
   readonly watched: WatchedDrill | null
+  /** The ids of the hidden requirements that the interviewer has revealed to the candidate. */
+  readonly revealed: readonly string[]
   /** The broken invariant whose steps are shown, and the run to which they belong. */
   readonly collision: { readonly harm: Harm; readonly runKey: string } | null
 }
@@ -192,6 +196,7 @@ export const OPENING_VIEW = {
   designView: null,
   draft: null,
   watched: null,
+  revealed: [],
   collision: null,
   summedUp: null,
   announcedRow: null,

@@ -12,6 +12,7 @@ import {
   defaultDesignView,
   hasCanvas,
   type InspectTab,
+  isChallenge,
   MAX_LANE_SPAN_US,
   MIN_LANE_SPAN_US,
   OPENING_VIEW,
@@ -163,7 +164,18 @@ const VIEW_PARTS: readonly ViewPart[] = [
     read: (draft, state) =>
       hasCanvas(state) ? good({ draft }) : bad('draft: this run has no design to edit'),
   },
+  {
+    name: 'revealed',
+    write: ({ revealed }) => revealed.join('.') || null,
+    read: (text, state) =>
+      isChallenge(state) ? good({ revealed: text.split('.') }) : bad('revealed: this run is not a challenge'),
+  },
 ]
+
+/** The part of the view that passes between an interviewer's and a candidate's links. */
+export function writeRevealed({ revealed }: Pick<View, 'revealed'>): readonly string[] {
+  return revealed.length === 0 ? [] : [`revealed:${revealed.join('.')}`]
+}
 
 /** Serializes the view as the "name:value" parts of a link. */
 export function writeView(view: View, state: LabState): readonly string[] {

@@ -9,13 +9,14 @@ import type { Scenario } from '../../../src/kit/index.ts'
 import { sentencesOf } from '../../../src/kit/story/narration.ts'
 import { defaultSettings, worldSpec } from '../../../src/kit/system/worldSpec.ts'
 import { told } from '../running.ts'
+import { briefOf } from './grading.ts'
 import { memoryOf } from './running.ts'
 
-test('there is one for each of the sixteen prompts', () => {
-  expect(new Set(designs.map(({ id }) => id)).size).toBe(16)
+test('there is one for each of the 22 prompts', () => {
+  expect(new Set(designs.map(({ id }) => id)).size).toBe(22)
 })
 
-test.each(designs)('$id works without faults, and has follow-up questions', (scenario: Scenario) => {
+test.each(designs)('$id works without faults, and has follow-up questions', async (scenario: Scenario) => {
   const world = createWorld(worldSpec(sim, scenario, '1', defaultSettings(sim), [], []))
   world.advanceTo(8_000_000)
   const users = scenario.topology
@@ -25,7 +26,8 @@ test.each(designs)('$id works without faults, and has follow-up questions', (sce
   const inTime = users.reduce((sum, memory) => sum + memory.inTime, 0)
   expect(inTime).toBeGreaterThan(30 * failed)
   expect(world.violations).toEqual([])
-  expect(scenario.interview!.asks.length).toBeGreaterThanOrEqual(2)
+  const { guide } = await briefOf(scenario.id)
+  expect((guide?.followUps ?? scenario.interview!.asks).length).toBeGreaterThanOrEqual(2)
 })
 
 test('the last step of a design reports the result of added load', () => {

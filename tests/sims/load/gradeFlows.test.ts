@@ -36,8 +36,12 @@ test.each(Object.keys(CHALLENGES) as Id[])(
     const { challenge } = await CHALLENGES[id]()
     for (const { line } of [...challenge.answers, ...challenge.mistakes]) {
       const text = unwrap(submitText(challenge, line))
-      const stored = unwrap(submitDesign(challenge, unwrap(resolveText(line))))
-      expect(unwrap(compileDesign(stored.wired.design).nodes), line).toEqual(designNodes(text.line))
+      const design = challenge.flows ? boardOf(line).design : unwrap(resolveText(line))
+      const stored = unwrap(submitDesign(challenge, design))
+      const nodes = challenge.flows
+        ? unwrap(compileDesign(boardOf(text.line).design).nodes)
+        : designNodes(text.line)
+      expect(unwrap(compileDesign(stored.wired.design).nodes), line).toEqual(nodes)
       expect(stored.overrides, line).toEqual(text.overrides)
     }
   },

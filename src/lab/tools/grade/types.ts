@@ -13,6 +13,8 @@ export interface GradeRequest {
   readonly design?: Design
   /** Copied into the scorecard's links. */
   readonly canvas?: Canvas
+  /** The id of a follow-up to run instead of the challenge's drills. */
+  readonly followUp?: string
 }
 
 export interface GradeProgress {

@@ -41,8 +41,10 @@ export async function runGradeTask(sims: readonly Sim[], task: GradeTask): Promi
       error: `${quoted(id)} has no challenge; try ${known.join(', ') || 'load/url-shortener'}`,
     }
   }
-  const { line = '', design } = task.design
-  const prepared = grader.prepare(design ?? line)
+  const { line = '', design, followUp } = task.design
+  const selected = followUp === undefined ? grader : grader.forFollowUp?.(followUp)
+  if (selected === undefined) return { ok: false, error: `${id} has no follow-up ${quoted(followUp!)}` }
+  const prepared = selected.prepare(design ?? line)
   if (!prepared.ok) return prepared
   const submission = prepared.value
   if (task.name === 'trials') return { ok: true, value: submission.trials.map(({ title }) => title) }

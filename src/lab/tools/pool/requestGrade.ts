@@ -2,7 +2,8 @@
 
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
 import type { TrialResult } from '../../../kit/challenge/grader.ts'
-import type { GradeControl, GradeRequest, Scorecard } from '../grade/types.ts'
+import type { Result } from '../../../kit/util/result.ts'
+import type { GradeControl, GradedRequirement, GradeRequest, Scorecard } from '../grade/types.ts'
 import { type Runner, requestTask } from './tasks.ts'
 
 /** Fetches the brief of a challenge. Returns null for a scenario without a challenge. */
@@ -37,4 +38,17 @@ export async function requestGrade(
     throw error
   })
   return signal?.aborted ? null : requestTask(runners[0]!, 'scorecard', { design, results })
+}
+
+/** Runs one follow-up of the interviewer's guide. The error says why it does not apply to the design. */
+export async function requestFollowUp(
+  runners: readonly Runner[],
+  request: GradeRequest & { readonly followUp: string },
+  onProgress?: GradeControl['onProgress'],
+): Promise<Result<GradedRequirement>> {
+  const { requirements } = (await requestGrade(runners, request, { onProgress }))!
+  const result = requirements.find(({ id }) => id === request.followUp)!
+  if (result.watch !== null) return { ok: true, value: result }
+  const blocker = requirements.find(({ status }) => status === 'failed')
+  return { ok: false, error: result.explanation ?? `The design is incomplete. ${blocker?.explanation}` }
 }

@@ -8,6 +8,7 @@ import { useStore } from '../../base/store.ts'
 import { useLabPart } from '../../state/workspace.ts'
 import { NextChapter } from '../course/NextChapter.tsx'
 import { getAttempt } from './attempt.ts'
+import { RevealForm } from './Clarifications.tsx'
 import { Guide } from './Guide.tsx'
 import { List, Requirements } from './Requirements.tsx'
 import { useCost } from './useChallenge.ts'
@@ -21,7 +22,9 @@ export function ChallengePanel({ brief }: Props) {
   const [isGuideOpen, setGuideOpen] = useState(false)
   return (
     <div className="challenge-brief">
-      <Requirements brief={brief} />
+      <Requirements brief={brief}>
+        {isCandidate && brief.guide && <RevealForm challenge={brief.id} guide={brief.guide} />}
+      </Requirements>
       {!isCandidate && <Hints brief={brief} />}
       {!isCandidate && (
         <button

@@ -1,12 +1,15 @@
-// The interviewer's guide: drills, follow-up questions, model answers and common mistakes. Candidates never see it.
+// The interviewer's guide: hidden requirements, follow-ups, rubric, drills and model answers. Candidates never see it.
 
 import { useEffect, useState } from 'react'
-import type { ChallengeBrief, ModelAnswer } from '../../../kit/challenge/brief.ts'
+import type { ChallengeBrief, ModelAnswer, RubricRow } from '../../../kit/challenge/brief.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { LinkField } from '../../actions/LinkField.tsx'
 import { LocalLinkWarning } from '../../actions/LocalLinkWarning.tsx'
 import { toAbsoluteLink } from '../../actions/links.ts'
-import { useLabPart, useWorkspace } from '../../state/workspace.ts'
+import { writeRevealed } from '../../state/viewParts.ts'
+import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
+import { Clarifications } from './Clarifications.tsx'
+import { FollowUps } from './FollowUps.tsx'
 import { List } from './Requirements.tsx'
 import { useLoadDesign } from './useChallenge.ts'
 
@@ -15,7 +18,16 @@ export function Guide({ brief, onClose }: { readonly brief: ChallengeBrief; read
   const loadDesign = useLoadDesign()
   const questions = useLabPart(({ scenario }) => scenario.design?.asks)
   const [link, setLink] = useState('')
-  useEffect(() => void lab.link({ for: 'audience' }).then(toAbsoluteLink).then(setLink), [lab])
+  const revealed = useViewPart((view) => view.revealed)
+  const { id, guide } = brief
+  useEffect(
+    () =>
+      void lab
+        .link({ for: 'audience', see: writeRevealed({ revealed }) })
+        .then(toAbsoluteLink)
+        .then(setLink),
+    [lab, revealed],
+  )
   const load = ({ title, line }: ModelAnswer) => {
     onClose()
     void loadDesign(line, `Load “${title}”`)
@@ -25,9 +37,18 @@ export function Guide({ brief, onClose }: { readonly brief: ChallengeBrief; read
       <div className="challenge-guide">
         <LocalLinkWarning advice="Send the candidate file from Share instead." />
         <LinkField label="For a candidate: your canvas and the requirements" link={link} />
-        <h3>Drills that Grade runs</h3>
-        <List items={brief.drills.map(({ title, text }) => `${title}: ${text}`)} />
-        <h3>Follow-up questions</h3>
+        {guide && (
+          <>
+            <Clarifications challenge={id} guide={guide} />
+            <FollowUps challenge={id} followUps={guide.followUps} />
+            <Rubric rows={guide.rubric} />
+          </>
+        )}
+        <details className="challenge-designs" open={!guide}>
+          <summary>Drills that Grade runs</summary>
+          <List items={brief.drills.map(({ title, text }) => `${title}: ${text}`)} />
+        </details>
+        {!guide && <h3>Follow-up questions</h3>}
         {questions?.map(({ question, answer }) => (
           <details key={question}>
             <summary>{question}</summary>
@@ -67,6 +88,32 @@ function Designs({ title, designs, onLoad }: DesignsProps) {
           </button>
         </section>
       ))}
+    </details>
+  )
+}
+
+function Rubric({ rows }: { readonly rows: readonly RubricRow[] }) {
+  return (
+    <details className="challenge-designs">
+      <summary>3. Assess with the rubric</summary>
+      <table className="guide-rubric">
+        <thead>
+          <tr>
+            <th scope="col">Topic</th>
+            <th scope="col">Weak</th>
+            <th scope="col">Strong</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ topic, weak, strong }) => (
+            <tr key={topic}>
+              <th scope="row">{topic}</th>
+              <td>{weak}</td>
+              <td>{strong}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
     </details>
   )
 }

@@ -1,5 +1,6 @@
 // The requirements and workload of a challenge. This is the only part of the brief that a candidate sees.
 
+import type { PropsWithChildren } from 'react'
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
 import { useChallenge } from './useChallenge.ts'
 import './challenge.css'
@@ -14,24 +15,30 @@ export function List({ items }: { readonly items: readonly string[] }) {
   )
 }
 
-export function Requirements({ brief }: { readonly brief: ChallengeBrief }) {
+export function Requirements({ brief, children }: PropsWithChildren<{ readonly brief: ChallengeBrief }>) {
   return (
     <>
       <h2>Requirements</h2>
       <List items={brief.requirements.map(({ text }) => text)} />
+      {children}
       <h3>Workload</h3>
       <List items={[...brief.workload, ...(brief.slice === null ? [] : [brief.slice])]} />
     </>
   )
 }
 
+/** The audience cannot scroll, so a longer list of revealed requirements takes the place of the task and workload. */
+const MAX_REQUIREMENTS_BESIDE_WORKLOAD = 3
+
 export function AudienceRequirements() {
   const brief = useChallenge()
+  if (brief === null) return null
+  const { guide, task, requirements } = brief
+  const isCrowded = guide !== undefined && requirements.length > MAX_REQUIREMENTS_BESIDE_WORKLOAD
   return (
-    brief && (
-      <section className="audience-asks challenge-brief" aria-label="Requirements">
-        <Requirements brief={brief} />
-      </section>
-    )
+    <section className="audience-asks challenge-brief" aria-label="Requirements" data-guided={guide && true}>
+      {guide && !isCrowded && <p>{task}</p>}
+      {isCrowded ? <List items={requirements.map(({ text }) => text)} /> : <Requirements brief={brief} />}
+    </section>
   )
 }

@@ -1,6 +1,6 @@
 // Hooks for the open scenario's challenge and for the design that will be submitted.
 
-import { useEffect, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import { EMPTY_CANVAS } from '../../../design/canvas.ts'
 import type { Design } from '../../../design/design.ts'
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
@@ -8,10 +8,11 @@ import type { PricedDesign } from '../../../kit/challenge/score.ts'
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 import type { Grade } from '../../../lab/tools/grade/savedGrade.ts'
 import { isChallenge } from '../../state/view.ts'
-import { useLabPart, useWorkspace } from '../../state/workspace.ts'
+import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
 import { useEditor, useEditorPart } from '../design/useEditor.ts'
+import { redactBrief } from './reveal.ts'
 
-/** Returns the brief of the open challenge. Null while the brief is loading, and for a design without a challenge. */
+/** Returns the brief as this user may see it. Null while it is loading, and for a design without a challenge. */
 export function useChallenge(): ChallengeBrief | null {
   const { lab } = useWorkspace()
   const id = useLabPart((state) => (isChallenge(state) ? state.scenario.id : null))
@@ -19,7 +20,12 @@ export function useChallenge(): ChallengeBrief | null {
   useEffect(() => {
     if (id !== null) void lab.challenge().then(setBrief)
   }, [lab, id])
-  return brief?.id === id ? brief : null
+  const revealed = useViewPart((view) => view.revealed)
+  const isCandidate = useLabPart((state) => state.isHanded)
+  return useMemo(() => {
+    if (brief?.id !== id) return null
+    return isCandidate ? redactBrief(brief, revealed) : brief
+  }, [brief, id, isCandidate, revealed])
 }
 
 /** Returns the design to submit, or null while it cannot run. */

@@ -1,6 +1,7 @@
 // Implements the "Watch it" button, which opens a grading run in the sandbox. The run gets its own session, so the
 // design's undo history is preserved.
 
+import type { FollowUpBrief } from '../../../kit/challenge/brief.ts'
 import { toStoredSession } from '../../../lab/session/storedSession.ts'
 import type { GradedRequirement } from '../../../lab/tools/grade/types.ts'
 import { showCollision } from '../../state/hooks/useCollision.ts'
@@ -9,10 +10,15 @@ import { addHistoryEntry, routeOf } from '../../state/hooks/useRoute.ts'
 import { linkHere, openLink } from '../../state/openLink.ts'
 import type { Workspace } from '../../state/workspace.ts'
 
-export async function watchDrill(workspace: Workspace, requirement: GradedRequirement): Promise<void> {
+export async function watchDrill(
+  workspace: Workspace,
+  requirement: GradedRequirement,
+  followUp?: FollowUpBrief,
+): Promise<void> {
   const { lab, view, player } = workspace
   const { watch } = requirement
   if (watch === null) return
+  const { revealed } = view.get()
   player.pause()
   // Rewind before saving the session, because returning to the design replays its run up to the saved playhead.
   await lab.seek({ to: 'opening' })
@@ -21,6 +27,6 @@ export async function watchDrill(workspace: Workspace, requirement: GradedRequir
   const state = await openLink(workspace, `${watch.link}&see=view:sandbox`, null, { isApart: true })
   if (state.trouble?.isKept) return
   const moment = { row: state.frame.row, atUs: state.frame.atUs }
-  view.set({ watched: { requirement, moment, runKey: identifyRun(state), design } })
+  view.set({ revealed, watched: { requirement, followUp, moment, runKey: identifyRun(state), design } })
   showCollision(workspace, requirement.metric)
 }

@@ -34,7 +34,9 @@ export function taskStep({ title, scenario, practice }: Chapter['task']): Step {
 export const STEPS = CHAPTERS.flatMap(listSteps)
 
 export function isDone({ id, kind }: Step, { stories, tasks = [] }: Progress): boolean {
-  return kind === 'lesson' ? stories[id] !== undefined : tasks.includes(id)
+  if (kind === 'lesson') return stories[id] !== undefined
+  const replaced = CHAPTERS.find(({ task }) => task.scenario === id)?.task.replaces
+  return tasks.some((solved) => solved === id || solved === replaced)
 }
 
 /** Null after the last step, and for anything outside the course. */

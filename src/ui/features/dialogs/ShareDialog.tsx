@@ -14,6 +14,7 @@ import { goTo } from '../../state/hooks/useRoute.ts'
 import { linkHere } from '../../state/openLink.ts'
 import { isAwaitingCandidateAnswer } from '../../state/player.ts'
 import { hasCanvas, isChallenge } from '../../state/view.ts'
+import { writeRevealed } from '../../state/viewParts.ts'
 import { useLab, useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
 import { HandInLink } from './HandInLink.tsx'
 import { ShareRow } from './ShareRow.tsx'
@@ -61,7 +62,11 @@ function useLinks(): Links {
   const draft = useViewPart((view) => view.draft)
   // Text that was typed just before the dialog opened is still being applied, so the links follow the design.
   useEffect(() => {
-    const links = [linkHere(workspace), linkHere(workspace, 'start'), workspace.lab.link({ for: 'audience' })]
+    const links = [
+      linkHere(workspace),
+      linkHere(workspace, 'start'),
+      workspace.lab.link({ for: 'audience', see: writeRevealed(workspace.view.get()) }),
+    ]
     void Promise.all(links).then((all) => setLinks(all.map(toAbsoluteLink)))
   }, [workspace, text, draft])
   return { playhead, start, theirs }

@@ -2,6 +2,7 @@
 // notes, and includes the answer only at the end of the story.
 
 import type { LabState } from '../../../lab/session/state.ts'
+import { findGradedDrill } from '../../state/hooks/useGradedDrill.ts'
 import type { Theme } from '../../state/prefs.ts'
 import { placeText, setListPosition } from '../../state/setList/position.ts'
 import { isTakeawayShown } from '../../state/storyEnd.ts'
@@ -17,7 +18,12 @@ export interface Cue {
   readonly chosen: number | null
   readonly ending: { readonly learnt: string | null; readonly answer: number | null } | null
   readonly seenBy: string | null
-  readonly view: Pick<View, 'isInspecting' | 'inspectTab' | 'placement' | 'key' | 'bars' | 'selection'>
+  readonly view: Pick<
+    View,
+    'isInspecting' | 'inspectTab' | 'placement' | 'key' | 'bars' | 'selection' | 'revealed'
+  >
+  /** The follow-up being watched and what it measured, without the expected answer. */
+  readonly followUp: { readonly question: string; readonly findings: readonly string[] } | null
   readonly theme: Theme
   /** The position in the set list, e.g. "2 of 4", or null if there is no set list. */
   readonly place: string | null
@@ -26,7 +32,7 @@ export interface Cue {
 export function cueOf({ lab, view, prefs, player }: Workspace, link: string): Cue {
   const state = lab.getState()
   const { frame, prediction, run, seen } = state
-  const { isInspecting, inspectTab, placement, key, bars, selection } = view.get()
+  const { isInspecting, inspectTab, placement, key, bars, selection, revealed } = view.get()
   const { place } = setListPosition.get()
   const us = Math.floor(player.nowUs())
   const isEnd = isAnswered(state) && isTakeawayShown(state, view.get())
@@ -37,10 +43,20 @@ export function cueOf({ lab, view, prefs, player }: Workspace, link: string): Cu
     chosen: prediction?.chosen ?? null,
     ending: isEnd ? { learnt: run.learnt, answer: prediction?.answer ?? null } : null,
     seenBy: seen?.node ?? null,
-    view: { isInspecting, inspectTab, placement, key, bars, selection },
+    view: { isInspecting, inspectTab, placement, key, bars, selection, revealed },
+    followUp: describeFollowUp(view.get(), state),
     theme: prefs.get().theme,
     place: place && placeText(place),
   }
+}
+
+function describeFollowUp({ watched }: View, state: LabState): Cue['followUp'] {
+  const drill = findGradedDrill(watched, state)
+  if (!drill?.followUp) return null
+  const { question, text } = drill.followUp
+  const { measured, explanation } = drill.requirement
+  const findings = [text, measured && `Result: ${measured.text}.`, explanation]
+  return { question, findings: findings.filter((each) => each !== null) }
 }
 
 function isAnswered({ prediction }: LabState): boolean {

@@ -11,6 +11,7 @@ import { openImport } from '../../actions/openImport.ts'
 import { Boundary } from '../../base/Boundary.tsx'
 import { getAttempt, useHasGrade } from '../../features/challenge/attempt.ts'
 import { ChallengePanel } from '../../features/challenge/ChallengePanel.tsx'
+import { FlowShortcuts } from '../../features/challenge/FlowShortcuts.tsx'
 import { GradeControls } from '../../features/challenge/GradeControls.tsx'
 import { Mismatch } from '../../features/challenge/Mismatch.tsx'
 import { Scorecard } from '../../features/challenge/Scorecard.tsx'
@@ -84,6 +85,7 @@ const Page = memo(function Page() {
             {isRecording ? <Recording /> : <Brief challenge={challenge} />}
             <Tools panel={panel} onPanel={setPanel} />
           </div>
+          {challenge && !isRecording && <FlowShortcuts onOpen={() => setPanel(panel ?? 'details')} />}
           <Status>{challenge && <Mismatch brief={challenge} />}</Status>
           <Boundary what="the canvas">{isLoaded && <DesignCanvas />}</Boundary>
           <Problem />

@@ -112,7 +112,9 @@ function Slide({ cue, onMove }: Props) {
         </PageBar>
       }
       side={
-        hasRequirements ? (
+        cue.followUp ? (
+          <FollowUp {...cue.followUp} />
+        ) : hasRequirements ? (
           <Requirements />
         ) : hasQuestion ? (
           <Question cue={cue} onMove={onMove} />
@@ -146,6 +148,17 @@ function Slide({ cue, onMove }: Props) {
       {hasChart && <PastChart />}
       <KeyFigures />
     </Shell>
+  )
+}
+
+function FollowUp({ question, findings }: NonNullable<Cue['followUp']>) {
+  return (
+    <section className="audience-asks challenge-brief" aria-label="Follow-up">
+      <h2>{question}</h2>
+      {findings.map((text) => (
+        <p key={text}>{text}</p>
+      ))}
+    </section>
   )
 }
 
