@@ -26,6 +26,7 @@ import { findNode, LONG_QUEUE, measureWait, type View } from './account/waits.ts
 import { describeMembers, describeRole, describeShards } from './database/account.ts'
 import { rules } from './guarantees.ts'
 import { describeIncident } from './incidents.ts'
+import { INVARIANTS } from './invariants/index.ts'
 import { lengthOf } from './parts/fifo.ts'
 import { nameOrigin } from './parts/origin.ts'
 import { isKafka, isQueue, isServer } from './parts/roles.ts'
@@ -196,6 +197,9 @@ export const account: AccountWords<LoadSystem> = {
   degradation: describeIncident,
   isCommand: ({ isBroken }) => isBroken === true,
   harms: {
+    ...Object.fromEntries(
+      Object.entries(INVARIANTS).map(([id, { noun }]) => [id, (n: number) => pluralize(n, noun)]),
+    ),
     backlog: (n) => `At least ${pluralize(n, 'job')} waited for more than 5 s`,
     deadLetters: (n) => `${pluralize(n, 'job')} went to the dead-letter queue`,
   },

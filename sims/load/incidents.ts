@@ -2,6 +2,7 @@
 // faults. They are not node actions, which the failure search draws from, so that a seed keeps finding the same faults.
 
 import { MAX_RATE } from '../../src/design/index.ts'
+import { drawsKeys } from '../../src/design/options/flows.ts'
 import { boxPlan, usersPlan } from '../../src/design/plan.ts'
 import { listNodes, type Plan, type ScenarioNode } from '../../src/kit/index.ts'
 import type { Degradation, Incident } from '../../src/kit/sandbox/sandbox.ts'
@@ -62,14 +63,24 @@ function listSpikes(users: Group): Incident[] {
 function createHotKey(users: readonly Group[]): Incident {
   const ids = users.flatMap((group) => {
     const plan = usersPlan(group)
-    const workloads = plan.flows === undefined ? [plan] : Object.values(plan.flows)
+    const workloads =
+      plan.flows === undefined ? [plan] : Object.values(plan.flows).filter(({ action }) => drawsKeys(action))
     return workloads.some(({ keys }) => keys > 1) ? group.ids : []
   })
   const share = `${HOT_SHARE * 100}% of requests`
+  const fixed = users
+    .flatMap((group) => Object.values(usersPlan(group).flows ?? {}))
+    .filter(({ action }) => !drawsKeys(action))
+    .map(({ name }) => `“${name}”`)
+    .join(' or ')
+  const help = [
+    ids.length > 0 && `${share} move to the most popular key`,
+    fixed && `No effect on ${fixed}, where the action chooses the keys`,
+  ]
   return {
     id: 'hotKey',
     title: 'Make one key hot',
-    help: ids.length === 0 ? 'Needs a workload with several keys' : `${share} move to the most popular key`,
+    help: help.filter(Boolean).join('. ') || 'Needs a workload with several keys',
     endTitle: 'Cool the hot key',
     faults: degrade(ids, `send ${share} to one key`, { hotShare: HOT_SHARE }),
   }

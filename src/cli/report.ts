@@ -1,5 +1,6 @@
 // The result of a run, used for both the text and the --json output.
 
+import { nameRowKeys } from '../design/rowKeys.ts'
 import type { Trace } from '../engine/trace.ts'
 import type { World } from '../engine/world.ts'
 import { metricText } from '../kit/metrics/metric.ts'
@@ -96,7 +97,8 @@ export function printAccount(account: Account): void {
 export function printReport(report: Report, measured: MeasuredOutcome): void {
   console.log(`${report.scenario}, seed ${report.seed}`)
   for (const line of outcomeLines(measured)) console.log(`  ${line}`)
-  if (report.violations.length === 0) console.log(`  ${describeNoViolation(report.outcome.harms.length > 0)}`)
+  if (report.violations.length === 0 && !report.outcome.harms.some(({ steps }) => steps))
+    console.log(`  ${describeNoViolation(report.outcome.harms.length > 0)}`)
   for (const { invariant, event, atUs, sentence } of report.violations)
     console.log(`  broken: ${invariant} at event ${event}, ${milliseconds(atUs)} ms: ${sentence}`)
   console.log(`  ${report.events} events in ${milliseconds(report.simulatedUs)} ms of simulated time`)
@@ -148,7 +150,7 @@ export function printEvents(sim: Sim, trace: Trace): void {
     })
     const message =
       trace.message(row) < 0 ? trace.label(row) : sim.describe(trace.messageAt(trace.message(row)).message)
-    const what = sentences.length > 0 ? sentences.join('; ') : message
+    const what = sentences.length > 0 ? nameRowKeys(sentences.join('; ')) : message
     console.log(
       `${milliseconds(trace.atUs(row)).padStart(9)} ms  ${node.padEnd(4)} ${trace.kind(row).padEnd(12)} ${what}`,
     )

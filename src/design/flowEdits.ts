@@ -195,7 +195,10 @@ export function sortHops(design: Design): DesignEditResult {
   return setFlows(design, design.flows?.map((flow) => withHops(flow, flow.hops)) ?? [])
 }
 
-/** Routes the flows that use `calls`, which share one callee, through the component `via`. */
+/**
+ * Routes the flows that use `calls`, which share one callee, through the component `via`. A flow with an operation that
+ * a cache cannot provide keeps its direct connection.
+ */
 export function rerouteFlows(design: Design, calls: readonly Connection[], via: string): DesignEditResult {
   const isCache = findComponent(design, via)!.kind === 'cache'
   const isMoved = (hop: Hop) =>
@@ -214,10 +217,16 @@ export function rerouteFlows(design: Design, calls: readonly Connection[], via: 
   }
   const reroute = (flow: Flow): Flow => {
     const callees = [...new Set(flow.hops.filter(isMoved).map(endOf))]
-    if (callees.length === 0) return flow
+    if (callees.length === 0 || (isCache && flow.hops.filter(isMoved).some(needsOrigin))) return flow
     return withHops(flow, callees.reduce(rerouteStop, flow.hops.map(toStops)).map(fromStops))
   }
-  return setFlows(design, design.flows?.map(reroute) ?? [])
+  const flows = design.flows?.map(reroute) ?? []
+  const kept = calls.filter((call) => flows.some((flow) => usesConnection(flow, call)))
+  return setFlows({ ...design, connections: [...design.connections, ...kept] }, flows)
+}
+
+function needsOrigin({ operation = 'read' }: Hop): boolean {
+  return operation !== 'read' && operation !== 'write'
 }
 
 function listReached({ from, hops }: Flow): string[] {

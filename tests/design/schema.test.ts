@@ -50,7 +50,7 @@ test.each([
   ['flows.0.from', 'api', /Start it at a users component/],
   ['flows.0.hops.0.to', 'db', /users -> db, which is not a connection/],
   ['flows.0.hops.0.operation', 'read', /api, which is not a database/],
-  ['flows.0.hops.2.operation', 'increment', /“increment”. Try/],
+  ['flows.0.hops.2.operation', 'truncate', /“truncate”. Try/],
   ['distances', [{ between: ['eu', 'us'], us: 1 }], /“eu”, where nothing runs/],
 ])('an invalid %s is explained (%#)', (path, value, error) => {
   expect(checkDesign(withValue(SHOP, path.split('.'), value))).toEqual({

@@ -29,6 +29,11 @@ test.each([
   ['flow f from shoppers [', 'rate', 'timeout'],
   ['flow f from shoppers {\n api -> db.', 'write', 'api'],
   ['flow f from shoppers {\n api -> db [', 'again', 'timeout'],
+  ['flow f from shoppers {\n api -> db.', 'increment', 'publish'],
+  ['flow f from shoppers {\n shoppers -> api.', 'id', 'read'],
+  ['flow f from shoppers {\n api -> db.increment [by=-1, ', 'min', 'by'],
+  ['flow f from shoppers {\n api -> db.insert [key=', 'request', 'followers'],
+  ['flow f from shoppers [action=', 'buy', 'read'],
   ['group g { api, ', 'db', 'flow'],
 ])('after %j it offers %s but not %s', async (typed, offered, omitted) => {
   const labels = (await listAfter(typed)).map(({ label }) => label)
@@ -47,6 +52,7 @@ test.each([
   ['x: sqs [', 'visibility-timeout', '30s'],
   ['x: database [replication=async, ', 'lag', '50ms'],
   ['api -> db [', 'retries', '0'],
+  ['flow f from shoppers [action=buy] { api -> db.increment [', 'by', '-1'],
 ])('after %j the default of %s is %s', async (typed, label, value) => {
   expect(await listAfter(typed)).toContainEqual(
     expect.objectContaining({ label, detail: `default ${value}` }),

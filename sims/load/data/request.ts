@@ -1,6 +1,7 @@
 // What a request with an action carries from component to component.
 
 import type { ActionId } from '../../../src/design/actions.ts'
+import { REQUESTS_PER_SENDER } from '../../../src/design/rowKeys.ts'
 import type { Value } from './rows.ts'
 
 export interface RequestData {
@@ -20,8 +21,6 @@ export interface RequestData {
   /** Set once the result is decided, so that the remaining steps are skipped. */
   readonly verdict?: 'confirmed' | 'declined'
 }
-
-const REQUESTS_PER_SENDER = 1_000_000
 
 export function requestId(n: number, sender: number): number {
   return sender * REQUESTS_PER_SENDER + n

@@ -1,23 +1,9 @@
 // Rows, and what each operation does to one. Every kind of store applies operations with these functions.
 
-const TABLES = [
-  'counter',
-  'stock',
-  'driver',
-  'code',
-  'message',
-  'online',
-  'payment',
-  'posts',
-  'feed',
-  'request',
-  'record',
-  'list',
-  'sequence',
-  'ids',
-] as const
+import { tableOf } from '../../../src/design/rowKeys.ts'
 
-export type Table = (typeof TABLES)[number]
+export { nameKey, rowKey, type Table, tableOf } from '../../../src/design/rowKeys.ts'
+
 export type Value = number | readonly number[]
 
 export interface Row {
@@ -46,22 +32,7 @@ export interface Access {
   readonly ttlUs?: number
 }
 
-/** Tables are ranges of one numeric key space, so that routing, caches and the ledger treat a row like any other key. */
-const ROWS_PER_TABLE = 100_000_000_000
 const MAX_LIST_LENGTH = 100
-
-export function rowKey(table: Table, id: number): number {
-  return (TABLES.indexOf(table) + 1) * ROWS_PER_TABLE + (Math.abs(id) % ROWS_PER_TABLE)
-}
-
-export function tableOf(key: number): Table | undefined {
-  return TABLES[Math.floor(key / ROWS_PER_TABLE) - 1]
-}
-
-/** "stock:3" for a row, and "3" for a plain key. */
-export function nameKey(key: number): string {
-  return tableOf(key) === undefined ? String(key) : `${tableOf(key)}:${key % ROWS_PER_TABLE}`
-}
 
 /** Whether the row only hands out ids. Such a row records nothing about a request. */
 export function isIdSource(key: number): boolean {

@@ -2,6 +2,7 @@
 
 import { ACTIONS } from '../../../src/design/actions.ts'
 import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
+import { keyOutside } from '../../../src/design/rowKeys.ts'
 import type { Job } from '../parts/jobs.ts'
 import type { Answer } from '../parts/messages.ts'
 import type { LoadCtx } from '../protocol/call/callState.ts'
@@ -28,7 +29,7 @@ export function concludeAction(memory: DataMemory, job: Job, ctx: LoadCtx): Repl
 function concludeAccess(memory: DataMemory, { n, about, found }: Job, ctx: LoadCtx): ReplyFields {
   const [data, access] = [about!.tags!.data!, about!.tags!.access!]
   const row = access.operation === 'read' ? unlessExpired(found?.row, ctx.wallNow()) : found?.row
-  const key = Math.floor(about!.key! / (cachePlan(ctx).keyspaces ?? 1))
+  const key = keyOutside(about!.key!, cachePlan(ctx).keyspaces)
   const isRefused = found?.isRefused === true
   const event = { kind: 'accessed', data, key, access, result: row ?? null, isRefused } as const
   report(memory, event, ctx)

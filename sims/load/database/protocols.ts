@@ -3,6 +3,7 @@
 // protocol's id.
 
 import type { ShardPlan } from '../../../src/design/plan.ts'
+import { nameRowKeys } from '../../../src/design/rowKeys.ts'
 import type { HostedProtocol, Sim, Words } from '../../../src/kit/index.ts'
 import { hosted as quorum } from '../../quorum/hosted.ts'
 import { hosted as raft } from '../../raft/hosted.ts'
@@ -47,8 +48,8 @@ type Messages = Pick<Sim, 'describe' | 'look' | 'arrival'>
 
 export function withProtocolMessages(own: Messages): Messages {
   return {
-    describe: (m) => (BY_MESSAGE.get(m.type) ?? own).describe(m),
+    describe: (m) => nameRowKeys((BY_MESSAGE.get(m.type) ?? own).describe(m)),
     look: (m) => (BY_MESSAGE.get(m.type) ?? own).look(m),
-    arrival: (m, from, to) => (BY_MESSAGE.get(m.type) ?? own).arrival(m, from, to),
+    arrival: (m, from, to) => nameRowKeys((BY_MESSAGE.get(m.type) ?? own).arrival(m, from, to)),
   }
 }

@@ -87,7 +87,7 @@ function nameRow(step: Step): string {
 function listChoices({ key, choices }: OptionSpec, step: Step, values: Options): Choice[] {
   const subject = nameSubject(step)
   const title = subject[0]!.toUpperCase() + subject.slice(1)
-  const help = `Requests about the same ${subject} have the same key`
+  const help = `One key per ${subject}`
   return choices
     .filter(({ value }) => value === values[key] || isOffered(value, step))
     .map((choice) => (choice.value === 'subject' ? { ...choice, title, help } : choice))

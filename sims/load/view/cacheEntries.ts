@@ -1,6 +1,7 @@
 // Selects the cache entries to display. It picks the hottest keys, and lists stale entries first.
 
 import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
+import { nameRowKeys } from '../../../src/design/rowKeys.ts'
 import type { PartValue } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { PROTOCOLS } from '../database/protocols.ts'
@@ -11,6 +12,7 @@ import { isReplicated } from '../parts/roles.ts'
 import type { CacheMemory } from '../protocol/components/cache.ts'
 import { keyField } from '../protocol/components/store.ts'
 import type { NodeView, PictureNode, PictureView } from '../system.ts'
+import { describeRow, listLatestRows } from './latestRows.ts'
 
 export interface ShownEntry {
   readonly key: string
@@ -33,6 +35,11 @@ const HOT_KEYS = 24
  */
 const RECENT_KEYS = 3
 const MAX_COUNTDOWN_S = 600
+
+/** "k3" for a plain key, and "stock:3" for a row. */
+export function labelKey(key: number): string {
+  return nameRowKeys(keyField(key))
+}
 
 /** Formats a version as "v12", or as "v2.12" for entry 12 of a replicated log in term 2. */
 export function formatVersion(version: number): string {
@@ -62,19 +69,26 @@ export function listEntries(node: PictureNode<'cache'>, view?: PictureView): rea
   const shards = view && stores.some(isReplicated) ? listShards(view.nodes) : []
   const entries = listKeys(memory).map((key): ShownEntry => {
     const entry = entryOf(memory.entries, key)!
-    const shown = (value: PartValue, newer: string | null = null) => ({ key: keyField(key), value, newer })
+    const shown = (value: PartValue, newer: string | null = null) => ({ key: labelKey(key), value, newer })
     if (entry.isUnsaved)
       return {
         ...shown({ text: 'dirty', state: 'pending', isVolatile: true }),
         note: 'not in the database yet',
       }
     if (!isValid(entry, ttlUs, clock.monotonicUs)) return shown({ text: 'expired' })
-    const text = isUnversioned ? 'cached' : formatVersion(entry.version)
+    const text = entry.row
+      ? `= ${describeRow(node, key, entry.row)}`
+      : isUnversioned
+        ? 'cached'
+        : formatVersion(entry.version)
     const newest = Math.max(0, ...stores.map((store) => newestAt(store, shards, key)))
     const leftS = (entry.asOfUs + ttlUs - clock.monotonicUs) / S
-    const note = leftS <= MAX_COUNTDOWN_S ? `${keyField(key)} expires in ${leftS.toFixed(1)} s` : ''
-    if (newest <= entry.version) return { ...shown({ text, hue: 1 }), note }
-    return shown({ text, state: 'stale' }, `${boxPlan(stores[0]!).box} has ${formatVersion(newest)}`)
+    const note = leftS <= MAX_COUNTDOWN_S ? `${labelKey(key)} expires in ${leftS.toFixed(1)} s` : ''
+    if (newest <= entry.version || entry.isDirect) return { ...shown({ text, hue: 1 }), note }
+    return shown(
+      { text, state: 'stale' },
+      `${boxPlan(stores[0]!).box} has ${entry.row ? 'a newer row' : formatVersion(newest)}`,
+    )
   })
   return entries.sort((a, b) => Number(b.newer !== null) - Number(a.newer !== null))
 }
@@ -92,13 +106,16 @@ export function isBackedBy({ nodes, truth }: PictureView, cache: number, store: 
   return nodes[cache]!.process === 'cache' && truth.ledger.backingStores[cache]?.includes(store) === true
 }
 
-/** Lists a store's versions of the keys that its caches show, or of the hottest key if they show none. */
+/** Lists a store's latest rows, or its versions of the keys that its caches show, or of the hottest key. */
 export function listStored(
   view: PictureView,
   store: number,
   shown: readonly (readonly ShownEntry[] | null)[],
 ): PartValue[] {
   const node = view.nodes[store] as PictureNode<'store'>
+  const { history } = view.truth.ledger
+  if (history)
+    return listLatestRows(node, history).map(({ key, text }) => ({ text: `${key} = ${text}`, hue: 1 }))
   const keys = shown.flatMap((entries, cache) =>
     isBackedBy(view, cache, store) ? entries!.map(({ key }) => key) : [],
   )

@@ -1,6 +1,7 @@
 // Draws the expanded card for a selected server. It reads only a bounded part of the state, so its cost is constant.
 
 import { boxPlan, queuePlan, usersPlan, workerPlan } from '../../../src/design/plan.ts'
+import { tableOf } from '../../../src/design/rowKeys.ts'
 import {
   counterPart,
   type DrawnNode,
@@ -14,6 +15,7 @@ import {
 import { TABLE_KEY } from '../database/backups.ts'
 import { PROTOCOLS } from '../database/protocols.ts'
 import { lengthOf } from '../parts/fifo.ts'
+import { listFlows } from '../parts/flows.ts'
 import { countOf } from '../parts/lru.ts'
 import { partsFor } from '../protocol/components/log.ts'
 import { keyField } from '../protocol/components/store.ts'
@@ -22,16 +24,16 @@ import type { PictureNode, PictureView, ServerName } from '../system.ts'
 import { drawRows, drawStorage, labelMarker } from './backups.ts'
 import { drawKafkaCard } from './brokers.ts'
 import { formatVersion, type ShownEntry, versionOn } from './cacheEntries.ts'
+import { listLatestRows } from './latestRows.ts'
 
 type Card = Pick<DrawnNode, 'headline' | 'parts'>
 
+/** A node's local view has no `truth`. */
+type View = Pick<PictureView, 'nodes'> & Partial<Pick<PictureView, 'truth'>>
+
 const TABLE_LINES = 3
 
-export function drawCard(
-  node: PictureNode,
-  view: Pick<PictureView, 'nodes'>,
-  cached: readonly ShownEntry[],
-): Card {
+export function drawCard(node: PictureNode, view: View, cached: readonly ShownEntry[]): Card {
   switch (node.process) {
     case 'users':
       return drawUsers(node)
@@ -55,12 +57,19 @@ export function drawCard(
       return drawManager(node)
     case 'replica':
     case 'raftNode':
-      return drawReplica(node)
+      return drawReplica(node, view)
     case 'quorumNode':
-      return { parts: [...drawVersions(view, (key) => versionOn(node, key)), ...drawWork(node)] }
+      return {
+        parts: [
+          ...drawLatestRows(node, view),
+          ...drawVersions(view, (key) => versionOn(node, key)),
+          ...drawWork(node),
+        ],
+      }
     case 'store':
       return {
         parts: [
+          ...drawLatestRows(node, view),
           ...drawVersions(view, (key) => node.disk[keyField(key)] ?? 0),
           ...drawRows(node),
           ...drawWork(node),
@@ -133,7 +142,13 @@ function drawEntries({ memory }: PictureNode<'cache'>, cached: readonly ShownEnt
   }
 }
 
+function drawLatestRows(node: PictureNode, { truth }: View): NodePart[] {
+  const history = truth?.ledger.history
+  return history ? [tablePart('latest rows', TABLE_LINES, listLatestRows(node, history))] : []
+}
+
 function drawVersions({ nodes }: Pick<PictureView, 'nodes'>, versionOf: (key: number) => number): NodePart[] {
+  if (listFlows(nodes).some(({ action }) => action)) return []
   const keys = nodes.reduce(
     (max, node) => Math.max(max, node.process === 'users' ? usersPlan(node).keys : 0),
     0,
@@ -145,7 +160,7 @@ function drawVersions({ nodes }: Pick<PictureView, 'nodes'>, versionOf: (key: nu
   return rows.length === 0 ? [] : [tablePart('hottest keys', rows.length, rows)]
 }
 
-function drawReplica(node: PictureNode<'replica' | 'raftNode'>): Card {
+function drawReplica(node: PictureNode<'replica' | 'raftNode'>, view: View): Card {
   const { disk, memory, syncedLengths } = node
   const log = PROTOCOLS[boxPlan(node).shard!.protocol].log!
   const entries = log.entriesOn(disk)
@@ -157,7 +172,13 @@ function drawReplica(node: PictureNode<'replica' | 'raftNode'>): Card {
     return {
       // All keys other than data keys hold leases or fencing tokens. Their names are too long for a cell, so they are
       // shown as "lease".
-      text: !key ? 'no-op' : key === TABLE_KEY ? labelMarker(value) : /^k\d+$/.test(key) ? key : 'lease',
+      text: !key
+        ? 'no-op'
+        : key === TABLE_KEY
+          ? labelMarker(value)
+          : /^k\d+$/.test(key)
+            ? (tableOf(Number(key.slice(1))) ?? key)
+            : 'lease',
       hue: hueOf(term),
       ...(applied !== null && { state: index <= applied ? 'committed' : 'pending' }),
       isVolatile: index > (syncedLengths.log ?? 0),
@@ -167,6 +188,7 @@ function drawReplica(node: PictureNode<'replica' | 'raftNode'>): Card {
     headline: isRaft ? counterPart('term', disk.currentTerm) : counterPart('epoch', disk.epoch),
     parts: [
       end,
+      ...drawLatestRows(node, view),
       counterPart('log end', entries.length),
       counterPart('applied', applied),
       ...drawRows(node),

@@ -2,6 +2,7 @@
 
 import { usersPlan } from '../../../src/design/plan.ts'
 import type { FlowPicture } from '../../../src/kit/pictures/flowPicture.ts'
+import { INVARIANTS } from '../invariants/index.ts'
 import { countDrops, hasAsyncCall } from '../parts/asyncCalls.ts'
 import { listFlows } from '../parts/flows.ts'
 import { noLatencies, percentileUs } from '../parts/latency.ts'
@@ -37,10 +38,13 @@ export function addFlowGauges(row: number[], nodes: readonly NodeView[]): void {
 
 export function describeFlows(nodes: readonly NodeView[], samples: Samples): Pick<FlowPicture, 'flows'> {
   const increases = sumIncreases(listSegments(nodes), samples)
-  const flows = listFlows(nodes).map(({ name }, flow) => {
+  const flows = listFlows(nodes).map(({ name, action }, flow) => {
     const [dropped = 0, sent = 0, failed = 0, ...latencies] = increases[flow]!
     return {
       name,
+      ...(action && {
+        invariants: Object.entries(INVARIANTS).flatMap(([id, each]) => (each.action === action ? id : [])),
+      }),
       perS: sent / samples.seconds,
       errorRate: failed === 0 ? 0 : failed / latencies.reduce((a, b) => a + b, failed),
       droppedPerS: dropped / samples.seconds,

@@ -1,18 +1,37 @@
 // Describes a design's guarantees for the sandbox.
 
-import { boxPlan, cachePlan, type ShardPlan } from '../../../src/design/plan.ts'
+import type { ActionId } from '../../../src/design/actions.ts'
+import { boxPlan, cachePlan, type ShardPlan, usersPlan } from '../../../src/design/plan.ts'
 import { streamPlan } from '../../../src/design/stream.ts'
 import type { ScenarioNode } from '../../../src/kit/index.ts'
 
 type Node = Pick<ScenarioNode, 'process'> & { readonly plan: NonNullable<ScenarioNode['plan']> }
 
+const GOALS: Partial<Record<ActionId, string>> = {
+  count: 'lose no update',
+  buy: 'sell exactly the stock',
+  'request-ride': 'give each driver one rider',
+  shorten: 'resolve every code to its own URL',
+  'send-message': 'deliver every message in order',
+  'check-presence': 'show who is really online',
+  pay: 'charge each payment exactly once',
+  'read-feed': 'keep every feed fresh',
+}
+
 export function describeGuarantee(topology: readonly ScenarioNode[]): string {
   const nodes = topology.map(({ process, plan = {} }): Node => ({ process, plan }))
   const shards = nodes.flatMap((node) => boxPlan(node).shard ?? [])
   const sentences = [describeWrites(nodes, shards), describeReads(nodes, shards)].filter(Boolean)
-  return (
+  const given =
     sentences.join(' ') || 'Every request succeeds, fails or times out. Overload can make all of them fail.'
-  )
+  return given + describeInvariants(nodes)
+}
+
+/** No component provides an invariant by itself, so it is stated as an obligation. */
+function describeInvariants(nodes: readonly Node[]): string {
+  const flows = nodes.flatMap((node) => Object.values(usersPlan(node).flows ?? {}))
+  const goals = new Set(flows.flatMap(({ action }) => (action && GOALS[action]) ?? []))
+  return goals.size === 0 ? '' : ` The invariant is up to your design: ${[...goals].join(', and ')}.`
 }
 
 /** Describes the write guarantee, which is determined by the weakest part of the design. */

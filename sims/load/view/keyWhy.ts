@@ -1,6 +1,7 @@
 // Explains why a read missed the cache.
 
 import { type CachePlan, cachePlan } from '../../../src/design/plan.ts'
+import { nameKey } from '../../../src/design/rowKeys.ts'
 import { milliseconds, type WhyNotQuestion } from '../../../src/kit/index.ts'
 import type { MissReason } from '../parts/entries.ts'
 import type { PictureNode } from '../system.ts'
@@ -8,7 +9,7 @@ import type { PictureNode } from '../system.ts'
 export function whyMissed(node: PictureNode<'cache'>): readonly WhyNotQuestion[] {
   const { missed } = node.memory!
   if (missed === null) return []
-  const say = REASONS[missed.why](node.id, missed.key, cachePlan(node))
+  const say = REASONS[missed.why](node.id, nameKey(missed.key), cachePlan(node))
   return [
     {
       id: `missed ${node.id}`,
@@ -16,14 +17,14 @@ export function whyMissed(node: PictureNode<'cache'>): readonly WhyNotQuestion[]
       about: { node: node.id },
       answer: {
         say,
-        facts: [{ holds: false, text: `${node.id} had a valid entry for key ${missed.key}` }],
+        facts: [{ holds: false, text: `${node.id} had a valid entry for key ${nameKey(missed.key)}` }],
         rule: null,
       },
     },
   ]
 }
 
-const REASONS: Readonly<Record<MissReason, (node: string, key: number, plan: CachePlan) => string>> = {
+const REASONS: Readonly<Record<MissReason, (node: string, key: string, plan: CachePlan) => string>> = {
   absent: (node, key, { size }) =>
     size > 0
       ? `${node} keeps the ${size} most recently used keys, and key ${key} was not among them`

@@ -178,9 +178,10 @@ function listSections(view: PictureView, node: PictureNode): BoxSection[] {
   const plan = boxPlan(node)
   const index = view.nodes.indexOf(node)
   const isCached = process === 'store' && view.nodes.some((_, cache) => isBackedBy(view, cache, index))
+  const hasRows = process === 'store' && view.truth.ledger.history !== null
   const sections = [
     hasOwnLimiter(plan, view) && 'limiter',
-    (process === 'cache' || isCached) && 'entries',
+    (process === 'cache' || isCached || hasRows) && 'entries',
     plan.workers > 0 && 'work',
     plan.threads > 0 && 'threads',
     process === 'cache' && Object.keys(plan.calls).length > 0 && 'fetching',

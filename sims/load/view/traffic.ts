@@ -9,9 +9,8 @@ import { S } from '../../../src/kit/util/time.ts'
 import { arrivalRateOf } from '../parts/flows.ts'
 import { mix } from '../parts/hash.ts'
 import type { Answer, LoadMessage, RequestMetadata } from '../parts/messages.ts'
-import { keyField } from '../protocol/components/store.ts'
 import type { LoadSystem } from '../system.ts'
-import { formatVersion } from './cacheEntries.ts'
+import { formatVersion, labelKey } from './cacheEntries.ts'
 import { roundSampleRatio } from './occupancy.ts'
 import { readNote } from './words.ts'
 
@@ -122,9 +121,9 @@ function classify(message: LoadMessage): WireMark['kind'] | null {
 function describeContents(message: LoadMessage): string | null {
   if (message.type === 'Answer' && message.missedUs !== undefined) return 'miss'
   if (!('key' in message) || message.key === undefined) return null
-  if (message.type === 'Invalidate') return `delete ${keyField(message.key)}`
+  if (message.type === 'Invalidate') return `delete ${labelKey(message.key)}`
   if (message.type === 'Fill') return `fill ${formatVersion(message.version)}`
-  if (message.type !== 'Answer') return `${message.writes ? 'write' : 'read'} ${keyField(message.key)}`
+  if (message.type !== 'Answer') return `${message.writes ? 'write' : 'read'} ${labelKey(message.key)}`
   if (message.why !== '') return 'failed'
   return message.writes || message.version === undefined ? 'OK' : formatVersion(message.version)
 }

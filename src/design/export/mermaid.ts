@@ -2,13 +2,16 @@
 
 import type { Board, Group } from '../canvas.ts'
 import { databaseOf } from '../database.ts'
-import { type Component, type Connection, labelOf, type Options } from '../design.ts'
+import { type Component, type Connection, type Flow, type Hop, labelOf, type Options } from '../design.ts'
 import { rateOf } from '../flowRates.ts'
 import { isQueueKind, type Kind } from '../kinds.ts'
+import { actionOf, HOP_OPTIONS } from '../operations.ts'
 import { connectionOptions, optionsOfKind } from '../options/catalog.ts'
 import { formatOption } from '../options/match.ts'
 import type { OptionSpec } from '../options/spec.ts'
 import { findProduct } from '../products.ts'
+import { printValue } from '../text/values.ts'
+import { optionName } from '../text/vocabulary.ts'
 
 const SHAPES: Readonly<Record<Kind, readonly [open: string, close: string]>> = {
   users: ['([', '])'],
@@ -38,12 +41,24 @@ export function toMermaid({ design: { components, connections, flows = [] }, can
       'g',
     ),
     ...canvas.notes.map(({ text }, i) => `t${i + 1}>${printText(text)}]:::netsplit-note`),
-    ...flows.map(
-      (flow) =>
-        `%% Flow ${printText(flow.name)} at ${rateOf(flow)} req/s: ${flow.hops.map(({ from, to }) => `${ids.get(from)} to ${ids.get(to)}`).join(', ')}`,
-    ),
+    ...flows.map((flow) => printFlow(flow, ids)),
   ]
   return `flowchart LR\n${lines.map((line) => `  ${line}\n`).join('')}`
+}
+
+function printFlow(flow: Flow, ids: ReadonlyMap<string, string>): string {
+  const action = actionOf(flow)
+  const hops = flow.hops.map(
+    (hop) => `${ids.get(hop.from)} to ${ids.get(hop.to)}${action ? printOperation(hop) : ''}`,
+  )
+  return `%% Flow ${printText(flow.name)}${action ? ` (${action})` : ''} at ${rateOf(flow)} req/s: ${hops.join(', ')}`
+}
+
+function printOperation({ operation, options = {} }: Hop): string {
+  const settings = HOP_OPTIONS.filter(({ key }) => key in options).map(
+    (spec) => ` ${optionName(spec)}=${printValue(spec, options[spec.key]!)}`,
+  )
+  return operation ? ` (${operation}${settings.join('')})` : ''
 }
 
 /** The class has no style. It tells the importer what the node is, whatever its label suggests. */

@@ -66,6 +66,8 @@ export interface FlowPicture {
 /** One request flow over the last second. */
 export interface FlowStats {
   readonly name: string
+  /** The ids, among the outcome's details, of the invariants of the flow's action. */
+  readonly invariants?: readonly string[]
   readonly perS: number
   /** Failures as a fraction of finished requests; 0 if none finished. */
   readonly errorRate: number

@@ -1,12 +1,14 @@
 // Example text and generated boards for the tests of design text.
 
 import * as fc from 'fast-check'
+import { ACTIONS } from '../../../src/design/actions.ts'
 import type { Board, Canvas } from '../../../src/design/canvas.ts'
-import type { Design, Flow, Hop } from '../../../src/design/design.ts'
-import { holdsData } from '../../../src/design/flowRepair.ts'
+import type { Design, Flow, Hop, Options } from '../../../src/design/design.ts'
+import { fitOperation, HOP_OPTIONS, OPERATION_IDS } from '../../../src/design/operations.ts'
+import { checkValue } from '../../../src/design/options/spec.ts'
 import { PRODUCTS, setProduct } from '../../../src/design/products.ts'
 import { parseBoard } from '../../../src/design/text/parse.ts'
-import { anyDesign, need } from '../designs.ts'
+import { anyDesign, need, valuesOf } from '../designs.ts'
 
 export const SHOP = `design 3
 shoppers: users
@@ -48,27 +50,42 @@ const label = fc.oneof(
 const pixel = fc.integer({ min: -5_000, max: 5_000 })
 const size = fc.integer({ min: 1, max: 5_000 })
 const point = fc.record({ x: pixel, y: pixel })
+const hopOptions = fc.record(
+  Object.fromEntries(
+    HOP_OPTIONS.map((spec) => [
+      spec.key,
+      fc.constantFrom(...valuesOf(spec).filter((value) => checkValue(spec, value) === null)),
+    ]),
+  ),
+  { requiredKeys: [] },
+) as fc.Arbitrary<Options>
 
 function anyFlows({ components, connections }: Design): fc.Arbitrary<Flow[]> {
   const users = components.find(({ kind }) => kind === 'users')
   if (!users || connections.length === 0) return fc.constant([])
   const extras = fc.record(
-    { isParallel: fc.constant(true), operation: fc.constantFrom('read', 'write') },
+    { isParallel: fc.constant(true), operation: fc.constantFrom(...OPERATION_IDS), options: hopOptions },
     { requiredKeys: [] },
   )
   const hops = fc.array(fc.tuple(fc.constantFrom(...connections), extras)).map((calls) =>
-    calls.map(([{ from, to }, { isParallel, operation }], i): Hop => {
+    calls.map(([{ from, to }, { isParallel, ...step }], i): Hop => {
       const isFirst = calls.findIndex(([call]) => call.from === from) === i
       return {
-        from,
-        to,
-        ...(operation && holdsData(components.find(({ name }) => name === to)!.kind) && { operation }),
+        ...fitOperation({ from, to, ...step }, components.find(({ name }) => name === to)!.kind),
         ...(isParallel && !isFirst && { isParallel }),
       }
     }),
   )
   const upTo = (max: number) => fc.double({ min: 0, max, noNaN: true })
-  const options = fc.record({ rate: upTo(20_000), writes: upTo(1), keys: fc.nat(500) }, { requiredKeys: [] })
+  const options = fc.record(
+    {
+      rate: upTo(20_000),
+      writes: upTo(1),
+      keys: fc.nat(500),
+      action: fc.constantFrom('none', ...Object.keys(ACTIONS)),
+    },
+    { requiredKeys: [] },
+  )
   const flow = fc.record({ name: label, from: fc.constant(users.name), options, hops })
   return fc.uniqueArray(flow, { selector: ({ name }) => name.toLowerCase(), maxLength: 3 })
 }

@@ -51,10 +51,8 @@ test('a shop with two flows', () => {
     notes: [{ text: 'Stock is keyed by SKU', at: { x: 400, y: 20 } }],
     groups: [],
   })
-  expect(parseBoard(SHOP.replace('.write', '.increment [by=-1, min=0]'))).toMatchObject({
-    error: 'The operation “.increment” is not supported. Use .read or .write',
-    suggestion: SHOP,
-  })
+  const { flows } = boardOf(SHOP.replace('.write', '.increment [by=-1, min=0]')).design
+  expect(flows![1]!.hops[1]).toMatchObject({ operation: 'increment', options: { by: -1, min: 0 } })
 })
 
 test.each([

@@ -3,6 +3,7 @@
 // only while the cache is down.
 
 import type { Keyspace } from '../../../../src/design/flowPlan.ts'
+import { keyIn } from '../../../../src/design/rowKeys.ts'
 import { rowKeyOf } from '../../data/caller.ts'
 import { type Hop, hopsOf, isWriteHop, setCacheBit } from '../../parts/hops.ts'
 import type { Job } from '../../parts/jobs.ts'
@@ -10,10 +11,6 @@ import type { Answer, FailureReason, RequestMetadata } from '../../parts/message
 import type { CallAttempt } from './attempts.ts'
 import { type Call, type LoadCtx, plansOf } from './callState.ts'
 import { route } from './choose.ts'
-
-export function keyIn(keyspace: Keyspace | undefined, key: number): number {
-  return keyspace === undefined ? key : key * keyspace[1] + keyspace[0]
-}
 
 /** Returns the request metadata with its key translated into the callee's cache keyspace, if the callee has one. */
 export function cacheKeyOf(about: RequestMetadata | null, hop: Hop): RequestMetadata | null {

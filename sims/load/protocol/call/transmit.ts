@@ -1,6 +1,7 @@
 // Builds and sends the request message of an open call.
 
 import { boxPlan, type CallPlan, cachePlan } from '../../../../src/design/plan.ts'
+import { keyIn, keyOutside } from '../../../../src/design/rowKeys.ts'
 import { leaseLineage, rowKeyOf, withStep } from '../../data/caller.ts'
 import type { DataMemory } from '../../data/events.ts'
 import type { Entry } from '../../parts/agenda.ts'
@@ -12,7 +13,7 @@ import { buildSharedLimitRequest, type SharedLimitRequest } from '../../parts/li
 import type { Ask, RequestMetadata } from '../../parts/messages.ts'
 import { isWrite, withLeg, withMetadata } from '../../parts/requestMetadata.ts'
 import type { CallAttempt, CallAttempts } from './attempts.ts'
-import { cacheKeyOf, keyIn } from './caching.ts'
+import { cacheKeyOf } from './caching.ts'
 import type { Call, LoadCtx } from './callState.ts'
 import { assignSequence, streamIndexOf } from './kafkaClient.ts'
 import { connectionOf } from './roles.ts'
@@ -48,7 +49,7 @@ function sharedLimit({ about, from }: Job, { counts }: CallPlan, ctx: LoadCtx): 
 /** The request's key, outside the keyspace that it has in a cache. */
 function originKeyOf({ about }: Job, ctx: LoadCtx): number | undefined {
   if (about?.key === undefined || about.tags === undefined) return about?.key
-  return Math.floor(about.key / (cachePlan(ctx).keyspaces ?? 1))
+  return keyOutside(about.key, cachePlan(ctx).keyspaces)
 }
 
 export function hopOf({ jobs }: CallerMemory, one: CallAttempt, ctx: LoadCtx): Hop {

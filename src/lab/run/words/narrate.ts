@@ -1,6 +1,7 @@
 // Describes each event in one sentence. Protocol notes take priority, because they give the reason for an action.
 // Without a note, the sentence describes the delivery, timer, loss or intervention.
 
+import { nameRowKeys } from '../../../design/rowKeys.ts'
 import type { Trace, TraceMessage } from '../../../engine/trace.ts'
 import type { Command, Intervention, Scalar } from '../../../kit/engineTypes.ts'
 import type { Hue } from '../../../kit/pictures/picture.ts'
@@ -84,7 +85,7 @@ export function renderNote(sim: Pick<Sim, 'words'>, { node, code, params }: Note
   const template = sim.words.notes[code]
   return template === undefined
     ? [node, code, ...params].filter((part) => part !== '').join(' ')
-    : fill(template, params, node, sim.words.reasons)
+    : nameRowKeys(fill(template, params, node, sim.words.reasons))
 }
 
 function plainSentence(run: NarrationContext, row: number, message: TraceMessage | null): string {

@@ -57,13 +57,14 @@ export function TextField({ title, text, help, placeholder, isDefault, isWide, o
 
 interface NumberFieldProps extends Omit<TextFieldProps, 'onCommit'> {
   readonly type: OptionField['type']
+  readonly min?: number
   readonly zero?: OptionField['zero']
   readonly onSet: Setter<OptionValue | null>
 }
 
-export function QuantityField({ type, zero = null, onSet, ...rest }: NumberFieldProps) {
+export function QuantityField({ type, zero = null, min = 0, onSet, ...rest }: NumberFieldProps) {
   const onCommit = async (typed: string) => {
-    const parsed = parseField({ type, zero }, typed)
+    const parsed = parseField({ type, zero, min }, typed)
     return parsed.ok ? onSet(parsed.value) : parsed.error
   }
   return <TextField {...rest} onCommit={onCommit} />
@@ -74,11 +75,14 @@ type SetOption = (field: OptionField, value: OptionValue | null) => Promise<stri
 function Option({ field, onSet }: { readonly field: OptionField; readonly onSet: SetOption }) {
   const id = useId()
   const { view } = useWorkspace()
-  const { key, title, help, type, zero, text, value, choices, isDefault } = field
+  const { key, title, help, type, zero, min, text, value, choices, isDefault } = field
   const choose = (next: OptionValue) => onSet(field, next).then((notice) => notice && view.set({ notice }))
   if (choices.length === 0)
     return (
-      <QuantityField {...{ title, help, type, zero, text, isDefault }} onSet={(next) => onSet(field, next)} />
+      <QuantityField
+        {...{ title, help, type, zero, min, text, isDefault }}
+        onSet={(next) => onSet(field, next)}
+      />
     )
   if (key === 'replication')
     return (

@@ -14,14 +14,14 @@ const EXAMPLES: Readonly<Record<string, string>> = {
 
 /** Returns null for an empty field, which restores the default. */
 export function parseField(
-  { type, zero }: Pick<OptionField, 'type' | 'zero'>,
+  { type, zero, min = 0 }: Pick<OptionField, 'type' | 'zero'> & { readonly min?: number },
   typed: string,
 ): Result<OptionValue | null> {
   const text = typed.trim()
   if (text === '') return { ok: true, value: null }
   if (type === 'region') return { ok: true, value: text }
   if (zero !== null && [zero, 'off'].includes(text.toLowerCase())) return { ok: true, value: 0 }
-  if (type === 'count' && /^[-−][1-9]\d*$/.test(text)) return { ok: true, value: -Number(text.slice(1)) }
+  if (min < 0 && /^[-−][1-9]\d*$/.test(text)) return { ok: true, value: -Number(text.slice(1)) }
   // "m" means minutes only in a time field. Elsewhere "5m" is five million.
   const [token, ...rest] = tokenize(type === 'time' ? text : text.replace(/m$/, 'M'))
   if (typeof token === 'object' && rest.length === 0) {

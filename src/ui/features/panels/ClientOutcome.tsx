@@ -4,7 +4,7 @@ import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
 import { describeHarm, describeRequests, describeService } from '../../../kit/outcome/text.ts'
 import { formatSimTime } from '../../base/format.ts'
 import { useWorkspace } from '../../state/workspace.ts'
-import { CollisionButton } from '../sandbox/CollisionButton.tsx'
+import { CollisionButton } from './CollisionButton.tsx'
 
 export function ClientOutcome({ outcome }: { outcome: RunOutcome }) {
   const { player } = useWorkspace()

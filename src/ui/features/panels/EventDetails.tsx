@@ -2,9 +2,10 @@
 
 import { useState } from 'react'
 import type { FeedLine, FieldChange } from '../../../lab/run/frame.ts'
-import { fieldName, fieldValue, formatSimTime } from '../../base/format.ts'
+import { formatSimTime } from '../../base/format.ts'
 import { useChain } from '../../state/hooks/useChain.ts'
 import { useLab, useLabPart, useWorkspace } from '../../state/workspace.ts'
+import { formatField, nameField } from './stateFields.ts'
 
 export function EventDetails() {
   return (
@@ -27,8 +28,8 @@ function Changes({ changes }: { changes: readonly FieldChange[] }) {
             <div key={name}>
               <dt>{name}</dt>
               <dd className="data">
-                <span className="quiet">{fieldValue(path, before)} → </span>
-                {fieldValue(path, after)}
+                <span className="quiet">{formatField(path, before)} → </span>
+                {formatField(path, after)}
               </dd>
             </div>
           ))}
@@ -49,10 +50,10 @@ function groupIdenticalChanges(changes: readonly FieldChange[]) {
     const key = JSON.stringify([node, owner, before, after])
     const found = groups.get(key)
     const isNested = owner.includes('.')
-    if (found !== undefined && isNested) found.name += `, ${fieldName(path).split(' ').at(-1)}`
+    if (found !== undefined && isNested) found.name += `, ${nameField(path).split(' ').at(-1)}`
     else
       groups.set(isNested ? key : `${node} ${path}`, {
-        name: `${node} ${fieldName(path)}`,
+        name: `${node} ${nameField(path)}`,
         path,
         before,
         after,

@@ -5,8 +5,9 @@ import { pluralize } from '../../../kit/system/words.ts'
 import type { WhyQuery } from '../../../lab/explain/why/why.ts'
 import { runUntil } from '../../actions/until.ts'
 import { showCausalChain } from '../../actions/why.ts'
-import { fieldName, fieldValue, formatJsonValue } from '../../base/format.ts'
+import { formatJsonValue } from '../../base/format.ts'
 import { useWorkspace } from '../../state/workspace.ts'
+import { formatField, nameField } from './stateFields.ts'
 
 export type FieldLocation = Extract<WhyQuery, { readonly node: string }>
 
@@ -19,8 +20,8 @@ export function FieldTree({ fields, place }: { fields: Json; place: FieldLocatio
       {entries.map(([key, json]) => (
         <Field
           key={key}
-          name={Array.isArray(fields) ? `#${Number(key) + 1}` : fieldName(key)}
-          path={key}
+          name={Array.isArray(fields) ? `#${Number(key) + 1}` : nameField(key)}
+          path={[...place.path, key].join('.')}
           json={json}
           place={{
             ...place,
@@ -53,8 +54,8 @@ function Field({ name, path, json, place }: FieldProps) {
   if (!isLong)
     return (
       <li>
-        <span className="soft">{name}</span> <span className="data">{fieldValue(path, json)}</span>
-        <FieldActions title={`${name}: ${fieldValue(path, json)}`} place={place} />
+        <span className="soft">{name}</span> <span className="data">{formatField(path, json)}</span>
+        <FieldActions title={`${name}: ${formatField(path, json)}`} place={place} />
       </li>
     )
   const size = Array.isArray(json)

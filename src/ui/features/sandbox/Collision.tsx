@@ -92,7 +92,7 @@ function Lanes({ harm, steps }: Props) {
               onClick={() => player.seek({ row })}
             >
               {request !== null && <span className="vh">{`Request ${request}: `}</span>}
-              {text}
+              {text.replace(' = ', '\u00a0=\u00a0')}
             </button>
           </li>
         ))}

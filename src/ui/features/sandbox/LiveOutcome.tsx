@@ -6,8 +6,9 @@ import type { OutcomeFigure } from '../../../kit/sandbox/sandbox.ts'
 import type { LabState } from '../../../lab/session/state.ts'
 import { formatDuration, formatGroupedInteger } from '../../base/format.ts'
 import { useLabPart } from '../../state/workspace.ts'
+import { CollisionButton } from '../panels/CollisionButton.tsx'
 import { ResultMark } from '../panels/Result.tsx'
-import { CollisionButton } from './CollisionButton.tsx'
+import { listInvariants } from './invariants.ts'
 
 export const AVAILABILITY: OutcomeFigure = { id: 'availability', title: 'Availability' }
 const FAILED: OutcomeFigure = { id: 'errors', title: 'Failed requests' }
@@ -20,12 +21,18 @@ const P99_HELP = 'Successful requests since the start of the run. It has no valu
 const HARM_COUNTS = ['errors', 'lostWrites', 'staleReads', 'duplicateWrites', 'conflictingReads']
 
 export function LiveOutcome({
-  figures,
+  figures: usual,
   first = FAILED,
 }: {
   readonly figures: readonly OutcomeFigure[]
   readonly first?: OutcomeFigure
 }) {
+  const id = useLabPart(({ frame }) => listInvariants(frame)[0]?.id)
+  const title = useLabPart(({ frame }) =>
+    listInvariants(frame)[0]?.title.replace(/^./, (letter) => letter.toUpperCase()),
+  )
+  // An invariant takes the last place, so that no check mark stands in for it.
+  const figures = id && title ? [...usual.slice(0, -1), { id, title }] : usual
   const other = useLabPart((state) => findOtherHarm(state, figures))
   return (
     <div className="sandbox-outcome">
@@ -34,26 +41,29 @@ export function LiveOutcome({
           <Figure key={figure.id} {...figure} />
         ))}
       </dl>
-      <BrokenInvariants />
+      <BrokenInvariants counted={id} />
       {other !== null && <p className="sandbox-harm">{other}</p>}
     </div>
   )
 }
 
-export function BrokenInvariants() {
+/** The count of the invariant `counted` is already on screen. */
+export function BrokenInvariants({ counted }: { readonly counted?: string | undefined }) {
   const kinds = useLabPart(({ frame }) =>
     frame.clients?.outcome.harms.flatMap(({ kind, steps }) => (steps ? kind : [])).join(' '),
   )
-  return kinds ? kinds.split(' ').map((kind) => <BrokenInvariant key={kind} kind={kind} />) : null
+  return kinds
+    ? kinds.split(' ').map((kind) => <BrokenInvariant key={kind} kind={kind} isCounted={kind === counted} />)
+    : null
 }
 
-function BrokenInvariant({ kind }: { readonly kind: string }) {
+function BrokenInvariant({ kind, isCounted }: { readonly kind: string; readonly isCounted: boolean }) {
   const text = useLabPart(
     ({ frame }) => frame.clients?.outcome.harms.find((harm) => harm.kind === kind)?.text,
   )
   return (
-    <p className="sandbox-harm" data-invariant>
-      <span translate="no">{text}</span> <CollisionButton kind={kind} />
+    <p className="sandbox-harm">
+      {!isCounted && <span translate="no">{text}</span>} <CollisionButton kind={kind} />
     </p>
   )
 }

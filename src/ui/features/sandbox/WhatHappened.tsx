@@ -22,6 +22,7 @@ import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
 import { usePlaying } from '../../state/player.ts'
 import { useLabPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { LessonWhy } from '../lesson/LessonWhy.tsx'
+import { listInvariants } from './invariants.ts'
 import { armTrigger } from './Toolbar.tsx'
 import { PENDING_ACCOUNT } from './useSandbox.ts'
 
@@ -129,9 +130,14 @@ function Undo() {
 
 function Empty({ trigger }: { readonly trigger: SandboxPicture['triggers'][number] | undefined }) {
   const workspace = useWorkspace()
+  const broken = useLabPart(({ frame }) => listInvariants(frame)[0]?.harm?.explanation)
   return (
     <li className="sandbox-empty">
-      <p className="soft">Break something to see what it causes.</p>
+      {broken ? (
+        <p className="sandbox-harm">{`The design breaks its invariant without any fault. ${broken}`}</p>
+      ) : (
+        <p className="soft">Break something to see what it causes.</p>
+      )}
       {trigger && (
         <button type="button" className="btn framed" onClick={() => armTrigger(workspace, trigger.id)}>
           {trigger.title}

@@ -9,13 +9,13 @@ export interface CollisionStep extends Pick<AccountLine, 'row' | 'atUs' | 'text'
   readonly request: number | null
 }
 
-/** Adds the faults that struck in between, and the deadline if no step shows the violation. */
+/** Adds the faults that struck in between, and the violation itself if it came after the last step. */
 export function listCollisionSteps(
   { steps = [], event, atMs }: Harm,
   faults: readonly AccountLine[],
 ): CollisionStep[] {
   const own = steps.map(({ event, atMs, ...step }) => ({ ...step, row: event - 1, atUs: atMs * 1000 }))
-  const violation = { row: event - 1, atUs: atMs * 1000, text: 'The invariant is now broken' }
+  const violation = { row: event - 1, atUs: atMs * 1000, text: 'The violation becomes visible to users' }
   const others = [
     ...faults.filter(({ row }) => row > own[0]!.row && row < violation.row),
     ...(own.some(({ row }) => row === violation.row) ? [] : [violation]),

@@ -10,7 +10,8 @@ export function describeClients({
   clientStatus: clients,
   flow,
   ring,
-}: Pick<Frame, 'clientStatus'> & Partial<Pick<Frame, 'flow' | 'ring'>>): {
+  clients: measured,
+}: Pick<Frame, 'clientStatus'> & Partial<Pick<Frame, 'flow' | 'ring' | 'clients'>>): {
   text: string
   isHarmed: boolean
 } {
@@ -23,6 +24,7 @@ export function describeClients({
   const failed = clients.find(({ failure }) => failure !== null)
   if (failed) return harmed(`${failed.name}: ${failed.failure}`)
   if (ring?.keys.some(({ fault }) => fault === 'unavailable')) return harmed('Some keys are unavailable')
+  if (measured?.outcome.harms.some(({ steps }) => steps)) return harmed('An invariant has been broken')
   if (flow?.hasStaleReads) return harmed('Requests succeed, but some reads are stale')
   if (clients.length === 0) return { text: 'This cluster has no clients', isHarmed: false }
   const isIdle = clients.every(({ slots, isGroup }) =>

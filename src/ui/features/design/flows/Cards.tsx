@@ -5,8 +5,10 @@ import { type Design, type Flow, findComponent } from '../../../../design/design
 import type { DesignModel } from '../../../../design/model.ts'
 import { FLOW_DEFAULTS } from '../../../../design/options/flows.ts'
 import type { FlowStats } from '../../../../kit/pictures/flowPicture.ts'
+import type { Frame } from '../../../../lab/run/frame.ts'
 import { flowColor } from '../../../base/flowColor.ts'
 import { formatDuration, formatGroupedInteger } from '../../../base/format.ts'
+import { listInvariants } from '../../sandbox/invariants.ts'
 import { useEditor } from '../useEditor.ts'
 import { useSampledFrame } from '../useSampledFrame.ts'
 
@@ -22,7 +24,8 @@ export function Cards({
   readonly selected: number
 }) {
   const editor = useEditor()
-  const live = useSampledFrame().flow?.flows
+  const frame = useSampledFrame()
+  const live = frame.flow?.flows
   return (
     <ul className="request-flows">
       {design.flows!.map((flow, index) => {
@@ -43,6 +46,7 @@ export function Cards({
                   {flow.hops.length === 0 ? 'No steps yet' : problem ? 'Not running' : 'Starting…'}
                 </small>
               )}
+              {stats && <Totals frame={frame} name={flow.name} />}
             </button>
           </li>
         )
@@ -68,5 +72,26 @@ function FlowResult({ stats: { p99Us, errorRate, droppedPerS } }: { readonly sta
     <small title="Over the last second" data-failing={errorRate > 0 || droppedPerS > 0 || undefined}>
       {parts.filter(Boolean).join(', ')}
     </small>
+  )
+}
+
+function Totals({ frame, name }: { readonly frame: Frame; readonly name: string }) {
+  const invariants = listInvariants(frame, name)
+  const broken = invariants.flatMap(({ harm }) => (harm?.count ? harm.text : [])).join(', ')
+  const { confirmed = 0, declined = 0 } =
+    frame.clients?.outcome.flows?.find((flow) => flow.name === name) ?? {}
+  return (
+    <>
+      {declined > 0 && (
+        <small title="Since the start. A declined request got an answer, such as “sold out”">
+          {` ${formatGroupedInteger(confirmed)} confirmed, ${formatGroupedInteger(declined)} declined`}
+        </small>
+      )}
+      {invariants[0] && (
+        <small
+          data-failing={broken !== '' || undefined}
+        >{` ${broken || `No ${invariants[0].title} so far`}`}</small>
+      )}
+    </>
   )
 }

@@ -8,6 +8,7 @@ import {
 } from '@codemirror/autocomplete'
 import { type OptionValue, regionsOf } from '../../../../design/design.ts'
 import { KINDS, nounOf } from '../../../../design/kinds.ts'
+import { OPERATIONS, operationsAt } from '../../../../design/operations.ts'
 import { connectionOptions, optionsOfKind } from '../../../../design/options/catalog.ts'
 import { FLOW_OPTIONS } from '../../../../design/options/flows.ts'
 import type { OptionSpec } from '../../../../design/options/spec.ts'
@@ -67,15 +68,21 @@ async function listCompletions(
     case 'users':
       return users.map(completeName)
     case 'operation':
-      return [{ label: 'read' }, { label: 'write' }]
+      return operationsAt(slot.callee.kind).map((label) => ({
+        label,
+        detail: OPERATIONS[label].title,
+        info: OPERATIONS[label].help,
+      }))
     case 'region':
       return regionsOf(source.current()).map((label) => ({ label }))
     case 'option': {
-      if (slot.owner.type === 'hop') return HOP_FLAGS
       const defaults = await findDefaults(slot.owner, slot.list, source)
       const used = slot.list.split(/[,\n]/).map((item) => item.split('=')[0]!.trim())
       const unused = specsOf(slot.owner).filter((spec) => !used.includes(optionName(spec)))
-      return unused.map((spec) => completeOption(spec, defaults[spec.key], slot.owner))
+      const options = unused.map((spec) => completeOption(spec, defaults[spec.key], slot.owner))
+      return slot.owner.type === 'hop'
+        ? [...options.map((each) => ({ ...each, boost: 1 })), ...HOP_FLAGS]
+        : options
     }
     case 'value': {
       const spec = specsOf(slot.owner).find((each) => optionName(each) === slot.option)
@@ -107,7 +114,8 @@ function listStatements(users: string): Completion[] {
 function specsOf(owner: Owner): readonly OptionSpec[] {
   if (owner.type === 'component') return optionsOfKind(owner.component.kind)
   if (owner.type === 'connection') return connectionOptions(owner.from.kind)
-  return { flow: FLOW_OPTIONS, group: GROUP_OPTIONS, hop: [] }[owner.type]
+  if (owner.type === 'hop') return owner.specs
+  return { flow: FLOW_OPTIONS, group: GROUP_OPTIONS }[owner.type]
 }
 
 function completeOption(spec: OptionSpec, usual: OptionValue | undefined, owner: Owner): Completion {

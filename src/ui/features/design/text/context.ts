@@ -1,7 +1,10 @@
 // Works out what belongs at the cursor. The statement is unfinished, so this reads the text before the cursor instead of
 // relying on the parser's error recovery.
 
+import { ACTIONS, type ActionId } from '../../../../design/actions.ts'
 import type { Component } from '../../../../design/design.ts'
+import { hopOptions, OPERATION_IDS } from '../../../../design/operations.ts'
+import type { OptionSpec } from '../../../../design/options/spec.ts'
 import { findType } from '../../../../design/text/readComponent.ts'
 
 export type Declared = Pick<Component, 'name' | 'kind' | 'product'>
@@ -10,10 +13,12 @@ export type Declared = Pick<Component, 'name' | 'kind' | 'product'>
 export type Owner =
   | { readonly type: 'component'; readonly component: Declared }
   | { readonly type: 'connection'; readonly from: Declared; readonly to: Declared }
-  | { readonly type: 'flow' | 'hop' | 'group' }
+  | { readonly type: 'hop'; readonly specs: readonly OptionSpec[]; readonly action: ActionId | undefined }
+  | { readonly type: 'flow' | 'group' }
 
 export type Slot =
-  | { readonly type: 'statement' | 'kind' | 'component' | 'callee' | 'users' | 'operation' | 'region' }
+  | { readonly type: 'statement' | 'kind' | 'component' | 'callee' | 'users' | 'region' }
+  | { readonly type: 'operation'; readonly callee: Declared }
   | { readonly type: 'option'; readonly owner: Owner; readonly list: string }
   | { readonly type: 'value'; readonly owner: Owner; readonly list: string; readonly option: string }
 
@@ -25,7 +30,6 @@ const SLOTS = [
   [/^[^\s:]+\s*:\s*$/, 'kind'],
   [/^flow\s.*\sfrom\s+$/, 'users'],
   [/[>+]\s*$|>\s*\(\s*$/, 'callee'],
-  [/>.*\.$/, 'operation'],
   [/:.*\sin\s+(?:[^\s,]+,\s*)*$|^distance\s+(?:\S+\s+)?$/, 'region'],
 ] as const
 
@@ -49,15 +53,25 @@ export function findSlot(before: string, declared: readonly Declared[]): Slot | 
     .split(/[\n;{]/)
     .at(-1)!
     .trimStart()
+  const [, name, operation] = /[>+(]\s*([^\s.>+(]+)\.(\w*)\s*$/.exec(statement) ?? []
+  const callee = declared.find((each) => each.name === name)
   if (list !== undefined) {
-    const owner = isInBraces ? ({ type: 'hop' } as const) : findOwner(statement, declared)
+    const owner = isInBraces ? findHop(marked, callee, operation) : findOwner(statement, declared)
     const option = /([\w-]+)\s*=\s*$/.exec(list)?.[1]
     if (owner && option) return { type: 'value', owner, list, option }
     return owner && /(?:^|[,\n])\s*$/.test(list) ? { type: 'option', owner, list } : null
   }
+  if (callee && statement.endsWith('.')) return { type: 'operation', callee }
   if (isInBraces && /(?:^|,)\s*$/.test(statement)) return { type: 'component' }
   const type = statement === '' ? 'statement' : SLOTS.find(([pattern]) => pattern.test(statement))?.[1]
   return type ? { type } : null
+}
+
+function findHop(before: string, callee: Declared | undefined, word: string | undefined): Owner {
+  const operation = OPERATION_IDS.find((id) => id === word)
+  const written = /\baction\s*=\s*([\w-]+)[^}]*$/.exec(before)?.[1]
+  const action = (Object.keys(ACTIONS) as ActionId[]).find((id) => id === written)
+  return { type: 'hop', specs: callee ? hopOptions(operation, callee.kind) : [], action }
 }
 
 function findOwner(statement: string, declared: readonly Declared[]): Owner | null {

@@ -9,6 +9,7 @@ import {
   type Options,
 } from '../../../../design/design.ts'
 import type { DesignModel, OptionField } from '../../../../design/model.ts'
+import { hopDefaults } from '../../../../design/operations.ts'
 import { FLOW_DEFAULTS } from '../../../../design/options/flows.ts'
 import { isSamePair } from '../../../../design/text/printChains.ts'
 import { inheritedOptions } from '../../../../design/text/vocabulary.ts'
@@ -31,6 +32,7 @@ export async function findDefaults(
     const model = await describe(withComponents(current(), [component]))
     return valuesOf(model?.components.find(({ name }) => name === component.name)?.options)
   }
+  if (owner.type === 'hop') return hopDefaults(owner.action)
   if (owner.type !== 'connection') return owner.type === 'flow' ? FLOW_DEFAULTS : {}
   const pair = { from: owner.from.name, to: owner.to.name }
   if (pair.from === pair.to || owner.to.kind === 'users') return {}
