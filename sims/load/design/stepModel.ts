@@ -3,7 +3,7 @@
 import { ACTIONS, type ActionId } from '../../../src/design/actions.ts'
 import { type Design, type Flow, findComponent, type Hop, type Options } from '../../../src/design/design.ts'
 import type { DataStep } from '../../../src/design/flowPlan.ts'
-import { isQueueKind } from '../../../src/design/kinds.ts'
+import { isQueueKind, type Kind } from '../../../src/design/kinds.ts'
 import type { OptionField, StepModel } from '../../../src/design/model.ts'
 import { actionOf, hopDefaults, hopOptions } from '../../../src/design/operations.ts'
 import type { Choice, OptionSpec } from '../../../src/design/options/spec.ts'
@@ -34,7 +34,7 @@ export function describeSteps(design: Design, flow: Flow, describeOption: Descri
     const step = { ...values, operation, action, isForFollower: followsFanOut(flow, hop) } as Step
     const options = hopOptions(operation, kind)
       .map((spec) => ({ ...spec, choices: listChoices(spec, step, values) }))
-      .filter((spec) => spec.key in written || isRelevant(spec, step))
+      .filter((spec) => spec.key in written || isRelevant(spec, step, kind))
       .map((spec) => describeOption(spec, values, written))
     return { operation, isOptional: implied === undefined, row: nameRow(step), options }
   })
@@ -66,7 +66,7 @@ const FAN_OUT_ROWS = {
 const ROW_NOUNS: Partial<Record<Table, string>> = {
   counter: 'value',
   stock: 'stock',
-  driver: 'rider',
+  driver: 'assignment',
   code: 'URL',
   online: 'presence',
   posts: 'posts',
@@ -105,7 +105,9 @@ function isOffered(value: Choice['value'], step: Step): boolean {
   return true
 }
 
-function isRelevant({ key, choices }: OptionSpec, step: Step): boolean {
+function isRelevant({ key, choices }: OptionSpec, step: Step, callee: Kind): boolean {
+  // A job queue has no partitions, so a key would suggest an order that it does not keep.
+  if (key === 'key' && callee === 'queue') return false
   if (key === 'clockGuard') return step.generator === 'snowflake'
   // Any other insert that finds a row declines the request instead of trying again.
   if (key === 'attempts') return step.operation === 'update' || ['code', 'record'].includes(findTable(step))

@@ -187,7 +187,7 @@ export function OptionGroups({ fields, onSet }: Parameters<typeof Options>[0]) {
 export function ExplainedOption({ field, onSet }: Parameters<typeof Option>[0]) {
   const help = field.help || field.choices.find(({ value }) => value === field.value)?.help
   return (
-    <div>
+    <div className="design-explained">
       <Option field={field} onSet={onSet} />
       <small className="design-help">{`${help}.`}</small>
     </div>

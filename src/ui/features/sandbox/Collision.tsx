@@ -92,7 +92,7 @@ function Lanes({ harm, steps }: Props) {
               onClick={() => player.seek({ row })}
             >
               {request !== null && <span className="vh">{`Request ${request}: `}</span>}
-              {text.replace(' = ', '\u00a0=\u00a0')}
+              {text.replace(/ = (?=-?\d)/, '\u00a0=\u00a0')}
             </button>
           </li>
         ))}
@@ -101,8 +101,9 @@ function Lanes({ harm, steps }: Props) {
   )
 }
 
-/** Scrolls only the list, so that the stage stays in view on a phone. */
+/** The page scrolls no further than the list needs, so that the stage stays in view on a phone. */
 function centerCurrentStep(list: HTMLElement): void {
+  list.scrollIntoView({ block: 'nearest' })
   const step = list.querySelector<HTMLElement>('[aria-current]')
   if (step) list.scrollTop = step.offsetTop - (list.clientHeight - step.offsetHeight) / 2
 }

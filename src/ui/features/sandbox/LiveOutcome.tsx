@@ -62,7 +62,7 @@ function BrokenInvariant({ kind, isCounted }: { readonly kind: string; readonly 
     ({ frame }) => frame.clients?.outcome.harms.find((harm) => harm.kind === kind)?.text,
   )
   return (
-    <p className="sandbox-harm">
+    <p className="sandbox-harm" data-extra={!isCounted || undefined}>
       {!isCounted && <span translate="no">{text}</span>} <CollisionButton kind={kind} />
     </p>
   )

@@ -29,9 +29,12 @@ export function CacheEntries({
     newer = null,
     note,
   } = all.find((each) => each.newer !== null) ?? all[0] ?? {}
+  const measurePx = (text: string) => (dataWidth(text, FONT_PX) + CHIP_EXTRA_PX) * (isLarge ? LARGE_SCALE : 1)
+  // A row that is too wide for its card keeps only its name.
+  const shorten = (text: string) => (measurePx(text) > widthPx ? text.split(' = ')[0] : text)
   let usedPx = 0
   const fitting = entries.filter(({ text }, i) => {
-    usedPx += (dataWidth(text, FONT_PX) + CHIP_EXTRA_PX) * (isLarge ? LARGE_SCALE : 1)
+    usedPx += measurePx(text)
     return i === 0 || (newer === null && usedPx <= widthPx)
   })
   const isEmpty = entries.length === 0 && boxes.some(({ status, cached }) => cached && status === 'up')
@@ -44,7 +47,7 @@ export function CacheEntries({
         )}
         {fitting.map(({ text, ...marks }) => (
           <span key={text} className="card-value" {...marksOf(marks)}>
-            {text}
+            {shorten(text)}
           </span>
         ))}
         {!isLarge && newer !== null && <span className="flow-line flow-warning">{newer}</span>}

@@ -82,7 +82,7 @@ function Totals({ frame, name }: { readonly frame: Frame; readonly name: string 
     frame.clients?.outcome.flows?.find((flow) => flow.name === name) ?? {}
   return (
     <>
-      {declined > 0 && (
+      {(declined > 0 || invariants.length > 0) && (
         <small title="Since the start. A declined request got an answer, such as “sold out”">
           {` ${formatGroupedInteger(confirmed)} confirmed, ${formatGroupedInteger(declined)} declined`}
         </small>
