@@ -56,7 +56,7 @@ export const challenge: Challenge = {
     {
       id: 'retry',
       title: 'Lost responses',
-      goal: 'Give a rider who retries the same answer',
+      goal: 'Get each rider their answer when responses are lost',
       drill: LOST_RESPONSES,
       limits: [...EXCLUSIVE, { metric: 'unanswered', max: 0.02 }],
     },
@@ -116,7 +116,7 @@ export const challenge: Challenge = {
     },
     {
       title: 'A lock on an async primary',
-      line: direct(ASYNC, 'api -> db.insert [ttl=30s]'),
+      line: direct(ASYNC, 'api -> db.insert [ttl=30s]; api -> db.write [key=request]'),
       why: 'The failover loses locks that riders were told they hold.',
       fails: ['failover'],
       metric: 'doubleAssignments',

@@ -40,7 +40,7 @@ const DELIVERED: Limit = { metric: 'undeliveredMessages', max: 0 }
 
 export const challenge: Challenge = {
   ...conditionsOf(MESSAGING),
-  task: `Deliver every acknowledged message within ${GRACE_US / S} s, below all messages of its conversation that were acknowledged before it was sent. Online users send a heartbeat about once a second, and vanish without signing off. Their status must be right within ${GRACE_US / S} s.`,
+  task: `Deliver every acknowledged message within ${GRACE_US / S} s. In its conversation, it must be displayed after all messages that were acknowledged before it was sent. Online users send a heartbeat about once a second, and vanish without signing off. Their status must be right within ${GRACE_US / S} s.`,
   givens: [
     external(
       PUSH,

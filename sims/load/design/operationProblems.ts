@@ -13,7 +13,7 @@ import {
 import { setKind, setOption } from '../../../src/design/edit.ts'
 import { isCacheKind } from '../../../src/design/kinds.ts'
 import { actionOf, OPERATIONS } from '../../../src/design/operations.ts'
-import { reachableHops } from './flowCalls.ts'
+import { connectionOf, reachableHops } from './flowCalls.ts'
 import type { Problem } from './problem.ts'
 
 interface Step {
@@ -33,11 +33,23 @@ function checkFlow(design: Design, flow: Flow): Problem[] {
   if (action === undefined) return []
   return reachableHops(design, flow).flatMap((hop, i, hops) => {
     const step = { design, action, hop, earlier: hops.slice(0, i), callee: findComponent(design, hop.to)! }
-    const problem = checkStore(step) ?? checkFanOut(step) ?? checkInputs(step)
+    const problem = checkCaller(step) ?? checkStore(step) ?? checkFanOut(step) ?? checkInputs(step)
     return problem
       ? { ...problem, error: `In “${flow.name}”: ${problem.error}`, flow: flow.name, component: hop.to }
       : []
   })
+}
+
+function checkCaller({ design, hop, callee }: Step): Problem | null {
+  const [caller, call] = [findComponent(design, hop.from)!, connectionOf(design, hop)!]
+  if (caller.kind !== 'store' || call.isAsync) return null
+  return {
+    error: `${labelOf(caller)} would call ${labelOf(callee)} before each of its operations. For change data capture, make the connection asynchronous (~>). Otherwise make the call from a service`,
+    fix: {
+      ...design,
+      connections: design.connections.map((each) => (each === call ? { ...call, isAsync: true } : each)),
+    },
+  }
 }
 
 function checkStore({ design, action, hop: { operation = 'read' }, callee }: Step): Problem | null {
@@ -56,7 +68,7 @@ function checkStore({ design, action, hop: { operation = 'read' }, callee }: Ste
   const lacks = `${label} cannot provide “${OPERATIONS[operation].title}”`
   if (isCacheKind(kind))
     return {
-      error: `${lacks}, because a cache can evict or lose the row at any time. Run it as a database, as Redis can`,
+      error: `${lacks}, because a cache can evict or lose the row at any time. Change its kind to Database. In text, Redis is then “redis [as=database]”`,
       fix: asDatabase(design, callee),
     }
   if (options.replication === 'quorum')

@@ -4,10 +4,17 @@ import { ACTIONS } from '../../../src/design/actions.ts'
 import { type Design, type Flow, findComponent, type Hop } from '../../../src/design/design.ts'
 import { isQueueKind, isRouterKind } from '../../../src/design/kinds.ts'
 import { actionOf } from '../../../src/design/operations.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import { connectionOf, reachableHops } from '../design/flowCalls.ts'
 import type { FixedFlow } from '../scenarios/designs/actions.ts'
 import type { FixedFlows } from './flowTraffic.ts'
 import { type GradedDesign, isExternal } from './roles.ts'
+
+/** No drill lasts long enough to see a record expire, so a shorter TTL is rejected outright. */
+const MIN_RETENTION_US = 86_400 * S
+
+const isShortLived = ({ options }: Hop): boolean =>
+  Number(options?.ttlUs || MIN_RETENTION_US) < MIN_RETENTION_US
 
 export function findFlow({ flows = [] }: Design, action: FixedFlow['action']): Flow | undefined {
   return flows.find((flow) => actionOf(flow) === action)
@@ -72,6 +79,8 @@ function findMissingEffect({ design }: GradedDesign, flow: Flow): string | null 
     reachableHops(design, flow).some(({ to }) => findComponent(design, to)!.options[option])
   if (actionOf(flow) === 'pay' && !reaches('chargesCards'))
     return `“${flow.name}” never calls the database named provider, so nobody is charged.`
+  if (flow.hops.some((hop) => findComponent(design, hop.to)!.options.chargesCards && isShortLived(hop)))
+    return `In “${flow.name}”, the provider’s idempotency key expires within a day, so a late retry would charge again.`
   return actionOf(flow) === 'send-message' && !reaches('notifiesUsers')
     ? `“${flow.name}” never calls the service named push, so no message is delivered.`
     : null
@@ -81,18 +90,12 @@ function findMissingWrite(graded: GradedDesign, flow: Flow): string | null {
   const { design } = graded
   const action = actionOf(flow)!
   if (!ACTIONS[action].writes || action === 'heartbeat') return null
-  const stores = ({ to, operation, options }: Hop) => {
+  const stores = (hop: Hop) => {
+    const { to, operation } = hop
     const callee = findComponent(design, to)!
     const isClaim = action === 'buy' || action === 'request-ride'
-    const keepsData =
-      operation !== 'read' &&
-      operation !== 'id' &&
-      (isClaim || (operation !== 'increment' && !options?.ttlUs))
-    return (
-      callee.kind === 'store' &&
-      !isExternal(graded, callee) &&
-      (keepsData || (action === 'shorten' && Boolean(options?.ttlUs)))
-    )
+    const keepsData = operation !== 'read' && operation !== 'id' && (isClaim || operation !== 'increment')
+    return callee.kind === 'store' && !isExternal(graded, callee) && keepsData && !isShortLived(hop)
   }
   if (
     reachableHops(design, { ...flow, hops: flow.hops.filter((hop) => isCertain(design, hop)) }).some(stores)
@@ -100,7 +103,7 @@ function findMissingWrite(graded: GradedDesign, flow: Flow): string | null {
     return null
   return reachableHops(design, flow).some(stores)
     ? `“${flow.name}” reaches its database only through an optional, partial or fire-and-forget call, so a request can go unrecorded.`
-    : `“${flow.name}” stores nothing permanent in a database of yours.`
+    : `“${flow.name}” stores nothing permanent in a database of yours. A row with a TTL under a day does not count.`
 }
 
 function isCertain(design: Design, hop: Hop): boolean {

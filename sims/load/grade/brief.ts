@@ -10,6 +10,7 @@ import {
   type Kind,
 } from '../../../src/design/index.ts'
 import { formatThousands, joinWithAnd, type Scenario } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import { optionsInEffect } from '../design/defaults.ts'
 import type { Challenge, Limit, Metric, Requirement } from './challenge.ts'
 import { serverOptionsOf } from './conditions.ts'
@@ -89,6 +90,12 @@ export function writeBrief(challenge: Challenge, { id, title, line }: Scenario):
       ...(challenge.homeRegion === undefined
         ? []
         : [`Components without a region run in ${challenge.homeRegion}`]),
+      ...(challenge.sessionUs
+        ? [`Unless you set it, a log’s session timeout is ${challenge.sessionUs / S} s`]
+        : []),
+      ...(challenge.visibilityUs
+        ? [`Unless you set it, a queue’s visibility timeout is ${challenge.visibilityUs / S} s`]
+        : []),
       `A request that takes over ${challenge.deadlineS ?? DEFAULT_DEADLINE_S} s counts as an error`,
     ],
     budget: {

@@ -8,7 +8,8 @@ import { S } from '../../../src/kit/util/time.ts'
 import { explainOutage } from '../database/findings.ts'
 import { countNeeded, listShards, type ShardStatus } from '../database/status.ts'
 import { countNodes, isReplicated } from '../design/databases.ts'
-import { distanceUs } from '../design/defaults.ts'
+import { callOptionsInEffect, distanceUs } from '../design/defaults.ts'
+import { isAwaited } from '../design/wire.ts'
 import { downstreamOf as componentsBehind, type Wire } from '../design/wiring.ts'
 import { downstreamOf } from '../ledger/design.ts'
 import type { FailureReason } from '../parts/messages.ts'
@@ -96,14 +97,16 @@ export function explainErrors(span: Span, errors: readonly Request[]): Finding {
     const name = findRefuser(span)
     return withCause(span, `The queue of ${name} was full.`, name)
   }
-  const { succeeded, failed } = span.run.samples[0]!.counts
-  const failedBefore = failed > succeeded / 100
-  if (failedBefore)
+  const { counts, atUs: startUs } = span.run.samples[0]!
+  const earlier = span.run.requests.filter(
+    (each) => each.why !== '' && each.why === why && each.endUs! <= startUs,
+  )
+  if (earlier.length > counts.succeeded / 100)
     return {
       explanation: `${describeFailure(span, why)} This happens without any fault too.`,
       component: null,
     }
-  return withCause(span, describeExposure(span) ?? describeFailure(span, why))
+  return withCause(span, describeExposure(span) ?? describeRetries(span, why) ?? describeFailure(span, why))
 }
 
 function findRefuser({ run, from, to }: Span): string {
@@ -117,11 +120,40 @@ function findRefuser({ run, from, to }: Span): string {
   return origin === undefined ? 'a server' : boxPlan(origin).box
 }
 
+/** The fault whose target still has a server down. */
+function findCrash({ strikes, run }: Span): Span['strikes'][number] | undefined {
+  return strikes.find(({ component }) =>
+    run.nodes.some((node) => !node.up && boxPlan(node).box === component?.name),
+  )
+}
+
+/** After lost responses, names the retry settings of the calls that lead to the component that lost them. */
+function describeRetries(
+  { strikes, graded: { wires }, deadlineUs }: Span,
+  why: FailureReason | undefined,
+): string | null {
+  const lossy = strikes
+    .filter(({ commands }) => commands[0]?.kind === 'loss')
+    .map(({ component }) => component)
+  if (lossy.length === 0 || (why !== 'timeout' && why !== '')) return null
+  const settings = wires
+    .filter(
+      (wire) =>
+        isAwaited(wire) &&
+        componentsBehind(wires, wire.targets, isAwaited).some((each) => lossy.includes(each)),
+    )
+    .map((wire) => {
+      const { timeoutUs, retries = 0 } = callOptionsInEffect(wire, wire.connections[0]!)
+      return `${wire.from.name} → ${wire.targets[0]!.name} has ${retries || 'no'} ${retries === 1 ? 'retry' : 'retries'} and a ${Number(timeoutUs) / 1000} ms timeout`
+    })
+  return `Some caller must time out and retry, before its own caller gives up and within ${deadlineUs / S} s: ${settings.join('; ')}.`
+}
+
 /** Explains why the loss of the targeted server caused errors. Returns null if that server is no longer down. */
-function describeExposure({ strikes, run }: Span): string | null {
-  const component = strikes[0]?.component
-  const isDown = run.nodes.some((node) => !node.up && boxPlan(node).box === component?.name)
-  if (!component || !isDown || strikes[0]!.commands.length > 1) return null
+function describeExposure(span: Span): string | null {
+  const { component, commands = [] } = findCrash(span) ?? {}
+  if (!component || commands.length > 1) return null
+  const { run } = span
   const { name, kind } = component
   if (hasBrokers(component)) return explainBrokerLoss(run.nodes, name)
   if (kind === 'store' && !isReplicated(component)) return `${name} has no replica to take over.`
@@ -224,7 +256,9 @@ export function explainBacklog(span: Span, { atUs, oldest, waitingJobs }: Sample
     return withCause(span, `${box} dead-lettered a valid job, which is never processed.`, box)
   const behind = downstreamOf(holder, run.nodes)
   const names = behind.map((node) => boxPlan(node).box)
-  const struck = strikes.find(({ component }) => names.includes(component?.name ?? ''))?.component
+  const struck = [findCrash(span), ...strikes].find((strike) =>
+    names.includes(strike?.component?.name ?? ''),
+  )?.component
   const isConsumerLost = behind.some(({ process, up }) => process === 'worker' && !up)
   const hasFailures = behind.some((node) =>
     to.totals[run.nodes.indexOf(node)]?.calls.some(({ bad }) => bad > 0),

@@ -22,8 +22,13 @@ export function measureInvariant(span: Span, id: InvariantId): Measurement {
     id,
     gatherEvidence(span.run.truth.ledger.history!, span.run.nowUs),
   ).harm
-  const delay = first && DEADLINES.includes(id) ? explainDelay(span, first.atUs) : null
-  const strikes = span.strikes.filter(({ atUs }) => first !== null && atUs < first.atUs)
+  const delay =
+    first && DEADLINES.includes(id) ? explainDelay(span, first.atUs) : first && explainLoss(span, first.atUs)
+  // A race needs no fault, so a fault is named only if it left a trace in the story.
+  const strikes = span.strikes.filter(
+    ({ atUs, component }) =>
+      first && atUs < first.atUs && (delay || (component && explanation!.includes(component.name))),
+  )
   const text = [explanation, delay?.explanation].filter(Boolean).join(' ')
   return {
     value: count,
@@ -33,16 +38,20 @@ export function measureInvariant(span: Span, id: InvariantId): Measurement {
   }
 }
 
+function explainLoss({ run: { nodes, truth } }: Span, atUs: number): Finding | null {
+  const { first, explanation } = findLosses(auditLedger(truth.ledger.entries, nodes), nodes).incidents
+  return first !== null && first.atUs <= atUs ? { explanation, component: null } : null
+}
+
 function explainDelay(drilled: Span, atUs: number): Finding | null {
   const span = { ...drilled, strikes: drilled.strikes.map((strike) => ({ ...strike, text: '' })) }
   const breaker = describeOpenBreaker(span)
   if (breaker !== null) return { explanation: breaker, component: null }
   const sample = span.run.samples.findLast((each) => each.atUs <= atUs)
   if (sample?.oldest && sample.atUs - sample.oldest.atUs >= STALLED_US) return explainBacklog(span, sample)
-  const { nodes, truth } = span.run
-  const { count, explanation } = findLosses(auditLedger(truth.ledger.entries, nodes), nodes).incidents
-  if (count > 0) return { explanation, component: null }
-  const hasDrops = Object.values(truth.ledger.tally.dropped).some((count) => count > 0)
+  const loss = explainLoss(span, atUs)
+  if (loss !== null) return loss
+  const hasDrops = Object.values(span.run.truth.ledger.tally.dropped).some((count) => count > 0)
   return hasDrops
     ? { explanation: 'Fire-and-forget calls failed, and nothing repeats those.', component: null }
     : null

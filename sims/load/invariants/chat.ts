@@ -45,7 +45,7 @@ function explainOrder(earlier: Request, later: Request): Explanation {
   const numbered = earlier.events.find(({ data }) => data.id === earlier.told!.data.id)!
   const cause =
     later.told!.data.id === undefined
-      ? 'The two were not delivered one after the other, and have no sequence number to sort by.'
+      ? 'It reached the recipient without a sequence number to sort by, and nothing kept the deliveries in order.'
       : numbered.row > ackRowOf(earlier)
         ? 'The earlier one got its number only after it was acknowledged.'
         : made?.kind === 'generated'

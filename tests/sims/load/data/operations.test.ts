@@ -111,6 +111,7 @@ test.each([
   ['cassandra', DECREMENT, 'It is leaderless', true],
   ['cassandra', 'db.insert', 'It is leaderless', true],
   ['redis', DECREMENT, 'a cache can evict', true],
+  ['database; q: queue', 'db.insert -> q', 'For change data capture', true],
   ['s3', 'db.append', 'whole objects', false],
   ['database', 'db.update', 'Add a read before it', false],
   ['database', 'db.insert [key=id]', 'no earlier step generates an id', false],

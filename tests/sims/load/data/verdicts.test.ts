@@ -68,6 +68,7 @@ test.each([
   ['users -> db.insert', 'users reach db directly'],
   ['users -> lb -> q -> api -> db.insert', 'users reach q directly'],
   ['users -> api ~> db.insert', 'fire-and-forget'],
+  ['users -> api -> db.insert [ttl=5s]', 'TTL under a day'],
   ['users -> api -> db.read', 'stores nothing'],
   ['users -> api -> push -> db.insert', 'at a third party'],
 ])('%s does not do the job', async (path, reason) => {
@@ -80,5 +81,15 @@ test.each([
 test('a design without flows is told which action it lacks', async () => {
   expect(failuresOf(await grade('load/flash-sale', 'users -> lb -> api x3 -> db'))[0].explanation).toContain(
     '[action=buy]',
+  )
+})
+
+test('each failure names its own setting', { timeout: 60_000 }, async () => {
+  const text = `design 3\nusers: users; api: service * 2; db: database [replication=async]
+    flow f from users [action=request-ride] { users -> api -> db.insert }`
+  expect(failuresOf(await grade('load/dispatch', text)).map(({ explanation }) => explanation)).toEqual(
+    ['users → api has no retries', 'health checks', 'Async replication'].map((part) =>
+      expect.stringContaining(part),
+    ),
   )
 })
