@@ -33,7 +33,8 @@ function checkFlow(design: Design, flow: Flow): Problem[] {
   if (action === undefined) return []
   return reachableHops(design, flow).flatMap((hop, i, hops) => {
     const step = { design, action, hop, earlier: hops.slice(0, i), callee: findComponent(design, hop.to)! }
-    const problem = checkCaller(step) ?? checkStore(step) ?? checkFanOut(step) ?? checkInputs(step)
+    const problem =
+      checkCaller(step) ?? checkCacheMiss(step) ?? checkStore(step) ?? checkFanOut(step) ?? checkInputs(step)
     return problem
       ? { ...problem, error: `In “${flow.name}”: ${problem.error}`, flow: flow.name, component: hop.to }
       : []
@@ -49,6 +50,18 @@ function checkCaller({ design, hop, callee }: Step): Problem | null {
       ...design,
       connections: design.connections.map((each) => (each === call ? { ...call, isAsync: true } : each)),
     },
+  }
+}
+
+/** A cache stores its origin's reply under the key that it was asked for, so both steps must be about the same row. */
+function checkCacheMiss({ design, hop, earlier, callee }: Step): Problem | null {
+  const cache = findComponent(design, hop.from)!
+  if (!isCacheKind(cache.kind) || hop.operation !== 'read') return null
+  const namesRows = ({ options: { key = 'subject', each = 'once' } = {} }: Hop) =>
+    key !== 'subject' || each !== 'once'
+  if (![hop, ...earlier.filter(({ to }) => to === cache.name)].some(namesRows)) return null
+  return {
+    error: `${labelOf(cache)} fetches the row that it was asked for. Choose the rows on the step to it, and remove the operation from its step to ${labelOf(callee)}`,
   }
 }
 

@@ -165,9 +165,12 @@ function describeExposure(span: Span): string | null {
       : null
   if (isElected(component) && component.count > 1)
     return `No standby of ${name} had taken over: the lease must expire first.`
+  const isCalledByUsers = span.graded.wires.some(
+    ({ from, targets }) => from.kind === 'users' && targets.includes(component),
+  )
   return countNodes(component) === 1
     ? `${name} has no other server.`
-    : `Requests were still sent to it: check the health checks and retries of the calls to ${name}.`
+    : `Requests were still sent to it: check the health checks and retries of the calls to ${name}.${isCalledByUsers ? ' Users call it without a load balancer.' : ''}`
 }
 
 /** Names a circuit breaker that was open during the span, on one of the calls that `isWanted` accepts. */

@@ -52,7 +52,7 @@ function explainOrder(earlier: Request, later: Request): Explanation {
           ? ID_ORDERS[made.generator]
           : `The sequence did not advance: it gave them ${earlier.told!.data.id} and then ${later.told!.data.id}.`
   return {
-    text: `In conversation ${later.subject}, message ${numberOf(later.id)} is shown above message ${numberOf(earlier.id)}, which was acknowledged before it was sent. ${cause}`,
+    text: `In conversation ${later.subject}, message ${numberOf(later.id)} is shown above message ${numberOf(earlier.id)}, which was acknowledged before message ${numberOf(later.id)} was sent. ${cause}`,
     requests: [earlier, later],
   }
 }

@@ -114,7 +114,7 @@ function explainCollision(first: Request, second: Request): string {
   if (operation === 'write' && read === undefined)
     return `Request ${numberOf(second.id)} overwrote ${name} without having read it.`
   if (operation === 'write' && read!.row < a.row)
-    return `Requests ${numberOf(first.id)} and ${numberOf(second.id)} both read ${name} before either write took effect, and a plain write checks nothing.`
+    return `Requests ${numberOf(first.id)} and ${numberOf(second.id)} both read the row ${name} before either write took effect, and a plain write checks nothing.`
   if (b.result!.revision <= a.result!.revision) return explainMissingWrite(a, b)
   if (a.result!.expiresUs !== undefined && a.result!.expiresUs <= b.atUs)
     return `The TTL of ${name} expired while it was still needed.`

@@ -52,7 +52,7 @@ export function describeStreams(view: View): Condition[] {
     const problems = [...outages, ...findStranded(view, cluster)]
     const { box, controller, states } = cluster
     if (haltedStatusOf(view, controller.id)) {
-      const text = `The leaders of ${box} [keep|kept] their partitions, but no election, rebalance or offset commit [is|was] possible`
+      const text = `${box} [keeps|kept] its leaders but [can|could] elect none. Rebalances and commits [stop|stopped] too, because here, unlike in Kafka, the controller coordinates groups`
       return [...problems, { topic: `controller ${box}`, tone: 'event', text }]
     }
     if (problems.length > 0 || states.every(({ isr, replicas }) => isr.length === replicas.length))

@@ -1,6 +1,7 @@
 // Display data for backups: each server's rows, and the storage's snapshot, archive and restore.
 
 import { boxPlan } from '../../../src/design/plan.ts'
+import { printQuantity } from '../../../src/design/text/values.ts'
 import { counterPart, decodeValue, type Json, type NodePart, pluralize } from '../../../src/kit/index.ts'
 import type { BackupPicture, BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'
 import { S } from '../../../src/kit/util/time.ts'
@@ -21,6 +22,10 @@ export const OFFLINE_LABELS = { dropped: 'table dropped', restoring: 'offline fo
 /** Rounds to a tenth of a second, but never shows a short window as zero. */
 export function formatSpan(us: number): string {
   return us > 0 && us < S / 10 ? `${Math.ceil(us / 1000)} ms` : `${Number((us / S).toFixed(1))} s`
+}
+
+function formatInterval(us: number): string {
+  return us % (60 * S) === 0 ? printQuantity('time', us).replace(/\D/, ' $&') : formatSpan(us)
 }
 
 export function describeTable(node: NodeView): Pick<BoxPicture, 'table'> {
@@ -85,7 +90,9 @@ export function describeStorage(view: PictureView, node: Storage): Pick<BoxPictu
     restore: describeRestore(view, node),
   }
   const isProtected = Object.values(node.disk.backups).some((each) => each.isProtected)
-  const status = isProtected ? 'paused until a restore' : `snapshot every ${formatSpan(snapshotIntervalUs)}`
+  const status = isProtected
+    ? 'paused until a restore'
+    : `snapshot every ${formatInterval(snapshotIntervalUs)}`
   return { backup, says: [node.up ? status : 'crashed'] }
 }
 
@@ -106,6 +113,6 @@ function describeProgress({ phase, loadingSinceUs, loadUs, replayUs }: Restore, 
   const elapsedUs = phase === 'starting' ? 0 : node.clock.monotonicUs - loadingSinceUs
   const progress = Math.min(0.99, elapsedUs / Math.max(1, loadUs + replayUs))
   const work = elapsedUs < loadUs ? 'loading the snapshot' : 'replaying the log'
-  const activity = phase === 'loading' ? work : `waiting for ${storagePlan(node).database}`
+  const activity = phase === 'loading' ? work : `${storagePlan(node).database} must be up`
   return { progress, lines: [`Restoring: ${Math.floor(100 * progress)}%`, activity] }
 }

@@ -61,9 +61,9 @@ export const flashSale: Guide = {
       },
     },
     {
-      question: 'The database is so slow that buyers give up. What happens to their units?',
+      question: 'The database is so slow that buyers give up. What do they know about their purchase?',
       expected:
-        'A timeout does not cancel the decrement. Nothing is oversold, but buyers are left without a result, and may hold a unit. Listen for reservations that expire, or an order status page.',
+        'Nothing, and the model answers miss this target too. A request that is still queued is dropped, but one in progress takes a unit. Listen for reservations that expire, or an order status page.',
       test: {
         id: 'slow',
         title: 'Slow database',

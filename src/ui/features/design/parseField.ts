@@ -22,8 +22,12 @@ export function parseField(
   if (type === 'region') return { ok: true, value: text }
   if (zero !== null && [zero, 'off'].includes(text.toLowerCase())) return { ok: true, value: 0 }
   if (min < 0 && /^[-−][1-9]\d*$/.test(text)) return { ok: true, value: -Number(text.slice(1)) }
+  if (min >= 0 && /^[-−]\d/.test(text))
+    return { ok: false, error: `“${quoted(text)}” is negative. Enter ${EXAMPLES[type]}` }
   // "m" means minutes only in a time field. Elsewhere "5m" is five million.
-  const [token, ...rest] = tokenize(type === 'time' ? text : text.replace(/m$/, 'M'))
+  const [token, ...rest] = tokenize(
+    type === 'time' ? text : text.replace(/m$/, 'M').replace(/ ?rows\/s$/, '/s'),
+  )
   if (typeof token === 'object' && rest.length === 0) {
     const { value } = token
     // A bare number is accepted as a fraction only if it is below 1, because 1 could mean 1% or 100%.

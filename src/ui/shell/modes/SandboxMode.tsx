@@ -45,12 +45,14 @@ const ClusterPanel = lazyView(
 const Collision = lazyView(async () => (await import('../../features/sandbox/Collision.tsx')).Collision)
 
 export function SandboxMode() {
-  const { player } = useWorkspace()
+  const { player, view } = useWorkspace()
   const id = useLabPart(({ scenario }) => scenario.id)
   const sandbox = useSandboxPicture()
   const isComparing = useViewPart((view) => view.isComparing)
   // Pause on unmount, so that the sandbox does not keep running behind another page.
   useEffect(() => player.pause, [player])
+  // The run may have changed by the next visit, and then has nothing to compare.
+  useEffect(() => () => view.set({ isComparing: false }), [view])
   if (sandbox === null) return <Loading text="Loading the sandbox…" />
   return isComparing ? (
     <Comparison alternatives={sandbox.alternatives} />

@@ -112,6 +112,7 @@ test.each([
   ['cassandra', 'db.insert', 'It is leaderless', true],
   ['redis', DECREMENT, 'a cache can evict', true],
   ['database; q: queue', 'db.insert -> q', 'For change data capture', true],
+  ['cache; origin: database', 'db.read [key=request] -> origin.read', 'the row that it was asked for', false],
   ['s3', 'db.append', 'whole objects', false],
   ['database', 'db.update', 'Add a read before it', false],
   ['database', 'db.insert [key=id]', 'no earlier step generates an id', false],
