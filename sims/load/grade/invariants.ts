@@ -14,7 +14,7 @@ import {
 } from './explain.ts'
 
 /** The invariants that a stalled queue can break. */
-const DEADLINES: readonly InvariantId[] = ['undeliveredMessages', 'missingCharges', 'staleFeeds']
+const TIME_BOUND_INVARIANTS: readonly InvariantId[] = ['undeliveredMessages', 'missingCharges', 'staleFeeds']
 const STALLED_US = 1.5 * S
 
 export function measureInvariant(span: Span, id: InvariantId): Measurement {
@@ -22,19 +22,21 @@ export function measureInvariant(span: Span, id: InvariantId): Measurement {
     id,
     gatherEvidence(span.run.truth.ledger.history!, span.run.nowUs),
   ).harm
-  const delay =
-    first && DEADLINES.includes(id) ? explainDelay(span, first.atUs) : first && explainLoss(span, first.atUs)
-  // A race needs no fault, so a fault is named only if it left a trace in the story.
+  const cause =
+    first && TIME_BOUND_INVARIANTS.includes(id)
+      ? explainDelay(span, first.atUs)
+      : first && explainLoss(span, first.atUs)
+  // A race needs no fault, so a fault is named only if the explanation involves it.
   const strikes = span.strikes.filter(
     ({ atUs, component }) =>
-      first && atUs < first.atUs && (delay || (component && explanation!.includes(component.name))),
+      first && atUs < first.atUs && (cause || (component && explanation!.includes(component.name))),
   )
-  const text = [explanation, delay?.explanation].filter(Boolean).join(' ')
+  const text = [explanation, cause?.explanation].filter(Boolean).join(' ')
   return {
     value: count,
     ...(steps && { steps }),
     atUs: first?.atUs ?? span.from.atUs,
-    ...withCause({ ...span, strikes }, text, delay?.component ?? undefined),
+    ...withCause({ ...span, strikes }, text, cause?.component ?? undefined),
   }
 }
 

@@ -1,5 +1,4 @@
-// Exact LRU order, as a doubly linked list. It is stored in arrays of numbers, so checkpoints copy it quickly and keys
-// need no objects.
+// Exact LRU order, as a doubly linked list. The links are arrays of numbers, so keys need no objects of their own.
 
 export interface Lru {
   /** The slot of each key, or -1 if it has lost its slot. The keys of rows are too sparse for an array. */
