@@ -117,7 +117,7 @@ export const challenge: Challenge = {
   notSimulated: [
     'Declined cards, refunds and webhooks',
     'Reconciling a payment that was charged, although its user saw an error',
-    'Expiry of idempotency keys',
+    'Retries that arrive hours later',
   ],
   answers: [
     {

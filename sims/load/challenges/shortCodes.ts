@@ -80,7 +80,7 @@ export const challenge: Challenge = {
   ],
   notSimulated: [
     'Code length, base 62 and guessable codes',
-    'Custom aliases, expiry and click analytics',
+    'Custom aliases and click analytics',
     'Loss of a cache',
   ],
   answers: [
