@@ -54,7 +54,7 @@ export const ACTIONS = {
     title: 'Pay',
     subject: 'payment',
     writes: true,
-    help: 'Every write that a payment provider applies is a charge. A read that finds the payment confirms it at once',
+    help: 'Every write that a payment provider applies is a charge. Your own row says “pending” if it is written before the provider responds, and “charged” if after. A read that finds it charged confirms at once',
   },
   post: {
     title: 'Post',

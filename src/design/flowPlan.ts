@@ -39,6 +39,9 @@ export type DataStep = {
   readonly min?: number
   readonly max?: number
   readonly rangeSize: number
+  readonly isAtProvider?: true
+  /** Set on a read that is followed by a write of the same row with an idempotency key. */
+  readonly precedesKeyedWrite?: true
 }
 
 export type GeneratorPlan = { readonly generator: 'random' | 'snowflake'; readonly clockGuard: boolean }

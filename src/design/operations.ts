@@ -78,7 +78,7 @@ export const HOP_OPTIONS: readonly OptionSpec[] = forKinds(
       ['followers', 'Follower', 'follower', 'One call or job for the feed of each of the author’s followers'],
       [
         'followees',
-        'Followee',
+        'Followee, except celebrities',
         'followee',
         'Parallel reads of the posts of each ordinary author whom the reader follows',
       ],

@@ -4,7 +4,7 @@ import type { ActionId } from '../../../src/design/actions.ts'
 import type { Component, Options } from '../../../src/design/design.ts'
 import { MS } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
-import type { Challenge, Drill, Given } from '../grade/challenge.ts'
+import type { Challenge, Drill, Given, Limit, Requirement } from '../grade/challenge.ts'
 import { type ActionPrompt, SERVERS } from '../scenarios/designs/actions.ts'
 
 const describeServer = ({ workers, serviceUs }: Options): string =>
@@ -38,6 +38,53 @@ export const BROKER_LOSS: Drill = {
   warmupS: 1,
   seconds: 6,
   faults: [{ kind: 'destroy', target: 'log' }],
+}
+
+export const NO_LOST_RECORDS: Limit = { metric: 'lostRecords', max: 0 }
+const NO_MISSING_RESULTS: Limit = { metric: 'missingResults', max: 0 }
+
+export function cacheLoss(limits: readonly Limit[], action?: ActionId): Requirement {
+  return {
+    id: 'cache',
+    title: 'Cache loss',
+    goal: 'Stay correct when a cache restarts empty',
+    drill: {
+      text: 'Every server of a cache crashes, and restarts empty half a second later.',
+      seconds: 4,
+      faults: [
+        { kind: 'crash', target: 'cache', isWhole: true, atS: 0.5, forS: 0.5, ...(action && { action }) },
+      ],
+    },
+    limits,
+  }
+}
+
+/** The drills for the parts that a design may add around a claim: several steps, a queue, a broker and a cache. */
+export function claimDrills(exclusive: Limit, exhaustive: Limit): Requirement[] {
+  return [
+    {
+      id: 'repeat',
+      title: 'Half-finished requests',
+      goal: 'Safely repeat a request that failed after its write',
+      drill: {
+        text: 'For half a second, a database applies writes but loses 20% of its responses, and push fails.',
+        seconds: 6,
+        faults: [
+          { kind: 'lostResponses', share: 0.2, target: 'database', isWhole: true, forS: 0.5 },
+          { kind: 'errors', share: 1, target: { name: 'push' }, isWhole: true, forS: 0.5 },
+        ],
+      },
+      limits: [exclusive, exhaustive, NO_MISSING_RESULTS],
+    },
+    {
+      id: 'broker',
+      title: 'Broker loss',
+      goal: 'Decide what a lost Kafka broker had accepted',
+      drill: BROKER_LOSS,
+      limits: [NO_MISSING_RESULTS, exclusive, { metric: 'errorRate', max: 0.05, afterS: 4.5 }],
+    },
+    cacheLoss([exclusive]),
+  ]
 }
 
 export function failover(action: ActionId): Drill {

@@ -27,7 +27,7 @@ const provider = { target: { name: 'provider' }, isWhole: true } as const
 
 export const challenge: Challenge = {
   ...conditionsOf(CHARGES),
-  task: `Charge cards through an external provider. Every confirmed payment must be charged exactly once, within ${GRACE_US / S} s, and your database must know of every charge.`,
+  task: `Charge cards through an external provider. Every confirmed payment must be charged exactly once, within ${GRACE_US / S} s, and then be marked as charged. Your database must know of every charge, confirmed or not.`,
   givens: [
     external(
       PROVIDER,
@@ -49,7 +49,7 @@ export const challenge: Challenge = {
           { kind: 'lostResponses', share: 0.05, target: 'api', isWhole: true, atS: 3.5 },
         ],
       },
-      limits: [...ONCE, { metric: 'errorRate', max: 0.02 }],
+      limits: [...ONCE, { metric: 'stuckPayments', max: 0 }, { metric: 'errorRate', max: 0.02 }],
     },
     {
       id: 'provider',
@@ -65,6 +65,18 @@ export const challenge: Challenge = {
         ],
       },
       limits: ONCE,
+    },
+    {
+      id: 'late',
+      title: 'Late charge',
+      goal: 'Charge once when a retry overtakes the first call',
+      drill: {
+        text: 'Three times, for half a second, the provider takes a hundred times longer.',
+        warmupS: 1,
+        seconds: 7,
+        faults: [0, 1.5, 3].map((atS) => ({ kind: 'slow', factor: 100, ...provider, atS, forS: 0.5 })),
+      },
+      limits: [ONCE[0]!],
     },
     {
       id: 'record',
@@ -113,6 +125,7 @@ export const challenge: Challenge = {
     'When the provider does not answer, you cannot know whether it charged. Someone has to retry.',
     'Your own database cannot make that retry safe. Send the provider an idempotency key: an insert, keyed by the payment.',
     'If you charge first and record afterwards, an outage in between leaves a charge that you know nothing of.',
+    'A row written before the charge says “pending”. Write it again after the provider responds.',
   ],
   notSimulated: [
     'Declined cards, refunds and webhooks',
@@ -122,13 +135,13 @@ export const challenge: Challenge = {
   answers: [
     {
       title: 'Record the intent, then charge with a key',
-      line: design('api -> db.insert; api -> provider.insert'),
-      why: 'Both steps are safe to repeat, so a retry simply runs them again.',
+      line: design('api -> db.insert; api -> provider.insert; api -> db.write'),
+      why: 'The last write marks the payment as charged. All three steps are safe to repeat, so a retry simply runs them again.',
     },
     {
       title: 'An outbox, and a worker that charges with a key',
       line: design(
-        'api -> db.insert ~> intents -> charger -> provider.insert',
+        'api -> db.insert ~> intents -> charger -> provider.insert; charger -> db.write',
         'intents: queue [visibility-timeout=2s]',
         service('charger'),
       ),
@@ -140,15 +153,15 @@ export const challenge: Challenge = {
       title: 'Local deduplication only',
       line: design('api -> db.read; api -> provider.write; api -> db.insert'),
       why: 'After a lost response there is no record yet, so the retry charges again.',
-      fails: ['once', 'provider', 'record', 'failover'],
+      fails: ['once', 'provider', 'late', 'record', 'failover'],
       metric: 'doubleCharges',
     },
     {
       title: 'Treating the intent as the charge',
-      line: design('api -> db.insert [on-duplicate=stop]; api -> provider.insert'),
+      line: design('api -> db.insert [on-duplicate=stop]; api -> provider.insert; api -> db.write'),
       why: 'A retry finds the intent and confirms, although the first attempt never charged.',
-      fails: ['provider', 'server'],
-      metric: 'missingCharges',
+      fails: ['once', 'provider', 'server'],
+      metric: 'stuckPayments',
     },
     {
       title: 'Charging before recording',

@@ -6,12 +6,14 @@ import type { Challenge, Limit } from '../grade/challenge.ts'
 import { DISPATCH, PUSH } from '../scenarios/designs/actions.ts'
 import {
   ASYNC,
+  claimDrills,
   conditionsOf,
   database,
   designText,
   external,
   failover,
   LOST_RESPONSES,
+  NO_LOST_RECORDS,
   PUSH_TEXT,
   RAFT,
   SEMI_SYNC,
@@ -45,7 +47,7 @@ export const challenge: Challenge = {
     {
       id: 'race',
       title: 'Concurrent riders',
-      goal: 'Assign each driver once',
+      goal: 'Assign each driver once at twice the traffic',
       drill: {
         text: 'A concert ends, and requests double.',
         seconds: 4,
@@ -72,8 +74,9 @@ export const challenge: Challenge = {
       title: 'Database failover',
       goal: 'Keep assignments through a failover',
       drill: failover('request-ride'),
-      limits: [EXCLUSIVE[0]!, { metric: 'unanswered', max: 0.05, afterS: 2.5 }],
+      limits: [EXCLUSIVE[0]!, NO_LOST_RECORDS, { metric: 'unanswered', max: 0.05, afterS: 2.5 }],
     },
+    ...claimDrills(EXCLUSIVE[0]!, EXCLUSIVE[1]!),
   ],
   budget: 200,
   hints: [
@@ -104,14 +107,14 @@ export const challenge: Challenge = {
       title: 'Read, then write',
       line: direct(RAFT, 'api -> db.read; api -> db.write'),
       why: 'Both riders see a free driver.',
-      fails: ['race', 'retry', 'server', 'failover'],
+      fails: ['race', 'retry', 'server', 'failover', 'repeat'],
       metric: 'doubleAssignments',
     },
     {
       title: 'A queue instead of a keyed log',
       line: queued('queue [visibility-timeout=2s]'),
       why: 'Competing consumers race just as the API servers did.',
-      fails: ['race', 'retry', 'server', 'failover'],
+      fails: ['race', 'retry', 'server', 'failover', 'repeat'],
       metric: 'doubleAssignments',
     },
     {

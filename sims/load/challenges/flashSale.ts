@@ -6,12 +6,14 @@ import type { Challenge, Limit } from '../grade/challenge.ts'
 import { FLASH_SALE, PUSH } from '../scenarios/designs/actions.ts'
 import {
   ASYNC,
+  claimDrills,
   conditionsOf,
   database,
   designText,
   external,
   failover,
   LOST_RESPONSES,
+  NO_LOST_RECORDS,
   RAFT,
   SEMI_SYNC,
 } from './actions.ts'
@@ -38,7 +40,7 @@ export const challenge: Challenge = {
     {
       id: 'race',
       title: 'Concurrent buyers',
-      goal: 'Sell exactly the stock',
+      goal: 'Sell exactly the stock at twice the traffic',
       drill: {
         text: 'Traffic doubles as a sale opens.',
         seconds: 4,
@@ -65,8 +67,9 @@ export const challenge: Challenge = {
       title: 'Database failover',
       goal: 'Keep the count through a failover',
       drill: failover('buy'),
-      limits: [EXACT[0]!, { metric: 'unanswered', max: 0.05, afterS: 2.5 }],
+      limits: [EXACT[0]!, NO_LOST_RECORDS, { metric: 'unanswered', max: 0.05, afterS: 2.5 }],
     },
+    ...claimDrills(EXACT[0]!, EXACT[1]!),
   ],
   budget: 200,
   hints: [
@@ -88,11 +91,8 @@ export const challenge: Challenge = {
     },
     {
       title: 'Optimistic concurrency on Raft',
-      line: design(
-        `${RAFT}, idempotency-keys`,
-        'api -> db.read [key=request]; api -> db.read; api -> db.update [attempts=10]; api -> db.insert [key=request]',
-      ),
-      why: 'A buyer who loses the race reads again. The order row lets a retry succeed after the item has sold out. Conflicts grow with the number of buyers per item.',
+      line: design(`${RAFT}, idempotency-keys`, 'api -> db.read; api -> db.update [attempts=10]'),
+      why: 'A buyer who loses the race reads again. The idempotency key lets a retry succeed after the item has sold out. Conflicts grow with the number of buyers per item.',
     },
   ],
   mistakes: [
@@ -100,14 +100,14 @@ export const challenge: Challenge = {
       title: 'Read, then write',
       line: design(`${RAFT}, idempotency-keys`, 'api -> db.read; api -> db.write'),
       why: 'Consensus orders the writes, but two buyers still read the same stock.',
-      fails: ['race', 'retry', 'server', 'failover'],
+      fails: ['race', 'retry', 'server', 'failover', 'repeat'],
       metric: 'oversold',
     },
     {
       title: 'Retries without idempotency keys',
       line: design(SEMI_SYNC, DECREMENT),
       why: 'A retry takes a second unit, which nobody gets.',
-      fails: ['retry'],
+      fails: ['retry', 'repeat'],
       metric: 'falseSellOuts',
     },
     {

@@ -6,6 +6,7 @@ import type { Challenge, Limit } from '../grade/challenge.ts'
 import { MESSAGING, PUSH } from '../scenarios/designs/actions.ts'
 import {
   BROKER_LOSS,
+  cacheLoss,
   conditionsOf,
   database,
   designText,
@@ -117,6 +118,7 @@ export const challenge: Challenge = {
       drill: BROKER_LOSS,
       limits: [DELIVERED, ORDERED, { metric: 'errorRate', max: 0.01, afterS: 4.5 }],
     },
+    cacheLoss([ORDERED], 'send-message'),
   ],
   budget: 240,
   hints: [
@@ -128,7 +130,6 @@ export const challenge: Challenge = {
   notSimulated: [
     'WebSocket connections, and routing to the recipient’s server',
     'Group fan-out, read receipts and fetching the history',
-    'Loss of a cache',
   ],
   answers: [
     {

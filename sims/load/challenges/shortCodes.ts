@@ -4,7 +4,16 @@ import { formatThousands } from '../../../src/kit/index.ts'
 import { RANDOM_IDS } from '../data/population.ts'
 import type { Challenge, Limit } from '../grade/challenge.ts'
 import { SHORT_CODES } from '../scenarios/designs/actions.ts'
-import { ASYNC, conditionsOf, database, designText, RAFT, SEMI_SYNC } from './actions.ts'
+import {
+  ASYNC,
+  cacheLoss,
+  conditionsOf,
+  database,
+  designText,
+  NO_LOST_RECORDS,
+  RAFT,
+  SEMI_SYNC,
+} from './actions.ts'
 import { SERVER_CRASH } from './drills.ts'
 
 const design = (path: string, ...more: string[]): string =>
@@ -24,7 +33,7 @@ export const challenge: Challenge = {
     {
       id: 'unique',
       title: 'Unique codes',
-      goal: 'Never reuse a code',
+      goal: 'Never reuse a code at five times the URLs',
       drill: {
         text: 'Five times as many URLs arrive.',
         warmupS: 1,
@@ -64,12 +73,13 @@ export const challenge: Challenge = {
         seconds: 5.5,
         faults: [
           { kind: 'failover', target: 'database', action: 'shorten', forS: 0.5 },
-          { kind: 'deploy' },
-          { kind: 'deploy', atS: 2.5 },
+          { kind: 'deploy', isBackground: true },
+          { kind: 'deploy', atS: 2.5, isBackground: true },
         ],
       },
-      limits: [UNIQUE, { metric: 'errorRate', max: 0.01, afterS: 3.5 }],
+      limits: [UNIQUE, NO_LOST_RECORDS, { metric: 'errorRate', max: 0.01, afterS: 3.5 }],
     },
+    cacheLoss([UNIQUE]),
   ],
   budget: 200,
   hints: [
@@ -78,11 +88,7 @@ export const challenge: Challenge = {
     'A Snowflake id is unique only while the clock never goes back.',
     'A counter that loses its last increment hands out a whole range twice.',
   ],
-  notSimulated: [
-    'Code length, base 62 and guessable codes',
-    'Custom aliases and click analytics',
-    'Loss of a cache',
-  ],
+  notSimulated: ['Code length, base 62 and guessable codes', 'Custom aliases and click analytics'],
   answers: [
     {
       title: 'Random codes with an insert',

@@ -5,14 +5,14 @@ import { S } from '../../../src/kit/util/time.ts'
 import { GRACE_US, NETWORK } from '../data/population.ts'
 import type { Challenge, Limit } from '../grade/challenge.ts'
 import { TIMELINES } from '../scenarios/designs/actions.ts'
-import { conditionsOf, database, designText, service } from './actions.ts'
+import { conditionsOf, database, designText, NO_LOST_RECORDS, SEMI_SYNC, service } from './actions.ts'
 import { SERVER_CRASH } from './drills.ts'
 
 const STORE = 'api -> posts.append'
 const PUSH = `${STORE}; api -> jobs.publish [each=followers] -> fanout -> feeds.append`
 const PULL = 'api -> posts.read [each=celebrities]'
 const FAN_OUT = ['jobs: queue [visibility-timeout=2s]', service('fanout'), database('', 'feeds')]
-const REPLICAS = database('replication=async, replicas=2, read-from=replicas', 'posts')
+const REPLICAS = database(`${SEMI_SYNC}, read-from=replicas`, 'posts')
 const FRESH: Limit = { metric: 'staleFeeds', max: 0 }
 const conditions = conditionsOf(TIMELINES)
 
@@ -20,12 +20,14 @@ export const challenge: Challenge = {
   ...conditions,
   servers: { ...conditions.servers, cache: 'rate limit 800/s, burst 200' },
   task: `Each of ${formatThousands(NETWORK.users)} users follows ${NETWORK.followees} others, and all follow ${NETWORK.celebrities} celebrities. A feed must contain every recent post that is older than ${GRACE_US / S} s. A post goes to its author’s list, and a read loads the reader’s own feed, unless the step sets “For each”.`,
-  job: { text: 'A service stores every post in a database, and serves the feeds.' },
+  job: {
+    text: 'A service stores every post in a database, and serves the feeds. Authors do not wait for a fan-out.',
+  },
   requirements: [
     {
       id: 'celebrity',
       title: 'Celebrity burst',
-      goal: 'Keep feeds fresh when celebrities post',
+      goal: 'Keep feeds fresh when celebrities post thirty times as often for a second',
       drill: {
         text: 'For a second, celebrities post thirty times as often.',
         warmupS: 1,
@@ -41,7 +43,7 @@ export const challenge: Challenge = {
     {
       id: 'reads',
       title: 'Read peak',
-      goal: 'Serve feeds quickly',
+      goal: 'Serve five times as many feeds',
       drill: {
         text: 'Five times as many feeds are read.',
         warmupS: 1,
@@ -60,8 +62,23 @@ export const challenge: Challenge = {
       drill: SERVER_CRASH,
       limits: [FRESH, { metric: 'errorRate', max: 0.01, afterS: 4.5 }],
     },
+    {
+      id: 'failover',
+      title: 'Database failover',
+      goal: 'Keep posts through a failover',
+      drill: {
+        text: 'During a burst of posts, a database’s replicas fall half a second behind. Then its primary is destroyed, with its disk.',
+        warmupS: 1,
+        seconds: 2.5,
+        faults: [
+          { kind: 'failover', target: 'database', forS: 0.5 },
+          { kind: 'traffic', factor: 5, action: 'post', forS: 0.5, isBackground: true },
+        ],
+      },
+      limits: [NO_LOST_RECORDS],
+    },
   ],
-  budget: 200,
+  budget: 240,
   hints: [
     'Fan-out on read loads the list of each followee. Multiply that by the read rate.',
     'Fan-out on write appends each post to the feed of each follower. Multiply that by a celebrity’s followers.',
@@ -71,7 +88,7 @@ export const challenge: Challenge = {
   notSimulated: [
     'Ranking, pagination and media',
     'Changes to the follower graph, and looking it up',
-    'Loss of a database or cache, and rebuilding a lost feed',
+    'Rebuilding lost feeds. Only the posts must survive a failure',
   ],
   answers: [
     {
@@ -83,7 +100,7 @@ export const challenge: Challenge = {
       title: 'Push ordinary posts, and pull celebrities from a cache',
       line: designText(
         TIMELINES,
-        [database('', 'posts'), 'cache: cache [rate-limit=800/s, burst=200]', ...FAN_OUT],
+        [database(SEMI_SYNC, 'posts'), 'cache: cache [rate-limit=800/s, burst=200]', ...FAN_OUT],
         [PUSH, STORE, `api -> feeds.read; api -> cache.read [each=celebrities]; ${PULL}`],
       ),
       why: 'Two hot keys are ideal for a cache, and each celebrity post invalidates only one.',
@@ -92,7 +109,11 @@ export const challenge: Challenge = {
   mistakes: [
     {
       title: 'Push everything',
-      line: designText(TIMELINES, [database('', 'posts'), ...FAN_OUT], [PUSH, PUSH, 'api -> feeds.read']),
+      line: designText(
+        TIMELINES,
+        [database(SEMI_SYNC, 'posts'), ...FAN_OUT],
+        [PUSH, PUSH, 'api -> feeds.read'],
+      ),
       why: 'Celebrity posts build a backlog, and everyone’s posts wait behind it.',
       fails: ['celebrity', 'reads', 'server'],
       metric: 'staleFeeds',
@@ -101,7 +122,7 @@ export const challenge: Challenge = {
       title: 'Pull everything',
       line: designText(
         TIMELINES,
-        [database('shards=6', 'posts')],
+        [database('replication=semi-sync, replicas=1, shards=5', 'posts')],
         [STORE, STORE, `api -> posts.read [each=followees]; ${PULL}`],
       ),
       why: 'Each feed costs 52 reads.',

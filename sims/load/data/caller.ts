@@ -37,8 +37,9 @@ export function leaseLineage({ atUs, about }: Job, { data }: Hop, ctx: LoadCtx):
   return data?.operation === 'id' ? hashOf(`${ctx.id} ${atUs} ${about!.tags!.data!.conflicts}`) : 0
 }
 
-/** A decided request goes on only to tell a user who is not waiting for a response. */
-export function isDecided({ about }: Job, { leadsToPush }: Hop): boolean {
+/** A decided request goes on only to tell a user who is not waiting for a response. A charge that was found is not repeated. */
+export function isDecided({ about }: Job, { leadsToPush, data: step }: Hop): boolean {
+  if (step?.isAtProvider && about?.tags?.data?.wasFoundCharged) return true
   if (about?.tags?.data?.verdict === undefined) return false
   return !leadsToPush || (about.job ?? about.tags.branch) === undefined
 }

@@ -9,6 +9,7 @@ import {
   appendTo,
   isIdSource,
   listIn,
+  PENDING,
   type Row,
   rowKey,
   type Table,
@@ -33,6 +34,12 @@ const SUBJECT_TABLES: Readonly<Record<ActionId, Table>> = {
 
 /** The tables whose rows are numbers, and the value of a row that nobody has written. */
 const INITIAL_VALUES: Partial<Record<Table, number>> = { counter: 0, stock: SALE.stock, driver: 0 }
+
+/**
+ * A buyer who reads an empty stock may have bought a unit in an earlier attempt. An update that expects this revision
+ * looks up the idempotency key: the store either repeats its earlier reply, or refuses.
+ */
+const NO_REVISION = -1
 
 const holdsPosts = (table: Table | undefined): boolean => table === 'posts' || table === 'feed'
 
@@ -63,6 +70,7 @@ export function accessOfStep(data: RequestData, step: DataStep, key: number): Ac
   if (operation === 'publish') return undefined
   if (operation === 'read') return { operation, value: 0, writer }
   if (operation === 'id') return { operation: 'increment', value: 0, writer, by: rangeSize }
+  if (expected === NO_REVISION) return { operation: 'update', value: 0, writer, expected }
   const table = tableOf(key)!
   if (operation === 'increment')
     return {
@@ -75,7 +83,7 @@ export function accessOfStep(data: RequestData, step: DataStep, key: number): Ac
     }
   return {
     operation,
-    value: operation === 'append' ? writer : valueToWrite(data, table),
+    value: valueToWrite(data, step, table),
     writer,
     ...(id !== undefined && { id }),
     ...(operation === 'update' && { expected }),
@@ -83,7 +91,13 @@ export function accessOfStep(data: RequestData, step: DataStep, key: number): Ac
   }
 }
 
-function valueToWrite({ request, value }: RequestData, table: Table): Value {
+function valueToWrite(
+  { action, request, value, isCharged }: RequestData,
+  step: DataStep,
+  table: Table,
+): Value {
+  if (action === 'pay' && !isCharged && !step.isAtProvider) return PENDING
+  if (step.operation === 'append') return request
   if (table === 'stock') return Number(value ?? SALE.stock) - 1
   if (table === 'counter') return Number(value ?? 0) + 1
   return holdsPosts(table) ? appendTo(value, request) : request
@@ -97,11 +111,21 @@ interface Reply {
 /** The fields of the request that change, or a conflict, which another attempt may resolve. */
 type Reaction = Partial<RequestData> | 'conflict'
 
-export function reactTo({ row, isRefused }: Reply, data: RequestData, step: DataStep): Reaction {
+export function reactTo(reply: Reply, data: RequestData, step: DataStep): Reaction {
+  const { row, isRefused } = reply
+  if (step.operation === 'read')
+    return ACTIONS[data.action].writes ? reactToRead(row, data, step) : collect(row, data)
+  if (data.revision === NO_REVISION) return isRefused ? { verdict: 'declined' } : { revision: 0 }
+  const reaction = reactToWrite(reply, data, step)
+  if (data.action !== 'pay' || reaction === 'conflict' || row?.writer !== data.request) return reaction
+  return { ...reaction, ...(step.isAtProvider ? { isCharged: true } : { revision: row.revision }) }
+}
+
+function reactToWrite({ row, isRefused }: Reply, data: RequestData, step: DataStep): Reaction {
   const key = keyOfStep(data, step)
   const { operation, by, onDuplicate } = step
-  if (operation === 'read')
-    return ACTIONS[data.action].writes ? reactToRead(row, data, key) : collect(row, data)
+  // Another attempt has already moved the payment on from pending.
+  if (isRefused && operation === 'update' && data.isCharged && row?.value === data.request) return {}
   if (isRefused && operation === 'insert' && row?.writer === data.request)
     return { ...idOf(row), ...(onDuplicate === 'stop' && { verdict: 'confirmed' }) }
   if (isRefused) return operation === 'update' || isKeyedById(key) ? 'conflict' : { verdict: 'declined' }
@@ -116,14 +140,18 @@ const isKeyedById = (key: number): boolean => tableOf(key) === 'code' || tableOf
 /** A retry that finds its earlier write goes on with the id of that write. */
 const idOf = ({ id }: Row): Partial<RequestData> => (id === undefined ? {} : { id })
 
-function reactToRead(row: Row | undefined, data: RequestData, key: number): Reaction {
+function reactToRead(row: Row | undefined, data: RequestData, step: DataStep): Reaction {
+  if (step.isAtProvider) return row?.writer === data.request ? { isCharged: true, wasFoundCharged: true } : {}
   if (row === undefined) return { revision: 0 }
+  const key = keyOfStep(data, step)
   const { value, revision, writer } = row
   const table = tableOf(key)
-  if (table === 'stock' && Number(value) <= 0) return { verdict: 'declined' }
+  if (table === 'stock' && Number(value) <= 0)
+    return step.precedesKeyedWrite ? { revision: NO_REVISION } : { verdict: 'declined' }
   if (table === 'stock' || table === 'counter' || table === 'online' || holdsPosts(table))
     return { value, revision }
-  if (writer === data.request) return { ...idOf(row), verdict: 'confirmed' }
+  if (writer === data.request)
+    return { ...idOf(row), ...(value === PENDING ? { revision } : { verdict: 'confirmed' }) }
   return isKeyedById(key) ? 'conflict' : { verdict: 'declined' }
 }
 

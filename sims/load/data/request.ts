@@ -17,6 +17,10 @@ export interface RequestData {
   readonly revision?: number
   /** In a job of a fan-out, the follower whose feed it updates. */
   readonly follower?: number
+  /** Set once the payment provider has responded to a charge. */
+  readonly isCharged?: true
+  /** Set if a read at the provider found an earlier charge. */
+  readonly wasFoundCharged?: true
   readonly conflicts?: number
   /** Set once the result is decided, so that the remaining steps are skipped. */
   readonly verdict?: 'confirmed' | 'declined'

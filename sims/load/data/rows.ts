@@ -32,6 +32,9 @@ export interface Access {
   readonly ttlUs?: number
 }
 
+/** The value of a payment's row until the provider's response is recorded. No request has this id. */
+export const PENDING = 0
+
 const MAX_LIST_LENGTH = 100
 
 /** Whether the row only hands out ids. Such a row records nothing about a request. */

@@ -4,7 +4,7 @@ import { pluralize } from '../../../src/kit/index.ts'
 import type { DataEvent } from './events.ts'
 import { SALE } from './population.ts'
 import { numberOf } from './request.ts'
-import { nameKey, type Table, tableOf, type Value } from './rows.ts'
+import { nameKey, PENDING, type Table, tableOf, type Value } from './rows.ts'
 
 /** What a request stands for, in the tables whose rows name one. */
 const NOUNS: Partial<Record<Table, string>> = {
@@ -12,7 +12,6 @@ const NOUNS: Partial<Record<Table, string>> = {
   code: 'URL',
   message: 'message',
   online: 'heartbeat',
-  payment: 'payment',
   request: 'request',
   record: 'request',
 }
@@ -20,6 +19,8 @@ const NOUNS: Partial<Record<Table, string>> = {
 export function describeValue(key: number, value: Value): string {
   const table = tableOf(key)!
   if (typeof value === 'object') return pluralize(value.length, table === 'list' ? 'item' : 'post')
+  if (table === 'payment') return value === PENDING ? 'pending' : 'charged'
+  if (value === PENDING && (table === 'record' || table === 'request')) return 'pending'
   return table in NOUNS ? `${NOUNS[table]} ${numberOf(value)}` : String(value)
 }
 

@@ -27,9 +27,9 @@ export function compileHops(
     )
   const toPush = findLeading(hops, ({ to }) => componentAt(design, to).options.notifiesUsers === true)
   const toId = findLeading(hops, ({ operation }) => operation === 'id' || operation === 'increment')
-  return hops.map((hop) => {
+  return hops.map((hop, i) => {
     const { operation = defaultOperation(design, hops, hop, action), options, ...ends } = hop
-    const { kind } = componentAt(design, hop.to)
+    const { kind, options: callee } = componentAt(design, hop.to)
     const path: CompiledHop = {
       ...ends,
       ...(toPush.has(hop) && kind !== 'store' && { leadsToPush: true }),
@@ -37,11 +37,24 @@ export function compileHops(
     }
     if (operation === undefined || kind === 'service') return path
     const values = { ...hopDefaults(action), ...options, operation } as DataStep
-    const data = { ...values, count: countFanOut(action, values.each) }
+    const data: DataStep = {
+      ...values,
+      count: countFanOut(action, values.each),
+      ...(callee.chargesCards === true && { isAtProvider: true }),
+      ...(isKeyedWriteOf(design, hop, hops[i + 1]) && { precedesKeyedWrite: true }),
+    }
     return operation === 'publish'
       ? { ...path, data }
       : { ...path, data, operation: operation === 'read' ? 'read' : 'write' }
   })
+}
+
+function isKeyedWriteOf(design: Design, read: Hop, next: Hop | undefined): boolean {
+  if (read.operation !== 'read' || next?.from !== read.from || nameAt(next.to) !== nameAt(read.to))
+    return false
+  const { operation = 'write', options: { key = 'subject' } = {}, from, to } = next
+  const hasKeys = [from, to].some((stop) => componentAt(design, stop).options.idempotencyKeys)
+  return hasKeys && key === 'subject' && (operation === 'write' || operation === 'update')
 }
 
 /** An inline cache needs the operation on only one of its two sides. */

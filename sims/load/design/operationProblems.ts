@@ -21,6 +21,7 @@ interface Step {
   readonly action: ActionId
   readonly hop: Hop
   readonly earlier: readonly Hop[]
+  readonly later: readonly Hop[]
   readonly callee: Component
 }
 
@@ -32,7 +33,14 @@ function checkFlow(design: Design, flow: Flow): Problem[] {
   const action = actionOf(flow)
   if (action === undefined) return []
   return reachableHops(design, flow).flatMap((hop, i, hops) => {
-    const step = { design, action, hop, earlier: hops.slice(0, i), callee: findComponent(design, hop.to)! }
+    const step = {
+      design,
+      action,
+      hop,
+      earlier: hops.slice(0, i),
+      later: hops.slice(i + 1),
+      callee: findComponent(design, hop.to)!,
+    }
     const problem =
       checkCaller(step) ?? checkCacheMiss(step) ?? checkStore(step) ?? checkFanOut(step) ?? checkInputs(step)
     return problem
@@ -65,7 +73,7 @@ function checkCacheMiss({ design, hop, earlier, callee }: Step): Problem | null 
   }
 }
 
-function checkStore({ design, action, hop: { operation = 'read' }, callee }: Step): Problem | null {
+function checkStore({ design, action, hop: { operation = 'read' }, later, callee }: Step): Problem | null {
   const { name, kind, options } = callee
   const label = labelOf(callee)
   const set = (key: string, value: string) => {
@@ -79,9 +87,12 @@ function checkStore({ design, action, hop: { operation = 'read' }, callee }: Ste
     }
   if (operation === 'read' || operation === 'write') return null
   const lacks = `${label} cannot provide “${OPERATIONS[operation].title}”`
-  if (isCacheKind(kind))
+  if (kind === 'cdn') return { error: `${lacks}, because a CDN only keeps copies. Use a cache or a database` }
+  if (kind === 'cache' && later.some(({ from }) => from === name))
+    return { error: `${lacks} while it passes writes on. Make both calls from the service` }
+  if (kind === 'cache' && operation === 'id')
     return {
-      error: `${lacks}, because a cache can evict or lose the row at any time. Change its kind to Database. In text, Redis is then “redis [as=database]”`,
+      error: `${lacks}, because a cache can evict the counter at any time. Change its kind to Database. In text, Redis is then “redis [as=database]”`,
       fix: asDatabase(design, callee),
     }
   if (options.replication === 'quorum')
@@ -142,7 +153,7 @@ function checkInputs({ action, hop: { operation, options = {} }, earlier, callee
     return {
       error: `“${ACTIONS[action].title}” has nothing to ${operation} at ${labelOf(callee)}. Remove the step: a cache is filled after a miss without one`,
     }
-  if (operation === 'update' && !follows('read'))
+  if (operation === 'update' && !follows('read') && !(action === 'pay' && follows('insert', 'write')))
     return {
       error: `the conditional update at ${labelOf(callee)} has nothing to compare. Add a read before it`,
     }

@@ -130,6 +130,8 @@ export type Fault = {
   readonly forS?: number
   /** Limits the fault to this action's traffic, or to the components that its flow uses. */
   readonly action?: ActionId
+  /** Set if the fault only accompanies another, so that the drill does not apply without that one's target. */
+  readonly isBackground?: true
 } & FaultEffect
 
 type FaultEffect =
@@ -177,6 +179,7 @@ export type Metric =
   | 'p99Ms'
   | 'goodput'
   | 'lostWrites'
+  | 'lostRecords'
   | 'duplicateWrites'
   | 'staleReads'
   | 'jobDelayS'

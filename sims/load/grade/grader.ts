@@ -13,7 +13,6 @@ import type {
   TrialResult,
 } from '../../../src/design/index.ts'
 import type { Scenario, World } from '../../../src/kit/index.ts'
-import { findBrokenFlow } from './actionFlows.ts'
 import {
   describeBudget,
   describeJob,
@@ -26,6 +25,7 @@ import type { Challenge, Limit, Requirement } from './challenge.ts'
 import { priceDesign } from './cost.ts'
 import { runDrill } from './drill.ts'
 import { countTargets } from './faults.ts'
+import { findBrokenFlow } from './flowRules.ts'
 import { measure } from './metrics.ts'
 import { type GradedDesign, selectComponents } from './roles.ts'
 import { findBrokenRoute } from './routes.ts'
@@ -88,7 +88,7 @@ function prepare(challenge: Challenge, design: string | object): TextReading<Sub
 function listTrials(graded: GradedDesign, requirement: Requirement): DrillTrial[] {
   const { title, drill } = requirement
   const targets = drill.faults
-    .filter(({ kind }) => kind !== 'deploy')
+    .filter((fault) => !fault.isBackground)
     .map((fault) => countTargets(graded, fault))
   const count = targets.length > 0 && Math.max(...targets) === 0 ? 0 : Math.max(SEEDS, ...targets)
   return Array.from({ length: count }, (_, turn) => ({

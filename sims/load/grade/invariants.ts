@@ -14,7 +14,12 @@ import {
 } from './explain.ts'
 
 /** The invariants that a stalled queue can break. */
-const TIME_BOUND_INVARIANTS: readonly InvariantId[] = ['undeliveredMessages', 'missingCharges', 'staleFeeds']
+const TIME_BOUND_INVARIANTS: readonly InvariantId[] = [
+  'undeliveredMessages',
+  'missingCharges',
+  'missingResults',
+  'staleFeeds',
+]
 const STALLED_US = 1.5 * S
 
 export function measureInvariant(span: Span, id: InvariantId): Measurement {

@@ -21,6 +21,7 @@ import {
   withCause,
 } from './explain.ts'
 import { measureInvariant, measureUnanswered } from './invariants.ts'
+import { holdsOnlyRecord } from './records.ts'
 import { componentOf, isSameName } from './roles.ts'
 import type { Request } from './run.ts'
 
@@ -52,6 +53,7 @@ export const METRICS: Readonly<Record<Metric, MetricSpec>> = {
   },
   goodput: { format: (perS) => `${round(perS)} req/s served`, measure: measureGoodput },
   lostWrites: { format: countOf('lost write'), measure: measureLosses },
+  lostRecords: { format: countOf('lost record'), measure: measureLostRecords },
   duplicateWrites: {
     format: countOf('duplicate write'),
     measure: (span) =>
@@ -89,6 +91,8 @@ function describeMethod({ run, from, to, deadlineUs }: Span, { metric, afterS }:
     case 'p50Ms':
     case 'p99Ms':
       return `Measured on requests sent ${window}, except those that failed.`
+    case 'lostRecords':
+      return 'Counts lost writes in a database that holds the only permanent record of a request.'
     case 'lostWrites':
     case 'duplicateWrites':
     case 'orphanedWrites':
@@ -167,6 +171,14 @@ function measureLosses(span: Span): Measurement {
   const { incidents, byNode } = findLosses(auditLedger(truth.ledger.entries, nodes), nodes)
   const loser = nodes.find((_, i) => byNode[i]! > 0)
   return { ...fromIncidents(span, incidents), component: loser === undefined ? null : boxPlan(loser).box }
+}
+
+function measureLostRecords(span: Span): Measurement {
+  const losses = measureLosses(span)
+  const isRecord = span.strikes.some(
+    ({ component }) => component && holdsOnlyRecord(span.graded, component.name),
+  )
+  return isRecord ? losses : { ...losses, value: 0 }
 }
 
 function measureStaleness(span: Span): Measurement {

@@ -162,11 +162,11 @@ function explainDecline(declined: Request, all: readonly Request[], summary: str
   const culprit = all.find((each) => countClaims(each) > Number(!isDeclined(each)))
   if (culprit === undefined)
     return { text: `${summary} Check the condition of the step that declined it.`, requests: [declined] }
-  const { box, key } = claimsOf(culprit)[0]!
+  const { box, key, holder } = claimsOf(culprit)[0]!
   const what =
     isDeclined(culprit) && readsOf(culprit).some((read) => read.key === key)
       ? 'and was then declined itself. A retry must look for its own earlier success first, such as a row with key=request'
-      : `${isDeclined(culprit) ? 'and was then declined itself' : pluralize(countClaims(culprit), 'time')}. ${box} needs an idempotency key to recognize a repeated request`
+      : `${isDeclined(culprit) ? 'and was then declined itself' : pluralize(countClaims(culprit), 'time')}. ${box} needs an idempotency key to recognize a repeated request${holder === 'memory' ? ', which only a database keeps. For Redis with a script, change its kind to Database ([as=database])' : ''}`
   return {
     text: `${summary} Request ${numberOf(culprit.id)} changed ${nameKey(key)} ${what}.`,
     requests: [...new Set([culprit, declined])],

@@ -10,7 +10,8 @@ import { brokenCodes } from './codes.ts'
 import { staleFeeds } from './feeds.ts'
 import { type History, listRequests, type Recorded } from './history.ts'
 import type { Evidence } from './invariant.ts'
-import { doubleCharges, missingCharges, unrecordedCharges } from './payments.ts'
+import { doubleCharges, missingCharges, stuckPayments, unrecordedCharges } from './payments.ts'
+import { missingResults } from './results.ts'
 import { listSteps } from './steps.ts'
 
 export const INVARIANTS = {
@@ -19,6 +20,7 @@ export const INVARIANTS = {
   falseSellOuts,
   doubleAssignments,
   falseDeclines,
+  missingResults,
   brokenCodes,
   misorderedMessages,
   undeliveredMessages,
@@ -26,6 +28,7 @@ export const INVARIANTS = {
   doubleCharges,
   missingCharges,
   unrecordedCharges,
+  stuckPayments,
   staleFeeds,
 }
 
@@ -65,6 +68,6 @@ export function checkInvariants(
   const evidence = gatherEvidence(history, nowUs)
   const actions = listFlows(nodes).map(({ action }) => action)
   return (Object.keys(INVARIANTS) as InvariantId[])
-    .filter((id) => actions.includes(INVARIANTS[id].action))
+    .filter((id) => [INVARIANTS[id].action].flat().some((action) => actions.includes(action)))
     .map((id) => checkInvariant(id, evidence))
 }

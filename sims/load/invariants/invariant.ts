@@ -27,8 +27,8 @@ export interface Evidence {
 }
 
 export interface Invariant {
-  /** The invariant is checked in every design that has a flow with this action. */
-  readonly action: ActionId
+  /** The invariant is checked in every design that has a flow with such an action. */
+  readonly action: ActionId | readonly ActionId[]
   /** What one violation is called, such as "oversold unit". */
   readonly noun: string
   readonly check: (evidence: Evidence) => Violation[]

@@ -3,7 +3,7 @@
 import { S } from '../../../src/kit/util/time.ts'
 import { GRACE_US } from '../data/population.ts'
 import { numberOf } from '../data/request.ts'
-import { isIdSource } from '../data/rows.ts'
+import { isIdSource, listIn, PENDING } from '../data/rows.ts'
 import { type Accessed, isConfirmed, type Recorded, type Request, writesOf } from './history.ts'
 import type { Invariant } from './invariant.ts'
 
@@ -27,7 +27,7 @@ function explainSecondCharge(first: Accessed, { box, key, access }: Accessed): s
     return `The second call to ${box} had a new idempotency key. The key must belong to the payment, not to the attempt.`
   if (access.operation === 'insert')
     return `${box} no longer had the idempotency key when the call was repeated.`
-  return `The call to ${box} was repeated without an idempotency key. No local record can tell whether an unanswered call went through.`
+  return `The call to ${box} was repeated without an idempotency key. Without one, an unanswered call may have gone through, or may still do so after any check.`
 }
 
 export const missingCharges: Invariant = {
@@ -63,4 +63,25 @@ export const unrecordedCharges: Invariant = {
       const text = `Payment ${numberOf(payment.id)} was charged, but ${GRACE_US / S} s later no database had confirmed a permanent record of it. Nothing recorded the intent before the charge.`
       return { at, explain: () => ({ text, requests: [payment] }) }
     }),
+}
+
+const showsResult = (event: Recorded): boolean =>
+  event.kind === 'accessed' &&
+  showsRecord(event) &&
+  (listIn(event.result!.value).at(-1) ?? event.result!.value) !== PENDING
+
+export const stuckPayments: Invariant = {
+  action: 'pay',
+  noun: 'stuck payment',
+  check: ({ requestsOf, deadlineFor }) =>
+    requestsOf('pay')
+      .filter(isConfirmed)
+      .flatMap((payment) => {
+        const [charge] = chargesOf(payment)
+        const at = charge && deadlineFor(charge)
+        if (at === undefined || payment.events.some((event) => event.row <= at.row && showsResult(event)))
+          return []
+        const text = `Payment ${numberOf(payment.id)} was confirmed and charged, but ${GRACE_US / S} s later no database showed it as charged. Only a write that follows the provider’s response records the result.`
+        return { at, explain: () => ({ text, requests: [payment] }) }
+      }),
 }

@@ -29,7 +29,7 @@ const OUTCOMES: Record<string, Record<string, Record<string, string>>> = {
     clock: { trust: 'brokenCodes', insert: PASS, Raft: PASS, wait: PASS },
     failover: { async: 'brokenCodes', Raft: PASS },
     viral: { insert: PASS },
-    cache: { insert: PASS },
+    outage: { insert: PASS },
   },
   'load/messaging': {
     order: { timestamp: 'misorderedMessages', keyed: PASS, Sequence: PASS },

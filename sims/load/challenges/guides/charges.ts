@@ -16,6 +16,7 @@ export const charges: Guide = {
       question: 'May we confirm before the card is charged?',
       answer: `Yes, if the charge follows within ${GRACE_US / S} s. The provider has short outages.`,
     },
+    late: { question: 'Can a call that timed out still charge?', answer: 'Yes, even seconds later.' },
     record: {
       question: 'What must we be able to audit?',
       answer: 'Every charge needs a record, even if the database was down.',

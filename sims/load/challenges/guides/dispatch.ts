@@ -1,7 +1,7 @@
 // The interviewer's guide to ride dispatch.
 
 import type { Guide } from './guide.ts'
-import { AVAILABILITY, SCOPING } from './shared.ts'
+import { AVAILABILITY, CLAIM_CLARIFICATIONS, SCOPING } from './shared.ts'
 
 export const dispatch: Guide = {
   prompt: 'Riders see nearby drivers on a map. Design what happens when a rider requests the nearest one.',
@@ -20,6 +20,7 @@ export const dispatch: Guide = {
       question: 'Can an assignment be lost?',
       answer: 'No, even if a database server loses its disk.',
     },
+    ...CLAIM_CLARIFICATIONS,
   },
   followUps: [
     {

@@ -2,7 +2,7 @@
 
 import { SALE } from '../../data/population.ts'
 import type { Guide } from './guide.ts'
-import { AVAILABILITY, SCOPING } from './shared.ts'
+import { AVAILABILITY, CLAIM_CLARIFICATIONS, SCOPING } from './shared.ts'
 
 export const flashSale: Guide = {
   prompt: 'A shop sells limited items in flash sales. Design what happens when a customer presses Buy.',
@@ -21,6 +21,7 @@ export const flashSale: Guide = {
       question: 'Can a confirmed sale be lost?',
       answer: 'No, even if a database server loses its disk.',
     },
+    ...CLAIM_CLARIFICATIONS,
   },
   followUps: [
     {

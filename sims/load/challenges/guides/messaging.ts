@@ -3,7 +3,7 @@
 import { S } from '../../../../src/kit/util/time.ts'
 import { GRACE_US } from '../../data/population.ts'
 import type { Guide } from './guide.ts'
-import { AVAILABILITY, BROKER_DURABILITY, SCOPING } from './shared.ts'
+import { AVAILABILITY, BROKER_DURABILITY, CACHE_DURABILITY, SCOPING } from './shared.ts'
 
 export const messaging: Guide = {
   prompt: 'Design a chat system that delivers messages and shows who is online.',
@@ -24,6 +24,7 @@ export const messaging: Guide = {
     server: AVAILABILITY,
     failover: { question: 'Can history be lost?', answer: 'No, even if a database server loses its disk.' },
     broker: BROKER_DURABILITY,
+    cache: CACHE_DURABILITY,
   },
   followUps: [
     {

@@ -14,6 +14,20 @@ export const BROKER_DURABILITY: Clarification = {
   answer: 'Queues are managed, but a Kafka broker can lose its disk.',
 }
 
+export const CACHE_DURABILITY: Clarification = {
+  question: 'Can we rely on what is in a cache?',
+  answer: 'No. It can restart empty at any time.',
+}
+
+export const CLAIM_CLARIFICATIONS: Readonly<Record<string, Clarification>> = {
+  repeat: {
+    question: 'Can a request fail halfway?',
+    answer: 'Yes. A write can take effect without a response, and the step after it can fail.',
+  },
+  broker: BROKER_DURABILITY,
+  cache: CACHE_DURABILITY,
+}
+
 export const CACHE_LOSS: Drill = {
   text: 'Every server of a cache crashes, and restarts empty two seconds later.',
   seconds: 4,

@@ -3,7 +3,7 @@
 import { formatThousands } from '../../../../src/kit/index.ts'
 import { RANDOM_IDS } from '../../data/population.ts'
 import type { Guide } from './guide.ts'
-import { AVAILABILITY, CACHE_LOSS, SCOPING } from './shared.ts'
+import { AVAILABILITY, CACHE_DURABILITY, CACHE_LOSS, SCOPING } from './shared.ts'
 
 export const shortCodes: Guide = {
   prompt: 'Design a service that turns a URL into a short code, and the code back into the URL.',
@@ -19,6 +19,7 @@ export const shortCodes: Guide = {
       question: 'Can a new link be lost?',
       answer: 'No, even if a database server loses its disk.',
     },
+    cache: CACHE_DURABILITY,
   },
   followUps: [
     {
@@ -62,7 +63,7 @@ export const shortCodes: Guide = {
       expected:
         'Reads fall back to the database, which can carry the normal load. Ask whether it could during a peak.',
       test: {
-        id: 'cache',
+        id: 'outage',
         title: 'Cache outage',
         drill: CACHE_LOSS,
         limits: [

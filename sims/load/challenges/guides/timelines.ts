@@ -21,6 +21,10 @@ export const timelines: Guide = {
       quotesDrill: true,
     },
     server: AVAILABILITY,
+    failover: {
+      question: 'Which data must survive a lost disk?',
+      answer: 'The posts. Feeds can be rebuilt from them.',
+    },
   },
   followUps: [
     {

@@ -10,7 +10,6 @@
 
 import { type CachePlan, cachePlan } from '../../../../src/design/plan.ts'
 import { ln } from '../../../../src/kit/index.ts'
-import { applyAccess } from '../../data/rows.ts'
 import {
   drop,
   type Entries,
@@ -33,7 +32,7 @@ import type { Process } from '../../system.ts'
 import { findAttempt } from '../call/attempts.ts'
 import { advanceJob } from '../call/call.ts'
 import type { LoadCtx, Versions } from '../call/callState.ts'
-import { isLookaside, keyOfReply, startArrivalHops } from './cacheFlows.ts'
+import { applyToEntry, isLookaside, keyOfReply, startArrivalHops } from './cacheFlows.ts'
 import { defineService, finishRequest, type ServiceMemory } from './service.ts'
 import { keyField } from './store.ts'
 
@@ -297,9 +296,9 @@ function writeDirectly(memory: CacheMemory, at: number, key: number, ctx: LoadCt
   const job = memory.jobs.list[at]!
   const access = job.about!.tags?.access
   if (access !== undefined) {
-    const row = applyAccess(entryOf(memory.entries, key)?.row, access, ctx.wallNow())!
-    job.found = { version: floorOf(memory.entries, key), asOfUs: ctx.now(), row }
-    put(memory, key, { tookUs: 0, isUnsaved: false, isDirect: true, ...job.found }, ctx)
+    job.found = applyToEntry(memory.entries, key, access, ctx)
+    if (!job.found.isRefused)
+      put(memory, key, { tookUs: 0, isUnsaved: false, isDirect: true, ...job.found }, ctx)
   } else if (cachePlan(ctx).origins!.length === 0)
     put(memory, key, { version: 0, asOfUs: ctx.now(), tookUs: 0, isUnsaved: false }, ctx)
   else if (entryOf(memory.entries, key)?.isUnsaved === false) {

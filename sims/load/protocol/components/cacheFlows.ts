@@ -2,6 +2,8 @@
 // another.
 
 import { cachePlan } from '../../../../src/design/plan.ts'
+import { type Access, applyAccess } from '../../data/rows.ts'
+import { type Entries, entryOf, floorOf, isValid } from '../../parts/entries.ts'
 import { hopsOf, ON_ARRIVAL } from '../../parts/hops.ts'
 import type { Job } from '../../parts/jobs.ts'
 import type { Answer } from '../../parts/messages.ts'
@@ -43,4 +45,23 @@ export function keyOfReply(memory: CallerMemory, reply: Answer, ctx: LoadCtx): n
     hops.some((own) => own.some((hop) => hop.keyspace ?? hop.isCacheOnly)) ||
     Object.values(calls).some((call) => call.asyncMode)
   return isAmbiguous ? undefined : reply.key
+}
+
+/** An operation is atomic on one cache server, as in Redis. A row that was evicted, lost or has expired starts over. */
+export function applyToEntry(
+  entries: Entries,
+  key: number,
+  access: Access,
+  ctx: LoadCtx,
+): NonNullable<Job['found']> {
+  const entry = entryOf(entries, key)
+  const stored = entry && isValid(entry, cachePlan(ctx).ttlUs, ctx.now()) ? entry.row : undefined
+  const result = applyAccess(stored, access, ctx.wallNow())
+  const row = result ?? stored
+  return {
+    version: floorOf(entries, key),
+    asOfUs: ctx.now(),
+    ...(row && { row }),
+    ...(result === null && { isRefused: true }),
+  }
 }

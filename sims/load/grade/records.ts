@@ -1,0 +1,63 @@
+// Finds the steps of a flow that keep a request's permanent record, and the steps that cannot be skipped.
+
+import { ACTIONS } from '../../../src/design/actions.ts'
+import { type Design, type Flow, findComponent, type Hop } from '../../../src/design/design.ts'
+import { isQueueKind, isRouterKind } from '../../../src/design/kinds.ts'
+import { actionOf } from '../../../src/design/operations.ts'
+import { S } from '../../../src/kit/util/time.ts'
+import { connectionOf, reachableHops } from '../design/flowCalls.ts'
+import { type GradedDesign, isExternal } from './roles.ts'
+
+/** No drill lasts long enough to see a record expire, so a shorter TTL is rejected outright. */
+const MIN_RETENTION_US = 86_400 * S
+
+export const isShortLived = ({ options }: Hop): boolean =>
+  Number(options?.ttlUs || MIN_RETENTION_US) < MIN_RETENTION_US
+
+export const isFanOut = ({ options }: Hop): boolean => options?.each === 'followers'
+
+export const needsRecord = (flow: Flow): boolean =>
+  ACTIONS[actionOf(flow)!].writes && actionOf(flow) !== 'heartbeat'
+
+/** The hops that a request reaches if it takes only those that match. */
+export function followHops(design: Design, flow: Flow, matches: (hop: Hop) => boolean): Hop[] {
+  return reachableHops(design, { ...flow, hops: flow.hops.filter(matches) })
+}
+
+/** Says why a request can succeed without this hop, or returns null if it cannot. */
+export function describeWeakness(design: Design, hop: Hop): string | null {
+  const { isAsync, options } = connectionOf(design, hop)!
+  const { optional, share = 1, operations, sharedLimit } = options
+  const { kind } = findComponent(design, hop.from)!
+  if (isAsync && kind !== 'store' && !isQueueKind(kind)) return 'fire-and-forget (~>)'
+  if (optional) return 'optional'
+  if (sharedLimit) return 'only a rate limit check'
+  return operations === 'reads' || (share !== 1 && !isRouterKind(kind)) ? 'made for only some requests' : null
+}
+
+export const listCertainHops = (design: Design, flow: Flow): Hop[] =>
+  followHops(design, flow, (hop) => describeWeakness(design, hop) === null)
+
+/** The permanent writes to the design's own databases. Copies in feeds and sequence numbers are not records. */
+export function listRecordHops(graded: GradedDesign, flow: Flow): Hop[] {
+  const isClaim = actionOf(flow) === 'buy' || actionOf(flow) === 'request-ride'
+  return followHops(graded.design, flow, (hop) => !isFanOut(hop)).filter((hop) => {
+    const { to, operation } = hop
+    const callee = findComponent(graded.design, to)!
+    const keepsData = operation !== 'read' && operation !== 'id' && (isClaim || operation !== 'increment')
+    return callee.kind === 'store' && !isExternal(graded, callee) && keepsData && !isShortLived(hop)
+  })
+}
+
+/** Whether some flow's records exist only in this database. Any other holds locks or copies, which may be lost. */
+export function holdsOnlyRecord(graded: GradedDesign, name: string): boolean {
+  return graded.design.flows!.filter(needsRecord).some((flow) => {
+    const certain = listCertainHops(graded.design, flow)
+    const records = listRecordHops(graded, flow).filter((hop) => certain.includes(hop))
+    // A count of the stock cannot replace the orders.
+    const orders = records.filter(
+      ({ options: { key = 'subject' } = {} }) => actionOf(flow) === 'buy' && key !== 'subject',
+    )
+    return (orders.length > 0 ? orders : records).every(({ to }) => to === name)
+  })
+}
