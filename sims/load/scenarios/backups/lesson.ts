@@ -90,8 +90,8 @@ export const backups: Scenario = {
       why: 'DROP TABLE deletes a table with all its rows. The statement is valid and authorized, so the primary accepts it.',
     },
     {
-      at: emptied,
-      say: 'The delete replicates like any other write. All three servers have 0 rows, and requests fail.',
+      at: (story) => emptied(story) && story.last('dropsTable'),
+      say: 'The delete replicates like any other write. All three servers have 0 rows, so requests now fail.',
       about: SERVERS.map((id) => `${id}: 0 rows`),
       why: 'A replica applies everything in the primary’s log, and cannot tell a mistake from an intended change. A failover would only promote another empty server.',
       showsAnswer: true,
