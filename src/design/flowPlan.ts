@@ -40,6 +40,8 @@ export type DataStep = {
   readonly max?: number
   readonly rangeSize: number
   readonly isAtProvider?: true
+  /** Set if a fan-out writes to the callee. */
+  readonly holdsFeeds?: true
   /** Set on a read that is followed by a write of the same row with an idempotency key. */
   readonly precedesKeyedWrite?: true
 }

@@ -4,7 +4,7 @@ import { ACTIONS, type ActionId } from '../../../src/design/actions.ts'
 import { type Component, type Design, findComponent, type Hop } from '../../../src/design/design.ts'
 import type { DataStep, GeneratorPlan } from '../../../src/design/flowPlan.ts'
 import { isCacheKind } from '../../../src/design/kinds.ts'
-import { actionOf, hopDefaults, type OperationId } from '../../../src/design/operations.ts'
+import { actionOf, hopDefaults, type OperationId, withoutOperation } from '../../../src/design/operations.ts'
 import { nameAt } from '../../../src/design/visits.ts'
 import type { Plan } from '../../../src/kit/index.ts'
 import { countFanOut } from '../data/population.ts'
@@ -28,7 +28,11 @@ export function compileHops(
   const toPush = findLeading(hops, ({ to }) => componentAt(design, to).options.notifiesUsers === true)
   const toId = findLeading(hops, ({ operation }) => operation === 'id' || operation === 'increment')
   return hops.map((hop, i) => {
-    const { operation = defaultOperation(design, hops, hop, action), options, ...ends } = hop
+    const {
+      operation = defaultOperation(design, hops, hop, action),
+      options,
+      ...ends
+    } = isRelayedRead(design, hops, hop) ? withoutOperation(hop) : hop
     const { kind, options: callee } = componentAt(design, hop.to)
     const path: CompiledHop = {
       ...ends,
@@ -40,12 +44,31 @@ export function compileHops(
     const data: DataStep = {
       ...values,
       count: countFanOut(action, values.each),
+      ...(kind === 'cache' && holdsFeeds(design, nameAt(hop.to)) && { holdsFeeds: true }),
       ...(callee.chargesCards === true && { isAtProvider: true }),
       ...(isKeyedWriteOf(design, hop, hops[i + 1]) && { precedesKeyedWrite: true }),
     }
     return operation === 'publish'
       ? { ...path, data }
       : { ...path, data, operation: operation === 'read' ? 'read' : 'write' }
+  })
+}
+
+/** Whether the hop only repeats that an inline cache reads the rows that it was asked for. */
+export function isRelayedRead(
+  design: Design,
+  hops: readonly Hop[],
+  { from, operation, options = {} }: Hop,
+): boolean {
+  if (operation !== 'read' || !isCacheKind(componentAt(design, from).kind)) return false
+  const asked = hops.find((hop) => hop.to === from && hop.operation === 'read')?.options
+  return asked !== undefined && Object.entries(options).every(([key, value]) => asked[key] === value)
+}
+
+function holdsFeeds({ flows = [] }: Design, name: string): boolean {
+  return flows.some(({ hops }) => {
+    const start = hops.findIndex(({ options }) => options?.each === 'followers')
+    return start >= 0 && hops.slice(start).some(({ to }) => to === name)
   })
 }
 

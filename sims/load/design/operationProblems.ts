@@ -13,6 +13,7 @@ import {
 import { setKind, setOption } from '../../../src/design/edit.ts'
 import { isCacheKind } from '../../../src/design/kinds.ts'
 import { actionOf, OPERATIONS } from '../../../src/design/operations.ts'
+import { isRelayedRead } from './dataSteps.ts'
 import { connectionOf, reachableHops } from './flowCalls.ts'
 import type { Problem } from './problem.ts'
 
@@ -64,7 +65,7 @@ function checkCaller({ design, hop, callee }: Step): Problem | null {
 /** A cache stores its origin's reply under the key that it was asked for, so both steps must be about the same row. */
 function checkCacheMiss({ design, hop, earlier, callee }: Step): Problem | null {
   const cache = findComponent(design, hop.from)!
-  if (!isCacheKind(cache.kind) || hop.operation !== 'read') return null
+  if (!isCacheKind(cache.kind) || hop.operation !== 'read' || isRelayedRead(design, earlier, hop)) return null
   const namesRows = ({ options: { key = 'subject', each = 'once' } = {} }: Hop) =>
     key !== 'subject' || each !== 'once'
   if (![hop, ...earlier.filter(({ to }) => to === cache.name)].some(namesRows)) return null

@@ -158,9 +158,10 @@ function findOrigin(lookup: Call, design: Graph): Call | undefined {
   )
 }
 
-/** A lookup that names no rows is for whichever rows its origin reads. */
+/** A lookup that names no rows is for whichever rows its origin reads, unless the cache holds the feeds. */
 function readsRowsOf({ data: wanted }: Call, { data }: Call): boolean {
-  if (wanted === undefined || (wanted.key === 'subject' && wanted.each === 'once')) return true
+  if (wanted === undefined || (wanted.key === 'subject' && wanted.each === 'once' && !wanted.holdsFeeds))
+    return true
   return wanted.key === data?.key && wanted.each === data.each
 }
 

@@ -46,6 +46,17 @@ describe('selling two items of 20 units', { timeout: 120_000 }, () => {
   })
 })
 
+test('Redis decrements atomically, and sells again after it restarts empty', () => {
+  const sold = (faults) => run(design('redis', DECREMENT), 4, [...faults, stopAt(1.9)]).outcome.succeeded
+  expect(sold([])).toBe(40)
+  expect(
+    sold([
+      [0.9, { kind: 'crash', node: 'db' }],
+      [0.91, { kind: 'restart', node: 'db' }],
+    ]),
+  ).toBe(80)
+})
+
 test('a collision is told as two reads of one value, and then two writes', () => {
   const { steps } = run(design('database', 'db.read; api -> db.write'), 2).outcome.harms.find(
     ({ kind }) => kind === 'oversold',
@@ -110,9 +121,10 @@ describe.each([
 test.each([
   ['cassandra', DECREMENT, 'It is leaderless', true],
   ['cassandra', 'db.insert', 'It is leaderless', true],
-  ['redis', DECREMENT, 'a cache can evict', true],
+  ['redis', 'db.id', 'a cache can evict', true],
   ['database; q: queue', 'db.insert -> q', 'For change data capture', true],
-  ['cache; origin: database', 'db.read [key=request] -> origin.read', 'the row that it was asked for', false],
+  ['cache; origin: database', 'db.read -> origin.read [key=request]', 'the row that it was asked for', false],
+  ['cache; origin: database', 'db.insert -> origin', 'passes writes on', false],
   ['s3', 'db.append', 'whole objects', false],
   ['database', 'db.update', 'Add a read before it', false],
   ['database', 'db.insert [key=id]', 'no earlier step generates an id', false],

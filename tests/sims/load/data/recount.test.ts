@@ -49,7 +49,11 @@ const RECOUNTS = {
   },
   'load/dispatch': (of, text) => {
     const [doubleAssignments, falseDeclines] = recountClaims(of('request-ride'), 1, text.includes('-> push'))
-    return { doubleAssignments, falseDeclines }
+    const missingResults = count(
+      of('request-ride'),
+      ({ reply, push }) => text.includes('-> push') && isLate(reply, push),
+    )
+    return { doubleAssignments, falseDeclines, missingResults }
   },
   'load/short-codes': (of) => {
     const given = of('shorten').filter(({ reply }) => reply)
@@ -81,6 +85,7 @@ const RECOUNTS = {
     doubleCharges: count(of('pay'), ({ charges }) => charges.length > 1),
     missingCharges: count(of('pay'), ({ reply, charges }) => isLate(reply, charges[0])),
     unrecordedCharges: count(of('pay'), ({ charges, record }) => isLate(charges[0], record)),
+    stuckPayments: count(of('pay'), ({ reply, charges, result }) => reply && isLate(charges[0], result)),
   }),
   'load/timelines': (of) => {
     const isStale = ({ subject, sent, reply }) => {

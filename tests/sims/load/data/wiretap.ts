@@ -29,6 +29,7 @@ export function runTapped(design, seed, interventions, untilUs) {
     if (node === 'push') request.push ??= { ...now(), ...data }
     if (node === 'provider' && !message.isRefused) request.charges.push(now())
     if (node.startsWith('db') && row?.writer === n) request.record ??= now()
+    if (node.startsWith('db') && row?.value === n) request.result ??= now()
   }
   const tap =
     (handler, name) =>

@@ -1,0 +1,96 @@
+// Variations on the model answers: shortcuts fail for their own reason, and other sound designs pass.
+
+import { expect, test } from 'vitest'
+import { IS_LONG } from '../../../effort.ts'
+import { briefOf, failuresOf, grade } from '../grading.ts'
+
+const QUEUE = 'q: queue; w: service * 2; push: service'
+const KEYS = { ', idempotency-keys': '' }
+const DECREMENT = 'api -> db.increment [by=-1, min=0]'
+
+/** The challenge, replacements in its first answer, extra declarations, and each failure's metric or wording. */
+const CASES = [
+  ['messaging', {}, 'api -> outbox [optional]', { job: 'from api to outbox is optional' }],
+  ['charges', {}, 'api -> provider [optional, retries=10]', { job: 'never charged' }],
+  ['timelines', {}, 'fanout -> feeds [optional]', { job: 'from fanout to feeds is optional' }],
+  ['timelines', { 'api -> posts.append\n  api': 'api' }, '', { job: 'only in the followers’ feeds' }],
+  [
+    'timelines',
+    { 'jobs.publish [each=followers] -> fanout -> feeds.append': 'feeds.append [each=followers]' },
+    '',
+    { job: 'the author waits' },
+  ],
+  [
+    'flash-sale',
+    {
+      ...KEYS,
+      [DECREMENT]: 'api -> q -> w -> db.increment [min=0]; w -> push',
+      'timeout=600ms, retries=2': 'timeout=1s',
+    },
+    QUEUE,
+    { repeat: 'falseSellOuts' },
+  ],
+  [
+    'flash-sale',
+    { ...KEYS, [DECREMENT]: `api -> db.read [key=request]; ${DECREMENT}; api -> db.write [key=request]` },
+    '',
+    { repeat: 'falseSellOuts' },
+  ],
+  [
+    'dispatch',
+    { 'db.insert': 'db.insert [ttl=4s]; api -> trips.write' },
+    'trips: database [replication=async]',
+    { failover: 'lostRecords' },
+  ],
+  [
+    'dispatch',
+    { 'db.insert': 'locks.insert [ttl=4s]; api -> db.write' },
+    'locks: redis',
+    { cache: 'doubleAssignments' },
+  ],
+  ['dispatch', { 'db.insert': 'locks.insert [ttl=4s]; api -> db.insert' }, 'locks: redis', {}],
+  [
+    'dispatch',
+    { 'db.insert': 'k.publish -> w -> db.insert; w -> push' },
+    'k: kafka [acks=1]; w: service * 2; push: service',
+    { broker: 'missingResults' },
+  ],
+  [
+    'short-codes',
+    { '[attempts=5]': '[attempts=5]; api -> cache.write', '\n  api -> db.read': '' },
+    '',
+    { cache: 'brokenCodes' },
+  ],
+  ['charges', { '\n  api -> db.write': '' }, '', { once: 'stuckPayments' }],
+  [
+    'charges',
+    { 'provider.insert': 'provider.read; api -> provider.write' },
+    '',
+    { provider: 'doubleCharges', late: 'doubleCharges', failover: 'doubleCharges' },
+  ],
+  ['charges', { 'db.insert': 'db.read; api -> db.insert', 'db.write': 'db.update' }, '', {}],
+  ['timelines', { 'semi-sync': 'async' }, '', { failover: 'lostRecords' }],
+  ['timelines', { 'feeds: database [workers=4, service-time=5ms]': 'feeds: redis' }, '', {}],
+  [
+    'timelines',
+    { 'posts.read [each=celebrities]': 'hot.read [each=celebrities] -> posts.read' },
+    'hot: cache [ttl=1s]',
+    {},
+  ],
+]
+
+test.each(CASES.slice(0, IS_LONG ? undefined : 7))(
+  '%s with %j %s',
+  { timeout: 120_000 },
+  async (name, edits, more, expected) => {
+    let text = (await briefOf(`load/${name}`)).answers[0].line
+    for (const [from, to] of Object.entries(edits)) {
+      expect(text).toContain(from)
+      text = text.replace(from, to)
+    }
+    const failures = failuresOf(await grade(`load/${name}`, `${text}\n${more}`))
+    expect(failures.map(({ id, metric, explanation }) => [id, `${metric} ${explanation}`])).toEqual(
+      Object.entries(expected).map(([id, reason]) => [id, expect.stringContaining(reason)]),
+    )
+  },
+)
