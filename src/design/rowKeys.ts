@@ -48,11 +48,12 @@ export function keyOutside(key: number, keyspaces = 1): number {
   return key < ROWS_PER_TABLE ? Math.floor(key / keyspaces) : key % ROWS_PER_KEYSPACE
 }
 
-/** "stock:3" for a row, and "3" for a plain key. */
+/** "stock:item3" for a row, and "3" for a plain key. */
 export function nameKey(key: number): string {
   const table = tableOf(key)
   if (table === undefined) return String(key)
-  return `${table}:${key % (REQUEST_TABLES.includes(table) ? REQUESTS_PER_SENDER : ROWS_PER_TABLE)}`
+  // A bare number after "stock" would read as a quantity.
+  return `${table}:${table === 'stock' ? 'item' : ''}${key % (REQUEST_TABLES.includes(table) ? REQUESTS_PER_SENDER : ROWS_PER_TABLE)}`
 }
 
 /** A replicated value is a version and a JSON payload. The version would be mistaken for the row's value. */

@@ -28,5 +28,7 @@ test.each([
 
 test.each(['run', 'grade'])('%s prints the steps of a collision', { timeout: 120_000 }, async (command) => {
   const { out } = await spawnBuilt([command, 'load/flash-sale'])
-  expect(out).toMatch(/ms {2}request \d+ +db reads (stock:\d+ = \d+)\n.*db reads \1\n.*purchase confirmed/s)
+  expect(out).toMatch(
+    /ms {2}request \d+ +db reads (stock:item\d+ = \d+)\n.*db reads \1\n.*purchase confirmed/s,
+  )
 })

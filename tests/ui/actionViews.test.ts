@@ -56,14 +56,14 @@ test.each([
   expect(listTexts(request).join(' ')).toContain('api')
   const card = cluster.nodes.find(({ id }) => id.startsWith('db'))!.parts!
   expect(card.find(({ title }) => title === 'latest rows')).toMatchObject({
-    rows: expect.arrayContaining([{ key: 'stock:3', text: expect.stringMatching(/^\d\d?$/) }]),
+    rows: expect.arrayContaining([{ key: 'stock:item3', text: expect.stringMatching(/^\d\d?$/) }]),
   })
 })
 
 test('a row keeps its name in a cache with several keyspaces', () => {
   const key = rowKey('stock', 3)
   const inside = keyIn([2, 3], key)
-  expect([inside === key, nameKey(inside), keyOutside(inside, 3)]).toEqual([false, 'stock:3', key])
+  expect([inside === key, nameKey(inside), keyOutside(inside, 3)]).toEqual([false, 'stock:item3', key])
 })
 
 test('nothing reassures beside a broken invariant', async () => {

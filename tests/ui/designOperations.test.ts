@@ -40,7 +40,12 @@ test.each([
   ],
   ['request-ride', 'api -> q', 'api publishes to q, keyed by driver', 'key'],
   ['shorten', 'api.id', 'A request goes from users to api, which generates a random id', 'generator'],
-  ['shorten', 'api -> db.id', 'api takes an id from a range of 100 that it leases from db', 'rangeSize'],
+  [
+    'shorten',
+    'api -> db.id',
+    'api takes the next id from memory, and leases 100 more from db when it runs out',
+    'rangeSize',
+  ],
   [
     'send-message',
     'api -> db.increment',

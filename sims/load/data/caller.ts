@@ -8,7 +8,7 @@ import { type Job, updateData } from '../parts/jobs.ts'
 import type { Answer, RequestMetadata, Tags } from '../parts/messages.ts'
 import { legOf } from '../parts/requestMetadata.ts'
 import type { LoadCtx } from '../protocol/call/callState.ts'
-import { type DataMemory, dataStateOf } from './events.ts'
+import { type DataMemory, dataStateOf, report } from './events.ts'
 import { takeLeasedId } from './ids.ts'
 import { accessOfStep, collect, keyOfStep, reactTo, subjectKey } from './logic.ts'
 
@@ -56,16 +56,30 @@ export function onDataReply(memory: DataMemory, job: Job, hop: Hop, reply: Answe
     return void takeLeasedId(memory, job, hop.box, ctx)
   }
   const reaction = reactTo(reply, data, step)
-  if (reaction === 'conflict') return onConflict(job, hop, ctx)
+  if (reaction === 'conflict') return onConflict(memory, job, hop, ctx)
   if (reaction.verdict === 'declined') ctx.note('declines', job.n)
   updateData(job, reaction)
+  if (reaction.verdict === 'confirmed') reportStop(memory, job, hop, ctx)
 }
 
-function onConflict(job: Job, hop: Hop, ctx: LoadCtx): void {
+function reportStop(memory: DataMemory, job: Job, hop: Hop, ctx: LoadCtx): void {
+  const skipped = hopsOf(job, ctx)
+    .filter((each) => each.step > hop.step && isDecided(job, each))
+    .map(({ box }) => box)
+  if (skipped.length > 0) report(memory, { kind: 'stopped', ...identifyStep(job, hop), skipped }, ctx)
+}
+
+function identifyStep({ about }: Job, { box, data }: Hop) {
+  return { data: about!.tags!.data!, callee: box, operation: data!.operation }
+}
+
+function onConflict(memory: DataMemory, job: Job, hop: Hop, ctx: LoadCtx): void {
   const conflicts = (job.about!.tags!.data!.conflicts ?? 0) + 1
   const step = findRetryStep(job, hop, ctx)
   if (step === undefined || conflicts >= hop.data!.attempts) {
     job.why ||= 'conflict'
+    const canRetry = step !== undefined
+    report(memory, { kind: 'gaveUp', ...identifyStep(job, hop), attempts: conflicts, canRetry }, ctx)
     return
   }
   updateData(job, { conflicts })

@@ -1,14 +1,44 @@
 // A node's state for requests with an action, and the events that it reports to the ledger. No handler reads the events.
 
+import type { OperationId } from '../../../src/design/operations.ts'
+import type { NodeId } from '../../../src/kit/index.ts'
+import type { FailureReason } from '../parts/messages.ts'
 import { addReceipt, noReceipts, type Receipts } from '../parts/receipts.ts'
 import type { Ctx } from '../system.ts'
 import type { RequestData } from './request.ts'
 import type { Access, Row } from './rows.ts'
 
+export interface CallFailure {
+  readonly kind: 'callFailed'
+  readonly callee: string
+  /** Null if the call was never sent. */
+  readonly server: NodeId | null
+  /** The row, if the call is one of a fan-out. */
+  readonly key: number | null
+  readonly why: FailureReason
+  /** Whether this caller's own timeout fired, rather than one further down. */
+  readonly isTimeout: boolean
+  readonly next: 'retry' | 'fallback' | 'ignore' | 'drop' | 'fail'
+}
+
+interface Step {
+  readonly callee: string
+  readonly operation: OperationId
+}
+
 export type DataEvent = { readonly data: RequestData } & (
   | { readonly kind: 'sent'; readonly awaitsPush: boolean }
   | { readonly kind: 'answered' | 'failed' | 'pushed' | 'consumed' }
-  | { readonly kind: 'generated'; readonly generator: 'random' | 'snowflake' | 'range' }
+  | {
+      readonly kind: 'generated'
+      readonly generator: 'random' | 'snowflake' | 'range'
+      readonly wallUs: number
+    }
+  | CallFailure
+  /** A step ended the request because of a conflict. */
+  | (Step & { readonly kind: 'gaveUp'; readonly attempts: number; readonly canRetry: boolean })
+  /** A step found the request's own row, so the calls to `skipped` are not made. */
+  | (Step & { readonly kind: 'stopped'; readonly skipped: readonly string[] })
   | {
       readonly kind: 'accessed'
       readonly key: number

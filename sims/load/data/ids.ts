@@ -45,6 +45,6 @@ export function takeLeasedId(memory: DataMemory, job: Job, database: string, ctx
 type Generator = Extract<DataEvent, { kind: 'generated' }>['generator']
 
 function assignId(memory: DataMemory, job: Job, id: number, generator: Generator, ctx: LoadCtx): void {
-  report(memory, { kind: 'generated', data: updateData(job, { id }), generator }, ctx)
+  report(memory, { kind: 'generated', data: updateData(job, { id }), generator, wallUs: ctx.wallNow() }, ctx)
   ctx.note('generates', job.n, id)
 }

@@ -4,7 +4,7 @@ import { pluralize } from '../../../src/kit/index.ts'
 import type { DataEvent } from './events.ts'
 import { SALE } from './population.ts'
 import { numberOf } from './request.ts'
-import { nameKey, PENDING, type Table, tableOf, type Value } from './rows.ts'
+import { listIn, nameKey, PENDING, type Table, tableOf, type Value } from './rows.ts'
 
 /** What a request stands for, in the tables whose rows name one. */
 const NOUNS: Partial<Record<Table, string>> = {
@@ -24,10 +24,15 @@ export function describeValue(key: number, value: Value): string {
   return table in NOUNS ? `${NOUNS[table]} ${numberOf(value)}` : String(value)
 }
 
-/** A verb phrase, such as "reads stock:3 = 1". */
+function describeDuplicates(value: Value): string {
+  const count = listIn(value).length - new Set(listIn(value)).size
+  return count === 0 ? '' : `, including ${pluralize(count, 'duplicate')} from repeated writes`
+}
+
+/** A verb phrase, such as "reads stock:item3 = 1". */
 export function describeAccess({
   key,
-  access: { operation },
+  access: { operation, by = 1 },
   result,
   isRefused,
 }: Extract<DataEvent, { kind: 'accessed' }>): string {
@@ -35,7 +40,12 @@ export function describeAccess({
   if (result === null && isRefused) return `refuses the ${operation} of ${name}`
   if (result === null)
     return tableOf(key) === 'stock' ? `reads ${name} = ${SALE.stock}` : `finds no row for ${name}`
-  const value = operation === 'increment' ? result.value : describeValue(key, result.value)
+  if (tableOf(key) === 'ids')
+    return `leases the ids ${Number(result.value) - by + 1} to ${result.value} to its caller`
+  const value =
+    operation === 'increment'
+      ? result.value
+      : describeValue(key, result.value) + describeDuplicates(result.value)
   if (isRefused)
     return `refuses the ${operation}, because ${name} is ${operation === 'update' ? 'now' : 'already'} ${value}`
   if (operation === 'append') return `appends to ${name}, which now has ${value}`

@@ -11,6 +11,7 @@ import {
 } from '../../../src/design/index.ts'
 import { labelIn } from '../../../src/design/naming.ts'
 import { labelVisit } from '../../../src/design/visits.ts'
+import { joinWithAnd } from '../../../src/kit/index.ts'
 import type { Estimates } from './demand.ts'
 import { FlowCaches } from './flowCaches.ts'
 import { reachableHops } from './flowCalls.ts'
@@ -48,7 +49,7 @@ const checkUnused: Rule = ({ component, name, label, incoming, outgoing, wired: 
       `Nothing calls ${label}, so it gets no requests.`,
     ...unused.map(
       (wire) =>
-        `No flow uses the connection from ${label} to ${namesOf([wire]).join(' and ')}, so it is idle.`,
+        `No flow uses the connection from ${label} to ${joinWithAnd(namesOf([wire]))}, so it is idle.`,
     ),
   ]
 }
@@ -74,7 +75,7 @@ export const checkCapture: Rule = ({ component, label, outgoing, estimates, wire
   if (downstreamOf(wires, queues).includes(component)) return []
   return feeds.map(
     (wire) =>
-      `${label} gets no writes, so change data capture sends nothing to ${namesOf([wire]).join(' and ')}.`,
+      `${label} gets no writes, so change data capture sends nothing to ${joinWithAnd(namesOf([wire]))}.`,
   )
 }
 
@@ -105,7 +106,7 @@ export function findFlowWarnings(pathRules: readonly Rule[], estimates: Estimate
   const distinct = new Map(byFlow.flat().map((notice) => [notice.text, notice]))
   const named = [...distinct].map(([text, notice]) => {
     const flows = design.flows!.filter((_, i) => byFlow[i]!.some((each) => each.text === text))
-    return { ...notice, text: `In ${flows.map(({ name }) => `“${name}”`).join(' and ')}: ${text}` }
+    return { ...notice, text: `In ${joinWithAnd(flows.map(({ name }) => `“${name}”`))}: ${text}` }
   })
   return [
     ...design.flows!.flatMap((flow) => checkHops(design, flow)),

@@ -20,6 +20,7 @@ import {
   setStep,
 } from '../../../src/design/index.ts'
 import { endOf, fromStops } from '../../../src/design/visits.ts'
+import { joinWithAnd } from '../../../src/kit/index.ts'
 import type { Wired } from './defaults.ts'
 import type { Problem } from './problem.ts'
 import { carriesRequests, downstreamOf, findLeaseWire, wiresFrom } from './wiring.ts'
@@ -124,7 +125,7 @@ function findKeyStore(service: Component, { design, wires }: Wired): Problem | n
         ),
       ),
   ]
-  const advice = stores.length > 0 ? `Turn them on in ${stores.map(labelOf).join(' and ')}` : 'Add one'
+  const advice = stores.length > 0 ? `Turn them on in ${joinWithAnd(stores.map(labelOf))}` : 'Add one'
   return {
     error: `${labelOf(service)} needs a database that stores its idempotency keys. ${advice}`,
     component: name,

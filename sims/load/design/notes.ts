@@ -12,6 +12,7 @@ import {
   wordsOf,
 } from '../../../src/design/index.ts'
 import { CALL_DEFAULTS } from '../../../src/design/legacy/grammar1/options.ts'
+import { joinWithAnd } from '../../../src/kit/index.ts'
 import type { Wired } from './defaults.ts'
 import { canResend, IMPLIED_WORKLOAD } from './defaults.ts'
 import { type Estimates, totalOf } from './demand.ts'
@@ -46,16 +47,16 @@ const explainCalls: Rule = ({ component, label, outgoing, wired: { wires, writte
   return [
     ...outgoing.filter(({ role }) => role === 'lookup').map((lookup) => describeLookup(lookup, wires)),
     drawn.length > 0 &&
-      `${label} reaches ${namesOf(drawn).join(' and ')} through its cache, and directly only while the cache is down.`,
+      `${label} reaches ${joinWithAnd(namesOf(drawn))} through its cache, and directly only while the cache is down.`,
     siblings.length > 1 &&
       `${label} calls each of ${siblings.join(', ')} for every request. Put a load balancer in between to pick one.`,
     isRouterKind(kind) &&
       new Set(balanced.map((each) => wordsOf(each)[0])).size > 1 &&
       `${label} sends each request to any one of ${balanced.join(', ')}. It does not route by path.`,
-    kind === 'store' && calls.length > 0 && `${label} waits for ${calls.join(' and ')} on every request.`,
+    kind === 'store' && calls.length > 0 && `${label} waits for ${joinWithAnd(calls)} on every request.`,
     kind === 'queue' &&
       outgoing.length > 1 &&
-      `${namesOf(outgoing).join(' and ')} compete for the jobs of ${label}. ${written ? `Write ${label}:log` : 'Make it an event log'} to give each one every job.`,
+      `${joinWithAnd(namesOf(outgoing))} compete for the jobs of ${label}. ${written ? `Write ${label}:log` : 'Make it an event log'} to give each one every job.`,
   ]
 }
 
@@ -68,7 +69,7 @@ const explainPaths: Rule = ({ component, label, outgoing, estimates, wired }) =>
   if (component.kind !== 'users' || paths.length < 2) return []
   const rate = Math.ceil(totalOf(estimates.demandOf(component)) / paths.length) || 1
   return [
-    `Every request of ${label} calls ${paths.join(' and ')}. To split the traffic, ${wired.written ? `start each path from its own users, as in “other-users (${rate} req/s) -> ${paths.at(-1)}”` : 'add request flows'}.`,
+    `Every request of ${label} calls ${joinWithAnd(paths)}. To split the traffic, ${wired.written ? `start each path from its own users, as in “other-users (${rate} req/s) -> ${paths.at(-1)}”` : 'add request flows'}.`,
   ]
 }
 

@@ -20,6 +20,7 @@ import {
 } from '../../../src/design/index.ts'
 import { labelIn } from '../../../src/design/naming.ts'
 import { endOf, findStopsFrom, startOf } from '../../../src/design/visits.ts'
+import { joinWithAnd } from '../../../src/kit/index.ts'
 import { MAX_NODES } from '../../../src/kit/topology/topology.ts'
 import { findBackupProblem, hasBackups, storageIdOf } from './backups.ts'
 import { countNodes, listNodes } from './databases.ts'
@@ -147,7 +148,7 @@ function findCacheProblem(component: Component, { design, wires }: Wired): Probl
     design.connections.some(({ from, isAsync }) => from === name && !isAsync)
   )
     return null
-  const origins = calls.map(({ targets }) => targets[0]!.name).join(' and ')
+  const origins = joinWithAnd(calls.map(({ targets }) => targets[0]!.name))
   return {
     error: `With its options ${labelOf(component)} reads its origin itself, but its callers use ${origins}. Give each one its own cache`,
     component: name,

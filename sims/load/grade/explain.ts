@@ -17,6 +17,7 @@ import type { Call } from '../protocol/call/callState.ts'
 import { explainBrokerLoss } from '../stream/outages.ts'
 import { type ComponentUsage, measureBetween } from '../window.ts'
 import { type DrillRun, SAMPLES_PER_S } from './drill.ts'
+import { describeConflict, describeFanOut } from './evidence.ts'
 import { listUsers } from './roles.ts'
 import type { Request, Sample } from './run.ts'
 
@@ -78,23 +79,34 @@ function findBottleneck(span: Span, names: readonly string[], bursts = listBurst
 }
 
 export function explainErrors(span: Span, errors: readonly Request[]): Finding {
+  if (!span.graded.challenge.flows || errors.length === 0) return findErrorCause(span, errors)
+  const finding = findErrorCause(predatesFaults(span, errors) ? { ...span, strikes: [] } : span, errors)
+  const fanOut = errors.some(({ why }) => why === 'full') && describeFanOut(span.run, span.to.atUs)
+  return fanOut ? { ...finding, explanation: `${finding.explanation} ${fanOut}` } : finding
+}
+
+/** Whether requests failed at least half as often before the first fault. */
+function predatesFaults({ run, strikes, from, to }: Span, errors: readonly Request[]): boolean {
+  const faultUs = strikes[0]?.atUs ?? 0
+  const reasons = new Set(errors.map(({ why }) => why))
+  const earlier = run.requests.filter(({ why, endUs }) => why !== '' && reasons.has(why) && endUs! <= faultUs)
+  return 2 * earlier.length * (to.atUs - from.atUs) > errors.length * faultUs
+}
+
+function findErrorCause(span: Span, errors: readonly Request[]): Finding {
   const countOf = (why: FailureReason) => errors.filter((request) => request.why === why).length
   const why = [...new Set(errors.map((request) => request.why))].sort((a, b) => countOf(b) - countOf(a))[0]
   if (why === 'limit') {
-    const name = findRefuser(span)
+    const name = findRefuser(span, why)
     return withCause(span, `The rate limit of ${name} rejected requests.`, name)
   }
-  if (why === 'conflict')
-    return withCause(
-      span,
-      'Requests conflicted with others, and their step ran out of attempts. Allow more, or avoid the conflict.',
-    )
+  if (why === 'conflict') return withCause(span, describeConflict(span.run))
   const outage = explainOutage(span.run).outageExplanation
   if (outage !== undefined) return withCause(span, outage)
   const bottleneck = findBottleneck(span, listAwaited(span))
   if (bottleneck !== null) return bottleneck
   if (why === 'full') {
-    const name = findRefuser(span)
+    const name = findRefuser(span, why)
     return withCause(span, `The queue of ${name} was full.`, name)
   }
   const { counts, atUs: startUs } = span.run.samples[0]!
@@ -109,11 +121,13 @@ export function explainErrors(span: Span, errors: readonly Request[]): Finding {
   return withCause(span, describeExposure(span) ?? describeRetries(span, why) ?? describeFailure(span, why))
 }
 
-function findRefuser({ run, from, to }: Span): string {
+function findRefuser({ run, from, to }: Span, why: 'limit' | 'full'): string {
   const refused = run.nodes.map((_, i) => (to.totals[i]?.refused ?? 0) - (from.totals[i]?.refused ?? 0))
   // Callers also count the rejections that they propagate, so the source is the furthest downstream component that has
-  // rejections.
-  const refusers = run.nodes.filter((_, i) => refused[i]! > 0)
+  // rejections. A server without a rate limit rejects only because its queue is full.
+  const refusers = run.nodes
+    .filter((node, i) => refused[i]! > 0 && (why === 'full' || boxPlan(node).limit > 0))
+    .sort((a, b) => refused[run.nodes.indexOf(b)]! - refused[run.nodes.indexOf(a)]!)
   const origin = refusers.find(
     (node) => !downstreamOf(node, run.nodes).some((each) => refusers.includes(each)),
   )

@@ -1,10 +1,20 @@
 // The invariants of a chat: messages arrive, they are shown in order, and presence is right.
 
+import { MS } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { GRACE_US } from '../data/population.ts'
 import { numberOf } from '../data/request.ts'
+import { isIdSource } from '../data/rows.ts'
 import { isConfirmed, type Request, readsOf, writesOf } from './history.ts'
-import { bySubject, type Explanation, type Invariant, type Violation } from './invariant.ts'
+import {
+  byDesign,
+  bySubject,
+  type Explanation,
+  explainWith,
+  type Invariant,
+  type Reason,
+  type Violation,
+} from './invariant.ts'
 
 /** A user whose last confirmed heartbeat is older than this may be shown either way. */
 const RECENT_HEARTBEAT_US = 1.5 * S
@@ -36,24 +46,39 @@ function findOvertakers(messages: Request[]): Violation[] {
 
 const ID_ORDERS = {
   random: 'Recipients sort by id, and random ids have no order.',
-  snowflake: 'Recipients sort by id, and a Snowflake id follows only its own server’s clock.',
+  snowflake:
+    'Recipients sort by id, and Snowflake ids from the same clock tick have no order across servers.',
   range: 'Recipients sort by id, and each server counts within its own range.',
 }
 
 function explainOrder(earlier: Request, later: Request): Explanation {
-  const made = later.events.findLast(({ kind }) => kind === 'generated')
+  const summary = `In conversation ${later.subject}, message ${numberOf(later.id)} is shown above message ${numberOf(earlier.id)}, which was acknowledged before message ${numberOf(later.id)} was sent.`
+  return explainWith(summary, explainNumbering(earlier, later), [earlier, later])
+}
+
+function explainNumbering(earlier: Request, later: Request): Reason {
+  if (later.told!.data.id === undefined)
+    return {
+      text: 'It reached the recipient without a sequence number to sort by, and nothing kept the deliveries in order.',
+    }
   const numbered = earlier.events.find(({ data }) => data.id === earlier.told!.data.id)!
-  const cause =
-    later.told!.data.id === undefined
-      ? 'It reached the recipient without a sequence number to sort by, and nothing kept the deliveries in order.'
-      : numbered.row > ackRowOf(earlier)
-        ? 'The earlier one got its number only after it was acknowledged.'
-        : made?.kind === 'generated'
-          ? ID_ORDERS[made.generator]
-          : `The sequence did not advance: it gave them ${earlier.told!.data.id} and then ${later.told!.data.id}.`
+  const made = later.events.find(({ data }) => data.id === later.told!.data.id)!
+  if (numbered.row > (made.kind === 'generated' ? made.row : ackRowOf(earlier)))
+    return { text: 'The earlier one got its number only after it was acknowledged.' }
+  if (made.kind !== 'generated') {
+    const counter = writesOf(later).find(({ key }) => isIdSource(key))
+    return {
+      text: `The sequence did not advance: it gave them ${earlier.told!.data.id} and then ${later.told!.data.id}.`,
+      ...(counter && { cause: { kind: 'lostWrite', box: counter.box } }),
+    }
+  }
+  const skewUs =
+    numbered.kind === 'generated' ? numbered.wallUs - numbered.atUs - (made.wallUs - made.atUs) : 0
+  if (made.generator !== 'snowflake' || skewUs < MS) return byDesign(ID_ORDERS[made.generator])
+  const skew = `${Math.round(skewUs / MS)} ms`
   return {
-    text: `In conversation ${later.subject}, message ${numberOf(later.id)} is shown above message ${numberOf(earlier.id)}, which was acknowledged before message ${numberOf(later.id)} was sent. ${cause}`,
-    requests: [earlier, later],
+    text: `Recipients sort by Snowflake id, which starts with a timestamp, and ${made.node === numbered.node ? `the clock of ${made.node} went back ${skew} between the two` : `clock skew put ${made.node} ${skew} behind ${numbered.node}`}.`,
+    cause: { kind: 'clock', node: made.node },
   }
 }
 

@@ -2,18 +2,21 @@
 
 import type { ActionId } from '../../../src/design/actions.ts'
 import { pluralize } from '../../../src/kit/index.ts'
+import { groupBy } from '../../../src/kit/util/groupBy.ts'
 import { subjectKey } from '../data/logic.ts'
 import { SALE } from '../data/population.ts'
 import { numberOf } from '../data/request.ts'
 import { nameKey } from '../data/rows.ts'
 import { type Accessed, isConfirmed, isDeclined, type Request, readsOf, writesOf } from './history.ts'
 import {
+  byDesign,
   bySubject,
   type Evidence,
   type Explanation,
-  groupBy,
+  explainWith,
   type Invariant,
   inOrderTold,
+  type Reason,
   type Violation,
 } from './invariant.ts'
 
@@ -24,7 +27,7 @@ export const oversold: Invariant = {
     findExcess(
       bySubject(requestsOf('buy').filter(isConfirmed)),
       SALE.stock,
-      (item) => `Item ${item} had ${SALE.stock} units, but one more buyer was confirmed.`,
+      (item) => `Item ${item} had ${SALE.stock} units, but buyer number ${SALE.stock + 1} was confirmed too.`,
     ),
 }
 
@@ -88,48 +91,64 @@ function findExcess(
   return [...groups.values()].map(inOrderTold).flatMap((winners) =>
     winners.slice(supply).map(({ told, subject }) => ({
       at: told!,
-      explain: () => {
-        const [first, second] = findCollision(winners.slice(0, supply + 1))
-        return { text: `${summarize(subject)} ${explainCollision(first, second)}`, requests: [first, second] }
-      },
+      explain: () => explainExcess(summarize(subject), winners.slice(0, supply + 1)),
     })),
   )
+}
+
+const claimBeforeTold = (request: Request): Accessed | undefined =>
+  claimsOf(request).find(({ row }) => row < request.told!.row)
+
+function explainExcess(summary: string, winners: readonly Request[]): Explanation {
+  const unbacked = winners.find((each) => claimBeforeTold(each) === undefined)
+  if (unbacked === undefined) {
+    const pair = findCollision(winners)
+    return explainWith(summary, explainCollision(...pair), pair)
+  }
+  const text = `Request ${numberOf(unbacked.id)} was confirmed before any of its steps had changed ${nameKey(subjectKey(unbacked.sent.data))}.`
+  return explainWith(summary, { text }, [unbacked, winners.findLast((each) => each !== unbacked)!])
 }
 
 /** The first two requests that left the same value, and so took the same unit. Failing that, the last two. */
 function findCollision(winners: readonly Request[]): readonly [Request, Request] {
   const groups = groupBy(winners, (each) => claimsOf(each)[0]?.result?.value)
   const pair = [...groups.values()].find(({ length }) => length > 1)?.slice(0, 2) ?? winners.slice(-2)
-  const rowOf = (request: Request) => (claimsOf(request)[0] ?? request.told!).row
+  const rowOf = (request: Request) => claimBeforeTold(request)!.row
   return pair.sort((a, b) => rowOf(a) - rowOf(b)) as [Request, Request]
 }
 
-function explainCollision(first: Request, second: Request): string {
+function explainCollision(first: Request, second: Request): Reason {
   const name = nameKey(subjectKey(first.sent.data))
-  const [a, b] = [first, second].map((each) => claimsOf(each).find(({ row }) => row < each.told!.row))
-  if (a === undefined || b === undefined)
-    return `Request ${numberOf((a ? second : first).id)} was confirmed before any step had changed ${name}.`
+  const [a, b] = [claimBeforeTold(first)!, claimBeforeTold(second)!]
   const { operation, by, min, max } = b.access
   const read = readsOf(second).findLast(({ key, row }) => key === b.key && row < b.row)
   if (operation === 'write' && read === undefined)
-    return `Request ${numberOf(second.id)} overwrote ${name} without having read it.`
+    return { text: `Request ${numberOf(second.id)} overwrote ${name} without having read it.` }
   if (operation === 'write' && read!.row < a.row)
-    return `Requests ${numberOf(first.id)} and ${numberOf(second.id)} both read the row ${name} before either write took effect, and a plain write checks nothing.`
+    return byDesign(
+      `Requests ${numberOf(first.id)} and ${numberOf(second.id)} both read the row ${name} before either write took effect, and a plain write checks nothing.`,
+    )
   if (b.result!.revision <= a.result!.revision) return explainMissingWrite(a, b)
   if (a.result!.expiresUs !== undefined && a.result!.expiresUs <= b.atUs)
-    return `The TTL of ${name} expired while it was still needed.`
+    return byDesign(`The TTL of ${name} expired while it was still needed.`)
   if (operation === 'increment')
-    return `The increment by ${by} is atomic, but ${min === undefined && max === undefined ? 'has no minimum or maximum to stop it' : `its bound lets ${name} reach ${b.result!.value}`}.`
-  return `Request ${numberOf(second.id)} acted on a value of ${name} that did not reflect request ${numberOf(first.id)}${read ? `, which it read from ${read.node}` : ''}.`
+    return byDesign(
+      `The increment by ${by} is atomic, but ${min === undefined && max === undefined ? 'has no minimum or maximum to stop it' : `its bound lets ${name} reach ${b.result!.value}`}.`,
+    )
+  return {
+    text: `Request ${numberOf(second.id)} acted on a value of ${name} that did not reflect request ${numberOf(first.id)}${read ? `, which it read from ${read.node}` : ''}.`,
+  }
 }
 
-export function explainMissingWrite(write: Accessed, later: Accessed): string {
+export function explainMissingWrite(write: Accessed, later: Accessed): Reason {
   const start = `${write.node} acknowledged a write of ${nameKey(write.key)}`
   if (write.box !== later.box)
-    return `${start}, but the next request used ${later.box}, which did not have it.`
-  return write.node === later.node
-    ? `${start}, but no longer had it for the next request.`
-    : `${start} that ${later.node} did not have when it served the next request.`
+    return byDesign(`${start}, but the next request used ${later.box}, which did not have it.`)
+  const text =
+    write.node === later.node
+      ? `${start}, but no longer had it for the next request.`
+      : `${start} that ${later.node} did not have when it served the next request.`
+  return { text, cause: { kind: 'lostWrite', box: write.box } }
 }
 
 /** A request whose result is unknown may have succeeded, so it counts as a rival. */
@@ -161,7 +180,7 @@ function explainDecline(declined: Request, all: readonly Request[], summary: str
     claimsOf(request).filter(({ box }, _, [first]) => box === first!.box).length
   const culprit = all.find((each) => countClaims(each) > Number(!isDeclined(each)))
   if (culprit === undefined)
-    return { text: `${summary} Check the condition of the step that declined it.`, requests: [declined] }
+    return explainWith(summary, byDesign('Check the condition of the step that declined it.'), [declined])
   const { box, key, holder } = claimsOf(culprit)[0]!
   const what =
     isDeclined(culprit) && readsOf(culprit).some((read) => read.key === key)

@@ -1,16 +1,25 @@
 // The invariant of a URL shortener: every code that a user was given resolves to that user's URL.
 
+import { groupBy } from '../../../src/kit/util/groupBy.ts'
 import { numberOf } from '../data/request.ts'
-import { rowKey } from '../data/rows.ts'
+import { isIdSource, rowKey } from '../data/rows.ts'
 import { explainMissingWrite } from './claims.ts'
-import { type Request, readsOf, writesOf } from './history.ts'
-import { bySubject, type Explanation, groupBy, type Invariant, type Violation } from './invariant.ts'
+import { type Recorded, type Request, readsOf, writesOf } from './history.ts'
+import {
+  byDesign,
+  bySubject,
+  type Explanation,
+  explainWith,
+  type Invariant,
+  type Reason,
+  type Violation,
+} from './invariant.ts'
 
 /** Counts the URLs whose code was already another's, and the other codes that failed to resolve. */
 export const brokenCodes: Invariant = {
   action: 'shorten',
   noun: 'broken code',
-  check({ requestsOf }) {
+  check({ requestsOf, events }) {
     const given = requestsOf('shorten').filter(
       ({ answered }) => answered && answered.data.verdict !== 'declined',
     )
@@ -23,7 +32,7 @@ export const brokenCodes: Invariant = {
       if (others.length > 0)
         return others.map((other) => ({
           at: other.answered!,
-          explain: () => explainDuplicate(code, owner!, other),
+          explain: () => explainDuplicate(code, owner!, other, events),
         }))
       const wrong = lookups.get(code)?.find(({ answered }) => answered!.data.value !== owner!.id)
       return wrong ? [{ at: wrong.answered!, explain: () => explainLookup(code, owner!, wrong) }] : []
@@ -34,28 +43,38 @@ export const brokenCodes: Invariant = {
 const writeOf = (request: Request, code: number) =>
   writesOf(request).find(({ key }) => key === rowKey('code', code))
 
-function explainDuplicate(code: number, first: Request, second: Request): Explanation {
+function explainDuplicate(
+  code: number,
+  first: Request,
+  second: Request,
+  history: readonly Recorded[],
+): Explanation {
   const [a, b] = [writeOf(first, code), writeOf(second, code)]
-  const effect =
+  const effect: Reason =
     b?.access.operation === 'write'
-      ? 'A plain write then replaced the other URL.'
+      ? { text: 'A plain write then replaced the other URL.' }
       : a && b
         ? explainMissingWrite(a, b)
-        : 'No insert rejected it before the response.'
-  return {
-    text: `Two URLs were given code ${code}. ${explainId(second)} ${effect}`,
-    requests: [first, second],
-  }
+        : { text: 'No insert rejected it before the response.' }
+  const id = explainId(second, history)
+  return explainWith(`Two URLs were given code ${code}. ${id.text}`, { ...id, ...effect }, [first, second])
 }
 
-function explainId({ events, answered }: Request): string {
-  const made = events.findLast(({ kind }) => kind === 'generated')
-  if (answered!.data.id === undefined) return 'No step generates an id before the response.'
-  if (made?.kind !== 'generated') return 'The counter handed out the same value twice.'
-  if (made.generator === 'random') return 'Random ids can collide.'
-  return made.generator === 'snowflake'
-    ? `The clock of ${made.node} went back, so its Snowflake generator repeated an id.`
-    : `${made.node} leased a range that had been leased before: the database did not have the earlier lease.`
+function explainId({ events, answered }: Request, history: readonly Recorded[]): Reason {
+  const made = events.findLast((event) => event.kind === 'generated')
+  if (answered!.data.id === undefined) return byDesign('No step generates an id before the response.')
+  if (made?.generator === 'random') return byDesign('Random ids can collide.')
+  if (made?.generator === 'snowflake')
+    return {
+      text: `The clock of ${made.node} went back, so its Snowflake generator repeated an id.`,
+      cause: { kind: 'clock', node: made.node },
+    }
+  // The range may have been leased during another request.
+  const source = (made ? history : events).find((event) => event.kind === 'accessed' && isIdSource(event.key))
+  const text = made
+    ? `${source!.box} lost its record of a range of ids that it had leased out, and leased the same ids again to ${made.node}.`
+    : 'The counter handed out the same value twice.'
+  return { text, ...(source && { cause: { kind: 'lostWrite', box: source.box } }) }
 }
 
 function explainLookup(code: number, owner: Request, lookup: Request): Explanation {
@@ -69,11 +88,11 @@ function explainLookup(code: number, owner: Request, lookup: Request): Explanati
     }
   const cause =
     write === undefined || write.row > lookup.answered!.row
-      ? 'Nothing had stored it under that code.'
+      ? { text: 'Nothing had stored it under that code.' }
       : write.result!.expiresUs !== undefined
-        ? 'Its row has a TTL.'
+        ? byDesign('Its row has a TTL.')
         : read?.key !== write.key
-          ? `The lookup did not get its row from ${write.box}.`
+          ? { text: `The lookup did not get its row from ${write.box}.` }
           : explainMissingWrite(write, read)
-  return { text: `Code ${code} was confirmed, but then not found. ${cause}`, requests }
+  return explainWith(`Code ${code} was confirmed, but then not found.`, cause, requests)
 }

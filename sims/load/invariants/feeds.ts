@@ -7,7 +7,7 @@ import { numberOf } from '../data/request.ts'
 import { listIn, nameKey, rowKey } from '../data/rows.ts'
 import { explainMissingWrite } from './claims.ts'
 import { type Recorded, type Request, readsOf, writesOf } from './history.ts'
-import type { Explanation, Invariant } from './invariant.ts'
+import { byDesign, type Explanation, explainWith, type Invariant, type Reason } from './invariant.ts'
 
 /** Lists are bounded, so older posts may drop out. */
 const MAX_POST_AGE_US = 15 * S
@@ -36,16 +36,19 @@ function explainMissingPost(post: Request, read: Request): Explanation {
   const ageS = ((read.sent.atUs - post.answered!.atUs) / S).toFixed(1)
   const author = isCelebrity(post.subject) ? 'a celebrity' : `user ${post.subject}`
   return {
-    text: `The feed of user ${read.subject} lacked post ${numberOf(post.id)} by ${author}, ${ageS} s after it was posted. ${findCause(post, read)}`,
-    requests: [post, read],
+    ...explainWith(
+      `The feed of user ${read.subject} lacked post ${numberOf(post.id)} by ${author}, ${ageS} s after it was posted.`,
+      findCause(post, read),
+      [post, read],
+    ),
     shows: (event: Recorded) =>
-      event.kind === 'accessed'
+      'key' in event && event.key !== null
         ? keys.includes(event.key)
         : (event.data.follower ?? read.subject) === read.subject,
   }
 }
 
-function findCause(post: Request, request: Request): string {
+function findCause(post: Request, request: Request): Reason {
   const writes = writesOf(post).filter(({ row }) => row < request.answered!.row)
   for (const read of readsOf(request)) {
     const write = writes.find(({ key, row }) => key === read.key && row < read.row)
@@ -53,10 +56,10 @@ function findCause(post: Request, request: Request): string {
     const isOverwritten =
       write.access.operation === 'write' && (read.result?.revision ?? 0) > write.result!.revision
     return isOverwritten
-      ? `A later write replaced the whole list ${nameKey(read.key)}.`
+      ? byDesign(`A later write replaced the whole list ${nameKey(read.key)}.`)
       : explainMissingWrite(write, read)
   }
   return readsOf(request).length === 0
-    ? 'The request read no list.'
-    : 'The post had not been added to any of the lists that the request read.'
+    ? { text: 'The request read no list.' }
+    : { text: 'The post had not been added to any of the lists that the request read.' }
 }

@@ -13,6 +13,7 @@ export type Recorded = DataEvent &
     readonly node: NodeId
     readonly box: string
     readonly holder: 'provider' | 'database' | 'memory'
+    readonly hasIdempotencyKeys: boolean
   }
 
 export type Accessed = Extract<Recorded, { kind: 'accessed' }>
@@ -53,10 +54,13 @@ export function updateHistory(history: History, { nodes, row, nowUs }: WorldView
   const unseen = total - history.seen[index]!
   history.seen[index] = total
   if (unseen <= 0) return
-  const { box, effect } = boxPlan(node)
+  const { box, effect, dedupe } = boxPlan(node)
   const holder = effect === 'charge' ? 'provider' : isDatabase(node) ? 'database' : 'memory'
+  const hasIdempotencyKeys = dedupe === 'requests'
   for (const event of latest.slice(-unseen))
-    history.latest.push(Object.freeze({ row, atUs: nowUs, node: node.id, box, holder, ...event }))
+    history.latest.push(
+      Object.freeze({ row, atUs: nowUs, node: node.id, box, holder, hasIdempotencyKeys, ...event }),
+    )
   if (history.latest.length < EVENTS_PER_PAGE) return
   history.pages.push(Object.freeze(history.latest))
   history.latest = []

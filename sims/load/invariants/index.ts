@@ -9,7 +9,7 @@ import { doubleAssignments, falseDeclines, falseSellOuts, lostUpdates, oversold 
 import { brokenCodes } from './codes.ts'
 import { staleFeeds } from './feeds.ts'
 import { type History, listRequests, type Recorded } from './history.ts'
-import type { Evidence } from './invariant.ts'
+import type { Evidence, Violation } from './invariant.ts'
 import { doubleCharges, missingCharges, stuckPayments, unrecordedCharges } from './payments.ts'
 import { missingResults } from './results.ts'
 import { listSteps } from './steps.ts'
@@ -38,6 +38,7 @@ export function gatherEvidence({ pages, latest }: History, nowUs: number): Evide
   const events = ([] as Recorded[]).concat(...pages, latest)
   const requests = listRequests(events)
   return {
+    events,
     requestsOf: (...actions) => requests.filter(({ action }) => actions.includes(action)),
     deadlineFor({ atUs: startUs }) {
       const atUs = startUs + GRACE_US
@@ -47,9 +48,13 @@ export function gatherEvidence({ pages, latest }: History, nowUs: number): Evide
   }
 }
 
-export function checkInvariant(id: InvariantId, evidence: Evidence): Required<Pick<Detail, 'harm'>> & Detail {
-  const { noun, check } = INVARIANTS[id]
-  const violations = check(evidence).sort((a, b) => a.at.row - b.at.row)
+export function listViolations(id: InvariantId, evidence: Evidence): Violation[] {
+  return INVARIANTS[id].check(evidence).sort((a, b) => a.at.row - b.at.row)
+}
+
+function checkInvariant(id: InvariantId, evidence: Evidence): Detail {
+  const { noun } = INVARIANTS[id]
+  const violations = listViolations(id, evidence)
   const first = violations[0]?.explain()
   const harm = {
     ...incidentsAt(violations.map(({ at: { row, atUs } }) => ({ row, atUs }))),

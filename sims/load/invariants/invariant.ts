@@ -1,7 +1,8 @@
 // The form of a domain invariant, and helpers for writing one.
 
 import type { ActionId } from '../../../src/design/actions.ts'
-import type { EventRef } from '../../../src/kit/index.ts'
+import type { EventRef, NodeId } from '../../../src/kit/index.ts'
+import { groupBy } from '../../../src/kit/util/groupBy.ts'
 import type { Recorded, Request } from './history.ts'
 
 export interface Violation {
@@ -11,8 +12,23 @@ export interface Violation {
   readonly explain: () => Explanation
 }
 
-export interface Explanation {
+export interface Reason {
   readonly text: string
+  /** Decides which faults can be blamed. By default, those that interrupted the requests. */
+  readonly cause?:
+    | { readonly kind: 'design' }
+    | { readonly kind: 'clock'; readonly node: NodeId }
+    | { readonly kind: 'lostWrite'; readonly box: string }
+}
+
+/** A reason that needs no fault, such as a race. */
+export const byDesign = (text: string): Reason => ({ text, cause: { kind: 'design' } })
+
+export function explainWith(summary: string, reason: Reason, requests: readonly Request[]): Explanation {
+  return { ...reason, text: `${summary} ${reason.text}`, requests }
+}
+
+export interface Explanation extends Reason {
   /** The request that went wrong, or the two that collided. */
   readonly requests: readonly Request[]
   /** Selects the events to show. By default, all of them. */
@@ -20,6 +36,7 @@ export interface Explanation {
 }
 
 export interface Evidence {
+  readonly events: readonly Recorded[]
   /** The requests with these actions, in the order in which they were sent. */
   requestsOf(...actions: ActionId[]): Request[]
   /** The moment at which the effect of an event is overdue, or undefined if that is still to come. */
@@ -32,19 +49,6 @@ export interface Invariant {
   /** What one violation is called, such as "oversold unit". */
   readonly noun: string
   readonly check: (evidence: Evidence) => Violation[]
-}
-
-export function groupBy<Key>(
-  requests: readonly Request[],
-  keyOf: (request: Request) => Key,
-): Map<Key, Request[]> {
-  const groups = new Map<Key, Request[]>()
-  for (const request of requests) {
-    const key = keyOf(request)
-    if (groups.has(key)) groups.get(key)!.push(request)
-    else groups.set(key, [request])
-  }
-  return groups
 }
 
 export const bySubject = (requests: readonly Request[]): Map<number, Request[]> =>

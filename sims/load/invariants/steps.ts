@@ -1,15 +1,17 @@
 // Tells the story of a violation, one event of its requests at a time.
 
 import type { ActionId } from '../../../src/design/actions.ts'
-import { pluralize } from '../../../src/kit/index.ts'
+import { joinWithAnd, pluralize } from '../../../src/kit/index.ts'
 import type { HarmStep } from '../../../src/kit/outcome/outcome.ts'
+import type { CallFailure } from '../data/events.ts'
 import { numberOf, type RequestData } from '../data/request.ts'
-import { listIn } from '../data/rows.ts'
+import { listIn, nameKey } from '../data/rows.ts'
 import { describeAccess } from '../data/wording.ts'
-import type { Recorded, Request } from './history.ts'
+import type { FailureReason } from '../parts/messages.ts'
+import { type Accessed, type Recorded, type Request, writesOf } from './history.ts'
 import type { Explanation } from './invariant.ts'
 
-const MAX_STEPS_PER_REQUEST = 12
+const MAX_STEPS_PER_REQUEST = 20
 
 /** The request, its result, and what a decline says. */
 const PHRASES: Readonly<
@@ -44,28 +46,60 @@ const PHRASES: Readonly<
   'celebrity-post': ({ subject }) => [`Posts as celebrity ${subject}`, 'posted'],
   'read-feed': ({ subject, value }) => [
     `Opens the feed of user ${subject}`,
-    `a feed of ${pluralize(listIn(value).length, 'post')}`,
+    `a feed of ${pluralize(listIn(value).length, 'distinct post')}`,
   ],
+}
+
+const FAILURES: Partial<Record<FailureReason, string>> = {
+  limit: 'hits a rate limit',
+  full: 'hits a full queue',
+  open: 'is stopped by an open circuit breaker',
+  pool: 'finds no free connection',
+  nobody: 'finds no healthy server',
+  noLeader: 'finds no leader',
+}
+
+const REACTIONS: Readonly<Record<CallFailure['next'], string>> = {
+  retry: ', and is retried',
+  fallback: ', so the cache is bypassed',
+  ignore: '. It is optional, so the request goes on',
+  drop: '. It is fire-and-forget, so it is dropped',
+  fail: '',
 }
 
 export function listSteps({ requests, shows = () => true }: Explanation): HarmStep[] {
   return requests
     .flatMap((request) =>
-      request.events
-        .filter(shows)
-        .filter((_, i, { length }) => i === 0 || length - i < MAX_STEPS_PER_REQUEST)
-        .map((event) => ({
-          event: event.row + 1,
-          atMs: event.atUs / 1000,
-          request: numberOf(request.id),
-          node: event.node,
-          text: describeEvent(event, request),
-        })),
+      abridge(
+        request.events
+          .filter(shows)
+          .filter((event, i, events) => !relaysFailure(event, events[i - 1]))
+          .map((event) => ({
+            event: event.row + 1,
+            atMs: event.atUs / 1000,
+            request: numberOf(request.id),
+            node: event.node,
+            text: describeEvent(event, request),
+          })),
+      ),
     )
     .sort((a, b) => a.event - b.event)
 }
 
-function describeEvent(event: Recorded, { told }: Request): string {
+/** An error that is only passed up the call chain is shown once, where it began. */
+function relaysFailure(event: Recorded, previous: Recorded | undefined): boolean {
+  if (event.kind !== 'callFailed' || event.next !== 'fail' || event.isTimeout) return false
+  return (previous?.kind === 'callFailed' || previous?.kind === 'gaveUp') && previous.box === event.callee
+}
+
+function abridge(steps: HarmStep[]): HarmStep[] {
+  if (steps.length <= MAX_STEPS_PER_REQUEST + 1) return steps
+  const half = MAX_STEPS_PER_REQUEST / 2
+  const gap = { ...steps[half]!, text: `… ${steps.length - MAX_STEPS_PER_REQUEST} more steps` }
+  return [...steps.slice(0, half), gap, ...steps.slice(-half)]
+}
+
+function describeEvent(event: Recorded, request: Request): string {
   const { node, data } = event
   const [ask, yes, no = 'declined'] = PHRASES[data.action](data)
   const result = data.verdict === 'declined' ? no : yes
@@ -73,7 +107,7 @@ function describeEvent(event: Recorded, { told }: Request): string {
     case 'sent':
       return ask
     case 'answered':
-      return event === told ? `Is told: ${result}` : 'Is acknowledged'
+      return event === request.told ? `Is told: ${result}` : 'Is acknowledged'
     case 'failed':
       return 'Gets an error'
     case 'pushed':
@@ -81,10 +115,31 @@ function describeEvent(event: Recorded, { told }: Request): string {
     case 'consumed':
       return `${node} processes the job`
     case 'generated':
-      return `${node} generates id ${data.id}`
-    case 'accessed': {
-      const isCharge = event.holder === 'provider' && event.access.operation !== 'read' && !event.isRefused
-      return `${node} ${isCharge ? 'charges the card' : describeAccess(event)}`
-    }
+      return event.generator === 'range'
+        ? `${node} takes id ${data.id} from its leased range`
+        : `${node} generates id ${data.id}`
+    case 'callFailed':
+      return `The call from ${node} to ${event.server ?? event.callee} ${FAILURES[event.why] ?? (event.isTimeout ? 'times out' : 'fails')}${REACTIONS[event.next]}`
+    case 'gaveUp':
+      return `${node} gives up after ${pluralize(event.attempts, 'conflict')}`
+    case 'stopped':
+      return `${node} treats the request as done${event.operation === 'insert' ? ' (on-duplicate=stop)' : ''}, and skips its remaining calls to ${joinWithAnd([...new Set(event.skipped)])}`
+    case 'accessed':
+      return `${node} ${event.holder === 'provider' ? describeCharge(event, request) : describeAccess(event)}`
   }
+}
+
+function describeCharge(event: Accessed, request: Request): string {
+  const {
+    access: { operation },
+    result,
+    key,
+  } = event
+  if (operation === 'read') return result === null ? 'finds no earlier charge' : 'finds an earlier charge'
+  if (!writesOf(request).includes(event))
+    return operation === 'update'
+      ? 'refuses the charge'
+      : 'recognizes the idempotency key, and does not charge again'
+  if (operation === 'insert') return `charges the card, with idempotency key ${nameKey(key)}`
+  return `charges the card, ${event.hasIdempotencyKeys ? 'with' : 'without'} an idempotency key`
 }

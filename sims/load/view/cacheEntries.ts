@@ -36,7 +36,7 @@ const HOT_KEYS = 24
 const RECENT_KEYS = 3
 const MAX_COUNTDOWN_S = 600
 
-/** "k3" for a plain key, and "stock:3" for a row. */
+/** "k3" for a plain key, and "stock:item3" for a row. */
 export function labelKey(key: number): string {
   return nameRowKeys(keyField(key))
 }

@@ -4,6 +4,7 @@
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
 import { onDataReply } from '../../data/caller.ts'
+import { afterLastAttempt, reportFailure } from '../../data/failures.ts'
 import { generateId, takeLeasedId } from '../../data/ids.ts'
 import { nextDue, schedule } from '../../parts/agenda.ts'
 import { callEpoch } from '../../parts/epochs.ts'
@@ -102,7 +103,12 @@ function startAttempt<Memory extends CallerMemory>(
     call.driver === null ? routeHop(call, plan, job, key, ctx) : routeByRole(call, plan, job, key, ctx)
   const server = call.producers === null ? chosen : routeToLeader(call.producers, plan, chosen, key)
   const why = failFastReason(memory, call, plan, server, ctx)
-  if (why !== '') return settle(memory, at, onCacheEnd(job, call, plan, why, true, ctx), plan, ctx, done)
+  if (why !== '') {
+    const result = onCacheEnd(job, call, plan, why, true, ctx)
+    const next = afterLastAttempt(plan, result === '')
+    reportFailure(memory, job, plan, { server: null, why, isTimeout: false, next }, ctx)
+    return settle(memory, at, result, plan, ctx, done)
+  }
   const c = send(memory, index, at, number, server, ctx)
   // Calls to a sharded callee are not hedged, because only one server has the key.
   if (plan.hedgeUs > 0 && number === 1 && !isSharded(plan) && call.driver === null && call.producers === null)
@@ -162,12 +168,17 @@ function endAttempt<Memory extends CallerMemory>(
   recordCallOutcome(call, plan, one.server, isFailure, nowUs, ctx)
   if (waitsForTwin(memory, call, one, isFailure, ctx)) return
   const job = memory.jobs.list[one.job]!
+  const failure = isFailure &&
+    job.about?.tags?.data && { server: plan.to[one.server]!, why, isTimeout: one.dueUs <= nowUs }
   if (isFailure && mayRetry(memory, call, plan, one, nowUs, ctx)) {
+    if (failure) reportFailure(memory, job, plan, { ...failure, next: 'retry' }, ctx)
     recordResend(memory.tries.resends, job, call.box, why === 'timeout' ? why : 'error', ctx)
     return tryAgain(memory, plan, one, ctx, done)
   }
   const result = onCacheEnd(job, call, plan, why, why === 'error' || call.servers[one.server]!.isDown, ctx)
   if (result !== why) recordResend(memory.tries.resends, job, call.box, 'fallback', ctx)
+  if (failure)
+    reportFailure(memory, job, plan, { ...failure, next: afterLastAttempt(plan, result === '') }, ctx)
   settle(memory, one.job, result, plan, ctx, done)
 }
 

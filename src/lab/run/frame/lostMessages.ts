@@ -4,6 +4,7 @@
 import type { TraceMessage } from '../../../engine/trace.ts'
 import type { World } from '../../../engine/world.ts'
 import type { LossesPicture } from '../../../kit/pictures/losses.ts'
+import { groupBy } from '../../../kit/util/groupBy.ts'
 import { type NarrationContext, reasonLost } from '../words/narrate.ts'
 import { captionOf, withFullCaptions } from './arrows.ts'
 import { serversOf } from './clusterOf.ts'
@@ -91,24 +92,14 @@ function rankLosses(losses: readonly Loss[], servers: ReadonlySet<string>): Loss
       id,
     ]
   }
-  return groupBy(broadcasts, ([first]) => kindOf(first!))
+  return [...groupBy([...broadcasts.values()], ([first]) => kindOf(first!)).values()]
     .flatMap((sameKind) => sameKind.map((copies, turn) => ({ copies, rank: rankOf(copies, turn) })))
     .sort((a, b) => a.rank.map((value, i) => value - b.rank[i]!).find((difference) => difference !== 0) ?? 0)
     .map(({ copies }) => copies)
 }
 
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): T[][] {
-  const groups = new Map<string, T[]>()
-  for (const item of items) {
-    const key = keyOf(item)
-    if (!groups.has(key)) groups.set(key, [])
-    groups.get(key)!.push(item)
-  }
-  return [...groups.values()]
-}
-
 function firstsBy<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
-  return groupBy(items, keyOf).map(([first]) => first!)
+  return [...groupBy(items, keyOf).values()].map(([first]) => first!)
 }
 
 /**

@@ -3,6 +3,7 @@
 import { useId, useState } from 'react'
 import type { OptionValue } from '../../../design/design.ts'
 import type { OptionField } from '../../../design/model.ts'
+import { LAST_RESORT_PANIC } from '../../../design/products.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { parseField } from './parseField.ts'
 
@@ -13,6 +14,8 @@ interface TextFieldProps {
   readonly title: string
   readonly text: string
   readonly help?: string
+  /** Shown under the field, for a value that would otherwise look like a mistake. */
+  readonly note?: string | undefined
   readonly placeholder?: string
   readonly isDefault?: boolean
   readonly isWide?: boolean
@@ -20,7 +23,16 @@ interface TextFieldProps {
 }
 
 /** A text field that commits on Enter or blur. Rejected text stays in the field, with the error. */
-export function TextField({ title, text, help, placeholder, isDefault, isWide, onCommit }: TextFieldProps) {
+export function TextField({
+  title,
+  text,
+  help,
+  note,
+  placeholder,
+  isDefault,
+  isWide,
+  onCommit,
+}: TextFieldProps) {
   const id = useId()
   const [typed, setTyped] = useState<{ text: string; over: string; error: string | null } | null>(null)
   const current = typed?.over === text ? typed : null
@@ -46,6 +58,7 @@ export function TextField({ title, text, help, placeholder, isDefault, isWide, o
         onBlur={commit}
         onKeyDown={({ key }) => (key === 'Enter' ? commit() : key === 'Escape' && setTyped(null))}
       />
+      {note && <p className="soft">{note}</p>}
       {current?.error && (
         <p id={`${id}-error`} role="alert" className="broken">
           {current.error}
@@ -70,6 +83,8 @@ export function QuantityField({ type, zero = null, min = 0, onSet, ...rest }: Nu
   return <TextField {...rest} onCommit={onCommit} />
 }
 
+const LAST_RESORT_NOTE = 'Deliberately low: unhealthy servers get traffic only if none is healthy.'
+
 type SetOption = (field: OptionField, value: OptionValue | null) => Promise<string | null>
 
 function Option({ field, onSet }: { readonly field: OptionField; readonly onSet: SetOption }) {
@@ -81,6 +96,7 @@ function Option({ field, onSet }: { readonly field: OptionField; readonly onSet:
     return (
       <QuantityField
         {...{ title, help, type, zero, min, text, isDefault }}
+        note={key === 'panicThreshold' && value === LAST_RESORT_PANIC ? LAST_RESORT_NOTE : undefined}
         onSet={(next) => onSet(field, next)}
       />
     )

@@ -4,7 +4,6 @@ import { ChevronLeft, ChevronRight, X } from 'lucide-react'
 import { type CSSProperties, useEffect, useRef } from 'react'
 import type { Harm } from '../../../kit/outcome/outcome.ts'
 import { formatDuration, formatSeconds } from '../../base/format.ts'
-import { useGradedDrill } from '../../state/hooks/useGradedDrill.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { type CollisionStep, findNeighbor, stepThroughCollision } from './collisionSteps.ts'
 import './collision.css'
@@ -17,8 +16,6 @@ interface Props {
 export function Collision({ harm, steps }: Props) {
   const { view } = useWorkspace()
   const section = useRef<HTMLElement>(null)
-  const requirement = useGradedDrill()?.requirement
-  const graded = requirement?.metric === harm.kind ? requirement : undefined
   // The button that opened the panel is gone.
   useEffect(() => section.current!.focus({ preventScroll: true }), [])
   const close = () => {
@@ -28,12 +25,12 @@ export function Collision({ harm, steps }: Props) {
   return (
     <section ref={section} className="collision" aria-label="Step by step" tabIndex={-1}>
       <header>
-        <h2>{graded?.measured?.text ?? harm.text}</h2>
+        <h2>{harm.text}</h2>
         <button type="button" className="btn ic" aria-label="Close the steps" title="Close" onClick={close}>
           <X size={18} aria-hidden />
         </button>
       </header>
-      <p>{graded?.explanation ?? harm.explanation}</p>
+      <p>{harm.explanation}</p>
       <div className="collision-moves">
         <span className="soft">{`First violation, at ${formatSeconds(harm.atMs * 1000)}`}</span>
         <Move steps={steps} by={-1} />

@@ -63,7 +63,7 @@ test('a collision is told as two reads of one value, and then two writes', () =>
   )
   const [a, b, c, d] = steps.filter(({ node }) => node === 'db')
   expect([a.text, c.text]).toEqual([b.text, d.text])
-  expect(`${a.text}, ${c.text}`).toMatch(/^db reads stock:\d = \d+, db writes/)
+  expect(`${a.text}, ${c.text}`).toMatch(/^db reads stock:item\d = \d+, db writes/)
   expect(a.request).not.toBe(b.request)
 })
 

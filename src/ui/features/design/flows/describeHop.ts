@@ -10,7 +10,7 @@ import { actionOf } from '../../../../design/operations.ts'
 import { FLOW_DEFAULTS } from '../../../../design/options/flows.ts'
 import { formatQuantity } from '../../../../design/options/quantity.ts'
 import { endOf, labelVisit, startOf } from '../../../../design/visits.ts'
-import { describeGenerator, describeOperation } from './describeOperation.ts'
+import { describeCharge, describeGenerator, describeOperation } from './describeOperation.ts'
 
 export function describeHop(
   design: Design,
@@ -30,8 +30,9 @@ export function describeHop(
   if (isQueueKind(caller))
     return generator ? `${from} delivers to ${to}${generator}` : `${to} consumes from ${from}`
   if (caller === 'store' && isAsync) return `${from} streams its committed writes to ${to}${generator}`
-  const isCharge = step?.operation === 'write' && findComponent(design, hop.to)!.options.chargesCards
-  const operation = isCharge ? `charges the card at ${to}` : step && describeOperation(step, to)
+  const { chargesCards, idempotencyKeys } = findComponent(design, hop.to)!.options
+  const operation =
+    step && (chargesCards ? describeCharge(step, to, idempotencyKeys === true) : describeOperation(step, to))
   const verb =
     step && hasOperation(design, hop) ? 'passes the request to' : chooseVerb(design, flow, hop, role)
   const call =

@@ -32,10 +32,19 @@ export function describeOperation({ operation, row, options }: StepModel, to: st
       return `publishes to ${to}${key ? `, keyed by ${key}` : ''}`
     }
     case 'id':
-      return rangeSize ? `takes an id from a range of ${rangeSize} that it leases from ${to}` : null
+      return rangeSize
+        ? `takes the next id from memory, and leases ${rangeSize} more from ${to} when it runs out`
+        : null
     default:
       return null
   }
+}
+
+/** The same for a step to a payment provider, where every write is a charge. */
+export function describeCharge({ operation }: StepModel, to: string, hasKeys: boolean): string | null {
+  if (!operation) return null
+  if (operation === 'read') return `asks ${to} whether the card was already charged`
+  return `charges the card at ${to}, ${hasKeys || operation === 'insert' ? 'with' : 'without'} an idempotency key`
 }
 
 /** The clause for a step whose callee generates an id. */

@@ -1,0 +1,145 @@
+// A failed drill names the fault and the setting that caused it, and no others. Its steps show how.
+
+import { expect, test, vi } from 'vitest'
+import { designText } from '../../../../sims/load/challenges/actions.ts'
+import { compileDesign } from '../../../../sims/load/design/compile.ts'
+import { ACTION_PROMPTS } from '../../../../sims/load/scenarios/designs/actions.ts'
+import { sim } from '../../../../sims/load/sim.ts'
+import { createWorld } from '../../../../src/engine/world.ts'
+import { defaultSettings, worldSpec } from '../../../../src/kit/system/worldSpec.ts'
+import { need } from '../../../design/designs.ts'
+
+vi.setConfig({ testTimeout: 60_000 })
+
+const DB = 'db: database [replication=semi-sync]'
+const PROVIDER = 'provider: database [charges-cards]'
+const PRESENCE = ['api -> db.write [ttl=3s]', 'api -> db.read']
+
+/** Explains the first run of a drill that misses a limit, which is given as "challenge drill metric". */
+async function explain(limit, parts, ...paths) {
+  const [name, drill, metric] = limit.split(' ')
+  const id = `load/${name}`
+  const text = designText(
+    ACTION_PROMPTS.find((each) => each.id === name),
+    parts,
+    paths,
+  )
+  const { design, trials } = need((await sim.challenges[id]()).prepare(text))
+  const scenario = {
+    ...sim.scenarios.find((each) => each.id === id),
+    topology: need(compileDesign(design).nodes),
+  }
+  for (const { run, requirement, seed } of trials.filter((each) => each.requirement.id === drill)) {
+    const index = requirement.limits.findIndex((each) => each.metric === metric)
+    const world = createWorld(worldSpec(sim, scenario, seed, defaultSettings(sim), [], []))
+    const { value, explanation, steps = [] } = need(run(world)).measurements[index]
+    if (value > requirement.limits[index].max)
+      return { explanation, steps: steps.map(({ text }) => text).join('\n') }
+  }
+  throw new Error(`None of ${trials.length} runs missed ${limit}`)
+}
+
+test('a cache’s rate limit is not blamed on the database behind it', async () => {
+  const { explanation } = await explain(
+    'timelines reads errorRate',
+    ['db: database', 'c: cache * 12'],
+    'api -> db.append',
+    'api -> db.append',
+    'api -> c.read [each=followees] -> db',
+  )
+  expect(explanation).toContain('The rate limit of c rejected')
+})
+
+test('pushed celebrity posts are blamed on their fan-out', async () => {
+  const push = 'api -> db.append; api -> q -> w -> db.append [each=followers]'
+  const { explanation, steps } = await explain(
+    'timelines celebrity staleFeeds',
+    ['db: database [shards=6]', 'q: queue', 'w: service * 2'],
+    push,
+    push,
+    'api -> db.read',
+  )
+  expect(explanation).toContain('1,000 writes, one per follower')
+  expect(explanation).not.toContain('visibility')
+  expect(steps).toContain('hits a full queue')
+  expect(steps).toMatch(/including \d+ duplicates? from repeated writes/)
+})
+
+test('a race names no fault, and is labeled as the first of several', async () => {
+  const { explanation } = await explain('flash-sale server oversold', [DB], 'api -> db.read; api -> db.write')
+  expect(explanation).toMatch(/^First of \d+ violations: Item \d had 20 units.*stock:item\d/)
+})
+
+test('of two faults, only the one that hit the request is named', async () => {
+  const { explanation, steps } = await explain(
+    'charges once doubleCharges',
+    [DB, PROVIDER],
+    'api -> db.insert; api -> provider.write',
+  )
+  expect(explanation).toMatch(/^provider lost responses\. First of/)
+  expect(steps).toMatch(/without an idempotency key.*times out.*is retried.*without an idempotency key/s)
+})
+
+test('an optional call is named, and an unrelated crash is not', async () => {
+  const { explanation, steps } = await explain(
+    'messaging server undeliveredMessages',
+    [DB, 'push: service', 'api -> push [optional]'],
+    'api -> db.write; api -> push',
+    ...PRESENCE,
+  )
+  expect(explanation).toMatch(/^push returned errors\. First.*api → push failed, and it is optional/)
+  expect(steps).toContain('It is optional')
+})
+
+test.each([
+  ['charges provider missingCharges', [DB, PROVIDER], 'provider.insert'],
+  ['flash-sale repeat oversold', [DB], 'db.increment [min=0]'],
+])('%s names on-duplicate=stop', async (limit, parts, effect) => {
+  const { explanation } = await explain(
+    limit,
+    parts,
+    `api -> db.insert [key=request, on-duplicate=stop]; api -> ${effect}`,
+  )
+  expect(explanation).toContain('api → db.insert has on-duplicate=stop')
+})
+
+test('a conflict names its step', async () => {
+  const { explanation } = await explain(
+    'flash-sale race unanswered',
+    [DB],
+    'api -> db.read; api -> db.update [attempts=1]',
+  )
+  expect(explanation).toContain(
+    'api → db.update conflicted with other requests, and gave up after 1 attempt.',
+  )
+})
+
+test('clock skew is measured', async () => {
+  const { explanation } = await explain(
+    'messaging order misorderedMessages',
+    [DB, 'push: service', 'q: queue', 'w: service'],
+    'api.id [generator=snowflake] -> db.write; api -> q -> w -> push',
+    ...PRESENCE,
+  )
+  expect(explanation).toMatch(/^(api\d) had its clock set back.*clock skew put \1 500 ms behind/)
+})
+
+test('acks=1 is named even while the log is stalled', async () => {
+  const { explanation } = await explain(
+    'charges broker missingCharges',
+    [DB, PROVIDER, 'k: kafka [acks=1, partitions=1]', 'w: service'],
+    'api -> k -> w -> db.insert; w -> provider.insert',
+  )
+  expect(explanation).toContain('With acks=1')
+})
+
+test('a repeated range is blamed on the database that lost the lease', async () => {
+  const { explanation, steps } = await explain(
+    'short-codes failover brokenCodes',
+    [DB, 'ids: database [replication=async]'],
+    'api -> ids.id; api -> db.write',
+    'api -> db.read',
+  )
+  expect(explanation).toMatch(/^ids-1 stopped replicating.*leased the same ids again.*Async replication/)
+  expect(steps).toMatch(/(leases the ids \d+ to \d+).*\1/s)
+})
