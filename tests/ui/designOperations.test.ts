@@ -107,3 +107,22 @@ test('a copy and a Mermaid export keep the operations', () => {
   })
   expect(toMermaid(board)).toMatch(/\(buy\).*n2 to n3 \(increment by=-1 min=0\)/)
 })
+
+test.each([
+  ['insert', '', 'charges the card at bank, with an idempotency key'],
+  ['write', '', 'charges the card at bank, without an idempotency key'],
+  ['write', ', idempotency-keys', 'charges the card at bank, with an idempotency key'],
+  ['read', '', 'asks bank whether the card was already charged'],
+])('a provider’s %s%s says what happens to the card', (operation, options, sentence) => {
+  const { design } = boardOf(
+    `design 3\nusers: users; api: service; bank: database [charges-cards${options}]\nflow f from users [action=pay] { users -> api -> bank.${operation} }`,
+  )
+  expect(listSentences(design).at(-1)).toBe(`api ${sentence}`)
+})
+
+test('a warning that three flows share lists them with commas', () => {
+  const flows = ['A', 'B', 'C'].map((name) => `flow ${name} from users { users -> api -> db }`)
+  const parts = 'users: users; api: service; db: database; users -> api [timeout=1ms, retries=2]'
+  const { design } = boardOf(['design 3', parts, ...flows].join('\n'))
+  expect(JSON.stringify(describeDesign(design))).toContain('In “A”, “B” and “C”:')
+})

@@ -35,6 +35,8 @@ export type DataEvent = { readonly data: RequestData } & (
       readonly wallUs: number
     }
   | CallFailure
+  /** A lookaside cache did not have the row. `ttlUs` is set if its entry had expired. */
+  | { readonly kind: 'missed'; readonly key: number; readonly ttlUs: number | null }
   /** A step ended the request because of a conflict. */
   | (Step & { readonly kind: 'gaveUp'; readonly attempts: number; readonly canRetry: boolean })
   /** A step found the request's own row, so the calls to `skipped` are not made. */

@@ -36,3 +36,16 @@ function concludeAccess(memory: DataMemory, { n, about, found }: Job, ctx: LoadC
   ctx.note('accesses', n, describeAccess(event))
   return { ...(row && { row }), ...(isRefused && { isRefused }) }
 }
+
+export function concludeMiss(
+  memory: DataMemory,
+  about: Job['about'],
+  isExpired: boolean,
+  ctx: LoadCtx,
+): void {
+  const data = about?.tags?.data
+  if (data === undefined) return
+  const { keyspaces, ttlUs } = cachePlan(ctx)
+  const key = keyOutside(about!.key!, keyspaces)
+  report(memory, { kind: 'missed', data, key, ttlUs: isExpired ? ttlUs : null }, ctx)
+}

@@ -41,8 +41,11 @@ export function blame(
   if (cause?.kind === 'clock')
     return { strikes: span.strikes.filter((strike) => hits(strike, cause.node, 'clock')) }
   if (cause?.kind === 'lostWrite') return blameLoss(span, ({ name }) => name === cause.box)
-  const events = requests.flatMap(({ events }) => events.filter((each) => each.atUs <= atUs && shows(each)))
-  const strikes = span.strikes.filter((strike) => interrupted(strike, events))
+  const shown = requests.flatMap(({ events }) => events.filter(shows))
+  const events = shown.filter((each) => each.atUs <= atUs)
+  // A caller further up may retry first, so the call that was hit can time out after the violation.
+  const clues = shown.filter((each) => each.atUs <= atUs || (each.kind === 'callFailed' && each.isTimeout))
+  const strikes = span.strikes.filter((strike) => interrupted(strike, clues))
   const found =
     missing &&
     (blameSkippedCall(span, events, missing) ??
@@ -142,9 +145,10 @@ function blameDelay(span: Span, events: readonly Recorded[], atUs: number): Blam
   const stalled = sample?.oldest && sample.atUs - sample.oldest.atUs >= STALLED_US ? sample.oldest : null
   const queue = stalled && boxPlan(span.run.nodes[stalled.node]!).box
   const behind = queue === null ? [] : listBehind(span, queue)
-  const strikes = span.strikes.filter(
-    (each) => interrupted(each, events) || (isTraffic(each) ? stalled : behind.includes(each.component!)),
-  )
+  const nearby = span.strikes.filter((each) => (isTraffic(each) ? stalled : behind.includes(each.component!)))
+  // A crash outlasts the brief faults that accompany it.
+  const stalling = nearby.some(isCrash) ? nearby.filter(isCrash) : nearby
+  const strikes = span.strikes.filter((each) => stalling.includes(each) || interrupted(each, events))
   const isOverloaded = events.some((each) => each.kind === 'callFailed' && each.why === 'full')
   const fanOut = stalled && (isOverloaded || !strikes.some(isCrash)) && describeFanOut(span.run, atUs)
   if (fanOut) return { strikes: strikes.filter(isTraffic), text: fanOut, component: queue }

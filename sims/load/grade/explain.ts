@@ -118,7 +118,10 @@ function findErrorCause(span: Span, errors: readonly Request[]): Finding {
       explanation: `${describeFailure(span, why)} This happens without any fault too.`,
       component: null,
     }
-  return withCause(span, describeExposure(span) ?? describeRetries(span, why) ?? describeFailure(span, why))
+  const exposure = describeExposure(span)
+  if (exposure && span.graded.challenge.flows)
+    return withCause({ ...span, strikes: [findCrash(span)!] }, exposure)
+  return withCause(span, exposure ?? describeRetries(span, why) ?? describeFailure(span, why))
 }
 
 function findRefuser({ run, from, to }: Span, why: 'limit' | 'full'): string {

@@ -3,6 +3,7 @@
 import type { ActionId } from '../../../src/design/actions.ts'
 import { pluralize } from '../../../src/kit/index.ts'
 import { groupBy } from '../../../src/kit/util/groupBy.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import { subjectKey } from '../data/logic.ts'
 import { SALE } from '../data/population.ts'
 import { numberOf } from '../data/request.ts'
@@ -149,6 +150,25 @@ export function explainMissingWrite(write: Accessed, later: Accessed): Reason {
       ? `${start}, but no longer had it for the next request.`
       : `${start} that ${later.node} did not have when it served the next request.`
   return { text, cause: { kind: 'lostWrite', box: write.box } }
+}
+
+/** Null unless the request missed a cache that had taken one of these writes. */
+export function explainCacheMiss(writes: readonly Accessed[], { events }: Request): Reason | null {
+  const miss = events
+    .filter((event) => event.kind === 'missed')
+    .find(({ key, box, row }) =>
+      writes.some((write) => write.key === key && write.box === box && write.row < row),
+    )
+  if (miss === undefined) return null
+  const { box, key, ttlUs } = miss
+  return ttlUs === null
+    ? {
+        text: `${box} no longer had ${nameKey(key)}, and nothing restored it.`,
+        cause: { kind: 'lostWrite', box },
+      }
+    : byDesign(
+        `${nameKey(key)} had expired from ${box}, whose TTL is ${ttlUs / S} s, and nothing restored it.`,
+      )
 }
 
 /** A request whose result is unknown may have succeeded, so it counts as a rival. */

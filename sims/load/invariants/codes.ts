@@ -3,7 +3,7 @@
 import { groupBy } from '../../../src/kit/util/groupBy.ts'
 import { numberOf } from '../data/request.ts'
 import { isIdSource, rowKey } from '../data/rows.ts'
-import { explainMissingWrite } from './claims.ts'
+import { explainCacheMiss, explainMissingWrite } from './claims.ts'
 import { type Recorded, type Request, readsOf, writesOf } from './history.ts'
 import {
   byDesign,
@@ -92,7 +92,9 @@ function explainLookup(code: number, owner: Request, lookup: Request): Explanati
       : write.result!.expiresUs !== undefined
         ? byDesign('Its row has a TTL.')
         : read?.key !== write.key
-          ? { text: `The lookup did not get its row from ${write.box}.` }
+          ? (explainCacheMiss(writesOf(owner), lookup) ?? {
+              text: `The lookup did not get its row from ${write.box}.`,
+            })
           : explainMissingWrite(write, read)
   return explainWith(`Code ${code} was confirmed, but then not found.`, cause, requests)
 }

@@ -5,7 +5,7 @@ import { S } from '../../../src/kit/util/time.ts'
 import { follows, GRACE_US, isCelebrity } from '../data/population.ts'
 import { numberOf } from '../data/request.ts'
 import { listIn, nameKey, rowKey } from '../data/rows.ts'
-import { explainMissingWrite } from './claims.ts'
+import { explainCacheMiss, explainMissingWrite } from './claims.ts'
 import { type Recorded, type Request, readsOf, writesOf } from './history.ts'
 import { byDesign, type Explanation, explainWith, type Invariant, type Reason } from './invariant.ts'
 
@@ -59,7 +59,9 @@ function findCause(post: Request, request: Request): Reason {
       ? byDesign(`A later write replaced the whole list ${nameKey(read.key)}.`)
       : explainMissingWrite(write, read)
   }
-  return readsOf(request).length === 0
+  const miss = explainCacheMiss(writes, request)
+  if (miss !== null) return miss
+  return readsOf(request).length === 0 && request.events.every(({ kind }) => kind !== 'missed')
     ? { text: 'The request read no list.' }
     : { text: 'The post had not been added to any of the lists that the request read.' }
 }

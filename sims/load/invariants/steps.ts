@@ -120,6 +120,8 @@ function describeEvent(event: Recorded, request: Request): string {
         : `${node} generates id ${data.id}`
     case 'callFailed':
       return `The call from ${node} to ${event.server ?? event.callee} ${FAILURES[event.why] ?? (event.isTimeout ? 'times out' : 'fails')}${REACTIONS[event.next]}`
+    case 'missed':
+      return `${node} has ${event.ttlUs === null ? 'no' : 'only an expired'} entry for ${nameKey(event.key)}`
     case 'gaveUp':
       return `${node} gives up after ${pluralize(event.attempts, 'conflict')}`
     case 'stopped':

@@ -10,6 +10,7 @@
 
 import { type CachePlan, cachePlan } from '../../../../src/design/plan.ts'
 import { ln } from '../../../../src/kit/index.ts'
+import { concludeMiss } from '../../data/server.ts'
 import {
   drop,
   type Entries,
@@ -169,6 +170,7 @@ function reportMiss(memory: CacheMemory, at: number, key: number, why: MissReaso
   const { n, c, from, callEpoch, about } = memory.jobs.list[at]!
   removeJob(memory.jobs, at)
   memory.served++
+  concludeMiss(memory, about, why === 'stale', ctx)
   ctx.note('lookupMiss', n, key, why)
   ctx.send(from!, stamp(withFlow({ type: 'Answer', n, c, why: '', missedUs: ctx.now() }, about), callEpoch))
 }

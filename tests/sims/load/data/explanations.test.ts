@@ -80,15 +80,26 @@ test('of two faults, only the one that hit the request is named', async () => {
   expect(steps).toMatch(/without an idempotency key.*times out.*is retried.*without an idempotency key/s)
 })
 
-test('an optional call is named, and an unrelated crash is not', async () => {
+test('an optional call is named', async () => {
   const { explanation, steps } = await explain(
-    'messaging server undeliveredMessages',
-    [DB, 'push: service', 'api -> push [optional]'],
-    'api -> db.write; api -> push',
-    ...PRESENCE,
+    'flash-sale failover oversold',
+    [DB, 'counts: database', 'api -> counts [optional, timeout=100ms]'],
+    'api -> counts.increment [min=0]; api -> db.insert [key=request]',
   )
-  expect(explanation).toMatch(/^push returned errors\. First.*api → push failed, and it is optional/)
+  expect(explanation).toMatch(/^counts was destroyed\. First.*api → counts failed, and it is optional/)
   expect(steps).toContain('It is optional')
+})
+
+test('a feed that expired from a cache names the TTL, and not the crash', async () => {
+  const { explanation, steps } = await explain(
+    'timelines server staleFeeds',
+    [DB, 'q: queue', 'w: service * 2', 'c: cache * 2 [ttl=3s]'],
+    'api -> db.append; api -> q -> w -> c.append [each=followers]',
+    'api -> db.append',
+    'api -> c.read; api -> db.read [each=celebrities]',
+  )
+  expect(explanation).toMatch(/^First.*had expired from c, whose TTL is 3 s/)
+  expect(steps).toContain('only an expired entry')
 })
 
 test.each([
@@ -106,8 +117,8 @@ test.each([
 test('a conflict names its step', async () => {
   const { explanation } = await explain(
     'flash-sale race unanswered',
-    [DB],
-    'api -> db.read; api -> db.update [attempts=1]',
+    [DB, 'fraud: service'],
+    'api -> db.read; api -> fraud; api -> db.update [attempts=1]',
   )
   expect(explanation).toContain(
     'api → db.update conflicted with other requests, and gave up after 1 attempt.',
