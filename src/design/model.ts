@@ -90,6 +90,8 @@ interface FlowModel {
 export interface DesignProblem extends Refusal {
   readonly component?: string
   readonly flow?: string
+  /** An index into the flow's hops. */
+  readonly hop?: number
   /** The design with this problem corrected. */
   readonly fix?: Design
 }

@@ -45,7 +45,13 @@ function checkFlow(design: Design, flow: Flow): Problem[] {
     const problem =
       checkCaller(step) ?? checkCacheMiss(step) ?? checkStore(step) ?? checkFanOut(step) ?? checkInputs(step)
     return problem
-      ? { ...problem, error: `In “${flow.name}”: ${problem.error}`, flow: flow.name, component: hop.to }
+      ? {
+          ...problem,
+          error: `In “${flow.name}”: ${problem.error}`,
+          flow: flow.name,
+          hop: flow.hops.indexOf(hop),
+          component: hop.to,
+        }
       : []
   })
 }

@@ -6,6 +6,8 @@ export interface Problem {
   readonly error: string
   readonly component?: string
   readonly flow?: string
+  /** An index into the flow's hops. */
+  readonly hop?: number
   /** A corrected design that does not have this problem. */
   readonly fix?: Design | undefined
 }

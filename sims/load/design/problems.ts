@@ -100,6 +100,7 @@ function findCycleProblem({ design, wires }: Wired): Problem | null {
       error: `The flow “${flow.name}” never ends: ${labelIn(design, closing.from)} returns to an earlier visit to ${labelIn(design, closing.to)}. Remove that step, and add it again to begin a new visit`,
       component: closing.from,
       flow: flow.name,
+      hop: flow.hops.indexOf(closing),
       fix: { ...design, flows: design.flows!.map((each) => (each === flow ? { ...flow, hops } : each)) },
     }
   }

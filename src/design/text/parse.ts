@@ -53,6 +53,8 @@ interface Spans {
   readonly header: Span
   readonly components: ReadonlyMap<string, Span>
   readonly flows: ReadonlyMap<string, Span>
+  /** By flow, the callee of each hop. */
+  readonly hops: ReadonlyMap<string, readonly Span[]>
 }
 
 export interface ParsedBoard extends Board {
@@ -99,13 +101,14 @@ export function analyze(text: string): Analysis {
 
 /** Finds the place in the text that a problem or notice of the compiler is about. */
 export function locate(
-  { header, components, flows }: Spans,
+  { header, components, flows, hops }: Spans,
   {
     component = '',
     flow = '',
-  }: { readonly component?: string | undefined; readonly flow?: string | undefined },
+    hop = -1,
+  }: { readonly component?: string | undefined; readonly flow?: string | undefined; readonly hop?: number },
 ): Span {
-  return flows.get(flow) ?? components.get(component) ?? header
+  return hops.get(flow)?.[hop] ?? flows.get(flow) ?? components.get(component) ?? header
 }
 
 /** Reads every item, and records the problems of those that fail. */
@@ -155,10 +158,11 @@ function readBoard(root: TextNode, problems: TextProblem[]): ParsedBoard | null 
   const scope = readScope(root, problems)
   // Without all declarations, every use of a missing one would be reported too.
   if (problems.length > 0) return null
-  const design = readDesign(root, scope, problems)
+  const hopSpans = new Map<string, Span[]>()
+  const design = readDesign(root, scope, problems, hopSpans)
   const canvas = readCanvas(root, scope, problems)
   if (problems.length > 0) return null
-  const spans = findSpans(root, design)
+  const spans = findSpans(root, design, hopSpans)
   // The schema has the last word, so that accepted text can always be stored in a link.
   const checked = checkDesign(design)
   return checked.ok ? { design, canvas, spans } : fail(spans.header, checked.error)
@@ -182,7 +186,12 @@ function readScope(root: TextNode, problems: TextProblem[]): Scope {
   return { kinds, declarationsEnd: lineEnd(root.text, (declarations.at(-1) ?? childOf(root, 'Header')!).to) }
 }
 
-function readDesign(root: TextNode, scope: Scope, problems: TextProblem[]): Design {
+function readDesign(
+  root: TextNode,
+  scope: Scope,
+  problems: TextProblem[],
+  hopSpans: Map<string, Span[]>,
+): Design {
   const read = <T>(type: string, reader: (node: TextNode) => T) =>
     readEach(childrenOf(root, type), problems, reader)
   const components = read('Component', readComponent)
@@ -195,8 +204,11 @@ function readDesign(root: TextNode, scope: Scope, problems: TextProblem[]): Desi
   const flows: Flow[] = []
   read('Flow', (node) => {
     const hops: Hop[] = []
-    readEach(childrenOf(node, 'Chain'), problems, (chain) => readHops(chain, scope, connections, hops))
+    const spans = readEach(childrenOf(node, 'Chain'), problems, (chain) =>
+      readHops(chain, scope, connections, hops),
+    )
     flows.push({ ...readFlowHead(node, scope, flows), hops })
+    hopSpans.set(flows.at(-1)!.name, spans.flat())
   })
   const [slice = 1] = read('Slice', readSlice)
   return normalize({
@@ -269,12 +281,13 @@ function readCanvas(root: TextNode, scope: Scope, problems: TextProblem[]): Canv
   }
 }
 
-function findSpans(root: TextNode, { components, flows = [] }: Design): Spans {
+function findSpans(root: TextNode, { components, flows = [] }: Design, hops: Spans['hops']): Spans {
   const spanOf = (node: TextNode, type: string): Span => {
     const { from, to } = childOf(node, type)!
     return { from, to }
   }
   return {
+    hops,
     header: spanOf(root, 'Header'),
     components: new Map(
       childrenOf(root, 'Component').map((node, i) => [components[i]!.name, spanOf(node, 'Name')]),

@@ -1,6 +1,7 @@
 // Reads chains of arrows into connections and hops. An arrow that was already written refers to the same call, so that
 // several lines can share the start of a path.
 
+import type { Span } from '../../kit/topology/topology.ts'
 import { type Connection, type Hop, MAX_CONNECTIONS, MAX_HOPS } from '../design.ts'
 import { hopOptions } from '../operations.ts'
 import { connectionOptions } from '../options/catalog.ts'
@@ -66,9 +67,9 @@ function addOptions(connection: Connection, call: Call, { kinds }: Scope): Conne
   return { ...connection, options: { ...connection.options, ...options } }
 }
 
-/** Adds the hops of a chain inside a flow, and any connections that they need. */
-export function readHops(chain: TextNode, scope: Scope, connections: Connection[], hops: Hop[]): void {
-  const countBefore = hops.length
+/** Adds the hops of a chain inside a flow, and any connections that they need. Returns each new hop's span. */
+export function readHops(chain: TextNode, scope: Scope, connections: Connection[], hops: Hop[]): Span[] {
+  const spans: Span[] = []
   let last: Call | undefined
   const arrivals = new Map<string, Call>()
   for (const written of listStages(chain, scope)) {
@@ -76,7 +77,8 @@ export function readHops(chain: TextNode, scope: Scope, connections: Connection[
     const stage = written.map((each) => {
       const call = withVisits(each, hops, arrivals)
       arrivals.set(call.hop.to, call)
-      if (!addHop(call, scope, connections, hops)) repeats.push(call)
+      if (addHop(call, scope, connections, hops)) spans.push({ from: call.target.from, to: call.target.to })
+      else repeats.push(call)
       return call
     })
     const isSameGroup = stage.every(
@@ -86,7 +88,8 @@ export function readHops(chain: TextNode, scope: Scope, connections: Connection[
     if (repeats[0] && !isSameGroup) failRepeated(repeats[0])
     last = stage[0]
   }
-  if (hops.length === countBefore) failRepeated(last!)
+  if (spans.length === 0) failRepeated(last!)
+  return spans
 }
 
 /** A call continues from the latest arrival at its caller. `arrivals` holds those of the current chain. */
@@ -199,6 +202,7 @@ function readStage(from: string, arrow: TextNode, stage: TextNode, scope: Scope)
     if (scope.kinds.get(to) === 'users')
       fail(target, `${quote(to)} only sends requests. Responses need no arrow, so remove this one`)
     const options = listOptions(target, stage)
+    if (options.has('async')) failAsyncOption(options.get('async')!, `${from} ~> ${to}`, arrow, stage)
     const operation = readOperation(target, to, scope.kinds.get(to)!, options)
     const isParallel = takeFlag(options, 'parallel') || i > 0
     return {
@@ -208,6 +212,17 @@ function readStage(from: string, arrow: TextNode, stage: TextNode, scope: Scope)
       options,
     }
   })
+}
+
+function failAsyncOption(node: TextNode, call: string, arrow: TextNode, stage: TextNode): never {
+  const message = `“async” is not an option. An asynchronous call has its own arrow: ${quote(call)}`
+  // Changing the arrow would be wrong for `async=off`, and for the other targets of a parallel call.
+  if (childrenOf(stage, 'Target').length > 1 || /false|off|no/.test(node.text)) fail(node, message)
+  const list = descendantsOf(stage, 'Options').find(({ children }) => children.includes(node))!
+  const others = childrenOf(list, 'Option').flatMap((each) => (each === node ? [] : each.text))
+  const rest = replaceWith(list, others.length > 0 ? `[${others.join(', ')}]` : '')
+  const { title, changes } = replaceWith(arrow, '~>')
+  fail(node, message, { title, changes: [...changes, ...rest.changes] })
 }
 
 function takeFlag(options: OptionNodes, name: string): boolean {

@@ -42,6 +42,7 @@ export class SessionEditor extends SessionQueries {
   }
 
   protected recompute(playhead: Playhead): void {
+    if (this.trouble?.isTransient) this.trouble = null
     this.selectRecording()
     this.recording.extendTo(playhead.us)
     this.playhead = this.recording.stay(playhead)

@@ -106,8 +106,7 @@ export class Session extends TopologyEditor {
     const { sim, scenario } = recording.place
     const interventions =
       recording.fullAt(this.playhead) ?? interventionsHere(recording.place, document, this.world(), commands)
-    if (typeof interventions === 'string')
-      return this.refuse(interventions, commands.map((one) => JSON.stringify(one)).join('\n'))
+    if (typeof interventions === 'string') return this.refuseAction(interventions)
     const last = interventions.at(-1)
     if (last === undefined) return
     const commandTitle = commandTitleOf(sim, last.do, interventionsOf(document, scenario))
@@ -120,7 +119,7 @@ export class Session extends TopologyEditor {
   async editSandbox(edit: SandboxEdit): Promise<void> {
     const { planEdit } = await import('./sandbox/edits.ts')
     const planned = await planEdit(edit, this.recording, this.playhead)
-    if (typeof planned === 'string') return this.refuse(planned, JSON.stringify(edit))
+    if (typeof planned === 'string') return this.refuseAction(planned)
     if (isSameJson(planned.document, this.document)) return
     this.edit(planned.title, () => structuredClone(planned.document) as never)
     if (planned.focus !== undefined) this.standOn(planned.focus)
@@ -130,7 +129,7 @@ export class Session extends TopologyEditor {
   async editInterventions(edit: InterventionEdit): Promise<void> {
     const { editInterventions } = await import('../run/document/interventionEdits.ts')
     const edited = editInterventions(this.document, this.recording.place, edit)
-    if (typeof edited === 'string') return this.refuse(edited, JSON.stringify(edit))
+    if (typeof edited === 'string') return this.refuseAction(edited)
     if (isSameJson(edited.document, this.document)) return
     this.edit(edited.title, () => structuredClone(edited.document) as never, 'list')
   }
@@ -158,7 +157,7 @@ export class Session extends TopologyEditor {
   setAtStart(change: StartChange): void {
     const { place } = this.recording
     const problem = problemWithStart(place, change.settings ?? {}, change.broken ?? [])
-    if (problem !== null) return this.refuse(problem, JSON.stringify(change))
+    if (problem !== null) return this.refuseAction(problem)
     this.edit('Change the start', startRecipe(place, change))
   }
 
@@ -206,7 +205,7 @@ export class Session extends TopologyEditor {
     const { branches, recordings, recording } = this
     const found = against === null ? null : createComparison(against, branches, recordings, recording.place)
     this.comparison = typeof found === 'string' ? null : found
-    if (typeof found === 'string') this.refuse(found, JSON.stringify(against))
+    if (typeof found === 'string') this.refuseAction(found)
   }
 
   /** Switches to another branch, at its last playhead position. */
@@ -254,7 +253,7 @@ export class Session extends TopologyEditor {
   async saveAccountAsStory(): Promise<void> {
     const story = (await this.explainer()).story(this.recording, this.playhead)
     if (story === null)
-      return this.refuse('nothing has happened yet: inject a fault or send a request first', '')
+      return this.refuseAction('nothing has happened yet: inject a fault or send a request first')
     this.setStory(story, 'Save what happened as a story')
   }
 
@@ -327,6 +326,10 @@ export class Session extends TopologyEditor {
     this.branches.stood({ ...this.playhead, us: seenUs })
     this.compare(against)
     if (reason !== null) this.refuse(reason, original)
+  }
+
+  private refuseAction(reason: string): void {
+    this.report({ ...toInputProblem(reason, ''), isTransient: true })
   }
 
   protected refuse(reason: string, original: string): void {

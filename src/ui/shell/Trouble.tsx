@@ -2,13 +2,22 @@
 // valid run stays on screen behind the alert. The alert for an unresponsive lab takes priority over this alert.
 
 import { X } from 'lucide-react'
+import { useEffect } from 'react'
 import { useLabPart, useWorkspace } from '../state/workspace.ts'
 import { Stopped } from './Stopped.tsx'
+
+const TRANSIENT_MS = 10_000
 
 export function Trouble() {
   const { lab } = useWorkspace()
   const trouble = useLabPart((state) => state.trouble)
   const isAway = useLabPart(({ stopped, isSlow }) => stopped !== null || isSlow)
+  const expiring = trouble?.isTransient && trouble.sentence
+  useEffect(() => {
+    if (!expiring) return
+    const timer = setTimeout(() => lab.dismiss(), TRANSIENT_MS)
+    return () => clearTimeout(timer)
+  }, [lab, expiring])
   if (isAway) return <Stopped />
   if (trouble === null) return null
   return (

@@ -198,6 +198,9 @@ describe('errors', () => {
     [inFlow('u -> api -> db; u -> api -> «db»'), 'already has the step', 'db [again]'],
     [inFlow('api -> db; api -> «db.write» ~> a'), 'already has the step'],
     [inFlow('api -> a; api -> («a» + b)'), 'already has the step'],
+    [inFlow('api -> db.write [«async», ttl=1s]'), '“api ~> db”', 'api ~> db.write [ttl=1s]'],
+    ['api -> a [«async=true»]', 'its own arrow', 'api ~> a'],
+    ['api -> (a [«async»] + b)', '“api ~> a”'],
     [inFlow('u -> api «[retries=1]»'), 'all flows share', '\nu -> api [retries=1]\n'],
   ])('%s', (marked, message, fixed) => {
     const text = START + marked

@@ -166,3 +166,24 @@ test('a set list hands a board and its faults to an audience', async () => {
   const { board, trouble, frame } = await (await openLab(list.items[0]!.link)).seek({ us: 2_500_000 })
   expect([board, trouble, frame.fingerprint]).toEqual([{ design, canvas }, null, await lab.fingerprint()])
 })
+
+test('a refused action shows no JSON, and the next change clears it but not an input error', async () => {
+  const lab = await openShop()
+  const { trouble } = await lab.inject({ kind: 'crash', node: 'nobody' })
+  expect(trouble).toMatchObject({ sentence: expect.stringContaining('nobody'), original: '' })
+  expect((await lab.inject({ kind: 'crash', node: 'payments' })).trouble).toBeNull()
+  await lab.setLine('design 3\napi ->')
+  expect((await lab.undo()).trouble?.original).toContain('api ->')
+})
+
+test('a refused operation is located at its step', async () => {
+  const text = `design 3
+    users: users; api: service; a: service; db: database
+    flow Buy from users [action=buy] {
+      users -> api -> db.write
+      users -> api -> a -> db.update
+      api -> db.read [again]
+    }`
+  const { from, to } = (await (await openShop()).checkLine(text))!
+  expect(text.slice(from, to)).toBe('db.update')
+})
