@@ -115,7 +115,8 @@ function runTrial(
     )
     const { interventions, samples } = drilled.run
     const measurements = limits.map((limit) => measure(drilled, limit))
-    return { ok: true, value: { interventions, startUs: samples[0]!.atUs + 1, measurements } }
+    const startUs = (drilled.strikes[0] ?? samples[0]!).atUs + 1
+    return { ok: true, value: { interventions, startUs, measurements } }
   } catch (error) {
     if (!(error instanceof TooManyEvents)) throw error
     return {

@@ -84,7 +84,8 @@ export function listEntries(node: PictureNode<'cache'>, view?: PictureView): rea
     const newest = Math.max(0, ...stores.map((store) => newestAt(store, shards, key)))
     const leftS = (entry.asOfUs + ttlUs - clock.monotonicUs) / S
     const note = leftS <= MAX_COUNTDOWN_S ? `${labelKey(key)} expires in ${leftS.toFixed(1)} s` : ''
-    if (newest <= entry.version || entry.isDirect) return { ...shown({ text, hue: 1 }), note }
+    if (newest <= entry.version || entry.isDirect)
+      return { ...shown(entry.row ? { text } : { text, hue: 1 }), note }
     return shown(
       { text, state: 'stale' },
       `${boxPlan(stores[0]!).box} has ${entry.row ? 'a newer row' : formatVersion(newest)}`,
@@ -114,8 +115,8 @@ export function listStored(
 ): PartValue[] {
   const node = view.nodes[store] as PictureNode<'store'>
   const { history } = view.truth.ledger
-  if (history)
-    return listLatestRows(node, history).map(({ key, text }) => ({ text: `${key} = ${text}`, hue: 1 }))
+  // Rows have no color: green would vouch for a value that may have broken an invariant.
+  if (history) return listLatestRows(node, history).map(({ key, text }) => ({ text: `${key} = ${text}` }))
   const keys = shown.flatMap((entries, cache) =>
     isBackedBy(view, cache, store) ? entries!.map(({ key }) => key) : [],
   )

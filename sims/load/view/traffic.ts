@@ -97,6 +97,7 @@ function markMessage(context: Context, id: number, isLabeled: boolean): WireMark
     sentUs,
     arrivesUs,
     ...(flow !== undefined && { flow }),
+    ...(message.type === 'Records' && { isBatch: true }),
     ...(isLost && { isLost }),
     ...(label !== null && { label }),
   }
@@ -114,6 +115,7 @@ function isWriteBackHit(context: Context, replyId: number): boolean {
 function classify(message: LoadMessage): WireMark['kind'] | null {
   if (message.type === 'Answer') return message.why === '' ? 'reply' : 'failure'
   if (message.type === 'Fill' || message.type === 'Invalidate') return 'request'
+  if (message.type === 'Records') return message.jobs.length > 0 ? 'request' : null
   if (!('try' in message && 'size' in message)) return null
   return message.try > 1 ? 'retry' : 'request'
 }

@@ -39,7 +39,7 @@ export interface Trial {
 
 export interface TrialResult {
   readonly interventions: readonly Intervention[]
-  /** When the drill began, after the warm-up. */
+  /** The time of the drill's first fault, or the end of the warm-up if it has none. */
   readonly startUs: number
   /** One measurement for each numeric limit in the requirement that this trial tests. */
   readonly measurements: readonly (Measurement & { readonly method: string })[]

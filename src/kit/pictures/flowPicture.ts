@@ -32,6 +32,8 @@ export interface WireMark {
   readonly isLost?: true
   /** The index of the request's flow, if the design has flows. */
   readonly flow?: number
+  /** Records that a consumer fetched from a log. They can belong to any flow that uses the wire. */
+  readonly isBatch?: true
   /** Set on a random half of a dense sample. A figure with short wires leaves these marks out. */
   readonly isExtra?: true
   /** What the message carries, such as "read k1" or "v2". Set only if requests are sent one by one. */

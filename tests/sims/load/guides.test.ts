@@ -98,3 +98,17 @@ test('an incomplete design and an unknown follow-up are refused with the reason'
   expect(await runFollowUp('load/flash-sale', 'race', line)).toMatch(/^The design is incomplete.*database/)
   await expect(runFollowUp('load/flash-sale', 'flood', line)).rejects.toThrow(/has no follow-up .?flood/)
 })
+
+test.each(['race', 'spike'])(
+  'the passed follow-up %s opens at its surge',
+  { timeout: 60_000 },
+  async (followUp) => {
+    const challenge = 'load/flash-sale'
+    const { line } = (await briefOf(challenge)).answers[0]!
+    const result = await requestFollowUp([runner], { challenge, followUp, line })
+    if (!result.ok) throw new Error(result.error)
+    const { status, watch } = result.value
+    expect(status).toBe(PASS)
+    expect(watch!.atMs).toBeCloseTo(watch!.document.added[0]!.atUs / 1000, 0)
+  },
+)

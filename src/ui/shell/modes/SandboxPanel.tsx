@@ -19,7 +19,9 @@ interface Props {
 }
 
 export function SandboxPanel({ sandbox, account, drill, onCompare }: Props) {
-  const canCompare = sandbox.alternatives.length > 0 && account.actions.length > 0
+  // The alternative is chosen from the faults alone, so it would pose as the fix for an unrelated race.
+  const hasBrokenInvariant = drill?.requirement.steps !== undefined
+  const canCompare = !hasBrokenInvariant && sandbox.alternatives.length > 0 && account.actions.length > 0
   const isMine = account.actions.every(({ id }) => findActor(id) === 'you')
   const actions = account.actions.every(({ kind }) => kind === 'tell') ? 'requests' : 'faults'
   return (

@@ -90,3 +90,18 @@ test.each(['users -> slow', 'users -> db.write; db ~> slow'])(
     expect(knee.saturationPerS).toBeLessThan(230)
   },
 )
+
+test.each(['log', 'kafka [brokers=3]'])('the wire from %s to its consumer has traffic', (type) => {
+  const text = `k: ${type}; w: service; flow x from users [rate=40/s] { users -> k -> w }`
+  const { traffic } = playDesign(text, '8000').state.frame.flow!
+  const marks = traffic!.flatMap((sample) => sample.marks).filter(({ to }) => to === 'w')
+  expect(marks.length).toBeGreaterThan(5)
+  for (const mark of marks) expect(mark).toMatchObject({ kind: 'request', isBatch: true })
+})
+
+test('a stored row is not colored as if it were known to be right', () => {
+  const text =
+    'api: service; db: store; flow x from users [action=buy] { users -> api -> db.increment [by=-1] }'
+  const [row] = playDesign(text, '2000').state.frame.flow!.boxes.flatMap(({ stored }) => stored ?? [])
+  expect(row).toEqual({ text: expect.stringContaining('stock') })
+})

@@ -68,7 +68,7 @@ function useSample(flow: Frame['flow']) {
   return sample ? thinSample(sample) : null
 }
 
-/** If a flow is selected, only its requests are drawn. */
+/** If a flow is selected, only its requests and the batches on its path are drawn. */
 export function RequestDots({ arrows }: { readonly arrows: readonly Arrow[] }) {
   const sample = useSample(useLabPart(({ frame }) => frame.flow))
   const atUs = useMoment(useWorkspace().player)
@@ -87,7 +87,13 @@ export function RequestDots({ arrows }: { readonly arrows: readonly Arrow[] }) {
     }))
   }, [arrows, components])
   if (sample === null) return null
-  const marks = sample.marks.filter(({ flow }) => selected === null || flow === selected.index)
+  const ownerOf = (node: string) => components?.find(({ nodes }) => nodes.includes(node))?.name
+  const marks = sample.marks.filter(
+    ({ flow, isBatch, from, to }) =>
+      selected === null ||
+      flow === selected.index ||
+      (isBatch && selected.flow.hops.some((hop) => hop.from === ownerOf(from) && hop.to === ownerOf(to))),
+  )
   const dots = placeTraffic(
     { routes, components: [], isVertical: false },
     { ...sample, marks },
