@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import type { Page } from '@playwright/test'
-import { ownLink } from '../../src/document/links/stockLink.ts'
+import { ownLink, stockLink } from '../../src/document/links/stockLink.ts'
 import { findings } from './axe.ts'
 import { button, centerOf, component, drag, field } from './canvas.ts'
 import { expect, labState, openLab, test } from './page.ts'
@@ -148,4 +148,71 @@ test('Share offers a picture, Mermaid and a file, with histories behind More', a
   for (const each of advanced) await expect(each).toBeHidden()
   await page.getByRole('dialog').getByText('More', { exact: true }).click()
   for (const each of advanced) await expect(each).toBeVisible()
+})
+
+test('Grade refuses text with an error, and opens the panel at it', async ({ page }) => {
+  await openLab(page, stockLink('load/flash-sale'))
+  await button(page, 'Text').click()
+  await write(page, `${TEXT}api -> rders\n`)
+  await button(page, 'Grade').click()
+  await expect(page.locator('.notice')).toContainText('error on line 6')
+  await expect(source(page)).toBeFocused()
+  await button(page, 'Text').click()
+  await button(page, 'Grade').click()
+  await expect(source(page)).toBeFocused()
+  await expect(page.locator('.grade-status')).toHaveText('')
+  await page.keyboard.type('o')
+  await expect(source(page)).toContainText('api -> ordersapi -> orders')
+})
+
+test('the text, the canvas and the task fit above a scorecard', async ({ page }) => {
+  test.slow()
+  await page.setViewportSize({ width: 1366, height: 657 })
+  await openLab(page, stockLink('load/flash-sale'))
+  await button(page, 'Text').click()
+  await write(page, (await runningText(page))!.replace(/^db: .*/m, 'db: database [replication=sync]'))
+  await button(page, 'Grade').click()
+  const scorecard = page.getByRole('region', { name: 'Scorecard' })
+  await expect(scorecard).toBeVisible({ timeout: 90_000 })
+  for (const part of ['.design-canvas', '.design-text'])
+    expect((await page.locator(part).boundingBox())!.height).toBeGreaterThan(220)
+  await expect(page.locator('.design-brief p')).toBeInViewport({ ratio: 1 })
+  expect(await findings(page)).toEqual([])
+  await button(page, 'Collapse the scorecard').click()
+  await expect(scorecard).toBeHidden()
+  await button(page, 'Expand the scorecard').click()
+
+  // No replication setting fixes this race, so the drill offers no replay with one.
+  await button(page, 'Watch it: Concurrent buyers').click()
+  await page
+    .getByRole('region', { name: 'Step by step' })
+    .getByRole('button', { name: /^Close/ })
+    .click()
+  await page.evaluate(() => window.netsplit.lab.seek({ us: 6_000_000 }))
+  await expect(page.locator('.lab-side')).toContainText('The drill')
+  await expect(button(page, /^Replay the drill/)).toHaveCount(0)
+})
+
+test('faults survive an edit of the text, but not its replacement', async ({ page }) => {
+  const countFaults = async () => (await labState(page)).run.interventions.length
+  await open(page)
+  await page.evaluate(() => window.netsplit.lab.inject({ kind: 'crash', node: 'api' }))
+  await page.keyboard.insertText('api -> orders [retries=3]')
+  await expect.poll(() => runningText(page)).toContain('retries=3')
+  expect(await countFaults()).toBe(1)
+
+  await write(page, 'design 3\napi: service\n')
+  await expect(page.locator('#design-problem')).toContainText('cannot run yet')
+  await page.keyboard.insertText('users: users; users -> api')
+  await expect(page.locator('.notice')).toContainText('without your earlier faults')
+  expect(await countFaults()).toBe(0)
+  await button(page, 'Undo').click()
+  await expect.poll(countFaults).toBe(1)
+})
+
+test('the alert for a refused action expires while the run plays', async ({ page }) => {
+  await open(page)
+  await page.evaluate(() => window.netsplit.lab.inject({ kind: 'crash', node: 'nobody' }))
+  await expect(page.locator('.trouble')).toContainText('nobody')
+  await expect(page.locator('.trouble')).toBeHidden({ timeout: 15_000 })
 })

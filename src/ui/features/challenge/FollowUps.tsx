@@ -79,7 +79,8 @@ function useFollowUpRunner(challenge: string) {
     report('Starting', true)
     try {
       const board = await editor.submit()
-      if (board === null) return report('The design cannot run yet. Fix the problem on the canvas first.')
+      if (board === null)
+        return report('The design cannot run yet. Fix the problem on the canvas or in the text first.')
       const request = { challenge, followUp: followUp.id, ...board }
       const result = await requestFollowUp(pool.runners, request, ({ text }) => report(text, true))
       if (result.ok && active.current === pool) await watchDrill(workspace, result.value, followUp)

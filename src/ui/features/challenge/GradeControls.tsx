@@ -15,6 +15,7 @@ import { useCost, useSubmission } from './useChallenge.ts'
 export function GradeControls({ attempt }: { readonly attempt: Attempt }) {
   const workspace = useWorkspace()
   const isCandidate = useLabPart((state) => state.isHanded)
+  const editor = useEditor()
   const cost = useCost()
   return (
     <>
@@ -29,7 +30,7 @@ export function GradeControls({ attempt }: { readonly attempt: Attempt }) {
         <button
           type="button"
           className="primary challenge-submit"
-          onClick={() => openDialog(workspace, 'share')}
+          onClick={async () => (await editor.checkText()) && openDialog(workspace, 'share')}
         >
           <Send size={18} aria-hidden /> Hand in
         </button>

@@ -1,7 +1,7 @@
 // The scorecard below the canvas. It shows the grading progress, a summary, and one card per requirement, with failures
 // first.
 
-import { History, Play, X } from 'lucide-react'
+import { ChevronDown, ChevronUp, History, Play, X } from 'lucide-react'
 import { useState } from 'react'
 import { isNotApplicable } from '../../../kit/challenge/score.ts'
 import type { GradedRequirement } from '../../../lab/tools/grade/types.ts'
@@ -18,11 +18,12 @@ const RESTORE = 'Restore the graded design'
 
 /** The grading status. It stays mounted while empty, so that screen readers announce its changes. */
 export function GradeStatus({ attempt }: { readonly attempt: Attempt }) {
-  const { progress, result, error } = useStore(attempt.store)
+  const { progress, result, error, isCollapsed } = useStore(attempt.store)
   const editor = useEditor()
   const isStale = useIsStale(result)
   // Each of these buttons disappears when it is pressed, so move the focus to the Grade button.
   const focusGrade = () => document.querySelector<HTMLElement>('.challenge-submit')?.focus()
+  const toggleLabel = `${isCollapsed ? 'Expand' : 'Collapse'} the scorecard`
   const close = () => {
     attempt.setResult(null)
     focusGrade()
@@ -48,6 +49,17 @@ export function GradeStatus({ attempt }: { readonly attempt: Attempt }) {
           <History size={18} aria-hidden />
         </button>
       )}
+      {result && !progress && (
+        <button
+          type="button"
+          className="btn ic"
+          aria-label={toggleLabel}
+          title={toggleLabel}
+          onClick={() => attempt.store.set({ isCollapsed: !isCollapsed })}
+        >
+          {isCollapsed ? <ChevronUp size={18} aria-hidden /> : <ChevronDown size={18} aria-hidden />}
+        </button>
+      )}
       {progress ? (
         <label>
           <progress value={progress.share} /> {progress.text}
@@ -70,9 +82,9 @@ export function GradeStatus({ attempt }: { readonly attempt: Attempt }) {
 }
 
 export function Scorecard({ attempt }: { readonly attempt: Attempt }) {
-  const { progress, result } = useStore(attempt.store)
+  const { progress, result, isCollapsed } = useStore(attempt.store)
   const isStale = useIsStale(result) || progress !== null
-  if (result === null) return null
+  if (result === null || isCollapsed) return null
   const { requirements, overrides } = result.card
   const failed = requirements.filter(({ status }) => status === 'failed')
   return (

@@ -15,6 +15,7 @@ interface AttemptState {
   /** Null unless a design is being graded. */
   readonly progress: GradeProgress | null
   readonly result: Grade | null
+  readonly isCollapsed: boolean
   readonly error: string | null
 }
 
@@ -29,6 +30,7 @@ export class Attempt {
       hintsShown: loadHintCount(challenge),
       progress: null,
       result: loadGrade(challenge),
+      isCollapsed: false,
       error: null,
     })
   }
@@ -39,7 +41,7 @@ export class Attempt {
   }
 
   setResult(result: Grade | null, error: string | null = null): void {
-    this.store.set({ result, error })
+    this.store.set({ result, error, isCollapsed: false })
     saveGrade(this.challenge, result)
   }
 

@@ -48,7 +48,8 @@ export function useLoadDesign(): (text: string, title: string) => Promise<void> 
   return async (text, title) => {
     const design = await lab.resolveDesign(text)
     const notes = editor.store.get().board?.canvas.notes.map((note) => ({ text: note.text })) ?? []
-    if (design.ok) await editor.replace({ design: design.value, canvas: { ...EMPTY_CANVAS, notes } }, title)
+    if (design.ok)
+      await editor.replace({ design: design.value, canvas: { ...EMPTY_CANVAS, notes } }, title, true)
   }
 }
 

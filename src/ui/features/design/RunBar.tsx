@@ -7,19 +7,21 @@ import { FindFailure } from '../find/FindFailure.tsx'
 import { AVAILABILITY, LiveOutcome } from '../sandbox/LiveOutcome.tsx'
 import { useSandboxPicture } from '../sandbox/useSandbox.ts'
 import { PlayButton, Transport } from '../transport/Transport.tsx'
-import { useEditorPart } from './useEditor.ts'
+import { useEditor, useEditorPart } from './useEditor.ts'
 
 /** A board that was left playing nears the end of its run, which would leave no time for a fault to act. */
 const MAX_CARRIED_OVER_S = 120
 
 export function RunBar({ children }: { readonly children?: React.ReactNode }) {
   const workspace = useWorkspace()
+  const editor = useEditor()
   const sandbox = useSandboxPicture()
   const hasDraft = useViewPart((view) => view.draft !== null)
   const isStopped = useEditorPart(({ model }) => hasDraft && Boolean(model?.problem))
   const isBusy = useEditorPart((state) => state.isBusy)
   const seconds = useLabPart(({ frame }) => Math.floor(frame.atUs / 1e6))
   const breakIt = async () => {
+    if (!(await editor.checkText())) return
     if (seconds > MAX_CARRIED_OVER_S) {
       await workspace.lab.seek({ to: 'opening' })
       workspace.player.play()

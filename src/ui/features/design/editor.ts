@@ -41,6 +41,8 @@ export interface EditorState {
   readonly isRecording: boolean
   readonly dropTarget: StageItem | null
   readonly isBusy: boolean
+  /** Asks the Text panel to open at its first error. The panel resets it. */
+  readonly revealsTextError: boolean
   readonly past: readonly Step[]
   readonly future: readonly Step[]
 }
@@ -51,6 +53,7 @@ interface Step {
   /** The lab's canvas. Null leaves it to the lab. */
   readonly canvas: Canvas | null
   readonly renames: Renames
+  readonly isUnrelated: boolean
   readonly isInLab: boolean
 }
 
@@ -66,7 +69,8 @@ export interface Edit {
 }
 
 const NEEDS_REVIEW = 'This design is in an older format. Review the conversion first'
-const LAB_STEP: Step = { draft: null, canvas: null, renames: new Map(), isInLab: true }
+const FAULTS_REMOVED = 'The new design runs without your earlier faults. Undo restores both'
+const LAB_STEP: Step = { draft: null, canvas: null, renames: new Map(), isUnrelated: false, isInLab: true }
 
 export class Editor {
   readonly store = createStore<EditorState>({
@@ -79,15 +83,20 @@ export class Editor {
     isRecording: false,
     dropTarget: null,
     isBusy: false,
+    revealsTextError: false,
     past: [],
     future: [],
   })
+  /** Set by the Text panel. Applies what was typed, and resolves to the line of the first error, or null. */
+  flushText = async (): Promise<number | null> => null
   private readonly workspace: Pick<Workspace, 'lab' | 'view' | 'player'>
   private queue: Promise<unknown> | null = null
   /** What the lab and the view held after the editor's last task, to detect changes made elsewhere. */
   private seen: ReturnType<Editor['observe']> | null = null
   /** The renames in the draft, which the lab's faults have yet to follow. */
   private renames: Renames = new Map()
+  /** The draft replaces the whole design, so the lab's faults are dropped once it runs. */
+  private isUnrelated = false
 
   constructor(workspace: Editor['workspace']) {
     this.workspace = workspace
@@ -154,8 +163,18 @@ export class Editor {
     this.report(refusal)
   }
 
+  /** Resolves to false, and points to the error, if the board is out of date because the typed text does not parse. */
+  async checkText(): Promise<boolean> {
+    const line = await this.flushText()
+    if (line === null) return true
+    this.report(`The text has an error on line ${line}. Fix it or revert the text first`)
+    this.store.set({ revealsTextError: true })
+    return false
+  }
+
   /** Returns the board to grade, after pending edits. Null if it cannot run or must be converted first. */
   async submit(): Promise<Board | null> {
+    if (!(await this.checkText())) return null
     await this.sync()
     const { board, model, needsReview } = this.store.get()
     if (needsReview) this.report(await this.askForReview())
@@ -282,7 +301,8 @@ export class Editor {
     this.show(model, board.canvas, select)
     await this.record(async () => {
       this.renames = chainRenames(this.renames, renames)
-      const isRunning = model.problem === null && (await this.run(model, board.canvas, title, isUnrelated))
+      this.isUnrelated = isUnrelated || (this.isUnrelated && view.get().draft !== null)
+      const isRunning = model.problem === null && (await this.run(model, board.canvas, title))
       if (isRunning) this.renames = new Map()
       view.set({ draft: isRunning ? null : await writeDraft(board) })
     })
@@ -291,25 +311,22 @@ export class Editor {
   }
 
   /** Resolves to false if the lab refuses the design. */
-  private async run(
-    model: DesignModel,
-    canvas: Canvas,
-    title: string,
-    isUnrelated: boolean,
-  ): Promise<boolean> {
+  private async run(model: DesignModel, canvas: Canvas, title: string): Promise<boolean> {
+    const { isUnrelated } = this
     const { lab, player } = this.workspace
     player.pause()
     const running = this.renames.size > 0 ? await lab.describeDesign() : null
     const renamed = running === null ? {} : pairServers(running, model, this.renames)
     // After an edit the lab replays the run up to the playhead, which is slow if the playhead is far into the run.
-    await lab.seek({ to: 'opening' })
-    const { board } = await lab.setDesign(model.design, { title, renamed, canvas, isUnrelated })
+    const before = await lab.seek({ to: 'opening' })
+    const { board, run } = await lab.setDesign(model.design, { title, renamed, canvas, isUnrelated })
+    if (isUnrelated && run.interventions.length < before.run.interventions.length) this.report(FAULTS_REMOVED)
     return isSameJson(board.design, model.design)
   }
 
   private capture(): Omit<Step, 'isInLab'> {
     const { draft, board } = this.observe()
-    return { draft, canvas: board.canvas, renames: this.renames }
+    return { draft, canvas: board.canvas, renames: this.renames, isUnrelated: this.isUnrelated }
   }
 
   private async record(change: () => Promise<void>): Promise<void> {
@@ -329,7 +346,8 @@ export class Editor {
       const canLabMove =
         from === 'past' ? lab.getState().canUndo : lab.getState().canRedo && current.draft === null
       if (steps.length === 0 && !isDiscarding && !canLabMove) return
-      const { draft, canvas, renames, isInLab } = steps.at(-1) ?? { ...LAB_STEP, isInLab: !isDiscarding }
+      const step = steps.at(-1) ?? { ...LAB_STEP, isInLab: !isDiscarding }
+      const { draft, canvas, renames, isUnrelated, isInLab } = step
       if (isInLab) {
         player.pause()
         await (from === 'past' ? lab.undo() : lab.redo())
@@ -337,6 +355,7 @@ export class Editor {
       if (canvas !== null) await lab.setCanvas(canvas)
       view.set({ draft })
       this.renames = renames
+      this.isUnrelated = isUnrelated
       await this.load()
       this.store.set({ [from]: steps.slice(0, -1), [to]: [...others, { ...current, isInLab }] })
       if (isInLab || model !== this.store.get().model) this.resume()

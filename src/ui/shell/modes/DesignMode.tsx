@@ -53,6 +53,8 @@ export function DesignMode() {
 
 const Page = memo(function Page() {
   const [panel, setPanel] = useState<Panel>(null)
+  const revealsTextError = useEditorPart((state) => state.revealsTextError)
+  if (revealsTextError && panel !== 'text') setPanel('text')
   const hasSelection = useEditorPart(({ selection }) => selection !== null)
   const isLoaded = useEditorPart(({ board }) => board !== null)
   const isRecording = useEditorPart((state) => state.isRecording)

@@ -107,7 +107,7 @@ function NoFlows() {
             title="Replaces this design. Undo brings it back"
             onClick={() => {
               focusPanel()
-              void editor.replace(SHOP, 'Load the shop example')
+              void editor.replace(SHOP, 'Load the shop example', true)
             }}
           >
             Shop example

@@ -8,8 +8,8 @@ import { openImport } from '../../../actions/openImport.ts'
 import { useStore } from '../../../base/store.ts'
 import { useWorkspace } from '../../../state/workspace.ts'
 import type { Editor } from '../editor.ts'
-import { useEditor } from '../useEditor.ts'
-import { TextSync } from './textSync.ts'
+import { useEditor, useEditorPart } from '../useEditor.ts'
+import { lineAt, TextSync } from './textSync.ts'
 import { applyFix, connectView, createTextView } from './textView.ts'
 
 /** While the worker is busy restarting the run, completions appear without their defaults. */
@@ -38,6 +38,13 @@ export function TextEditor() {
     created.focus()
     return connectView(created, sync, editor)
   }, [editor, lab, sync])
+  const revealsError = useEditorPart((state) => state.revealsTextError)
+  useEffect(() => {
+    if (!revealsError || view === null) return
+    editor.store.set({ revealsTextError: false })
+    view.dispatch({ selection: { anchor: sync.store.get().problems[0]?.from ?? 0 }, scrollIntoView: true })
+    view.focus()
+  }, [editor, sync, view, revealsError])
   return (
     <>
       <div className="design-source" translate="no" ref={parent} />
@@ -101,6 +108,6 @@ function describeState({
   isBehind,
 }: ReturnType<TextSync['store']['get']>): string {
   if (!problem) return 'Comments and formatting are not saved in links or files.'
-  const error = `Line ${text.slice(0, problem.from).split('\n').length}: ${problem.message}`
+  const error = `Line ${lineAt(text, problem.from)}: ${problem.message}`
   return isBehind ? `${error}\nThe canvas has changed since. Fixing the text replaces those changes.` : error
 }

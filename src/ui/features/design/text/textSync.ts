@@ -22,9 +22,12 @@ export class TextSync {
   private validText = ''
   private followed: Board | null = null
   private isImporting = false
+  /** All of the text was replaced since it last parsed. */
+  private isReplaced = false
 
   constructor(editor: Editor) {
     this.editor = editor
+    editor.flushText = this.flush
     this.revert()
   }
 
@@ -32,7 +35,8 @@ export class TextSync {
     return this.typed !== null
   }
 
-  type(text: string): void {
+  type(text: string, replacesAll = false): void {
+    this.isReplaced ||= replacesAll
     this.typed = text
     this.isImporting = false
     clearTimeout(this.timer)
@@ -41,13 +45,14 @@ export class TextSync {
 
   apply = async (): Promise<void> => {
     if (this.typed === null) return
+    const { isReplaced } = this
     this.read(this.typed)
     const { board } = this.store.get()
     if (board === null || (isSameBoard(board, this.editor.store.get().board) && this.writes === 0))
       return this.follow()
     this.writes++
     try {
-      await this.commit(board)
+      await this.commit(board, isReplaced)
     } finally {
       this.writes--
       this.followed = board
@@ -82,12 +87,18 @@ export class TextSync {
     this.write([{ from: 0, to: this.store.get().text.length, insert }])
   }
 
-  private commit({ design, canvas }: Board): Promise<void> {
+  private flush = async (): Promise<number | null> => {
+    await this.apply()
+    const { text, problems } = this.store.get()
+    return problems[0] ? lineAt(text, problems[0].from) : null
+  }
+
+  private commit({ design, canvas }: Board, isUnrelated: boolean): Promise<void> {
     const title = 'Edit the text'
     // Unlike a replacement, an edit first shows how converting an old design would change its run.
     return this.editor.store.get().needsReview
       ? this.editor.edit({ title, apply: () => ({ ok: true, value: design }), canvas: () => canvas })
-      : this.editor.replace({ design, canvas }, title)
+      : this.editor.replace({ design, canvas }, title, isUnrelated)
   }
 
   private write(changes: readonly TextChange[]): void {
@@ -98,9 +109,16 @@ export class TextSync {
   private read(text: string): void {
     const analysis = analyze(text)
     this.typed = null
-    if (analysis.board !== null) this.validText = text
+    if (analysis.board !== null) {
+      this.validText = text
+      this.isReplaced = false
+    }
     this.store.set({ text, ...analysis, isBehind: analysis.board === null && this.store.get().isBehind })
   }
+}
+
+export function lineAt(text: string, position: number): number {
+  return text.slice(0, position).split('\n').length
 }
 
 export function isSameBoard(a: Board, b: Board | null): boolean {

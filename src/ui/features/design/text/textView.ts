@@ -21,6 +21,7 @@ import { type Extension, Transaction } from '@codemirror/state'
 import { EditorView, keymap, lineNumbers } from '@codemirror/view'
 import { styleTags, tags } from '@lezer/highlight'
 import { detectFormat } from '../../../../design/import/detect.ts'
+import { HEADER } from '../../../../design/text/detect.ts'
 import { locate } from '../../../../design/text/parse.ts'
 import { parser } from '../../../../design/text/parser.generated.ts'
 import type { Fix } from '../../../../design/text/problem.ts'
@@ -114,10 +115,18 @@ export function createTextView(parent: HTMLElement, sync: TextSync, source: Desi
       }),
       EditorView.updateListener.of(({ transactions, state }) => {
         if (transactions.some((each) => each.docChanged && !each.annotation(Transaction.remote)))
-          sync.type(state.doc.toString())
+          sync.type(state.doc.toString(), transactions.some(replacesAll))
       }),
     ],
   })
+}
+
+function replacesAll({ changes, startState }: Transaction): boolean {
+  let kept = ''
+  changes.iterGaps((from, _, length) => {
+    kept += startState.sliceDoc(from, from + length)
+  })
+  return ['', HEADER].includes(kept.trim())
 }
 
 /** Returns a function that applies what is still being typed, and destroys the view. */
