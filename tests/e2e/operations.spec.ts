@@ -68,3 +68,30 @@ test('a refused operation gives its reason and a fix, and leaves the run alone',
   await button(page, 'Apply the suggested fix').click()
   await expect.poll(running).toMatch(/raft.*db\.update/s)
 })
+
+test('a false sell-out has steps, although it is known only in hindsight', async ({ page }) => {
+  test.slow()
+  await openLab(page, FLASH_SALE)
+  await button(page, 'Text').click()
+  await field(page, 'The design as text').press('ControlOrMeta+a')
+  await page.keyboard.insertText(`design 3
+users: users; lb: balancer [health-check=500ms]; api: service * 2; db: database
+users -> lb [timeout=600ms, retries=2]
+flow Buy from users [rate=40/s, action=buy] { users -> lb -> api -> db.increment [min=0] }`)
+  await expect.poll(async () => (await labState(page)).line!.text).toContain('increment')
+  await button(page, 'Text').click()
+  await component(page, 'lb').click()
+  await expect(page.getByText('only if none is healthy')).toBeVisible()
+  await page.getByRole('button', { name: /^Grade/ }).click()
+  const retry = page.locator('[data-status]', { hasText: /\d+ false sell-out/ }).first()
+  await expect(retry).toBeVisible(GRADING)
+  await retry.getByRole('button', { name: 'Watch it' }).click()
+
+  const collision = page.getByRole('region', { name: 'Step by step' })
+  await expect(collision.locator('[aria-current][data-violation]')).toContainText('sold out')
+  expect((await labState(page)).frame.clients!.outcome.details.falseSellOuts).toBe(0)
+  await expect(collision).toContainText('times out, and is retried')
+  const last = collision.getByRole('listitem').last().getByRole('button')
+  await last.click()
+  await expect(last).toHaveAttribute('aria-current', 'step')
+})
