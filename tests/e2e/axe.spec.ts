@@ -104,7 +104,7 @@ const STATES: readonly State[] = [
     name: 'the dialog of a fault',
     show: async (page) => {
       await page.keyboard.press('Control+k')
-      await page.keyboard.type('Lose messages everywhere')
+      await page.getByRole('searchbox', { name: 'Search' }).pressSequentially('Lose messages everywhere')
       await expect(page.locator('.palette-menu [data-focused]')).toContainText('Lose messages')
       await page.keyboard.press('Enter')
       await expect(page.getByRole('button', { name: 'Lose them' })).toBeVisible()

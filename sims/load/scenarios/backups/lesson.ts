@@ -39,6 +39,11 @@ function emptied(story: Story) {
   return deletion(story) !== null && moment?.fields.rows === 0 ? moment : null
 }
 
+function wentOffline(story: Story) {
+  const [moment, offline] = [emptied(story) && restoring(story, 500), story.last('goesOffline')]
+  return moment && offline && { ...moment, row: offline.row }
+}
+
 function restoredWithLoss(story: Story) {
   const moment = emptied(story) && restored(story, 260)
   return !isArchived(story) && moment?.fields.lost ? moment : null
@@ -90,14 +95,14 @@ export const backups: Scenario = {
       why: 'DROP TABLE deletes a table with all its rows. The statement is valid and authorized, so the primary accepts it.',
     },
     {
-      at: (story) => emptied(story) && story.last('dropsTable'),
-      say: 'The delete replicates like any other write. All three servers have 0 rows, so requests now fail.',
+      at: emptied,
+      say: 'The delete replicates like any other write. All three servers have 0 rows, and requests fail.',
       about: SERVERS.map((id) => `${id}: 0 rows`),
       why: 'A replica applies everything in the primary’s log, and cannot tell a mistake from an intended change. A failover would only promote another empty server.',
       showsAnswer: true,
     },
     {
-      at: (story) => emptied(story) && restoring(story, 500),
+      at: wentOffline,
       say: 'The snapshot is untouched. An operator starts a restore, and the database stays offline while {rows} rows load.',
       about: ['db-backup/snapshot: {rows} rows', 'db-backup/restore: loading the snapshot'],
       why: 'Later writes never change a snapshot, which is what makes it a backup. Loading it takes time in proportion to its size.',
