@@ -111,7 +111,7 @@ export const challenge: Challenge = {
       title: 'Random codes with a plain write',
       line: design('api.id -> db.write'),
       why: 'By the birthday bound, collisions start at about the square root of the space.',
-      fails: ['unique', 'clock', 'server', 'failover'],
+      fails: ['unique', 'clock', 'server', 'failover', 'cache'],
       metric: 'brokenCodes',
     },
     {
