@@ -27,7 +27,7 @@ export function FlowStage(props: FigureProps) {
 function useBoardLayout(): typeof layOut | undefined {
   const { lab } = useWorkspace()
   const canvas = useLabPart(({ board }) => board.canvas)
-  const stored = useLabPart(({ board }) => board.design)
+  const stored = useLabPart(({ board, line }) => (line?.isOwn ? board.design : null))
   const text = useLabPart((state) =>
     state.board.design === null && hasCanvas(state) ? state.line?.text : undefined,
   )
