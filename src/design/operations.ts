@@ -11,7 +11,7 @@ export const OPERATIONS = {
   read: { title: 'Read', help: 'Loads the row', options: ['key', 'each'] },
   write: {
     title: 'Write',
-    help: 'Overwrites the row, whatever it holds now',
+    help: 'Overwrites the row, whatever it holds now. At a payment provider, each write is a new charge',
     options: ['key', 'each', 'ttlUs'],
   },
   insert: {

@@ -79,7 +79,7 @@ export function claimDrills(exclusive: Limit, exhaustive: Limit): Requirement[] 
     {
       id: 'broker',
       title: 'Broker loss',
-      goal: 'Decide what a lost Kafka broker had accepted',
+      goal: 'Process every accepted request after the loss of a Kafka broker',
       drill: BROKER_LOSS,
       limits: [NO_MISSING_RESULTS, exclusive, { metric: 'errorRate', max: 0.05, afterS: 4.5 }],
     },

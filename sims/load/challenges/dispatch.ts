@@ -88,6 +88,7 @@ export const challenge: Challenge = {
   notSimulated: [
     'Location updates and the geospatial search',
     'Drivers who reject a ride, and the end of a trip',
+    'A paused server that outlives its lock or its partition, which needs fencing',
     'Offering a declined rider the next driver',
   ],
   answers: [
@@ -119,7 +120,7 @@ export const challenge: Challenge = {
     },
     {
       title: 'A lock on an async primary',
-      line: direct(ASYNC, 'api -> db.insert [ttl=30s]; api -> db.write [key=request]'),
+      line: direct(ASYNC, 'api -> db.insert'),
       why: 'The failover loses locks that riders were told they hold.',
       fails: ['failover'],
       metric: 'doubleAssignments',

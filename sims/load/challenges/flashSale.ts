@@ -81,6 +81,7 @@ export const challenge: Challenge = {
   notSimulated: [
     'Payment, carts and reservations that expire',
     'Transactions across rows, and row locks',
+    'A spike of thousands of buyers per item, which would need a gate or a queue',
     'Bots and fairness between buyers',
   ],
   answers: [

@@ -47,7 +47,7 @@ export const challenge: Challenge = {
       title: 'Clock step',
       goal: 'Survive a clock correction',
       drill: {
-        text: 'At three times the traffic, the clocks of a service step back by half a second.',
+        text: 'While three times as many URLs arrive, the clocks of a service step back by half a second.',
         warmupS: 1,
         seconds: 3,
         faults: [

@@ -4,6 +4,7 @@ import { formatThousands } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { GRACE_US, NETWORK } from '../data/population.ts'
 import type { Challenge, Limit } from '../grade/challenge.ts'
+import { MAX_POST_AGE_US } from '../invariants/feeds.ts'
 import { TIMELINES } from '../scenarios/designs/actions.ts'
 import { conditionsOf, database, designText, NO_LOST_RECORDS, SEMI_SYNC, service } from './actions.ts'
 import { SERVER_CRASH } from './drills.ts'
@@ -19,7 +20,7 @@ const conditions = conditionsOf(TIMELINES)
 export const challenge: Challenge = {
   ...conditions,
   servers: { ...conditions.servers, cache: 'rate limit 800/s, burst 200' },
-  task: `Each of ${formatThousands(NETWORK.users)} users follows ${NETWORK.followees} others, and all follow ${NETWORK.celebrities} celebrities. A feed must contain every recent post that is older than ${GRACE_US / S} s. A post goes to its author’s list, and a read loads the reader’s own feed, unless the step sets “For each”.`,
+  task: `Each of ${formatThousands(NETWORK.users)} users follows ${NETWORK.followees} others, and all follow ${NETWORK.celebrities} celebrities. A feed must contain every post that is ${GRACE_US / S} to ${MAX_POST_AGE_US / S} s old. A post goes to its author’s list, and a read loads the reader’s own feed, unless the step sets “For each”.`,
   job: {
     text: 'A service stores every post in a database, and serves the feeds. Authors do not wait for a fan-out.',
   },
@@ -88,7 +89,7 @@ export const challenge: Challenge = {
   notSimulated: [
     'Ranking, pagination and media',
     'Changes to the follower graph, and looking it up',
-    'Rebuilding lost feeds. Only the posts must survive a failure',
+    'Rebuilding lost or expired feeds. Only the posts must survive a failure',
   ],
   answers: [
     {

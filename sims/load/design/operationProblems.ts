@@ -158,7 +158,7 @@ function checkInputs({ action, hop: { operation, options = {} }, earlier, callee
     options.key !== 'request'
   )
     return {
-      error: `“${ACTIONS[action].title}” has nothing to ${operation} at ${labelOf(callee)}. Remove the step: a cache is filled after a miss without one`,
+      error: `“${ACTIONS[action].title}” has nothing to ${operation} at ${labelOf(callee)}. Remove the step: a cache fills automatically after a miss`,
     }
   if (operation === 'update' && !follows('read') && !(action === 'pay' && follows('insert', 'write')))
     return {

@@ -96,6 +96,7 @@ export function writeBrief(challenge: Challenge, { id, title, line }: Scenario):
       ...(challenge.visibilityUs
         ? [`Unless you set it, a queue’s visibility timeout is ${challenge.visibilityUs / S} s`]
         : []),
+      '“After 2 s” allows for recovery: that limit counts only requests sent from 2 s into the drill',
       `A request that takes over ${challenge.deadlineS ?? DEFAULT_DEADLINE_S} s counts as an error`,
     ],
     budget: {

@@ -5,7 +5,7 @@ import { groupBy } from '../../../src/kit/util/groupBy.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { NETWORK } from '../data/population.ts'
 import { tableOf } from '../data/rows.ts'
-import { type Request, writesOf } from '../invariants/history.ts'
+import { type Request, readsOf, writesOf } from '../invariants/history.ts'
 import { gatherEvidence } from '../invariants/index.ts'
 import type { Evidence } from '../invariants/invariant.ts'
 import type { Run } from './run.ts'
@@ -48,4 +48,13 @@ export function describeFanOut(run: Run, atUs: number): string | null {
   const needed = posts.length * NETWORK.users
   if (done === 0 || done === needed) return null
   return `Pushing a celebrity post takes ${formatThousands(NETWORK.users)} writes, one per follower: ${pluralize(posts.length, 'post')} needed ${formatThousands(needed)}, and ${formatThousands(done)} were done.`
+}
+
+/** A sentence with a leading space if feeds are assembled from every followee's list, and otherwise empty. */
+export function describeReadFanOut(run: Run): string {
+  const countLists = (read: Request) => new Set(readsOf(read).map(({ key }) => key)).size
+  const lists = Math.max(0, ...evidenceOf(run).requestsOf('read-feed').map(countLists))
+  return lists < NETWORK.followees
+    ? ''
+    : ` Each feed reads ${lists} lists, and the challenge fixes each server’s capacity.`
 }

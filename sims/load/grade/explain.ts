@@ -17,7 +17,7 @@ import type { Call } from '../protocol/call/callState.ts'
 import { explainBrokerLoss } from '../stream/outages.ts'
 import { type ComponentUsage, measureBetween } from '../window.ts'
 import { type DrillRun, SAMPLES_PER_S } from './drill.ts'
-import { describeConflict, describeFanOut } from './evidence.ts'
+import { describeConflict, describeFanOut, describeReadFanOut } from './evidence.ts'
 import { listUsers } from './roles.ts'
 import type { Request, Sample } from './run.ts'
 
@@ -98,7 +98,11 @@ function findErrorCause(span: Span, errors: readonly Request[]): Finding {
   const why = [...new Set(errors.map((request) => request.why))].sort((a, b) => countOf(b) - countOf(a))[0]
   if (why === 'limit') {
     const name = findRefuser(span, why)
-    return withCause(span, `The rate limit of ${name} rejected requests.`, name)
+    return withCause(
+      span,
+      `The rate limit of ${name} rejected requests.${describeReadFanOut(span.run)}`,
+      name,
+    )
   }
   if (why === 'conflict') return withCause(span, describeConflict(span.run))
   const outage = explainOutage(span.run).outageExplanation

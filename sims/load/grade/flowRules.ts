@@ -13,14 +13,25 @@ import {
   isFanOut,
   isShortLived,
   listCertainHops,
+  listFeedHops,
   listRecordHops,
   needsRecord,
 } from './records.ts'
 import { type GradedDesign, isExternal } from './roles.ts'
+import { checkPaymentRows, checkPostRows, checkReservation } from './rowRules.ts'
 
 type Rule = (graded: GradedDesign, flow: Flow) => string | null
 
-const RULES: readonly Rule[] = [checkAccess, checkRecord, checkCharge, checkDelivery, checkFanOut]
+const RULES: readonly Rule[] = [
+  checkAccess,
+  checkRecord,
+  checkCharge,
+  checkDelivery,
+  checkFanOut,
+  checkReservation,
+  checkPaymentRows,
+  checkPostRows,
+]
 
 /** Returns the reason why the design cannot do the job, or null. */
 export function findBrokenFlow(graded: GradedDesign, fixed: readonly FixedFlow[]): string | null {
@@ -74,7 +85,7 @@ function checkRecord(graded: GradedDesign, flow: Flow): string | null {
   if (records.length > 0) return checkCertain(graded.design, flow, records, 'a request can go unrecorded')
   return flow.hops.some(isFanOut)
     ? `“${flow.name}” keeps a post only in the followers’ feeds, from which it drops out. Store it once in a database too, before the fan-out.`
-    : `“${flow.name}” stores nothing permanent in a database of yours. A cache, or a row with a TTL under a day, does not count.`
+    : `“${flow.name}” stores nothing permanent in a database of yours. A sequence number, a cache or a row with a TTL under a day does not count.`
 }
 
 function checkCharge(graded: GradedDesign, flow: Flow): string | null {
@@ -113,12 +124,5 @@ function checkFanOut({ design }: GradedDesign, flow: Flow): string | null {
   ).find(isFanOut)
   if (inline)
     return `In “${flow.name}”, the author waits while ${inline.from} writes to every follower’s feed, and a crash leaves that half done. Move the fan-out behind a queue.`
-  const once = followHops(design, flow, (hop) => !isFanOut(hop))
-  const copies = reachableHops(design, flow).filter(
-    (hop) =>
-      !once.includes(hop) &&
-      hop.operation !== 'read' &&
-      ['store', 'cache'].includes(findComponent(design, hop.to)!.kind),
-  )
-  return checkCertain(design, flow, copies, 'a feed can miss a post for good')
+  return checkCertain(design, flow, listFeedHops(design, flow), 'a feed can miss a post for good')
 }

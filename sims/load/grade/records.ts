@@ -49,6 +49,17 @@ export function listRecordHops(graded: GradedDesign, flow: Flow): Hop[] {
   })
 }
 
+/** The writes of a fan-out. */
+export function listFeedHops(design: Design, flow: Flow): Hop[] {
+  const once = followHops(design, flow, (hop) => !isFanOut(hop))
+  return reachableHops(design, flow).filter(
+    (hop) =>
+      !once.includes(hop) &&
+      hop.operation !== 'read' &&
+      ['store', 'cache'].includes(findComponent(design, hop.to)!.kind),
+  )
+}
+
 /** Whether some flow's records exist only in this database. Any other holds locks or copies, which may be lost. */
 export function holdsOnlyRecord(graded: GradedDesign, name: string): boolean {
   return graded.design.flows!.filter(needsRecord).some((flow) => {

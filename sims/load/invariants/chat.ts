@@ -59,7 +59,7 @@ function explainOrder(earlier: Request, later: Request): Explanation {
 function explainNumbering(earlier: Request, later: Request): Reason {
   if (later.told!.data.id === undefined)
     return {
-      text: 'It reached the recipient without a sequence number to sort by, and nothing kept the deliveries in order.',
+      text: 'It reached the recipient without a sequence number (from an atomic increment) to sort by, and nothing kept the deliveries in order.',
     }
   const numbered = earlier.events.find(({ data }) => data.id === earlier.told!.data.id)!
   const made = later.events.find(({ data }) => data.id === later.told!.data.id)!

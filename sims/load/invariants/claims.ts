@@ -1,7 +1,6 @@
 // Invariants of requests that compete for something scarce: units of stock, drivers and counter values.
 
 import type { ActionId } from '../../../src/design/actions.ts'
-import { pluralize } from '../../../src/kit/index.ts'
 import { groupBy } from '../../../src/kit/util/groupBy.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { subjectKey } from '../data/logic.ts'
@@ -202,10 +201,7 @@ function explainDecline(declined: Request, all: readonly Request[], summary: str
   if (culprit === undefined)
     return explainWith(summary, byDesign('Check the condition of the step that declined it.'), [declined])
   const { box, key, holder } = claimsOf(culprit)[0]!
-  const what =
-    isDeclined(culprit) && readsOf(culprit).some((read) => read.key === key)
-      ? 'and was then declined itself. A retry must look for its own earlier success first, such as a row with key=request'
-      : `${isDeclined(culprit) ? 'and was then declined itself' : pluralize(countClaims(culprit), 'time')}. ${box} needs an idempotency key to recognize a repeated request${holder === 'memory' ? ', which only a database keeps. For Redis with a script, change its kind to Database ([as=database])' : ''}`
+  const what = `${isDeclined(culprit) ? 'and was then declined itself' : 'more than once'}. ${box} needs an idempotency key (under More in its properties) to recognize a repeated request${holder === 'memory' ? ', which only a database keeps. For Redis with a script, change its kind to Database ([as=database])' : ''}`
   return {
     text: `${summary} Request ${numberOf(culprit.id)} changed ${nameKey(key)} ${what}.`,
     requests: [...new Set([culprit, declined])],

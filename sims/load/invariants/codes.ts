@@ -52,7 +52,9 @@ function explainDuplicate(
   const [a, b] = [writeOf(first, code), writeOf(second, code)]
   const effect: Reason =
     b?.access.operation === 'write'
-      ? { text: 'A plain write then replaced the other URL.' }
+      ? {
+          text: `${readsOf(second).length > 0 ? 'The read did not see the other request’s write yet. ' : ''}A plain write then replaced the other URL.`,
+        }
       : a && b
         ? explainMissingWrite(a, b)
         : { text: 'No insert rejected it before the response.' }

@@ -10,7 +10,7 @@ import { type Recorded, type Request, readsOf, writesOf } from './history.ts'
 import { byDesign, type Explanation, explainWith, type Invariant, type Reason } from './invariant.ts'
 
 /** Lists are bounded, so older posts may drop out. */
-const MAX_POST_AGE_US = 15 * S
+export const MAX_POST_AGE_US = 15 * S
 
 export const staleFeeds: Invariant = {
   action: 'read-feed',
@@ -62,6 +62,10 @@ function findCause(post: Request, request: Request): Reason {
   const miss = explainCacheMiss(writes, request)
   if (miss !== null) return miss
   return readsOf(request).length === 0 && request.events.every(({ kind }) => kind !== 'missed')
-    ? { text: 'The request read no list.' }
-    : { text: 'The post had not been added to any of the lists that the request read.' }
+    ? {
+        text: 'The request reached no list: its flow reads none, or a cache or CDN answered with an older feed.',
+      }
+    : {
+        text: `${writes[0] ? `It was in ${nameKey(writes[0].key)} at ${writes[0].box}, but not` : 'It was not'} in any list that the request read.`,
+      }
 }

@@ -60,7 +60,7 @@ export const unrecordedCharges: Invariant = {
       const at = charge && deadlineFor(charge)
       if (at === undefined || payment.events.some((event) => event.row <= at.row && showsRecord(event)))
         return []
-      const text = `Payment ${numberOf(payment.id)} was charged, but ${GRACE_US / S} s later no database had confirmed a permanent record of it. Nothing recorded the intent before the charge.`
+      const text = `Payment ${numberOf(payment.id)} was charged, but ${GRACE_US / S} s later no database had confirmed a permanent record of it. Record the intent before the charge, without a TTL.`
       return { at, explain: () => ({ text, requests: [payment] }) }
     }),
 }
@@ -81,7 +81,7 @@ export const stuckPayments: Invariant = {
         const at = charge && deadlineFor(charge)
         if (at === undefined || payment.events.some((event) => event.row <= at.row && showsResult(event)))
           return []
-        const text = `Payment ${numberOf(payment.id)} was confirmed and charged, but ${GRACE_US / S} s later no database showed it as charged. Only a write that follows the provider’s response records the result.`
+        const text = `Payment ${numberOf(payment.id)} was confirmed and charged, but ${GRACE_US / S} s later no database showed it as charged. Only a write without a TTL that follows the provider’s response records the result.`
         return { at, explain: () => ({ text, requests: [payment] }) }
       }),
 }

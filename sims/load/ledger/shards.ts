@@ -206,7 +206,7 @@ function explainLoss(
     return `The ${lying.length === 1 ? 'disk' : 'disks'} of ${listNodes(lying)} ignored fsync, so no copy survived the crash.`
   if (settings.acks === 'none' && down.length < members.length)
     return 'Async replication acknowledges a write before any replica has it, so a failover can lose it.'
-  if (settings.semiSyncTimeoutUs && isFailover)
+  if (settings.semiSyncTimeoutUs && (isFailover || down.length < members.length))
     return 'Semi-sync can fall back to async, and a failover can then lose an acknowledged write.'
   if (!isFailover) return 'Every server that had the write lost it from its disk.'
   if (settings.failover === 'byHand') return 'The replica that was promoted by hand did not have the write.'

@@ -97,7 +97,7 @@ function explainServer(node: PictureNode<ServerName>, box: BoxPicture, perS: num
     return `${id} gets more than its rate limit of ${limit} req/s, and turns the excess away`
   const { bootUs } = memory!.tries
   const isCold = node.process === 'cache' && bootUs > 0 && clock.monotonicUs - bootUs < WARM_UP_US
-  return isCold ? `${id} restarted empty, so each key misses once before it is cached again` : null
+  return isCold ? `${id} restarted empty, so each key is missing until it is stored again` : null
 }
 
 function explainCalls(

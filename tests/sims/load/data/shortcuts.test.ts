@@ -10,6 +10,37 @@ const DECREMENT = 'api -> db.increment [by=-1, min=0]'
 
 /** The challenge, replacements in its first answer, extra declarations, and each failure's metric or wording. */
 const CASES = [
+  [
+    'dispatch',
+    { 'db.insert': 'db.insert [ttl=4s]; api -> db.write [key=request]' },
+    '',
+    { job: 'only a temporary row' },
+  ],
+  [
+    'short-codes',
+    { 'db.insert [attempts=5]': 'locks.insert [attempts=5, ttl=60s]; api -> db.write' },
+    'locks: database',
+    { job: 'gets the same code' },
+  ],
+  [
+    'charges',
+    { 'api -> db.insert': 'api.id -> db.insert [key=id]' },
+    '',
+    { job: 'records the payment again' },
+  ],
+  [
+    'charges',
+    { 'db.write': 'db.write [again]', 'db.insert': 'db.write' },
+    '',
+    { job: 'overwrites “charged”' },
+  ],
+  ['timelines', { 'posts.append': 'posts.write' }, '', { job: 'Use Append' }],
+  [
+    'timelines',
+    { 'feeds: database [workers=4, service-time=5ms]': 'feeds: cache [ttl=12s]' },
+    '',
+    { job: 'nothing rebuilds' },
+  ],
   ['messaging', {}, 'api -> outbox [optional]', { job: 'from api to outbox is optional' }],
   ['charges', {}, 'api -> provider [optional, retries=10]', { job: 'never charged' }],
   ['timelines', {}, 'fanout -> feeds [optional]', { job: 'from fanout to feeds is optional' }],
@@ -38,7 +69,7 @@ const CASES = [
   ],
   [
     'dispatch',
-    { 'db.insert': 'db.insert [ttl=4s]; api -> trips.write' },
+    { 'db.insert': 'db.insert [ttl=4s]; api -> trips.insert' },
     'trips: database [replication=async]',
     { failover: 'lostRecords' },
   ],
@@ -46,7 +77,7 @@ const CASES = [
     'dispatch',
     { 'db.insert': 'locks.insert [ttl=4s]; api -> db.write' },
     'locks: redis',
-    { cache: 'doubleAssignments' },
+    { job: 'only a temporary row' },
   ],
   ['dispatch', { 'db.insert': 'locks.insert [ttl=4s]; api -> db.insert' }, 'locks: redis', {}],
   [
@@ -79,7 +110,7 @@ const CASES = [
   ],
 ]
 
-test.each(CASES.slice(0, IS_LONG ? undefined : 7))(
+test.each(CASES.slice(0, IS_LONG ? undefined : 13))(
   '%s with %j %s',
   { timeout: 120_000 },
   async (name, edits, more, expected) => {

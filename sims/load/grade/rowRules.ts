@@ -1,0 +1,89 @@
+// Checks that a flow's rows stay right after a drill has ended: when they expire, or are written again much later.
+
+import { type Flow, findComponent, type Hop } from '../../../src/design/design.ts'
+import { actionOf } from '../../../src/design/operations.ts'
+import { S } from '../../../src/kit/util/time.ts'
+import { GRACE_US } from '../data/population.ts'
+import { reachableHops } from '../design/flowCalls.ts'
+import { MAX_POST_AGE_US } from '../invariants/feeds.ts'
+import { isShortLived, listFeedHops, listRecordHops } from './records.ts'
+import type { GradedDesign } from './roles.ts'
+
+const keyOf = ({ options }: Hop): unknown => options?.key ?? 'subject'
+
+function isBlindWrite({ hops }: Flow, hop: Hop): boolean {
+  const readsFirst = hops
+    .slice(0, hops.indexOf(hop))
+    .some((each) => each.to === hop.to && each.operation === 'read')
+  return (hop.operation ?? 'write') === 'write' && !readsFirst
+}
+
+/** A reservation that expires must hand over to a permanent row, which later requests check. */
+export function checkReservation(graded: GradedDesign, flow: Flow): string | null {
+  const hops = reachableHops(graded.design, flow)
+  const componentAt = ({ to }: Hop) => findComponent(graded.design, to)!
+  const isRandom = (hop: Hop) =>
+    hop.operation === 'id' && componentAt(hop).kind === 'service' && hop.options?.generator !== 'snowflake'
+  const subject =
+    actionOf(flow) === 'request-ride'
+      ? 'driver'
+      : actionOf(flow) === 'shorten' && hops.some(isRandom) && 'code'
+  const isClaim = (hop: Hop) => keyOf(hop) === 'subject' || (keyOf(hop) === 'id' && subject === 'code')
+  const lock = hops.find(
+    (hop) =>
+      isClaim(hop) &&
+      !isBlindWrite(flow, hop) &&
+      (isShortLived(hop) || (hop.operation === 'insert' && componentAt(hop).kind === 'cache')),
+  )
+  if (
+    !subject ||
+    !lock ||
+    listRecordHops(graded, flow).some(
+      (hop) => isClaim(hop) && hop.operation !== 'append' && !isBlindWrite(flow, hop),
+    )
+  )
+    return null
+  return `In “${flow.name}”, only a temporary row at ${lock.to} reserves the ${subject}. Once that expires, another request gets the same ${subject}. Insert a permanent row keyed by the ${subject}.`
+}
+
+export function checkPaymentRows(graded: GradedDesign, flow: Flow): string | null {
+  if (actionOf(flow) !== 'pay') return null
+  const optionsOf = (name: string) => findComponent(graded.design, name)!.options
+  const expiring = reachableHops(graded.design, flow).find(
+    (hop) =>
+      isShortLived(hop) &&
+      hop.operation === 'write' &&
+      listRecordHops(graded, flow).some(({ to }) => to === hop.to),
+  )
+  if (expiring)
+    return `In “${flow.name}”, a write to ${expiring.to} has a TTL under a day, so the payment’s record expires. Remove the TTL.`
+  const [first] = listRecordHops(graded, flow)
+  if (first === undefined || optionsOf(first.to).idempotencyKeys || optionsOf(first.from).idempotencyKeys)
+    return null
+  const advice = 'Use an insert, keyed by the payment.'
+  if (keyOf(first) === 'id')
+    return `In “${flow.name}”, ${first.to} keys the record by a generated id, so each retry records the payment again. ${advice}`
+  const precedesCharge = flow.hops
+    .slice(flow.hops.indexOf(first))
+    .some(({ to }) => optionsOf(to).chargesCards)
+  return precedesCharge && isBlindWrite(flow, first)
+    ? `In “${flow.name}”, a late retry overwrites “charged” at ${first.to} with “pending”. ${advice}`
+    : null
+}
+
+/** A drill exposes any shorter TTL. */
+const expiresUnseen = (ttlUs: number): boolean => ttlUs >= GRACE_US && ttlUs < MAX_POST_AGE_US
+
+export function checkPostRows(graded: GradedDesign, flow: Flow): string | null {
+  if (actionOf(flow) !== 'post' && actionOf(flow) !== 'celebrity-post') return null
+  const feeds = listFeedHops(graded.design, flow)
+  const replacesList = (hop: Hop) =>
+    keyOf(hop) === 'subject' && hop.operation !== 'append' && hop.operation !== 'update'
+  const [lossy] = [listRecordHops(graded, flow), feeds].filter((hops) => hops.every(replacesList)).flat()
+  if (lossy)
+    return `In “${flow.name}”, the row at ${lossy.to} is a whole list, and a plain ${lossy.operation ?? 'write'} can lose posts from it. Use Append.`
+  return feeds.length > 0 &&
+    feeds.every(({ to }) => expiresUnseen(Number(findComponent(graded.design, to)!.options.ttlUs)))
+    ? `The feeds exist only in ${feeds[0]!.to}, whose TTL is under ${MAX_POST_AGE_US / S} s, and nothing rebuilds them. Raise the TTL, or keep them in a database.`
+    : null
+}
