@@ -88,7 +88,7 @@ export const challenge: Challenge = {
   notSimulated: [
     'Location updates and the geospatial search',
     'Drivers who reject a ride, and the end of a trip',
-    'A paused server that outlives its lock or its partition, which needs fencing',
+    'A paused server that outlives its partition, which needs fencing',
     'Offering a declined rider the next driver',
   ],
   answers: [

@@ -53,7 +53,7 @@ export const challenge: Challenge = {
     {
       id: 'order',
       title: 'Message order',
-      goal: 'Show each conversation in order',
+      goal: 'Show each conversation in order, although clocks differ',
       drill: {
         text: 'The clock of one server is half a second behind.',
         warmupS: 1,
@@ -129,6 +129,7 @@ export const challenge: Challenge = {
   ],
   notSimulated: [
     'WebSocket connections, and routing to the recipient’s server',
+    'Growth beyond this workload, which would need many partitions',
     'Group fan-out, read receipts and fetching the history',
   ],
   answers: [

@@ -70,13 +70,14 @@ export const challenge: Challenge = {
       drill: {
         text: 'During a burst of posts, a database’s replicas fall half a second behind. Then its primary is destroyed, with its disk.',
         warmupS: 1,
-        seconds: 2.5,
+        seconds: 3.5,
         faults: [
           { kind: 'failover', target: 'database', forS: 0.5 },
           { kind: 'traffic', factor: 5, action: 'post', forS: 0.5, isBackground: true },
+          { kind: 'traffic', factor: 4, action: 'post', atS: 2.5, isBackground: true },
         ],
       },
-      limits: [NO_LOST_RECORDS],
+      limits: [NO_LOST_RECORDS, { metric: 'errorRate', only: 'writes', max: 0.1, afterS: 2.5 }],
     },
   ],
   budget: 240,

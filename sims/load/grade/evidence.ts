@@ -5,7 +5,7 @@ import { groupBy } from '../../../src/kit/util/groupBy.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { NETWORK } from '../data/population.ts'
 import { tableOf } from '../data/rows.ts'
-import { type Request, readsOf, writesOf } from '../invariants/history.ts'
+import { type Request, writesOf } from '../invariants/history.ts'
 import { gatherEvidence } from '../invariants/index.ts'
 import type { Evidence } from '../invariants/invariant.ts'
 import type { Run } from './run.ts'
@@ -52,9 +52,10 @@ export function describeFanOut(run: Run, atUs: number): string | null {
 
 /** A sentence with a leading space if feeds are assembled from every followee's list, and otherwise empty. */
 export function describeReadFanOut(run: Run): string {
-  const countLists = (read: Request) => new Set(readsOf(read).map(({ key }) => key)).size
+  const countLists = (read: Request) =>
+    new Set(read.events.flatMap((event) => ('key' in event && event.key) || [])).size
   const lists = Math.max(0, ...evidenceOf(run).requestsOf('read-feed').map(countLists))
   return lists < NETWORK.followees
     ? ''
-    : ` Each feed reads ${lists} lists, and the challenge fixes each server’s capacity.`
+    : ` Each feed reads at least ${NETWORK.followees} lists, and the challenge fixes each server’s capacity.`
 }

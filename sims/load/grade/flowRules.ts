@@ -4,6 +4,7 @@ import { ACTIONS } from '../../../src/design/actions.ts'
 import { type Design, type Flow, findComponent, type Hop } from '../../../src/design/design.ts'
 import { isQueueKind } from '../../../src/design/kinds.ts'
 import { actionOf } from '../../../src/design/operations.ts'
+import { groupBy } from '../../../src/kit/util/groupBy.ts'
 import { connectionOf, reachableHops } from '../design/flowCalls.ts'
 import type { FixedFlow } from '../scenarios/designs/actions.ts'
 import { findFlow } from './actionFlows.ts'
@@ -18,7 +19,7 @@ import {
   needsRecord,
 } from './records.ts'
 import { type GradedDesign, isExternal } from './roles.ts'
-import { checkPaymentRows, checkPostRows, checkReservation } from './rowRules.ts'
+import { checkCounter, checkPaymentRows, checkPostRows, checkReservation } from './rowRules.ts'
 
 type Rule = (graded: GradedDesign, flow: Flow) => string | null
 
@@ -29,6 +30,8 @@ const RULES: readonly Rule[] = [
   checkDelivery,
   checkFanOut,
   checkReservation,
+  checkCounter,
+  checkFeedReads,
   checkPaymentRows,
   checkPostRows,
 ]
@@ -70,7 +73,7 @@ function checkCertain(design: Design, flow: Flow, needed: readonly Hop[], harm: 
   const weak = flow.hops.filter((hop) => describeWeakness(design, hop) !== null)
   const blamed =
     weak.find((hop) => !followHops(design, flow, (each) => each !== hop).includes(needed[0]!)) ?? weak[0]!
-  return `In “${flow.name}”, the call from ${blamed.from} to ${blamed.to} is ${describeWeakness(design, blamed)}, so ${harm}. Make it a required, synchronous call (->). To avoid waiting for the work, make that call to a queue.`
+  return `In “${flow.name}”, the call from ${blamed.from} to ${blamed.to} is ${describeWeakness(design, blamed)}, so ${harm}. Make it a required, synchronous call (->).${needsRecord(flow) ? ' To avoid waiting for the work, make that call to a queue.' : ''}`
 }
 
 function listCallsTo(design: Design, flow: Flow, option: 'chargesCards' | 'notifiesUsers'): Hop[] {
@@ -99,6 +102,11 @@ function checkCharge(graded: GradedDesign, flow: Flow): string | null {
   const results = listRecordHops(graded, flow).filter(
     (hop) => flow.hops.indexOf(hop) > flow.hops.indexOf(charges[0]!),
   )
+  const pending = listRecordHops(graded, flow).find(
+    (hop) => hop.operation !== 'append' && !results.some(({ to }) => to === hop.to),
+  )
+  if (pending && results.length > 0)
+    return `In “${flow.name}”, the row at ${pending.to} stays pending for good. Write it again after the charge, or use Append for a log of intents.`
   return (
     checkCertain(design, flow, charges, 'a payment can be confirmed and never charged') ??
     checkCertain(design, flow, results, 'a charged payment can stay pending')
@@ -115,6 +123,17 @@ function checkDelivery({ design }: GradedDesign, flow: Flow): string | null {
     : checkCertain(design, flow, pushes, 'a message can be acknowledged and never delivered')
 }
 
+function checkFeedReads({ design }: GradedDesign, flow: Flow): string | null {
+  if (actionOf(flow) !== 'read-feed') return null
+  const reads = reachableHops(design, flow).filter(({ operation }) => operation === 'read')
+  const lists = groupBy(reads, ({ options }) => options?.each ?? 'once')
+  return (
+    [...lists.values()].flatMap(
+      (hops) => checkCertain(design, flow, hops, 'a feed can silently lack posts') ?? [],
+    )[0] ?? null
+  )
+}
+
 function checkFanOut({ design }: GradedDesign, flow: Flow): string | null {
   const isToQueue = ({ to }: Hop) => isQueueKind(findComponent(design, to)!.kind)
   const inline = followHops(
@@ -123,6 +142,6 @@ function checkFanOut({ design }: GradedDesign, flow: Flow): string | null {
     (hop) => !isToQueue(hop) && !connectionOf(design, hop)!.isAsync,
   ).find(isFanOut)
   if (inline)
-    return `In “${flow.name}”, the author waits while ${inline.from} writes to every follower’s feed, and a crash leaves that half done. Move the fan-out behind a queue.`
+    return `In “${flow.name}”, ${inline.from} writes to every follower’s feed during the author’s request, and a crash leaves that half done. Move the fan-out behind a queue.`
   return checkCertain(design, flow, listFeedHops(design, flow), 'a feed can miss a post for good')
 }

@@ -13,6 +13,7 @@ import type {
   TrialResult,
 } from '../../../src/design/index.ts'
 import type { Scenario, World } from '../../../src/kit/index.ts'
+import { findFlow } from './actionFlows.ts'
 import {
   describeBudget,
   describeJob,
@@ -21,7 +22,7 @@ import {
   formatMeasured,
   writeBrief,
 } from './brief.ts'
-import type { Challenge, Limit, Requirement } from './challenge.ts'
+import type { Challenge, Drill, Limit, Requirement } from './challenge.ts'
 import { priceDesign } from './cost.ts'
 import { runDrill } from './drill.ts'
 import { countTargets } from './faults.ts'
@@ -144,14 +145,12 @@ function scoreRequirement(
     drill: { id, title, text: drill.text },
   }
   const own = trials.flatMap((trial, i) => (trial.requirement === requirement ? i : []))
-  if (own.length === 0) {
-    const [target] = drill.faults.flatMap((fault) => ('target' in fault ? fault.target : []))
-    const [managed] = selectComponents(graded, target!)
-    const explanation = managed
-      ? `${managed.name} is a managed, replicated service, so this drill does not apply.`
-      : `The design has no ${typeof target === 'string' ? target : target!.name}, so this drill does not apply.`
-    return { ...common, status: 'passed', explanation }
-  }
+  if (own.length === 0)
+    return {
+      ...common,
+      status: 'passed',
+      explanation: `${explainExemption(graded, drill)}, so this drill does not apply.`,
+    }
   const worstRuns = limits.map((limit, index) =>
     own
       .map((trial) => ({ limit, trial, ...results[trial]!.measurements[index]! }))
@@ -171,6 +170,18 @@ function scoreRequirement(
     ...(missed && steps && { steps }),
     worst: { trial, atUs: missed ? atUs : results[trial]!.startUs },
   }
+}
+
+function explainExemption(graded: GradedDesign, { faults }: Drill): string {
+  const { target, action } = faults.flatMap((fault) => ('target' in fault ? fault : []))[0]!
+  const flow = action && findFlow(graded.design, action)
+  const components = selectComponents(graded, target)
+  const used = components.find(({ name }) => flow?.hops.some(({ to }) => to === name) ?? true)
+  if (used) return `${used.name} is a managed, replicated service`
+  const noun = typeof target === 'string' ? target : target.name
+  return components.length > 0
+    ? `“${flow!.name}” uses no ${noun}`
+    : `The design has no ${noun === 'log' ? 'log such as Kafka' : noun}`
 }
 
 function scoreBudget(challenge: Challenge, { total, limit, items }: Cost): ScoredRequirement {

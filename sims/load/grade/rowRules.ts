@@ -9,6 +9,8 @@ import { MAX_POST_AGE_US } from '../invariants/feeds.ts'
 import { isShortLived, listFeedHops, listRecordHops } from './records.ts'
 import type { GradedDesign } from './roles.ts'
 
+const CONDITIONAL = ['insert', 'update', 'increment']
+
 const keyOf = ({ options }: Hop): unknown => options?.key ?? 'subject'
 
 function isBlindWrite({ hops }: Flow, hop: Hop): boolean {
@@ -18,7 +20,7 @@ function isBlindWrite({ hops }: Flow, hop: Hop): boolean {
   return (hop.operation ?? 'write') === 'write' && !readsFirst
 }
 
-/** A reservation that expires must hand over to a permanent row, which later requests check. */
+/** A reservation that expires must hand over to a permanent row, whose write is conditional. */
 export function checkReservation(graded: GradedDesign, flow: Flow): string | null {
   const hops = reachableHops(graded.design, flow)
   const componentAt = ({ to }: Hop) => findComponent(graded.design, to)!
@@ -38,12 +40,19 @@ export function checkReservation(graded: GradedDesign, flow: Flow): string | nul
   if (
     !subject ||
     !lock ||
-    listRecordHops(graded, flow).some(
-      (hop) => isClaim(hop) && hop.operation !== 'append' && !isBlindWrite(flow, hop),
-    )
+    listRecordHops(graded, flow).some((hop) => isClaim(hop) && CONDITIONAL.includes(hop.operation!))
   )
     return null
-  return `In “${flow.name}”, only a temporary row at ${lock.to} reserves the ${subject}. Once that expires, another request gets the same ${subject}. Insert a permanent row keyed by the ${subject}.`
+  return `In “${flow.name}”, only a temporary row at ${lock.to} reserves the ${subject}. If that expires or is lost, even between a read and a write, another request gets the same ${subject}. Insert a permanent row keyed by the ${subject}.`
+}
+
+export function checkCounter({ design }: GradedDesign, flow: Flow): string | null {
+  const counter = flow.hops.find(
+    ({ to, operation }) => operation === 'increment' && findComponent(design, to)!.kind === 'cache',
+  )
+  return counter && actionOf(flow) === 'shorten'
+    ? `In “${flow.name}”, the counter exists only in the cache ${counter.to}. After a restart, it repeats every code ever issued. Keep it in a replicated database.`
+    : null
 }
 
 export function checkPaymentRows(graded: GradedDesign, flow: Flow): string | null {

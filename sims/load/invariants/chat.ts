@@ -68,7 +68,7 @@ function explainNumbering(earlier: Request, later: Request): Reason {
   if (made.kind !== 'generated') {
     const counter = writesOf(later).find(({ key }) => isIdSource(key))
     return {
-      text: `The sequence did not advance: it gave them ${earlier.told!.data.id} and then ${later.told!.data.id}.`,
+      text: `The counter went back or stood still: the earlier message got ${earlier.told!.data.id}, and the later one ${later.told!.data.id}.`,
       ...(counter && { cause: { kind: 'lostWrite', box: counter.box } }),
     }
   }

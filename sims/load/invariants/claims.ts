@@ -105,7 +105,7 @@ function explainExcess(summary: string, winners: readonly Request[]): Explanatio
     const pair = findCollision(winners)
     return explainWith(summary, explainCollision(...pair), pair)
   }
-  const text = `Request ${numberOf(unbacked.id)} was confirmed before any of its steps had changed ${nameKey(subjectKey(unbacked.sent.data))}.`
+  const text = `Request ${numberOf(unbacked.id)} was confirmed before any of its steps had changed ${nameKey(subjectKey(unbacked.sent.data))}. Respond, or call push, only after that step.`
   return explainWith(summary, { text }, [unbacked, winners.findLast((each) => each !== unbacked)!])
 }
 
@@ -201,7 +201,7 @@ function explainDecline(declined: Request, all: readonly Request[], summary: str
   if (culprit === undefined)
     return explainWith(summary, byDesign('Check the condition of the step that declined it.'), [declined])
   const { box, key, holder } = claimsOf(culprit)[0]!
-  const what = `${isDeclined(culprit) ? 'and was then declined itself' : 'more than once'}. ${box} needs an idempotency key (under More in its properties) to recognize a repeated request${holder === 'memory' ? ', which only a database keeps. For Redis with a script, change its kind to Database ([as=database])' : ''}`
+  const what = `${isDeclined(culprit) ? 'and was then declined itself' : 'more than once'}. ${box} needs an idempotency key to recognize a repeated request${holder === 'memory' ? ', which only a database keeps. For Redis with a script, change its kind to Database ([as=database])' : ' (under More in its properties)'}`
   return {
     text: `${summary} Request ${numberOf(culprit.id)} changed ${nameKey(key)} ${what}.`,
     requests: [...new Set([culprit, declined])],

@@ -118,7 +118,9 @@ function Card({ requirement }: { readonly requirement: GradedRequirement }) {
       </h2>
       <p className="scorecard-figure">{status === 'skipped' ? unmeasured : measured?.text}</p>
       <p className="scorecard-note">
-        {[explanation, required && `Target: ${required.text}.`].filter(Boolean).join(' ')}
+        {status === 'passed' && required
+          ? text
+          : [explanation, required && `Target: ${required.text}.`].filter(Boolean).join(' ')}
       </p>
       {watch !== null && (
         <button

@@ -21,7 +21,7 @@ import { listCollisionSteps, stepThroughCollision } from '../../features/sandbox
 import { RunLimit } from '../../features/sandbox/RunLimit.tsx'
 import { Scene } from '../../features/sandbox/Scene.tsx'
 import { Toolbar } from '../../features/sandbox/Toolbar.tsx'
-import { useAccount, useSandboxPicture } from '../../features/sandbox/useSandbox.ts'
+import { PENDING_ACCOUNT, useAccount, useSandboxPicture } from '../../features/sandbox/useSandbox.ts'
 import { useToolbox } from '../../features/sandbox/useTools.ts'
 import { stepThroughAccount } from '../../features/sandbox/WhatHappened.tsx'
 import { StageView } from '../../features/stage/StageView.tsx'
@@ -66,7 +66,10 @@ function Experiment({ sandbox }: { readonly sandbox: SandboxPicture }) {
   const toolbox = useToolbox(sandbox)
   const drill = useGradedDrill()
   const plainAccount = useAccount()
-  const account = useMemo(() => addDrillResult(plainAccount, drill), [plainAccount, drill])
+  const account = useMemo(
+    () => (plainAccount === PENDING_ACCOUNT ? plainAccount : addDrillResult(plainAccount, drill)),
+    [plainAccount, drill],
+  )
   const isWriting = useIsWriting()
   const wantsEditor = useViewPart((view) => view.isEditingCluster)
   const isEditing = useLabPart(canEditCluster) && wantsEditor

@@ -12,6 +12,15 @@ const DECREMENT = 'api -> db.increment [by=-1, min=0]'
 const CASES = [
   [
     'dispatch',
+    { 'db.insert': 'locks.insert; api -> db.read; api -> db.write' },
+    'locks: redis',
+    { job: 'between a read and a write' },
+  ],
+  ['short-codes', { 'api.id -> db': 'api -> cache.increment; api -> db' }, '', { job: 'repeats every code' }],
+  ['charges', { 'db.write': 'results.write' }, 'results: database', { job: 'db stays pending' }],
+  ['timelines', {}, 'api -> feeds [optional]', { job: 'silently lack posts' }],
+  [
+    'dispatch',
     { 'db.insert': 'db.insert [ttl=4s]; api -> db.write [key=request]' },
     '',
     { job: 'only a temporary row' },
@@ -49,7 +58,7 @@ const CASES = [
     'timelines',
     { 'jobs.publish [each=followers] -> fanout -> feeds.append': 'feeds.append [each=followers]' },
     '',
-    { job: 'the author waits' },
+    { job: 'during the author’s request' },
   ],
   [
     'flash-sale',
@@ -100,6 +109,7 @@ const CASES = [
     { provider: 'doubleCharges', late: 'doubleCharges', failover: 'doubleCharges' },
   ],
   ['charges', { 'db.insert': 'db.read; api -> db.insert', 'db.write': 'db.update' }, '', {}],
+  ['timelines', { 'semi-sync': 'semi-sync, failover=manual' }, '', { failover: 'errorRate' }],
   ['timelines', { 'semi-sync': 'async' }, '', { failover: 'lostRecords' }],
   ['timelines', { 'feeds: database [workers=4, service-time=5ms]': 'feeds: redis' }, '', {}],
   [
@@ -110,7 +120,7 @@ const CASES = [
   ],
 ]
 
-test.each(CASES.slice(0, IS_LONG ? undefined : 13))(
+test.each(CASES.slice(0, IS_LONG ? undefined : 17))(
   '%s with %j %s',
   { timeout: 120_000 },
   async (name, edits, more, expected) => {

@@ -93,3 +93,13 @@ test('each failure names its own setting', { timeout: 60_000 }, async () => {
     ),
   )
 })
+
+test('a drill that a flow escapes says so, and does not call the cache managed', async () => {
+  const { answers } = (await CHALLENGES['load/messaging']()).challenge
+  const { trials, score } = need((await sim.challenges['load/messaging']()).prepare(answers[0].line))
+  const results = trials.map(({ requirement }) => ({
+    interventions: [],
+    measurements: requirement.limits.map(() => ({ value: 0 })),
+  }))
+  expect(score(results).find(({ id }) => id === 'cache').explanation).toContain('“Send” uses no cache')
+})
