@@ -90,7 +90,7 @@ export const challenge: Challenge = {
   notSimulated: [
     'Ranking, pagination and media',
     'Changes to the follower graph, and looking it up',
-    'Rebuilding lost or expired feeds. Only the posts must survive a failure',
+    'Loss of a cache, and rebuilding lost or expired feeds. Only the posts must survive a failure',
   ],
   answers: [
     {
