@@ -3,21 +3,24 @@
 import { registryOf } from '../document/registry.ts'
 import type { Table } from '../kit/metrics/table.ts'
 
-export const SYSTEMS = registryOf({
-  raft: async () => (await import('../../sims/raft/sim.ts')).sim,
-  quorum: async () => (await import('../../sims/quorum/sim.ts')).sim,
-  replication: async () => (await import('../../sims/replication/sim.ts')).sim,
-  hashing: async () => (await import('../../sims/hashing/sim.ts')).sim,
-  transactions: async () => (await import('../../sims/transactions/sim.ts')).sim,
-  isolation: async () => (await import('../../sims/isolation/sim.ts')).sim,
-  events: async () => (await import('../../sims/events/sim.ts')).sim,
-  leases: async () => (await import('../../sims/leases/sim.ts')).sim,
-  paxos: async () => (await import('../../sims/paxos/sim.ts')).sim,
-  gossip: async () => (await import('../../sims/gossip/sim.ts')).sim,
-  load: async () => (await import('../../sims/load/sim.ts')).sim,
-  multileader: async () => (await import('../../sims/multileader/sim.ts')).sim,
-  kafka: async () => (await import('../../sims/kafka/sim.ts')).sim,
-})
+export const SYSTEMS = registryOf(
+  {
+    raft: async () => (await import('../../sims/raft/sim.ts')).sim,
+    quorum: async () => (await import('../../sims/quorum/sim.ts')).sim,
+    replication: async () => (await import('../../sims/replication/sim.ts')).sim,
+    hashing: async () => (await import('../../sims/hashing/sim.ts')).sim,
+    transactions: async () => (await import('../../sims/transactions/sim.ts')).sim,
+    isolation: async () => (await import('../../sims/isolation/sim.ts')).sim,
+    events: async () => (await import('../../sims/events/sim.ts')).sim,
+    leases: async () => (await import('../../sims/leases/sim.ts')).sim,
+    paxos: async () => (await import('../../sims/paxos/sim.ts')).sim,
+    gossip: async () => (await import('../../sims/gossip/sim.ts')).sim,
+    load: async () => (await import('../../sims/load/sim.ts')).sim,
+    multileader: async () => (await import('../../sims/multileader/sim.ts')).sim,
+    kafka: async () => (await import('../../sims/kafka/sim.ts')).sim,
+  },
+  async () => (await import('../../sims/code/sim.ts')).loadExercises(),
+)
 
 /** Tables that compare measured figures with published ones, for `netsplit table <id>`. */
 export const TABLES: Readonly<Record<string, () => Promise<Table>>> = {

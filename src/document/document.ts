@@ -16,6 +16,7 @@ import { type Grammar, LATEST_GRAMMAR } from '../kit/topology/grammar.ts'
 import { quoted, type Result, summarizeProblems } from '../kit/util/result.ts'
 import { isSameJson } from '../kit/util/sameJson.ts'
 import { nearest } from '../kit/util/suggestions.ts'
+import { checkCode } from './code.ts'
 import { commandProblem, nodeProblem, nodesOf } from './commands.ts'
 import { checkRunnableDesign, linePart, lineProblem, type Place, placeOf, type TopologyPart } from './line.ts'
 import { type Handout, type OwnStory, readHandout, readStory } from './ownStory.ts'
@@ -36,7 +37,7 @@ export interface SavedMoment {
 export interface RunDocument extends TopologyPart {
   /**
    * The lowest format version that can represent this document: 3 with a custom `line`, 4 with a story or a handout,
-   * 5 with a `grammar`, and 6 with a `design` or a `canvas`.
+   * 5 with a `grammar`, and 6 with a `design`, a `canvas` or `code`.
    */
   readonly v: 2 | 3 | 4 | 5 | 6
   readonly sim: string
@@ -123,7 +124,7 @@ export function withStory(
 
 /** Returns the document with its topology replaced. Interventions are not adjusted. */
 export function withTopology(document: RunDocument, part: TopologyPart): RunDocument {
-  const { line: _line, grammar: _grammar, design: _design, ...run } = document
+  const { line: _line, grammar: _grammar, design: _design, code: _code, ...run } = document
   const replaced = { ...run, ...part }
   return { ...replaced, v: versionOf(replaced) }
 }
@@ -135,8 +136,8 @@ export function withCanvas(document: RunDocument, canvas: Canvas = EMPTY_CANVAS)
 }
 
 export function versionOf(document: Partial<RunDocument>): RunDocument['v'] {
-  const { line, grammar, design, canvas, story, handout } = document
-  if ((design ?? canvas) !== undefined) return 6
+  const { line, grammar, design, canvas, code, story, handout } = document
+  if ((design ?? canvas ?? code) !== undefined) return 6
   if (grammar !== undefined) return 5
   return (story ?? handout) !== undefined ? 4 : line === undefined ? 2 : 3
 }
@@ -196,8 +197,9 @@ export function readDocument(value: unknown, sims: readonly Sim[]): DocumentRead
   const stock = findPlace(sims, output.scenario)
   if (stock === null) return unreadableResult(sims, unknownScenario(sims, output.scenario))
   const problems: string[] = []
-  const { line, grammar, design, canvas, story, handout, ...rest } = output
-  const own = goodTopology(stock, { line, grammar, design }, problems)
+  const { line, grammar, design, canvas, code: given, story, handout, ...rest } = output
+  const code = goodPart(given, (part) => checkCode(stock.sim, part), problems)
+  const own = { ...goodTopology(stock, { line, grammar, design }, problems), ...(code && { code }) }
   const place = placeOf(stock, own)
   const added = goodInterventions(place, output.added, problems)
   const run: RunDocument = {

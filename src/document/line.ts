@@ -2,12 +2,14 @@
 
 import type { Design } from '../design/design.ts'
 import { designOf, designsOf } from '../design/support.ts'
+import type { StoredCode } from '../kit/code/program.ts'
 import type { Scenario } from '../kit/story/scenario.ts'
 import type { Sim } from '../kit/system/sim.ts'
 import { type Grammar, LATEST_GRAMMAR } from '../kit/topology/grammar.ts'
 import type { Refusal } from '../kit/topology/topology.ts'
 import type { Result } from '../kit/util/result.ts'
 import { isSameJson } from '../kit/util/sameJson.ts'
+import { simWithCode } from './code.ts'
 
 export interface Place {
   readonly sim: Sim
@@ -22,10 +24,17 @@ export interface TopologyPart {
   readonly grammar?: 2
   /** A version 3 design. A document that has one has neither `line` nor `grammar`. */
   readonly design?: Design
+  /** The program that an exercise's nodes run. Omitted for its starter code. */
+  readonly code?: StoredCode
 }
 
-export function topologyOf({ line, grammar, design }: TopologyPart): TopologyPart {
-  return { ...(line !== undefined && { line }), ...(grammar && { grammar }), ...(design && { design }) }
+export function topologyOf({ line, grammar, design, code }: TopologyPart): TopologyPart {
+  return {
+    ...(line !== undefined && { line }),
+    ...(grammar && { grammar }),
+    ...(design && { design }),
+    ...(code && { code }),
+  }
 }
 
 export function isSameTopology(a: TopologyPart, b: TopologyPart): boolean {
@@ -77,7 +86,8 @@ export function grammarForEdits({ line, grammar }: TopologyPart): Grammar {
 let latest: { readonly of: Scenario; readonly place: Place } | null = null
 
 /** Applies the document's custom topology to the scenario. The topology must already be validated. */
-export function placeOf(place: Place, { line, grammar: named, design }: TopologyPart): Place {
+export function placeOf(place: Place, { line, grammar: named, design, code }: TopologyPart): Place {
+  if (code !== undefined) return { ...place, sim: simWithCode(place.sim, code) }
   if (design !== undefined) return placeOfDesign(place, design)
   const grammar = named ?? 1
   const { sim } = place

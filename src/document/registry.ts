@@ -15,7 +15,12 @@ export interface Registry {
   loaded(): readonly Sim[]
 }
 
-export function registryOf(loaders: Readonly<Record<string, () => Promise<Sim>>>): Registry {
+/** The code exercises need an interpreter, so they are loaded only by name, and are not part of `ids` or `all`. */
+export function registryOf(
+  loaders: Readonly<Record<string, () => Promise<Sim>>>,
+  loadExercises?: () => Promise<readonly Sim[]>,
+): Registry {
+  let exercises: readonly Sim[] = []
   const ids = Object.keys(loaders)
   const loaded = new Map<string, Sim>()
   const remember = (sim: Sim): Sim => {
@@ -26,10 +31,14 @@ export function registryOf(loaders: Readonly<Record<string, () => Promise<Sim>>>
   return {
     ids,
     all,
-    loaded: () => ids.flatMap((id) => loaded.get(id) ?? []),
+    loaded: () => ids.flatMap((id) => loaded.get(id) ?? []).concat(exercises),
     async of(text) {
       const named = placeNamed(text) ?? ids[0]!
       const id = named.split('/')[0]!
+      if (id === 'code' && loadExercises) {
+        exercises = await loadExercises()
+        return exercises
+      }
       if (!Object.hasOwn(loaders, id)) return all()
       const sim = await loaders[id]!()
       const isAtHand = named === id || sim.scenarios.some((scenario) => scenario.id === named)

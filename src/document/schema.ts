@@ -152,6 +152,7 @@ export const documentSchema = v.object({
   marks: v.optional(v.pipe(v.array(mark), v.maxLength(MAX_MARKS)), []),
   // Validated separately, so that one damaged part does not invalidate the run.
   design: v.optional(v.unknown()),
+  code: v.optional(v.unknown()),
   canvas: v.optional(v.unknown()),
   story: v.optional(v.unknown()),
   handout: v.optional(v.unknown()),

@@ -66,6 +66,8 @@ export interface WorldView<S extends SystemTypes = AnySystem> {
   readonly nowUs: number
   /** Trace row of the event that just happened. */
   readonly row: number
+  /** The number of messages sent so far. */
+  readonly messages?: number
   readonly nodes: readonly NodeOf<S>[]
   readonly history: readonly Operation[]
   /** The current settings. Some guarantees apply only under certain settings. */
@@ -102,6 +104,8 @@ export interface Report<S extends SystemTypes = AnySystem> {
 }
 
 export interface Observer<State = Json, S extends SystemTypes = AnySystem> {
+  /** A guarantee whose violation ends the run: no message is delivered and no timer fires afterwards. */
+  readonly haltsOn?: string
   /** Returns the initial observer state. The state must be JSON, and is checkpointed with the world. */
   start(nodes: readonly NodeOf<S>[]): State
   /**

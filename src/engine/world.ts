@@ -144,7 +144,7 @@ export class World {
 
   /** A lower bound on the time of the next event, or null if nothing is scheduled. */
   nextUs(): number | null {
-    const us = Math.min(this.queue.topUs(), this.interventionUs)
+    const us = Math.min(this.topUs(), this.interventionUs)
     return us === Number.POSITIVE_INFINITY ? null : us
   }
 
@@ -229,6 +229,15 @@ export class World {
     if (observer !== null) observer.after(this.truth, this, node.index, this.report)
   }
 
+  private topUs(): number {
+    const fatal = this.violations.length === 0 ? undefined : this.spec.observer?.haltsOn
+    return fatal !== undefined && this.hasViolated(fatal) ? Number.POSITIVE_INFINITY : this.queue.topUs()
+  }
+
+  private hasViolated(invariant: string): boolean {
+    return this.violations.some((violation) => violation.invariant === invariant)
+  }
+
   private moveTo(us: number): void {
     if (us < this.nowUs) fail(`time runs backwards: ${us} after ${this.nowUs}`)
     if (us > this.nowUs) this.eventsAtNow = 0
@@ -239,7 +248,7 @@ export class World {
   private next(limitUs: number): boolean {
     const { queue } = this
     for (;;) {
-      const atUs = queue.topUs()
+      const atUs = this.topUs()
       if (atUs >= this.interventionUs && this.isInterventionDue(atUs)) {
         if (this.interventionUs > limitUs) return false
         this.intervene()
@@ -371,7 +380,7 @@ export class World {
   }
 
   private violate(invariant: string, params: readonly (Scalar | undefined)[]): void {
-    if (this.violations.some((violation) => violation.invariant === invariant)) return
+    if (this.hasViolated(invariant)) return
     const known = params.filter((param) => param !== undefined)
     this.violations.push({ invariant, row: this.row, atUs: this.nowUs, params: known })
   }

@@ -37,7 +37,7 @@ import { readSavedRun } from './savedRun.ts'
  * - Version 4 added `line`.
  * - Version 5 added stories, handouts, long topology lines and the two-sided form of cuts, all in `x`.
  * - Version 6 added `grammar`.
- * - Version 7 added a design and its canvas, both in `x`.
+ * - Version 7 added a design, its canvas and source code, all in `x`.
  * `v` is omitted if a link uses none of `see`, `w`, branches or the features of version 4 and later.
  */
 const KEYS = ['line', 'grammar', 'seed', 'dice', 'set', 'off', 'on', 't', 'e', 'see', 'f', 'w', 'x', 'v']
@@ -93,7 +93,7 @@ export async function writeLink(
 /** The lowest link version that can represent the run and its branches. */
 function earliestVersion(document: RunDocument, family: LinkBranchTree | null): number {
   const runs = [document, ...(family?.branches.map((branch) => branch.document) ?? [])]
-  if (runs.some(({ design, canvas }) => (design ?? canvas) !== undefined)) return 7
+  if (runs.some(({ design, canvas, code }) => (design ?? canvas ?? code) !== undefined)) return 7
   if (runs.some(({ grammar }) => grammar !== undefined)) return 6
   if (ownPartOf(document) !== null || runs.some(({ added }) => isPackedBySides(added))) return 5
   return document.line === undefined ? 3 : 4
@@ -148,6 +148,7 @@ async function readFragment(
     settings: readSettings(place, query.getAll('set'), problems),
     broken: [...stock.broken.filter((rule) => !query.getAll('on').includes(rule)), ...query.getAll('off')],
     design: payload.own.design,
+    code: payload.own.code,
     canvas: payload.own.canvas,
     story: payload.own.story,
     handout: payload.own.handout,

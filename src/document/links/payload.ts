@@ -1,5 +1,5 @@
 // The `x` parameter of a link: user interventions, edits to the scenario's interventions, other branches, a custom
-// story, a design, its canvas and a long topology line, as deflated JSON in base64url. The decoded content is not
+// story, a design, its canvas, source code and a long topology line, as deflated JSON in base64url. The decoded content is not
 // validated here.
 
 import type { Json } from '../../engine/json.ts'
@@ -14,7 +14,9 @@ interface Payload {
   readonly added: readonly unknown[]
   readonly disabled: unknown
   readonly family: unknown
-  readonly own: Readonly<Partial<Record<'line' | 'design' | 'canvas' | 'story' | 'handout', unknown>>>
+  readonly own: Readonly<
+    Partial<Record<'line' | 'design' | 'canvas' | 'code' | 'story' | 'handout', unknown>>
+  >
 }
 
 const NO_PAYLOAD: Payload = { planned: {}, added: [], disabled: [], family: null, own: {} }
@@ -26,11 +28,19 @@ const NO_PAYLOAD: Payload = { planned: {}, added: [], disabled: [], family: null
 const MAX_READABLE_LINE_LENGTH = 200
 
 /** The payload fields added in link versions 5 and 7, or null if the document needs none of them. */
-export function ownPartOf({ line = '', design, canvas, story, handout }: RunDocument): Payload['own'] | null {
+export function ownPartOf({
+  line = '',
+  design,
+  canvas,
+  code,
+  story,
+  handout,
+}: RunDocument): Payload['own'] | null {
   const own = {
     ...(line.length > MAX_READABLE_LINE_LENGTH && { line }),
     ...(design && { design }),
     ...(canvas && { canvas }),
+    ...(code && { code }),
     ...(story && { story }),
     ...(handout && { handout }),
   }

@@ -39,7 +39,7 @@ const DEFAULTS = {
 
 type WithDefaults<Group> = Omit<Group, keyof typeof DEFAULTS> & Partial<Group>
 
-export interface SimDefinition<S extends SystemTypes> extends SimInfo {
+export interface SimDefinition<S extends SystemTypes> extends SimInfo, Pick<Sim, 'code'> {
   readonly protocol: WithDefaults<SimProtocol<S>>
   readonly checks: WithDefaults<SimChecks<S>>
   readonly chaos?: WithDefaults<SimChaos<S>>

@@ -13,6 +13,7 @@ import type {
   SystemTypes,
   TimerName,
 } from '../../engine/systemTypes.ts'
+import type { ProgramInfo } from '../code/program.ts'
 import type { WhyNotQuestion } from '../explain/question.ts'
 import type {
   SimChaos,
@@ -192,7 +193,10 @@ export interface Sim<S extends SystemTypes = AnySystem>
     SimMessages,
     SimView<S>,
     SimNarration<S>,
-    SimMeasurement<S> {}
+    SimMeasurement<S> {
+  /** Set if the servers run a user's code. Each exercise is then a system of its own, with one scenario. */
+  readonly code?: { readonly program: ProgramInfo; withSource(source: string): Sim }
+}
 
 export interface HistoryCheckOptions {
   /** The initial value of a key that `before` does not list. Default: no value. */

@@ -1,0 +1,120 @@
+// Strips a program's types and checks its syntax tree. Nothing here runs the program.
+
+import type { SyntaxNode } from '@lezer/common'
+import { parser } from '@lezer/javascript'
+import { transform } from 'sucrase'
+import type { CodeProblem, ProgramInfo } from '../../../src/kit/code/program.ts'
+import { editDistance, nearest } from '../../../src/kit/util/suggestions.ts'
+
+export interface Program extends ProgramInfo {
+  /** An expression for a function that fills `exports` and returns the top-level constants. Lines keep their numbers. */
+  readonly script: string
+}
+
+interface Outline {
+  readonly nodes: readonly SyntaxNode[]
+  textOf(node: SyntaxNode): string
+}
+
+const typescript = parser.configure({ dialect: 'ts' })
+const API = 'id nodes peers now send sendAll reply refuse after cancel save random say agree'.split(' ')
+const CANNOT_WAIT = 'A handler cannot wait. Send a message or set a timer, and continue in another method.'
+const BANNED: Readonly<Record<string, string>> = Object.fromEntries([
+  ['async', `“async” is not supported. ${CANNOT_WAIT}`],
+  ['await', `“await” is not supported. ${CANNOT_WAIT}`],
+  [
+    'PrivatePropertyDefinition',
+    'A checkpoint cannot read a #private member. Use the “private” keyword instead.',
+  ],
+])
+
+export function compile(source: string): Program {
+  try {
+    const { code } = transform(source, { transforms: ['typescript', 'imports'], disableESTransforms: true })
+    return analyze(source, code)
+  } catch (error) {
+    const { message, loc } = error as Error & { readonly loc?: { readonly line: number } }
+    const problem = {
+      message: `Syntax error: ${message.replace(/ \(\d+:\d+\)$/, '')}.`,
+      line: loc?.line ?? 0,
+    }
+    return { source, script: '', methods: {}, problem }
+  }
+}
+
+function analyze(source: string, code: string): Program {
+  const nodes: SyntaxNode[] = []
+  typescript.parse(source).iterate({ enter: ({ node }) => void nodes.push(node) })
+  const textOf = ({ from, to }: SyntaxNode) => source.slice(from, to)
+  const lineOf = ({ from }: SyntaxNode) => source.slice(0, from).split('\n').length
+  const methods = nodes.filter((node) => isMember(node) && node.parent!.name === 'MethodDeclaration')
+  const constants = nodes.filter(({ name, parent }) => name === 'VariableDefinition' && isTopLevel(parent!))
+  const check = createCheck({ nodes, textOf })
+  const culprit = nodes.find(check)
+  const problem: CodeProblem | null = culprit ? { message: check(culprit)!, line: lineOf(culprit) } : null
+  return {
+    source,
+    script: `(function (exports, require) {${code}\n;return [${constants.map(textOf).join(', ')}]})`,
+    methods: Object.fromEntries(methods.map((node) => [textOf(node), lineOf(node)])),
+    problem,
+  }
+}
+
+function isTopLevel({ name, parent }: SyntaxNode): boolean {
+  return (
+    /^(Variable|Function|Class)Declaration$/.test(name) &&
+    ['Script', 'ExportDeclaration'].includes(parent!.name)
+  )
+}
+
+const isMember = ({ name, parent }: SyntaxNode): boolean =>
+  name === 'PropertyDefinition' && parent!.parent?.name === 'ClassBody'
+const isOfThis = ({ name, parent }: SyntaxNode): boolean =>
+  name === 'PropertyName' && parent!.firstChild!.name === 'this'
+
+function createCheck({ nodes, textOf }: Outline): (node: SyntaxNode) => string | undefined {
+  const members = nodes.filter(isMember)
+  const isAssigned = (node: SyntaxNode) =>
+    isOfThis(node) && ['=', '??=', '||='].includes(textOf(node.parent!.nextSibling ?? node))
+  const declared = [...API, 'start', ...members.map(textOf)]
+  const known = new Set([...declared, 'constructor', ...nodes.filter(isAssigned).map(textOf)])
+  return (node) => {
+    const { name, parent } = node
+    if ((name === 'let' || name === 'var') && isTopLevel(parent!))
+      return `All nodes would share the top-level variable “${textOf(node.nextSibling ?? node)}”. Make it a field of the class, or a const.`
+    if (name === 'static' && parent!.name !== 'MethodDeclaration')
+      return 'All nodes would share a static field. Remove “static”, or use a top-level const.'
+    if (isMember(node)) return checkMember(node, { nodes: members, textOf })
+    if (isAssigned(node) && API.includes(textOf(node))) return describeClash(textOf(node))
+    return isOfThis(node) && !known.has(textOf(node)) && isInClass(node)
+      ? describeUnknown(textOf(node), declared)
+      : BANNED[name]
+  }
+}
+
+/** Whether `this` at this place is an instance of a class, rather than an object literal. */
+function isInClass(node: SyntaxNode | null): boolean {
+  if (node === null || (node.name === 'Property' && node.getChild('ParamList'))) return false
+  return node.name === 'ClassBody' || isInClass(node.parent)
+}
+
+function checkMember(member: SyntaxNode, { nodes, textOf }: Outline): string | undefined {
+  const [name, body] = [textOf(member), member.parent!.parent!]
+  if (API.includes(name)) return describeClash(name)
+  const isPlain = ({ parent }: SyntaxNode) => !parent!.getChild('get') && !parent!.getChild('set')
+  const first = nodes.find((each) => each.parent!.parent!.from === body.from && textOf(each) === name)!
+  return first.from < member.from && isPlain(member)
+    ? `“${name}” is declared twice, and one hides the other. Rename or remove one.`
+    : undefined
+}
+
+const describeClash = (name: string): string => `Node already has “${name}”. Choose another name.`
+
+function describeUnknown(name: string, declared: readonly string[]): string {
+  if (name === 'disk')
+    return 'this.disk is not declared. Add it as a field with its initial contents: disk = { count: 0 }.'
+  const [guess] = nearest(name, declared, 1)
+  return editDistance(name, guess!) <= 2
+    ? `this.${name} is not declared. Did you mean this.${guess}?`
+    : `this.${name} is not declared. Add it to the class, or use one of: ${API.join(', ')}.`
+}

@@ -1,0 +1,82 @@
+// Runs inside QuickJS: makes the global scope deterministic, and leaves nodes nothing mutable to share.
+
+import type { Data } from './state.ts'
+
+/** Parses a message or a disk. Both are JSON, extended with Set and Map. */
+export function parseData(json: string): unknown {
+  if (!json.includes('{"$')) return JSON.parse(json)
+  return JSON.parse(json, (_, value) =>
+    value?.$set ? new Set(value.$set) : value?.$map ? new Map(value.$map) : value,
+  )
+}
+
+export function extendCollections(): void {
+  const define = (target: object, name: string, value: unknown) =>
+    Object.defineProperty(target, name, { value })
+  const reject = (message: string) => () => {
+    throw new Error(message)
+  }
+  define(Function.prototype, 'toJSON', reject('A function cannot be sent or saved. Pass plain data'))
+  define(
+    Object.getPrototypeOf(Object.getPrototypeOf([].values())),
+    'toJSON',
+    reject('An iterator cannot be sent or saved. Copy it into an array: [...items]'),
+  )
+  for (const [tag, prototype] of Object.entries({ $set: Set.prototype, $map: Map.prototype }))
+    define(prototype, 'toJSON', function (this: Iterable<unknown>) {
+      return { [tag]: Array.from(this) }
+    })
+}
+
+export function defineGlobals(
+  random: () => number,
+  now: () => number,
+  log: (...values: unknown[]) => void,
+  parse: typeof parseData,
+): void {
+  const scope = globalThis as Data
+  const missing = {
+    'setTimeout setInterval setImmediate queueMicrotask':
+      "Use this.after(ms, 'method'), and call it again in that method to repeat",
+    'clearTimeout clearInterval': "Use this.cancel('method')",
+    'Promise WeakRef FinalizationRegistry':
+      'Keep data in fields, and continue in the handler of a message or timer',
+    'fetch WebSocket XMLHttpRequest': 'Nodes talk only through this.send(to, type, body)',
+    'localStorage indexedDB': 'Keep durable data in the field “disk”, and call this.save()',
+    'crypto performance': 'Use this.random(min, max) and this.now',
+  }
+  for (const [names, advice] of Object.entries(missing))
+    for (const name of names.split(' '))
+      Object.defineProperty(scope, name, {
+        get() {
+          throw new Error(`${name} is not available. ${advice}`)
+        },
+      })
+  function noCalendar(): never {
+    throw new Error('Dates are not available. Use this.now, in milliseconds')
+  }
+  Object.assign(Math, { random })
+  Reflect.set(scope, 'Date', Object.assign(noCalendar, { now: () => Math.floor(now()) }))
+  scope.console = { log, info: log, debug: log, warn: log, error: log }
+  scope.structuredClone = (value: unknown) => (value === undefined ? value : parse(JSON.stringify(value)))
+}
+
+/** Freezes everything that can be reached from `roots`, and returns those objects in a fixed order. */
+export function freezeAll(roots: readonly unknown[]): object[] {
+  const isObject = (value: unknown): value is object => Object(value) === value
+  const found = new Set(roots.filter(isObject))
+  const value = () => {
+    throw new TypeError('The collection is read-only')
+  }
+  for (const each of found) {
+    const isCollection = each instanceof Set || each instanceof Map
+    const items = isCollection
+      ? Array.from(each.values())
+      : Object.values(Object.getOwnPropertyDescriptors(each)).map((own) => own.value)
+    for (const item of items.filter(isObject)) found.add(item)
+    if (isCollection)
+      for (const name of ['add', 'set', 'delete', 'clear']) Reflect.defineProperty(each, name, { value })
+    Object.freeze(each)
+  }
+  return Array.from(found).filter((each) => typeof each === 'object')
+}
