@@ -84,6 +84,13 @@ export function losePower(disk: DiskState, record: Record_): number {
   return lost
 }
 
+/** Returns what would be left of the record after power loss. */
+export function durableCopy(disk: DiskState, record: Record_): Record_ {
+  const copy = clone(record)
+  losePower(saveDisk(disk), copy)
+  return copy
+}
+
 function undo(record: Record_, entry: Undo): void {
   if (entry.op === 'write') restore(record, entry.key, entry.before)
   else if (entry.op === 'put') restore(record[entry.key] as Record_, entry.name, entry.before)

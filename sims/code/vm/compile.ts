@@ -11,7 +11,7 @@ export interface Program extends ProgramInfo {
   readonly script: string
 }
 
-interface Outline {
+export interface Outline {
   readonly nodes: readonly SyntaxNode[]
   textOf(node: SyntaxNode): string
 }
@@ -42,10 +42,14 @@ export function compile(source: string): Program {
   }
 }
 
-function analyze(source: string, code: string): Program {
+export function outlineOf(source: string): Outline {
   const nodes: SyntaxNode[] = []
   typescript.parse(source).iterate({ enter: ({ node }) => void nodes.push(node) })
-  const textOf = ({ from, to }: SyntaxNode) => source.slice(from, to)
+  return { nodes, textOf: ({ from, to }) => source.slice(from, to) }
+}
+
+function analyze(source: string, code: string): Program {
+  const { nodes, textOf } = outlineOf(source)
   const lineOf = ({ from }: SyntaxNode) => source.slice(0, from).split('\n').length
   const methods = nodes.filter((node) => isMember(node) && node.parent!.name === 'MethodDeclaration')
   const constants = nodes.filter(({ name, parent }) => name === 'VariableDefinition' && isTopLevel(parent!))

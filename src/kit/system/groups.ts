@@ -243,11 +243,10 @@ export interface SimMessages {
 
 /** The hooks that draw a system's state at one point in a run. */
 export interface SimView<S extends SystemTypes = AnySystem> {
-  /**
-   * Memory fields that a process or observer uses only for internal bookkeeping. They are omitted from an event's list
-   * of changed fields, but still appear in the node's state. Default: none.
-   */
+  /** Memory fields for bookkeeping. They appear in a node's state, but not among an event's changes. Default: none. */
   readonly housekeeping?: readonly string[]
+  /** Decodes a node's state for Inspect, and for the queries that name its fields. Default: the state as it is. */
+  readonly readableState?: (node: Record<'disk' | 'memory', unknown>) => Record<'disk' | 'memory', unknown>
   /** Returns the current leader, or null. Used for the "leader alone" partition and for the suggested first action. */
   readonly leader: (nodes: readonly NodeOf<S>[]) => NodeId | null
   /** Explains the marks on this system's node cards. */

@@ -168,6 +168,8 @@ export interface PictureView<S extends SystemTypes = AnySystem> {
    * picture.
    */
   readonly isBrief?: boolean
+  /** Returns a copy of a node's disk as a crash would leave it. */
+  readonly durableDisk?: (node: NodeId) => unknown
   /**
    * The state of the node that handles the current event, as it was just before the event. Null before the first event.
    */

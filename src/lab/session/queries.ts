@@ -206,7 +206,7 @@ export class SessionQueries {
 
   /** Returns the full state of one node, or of all nodes keyed by name. Null for an unknown node. */
   nodeState(node?: string): unknown {
-    return stateOf(this.world(), node)
+    return stateOf(this.recording.place.sim, this.world(), node)
   }
 
   async tradeoff(alternative = 0, seeds?: number): Promise<TradeoffPicture | null> {

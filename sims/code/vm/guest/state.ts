@@ -4,6 +4,7 @@
 export type Data = Record<string, unknown>
 type Tagged = Data & {
   $ref?: number
+  $constant?: number
   $value?: string
   $set?: unknown[]
   $map?: unknown[][]
@@ -15,7 +16,17 @@ type Tagged = Data & {
  * identity. A value that JSON cannot hold is an error if `isStrict` is set.
  */
 export function encodeFields(node: Data, constants: readonly object[], isStrict: boolean): Data {
-  const seen = new Map<object, number>(constants.map((each, i) => [each, i]))
+  const seen = new Map<object, number>()
+  const indexes = new Map(constants.map((each, i) => [each, i]))
+  // Views cannot look up a constant, so a small one is also copied.
+  const copy = (constant: object) => {
+    try {
+      const json = JSON.stringify(constant)
+      return json.length <= 500 ? JSON.parse(json) : undefined
+    } catch {
+      return undefined
+    }
+  }
   const reject = (field: string, what: string) => {
     if (!isStrict) return { $value: 'undefined' }
     throw new Error(
@@ -28,6 +39,7 @@ export function encodeFields(node: Data, constants: readonly object[], isStrict:
     if (type === 'number' || type === 'undefined') return { $value: String(value) }
     if (type !== 'object') return reject(field, `a ${type}`)
     if (depth > 32) return reject(field, 'data nested more than 32 levels deep')
+    if (indexes.has(value!)) return { $constant: indexes.get(value!), $copy: copy(value!) }
     if (seen.has(value!)) return { $ref: seen.get(value!) }
     seen.set(value!, seen.size)
     return encodeObject(value!, field, (item) => encode(item, field, depth + 1))
@@ -52,7 +64,7 @@ export function encodeFields(node: Data, constants: readonly object[], isStrict:
 }
 
 export function decodeFields(fields: Data, constants: readonly object[]): Data {
-  const seen = constants.slice()
+  const seen: object[] = []
   function fill<T extends object, Item>(
     target: T,
     items: Item[],
@@ -68,7 +80,8 @@ export function decodeFields(fields: Data, constants: readonly object[]): Data {
       return fill([] as unknown[], value, (list, item) =>
         item?.$value === 'empty' ? list.length++ : list.push(decode(item)),
       )
-    const { $ref, $value, $set, $map, $object } = value as Tagged
+    const { $ref, $constant, $value, $set, $map, $object } = value as Tagged
+    if ($constant !== undefined) return constants[$constant]
     if ($ref !== undefined) return seen[$ref]
     if ($value) return $value === 'undefined' ? undefined : Number($value)
     if ($set) return fill(new Set(), $set, (set, item) => set.add(decode(item)))

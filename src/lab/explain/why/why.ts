@@ -1,7 +1,9 @@
 // Answers a "Why?" query about an event, a message or a node's field. It finds the relevant event and returns that
 // event's causal chain as feed lines.
 
+import type { Sim } from '../../../kit/system/sim.ts'
 import { statusOf } from '../../run/frame/clusterOf.ts'
+import { readState } from '../../run/frame/inspect.ts'
 import type { FeedLine } from '../../run/frame.ts'
 import { type CausalRun, effectOf, listEvidence } from '../../run/timeline/causes.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
@@ -32,7 +34,7 @@ export function whyOf(
   now: number,
   explain: (row: number) => readonly number[],
 ): Chain {
-  const row = rowOf(timeline, asked, now)
+  const row = rowOf(narrated.sim, timeline, asked, now)
   if (row === null) return EMPTY_CHAIN
   const evidence = listEvidence(causal, row)
   const rows = evidence.length === 0 ? explain(row) : mergeEvidence(causal, explain(row), evidence)
@@ -61,10 +63,10 @@ function mergeEvidence(
 }
 
 /** Returns the row of the event that a query refers to, as of the playhead, or null if there is none yet. */
-function rowOf(timeline: Timeline, asked: WhyQuery, now: number): number | null {
+function rowOf(sim: Sim, timeline: Timeline, asked: WhyQuery, now: number): number | null {
   if ('row' in asked) return asked.row >= 0 && asked.row < timeline.rows ? asked.row : null
   if ('message' in asked) return rowOfMessage(timeline, asked.message, now)
-  return rowOfField(timeline, asked.node, asked.path, now)
+  return rowOfField(sim, timeline, asked.node, asked.path, now)
 }
 
 /**
@@ -78,6 +80,7 @@ function rowOfMessage({ trace }: Timeline, id: number, now: number): number | nu
 }
 
 function rowOfField(
+  sim: Sim,
   timeline: Timeline,
   id: string,
   path: readonly (string | number)[],
@@ -87,7 +90,8 @@ function rowOfField(
   const index = trace.nodeIds.indexOf(id)
   if (index < 0 || now < 0) return null
   const isOfNode = (row: number) => trace.node(row) === index && trace.kind(row) !== 'lost'
-  const found = path.length === 0 ? lastRow(now, isOfNode) : lastChange(timeline, now, index, fieldOf(path))
+  const found =
+    path.length === 0 ? lastRow(now, isOfNode) : lastChange(timeline, now, index, fieldOf(sim, path))
   // A field that never changed is attributed to the node's first event.
   return found ?? firstRow(now, isOfNode)
 }
@@ -96,11 +100,11 @@ function rowOfField(
  * Returns a getter for a node's state field or status. For a timer, the getter returns the row of the event that set
  * the timer.
  */
-export function fieldOf([first, ...rest]: readonly (string | number)[]): Field {
+export function fieldOf(sim: Sim, [first, ...rest]: readonly (string | number)[]): Field {
   return (node) => {
     if (first === 'status') return statusOf(node)
     if (first === 'timers') return node.timers.find(({ name }) => name === rest[0])?.cause ?? null
-    let value: unknown = first === 'memory' ? node.memory : node.disk
+    let value = readState(sim, node)[first === 'memory' ? 'memory' : 'disk']
     for (const key of rest) value = (value as Record<string | number, unknown> | null | undefined)?.[key]
     return value ?? null
   }

@@ -1,6 +1,7 @@
 // Builds the cluster picture for one moment: the system's node pictures with their faults, links, partitions, and
 // messages that are in flight or were just lost.
 
+import { durableCopy } from '../../../engine/disk.ts'
 import { monotonicUs } from '../../../engine/node.ts'
 import type { World } from '../../../engine/world.ts'
 import type { ActiveFault, Link, NodeView } from '../../../kit/engineTypes.ts'
@@ -28,6 +29,10 @@ export function pictureView(world: World, before: NodeView | null, samples?: Gau
     faults: world.faults,
     before,
     inFlight: world.inFlight(),
+    durableDisk(id) {
+      const { diskState, state } = world.nodes.find((node) => node.id === id)!
+      return durableCopy(diskState, state.disk)
+    },
   }
 }
 

@@ -223,7 +223,7 @@ function detailsOf(
     truth: latest(truths, MAX_TRUTHS).map(({ key, text, fromUs }) => ({ key, text, fromUs })),
     lanes: lanesAt(chronicle, row, servers),
     trails: trailsOf(narrated, world, row, servers),
-    nodes: inspectNodes(world),
+    nodes: inspectNodes(sim, world),
     metrics: metricsAt(source, view, wrong),
   }
 }

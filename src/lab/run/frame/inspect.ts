@@ -3,18 +3,24 @@
 
 import type { World } from '../../../engine/world.ts'
 import type { Json } from '../../../kit/engineTypes.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
 import type { InspectedNode } from '../frame.ts'
 import { statusOf } from './clusterOf.ts'
 
 const MAX_ITEMS = 30
 
-export function inspectNodes(world: World): InspectedNode[] {
+type State = Record<'disk' | 'memory', unknown>
+
+export function readState({ readableState }: Sim, { disk, memory }: State): State {
+  return readableState?.({ disk, memory }) ?? { disk, memory }
+}
+
+export function inspectNodes(sim: Sim, world: World): InspectedNode[] {
   return world.nodes.map((node) => ({
     id: node.id,
     process: node.process,
     status: statusOf(node),
-    disk: copyTruncated(node.disk),
-    memory: copyTruncated(node.memory),
+    ...(copyTruncated(readState(sim, node)) as Record<keyof State, Json>),
     unsyncedWrites: node.diskState.journal.length,
     timers: world.timersOf(node.id).map(({ name, dueUs }) => ({ name, dueUs })),
   }))
@@ -36,8 +42,8 @@ export function copyTruncated(value: unknown): Json {
 /**
  * Returns a full copy of one node's state, or of every node's state keyed by node id. Returns null for an unknown node.
  */
-export function stateOf({ nodes }: World, node?: string): unknown {
-  const copy = ({ disk, memory }: { disk: unknown; memory: unknown }) => structuredClone({ disk, memory })
+export function stateOf(sim: Sim, { nodes }: World, node?: string): unknown {
+  const copy = (state: State) => structuredClone(readState(sim, state))
   if (node === undefined) return Object.fromEntries(nodes.map((each) => [each.id, copy(each)]))
   const found = nodes.find(({ id }) => id === node)
   return found === undefined ? null : copy(found)

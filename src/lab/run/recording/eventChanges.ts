@@ -16,12 +16,12 @@ interface EventDiff {
 export const NO_CHANGES: EventDiff = { changes: [], before: null }
 
 export class EventChanges {
-  private readonly housekeeping: readonly string[]
+  private readonly sim: Sim
   private readonly timeline: Timeline
   private last: { readonly row: number; readonly changed: EventDiff } | null = null
 
-  constructor({ housekeeping = [] }: Sim, timeline: Timeline) {
-    this.housekeeping = housekeeping
+  constructor(sim: Sim, timeline: Timeline) {
+    this.sim = sim
     this.timeline = timeline
   }
 
@@ -41,10 +41,10 @@ export class EventChanges {
     const world = this.timeline.at(row - 1, Math.max(0, trace.atUs(row) - 1))
     const node = world.nodes[trace.node(row)]!
     const nodes = trace.kind(row) === 'intervention' ? world.nodes : [node]
-    const examined = examineStep(world, nodes)
+    const examined = examineStep(world, nodes, this.sim.readableState)
     const changes = examined.changes.filter(({ path }) => {
       const [part, field = ''] = path.split(/[.[]/)
-      return part !== 'memory' || !this.housekeeping.includes(field)
+      return part !== 'memory' || !this.sim.housekeeping?.includes(field)
     })
     return { changes, before: examined.before[nodes.indexOf(node)]! }
   }

@@ -36,7 +36,7 @@ export interface Condition {
 }
 
 export function conditionOf(sought: UntilContext, until: Until): Condition {
-  if (until.kind === 'field') return fieldCondition(sought.timeline, until)
+  if (until.kind === 'field') return fieldCondition(sought, until)
   return rowCondition(markTest(sought, until.kind))
 }
 
@@ -76,9 +76,9 @@ export function isLeaderNote(sim: Sim, code: string, params: Parameters<Sim['lan
  * Matches the event at which a field changes, or at which a comparison on the field, such as `role = leader`, turns
  * from false to true.
  */
-function fieldCondition({ trace }: Timeline, until: FieldUntil): Condition {
+function fieldCondition({ sim, timeline: { trace } }: UntilContext, until: FieldUntil): Condition {
   const index = trace.nodeIds.indexOf(until.node)
-  const field = fieldOf(until.path)
+  const field = fieldOf(sim, until.path)
   const read = (world: World) => {
     const part = field(world.nodes[index]!)
     return until.sign === 'changes' ? clone(part) : satisfiesComparison(until, part)

@@ -1,0 +1,53 @@
+// Describes messages of any type from their fields.
+
+import { type Json, type Message, pluralize, type Sim } from '../../../src/kit/index.ts'
+import type { Fields } from '../vm/effects.ts'
+import { hueOfTerm } from './roles.ts'
+import { toPlain } from './state.ts'
+import { shorten, valueText } from './valueText.ts'
+
+const MAX_CAPTION_LENGTH = 24
+const MAX_LINE_LENGTH = 160
+
+/** The body as its handler sees it. */
+function bodyOf(message: Message): Fields {
+  const { type: _type, $type, ...body } = message as Message & Fields
+  return $type === undefined ? body : { type: $type, ...body }
+}
+
+/** The trace keeps only the length of a list, and stores an object as null. */
+function tracedText(value: Json): string {
+  if (Array.isArray(value)) return `[${value.length === 0 ? '' : pluralize(value.length, 'item')}]`
+  return typeof value === 'object' ? '…' : valueText(value)
+}
+
+function describe(message: Message): string {
+  const fields = Object.entries(bodyOf(message)).map(([key, value]) => `${key}=${tracedText(value)}`)
+  return shorten([message.type, ...fields].join(' '), MAX_LINE_LENGTH)
+}
+
+/** The type, and as many fields as fit. A single field needs no name, nor do those of a client's request. */
+function fullCaption(message: Message): string {
+  const body = toPlain(bodyOf(message))
+  const isClients = 'id' in body && ('client' in body || ['Reply', 'Refusal'].includes(message.type))
+  const fields = Object.entries(body).filter(([key]) => !isClients || !['op', 'client', 'id'].includes(key))
+  return fields
+    .map(
+      ([key, value]) =>
+        (isClients || (fields.length === 1 && key !== 'term') ? '' : `${key}=`) + valueText(value, 14),
+    )
+    .reduce(
+      (text, field) => (text.length + field.length < MAX_CAPTION_LENGTH ? `${text} ${field}` : text),
+      shorten(message.type, MAX_CAPTION_LENGTH),
+    )
+}
+
+export const messages: Pick<Sim, 'describe' | 'look' | 'arrival'> = {
+  describe,
+  look(message) {
+    const { type, term, view, epoch } = message as Message & Fields
+    const mark = type === 'Refusal' ? 'refusal' : /(Reply|Response|Ack|Ok)$/.test(type) ? 'reply' : 'request'
+    return { mark, hue: hueOfTerm(term ?? view ?? epoch), label: type, fullCaption }
+  },
+  arrival: ({ type }, from, to) => `${to} gets ${type} from ${from}`,
+}
