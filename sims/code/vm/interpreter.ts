@@ -9,6 +9,7 @@ import {
   type QuickJSWASMModule,
   Scope,
 } from 'quickjs-emscripten-core'
+import { codePulse } from '../../../src/kit/code/pulse.ts'
 import { LIMITS } from './effects.ts'
 import { FILE_NAME, MAX_MEMORY_MB } from './errors.ts'
 import * as api from './guest/api.ts'
@@ -55,6 +56,7 @@ export class Interpreter {
   }
 
   open(script: string, draw: () => number): void {
+    codePulse.beat()
     this.handles.dispose()
     this.handles = new Scope()
     this.polls = 0
@@ -83,6 +85,7 @@ export class Interpreter {
 
   call(name: keyof runtime.Runtime, input: string): string {
     const { context } = this
+    codePulse.beat()
     this.polls = 0
     const result = context
       .newString(input)
