@@ -1,70 +1,76 @@
 // Builds a system from an exercise and a program.
 
-import { CODE_ERROR } from '../../src/kit/code/program.ts'
 import * as kit from '../../src/kit/index.ts'
 import { once } from '../../src/kit/util/once.ts'
-import { checkProgram, PROGRAM_GUARANTEES, type ProgramTruth } from './observer/program.ts'
+import { createControls } from './controls.ts'
+import { createObserver, listGuarantees } from './guarantees.ts'
+import { CLIENT_NOTES, createClient } from './protocol/client.ts'
 import { createNodeProcess, NODE_NOTES } from './protocol/node.ts'
+import { describeRequest } from './protocol/requests.ts'
+import { createScenario, describeExercise, SPECS } from './scenarios/index.ts'
+import { settings } from './settings.ts'
+import type { ExerciseSpec } from './system.ts'
+import { messages } from './view/messages.ts'
+import { createView } from './view/picture.ts'
 import { compile } from './vm/compile.ts'
 import { loadInterpreter } from './vm/interpreter.ts'
 import { Machine } from './vm/machine.ts'
 
+const SHEET = {
+  simulated: ['Your class on every node', 'Message latency and faults', 'Crashes, disk syncs and clocks'],
+  simplified: ['Handlers take no time', 'Message size is free', 'Clients never retry'],
+  absent: ['Membership changes', 'Corrupted messages and disks', 'Byzantine nodes'],
+}
+
 /** One system per exercise, each with its starter code. */
 export const loadExercises = once(
   (): Promise<readonly kit.Sim[]> =>
-    loadInterpreter().then((interpreter) => [
-      buildSim(new Machine(interpreter), 'export default class extends Node {}'),
-    ]),
+    loadInterpreter().then((interpreter) => {
+      const machine = new Machine(interpreter)
+      return SPECS.map((spec) => buildSim(machine, spec, createScenario(spec), spec.starter))
+    }),
 )
 
-function buildSim(machine: Machine, source: string): kit.Sim {
+function buildSim(machine: Machine, spec: ExerciseSpec, scenario: kit.Scenario, source: string): kit.Sim {
   const program = compile(source)
+  const { workload, requirements } = spec
   return kit.defineSim({
     id: 'code',
     title: 'Your protocol',
     blurb: 'One class, which runs on every node.',
-    sheet: { simulated: [], simplified: [], absent: [] },
-    code: { program, withSource: (edited) => buildSim(machine, edited) },
-    scenarios: [
-      {
-        id: 'code/broadcast',
-        sim: 'code',
-        title: 'Broadcast',
-        blurb: '',
-        question: '',
-        minutes: 10,
-        seed: '1',
-        topology: kit.numberedNodes('n', 5, 'node'),
-        settings: {},
-        rules: [],
-        interventions: [],
-        durationUs: 2_000_000,
-        opensAt: (story) => story.at(0),
-        press: { label: 'Next', does: 'next' },
-        beats: [],
-        claims: [],
-      },
-    ],
+    sheet: SHEET,
+    code: {
+      exercise: describeExercise(spec),
+      program,
+      withSource: (edited) => buildSim(machine, spec, scenario, edited),
+    },
+    scenarios: [scenario],
     protocol: {
-      processes: { node: createNodeProcess(machine, program) },
+      processes: { node: createNodeProcess(machine, program), client: createClient(workload) },
       servers: ['node'],
-      settings: [
-        kit.commonSetting('latencyMinUs', { default: 10_000 }),
-        kit.commonSetting('latencyMaxUs', { default: 20_000 }),
-        kit.commonSetting('diskSyncUs', { default: 2_000 }),
-      ],
+      settings,
       rules: [],
     },
     checks: {
-      invariants: PROGRAM_GUARANTEES,
-      observer: { start: (): ProgramTruth => ({ agreed: {} }), after: checkProgram, haltsOn: CODE_ERROR },
+      invariants: listGuarantees(requirements),
+      observer: createObserver(requirements),
+      // The history checkers understand only the store's requests.
+      ...(spec.id !== 'code/kv-store' && { judged: { meant: () => [] } }),
     },
-    messages: kit.describeMessages({}),
-    view: { housekeeping: ['runtime'], picture: (view) => kit.drawServers(view, () => ({ letter: '' })) },
+    chaos: { traffic: scenario.settings },
+    controls: createControls(spec),
+    messages,
+    view: createView(source, describeRequest),
     narration: {
-      words: kit.defineWords({ notes: NODE_NOTES }),
-      landmarks: { says: 'change', becomes: 'election' },
-      whyNot: kit.whyNoReply('node'),
+      words: kit.defineWords({ notes: { ...NODE_NOTES, ...CLIENT_NOTES } }),
+      landmarks: { says: 'change', becomes: 'election', refused: 'client error', timesOut: 'client error' },
+      waits: ['reply timeout'],
+      describeOrder: ({ name, to }) =>
+        workload.actions.some((action) => action.name === name)
+          ? `send “${name}”${to ? ` to ${to}` : ''}`
+          : null,
+      whyNot: () => import('./whyNot.ts').then(({ whyNot }) => whyNot),
+      account: () => import('./account.ts').then(({ account }) => account),
     },
   })
 }

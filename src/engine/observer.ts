@@ -81,6 +81,8 @@ export interface WorldView<S extends SystemTypes = AnySystem> {
    * disturbance.
    */
   readonly disturbedUs: number
+  /** One entry for each message on hold. Holding a single message is not listed in `faults`. */
+  readonly held?: readonly unknown[]
   /** For each log on the node's disk, the number of leading items that would survive a crash. */
   unsynced(id: NodeId): { readonly syncedLengths: Readonly<Record<string, number>> }
   inFlight?(): readonly {

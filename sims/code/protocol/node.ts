@@ -21,6 +21,8 @@ export interface NodeMemory extends FieldHolder {
     agreed: (readonly [name: string, json: string])[]
     error: (CodeProblem & { readonly method: string }) | null
     readonly calls: Record<string, number>
+    /** The number of messages to other nodes since boot. */
+    sent: number
     /** Messages to itself, which do not cross the network. */
     readonly inbox: Message[]
   }
@@ -83,7 +85,7 @@ export function createNodeProcess(machine: Machine, program: Program): Process<F
     boot(disk, ctx) {
       const memory = {
         fields: {},
-        runtime: { role: null, term: null, agreed: [], error: null, calls: {}, inbox: [] },
+        runtime: { role: null, term: null, agreed: [], error: null, calls: {}, sent: 0, inbox: [] },
       }
       invoke({ disk, memory }, 'start', 'boot', 'starts', ctx)
       return memory
@@ -125,6 +127,7 @@ function applyEffect({ disk, memory: { runtime } }: State, effect: Effect, ctx: 
     case 'save':
       return save(disk, effect.disk, ctx)
     case 'send':
+      runtime.sent += effect.to.filter((id) => ctx.peers.includes(id)).length
       return send(effect, runtime.inbox, ctx)
   }
 }

@@ -13,6 +13,7 @@ import type {
   SystemTypes,
   TimerName,
 } from '../../engine/systemTypes.ts'
+import type { Exercise } from '../code/exercise.ts'
 import type { ProgramInfo } from '../code/program.ts'
 import type { WhyNotQuestion } from '../explain/question.ts'
 import type {
@@ -197,7 +198,11 @@ export interface Sim<S extends SystemTypes = AnySystem>
     SimNarration<S>,
     SimMeasurement<S> {
   /** Set if the servers run a user's code. Each exercise is then a system of its own, with one scenario. */
-  readonly code?: { readonly program: ProgramInfo; withSource(source: string): Sim }
+  readonly code?: {
+    readonly exercise: Exercise
+    readonly program: ProgramInfo
+    withSource(source: string): Sim
+  }
 }
 
 export interface HistoryCheckOptions {

@@ -12,6 +12,7 @@ import { chaos, drawPlan, drawSettings } from '../../../kit/chaos/chaos.ts'
 import type { FaultPlan } from '../../../kit/chaos/faultPlan.ts'
 import { drawOne } from '../../../kit/chaos/random.ts'
 import { chaosScenario } from '../../../kit/chaos/scenarios.ts'
+import { allowsFault, type Exercise } from '../../../kit/code/exercise.ts'
 import { measureOutcome } from '../../../kit/outcome/measure.ts'
 import { harmTitle } from '../../../kit/outcome/text.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'
@@ -225,7 +226,19 @@ export function chaosFor(
     operations: sim.chaosOperations ?? null,
     settings,
   })
+  if (sim.code) return keepAllowed(faults, sim.code.exercise, servers)
   // A system's chaos commands hard-code the node ids used in its stories, so drop any command that names a node missing
   // from this topology.
   return faults.filter((fault) => nodesOf(fault.do).every((id) => everyone.includes(id)))
+}
+
+function keepAllowed(
+  faults: readonly Intervention[],
+  exercise: Exercise,
+  servers: readonly string[],
+): Intervention[] {
+  const ids = new Set(faults.filter((fault) => allowsFault(exercise, servers, fault.do)).map(({ id }) => id))
+  return faults.filter(({ id, do: command }) =>
+    command.kind === 'heal' ? command.fault === undefined || ids.has(command.fault) : ids.has(id),
+  )
 }

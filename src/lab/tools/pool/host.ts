@@ -1,14 +1,25 @@
 // Executes search tasks. There is one host per worker, or one in the caller's thread for a local search.
 
-import { scenarioOf } from '../../../document/document.ts'
+import { checkCode } from '../../../document/code.ts'
+import {
+  findPlace,
+  type RunDocument,
+  scenarioOf,
+  stockDocument,
+  unknownScenario,
+  withTopology,
+} from '../../../document/document.ts'
 import { writeLink } from '../../../document/links/link.ts'
 import type { Registry } from '../../../document/registry.ts'
+import { CODE_API_VERSION } from '../../../kit/code/program.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import type { Result } from '../../../kit/util/result.ts'
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 import { generateIncident } from '../diagnose/generate.ts'
 import { runAttempt } from '../search/attempt.ts'
+import { PREVIOUS_ATTEMPT } from '../search/exercise.ts'
+import { findHiddenState } from '../search/hiddenState.ts'
 import { type FailingRun, RunCrashed } from '../search/replay.ts'
 import { reportFailure, reportNothing, reportSafer } from '../search/result.ts'
 import { findSafer, type SaferSteps, toRecheckSpace } from '../search/safer.ts'
@@ -21,7 +32,7 @@ import { runGradeTask } from './gradeTasks.ts'
 import type { AttemptResult, SaferReply, Task, TaskReply } from './tasks.ts'
 
 /** Events per slice of work, about 100 ms of real time. The slice size does not affect the result. */
-const SLICE_EVENTS = 25_000
+const sliceEventsOf = ({ code }: Sim): number => (code ? 1_500 : 25_000)
 const SLICE_TRIES = 150
 const NO_REQUESTS =
   'Nothing failed, but no client generates traffic, so the search is inconclusive. Add a client, or raise its request rate.'
@@ -62,6 +73,11 @@ export class SearchHost {
   private async dispatch(sims: readonly Sim[], task: Task): Promise<Result<unknown>> {
     if (task.name === 'options') return listOptions(sims, task.subject)
     if (task.name === 'incident') return generateIncident(sims, task)
+    if (task.name === 'submission') return readSubmission(sims, task.exercise, task.source)
+    if (task.name === 'hiddenState') {
+      const { document } = task.subject
+      return { ok: true, value: findHiddenState(scenarioOf(sims, document), document) }
+    }
     if (!('request' in task)) return runGradeTask(sims, task)
     const space = this.spaceOf(sims, task.request)
     if (!space.ok) return space
@@ -81,6 +97,8 @@ export class SearchHost {
         return runAttempts(toRecheckSpace(space, setup, recheck), first, count)
       }
       case 'shrink':
+        // The user has already studied this run, so it is shown again as it is.
+        if (space.sim.code && task.attempt === PREVIOUS_ATTEMPT) return null
         return shrinkSlice(this.shrinkingOf(space, task.attempt))
       case 'result': {
         if (task.attempt === null) return reportNothing(space, task.tried, task.isCancelled)
@@ -113,20 +131,28 @@ export class SearchHost {
   }
 }
 
+function readSubmission(sims: readonly Sim[], exercise: string, source: string): Result<RunDocument> {
+  const place = findPlace(sims, exercise)
+  if (place === null) return { ok: false, error: unknownScenario(sims, exercise) }
+  const code = checkCode(place.sim, { api: CODE_API_VERSION, source })
+  return code.ok ? { ok: true, value: withTopology(stockDocument(place), { code: code.value }) } : code
+}
+
 function nameIn(task: Task): string {
   const nameOf = (subject: SearchSubject) =>
     'document' in subject ? subject.document.scenario : subject.system
   if (task.name === 'incident') return task.system
   if (task.name === 'challenge') return task.challenge
+  if (task.name === 'submission') return task.exercise
   if ('design' in task) return task.design.challenge
-  return nameOf(task.name === 'options' ? task.subject : task.request.subject)
+  return nameOf('subject' in task ? task.subject : task.request.subject)
 }
 
 function runAttempts(space: SearchSpace, first: number, count: number): AttemptResult[] {
   const results: AttemptResult[] = []
   for (
     let events = 0;
-    results.length < count && events < SLICE_EVENTS && results.at(-1)?.reached !== 'goal';
+    results.length < count && events < sliceEventsOf(space.sim) && results.at(-1)?.reached !== 'goal';
   ) {
     const meter = { runs: 0, events: 0 }
     const run = runAttempt(space, first + results.length, meter)
@@ -138,7 +164,10 @@ function runAttempts(space: SearchSpace, first: number, count: number): AttemptR
 }
 
 function shrinkSlice({ shrinker, steps }: Shrinking): SearchProgress | null {
-  const tries = Math.max(1, Math.min(SLICE_TRIES, SLICE_EVENTS / shrinker.best.events))
+  const tries = Math.max(
+    1,
+    Math.min(SLICE_TRIES, sliceEventsOf(shrinker.best.place.sim) / shrinker.best.events),
+  )
   for (let i = 0; i < tries; i++) if (steps.next().done) return null
   const { moves, events } = shrinker.best
   const text = `Found a failure. Shrinking it: ${pluralize(moves.length, 'intervention')}, ${pluralize(events, 'event')}`

@@ -1,8 +1,10 @@
 // The messages that the search and the grader exchange with their workers. Each task is a short slice of work and gets
 // exactly one reply.
 
+import type { RunDocument } from '../../../document/document.ts'
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
 import type { TrialResult } from '../../../kit/challenge/grader.ts'
+import type { CodeProblem } from '../../../kit/code/program.ts'
 import type { Incident, IncidentId } from '../diagnose/incident.ts'
 import type { GradeRequest, Scorecard } from '../grade/types.ts'
 import type { Meter } from '../search/replay.ts'
@@ -70,6 +72,15 @@ export interface Tasks {
   readonly safer: {
     readonly args: { readonly request: SearchRequest; readonly results: readonly AttemptResult[] }
     readonly reply: SaferReply
+  }
+  /** Validates a solution without running it, and returns the exercise's run with that code. */
+  readonly submission: {
+    readonly args: { readonly exercise: string; readonly source: string }
+    readonly reply: RunDocument
+  }
+  readonly hiddenState: {
+    readonly args: { readonly subject: { readonly document: RunDocument } }
+    readonly reply: CodeProblem | null
   }
   readonly incident: {
     readonly args: IncidentId

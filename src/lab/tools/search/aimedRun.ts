@@ -215,7 +215,7 @@ export class AimedRun {
     const { servers } = this.roster
     const burst = { ...tactic, maxActive: NEVER }
     for (const node of drawSome(this.dice, servers, this.dice.pick([2, servers.length])))
-      if (this.limits === null) this.move(burst, { shape, trigger }, atUs, node)
+      if (this.limits === null || this.setup.place.sim.code) this.move(burst, { shape, trigger }, atUs, node)
   }
 
   /** Plans the operator commands that follow the latest fault. Each is generated only when it is due. */

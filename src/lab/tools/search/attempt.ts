@@ -1,13 +1,12 @@
 // Runs one numbered attempt of a search. An attempt depends only on the request and its number, so attempts can run on
 // any worker and in any order.
 
-import { nodesOf } from '../../../document/document.ts'
-import type { Intervention } from '../../../engine/intervention.ts'
 import { createRandomSource, type RandomSource } from '../../../kit/chaos/random.ts'
 import { chaosFor } from '../batch/trial.ts'
 import { AimedRun } from './aimedRun.ts'
 import { playCompound } from './compound.ts'
 import { playEndings } from './endings.ts'
+import { HEALTHY_ATTEMPT, runKnownAttempt } from './exercise.ts'
 import { classifyCommand } from './moves.ts'
 import { findNearMissUs } from './nearMiss.ts'
 import {
@@ -22,11 +21,9 @@ import {
 } from './replay.ts'
 import {
   type Candidate,
-  hasDuration,
   hasFaultBefore,
   losesDisk,
-  type Move,
-  NEVER,
+  toMoves,
   trimMoves,
   withRulesRestored,
 } from './schedule.ts'
@@ -72,6 +69,10 @@ const RESTORED_MARGIN_US = 500_000
 
 export function runAttempt(whole: SearchSpace, attempt: number, meter: Meter): FailingRun | null {
   const space = spaceOfAttempt(whole, attempt)
+  if (space.sim.code && space.fixed && attempt <= HEALTHY_ATTEMPT) {
+    const run = runKnownAttempt(space, attempt, meter)
+    return run && confirmFailure(space, run, meter)
+  }
   const goals = [space.goal, ...(attempt < FALLBACK_ATTEMPTS && space.fallback ? [space.fallback] : [])]
   for (const played of playRuns(space, attempt, meter))
     for (const goal of goals) {
@@ -150,18 +151,6 @@ function playChaos(space: SearchSpace, dice: RandomSource, meter: Meter): Finish
   const candidate: Candidate = { ...setup, moves }
   const horizon = { untilUs: healUs + 7_000_000, maxEvents: CHAOS_EVENTS }
   return { candidate, world: runToHorizon(candidate, horizon, meter) }
-}
-
-function toMoves(interventions: readonly Intervention[]): Move[] {
-  const ends = new Map<string | undefined, number>()
-  for (const { atUs, do: command } of interventions)
-    if (command.kind === 'heal') ends.set(command.fault, atUs)
-  return interventions
-    .filter(({ do: command }) => command.kind !== 'heal')
-    .map(({ id, atUs, do: command }) => {
-      const untilUs = hasDuration(command) ? Math.max(atUs + 1, ends.get(id) ?? ends.get(undefined)!) : NEVER
-      return { atUs, command, untilUs, victims: hasDuration(command) ? nodesOf(command).slice(0, 1) : [] }
-    })
 }
 
 /**

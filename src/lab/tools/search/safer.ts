@@ -92,6 +92,8 @@ export function* findSafer(
   designs: readonly DesignChange[],
   foundAfterEvents: number,
 ): SaferSteps {
+  // A user's code is fixed by editing it, not by a setting.
+  if (space.sim.code) return null
   const meter = { runs: 0, events: 0 }
   const dice = createRandomSource(space.seed, 'safer')
   const events = Math.min(MAX_RECHECK_EVENTS, Math.max(MIN_RECHECK_EVENTS, RECHECK_FACTOR * foundAfterEvents))

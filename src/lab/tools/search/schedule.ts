@@ -1,10 +1,11 @@
 // Fault schedules for the search. A candidate run consists of a base document plus the fault and request steps (`Move`)
 // that the search adds. The document itself has no generated interventions.
 
-import { type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
+import { nodesOf, type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
 import { type Command, type Intervention, PERSISTENT } from '../../../engine/intervention.ts'
 import type { NodeId } from '../../../engine/process.ts'
 import type { WorldSpec } from '../../../engine/worldSpec.ts'
+import { isSameJson } from '../../../kit/util/sameJson.ts'
 import { isFault } from '../../explain/impact/isFault.ts'
 import { createGeneratedId } from '../../run/words/actor.ts'
 import type { FaultLimits } from './types.ts'
@@ -80,6 +81,21 @@ export function toInterventions(
     if (!isEnd) ids.set(move, id)
     return { id, atUs, do: isEnd ? endCommandOf(move.command, ids.get(move)!) : move.command }
   })
+}
+
+/** The inverse of `toInterventions`. A fault without an end of its own lasts until everything is healed. */
+export function toMoves(interventions: readonly Intervention[]): Move[] {
+  const isEnd = ({ do: command }: Intervention) =>
+    command.kind === 'heal' || (command.kind === 'message' && command.act === 'deliver')
+  const ends = interventions.filter(isEnd)
+  const timeOf = (end: Command) => ends.findLast((each) => isSameJson(each.do, end))?.atUs
+  return interventions
+    .filter((each) => !isEnd(each))
+    .map(({ id, atUs, do: command }) => {
+      if (!hasDuration(command)) return { atUs, command, untilUs: NEVER, victims: [] }
+      const endUs = timeOf(endCommandOf(command, id)) ?? timeOf({ kind: 'heal' }) ?? NEVER
+      return { atUs, command, untilUs: Math.max(atUs + 1, endUs), victims: nodesOf(command).slice(0, 1) }
+    })
 }
 
 function endCommandOf(command: Command, id: string): Command {

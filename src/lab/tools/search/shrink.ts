@@ -3,6 +3,7 @@
 // runs, and varies injection times and seeds.
 
 import { createRandomSource, type RandomSource } from '../../../kit/chaos/random.ts'
+import { CODE_ERROR } from '../../../kit/code/program.ts'
 import { AimedRun } from './aimedRun.ts'
 import { confirmFailure, locateFailure } from './attempt.ts'
 import { drawRunSeed } from './draws.ts'
@@ -46,6 +47,8 @@ const LONG_RUN = { moves: 4, events: 300, budget: 1_500_000, patience: 12 }
 const TRIES_PER_ROUND = 60
 /** Limits on the search for a single fault that causes the same failure. */
 const SINGLE_FAULT = { tries: 200, events: 100_000 }
+/** A user's code is interpreted, so it gets far fewer events: `search` to find a shorter run, `total` with tidying. */
+const CODE_BUDGET = { search: 18_000, total: 26_000, triesPerRound: 12 }
 
 export class Shrinker {
   best: FailingRun
@@ -70,7 +73,16 @@ export class Shrinker {
   }
 
   private get budget(): number {
+    if (this.space.sim.code) return CODE_BUDGET.search
     return Math.max(this.baseBudget, this.isLong ? LONG_RUN.budget : 0)
+  }
+
+  private get canTidy(): boolean {
+    return this.spentEvents < (this.space.sim.code ? CODE_BUDGET.total : 2 * MAX_BUDGET)
+  }
+
+  private get triesPerRound(): number {
+    return this.space.sim.code ? CODE_BUDGET.triesPerRound : TRIES_PER_ROUND
   }
 
   get spentEvents(): number {
@@ -85,7 +97,12 @@ export class Shrinker {
    * Yields after each shrink attempt, so that the caller can report progress or stop. `best` is always a failing run.
    */
   *steps(): Generator<void> {
-    yield* this.trySingleFaults()
+    if (!this.space.sim.code) yield* this.trySingleFaults()
+    else {
+      yield* this.removeMoves()
+      // An error already names its line, and an endless loop is slow to reproduce. A healthy run has nothing to remove.
+      if (this.best.failure.id === CODE_ERROR || this.best.moves.length === 0) return
+    }
     if (this.best.events > 1000) yield* this.repeat(() => this.tryCheaper(drawEnding(this.best, this.dice)))
     for (let idle = 0; idle < (this.isLong ? LONG_RUN.patience : MAX_IDLE_ROUNDS) && this.spentShare < 1; ) {
       const before = costOf(this.best)
@@ -113,7 +130,7 @@ export class Shrinker {
   }
 
   private *repeat(attempt: () => unknown): Generator<void> {
-    for (let i = 0; i < TRIES_PER_ROUND && this.spentShare < 1; i++) yield void attempt()
+    for (let i = 0; i < this.triesPerRound && this.spentShare < 1; i++) yield void attempt()
   }
 
   /**
@@ -162,18 +179,18 @@ export class Shrinker {
    * Removes every injected step that is not needed to reproduce the failure, even if the run gets longer as a result.
    */
   private *removeUnneeded(): Generator<void> {
-    for (let i = 0; i < this.best.moves.length && this.spentEvents < 2 * MAX_BUDGET; yield) {
-      if (!this.tryWithin(this.without(i, 1), fullHorizonOf(this.best))) i++
+    for (let i = 0; i < this.best.moves.length && this.canTidy; yield) {
+      if (!this.tryWithin(this.without(i, 1), this.removalHorizon())) i++
       else {
         i = 0
-        for (let tries = 0; tries < TRIES_PER_ROUND; tries++)
+        for (let tries = 0; tries < this.triesPerRound; tries++)
           yield void this.tryCheaper(drawVariation(this.space, this.best, this.dice))
       }
     }
   }
 
   private *tidy(): Generator<void> {
-    for (let i = 0; i < this.best.moves.length && this.spentEvents < 2 * MAX_BUDGET; i++)
+    for (let i = 0; i < this.best.moves.length && this.canTidy; i++)
       for (let n = 0; i < this.best.moves.length; n++, yield) {
         const { moves, events } = this.best
         const move = listTidierMoves(moves[i]!)[n]
@@ -260,6 +277,11 @@ export class Shrinker {
     this.best = confirmed
     this.passed.clear()
     return true
+  }
+
+  private removalHorizon(): Horizon {
+    const full = fullHorizonOf(this.best)
+    return this.space.sim.code ? { ...full, untilUs: this.best.endUs + 1_000_000 } : full
   }
 
   private horizonUs(): number {

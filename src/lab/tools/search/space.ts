@@ -57,6 +57,7 @@ export interface SearchSpace {
   /** No fault starts before this time. A whole-system search sets it for each run, with `withStartUpOf`. */
   readonly startUpUs: number
   readonly budget: Budget
+  readonly previous?: RunDocument | undefined
 }
 
 /** The search ends once both the event budget and the attempt budget are exhausted. */
@@ -67,6 +68,9 @@ export interface Budget {
 
 const RUN_BUDGET: Budget = { events: 2_000_000, attempts: 40 }
 const SYSTEM_BUDGET: Budget = { events: 20_000_000, attempts: 1 }
+/** A solution that sends many messages uses up the events early, but must still survive this many attempts. */
+const MIN_EXERCISE_ATTEMPTS = 60
+const MAX_EXERCISE_FAULTS = 10
 const MAX_BUDGET = 1e12
 const MAX_FAULTS = 5
 /**
@@ -93,7 +97,7 @@ export function createSpace(sims: readonly Sim[], request: SearchRequest): Resul
   const rules = isFixed ? [] : (subject.rules ?? [])
   const target = request.target ?? (isFixed ? 'any' : 'guarantee')
   const named = sim.rules.filter(({ id }) => request.target === undefined && rules.includes(id))
-  const defaults = isFixed ? RUN_BUDGET : SYSTEM_BUDGET
+  const defaults = defaultBudget(sim, isFixed)
   const budget = request.budget === undefined ? defaults : { events: request.budget, attempts: 1 }
   const given = isFixed
     ? startSettings(sim, setup.value.place.scenario, setup.value.document.settings)
@@ -115,12 +119,19 @@ export function createSpace(sims: readonly Sim[], request: SearchRequest): Resul
     faults: request.faults ?? options.faults.filter(({ isDefault }) => isDefault).map(({ id }) => id),
     limits: options.limits && {
       maxFaultyNodes: request.limits?.maxFaultyNodes ?? options.limits.maxFaultyNodes,
-      maxFaults: request.limits?.maxFaults ?? (target === 'outage' ? MAX_OUTAGE_FAULTS : MAX_FAULTS),
+      maxFaults:
+        request.limits?.maxFaults ?? (target === 'outage' ? MAX_OUTAGE_FAULTS : options.limits.maxFaults),
     },
     startUpUs: isFixed ? measureStartUpUs(setup.value) : 0,
     budget: isIdle ? { ...budget, attempts: MIN_TRAFFIC_ATTEMPTS } : budget,
+    previous: request.previous,
   }
   return { ok: true, value }
+}
+
+function defaultBudget({ code }: Sim, isFixed: boolean): Budget {
+  if (code) return { events: code.exercise.grading.events, attempts: MIN_EXERCISE_ATTEMPTS }
+  return isFixed ? RUN_BUDGET : SYSTEM_BUDGET
 }
 
 function usualThinkUs(sim: Sim): number {
@@ -180,10 +191,18 @@ function optionsFor(setup: Setup, subject: SearchSubject): SearchOptions {
     faults: kinds.map((id) => ({
       id,
       title: FAULT_TITLES[id],
-      isDefault: id !== 'diskLoss' || isAboutRules,
+      isDefault:
+        sim.code?.exercise.faults.some((fault) => fault.id === id) ?? (id !== 'diskLoss' || isAboutRules),
     })),
-    limits: isFixed ? { maxFaultyNodes: countTolerated(setup.place, world), maxFaults: MAX_FAULTS } : null,
+    limits: isFixed ? defaultLimits(setup.place, world) : null,
   }
+}
+
+/** An exercise's safety requirements hold however many nodes fail, and its deadlines wait for enough of them. */
+function defaultLimits(place: Place, world: World): FaultLimits {
+  if (place.sim.code)
+    return { maxFaultyNodes: listNodes(place).servers.length, maxFaults: MAX_EXERCISE_FAULTS }
+  return { maxFaultyNodes: countTolerated(place, world), maxFaults: MAX_FAULTS }
 }
 
 /**

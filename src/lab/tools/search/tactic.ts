@@ -5,6 +5,7 @@ import type { RandomSource } from '../../../kit/chaos/random.ts'
 import { MS, S } from '../../../kit/util/time.ts'
 import type { AimedRun } from './aimedRun.ts'
 import { drawLogUniform, drawSome, type IdFilter } from './draws.ts'
+import { fitToExercise } from './exercise.ts'
 import { classifyCommand, MOVES, type MoveKind } from './moves.ts'
 import type { FailingRun } from './replay.ts'
 import { type MoveOrigin, NEVER } from './schedule.ts'
@@ -138,6 +139,7 @@ export function drawTactic(space: SearchSpace, dice: RandomSource, pace: Pace, a
     tailEvents: dice.pick([150, 150, 400, 1000]),
     healsAtEnd: dice.unit() < 0.75,
   }
+  if (space.sim.code) return fitToExercise(racing, space.sim.code.exercise.grading, dice)
   if (space.fixed === null && dice.unit() < 0.08) return withBadNetwork(racing, space)
   if (dice.unit() < 0.1) return withLastingFault(racing, dice, space)
   if (recoveryUs !== null && dice.unit() < 0.15) return withLongFaults(racing, dice, recoveryUs)

@@ -3,6 +3,7 @@
 
 import type { Place } from '../../../document/document.ts'
 import type { World } from '../../../engine/world.ts'
+import { CODE_ERROR } from '../../../kit/code/program.ts'
 import { measureOutcome } from '../../../kit/outcome/measure.ts'
 import type { Harm, RunOutcome } from '../../../kit/outcome/outcome.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
@@ -40,6 +41,8 @@ export function minWaitUs({ settings }: Pick<World, 'settings'>): number {
  * the system measures.
  */
 export function listTargets(sim: Sim, world: World): TargetId[] {
+  // An exercise states all its requirements as guarantees, including availability.
+  if (sim.code) return ['any', 'guarantee']
   const { outcome, details } = measureOutcome(sim, world)
   const applies: Record<TargetId, boolean> = {
     any: true,
@@ -115,6 +118,7 @@ function listViolations({ sim }: Place, world: World): Finding[] {
     explanation: `This breaks the guarantee “${sim.invariants.find(({ id }) => id === violation.invariant)?.title}”.`,
     event: violation.row + 1,
     atMs: violation.atUs / 1000,
+    ...(violation.invariant === CODE_ERROR && { line: Number(violation.params[1]) }),
   }))
 }
 

@@ -40,7 +40,7 @@ function withThinkTime({ place, document }: Setup, workloadEveryUs: number): Set
 /** Whether any client sends requests. False for a cluster without clients, or a design whose rates are all zero. */
 export function hasRequests(space: SearchSpace): boolean {
   const { fixed } = withTraffic(space)
-  if (fixed === null) return true
+  if (fixed === null || space.sim.code) return true
   const world = runToHorizon({ ...fixed, moves: [] }, PROBE, { runs: 0, events: 0 })
   const { succeeded, failed, pending } = measureOutcome(space.sim, world).outcome
   return succeeded + failed + pending > 0

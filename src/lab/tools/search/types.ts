@@ -74,6 +74,8 @@ export interface SearchRequest {
   readonly seed?: string | undefined
   /** Event budget for finding a failure. Shrinking is not counted against it. */
   readonly budget?: number | undefined
+  /** For a code exercise: the run that broke an earlier version of the code. It is tried first. */
+  readonly previous?: RunDocument
 }
 
 /** The targets, faults and limits that a failure search offers for a given run or system, with their defaults. */
@@ -106,6 +108,8 @@ export interface Failure {
   /** The 1-based number of the event that reveals the failure. */
   readonly event: number
   readonly atMs: number
+  /** For an error in a user's code: its line, or 0 if unknown. */
+  readonly line?: number
 }
 
 export interface SettingChange {

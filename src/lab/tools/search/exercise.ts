@@ -1,0 +1,65 @@
+// Adapts the search to code exercises. Interpreted events are expensive and the deadlines are known, so runs are short.
+
+import type { RunDocument } from '../../../document/document.ts'
+import { commandProblem } from '../../../document/document.ts'
+import type { RandomSource } from '../../../kit/chaos/random.ts'
+import { allowsFault, type Grading } from '../../../kit/code/exercise.ts'
+import { MS, S } from '../../../kit/util/time.ts'
+import { listNodes } from './cluster.ts'
+import { type FailingRun, type Meter, runUntilFailure } from './replay.ts'
+import { type Candidate, type Setup, toMoves } from './schedule.ts'
+import { withSeed } from './setups.ts'
+import type { SearchSpace } from './space.ts'
+import type { Tactic } from './tactic.ts'
+
+/** The first attempts inject no faults of their own: the previous failing run, if any, and then a healthy run. */
+export const PREVIOUS_ATTEMPT = 0
+export const HEALTHY_ATTEMPT = 1
+
+/** Long enough for clients to ask most nodes, and for a request to time out. */
+const OBSERVATION_US = 1_200 * MS
+const MAX_EVENTS = 20_000
+
+export function runKnownAttempt(
+  { fixed, previous, goal, sim }: SearchSpace,
+  attempt: number,
+  meter: Meter,
+): FailingRun | null {
+  const play = (candidate: Candidate, untilUs: number) =>
+    runUntilFailure(candidate, goal, { untilUs, maxEvents: MAX_EVENTS }, meter)
+  if (attempt === HEALTHY_ATTEMPT) return play({ ...fixed!, moves: [] }, fixed!.place.scenario.durationUs)
+  if (previous?.scenario !== fixed!.document.scenario) return null
+  const untilUs = (previous.at?.us ?? 0) + sim.code!.exercise.grading.recoveryUs + OBSERVATION_US
+  return play(repeatRun(fixed!, previous), untilUs)
+}
+
+/** Takes only the seed, the requests and the allowed faults, so that a stored run cannot make grading unfair. */
+function repeatRun(setup: Setup, { seed, added }: RunDocument): Candidate {
+  const { place } = setup
+  const { servers } = listNodes(place)
+  const moves = toMoves(added)
+    .filter(({ command }) => commandProblem(place, command) === null)
+    .filter(
+      ({ command }) => command.kind === 'tell' || allowsFault(place.sim.code!.exercise, servers, command),
+    )
+  return { ...withSeed(setup, seed), moves }
+}
+
+export function fitToExercise(
+  tactic: Tactic,
+  { recoveryUs, livenessShare }: Grading,
+  dice: RandomSource,
+): Tactic {
+  return {
+    ...tactic,
+    startUs: Math.max(tactic.startUs, dice.pick([0, dice.integer(0, 1.8 * S)])),
+    moveGapUs: tactic.moveGapUs ?? dice.pick([null, 400 * MS]),
+    maxMoves: dice.pick([1, 2, 4, 8]),
+    activeEvents: dice.pick([80, 150, 300]),
+    burstChance: dice.pick([0, 0, 0.5]),
+    // A long fault outlasts a fixed number of retries.
+    durationUs: dice.unit() < 0.1 ? [2 * S, 6 * S] : tactic.durationUs,
+    tailUs: OBSERVATION_US + (dice.unit() < livenessShare ? recoveryUs : 0),
+    tailEvents: MAX_EVENTS,
+  }
+}
