@@ -4,6 +4,7 @@ import { defineConfig } from 'vitest/config'
 import { OLDEST } from './dev/browsers.ts'
 import { assetManifest, englishOnly, pageChunks, workerChunks } from './dev/bundling.ts'
 import { hashGraderSources } from './dev/graderVersion.ts'
+import { appendLicenses, collectLibraries, LICENSE_FILE } from './dev/workerLicenses.ts'
 import { SlowFirst, skippedFiles } from './tests/slowFiles.ts'
 
 const target = Object.entries(OLDEST).map(([browser, version]) => `${browser}${version}`)
@@ -18,13 +19,13 @@ const skipped = process.env.VITEST ? skippedFiles(process.argv.slice(2), process
 
 export default defineConfig({
   base: './',
-  plugins: [englishOnly, assetManifest],
+  plugins: [englishOnly, assetManifest, appendLicenses],
   define: { 'import.meta.env.GRADER_VERSION': JSON.stringify(hashGraderSources()) },
   build: {
     target,
     outDir: 'dist/page',
     emptyOutDir: true,
-    license: { fileName: 'third-party-licenses.md' },
+    license: { fileName: LICENSE_FILE },
     rolldownOptions: {
       input: { index: 'index.html', offline: 'src/app/offline.ts' },
       // A service worker's scope is its own directory, so it goes in the root.
@@ -34,7 +35,11 @@ export default defineConfig({
       },
     },
   },
-  worker: { format: 'es', rolldownOptions: { output: { codeSplitting: workerChunks } } },
+  worker: {
+    format: 'es',
+    plugins: () => [collectLibraries],
+    rolldownOptions: { output: { codeSplitting: workerChunks } },
+  },
   test: {
     include: ['tests/**/*.test.ts', 'tests/**/*.test.tsx'],
     exclude: ['tests/e2e/**', 'tests/bench/**', ...skipped],

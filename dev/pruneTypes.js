@@ -5,7 +5,7 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 
 const FOLDER = 'dist/types'
-const ENTRY = resolve(FOLDER, 'src/cli/api.d.ts')
+const manifest = JSON.parse(readFileSync('package.json', 'utf8'))
 
 const needed = new Set()
 /** @param {string} file */
@@ -15,7 +15,7 @@ function follow(file) {
   for (const [, path] of readFileSync(file, 'utf8').matchAll(/(?:from |import\()["'](\.[^"']+)\.ts["']/g))
     follow(resolve(dirname(file), `${path}.d.ts`))
 }
-follow(ENTRY)
+for (const { types } of Object.values(manifest.exports)) follow(resolve(types))
 
 for (const { parentPath, name } of readdirSync(FOLDER, { recursive: true, withFileTypes: true })) {
   const file = resolve(join(parentPath, name))

@@ -14,6 +14,7 @@ export default defineConfig({
       input: {
         netsplit: 'src/cli/bin.ts',
         index: 'src/cli/api.ts',
+        commandWorker: 'src/cli/commandWorker.ts',
         sweepWorker: 'src/cli/sweepWorker.ts',
         breakWorker: 'src/cli/breakWorker.ts',
       },

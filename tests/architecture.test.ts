@@ -95,6 +95,14 @@ const STANDS_ON: Readonly<Record<string, RegExp>> = {
   'sims/load/database/protocols.ts': /^sims\/\w+\/hosted\.ts$/,
 }
 
+/** Only the sandbox may reach the interpreter. Cards are laid out from a program's syntax tree. */
+const CODE_LIBRARIES: Readonly<Record<string, readonly string[]>> = {
+  'sims/code/vm/interpreter.ts': ['@jitl/quickjs-singlefile-browser-release-sync', 'quickjs-emscripten-core'],
+  'sims/code/vm/compile.ts': ['@lezer/common', '@lezer/javascript', 'sucrase'],
+  'sims/code/vm/effects.ts': ['valibot'],
+  'sims/code/view/layout.ts': ['@lezer/common'],
+}
+
 /** The one file outside `sims` that may name them. */
 const REGISTRY = 'src/app/systems.ts'
 
@@ -238,6 +246,13 @@ test('every system uses the same file names for the same jobs', () => {
   expect(missing).toEqual([])
 })
 
+test('the code that QuickJS receives as text consists only of exported functions and types', () => {
+  const files = sources.filter(({ path }) => path.startsWith('sims/code/vm/guest/'))
+  const otherStatement = /^(?!import type |export function |(?:export )?(?:type|interface) )\w.*/gm
+  expect(files.length).toBeGreaterThan(2)
+  expect(files.flatMap(({ text }) => codeOf(text).match(otherStatement) ?? [])).toEqual([])
+})
+
 test('no system reads note parameters by position', () => {
   const files = sources.filter(({ path }) => path.startsWith('sims/'))
   const byPosition = /\bparams(?:\[|[?!]?\.)|\.params\b|\] = params\b|\bparams: \[[\w, ]*\] \}\) =>/
@@ -284,7 +299,7 @@ function mayImport(path: string, target: string): boolean {
   const layer = layerOf(path)
   if (layerOf(target) === 'sims')
     return path === REGISTRY || isSameSim(path, target) || isFoundation(path, target)
-  if (layerOf(target) === layer) return true
+  if (layerOf(target) === layer || CODE_LIBRARIES[path]?.includes(target)) return true
   if (path.startsWith('sims/load/') && layerOf(target) === 'src/design') return true
   const allowed = MAY_IMPORT[layer] ?? []
   return allowed.some((name) => name === '*' || target === name || target.startsWith(`${name}/`))

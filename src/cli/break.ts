@@ -59,7 +59,7 @@ export async function runBreakCommand(source: string, options: BreakOptions): Pr
  * valid values depend on what is being tested.
  */
 function toQuestion(options: BreakOptions): BreakQuestion {
-  const { cluster, design, grammar, anyCluster, seed, target, faults } = options
+  const { cluster, design, code, grammar, anyCluster, seed, target, faults } = options
   const settings = options.set.map((assignment) => {
     const [key, ...value] = assignment.split('=')
     if (value.length === 0) throw new BadInput(`--set ${quoted(assignment)}: it must be key=value`)
@@ -68,6 +68,7 @@ function toQuestion(options: BreakOptions): BreakQuestion {
   return {
     cluster,
     design,
+    code,
     grammar,
     anyCluster,
     seed,
@@ -105,6 +106,7 @@ function withoutDocuments(result: SearchResult): unknown {
  * printed.
  */
 function describeEnding(result: SearchResult, isStopped: boolean): string[] {
+  if (result.found && result.document.sim === 'code') return []
   if (result.found) return result.safer === null ? [describeNoSafer(isStopped)] : describeSafer(result.safer)
   return [
     result.isCancelled ? 'Stopped before any failure was found.' : 'No failure found.',
@@ -112,11 +114,11 @@ function describeEnding(result: SearchResult, isStopped: boolean): string[] {
   ]
 }
 
-function describeFailure(result: FailureFound): string[] {
+export function describeFailure(result: FailureFound): string[] {
   const { failure, document, settings, interventions, events, link, tried, note } = result
   const topology = document.design ? 'your design' : document.line
   return [
-    `${failure.text}.${failure.explanation === null ? '' : ` ${failure.explanation}`}`,
+    `${failure.text.replace(/[^?]$/, '$&.')}${failure.explanation === null ? '' : ` ${failure.explanation}`}`,
     ...(note === null ? [] : [note]),
     '',
     `  ${document.scenario}${topology === undefined ? '' : ` on ${topology}`}, seed ${document.seed}`,

@@ -8,6 +8,7 @@ import { requestSearch, type SearchControl } from '../lab/tools/pool/requestSear
 import type { SearchRequest, SearchResult, SearchSubject } from '../lab/tools/search/types.ts'
 import { BadInput } from './badInput.ts'
 import { changesFrom, placeNamed, seedFrom } from './choices.ts'
+import type { CodeFile } from './codeInput.ts'
 import type { DesignInput } from './designInput.ts'
 import { withRunners } from './runners.ts'
 import { isSystem, loadRunDocument } from './source.ts'
@@ -16,6 +17,8 @@ export interface BreakQuestion extends Omit<SearchRequest, 'subject'>, SearchCon
   /** A cluster or a design, as a line of text. */
   readonly cluster?: string | undefined
   readonly design?: DesignInput | undefined
+  /** The program for a code exercise. */
+  readonly code?: CodeFile | undefined
   /** The grammar version used to parse `cluster`. Defaults to the latest. */
   readonly grammar?: string | undefined
   /**
@@ -29,8 +32,19 @@ export interface BreakQuestion extends Omit<SearchRequest, 'subject'>, SearchCon
 
 /** Searches for a failing run and shrinks the first one found. `source` is a system, a scenario, a link or a file. */
 export async function findFailure(source: string, question: BreakQuestion = {}): Promise<SearchResult> {
-  const { cluster, design, grammar, anyCluster, settings, rules, signal, onProgress, onFailure, ...rest } =
-    question
+  const {
+    cluster,
+    design,
+    code,
+    grammar,
+    anyCluster,
+    settings,
+    rules,
+    signal,
+    onProgress,
+    onFailure,
+    ...rest
+  } = question
   // The workers start while this thread loads the system.
   return withRunners(async (runners) => {
     const subject = await resolveSubject(source, question)
@@ -40,7 +54,7 @@ export async function findFailure(source: string, question: BreakQuestion = {}):
 }
 
 async function resolveSubject(source: string, question: BreakQuestion): Promise<SearchSubject> {
-  const { cluster, design, grammar, anyCluster = false, settings = {}, rules = [] } = question
+  const { cluster, design, code, grammar, anyCluster = false, settings = {}, rules = [] } = question
   const set = Object.entries(settings).map(([key, value]) => `${key}=${value}`)
   if (anyCluster && cluster !== undefined)
     throw new BadInput('--any-cluster draws the clusters: leave out --cluster')
@@ -48,7 +62,7 @@ async function resolveSubject(source: string, question: BreakQuestion): Promise<
     throw new BadInput('--any-cluster draws the designs: leave out --design')
   if (anyCluster && !isSystem(source))
     throw new BadInput(`--any-cluster needs a system, not ${quoted(source)}; try ${SYSTEMS.ids.join(', ')}`)
-  if (isSystem(source) && (cluster ?? design) === undefined && (anyCluster || rules.length > 0)) {
+  if (isSystem(source) && (cluster ?? design ?? code) === undefined && (anyCluster || rules.length > 0)) {
     await SYSTEMS.of(source)
     const changes = changesFrom(placeNamed(source), set, rules)
     return { system: source, rules: [...new Set(changes.broken)], settings: changes.settings }
@@ -59,6 +73,7 @@ async function resolveSubject(source: string, question: BreakQuestion): Promise<
     switch: rules,
     cluster,
     design,
+    code,
     ...(grammar && { grammar }),
   }
   const document = await loadRunDocument(isOwn ? `${source}/own` : source, changes)

@@ -15,6 +15,7 @@ import { BadInput, unwrapInput } from './badInput.ts'
 import { untilUs } from './choices.ts'
 import { nameFor, readSource, runToPlayhead, specOf, withChanges } from './source.ts'
 import type { LoadedRun, TopologyOptions } from './topology.ts'
+import { needsWorker, runInWorker } from './workers.ts'
 
 export interface ExportOptions extends TopologyOptions {
   readonly as: string
@@ -29,7 +30,9 @@ export async function exportTo(source: string, options: ExportOptions): Promise<
   const format = unwrapInput(formatNamed(options.as))
   const loaded = await readSource(nameFor(source, options))
   const given = loaded.document
-  const document = withRecomputedFingerprint(await applyExportOptions(loaded, options))
+  const changed = await applyExportOptions(loaded, options)
+  if (needsWorker(changed)) return runInWorker('export', source, options)
+  const document = withRecomputedFingerprint(changed)
   const { text } = exportRun(recordForExport(document, options), format)
   if (options.out === undefined) process.stdout.write(text)
   else write(options.out, text)
@@ -79,9 +82,11 @@ function recordForExport(document: RunDocument, { until }: ExportOptions): Expor
  * mismatch means that a different version of Netsplit created the link.
  */
 function divergesFromLink(given: RunDocument, document: RunDocument, options: ExportOptions): boolean {
-  const { cluster, design, grammar, seed, until, set, switch: rules } = options
+  const { cluster, design, code, grammar, seed, until, set, switch: rules } = options
   const isAsGiven =
-    (cluster ?? design ?? grammar ?? seed ?? until) === undefined && set.length === 0 && rules.length === 0
+    (cluster ?? design ?? code ?? grammar ?? seed ?? until) === undefined &&
+    set.length === 0 &&
+    rules.length === 0
   return isAsGiven && given.fingerprint !== null && given.fingerprint !== document.fingerprint
 }
 

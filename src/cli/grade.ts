@@ -2,23 +2,29 @@
 
 import { isNotApplicable } from '../kit/challenge/score.ts'
 import type { GradedRequirement, Scorecard } from '../lab/tools/grade/types.ts'
-import { type GradeQuestion, gradeDesign } from './gradeDesign.ts'
+import { type GradeQuestion, gradeDocument } from './gradeDesign.ts'
+import { type ExerciseOptions, gradeExercise } from './gradeExercise.ts'
 import { formatSteps } from './harmSteps.ts'
 import { INTERRUPTED, interruptibly, progressLine } from './progress.ts'
+import { loadRunDocument } from './source.ts'
 
-export interface GradeOptions extends Pick<GradeQuestion, 'cluster' | 'design' | 'grammar'> {
-  readonly json?: boolean
-}
+export interface GradeOptions
+  extends Pick<GradeQuestion, 'cluster' | 'design' | 'grammar'>,
+    ExerciseOptions {}
 
-export async function grade(source: string, { json, ...submitted }: GradeOptions): Promise<number> {
+export async function grade(source: string, options: GradeOptions): Promise<number> {
+  const document = await loadRunDocument(source, options)
+  if (document.sim === 'code') return gradeExercise(document, options)
   const line = progressLine()
   const scorecard = await interruptibly((signal) =>
-    gradeDesign(source, { ...submitted, signal, onProgress: ({ text }) => line.say(text) }),
+    gradeDocument(document, { signal, onProgress: ({ text }) => line.say(text) }),
   ).finally(() => line.end())
   if (scorecard === null) return INTERRUPTED
   // Drop the run documents from the JSON output, since the links contain the same runs.
   const withoutDocuments = (key: string, value: unknown) => (key === 'document' ? undefined : value)
-  console.log(json ? JSON.stringify(scorecard, withoutDocuments) : describeScorecard(scorecard).join('\n'))
+  console.log(
+    options.json ? JSON.stringify(scorecard, withoutDocuments) : describeScorecard(scorecard).join('\n'),
+  )
   return scorecard.passed ? 0 : 1
 }
 

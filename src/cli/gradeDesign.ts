@@ -2,7 +2,7 @@
 
 import { SYSTEMS } from '../app/systems.ts'
 import { designOf } from '../design/support.ts'
-import { scenarioOf } from '../document/document.ts'
+import { type RunDocument, scenarioOf } from '../document/document.ts'
 import type { GradeControl, Scorecard } from '../lab/tools/grade/types.ts'
 import { requestGrade } from '../lab/tools/pool/requestGrade.ts'
 import type { DesignInput } from './designInput.ts'
@@ -19,13 +19,16 @@ export interface GradeQuestion extends GradeControl {
 
 /** Grades a design. `source` is a challenge id, or a link or file that opens a challenge. Returns null if cancelled. */
 export async function gradeDesign(source: string, question: GradeQuestion = {}): Promise<Scorecard | null> {
-  const document = await loadRunDocument(source, question)
+  return gradeDocument(await loadRunDocument(source, question), question)
+}
+
+export async function gradeDocument(document: RunDocument, control: GradeControl): Promise<Scorecard | null> {
   const { scenario } = scenarioOf(SYSTEMS.loaded(), document)
   const { id, line = '', grammar } = scenario
   const design = designOf(scenario)
   const { canvas } = document
   const request = { challenge: id, ...(design ? { design } : { line }), ...(canvas && { canvas }) }
-  const scorecard = await withRunners((runners) => requestGrade(runners, request, question))
+  const scorecard = await withRunners((runners) => requestGrade(runners, request, control))
   const { settings, broken, added } = document
   const notes = [
     ...(grammar === 1 ? ['The design was written in grammar 1, and is graded as grammar 2 reads it.'] : []),

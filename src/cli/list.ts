@@ -1,6 +1,7 @@
-// The `list` command: prints the systems with their scenarios, settings and rule switches.
+// The `list` command: prints the systems with their scenarios, settings and rule switches, and the code exercises.
 
 import { SIMS } from '../app/registry.ts'
+import { EXERCISE_TITLES } from '../kit/code/titles.ts'
 
 export function list(options: { readonly json?: boolean }): number {
   const systems = SIMS.map((sim) => ({
@@ -10,8 +11,9 @@ export function list(options: { readonly json?: boolean }): number {
     settings: sim.settings.map(({ key, default: value, title }) => ({ key, default: value, title })),
     rules: sim.rules.map(({ id, title, breaks }) => ({ id, title, breaks })),
   }))
+  const exercises = Object.entries(EXERCISE_TITLES).map(([id, { title, blurb }]) => ({ id, title, blurb }))
   if (options.json) {
-    console.log(JSON.stringify({ systems }))
+    console.log(JSON.stringify({ systems, exercises }))
     return 0
   }
   for (const system of systems) {
@@ -25,5 +27,7 @@ export function list(options: { readonly json?: boolean }): number {
     for (const { id, title, breaks } of system.rules)
       console.log(`    ${id.padEnd(28)} ${title}; breaks ${breaks}`)
   }
+  console.log('code: Write your own protocol\n\n  exercises (task <id>, then grade <id> --code <file>)')
+  for (const { id, title, blurb } of exercises) console.log(`    ${id.padEnd(28)} ${title}. ${blurb}`)
   return 0
 }

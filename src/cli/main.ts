@@ -2,16 +2,15 @@
 // violated or two runs differed, 2 bad input, 3 undecided, 70 internal error. Each command's code is imported only when
 // that command runs.
 
-import { Command, CommanderError, Option } from 'commander'
+import { Command, Option } from 'commander'
 import about from '../../package.json' with { type: 'json' }
 import { CONSISTENCIES } from '../check/judge.ts'
 import { MODEL_NAMES } from '../check/models/models.ts'
-import { isRunTooLarge } from '../engine/stateSize.ts'
 import { FORMATS } from '../lab/explain/export/format.ts'
 import { FAULT_TITLES, TARGET_TITLES } from '../lab/tools/search/types.ts'
-import { BadInput } from './badInput.ts'
 import { CHECK_HELP } from './checkOptions.ts'
 import { COMMAND } from './command.ts'
+import { printErrorAndGetExitCode } from './exitCode.ts'
 import { textFrom } from './files.ts'
 import { allowLongRuns } from './heap.ts'
 import { tuneV8ForSearch } from './searchTuning.ts'
@@ -39,6 +38,12 @@ const DESIGN = [
   (file: string) => ({ file, text: textFrom(file) }),
 ] as const
 
+const CODE = [
+  '--code <file>',
+  'your TypeScript class, for an exercise such as code/broadcast; - reads standard input',
+  (file: string) => ({ file, text: textFrom(file) }),
+] as const
+
 const GRAMMAR = [
   '--grammar <version>',
   'read the text with grammar 1 or 2 (default: 2; a link or file keeps its own)',
@@ -51,6 +56,7 @@ Examples:
   ${COMMAND} run '#/raft/leader-dies?seed=7&dice=2'
   ${COMMAND} sweep raft --seeds 1..1000 --chaos
   ${COMMAND} break replication --set acks=none
+  ${COMMAND} grade code/broadcast --code mine.ts
   ${COMMAND} check history.edn --model register
 
 Exit: 0 no guarantee broke; 1 a guarantee broke, a failure was found, a requirement failed, or two runs differed; 2 bad input; 3 undecided; 130 interrupted.`
@@ -73,6 +79,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
   program
     .command('open [scenario-link-or-file]')
     .description('open the lab in the browser, from this machine')
+    .option(...CODE)
     .option('--port <number>', 'port to listen on (default: any free port)')
     .option('--no-browser', 'only print the address')
     .action(async (source, options) => {
@@ -81,7 +88,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     })
   program
     .command('list')
-    .description('the systems, their scenarios, settings and rule switches')
+    .description('the systems, their scenarios, settings and rule switches, and the code exercises')
     .option('--json', 'print the result as JSON')
     .action(async (options) => {
       const { list } = await import('./list.ts')
@@ -93,6 +100,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .option(...CLUSTER)
     .option(...DESIGN)
     .option(...GRAMMAR)
+    .option(...CODE)
     .option('--seed <seed>', "random seed (default: the scenario's)")
     .option('--until <time>', 'simulated duration, e.g. 20s or 3400ms')
     .option('--set <key=value>', 'change a setting (repeatable)', collect, [])
@@ -116,6 +124,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .option(...CLUSTER)
     .option(...DESIGN)
     .option(...GRAMMAR)
+    .option(...CODE)
     .option('--any-cluster', 'each seed draws a cluster of 1 to 9 nodes and its regions, or a load design')
     .option('--chaos', 'with random faults, healed at the end')
     .option(
@@ -144,6 +153,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .option(...CLUSTER)
     .option(...DESIGN)
     .option(...GRAMMAR)
+    .option(...CODE)
     .option('--any-cluster', 'vary the cluster and settings too (the default for a system with --switch)')
     .option('--seed <seed>', 'seed of the search (default: 1)')
     .option('--set <key=value>', 'change a setting (repeatable)', collect, [])
@@ -159,14 +169,28 @@ async function dispatch(args: readonly string[]): Promise<number> {
       status = await runBreakCommand(source, options)
     })
   program
+    .command('task <exercise>')
+    .description('print the task of a code exercise, such as code/broadcast')
+    .addOption(new Option('--starter', 'print the starter code').conflicts(['hints', 'solution', 'json']))
+    .addOption(new Option('--hints', 'print the hints').conflicts(['solution', 'json']))
+    .addOption(new Option('--solution', 'print the reference solution').conflicts('json'))
+    .option('--json', 'print the task, hints and starter code as JSON')
+    .action(async (name, options) => {
+      const { task } = await import('./task.ts')
+      status = await task(name, options)
+    })
+  program
     .command('grade <challenge-link-or-file>')
-    .description('run a design through the drills of a challenge; exits 1 if it fails a requirement')
+    .description(
+      'grade the design for a challenge or the code for an exercise; exits 1 if it fails a requirement',
+    )
     .option(
       '--cluster <line>',
       "your design, e.g. 'users -> lb -> api x3 -> db' (default: the starting design)",
     )
     .option(...DESIGN)
     .option(...GRAMMAR)
+    .option(...CODE)
     .option('--json', 'print the result as JSON')
     .action(async (source, options) => {
       const { grade } = await import('./grade.ts')
@@ -192,6 +216,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .option(...CLUSTER)
     .option(...DESIGN)
     .option(...GRAMMAR)
+    .option(...CODE)
     .option('--seed <seed>', "random seed (default: the scenario's)")
     .option('--json', 'print the result as JSON')
     .action(async (scenario, options) => {
@@ -204,6 +229,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .option(...CLUSTER)
     .option(...DESIGN)
     .option(...GRAMMAR)
+    .option(...CODE)
     .option('--json', 'print the result as JSON')
     .action(async (source, options) => {
       const { replay } = await import('./replay.ts')
@@ -217,6 +243,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .option(...CLUSTER)
     .option(...DESIGN)
     .option(...GRAMMAR)
+    .option(...CODE)
     .option('--seed <seed>', "random seed (default: the scenario's)")
     .option('--until <time>', 'simulated duration, e.g. 20s or 3400ms')
     .option('--set <key=value>', 'change a setting (repeatable)', collect, [])
@@ -279,21 +306,4 @@ async function dispatch(args: readonly string[]): Promise<number> {
 function exitOnBrokenPipe(error: NodeJS.ErrnoException): void {
   if (error.code !== 'EPIPE') throw error
   process.exit()
-}
-
-/** EX_SOFTWARE from sysexits.h. Exit code 1 is not used, because it means that a guarantee was violated. */
-const EXIT_INTERNAL_ERROR = 70
-
-/**
- * Prints an error and returns the exit code. Bad input gets a message and code 2. Anything else is a bug and gets a
- * stack trace.
- */
-function printErrorAndGetExitCode(error: unknown): number {
-  if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2
-  if (error instanceof BadInput || isRunTooLarge(error)) {
-    process.stderr.write(`${error.message}\n`)
-    return 2
-  }
-  process.stderr.write(`netsplit itself failed: ${error instanceof Error ? error.stack : String(error)}\n`)
-  return EXIT_INTERNAL_ERROR
 }

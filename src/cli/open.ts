@@ -10,9 +10,11 @@ import { SYSTEMS } from '../app/systems.ts'
 import { writeLink } from '../document/links/link.ts'
 import { quoted } from '../kit/util/result.ts'
 import { BadInput } from './badInput.ts'
+import { type CodeFile, withCodeFile } from './codeInput.ts'
 import { documentFrom } from './source.ts'
 
 export interface OpenOptions {
+  readonly code?: CodeFile
   readonly port?: string
   readonly browser: boolean
 }
@@ -35,8 +37,10 @@ const TYPES: Readonly<Record<string, string>> = {
 
 /** Serves the page until interrupted. `source` is a scenario, a link, a saved run or a design file. */
 export async function open(source: string | undefined, options: OpenOptions): Promise<number> {
+  if (source === undefined && options.code)
+    throw new BadInput('--code needs an exercise, such as code/broadcast')
   if (!isFile(join(PAGE, 'index.html'))) throw new BadInput('the page is not built yet: run “npm run build”')
-  const fragment = source === undefined ? '' : await fragmentOf(source)
+  const fragment = source === undefined ? '' : await fragmentOf(source, options)
   const server = createServer(serveRequest)
   const port = await startListening(server, portFrom(options.port))
   const address = `http://${HOST}:${port}/${fragment}`
@@ -48,9 +52,9 @@ export async function open(source: string | undefined, options: OpenOptions): Pr
   return 0
 }
 
-async function fragmentOf(source: string): Promise<string> {
+async function fragmentOf(source: string, { code }: OpenOptions): Promise<string> {
   const document = await documentFrom(source)
-  const link = await writeLink(document, SYSTEMS.loaded())
+  const link = await writeLink(code ? withCodeFile(document, code) : document, SYSTEMS.loaded())
   return link.slice(link.indexOf('#'))
 }
 

@@ -9,12 +9,14 @@ import { measureOutcome } from '../kit/outcome/measure.ts'
 import { accountOf, printAccount, printReport, reportOf } from './report.ts'
 import { nameFor, readSource, runToPlayhead, specOf, withChanges } from './source.ts'
 import type { TopologyOptions } from './topology.ts'
+import { needsWorker, runInWorker } from './workers.ts'
 
 export async function replay(
   source: string,
   options: TopologyOptions & { readonly json?: boolean },
 ): Promise<number> {
   const { document } = await withChanges(await readSource(nameFor(source, options)), options)
+  if (needsWorker(document)) return runInWorker('replay', source, options)
   const { sim, scenario } = scenarioOf(SYSTEMS.loaded(), document)
   const world = createWorld(specOf(document))
   const marks = runToPlayhead(world, document)

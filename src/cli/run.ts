@@ -15,6 +15,7 @@ import { untilUs } from './choices.ts'
 import { accountOf, printAccount, printEvents, printReport, reportOf } from './report.ts'
 import { loadRun, specOf } from './source.ts'
 import type { TopologyOptions } from './topology.ts'
+import { needsWorker, runInWorker } from './workers.ts'
 
 export interface RunOptions extends TopologyOptions {
   readonly seed?: string
@@ -29,6 +30,7 @@ export interface RunOptions extends TopologyOptions {
 /** Runs to the end and returns the exit code. Unlike `replay`, it does not stop at a link's playhead. */
 export async function run(name: string, options: RunOptions): Promise<number> {
   const { document: loaded, notices } = await loadRun(name, options)
+  if (needsWorker(loaded)) return runInWorker('run', name, options)
   const { sim, scenario } = scenarioOf(SYSTEMS.loaded(), loaded)
   const endUs = untilUs(options.until, Math.max(scenario.durationUs, loaded.at?.us ?? 0))
   const document = options.incident?.length

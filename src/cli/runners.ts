@@ -6,6 +6,7 @@ import { connectRunner } from '../lab/tools/pool/requestSearch.ts'
 import { BadSearchRequest, type Runner } from '../lab/tools/pool/tasks.ts'
 import type { Wire } from '../lab/tools/wire.ts'
 import { BadInput } from './badInput.ts'
+import { CodeStuck } from './watchdog.ts'
 import { startWorker } from './workers.ts'
 
 /** More workers would not help: most searches end within a second, before additional workers would have started. */
@@ -15,8 +16,11 @@ export async function withRunners<T>(work: (runners: readonly Runner[]) => Promi
   const workers = Array.from({ length: Math.min(MAX_WORKERS, availableParallelism()) }, () =>
     startWorker('breakWorker'),
   )
+  const stuck = new Promise<never>((_, reject) => {
+    for (const worker of workers) worker.on('error', (error) => error instanceof CodeStuck && reject(error))
+  })
   try {
-    return await work(workers.map(toWire).map(connectRunner))
+    return await Promise.race([stuck, work(workers.map(toWire).map(connectRunner))])
   } catch (error) {
     throw error instanceof BadSearchRequest ? new BadInput(error.message) : error
   } finally {

@@ -20,6 +20,7 @@ import { quoted } from '../kit/util/result.ts'
 import { BadInput } from './badInput.ts'
 import { describeCappedSettings } from './cappedSettings.ts'
 import { changesFrom, seedFrom } from './choices.ts'
+import { isExerciseName, loadExercise, unknownExercise } from './codeInput.ts'
 import { isDesignFile, mergeNotices, printNotices } from './designInput.ts'
 import { textFrom } from './files.ts'
 import {
@@ -49,6 +50,7 @@ export async function loadRun(name: string, options: ChangeOptions): Promise<Loa
   if (place !== null) return withChanges({ document: stockDocument(place), notices: [] }, options)
   const isSaved = !isSystem(name) && (/[#?]/.test(name) || FILE_NAME.test(name) || isFile(name))
   if (isSaved) return withChanges(await readSource(name), options)
+  if (options.code !== undefined) throw unknownExercise(name)
   throw new BadInput(unknownScenario(await SYSTEMS.all(), scenarioId))
 }
 
@@ -58,6 +60,7 @@ export async function loadRunDocument(name: string, options: ChangeOptions): Pro
 
 /** Loads the system of a scenario. Returns null if there is no such scenario. */
 async function loadPlace(name: string): Promise<Place | null> {
+  if (isExerciseName(name)) return loadExercise(name)
   const [system = ''] = name.toLowerCase().split('/')
   return isSystem(system) ? findPlace(await SYSTEMS.of(name), name) : null
 }
@@ -79,6 +82,10 @@ export async function documentFrom(source: string): Promise<RunDocument> {
 
 export async function readSource(source: string): Promise<LoadedRun> {
   const isFromFile = isFile(source)
+  if (!isFromFile && isExerciseName(source))
+    return { document: stockDocument(await loadExercise(source)), notices: [] }
+  if (isFromFile && /\.m?[jt]s$/.test(source))
+    throw new BadInput(`${source} is code: name its exercise first, as in code/broadcast --code ${source}`)
   if (!isFromFile && FILE_NAME.test(source)) throw new BadInput(`${source}: there is no such file`)
   const text = isFromFile ? textFrom(source) : source
   if (text.trim() === '') throw new BadInput(`${quoted(source) || 'the link'} is empty`)
@@ -87,7 +94,8 @@ export async function readSource(source: string): Promise<LoadedRun> {
   const read = await readRun(text, await SYSTEMS.of(text))
   // On an error, read the run again with all systems loaded, so that the message for an unknown scenario can suggest
   // scenarios from every system.
-  const { document, problem } = read.problem === null ? read : await readRun(text, await SYSTEMS.all())
+  const { document, problem } =
+    read.problem === null ? read : await readRun(text, await SYSTEMS.all().then(SYSTEMS.loaded))
   if (problem !== null) throw new BadInput(isFromFile ? `${source}: ${problem}` : problem)
   return { document, notices: [] }
 }

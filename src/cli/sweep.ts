@@ -10,6 +10,7 @@ import type { SweepJob } from '../lab/tools/batch/sweepJob.ts'
 import { MAX_EVENTS } from '../lab/tools/batch/trial.ts'
 import { BadInput } from './badInput.ts'
 import { changesFrom, seedRange, untilUs } from './choices.ts'
+import type { CodeFile } from './codeInput.ts'
 import { COMMAND } from './command.ts'
 import type { DesignFile } from './designInput.ts'
 import { textFrom } from './files.ts'
@@ -24,6 +25,7 @@ export interface SweepOptions {
   readonly seeds: string
   readonly cluster?: string
   readonly design?: DesignFile
+  readonly code?: CodeFile
   readonly grammar?: string
   readonly anyCluster?: boolean
   readonly chaos?: boolean
@@ -93,6 +95,7 @@ function reproduce(target: string, options: SweepOptions, seed: string): string 
   const words = [`${COMMAND} sweep`, shellQuote(target), '--seeds', seed]
   if (options.cluster !== undefined) words.push('--cluster', shellQuote(options.cluster))
   if (options.design !== undefined) words.push('--design', shellQuote(options.design.file))
+  if (options.code !== undefined) words.push('--code', shellQuote(options.code.file))
   if (options.grammar !== undefined) words.push('--grammar', options.grammar)
   if (options.anyCluster) words.push('--any-cluster')
   if (options.chaos) words.push('--chaos')

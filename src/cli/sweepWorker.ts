@@ -5,7 +5,9 @@ import { SYSTEMS } from '../app/systems.ts'
 import { isRunTooLarge } from '../engine/stateSize.ts'
 import { runSeed, type SweepJob, seedDocument, seedLink } from '../lab/tools/batch/sweepJob.ts'
 import type { Trial } from '../lab/tools/batch/trial.ts'
+import { reportPulse } from './watchdog.ts'
 
+reportPulse()
 const job = workerData as SweepJob
 const sims = await SYSTEMS.of(job.document.scenario)
 

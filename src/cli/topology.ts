@@ -1,4 +1,4 @@
-// Applies `--cluster`, `--grammar` and `--design` to a run document.
+// Applies `--cluster`, `--grammar`, `--design` and `--code` to a run document.
 
 import { SYSTEMS } from '../app/systems.ts'
 import { type Board, EMPTY_CANVAS } from '../design/canvas.ts'
@@ -16,6 +16,7 @@ import type { Grammar, Notice } from '../kit/topology/grammar.ts'
 import { applyRecipe, topologyRecipe } from '../lab/run/document/recipes.ts'
 import { BadInput } from './badInput.ts'
 import { grammarFrom } from './choices.ts'
+import { type CodeFile, withCodeFile } from './codeInput.ts'
 import {
   type DesignFile,
   type DesignInput,
@@ -29,6 +30,7 @@ export interface TopologyOptions {
   readonly cluster?: string | undefined
   readonly grammar?: string | undefined
   readonly design?: DesignInput | undefined
+  readonly code?: CodeFile | undefined
 }
 
 export interface LoadedRun {
@@ -39,9 +41,14 @@ export interface LoadedRun {
 
 export async function applyTopologyOptions(
   run: LoadedRun,
-  { cluster, grammar, design }: TopologyOptions,
+  { cluster, grammar, design, code }: TopologyOptions,
 ): Promise<LoadedRun> {
   const { document } = run
+  if (document.sim === 'code' && (cluster ?? grammar ?? design) !== undefined)
+    throw new BadInput(
+      `${document.scenario} has a fixed cluster: leave out --cluster, --design and --grammar, and pass your class with --code`,
+    )
+  if (code !== undefined) return { ...run, document: withCodeFile(document, code) }
   if (design !== undefined) {
     if ((cluster ?? grammar) !== undefined)
       throw new BadInput('--design cannot be combined with --cluster or --grammar')

@@ -6,6 +6,7 @@ import { REPLAY_CHECKS, runUninterrupted } from '../lab/tools/batch/replayChecks
 import { reportOf } from './report.ts'
 import { loadRunDocument, specOf } from './source.ts'
 import type { TopologyOptions } from './topology.ts'
+import { needsWorker, runInWorker } from './workers.ts'
 
 export interface VerifyOptions extends TopologyOptions {
   readonly seed?: string
@@ -14,6 +15,7 @@ export interface VerifyOptions extends TopologyOptions {
 
 export async function verify(name: string, options: VerifyOptions): Promise<number> {
   const document = await loadRunDocument(name, options)
+  if (needsWorker(document)) return runInWorker('verify', name, options)
   const { sim, scenario } = scenarioOf(SYSTEMS.loaded(), document)
   const { seed, at } = document
   const spec = specOf(document)

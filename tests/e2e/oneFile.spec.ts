@@ -5,6 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Frame, Page } from '@playwright/test'
 import { stockLink } from '../../src/document/links/stockLink.ts'
+import { expectSameCodeRuns } from './codeFingerprints.ts'
 import { GOLDEN } from './golden.ts'
 import { expect, test } from './page.ts'
 
@@ -33,6 +34,12 @@ test('one file is the lab, on a disk and in a sandbox', async ({ page }) => {
     await leaderDies(frameOf(page))
     await othersOpen(frameOf(page))
   }
+})
+
+test('the single file runs user code as the sources do', async ({ page }) => {
+  test.slow()
+  await page.goto(`file://${process.cwd()}/dist/netsplit.html`)
+  await expectSameCodeRuns(page)
 })
 
 function frameOf(page: Page): Frame {

@@ -1,11 +1,13 @@
 // What is promised of every browser, in each engine that is on this machine: the same runs as in Node, bit for bit, and a
-// page that can be used. Run with `npm run engines`.
+// page that can be used. Run with `npm run engines`, or name some checks: `npm run engines -- code`.
 
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { build, createServer, preview } from 'vite'
+import { once } from '../../src/kit/util/once.ts'
 import { ENGINES, isHere, withBrowser } from './browsers.ts'
+import { listCodeRuns } from './codeRuns.ts'
 import { fingerprints } from './fingerprints.ts'
 import { visit } from './visit.ts'
 import type { Driver } from './webdriver.ts'
@@ -17,10 +19,11 @@ const sources = await createServer({ configFile: false, logLevel: 'error', serve
 await sources.listen()
 const pageUrl = page.resolvedUrls!.local[0]!
 const fingerprintsUrl = `${sources.resolvedUrls!.local[0]}tests/engines/index.html`
-const expected = fingerprints()
+const getExpected = once(fingerprints)
 
 /** How many lines are not as in Node, and the first of them. */
 async function compare(driver: Driver): Promise<string> {
+  const expected = getExpected()
   await driver.open(fingerprintsUrl)
   const lines = String(await driver.until('window.outcome')).split('\n')
   const wrong = expected.flatMap((line, i) =>
@@ -36,6 +39,24 @@ async function use(driver: Driver): Promise<string> {
   return 'sandbox gestures, the canvas, a story, a menu, a dialog and a link, as they should be'
 }
 
+/** Uses the built page, because minification changes the text that the sandbox receives. */
+async function code(driver: Driver): Promise<string> {
+  const runs = await listCodeRuns()
+  await driver.open(pageUrl)
+  await driver.until('!!window.netsplit')
+  for (const { id, link, fingerprint } of runs) {
+    await driver.ask(`void (window.outcome = null, netsplit.load(${JSON.stringify(link)})
+      .then((end) => end.fingerprint, String).then((text) => { window.outcome = text }))`)
+    const found = await driver.until('window.outcome')
+    if (found !== fingerprint) throw new Error(`${id} gives ${found}, but ${fingerprint} in Node`)
+  }
+  return `${runs.length} runs of user code, each the same as in Node`
+}
+
+const wanted = process.argv.slice(2)
+const checks = [use, compare, code].filter(({ name }) => wanted.length === 0 || wanted.includes(name))
+if (checks.length === 0) throw new Error('No such check; try use, compare or code')
+
 // Browsers end with whoever started them.
 process.once('SIGINT', () => process.exit(130))
 process.once('SIGTERM', () => process.exit(143))
@@ -45,7 +66,7 @@ for (const engine of ENGINES) {
     console.log(`${engine.name}: not on this machine; Debian has it as ${engine.packages}`)
     continue
   }
-  for (const check of [use, compare]) {
+  for (const check of checks) {
     const outcome = await withBrowser(engine, check).catch((error: Error) => {
       failures++
       return error.message

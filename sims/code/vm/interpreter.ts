@@ -90,7 +90,9 @@ export class Interpreter {
     const result = context
       .newString(input)
       .consume((text) => context.callFunction(this.entries[name]!, context.undefined, text))
-    return this.unwrap(result).consume((text) => context.getString(text))
+    const output = this.unwrap(result).consume((text) => context.getString(text))
+    codePulse.rest()
+    return output
   }
 
   private unwrap(result: ReturnType<QuickJSContext['evalCode']>): QuickJSHandle {
@@ -98,6 +100,7 @@ export class Interpreter {
     this.polls = 0
     // Without memory, QuickJS cannot even create the error, and throws null.
     const thrown = result.error.consume((error) => this.context.dump(error)) || 'out of memory'
+    codePulse.rest()
     throw Object.assign(new Error(String(thrown.message ?? thrown)), { stack: String(thrown.stack) })
   }
 }

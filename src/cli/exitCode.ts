@@ -1,0 +1,23 @@
+// Turns the error that ended a command into a message and an exit code.
+
+import { CommanderError } from 'commander'
+import { isRunTooLarge } from '../engine/stateSize.ts'
+import { BadInput } from './badInput.ts'
+import { CodeStuck } from './watchdog.ts'
+
+/** EX_SOFTWARE from sysexits.h. Exit code 1 is not used, because it means that a guarantee was violated. */
+const EXIT_INTERNAL_ERROR = 70
+
+/**
+ * Prints an error and returns the exit code. Bad input gets a message and code 2, and stuck user code gets 3.
+ * Anything else is a bug and gets a stack trace.
+ */
+export function printErrorAndGetExitCode(error: unknown): number {
+  if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2
+  if (error instanceof BadInput || error instanceof CodeStuck || isRunTooLarge(error)) {
+    process.stderr.write(`${error.message}\n`)
+    return error instanceof CodeStuck ? 3 : 2
+  }
+  process.stderr.write(`netsplit itself failed: ${error instanceof Error ? error.stack : String(error)}\n`)
+  return EXIT_INTERNAL_ERROR
+}
