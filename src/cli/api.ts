@@ -1,6 +1,7 @@
 // The package's public API, for tests, notebooks and talks: `import { netsplit, sweep, findFailure } from 'netsplit'`.
 
 import { SIMS } from '../app/registry.ts'
+import { SYSTEMS } from '../app/systems.ts'
 import { stockDocument } from '../document/document.ts'
 import { checkRule, checkSetting, type SettingValue } from '../kit/system/worldSpec.ts'
 import { createHandle, type Glance, type Netsplit } from '../lab/remote/console/handle.ts'
@@ -27,7 +28,7 @@ export type { DesignInput, Glance, Netsplit, SweepAnswer, SweepControl, SweepHar
 
 /** Creates an independent lab. Times are in milliseconds. Call `load` first, since nothing is loaded initially. */
 export function netsplit(): Netsplit {
-  return createHandle(createLocalLab(SIMS))
+  return createHandle(createLocalLab(SIMS, () => SYSTEMS.of('code')))
 }
 
 export interface SweepQuestion extends SweepControl {

@@ -14,19 +14,12 @@ export async function task(name: string, options: TaskOptions): Promise<number> 
 
 function selectText(exercise: Exercise, options: TaskOptions): string {
   const { solution, grading: _grading, ...rest } = exercise
-  if (options.json) return JSON.stringify({ ...rest, starter: withImport(exercise.starter) })
-  if (options.starter) return withImport(exercise.starter)
-  if (options.solution) return withImport(solution)
+  if (options.json) return JSON.stringify(rest)
+  if (options.starter) return exercise.starter
+  if (options.solution) return solution
   return (options.hints ? exercise.hints.map((hint, i) => `${i + 1}. ${hint}`) : describeTask(exercise)).join(
     '\n',
   )
-}
-
-/** `Node` is a global in the sandbox, but an editor needs the import to find its type. */
-function withImport(source: string): string {
-  const PACKAGE = 'netsplit/code'
-  const names = /\bRequest\b/.test(source) ? 'Node, type Request' : 'Node'
-  return source.includes(PACKAGE) ? source : `import { ${names} } from '${PACKAGE}'\n\n${source}`
 }
 
 function describeTask({ id, title, task, requests, requirements, faults }: Exercise): string[] {

@@ -62,8 +62,8 @@ async function complete(sim: Sim): Promise<Sim> {
   return completed.get(sim)!
 }
 
-export function registryWith(sims: readonly Sim[]): Registry {
-  return registryOf(Object.fromEntries(sims.map((sim) => [sim.id, async () => sim])))
+export function registryWith(sims: readonly Sim[], loadExercises?: () => Promise<readonly Sim[]>): Registry {
+  return registryOf(Object.fromEntries(sims.map((sim) => [sim.id, async () => sim])), loadExercises)
 }
 
 /** Extracts the scenario id from a link ("#/raft/two-leaders?seed=7") or a saved run. Returns null if there is none. */

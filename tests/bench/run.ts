@@ -63,6 +63,8 @@ const BENCHES: Readonly<Record<string, { readonly measure: (args: readonly strin
   opening,
   commands,
   break: breakCommand,
+  // Imported late, because it loads the interpreter.
+  code: { measure: async (args) => (await import('./code.bench.ts')).measure(args) },
 }
 const ALONE = '--alone'
 

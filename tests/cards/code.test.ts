@@ -153,7 +153,6 @@ test.each([
   const world = createWorld(timeline.spec)
   world.advanceTo(4000 * MS)
   const text = formatAccount(await accountOf(sim, scenario, world)).join('\n')
-  console.log(text)
   for (const line of lines) expect(text).toMatch(line)
 })
 

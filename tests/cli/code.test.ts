@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { netsplit as createLab } from '../../src/cli/api.ts'
 import { netsplit } from './netsplit.ts'
 import { spawnBuilt } from './spawn.ts'
 
@@ -47,6 +48,7 @@ test('a failing link replays in the other commands, and passes with corrected co
       same: true,
       violations: [{ invariant: failure.id }],
     })
+  expect((await createLab().load(link)).fingerprint).toBe((await jsonOf(['replay', link], 1)).fingerprint)
   expect(await jsonOf(['verify', link], 0)).toMatchObject({ same: true })
   expect(await jsonOf(['run', link, '--code', right], 0)).toMatchObject({ violations: [] })
   expect(await jsonOf(['grade', link, '--code', right], 0)).toMatchObject({ passed: true, link: null })

@@ -6,7 +6,7 @@ import { createLab } from './client.ts'
 import { Host } from './host.ts'
 import type { Lab } from './lab.ts'
 
-export function createLocalLab(sims: readonly Sim[]): Lab {
-  const host = new Host(registryWith(sims))
+export function createLocalLab(sims: readonly Sim[], loadExercises?: () => Promise<readonly Sim[]>): Lab {
+  const host = new Host(registryWith(sims, loadExercises))
   return createLab((call) => host.answer(call))
 }
