@@ -70,6 +70,8 @@ export const pageChunks = {
   groups: [
     { name: 'start', tags: ['$initial' as const], test: (id: string) => !/app[\\/]offline\.ts$/.test(id) },
     chunk('catalog', /\/(Marked|NextLesson|PracticePanel|SandboxLinks|paletteResults)\.tsx?$/),
+    // Otherwise the code chunk would claim these, and Inspect and the course would have to load the editor.
+    chunk('shared', /\/(useProgress\.ts|icons\/(chevron-left|chevron-right|clipboard-check)\.m?js)$/),
     chunk('forms', /\/FormDialog\.tsx$/),
     chunk('figures', /\/(ChartsView|LogView|TimeView)\.tsx$/),
     chunk('flow', /\/FlowStage\.tsx$/),
@@ -77,6 +79,8 @@ export const pageChunks = {
     chunk('find', /\/FindFailure\.tsx$/),
     chunk('sandbox', /\/SandboxMode\.tsx$/),
     chunk('design', /\/(DesignMode\.tsx|DrillBar\.tsx|DesignExports\.tsx|withRate\.ts)$/),
+    chunk('editor', /\/base\/editor\/setup\.ts$|\/@lezer\/lr\//),
+    chunk('code', /\/features\/code\//),
     chunk('text', /\/TextEditor\.tsx$/),
     chunk('inspect', /\/(Drawer|InspectPanel|diagramFiles)\.tsx?$/),
     chunk('incidents', /\/(DiagnosePage|ReplayPage)\.tsx$/),
@@ -104,6 +108,10 @@ function workerChunkName(id: string, graph: Rolldown.ChunkingContext): string | 
   // WebKit evaluates a worker's entry file again if a chunk imports it, so the entry must export nothing.
   if (paths[0] === 'src/app/worker.ts') return null
   if (isNeededBy('src/app/worker.ts')) return 'start'
+  // The code exercises share the parser runtime with the design importers.
+  if (/@lezer\/(common|lr)\//.test(paths[0]!)) return 'parser'
+  if (isNeededBy('sims/code/') && !paths.some((path) => /^(sims\/(?!code\/)|src\/lab\/)/.test(path)))
+    return 'system-code'
   // The default system counts towards the first load, so its lazy parts stay separate.
   if (system === HOME_SYSTEM && !paths.some((path) => path.endsWith('/sim.ts'))) return `extras-${system}`
   if (/^sims\/load\/(grade\/|challenges\/(?!index))/.test(paths[0]!)) return 'challenges'

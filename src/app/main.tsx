@@ -3,6 +3,8 @@
 import { createRoot } from 'react-dom/client'
 import { connectLab } from '../lab/remote/client.ts'
 import { createHandle, type Netsplit } from '../lab/remote/console/handle.ts'
+import { recoverFromStuckCode } from '../ui/state/code/recovery.ts'
+import { codeGate } from '../ui/state/code/trust.ts'
 import { linkHere, openLink } from '../ui/state/openLink.ts'
 import { createWorkspace } from '../ui/state/workspace.ts'
 import '../ui/base/styles/index.css'
@@ -18,10 +20,11 @@ declare global {
   }
 }
 
-const lab = connectLab(() => startWorker('run'))
+const lab = connectLab(() => startWorker('run'), codeGate)
 const workspace = createWorkspace(lab, startFutures, startSpare, () => startWorker('search'))
 window.netsplit = createHandle(lab, {
-  open: (text) => openLink(workspace, text),
+  // A script that loads a run has asked to run its code.
+  open: (text) => openLink(workspace, text, null, { isTrusted: true }),
   link: () => linkHere(workspace),
   pause: () => workspace.player.pause(),
 })
@@ -36,9 +39,10 @@ function startFutures() {
 
 function startSpare() {
   const worker = startWorker('spare')
-  return { lab: connectLab(() => worker), end: worker.end }
+  return { lab: connectLab(() => worker, codeGate), end: worker.end }
 }
 
 const root = document.getElementById('root')
 if (root !== null) createRoot(root).render(<App workspace={workspace} home={HOME} />)
 keepOffline(lab)
+recoverFromStuckCode(workspace)

@@ -19,7 +19,11 @@ export const SYSTEMS = registryOf(
     multileader: async () => (await import('../../sims/multileader/sim.ts')).sim,
     kafka: async () => (await import('../../sims/kafka/sim.ts')).sim,
   },
-  async () => (await import('../../sims/code/sim.ts')).loadExercises(),
+  async () => {
+    if (typeof WebAssembly === 'undefined')
+      throw new Error('the code exercises need WebAssembly, which is turned off in this browser')
+    return (await import('../../sims/code/sim.ts')).loadExercises()
+  },
 )
 
 /** Tables that compare measured figures with published ones, for `netsplit table <id>`. */

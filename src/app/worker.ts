@@ -8,6 +8,7 @@ import { serveSearch } from '../lab/tools/pool/searchWorker.ts'
 import type { Wire } from '../lab/tools/wire.ts'
 import { SYSTEMS } from './systems.ts'
 import { ALIVE } from './tasks.ts'
+import { reportCodeProgress } from './watchdog.ts'
 
 const wire = self as unknown as Wire
 const serve = self.name.startsWith('futures')
@@ -16,6 +17,7 @@ const serve = self.name.startsWith('futures')
     ? serveSearch
     : serveLab
 serve(SYSTEMS, wire)
+reportCodeProgress(wire)
 
 // Hold a lock for the worker's lifetime. The browser releases it when the worker terminates for any reason.
 navigator.locks

@@ -7,6 +7,7 @@ import type { LabState } from '../session/state.ts'
 import { toStoredSession } from '../session/storedSession.ts'
 import type { Search } from '../session/until/search.ts'
 import type { Wire } from '../tools/wire.ts'
+import type { CodeGate, HeldCode } from './codeGate.ts'
 import { emptyState } from './emptyState.ts'
 import { forward, MOVES, QUERIES, UPDATES } from './forwarded.ts'
 import type { Answer, Call, Verb, VerbResult, Verbs } from './host.ts'
@@ -31,8 +32,8 @@ interface PendingCall {
 /** A call that takes longer than this sets `isSlow`. */
 const SLOW_MS = 5_000
 
-/** Creates a lab client. `renew` replaces the current host with a new one. */
-export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
+/** Creates a lab client. `renew` replaces the current host with a new one. Without a gate, all code runs. */
+export function createLab(carry: Carrier, renew: () => void = () => {}, gate?: CodeGate): Lab {
   let state: LabState = emptyState()
   let current: PendingCall | null = null
   /** The run's state when `recordOn` was last sent. Used to detect that the call made no progress. */
@@ -128,14 +129,26 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
   }
 
   /** Starts a new host and calls `open` on it with `args`. Queued queries then run against the newly opened run. */
-  function beginAnew(args: typeof opened): Promise<LabState> {
+  function beginAnew(args: typeof opened): Promise<Answer> {
     stop('The lab was started again before this was done.')
     renew()
     show({ ...state, stopped: null })
     const asked = queue.splice(0)
-    const begun = move('open', ...args)
+    const begun = enqueue({ verb: 'open', args }, true)
     queue.push(...asked)
     return begun
+  }
+
+  async function open(args: typeof opened, isRestart = state.stopped !== null): Promise<LabState> {
+    opened = args
+    moves++
+    const answer = await (isRestart ? beginAnew(args) : enqueue({ verb: 'open', args }, true))
+    const held = answer.value as HeldCode | null
+    if (!held || opened !== args) return answer.state
+    const mayRun = await gate!.review(held)
+    if (mayRun === null || opened !== args) return state
+    const [text, kept, isApart] = args
+    return open(mayRun ? [text, kept, isApart] : [held.exercise])
   }
 
   return {
@@ -149,13 +162,11 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
     },
     isBusy: () => queue.length > 0 || (current !== null && current.call.verb !== 'recordOn'),
     settled: async () => void (await latest),
-    open(text, kept = null, isApart = false) {
-      opened = [text, kept, isApart]
-      return state.stopped === null ? move('open', ...opened) : beginAnew(opened)
-    },
+    open: (text, kept = null, isApart = false, isTrusted = false) =>
+      open(gate && !isTrusted ? [text, kept, isApart, gate.listTrusted()] : [text, kept, isApart]),
     startAgain() {
       const kept = toStoredSession(state)
-      return beginAnew(kept === null ? opened : [state.scenario.id, kept])
+      return open(kept === null ? opened : [state.scenario.id, kept], true)
     },
     runUntil(until, options = {}) {
       const turn = ++moves
@@ -196,7 +207,7 @@ function isAbsoluteSeek({ verb, args }: Call): boolean {
  * Connects the main thread to a worker. `begin` starts the worker and is called again on a restart: `connectLab(() =>
  * new Worker(…))`.
  */
-export function connectLab(begin: () => Wire): Lab {
+export function connectLab(begin: () => Wire, gate?: CodeGate): Lab {
   let state = emptyState()
   const told = (changed: Partial<LabState>) => {
     if (Object.keys(changed).length > 0) state = { ...state, ...changed }
@@ -211,7 +222,7 @@ export function connectLab(begin: () => Wire): Lab {
     line.end()
     line = connectOverWire(begin(), told, onEnd)
   }
-  const lab = createLab((call) => line.carry(call), renew)
+  const lab = createLab((call) => line.carry(call), renew, gate)
   return lab
 }
 

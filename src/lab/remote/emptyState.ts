@@ -84,6 +84,8 @@ export function emptyState(): LabState {
       marks: [],
     },
     line: null,
+    code: null,
+    handler: null,
     board: { design: null, canvas: EMPTY_CANVAS },
     story: null,
     here: { us: 0, after: 0 },

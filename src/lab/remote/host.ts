@@ -19,10 +19,18 @@ import { createDefaultSession } from '../session/defaultSession.ts'
 import { Session } from '../session/session.ts'
 import type { GallerySection, LabState } from '../session/state.ts'
 import type { StoredSession } from '../session/storedSession.ts'
+import { findHeldCode, type HeldCode } from './codeGate.ts'
+import { emptyState } from './emptyState.ts'
 
 /** Calls that the host handles itself, because they replace the current session or need to load other systems. */
 interface HostVerbs {
-  open(text: string, kept?: StoredSession | null, isApart?: boolean): void
+  /** If `trusted` is given and the run has other code, opens nothing and returns that code. */
+  open(
+    text: string,
+    kept?: StoredSession | null,
+    isApart?: boolean,
+    trusted?: readonly string[],
+  ): HeldCode | null
   practise(task: string): void
   fetchSystems(): void
   importDesign(text: string, corrections?: Corrections): TextReading<Imported>
@@ -68,16 +76,23 @@ export class Host {
     }
   }
 
-  private async open(text: string, kept: StoredSession | null = null, isApart = false): Promise<Answer> {
+  private async open(
+    text: string,
+    kept: StoredSession | null = null,
+    isApart = false,
+    trusted?: readonly string[],
+  ): Promise<Answer> {
     const before = this.session
     try {
       const sims = await this.registry.of(text)
       const reading = await readRun(text, sims)
       if (reading.isUnread && before !== null) return this.keep(before, reading.problem ?? '', text)
-      if (before !== null && !isApart && !this.isApart && canReuseSession(before, reading))
-        before.open(reading, text)
-      else
-        this.session = (await restoreSession(sims, reading, text, kept)) ?? new Session(sims, reading, text)
+      const isReused = before !== null && !isApart && !this.isApart && canReuseSession(before, reading)
+      const restored = isReused ? null : await restoreSession(sims, reading, text, kept)
+      const held = trusted && !restored && findHeldCode(reading, trusted, before?.state.tree ?? null)
+      if (held) return { value: held, state: before?.state ?? emptyState() }
+      if (isReused) before.open(reading, text)
+      else this.session = restored ?? new Session(sims, reading, text)
       this.isApart = isApart
       return { value: null, state: await stateOf(this.session!) }
     } catch (error) {
@@ -196,6 +211,7 @@ const VERBS_BLOCKED_UNTIL_ANSWERED: readonly Verb[] = [
   'setSeed',
   'setLine',
   'setDesign',
+  'setCode',
   'setAtStart',
   'contrast',
   'openTrial',

@@ -9,6 +9,7 @@ import type { RunDocument } from '../../document/document.ts'
 import type { OwnQuestion, OwnStory } from '../../document/ownStory.ts'
 import type { ChallengeBrief } from '../../kit/challenge/brief.ts'
 import type { PricedDesign } from '../../kit/challenge/score.ts'
+import type { CodeProblem } from '../../kit/code/program.ts'
 import type { Command, Intervention } from '../../kit/engineTypes.ts'
 import type { WhyNotQuestion } from '../../kit/explain/question.ts'
 import type { LoadPoint } from '../../kit/metrics/knee.ts'
@@ -56,9 +57,9 @@ export interface Lab {
   /**
    * Opens a link (`#/raft/two-leaders?seed=7`), a scenario id, or the text of a saved run. `kept` restores an earlier
    * session of that scenario. With `isApart`, the new run shares no branches or undo history with runs that are opened
-   * earlier or later.
+   * earlier or later. Unless `isTrusted` is set, any code in the run must first pass the lab's `CodeGate`.
    */
-  open(text: string, kept?: StoredSession | null, isApart?: boolean): Promise<LabState>
+  open(text: string, kept?: StoredSession | null, isApart?: boolean, isTrusted?: boolean): Promise<LabState>
   /** Replaces a stopped or unresponsive worker and restores the session in the new worker. */
   startAgain(): Promise<LabState>
   /**
@@ -99,6 +100,10 @@ export interface Lab {
   setLine(line: string, edit?: LineEdit): Promise<LabState>
   /** Replaces the design, as one undoable action. A design that cannot run is refused. */
   setDesign(design: Design, edit?: DesignEdit): Promise<LabState>
+  /** Reruns an exercise with other code. Interventions and the playhead stay; a run without any starts over. */
+  setCode(source: string): Promise<LabState>
+  /** Finds the first problem that shows without running the code. */
+  checkSource(source: string): Promise<CodeProblem | null>
   /** Replaces the drawing. The run, the playhead and the undo history stay as they are. */
   setCanvas(canvas: Canvas): Promise<LabState>
   /** Changes settings or rules from the start of the run. Use `inject({ kind: 'set' })` to change them mid-run. */

@@ -14,6 +14,7 @@ import type { InputProblem } from '../run/words/inputProblem.ts'
 import { NEXT } from '../run/words/next.ts'
 import type { Branches } from './branches.ts'
 import type { cardsOf } from './cards.ts'
+import { describeCode, findHandler } from './code.ts'
 import type { Comparison } from './comparison.ts'
 import { nextActionOf } from './nextAction.ts'
 import { type PredictionChoice, predictionState } from './prediction.ts'
@@ -53,6 +54,8 @@ export function composeLabState(parts: SessionParts): LabState {
     ...parts.cards,
     line: lineOf(recording.place, document),
     board: boardOf(recording.place, branches),
+    code: describeCode(recording),
+    handler: findHandler(recording, playhead.row),
     story: branches.isHanded ? null : branches.story,
     here: momentAt(recording.timeline.trace, playhead),
     isHanded: branches.isHanded,

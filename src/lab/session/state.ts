@@ -14,6 +14,7 @@ import type { SeenPicture } from '../explain/localView/picture.ts'
 import type { Frame, RunInfo } from '../run/frame.ts'
 import type { InputProblem } from '../run/words/inputProblem.ts'
 import type { BranchPicture, EvictedBranchPicture } from './branches.ts'
+import type { CodePicture, Handler } from './code.ts'
 import type { ComparisonPicture, ComparisonTarget } from './comparison.ts'
 import type { Tree } from './tree.ts'
 import type { MarkUntil } from './until/until.ts'
@@ -103,6 +104,10 @@ export interface LabState {
   readonly line: { readonly text: string; readonly isOwn: boolean; readonly grammar: Grammar } | null
   /** The stored design and how it is drawn. The design is null if the run's topology comes from text. */
   readonly board: { readonly design: Design | null; readonly canvas: Canvas }
+  /** Null unless the run is a code exercise. */
+  readonly code: CodePicture | null
+  /** The method of the user's code that handled the event at the playhead. */
+  readonly handler: Handler | null
   /**
    * The editable user-written story. Null if there is none, or if the run was shared with a candidate or an audience.
    */

@@ -1,4 +1,4 @@
-// The session's commands and queries on its cluster or design. `Lab` documents each of them.
+// The session's commands and queries on its cluster, design or code. `Lab` documents each of them.
 
 import { type Canvas, EMPTY_CANVAS } from '../../design/canvas.ts'
 import { checkCanvas } from '../../design/canvasSchema.ts'
@@ -6,6 +6,7 @@ import type { Design } from '../../design/design.ts'
 import type { DesignModel } from '../../design/model.ts'
 import { type DesignSupport, designsOf, resolveRunningDesign } from '../../design/support.ts'
 import { isDesignText } from '../../design/text/detect.ts'
+import { checkCode } from '../../document/code.ts'
 import { stockPlaceOf } from '../../document/document.ts'
 import {
   checkRunnableDesign,
@@ -18,6 +19,7 @@ import {
 import type { ChallengeBrief } from '../../kit/challenge/brief.ts'
 import type { Grader } from '../../kit/challenge/grader.ts'
 import type { PricedDesign } from '../../kit/challenge/score.ts'
+import { CODE_API_VERSION, type CodeProblem } from '../../kit/code/program.ts'
 import { LATEST_GRAMMAR } from '../../kit/topology/grammar.ts'
 import type { Refusal, TextReading } from '../../kit/topology/topology.ts'
 import type { Result } from '../../kit/util/result.ts'
@@ -48,6 +50,18 @@ export abstract class TopologyEditor extends SessionEditor {
     if (!canvas.ok) return this.refuse(canvas.error, JSON.stringify(edit.canvas))
     if (isSameJson(checked.value, this.recording.place.scenario.design)) return this.setCanvas(canvas.value)
     this.setTopology({ design: checked.value }, { title: 'Change the design', ...edit }, canvas.value)
+  }
+
+  setCode(source: string): void {
+    const code = checkCode(this.recording.place.sim, { api: CODE_API_VERSION, source })
+    if (!code.ok) return this.refuse(code.error, '')
+    if (this.document.added.length === 0) this.seek({ to: 'opening' })
+    if (source !== this.recording.place.sim.code!.program.source)
+      this.setTopology({ code: code.value }, { title: 'Change the code' })
+  }
+
+  checkSource(source: string): CodeProblem | null {
+    return this.recording.place.sim.code?.withSource(source).code?.program.problem ?? null
   }
 
   setCanvas(canvas: Canvas): void {

@@ -39,13 +39,13 @@ export function playingActions(workspace: Workspace): readonly Action[] {
 
 /** Resets the run to its opening state. Undo restores the discarded changes. */
 export function startOver({ lab, player, view }: Workspace): void {
-  const { canUndo, prediction, scenario, seed, dice, isOwnStory, isHanded, line } = lab.getState()
+  const { canUndo, prediction, scenario, seed, dice, isOwnStory, isHanded, line, code } = lab.getState()
   const isAnswered = prediction !== null && (prediction.chosen !== null || prediction.skipped)
   // Call `asNew` only after the playhead has been rewound. Otherwise the run would immediately be marked as watched up
   // to the old position.
   const asNew = () => view.set({ begun: view.get().begun + 1 })
   player.pause()
-  if (isHanded || isOwnStory || line?.isOwn) {
+  if (isHanded || isOwnStory || line?.isOwn || code) {
     // Do not reopen the built-in scenario, which would discard a user-defined cluster or the faults of a user-written
     // story.
     if (isHanded) void lab.branch('main')

@@ -11,6 +11,7 @@ import { lazyView, prefetchWhenIdle, useHasIdled } from '../base/lazy.ts'
 import { useStore } from '../base/store.ts'
 import { Dialogs } from '../features/dialogs/Dialogs.tsx'
 import { Home } from '../features/home/Home.tsx'
+import { reviews } from '../state/code/trust.ts'
 import { fetchCatalogue } from '../state/hooks/useCatalogue.ts'
 import { type Route, useAddress, useRoute } from '../state/hooks/useRoute.ts'
 import { homePage } from '../state/openLink.ts'
@@ -34,14 +35,17 @@ const DiagnosePage = lazyView(
   Waiting,
 )
 const SetListPage = lazyView(async () => (await import('./pages/SetListPage.tsx')).SetListPage, Waiting)
+const ReviewDialog = lazyView(async () => (await import('../features/code/ReviewDialog.tsx')).ReviewDialog)
 
 /** The UI is in English, so widgets use en-US for text, digits and direction regardless of the browser's locale. */
 export function App({ workspace, home }: { workspace: Workspace; home: string }) {
+  const [review] = useStore(reviews).pending
   return (
     <I18nProvider locale="en-US">
       <WorkspaceContext value={workspace}>
         <Boundary what="the page">
           <Routed home={home} />
+          {review && <ReviewDialog review={review} />}
         </Boundary>
       </WorkspaceContext>
     </I18nProvider>

@@ -1,7 +1,9 @@
 // The placeholder workspace shown while a run loads, and a progress bar for when the simulation is busy.
 
 import { useEffect, useState } from 'react'
+import { useStore } from '../base/store.ts'
 import { PageBar } from '../features/header/PageBar.tsx'
+import { reviews } from '../state/code/trust.ts'
 import { usePlaying } from '../state/player.ts'
 import { useLabPart, useWorkspace } from '../state/workspace.ts'
 import { Stopped } from './Stopped.tsx'
@@ -11,6 +13,7 @@ const POLL_MS = 300
 /** index.html shows the same placeholder layout until the scripts have loaded. */
 export function Loading({ text = 'Loading the system and simulating the run…' }: { readonly text?: string }) {
   const isStopped = useLabPart(({ stopped }) => stopped !== null)
+  const isHeld = useStore(reviews).pending.length > 0
   return (
     <div className="lab">
       <PageBar section={null}>{false}</PageBar>
@@ -18,7 +21,7 @@ export function Loading({ text = 'Loading the system and simulating the run…' 
         <h1 className="vh">Netsplit</h1>
         {isStopped ? (
           <Stopped />
-        ) : (
+        ) : isHeld ? null : (
           <>
             <p>{text}</p>
             <progress aria-label="Loading" />

@@ -1,5 +1,5 @@
 // The workspace layout: a header, the scene with the Inspect drawer below it, a side panel and the playback bar. Every
-// mode fills these slots instead of defining its own layout.
+// mode fills these slots instead of defining its own layout. A code exercise adds its editor.
 
 import { type ReactNode, useEffect, useLayoutEffect } from 'react'
 import type { LabState } from '../../lab/session/state.ts'
@@ -24,6 +24,8 @@ const Drawer = lazyView(
 const StoryEditor = lazyView(async () => (await import('../features/author/StoryEditor.tsx')).StoryEditor)
 const Compared = lazyView(async () => (await import('../features/panels/RunComparison.tsx')).RunComparison)
 const Knows = lazyView(async () => (await import('../features/panels/NodeKnowledge.tsx')).NodeKnowledge)
+const CodePane = lazyView(async () => (await import('../features/code/CodePane.tsx')).CodePane)
+const Guide = lazyView(async () => (await import('../features/code/Guide.tsx')).Guide)
 
 interface Props {
   readonly mode: 'lesson' | 'sandbox' | 'design' | 'speaker' | 'audience'
@@ -49,9 +51,11 @@ export function Shell(props: Props) {
     ({ task }) => mode === 'sandbox' || (mode === 'lesson' && task !== null),
   )
   const tool = useSideTool(mode)
+  const code = useLabPart((state) => (mode === 'sandbox' || mode === 'lesson' ? state.code : null))
+  const hasGuide = code !== null && mode === 'sandbox' && Boolean(side) && !tool
   const panel = (tool || side) && (
     <>
-      {(!tool || keepsSide) && side}
+      {(!tool || keepsSide) && (hasGuide ? <Guide exercise={code.exercise}>{side}</Guide> : side)}
       {tool}
     </>
   )
@@ -61,8 +65,18 @@ export function Shell(props: Props) {
     <div className={`lab ${mode}`} data-inspecting={isInspecting || undefined}>
       {header}
       <Trouble />
-      <main className="lab-main" data-figure-kind={figureKind} data-has-side={Boolean(panel) || undefined}>
+      <main
+        className="lab-main"
+        data-figure-kind={figureKind}
+        data-has-code={code !== null || undefined}
+        data-has-side={Boolean(panel) || undefined}
+      >
         <BusyBar />
+        {code && (
+          <Boundary what="the editor">
+            <CodePane key={code.exercise.id} code={code} hasGuide={hasGuide} />
+          </Boundary>
+        )}
         <div className="lab-scene">
           <StepSubjects>{children}</StepSubjects>
         </div>

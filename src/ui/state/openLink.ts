@@ -45,7 +45,7 @@ export async function openLink(
   { lab, view, player, prefs }: Workspace,
   text: string,
   kept: StoredSession | null = null,
-  { isHome = false, isApart = false } = {},
+  { isHome = false, isApart = false, isTrusted = false } = {},
 ): Promise<LabState> {
   const mine = ++latest
   const before = view.get()
@@ -53,7 +53,7 @@ export async function openLink(
   view.set(OPENING_VIEW)
   opened.set({ state: null })
   const task = PRACTICE_PARAMETER.exec(text)?.[1]
-  let state = await lab.open(text.replace(PRACTICE_PARAMETER, ''), kept, isApart)
+  let state = await lab.open(text.replace(PRACTICE_PARAMETER, ''), kept, isApart, isTrusted)
   if (task !== undefined && state.trouble === null && state.task === null) {
     const picture = await lab.practice()
     if (mine === latest && picture?.tasks.some(({ id }) => id === task)) state = await lab.practise(task)

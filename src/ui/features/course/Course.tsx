@@ -1,7 +1,8 @@
 // The course with the user's progress: Start or Continue, the first chapter as cards, and the others as lists.
 
-import { ArrowRight, Circle, CircleCheck, Flag } from 'lucide-react'
+import { ArrowRight, Circle, CircleCheck, Code, Flag } from 'lucide-react'
 import { CHAPTERS, type Chapter, CORE_LESSONS } from '../../../catalog/course.ts'
+import { EXERCISES } from '../../../catalog/exercises.ts'
 import { SYLLABUS } from '../../../catalog/syllabus.ts'
 import { stockLink } from '../../../document/links/stockLink.ts'
 import { Thumb } from '../../figures/thumbs/Thumb.tsx'
@@ -33,6 +34,7 @@ export function Course({ children }: { readonly children: React.ReactNode }) {
                   </a>
                 </li>
               ))}
+              <Exercises chapter={chapter} progress={progress} />
             </ol>
           </li>
         ))}
@@ -87,6 +89,22 @@ function Cards({ chapter, progress }: { chapter: Chapter; progress: Progress }) 
       })}
     </nav>
   )
+}
+
+/** Exercises are optional, so they do not count towards the course. */
+function Exercises({ chapter, progress }: { chapter: Chapter; progress: Progress }) {
+  return EXERCISES.filter((each) => each.chapter === chapter.title).map(({ id, title, blurb }) => (
+    <li key={id}>
+      <a href={stockLink(id)} className="soft" data-kind="exercise" title={blurb}>
+        {progress.tasks?.includes(id) ? (
+          <Mark kind="task" isComplete />
+        ) : (
+          <Code className="step-mark" size={18} aria-hidden />
+        )}
+        {`Code: ${title}`}
+      </a>
+    </li>
+  ))
 }
 
 function Mark({ kind, isComplete }: { kind: Step['kind']; isComplete: boolean }) {

@@ -176,6 +176,8 @@ function Status({ state }: { readonly state: SearchState }) {
         text={result.tried.text}
       />
     )
+  // An exercise has no safer setting: the fix is in the code.
+  if (result.document.scenario.startsWith('code/')) return <FailureSummary result={result} />
   return (
     <>
       <FailureSummary result={result} />

@@ -7,7 +7,7 @@ import { appearanceActions } from '../../actions/appearance.ts'
 import { openDialog } from '../../actions/build.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
 import { listCurrentActions } from '../../actions/registry.ts'
-import { useWorkspace, type Workspace } from '../../state/workspace.ts'
+import { useLabPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { InspectSwitch } from './InspectSwitch.tsx'
 import { PageBar } from './PageBar.tsx'
 
@@ -41,6 +41,7 @@ interface Props {
 
 export function Header({ onDesign, section = null, title, progress = null, menu, children }: Props) {
   const workspace = useWorkspace()
+  const isCode = useLabPart(({ code }) => code !== null)
   const listMenu = () => {
     const available = listCurrentActions(workspace, workspace.offers.get()).filter(({ why }) => why === null)
     const common = MENU.flatMap((id) => available.find((each) => each.id === id) ?? [])
@@ -53,7 +54,7 @@ export function Header({ onDesign, section = null, title, progress = null, menu,
     </>
   )
   return (
-    <PageBar section={section} title={heading} onDesign={onDesign}>
+    <PageBar section={isCode ? 'Code' : section} title={heading} onDesign={onDesign}>
       {children}
       <button type="button" className="btn page-label" onClick={() => openDialog(workspace, 'share')}>
         Share

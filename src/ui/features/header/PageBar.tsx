@@ -5,6 +5,7 @@ import { useState } from 'react'
 import { stockLink } from '../../../document/links/stockLink.ts'
 import { formatShortcut } from '../../base/keys.ts'
 import { lazyView } from '../../base/lazy.ts'
+import { useCodeLink } from '../../state/code/lastExercise.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { Logo } from './Logo.tsx'
 import './pageBar.css'
@@ -14,7 +15,7 @@ const SandboxLinks = lazyView(async () => (await import('./SandboxLinks.tsx')).S
 const SECTIONS = { Learn: '#/gallery', Sandbox: stockLink('raft/sandbox-2'), Design: stockLink('load/own') }
 
 interface Props {
-  readonly section?: keyof typeof SECTIONS | null
+  readonly section?: keyof typeof SECTIONS | 'Code' | null
   /** Replaces the Design link's navigation, to return to the design on screen. */
   readonly onDesign?: (() => void) | undefined
   readonly title?: React.ReactNode
@@ -25,10 +26,11 @@ interface Props {
 export function PageBar({ section = 'Learn', title: heading, onDesign, children }: Props) {
   const { view } = useWorkspace()
   const [isHovered, setHovered] = useState(false)
-  const link = (title: keyof typeof SECTIONS) => (
+  const links = { ...SECTIONS, Code: useCodeLink() }
+  const link = (title: keyof typeof links) => (
     <a
       className="btn"
-      href={SECTIONS[title]}
+      href={links[title]}
       aria-current={title === section || undefined}
       onClick={(event) => {
         setHovered(false)
@@ -57,6 +59,7 @@ export function PageBar({ section = 'Learn', title: heading, onDesign, children 
             {isHovered && section !== 'Sandbox' && <SandboxLinks onFollow={() => setHovered(false)} />}
           </div>
           {link('Design')}
+          {link('Code')}
         </nav>
       </div>
       <div className="bar-title">{heading}</div>

@@ -1,6 +1,6 @@
 // The front page: what Netsplit is, a Raft cluster to break, and the course.
 
-import { CHALLENGES_LINK } from '../../../document/links/stockLink.ts'
+import { CHALLENGES_LINK, stockLink } from '../../../document/links/stockLink.ts'
 import { Notice } from '../../actions/Notice.tsx'
 import { lazyView } from '../../base/lazy.ts'
 import { PageBar } from '../header/PageBar.tsx'
@@ -27,7 +27,8 @@ export function Home({ alert }: { alert: React.ReactNode }) {
           <Course>
             <p className="home-more">
               You can also <a href="#/gallery/appendix">browse the appendix</a>,{' '}
-              <a href={CHALLENGES_LINK}>design a system and get it graded</a>, or{' '}
+              <a href={CHALLENGES_LINK}>design a system and get it graded</a>,{' '}
+              <a href={stockLink('code/echo')}>write your own protocol</a>, or{' '}
               <a href="#/diagnose">diagnose an incident</a>.
             </p>
           </Course>

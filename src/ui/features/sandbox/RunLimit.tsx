@@ -7,7 +7,9 @@ import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 
 export function RunLimit() {
   const workspace = useWorkspace()
-  const limit = useLabPart(({ run, frame }) => (frame.atUs >= run.endUs ? run.limit : null))
+  const limit = useLabPart(({ run, frame, code }) =>
+    frame.atUs >= run.endUs && !code?.error ? run.limit : null,
+  )
   const restart = async () => {
     await saveRunToShelf(workspace)
     startOver(workspace)

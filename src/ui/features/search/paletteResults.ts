@@ -1,5 +1,6 @@
 // Turns search results into palette entries, and places the matching commands around them.
 
+import { EXERCISES } from '../../../catalog/exercises.ts'
 import { isSimulated, type Term } from '../../../catalog/term.ts'
 import { stockLink } from '../../../document/links/stockLink.ts'
 import type { GallerySection, ScenarioCard } from '../../../lab/session/state.ts'
@@ -27,13 +28,29 @@ export function findPaletteResults(
   const matches = findCommands(commands, query)
   const { by } = lookUp(query)
   const named = matches.filter((command) => by === 'guess' || matchesTitle(command, query, by === 'name'))
+  const exercises = findExercises(query)
   return [
     ...new Set([
       ...(isInRun ? named : []),
+      ...(/^\s*(code|exercise)/i.test(query) ? exercises : []),
       ...search(catalogue, query.replace(VERB, '')).flatMap(toActions),
       ...matches,
+      ...exercises,
     ]),
   ]
+}
+
+function findExercises(query: string): readonly Action[] {
+  const actions = EXERCISES.map(({ id, title, blurb }) =>
+    action({
+      id,
+      title: `Code exercise: ${title}`,
+      group: 'Page',
+      scope: blurb,
+      run: () => goTo(stockLink(id)),
+    }),
+  )
+  return query.trim() === '' ? [] : actions.filter((each) => matchesTitle(each, query))
 }
 
 /** Enter opens a term's main lesson, unless the term is only related to the query. */

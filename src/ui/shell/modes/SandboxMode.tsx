@@ -42,6 +42,9 @@ const ClusterTools = lazyView(
 const ClusterPanel = lazyView(
   async () => (await import('../../features/cluster/ClusterEditor.tsx')).ClusterPanel,
 )
+const ExercisePicker = lazyView(
+  async () => (await import('../../features/code/ExercisePicker.tsx')).ExercisePicker,
+)
 const Collision = lazyView(async () => (await import('../../features/sandbox/Collision.tsx')).Collision)
 
 export function SandboxMode() {
@@ -184,7 +187,10 @@ const SandboxHeader = memo(function SandboxHeader() {
   const workspace = useWorkspace()
   const system = useLabPart(({ sim }) => (SANDBOXES.find((each) => each.system === sim.id) ?? sim).title)
   const isDesign = useLabPart(({ line, frame }) => line !== null && frame.flow !== null)
-  const title = (
+  const code = useLabPart((state) => state.code)
+  const title = code ? (
+    <ExercisePicker exercise={code.exercise} />
+  ) : (
     <>
       <h1 className="vh">{`${system} sandbox`}</h1>
       <ActionsButton label={`System: ${system}`} actions={listSystems}>

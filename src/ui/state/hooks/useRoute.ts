@@ -6,6 +6,7 @@ import { useEffect, useLayoutEffect, useState } from 'react'
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 import type { Lab } from '../../../lab/remote/lab.ts'
 import { type StoredSession, toStoredSession } from '../../../lab/session/storedSession.ts'
+import { reviews } from '../code/trust.ts'
 import { homePage, linkHere, opened, openHome, openLink } from '../openLink.ts'
 import { usePlaying } from '../player.ts'
 import { writeView } from '../viewParts.ts'
@@ -186,13 +187,18 @@ const URL_DEBOUNCE_MS = 1000
 /** Both events are needed: on a reload `pagehide` fires too late, but phones do not fire `beforeunload`. */
 const UNLOAD_EVENTS = ['beforeunload', 'pagehide']
 
+/** False during a navigation, which includes the time that a link's code waits for approval. */
+function ownsAddress(): boolean {
+  return location.hash === lastHandledHash && reviews.get().pending.length === 0
+}
+
 function writeLink(lab: Lab, link: string): void {
   const at = link.indexOf('#')
   // Keep the suffix from `addHistoryEntry`. Without it, two entries would be equal and Back would do nothing.
   if (location.hash === `${link.slice(at)}&`) return
   // If the URL changed while the link was being generated, a navigation is in progress and the URL must not be
   // overwritten.
-  if (at >= 0 && location.hash === lastHandledHash) writeAddress(lab, link.slice(at))
+  if (at >= 0 && ownsAddress()) writeAddress(lab, link.slice(at))
 }
 
 /**
@@ -245,7 +251,7 @@ export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHe
   useEffect(() => {
     if (!isLab || tree === null) return
     const keep = () => {
-      if (location.hash === lastHandledHash) write(workspace.lab, location.hash)
+      if (ownsAddress()) write(workspace.lab, location.hash)
     }
     const timer = setTimeout(keep, writtenMs + MIN_WRITE_INTERVAL_MS - performance.now())
     for (const leaving of UNLOAD_EVENTS) addEventListener(leaving, keep)

@@ -47,7 +47,7 @@ export function TextEditor() {
   }, [editor, sync, view, revealsError])
   return (
     <>
-      <div className="design-source" translate="no" ref={parent} />
+      <div className="design-source source-editor" translate="no" ref={parent} />
       {view && <TextStatus view={view} sync={sync} />}
     </>
   )

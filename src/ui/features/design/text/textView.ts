@@ -1,24 +1,10 @@
 // Sets up CodeMirror for design text, and connects it to the text's state.
 
-import {
-  acceptCompletion,
-  autocompletion,
-  closeBrackets,
-  closeBracketsKeymap,
-} from '@codemirror/autocomplete'
-import { defaultKeymap, history, historyKeymap } from '@codemirror/commands'
-import {
-  bracketMatching,
-  delimitedIndent,
-  HighlightStyle,
-  indentNodeProp,
-  indentOnInput,
-  LRLanguage,
-  syntaxHighlighting,
-} from '@codemirror/language'
-import { type Diagnostic, nextDiagnostic, setDiagnostics } from '@codemirror/lint'
+import { autocompletion } from '@codemirror/autocomplete'
+import { delimitedIndent, indentNodeProp, LRLanguage } from '@codemirror/language'
+import { type Diagnostic, setDiagnostics } from '@codemirror/lint'
 import { type Extension, Transaction } from '@codemirror/state'
-import { EditorView, keymap, lineNumbers } from '@codemirror/view'
+import { EditorView } from '@codemirror/view'
 import { styleTags, tags } from '@lezer/highlight'
 import { detectFormat } from '../../../../design/import/detect.ts'
 import { HEADER } from '../../../../design/text/detect.ts'
@@ -26,6 +12,7 @@ import { locate } from '../../../../design/text/parse.ts'
 import { parser } from '../../../../design/text/parser.generated.ts'
 import type { Fix } from '../../../../design/text/problem.ts'
 import { openImport } from '../../../actions/openImport.ts'
+import { BASIC_EDITING } from '../../../base/editor/setup.ts'
 import type { Editor } from '../editor.ts'
 import { complete } from './completion.ts'
 import type { DesignSource } from './defaults.ts'
@@ -57,42 +44,15 @@ const language = LRLanguage.define({
   },
 })
 
-const colors = HighlightStyle.define([
-  { tag: tags.keyword, color: 'var(--hue-2)' },
-  { tag: tags.typeName, color: 'var(--hue-3)' },
-  { tag: tags.strong, fontWeight: 'var(--weight-mid)' },
-  { tag: tags.number, color: 'var(--hue-1)' },
-  { tag: tags.string, color: 'var(--hue-4)' },
-  { tag: tags.comment, color: 'var(--ink-3)' },
-])
-
 const EDITING: Extension = [
   language,
-  syntaxHighlighting(colors),
-  lineNumbers(),
-  history(),
-  bracketMatching(),
-  closeBrackets(),
-  indentOnInput(),
-  EditorView.lineWrapping,
-  // Tab never indents, so without a completion it moves the focus as everywhere else.
-  keymap.of([
-    { key: 'Tab', run: acceptCompletion },
-    { key: 'F8', run: nextDiagnostic },
-    ...closeBracketsKeymap,
-    ...defaultKeymap,
-    ...historyKeymap,
-  ]),
+  BASIC_EDITING,
   EditorView.contentAttributes.of({
     'aria-label': 'The design as text',
     'aria-describedby': 'design-text-status design-problem',
     tabindex: '0',
   }),
-  // The page imports dropped files, so the editor must not also insert them.
-  EditorView.domEventHandlers({
-    paste: importPasted,
-    drop: (event) => Boolean(event.dataTransfer?.files.length),
-  }),
+  EditorView.domEventHandlers({ paste: importPasted }),
 ]
 
 function importPasted(event: ClipboardEvent): boolean {
