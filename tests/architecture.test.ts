@@ -99,6 +99,7 @@ const STANDS_ON: Readonly<Record<string, RegExp>> = {
 const CODE_LIBRARIES: Readonly<Record<string, readonly string[]>> = {
   'sims/code/vm/interpreter.ts': ['@jitl/quickjs-singlefile-browser-release-sync', 'quickjs-emscripten-core'],
   'sims/code/vm/compile.ts': ['@lezer/common', '@lezer/javascript', 'sucrase'],
+  'sims/code/vm/digest.ts': ['quickjs-emscripten-core'],
   'sims/code/vm/effects.ts': ['valibot'],
   'sims/code/view/layout.ts': ['@lezer/common'],
 }

@@ -20,6 +20,8 @@ export interface NodeMemory extends FieldHolder {
     /** The calls to `agree` in the latest event. */
     agreed: (readonly [name: string, json: string])[]
     error: (CodeProblem & { readonly method: string }) | null
+    /** The number of events until the fields may be checked again. */
+    checkDelay: number
     readonly calls: Record<string, number>
     /** The number of messages to other nodes since boot. */
     sent: number
@@ -40,6 +42,8 @@ export const NODE_NOTES = {
 export const LOOPBACK_TIMER = 'own message'
 const LOOPBACK_US = 100
 const STATE_CHECK_INTERVAL = 256
+const SMALL_STATE_LENGTH = 100
+const CHECKED_LENGTH_PER_EVENT = 4
 
 export function createNodeProcess(machine: Machine, program: Program): Process<Fields, NodeMemory> {
   function invoke(
@@ -58,8 +62,7 @@ export function createNodeProcess(machine: Machine, program: Program): Process<F
       nowMs: ctx.wallNow() / MS,
       method,
       ...(args === 'boot' ? { args: [], disk: state.disk } : { args }),
-      // A check copies all fields, so it follows only each method's 1st, 2nd, 4th, 8th… call.
-      checksState: (count & (count - 1)) === 0 || count % STATE_CHECK_INTERVAL === 0,
+      checksState: isCheckDue(count, runtime.checkDelay--),
       listsChanges: ctx.isRecorded,
     }
     const output = machine.run(program, state.memory, call, () => ctx.random('code'))
@@ -85,7 +88,16 @@ export function createNodeProcess(machine: Machine, program: Program): Process<F
     boot(disk, ctx) {
       const memory = {
         fields: {},
-        runtime: { role: null, term: null, agreed: [], error: null, calls: {}, sent: 0, inbox: [] },
+        runtime: {
+          role: null,
+          term: null,
+          agreed: [],
+          error: null,
+          checkDelay: 0,
+          calls: {},
+          sent: 0,
+          inbox: [],
+        },
       }
       invoke({ disk, memory }, 'start', 'boot', 'starts', ctx)
       return memory
@@ -100,7 +112,16 @@ export function createNodeProcess(machine: Machine, program: Program): Process<F
   }
 }
 
-function applyOutput(state: State, { effects, role, term }: Output, ctx: Ctx): CodeProblem | null {
+/** A check copies all fields, so it follows only each method's 1st, 2nd, 4th, 8th… call, and fewer if they are large. */
+function isCheckDue(count: number, delay: number): boolean {
+  return count === 1 || count % STATE_CHECK_INTERVAL === 0 || (delay <= 0 && (count & (count - 1)) === 0)
+}
+
+function applyOutput(
+  state: State,
+  { effects, role, term, stateLength }: Output,
+  ctx: Ctx,
+): CodeProblem | null {
   const { runtime } = state.memory
   const stranger = effects
     .flatMap((effect) => (effect.kind === 'send' ? effect.to : []))
@@ -108,6 +129,8 @@ function applyOutput(state: State, { effects, role, term }: Output, ctx: Ctx): C
   if (stranger !== undefined)
     return { message: `There is no client named “${stranger}”. Pass the request unchanged.`, line: 0 }
   runtime.agreed = []
+  if (stateLength > SMALL_STATE_LENGTH)
+    runtime.checkDelay = Math.floor(stateLength / CHECKED_LENGTH_PER_EVENT)
   for (const effect of effects) applyEffect(state, effect, ctx)
   if (role !== null && (role !== runtime.role || term !== runtime.term)) ctx.note('becomes', role, term ?? '')
   Object.assign(runtime, { role, term })
@@ -125,7 +148,7 @@ function applyEffect({ disk, memory: { runtime } }: State, effect: Effect, ctx: 
     case 'agree':
       return void runtime.agreed.push([effect.name, effect.json])
     case 'save':
-      return save(disk, effect.disk, ctx)
+      return save(disk, effect, ctx)
     case 'send':
       runtime.sent += effect.to.filter((id) => ctx.peers.includes(id)).length
       return send(effect, runtime.inbox, ctx)
@@ -143,10 +166,11 @@ function send({ to, type, body }: Extract<Effect, { kind: 'send' }>, inbox: Mess
 }
 
 /** Writes only the differences, so that the stage can show which entries of a log are not durable yet. */
-function save(stored: Fields, wanted: Fields, ctx: Ctx): void {
+function save(stored: Fields, { disk: wanted, kept }: Extract<Effect, { kind: 'save' }>, ctx: Ctx): void {
   for (const key of Object.keys({ ...stored, ...wanted })) {
     const [before, after] = [stored[key], wanted[key]]
-    if (Array.isArray(before) && Array.isArray(after)) saveLog(key, before, after, ctx)
+    if (Array.isArray(before) && Array.isArray(after))
+      saveLog(key, before, before.slice(0, Number(kept[key] ?? 0)).concat(after), ctx)
     else if (!isSameJson(before, after)) ctx.write(key, after!)
   }
   ctx.sync()

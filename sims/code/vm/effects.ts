@@ -51,7 +51,8 @@ const effect = v.variant('kind', [
     method: name,
     ms: v.pipe(v.number(), v.minValue(1), v.maxValue(LIMITS.timerMs)),
   }),
-  v.object({ kind: v.literal('save'), disk: fields }),
+  // `kept` counts the leading items of each array that are omitted, because the previous save had them too.
+  v.object({ kind: v.literal('save'), disk: fields, kept: fields }),
   v.object({ kind: v.literal('cancel'), method: name }),
   v.object({ kind: v.literal('say'), text }),
   v.object({ kind: v.literal('agree'), name: text, json: v.string() }),
@@ -61,6 +62,8 @@ const output = v.object({
   effects: v.pipe(v.array(effect), v.maxLength(LIMITS.effects)),
   role: v.nullable(text),
   term: v.nullable(v.number()),
+  /** The length of the fields' JSON, or 0 if they were not checked. */
+  stateLength: v.number(),
   changes: text,
 })
 

@@ -1,4 +1,4 @@
-// Hosts programs in QuickJS. The only function that a program can call outside of it is the node's random stream.
+// Hosts programs in QuickJS. The only functions that lead out of it are the node's random stream and a hash.
 
 import variant from '@jitl/quickjs-singlefile-browser-release-sync'
 import {
@@ -10,9 +10,11 @@ import {
   Scope,
 } from 'quickjs-emscripten-core'
 import { codePulse } from '../../../src/kit/code/pulse.ts'
+import { digestOf } from './digest.ts'
 import { LIMITS } from './effects.ts'
 import { FILE_NAME, MAX_MEMORY_MB } from './errors.ts'
 import * as api from './guest/api.ts'
+import * as disk from './guest/disk.ts'
 import * as globals from './guest/globals.ts'
 import * as runtime from './guest/runtime.ts'
 import * as state from './guest/state.ts'
@@ -23,13 +25,13 @@ const MAX_STACK_BYTES = 128 * 1024
 /** QuickJS asks whether to continue after every 10,000 calls and loop iterations. Counting them needs no clock. */
 const MAX_POLLS = 200
 
-const LIBRARY = Object.entries({ ...api, ...globals, ...runtime, ...state }).map(
+const LIBRARY = Object.entries({ ...api, ...disk, ...globals, ...runtime, ...state }).map(
   ([name, code]) => `${name}: ${code}`,
 )
 /** Compilers that preserve function names wrap each function in a call to `__name`. */
-const BOOTSTRAP = `'use strict'; (draw, script) => {
+const BOOTSTRAP = `'use strict'; (draw, digest, script) => {
   const __name = (value) => value, library = {${LIBRARY.join(',\n')}}
-  return library.createRuntime(library, ${JSON.stringify(LIMITS)}, draw, script)
+  return library.createRuntime(library, ${JSON.stringify(LIMITS)}, draw, digest, script)
 }`
 
 export function loadInterpreter(): Promise<Interpreter> {
@@ -69,12 +71,16 @@ export class Interpreter {
     const evaluate = (code: string, file: string) =>
       manage(this.unwrap(context.evalCode(code, file, { type: 'global' })))
     const random = manage(context.newFunction('draw', () => context.newNumber(draw())))
+    const digest = manage(
+      context.newFunction('digest', (value) => context.newNumber(digestOf(context, value))),
+    )
     const guest = manage(
       this.unwrap(
         context.callFunction(
           evaluate(BOOTSTRAP, 'netsplit'),
           context.undefined,
           random,
+          digest,
           evaluate(script, FILE_NAME),
         ),
       ),

@@ -8,6 +8,7 @@ export interface Scope {
   readonly limits: typeof LIMITS
   call(): Call
   emit(effect: Effect): void
+  save(node: object, disk: Fields): void
   random(): number
   show(value: unknown): string
   fail(message: string): never
@@ -90,6 +91,7 @@ export function createLocals({
   limits,
   call,
   emit,
+  save,
   random,
   show,
   fail,
@@ -123,7 +125,7 @@ export function createLocals({
         fail(
           'save() takes no arguments, and stores the field “disk”. Declare it as an object: disk = { count: 0 }',
         )
-      emit({ kind: 'save', disk: disk! })
+      save(this, disk!)
     },
     random(min, max) {
       if (!Number.isInteger(min) || !Number.isInteger(max) || min > max)

@@ -2,11 +2,13 @@
 
 import type { Call, Fields, LIMITS } from '../effects.ts'
 import type * as api from './api.ts'
+import type * as saving from './disk.ts'
 import type * as globals from './globals.ts'
 import type * as state from './state.ts'
 import type { Data } from './state.ts'
 
 type Library = typeof api &
+  typeof saving &
   typeof globals &
   typeof state & { createScope: typeof createScope; loadClass: typeof loadClass }
 type Script = (exports: Data, require: (name: string) => unknown) => unknown[]
@@ -19,7 +21,11 @@ interface Event {
 /** Each method takes and returns one string, because a call across the boundary is expensive. */
 export type Runtime = Record<'run' | 'dump' | 'load' | 'drop', (input: string) => string>
 
-export function createScope(event: Event, limits: typeof LIMITS, draw: () => number): api.Scope {
+export function createScope(
+  event: Event,
+  limits: typeof LIMITS,
+  draw: () => number,
+): Omit<api.Scope, 'save'> {
   const fail = (message: string): never => {
     throw new Error(message)
   }
@@ -80,10 +86,12 @@ export function createRuntime(
   library: Library,
   limits: typeof LIMITS,
   draw: () => number,
+  digest: saving.Digest,
   script: Script,
 ): Runtime {
   const event: Event = { call: null, effects: [] }
-  const scope = library.createScope(event, limits, draw)
+  const base = library.createScope(event, limits, draw)
+  const scope = Object.assign(base, { save: library.createSave(digest, base.emit) })
   const { Main, constants } = library.loadClass(library, scope, script)
   const instances = new Map<string, Data>()
   const dump = (node: Data, isStrict: boolean) =>
@@ -95,13 +103,14 @@ export function createRuntime(
     instances.set(id, node)
   }
 
-  function report(node: Data, changes = ''): string {
+  function report(node: Data, stateLength: number, changes = ''): string {
     const disk = Object(node.disk)
     const role = node.role ?? disk.role
     const term = node.term ?? disk.term ?? node.view ?? disk.view ?? node.epoch ?? disk.epoch
     const summary = {
       role: typeof role === 'string' ? role.slice(0, 30) : null,
       term: Number.isFinite(term) ? term : null,
+      stateLength,
       changes: changes.slice(0, limits.textLength),
     }
     return `{"effects":[${event.effects.join()}],${JSON.stringify(summary).slice(1)}`
@@ -118,9 +127,10 @@ export function createRuntime(
       if (typeof handler !== 'function') return scope.fail(`The class has no method ${method}`)
       const listChanges = listsChanges ? library.watchFields(node) : null
       handler.apply(node, args)
-      if (checksState && dump(node, true).length > limits.stateLength)
+      const stateLength = checksState ? dump(node, true).length : 0
+      if (stateLength > limits.stateLength)
         scope.fail('The fields hold more than 1 MB. Remove what is no longer needed')
-      return report(node, listChanges?.())
+      return report(node, stateLength, listChanges?.())
     },
     dump: (id) => dump(instances.get(id) ?? {}, false),
     load(input) {
