@@ -1,7 +1,6 @@
 // Builds a system from an exercise and a program.
 
 import * as kit from '../../src/kit/index.ts'
-import { once } from '../../src/kit/util/once.ts'
 import { createControls } from './controls.ts'
 import { createObserver, listGuarantees } from './guarantees.ts'
 import { CLIENT_NOTES, createClient } from './protocol/client.ts'
@@ -23,7 +22,7 @@ const SHEET = {
 }
 
 /** One system per exercise, each with its starter code. */
-export const loadExercises = once(
+export const loadExercises = kit.once(
   (): Promise<readonly kit.Sim[]> =>
     loadInterpreter().then((interpreter) => {
       const machine = new Machine(interpreter)

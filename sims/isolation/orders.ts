@@ -1,7 +1,6 @@
 // The commands that a user can give a session, and the error messages for invalid ones.
 
-import { type Order, quoted, type ScenarioNode } from '../../src/kit/index.ts'
-import { nearest } from '../../src/kit/util/suggestions.ts'
+import { nearest, type Order, quoted, type ScenarioNode } from '../../src/kit/index.ts'
 import { ALL_KEYS, formatStatement, type Statement, statement, type Verb } from './protocol/sql.ts'
 
 /** A statement, with the application logic around it. */

@@ -16,8 +16,9 @@ const uses = sources
   .filter(({ path }) => path.startsWith('sims/'))
   .flatMap(({ path, text }) => {
     const system = path.split('/')[1]!
+    // `code/node.ts` is the API of users' programs, and its names are unrelated to the kit's.
     const named = [...text.matchAll(NAMED)]
-      .filter(([, , from]) => /src\/(engine|check|kit)\/(?!catalog\/index)/.test(from!))
+      .filter(([, , from]) => /src\/(engine|check|kit)\/(?!catalog\/index|code\/node)/.test(from!))
       .flatMap(([, names, from]) =>
         listOf(names!).map((name) => ({
           name: name.split(' ')[0]!,

@@ -3,12 +3,12 @@
 import {
   CLIENT,
   type DrawnNode,
+  once,
   type PictureView,
   type Sim,
   type WrongOperation,
   waitingCaption,
 } from '../../../src/kit/index.ts'
-import { once } from '../../../src/kit/util/once.ts'
 import { drawCard } from './card.ts'
 import { readServer } from './fields.ts'
 import { layoutOf } from './layout.ts'

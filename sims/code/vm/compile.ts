@@ -4,7 +4,8 @@ import type { SyntaxNode } from '@lezer/common'
 import { parser } from '@lezer/javascript'
 import { transform } from 'sucrase'
 import type { CodeProblem, ProgramInfo } from '../../../src/kit/code/program.ts'
-import { editDistance, nearest } from '../../../src/kit/util/suggestions.ts'
+import { nearest } from '../../../src/kit/index.ts'
+import { editDistance } from '../../../src/kit/util/suggestions.ts'
 
 export interface Program extends ProgramInfo {
   /** An expression for a function that fills `exports` and returns the top-level constants. Lines keep their numbers. */

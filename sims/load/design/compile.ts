@@ -16,7 +16,7 @@ import {
 } from '../../../src/design/index.ts'
 import { checkDesign } from '../../../src/design/schema.ts'
 import type { ScenarioNode } from '../../../src/kit/index.ts'
-import { once } from '../../../src/kit/util/once.ts'
+import { once } from '../../../src/kit/index.ts'
 import type { Wired } from './defaults.ts'
 import { Estimates } from './demand.ts'
 import { findMissingPart } from './missing.ts'

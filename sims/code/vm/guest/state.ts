@@ -50,10 +50,19 @@ export function encodeFields(node: Data, constants: readonly object[], isStrict:
     if (value instanceof Map) return { $map: Array.from(value, (entry) => entry.map(inner)) }
     if ((Object.getPrototypeOf(value) ?? Object.prototype) !== Object.prototype)
       return reject(field, 'an instance of a class, or an iterator')
-    const entries = Object.entries(value).map(([key, item]) => [key, inner(item)] as const)
-    return entries.some(([key]) => '$ '.includes(key[0]!) || key === '__proto__')
-      ? { $object: entries }
-      : Object.fromEntries(entries)
+    return encodeRecord(value as Data, inner)
+  }
+  // Most objects are records of scalars, so this loop avoids a call for each of those.
+  function encodeRecord(record: Data, inner: (item: unknown) => unknown): unknown {
+    const encoded: Data = Object.create(null)
+    let isReserved = false
+    for (const key in record) {
+      const item = record[key]
+      // A key that starts with "$" would read as a tag.
+      isReserved ||= key < '%' || key === '__proto__'
+      encoded[key] = typeof item === 'string' || Number.isFinite(item) ? item : inner(item)
+    }
+    return isReserved ? { $object: Object.entries(encoded) } : encoded
   }
   function encodeArray(list: unknown[], field: string, inner: (item: unknown) => unknown): unknown {
     if (!(Number(Object.keys(list).pop() ?? 0) >= 0))

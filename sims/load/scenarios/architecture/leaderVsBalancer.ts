@@ -3,8 +3,7 @@
 // crash affects.
 
 import { boxPlan } from '../../../../src/design/plan.ts'
-import { count, crash, MS, percent, share, withFields } from '../../../../src/kit/index.ts'
-import { once } from '../../../../src/kit/util/once.ts'
+import { count, crash, MS, once, percent, share, withFields } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
 import { designNodes, lazyDesignNodes } from '../../design/compile.ts'
 import type { Scenario, Story } from '../../system.ts'

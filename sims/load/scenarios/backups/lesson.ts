@@ -1,8 +1,7 @@
 // Lesson: a bad delete reaches every replica, and only a backup brings the data back. Seconds stand for hours.
 
 import { printDesign } from '../../../../src/design/text/print.ts'
-import { count, MS, tell } from '../../../../src/kit/index.ts'
-import { once } from '../../../../src/kit/util/once.ts'
+import { count, MS, once, tell } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
 import { buildNodes } from '../../design/nodes.ts'
 import { wireDesign } from '../../design/wiring.ts'

@@ -3,8 +3,7 @@
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { printDesign } from '../../../../src/design/text/print.ts'
-import { type NarratedMoment, nodesRunning, withFields } from '../../../../src/kit/index.ts'
-import { once } from '../../../../src/kit/util/once.ts'
+import { type NarratedMoment, nodesRunning, once, withFields } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
 import { lazyDesignNodes, nodesOfDesign } from '../../design/compile.ts'
 import type { Scenario, Story } from '../../system.ts'
