@@ -45,7 +45,11 @@ export function startOver({ lab, player, view }: Workspace): void {
   // to the old position.
   const asNew = () => view.set({ begun: view.get().begun + 1 })
   player.pause()
-  if (isHanded || isOwnStory || line?.isOwn || code) {
+  if (code && !isHanded && !isOwnStory) {
+    // A run from the search also has its own settings, such as a workload that is turned off.
+    void lab.open(stockLink(scenario.id, seed, dice))
+    void lab.setCode(code.source)
+  } else if (isHanded || isOwnStory || line?.isOwn) {
     // Do not reopen the built-in scenario, which would discard a user-defined cluster or the faults of a user-written
     // story.
     if (isHanded) void lab.branch('main')

@@ -18,7 +18,7 @@ import { EventLine } from './EventLine.tsx'
 import { GradeResult } from './GradeResult.tsx'
 import { PaneSwitch } from './PaneSwitch.tsx'
 import { Source } from './Source.tsx'
-import { applyCode, useIsShared, useProblem, useResumedDraft } from './useCode.ts'
+import { applyCode, useClusterOnInspect, useIsShared, useProblem, useResumedDraft } from './useCode.ts'
 
 interface Props {
   readonly code: CodePicture
@@ -40,6 +40,7 @@ export function CodePane({ code, hasGuide }: Props) {
   const panes: readonly Pane[] = hasGuide ? ['task', 'api', 'code', 'cluster'] : ['code', 'cluster']
   const shownPane = panes.includes(pane) ? pane : 'cluster'
   useResumedDraft(attempt)
+  useClusterOnInspect(attempt)
   useEffect(() => rememberExercise(id), [id])
   useEffect(() => void (view && markProblem(view, problem)), [view, problem])
   const run = async () => {

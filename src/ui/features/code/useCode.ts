@@ -69,3 +69,16 @@ export function useProblem(code: CodePicture, source: string): CodeProblem | nul
   if (isRunning) return code.error
   return checked?.source === source ? checked.problem : null
 }
+
+/** On a small screen, the other panes would cover the drawer. */
+export function useClusterOnInspect(attempt: Attempt): void {
+  const { view } = useWorkspace()
+  useEffect(() => {
+    let wasInspecting = view.get().isInspecting
+    return view.subscribe(() => {
+      const { isInspecting } = view.get()
+      if (isInspecting && !wasInspecting) attempt.store.set({ pane: 'cluster' })
+      wasInspecting = isInspecting
+    })
+  }, [view, attempt])
+}
