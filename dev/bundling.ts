@@ -108,10 +108,10 @@ function workerChunkName(id: string, graph: Rolldown.ChunkingContext): string | 
   // WebKit evaluates a worker's entry file again if a chunk imports it, so the entry must export nothing.
   if (paths[0] === 'src/app/worker.ts') return null
   if (isNeededBy('src/app/worker.ts')) return 'start'
-  // The code exercises share the parser runtime with the design importers.
+  // The code exercises share the parser runtime with the design importers, and history checkers with the tools.
   if (/@lezer\/(common|lr)\//.test(paths[0]!)) return 'parser'
-  if (isNeededBy('sims/code/') && !paths.some((path) => /^(sims\/(?!code\/)|src\/lab\/)/.test(path)))
-    return 'system-code'
+  if (isNeededBy('sims/code/') && !paths.some((path) => /^sims\/(?!code\/)/.test(path)))
+    return isNeededBy('src/lab/') ? 'checkers' : 'system-code'
   // The default system counts towards the first load, so its lazy parts stay separate.
   if (system === HOME_SYSTEM && !paths.some((path) => path.endsWith('/sim.ts'))) return `extras-${system}`
   if (/^sims\/load\/(grade\/|challenges\/(?!index))/.test(paths[0]!)) return 'challenges'

@@ -24,7 +24,7 @@ test('the navigation, the course and the palette lead to the exercises', async (
 test('Run keeps the faults, and starting over keeps the code', async ({ page }) => {
   const { solution } = await openExercise(page, 'broadcast')
   await node(page, 'n2').click()
-  await page.keyboard.press('x')
+  await page.getByRole('menuitem', { name: 'Crash', exact: true }).click()
   await expect(page.getByRole('heading', { name: 'What happened' })).toBeVisible()
   await run(page, solution)
   await expect.poll(async () => (await moment(page)).faults).toEqual(['n2 crashed'])

@@ -11,7 +11,9 @@ const STUCK = echoWith('const big = new Array(1e6).fill(0); for (;;) big.indexOf
 const WATCHDOG = { timeout: 30_000 }
 
 async function share() {
-  const lab = createLocalLab(await SYSTEMS.of('code/echo'))
+  const lab = createLocalLab(
+    (await SYSTEMS.of('code/echo')).filter(({ code }) => code?.exercise.id === 'code/echo'),
+  )
   await lab.open('code/echo')
   await lab.setCode(THEIRS)
   const [link, document] = [await lab.link(), await lab.moment()]

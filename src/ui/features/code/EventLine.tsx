@@ -19,7 +19,9 @@ export function EventLine({ view, onLine }: Props) {
   const withLabels = useNodeLabels()
   // During playback, events change faster than anyone can read.
   const handler = useLabPart((state) => (isPlaying ? null : state.handler))
-  const text = useLabPart(({ frame }) => (isPlaying || (frame.atUs === 0 && !handler) ? undefined : frame.now?.text))
+  const text = useLabPart(({ frame }) =>
+    isPlaying || (frame.atUs === 0 && !handler) ? undefined : frame.now?.text,
+  )
   const line = handler?.line ?? 0
   useEffect(() => {
     if (view === null) return

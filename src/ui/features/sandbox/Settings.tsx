@@ -5,13 +5,15 @@ import { memo } from 'react'
 import type { SettingOption } from '../../../kit/sandbox/sandbox.ts'
 import type { SandboxPicture } from '../../../lab/session/sandbox/picture.ts'
 import { changeRun } from '../../actions/playback.ts'
-import { useWorkspace } from '../../state/workspace.ts'
+import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 
 export const Settings = memo(function Settings({
   controls,
   guarantee,
 }: Pick<SandboxPicture, 'controls' | 'guarantee'>) {
   const workspace = useWorkspace()
+  // Nothing guarantees that the user's code is correct.
+  const label = useLabPart(({ code }) => (code ? 'Goal:' : 'Guarantee:'))
   const choose = ({ name, settings }: SettingOption) =>
     changeRun(workspace, () =>
       workspace.lab.editSandbox({ kind: 'settings', title: `Switch to ${name}`, settings }),
@@ -21,7 +23,7 @@ export const Settings = memo(function Settings({
     <section className="sandbox-settings" aria-label="Settings">
       {guarantee !== null && (
         <p className="sandbox-guarantee">
-          <b>Guarantee:</b> {guarantee}
+          <b>{label}</b> {guarantee}
         </p>
       )}
       {controls.map(({ title, options }) => (
