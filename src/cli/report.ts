@@ -101,7 +101,9 @@ export function printReport(report: Report, measured: MeasuredOutcome): void {
     console.log(`  ${describeNoViolation(report.outcome.harms.length > 0)}`)
   for (const { invariant, event, atUs, sentence } of report.violations)
     console.log(`  broken: ${invariant} at event ${event}, ${milliseconds(atUs)} ms: ${sentence}`)
-  console.log(`  ${report.events} events in ${milliseconds(report.simulatedUs)} ms of simulated time`)
+  console.log(
+    `  ${report.events} event${report.events === 1 ? '' : 's'} in ${milliseconds(report.simulatedUs)} ms of simulated time`,
+  )
   console.log(`  fingerprint ${report.fingerprint}`)
 }
 

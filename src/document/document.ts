@@ -170,7 +170,7 @@ const MAX_SCENARIO_SUGGESTIONS = 5
 
 export function unknownScenario(sims: readonly Sim[], id: string): string {
   const known = sims.flatMap((sim) => [sim.id, ...sim.scenarios.map((scenario) => scenario.id)])
-  return `unknown scenario: ${quoted(id)}; try ${nearest(id, known, MAX_SCENARIO_SUGGESTIONS).join(', ')}`
+  return `unknown scenario: ${quoted(id)}; try ${nearest(id, [...new Set(known)], MAX_SCENARIO_SUGGESTIONS).join(', ')}`
 }
 
 /** The system and scenario of a validated document, with its custom topology applied. */

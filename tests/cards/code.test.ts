@@ -118,7 +118,7 @@ test('Inspect decodes collections, constants, shared objects and cycles', () => 
     late: 3,
   })
   expect(textOf(cluster.nodes[0]!)).toBe(
-    'config sizes:[1] | owed n2:[1] | same 1 | best Infinity | odd $set:1 | 2 more fields in Inspect',
+    'config sizes:[1] | owed n2:[1] | same 1 | best Infinity | odd $set:1 | more in Inspect',
   )
 })
 
@@ -134,6 +134,8 @@ test.each([
 test('a message shows its contents on the stage, and only what the trace kept elsewhere', () => {
   const whole = { type: 'News', values: { $set: [1, 2] } }
   expect(messages.look(whole).fullCaption!(whole)).toBe('News [1,2]')
+  const forwarded = { type: 'Forward', op: 'cas', client: 'c1', id: 4, key: 'x', expected: 1, value: 2 }
+  expect(messages.look(forwarded).fullCaption!(forwarded)).toBe('Forward x:1→2')
   const traced = { type: 'Append', term: 2, entries: [null, null], request: null }
   expect(messages.describe(traced)).toBe('Append term=2 entries=[2 items] request=…')
 })

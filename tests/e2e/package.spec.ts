@@ -118,7 +118,7 @@ test('packed, it types, runs and opens user code', async ({ page }) => {
 
   await page.goto(await opened('code/echo', '--code', 'echo.ts'))
   await page.getByRole('dialog').getByRole('button', { name: 'Run', exact: true }).click()
-  await expect(page.getByRole('textbox', { name: 'Your code' })).toContainText('misuse')
+  await expect(page.getByRole('textbox', { name: 'Shared code' })).toContainText('misuse')
   await expectSameCodeRuns(page)
 })
 

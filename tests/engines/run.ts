@@ -1,5 +1,5 @@
 // What is promised of every browser, in each engine that is on this machine: the same runs as in Node, bit for bit, and a
-// page that can be used. Run with `npm run engines`, or name some checks: `npm run engines -- code`.
+// page that can be used. Run with `npm run engines`, or name a check and an engine: `npm run engines -- code WebKit`.
 
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -53,15 +53,17 @@ async function code(driver: Driver): Promise<string> {
   return `${runs.length} runs of user code, each the same as in Node`
 }
 
-const wanted = process.argv.slice(2)
-const checks = [use, compare, code].filter(({ name }) => wanted.length === 0 || wanted.includes(name))
+const [checkName = '', engineName = ''] = process.argv.slice(2)
+const engines = ENGINES.filter(({ name }) => name.includes(engineName))
+if (engines.length === 0) throw new Error('No such engine; try Chromium, Firefox or WebKit')
+const checks = [use, compare, code].filter(({ name }) => name.includes(checkName))
 if (checks.length === 0) throw new Error('No such check; try use, compare or code')
 
 // Browsers end with whoever started them.
 process.once('SIGINT', () => process.exit(130))
 process.once('SIGTERM', () => process.exit(143))
 let failures = 0
-for (const engine of ENGINES) {
+for (const engine of engines) {
   if (!isHere(engine)) {
     console.log(`${engine.name}: not on this machine; Debian has it as ${engine.packages}`)
     continue

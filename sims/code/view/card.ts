@@ -50,7 +50,7 @@ function describeStatus(server: Server, { hidden }: Layout): string | null {
   if (unsaved.length > 0)
     return hasSaved ? shorten(`not saved: ${unsaved.join(', ')}`, 34) : 'nothing saved yet'
   if (server.node.unsyncedWrites > 0) return 'saved, but not synced'
-  return hidden > 0 ? `${pluralize(hidden, 'more field')} in Inspect` : null
+  return hidden > 0 ? 'more in Inspect' : null
 }
 
 function summarize(server: Server, slot: Slot): string {

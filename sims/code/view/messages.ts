@@ -4,7 +4,7 @@ import { type Json, type Message, pluralize, type Sim } from '../../../src/kit/i
 import type { Fields } from '../vm/effects.ts'
 import { hueOfTerm } from './roles.ts'
 import { toPlain } from './state.ts'
-import { shorten, valueText } from './valueText.ts'
+import { requestText, shorten, valueText } from './valueText.ts'
 
 const MAX_CAPTION_LENGTH = 24
 const MAX_LINE_LENGTH = 160
@@ -26,16 +26,17 @@ function describe(message: Message): string {
   return shorten([message.type, ...fields].join(' '), MAX_LINE_LENGTH)
 }
 
-/** The type, and as many fields as fit. A single field needs no name, nor do those of a client's request. */
+/** The type, and as many fields as fit. A single field needs no name. */
 function fullCaption(message: Message): string {
   const body = toPlain(bodyOf(message))
-  const isClients = 'id' in body && ('client' in body || ['Reply', 'Refusal'].includes(message.type))
-  const fields = Object.entries(body).filter(([key]) => !isClients || !['op', 'client', 'id'].includes(key))
+  const request = requestText(body)
+    ?.split(' ')
+    .filter((word) => word !== message.type.toLowerCase())
+  if (request) return shorten([message.type, ...request].join(' '), MAX_CAPTION_LENGTH)
+  const isAnswer = ['Reply', 'Refusal'].includes(message.type)
+  const fields = Object.entries(body).filter(([key]) => !isAnswer || key !== 'id')
   return fields
-    .map(
-      ([key, value]) =>
-        (isClients || (fields.length === 1 && key !== 'term') ? '' : `${key}=`) + valueText(value, 14),
-    )
+    .map(([key, value]) => (fields.length === 1 && key !== 'term' ? '' : `${key}=`) + valueText(value, 14))
     .reduce(
       (text, field) => (text.length + field.length < MAX_CAPTION_LENGTH ? `${text} ${field}` : text),
       shorten(message.type, MAX_CAPTION_LENGTH),

@@ -24,7 +24,10 @@ export function createView(source: string, operation: Sim['operation']): View {
     operation,
     readableState,
     leader: findLeader,
-    legend: { volatile: 'not on disk yet', hue: 'term' },
+    legend: {
+      ...(/\.disk\b/.test(source) && { volatile: 'not on disk yet' }),
+      ...(/\.(term|view|epoch)\b/.test(source) && { hue: 'term' }),
+    },
     lane: (code, [role, term]) =>
       code === 'becomes' ? { style: lookOfRole(String(role)).style, hue: hueOfTerm(term) } : null,
     picture(view) {

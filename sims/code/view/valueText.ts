@@ -24,10 +24,11 @@ export function valueText(value: Json | undefined, maxLength = 18): string {
 }
 
 /** A client's request, such as "x=7" or "read x". Null for any other value. */
-function requestText(request: Json): string | null {
+export function requestText(request: Json): string | null {
   if (!isRecord(request) || typeof request.op !== 'string' || request.client === undefined) return null
   const { op, client: _client, id: _id, ...fields } = request
   if (op === 'write' && 'key' in fields) return `${valueText(fields.key)}=${valueText(fields.value)}`
+  if (op === 'cas') return `${valueText(fields.key)}:${valueText(fields.expected)}→${valueText(fields.value)}`
   return [op, ...Object.values(fields).map((field) => valueText(field))].join(' ')
 }
 

@@ -85,6 +85,7 @@ export function checkRule(sim: Sim, id: string): Result<RuleSwitch> {
   const rule = sim.rules.find((candidate) => candidate.id === id)
   if (rule !== undefined) return { ok: true, value: rule }
   const known = sim.rules.map((candidate) => candidate.id).join(', ')
+  if (known === '') return { ok: false, error: `unknown rule: ${quoted(id)}; ${sim.id} has no rule switches` }
   return { ok: false, error: `unknown rule: ${quoted(id)}; try ${known}` }
 }
 

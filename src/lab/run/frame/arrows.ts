@@ -78,7 +78,8 @@ export function arrowsOf(
   const arrows = [...latest.values()]
   const selected = selectArrows(
     isAtStep ? withoutLeftovers(source, arrows, sinceRow, world) : arrows,
-    servers,
+    // A lesson is about what clients see, but a user's program is about what its nodes send each other.
+    ({ from, to }) => (servers.has(from) && servers.has(to)) === (sim.code !== undefined),
     trace.message(row),
   )
   return step ? withSubjectArrows(selected, step, source, { fromId, toId: end, sinceRow, row }) : selected
@@ -190,12 +191,13 @@ export function windowStart({ trace }: Source, { rows, nowUs, history }: World, 
  */
 function selectArrows(
   arrows: readonly ArrowPicture[],
-  servers: ReadonlySet<string>,
+  isPreferred: (arrow: ArrowPicture) => boolean,
   currentId: number,
 ): ArrowPicture[] {
-  const rank = ({ id, from, to, flaw, fate }: ArrowPicture) => {
+  const rank = (arrow: ArrowPicture) => {
+    const { id, flaw, fate } = arrow
     if (id === currentId || flaw !== null) return 0
-    return fate === 'lost' || !servers.has(from) || !servers.has(to) ? 1 : 2
+    return fate === 'lost' || isPreferred(arrow) ? 1 : 2
   }
   const ranked = [...arrows].sort((a, b) => rank(a) - rank(b))
   const selected: ArrowPicture[] = []
