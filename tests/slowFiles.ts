@@ -28,6 +28,7 @@ export const SLOW_FILES: readonly string[] = [
   'tests/sims/transactions/crashPoints.test.ts',
   'tests/sims/multileader/convergence.test.ts',
   'tests/cli/grade.test.ts',
+  'tests/docs/code.test.ts',
   'tests/lab/tools/search/walkthrough.test.ts',
   'tests/sims/load/design/databaseSandbox.test.ts',
   'tests/sims/typedLines.test.ts',
