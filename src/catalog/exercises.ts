@@ -3,7 +3,7 @@
 import { EXERCISE_TITLES, type ExerciseId } from '../kit/code/titles.ts'
 
 const CHAPTER_OF: Readonly<Record<ExerciseId, string>> = {
-  'code/echo': 'Five big ideas',
+  'code/echo': 'Caching and sharding',
   'code/unique-ids': 'Caching and sharding',
   'code/broadcast': 'Replication and quorums',
   'code/efficient-broadcast': 'Events and messaging',

@@ -51,6 +51,14 @@ test('the editor completes members, marks errors in place, and lets Tab leave', 
   await expect(editor(page)).not.toBeFocused()
 })
 
+test('Run names a violation that lies ahead, and leads to it', async ({ page }) => {
+  await openExercise(page, 'echo')
+  await run(page, echoWith("if (this.now > 6000) return this.reply(request, 'oops')"))
+  await expect(results(page)).toContainText(/Later in this run: .*oops/)
+  await button(page, 'Go to that event').click()
+  await expect.poll(async () => (await moment(page)).atUs).toBeGreaterThan(6e6)
+})
+
 test('a failing run replays beside the code, and an edit reruns it', async ({ page }) => {
   test.slow()
   const { solution } = await openExercise(page, 'broadcast')
@@ -70,7 +78,7 @@ test('a failing run replays beside the code, and an edit reruns it', async ({ pa
   await expect(results(page)).toHaveText('Grading was cancelled, so there is no verdict.')
 })
 
-test('a pass is marked in the picker, also after a reload', async ({ page }) => {
+test('a pass is marked in the picker, also after a reload', { tag: '@main' }, async ({ page }) => {
   test.slow()
   await write(page, (await openExercise(page, 'echo')).solution)
   await button(page, 'Grade').click()

@@ -11,7 +11,7 @@ export const runningSource = (page: Page) => page.evaluate(() => window.netsplit
 
 /** An echo server, with `statement` on line 3. */
 export function echoWith(statement: string): string {
-  return `export default class extends Node {\n  onEcho(request) {\n    ${statement}\n    this.reply(request, request.value)\n  }\n}`
+  return `export default class extends Node {\n  onEcho(request) {\n    ${statement}\n    this.reply(request, request.text)\n  }\n}`
 }
 
 export async function openExercise(page: Page, name: string) {

@@ -112,6 +112,23 @@ test('stuck workers are replaced without a verdict, and a reload does not rerun 
   await expect(results(page)).toBeEmpty()
 })
 
+test('code that gets stuck twice gives way to the starter code', async ({ page }) => {
+  test.slow()
+  const { starter } = await openExercise(page, 'echo')
+  const late = STUCK.replace(/const big.*/, 'if (this.now > 30000) { $& }')
+  await run(page, late)
+  await button(page, 'Pause').click()
+  for (const restored of [late, starter]) {
+    await page.evaluate(async () => {
+      await window.netsplit.lab.seek({ us: 40e6 })
+      await window.netsplit.lab.fingerprint()
+    })
+    expect(await runningSource(page)).toBe(restored)
+    await expect(results(page)).toContainText('ran too slowly')
+    await expect(editor(page)).toContainText('big.indexOf')
+  }
+})
+
 test('without WebAssembly, the page says what is missing', async ({ page }) => {
   await page.route(/assets\/worker-/, async (route) => {
     const response = await route.fetch()

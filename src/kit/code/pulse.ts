@@ -4,4 +4,4 @@
 export const codePulse = { beat: (): void => {}, rest: (): void => {} }
 
 export const CODE_STUCK =
-  'The code was stopped because it ran too slowly, so there is no verdict. Look for a loop over a very large array or string, or a slow regular expression.'
+  'The code was stopped because it ran too slowly, so there is no verdict. Look for a loop over a very large array or string.'

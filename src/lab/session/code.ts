@@ -1,7 +1,9 @@
 // What the page shows of a run's code: its source, its first error, and the handler of the current event.
 
+import type { Violation } from '../../engine/observer.ts'
 import { CODE_ERROR, type CodeProblem } from '../../kit/code/program.ts'
 import type { Sim } from '../../kit/system/sim.ts'
+import { fill } from '../../kit/system/words.ts'
 import { isSameJson } from '../../kit/util/sameJson.ts'
 import type { Recording } from '../run/recording/recording.ts'
 
@@ -12,6 +14,8 @@ export interface CodePicture {
   readonly isStock: boolean
   /** The error that halts the run, even if the playhead has not reached it. */
   readonly error: (CodeProblem & { readonly row: number }) | null
+  /** The run's first violation, which may also lie ahead of the playhead. */
+  readonly violation: { readonly text: string; readonly row: number } | null
 }
 
 export interface Handler {
@@ -26,14 +30,23 @@ export function describeCode({ place, document, timeline }: Recording): CodePict
   const { code } = place.sim
   if (code === undefined) return null
   const halt = timeline.end.violations.find(({ invariant }) => invariant === CODE_ERROR)
+  const [first] = timeline.end.violations
   const picture = {
     exercise: code.exercise,
     source: code.program.source,
     isStock: document.code === undefined,
-    error: halt ? { message: String(halt.params[0]), line: Number(halt.params[1]), row: halt.row } : null,
+    error: halt
+      ? { message: describeViolation(place.sim, halt), line: Number(halt.params[1]), row: halt.row }
+      : null,
+    violation: first ? { text: describeViolation(place.sim, first), row: first.row } : null,
   }
   if (!isSameJson(picture, latest)) latest = picture
   return latest
+}
+
+function describeViolation({ invariants, words }: Sim, { invariant, params }: Violation): string {
+  const { broken } = invariants.find(({ id }) => id === invariant)!
+  return fill(broken, params, '', words.reasons).replace(/[^.?]$/, '$&.')
 }
 
 export function findHandler({ place, timeline }: Recording, row: number): Handler | null {

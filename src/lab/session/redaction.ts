@@ -24,7 +24,7 @@ export function redactState(state: LabState, curtain: OpenQuestion, recording: R
   // A sandbox's hints do not depend on its run, so the hints can stay visible.
   const cluster =
     hints && !state.isSandbox ? { ...frame.cluster, hints: { ...hints, isHidden: true } } : frame.cluster
-  const code = state.code?.error ? { ...state.code, error: null } : state.code
+  const code = state.code?.violation ? { ...state.code, error: null, violation: null } : state.code
   return { ...state, code, run, frame: { ...frame, rows: run.rows, faults, cluster }, compare: null }
 }
 

@@ -11,7 +11,7 @@ import { useStore } from '../../base/store.ts'
 import { rememberExercise } from '../../state/code/lastExercise.ts'
 import { stuckExercises } from '../../state/code/recovery.ts'
 import { startSearchPool } from '../../state/searchPool.ts'
-import { useWorkspace } from '../../state/workspace.ts'
+import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { type Attempt, getAttempt, type Pane } from './attempt.ts'
 import { getDraftState, goToLine, markProblem } from './codeView.ts'
 import { EventLine } from './EventLine.tsx'
@@ -41,6 +41,7 @@ export function CodePane({ code, hasGuide }: Props) {
   const shownPane = panes.includes(pane) ? pane : 'cluster'
   useResumedDraft(attempt)
   useClusterOnInspect(attempt)
+  useEffect(() => void (isShared && attempt.store.set({ pane: 'cluster' })), [attempt, isShared])
   useEffect(() => rememberExercise(id), [id])
   useEffect(() => void (view && markProblem(view, problem)), [view, problem])
   const run = async () => {
@@ -90,6 +91,9 @@ export function CodePane({ code, hasGuide }: Props) {
               )}
             </p>
           )}
+          {hasGuide && source === code.source && !problem && !progress && grade?.source !== source && (
+            <Violation code={code} />
+          )}
           <GradeResult attempt={attempt} source={source} />
         </div>
         {source === code.source ? (
@@ -108,6 +112,21 @@ export function CodePane({ code, hasGuide }: Props) {
         </div>
       </div>
     </section>
+  )
+}
+
+/** The starter code's violation waits for the playhead, so that an exercise does not open with an error. */
+function Violation({ code: { violation, isStock } }: Pick<Props, 'code'>) {
+  const { player } = useWorkspace()
+  const isAhead = useLabPart(({ frame }) => violation !== null && frame.row < violation.row)
+  if (violation === null || (isStock && isAhead)) return null
+  return (
+    <p className="code-problem">
+      {`${isAhead ? 'Later in this run: ' : ''}${violation.text} `}
+      <button type="button" className="code-link" onClick={() => player.seek({ row: violation.row })}>
+        Go to that event
+      </button>
+    </p>
   )
 }
 

@@ -36,7 +36,8 @@ export function EventLine({ view, onLine }: Props) {
   return (
     <div className="code-event">
       <p className="soft">
-        {withLabels(text ?? 'Step through the events to follow them in the code.')}{' '}
+        {withLabels(text ?? 'Step through the events to follow them in the code.')}
+        {handler && ' · '}
         {handler && (
           <button type="button" className="code-link" onClick={() => onLine(line)}>
             {`${handler.method}, line ${line}`}
