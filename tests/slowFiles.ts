@@ -10,6 +10,7 @@ import { BaseSequencer, parseCLI, type TestSpecification } from 'vitest/node'
 export const SLOW_FILES: readonly string[] = [
   'tests/sims/scenarios.test.ts',
   'tests/lab/tools/search/search.test.ts',
+  'tests/sims/code/exercises/solutions.test.ts',
   'tests/sims/load/knee.test.ts',
   'tests/sims/load/challenges.test.ts',
   'tests/sims/load/fairGrading.test.ts',

@@ -32,6 +32,7 @@ export function createObserver(requirements: readonly Requirement[]): Observer<T
     start: () => ({
       agreed: {},
       leaders: {},
+      terms: {},
       budget: { interval: 0, sentBefore: 0 },
       windows: {},
       violated: [],

@@ -50,6 +50,8 @@ export interface Truth extends ProgramTruth {
   readonly violated: string[]
   /** The first node that led each term. */
   readonly leaders: Record<string, string>
+  /** Each node's term, and when it entered that term. */
+  readonly terms: Record<string, { readonly term: number | null; readonly sinceUs: number }>
   /** The current interval of the message budget, and the number of messages sent before it. */
   budget: { readonly interval: number; readonly sentBefore: number }
   /** By key, the operations that linearizability still depends on: all from `firstId`, and the earlier ones in `open`. */

@@ -99,7 +99,7 @@ export const countedWithin = (recoveryUs: number): Requirement => ({
   checkRequest: onReplyTo('read', ({ result, invokedUs }, node, world) => {
     if (!isHealthySince(world, invokedUs - recoveryUs)) return null
     const sum = sumOf(listAcknowledged(world, 'add', invokedUs - recoveryUs))
-    if (!(Number(result) < sum)) return null
+    if (typeof result !== 'number' || result >= sum) return null
     return `${node} reports ${showValue(result)}, ${describeHealth(world)}. Additions totaling ${sum} were acknowledged over ${secondsText(recoveryUs)} ago`
   }),
 })

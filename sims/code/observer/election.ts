@@ -15,7 +15,7 @@ import {
 import { onReplyTo } from './replies.ts'
 
 /** Votes that were cast before a fault may still be on their way. */
-const LATE_VOTES_US = 1_000 * MS
+const LATE_VOTES_US = 200 * MS
 
 const runtimeOf = ({ memory }: NodeView) => (memory as NodeMemory | null)?.runtime
 const isLeader = (node: NodeView): boolean => runtimeOf(node)?.role?.toLowerCase() === 'leader'
@@ -24,18 +24,19 @@ export const electionSafety: Requirement = {
   id: 'electionSafety',
   title: 'A majority elects one leader per term',
   formal: 'Election Safety',
-  text: `No two nodes ever lead the same term, and a node that has been cut off from a majority for ${secondsText(LATE_VOTES_US)} wins no new term. An old leader may stay leader while it is cut off.`,
-  checkNode(node, world, { leaders }) {
-    if (!isLeader(node)) return null
+  text: 'No two nodes ever lead the same term, and a node that is cut off from a majority cannot start a term and win it. An old leader may stay leader while it is cut off.',
+  checkNode(node, world, { leaders, terms }) {
     const { id } = node
     const { term } = runtimeOf(node)!
+    if (terms[id]?.term !== term) terms[id] = { term, sinceUs: world.nowUs }
+    if (!isLeader(node)) return null
     if (term === null) return `${id} is leader, but has no number in this.term or this.disk.term`
     const first = leaders[term]
     if (first !== undefined)
       return first === id ? null : `${first} and ${id} both became leader in term ${term}`
     leaders[term] = id
     const side = listSide(world, id)
-    if (isMajority(world, side) || !isSteadySince(world, world.nowUs - LATE_VOTES_US)) return null
+    if (isMajority(world, side) || !isSteadySince(world, terms[id]!.sinceUs - LATE_VOTES_US)) return null
     const others = side.filter((other) => other !== id)
     return `${id} became leader in term ${term} without a majority: it can reach ${others.length > 0 ? `only ${joinWithAnd(others)}` : 'no other node'}`
   },

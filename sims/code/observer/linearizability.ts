@@ -73,16 +73,20 @@ function toChecked(operation: Operation): HistoryOperation {
 }
 
 function describeViolation({ operation, node }: Completion, window: readonly Operation[]): string {
-  const { client, key, result, outcome, invokedRow } = operation
+  const { client, result, outcome } = operation
   const request = `${client}’s “${labelOf(operation)}” at ${node}`
   if (outcome === 'fail') return `${request} was refused, but another client had already seen its effect`
   const returned = `${request} returned ${showValue(result)}`
   if (result !== null && window.some((each) => each.outcome === 'fail' && writtenBy(each) === result))
     return `${returned}, although that update was refused`
-  const last = window.findLast(
-    (each) => each.outcome === 'ok' && each.result !== false && each.completedRow! <= invokedRow,
-  )
-  const known =
-    last && (last.f === 'read' ? `read ${key}=${last.result}` : `written ${key}=${writtenBy(last)}`)
-  return `${returned}${last ? ` after ${last.client} had ${known}` : ''}. No order of the requests explains that`
+  return `${returned}${describeContext(operation, window)}. No order of the requests explains that`
+}
+
+/** Names the latest other reply that revealed the key's value. */
+function describeContext(operation: Operation, window: readonly Operation[]): string {
+  const last = window.findLast((each) => each !== operation && each.outcome === 'ok' && each.result !== false)
+  if (last === undefined) return ''
+  const when = last.completedRow! <= operation.invokedRow ? 'after' : 'while'
+  const what = last.f === 'read' ? `read ${last.key}=${last.result}` : `completed “${labelOf(last)}”`
+  return ` ${when} ${last.client} ${what}`
 }

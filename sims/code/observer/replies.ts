@@ -33,7 +33,7 @@ export const uniqueIds: Requirement = {
       return `${node} issued the ID ${showValue(result)}, which is not a whole number below 2⁵³`
     const twin = history.find((other) => other.result === result && other.id !== id)
     return twin
-      ? `${node} gave ${client} the ID ${result}, which ${twin.key} had already given to ${twin.client}`
+      ? `${node} gave ${client} the ID ${result}, which ${twin.key === node ? 'it' : twin.key} had already given to ${twin.client}`
       : null
   }),
 }
@@ -44,12 +44,13 @@ export const increasingIds: Requirement = {
   formal: 'Monotonicity',
   text: 'A node never issues a smaller ID than it did before, even after a restart. Gaps are fine.',
   checkRequest: onReplyTo('generate', ({ invokedRow, result }, node, { history }) => {
+    if (typeof result !== 'number') return null
     const larger = history.findLast(
       (other) =>
         other.key === node &&
-        other.outcome === 'ok' &&
+        typeof other.result === 'number' &&
         other.completedRow! <= invokedRow &&
-        Number(other.result) > Number(result),
+        other.result > result,
     )
     return larger
       ? `${node} issued the ID ${showValue(result)} after the larger ID ${showValue(larger.result)}`

@@ -115,7 +115,8 @@ function receive(memory: ClientMemory, from: string, message: Message, ctx: Ctx)
   // A Set is as good as an array.
   const result = (value as { $set?: Json } | null)?.$set ?? value
   const { key, value: written } = task.fields
-  if (key !== undefined && result !== false) memory.seen[String(key)] = written ?? result
+  if (key !== undefined && result !== false)
+    memory.seen[String(key)] = written ?? (typeof result === 'number' ? result : null)
   ctx.note('answered', from, label, describeResult(task.op, result))
   finish(memory, 'ok', result, ctx)
 }

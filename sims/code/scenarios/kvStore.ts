@@ -178,7 +178,7 @@ export const kvStore: ExerciseSpec = {
   ],
   requirements: [linearizable, availableWithMajority(RECOVERY_US)],
   faults: ['crash', 'pause', 'partition', 'loss', 'delay'],
-  grading: { events: 130_000, recoveryUs: RECOVERY_US, livenessShare: 0.25 },
+  grading: { events: 150_000, recoveryUs: RECOVERY_US, livenessShare: 0.25 },
   workload: {
     clients: 3,
     thinkUs: 200 * MS,

@@ -23,7 +23,7 @@ export const leaderElection: ExerciseSpec = {
   ],
   requirements: [electionSafety, electedWithin(RECOVERY_US), availableWithMajority(RECOVERY_US)],
   faults: ['crash', 'pause', 'partition', 'loss', 'delay', 'duplicate'],
-  grading: { events: 200_000, recoveryUs: RECOVERY_US, livenessShare: 0.4 },
+  grading: { events: 300_000, recoveryUs: RECOVERY_US, livenessShare: 0.4 },
   workload: { clients: 1, thinkUs: 150 * MS, actions: [{ name: 'status', title: 'Status', isRead: true }] },
   hints: [
     'When its timer fires, a node starts a new term, votes for itself and asks the others for their votes. Three of five win.',

@@ -47,7 +47,7 @@ export const twoPhaseCommit: ExerciseSpec = {
     availableWhenHealthy(RECOVERY_US),
   ],
   faults: ['crash', 'pause', 'partition', 'loss', 'delay'],
-  grading: { events: 150_000, recoveryUs: RECOVERY_US, livenessShare: 1 },
+  grading: { events: 300_000, recoveryUs: RECOVERY_US, livenessShare: 1 },
   workload: {
     clients: 2,
     thinkUs: 150 * MS,

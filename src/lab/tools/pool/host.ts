@@ -34,6 +34,8 @@ import type { AttemptResult, SaferReply, Task, TaskReply } from './tasks.ts'
 /** Events per slice of work, about 100 ms of real time. The slice size does not affect the result. */
 const sliceEventsOf = ({ code }: Sim): number => (code ? 1_500 : 25_000)
 const SLICE_TRIES = 150
+const NOT_REPEATABLE =
+  'A run failed once, but not when it was repeated. The protocol keeps state outside its nodes, such as in a closure.'
 const NO_REQUESTS =
   'Nothing failed, but no client generates traffic, so the search is inconclusive. Add a client, or raise its request rate.'
 
@@ -125,7 +127,9 @@ export class SearchHost {
   /** Returns the shrinking state for an attempt. The attempt may have run in another worker, so it is rerun here. */
   private shrinkingOf(space: SearchSpace, attempt: number): Shrinking {
     if (this.shrinking?.attempt === attempt) return this.shrinking
-    const shrinker = new Shrinker(space, runAttempt(space, attempt, { runs: 0, events: 0 })!)
+    const run = runAttempt(space, attempt, { runs: 0, events: 0 })
+    if (run === null) throw new Error(NOT_REPEATABLE)
+    const shrinker = new Shrinker(space, run)
     this.shrinking = { attempt, shrinker, steps: shrinker.steps() }
     return this.shrinking
   }

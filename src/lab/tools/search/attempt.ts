@@ -6,7 +6,7 @@ import { chaosFor } from '../batch/trial.ts'
 import { AimedRun } from './aimedRun.ts'
 import { playCompound } from './compound.ts'
 import { playEndings } from './endings.ts'
-import { HEALTHY_ATTEMPT, runKnownAttempt } from './exercise.ts'
+import { drawBadNetwork, HEALTHY_ATTEMPT, runKnownAttempt, withBriefFaults } from './exercise.ts'
 import { classifyCommand } from './moves.ts'
 import { findNearMissUs } from './nearMiss.ts'
 import {
@@ -115,9 +115,11 @@ function* playAimed(
 ): Generator<FinishedRun> {
   const setup = drawSetup(whole, dice)
   const space = withStartUpOf(whole, setup)
-  const run = new AimedRun(setup, space.limits, dice)
+  const badNetwork = drawBadNetwork(space, setup, dice)
+  const run = new AimedRun(setup, space.limits, dice, badNetwork)
   const pace = measurePace(space.goal, run)
-  const tactic = drawTactic(space, dice, pace, attempt)
+  const drawn = drawTactic(space, dice, pace, attempt)
+  const tactic = badNetwork[0] ? withBriefFaults(drawn, space, badNetwork[0].atUs) : drawn
   run.play(tactic, space.goal, MAX_RUN_EVENTS, meter)
   yield run
   if (space.rules.length === 0 || attempt < FIRST_LATE_ATTEMPT) return

@@ -2,15 +2,17 @@
 
 import type { RunDocument } from '../../../document/document.ts'
 import { commandProblem } from '../../../document/document.ts'
+import type { Command } from '../../../engine/intervention.ts'
 import type { RandomSource } from '../../../kit/chaos/random.ts'
 import { allowsFault, type Grading } from '../../../kit/code/exercise.ts'
 import { MS, S } from '../../../kit/util/time.ts'
 import { listNodes } from './cluster.ts'
 import { type FailingRun, type Meter, runUntilFailure } from './replay.ts'
-import { type Candidate, type Setup, toMoves } from './schedule.ts'
+import { type Candidate, isWithinLimits, type Move, NEVER, type Setup, toMoves } from './schedule.ts'
 import { withSeed } from './setups.ts'
 import type { SearchSpace } from './space.ts'
 import type { Tactic } from './tactic.ts'
+import type { FaultKind } from './types.ts'
 
 /** The first attempts inject no faults of their own: the previous failing run, if any, and then a healthy run. */
 export const PREVIOUS_ATTEMPT = 0
@@ -43,6 +45,52 @@ function repeatRun(setup: Setup, { seed, added }: RunDocument): Candidate {
       ({ command }) => command.kind === 'tell' || allowsFault(place.sim.code!.exercise, servers, command),
     )
   return { ...withSeed(setup, seed), moves }
+}
+
+const BAD_NETWORK_SHARE = 0.35
+const BAD_NETWORK: readonly (readonly [kind: FaultKind, chance: number, Command])[] = [
+  [
+    'delay',
+    0.9,
+    { kind: 'latency', links: 'all', latency: { kind: 'exponential', minUs: 10 * MS, meanUs: 200 * MS } },
+  ],
+  ['duplicate', 0.4, { kind: 'duplicate', links: 'all', probability: 0.5 }],
+  ['loss', 0.2, { kind: 'loss', links: 'all', probability: 0.3 }],
+]
+
+/**
+ * Starts some runs with faults on every link. On a fast network, races such as two candidates in one term are too rare
+ * for so small a budget.
+ */
+export function drawBadNetwork(
+  { sim, faults, limits, startUpUs }: SearchSpace,
+  setup: Setup,
+  dice: RandomSource,
+): Move[] {
+  if (!sim.code || dice.unit() >= BAD_NETWORK_SHARE) return []
+  const atUs = Math.max(MS, startUpUs)
+  const untilUs = atUs + dice.pick([S, 2 * S])
+  const victims = listNodes(setup.place).servers
+  const drawn = BAD_NETWORK.filter(([kind, chance]) => faults.includes(kind) && dice.unit() < chance)
+  const moves = drawn.map(([, , command]) => ({ atUs, untilUs, command, victims }))
+  return limits === null || isWithinLimits(moves, limits) ? moves : []
+}
+
+/** Adds brief faults right after events, such as a restart between two requests for a vote. */
+export function withBriefFaults(tactic: Tactic, { faults }: SearchSpace, startUs: number): Tactic {
+  const crashes = faults.includes('crash') ? tactic.shapes.map(() => 'crash') : []
+  return {
+    ...tactic,
+    startUs,
+    shapes: [...tactic.shapes, ...crashes],
+    moveGapUs: null,
+    eventShare: 0.5,
+    rareEvents: 5,
+    maxMoves: 8,
+    maxActive: NEVER,
+    burstChance: 0,
+    durationUs: [3 * MS, 40 * MS],
+  }
 }
 
 export function fitToExercise(

@@ -1,7 +1,12 @@
 // Grades code in this thread, and derives variants of an exercise's starter and solution.
 
 import { SYSTEMS } from '../../../../src/app/systems.ts'
-import { findPlace, type RunDocument } from '../../../../src/document/document.ts'
+import {
+  findPlace,
+  type RunDocument,
+  stockDocument,
+  withTopology,
+} from '../../../../src/document/document.ts'
 import { gradeCode } from '../../../../src/lab/tools/pool/gradeCode.ts'
 import { createLocalRunner } from '../../../../src/lab/tools/pool/local.ts'
 
@@ -21,4 +26,10 @@ export function edit(source: string, ...edits: readonly Edit[]): string {
     if (edited === text) throw new Error(`The source has no ${from}`)
     return edited
   }, source)
+}
+
+export const NAMES = SIMS.map(({ code }) => code!.exercise.id.slice('code/'.length))
+
+export function documentOf(name: string, source: string): RunDocument {
+  return withTopology(stockDocument(findPlace(SIMS, `code/${name}`)!), { code: { api: 1, source } })
 }

@@ -79,7 +79,7 @@ export const WRONG = [
     'this.disk.own = Math.max(this.disk.own, count)',
   ]),
 
-  starter('leader-election', 'has a fixed leader', 'leaderElected', [
+  solution('leader-election', 'has a fixed leader', 'leaderElected', [
     'campaign() {',
     "campaign() { if (this.id !== 'n1') return",
   ]),
@@ -88,6 +88,18 @@ export const WRONG = [
     'this.disk.term += 5 - (this.disk.term % 5) + this.nodes.indexOf(this.id)',
   ]),
   solution('leader-election', 'votes twice', 'electionSafety', [' || this.disk.votedFor !== null', '']),
+  solution('leader-election', 'counts a vote twice', 'electionSafety', [
+    'votes.add(from)',
+    'votes.add(this.votes.size)',
+  ]),
+  solution('leader-election', 'counts old votes', 'electionSafety', [
+    '!this.accept(term) || this.role',
+    'this.role',
+  ]),
+  solution('leader-election', 'forgets its vote', 'electionSafety', [
+    'start() {',
+    '$& this.disk.votedFor = null',
+  ]),
   solution('leader-election', 'never saves', 'electionSafety', NO_SAVE),
   solution('leader-election', 'wins with two votes', 'electionSafety', ['this.nodes.length / 2', '1']),
   solution('leader-election', 'needs four votes', 'leaderElected', ['this.nodes.length / 2', '3']),
