@@ -32,6 +32,7 @@ const SPARED = {
     'updateSelectionBounds',
     'updateText',
   ],
+  'Emscripten’s own hook has the name of a browser API': ['setStatus'],
   'links are packed in another way': ['CompressionStream', 'DecompressionStream'],
   'the audience’s window has no button for it': ['exitFullscreen', 'requestFullscreen'],
   'cards are drawn more slowly': ['overflow: clip'],
