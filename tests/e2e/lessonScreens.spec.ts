@@ -10,7 +10,8 @@ import { DESKTOP, LAPTOP, PHONE } from './screens.ts'
 import { openLesson, walkLesson } from './walkLesson.ts'
 
 const MAX_WORDS = 120
-const MAX_CONTROLS = 15
+/** Includes the four links of the navigation. */
+const MAX_CONTROLS = 16
 
 /** Runs in the page. Text on the stage does not count as words, nor do the nodes in a figure as controls. */
 function measureScreen() {
