@@ -42,7 +42,7 @@ export function sizesOf(folder: string): readonly Figure[] {
 }
 
 /** Files that these import statically, directly or not, and themselves. */
-function reachable(names: readonly string[], assets: string): ReadonlySet<string> {
+export function reachable(names: readonly string[], assets: string): ReadonlySet<string> {
   const seen = new Set<string>()
   const waiting = [...names]
   for (let name = waiting.pop(); name !== undefined; name = waiting.pop()) {

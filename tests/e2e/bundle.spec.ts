@@ -1,9 +1,21 @@
 // The size limit of the built page.
 
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
-import { sizesOf } from '../bench/bundle.bench.ts'
+import { reachable, sizesOf } from '../bench/bundle.bench.ts'
 
 test('the first load is below 400 kB of gzipped JavaScript', { tag: '@main' }, () => {
   const [firstLoad] = sizesOf(process.env.PAGE_FOLDER!)
   expect(Number.parseFloat(firstLoad!.value)).toBeLessThan(400)
+})
+
+test('only the code exercises load the interpreter and the compiler', () => {
+  const assets = join(process.env.PAGE_FOLDER!, 'assets')
+  const entries = readdirSync(assets).filter((name) => /^(index|worker|tools|system)-.*\.js$/.test(name))
+  const hasSandbox = (name: string) =>
+    /QTS_NewRuntime|disableESTransforms/.test(readFileSync(join(assets, name), 'utf8'))
+  expect(entries.filter((name) => [...reachable([name], assets)].some(hasSandbox))).toEqual([
+    expect.stringMatching(/^system-code-/),
+  ])
 })

@@ -39,7 +39,7 @@ export const NODE_NOTES = {
 }
 
 /** No method can have this name. */
-export const LOOPBACK_TIMER = 'own message'
+const LOOPBACK_TIMER = 'own message'
 const LOOPBACK_US = 100
 const STATE_CHECK_INTERVAL = 256
 const SMALL_STATE_LENGTH = 100
