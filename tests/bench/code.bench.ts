@@ -12,7 +12,8 @@ import { onBuiltPage } from './builtPage.ts'
 import { below, type Figure, median, processorMs, told } from './measure.ts'
 
 const GOAL_EVENTS_PER_SECOND = 12_000
-const WARM_UP_ROUNDS = 3
+/** A round has only about 1,000 events, and CPU time includes the threads that are still optimizing the interpreter. */
+const WARM_UP_ROUNDS = 20
 const ROUNDS = 5
 
 export async function measure([only]: readonly string[]): Promise<Figure[]> {
