@@ -36,7 +36,7 @@ test.skipIf(process.platform === 'win32')('the guide adds a system that runs and
   const root = copyRepository()
   runShell(root, copy!)
   const systems = join(root, 'src/app/systems.ts')
-  writeFileSync(systems, readFileSync(systems, 'utf8').replace('\n})\n', `\n  ${entry}})\n`))
+  writeFileSync(systems, readFileSync(systems, 'utf8').replace('\n  },\n', `\n    ${entry}  },\n`))
   expect(runShell(root, commands!)).toContain(output)
   if (!IS_LONG) return
   runShell(root, /`(npm run rewrite -- [^`]+)`/.exec(guide)![1]!)
