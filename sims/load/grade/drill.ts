@@ -62,7 +62,7 @@ export function runDrill(
       const strike = tick === atS * SAMPLES_PER_S ? planFaultInjection(graded, fault, turn, run) : null
       if (strike === null) return
       const ids = strike.commands.map((command) => run.inject(command))
-      strikes.push({ ...strike, atUs: run.nowUs })
+      if (!(fault.isBackground && fault.kind === 'traffic')) strikes.push({ ...strike, atUs: run.nowUs })
       endings[i] = strike.undo ?? ids.map((id) => ({ kind: 'heal', fault: id }))
     })
   }

@@ -73,7 +73,7 @@ function findBottleneck(span: Span, names: readonly string[], bursts = listBurst
   const { name, busiest, utilization, peakUtilization } = usage
   const load =
     utilization < 0.75 * peakUtilization && span.strikes.every(({ component }) => component?.name !== name)
-      ? `${busiest} is ${percent(peakUtilization)}% busy, while its servers average ${percent(utilization)}%`
+      ? `${busiest} is ${percent(peakUtilization)}% busy, while the group averages ${percent(utilization)}%`
       : `its workers are ${percent(peakUtilization)}% busy`
   return withCause(span, `${name} is the bottleneck: ${load}.`, name)
 }

@@ -60,7 +60,7 @@ export const unrecordedCharges: Invariant = {
       const at = charge && deadlineFor(charge)
       if (at === undefined || payment.events.some((event) => event.row <= at.row && showsRecord(event)))
         return []
-      const text = `Payment ${numberOf(payment.id)} was charged, but ${GRACE_US / S} s later no database had confirmed a permanent record of it. Record the intent before the charge, without a TTL.`
+      const text = `Payment ${numberOf(payment.id)} was charged, but ${GRACE_US / S} s later no database had confirmed a permanent record of it. Record the intent before the charge, in a database and without a TTL.`
       return { at, explain: () => ({ text, requests: [payment] }) }
     }),
 }

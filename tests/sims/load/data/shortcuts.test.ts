@@ -110,6 +110,12 @@ const CASES = [
   ],
   ['charges', { 'db.insert': 'db.read; api -> db.insert', 'db.write': 'db.update' }, '', {}],
   ['timelines', { 'semi-sync': 'semi-sync, failover=manual' }, '', { failover: 'errorRate' }],
+  [
+    'timelines',
+    { 'posts.append\n}': 'stars.append\n}', 'posts.read': 'stars.read' },
+    'stars: database',
+    { failover: 'lostRecords' },
+  ],
   ['timelines', { 'semi-sync': 'async' }, '', { failover: 'lostRecords' }],
   ['timelines', { 'feeds: database [workers=4, service-time=5ms]': 'feeds: redis' }, '', {}],
   [
