@@ -1,5 +1,6 @@
 // Liveness of requests, in three strengths. Without it, a solution that never answers would pass.
 
+import { handlerOf } from '../../../src/kit/code/program.ts'
 import { MS, type WorldView } from '../../../src/kit/index.ts'
 import { labelOf } from '../protocol/requests.ts'
 import { TIMEOUT_US } from '../settings.ts'
@@ -31,7 +32,12 @@ function requireReplies(
       const duty = operation.outcome === 'ok' ? null : explainDuty(completion, world)
       if (duty === null) return null
       const request = `${operation.client}’s “${labelOf(operation)}”`
-      return `${node} ${operation.outcome === 'fail' ? `refused ${request}` : `did not answer ${request} ${IN_TIME}`}, ${duty}`
+      const hasReplied = world.history.some(({ f, outcome }) => f === operation.f && outcome === 'ok')
+      const hint =
+        hasReplied || operation.outcome === 'fail'
+          ? ''
+          : `. ${handlerOf(operation.f)} must lead to this.reply(request, value); returning a value does nothing`
+      return `${node} ${operation.outcome === 'fail' ? `refused ${request}` : `did not answer ${request} ${IN_TIME}`}, ${duty}${hint}`
     },
   }
 }

@@ -34,6 +34,8 @@ export const onlyBroadcastValues: Requirement = {
     const sent = new Set(listSent(world, 'broadcast').map(({ value }) => value))
     const invented = itemsOf(result).find((value) => !sent.has(value))
     if (invented === undefined) return findListProblem(node, result)
+    if (invented === null)
+      return `A read at ${node} lists undefined or null. Check the field names where you store values: onBroadcast gets request.value`
     const hint = typeof invented === 'number' ? '' : '. Values are numbers'
     return `A read at ${node} returned ${showValue(invented)}, which is not the value of an accepted broadcast${hint}`
   }),
@@ -52,7 +54,7 @@ export const deliveredWithin = (ageUs: number, recoveryUs: number): Requirement 
       ({ value }) => !values.has(value),
     )
     if (missing === undefined) return null
-    return `${node} still lacks the value ${missing.value}, ${describeHealth(world)}. ${missing.key} acknowledged it ${secondsText(world.nowUs - missing.completedUs!)} ago`
+    return `${node} still lacks the value ${missing.value} (${describeHealth(world)}). ${missing.key} acknowledged it ${secondsText(world.nowUs - missing.completedUs!)} ago`
   }),
 })
 

@@ -39,14 +39,10 @@ export function checkProgram(
   report: Report,
 ): void {
   const { id, process, memory } = world.nodes[index]!
+  // An error at boot waits for the last node, because those that have not booted would look crashed.
+  if (world.nowUs > 0 || index === world.nodes.length - 1) reportError(world, report)
   if (process !== 'node' || memory === null) return
   const { runtime } = memory as NodeMemory
-  if (runtime.error) {
-    const { message, line, method } = runtime.error
-    const place = world.row === 0 ? '' : `${method} on ${id}`
-    const where = line > 0 ? `Line ${line}${place && `, during ${place}`}: ` : place && `During ${place}: `
-    return report.violate(CODE_ERROR, where + message.replace(/\.$/, ''), line)
-  }
   if (isFlooded(world, runtime.inbox.length))
     return report.violate(CODE_ERROR, describeFlood(id, runtime.calls), 0)
   for (const [name, json] of runtime.agreed) {
@@ -54,6 +50,15 @@ export function checkProgram(
     const first = agreed[`“${name}”`]!
     if (first[1] !== json) report.violate('agreement', `“${name}”`, quote(...first), quote(id, json))
   }
+}
+
+function reportError({ nodes, nowUs }: WorldView, report: Report): void {
+  const failed = nodes.find(({ memory }) => memory?.runtime?.error)
+  if (failed === undefined) return
+  const { message, line, method } = (failed.memory as NodeMemory).runtime.error!
+  const place = nowUs === 0 && failed === nodes[0] ? '' : `${method} on ${failed.id}`
+  const where = line > 0 ? `Line ${line}${place && `, during ${place}`}: ` : place && `During ${place}: `
+  report.violate(CODE_ERROR, where + message.replace(/\.$/, ''), line)
 }
 
 const quote = (node: string, json: string): string => `${node} said ${json.slice(0, MAX_VALUE_LENGTH)}`

@@ -19,6 +19,7 @@ export interface Outline {
 
 const typescript = parser.configure({ dialect: 'ts' })
 const API = 'id nodes peers now send sendAll reply refuse after cancel save random say agree'.split(' ')
+const FALSE_HOOKS = /^(on(Start|Init|Boot|Restart)|init|setup)$/
 const CANNOT_WAIT = 'A handler cannot wait. Send a message or set a timer, and continue in another method.'
 const BANNED: Readonly<Record<string, string>> = Object.fromEntries([
   ['async', `“async” is not supported. ${CANNOT_WAIT}`],
@@ -36,11 +37,19 @@ export function compile(source: string): Program {
   } catch (error) {
     const { message, loc } = error as Error & { readonly loc?: { readonly line: number } }
     const problem = {
-      message: `Syntax error: ${message.replace(/ \(\d+:\d+\)$/, '')}.`,
+      message: `Syntax error: ${message.replace(/ \(\d+:\d+\)$/, '')}.${describeImbalance(source)}`,
       line: loc?.line ?? 0,
     }
     return { source, script: '', methods: {}, problem }
   }
+}
+
+/** A parser notices a missing brace only later, and then asks for something else. */
+function describeImbalance(source: string): string {
+  const surplus = source.split('{').length - source.split('}').length
+  return surplus === 0
+    ? ''
+    : ` The braces do not match: look for a missing “${surplus > 0 ? '}' : '{'}” on or before this line.`
 }
 
 export function outlineOf(source: string): Outline {
@@ -83,8 +92,21 @@ function createCheck({ nodes, textOf }: Outline): (node: SyntaxNode) => string |
     isOfThis(node) && ['=', '??=', '||='].includes(textOf(node.parent!.nextSibling ?? node))
   const declared = [...API, 'start', ...members.map(textOf)]
   const known = new Set([...declared, 'constructor', ...nodes.filter(isAssigned).map(textOf)])
+  const isUsed = (member: string) =>
+    nodes.some(
+      (node) =>
+        (isOfThis(node) || node.name === 'String') &&
+        textOf(node).toLowerCase().includes(member.replace(/^on/, '').toLowerCase()),
+    )
   return (node) => {
     const { name, parent } = node
+    if (
+      isMember(node) &&
+      parent!.name === 'MethodDeclaration' &&
+      FALSE_HOOKS.test(textOf(node)) &&
+      !isUsed(textOf(node))
+    )
+      return `Nothing calls ${textOf(node)}. The method that runs at boot and after a restart is start().`
     if ((name === 'let' || name === 'var') && isTopLevel(parent!))
       return `All nodes would share the top-level variable “${textOf(node.nextSibling ?? node)}”. Make it a field of the class, or a const.`
     if (name === 'static' && parent!.name !== 'MethodDeclaration')

@@ -31,7 +31,7 @@ export function GradeResult({ attempt, source }: { readonly attempt: Attempt; re
         <b>{isCurrent ? title : 'An earlier version failed.'}</b> {!problem && text}{' '}
         {!isCurrent && 'Grade tries that run first.'}
       </p>
-      {isCurrent && found && !isReplayOpen(found.walkthrough) && (
+      {isCurrent && found && found.failure.atMs > 0 && !isReplayOpen(found.walkthrough) && (
         <button
           type="button"
           className="btn framed"

@@ -14,7 +14,7 @@ export const MEMBERS: Readonly<Record<Exclude<keyof Node, 'start'>, Member>> = {
   peers: { text: 'The names of the other nodes.' },
   send: {
     parameters: '(to, type, body?)',
-    text: "Sends a copy of the object `body`, which must be JSON. Type `'Ping'` calls `onPing(body, from)` on the receiver. A lost message is not resent.",
+    text: "Sends a copy of the object `body`, which can hold JSON, a `Set` or a `Map`. Type `'Ping'` calls `onPing(body, from)` on the receiver. A lost message is not resent.",
   },
   sendAll: { parameters: '(type, body?)', text: 'Sends to every peer, but not to this node.' },
   reply: {

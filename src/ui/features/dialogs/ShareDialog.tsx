@@ -39,6 +39,11 @@ export function ShareDialog() {
     <DialogFrame title={isDesign ? 'Share this design' : 'Share this run'} kind="small">
       <LocalLinkWarning advice="Send a file instead, or have the recipient paste the link into Share in their own copy of Netsplit." />
       <MainLinks {...links} />
+      {state.code && (
+        <p className="soft">
+          Links include the code that is running, and earlier versions in the run’s other branches.
+        </p>
+      )}
       {!isAwaitingCandidateAnswer(state) && (
         <>
           {isDesign ? <DesignExports /> : <DiagramExports />}

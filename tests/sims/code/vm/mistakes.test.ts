@@ -8,6 +8,8 @@ const inStart = (code: string, top = '') =>
 const SOUND = inStart("this.sendAll('Ping', { list: Array(1000).fill(1) })")
 
 test.each([
+  [classOf('a() {\nb() {}'), /^Line 4: .*missing “}”/],
+  [classOf('onStart() {}'), /^Line 3: Nothing calls onStart/],
   [inStart('if (true {}'), /^Line 4: Syntax error/],
   [inStart('const a = 1; const a = 2'), /^Line 4: .*redefinition/],
   ['class Mine extends Node {}', /export default class extends Node/],
@@ -60,6 +62,13 @@ test('an exception ends the run at its event', () => {
   expect(world.violations).toMatchObject([
     { row: world.rows - 1, params: [expect.stringMatching(/^Line 4, during onPing on n\d/), 4] },
   ])
+})
+
+test('a syntax error leaves no node looking crashed', () => {
+  const world = worldOf('class {')
+  world.advanceTo(1_000_000)
+  expect(world.nodes.filter(({ up }) => !up)).toEqual([])
+  expect(world.violations).toMatchObject([{ row: world.rows - 1 }])
 })
 
 test('ordinary TypeScript is accepted', () => {
