@@ -35,7 +35,8 @@ export function createObserver(requirements: readonly Requirement[]): Observer<T
       terms: {},
       budget: { interval: 0, sentBefore: 0 },
       windows: {},
-      violated: [],
+      roles: {},
+      violated: {},
     }),
     after(truth, world, index, report) {
       checkProgram(truth, world, index, report)
@@ -44,13 +45,20 @@ export function createObserver(requirements: readonly Requirement[]): Observer<T
       const isClient = node.process === 'client'
       const completion = isClient ? findCompletion(node, world) : null
       for (const { id, hasDeadline, checkRequest, checkNode } of requirements) {
-        if (truth.violated.includes(id)) continue
+        if (id in truth.violated) continue
         const problem = isClient
           ? completion && checkRequest?.(completion, world, truth)
           : checkNode?.(node, world, truth)
         if (!problem || (hasDeadline && explainWaivedDeadline(world.settings))) continue
-        truth.violated.push(id)
-        report.violate(id, problem)
+        const {
+          text,
+          requests = [],
+          decisions = [],
+        } = typeof problem === 'string' ? { text: problem } : problem
+        truth.violated[id] = completion
+          ? { requests: [...requests, completion.operation.id], decisions }
+          : { decisions: [...decisions, world.row] }
+        report.violate(id, text)
       }
     },
   }

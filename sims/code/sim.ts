@@ -8,7 +8,7 @@ import { createNodeProcess, NODE_NOTES } from './protocol/node.ts'
 import { describeRequest } from './protocol/requests.ts'
 import { createScenario, describeExercise, SPECS } from './scenarios/index.ts'
 import { settings } from './settings.ts'
-import type { ExerciseSpec } from './system.ts'
+import type { ExerciseSpec, Truth } from './system.ts'
 import { messages } from './view/messages.ts'
 import { createView } from './view/picture.ts'
 import { compile } from './vm/compile.ts'
@@ -41,6 +41,7 @@ function buildSim(machine: Machine, spec: ExerciseSpec, scenario: kit.Scenario, 
     code: {
       exercise: describeExercise(spec),
       program,
+      evidenceOf: (truth, guarantee) => (truth as Truth).violated[guarantee],
       withSource: (edited) => buildSim(machine, spec, scenario, edited),
     },
     scenarios: [scenario],

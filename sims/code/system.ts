@@ -1,6 +1,6 @@
 // The parts of an exercise: the requests that clients send, and the requirements that the observer checks.
 
-import type { Exercise, ExerciseFault } from '../../src/kit/code/exercise.ts'
+import type { Evidence, Exercise, ExerciseFault } from '../../src/kit/code/exercise.ts'
 import type { ExerciseId } from '../../src/kit/code/titles.ts'
 import type { Json, NodeView, Operation, WorldView } from '../../src/kit/index.ts'
 import type { ProgramTruth } from './observer/program.ts'
@@ -47,9 +47,11 @@ export interface Task {
 
 export interface Truth extends ProgramTruth {
   /** Only the first violation of a requirement is recorded, so these are no longer checked. */
-  readonly violated: string[]
+  readonly violated: Record<string, Evidence>
   /** The first node that led each term. */
-  readonly leaders: Record<string, string>
+  readonly leaders: Record<string, { readonly id: string; readonly row: number }>
+  /** For each node that has led, the event in which it last became leader or stepped down. */
+  readonly roles: Record<string, { readonly isLeader: boolean; readonly row: number }>
   /** Each node's term, and when it entered that term. */
   readonly terms: Record<string, { readonly term: number | null; readonly sinceUs: number }>
   /** The current interval of the message budget, and the number of messages sent before it. */
@@ -64,7 +66,9 @@ export interface Completion {
   readonly node: string
 }
 
-/** Each check returns a sentence that describes a violation, or null. */
+/** A sentence that describes a violation, perhaps with the earlier events that it rests on. Null if there is none. */
+export type Finding = string | (Evidence & { readonly text: string }) | null
+
 export interface Requirement {
   readonly id: string
   readonly title: string
@@ -72,6 +76,6 @@ export interface Requirement {
   readonly text: string
   /** Deadlines apply only while the network and the disks are as fast as the exercise states. */
   readonly hasDeadline?: true
-  checkRequest?(completion: Completion, world: WorldView, truth: Truth): string | null
-  checkNode?(node: NodeView, world: WorldView, truth: Truth): string | null
+  checkRequest?(completion: Completion, world: WorldView, truth: Truth): Finding
+  checkNode?(node: NodeView, world: WorldView, truth: Truth): Finding
 }

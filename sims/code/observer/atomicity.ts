@@ -35,6 +35,10 @@ function listTransactions({ history }: WorldView): Transaction[] {
 /** Each read repeats the earlier items, so old reads add only cost. These span several times the recovery deadline. */
 const RECENT_REQUESTS = 150
 
+function listRequests({ parts, finish, proof }: Transaction): number[] {
+  return [...new Set([...parts.map(({ stage }) => stage), finish, proof])].flatMap((each) => each?.id ?? [])
+}
+
 function describeProof({ tx, proof }: Transaction): string {
   return proof!.f === 'read'
     ? `${proof!.key} committed transaction ${tx}`
@@ -78,7 +82,8 @@ export const validCommits: Requirement = {
     if (operation.f === 'stage' || operation.outcome === 'unknown') return null
     const transactions = listTransactions(world)
     const badReply = operation.outcome === 'ok' ? findBadReply(operation, transactions) : null
-    return badReply ?? transactions.map(findWrongCommit).find(Boolean) ?? null
+    const wrong = transactions.find(findWrongCommit)
+    return badReply ?? (wrong ? { text: findWrongCommit(wrong)!, requests: listRequests(wrong) } : null)
   },
 }
 
@@ -96,7 +101,10 @@ export const atomicWithin = (recoveryUs: number): Requirement => ({
       const { parts, proof } = transaction
       const missing = parts.find(({ stage, item }) => stage.key === node && !items.has(item))
       if (missing && proof && proof.completedUs! <= dueUs)
-        return `${describeProof(transaction)}, but ${node} lacks ${missing.item}, ${describeHealth(world)}`
+        return {
+          text: `${describeProof(transaction)}, but ${node} lacks ${missing.item}, ${describeHealth(world)}`,
+          requests: listRequests(transaction),
+        }
     }
     return null
   }),
@@ -115,7 +123,10 @@ export const commitsWhenHealthy = (recoveryUs: number): Requirement => ({
       ({ canCommit, stage }) => canCommit && isHealthySince(world, stage.invokedUs - recoveryUs),
     )
     return hadToCommit
-      ? `${node} aborted transaction ${value} ${describeHealth(world)}, although both databases could commit`
+      ? {
+          text: `${node} aborted transaction ${value} ${describeHealth(world)}, although both databases could commit`,
+          requests: parts.map(({ stage }) => stage.id),
+        }
       : null
   }),
 })

@@ -54,7 +54,10 @@ export const deliveredWithin = (ageUs: number, recoveryUs: number): Requirement 
       ({ value }) => !values.has(value),
     )
     if (missing === undefined) return null
-    return `${node} still lacks the value ${missing.value} (${describeHealth(world)}). ${missing.key} acknowledged it ${secondsText(world.nowUs - missing.completedUs!)} ago`
+    return {
+      text: `${node} still lacks the value ${missing.value} (${describeHealth(world)}). ${missing.key} acknowledged it ${secondsText(world.nowUs - missing.completedUs!)} ago`,
+      requests: [missing.id],
+    }
   }),
 })
 
@@ -87,8 +90,14 @@ export const noOvercount: Requirement = {
   checkRequest: onReplyTo('read', ({ result }, node, world) => {
     if (!Number.isInteger(result) || Number(result) < 0)
       return `${node} answered a read with ${showValue(result)}, which is not a count`
-    const sum = sumOf(listSent(world, 'add'))
-    return Number(result) > sum ? `${node} reports ${result}, but clients have added only ${sum}` : null
+    const adds = listSent(world, 'add')
+    const sum = sumOf(adds)
+    return Number(result) > sum
+      ? {
+          text: `${node} reports ${result}, but clients have added only ${sum}`,
+          requests: adds.map(({ id }) => id),
+        }
+      : null
   }),
 }
 
@@ -100,8 +109,12 @@ export const countedWithin = (recoveryUs: number): Requirement => ({
   hasDeadline: true,
   checkRequest: onReplyTo('read', ({ result, invokedUs }, node, world) => {
     if (!isHealthySince(world, invokedUs - recoveryUs)) return null
-    const sum = sumOf(listAcknowledged(world, 'add', invokedUs - recoveryUs))
+    const adds = listAcknowledged(world, 'add', invokedUs - recoveryUs)
+    const sum = sumOf(adds)
     if (typeof result !== 'number' || result >= sum) return null
-    return `${node} reports ${showValue(result)}, ${describeHealth(world)}. Additions totaling ${sum} were acknowledged over ${secondsText(recoveryUs)} ago`
+    return {
+      text: `${node} reports ${showValue(result)}, ${describeHealth(world)}. Additions totaling ${sum} were acknowledged over ${secondsText(recoveryUs)} ago`,
+      requests: adds.map(({ id }) => id),
+    }
   }),
 })

@@ -25,16 +25,20 @@ export const electionSafety: Requirement = {
   title: 'A majority elects one leader per term',
   formal: 'Election Safety',
   text: 'No two nodes ever lead the same term, and a node that is cut off from a majority cannot start a term and win it. An old leader may stay leader while it is cut off.',
-  checkNode(node, world, { leaders, terms }) {
+  checkNode(node, world, { leaders, terms, roles }) {
     const { id } = node
     const { term } = runtimeOf(node)!
     if (terms[id]?.term !== term) terms[id] = { term, sinceUs: world.nowUs }
+    if (isLeader(node) !== (roles[id]?.isLeader ?? false))
+      roles[id] = { isLeader: isLeader(node), row: world.row }
     if (!isLeader(node)) return null
     if (term === null) return `${id} is leader, but has no number in this.term or this.disk.term`
     const first = leaders[term]
     if (first !== undefined)
-      return first === id ? null : `${first} and ${id} both became leader in term ${term}`
-    leaders[term] = id
+      return first.id === id
+        ? null
+        : { text: `${first.id} and ${id} both became leader in term ${term}`, decisions: [first.row] }
+    leaders[term] = { id, row: world.row }
     const side = listSide(world, id)
     if (isMajority(world, side) || !isSteadySince(world, terms[id]!.sinceUs - LATE_VOTES_US)) return null
     const others = side.filter((other) => other !== id)
@@ -48,17 +52,25 @@ export const electedWithin = (recoveryUs: number): Requirement => ({
   formal: 'Eventual leadership',
   text: `Once a majority has been connected for ${secondsText(recoveryUs)}, with the rest down or cut off, exactly one of its nodes is leader. All of them name it in \`onStatus\` until the next fault.`,
   hasDeadline: true,
-  checkRequest: onReplyTo('status', ({ result, invokedUs }, node, world) => {
+  checkRequest: onReplyTo('status', ({ result, invokedUs }, node, world, { roles }) => {
     const side = findStableMajority(world, node, invokedUs - recoveryUs)
     if (side === null) return null
     const leaders = listServers(world).flatMap((each) =>
       side.includes(each.id) && isLeader(each) ? each.id : [],
     )
+    const decisions = Object.values(roles)
+      .map(({ row }) => row)
+      .sort((a, b) => a - b)
+      .slice(-2)
     const although = `${joinWithAnd(side)} have been connected for ${secondsText(recoveryUs)}, but`
-    if (leaders.length === 0) return `${although} none of them has the role “leader”`
-    if (leaders.length > 1) return `${although} ${joinWithAnd(leaders)} each claim to be leader`
+    if (leaders.length === 0) return { text: `${although} none of them has the role “leader”`, decisions }
+    if (leaders.length > 1)
+      return { text: `${although} ${joinWithAnd(leaders)} each claim to be leader`, decisions }
     return result === leaders[0]
       ? null
-      : `${although} ${node} names ${showValue(result)} as leader instead of ${leaders[0]}`
+      : {
+          text: `${although} ${node} names ${showValue(result)} as leader instead of ${leaders[0]}`,
+          decisions,
+        }
   }),
 })

@@ -30,7 +30,9 @@ export const linearizable: Requirement = {
       consistency: 'linearizable',
       steps: MAX_STEPS,
     })
-    return verdict === 'broken' ? describeViolation(completion, window) : null
+    return verdict === 'broken'
+      ? { text: describeViolation(completion, window), requests: window.map(({ id }) => id) }
+      : null
   },
 }
 

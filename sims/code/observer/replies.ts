@@ -2,15 +2,15 @@
 
 import type { Operation, WorldView } from '../../../src/kit/index.ts'
 import { showValue } from '../protocol/requests.ts'
-import type { Requirement } from '../system.ts'
+import type { Finding, Requirement, Truth } from '../system.ts'
 
 /** Builds a check of the successful replies to one kind of request. */
 export function onReplyTo(
   op: string,
-  check: (operation: Operation, node: string, world: WorldView) => string | null,
+  check: (operation: Operation, node: string, world: WorldView, truth: Truth) => Finding,
 ): NonNullable<Requirement['checkRequest']> {
-  return ({ operation, node }, world) =>
-    operation.f === op && operation.outcome === 'ok' ? check(operation, node, world) : null
+  return ({ operation, node }, world, truth) =>
+    operation.f === op && operation.outcome === 'ok' ? check(operation, node, world, truth) : null
 }
 
 export const sameText: Requirement = {
@@ -33,7 +33,10 @@ export const uniqueIds: Requirement = {
       return `${node} issued the ID ${showValue(result)}, which is not a whole number below 2⁵³`
     const twin = history.find((other) => other.result === result && other.id !== id)
     return twin
-      ? `${node} gave ${client} the ID ${result}, which ${twin.key === node ? 'it' : twin.key} had already given to ${twin.client}`
+      ? {
+          text: `${node} gave ${client} the ID ${result}, which ${twin.key === node ? 'it' : twin.key} had already given to ${twin.client}`,
+          requests: [twin.id],
+        }
       : null
   }),
 }
@@ -53,7 +56,10 @@ export const increasingIds: Requirement = {
         other.result > result,
     )
     return larger
-      ? `${node} issued the ID ${showValue(result)} after the larger ID ${showValue(larger.result)}`
+      ? {
+          text: `${node} issued the ID ${showValue(result)} after the larger ID ${showValue(larger.result)}`,
+          requests: [larger.id],
+        }
       : null
   }),
 }

@@ -47,3 +47,9 @@ export function allowsFault({ faults }: Exercise, servers: readonly string[], co
   const name = command.kind === 'message' ? command.act : command.kind
   return faults.some(({ id }) => FAULT_COMMANDS[id].includes(name))
 }
+
+/** What a violation rests on: operations of the history, and the rows of events in which nodes decided something. */
+export interface Evidence {
+  readonly requests?: readonly number[]
+  readonly decisions?: readonly number[]
+}

@@ -13,7 +13,7 @@ import type {
   SystemTypes,
   TimerName,
 } from '../../engine/systemTypes.ts'
-import type { Exercise } from '../code/exercise.ts'
+import type { Evidence, Exercise } from '../code/exercise.ts'
 import type { ProgramInfo } from '../code/program.ts'
 import type { WhyNotQuestion } from '../explain/question.ts'
 import type {
@@ -202,6 +202,7 @@ export interface Sim<S extends SystemTypes = AnySystem>
     readonly exercise: Exercise
     readonly program: ProgramInfo
     withSource(source: string): Sim
+    evidenceOf(truth: unknown, guarantee: string): Evidence | undefined
   }
 }
 

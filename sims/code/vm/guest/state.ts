@@ -115,7 +115,8 @@ export function watchFields(node: Data): () => string {
     if (Array.isArray(value)) return [value.length]
     return [value instanceof Set || value instanceof Map ? value.size : Object.keys(value).length]
   }
-  const list = (): Data => Object.assign({}, node.disk, node, { disk: 0 })
+  // Only the first changes are described, so the role comes first.
+  const list = (): Data => Object.assign({ role: undefined }, node.disk, node, { disk: 0 })
   const before = list()
   for (const name in before) before[name] = measure(before[name])
   const describe = (name: string, from: unknown, to: unknown) => {

@@ -10,6 +10,7 @@ import { SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
 import { createInterventionLookup, narrate } from '../../run/words/narrate.ts'
 import { momentAt } from '../../session/story/customStory.ts'
+import { listCodeSteps } from './codeSteps.ts'
 import { type Candidate, toSpec } from './schedule.ts'
 
 export interface Script {
@@ -53,13 +54,19 @@ export async function writeWalkthrough(
   const end = { row: document.at!.row!, atUs: document.at!.us }
   timeline.extendTo(end.atUs)
   const { trace } = timeline
+  const { sim } = candidate.place
   const lines = account.actions.flatMap((action) => [
     ...(isConfiguration(action.id) ? [] : [{ ...action, text: reword?.(action) ?? action.text }]),
-    ...action.consequences,
+    // The account cannot tell which events of an unknown protocol matter.
+    ...(sim.code ? [] : action.consequences),
   ])
   const told = listSteps(lines).map((step) => (step.row > end.row ? { ...step, ...end } : step))
-  const context = listContext(candidate, timeline, end.row, focusUs, told)
-  const ending = listSteps(leadUp).filter((step) => context.every(({ row }) => row !== step.row))
+  const context = sim.code
+    ? listCodeSteps(sim, timeline, end.row)
+    : listContext(candidate, timeline, end.row, focusUs, told)
+  const ending = listSteps(sim.code ? [] : leadUp).filter((step) =>
+    context.every(({ row }) => row !== step.row),
+  )
   const middle = [...told, ...context.filter(({ row }) => row !== ruleEffect?.row), ...ending]
     .sort((a, b) => a.row - b.row)
     .slice((ruleEffect ? 3 : 2) - STORY_LIMITS.steps)
@@ -74,7 +81,7 @@ export async function writeWalkthrough(
   }))
   const learnt = shorten(verdict, STORY_LIMITS.sentence)
   const story = { title: shorten(title, STORY_LIMITS.title), steps, question: null, learnt, notes: '' }
-  return writeLink(withStory(document, story, null), [candidate.place.sim])
+  return writeLink(withStory(document, story, null), [sim])
 }
 
 /**

@@ -28,7 +28,7 @@ export function ExercisePicker({ exercise }: { readonly exercise: Exercise }) {
       <ActionsButton label={`Exercise: ${exercise.title}`} actions={list}>
         <span>{exercise.title}</span> <ChevronDown size={14} aria-hidden />
       </ActionsButton>
-      <span className="bar-progress page-label">{`${passed} of ${EXERCISES.length} passed`}</span>
+      <span className="bar-progress page-label">{`${passed} of ${EXERCISES.length} solved`}</span>
     </>
   )
 }

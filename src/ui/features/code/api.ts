@@ -48,7 +48,7 @@ export const MEMBERS: Readonly<Record<Exclude<keyof Node, 'start'>, Member>> = {
 
 export const BASICS = [
   'Every node runs its own instance of your class. `start()` runs at boot and after each restart. A request or message of type X calls `onX`.',
-  'Fields are the node’s memory, and appear on its card. They can hold JSON, a `Set` or a `Map`. A crash wipes fields and timers.',
+  'Fields are the node’s memory, and the first few appear on its card. Inspect shows them all. Fields can hold JSON, a `Set` or a `Map`. A crash wipes fields and timers.',
   'A handler runs to its end without waiting. There is no `await` or `setTimeout`: send a message or set a timer, and continue in another method.',
 ]
 
