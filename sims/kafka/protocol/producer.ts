@@ -112,8 +112,11 @@ function drain(memory: ProducerMemory, ctx: Ctx): void {
   for (const send of memory.sends)
     if (send.expiresUs <= nowUs && memory.sends.includes(send)) expire(memory, send, ctx)
   let dueUs = Infinity
+  // Sending never makes room, so a full partition is checked only once.
+  const full = new Set<Partition>()
   for (const send of memory.sends) {
-    const isReady = send.broker !== null || hasRoom(memory, send.partition)
+    const isReady = send.broker !== null || (!full.has(send.partition) && hasRoom(memory, send.partition))
+    if (!isReady) full.add(send.partition)
     if (isReady && send.retryUs <= nowUs) transmit(memory, send, ctx)
     dueUs = Math.min(dueUs, send.expiresUs, isReady ? send.retryUs : Infinity)
   }
