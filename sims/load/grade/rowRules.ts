@@ -1,12 +1,13 @@
 // Checks that a flow's rows stay right after a drill has ended: when they expire, or are written again much later.
 
-import { type Flow, findComponent, type Hop } from '../../../src/design/design.ts'
+import { type Component, type Flow, findComponent, type Hop } from '../../../src/design/design.ts'
+import { isQueueKind } from '../../../src/design/kinds.ts'
 import { actionOf } from '../../../src/design/operations.ts'
 import { S } from '../../../src/kit/util/time.ts'
-import { GRACE_US } from '../data/population.ts'
+import { GRACE_US, NETWORK } from '../data/population.ts'
 import { reachableHops } from '../design/flowCalls.ts'
 import { MAX_POST_AGE_US } from '../invariants/feeds.ts'
-import { isShortLived, listFeedHops, listRecordHops } from './records.ts'
+import { followHops, isShortLived, listFeedHops, listRecordHops } from './records.ts'
 import type { GradedDesign } from './roles.ts'
 
 const CONDITIONAL = ['insert', 'update', 'increment']
@@ -91,8 +92,36 @@ export function checkPostRows(graded: GradedDesign, flow: Flow): string | null {
   const [lossy] = [listRecordHops(graded, flow), feeds].filter((hops) => hops.every(replacesList)).flat()
   if (lossy)
     return `In “${flow.name}”, the row at ${lossy.to} is a whole list, and a plain ${lossy.operation ?? 'write'} can lose posts from it. Use Append.`
-  return feeds.length > 0 &&
-    feeds.every(({ to }) => expiresUnseen(Number(findComponent(graded.design, to)!.options.ttlUs)))
-    ? `The feeds exist only in ${feeds[0]!.to}, whose TTL is under ${MAX_POST_AGE_US / S} s, and nothing rebuilds them. Raise the TTL, or keep them in a database.`
+  if (feeds.length === 0) return null
+  const flaws = feeds.map(({ to }) => describeFeedLoss(findComponent(graded.design, to)!))
+  if (flaws.every(Boolean))
+    return `The feeds exist only in ${feeds[0]!.to}, ${flaws[0]}, and nothing rebuilds them. Raise that limit, or keep them in a database.`
+  return checkFanOutQueue(graded, flow, feeds[0]!)
+}
+
+function describeFeedLoss({ count, options: { ttlUs, entries } }: Component): string | null {
+  if (expiresUnseen(Number(ttlUs))) return `whose TTL is under ${MAX_POST_AGE_US / S} s`
+  return entries && count * Number(entries) < NETWORK.users
+    ? `which has room for ${count * Number(entries)} of them`
+    : null
+}
+
+/** Posts are too rare for a drill's fault to catch one halfway. */
+function checkFanOutQueue(graded: GradedDesign, flow: Flow, feed: Hop): string | null {
+  const earlier = flow.hops.slice(0, flow.hops.indexOf(feed))
+  // A post that another consumer of the queue stores is already durable.
+  const isBehindQueue = (hop: Hop) =>
+    !followHops(
+      graded.design,
+      flow,
+      ({ to }) => !isQueueKind(findComponent(graded.design, to)!.kind),
+    ).includes(hop)
+  if (!listRecordHops(graded, flow).some((hop) => earlier.includes(hop) || isBehindQueue(hop)))
+    return `“${flow.name}” fans a post out before storing it, so feeds can show a post that was never stored. Store it first.`
+  const slow = earlier.find(
+    ({ to }) => Number(findComponent(graded.design, to)!.options.visibilityUs) >= GRACE_US,
+  )
+  return slow
+    ? `If a worker crashes, its post waits out the visibility timeout of ${slow.to}. Set that below ${GRACE_US / S} s.`
     : null
 }

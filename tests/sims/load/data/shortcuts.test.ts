@@ -11,6 +11,19 @@ const DECREMENT = 'api -> db.increment [by=-1, min=0]'
 /** The challenge, replacements in its first answer, extra declarations, and each failure's metric or wording. */
 const CASES = [
   [
+    'timelines',
+    { 'feeds: database [workers=4, service-time=5ms]': 'feeds: cache * 2 [entries=300]' },
+    '',
+    { job: 'room for 600' },
+  ],
+  ['timelines', { 'timeout=2s': 'timeout=600s' }, '', { job: 'visibility timeout of jobs' }],
+  [
+    'timelines',
+    { 'api -> posts.append\n  api': 'api', 'feeds.append': 'feeds.append; api -> posts.append' },
+    '',
+    { job: 'Store it first' },
+  ],
+  [
     'dispatch',
     { 'db.insert': 'locks.insert; api -> db.read; api -> db.write' },
     'locks: redis',
@@ -126,7 +139,7 @@ const CASES = [
   ],
 ]
 
-test.each(CASES.slice(0, IS_LONG ? undefined : 17))(
+test.each(CASES.slice(0, IS_LONG ? undefined : 20))(
   '%s with %j %s',
   { timeout: 120_000 },
   async (name, edits, more, expected) => {
