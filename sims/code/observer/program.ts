@@ -72,5 +72,5 @@ function isFlooded({ row, messages = 0, nowUs, nodes }: WorldView, waiting: numb
 
 function describeFlood(id: string, calls: Readonly<Record<string, number>>): string {
   const [method] = Object.entries(calls).reduce((a, b) => (b[1] > a[1] ? b : a))
-  return `Too many messages: ${method} on ${id} keeps running. Forward a value only the first time you see it, and do not answer an acknowledgement`
+  return `Too many messages: ${method} on ${id} keeps running. Check for a very short timer (delays are in milliseconds), a value that is forwarded every time, or an answer to an acknowledgement`
 }

@@ -113,9 +113,12 @@ function createCheck({ nodes, textOf }: Outline): (node: SyntaxNode) => string |
       return 'All nodes would share a static field. Remove “static”, or use a top-level const.'
     if (isMember(node)) return checkMember(node, { nodes: members, textOf })
     if (isAssigned(node) && API.includes(textOf(node))) return describeClash(textOf(node))
-    return isOfThis(node) && !known.has(textOf(node)) && isInClass(node)
-      ? describeUnknown(textOf(node), declared)
-      : BANNED[name]
+    if (!isOfThis(node) || !isInClass(node)) return BANNED[name]
+    if (!known.has(textOf(node)))
+      return describeUnknown(textOf(node), declared, listDiskKeys({ nodes: members, textOf }))
+    return parent!.parent!.name === 'ExpressionStatement' && !parent!.nextSibling?.type.isError
+      ? `this.${textOf(node)} does nothing on its own. To call it, add parentheses.`
+      : undefined
   }
 }
 
@@ -137,7 +140,13 @@ function checkMember(member: SyntaxNode, { nodes, textOf }: Outline): string | u
 
 const describeClash = (name: string): string => `Node already has “${name}”. Choose another name.`
 
-function describeUnknown(name: string, declared: readonly string[]): string {
+function listDiskKeys({ nodes: members, textOf }: Outline): string[] {
+  const disk = members.find((member) => textOf(member) === 'disk')?.parent?.getChild('ObjectExpression')
+  return disk?.getChildren('Property').map(({ firstChild }) => textOf(firstChild!)) ?? []
+}
+
+function describeUnknown(name: string, declared: readonly string[], diskKeys: readonly string[]): string {
+  if (diskKeys.includes(name)) return `this.${name} is not declared. Did you mean this.disk.${name}?`
   if (name === 'disk')
     return 'this.disk is not declared. Add it as a field with its initial contents: disk = { count: 0 }.'
   const [guess] = nearest(name, declared, 1)

@@ -50,6 +50,10 @@ export function createMessaging({
   return {
     send(to, type, body = {}) {
       const { nodes } = call()
+      if ((to as unknown)?.constructor === Object)
+        fail(
+          `Cannot send to ${show(to)}, which is not a node’s name. A handler’s parameters are (body, from), in that order`,
+        )
       if (!nodes.includes(to))
         fail(
           `Cannot send to ${show(to)}. Name one node, ${nodes[0]} to ${nodes.at(-1)}. To answer a client, use this.reply(request, value)`,

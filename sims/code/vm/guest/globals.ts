@@ -22,6 +22,10 @@ export function extendCollections(): void {
     'toJSON',
     reject('An iterator cannot be sent or saved. Copy it into an array: [...items]'),
   )
+  // Types are not checked, and a comparison with undefined would silently be false.
+  for (const { prototype } of [Set, Map])
+    Object.defineProperty(prototype, 'length', { get: reject('A Set or Map has no length. Use .size') })
+  Object.defineProperty(Array.prototype, 'size', { get: reject('An array has no size. Use .length') })
   for (const [tag, prototype] of Object.entries({ $set: Set.prototype, $map: Map.prototype }))
     define(prototype, 'toJSON', function (this: Iterable<unknown>) {
       return { [tag]: Array.from(this) }

@@ -8,6 +8,11 @@ const inStart = (code: string, top = '') =>
 const SOUND = inStart("this.sendAll('Ping', { list: Array(1000).fill(1) })")
 
 test.each([
+  [classOf('disk = { term: 0 }\nstart() { this.term++ }'), /^Line 4: .*this.disk.term\?/],
+  [inStart('this.tick'), /^Line 4: .*add parentheses/],
+  [inStart('this.say(new Set().length)'), /^Line 4: .*Use .size/],
+  [inStart('this.say(this.seen.size)'), /^Line 4: .*Use .length/],
+  [inStart("this.send({ term: 1 }, 'Ping')"), /^Line 4: .*\(body, from\)/],
   [classOf('a() {\nb() {}'), /^Line 4: .*missing “}”/],
   [classOf('onStart() {}'), /^Line 3: Nothing calls onStart/],
   [inStart('if (true {}'), /^Line 4: Syntax error/],
@@ -83,7 +88,12 @@ test('ordinary TypeScript is accepted', () => {
       pending?: Request
       log = new Map<string, Entry[]>(this.peers.map((id) => [id, twice({ id: 1 })]))
       get size(): number { return this.log.size }
-      override start(): void { this.late = max(this.size, WAIT_MS); console.log(this.late, this.pending?.id, this.role) }
+      override start(): void {
+        this.log
+          .clear()
+        this.pending ??= undefined
+        this.log!.clear?.()
+        this.late = max(this.size, WAIT_MS); console.log(this.late, this.pending?.id, this.role) }
     }`
   expect(errorOf(source)).toBeUndefined()
 })
