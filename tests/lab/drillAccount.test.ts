@@ -40,7 +40,7 @@ test.each(Object.keys(IS_LONG ? CHALLENGES : SAMPLE))('%s', { timeout: 60_000 },
     const { added } = watch!.document
     if (added.length === 0 || added[0]!.atUs <= miss!.atUs) expect(actions.length > 0).toBe(added.length > 0)
     for (const { text } of actions)
-      expect(text.replace(/“[\w ]+” traffic/, 'traffic')).toMatch(/^The drill [^()“→]+$/)
+      expect(text.replace(/“[\w ]+” traffic/g, 'traffic')).toMatch(/^The drill [^()“→]+$/)
     const lines = actions.flatMap((action) => [action, ...action.consequences]).map(({ text }) => text)
     expect(lines.join()).not.toMatch(/No (request failed|additional harm|client was)/)
     // The run opens inside the measured window, or while its last requests finish.
