@@ -92,7 +92,7 @@ function describeMethod({ run, from, to, deadlineUs }: Span, { metric, afterS }:
     case 'p99Ms':
       return `Measured on requests sent ${window}, except those that failed.`
     case 'lostRecords':
-      return 'Counts lost writes in a database that holds the only permanent record of a request.'
+      return `Counted over the whole run, up to ${formatTime(run.nowUs)}, in a database that holds the only permanent record of a request.`
     case 'lostWrites':
     case 'duplicateWrites':
     case 'orphanedWrites':
