@@ -3,9 +3,9 @@
 import type { Violation } from '../../engine/observer.ts'
 import { CODE_ERROR, type CodeProblem } from '../../kit/code/program.ts'
 import type { Sim } from '../../kit/system/sim.ts'
-import { fill } from '../../kit/system/words.ts'
 import { isSameJson } from '../../kit/util/sameJson.ts'
 import type { Recording } from '../run/recording/recording.ts'
+import { describeViolation } from '../run/words/violations.ts'
 
 export interface CodePicture {
   readonly exercise: NonNullable<Sim['code']>['exercise']
@@ -36,18 +36,16 @@ export function describeCode({ place, document, timeline }: Recording): CodePict
     source: code.program.source,
     isStock: document.code === undefined,
     error: halt
-      ? { message: describeViolation(place.sim, halt), line: Number(halt.params[1]), row: halt.row }
+      ? { message: toSentence(place.sim, halt), line: Number(halt.params[1]), row: halt.row }
       : null,
-    violation: first ? { text: describeViolation(place.sim, first), row: first.row } : null,
+    violation: first ? { text: toSentence(place.sim, first), row: first.row } : null,
   }
   if (!isSameJson(picture, latest)) latest = picture
   return latest
 }
 
-function describeViolation({ invariants, words }: Sim, { invariant, params }: Violation): string {
-  const { broken } = invariants.find(({ id }) => id === invariant)!
-  return fill(broken, params, '', words.reasons).replace(/[^.?]$/, '$&.')
-}
+const toSentence = (sim: Sim, violation: Violation): string =>
+  describeViolation(sim, violation).replace(/[^.?]$/, '$&.')
 
 export function findHandler({ place, timeline }: Recording, row: number): Handler | null {
   const methods = place.sim.code?.program.methods

@@ -1,4 +1,4 @@
-// Formats a violation that a sweep or a search found.
+// Formats a violation of a guarantee.
 
 import type { Violation } from '../../../engine/observer.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
