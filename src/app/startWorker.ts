@@ -25,7 +25,7 @@ export function startWorker(task: Task): WorkerWire {
     postMessage: (message, options) => worker.postMessage(message, options),
     addEventListener(type, listener) {
       worker.addEventListener(type, (event) => {
-        // Replies are objects. Strings are signs of life.
+        // Replies are objects. Strings are heartbeats.
         if (typeof event.data !== 'string') listener(event)
       })
     },

@@ -14,12 +14,12 @@ const MAX_SILENT_TICKS = 10
 /** Runs in the worker. */
 export function reportCodeProgress(wire: Wire): void {
   let calls = 0
-  const rest = () => {
+  const leave = () => {
     calls = 0
     wire.postMessage(IDLE)
   }
-  codePulse.beat = () => {
-    if (calls === 0) setTimeout(rest)
+  codePulse.enter = () => {
+    if (calls === 0) setTimeout(leave)
     if (calls++ % CALLS_PER_REPORT === 0) wire.postMessage(BUSY)
   }
 }

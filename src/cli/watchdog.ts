@@ -16,11 +16,11 @@ const MIN_CALLS = 50
 /** Call it in a worker, before it runs any user code. */
 export function reportPulse(): void {
   const pulse = getEnvironmentData(PULSE_KEY) as Int32Array
-  codePulse.beat = () => {
+  codePulse.enter = () => {
     Atomics.add(pulse, CALLS, 1)
     Atomics.store(pulse, IS_INSIDE, 1)
   }
-  codePulse.rest = () => void Atomics.store(pulse, IS_INSIDE, 0)
+  codePulse.leave = () => void Atomics.store(pulse, IS_INSIDE, 0)
 }
 
 /** Starts a worker. If its code gets stuck, the worker emits a `CodeStuck` error and is terminated. */

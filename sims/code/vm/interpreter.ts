@@ -58,7 +58,7 @@ export class Interpreter {
   }
 
   open(script: string, draw: () => number): void {
-    codePulse.beat()
+    codePulse.enter()
     this.handles.dispose()
     this.handles = new Scope()
     this.polls = 0
@@ -91,13 +91,13 @@ export class Interpreter {
 
   call(name: keyof runtime.Runtime, input: string): string {
     const { context } = this
-    codePulse.beat()
+    codePulse.enter()
     this.polls = 0
     const result = context
       .newString(input)
       .consume((text) => context.callFunction(this.entries[name]!, context.undefined, text))
     const output = this.unwrap(result).consume((text) => context.getString(text))
-    codePulse.rest()
+    codePulse.leave()
     return output
   }
 
@@ -106,7 +106,7 @@ export class Interpreter {
     this.polls = 0
     // Without memory, QuickJS cannot even create the error, and throws null.
     const thrown = result.error.consume((error) => this.context.dump(error)) || 'out of memory'
-    codePulse.rest()
+    codePulse.leave()
     throw Object.assign(new Error(String(thrown.message ?? thrown)), { stack: String(thrown.stack) })
   }
 }

@@ -175,10 +175,10 @@ function measureLosses(span: Span): Measurement {
 
 function measureLostRecords(span: Span): Measurement {
   const losses = measureLosses(span)
-  const isRecord = span.strikes.some(
+  const hitsOnlyRecord = span.strikes.some(
     ({ component }) => component && holdsOnlyRecord(span.graded, component.name),
   )
-  return isRecord ? losses : { ...losses, value: 0 }
+  return hitsOnlyRecord ? losses : { ...losses, value: 0 }
 }
 
 function measureStaleness(span: Span): Measurement {

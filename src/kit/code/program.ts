@@ -21,7 +21,7 @@ export interface ProgramInfo {
   readonly source: string
   /** The line on which each method starts. */
   readonly methods: Readonly<Record<string, number>>
-  /** A problem that was found without running the code. A run of such code stops at its first event. */
+  /** A problem that was found without running the code. A run of such code stops once the nodes have booted. */
   readonly problem: CodeProblem | null
 }
 

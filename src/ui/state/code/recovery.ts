@@ -1,4 +1,4 @@
-// Replaces the lab's worker after the watchdog has ended it, without running the same code into the same trap forever.
+// Replaces the lab's worker after the watchdog has ended it, without rerunning the stuck code in a loop.
 
 import { CODE_STUCK } from '../../../kit/code/pulse.ts'
 import { openLink } from '../openLink.ts'
