@@ -192,7 +192,23 @@ test('typing names a new component, and the Design link returns to it from the s
   await page.keyboard.type('billing\n')
   await expect(component(page, 'billing')).toBeVisible()
   await button(page, 'Break it').click()
+  await expect(page.getByRole('heading', { name: 'What happened' })).toBeVisible()
   await page.getByRole('link', { name: 'Design', exact: true }).click()
+  await expect(button(page, 'Add: Cache')).toBeVisible()
+  await expect(component(page, 'billing')).toBeVisible()
+})
+
+test('the Design link keeps the design while the sandbox is loading', async ({ page }) => {
+  await open(page, 'users (20 req/s) -> billing -> db')
+  // The placeholder can be gone within a frame, so the page itself clicks the link.
+  await button(page, 'Break it').evaluate(async (breakIt: HTMLElement) => {
+    await new Promise((resolve) => {
+      const check = () => document.querySelector('.lab-waiting') && resolve(null)
+      new MutationObserver(check).observe(document.body, { childList: true, subtree: true })
+      breakIt.click()
+    })
+    document.querySelector<HTMLElement>('.page-bar a[href*="load/own"]')!.click()
+  })
   await expect(button(page, 'Add: Cache')).toBeVisible()
   await expect(component(page, 'billing')).toBeVisible()
 })

@@ -1,16 +1,24 @@
 // Chooses the mode of the workspace for the open run.
 
 import { useIsWriting } from '../actions/authoring.ts'
+import { editDesign } from '../actions/build.ts'
 import { Notice } from '../actions/Notice.tsx'
 import { lazyView } from '../base/lazy.ts'
 import { useStore } from '../base/store.ts'
 import { presentationStore } from '../state/presentation/talk.ts'
-import { isDesigning, isStory } from '../state/view.ts'
-import { useLabPart, useViewPart } from '../state/workspace.ts'
+import { hasCanvas, isDesigning, isStory } from '../state/view.ts'
+import { useLabPart, useViewPart, useWorkspace } from '../state/workspace.ts'
 import { Loading } from './Loading.tsx'
 import { LessonMode } from './modes/LessonMode.tsx'
 
-const Waiting = () => <Loading text="Loading the workspace…" />
+function Waiting() {
+  const workspace = useWorkspace()
+  const isDesign = useLabPart(hasCanvas)
+  return (
+    <Loading text="Loading the workspace…" onDesign={isDesign ? () => editDesign(workspace) : undefined} />
+  )
+}
+
 const SpeakerMode = lazyView(async () => (await import('./modes/SpeakerMode.tsx')).SpeakerMode, Waiting)
 const SandboxMode = lazyView(async () => (await import('./modes/SandboxMode.tsx')).SandboxMode, Waiting)
 const DesignMode = lazyView(async () => (await import('./modes/DesignMode.tsx')).DesignMode, Waiting)

@@ -10,13 +10,20 @@ import { Stopped } from './Stopped.tsx'
 
 const POLL_MS = 300
 
+interface Props {
+  readonly text?: string
+  readonly onDesign?: (() => void) | undefined
+}
+
 /** index.html shows the same placeholder layout until the scripts have loaded. */
-export function Loading({ text = 'Loading the system and simulating the run…' }: { readonly text?: string }) {
+export function Loading({ text = 'Loading the system and simulating the run…', onDesign }: Props) {
   const isStopped = useLabPart(({ stopped }) => stopped !== null)
   const isHeld = useStore(reviews).pending.length > 0
   return (
     <div className="lab">
-      <PageBar section={null}>{false}</PageBar>
+      <PageBar section={null} onDesign={onDesign}>
+        {false}
+      </PageBar>
       <main className="lab-waiting" aria-busy={!isStopped}>
         <h1 className="vh">Netsplit</h1>
         {isStopped ? (
