@@ -17,17 +17,19 @@ import { type Horizon, listEvents, type Ranked, selectLines } from './consequenc
 import { defaultWords } from './defaultWords.ts'
 import { findEffect } from './directEffect.ts'
 import { listEpisodes } from './episodes.ts'
+import { describeFates } from './fates.ts'
 import { VIOLATION } from './findings.ts'
 import { describeOtherHarm, HarmTally } from './harmLines.ts'
 import { findLatencyChange, type LatencyChange } from './latency.ts'
-import { describeFates } from './mechanism.ts'
 import { type Account, type ActionAccount, type Consequence, createAccount } from './picture.ts'
 import { type PlacedHarm, placeHarms } from './placeHarms.ts'
 import { describeQuiet, describeRestarts, describeTrigger } from './quietActions.ts'
 import { listRecoveries, RECOVERY } from './recovery.ts'
+import { describeRuleEffect, describeUnrepaired, withRemarks } from './remarks.ts'
 import { lowerFirst } from './replyText.ts'
 import { listRequestLines } from './requestLines.ts'
 import type { System } from './requestWatch.ts'
+import { RuleComparison } from './ruleEffect.ts'
 import { StartPoints } from './startPoints.ts'
 import { findVerdict, isContradicted, type Verdict } from './verdict.ts'
 
@@ -68,6 +70,7 @@ export class AccountBuilder {
   private readonly texts = new Map<string, string>()
   private readonly verdicts = new Map<string, Verdict>()
   private readonly latencies = new Map<string, LatencyChange>()
+  private rules: RuleComparison | null = null
 
   constructor(system: System, run: AccountedRun) {
     this.system = system
@@ -84,6 +87,7 @@ export class AccountBuilder {
     if (spec !== this.spec || run.plannedIds.size !== this.run.plannedIds.size) {
       this.actions = groupActions(this.system.sim, this.system.words, spec, run.plannedIds)
       this.texts.clear()
+      this.rules = null
     }
     this.run = run
     this.spec = spec
@@ -108,8 +112,9 @@ export class AccountBuilder {
     const harms = placeHarms(this.blame, this.actions, new HarmTally(this.blame.log, horizon))
     const listEffects = this.prepareEffects(harms, playhead, horizon)
     const resolutions = [...requestLines.values()].flat().filter(({ topic }) => topic === 'resolution')
-    const isToldByRequest = ({ topic, row, text }: Consequence) =>
+    const isToldByRequest = ({ topic, row, text, mechanism }: Consequence) =>
       topic === 'fate' &&
+      mechanism === undefined &&
       resolutions.some((each) => each.row === row && text.endsWith(each.text.slice('It'.length)))
     const actions = this.actions.flatMap((action): ActionAccount[] => {
       const { id, isPlanned, interventions, ends } = action
@@ -125,7 +130,22 @@ export class AccountBuilder {
       const { kind } = interventions[0]!.do
       return [{ id, ids, ends, kind, isPlanned, text: this.describe(action), row, atUs, consequences }]
     })
-    return withOtherHarms(actions, actions.length === 0 ? [] : this.listOtherHarms(harms))
+    if (this.run.isCounterexample) return { actions }
+    const faults = actions.filter(({ id }) => !requestLines.has(id))
+    const unrepaired = describeUnrepaired(
+      this.blame,
+      faults.findLast(({ row }) => row <= playhead.row),
+      now,
+    )
+    const remarks = [...unrepaired.map(inTense), ...this.listRuleEffects(lastUs)].filter(isVisible)
+    return withOtherHarms(withRemarks(actions, faults, remarks), this.listOtherHarms(harms))
+  }
+
+  private listRuleEffects(lastUs: number): readonly Consequence[] {
+    const { system, spec } = this
+    if (spec.broken.length === 0 || system.isSampled) return []
+    this.rules ??= new RuleComparison(system.sim, spec)
+    return describeRuleEffect(system.sim, spec.broken, this.rules, lastUs)
   }
 
   /** Returns a function that lists all lines of an action that is not a request. */
@@ -153,10 +173,12 @@ export class AccountBuilder {
       const lines = this.listEffects(action, this.listHarms(action, harms.get(action.id)), followUps, horizon)
       if (this.run.isCounterexample) return lines
       const quiet = describeQuiet(this, action, lines, harms, horizon)
+      const hasPart = quiet.some(({ topic }) => topic === 'part')
+      const isKept = ({ topic, tone }: Consequence) => !(hasPart && topic === 'verdict' && tone === 'safe')
       return [
         ...describeTrigger(this, action),
         ...describeRestarts(this, action, lines),
-        ...[...lines, ...quiet].map((line) => this.addEffect(action, line, horizon)),
+        ...[...lines.filter(isKept), ...quiet].map((line) => this.addEffect(action, line, horizon)),
       ].sort((a, b) => a.row - b.row)
     }
   }
@@ -176,7 +198,6 @@ export class AccountBuilder {
   }
 
   private listOtherHarms(harms: ReadonlyMap<string, readonly PlacedHarm[]>): readonly Consequence[] {
-    if (this.run.isCounterexample) return []
     // If no fault was injected, omit slow requests, because a long wait can be normal, for example when waiting for a
     // lock.
     const hasFault = this.actions.some(({ isRequest }) => !isRequest)

@@ -79,7 +79,7 @@ function describeAmong(command: Command, all: readonly Command[], context: Actio
   return toPast({ ...command, node: isSimple ? target : listNodes(nodes) }, context.names)
 }
 
-/** The system's own wording for the start or the end of a `degrade` fault, if it has one. */
+/** Describes the end of a `degrade` fault, and its start if the system has its own wording. */
 function describeDegradation(
   command: Command,
   all: readonly Command[],
@@ -93,7 +93,11 @@ function describeDegradation(
     .filter(({ kind }) => kind === command.kind)
     .map(faultOf)
     .flatMap((each) => (each?.kind === 'degrade' && each.name === fault.name ? each.node : []))
-  return words.degradation?.(fault, listNodes(nodes), command.kind === 'heal') ?? null
+  const isEnded = command.kind === 'heal'
+  return (
+    words.degradation?.(fault, listNodes(nodes), isEnded) ??
+    (isEnded ? `restored ${listNodes(nodes)} to normal` : null)
+  )
 }
 
 function describeTell({ order, node }: Extract<Command, { kind: 'tell' }>, context: ActionContext): string {
@@ -111,7 +115,6 @@ function describeCommand(command: Command, context: ActionContext): string {
   if (healed?.kind === 'clock') return `corrected ${healed.node}’s clock`
   if (healed?.kind === 'loss') return 'ended the message loss'
   if (healed?.kind === 'hold') return 'released the held messages'
-  if (healed?.kind === 'degrade') return `restored ${healed.node} to normal`
   const text = toPast(command, context.names).replace(/(\S+)→(\S+)/, 'from $1 to $2')
   // Put quotes around a setting's chosen value, because its label can be a whole clause. Drop any trailing warning in
   // parentheses.
@@ -121,7 +124,10 @@ function describeCommand(command: Command, context: ActionContext): string {
 
 function describeCut({ name, links }: Extract<Command, { kind: 'cut' }>, context: ActionContext): string {
   const side = /^(.+) cut off(?: from the others)?$/.exec(name)?.[1]
-  if (side !== undefined) return `cut off ${nameNodes(side.split(/, | and /), context)}`
+  if (side !== undefined) {
+    const ids = side.split(/, | and /)
+    return `cut off ${nameNodes(ids, context)}${ids.length > 1 ? ' from the rest' : ''}`
+  }
   const ends = [...new Set(links.flat())]
   if (ends.length !== 2) return `partitioned the network: ${cutTitle(name)}`
   return `cut the link ${links.length === 1 ? `from ${ends[0]} to ${ends[1]}` : `between ${joinWithAnd(ends)}`}`

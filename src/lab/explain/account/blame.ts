@@ -13,7 +13,7 @@ import { Replay, SECOND_US, secondBefore } from './replay.ts'
 import { findRequestCause, isAfterRecovery } from './requestCause.ts'
 import type { System } from './requestWatch.ts'
 import { detailOf, MAX_RERUN_US, type Subject } from './reruns.ts'
-import { findNeededFault, findSupersedingFault } from './sameHarm.ts'
+import { findNeededFault, findSupersedingFault, recursWithout } from './sameHarm.ts'
 
 /**
  * The length of the time window in which to look for candidate causes (suspects). The suspects are the actions in the
@@ -219,6 +219,11 @@ export class Blame {
     if (this.system.isSampled || (finding.tone !== 'harm' && !isEvent)) return fault
     const superseding = isEvent && findSupersedingFault(this.oracle.reruns, suspects, fault, finding)
     if (superseding) return superseding
+    // An event after the end of its fault is part of the recovery, unless it also happens without the repair.
+    const repair =
+      isEvent &&
+      recent.find((each) => isRepair(each) && each.atUs === fault.untilUs && isEndedBy(fault, each))
+    if (repair && !recursWithout(this.oracle.reruns, repair, finding)) return repair
     const refined = requestHarmOf(finding) === null ? fault : this.refine(fault, suspects, finding)
     return refined && findNeededFault(this.oracle.reruns, suspects, refined, finding)
   }

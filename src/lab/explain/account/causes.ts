@@ -58,7 +58,11 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     settings && describeSettings(subject, settings),
     enablers.length > 0 && `It would not have happened without ${nameFaults(subject, enablers)}.`,
     action !== null && faults.length === 0 && 'A rerun without any fault has such harm too.',
-    isRedundant && 'Without this action, another fault would still have caused harm of this kind.',
+    isRedundant &&
+      `Without this action, ${nameFaults(
+        subject,
+        faults.filter((each) => each !== action),
+      )} would still have caused harm of this kind.`,
   ]
     .filter(Boolean)
     .join(' ')
@@ -139,10 +143,13 @@ function countIfPrevented(
   return persists(left) || isLucky() ? null : left
 }
 
-function describeRules({ rules }: Sim, { ids, left }: Needed): string {
+function describeRules(sim: Sim, { ids, left }: Needed): string {
+  return `The protocol ran with ${nameBugs(sim, ids)}. Without ${ids.length === 1 ? 'it' : 'them'}, ${describeLeft(left)}.`
+}
+
+export function nameBugs({ rules }: Sim, ids: readonly string[]): string {
   const titles = listNodes(rules.filter(({ id }) => ids.includes(id)).map(({ title }) => `“${title}”`))
-  const [bugs, them] = ids.length === 1 ? ['a deliberate bug', 'it'] : ['deliberate bugs', 'them']
-  return `The protocol ran with ${bugs} (${titles}). Without ${them}, ${describeLeft(left)}.`
+  return `${ids.length === 1 ? 'a deliberate bug' : 'deliberate bugs'} (${titles})`
 }
 
 /** Names each setting as its sandbox control does, if it has one. */

@@ -1,7 +1,8 @@
 // Says why a fault was harmless. The system may know the reason; otherwise the engine's counts show what the fault did.
 
-import type { ActiveFault, Command, FaultImpact } from '../../../engine/intervention.ts'
+import type { ActiveFault, Command, FaultImpact, Links } from '../../../engine/intervention.ts'
 import type { World } from '../../../engine/world.ts'
+import { faultsDuring } from '../../../kit/account/faultHistory.ts'
 import { impactCountText } from '../../run/words/titles.ts'
 import type { Action } from './actions.ts'
 import type { FindingLog } from './findings.ts'
@@ -26,11 +27,23 @@ export function findEffect({ ticks }: FindingLog, action: Action, row: number): 
     ?.effects?.get(action.id)
 }
 
-function describeEffect({ sim }: System, world: World, { id, command }: ActiveFault): string | null {
+function describeEffect({ sim }: System, world: World, { id, command, sinceUs }: ActiveFault): string | null {
+  // The engine credits a lost message to one fault only, so the count says nothing if faults overlap.
+  if ('links' in command && isOverlapped(world, id, command.links, sinceUs)) return ''
   if (command.kind !== 'crash' && command.kind !== 'pause')
     return describeImpact(command, world.faultImpacts[id]!)
   if (sim.servers.includes(world.nodes[world.indexOf[command.node]!]!.process)) return null
   return `${command.node} sent no new requests while it was ${command.kind === 'crash' ? 'down' : 'paused'}.`
+}
+
+function isOverlapped(world: World, id: string, links: Links, sinceUs: number): boolean {
+  const own = new Set(links === 'all' ? [] : links.map(String))
+  return faultsDuring(world, sinceUs, world.nowUs).faults.some(
+    ({ id: other, command }) =>
+      other !== id &&
+      'links' in command &&
+      (command.links === 'all' || command.links.some((link) => own.has(String(link)))),
+  )
 }
 
 function describeImpact(command: Command, { messages, readings }: FaultImpact): string | null {

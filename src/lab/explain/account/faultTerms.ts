@@ -10,7 +10,8 @@ const TERMS: Partial<Record<CommandKind, RegExp>> = {
   slow: /\bslow/,
   slowDisk: /\bslow/,
   latency: /\bslow/,
-  loss: /network (dropped|was dropping)|lost in the network|messages were dropped|lossy/,
+  loss: /network (dropped|was dropping)|lost in the network|messages were dropped|lossy|reply was lost/,
+  degrade: /\b(unresponsive|faulty|slower|disk (is|was) full|full disk)\b/,
   clock: /\bclocks?\b/,
 }
 

@@ -69,7 +69,7 @@ export interface Wait {
   /** How the request ended. Set only if a fault began while the request was in progress. */
   fate?: EventRef & { readonly text: string }
   /** What became of the request after its client gave up. */
-  resolution?: EventRef & { readonly text: string }
+  resolution?: EventRef & { readonly clause: string }
 }
 
 /** The reason why a request was still waiting for a reply at time `seenUs`. */

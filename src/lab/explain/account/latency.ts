@@ -55,7 +55,10 @@ export function findLatencyChange(
     const answered = [log, rerun].map(({ successes }) => successes.between(action.atUs, knownUs))
     // A sample of the requests has a median, but not their maximum.
     const worst = system.isSampled || isRepair(action) ? [] : compareWorst(answered, knownUs - action.atUs)
-    const [change] = [...KINDS.flatMap((kind) => compareTypical(answered, kind, isRepair(action))), ...worst]
+    const [change] = [
+      ...KINDS.flatMap((kind) => compareTypical(answered, kind, isRepair(action), knownUs - action.atUs)),
+      ...worst,
+    ]
     if (change !== undefined)
       return { knownUs, line: { ...change, tone: 'event', topic: 'latency', isState: true } }
   }
@@ -66,6 +69,7 @@ function compareTypical(
   answered: Answers,
   { noun, f }: (typeof KINDS)[number],
   isAfterRepair: boolean,
+  periodUs: number,
 ): readonly AccountLine[] {
   const meant = answered.map((all) => all.filter((each) => (f ?? each.f) === each.f))
   const pairs = pairLatencies(meant)
@@ -76,7 +80,7 @@ function compareTypical(
   // Without the repair, only the requests that avoid the fault succeed, and those tend to be the fast ones.
   if (isAfterRepair && change.isWorse) return []
   const { row, atUs } = meant[0]!.at(-1)!
-  const text = `${noun} became ${change.isWorse ? 'slower' : 'faster'}: p50 latency was ${change.actual}, against ${change.other} ${IN_RERUN}`
+  const text = `${noun} became ${change.isWorse ? 'slower' : 'faster'}: their p50 in the first ${milliseconds(periodUs)} ms was ${change.actual}, against ${change.other} ${IN_RERUN}`
   return [{ text, row, atUs }]
 }
 
@@ -88,7 +92,7 @@ function compareWorst(answered: Answers, periodUs: number): readonly AccountLine
     const other = answered[1]!.filter((each) => each.f === f).map((each) => each.latencyUs)
     const change = compare([[latencyUs], other], 1, WORST_CHANGE)
     const noun = ['read', 'write', 'request'].includes(f) ? f : `${f} request`
-    const text = `The slowest ${noun} of the next ${milliseconds(periodUs)} ms took ${change?.actual}, against ${change?.other} ${IN_RERUN}`
+    const text = `The slowest ${noun} of the first ${milliseconds(periodUs)} ms took ${change?.actual}, against ${change?.other} ${IN_RERUN}`
     return change?.isWorse ? [{ text, row, atUs }] : []
   })
 }

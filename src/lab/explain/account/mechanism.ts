@@ -1,13 +1,9 @@
-// Explains how the harms of a line came about, and how harmed requests ended.
+// Explains how the harms of a line came about.
 
 import { listNodes } from '../../../kit/account/reachability.ts'
-import type { Horizon, Ranked } from './consequences.ts'
-import { type Finding, requestHarmOf } from './findings.ts'
+import type { Finding } from './findings.ts'
 import { type Obscurity, patternOf, type Story, tellRequest } from './requestStory.ts'
 
-/** How an interrupted request ended ranks just below the system's main events. An unknown outcome is always resolved. */
-const FATE_RANK = 3.5
-const MAX_FATES = 3
 const MAX_MECHANISMS = 3
 /** The mechanisms of a line are chosen from a sample of at most this many of its harms. */
 const MAX_COMPARED = 200
@@ -62,28 +58,5 @@ function isNews({ story, nodes }: Group, earlier: readonly Group[]): boolean {
 /** Gives the first of several harms with the same mechanism, and names the other clients that they affected. */
 function describeGroup({ story, nodes }: Group): string {
   const [, ...others] = new Set(nodes)
-  return story.text + (others.length === 0 ? '' : ` The same cause affected ${listNodes(others)}.`)
-}
-
-/** Says what became of the first harmed writes that a fault interrupted, or whose clients never learned the outcome. */
-export function describeFates(
-  findings: readonly Finding[],
-  { lastRow, lastUs }: Horizon,
-): readonly (Ranked & { readonly endRow: number; readonly isAnswered: boolean })[] {
-  const waits = new Set(
-    findings.flatMap((each) => (requestHarmOf(each) === 'stalls' ? [] : (each.wait ?? []))),
-  )
-  return [...waits]
-    .flatMap(({ resolution, fate, endRow }) => {
-      const known = [resolution, fate].find((each) => each && each.row <= lastRow && each.atUs <= lastUs)
-      return known === undefined ? [] : [{ known, endRow: endRow ?? known.row, isAnswered: known === fate }]
-    })
-    .sort((a, b) => a.known.row - b.known.row)
-    .slice(0, MAX_FATES)
-    .map(({ known, endRow, isAnswered }) => ({
-      rank: isAnswered ? FATE_RANK : 0,
-      isAnswered,
-      endRow,
-      line: { ...known, tone: 'event', topic: 'fate' },
-    }))
+  return story.text + (others.length === 0 ? '' : ` It was similar for ${listNodes(others)}.`)
 }

@@ -39,7 +39,7 @@ export function listOutages(
     )
       return []
     const subject = client === undefined ? 'No request' : `No request from ${client}`
-    const text = `${subject} has succeeded for ${Math.round((nowUs - start.atUs) / SECOND_US)} s`
+    const text = `${subject} has succeeded in the ${Math.round((nowUs - start.atUs) / SECOND_US)} s since then`
     const line = {
       text,
       tone: 'stuck',

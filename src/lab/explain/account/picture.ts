@@ -4,10 +4,7 @@ import type { CommandKind } from '../../../engine/intervention.ts'
 
 export interface Account {
   readonly actions: readonly ActionAccount[]
-  /**
-   * Client-visible failures that are not attributed to any action, in time order. Absent if there are none, or if the
-   * run has no actions.
-   */
+  /** Client-visible failures that are not attributed to any action, in time order. Absent if there are none. */
   readonly otherHarms?: readonly Consequence[]
   /** For a challenge drill that the design failed, the moment that shows the cause. */
   readonly miss?: Consequence
@@ -88,5 +85,5 @@ export function listDetails(lines: readonly Consequence[], index: number): reado
 }
 
 export function createAccount(actions: Account['actions'], otherHarms: readonly Consequence[]): Account {
-  return actions.length > 0 && otherHarms.length > 0 ? { actions, otherHarms } : { actions }
+  return otherHarms.length > 0 ? { actions, otherHarms } : { actions }
 }

@@ -12,6 +12,7 @@ import { isWithinExpected } from './oracle.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { lowerFirst } from './replyText.ts'
+import { hasBlocked } from './requestCause.ts'
 import type { System } from './requestWatch.ts'
 import { SETTLE_US } from './verdict.ts'
 
@@ -72,14 +73,19 @@ export function describeQuiet(
   { lastUs, playheadRow, playheadUs }: Horizon,
 ): readonly Consequence[] {
   const isSilent = lines.every(({ row, atUs }) => row > playheadRow && atUs > action.atUs + SETTLE_US)
-  const part = findPart(subject, action, harms, isSilent) ?? findWorsened(subject, action, harms, playheadUs)
+  const part =
+    findPart(subject, action, harms, isSilent) ??
+    findBlocked(subject, action, harms) ??
+    findWorsened(subject, action, harms, playheadUs)
   if (part !== undefined) return [part]
   const settledUs = action.atUs + SETTLE_US
   const isHarmNear = lines.some(({ tone, atUs }) => tone === 'harm' && atUs <= settledUs + SETTLE_US)
   if (!isSilent || isHarmNear || settledUs > lastUs) return []
-  const { row, atUs } = subject.blame.log.tickAt(settledUs)!
+  const { log } = subject.blame
+  const release = describeReleased(subject, action, harms) ?? describeUnblocked(subject.blame, action)
+  const { row, atUs } = release ? log.occurrences.get(action.id)! : log.tickAt(settledUs)!
   const text =
-    describeReleased(subject, action, harms) ??
+    release ??
     describeInfluence(
       subject.blame,
       action,
@@ -103,6 +109,31 @@ function describeReleased(
   return length === 0 ? null : `${pluralize(length, 'waiting request')} got an answer afterwards`
 }
 
+/** Names a blockage that a repair ended at once. */
+function describeUnblocked({ log, spec }: Blame, repair: Action): string | null {
+  const [before = [], after = []] = [repair.atUs - 1, repair.atUs].map((us) => log.tickAt(us)?.stuck)
+  const ended = before.find((text) => !after.includes(text))
+  if (!isRepair(repair) || ended === undefined || after.length >= before.length) return null
+  return `This ended a wait: until then, ${lowerFirst(ended, spec.nodes)}`
+}
+
+/** A fault without harm of its own is not harmless if it blocked attempts of requests that are listed elsewhere. */
+function findBlocked(
+  { actions, describe }: Subject,
+  action: Action,
+  harms: ReadonlyMap<string, readonly PlacedHarm[]>,
+): Consequence | undefined {
+  for (const other of harms.has(action.id) || isSlight(action) ? [] : actions) {
+    const all = harms.get(other.id)?.flatMap(({ findings }) => findings) ?? []
+    const blocked = all.filter((each) => hasBlocked(action, each)).sort((a, b) => a.row - b.row)
+    if (blocked.length === 0) continue
+    const { row, atUs } = blocked[0]!
+    const text = `This also held up ${blocked.length === 1 ? 'a request that is' : 'requests that are'} listed under “${describe(other)}”`
+    return { text, tone: 'event', topic: 'part', isState: true, row, atUs }
+  }
+  return undefined
+}
+
 /** Says whether the action clearly changed how many requests another fault harmed. */
 function describeInfluence({ log, oracle }: Blame, action: Action, untilUs: number): string | null {
   const count = (each: FindingLog) =>
@@ -110,7 +141,10 @@ function describeInfluence({ log, oracle }: Blame, action: Action, untilUs: numb
   const [actual, other] = [log, oracle.reruns.runEdited({ removed: [action] }, 'events', untilUs)].map(
     count,
   ) as [number, number]
-  if (isWithinExpected(Math.max(actual, other), Math.max(1, Math.min(actual, other)))) return null
+  if (isWithinExpected(Math.max(actual, other), Math.max(1, Math.min(actual, other))))
+    return actual > 0 && other > 0
+      ? 'Requests failed afterwards, as they also do in a rerun without this action'
+      : null
   return `${actual > other ? 'More' : 'Fewer'} requests failed afterwards than would have without this`
 }
 
@@ -168,7 +202,7 @@ function findPart(
       const isCause = isEnabler ? isSafety || isSilent : isSilent && faults?.includes(action)
       const isRevealed = isSafety && isEndedBy(other, action) && isRepair(action) && line.atUs >= action.atUs
       if (!(isRevealed || isCause) || line.atUs < action.atUs) return []
-      const part = isEnabler ? 'This contributed to' : 'This can also cause'
+      const part = isEnabler ? 'This contributed to' : 'This alone could also have caused'
       const harm = lowerFirst(line.text.replace(/^Guarantee violated: /, ''), blame.spec.nodes)
       const text = `${isRevealed ? 'Harm that surfaced later' : `${part} harm that`} is listed under “${describe(other)}”: ${harm}`
       return [{ text, tone: 'event', topic: 'part', isState: true, row: line.row, atUs: line.atUs } as const]

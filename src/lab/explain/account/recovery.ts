@@ -71,10 +71,12 @@ function splitAtPlayhead(own: readonly Recovery[], { row }: Playhead): readonly 
   return [own.filter(({ success }) => success.row <= row), own.filter(({ success }) => success.row > row)]
 }
 
-/** Clients that recovered long before the last harm to another get a line of their own. */
+/** Clients that recovered before the last failure of another, or long before its last delay, get a line of their own. */
 function splitAtLastHarm(own: readonly Recovery[]): readonly (readonly Recovery[])[] {
-  const lastHarmUs = Math.max(...own.map(({ harms }) => harms.at(-1)!.seenUs))
-  const isEarly = ({ success }: Recovery) => success.seenUs < lastHarmUs - SECOND_US
+  const marginUs = (harms: readonly Finding[]) =>
+    harms.length === 1 && requestHarmOf(harms[0]!) !== 'errors' ? SECOND_US : 0
+  const lastHarmUs = Math.max(...own.map(({ harms }) => harms.at(-1)!.seenUs - marginUs(harms)))
+  const isEarly = ({ success }: Recovery) => success.seenUs < lastHarmUs
   return [own.filter(isEarly), own.filter((each) => !isEarly(each))].filter(({ length }) => length > 0)
 }
 
@@ -235,7 +237,8 @@ function describeRecovery(
   const last = successes.at(-1)!
   const clients = [...new Set(own.flatMap(({ client }) => client ?? []))].sort()
   const isConcurrent = ({ cause, harms }: Episode) =>
-    harms[0]!.seenUs <= last.seenUs || own.some((each) => each.cause === cause)
+    (harms[0]!.wait?.request.invokedUs ?? harms[0]!.seenUs) <= last.seenUs ||
+    own.some((each) => each.cause === cause)
   const hasRecovered = ({ client, harms }: Episode) =>
     all.some(
       (each) =>
@@ -258,7 +261,7 @@ function describeRecovery(
       harms.some((harm) => last.row < harm.row && harm.row <= playhead.row),
   )
   const text = isOtherFaultActive
-    ? `${listNodes(clients)} got an answer again, but another fault harmed later requests`
+    ? `${listNodes(clients)} got an answer again, but later requests ran into another fault`
     : `${subject} ${describeChange(log, own)}`
   const until = last.row > row && clients.length > 0 && { until: { row: last.row, atUs: last.atUs } }
   return {
@@ -291,5 +294,11 @@ function describeChange(log: FindingLog, own: readonly Recovery[]): string {
   const wasServed = ({ client, harms, success }: Recovery) =>
     listSuccesses(log, client, harms[0]!.seenUs, success.seenUs - 1).length > 0
   if (own.every(isStallOnly)) return 'took less than 1 s again'
+  const wasMisled = ({ client, harms, success }: Recovery) => {
+    const period = [harms.at(-1)!.seenUs, success.seenUs] as const
+    const answers = log.successes.between(...period).filter((each) => each.client === client)
+    return answers.length > listSuccesses(log, client, ...period).length
+  }
+  if (own.some(wasMisled)) return 'got a correct answer again'
   return own.every(wasServed) ? 'were served normally again' : 'succeeded again'
 }

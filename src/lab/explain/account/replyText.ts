@@ -44,11 +44,6 @@ export function describeLateAnswer({ client, invokedUs }: Operation, server: str
   return `In the end ${ending}, after ${milliseconds(world.nowUs - invokedUs)} ms.`
 }
 
-/** Says what became of a request whose client never learned the outcome. */
-export function describeResolution(system: Wording, operation: Operation, clause: string): string {
-  return `${operation.client}’s ${nameRequest(system, operation)} ${clause}`
-}
-
 export function nameRequest({ sim, words }: Wording, operation: Operation): string {
   const own = words.requestName?.(operation)
   if (own) return own

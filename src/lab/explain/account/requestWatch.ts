@@ -13,13 +13,7 @@ import { Attempts } from './attempts.ts'
 import { type FindingLog, type RequestHarm, TICK_US, type Wait } from './findings.ts'
 import type { Flight, MessageListener } from './noteCollector.ts'
 import type { Consequence } from './picture.ts'
-import {
-  describeInterrupted,
-  describeLateAnswer,
-  describeReply,
-  describeResolution,
-  nameRequest,
-} from './replyText.ts'
+import { describeInterrupted, describeLateAnswer, describeReply, nameRequest } from './replyText.ts'
 import { agreesWithAttempts, sampleDelays, tellRequest } from './requestStory.ts'
 
 /**
@@ -143,8 +137,7 @@ export class RequestWatch implements MessageListener {
     const clause = isEarlier ? known.replace(/^took effect/, 'had already taken effect') : known
     const place = { row: world.row, atUs: world.nowUs }
     const wait = log.waits.get(operation.id)
-    if (wait !== undefined)
-      wait.resolution = { text: describeResolution(system, operation, clause), ...place }
+    if (wait !== undefined) wait.resolution = { clause, ...place }
     const line = { text: `It ${clause}`, tone: 'event', topic: 'resolution', isState: true } as const
     log.ordered.get(operation.id)?.lines.push({ ...line, ...place })
     return true

@@ -3,7 +3,7 @@
 
 import { type Action, isRepair, isSlight } from './actions.ts'
 import { isCited } from './faultTerms.ts'
-import type { Finding } from './findings.ts'
+import { type Finding, isViolation } from './findings.ts'
 import { hasBlocked, MAX_AGE_US } from './requestCause.ts'
 import { detailOf, type Reruns } from './reruns.ts'
 
@@ -18,12 +18,21 @@ const MAX_TESTED = 4
 export function recursWithout(reruns: Reruns, fault: Action, finding: Finding): boolean {
   const { topic, seenUs, note } = finding
   if (seenUs - fault.atUs > MAX_AGE_US) return false
+  if (isViolation(finding)) return violationRecurs(reruns, fault, finding)
   const log = reruns.runEdited({ removed: [fault] }, detailOf(finding), seenUs + MAX_SHIFT_US)
   const period = [seenUs - MAX_SHIFT_US, seenUs + MAX_SHIFT_US] as const
   // A system may give the same note another topic under other faults.
   return (
     log.countBetween(topic, ...period) > 0 || log.notes.between(...period).some((each) => each.note === note)
   )
+}
+
+/** A violation is reported once, so it is the same one if it is about the same nodes at about the same time. */
+function violationRecurs(reruns: Reruns, fault: Action, { topic, text, seenUs }: Finding): boolean {
+  const withoutNumbers = (sentence: string) => sentence.replace(/\b\d[\d,.]*/g, '')
+  const { topics } = reruns.runEdited({ removed: [fault] }, 'events', seenUs + NEAR_US)
+  const near = topics.get(topic)?.between(seenUs - NEAR_US, seenUs + NEAR_US) ?? []
+  return near.some((each) => withoutNumbers(each.text) === withoutNumbers(text))
 }
 
 /** True if a finding of the same topic occurs without these faults, from `fromUs` until soon after this one. */

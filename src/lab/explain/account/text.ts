@@ -11,7 +11,8 @@ export function formatAccount({ actions, otherHarms = [] }: Account): readonly s
     ...formatLines(consequences, (us) => `+${milliseconds(us - atUs)}`),
   ])
   const others = formatLines(otherHarms, milliseconds)
-  return others.length === 0 ? listed : [...listed, `${' '.repeat(TIME_WIDTH)}  Other harm`, ...others]
+  const title = actions.length === 0 ? 'Harm without any fault' : 'Other harm'
+  return others.length === 0 ? listed : [...listed, `${' '.repeat(TIME_WIDTH)}  ${title}`, ...others]
 }
 
 function formatColumn(time: string): string {

@@ -102,10 +102,12 @@ function describeTrouble(
   return tick.isWaiting ? { tone: 'stuck', text: 'A request was still waiting for a reply' } : null
 }
 
-function describeSafety(blame: Blame, action: Action, tick: Tick): string {
+function describeSafety(blame: Blame, action: Action, tick: Tick): string | null {
   const { log } = blame
   const { atUs } = action
   const hasTraffic = log.successes.countBetween(atUs, tick.seenUs) > 0
+  // A reason why the system works would mislead while it fails requests.
+  if (log.countAll((first) => requestHarmOf(first) === 'errors', atUs, tick.seenUs) > 0) return null
   if (tick.isWaiting) return UNHARMED
   const reason = findReason(log, action, tick)
   const because = reason === null ? '' : `: ${lowerFirst(reason, blame.spec.nodes)}`

@@ -8,13 +8,13 @@ import { settingText } from '../../../kit/system/settingText.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import { AccountBuilder, loadSystem, lookAheadOf } from '../../explain/account/account.ts'
-import { type Account, withoutFuture } from '../../explain/account/picture.ts'
+import { type Account, type AccountLine, withoutFuture } from '../../explain/account/picture.ts'
+import { RuleComparison } from '../../explain/account/ruleEffect.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
 import { applyLabels } from '../../run/words/labels.ts'
 import { listLeadUp } from './leadUp.ts'
 import type { FailingRun, Meter } from './replay.ts'
-import { findRuleEffect } from './ruleEffect.ts'
 import { SAFER_TIME_FACTOR, type SaferCandidate } from './safer.ts'
 import { type Candidate, toDocument, toSpec } from './schedule.ts'
 import { createFailureScript, createSaferScript } from './scripts.ts'
@@ -165,4 +165,18 @@ function describeEffort({ goal, faults, limits, sim }: SearchSpace, { runs, even
         ]),
   ]
   return { runs, events, text: sentences.join(' ') }
+}
+
+function findRuleEffect(run: FailingRun): AccountLine | null {
+  if (run.document.broken.length === 0) return null
+  const effect = new RuleComparison(run.place.sim, toSpec(run)).findUntil({
+    row: run.events - 1,
+    us: run.endUs,
+  })
+  if (effect === null) return null
+  const { text, instead, row, atUs } = effect
+  const told = instead
+    ? `${text}. With the rule enabled: ${instead}`
+    : `The disabled rule matters here: ${text}`
+  return { text: told, row, atUs }
 }

@@ -89,7 +89,9 @@ const Actions = memo(function Actions({ account, triggers, isDrill, ...rows }: P
         {account.actions.map((each) => (
           <ActionEntry key={each.id} action={each} {...rows} />
         ))}
-        {account.otherHarms && <OtherHarms lines={account.otherHarms} {...rows} />}
+        {account.otherHarms && (
+          <OtherHarms lines={account.otherHarms} isAlone={account.actions.length === 0} {...rows} />
+        )}
         {account.miss && <Miss line={account.miss} reachedRow={rows.reachedRow} />}
       </ol>
     </section>
@@ -189,11 +191,15 @@ function Detail({ text }: { readonly text: string }) {
 }
 
 /** Lists the failures that are not attributed to any action. */
-function OtherHarms({ lines, ...rows }: Rows & { readonly lines: readonly Consequence[] }) {
+function OtherHarms({
+  lines,
+  isAlone,
+  ...rows
+}: Rows & { readonly lines: readonly Consequence[]; readonly isAlone: boolean }) {
   if (lines.every(({ row }) => row > rows.seenRow)) return null
   return (
     <li>
-      <p className="soft">Other harm</p>
+      <p className="soft">{isAlone ? 'Harm without any fault' : 'Other harm'}</p>
       <Consequences lines={lines} formatTime={formatSeconds} {...rows} />
     </li>
   )

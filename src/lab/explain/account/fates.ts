@@ -1,0 +1,54 @@
+// Says what became of the harmed writes that a fault interrupted, or whose clients never learned the outcome.
+
+import { listNodes } from '../../../kit/account/reachability.ts'
+import type { Horizon, Ranked } from './consequences.ts'
+import { type Finding, requestHarmOf, type Wait } from './findings.ts'
+import type { AccountLine } from './picture.ts'
+
+/** How an interrupted request ended ranks just below the system's main events. An unknown outcome is always resolved. */
+const ANSWERED_RANK = 3.5
+const MAX_FATES = 4
+
+interface Fate extends Ranked {
+  readonly endRow: number
+  readonly isAnswered: boolean
+}
+
+export function describeFates(findings: readonly Finding[], horizon: Horizon): readonly Fate[] {
+  const waits = [
+    ...new Set(findings.flatMap((each) => (requestHarmOf(each) === 'stalls' ? [] : (each.wait ?? [])))),
+  ]
+  const isKnown = (event: Omit<AccountLine, 'text'> | undefined) =>
+    event !== undefined && event.row <= horizon.lastRow && event.atUs <= horizon.lastUs
+  const answered = waits
+    .filter(({ fate }) => isKnown(fate))
+    .map(({ fate, endRow }): Fate => {
+      const line = { ...fate!, tone: 'event', topic: 'fate' } as const
+      return { line, rank: ANSWERED_RANK, isAnswered: true, endRow: endRow! }
+    })
+  const resolved = waits
+    .filter(({ resolution }) => isKnown(resolution))
+    .sort((a, b) => a.resolution!.row - b.resolution!.row)
+  const clauses = [...new Set(resolved.map(({ resolution }) => resolution!.clause))].slice(0, MAX_FATES)
+  const groups = clauses.map((clause) => resolved.filter(({ resolution }) => resolution!.clause === clause))
+  return [...groups.map((alike) => describeResolved(alike, horizon)), ...answered]
+    .sort((a, b) => a.line.row - b.line.row)
+    .slice(0, MAX_FATES)
+}
+
+/** Writes that ended in the same way share the line of the first. */
+function describeResolved([first, ...others]: readonly Wait[], { playheadRow }: Horizon): Fate {
+  const nameOf = ({ request, name }: Wait) => `${request.client}’s ${name}`
+  const { clause, row, atUs } = first!.resolution!
+  const alike = others.filter(({ resolution }) => resolution!.row <= playheadRow).map(nameOf)
+  const more = alike.length > 0 && { mechanism: `The same goes for ${listNodes(alike)}.` }
+  const line = {
+    text: `${nameOf(first!)} ${clause}`,
+    ...more,
+    tone: 'event',
+    topic: 'fate',
+    row,
+    atUs,
+  } as const
+  return { line, rank: 0, isAnswered: false, endRow: first!.endRow ?? row }
+}

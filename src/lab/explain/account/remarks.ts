@@ -1,0 +1,54 @@
+// Lines about the run as a whole, which no action caused. Each is listed under the latest action before it.
+
+import type { Sim } from '../../../kit/system/sim.ts'
+import type { Blame } from './blame.ts'
+import { nameBugs } from './causes.ts'
+import type { Tick } from './findings.ts'
+import type { ActionAccount, Consequence } from './picture.ts'
+import type { RuleComparison } from './ruleEffect.ts'
+import { SETTLE_US } from './verdict.ts'
+
+/** The comparison describes every event of two runs, which is slow. */
+const MAX_COMPARED_ROWS = 10_000
+
+/** Shows where a disabled rule first changed the run, which may be long before any harm, or lead to none. */
+export function describeRuleEffect(
+  sim: Sim,
+  broken: readonly string[],
+  comparison: RuleComparison,
+  lastUs: number,
+): readonly Consequence[] {
+  const effect = comparison.findUntil({ row: MAX_COMPARED_ROWS, us: lastUs })
+  if (effect?.instead === undefined) return []
+  const { row, atUs } = effect
+  const text = `This step differed because of ${nameBugs(sim, broken)}`
+  const mechanism = `${effect.text}. In the correct protocol: ${effect.instead}.`
+  return [{ text, mechanism, tone: 'event', topic: 'rule', row, atUs }]
+}
+
+/** Lists what has blocked the system from before a repair until `now`, unless the repair's own lines say so. */
+export function describeUnrepaired(
+  { log }: Blame,
+  repair: ActionAccount | undefined,
+  now: Tick | undefined,
+): readonly Consequence[] {
+  if (!repair?.ends?.length || now === undefined || now.seenUs < repair.atUs + SETTLE_US) return []
+  if (repair.consequences.some(({ topic, tone }) => topic === 'verdict' && tone === 'stuck')) return []
+  const settled = log.tickAt(repair.atUs + SETTLE_US)!
+  const { row, atUs } = settled
+  return now.stuck
+    .filter((text) => [log.tickAt(repair.atUs - 1), settled].every((tick) => tick?.stuck.includes(text)))
+    .slice(0, 1)
+    .map((text) => ({ text, tone: 'stuck', topic: 'verdict', isState: true, row, atUs }))
+}
+
+export function withRemarks(
+  actions: readonly ActionAccount[],
+  hosts: readonly ActionAccount[],
+  remarks: readonly Consequence[],
+): readonly ActionAccount[] {
+  return actions.map((action) => {
+    const own = remarks.filter(({ row }) => hosts.findLast((each) => each.row <= row) === action)
+    return { ...action, consequences: [...own, ...action.consequences].sort((a, b) => a.row - b.row) }
+  })
+}
