@@ -47,6 +47,11 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
    * may run extra operations before or after it.
    */
   isOperationOf?(order: Order, operation: Operation): boolean
+  /**
+   * The id of the operation that a client's message or its reply belongs to, or null. Implement it if a client has
+   * several requests in flight.
+   */
+  operationIdOf?(message: S['message']): number | null
   /** Names a request, such as "deposit of 30" in "c1’s deposit of 30". Return null for the default wording. */
   requestName?(operation: Operation): string | null
   /** Describes what delays a user's request, if it is worth reporting: "T2 waited for T1’s row lock on a". */

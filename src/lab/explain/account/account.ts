@@ -31,7 +31,7 @@ import { listRequestLines } from './requestLines.ts'
 import type { System } from './requestWatch.ts'
 import { RuleComparison } from './ruleEffect.ts'
 import { StartPoints } from './startPoints.ts'
-import { findVerdict, isContradicted, type Verdict } from './verdict.ts'
+import { findVerdict, isContradicted, isRefutedBy, type Verdict } from './verdict.ts'
 
 /** How far the account looks ahead of the playhead. Under heavy load, `MAX_ROWS_AHEAD` ends the lookahead sooner. */
 const LOOKAHEAD_US = 3_000_000
@@ -173,8 +173,7 @@ export class AccountBuilder {
       const lines = this.listEffects(action, this.listHarms(action, harms.get(action.id)), followUps, horizon)
       if (this.run.isCounterexample) return lines
       const quiet = describeQuiet(this, action, lines, harms, horizon)
-      const hasPart = quiet.some(({ topic }) => topic === 'part')
-      const isKept = ({ topic, tone }: Consequence) => !(hasPart && topic === 'verdict' && tone === 'safe')
+      const isKept = (line: Consequence) => !quiet.some((part) => isRefutedBy(line, part, this.actions))
       return [
         ...describeTrigger(this, action),
         ...describeRestarts(this, action, lines),
@@ -222,7 +221,7 @@ export class AccountBuilder {
     const verdict = isHarmless ? this.judge(this.verdicts, findVerdict, action, horizon.lastUs) : null
     // After an outage, the rerun without the repair has too few answers to compare.
     const isComparable = isDegradation(action)
-      ? harms.every(({ topic }) => topic === 'stalls')
+      ? harms.every(({ topic }) => topic !== 'errors' && topic !== 'slow')
       : isHarmless && followUps.length === 0
     const latency =
       isComparable && this.judge(this.latencies, findLatencyChange, action, horizon.lastUs)?.line

@@ -47,6 +47,7 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
   const { reruns } = subject.blame.oracle
   const isRedundant =
     faults.length > 1 && findings.every((each) => action && recursWithout(reruns, action, each))
+  const others = faults.filter((each) => each !== action)
   const canRerun = findings.at(-1)!.seenUs <= (isSampled ? MAX_LOADED_RERUN_US : MAX_RERUN_US)
   const rules = canRerun ? findRules(subject, findings) : null
   // A design's options are part of its text, not settings. Its harms name the option in their own explanation.
@@ -58,11 +59,7 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     settings && describeSettings(subject, settings),
     enablers.length > 0 && `It would not have happened without ${nameFaults(subject, enablers)}.`,
     action !== null && faults.length === 0 && 'A rerun without any fault has such harm too.',
-    isRedundant &&
-      `Without this action, ${nameFaults(
-        subject,
-        faults.filter((each) => each !== action),
-      )} would still have caused harm of this kind.`,
+    isRedundant && `Even without this action, such harm would have come from ${nameFaults(subject, others)}.`,
   ]
     .filter(Boolean)
     .join(' ')

@@ -1,12 +1,13 @@
 // A trace for replays, which keeps only what the current event noted, and who sent its message.
 
 import { type LossReason, ROW_INTERVENTION, Trace, type TraceNote } from '../../../engine/trace.ts'
-import type { Scalar } from '../../../kit/engineTypes.ts'
+import type { Message, Scalar } from '../../../kit/engineTypes.ts'
 
 export interface Flight {
   readonly id: number
   readonly from: string
   readonly to: string
+  readonly message: Message
 }
 
 export interface MessageListener {
@@ -42,9 +43,18 @@ export class NoteCollector extends Trace {
     this.collected.push({ node: this.nodeIds[node] ?? '', code, params })
   }
 
-  override sent(id: number, from: number, to: number): void {
+  override sent(
+    id: number,
+    from: number,
+    to: number,
+    _nth: number,
+    _row: number,
+    _by: number,
+    _dueUs: number,
+    message: Message,
+  ): void {
     if (this.flights === null) return
-    const flight = { id, from: this.nodeIds[from]!, to: this.nodeIds[to]! }
+    const flight = { id, from: this.nodeIds[from]!, to: this.nodeIds[to]!, message }
     this.flights.set(id, flight)
     this.listener!.send(flight)
   }

@@ -63,7 +63,10 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
   const verdict = hasEnded ? wait.verdict : undefined
   const sampled = wait.delays.filter((each) => each.row <= row)
   const isUnexplained = verdict === undefined && !listPhases(wait, sampled).some(isNotable)
-  const blocked = attempts.hasFailedOver(row) || isUnexplained ? attempts.listBlocked(row) : []
+  // A sample that shows progress, such as a retry in flight, does not say why there had to be a retry.
+  const namesObstacle = verdict !== undefined || sampled.some((each) => each.isBlocked)
+  const blocked =
+    attempts.hasFailedOver(row) || isUnexplained || !namesObstacle ? attempts.listBlocked(row) : []
   const phases = listPhases(
     wait,
     sampled.filter((each) => blocked.length === 0 || !isAboutBlocked(wait, each, row)),

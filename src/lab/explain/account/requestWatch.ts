@@ -87,7 +87,8 @@ export class RequestWatch implements MessageListener {
     const { history } = this.world
     for (; this.seen < history.length; this.seen++) this.begin(history[this.seen]!, isIntervention)
     if (this.sent.length > 0)
-      for (const flight of this.sent.splice(0)) this.attemptsOf(flight.from)?.send(flight, this.world.row)
+      for (const flight of this.sent.splice(0))
+        this.attemptsOf(flight, flight.from)?.send(flight, this.world.row)
     if (this.pending.length === 0) return
     let hasEnded = false
     for (const each of this.pending) hasEnded = this.check(each) || hasEnded
@@ -99,11 +100,11 @@ export class RequestWatch implements MessageListener {
   }
 
   deliver(flight: Flight): void {
-    this.attemptsOf(flight.from, flight.to)?.deliver(flight, this.world.row)
+    this.attemptsOf(flight, flight.from, flight.to)?.deliver(flight, this.world.row)
   }
 
   lose(flight: Flight, reason: LossReason, fault: string | null): void {
-    this.attemptsOf(flight.from, flight.to)?.lose(flight, this.world.row, reason, fault)
+    this.attemptsOf(flight, flight.from, flight.to)?.lose(flight, this.world.row, reason, fault)
   }
 
   /**
@@ -162,8 +163,11 @@ export class RequestWatch implements MessageListener {
   }
 
   /** Returns the attempts of the request that one of these nodes is waiting for. */
-  private attemptsOf(...nodes: readonly string[]): Attempts | undefined {
-    const pending = this.pending.findLast(({ operation }) => nodes.includes(operation.client))
+  private attemptsOf({ message }: Flight, ...nodes: readonly string[]): Attempts | undefined {
+    const id = this.system.words.operationIdOf?.(message)
+    const pending = this.pending.findLast(
+      ({ operation }) => nodes.includes(operation.client) && (id === undefined || id === operation.id),
+    )
     return pending && !isOver(pending.operation) ? this.waitOf(pending.operation).attempts : undefined
   }
 

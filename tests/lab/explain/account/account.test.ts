@@ -50,7 +50,7 @@ describe('each system', () => {
     ).toMatchInlineSnapshot(`
       [
         "You wrote x=3 → Acknowledged with a copy on every replica",
-        "You cut off n2 and c2 → 1 read returned stale data",
+        "You cut off n2 and c2 from the rest → 1 read returned stale data",
         "You wrote x=7 → Acknowledged without n2",
         "You read x → c2 got x=3, which is stale: x=7 was acknowledged",
       ]

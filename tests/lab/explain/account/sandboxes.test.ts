@@ -143,8 +143,8 @@ describe('multileader', () => {
   test('a partition is blamed for its own lost write, although writes are lost anyway', async () => {
     expect(await run('multileader', {}, '4000 cut EU,c1; 8000 heal; 11000')).toMatchInlineSnapshot(`
       [
-        "You cut off EU and c1 → EU and US diverged: each had writes that the other lacked → 6 reads returned stale data → The acknowledged write x=13 was lost",
-        "You healed everything → Anti-entropy sent EU 2 writes that it had missed → Anti-entropy sent US 2 writes that it had missed → Anti-entropy sent Asia 2 writes that it had missed → Harm that surfaced later is listed under “You cut off EU and c1”: the acknowledged write x=13 was lost → Every region had caught up with the writes of the others",
+        "You cut off EU and c1 from the rest → EU and US diverged: each had writes that the other lacked → 6 reads returned stale data → The acknowledged write x=13 was lost",
+        "You healed everything → Anti-entropy sent EU 2 writes that it had missed → Anti-entropy sent US 2 writes that it had missed → Anti-entropy sent Asia 2 writes that it had missed → Harm that surfaced later is listed under “You cut off EU and c1 from the rest”: the acknowledged write x=13 was lost → Every region had caught up with the writes of the others",
       ]
     `)
   })
@@ -154,7 +154,7 @@ describe('multileader', () => {
       'You cut the link between EU and US → Anti-entropy can relay writes through Asia',
     ])
     expect(await run('multileader', IDLE, '1000 cut EU,c1; 4000 heal; 7000')).toContain(
-      'You cut off EU and c1 → Each region could accept writes without waiting for the others',
+      'You cut off EU and c1 from the rest → Each region could accept writes without waiting for the others',
     )
   })
 
@@ -169,14 +169,14 @@ describe('multileader', () => {
     const crdt = { ...IDLE, resolution: 'crdt' }
     expect(await run('multileader', crdt, script)).toMatchInlineSnapshot(`
       [
-        "You cut off EU and c1 → 1 withdrawal overdrew the account → EU and US diverged: each had writes that the other lacked",
+        "You cut off EU and c1 from the rest → 1 withdrawal overdrew the account → EU and US diverged: each had writes that the other lacked",
         "You withdrew $60 as c1 → Approved while only EU had it. It left a balance of $40 in EU",
         "You withdrew $60 as c2 → Approved while only US had it. It left a balance of $40 in US",
       ]
     `)
     expect(await run('multileader', { ...crdt, withdrawals: 'home' }, script)).toMatchInlineSnapshot(`
       [
-        "You cut off EU and c1 → Withdrawals wait for the home region, EU, which is unreachable → 1 request waited past the client timeout",
+        "You cut off EU and c1 from the rest → Withdrawals wait for the home region, EU, which is unreachable → 1 request waited past the client timeout",
         "You withdrew $60 as c1 → Approved while only EU had it. It left a balance of $40 in EU",
         "You withdrew $60 as c2 → c2 got no reply within its timeout",
       ]

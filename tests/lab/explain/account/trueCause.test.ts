@@ -32,8 +32,8 @@ test('a recovery is listed under the crash, at the first success', async () => {
   expect(told).toEqual([
     ['You crashed the primary, n1', 3535],
     ['You crashed the primary, n1', 3695],
+    ['You crashed the primary, n1', 5127],
   ])
-  expect(Math.floor(about('recovery')[1]!.until!.atUs / 1000)).toBe(5127)
 })
 
 test('writes that a wipe lost are listed under the wipe, although they surface at the heal', async () => {
@@ -60,7 +60,7 @@ test('a heal after which a guarantee is violated is not called safe', async () =
 test('the length of a current outage leads its action', async () => {
   const { lines } = await explain('noMajority')
   expect(lines.find(({ under }) => under === 'You crashed n3')?.text).toBe(
-    'No request has succeeded for 30 s',
+    'No request has succeeded in the 30 s since then',
   )
 })
 
@@ -86,7 +86,7 @@ test('of two faults that would each cause a harm, both are its causes', async ()
   const { actions } = await session.account()
   const late = actions[0]!.consequences.find(({ topic }) => topic === 'slow')
   expect([...late!.causes!.actions].sort()).toEqual(actions.map(({ id }) => id))
-  expect(late?.explanation).toContain('another fault would still have caused')
+  expect(late?.explanation).toContain('would have come from the action at 2,850 ms')
 })
 
 test('harm to data that follows a request, without any fault, is listed at once', async () => {
