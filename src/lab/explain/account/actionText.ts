@@ -128,6 +128,9 @@ function describeCut({ name, links }: Extract<Command, { kind: 'cut' }>, context
     const ids = side.split(/, | and /)
     return `cut off ${nameNodes(ids, context)}${ids.length > 1 ? ' from the rest' : ''}`
   }
+  const [, deaf, mute] = /^(?:(\S+) hears nothing|(\S+) not heard)$/.exec(name) ?? []
+  if (deaf ?? mute)
+    return `blocked all messages ${deaf ? 'to' : 'from'} ${nameNodes([deaf ?? mute!], context)}`
   const ends = [...new Set(links.flat())]
   if (ends.length !== 2) return `partitioned the network: ${cutTitle(name)}`
   return `cut the link ${links.length === 1 ? `from ${ends[0]} to ${ends[1]}` : `between ${joinWithAnd(ends)}`}`

@@ -70,15 +70,12 @@ function explain(run: Run, source: string, harm: HarmLine): PlacedHarm {
   const obscurity = (us: number) => rateObscurity(blamed, actions, us)
   const mechanism = describeMechanisms(harm.findings, obscurity, tally.horizon.playheadRow)
   const faults = findFaults(run, source, harm)
-  const listEnablers = () => {
-    if (blamed === undefined || faults?.length !== 1 || !harm.line.count) return []
-    return faults[0] === blamed ? findEnablers(blame, actions, blamed, harm.findings) : faults
-  }
+  const mayHaveEnablers = blamed !== undefined && faults?.length === 1 && Boolean(harm.line.count)
   return {
     ...harm,
     line: { ...harm.line, ...(mechanism && { mechanism }) },
     faults,
-    enablers: listEnablers(),
+    enablers: mayHaveEnablers ? findEnablers(blame, actions, blamed, harm.findings) : [],
   }
 }
 

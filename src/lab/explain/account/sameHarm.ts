@@ -81,7 +81,7 @@ export function findNeededFault(
 }
 
 /**
- * An event belongs to a later fault that it mentions, or that changed its time and causes such events by itself.
+ * An event belongs to a later fault or command that it mentions, or that changed its time and causes such events by itself.
  * Otherwise the first fault would collect the events of every fault after it.
  */
 export function findSupersedingFault(
@@ -94,7 +94,7 @@ export function findSupersedingFault(
   if (isRepair(blamed) || seenUs - blamed.atUs > MAX_AGE_US) return undefined
   const later = suspects
     .slice(suspects.indexOf(blamed) + 1)
-    .findLast((each) => each.untilUs > each.atUs && each.untilUs + NEAR_US >= seenUs && !isSlight(each))
+    .findLast((each) => !isRepair(each) && each.untilUs + NEAR_US >= seenUs && !isSlight(each))
   if (later === undefined || mentions(event, later)) return later
   if (recursWithout(reruns, later, event)) return undefined
   const occurs = (...removed: readonly Action[]) =>

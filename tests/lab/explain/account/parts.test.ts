@@ -1,0 +1,55 @@
+// Each action and each disabled rule is credited with its own part, and with nothing else.
+
+import { expect, test } from 'vitest'
+import { accountText, explained } from '../../../sims/accountText.ts'
+import { open, play, told } from './runs.ts'
+
+test('a disabled rule is named where it first acts, although no harm follows', async () => {
+  const script = '2000 crash file; 2300 restart file; 5000'
+  const text = await accountText('leases', script, { broken: ['forgetsToken'] })
+  expect(text).toMatch(/deliberate bug .*\n.* it knows is 0\. In the correct protocol: .* it knows is [1-9]/)
+  expect(await accountText('leases', script)).not.toContain('deliberate bug')
+})
+
+test('harm is explained in a run without actions', async () => {
+  expect(await accountText('multileader', '10000', { seed: '8' })).toMatch(
+    /^The acknowledged write x=9 was lost\n/,
+  )
+})
+
+test('the election that a transfer starts is not listed under an earlier crash', async () => {
+  const session = open('raft/sandbox-2', { seed: '204' })
+  const [crash, transfer] = await told(play(session, '2060 crash n5; 2300 Alice transfer server=n2; 5000'))
+  expect(crash).not.toContain('n2 won')
+  expect(transfer).toContain('n2 won')
+})
+
+test('cutting off one client is not said to enable the harm to another', async () => {
+  const script = '2000 cut Bob; 2300 cut Alice; 2600 cut n3; 5100 heal; 8000'
+  const { actions } = await play(open('raft/sandbox-2', { seed: '203' }), script).account()
+  const late = actions[1]!.consequences.find(({ topic }) => topic === 'slow')!
+  expect(late.explanation ?? '').not.toContain('would not have happened')
+})
+
+test('a setting that does not help is not said to keep the system working', async () => {
+  const script = '2000 cut n1,n2,Alice; 4000 set w 1; 7000'
+  const text = await accountText('quorum', script, { seed: '9', settings: { r: 1 } })
+  expect(text).not.toContain('No request failed')
+})
+
+test('writes with the same fate share a line, which names them all', async () => {
+  const session = play(open('replication/sandbox-2', { seed: '201' }), '2000 crash m; 7000')
+  const [, others = ''] =
+    /never took effect.*? → The same goes for (.*?)\./.exec(await explained(session)) ?? []
+  const unknown = (await session.judge()).ledger.filter(
+    ({ outcome, f }) => outcome === 'unknown' && f === 'write',
+  )
+  expect(unknown.length).toBeGreaterThan(2)
+  expect(others.match(/write/g)).toHaveLength(unknown.length - 1)
+})
+
+test('a cut link is not called unused because another cut dropped its messages', async () => {
+  const { actions } = await play(open('raft/sandbox-2'), '2000 cut n3; 3000 sever n1,n3; 6000').account()
+  expect(actions[1]!.consequences).not.toHaveLength(0)
+  expect(JSON.stringify(actions[1])).not.toContain('No message was sent')
+})
