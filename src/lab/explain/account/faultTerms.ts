@@ -11,7 +11,7 @@ const TERMS: Partial<Record<CommandKind, RegExp>> = {
   slowDisk: /\bslow/,
   latency: /\bslow/,
   loss: /network (dropped|was dropping)|lost in the network|messages were dropped|lossy|reply was lost/,
-  degrade: /\b(unresponsive|faulty|slower|disk (is|was) full|full disk)\b/,
+  degrade: /\b(unresponsive|faulty|returned errors|slower|disk (is|was) full|full disk)\b/,
   clock: /\bclocks?\b/,
 }
 

@@ -4,7 +4,7 @@ import { percentile } from '../../../kit/metrics/metric.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isDegradation, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
-import type { Success } from './findings.ts'
+import { type Success, TICK_US } from './findings.ts'
 import type { AccountLine, Consequence } from './picture.ts'
 
 /** A large change shows in the first period. A small one, or one that affects only writes, needs the second. */
@@ -46,13 +46,17 @@ export function findLatencyChange(
   const isLasting = isDegradation(action)
   const endUs = isLasting ? action.untilUs : (next?.atUs ?? Number.POSITIVE_INFINITY)
   const ends = PERIODS_US.map((us) => Math.min(action.atUs + us, endUs))
+  // A request that had long been waiting was delayed by something else.
+  const isNew = ({ atUs, latencyUs }: Success) => atUs - latencyUs > action.atUs - TICK_US
   for (const knownUs of new Set(ends)) {
     if (knownUs > lastUs) return null
     if (log.successes.countBetween(action.atUs, knownUs) === 0) continue
     const rerun = isLasting
       ? oracle.reruns.runEdited({ removed: [action] }, 'events', knownUs)
       : oracle.logWithout(action, knownUs)
-    const answered = [log, rerun].map(({ successes }) => successes.between(action.atUs, knownUs))
+    const answered = [log, rerun].map(({ successes }) =>
+      successes.between(action.atUs, knownUs).filter(isNew),
+    )
     // A sample of the requests has a median, but not their maximum.
     const worst = system.isSampled || isRepair(action) ? [] : compareWorst(answered, knownUs - action.atUs)
     const [change] = [

@@ -188,7 +188,7 @@ function isWorsenedBy(
   )
 }
 
-/** Enabling or revealing harm to data is always reported. Any other part is reported if the action has no line. */
+/** Enabling or revealing harm to data is always reported. Any other part is reported if the action would otherwise look harmless. */
 function findPart(
   { actions, blame, describe }: Subject,
   action: Action,
@@ -199,7 +199,7 @@ function findPart(
     (other === action ? [] : (harms.get(other.id) ?? [])).flatMap(({ line, findings, faults, enablers }) => {
       const isSafety = isSafetyHarm(findings[0]!)
       const isEnabler = enablers.includes(action) || (isSafety && citesIgnoredFsync(line, action))
-      const isCause = isEnabler ? isSafety || isSilent : isSilent && faults?.includes(action)
+      const isCause = isEnabler ? isSafety || !harms.has(action.id) : isSilent && faults?.includes(action)
       const isRevealed = isSafety && isEndedBy(other, action) && isRepair(action) && line.atUs >= action.atUs
       if (!(isRevealed || isCause) || line.atUs < action.atUs) return []
       const part = isEnabler ? 'This contributed to' : 'This alone could also have caused'

@@ -125,6 +125,9 @@ function describeSafety(blame: Blame, action: Action, tick: Tick): string | null
  * Returns the explanation of why the system can still make progress, or null if the same explanation applied before the
  * action.
  */
-function findReason(log: FindingLog, { atUs }: Action, { safe }: Tick): string | null {
-  return safe === log.tickAt(atUs - 1)?.safe ? null : safe
+function findReason(log: FindingLog, { atUs, untilUs }: Action, { safe }: Tick): string | null {
+  const before = log.tickAt(atUs - 1)
+  // A new fault does not explain why the system got over an earlier one.
+  const isOfEarlierFault = untilUs > atUs && Boolean(before?.stuck.length)
+  return isOfEarlierFault || safe === before?.safe ? null : safe
 }
