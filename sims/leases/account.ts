@@ -75,10 +75,14 @@ export const account: AccountWords<LeasesSystem> = {
     refusesVersion: ({ worker }) => ({
       text: `The storage rejected ${worker}’s write to an outdated version`,
     }),
-    leaseOut: (_, node) => ({
-      text: `${node} saw that its lease had expired and did not write`,
-      isMinor: true,
-    }),
+    leaseOut({ token }, node, { nodes }) {
+      const { paused, memory } = nodesRunning(nodes, 'lock')[0]!
+      const text =
+        !paused && memory?.lease?.token === token
+          ? `${node} did not write: it considered its lease expired, although the lock server did not yet`
+          : `${node} saw that its lease had expired and did not write`
+      return { text, isMinor: true }
+    },
     hearsLost: (_, node) => ({ text: `${node} learned that it had lost the lock`, isMinor: true }),
     deletes: ({ worker, holder }) => ({
       text:
@@ -87,12 +91,18 @@ export const account: AccountWords<LeasesSystem> = {
           : `${worker} released the lock that ${holder} was holding`,
     }),
     waitsOut: ({ ttlUs }) => ({
-      text: `The lock server had forgotten the holder, so it began to wait out the ${milliseconds(ttlUs)} ms TTL`,
+      text: `The lock server could not know whether a lease was still valid, so it began to wait out the ${milliseconds(ttlUs)} ms TTL`,
     }),
     knowsAgain: ({ worker, token }) => ({
       text: `${worker} presented token ${token}, so the lock server recognized it as the holder again`,
     }),
-    startsFree: () => ({ text: 'The lock server had forgotten the holder and treated the lock as free' }),
+    storageStarts: ({ value, token }, _, { settings }) => {
+      const fence = token === 0 ? 'no record of any token' : `${token} as its newest token`
+      return {
+        text: `The storage restarted with the file at ${value}${settings.storage === 'tokens' ? ` and ${fence}` : ''}`,
+      }
+    },
+    startsFree: () => ({ text: 'The lock server had no record of any lease and treated the lock as free' }),
   },
   conditions,
   namesClient: true,
@@ -109,6 +119,11 @@ export const account: AccountWords<LeasesSystem> = {
   },
   order: ({ name, count }) => (name === 'add' ? `asked to add ${count} to the file` : null),
   harms: { lostWrites: (n) => `Updates from ${pluralize(n, 'acknowledged job')} were lost` },
+  undoing: (topic) =>
+    topic === 'lostWrites'
+      ? (count, total) =>
+          `a worker restored ${count < total ? `those of ${count}` : 'them'} by writing a value based on an earlier read`
+      : null,
   reply: ({ outcome, result }) =>
     outcome === 'ok' ? `The job finished and left the file at ${result}` : null,
 }
@@ -137,13 +152,17 @@ function conditions(view: View): readonly Condition[] {
     )
     return waiting.length === 0
       ? []
-      : [stuck(server, `${waitFor(waiting)} ${describeAbsent(view, [server], what)}`)]
+      : [stuck(server, `${waitFor(waiting)} ${describePeer(view, waiting, server, what)}`)]
   }
   const holder = lock.memory?.lease?.worker
   const holds = (worker: NodeId) =>
     nodesRunning(view.nodes, 'worker').some(({ id, memory }) => id === worker && memory?.held)
   const next = inPhase('asks').filter((id) => canTalk(view, id, lock.id))
-  const isHolderGone = holder !== undefined && next.length > 0 && !canTalk(view, holder, lock.id)
+  const isHolderGone =
+    holder !== undefined &&
+    next.length > 0 &&
+    !canTalk(view, holder, lock.id) &&
+    !isArriving(view, lock.id, ['Release'])
   return [
     ...explainClockJump(view),
     ...blocked(inPhase('asks'), lock.id, 'the lock server', ['Granted']),
@@ -153,23 +172,38 @@ function conditions(view: View): readonly Condition[] {
       const worker = workerOf(view.nodes, id)
       const isStranded = haltedStatusOf(view, id) === null && !canTalk(view, id, worker)
       return isStranded && worker !== holder && !holds(worker)
-        ? [stuck(worker, `${id} [cannot|could not] use its only worker, ${describeAbsent(view, [worker])}`)]
+        ? [stuck(worker, `${id} [cannot|could not] use its only worker, ${describePeer(view, [id], worker)}`)]
         : []
     }),
   ]
 }
 
-/** A reply that was sent before the fault still arrives, so its recipient is not blocked yet. */
-function isArriving(view: View, worker: NodeId, types: readonly string[]): boolean {
+/** A peer that still receives the requests is not called unreachable. */
+function describePeer(view: View, senders: readonly NodeId[], peer: NodeId, name = peer): string {
+  const isOneWay = senders.every((id) => isCut(view, peer, id) && !isCut(view, id, peer))
+  return isOneWay && haltedStatusOf(view, peer) === null
+    ? `${name}, whose replies [are|were] blocked`
+    : describeAbsent(view, [peer], name)
+}
+
+/** A message that was sent before the fault still arrives, so its recipient is not blocked yet. */
+function isArriving(view: View, node: NodeId, types: readonly string[]): boolean {
   return (view.inFlight?.() ?? []).some(
-    ({ to, message, doom }) => to === worker && doom === null && types.includes(message.type),
+    ({ to, message, doom }) => to === node && doom === null && types.includes(message.type),
   )
 }
 
 /** A holder that can still send to the lock server keeps extending its lease, even if it gets no replies. */
 function describeHold(view: View, holder: NodeId, server: NodeId): string {
   if (view.broken?.noTtl) return `${holder}’s lock, which never expires`
-  return haltedStatusOf(view, holder) === null && isCut(view, server, holder) && !isCut(view, holder, server)
+  const { memory } = nodesRunning(view.nodes, 'worker').find(({ id }) => id === holder)!
+  const isExtending = memory?.held
+    ? view.settings.renews
+    : memory?.phase === 'asks' && memory.n === nodesRunning(view.nodes, 'lock')[0]!.memory?.lease?.n
+  return isExtending &&
+    haltedStatusOf(view, holder) === null &&
+    isCut(view, server, holder) &&
+    !isCut(view, holder, server)
     ? `${holder}, whose messages [extend|extended] its lease although the replies [are|were] blocked`
     : `${holder}’s lease to expire`
 }

@@ -54,7 +54,7 @@ export function outcome(view: OutcomeView<Truth, LeasesSystem>): Findings {
 }
 
 /** The versions that the file's current value was built from, oldest first. */
-function lineageOf({ versions, length }: Ledger): readonly Version[] {
+export function lineageOf({ versions, length }: Ledger): readonly Version[] {
   const lineage: Version[] = []
   for (let i = versions.findLastIndex(({ position }) => position === length); i >= 0; i = versions[i]!.parent)
     lineage.push(versions[i]!)

@@ -1,6 +1,7 @@
 // Explains lost updates and violated guarantees, and what became of a job whose client gave up.
 
 import { type AccountView, faultsDuring, nodesRunning, type Operation } from '../../../src/kit/index.ts'
+import { lineageOf } from '../outcome.ts'
 import type { LeasesSystem } from '../system.ts'
 
 type View = AccountView<LeasesSystem>
@@ -8,8 +9,14 @@ type View = AccountView<LeasesSystem>
 export function explainHarm(topic: string, row: number, view: View): string | null {
   switch (topic) {
     case 'lostWrites':
-    case 'noLostWrite':
-      return explainDiskLoss(view, row) ?? explainOverwrite(view, row)
+    case 'noLostWrite': {
+      const lossRow = findEarlierLoss(view, row) ?? row
+      return explainDiskLoss(view, lossRow) ?? explainOverwrite(view, lossRow)
+    }
+    case 'duplicateWrites':
+      return view.broken?.noDedup
+        ? 'The storage ignores idempotency keys, so it applied a write again when the worker repeated it.'
+        : null
     case 'noLostUpdate':
     case 'noStaleWrite':
       return explainOverwrite(view, row)
@@ -18,7 +25,7 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
         ? 'The storage does not record the token of a read, so it cannot reject an older holder until the new one writes.'
         : 'The storage forgot its newest token in a crash, so it can no longer reject an older holder.'
     case 'tokensGrow':
-      return `The lock server ${view.broken?.tokenNotForced ? 'granted tokens without waiting for fsync. It ' : ''}lost its latest token number in a crash, so it issued an old number again.`
+      return `The lock server ${view.broken?.tokenNotForced ? 'granted tokens without waiting for fsync. It ' : ''}lost its latest token number ${wasLockWiped(view) ? 'when its disk was wiped' : 'in a crash'}, so it issued an old number again.`
     case 'oneLease':
       return explainSecondLease(view)
     case 'countsShort':
@@ -32,6 +39,26 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
     default:
       return null
   }
+}
+
+/** If a job was acknowledged at `row`, returns the crash or overwrite that had already discarded one of its writes. */
+function findEarlierLoss({ history, truth: { ledger } }: View, row: number): number | undefined {
+  const job = history.findLast(({ completedRow }) => completedRow === row)
+  if (job === undefined) return undefined
+  const lineage = lineageOf(ledger)
+  const lost = ledger.versions
+    .filter(({ entry }) => entry.client === job.client && entry.n === ledger.jobNumbers[job.id])
+    .find((version) => !lineage.includes(version))
+  if (lost === undefined) return undefined
+  const crash = ledger.truncations.find((each) => each.row > lost.row && each.length < lost.position)
+  return (crash ?? lineage.find((each) => each.row > lost.row))?.row
+}
+
+function wasLockWiped(view: View): boolean {
+  const { id } = nodesRunning(view.nodes, 'lock')[0]!
+  return faultsDuring(view, 0, view.nowUs).faults.some(
+    ({ command }) => command.kind === 'crash' && command.node === id && command.loseDisk,
+  )
 }
 
 function explainSecondLease({ truth, broken, nodes }: View): string | null {
@@ -70,7 +97,8 @@ function explainOverwrite({ truth }: View, row: number): string | null {
   const { versions } = truth.ledger
   const at = versions.findIndex((each) => each.row === row)
   const [previous, write] = [versions[at - 1]?.entry, versions[at]?.entry]
-  if (previous === undefined || write === undefined || write.base >= versions[at]!.position - 1) return null
+  if (previous === undefined || write === undefined || versions[at]!.parent === at - 1) return null
+  if (versions[at]!.position !== versions[at - 1]!.position + 1) return null
   const { worker, token, value } = write
   if (previous.worker === worker && previous.token === token)
     return `The storage applied a duplicate of ${worker}’s write, which was based on an outdated value.`

@@ -8,7 +8,10 @@ import {
   hasFault,
   hasLinkBetween,
   isCut,
+  isLossy,
+  isSlow,
   joinWithAnd,
+  meanLatencyUs,
   milliseconds,
   type NodeId,
   nodesRunning,
@@ -25,46 +28,64 @@ type Faults = Pick<View, 'faults'>
 interface Moment extends Faults {
   readonly view: View
   readonly us: number
-  readonly lengthUs: number
   /** The spans that were open. */
   readonly spans: readonly Span[]
 }
 
+interface Phase {
+  us: number
+  /** The number of separate periods that add up to `us`. */
+  periods: number
+}
+
 const MAX_PHASES = 4
-const MAX_TRANSIT_US = 100_000
 /** A phase that took a smaller share of the job is left out. */
 const MIN_SHARE = 0.1
+/** Steps that every job takes are left out if the other phases account for this share of it. */
+const EXPLAINED_SHARE = 0.6
+const ROUTINE_STEP = /^\S+ (worked on the job|waited for the lock|held the lock for its own job)$/
+/** The duration of such a phase includes the time that its steps normally take. */
+const SLOWED_STEPS = /^(?!.* while ).* was slow/
 const LOSS = 'the network was dropping messages'
 
 export function explainJob(operation: Operation, view: View): string | null {
   const { invokedUs } = operation
-  const phases = [...measurePhases(operation, view)]
-  const longest = phases
-    .filter(([, us]) => us >= MIN_SHARE * (view.nowUs - invokedUs))
-    .sort((a, b) => b[1] - a[1])
-    .slice(0, MAX_PHASES)
+  const totalUs = view.nowUs - invokedUs
+  const phases = [...measurePhases(operation, view)].filter(([, { us }]) => us >= MIN_SHARE * totalUs)
+  const unusual = phases.filter(([text]) => !ROUTINE_STEP.test(text))
+  const isExplained = unusual.reduce((sum, [, { us }]) => sum + us, 0) >= EXPLAINED_SHARE * totalUs
+  const longest = [...(isExplained ? unusual : phases)].sort((a, b) => b[1].us - a[1].us).slice(0, MAX_PHASES)
   if (longest.length === 0) return null
-  const told = phases.filter((phase) => longest.includes(phase))
-  const clauses = told.map(([text, us]) => (told.length === 1 ? text : `${text} (${milliseconds(us)} ms)`))
+  const clauses = phases
+    .filter((phase) => longest.includes(phase))
+    .map(([text, { us, periods }]) =>
+      longest.length === 1
+        ? text
+        : `${text} (${SLOWED_STEPS.test(text) ? 'the affected steps took ' : ''}${milliseconds(us)} ms${periods > 1 ? ' in total' : ''})`,
+    )
   return clauses.join('; ') + describeRestarts(view, workerOf(view.nodes, operation.client), invokedUs)
 }
 
 /** Returns the total time spent for each reason, in order of first occurrence. */
-function measurePhases(operation: Operation, view: View): ReadonlyMap<string, number> {
+function measurePhases(operation: Operation, view: View): ReadonlyMap<string, Phase> {
   const { invokedUs } = operation
   const { truth, nowUs, interventions } = view
   const all = [...truth.past.filter(({ untilUs }) => untilUs > invokedUs), ...truth.open]
   const changes = [
     ...[...all, ...truth.slowExchanges].flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]),
-    ...interventions.flatMap(({ atUs }) => [atUs, atUs + view.settings.ttlUs]),
+    ...[...interventions, ...truth.closures].map(({ atUs }) => atUs),
   ].filter((us) => invokedUs < us && us < nowUs)
   const starts = [invokedUs, ...new Set(changes)].sort((a, b) => a - b)
-  const phases = new Map<string, number>()
+  const phases = new Map<string, Phase>()
+  let previous = ''
   for (const [i, us] of starts.entries()) {
     const spans = all.filter(({ fromUs, untilUs }) => fromUs <= us && (untilUs < 0 || us < untilUs))
-    const lengthUs = (starts[i + 1] ?? nowUs) - us
-    const text = describeMoment({ view, us, lengthUs, spans, ...faultsDuring(view, us) }, operation)
-    phases.set(text, (phases.get(text) ?? 0) + lengthUs)
+    const text = describeMoment({ view, us, spans, ...faultsDuring(view, us) }, operation)
+    const phase = phases.get(text) ?? { us: 0, periods: 0 }
+    phase.us += (starts[i + 1] ?? nowUs) - us
+    if (text !== previous) phase.periods++
+    phases.set(text, phase)
+    previous = text
   }
   return phases
 }
@@ -78,41 +99,72 @@ function findGrant({ truth }: View, { token, fromUs }: Span): Grant | undefined 
   return truth.grants.findLast((grant) => grant.token === token && grant.atUs <= fromUs)
 }
 
-function describeMoment(moment: Moment, { client, invokedUs }: Operation): string {
-  const { view, us } = moment
-  const worker = workerOf(view.nodes, client)
+function describeMoment(moment: Moment, operation: Operation): string {
+  const { client, invokedUs } = operation
+  const worker = workerOf(moment.view.nodes, client)
+  const [ask, hold] = [findSpan(moment, worker, 'asks'), findSpan(moment, worker, 'holds')]
+  if (!ask && !hold && isCut(moment, client, worker)) return `${client} could not reach ${worker}`
   const halt = haltedStatusOf(moment, worker)
   if (halt !== null) return `its worker, ${worker}, was ${halt}`
-  const block = describeBlock(moment, client, worker)
-  if (findSpan(moment, worker, 'asks')) return describeLockWait(moment, worker)
-  const hold = findSpan(moment, worker, 'holds')
-  if (hold !== undefined) {
-    const file = nodesRunning(view.nodes, 'storage')[0]!.id
-    const obstacle = describeObstacle(moment, worker, file)
-    if (obstacle !== null)
-      return `${worker} held the lock, but ${obstacle.replace(`${worker} could`, 'could')}`
-    return hold.fromUs < invokedUs
-      ? `${worker} worked on an earlier job${during(describeSlowness(moment, worker, file))}`
-      : describeStep(moment, worker, file, `${worker} worked on the job`)
-  }
-  if (block !== null) return block
-  const { faults } = faultsDuring(view, invokedUs, us)
-  const lossy = { faults: faults.filter(({ command }) => command.kind !== 'pause') }
-  // A shorter wait may be only the transit of a retry or of the reply.
-  if (
-    moment.lengthUs > MAX_TRANSIT_US &&
-    !canTalk(lossy, client, worker) &&
-    describeSlowness(moment, client, worker) === null
+  if (ask) return describeLockWait(moment, worker)
+  if (hold) return describeWork(moment, worker, hold.fromUs < invokedUs)
+  return describeBlock(moment, client, worker) ?? describeSilence(moment, operation, worker)
+}
+
+function describeWork(moment: Moment, worker: NodeId, isEarlierJob: boolean): string {
+  const file = nodesRunning(moment.view.nodes, 'storage')[0]!.id
+  const obstacle = describeObstacle(moment, worker, file) ?? describeResend(moment, worker, file)
+  if (obstacle !== null) return obstacle
+  return isEarlierJob
+    ? `${worker} worked on an earlier job${during(describeSlowness(moment, worker, file))}`
+    : describeStep(moment, worker, file, `${worker} worked on the job`)
+}
+
+/** After a fault has dropped its request or the reply, a worker still waits for its retry timer. */
+function describeResend({ view, us }: Moment, worker: NodeId, file: NodeId): string | null {
+  const exchange = view.truth.slowExchanges.find(
+    ({ node, fromUs, untilUs }) => node === worker && fromUs <= us && us < untilUs,
   )
-    return `${client} waited to time out, because the job or its reply had been lost`
+  if (exchange === undefined || exchange.untilUs - exchange.fromUs < view.settings.retryUs) return null
+  const past = faultsDuring(view, exchange.fromUs, us)
+  if (canTalk(withoutPauses(past), worker, file) || isInTransit(view, worker, file, us)) return null
+  return `${worker} had to retry an unanswered request to ${file}`
+}
+
+/** A pause delays messages, but drops none. */
+function withoutPauses({ faults }: Faults): Faults {
+  return { faults: faults.filter(({ command }) => command.kind !== 'pause') }
+}
+
+/** Explains a moment at which the worker is idle. If it stays idle for longer than a message takes, one was lost. */
+function describeSilence(moment: Moment, { client, invokedUs }: Operation, worker: NodeId): string {
+  const { view, us } = moment
+  const edges = [...view.truth.past, ...view.truth.open]
+    .filter(({ node }) => node === worker)
+    .flatMap(({ fromUs, untilUs }) => [fromUs, untilUs])
+  const fromUs = Math.max(invokedUs, ...edges.filter((each) => each <= us))
+  const untilUs = Math.min(view.nowUs, ...edges.filter((each) => each > us))
+  const { settings } = view
+  const past = { settings, ...withoutPauses(faultsDuring(view, fromUs, untilUs)) }
+  const transitUs =
+    2 *
+      Math.max(
+        settings.latencyMaxUs,
+        meanLatencyUs(past, client, worker),
+        meanLatencyUs(past, worker, client),
+      ) +
+    (isSlow(past, worker) ? settings.clientTimeoutUs / 2 : 0)
+  const hasTimedOut = untilUs >= invokedUs + settings.clientTimeoutUs && untilUs - fromUs > transitUs
+  const loss = `${client} waited to time out, because the job or its reply had been lost`
+  if (hasTimedOut && !canTalk(past, client, worker)) return loss
+  if (hasTimedOut && isLossy(past, client, worker)) return `${loss} in the network`
   return describeStep(moment, client, worker, `${client} waited to hear from ${worker}`)
 }
 
 /** Steps that the same fault slows down share one phase. Message loss may have missed a step, so it never replaces it. */
 function describeStep(moment: Moment, from: NodeId, to: NodeId, step: string): string {
   const cause = describeSlowness(moment, from, to)
-  if (cause !== LOSS) return cause ?? step
-  return moment.lengthUs > MAX_TRANSIT_US ? step + during(cause) : step
+  return cause === LOSS ? step + during(cause) : (cause ?? step)
 }
 
 function describeLockWait(moment: Moment, worker: NodeId): string {
@@ -120,21 +172,17 @@ function describeLockWait(moment: Moment, worker: NodeId): string {
   const lock = nodesRunning(view.nodes, 'lock')[0]!.id
   const block = describeObstacle(moment, worker, lock)
   if (block !== null) return block
-  const lease = findSpan(moment, lock, 'given')
-  const latest = view.truth.grants.findLast(({ atUs }) => atUs <= us)
-  const grant = lease && latest
+  const closedFor = view.truth.closures.findLast(({ atUs }) => atUs <= us)?.closedFor
+  if (closedFor === 'restart') return `${lock} waited out the TTL after its crash`
+  if (closedFor === 'delay') return `${lock} waited out the lock-delay that follows an expired lease`
   const asking = describeStep(moment, worker, lock, `${worker} waited for the lock`)
-  const lastGrantUs = latest?.atUs ?? us
-  const crash = faultsDuring(view, lastGrantUs, us).faults.findLast(
-    ({ command }) => command.kind === 'crash' && command.node === lock,
-  )?.command
-  if (crash?.kind === 'crash') {
-    if (crash.loseDisk || view.broken?.forgetsLeases) return asking
-    const isClosed = haltedStatusOf(faultsDuring(view, us - view.settings.ttlUs, us), lock) === 'down'
-    if (!grant || !findSpan(moment, grant.worker, 'holds'))
-      return isClosed ? `${lock} waited out the TTL after its crash` : asking
-  }
-  return (grant && describeLease(moment, grant, worker, lock)) ?? asking
+  const grant = view.truth.grants.findLast(({ atUs }) => atUs <= us)
+  if (grant === undefined || findSpan(moment, lock, 'given')?.token !== grant.token) return asking
+  const isForgotten = faultsDuring(view, grant.atUs, us).faults.some(
+    ({ command }) =>
+      command.kind === 'crash' && command.node === lock && (command.loseDisk || view.broken?.forgetsLeases),
+  )
+  return isForgotten ? asking : (describeLease(moment, grant, worker, lock) ?? asking)
 }
 
 /** Says why a lease keeps the worker waiting. Null if it is the worker's own, and the grant is on its way. */
@@ -150,7 +198,7 @@ function describeLease(moment: Moment, grant: Grant, worker: NodeId, lock: NodeI
       span.kind === 'holds' && span.token === grant.token && span.fromUs >= grant.atUs && span.untilUs <= us,
   )
   if (!isHeld && wasHeld && grant.end !== 'letGo' && grant.isLetGo)
-    return `${expiry} after its release was lost or late${during(describeBlock(since, holder, lock))}`
+    return `${expiry}, because its release was lost or late${during(describeBlock(since, holder, lock))}`
   if (holder === worker) return null
   const file = nodesRunning(view.nodes, 'storage')[0]!.id
   const obstacle =
@@ -167,6 +215,8 @@ function describeLease(moment: Moment, grant: Grant, worker: NodeId, lock: NodeI
     view.settings.renews
   const isLong = (lease.untilUs < 0 ? view.nowUs : lease.untilUs) - lease.fromUs > view.settings.ttlUs
   if (obstacle === null) return `${holder} held the lock for its own job`
+  if (!isHeld && !wasHeld && isCut(moment, lock, holder))
+    return `the lock was granted to ${holder}, but the grant could not reach it`
   return `${holder} held ${isRenewed && isLong ? 'and renewed ' : ''}the lock while ${obstacle.startsWith(`${holder} `) ? obstacle.replace(holder, 'it') : obstacle}`
 }
 
@@ -210,16 +260,14 @@ function describeRestarts(view: View, worker: NodeId, sinceUs: number): string {
     .filter(({ node, kind, untilUs }) => node === worker && kind === 'holds' && untilUs > sinceUs)
     .flatMap((span) => findGrant(view, span) ?? [])
   const rejected = grants.filter(({ refused }) => refused > 0).map(({ token }) => String(token))
-  const lost = grants.filter(({ refused, isAborted }) => refused === 0 && isAborted).length
+  const lost = grants.filter(({ refused, isAborted }) => refused === 0 && isAborted)
   const tokens =
     rejected.length > 3
       ? `${rejected.length} of its tokens`
       : `its token${rejected.length > 1 ? 's' : ''} ${joinWithAnd(rejected)}`
   const causes = [
-    ...(lost > 0
-      ? [
-          `its ${milliseconds(view.settings.ttlUs)} ms lease ended before the job was done${lost > 1 ? ` (${lost} times)` : ''}`,
-        ]
+    ...(lost.length > 0
+      ? [describeLeaseLoss(view, lost) + (lost.length > 1 ? ` (${lost.length} times)` : '')]
       : []),
     ...(rejected.length > 0
       ? [`the storage rejected ${view.settings.storage === 'tokens' ? tokens : 'its write'}`]
@@ -230,12 +278,35 @@ function describeRestarts(view: View, worker: NodeId, sinceUs: number): string {
     : `. ${worker} had to request the lock again, because ${joinWithAnd(causes)}`
 }
 
+/** A worker releases a lease in the middle of a job only if its own clock says that the lease is over. */
+function describeLeaseLoss({ settings }: View, grants: readonly Grant[]): string {
+  const lease = `its ${milliseconds(settings.ttlUs)} ms lease`
+  return grants.every(({ end }) => end === 'letGo')
+    ? `it considered ${lease} expired`
+    : `${lease} ended before the job was done`
+}
+
 /** Says why the worker's lease has just expired, as a suffix that may be empty. */
 export function explainExpiry(view: View, worker: NodeId, lock: NodeId): string {
-  const grant = view.truth.grants.findLast((each) => each.worker === worker)
-  if (grant?.isLetGo && grant.token === view.truth.expiredToken)
+  const { nowUs, settings, truth } = view
+  const grant = truth.grants.findLast((each) => each.worker === worker)
+  const startUs = Math.max(nowUs - settings.ttlUs, grant?.atUs ?? 0)
+  const term = faultsDuring(view, startUs, nowUs)
+  const hasJumped = term.faults.some(
+    ({ command, sinceUs }) =>
+      command.kind === 'clock' && command.node === lock && command.offsetUs > 0 && sinceUs > startUs,
+  )
+  if (hasJumped && settings.clock === 'wall') return ` after ${lock}’s clock jumped ahead`
+  if (haltedStatusOf(faultsDuring(view, nowUs - 1), lock) === 'paused')
+    return `: ${lock} had been paused, and could process no renewal or release`
+  if (grant?.isLetGo && grant.token === truth.expiredToken)
     return ', because its release had not reached the lock server'
-  const term = faultsDuring(view, view.nowUs - view.settings.ttlUs, view.nowUs)
-  const cause = describeBlock(term, worker, lock) ?? describeSlowness(term, worker, lock)
-  return cause === null || !view.settings.renews ? '' : `: ${cause}, and no renewal came in time`
+  if (!settings.renews) return ' (renewals are turned off)'
+  // A fault that began late in the term is not the one that stopped the first renewal.
+  const early = faultsDuring(view, startUs, (startUs + nowUs) / 2)
+  const cause =
+    describeBlock(early, worker, lock) ??
+    describeBlock(term, worker, lock) ??
+    describeSlowness(term, worker, lock)
+  return cause === null ? '' : `: ${cause}, and no renewal came in time`
 }

@@ -29,6 +29,7 @@ export const observer: Observer = {
       open: [],
       past: [],
       slowExchanges: [],
+      closures: [],
     },
     overlap: { count: 0, us: 0, sinceUs: -1 },
     idle: { deaths: 0, us: 0, sinceUs: -1 },

@@ -3,7 +3,7 @@
 
 import type { LockDisk, ServerAction } from '../protocol/lockServer.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { closeSpans, grantOf, openSpan, recordGrant, type Truth } from './truth.ts'
+import { closeSpans, grantOf, openSpan, recordClosure, recordGrant, type Truth } from './truth.ts'
 
 export function watchServer(truth: Truth, world: WorldView, node: NodeView<'lock'>, report: Report): void {
   const { memory } = node
@@ -11,6 +11,7 @@ export function watchServer(truth: Truth, world: WorldView, node: NodeView<'lock
     truth.heard = -1
     return
   }
+  recordClosure(truth, world.nowUs, memory.closedFor)
   const fresh = memory.saidCount - Math.max(0, truth.heard)
   truth.heard = memory.saidCount
   for (const said of fresh > 0 ? memory.said.slice(-fresh) : [])

@@ -2,6 +2,7 @@
 // workers both believed that they held it, and the resulting damage.
 
 import type { NodeId } from '../../../src/kit/index.ts'
+import type { LockMemory } from '../protocol/lockServer.ts'
 import type { Entry } from '../protocol/storage.ts'
 import type { Phase } from '../protocol/worker.ts'
 import type { Ledger } from './ledger.ts'
@@ -97,6 +98,8 @@ export interface Truth {
   open: Span[]
   past: Span[]
   slowExchanges: Exchange[]
+  /** Each change of the reason for which the lock server grants no lease. */
+  closures: { readonly atUs: number; readonly closedFor: LockMemory['closedFor'] }[]
   /**
    * Periods in which several workers believed that they held the lock: the number of periods, their total duration, and
    * the start of the current period (-1 for none).
@@ -163,6 +166,11 @@ export function recordExchange({ slowExchanges }: Truth, exchange: Exchange): vo
   if (exchange.untilUs - exchange.fromUs < SLOW_EXCHANGE_US) return
   slowExchanges.push(exchange)
   if (slowExchanges.length > MAX_EXCHANGES) slowExchanges.shift()
+}
+
+export function recordClosure({ closures }: Truth, atUs: number, closedFor: LockMemory['closedFor']): void {
+  if ((closures.at(-1)?.closedFor ?? null) !== closedFor) closures.push({ atUs, closedFor })
+  if (closures.length > MAX_PAST) closures.shift()
 }
 
 export function recordGrant(truth: Truth, grant: Pick<Grant, 'worker' | 'token' | 'atUs' | 'untilUs'>): void {

@@ -5,7 +5,6 @@ import {
   haltText,
   hasLatencyBetween,
   isCut,
-  isDisconnected,
   isLossy,
   isMessageInFlight,
   type NodeId,
@@ -202,7 +201,10 @@ function clientAnswer(view: PictureView, client: NodeId): Answer {
   const halt = haltText(view, id)
   if (halt !== null) return singleFactAnswer(`${client}’s worker, ${id}, ${halt}`)
   const memory = nodeNamed(view, id, 'worker').memory!
-  if (isDisconnected(view, client, id)) return singleFactAnswer(`${client} is cut off from ${id}`)
+  if (isCut(view, id, client) && !isCut(view, client, id))
+    return singleFactAnswer(`${client} can send to ${id}, but the replies are blocked`)
+  if (isCut(view, client, id) && (memory.job?.client !== client || isCut(view, id, client)))
+    return singleFactAnswer(`${client} is cut off from ${id}`)
   if (memory.job?.client !== client) {
     if (memory.queue.some((job) => job.client === client))
       return singleFactAnswer(`${id} has another job to do first`, true)

@@ -103,3 +103,36 @@ test('an outage is the reason for a wait only if the request arrives during it',
   expect(text).not.toContain('was down')
   expect(await restartAt(4000)).toContain('file was down')
 })
+
+test.each([
+  ['2300 crash w1; 9000', { lockDelayUs: 2_000_000 }, 'lock waited out the lock-delay'],
+  [
+    '2300 pause w1; 2500 crash lock; 3000 restart lock; 7000',
+    {},
+    'waited out the TTL after its crash (1,500 ms)',
+  ],
+  ['2300 pause w1; 2500 skew lock 2000; 5000', { clock: 'wall' }, 'expired after lock’s clock jumped ahead'],
+  [
+    '2250 skew w1 2000; 5000',
+    { clock: 'wall' },
+    'it considered its lease expired, although the lock server did not',
+  ],
+  ['2300 pause lock; 5000 heal; 7000', {}, 'lock had been paused, and could process no renewal or release'],
+  ['2300 crash file; 2800 heal; 6000', {}, 'w1 had to retry an unanswered request to file'],
+  ['2300 wipe file; 2800 heal; 6000', {}, 'restarted with the file at 0 and no record of any token'],
+  ['2300 wipe file; 3800 heal; 7000', {}, 'by writing a value based on an earlier read'],
+])('during a job, “%s” with %j reports “%s”', async (script, settings, text) => {
+  expect(await accountText('leases', `2000 c1 add count=3; ${script}`, { settings })).toContain(text)
+})
+
+test('a job that the network dropped is said to be lost, also after the fault has ended', async () => {
+  const text = await accountText('leases', '2000 loss 0.3; 8000 heal; 12000', { seed: '3' })
+  expect(text).toContain('the job or its reply had been lost in the network')
+})
+
+test('an update that is overwritten before its acknowledgement names the overwrite', async () => {
+  const script = '2317 pause w2; 3000 crash lock; 3500 restart lock; 7000 heal; 9000'
+  expect(await accountText('leases', script, { settings: { storage: 'nothing' } })).toContain(
+    'w1 overwrote it',
+  )
+})
