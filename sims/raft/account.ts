@@ -26,6 +26,7 @@ import {
   describeStepDown,
   describeUnsafeVote,
   describeWin,
+  describeWithheldVote,
   findSplitVote,
 } from './account/elections.ts'
 import { explainHarm, listRepeats } from './account/harms.ts'
@@ -40,6 +41,9 @@ import { configurationOf, isDiskFull, latestConfiguration, latestLog, serversIn 
 import { operationReasons } from './view/operationWords.ts'
 
 type View = AccountView<RaftSystem>
+
+const UNCOMMITTED_CHANGE =
+  'The membership change was not committed yet, but a server uses a new configuration as soon as it is in its log.'
 
 const OPERATOR_ORDERS: Readonly<Record<string, (order: Order) => string>> = {
   transfer: ({ server }) => `asked to transfer leadership to ${server}`,
@@ -56,6 +60,15 @@ export const account: AccountWords<RaftSystem> = {
   events: {
     candidate: describeCandidacy,
     preCandidate: describePreCandidacy,
+    preVoteRefused: ({ candidate, why }, node, view) =>
+      describeWithheldVote(`refused ${candidate} a pre-vote`, why, node, view),
+    voteIgnored: ({ candidate, why }, node, view) =>
+      latestConfiguration(serversIn(view.nodes)).voters.includes(candidate)
+        ? describeWithheldVote(`ignored ${candidate}’s vote request`, why, node, view)
+        : null,
+    standsLater: (_, node) => ({
+      text: `${node} started no election, because the leader’s read lease might still depend on it`,
+    }),
     timeoutIgnored: (_, node) => ({ text: `${node} ignored it: a leader has no election timeout` }),
     elected: describeWin,
     steppedDown: describeStepDown,
@@ -94,15 +107,19 @@ export const account: AccountWords<RaftSystem> = {
     }),
     diskFull: (_, node) => ({ topic: `diskFull ${node}`, text: `${node} could not store new entries` }),
     transferAbandoned: ({ target }, node, view) => ({
-      text: `The leadership transfer failed: ${node} timed out waiting for ${canTalk(view, node, target) ? target : describeAbsent(view, [target])}`,
+      // A reachable target may have been told to start its election already, and may still win it.
+      text: canTalk(view, node, target)
+        ? `The leadership transfer timed out: ${node} had not seen ${target} take over`
+        : `The leadership transfer failed: ${node} timed out waiting for ${describeAbsent(view, [target])}`,
     }),
-    operatorDone: ({ op, servers }, _, { nodes }) => {
-      const { voters, learners } = latestConfiguration(serversIn(nodes))
+    operatorDone: ({ op, servers }, _, view) => {
+      if (op === 'transfer') return describeNeedlessTransfer(servers, view)
+      const { voters, learners } = latestConfiguration(serversIn(view.nodes))
       const change =
         op === 'learner'
           ? `${listNodes(learners)} joined without a vote`
           : `The voters became ${voters.join(', ')}`
-      return op === 'transfer' ? null : { topic: `${op} ${servers}`, text: change }
+      return { topic: `${op} ${servers}`, text: change }
     },
     operatorFailed({ op, servers, status }) {
       // The `transferAbandoned` event has already reported a transfer that timed out.
@@ -138,6 +155,16 @@ export const account: AccountWords<RaftSystem> = {
 function describeReturn(count: number, total: number): string {
   const pronoun = count === 1 ? 'it' : 'them'
   return `this was temporary${count < total ? ` for ${count}` : ''}: one leader lacked ${pronoun}, but a later leader did not`
+}
+
+function describeNeedlessTransfer(target: NodeId, view: View): AccountEvent | null {
+  const [leader] = leadersIn(view)
+  return leader?.id === target && !leader.memory?.isSuccessor
+    ? {
+        topic: 'needlessTransfer',
+        text: `The transfer request succeeded because ${target} had won an ordinary election`,
+      }
+    : null
 }
 
 function describeFailedChange(noun: string, status: string): string {
@@ -182,7 +209,9 @@ function conditions(view: View): readonly Condition[] {
       running < needed
         ? `${running === 0 ? 'None' : `Only ${running}`} of ${pluralize(voters.length, outgoing.length > 0 ? 'new voter' : 'voter')} ${running > 1 ? '[are|were]' : '[is|was]'} available`
         : `No node [can|could] reach a majority${outgoing.length > 0 ? ' of both the old and the new voters' : ''}`
-    return [stuck('noMajority', `${reason}, so nothing [can|could] commit`)]
+    const isChanging = !broken.adoptsAtCommit && members.index > view.truth.committed.length
+    const outage = stuck('noMajority', `${reason}, so nothing [can|could] commit`)
+    return [isChanging ? { ...outage, mechanism: UNCOMMITTED_CHANGE } : outage]
   }
   const full = servers.filter((each) => voters.includes(each.id) && isDiskFull(each)).map(({ id }) => id)
   const canStore = (hub: NodeId) => isQuorum(members, (id) => reaches(hub)(id) && !full.includes(id), broken)
@@ -275,6 +304,7 @@ function fate(operation: Operation, view: View): string | null {
   if (term < leader.disk.currentTerm)
     return `its entry from term ${term} survived in ${leader.id}’s log and was committed`
   const stranded = serversIn(view.nodes).filter((each) => (termOn(each) ?? term) < term)
+  if (view.truth.reignUs <= operation.invokedUs && stranded.length === 0) return `${leader.id} committed it`
   return stranded.length > 0
     ? `the new leader lacked ${stranded[0]!.id}’s entry, so ${leader.id} committed the client’s retry`
     : `the client retried, and ${leader.id} committed it in term ${term}`

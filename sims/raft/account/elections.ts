@@ -13,7 +13,7 @@ import {
 } from '../../../src/kit/index.ts'
 import { containsEntry } from '../observer/truth.ts'
 import { isMember, isQuorum, isVoter, majorityOf } from '../protocol/configuration.ts'
-import { lastLogIndex } from '../protocol/log.ts'
+import { lastLogIndex, lastLogTerm } from '../protocol/log.ts'
 import type { RaftSystem, ServerView } from '../system.ts'
 import { configurationOf, latestConfiguration, serversIn } from '../view/members.ts'
 import { describeOwnDisk, describeSlowQuorum, explainMissedHeartbeats } from './slowness.ts'
@@ -41,13 +41,52 @@ export function describeCandidacy(
         describeRivalry(node, term, view))
   const mechanism = why === 'silence' || why === 'preVotes' ? explainMissedHeartbeats(node, view) : null
   return (
-    special ?? {
+    special ??
+    describeOutdated(node, view) ?? {
       text: `${node} started an election${isTransfer ? ' at the leader’s request' : ''}`,
       // The line gives no number, because `count` counts candidacies and several of them can share a term.
       repeats: (count) => (count === 1 ? 'Another election followed' : 'More elections followed'),
       ...(mechanism ? { mechanism } : { isMinor: true }),
     }
   )
+}
+
+/** Describes a candidate that needs the vote of a server with a more up-to-date log (§5.4.1). */
+function describeOutdated(node: NodeId, view: View): AccountEvent | null {
+  if (view.broken?.ignoresUpToDate || !reachesQuorum(node, view)) return null
+  const servers = serversIn(view.nodes)
+  const own = servers.find(({ id }) => id === node)!
+  const willing = servers
+    .filter(
+      ({ disk }) =>
+        (lastLogTerm(disk) - lastLogTerm(own.disk) || lastLogIndex(disk) - lastLogIndex(own.disk)) <= 0,
+    )
+    .map(({ id }) => id)
+  const mayVote = (id: NodeId) => willing.includes(id) && canTalk(view, node, id)
+  if (isQuorum(configurationOf(own, servers), mayVote, view.broken ?? {})) return null
+  return {
+    topic: 'outdated',
+    subject: node,
+    isPerSubject: true,
+    text: 'ran for leader with a log that was too far behind to win',
+  }
+}
+
+/** Reports votes or pre-votes that are withheld in favor of a leader that the voter can still reach. */
+export function describeWithheldVote(
+  refusal: string,
+  why: string,
+  node: NodeId,
+  view: View,
+): AccountEvent | null {
+  const leader = serversIn(view.nodes).find(({ id }) => id === view.truth.leaders[`t${view.truth.ledTerm}`])
+  if (why !== 'heardLeader' || leader?.memory?.role !== 'leader' || !canTalk(view, node, leader.id))
+    return null
+  return {
+    topic: refusal,
+    subject: node,
+    text: `still heard from the leader, and so ${refusal}`,
+  }
 }
 
 export function describePreCandidacy(
@@ -59,6 +98,14 @@ export function describePreCandidacy(
     return { text: `${node} asked for pre-votes: it starts an election only if a majority grants them` }
   const servers = serversIn(view.nodes)
   const candidate = servers.find(({ id }) => id === node)!
+  if (!reachesQuorum(node, view))
+    return {
+      topic: 'minorityPreCandidate',
+      subject: node,
+      isPerSubject: true,
+      text: 'timed out, but could not collect the pre-votes needed to start an election',
+      isMinor: true,
+    }
   if (candidate.disk.currentTerm <= view.truth.ledTerm) return null
   const ids = listSupporters(candidate, view).map(({ id }) => id)
   const hadVotes = isQuorum(configurationOf(candidate, servers), (id) => ids.includes(id), view.broken ?? {})
@@ -84,7 +131,9 @@ function explainWin(winner: ServerView, view: View): string | null {
   const last = winner.disk.currentTerm - 1
   let first = last + 1
   while (first > 1 && leaders[`t${first - 1}`] === undefined) first--
-  return first < last ? `The elections of terms ${first} to ${last} had no winner.` : null
+  return first < last
+    ? `The elections of terms ${first} ${first + 1 === last ? 'and' : 'to'} ${last} had no winner.`
+    : null
 }
 
 export function describeWin(
@@ -198,11 +247,12 @@ export function describeStepDown({ why, term }: Fields, node: NodeId, view: View
 /** Describes a step-down that a candidate forced with its higher term, although no other leader had been elected. */
 function describeDisruption(term: number, node: NodeId, view: View): AccountEvent | null {
   const { leaders, ledTerm } = view.truth
+  const termFrom = serversIn(view.nodes).find(({ id }) => id === node)!.memory?.termFrom
   const candidates = serversIn(view.nodes).filter(
-    ({ id, disk, memory }) => disk.currentTerm === term && disk.votedFor === id && !memory?.isSuccessor,
+    ({ id, disk, memory }) =>
+      disk.votedFor === id && (disk.currentTerm === term || id === termFrom) && !memory?.isSuccessor,
   )
   if (leaders[`t${ledTerm}`] !== node || candidates.length === 0) return null
-  const termFrom = serversIn(view.nodes).find(({ id }) => id === node)!.memory?.termFrom
   const { id } = candidates.find((each) => each.id === termFrom) ?? candidates[0]!
   if (isCut(view, node, id))
     return {

@@ -1,6 +1,13 @@
 // Describes how lost writes, diverged logs, repeated writes and stale reads came about.
 
-import { type AccountView, listNodes, majoritySize, type Operation } from '../../../src/kit/index.ts'
+import {
+  type AccountView,
+  faultsDuring,
+  hasFault,
+  listNodes,
+  majoritySize,
+  type Operation,
+} from '../../../src/kit/index.ts'
 import { containsEntry, type StaleRead } from '../observer/truth.ts'
 import { assignedValue } from '../protocol/apply.ts'
 import { majorityOf } from '../protocol/configuration.ts'
@@ -44,6 +51,13 @@ const DIVERGENCE_CAUSES: Readonly<Record<string, string>> = {
   quorumTooSmall: 'Two leaders each committed with a quorum of their own.',
 }
 
+/** How each rule, if it is the only disabled one, lets logs differ although they share an entry's index and term. */
+const MISMATCH_CAUSES: Readonly<Record<string, string>> = {
+  noTruncate: 'A follower kept entries that conflicted with the leader’s, and appended new ones after them.',
+  votesTwice: RIVAL_LOGS,
+  voteNotPersisted: RIVAL_LOGS,
+}
+
 export function explainHarm(topic: string, row: number, view: View): string | null {
   switch (topic) {
     case 'lostWrites':
@@ -59,6 +73,8 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
         DIVERGENCE_CAUSES[listDisabledRules(view).join()] ??
         null
       )
+    case 'logMatching':
+      return MISMATCH_CAUSES[listDisabledRules(view).join()] ?? null
     case 'catchesUp':
       return explainIncompleteLeader(view, 'could not replicate them') ?? explainStalledInstall(view)
     case 'handsOver':
@@ -110,7 +126,10 @@ function explainLoss(view: View): string | null {
   const rules = listDisabledRules(view)
   if (rules.join() === 'quorumTooSmall' && quorum < majoritySize(voters.length))
     return `Quorums of ${quorum} of ${voters.length} need not overlap, so a leader was elected, or stayed in office, without another leader’s commits.`
-  const liars = nodes.filter((_, i) => truth.servers[i]?.wasLiedTo).map(({ id }) => id)
+  const past = faultsDuring(view, 0, view.nowUs)
+  const liars = nodes
+    .filter(({ id }, i) => truth.servers[i]?.wasLiedTo && hasFault(past, 'crash', id))
+    .map(({ id }) => id)
   const wiped = servers.filter(({ disk }) => disk.isReplacement).map(({ id }) => id)
   if (liars.length + wiped.length === 0) return LOSS_CAUSES[rules.join()] ?? null
   if (rules.length > 0) return null

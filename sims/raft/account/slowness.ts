@@ -55,6 +55,26 @@ export function describeOwnDisk(leader: kit.NodeId, view: View): string | null {
     : null
 }
 
+/** Describes a leader that was too slow to keep up with its followers' replies, if nothing else was slow. */
+function describeSlowLeader(
+  view: View,
+  { faults }: Past,
+  leader: kit.NodeId,
+  invokedUs: number,
+): string | null {
+  const [fault, other] = faults.filter(({ command }) =>
+    ['slow', 'slowDisk', 'latency'].includes(command.kind),
+  )
+  if (other !== undefined || fault?.command.kind !== 'slow' || fault.sinceUs > invokedUs) return null
+  const { node, serviceUs } = fault.command
+  const servers = serversIn(view.nodes)
+  const isLeader =
+    node === leader && servers.some(({ id, memory }) => id === node && memory?.role === 'leader')
+  return isLeader && serviceUs * servers.length >= view.settings.heartbeatUs
+    ? `the leader, ${leader}, was slow, so requests and acknowledgements waited in its queue`
+    : null
+}
+
 /** Explains a late or failed request, if the leader was reachable throughout and slowness alone accounts for it. */
 export function explainSlowRequest({ f, client, invokedUs }: kit.Operation, view: View): string | null {
   const { truth, settings, nowUs } = view
@@ -63,7 +83,9 @@ export function explainSlowRequest({ f, client, invokedUs }: kit.Operation, view
   if (leader === undefined || isLocal) return null
   const all = kit.faultsDuring(view, invokedUs, nowUs)
   if (!kit.canTalk(all, client, leader) || quorumUs(view, all, leader, () => 0) > 0) return null
-  if (all.faults.some(({ command }) => ['slow', 'degrade', 'loss'].includes(command.kind))) return null
+  if (all.faults.some(({ command }) => ['degrade', 'loss'].includes(command.kind))) return null
+  if (all.faults.some(({ command }) => command.kind === 'slow'))
+    return truth.reignUs <= invokedUs ? describeSlowLeader(view, all, leader, invokedUs) : null
   const past = kit.faultsDuring(view, (invokedUs + nowUs) / 2)
   const limitUs = settings.clientTimeoutUs / 2
   const clientUs = roundTripUs(past, client, leader)
@@ -85,8 +107,13 @@ export function explainMissedHeartbeats(node: kit.NodeId, view: View): string | 
   if (leader?.memory?.role !== 'leader') return null
   const { id } = leader
   const past = { settings, ...kit.faultsDuring(view, nowUs - settings.electionMinUs, nowUs) }
+  const wasCut = kit.isCut(kit.faultsDuring(view, nowUs - settings.electionMinUs / 2), id, node)
+  if (wasCut && quorumUs(view, past, id, () => 0) === 0)
+    return `${node}’s election timeout expired because ${id}’s heartbeats could not reach it.`
   if (!kit.canTalk(past, node, id)) return null
   const causes = [
+    settings.heartbeatUs >= settings.electionMinUs &&
+      `${id} sent a heartbeat only every ${kit.milliseconds(settings.heartbeatUs)} ms`,
     kit.isSlow(past, id) && `${id} was slow and sent its heartbeats late`,
     fsyncUs(past, id) >= settings.electionMinUs / 2 && `${id}’s heartbeats waited behind its slow fsync`,
     kit.isSlow(past, node) && `it was too slow to process ${id}’s heartbeats`,

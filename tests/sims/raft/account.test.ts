@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { open, play } from '../../lab/explain/account/runs.ts'
-import { explained } from '../accountText.ts'
+import { accountText, explained } from '../accountText.ts'
 
 const run = (script: string, settings = {}) => explained(play(open('raft', { seed: '1', settings }), script))
 
@@ -207,4 +207,20 @@ test('each hopeless candidacy is listed under its own cause', async () => {
   const text = await explained(play(session, '2200 cut n4,n5; 5000 wipe n1; 5200 crash n2; 8000'))
   expect(text).toContain('→ n4 and n5 ran for leader')
   expect(text).toMatch(/crashed the leader, n2.*→ n3 ran for leader/)
+})
+
+test.each([
+  ['2000 n3 timeout; 4000', { preVote: true }, 'still heard from the leader, and so refused n3 a pre-vote'],
+  ['2000 n3 timeout; 4000', { checkQuorum: true }, 'ignored n3’s vote request'],
+  ['2000 n3 timeout; 4000', { reads: 'lease' }, 'n3 started no election'],
+  ['2000 cut n3; 5000', { preVote: true }, 'n3 timed out, but could not collect the pre-votes'],
+  ['2000 crash n3; 5000 restart n3; 5000 n3 timeout; 7000', {}, 'a log that was too far behind to win'],
+  ['2000 sever n1,n2; 4000', {}, 'n1’s heartbeats could not reach it'],
+  ['2000 set heartbeatUs 900000; 5000', {}, 'n1 sent a heartbeat only every 900 ms'],
+  ['2000 slow n1 70; 3000 crash n2; 7000', {}, 'requests and acknowledgements waited in its queue'],
+  ['2000 pause n2,n3; 2500 Alice remove server=n4; 5000', {}, 'membership change was not committed yet'],
+  ['2000 sever n1,n2; 2500 Alice transfer server=n2; 5000', {}, 'n2 had won an ordinary election'],
+  ['2000 lag n1 400; 3000 Alice transfer server=n2; 6000', {}, 'timed out: n1 had not seen n2 take over'],
+])('“%s” with %j reports “%s”', async (script, settings, text) => {
+  expect(await accountText('raft', script, { settings })).toContain(text)
 })

@@ -12,6 +12,7 @@ import {
   isMessageInFlight,
   isSlow,
   type Message,
+  meanLatencyUs,
   noAnswerQuestions,
   nodeNamed,
   type Operation,
@@ -132,7 +133,7 @@ function diagnoseRequest(scene: Scene, request: Request): Finding {
       '§8',
     )
   if (isMessageInFlight(view, id, client, (message) => isReplyTo(message, memory)))
-    return makeFinding(`${id}’s reply is in flight`)
+    return makeFinding(`${id}’s reply is in flight${describeLink(scene, id, client)}`)
   const halt = haltText(view, id)
   if (halt !== null)
     return makeFinding(
@@ -203,8 +204,12 @@ function explainPendingRequest(scene: Scene, server: Server, request: Request): 
     refusal ??
     explainTransit(scene.view, client, server.id) ??
     search ??
-    `${client}’s ${isSearching ? 'earlier attempts were refused or unanswered, and its retry' : 'request'} is on the way to ${server.id}`
+    `${client}’s ${isSearching ? 'earlier attempts were refused or unanswered, and its retry' : 'request'} is on the way to ${server.id}${describeLink(scene, client, server.id)}`
   )
+}
+
+function describeLink({ view }: Scene, from: string, to: string): string {
+  return meanLatencyUs(view, from, to) > view.settings.latencyMaxUs ? ' over a slow link' : ''
 }
 
 const makeFinding = (text: string, rule: string | null = null): Finding => ({ text, rule })
