@@ -9,6 +9,9 @@ import {
   faultsDuring,
   formatThousands,
   haltedStatusOf,
+  hasFault,
+  isCut,
+  isSlow,
   listNodes,
   majoritySize,
   type NodeId,
@@ -16,7 +19,6 @@ import {
   type Operation,
   pluralize,
   safe,
-  slownessText,
   strandedClients,
   stuck,
 } from '../../src/kit/index.ts'
@@ -38,10 +40,13 @@ export const account: AccountWords<System> = {
       next !== proposer && canTalk(view, node, next) && countReached(view, next) >= quorumOf(view)
         ? { topic: `left ${proposer}`, text: `${node} timed out on ${proposer} and retried at ${next}` }
         : null,
-    forwards: ({ leader }, node, view) =>
-      canTalk(view, node, leader)
-        ? null
-        : { text: `${node} forwarded a write to the leader, ${describeAbsent(view, [leader])}` },
+    forwards({ leader }, node, view) {
+      if (canTalk(view, node, leader)) return null
+      const isOneWay =
+        !haltedStatusOf(view, leader) && isCut(view, leader, node) && !isCut(view, node, leader)
+      const target = isOneWay ? `${leader}, whose replies were blocked` : describeAbsent(view, [leader])
+      return { text: `${node} forwarded a write to the leader, ${target}` }
+    },
     leaderTimedOut: (_, node, { settings }) => ({
       text: `${node} timed out after waiting ${formatThousands(Math.round(settings.leaderTimeoutUs / 1000))} ms for the leader`,
       repeats: (count) => `A forwarded request waited out that timeout ${pluralize(count, 'more time')}`,
@@ -135,25 +140,31 @@ function describeRecovery(log: readonly LogRecord[]): string {
   return `recovered promises${log.some(({ value }) => value !== null) ? ' and accepted values' : ''} from disk`
 }
 
+/** Newest first, but the user's registers come before those of the workload, which are r1, r2 and so on. */
+function sortByInterest(records: readonly LogRecord[]): readonly LogRecord[] {
+  const rank = ({ key }: LogRecord) => Number(/^r\d+$/.test(key))
+  return [...records].reverse().sort((a, b) => rank(a) - rank(b))
+}
+
 function describeLoss(log: readonly LogRecord[], forgotten: readonly LogRecord[]): string {
   const start = `lost ${log.length === 0 ? 'all' : 'some'} acceptor state and forgot`
   const isOnDisk = ({ key, value }: LogRecord) => log.some((each) => each.key === key && each.value === value)
   const acceptances = forgotten.filter(({ value }) => value !== null)
-  const accepted = acceptances.filter((each) => !isOnDisk(each)).map(({ key, value }) => `${key}=${value}`)
+  const accepted = sortByInterest(acceptances)
+    .filter((each) => !isOnDisk(each))
+    .map(({ key, value }) => `${key}=${value}`)
   const again = acceptances.at(-1)
   if (again === undefined) return `${start} promising ballot ${forgotten.at(-1)!.ballot}`
   if (accepted.length === 0)
     return `${start} ballot ${again.ballot}, but still had ${again.key}=${again.value} from an earlier ballot`
-  // A value that the user wrote is named in preference to one from the workload, whose registers are r1, r2 and so on.
-  const named = accepted.findLast((each) => !/^r\d+=/.test(each)) ?? accepted.at(-1)
   const others = new Set(accepted).size - 1
-  return `${start} accepting ${named}${others > 0 ? ` and ${pluralize(others, 'other value')}` : ''}`
+  return `${start} accepting ${accepted[0]}${others > 0 ? ` and ${pluralize(others, 'other value')}` : ''}`
 }
 
 /** Warns of forgotten values that were chosen, if a whole quorum of acceptors now lacks them. */
 function describeExposure(forgotten: readonly LogRecord[], view: View): string | null {
   const acceptors = nodesRunning(view.nodes, 'acceptor')
-  for (const { key, value } of [...forgotten].reverse()) {
+  for (const { key, value } of sortByInterest(forgotten)) {
     if (view.truth.registers[key]?.chosen[0] !== value) continue
     const lacking = acceptors.filter(
       ({ disk }) => !disk.log.some((each) => each.key === key && each.value === value),
@@ -214,7 +225,10 @@ function conditions(view: View): readonly Condition[] {
 /** Reports slow acceptors if no proposer can form a quorum without one of them. */
 function findSlowQuorum(view: View, able: readonly NodeId[]): readonly Condition[] {
   const acceptors = idsOf(view, 'acceptor').filter((id) => able.some((from) => canTalk(view, from, id)))
-  const slow = acceptors.filter((id) => slownessText(view, id) !== null)
+  const waitsForFsync = (id: NodeId) => !view.broken?.skipsFsync && !hasFault(view, 'lyingDisk', id)
+  const slow = acceptors.filter(
+    (id) => isSlow(view, id) || (waitsForFsync(id) && hasFault(view, 'slowDisk', id)),
+  )
   if (acceptors.length - slow.length >= quorumOf(view)) return []
   const awaited =
     slow.length === 1
@@ -250,8 +264,22 @@ function findDuel({ nodes }: View, able: readonly NodeId[]): readonly Condition[
   ]
 }
 
-function reply({ f, key, outcome, result }: Operation, view: View): string | null {
-  if (f !== 'write' || result === null) return null
+/** Explains an answer from a proposer that had no quorum at any point of the request, as a clause. */
+function explainLocalAnswer({ client, invokedUs }: Operation, view: View): string | null {
+  const proposer = nodesRunning(view.nodes, 'client').find(({ id }) => id === client)?.memory?.proposer
+  const throughout = { ...view, faults: view.faults.filter(({ sinceUs }) => sinceUs <= invokedUs) }
+  const mayHaveRetried = view.nowUs - invokedUs >= view.settings.clientTimeoutUs
+  const helpers = view.settings.stableLeader || mayHaveRetried ? idsOf(view, 'proposer') : [proposer!]
+  if (helpers.some((id) => countReached(throughout, id) >= quorumOf(view))) return null
+  return 'the proposer already knew the chosen value, so it needed no quorum'
+}
+
+function reply(operation: Operation, view: View): string | null {
+  const { f, client, key, outcome, result } = operation
+  if (result === null) return null
+  const shortcut = explainLocalAnswer(operation, view)
+  if (f !== 'write') return shortcut && `${client} got ${key}=${result} (${shortcut})`
+  if (outcome !== 'ok' && shortcut) return `Declined: ${key}=${result} had been chosen (${shortcut})`
   const first = view.truth.registers[key]?.chosen[0]
   if (outcome === 'ok' && first !== undefined && first !== result)
     return `Chosen, although ${key}=${first} had already been chosen`

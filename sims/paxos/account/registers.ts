@@ -83,7 +83,7 @@ function mayBeProposed({ key, value }: Operation, view: View): boolean {
 
 export function explainHarm(topic: string, row: number, view: View): string | null {
   if (READ_TOPICS.includes(topic)) return explainRead(row, view)
-  const key = CONFLICT_TOPICS.includes(topic) ? findConflictedKey(row, view) : undefined
+  const key = CONFLICT_TOPICS.includes(topic) ? findConflictedKey(topic, row, view) : undefined
   if (key === undefined) return null
   const { chosen } = view.truth.registers[key]!
   const loss = describeForgetting(key, view)
@@ -128,11 +128,13 @@ function explainDisabledRule({ truth, broken = {} }: View): string | undefined {
   return truth.hasLostState ? undefined : CONFLICT_CAUSES[rules.join()]
 }
 
-function findConflictedKey(row: number, { truth, history }: View): string | undefined {
+function findConflictedKey(topic: string, row: number, { truth, history }: View): string | undefined {
   const keys = truth.keys.filter((key) => truth.registers[key]!.chosen.length > 1)
   const lost = truth.wrong.find(({ incident }) => incident.row === row)
   if (lost !== undefined) return keys.find((key) => key === history[lost.operation]!.key)
-  return keys.length === 1 ? keys[0] : undefined
+  // Agreement is reported once, for the first conflict.
+  keys.sort((a, b) => truth.registers[a]!.chosenUs[1]! - truth.registers[b]!.chosenUs[1]!)
+  return keys.length === 1 || topic === 'agreement' ? keys[0] : undefined
 }
 
 function acceptorsOf(key: string, value: number, { truth }: View): NodeId[] {

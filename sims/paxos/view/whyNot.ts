@@ -88,7 +88,7 @@ function explainProposer(view: PictureView, id: kit.NodeId, client: kit.NodeId, 
   if (slowness !== null && attempt.rejections <= 1) return slowness
   if (attempt.rejections > 0)
     return obstacle(
-      `A higher ballot has preempted ${id} ${attempt.rejections === 1 ? 'once' : `${attempt.rejections} times`}, so it had to start over`,
+      `A higher ballot has preempted ${id}, so it had to start over (attempt ${attempt.rejections + 1})`,
     )
   if (attempt.phase === 'queued') return progress(`${id} has to become the leader first`)
   const phase = attempt.phase === 'prepare' ? 1 : 2
@@ -129,6 +129,10 @@ function explainForwarded(view: PictureView, id: kit.NodeId, key: string): kit.F
   const start = `${id} forwarded the request to the leader, ${leader}`
   const fault = kit.haltText(view, leader) ?? (kit.isDisconnected(view, id, leader) ? 'is unreachable' : null)
   if (fault !== null) return obstacle(`${start}, which ${fault}; ${id} takes over only after a timeout`)
+  const acceptors = kit.nodesRunning(view.nodes, 'acceptor')
+  const reached = acceptors.filter((node) => obstacleBetween(view, leader, node.id) === null)
+  if (reached.length < quorumSize(acceptors.length, view.broken))
+    return obstacle(`${start}, which has no quorum: ${describeMissing(view, leader)}`)
   const isAtLeader = key in kit.nodeNamed(view, leader, 'proposer').memory!.attempts
   return !isAtLeader && isExchangeOver(view, id, key)
     ? obstacle(`${start}, but no reply is coming; ${id} takes over only after a timeout`)

@@ -111,3 +111,13 @@ test('an acceptor that no proposer reaches is not counted as available', async (
   expect(text).toMatch(/No proposer (can|could) reach a majority/)
   expect(text).not.toMatch(/only 1 of 3 acceptors/i)
 })
+
+test('an answer without a quorum is explained', async () => {
+  const script = '1000 c1 write key=x value=5; 2000 crash a1,a2; 2500 c1 read key=x; 4000'
+  expect(await run(script, { workloadEveryUs: 0 })).toContain('the proposer already knew the chosen value')
+})
+
+test('a forwarded write names the acceptors that the leader lacks', async () => {
+  const text = await run('2000 crash a1,a2; 7000', { stableLeader: true })
+  expect(text).toContain('which has no quorum: a1 and a2 are down')
+})
