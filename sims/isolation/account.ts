@@ -19,7 +19,7 @@ import {
   unavailabilityReason,
   waitFor,
 } from '../../src/kit/index.ts'
-import { ABORTS, explainHarm, failure, resolution } from './account/requests.ts'
+import { ABORTS, explainHarm, failure, findRemark, resolution } from './account/requests.ts'
 import { describeRetry, tolerance } from './account/tolerance.ts'
 import { parseOrder } from './orders.ts'
 import { outcome, replyOf } from './outcome.ts'
@@ -45,10 +45,14 @@ export const account: AccountWords<System> = {
           }
         : null,
     retries: (_, node, view) => describeRetry(node, view),
-    unknownTransaction: ({ xid, client }, node) => ({
-      text: `${client} tried to continue T${xid}, which ${node} no longer had`,
-      isMinor: true,
-    }),
+    // A client whose BEGIN failed has no transaction ID.
+    unknownTransaction: ({ xid, client }, node) =>
+      xid === 0
+        ? null
+        : {
+            text: `${client} tried to continue T${xid}, which ${node} no longer had`,
+            isMinor: true,
+          },
   },
   conditions,
   tolerance,
@@ -105,11 +109,7 @@ function describeReplay(redone: number, discarded: number, view: View): string {
 
 /** Names the open transactions that a crash ended, and warns if new transactions will get IDs that were already used. */
 function describeAftermath(view: View): readonly string[] {
-  const open = nodesRunning(view.nodes, 'client').flatMap(({ memory }) =>
-    memory?.transaction?.xid && !memory.transaction.isFailed && memory.query?.verb !== 'commit'
-      ? [`T${memory.transaction.xid}`]
-      : [],
-  )
+  const open = view.truth.interrupted.map((xid) => `T${xid}`)
   const { nextXid } = databaseIn(view).memory!.store
   const isReused = view.history.some((each) => (replyOf(each)?.xid ?? 0) >= nextXid)
   const isRolledBack = open.length > 0 && !view.broken?.replaysUncommitted
@@ -121,7 +121,7 @@ function describeAftermath(view: View): readonly string[] {
 
 /** A transaction is rolled back either by the session sweep or, on the spot, by its client's next BEGIN. */
 function describeSessionEnd(view: View): string {
-  const isReplaced = databaseIn(view).memory?.sessions.some(({ heardUs }) => heardUs === view.nowUs)
+  const isReplaced = databaseIn(view).memory?.store.effects.some(({ kind }) => kind === 'began')
   return isReplaced ? 'its client had begun a new transaction' : 'its session had timed out'
 }
 
@@ -133,6 +133,7 @@ function conditions(view: View): readonly Condition[] {
         'database',
         `No statement [can|could] run while ${id} [is|was] ${unavailabilityReason(view, id)}`,
       ),
+      ...describeWipe(view, id),
     ]
   const { store, bootUs } = memory
   const sessionOf = (xid: number) => findTransaction(store, xid)?.session ?? id
@@ -153,7 +154,15 @@ function conditions(view: View): readonly Condition[] {
   if (absent.length > 0)
     return [...stranded, safe(`No other session [is|was] blocked by ${listNodes(absent)}`)]
   const hasLoss = view.truth.lost.length > 0 && outcome(view).lostWrites!.count > 0
-  return bootUs > 0 && !hasLoss ? [safe('Every acknowledged commit survived the crash')] : []
+  return bootUs > 0 && !hasLoss && view.truth.initial.length > 0
+    ? [safe('Every acknowledged commit survived the crash')]
+    : []
+}
+
+function describeWipe({ faults }: View, id: string): readonly Condition[] {
+  return faults.some(({ command }) => command.kind === 'crash' && command.node === id && command.loseDisk)
+    ? [{ topic: 'wiped', tone: 'event', text: 'The wipe erased the WAL and every row of the table' }]
+    : []
 }
 
 function findStranded(view: View, server: string): readonly Condition[] {
@@ -173,6 +182,13 @@ function reply(operation: Operation, view: View): string {
     return `T${xid} rolled back, because an earlier statement had failed`
   if (error === 'alreadyAborted')
     return 'The statement was refused, because an earlier error had aborted its transaction'
+  const remark =
+    error === null &&
+    operation.f === 'select' &&
+    !view.broken?.readsUncommitted &&
+    view.truth.expired[client]?.xid !== xid &&
+    findRemark(operation, view)
+  if (remark) return `T${xid} ${describeSuccess(statementOf(operation), result)}. ${remark.slice(0, -1)}`
   if (error === null)
     return `T${xid} ${describeSuccess(statementOf(operation), result)}${describeCommit(operation, view)}`
   const abort = ABORTS[error]

@@ -5,6 +5,7 @@ import {
   faultsDuring,
   hasFault,
   listNodes,
+  type NodeId,
   nodesRunning,
   type Operation,
 } from '../../../src/kit/index.ts'
@@ -42,18 +43,31 @@ function listStatements({ history }: View, { id, client }: Operation): readonly 
 export function failure(operation: Operation, view: View): string | null {
   const reply = replyOf(operation)
   if (reply?.error !== 'connectionLost') return null
-  const { id, memory } = nodesRunning(view.nodes, 'database')[0]!
+  const { id } = nodesRunning(view.nodes, 'database')[0]!
   const begin = listStatements(view, operation).find(({ f }) => f === 'begin')
-  if (operation.f === 'begin' || begin === undefined || memory === null) return null
-  if (begin.completedUs! <= memory.bootUs)
-    return `${id} had crashed and restarted since T${reply.xid} began, which ended the session`
+  if (operation.f === 'begin' || begin === undefined) return null
+  const expiry = view.truth.expired[operation.client]
+  if (expiry?.xid === reply.xid && expiry.atUs > begin.invokedUs)
+    return hasJustResumed(view, id, expiry.atUs)
+      ? `${operation.client}’s session had timed out while ${id} was paused, so ${id} rolled back T${reply.xid} on resuming`
+      : `${id} had heard nothing from ${operation.client} within the session timeout, and rolled back T${reply.xid}`
+  if (!hasFault(faultsDuring(view, begin.invokedUs, view.nowUs), 'crash', id)) return null
   return hasCommitted(operation, view)
-    ? null
-    : `${id} had heard nothing from ${operation.client} within the session timeout, and rolled back T${reply.xid}`
+    ? `T${reply.xid} committed, but no acknowledgment reached ${operation.client}. ${id} had crashed, so it no longer knew the session when ${operation.client} retried`
+    : `${id} had crashed and restarted since T${reply.xid} began, which ended the session`
+}
+
+function hasJustResumed(view: View, id: NodeId, atUs: number): boolean {
+  return hasFault(faultsDuring(view, atUs - 1), 'pause', id)
 }
 
 function hasCommitted({ id }: Operation, { truth }: View): boolean {
-  return truth.applied.includes(id) || truth.commits.some(({ operation }) => operation === id)
+  return truth.commits.some(({ operation }) => operation === id)
+}
+
+/** The observer's explanation of a statement's unusual result, in full sentences. */
+export function findRemark({ id }: Operation, { truth }: View): string | undefined {
+  return truth.remarks.findLast(({ operation }) => operation === id)?.text
 }
 
 export function resolution(operation: Operation, view: View): string | null {
@@ -61,10 +75,12 @@ export function resolution(operation: Operation, view: View): string | null {
   const { open, lost } = view.truth
   if (xid === undefined || open.some((each) => each.xid === xid)) return null
   if (lost.some((each) => each.operation === operation.id)) return `left no effect: the crash erased T${xid}`
-  if (!listStatements(view, operation).some((each) => isWrite(statementOf(each).verb)))
-    return `changed nothing: T${xid} was read-only`
-  return hasCommitted(operation, view)
-    ? `took effect: T${xid} committed`
+  const writes = listStatements(view, operation).filter((each) => isWrite(statementOf(each).verb))
+  if (writes.every((each) => replyOf(each)!.rows.length === 0))
+    return `changed nothing: T${xid} ${writes.length === 0 ? 'was read-only' : 'had found no row to change'}`
+  if (hasCommitted(operation, view)) return `took effect: T${xid} committed`
+  return view.broken?.replaysUncommitted
+    ? `did not commit T${xid}, but recovery replays any of its writes that reached the disk`
     : `never took effect: T${xid} was rolled back`
 }
 
@@ -87,11 +103,13 @@ function explainWrongRead({ broken }: View): string | null {
   return broken?.replaysUncommitted ? 'The read saw an uncommitted write that recovery had replayed.' : null
 }
 
-function explainAbort(row: number, { history }: View): string | null {
-  const operation = history.findLast(({ completedRow }) => completedRow === row)
+function explainAbort(row: number, view: View): string | null {
+  const operation = view.history.findLast(({ completedRow }) => completedRow === row)
   const reply = operation && replyOf(operation)
   const abort = reply?.error && ABORTS[reply.error]
-  return abort ? `${operation!.client}’s T${reply!.xid} ${abort}.` : null
+  return abort
+    ? `${operation!.client}’s T${reply!.xid} ${abort}. ${findRemark(operation!, view) ?? ''}`.trim()
+    : null
 }
 
 function explainLoss(row: number, view: View): string | null {
@@ -109,7 +127,9 @@ function explainLoss(row: number, view: View): string | null {
   if (faults.some(({ command }) => command.kind === 'crash' && command.node === id && command.loseDisk))
     return `The wiped disk held the only copy of ${names}.`
   if (hasFault({ faults }, 'lyingDisk', id))
-    return `${id}’s disk ignored fsync, so the crash erased ${names} from the WAL.`
+    return lost.every(({ isSynchronous }) => isSynchronous) && !broken?.commitsBeforeFlush
+      ? `${id}’s disk ignored fsync, so the crash erased ${names} from the WAL.`
+      : `The crash erased ${names} from the WAL. ${id} acknowledged commits before flushing them, and its disk also ignored fsync.`
   return lost.some(({ isOnLostDisk }) => isOnLostDisk) && !broken?.commitsBeforeFlush
     ? `The crash erased ${names} from the WAL.`
     : `${id} acknowledged ${names} before flushing the WAL, and crashed before the flush.`

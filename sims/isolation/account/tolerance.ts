@@ -11,7 +11,7 @@ import {
 } from '../../../src/kit/index.ts'
 import { listAborts, replyOf } from '../outcome.ts'
 import type { System } from '../system.ts'
-import { ABORTS } from './requests.ts'
+import { ABORTS, findRemark } from './requests.ts'
 
 type View = AccountView<System>
 type ActiveFault = View['faults'][number]
@@ -38,7 +38,7 @@ export function describeRetry(client: NodeId, view: View): AccountEvent | null {
   const { faults } = faultsDuring(view, begin.invokedUs, view.nowUs)
   if (!faults.some(({ command }) => canDelay(command, view))) return null
   const { xid, error } = replyOf(failed)!
-  const mechanism = view.truth.remarks.findLast(({ operation }) => operation === failed.id)?.text
+  const mechanism = findRemark(failed, view)
   return {
     text: `T${xid} ${ABORTS[error!]}. ${client} retried it`,
     ...(mechanism && { mechanism }),
@@ -54,7 +54,7 @@ function explainTolerance({ command }: ActiveFault, view: View): string | null {
   const { id, memory } = nodesRunning(view.nodes, 'database')[0]!
   if (command.kind === 'duplicate')
     return `${id} recognizes a duplicate statement by its number, and runs it only once.`
-  if (command.kind === 'slowDisk' && command.node === id)
+  if (command.kind === 'slowDisk' && command.node === id && memory !== null)
     return waitsForFsync(view)
       ? 'Only the COMMIT of a transaction that wrote needs an fsync.'
       : `${id} acknowledges commits without waiting for the fsync.`

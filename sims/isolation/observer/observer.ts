@@ -25,7 +25,7 @@ import {
   type Write,
 } from './anomalies.ts'
 import { explainAnomaly, listEvents } from './explain.ts'
-import { explainAbort, explainSnapshotRead } from './remarks.ts'
+import { explainAbort, explainResumed, explainSnapshotRead } from './remarks.ts'
 
 const MIN_WINDOW = 8
 const MAX_APPLIED = 24
@@ -94,6 +94,10 @@ export interface Truth {
   readonly waits: { readonly operation: number; readonly holder: number }[]
   /** Operation ids of the latest writes whose transaction aborted. */
   rolledBack: number[]
+  /** For each client, the latest transaction that the running database rolled back because its session had ended. */
+  readonly expired: Record<string, { readonly xid: number; readonly atUs: number }>
+  /** The transactions that the latest crash rolled back. */
+  interrupted: number[]
 }
 
 export const observer: Observer<Truth, System> = {
@@ -121,6 +125,8 @@ export const observer: Observer<Truth, System> = {
       applied: [],
       waits: [],
       rolledBack: [],
+      expired: {},
+      interrupted: [],
     }
   },
   after(truth, world, index, report) {
@@ -165,6 +171,8 @@ function onEffect(truth: Truth, effect: Effect, world: WorldView, report: Report
   if (effect.kind !== 'blocked' && effect.kind !== 'committing') truth.applied.push(effect.request)
   if (truth.applied.length > MAX_APPLIED) truth.applied.shift()
   if (effect.kind === 'aborted') onAbort(truth, open)
+  if (effect.kind === 'aborted' && effect.error === 'connectionLost')
+    truth.expired[effect.session] = { xid, atUs: world.nowUs }
   if (effect.kind === 'blocked') open.waiting = { holder: effect.holder, sinceUs: world.nowUs }
   else if (effect.kind === 'executed') onStatement(truth, open, effect, world.row, report)
   else truth.open = truth.open.filter((each) => each !== open)
@@ -206,16 +214,6 @@ function explainEffect(
 function onAbort(truth: Truth, { xid, writeRequests }: ObservedTransaction): void {
   truth.rolledBack = [...truth.rolledBack, ...writeRequests].slice(-MAX_APPLIED)
   for (const { waiting } of truth.open) if (waiting?.holder === xid) waiting.hasAborted = true
-}
-
-function explainResumed(
-  xid: number,
-  { holder, hasAborted }: NonNullable<ObservedTransaction['waiting']>,
-): string {
-  const ending = hasAborted
-    ? `T${holder} later aborted, which undid its writes and released the lock, so T${xid} went ahead`
-    : `T${holder} later committed and released the lock, so T${xid} went ahead with the latest committed version`
-  return `T${xid} waited for T${holder}’s row lock. ${ending}.`
 }
 
 function stopWaiting(truth: Truth, open: ObservedTransaction, { nowUs }: WorldView): void {
@@ -354,10 +352,14 @@ function onAnomaly(
  */
 function onCrash(truth: Truth, { checkpoint, wal }: Readonly<Disk>, world: WorldView, report: Report): void {
   const surviving = checkpoint.commits + listCommitted(wal).length
+  if (truth.step >= 0) truth.interrupted = []
   for (const open of truth.open) {
     stopWaiting(truth, open, world)
     if (open.commit !== null && truth.commits.length < surviving) onCommit(truth, open, world, report)
-    else onAbort(truth, open)
+    else {
+      onAbort(truth, open)
+      truth.interrupted.push(open.xid)
+    }
   }
   for (const commit of truth.commits.splice(surviving)) {
     const isOnLostDisk = commit.isSynchronous || (checkpoint.rows.length === 0 && wal.length === 0)

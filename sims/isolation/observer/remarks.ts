@@ -71,3 +71,13 @@ export function explainSnapshotRead(reader: Party, range: Range, committed: read
     ? `T${reader.xid} reads from its snapshot, which was taken before T${missed.xid} committed.`
     : null
 }
+
+export function explainResumed(
+  xid: number,
+  { holder, hasAborted }: { readonly holder: number; readonly hasAborted?: true },
+): string {
+  const ending = hasAborted
+    ? `T${holder} later aborted, which undid its writes and released the lock, so T${xid} went ahead`
+    : `T${holder} later committed and released the lock, so T${xid} went ahead with the latest committed version`
+  return `T${xid} waited for T${holder}’s row lock. ${ending}.`
+}

@@ -7,6 +7,7 @@ import {
   isMessageInFlight,
   type Message,
   noAnswerQuestions,
+  nodesRunning,
   type Operation,
   unavailabilityReason,
   type WhyNotQuestion,
@@ -60,6 +61,9 @@ function explainLock(view: PictureView, holder: number, { id: request, key }: Op
     return `${lock} and waits for a lock that T${xid} holds, and ${id} has not broken this deadlock`
   if (findTransaction(memory!.store, holder)?.isCommitting)
     return `${lock} until its commit record is on disk`
+  const owner = nodesRunning(view.nodes, 'client').find((node) => node.id === session)
+  if (owner?.memory?.transaction === null)
+    return `${lock} until its session ends, although its client, ${session}, has abandoned that transaction`
   if (haltText(view, session) === null && isCut(view, id, session) && !isCut(view, session, id))
     return `${lock}. A one-way cut drops the replies to its client, ${session}, whose messages keep the session alive`
   return canTalk(view, id, session)

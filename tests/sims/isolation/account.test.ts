@@ -100,3 +100,26 @@ test.each([
 ])('a retry is not reported if the history lacks its %s', (_missing, history) => {
   expect(describeRetry('Alice', { history } as unknown as Parameters<typeof describeRetry>[1])).toBeNull()
 })
+
+test('a session that had already expired is not blamed on a later crash', async () => {
+  const script = `${UPDATE}; 2500 cut Alice; 8000 crash db; 8300 heal; 8500 Alice commit; 10000`
+  const text = await accountText('isolation', script, MANUAL)
+  expect(text).toContain('heard nothing from Alice')
+  expect(text).not.toMatch(/crashed and restarted|had not committed/)
+})
+
+test.each([
+  ['2500 pause db; 8000 heal; 8500 Alice commit', 'session had timed out while db was paused'],
+  ['2500 wipe db', 'erased the WAL and every row'],
+  ['2500 Bob update key=b add=1; 3000 Alice select key=b', 'snapshot, which was taken before T102 committed'],
+  ['3000 crash Alice; 3500 heal; 4000 Bob update key=a add=1', 'Alice, has abandoned that transaction'],
+])('"%s" during an open transaction is explained', async (steps, expected) => {
+  expect(await accountText('isolation', `${UPDATE}; ${steps}; 10000`, MANUAL)).toContain(expected)
+})
+
+test('a write that a faulty recovery replays is not said to be rolled back', async () => {
+  const script = `${UPDATE}; 2500 Bob update key=b add=1; 3000 crash db; 3500 heal; 4000 Alice commit; 5000`
+  const text = await accountText('isolation', script, { ...MANUAL, broken: ['replaysUncommitted'] })
+  expect(text).toContain('did not commit T101')
+  expect(text).not.toContain('rolled back')
+})
