@@ -8,6 +8,7 @@ import {
   canTalk,
   describeAbsent,
   haltedStatusOf,
+  isCut,
   joinWithAnd,
   listNodes,
   type NodeId,
@@ -75,6 +76,8 @@ export const account: AccountWords<EventsSystem> = {
       text: `${node} recognized ${client}’s repeated request by its idempotency key`,
       isMinor: true,
     }),
+    drops: (_, node, view) => describeRebuild(view, node),
+    goesBack: (_, node, view) => describeRebuild(view, node),
     rebuilt: ({ upTo }, node, view) => ({
       topic: `rebuilt ${node}`,
       text: `${node} finished replaying ${pluralize(upTo, 'event')}${
@@ -88,6 +91,10 @@ export const account: AccountWords<EventsSystem> = {
     }),
   },
   conditions,
+  tolerance: ({ command }, { settings, truth }) =>
+    settings.reads === 'writer' && 'node' in command && command.node in truth.models
+      ? `Clients read from the writer, so they do not need ${command.node}.`
+      : null,
   explainHarm,
   failure,
   resolution,
@@ -100,12 +107,26 @@ export const account: AccountWords<EventsSystem> = {
   requestName: ({ f, value }) => (f === 'read' ? null : `${f === 'deposit' ? f : 'withdrawal'} of ${value}`),
   namesClient: true,
   reply,
+  undoing: (topic) =>
+    topic === 'eventsSkipped' || topic === 'eventsAppliedTwice'
+      ? (count, total) =>
+          `resetting the read model later cleared ${count === total ? 'that' : `${count} of them`}`
+      : null,
   harms: {
     eventsSkipped: (n) => `${pluralize(n, 'event')} ${were(n)} skipped by a read model`,
     eventsAppliedTwice: (n) => `${pluralize(n, 'event')} ${were(n)} applied twice`,
     wrongReads: (n) => `${pluralize(n, 'read')} returned a wrong balance`,
     overdrafts: (n) => `${pluralize(n, 'withdrawal')} overdrew an account`,
   },
+}
+
+function describeRebuild({ settings, broken }: View, node: NodeId): AccountEvent | null {
+  if (broken?.rebuildsOnTop) return null
+  const text =
+    settings.rebuild === 'beside'
+      ? `${node} began a new read model, and kept serving reads from the old one`
+      : `${node} discarded its balances, to replay the log from the start`
+  return { topic: `drops ${node}`, text }
 }
 
 /** Reports the batch with which a lagging read model reaches the end of the log. */
@@ -137,7 +158,9 @@ function describeRefusal(view: View, node: NodeId, offset: number, balance: numb
   return {
     text,
     repeats: (count) =>
-      count === 1 ? text : `${count} more withdrawals were declined while that money was missing`,
+      count === 1
+        ? text
+        : `${count} more withdrawals were declined, each of which the erased money would have covered`,
   }
 }
 
@@ -188,6 +211,13 @@ function resolution(operation: Operation, view: View): string | null {
     : 'never took effect: the writer never appended it'
 }
 
+function nameAbsentWriter(view: View, writer: NodeId, askers: readonly NodeId[]): string {
+  const isMuted = askers.every((id) => isCut(view, writer, id) && !isCut(view, id, writer))
+  return isMuted && haltedStatusOf(view, writer) === null
+    ? 'the writer, whose replies [are|were] dropped by a one-way cut'
+    : describeAbsent(view, [writer], 'the writer')
+}
+
 /** Describes a read model that is stopped, cut off or lagging. */
 function describeModel(view: View, model: NodeView<'projector'>, isBehind: boolean): readonly Condition[] {
   const { id, disk, memory } = model
@@ -204,7 +234,7 @@ function describeModel(view: View, model: NodeView<'projector'>, isBehind: boole
     return [
       stuck(
         `cut ${id}`,
-        `${id} [cannot|could not] fetch events from ${describeAbsent(view, [writer], 'the writer')}`,
+        `${id} [cannot|could not] fetch events from ${nameAbsentWriter(view, writer, [id])}`,
       ),
     ]
   if (hasStoppedFetching(view, id, disk.offset + 1))
@@ -232,7 +262,9 @@ function describeCrashedModel(view: View, { id, disk, memory }: NodeView<'projec
   const { discardedUpTo, discardedUs } = view.truth.models[id]!
   const crash = view.faults.find(({ command }) => command.kind === 'crash' && command.node === id)
   if (crash !== undefined && discardedUs >= crash.sinceUs && offset === model.upTo) {
-    const text = `${nameEraser(view, id, view.nowUs)} erased ${pluralize(discardedUpTo - offset, 'event')} from its read model. Its balances and committed offset both stood at event ${offset} on disk`
+    const isUnsynced = crash.command.kind === 'crash' && !crash.command.loseDisk
+    const events = pluralize(discardedUpTo - offset, isUnsynced ? 'unsynced event' : 'event')
+    const text = `${nameEraser(view, id, crash.sinceUs)} erased ${events} from its read model. Its balances and committed offset both stood at event ${offset} on disk`
     return [{ topic: `disk ${id}`, tone: 'event', text }]
   }
   // An offset that is ahead of the balances is already reported as a skipped event.
@@ -262,13 +294,13 @@ function conditions(view: View): readonly Condition[] {
     .map(({ id }) => id)
   return [
     ...(writing.length > 0
-      ? [stuck('writer', `${waitFor(writing)} ${describeAbsent(view, [writer.id], 'the writer')}`)]
+      ? [stuck('writer', `${waitFor(writing)} ${nameAbsentWriter(view, writer.id, writing)}`)]
       : []),
     ...(running.length === 0 ? [stuck('models', 'No read model [is|was] running')] : []),
     ...describeDefects(view),
     ...models.flatMap((model) => describeCrashedModel(view, model)),
     ...running.flatMap((model) => describeModel(view, model, behind.includes(model))),
-    ...(current.length > 0
+    ...(current.length > 0 && view.settings.reads !== 'writer'
       ? [
           safe(
             `${listNodes(current)} ${current.length === 1 ? '[is|was]' : '[are|were]'} up to date with the log`,

@@ -11,6 +11,7 @@ import {
   pluralize,
 } from '../../src/kit/index.ts'
 import { duplicateCommands, lostCommands, overdrafts } from './observer/commands.ts'
+import type { Flaw } from './observer/ledger.ts'
 import { logIn } from './observer/modelChecks.ts'
 import type { Truth } from './observer/truth.ts'
 import { lagOf } from './view/lag.ts'
@@ -60,14 +61,20 @@ function badReads({ truth, history }: View, kind: 'stale' | 'wrong', explanation
  */
 function modelFlaws({ models, ledger }: Truth): readonly Detail[] {
   const memos = Object.values(models)
+  const listEvents = (kind: Flaw['kind']) =>
+    ledger.flaws
+      .filter((flaw) => flaw.kind === kind)
+      .flatMap(({ row, atUs, count }) => Array.from({ length: count }, () => ({ row, atUs })))
   const skipped = {
     count: memos.reduce((sum, { lost }) => sum + lost, 0),
     first: ledger.skippedSince,
+    events: listEvents('firstLost'),
     explanation: memos.some(({ lost, sawBefore }) => lost > 0 && sawBefore) ? AT_MOST_ONCE : null,
   }
   const repeated = {
     count: memos.reduce((sum, { twice }) => sum + twice, 0),
     first: ledger.repeatedSince,
+    events: listEvents('firstTwice'),
     explanation: memos.some(({ twice, sawAfter, sawBlind }) => twice > 0 && sawAfter && sawBlind)
       ? AT_LEAST_ONCE
       : null,

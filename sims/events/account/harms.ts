@@ -16,7 +16,6 @@ import {
   stuck,
 } from '../../../src/kit/index.ts'
 import type { Flaw, ReadSource } from '../observer/ledger.ts'
-import { flawsNow } from '../observer/modelChecks.ts'
 import { areBalancesEqual, type Event, effectOf, eventText } from '../protocol/log.ts'
 import { countApplications } from '../protocol/readModel.ts'
 import { isAtStop } from '../protocol/state.ts'
@@ -118,16 +117,20 @@ function describeObstacle(view: View, { id, disk }: NodeView<'projector'>, n: nu
 }
 
 /** Explains a read that failed although there was more than one read model to try. */
-export function failure({ id, client, f, level }: Operation, view: View): string | null {
+export function failure({ id, client, f, level, invokedUs }: Operation, view: View): string | null {
   const models = nodesRunning(view.nodes, 'projector')
   if (f !== 'read' || level === 'writer' || models.length < 2) return null
-  if (models.every((model) => haltedStatusOf(view, model.id) !== null)) return 'no read model was running'
+  const moments = [faultsDuring(view, invokedUs), view]
+  if (moments.every((then) => models.every((model) => haltedStatusOf(then, model.id) !== null)))
+    return 'no read model was running'
   const request = view.truth.ledger.requestNumbers[id]
   const waits = models.flatMap((model) => {
     const read = model.memory?.reads.find((each) => each.client === client && each.n === request)
     const halt = haltedStatusOf(view, model.id)
     const obstacle =
-      halt === null ? read && describeObstacle(view, model, read.after) : 'had stopped responding'
+      halt === null
+        ? read && describeObstacle(view, model, read.after)
+        : { down: 'had crashed', paused: 'had been paused' }[halt]
     return obstacle ? [{ id: model.id, needed: read?.after, obstacle }] : []
   })
   const needed = waits.find((wait) => wait.needed !== undefined)?.needed
@@ -143,14 +146,17 @@ function explainRead(read: ReadSource | undefined, view: View): string | null {
   if (read === undefined) return null
   const { server, client, missed, value, expected } = read
   const cause = describeReadCause(read, view)
-  const answer = `${server} gave ${client} a balance of ${value} instead of ${expected}`
+  const contrast =
+    value === expected
+      ? ', which was right only because the missed writes cancel out'
+      : ` instead of ${expected}`
+  const answer = `${server} gave ${client} a balance of ${value}${contrast}`
   if (missed !== null) {
-    const gap = hasSkipped(view, server, missed)
-      ? `event ${missed.n}`
-      : `the log from event ${missed.n} onward`
+    const gap = read.cause === 'skipped' ? `event ${missed.n}` : `the log from event ${read.upTo + 1} onward`
     return `${answer}. It lacked ${gap}, because ${cause}.`
   }
-  return `${answer}. ${cause}.`
+  const stop = read.isStopped ? ` ${server} was also still stopped, so it fetched no new events.` : ''
+  return `${answer}. ${cause}.${stop}`
 }
 
 /** Lists the faults that slowed an event's way from the writer to a read model. */
@@ -172,13 +178,8 @@ export function listSlowdowns(
   })
 }
 
-function hasSkipped({ nodes }: View, server: NodeId, event: Event | null): boolean {
-  const model = nodesRunning(nodes, 'projector').find(({ id }) => id === server)
-  return model !== undefined && flawsNow(model.disk, model.memory).firstLost === event?.n
-}
-
 function describeReadCause(read: ReadSource, view: View): string {
-  const { server, missed, cause, outage } = read
+  const { server, missed, cause } = read
   if (!(server in view.truth.models) && view.broken?.snapshotOnly)
     return `${missed === null ? 'It' : 'it'} ${SNAPSHOT_ONLY}`
   const { models } = view.truth
@@ -186,21 +187,33 @@ function describeReadCause(read: ReadSource, view: View): string {
     return `${listNodes(Object.keys(models).filter((id) => id === server || models[id]!.hasOrphans))} ${READ_CAUSES.orphans}`
   if (cause === 'corrupt' && view.broken?.rebuildsOnTop)
     return 'It had been rebuilt on top of its old balances'
-  if (cause === 'erased' && hasSkipped(view, server, missed))
-    return 'it had skipped that event after its crash'
-  if (cause === 'writerAway' && read.isErased && !hasSkipped(view, server, missed))
-    return `${READ_CAUSES.erased}, and ${READ_CAUSES.writerAway}`
-  if ((cause === 'writerAway' || cause === 'stopped') && outage !== null) return `it had been ${outage}`
-  if (cause !== 'lag' || missed === null) return READ_CAUSES[cause]
-  if (hasStoppedFetching(view, server, missed.n)) return 'it never retried a fetch that went unanswered'
-  if (outage !== null) return `it had been ${outage}`
-  const slowdowns = listSlowdowns(
-    view,
-    server,
-    view.truth.ledger.log[missed.n - 1]?.atUs ?? read.atUs,
-    read.atUs,
-  )
-  return slowdowns.length === 0 ? READ_CAUSES.lag : joinWithAnd(slowdowns)
+  return missed === null ? READ_CAUSES[cause] : describeStaleness(read, missed, view)
+}
+
+function describeStaleness(
+  { server, cause, outage, erasedBy, atUs }: ReadSource,
+  missed: Event,
+  view: View,
+): string {
+  if (cause === 'skipped') return 'it had skipped that event after its crash'
+  if (erasedBy !== null && (cause === 'writerAway' || cause === 'stopped')) {
+    const loss = erasedBy === 'crash' ? READ_CAUSES.erased : 'the rebuild had discarded that part'
+    return `${loss}, and ${cause === 'stopped' ? 'it had been stopped' : READ_CAUSES.writerAway}`
+  }
+  if (cause === 'rebuilding' && view.settings.rebuild === 'beside')
+    return 'it was serving its old read model while rebuilding a new one'
+  if (cause === 'erased' || cause === 'rebuilding') return READ_CAUSES[cause]
+  if (cause === 'lag' && hasStoppedFetching(view, server, missed.n))
+    return 'it never retried a fetch that went unanswered'
+  const appendedUs = view.truth.ledger.log[missed.n - 1]?.atUs ?? atUs
+  if (cause === 'lag' && outage === null)
+    return joinWithAnd(listSlowdowns(view, server, appendedUs, atUs)) || READ_CAUSES.lag
+  const obstacle = outage === null ? READ_CAUSES[cause] : `it had been ${outage}`
+  // An outage that began after the event was appended does not explain why the event had not arrived by then.
+  const isLater =
+    !obstacle.includes('stopped') &&
+    canTalk(faultsDuring(view, appendedUs), server, nodesRunning(view.nodes, 'writer')[0]!.id)
+  return [...(isLater ? listSlowdowns(view, server, appendedUs, appendedUs) : []), obstacle].join(', and ')
 }
 
 function explainLoss(row: number, view: View): string | null {
@@ -218,7 +231,10 @@ function explainLoss(row: number, view: View): string | null {
     erased.length > MAX_NAMED && changes < erased.length
       ? ` Not counting declined withdrawals, that is ${pluralize(changes, 'write')}.`
       : ''
-  return `${nameEraser(view, id, dropped.at(-1)!.atUs)} erased ${events} from the log.${remark}`
+  const early = view.broken?.answersBeforeSync
+    ? ` ${id} acknowledged writes without waiting for the fsync.`
+    : ''
+  return `${nameEraser(view, id, dropped.at(-1)!.atUs)} erased ${events} from the log.${remark}${early}`
 }
 
 /** Names the crash that has a node down at this moment, as the subject of "erased". */
@@ -250,11 +266,15 @@ function explainFlaw(view: View, row: number, kind: Flaw['kind']): string | null
       : null
   const only = view.truth.ledger.flaws.findLast((each) => each.kind === kind && each.row <= row)
   const id = only?.id ?? 'A read model'
-  const name = only?.event ? nameEvent(only.event) : 'an event'
-  const impact = only?.event?.kind === 'refused' ? ' That event changes no balance.' : ''
+  const { event, count = 1 } = only ?? {}
+  const isBatch = count > 1
+  const single = event ? nameEvent(event) : 'an event'
+  const name = isBatch ? `a batch of ${count} events` : single
+  const noun = isBatch ? 'batch' : 'event'
+  const impact = !isBatch && event?.kind === 'refused' ? ' That event changes no balance.' : ''
   return kind === 'firstLost'
-    ? `${id} crashed after committing its offset but before applying ${name}, so it resumes after that event.${impact}`
-    : `${id} crashed after applying ${name} but before committing its offset, so it fetched the event again after restarting.${impact}`
+    ? `${id} crashed after committing its offset but before applying ${name}, so it resumes after that ${noun}.${impact}`
+    : `${id} crashed after applying ${name} but before committing its offset, so it fetched the ${noun} again after restarting.${impact}`
 }
 
 function explainAppend(row: number, { truth }: View, how: string): string | null {

@@ -1,9 +1,10 @@
 // Checks the replies that clients received: records acknowledged events, and compares each read with the events
 // acknowledged before it began.
 
-import { canTalk, nodeNamed, nodesRunning, type Operation } from '../../../src/kit/index.ts'
+import { canTalk, haltedStatusOf, nodeNamed, nodesRunning, type Operation } from '../../../src/kit/index.ts'
 import type { Finished } from '../protocol/client.ts'
 import { balanceIn, type Event, effectOf, eventAt } from '../protocol/log.ts'
+import { countApplications } from '../protocol/readModel.ts'
 import { isAtStop } from '../protocol/state.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import type { ReadSource } from './ledger.ts'
@@ -93,7 +94,7 @@ function judgeRead(
   const right = balanceIn(expectedBalances(world, upTo), key)
   if (value !== right) {
     truth.wrong.push({ operation: id, word: 'wrong', truth: `${key}=${right}` })
-    recordSource(truth, world, operation, from, null, right)
+    recordSource(truth, world, operation, { server: from, upTo }, null, right)
     report.note('wrongRead', client, key, value, right)
     return
   }
@@ -105,7 +106,7 @@ function judgeRead(
   const own = logIn(world)[first - 1]!.client === client ? { against: 'read your writes' } : {}
   truth.wrong.push({ operation: id, word: 'stale', truth: now, versions: missing.length, behindUs, ...own })
   const expected = missing.reduce((sum, n) => sum + effectOf(logIn(world)[n - 1]!), value)
-  recordSource(truth, world, operation, from, logIn(world)[first - 1]!, expected)
+  recordSource(truth, world, operation, { server: from, upTo }, logIn(world)[first - 1]!, expected)
   report.note('staleRead', client, `${key}=${value}`, missing.length, behindUs)
 }
 
@@ -113,7 +114,7 @@ function recordSource(
   truth: Truth,
   world: WorldView,
   { client, invokedUs, result }: Operation,
-  server: string,
+  { server, upTo }: Pick<ReadSource, 'server' | 'upTo'>,
   missed: Event | null,
   expected: number,
 ): void {
@@ -124,8 +125,10 @@ function recordSource(
       ? findDefect(truth, server, invokedUs)
       : findDelay(truth, world, server, invokedUs, missed)
   const latest = outages[server]
-  const outage = latest !== undefined && missed !== null && missed.n <= latest.upTo ? latest.state : null
+  const outage =
+    latest !== undefined && missed !== null && missed.n <= latest.upTo ? latest.states.join(', then ') : null
   const { discardedUpTo = 0, isDiscardedByCrash = false } = truth.models[server] ?? {}
+  const eraser = isDiscardedByCrash ? 'crash' : 'rebuild'
   badReads.push(
     Object.freeze({
       row: world.row,
@@ -136,7 +139,11 @@ function recordSource(
       server,
       missed,
       cause,
-      isErased: isDiscardedByCrash && missed !== null && missed.n <= discardedUpTo,
+      upTo,
+      isStopped: nodesRunning(world.nodes, 'projector').some(
+        ({ id, disk }) => id === server && isAtStop(disk),
+      ),
+      erasedBy: missed !== null && missed.n <= discardedUpTo ? eraser : null,
       outage,
     }),
   )
@@ -158,13 +165,24 @@ function findDelay(
   missed: Event,
 ): ReadSource['cause'] {
   const disk = nodesRunning(world.nodes, 'projector').find(({ id }) => id === server)?.disk
+  if (
+    disk &&
+    models[server]!.lost > 0 &&
+    missed.n <= disk.offset &&
+    countApplications(disk.model, missed.n) === 0
+  )
+    return 'skipped'
   if (disk !== undefined && isAtStop(disk) && missed.n > disk.offset) return 'stopped'
-  if (!canTalk(world, server, nodesRunning(world.nodes, 'writer')[0]!.id)) return 'writerAway'
+  if (
+    haltedStatusOf(world, server) === null &&
+    !canTalk(world, server, nodesRunning(world.nodes, 'writer')[0]!.id)
+  )
+    return 'writerAway'
   const { rebuiltUs = -1, discardedUpTo = 0, isDiscardedByCrash = false } = models[server] ?? {}
   const wasApplied = missed.n <= discardedUpTo
   if (wasApplied && isDiscardedByCrash) return 'erased'
   // A rebuild is not to blame for an event that an outage had kept from the model in the first place.
-  if (!wasApplied && missed.n <= (ledger.outages[server]?.upTo ?? 0)) return 'lag'
+  if (!wasApplied && !disk?.old && missed.n <= (ledger.outages[server]?.upTo ?? 0)) return 'lag'
   return disk?.isRebuilding || rebuiltUs >= sinceUs ? 'rebuilding' : 'lag'
 }
 

@@ -39,19 +39,23 @@ export interface ReadSource {
     | 'skipped'
     | 'repeated'
     | 'corrupt'
-  /** Whether the server had applied the missed event before a crash erased it. */
-  readonly isErased: boolean
+  /** The last event that the reply included. */
+  readonly upTo: number
+  /** Whether the server had been told to stop following the log. */
+  readonly isStopped: boolean
+  /** What removed the missed event from the server's read model, if the server had once applied it. */
+  readonly erasedBy: 'crash' | 'rebuild' | null
   /** The outage after which the server had not yet caught up, if any. */
   readonly outage: string | null
 }
 
 /** A moment at which a read model's number of skipped or repeated events grew. */
-export interface Flaw {
-  readonly row: number
+export interface Flaw extends EventRef {
   readonly id: NodeId
   readonly kind: 'firstLost' | 'firstTwice'
   /** The first such event. Undefined if the model already had this kind of flaw. */
   readonly event: Event | undefined
+  readonly count: number
 }
 
 const MAX_FLAWS = 32
@@ -62,8 +66,14 @@ export function recordFlaw(ledger: Ledger, flaw: Flaw): void {
 
 export interface Ledger {
   flaws: readonly Flaw[]
-  /** For each read model, the last event that was appended while it could not follow the log, and its state and lag then. */
-  outages: Record<NodeId, { readonly upTo: number; readonly state: string; readonly behind: number }>
+  /**
+   * For each read model, the last event that was appended while it could not follow the log, its lag then, and the
+   * states that have kept it behind.
+   */
+  outages: Record<
+    NodeId,
+    { readonly upTo: number; readonly states: readonly string[]; readonly behind: number }
+  >
   /** The most recent stale and wrong reads. */
   readonly badReads: ReadSource[]
   /** The writer's log, with the trace row and time at which each event was appended. */
@@ -97,10 +107,11 @@ function recordOutages({ outages }: Ledger, world: WorldView, writer: NodeId, up
   for (const { id, process, disk } of world.nodes) {
     if (process !== 'projector') continue
     const model: ProjectorDisk = disk
-    const behind = upTo - model.offset
-    if (isAtStop(model)) outages[id] = { upTo, behind, state: 'stopped' }
-    else if (world.faults.length > 0 && !canTalk(world, id, writer))
-      outages[id] = { upTo, behind, state: haltedStatusOf(world, id) ?? 'cut off from the writer' }
+    if (!isAtStop(model) && (world.faults.length === 0 || canTalk(world, id, writer))) continue
+    const state = isAtStop(model) ? 'stopped' : (haltedStatusOf(world, id) ?? 'cut off from the writer')
+    const previous = outages[id]
+    const earlier = previous !== undefined && model.offset < previous.upTo ? previous.states : []
+    outages[id] = { upTo, behind: upTo - model.offset, states: [...new Set([...earlier, state])] }
   }
 }
 

@@ -33,7 +33,7 @@ export function watchModel(
   watchRebuild(memo, world, disk)
   watchSettings(memo, world, disk.model)
   checkFold(memo, world, view.id, disk.model, report)
-  checkFlaws(truth, world.row, view, report)
+  checkFlaws(truth, world, view, report)
   watchProgress(memo, world, disk, memory)
 }
 
@@ -134,7 +134,7 @@ export function checkNoneAhead({ models }: Truth, world: WorldView, length: numb
 
 function checkFlaws(
   { models, ledger }: Truth,
-  row: number,
+  { row, nowUs: atUs }: WorldView,
   { id, disk, memory }: NodeView<'projector'>,
   report: Report,
 ): void {
@@ -142,13 +142,13 @@ function checkFlaws(
   const flaws = flawsNow(disk, memory)
   if (flaws.lost > memo.lost) {
     const event = memo.lost === 0 ? ledger.log[flaws.firstLost - 1]?.event : undefined
-    recordFlaw(ledger, { row, id, kind: 'firstLost', event })
+    recordFlaw(ledger, { row, atUs, id, kind: 'firstLost', event, count: flaws.lost - memo.lost })
     report.note('effectLost', id, flaws.firstLost, disk.offset)
     if (!memo.sawBefore) report.violate('nothingLost', id, flaws.firstLost, disk.offset)
   }
   if (flaws.twice > memo.twice) {
     const event = memo.twice === 0 ? ledger.log[flaws.firstTwice - 1]?.event : undefined
-    recordFlaw(ledger, { row, id, kind: 'firstTwice', event })
+    recordFlaw(ledger, { row, atUs, id, kind: 'firstTwice', event, count: flaws.twice - memo.twice })
     report.note('effectTwice', id, flaws.firstTwice)
     if (!(memo.sawAfter && memo.sawBlind)) report.violate('nothingTwice', id, flaws.firstTwice, flaws.twice)
   }

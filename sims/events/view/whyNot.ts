@@ -5,6 +5,7 @@ import {
   type Fact,
   haltText,
   hasLinkBetween,
+  isCut,
   isDisconnected,
   isMessageInFlight,
   type Message,
@@ -73,6 +74,8 @@ function whyUnanswered(view: PictureView, client: string, { server, n }: ClientM
       `${client} must see event ${parked.after}, and ${server} is only at event ${servedModelOf(projector.disk).upTo}${explainStandstill(view, projector)}`,
       'Terry et al. 1994',
     ]
+  if (isCut(view, server, client) && !isCut(view, client, server))
+    return [`A one-way cut drops ${server}’s replies to ${client}`]
   if (isDisconnected(view, client, server)) return [`${client} is cut off from ${server}`]
   const sentUs = nodeNamed(view, client, 'client').timers.retry?.setUs ?? view.nowUs
   if ((view.truth.restarts[server]?.atUs ?? -1) > sentUs)

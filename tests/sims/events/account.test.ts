@@ -1,6 +1,7 @@
 // The mechanisms that "What happened" gives for harm in the events sandbox.
 
 import { expect, test } from 'vitest'
+import { open, play } from '../../lab/explain/account/runs.ts'
 import { accountText } from '../accountText.ts'
 
 test('a stale read names its read model, the missed event and the cause', async () => {
@@ -128,4 +129,22 @@ test('a wiped read model that cannot refetch is stale for both reasons', async (
   const text = await accountText('events', '2000 cut w; 4000 wipe r1; 5000 restart r1; 7000', { seed: '12' })
   expect(text).toMatch(/The wipe of r1’s disk erased \d+ events? from its read model/)
   expect(text).toContain('erased that part from its read model, and it could not fetch')
+})
+
+test.each([
+  ['2000 sever w,r1; 3000 r1 rebuild; 6000', 'the rebuild had discarded that part, and it could not fetch'],
+  ['2000 sever w,r1; 3200 r1 stop; 6000', 'it had been cut off from the writer, then stopped'],
+])('a stale read after "%s" names both causes', async (script, expected) => {
+  expect(await accountText('events', script)).toContain(expected)
+})
+
+test('a crashed read model is harmless if clients read from the writer', async () => {
+  const session = play(open('events', { settings: { reads: 'writer' } }), '2000 crash r1; 5000')
+  const text = JSON.stringify(await session.account())
+  expect(text).toContain('they do not need r1')
+})
+
+test('a wrong read says that its read model was also stopped', async () => {
+  const text = await accountText('events', '2000 r2 stop; 5000 wipe w; 6000 heal; 8000', { seed: '9' })
+  expect(text).toContain('r2 was also still stopped')
 })
