@@ -25,6 +25,7 @@ import {
   nameAttempt,
   resolution,
 } from './account/requests.ts'
+import { hasLostCommit } from './account/writes.ts'
 import { requestOf } from './observer/truth.ts'
 import { isSagaIn, isSite, memoryOf } from './protocol/state.ts'
 import type { TransactionsSystem } from './system.ts'
@@ -80,7 +81,8 @@ export const account: AccountWords<TransactionsSystem> = {
       subject: node,
       text: 'timed out waiting for a prepare request and rolled back',
     }),
-    recovers: ({ inDoubt, open }, node, view) => (inDoubt + open === 0 ? null : describeRecovery(view, node)),
+    recovers: ({ inDoubt, open }, node, view) =>
+      describeForgottenVotes(view, node) ?? (inDoubt + open === 0 ? null : describeRecovery(view, node)),
     presumes: ({ tx, outcome }, node, view) =>
       isRemembered(view, node, tx, outcome)
         ? null
@@ -107,12 +109,25 @@ export const account: AccountWords<TransactionsSystem> = {
     endsCircle: ({ tx }, node) => ({ text: `${node} aborted ${tx} to end a deadlock` }),
     asksStep({ tx, site, attempt }, node) {
       if (attempt === 1) return null
-      const text = `${node} retried ${site}’s step of saga ${tx}`
-      return { text, repeats: (count) => (count === 1 ? text : `${node} retried more steps`), isMinor: true }
+      const text = `${node} retried ${site}’s step of saga ${tx} (attempt ${attempt})`
+      return { text, repeats: (count) => (count === 1 ? text : `${node} sent more retries`), isMinor: true }
     },
-    noAnswer: ({ tx }, node) => ({
-      text: `${node} ran out of retries for a step of saga ${tx} and gave up on it`,
+    asksUndo: ({ tx, site, attempt }, node) =>
+      attempt === 2
+        ? {
+            text: `${node} retried the compensation of saga ${tx} at ${site}. The saga cannot end until that succeeds`,
+          }
+        : null,
+    noAnswer: ({ tx, step }, node) => ({
+      text: `${node} ran out of retries for step ${step} of saga ${tx} and gave up on it`,
     }),
+    refusesStep: ({ name, why }, node) =>
+      why === 'unwilling'
+        ? {
+            text: `${node}’s step of saga ${name.split('/')[0]} failed at random. Such requests count as declined, not failed`,
+            repeats: (count) => `${pluralize(count, 'more step')} failed at random`,
+          }
+        : null,
     undoes: ({ name }, node) => describeCompensation(node, name.split('/')[0]!),
     outcomeUnknown: ({ card }, node) => ({ text: `${node} could not tell whether ${card} had been charged` }),
     keyKnown: () => ({
@@ -149,16 +164,6 @@ export const account: AccountWords<TransactionsSystem> = {
 function isRemembered(view: View, node: NodeId, tx: string, outcome: string | null): boolean {
   const known = memoryOf(view, node)?.requests[requestOf(tx)]
   return known?.tx === tx && known.outcome === outcome && known.why !== 'restarted'
-}
-
-/** Whether the coordinator recently logged a commit of `tx` that is no longer in its log. */
-function hasLostCommit({ nodes, truth }: View, node: NodeId, tx: string): boolean {
-  const isCommit = (record: { readonly tx: string; readonly kind: string }) =>
-    record.tx === tx && record.kind === 'commit'
-  return (
-    truth.logged.some((record) => record.node === node && isCommit(record)) &&
-    !nodes.filter(isSite).some(({ id, disk }) => id === node && disk.log.some(isCommit))
-  )
 }
 
 /** Reports the answer to an inquiry about a transaction's outcome, unless a partition blocks that answer. */
@@ -198,6 +203,15 @@ function describeRelease(view: View, node: NodeId, tx: string, outcome: string):
   if (doubt === undefined || view.nowUs - doubt.fromUs < LONG_DOUBT_US) return null
   const text = `learned that ${tx} had ${pastTense(outcome)} and released the locks`
   return { topic: `released ${tx}`, subject: node, text }
+}
+
+function describeForgottenVotes({ nodes, broken }: View, node: NodeId): AccountEvent | null {
+  if (!broken?.forgetsPrepared) return null
+  const log = nodes.filter(isSite).find(({ id }) => id === node)?.disk.log ?? []
+  const latest = new Map(log.filter(({ role }) => role === 'participant').map(({ tx, kind }) => [tx, kind]))
+  const names = [...latest.keys()].filter((tx) => latest.get(tx) === 'prepared')
+  const text = `${node} restarted and, because of the deliberate bug, forgot its yes vote and its locks for ${listNodes(names)}`
+  return names.length === 0 ? null : { topic: `recovers ${node}`, text }
 }
 
 /** Reports what a restarted node must finish. Transactions that every participant has already ended are omitted. */
@@ -286,8 +300,8 @@ function describeCompensation(node: NodeId, saga: string): AccountEvent {
 }
 
 function describeFailure({ f, result }: Operation, name: string, view: View): string {
-  const cause =
-    result === 'tooFew' && f !== 'order' ? ': the balance was too low' : because(view, name, result)
+  const reason = because(view, name, result)
+  const cause = f === 'order' ? reason : reason.replace('stock or ', '')
   if (!isSagaIn(view.settings)) return `Transaction ${name} was aborted${cause}`
   const undone = view.truth.sagas[name]?.undone ?? {}
   return `Saga ${name} failed${Object.keys(undone).length > 0 ? ' and was compensated' : ''}${cause}`

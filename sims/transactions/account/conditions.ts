@@ -28,13 +28,27 @@ const NORMAL_DOUBT_US = 200_000
 const RECENT_RECORDS = 50
 
 export function conditions(view: View): readonly Condition[] {
-  return [
+  const waits = [
     ...findDoubts(view),
     ...findOpenSagas(view),
     ...findWaitingClients(view),
     ...findWaitingCoordinators(view),
     ...findMissingMajorities(view),
-  ].slice(0, 1)
+  ]
+  return [...waits.slice(0, 1), ...findForgottenSagas(view)]
+}
+
+function findForgottenSagas(view: View): readonly Condition[] {
+  const id = findSoleCoordinator(view)
+  const node = view.nodes.filter(isSite).find((each) => each.id === id)
+  if (view.settings.protocol !== 'orchestrated' || node?.memory !== null) return []
+  const names = Object.values(view.truth.sagas)
+    .filter(({ ended, net }) => ended === null && Object.values(net).some((runs) => runs > 0))
+    .map(({ tx }) => tx)
+    .filter((tx) => !node.disk.log.some((record) => record.tx === tx))
+  const [noun, pronoun] = names.length === 1 ? ['saga', 'it'] : ['sagas', 'them']
+  const text = `${id}’s log had lost the unfinished ${noun} ${listNodes(names)}, so recovery cannot resume or compensate ${pronoun}`
+  return names.length === 0 ? [] : [{ topic: 'forgottenSagas', tone: 'event', text }]
 }
 
 export function tolerance({ command }: ActiveFault, view: View): string | null {

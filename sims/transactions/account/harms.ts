@@ -16,6 +16,7 @@ import type { TransactionsSystem } from '../system.ts'
 import { type IsSubject, matchSubjects } from './subjects.ts'
 import {
   describeDeltas,
+  hasLostCommit,
   listErased,
   listErasedVotes,
   listTransactions,
@@ -175,6 +176,9 @@ function explainAbort(view: View, site: NodeId, tx: string, row: number): string
   const takeover = truth.ledger.takeovers[site]
   if (takeover?.tx === tx && takeover.preCommitAt === undefined)
     return ` ${site} had timed out without the pre-commit, and reached no participant that had it.`
+  const forgetful = nodesRunning(view.nodes, 'coordinator').find(({ id }) => hasLostCommit(view, id, tx))
+  if (forgetful && !broken?.abortsAfterYes)
+    return ` ${forgetful.id}’s crash had erased the commit decision before ${site} learned of it.`
   if (broken?.forgetsCommit && !broken.abortsAfterYes)
     return ` The coordinator had forgotten the commit before ${site} learned of it, and presumed abort.`
   return broken?.abortsAfterYes
@@ -239,7 +243,7 @@ function explainForgottenCommit({ truth }: View, writes: readonly Write[], row: 
   const commit = listErased(writes).find(({ site, tx }) => site === abort?.site && tx === abort?.record?.tx)
   return commit === undefined
     ? null
-    : `${commit.site}’s crash had erased its commit of ${commit.tx}, and it later logged an abort for that transaction.`
+    : `${commit.site}’s crash had erased its commit of ${commit.tx}. When it heard of that transaction again, it no longer knew of its commit, and logged an abort.`
 }
 
 /** Names the overwritten updates if the write's read is in the log, as the first step of a saga is. */

@@ -4,6 +4,7 @@ import {
   type AccountView,
   canTalk,
   faultsDuring,
+  hasFault,
   joinWithAnd,
   type NodeId,
   nodesRunning,
@@ -17,11 +18,13 @@ import { isSagaIn, isSite, type Memory, memoryOf } from '../protocol/state.ts'
 import type { SiteView, TransactionsSystem } from '../system.ts'
 import { describeAbsence, describeAbsentParty, describeSlowness, findAbsentParty } from '../view/blockers.ts'
 import { describeTooSlowLink } from './slowLinks.ts'
+import { describeState, explainTimeout, listAbsences } from './timeouts.ts'
 
 type View = AccountView<TransactionsSystem>
 
 const ABORT_REASONS: Readonly<Record<string, string>> = {
   tooFew: 'the stock or balance was too low',
+  refused: 'a service rejected its step',
   declined: 'the card was declined',
   lockTimeout: 'a participant timed out waiting for a lock',
   deadlock: 'it was part of a deadlock',
@@ -48,11 +51,13 @@ const IMMEDIATE_ABORTS: Readonly<Record<string, string>> = {
 const RECENT_RECORDS = 200
 
 /** A suffix that gives the reason for an abort, and names the participants that timed out. Empty if it is unknown. */
-export function because({ truth }: View, tx: string, why: unknown): string {
+export function because({ truth, settings }: View, tx: string, why: unknown): string {
+  // A step that fails at random sends the same reason as one that lacks the funds.
+  if (why === 'tooFew' && isSagaIn(settings) && settings.stepFails > 0) return `: ${ABORT_REASONS.refused}`
   const silent =
     truth.ledger.setbacks.latest.findLast(({ request }) => request === requestOf(tx))?.silent ?? []
   if (why === 'tooSlow' && silent.length > 0) return `: ${joinWithAnd(silent)} did not answer in time`
-  if (why === 'noVote' && silent.length > 0) return `: it had no vote from ${joinWithAnd(silent)}`
+  if (why === 'noVote' && silent.length > 0) return `: no vote had arrived from ${silent.join(' or ')}`
   return String(why) in ABORT_REASONS ? `: ${ABORT_REASONS[String(why)]}` : ''
 }
 
@@ -84,6 +89,7 @@ function explainInterruption(operation: Operation, view: View): string | null {
   const outage = coordinator === null ? undefined : view.truth.ledger.setbacks.outages[coordinator]
   const retriedUs = (completedUs ?? view.nowUs) - view.settings.clientTimeoutUs
   if (outage === undefined || outage.fromUs <= invokedUs || outage.fromUs > retriedUs) return null
+  if (!canTalk(faultsDuring(view, invokedUs), client, coordinator!)) return null
   const isDownThroughout = (site: NodeId) =>
     [outage.fromUs, completedUs ?? view.nowUs].every((atUs) => wasDown(site, atUs - 1, atUs, view))
   const steps = isSagaIn(view.settings) ? listAppliedParts(operation, view) : []
@@ -114,6 +120,13 @@ function explainLostWork({ invokedUs }: Operation, view: View): string {
   const crashed = nodesRunning(view.nodes, 'participant').find(({ id }) =>
     wasDown(id, invokedUs, view.nowUs, view),
   )
+  const coordinator = findSoleCoordinator(view)
+  if (
+    crashed === undefined &&
+    coordinator &&
+    hasFault(faultsDuring(view, invokedUs, view.nowUs), 'pause', coordinator)
+  )
+    return `${coordinator} had been paused. When its prepare request arrived, a participant had already timed out and rolled back, so it voted no`
   return crashed === undefined
     ? 'a participant had already timed out and rolled back when the prepare request arrived, so it voted no'
     : `${crashed.id} had crashed and lost its uncommitted work, so it voted no`
@@ -141,10 +154,14 @@ function explainSilence(request: string, { site }: Part, view: View): string {
   if (!canTalk(past, orchestrator, orchestrator)) return ''
   const slowness = describeSlowness(past, [orchestrator, site])
   if (canTalk(past, orchestrator, site)) return `without a reply${slowness}`
+  const outages = past.faults
+    .map((fault) => ({ faults: [fault] }))
+    .filter((each) => !canTalk(each, orchestrator, site))
+  const states = new Set(outages.map((each) => describeAbsence(each, orchestrator, site)))
   // A step that was already slow may have run out of retries without the outage.
   return slowness !== '' && canTalk(faultsDuring(view, saga.sinceUs), orchestrator, site)
     ? ''
-    : `because ${site} was ${describeAbsence(past, orchestrator, site)}`
+    : `because ${site} was ${[...states].join(', then ')}`
 }
 
 /** Names the saga that holds a semantic lock on a row of the step, if that saga is waiting for an unavailable site. */
@@ -215,7 +232,7 @@ export function describeBlocker(request: string, view: View): string | null {
   const found = findLockWait(request, view)
   if (found === null || describeHolderLink(found.holder, found.wait, view) !== '') return null
   const awaited = describeAwaited(found.holder, found.wait, view)
-  return awaited && `: ${found.holder} held its lock while waiting for ${awaited}`
+  return awaited && `: it needed a lock that ${found.holder} held while waiting for ${awaited}`
 }
 
 function explainLockWait(request: string, view: View): string | null {
@@ -285,64 +302,19 @@ function findOutageCutoff({ fromUs, untilUs }: Span, view: View): number {
 function describeAwaited(holder: string, wait: Span, view: View): string | null {
   const pending = findPending(holder, view)
   const atUs = findOutageCutoff(wait, view)
-  const crashed = pending?.silent.find((site) => wasDown(site, pending.sentUs, atUs, view))
-  if (crashed !== undefined) return `${crashed}, which had crashed`
-  const absent = describeAbsentParty(
-    { nodes: view.nodes, ...faultsDuring(view, atUs) },
-    wait.node,
-    holder,
-    'was',
-  )
-  if (absent !== null) return absent
-  const missed = pending && findMissedStart(pending)
-  return missed
-    ? `${missed.site}, which had been ${describeAbsence(faultsDuring(view, pending.sentUs), findSoleCoordinator(view) ?? missed.site, missed.site)}`
-    : null
-}
-
-/** The participant that was unavailable when its operations were sent, if it has still not replied to them. */
-function findMissedStart({
-  phase,
-  absent,
-  silent,
-}: Pick<Setback, 'phase' | 'absent' | 'silent'>): Setback['absent'] {
-  return phase === 'works' && absent !== null && silent.includes(absent.site) ? absent : null
+  const coordinator = memoryOf(view, wait.node)?.tasks[holder]?.coordinator ?? findSoleCoordinator(view)
+  const then = faultsDuring(view, atUs)
+  const [first] = pending && coordinator ? listAbsences({ ...pending, coordinator, atUs }, view) : []
+  if (first === undefined)
+    return describeAbsentParty({ nodes: view.nodes, ...then }, wait.node, holder, 'was')
+  const isOver = first.state !== 'down' && canTalk(then, coordinator!, first.site)
+  return `${first.site}, which ${isOver ? `had been ${first.state}` : describeState(first)}`
 }
 
 /** Whether the site's latest outage overlaps the interval. */
 function wasDown(site: NodeId, fromUs: number, untilUs: number, { truth }: View): boolean {
   const outage = truth.ledger.setbacks.outages[site]
   return outage !== undefined && outage.fromUs < untilUs && (outage.untilUs ?? untilUs) > fromUs
-}
-
-function explainTimeout(setback: Setback, view: View): string | null {
-  const { tx, coordinator, silent, phase, sentUs, atUs } = setback
-  const site = silent.find((each) => wasDown(each, sentUs, atUs, view))
-  const missed = findMissedStart(setback)
-  const awaited = phase === 'votes' ? 'vote' : 'reply'
-  const effect = `${coordinator} timed out waiting for its ${awaited} and aborted ${tx}`
-  for (const each of phase === 'works' && !missed ? silent : []) {
-    const link = describeTooSlowLink(
-      { coordinator, site: each, sentUs, dueUs: setback.dueUs, roundTrips: 1 },
-      view,
-    )
-    if (link !== '')
-      return `${coordinator} timed out waiting for a reply from ${each}${link} and aborted ${tx}`
-  }
-  if (site !== undefined) return `${site} had crashed, so ${effect}`
-  if (missed) {
-    const state = describeAbsence(faultsDuring(view, sentUs), coordinator, missed.site)
-    return `${missed.site} was ${state} when its operations were sent, so ${effect}`
-  }
-  const past = faultsDuring(view, sentUs, atUs)
-  if (!canTalk(past, coordinator, coordinator)) return null
-  const absent = silent.find((each) => !canTalk(past, coordinator, each))
-  if (absent !== undefined)
-    return `${absent} was ${describeAbsence(past, coordinator, absent)}, and ${effect}`
-  const slowness = describeSlowness(past, [coordinator, ...silent])
-  if (slowness === '' || silent.length === 0 || past.faults.some(({ command }) => command.kind === 'loss'))
-    return null
-  return `${coordinator} timed out waiting for a ${awaited} from ${joinWithAnd(silent)}${slowness} and aborted ${tx}`
 }
 
 export function resolution(operation: Operation, view: View): string | null {

@@ -1,7 +1,7 @@
 // Replays the participants' logs to find what each write changed, and which writes a crash erased.
 
 import type { AccountView, NodeId } from '../../../src/kit/index.ts'
-import type { Effect, LogRecord } from '../protocol/state.ts'
+import { type Effect, isSite, type LogRecord } from '../protocol/state.ts'
 import type { TransactionsSystem } from '../system.ts'
 import { deltaText, rowName } from '../view/names.ts'
 
@@ -109,4 +109,14 @@ export function listErasedVotes({ truth }: View, site: NodeId, row: number): rea
     else for (const [tx, position] of positions) if (position > length) erased.push(tx)
   }
   return [...new Set(erased)]
+}
+
+/** Whether the coordinator recently logged a commit of `tx` that is no longer in its log. */
+export function hasLostCommit({ nodes, truth }: View, node: NodeId, tx: string): boolean {
+  const isCommit = (record: { readonly tx: string; readonly kind: string }) =>
+    record.tx === tx && record.kind === 'commit'
+  return (
+    truth.logged.some((record) => record.node === node && isCommit(record)) &&
+    !nodes.filter(isSite).some(({ id, disk }) => id === node && disk.log.some(isCommit))
+  )
 }

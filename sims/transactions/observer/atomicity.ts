@@ -112,7 +112,8 @@ function recordSiteOutcome(
   if (fate.counted === null) count(truth, fate, outcome)
   if (hasSplitOutcome(fate) && !wasParted) truth.parted++
   if (fate.ended[node] === 'commit') onCommitted(truth.isolation, fate)
-  const other = fate.writers.find((site) => (fate.ended[site] ?? outcome) !== outcome)
+  const opposed = fate.writers.filter((site) => (fate.ended[site] ?? outcome) !== outcome)
+  const other = opposed.find((site) => site !== node) ?? opposed[0]
   if (other !== undefined) report.violate('ac1', fate.tx, node, outcome, other)
   else if (fate.coordinator !== null && fate.coordinator !== outcome)
     report.violate('ac1', fate.tx, node, outcome, 'the coordinator')

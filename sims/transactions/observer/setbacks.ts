@@ -12,6 +12,8 @@ interface Wait extends Pick<Transaction, 'tx' | 'request' | 'phase' | 'dueUs'> {
   readonly silent: readonly NodeId[]
   /** When the coordinator sent the transaction's operations to the first participant in `silent`. */
   readonly sentUs: number
+  /** When the coordinator sent the requests of the current phase. */
+  readonly askedUs: number
   /** A participant that was unavailable at `sentUs`, and its state then. */
   readonly absent: { readonly site: NodeId; readonly state: string } | null
 }
@@ -65,7 +67,9 @@ export function watchSetbacks({ waits, latest, outages }: Setbacks, node: SiteVi
       sentUs: atUs,
       absent: findAbsent(world, id, isInOrder ? silent.slice(0, 1) : silent),
     }
-    own[tx] = Object.freeze({ tx, request, phase, dueUs, sentUs, absent, silent })
+    const askedUs =
+      own[tx]?.phase === phase ? Math.max(own[tx].askedUs, phase === 'works' ? sentUs : 0) : atUs
+    own[tx] = Object.freeze({ tx, request, phase, dueUs, sentUs, askedUs, absent, silent })
   }
 }
 

@@ -10,6 +10,7 @@ import {
 } from '../../../src/kit/index.ts'
 import { requestOf } from '../observer/truth.ts'
 import type { Payment } from '../protocol/payment/paymentState.ts'
+import { retryAfterUs } from '../protocol/saga/saga.ts'
 import { waitsIn } from '../protocol/site/locks.ts'
 import { stepName } from '../protocol/site/step.ts'
 import { isProvider, isSite, memoryOf, type Outgoing, type Saga } from '../protocol/state.ts'
@@ -33,19 +34,30 @@ export function sagaAnswer(view: PictureView, coordinator: NodeId, request: stri
     const waiting = Object.values(outbox).find(({ event }) => requestOf(event.tx) === request)
     if (waiting !== undefined) return explainUnackedEvent(view, id, waiting)
   }
-  return null
+  const fate = view.truth.sagas[request]
+  const hasCrash = Object.values(view.truth.ledger.setbacks.outages).some(
+    ({ fromUs }) => fromUs >= (fate?.sinceUs ?? Infinity),
+  )
+  const isInFlight = view.inFlight.some(({ message }) => 'tx' in message && message.tx === request)
+  if (view.settings.protocol !== 'choreographed' || fate?.ended !== null || !hasCrash || isInFlight)
+    return null
+  const say = `Since a crash, no running service has the next event of saga ${request}, so the saga cannot continue`
+  return { say, facts: [{ holds: false, text: say }], rule: 'outbox' }
 }
 
 function explainOrchestratedSaga(
   view: PictureView,
   coordinator: NodeId,
-  { tx, step, direction, parts, attempts }: Saga,
+  { tx, step, direction, parts, attempts, dueUs }: Saga,
 ): Answer {
   const { site } = parts[step]!
   const name = stepName(tx, step)
   const what = direction === 'forward' ? `step ${step + 1}` : `the compensation of step ${step + 1}`
   const pendingStep = direction === 'forward' ? name : `${name} undo`
-  const obstacle = findObstacle(view, coordinator, site, tx, pendingStep)
+  // After a rejection, the orchestrator waits only for the backoff. A later deadline proves that no reply arrived.
+  const isUnanswered =
+    dueUs - view.nowUs > retryAfterUs(attempts, view.settings) - view.settings.lockTimeoutUs
+  const obstacle = findObstacle(view, coordinator, site, tx, { step: pendingStep, isUnanswered })
   const text = `${coordinator} waits for ${what} at ${site}${obstacle}`
   const { say, facts } =
     obstacle === null
@@ -66,7 +78,7 @@ function findObstacle(
   coordinator: NodeId,
   site: NodeId,
   tx: string,
-  step: string,
+  { step, isUnanswered }: { readonly step: string; readonly isUnanswered: boolean },
 ): string | null {
   const halt = haltText(view, site)
   if (halt !== null) return `, which ${halt}`
@@ -78,7 +90,8 @@ function findObstacle(
     step in memoryOf(view, site)!.errands ||
     [coordinator, site].some((id) => memoryOf(view, id)!.pending > 0) ||
     isExchangeInFlight(view, coordinator, site, tx)
-  return isRunning ? null : ': the last attempt was lost or hit a lock, and the retry is not due yet'
+  const cause = isUnanswered ? 'or its reply was lost' : 'was lost or hit a lock'
+  return isRunning ? null : `: the last attempt ${cause}, and the retry is not due yet`
 }
 
 function atSite(

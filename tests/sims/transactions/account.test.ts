@@ -242,3 +242,48 @@ test('a saga that needs a crashed participant is not blamed on a later coordinat
   expect(text).toContain('its saga needed BankB, which was down')
   expect(text).not.toContain('when c1 last retried')
 })
+
+test('a timeout names every participant that was out, and not a crash just before the deadline', async () => {
+  const script = '2000 sever k1,BankA; 4000 pause BankB; 6000 crash BankB; 6500'
+  const text = await accountText('transactions', script, { seed: '1' })
+  expect(text).toContain('BankA was unreachable and BankB was paused, so k1 timed out and aborted c2.3')
+})
+
+test('a saga step that fails at random is not blamed on the balance', async () => {
+  const script = '2000 set stepFails 1; 2500 c1 transfer from=a1 to=a2 amount=1; 5000'
+  const text = await accountText('transactions', script, { settings: { protocol: 'orchestrated' } })
+  expect(text).toContain('failed at random')
+  expect(text).not.toContain('too low')
+})
+
+test('a wiped orchestrator names the sagas that it can no longer finish', async () => {
+  const setup = { settings: { protocol: 'orchestrated' } }
+  const text = await accountText('transactions', '2000 crash BankB; 3500 wipe k1; 5000', setup)
+  expect(text).toContain('k1’s log had lost the unfinished sagas c1.2 and c2.2')
+})
+
+test.each([
+  [
+    '1990 crash BankB; 3000 heal',
+    'twoPhase',
+    ['forgetsPrepared'],
+    'forgot its yes vote and its locks for c2.1',
+  ],
+  [
+    '1990 cut BankB; 2300 wipe k1; 4000 heal',
+    'twoPhase',
+    [],
+    'erased the commit decision before BankB learned',
+  ],
+  ['2900 pause k1; 6000 heal', 'twoPhase', [], 'k1 had been paused. When its prepare request arrived'],
+  ['2000 crash BankB', 'orchestrated', [], 'retried the compensation of saga c1.2 at BankB'],
+  [
+    '2000 crash BankB; 3300 crash BankA; 4000 heal',
+    'choreographed',
+    ['noOutbox'],
+    'no running service has the next event',
+  ],
+])('"%s" under %s gives its mechanism', async (script, protocol, broken, expected) => {
+  const text = await accountText('transactions', `${script}; 8000`, { settings: { protocol }, broken })
+  expect(text).toContain(expected)
+})

@@ -12,7 +12,10 @@ async function replay(name: string): Promise<string> {
 
 test.each([
   ['deaf-leader-unexplained', /heartbeats prevent an election[\s\S]*are unable to reach it/],
-  ['2pc-partition-blamed-on-lock', /c2\.2: c1\.2 held its lock while waiting for p2, which was unreachable/],
+  [
+    '2pc-partition-blamed-on-lock',
+    /c2\.2: it needed a lock that c1\.2 held while waiting for p2, which was unreachable/,
+  ],
   [
     'mid-write-fate-untold',
     /Outcome of c1’s interrupted write x=4: the client retried, and n3 committed it in term 2/,
