@@ -31,7 +31,7 @@ const READ_CAUSES: Readonly<Record<ReadSource['cause'], string>> = {
   lag: 'it had not fetched and applied that part yet',
   orphans:
     'still held events that the writer’s crash had erased, and would skip new events that reuse their numbers',
-  skipped: 'It had skipped an event, and never fetches it again',
+  skipped: 'It had skipped an event, which only a rebuild fetches again',
   repeated: 'It had applied an event twice',
   corrupt: 'Its balances did not match the events in the log',
 }
