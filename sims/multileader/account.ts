@@ -21,17 +21,24 @@ import {
   safe,
   stuck,
 } from '../../src/kit/index.ts'
-import { explainHarm, hadTimeToArrive, MIN_MISSED_US, writesIn } from './account/harms.ts'
+import {
+  describeMiss,
+  explainHarm,
+  explainReuse,
+  findRegion,
+  hadTimeToArrive,
+  MIN_MISSED_US,
+  writesIn,
+} from './account/harms.ts'
 import type { RegionRecord } from './observer/truth.ts'
-import { cellOf, isConflict, lowestBalance, replay } from './protocol/resolution.ts'
+import { cellOf, isConflict, lowestBalance, mergesOperations, replay } from './protocol/resolution.ts'
 import { formatMoney, formatValue } from './protocol/text.ts'
 import { BALANCE, CART, countMissing, hasSeen, regionOf, type Value, type Write } from './protocol/writes.ts'
 import type { Replicate, System } from './system.ts'
 
 type View = AccountView<System>
 
-const SLOWDOWNS: readonly string[] = ['latency', 'slow', 'slowDisk']
-const INDEPENDENT = 'Each region [can|could] accept writes without waiting for the others'
+const SLOWDOWNS: readonly string[] = ['latency', 'slow', 'slowDisk', 'loss']
 
 export const account: AccountWords<System> = {
   events: {
@@ -41,10 +48,16 @@ export const account: AccountWords<System> = {
       const text = `${node} discarded ${change}, whose timestamp was lower than that of ${rival}`
       return faults.length === 0 && disturbedUs <= 0 ? { text, isMinor: true } : null
     },
-    conflict: ({ value }, node, view) => ({
-      topic: qualifyTopic('conflict', node, view),
-      text: `${node} kept concurrent writes as siblings: ${value}`,
-    }),
+    conflict({ value }, node, view) {
+      const { key } = logOf(node, view).at(-1)!
+      const [a, b] = view.truth.regions.find(({ id }) => id === node)!.held[key] ?? []
+      const mechanism = a && b && describeMiss(a, b, view).trim()
+      return {
+        topic: qualifyTopic('conflict', node, view),
+        text: `${node} kept concurrent writes as siblings: ${value}`,
+        ...(mechanism && { mechanism }),
+      }
+    },
     // The union of empty carts changes nothing.
     unites: ({ value }, node, view) =>
       value === 'empty'
@@ -52,11 +65,12 @@ export const account: AccountWords<System> = {
         : {
             topic: qualifyTopic('unites', node, view),
             text: `${node} merged concurrent writes by union into ${describeCart(value)}`,
+            mechanism: 'The union keeps every item that is in any of the concurrent carts.',
           },
     repairs({ peer, count }, node, view) {
       // Across a one-way partition, the digest arrives but the writes sent in response do not.
       if (!canTalk(view, node, peer)) return null
-      const { log } = nodesRunning(view.nodes, 'leader').find(({ id }) => id === node)!.disk
+      const log = logOf(node, view)
       const { counts, truncatedUs } = view.truth.regions.find(({ id }) => id === peer)!
       // Anti-entropy often resends writes that are still in flight, or that arrived after the digest was sent.
       const lacking = log.filter((write) => !hasSeen(counts, write))
@@ -73,17 +87,29 @@ export const account: AccountWords<System> = {
         text: `Anti-entropy sent ${peer} ${pluralize(Math.min(count, lacking.length), 'write')} that it ${isErased ? 'lacked' : 'had missed'}${isRelay ? `, by way of ${node}` : ''}`,
       }
     },
-    applies(_, node, view) {
-      const { log } = nodesRunning(view.nodes, 'leader').find(({ id }) => id === node)!.disk
-      // While something is slow, the regions fall behind again with every write.
+    applies({ change }, node, view) {
+      const log = logOf(node, view)
+      // While something is slow or lossy, the regions keep falling behind again.
       if (view.faults.some(({ command }) => SLOWDOWNS.includes(command.kind))) return null
       // A write that arrives on time does not end a backlog.
-      if (!isOverdue(log.at(-1)!.id, view) || !haveAllCaughtUp(view)) return null
+      const batch = log.slice(-Number(/^(\d+) of /.exec(change)?.[1] ?? 1))
+      if (!batch.some(({ id }) => isOverdue(id, view)) || !haveAllCaughtUp(view)) return null
+      const { regions } = view.truth
+      const isExact = regions.every((a) => regions.every((b) => countMissing(a.counts, b.counts) === 0))
       return {
         topic: 'caughtUp',
-        text: 'Every region had caught up with the writes of the others',
-        ...describeMergedBalance(node, log, view),
+        text: `Every region had caught up with the writes of the others${isExact ? '' : ', except the most recent'}`,
+        ...describeMerge(node, log, view),
       }
+    },
+    accepts(_, node, view) {
+      if (view.truth.regions.find(({ id }) => id === node)!.truncatedUs < 0) return null
+      const write = logOf(node, view).at(-1)!
+      const isShadowed = view.truth.regions.some(({ id, counts }) => id !== node && hasSeen(counts, write))
+      const mechanism = isShadowed && explainReuse([write], view)
+      return mechanism
+        ? { text: `${node} accepted a write that looks like a duplicate to another region`, mechanism }
+        : null
     },
     replays: (_, node) => ({ subject: node, text: 'replayed the local log', isMinor: true }),
     newActor: (_, node) => ({ text: `${node} came back with an empty log` }),
@@ -113,6 +139,10 @@ export const account: AccountWords<System> = {
   },
 }
 
+function logOf(node: NodeId, { nodes }: View): readonly Write[] {
+  return nodesRunning(nodes, 'leader').find(({ id }) => id === node)!.disk.log
+}
+
 function tolerance({ command }: View['faults'][number], { settings, truth, broken }: View): string | null {
   if (command.kind === 'duplicate' && !broken?.appliesDuplicates && !broken?.ignoresCausalOrder)
     return 'A region ignores a write that it has already applied.'
@@ -123,16 +153,18 @@ function tolerance({ command }: View['faults'][number], { settings, truth, broke
     : null
 }
 
-/** Explains a request whose region was down or paused for at least the first half of its wait. */
+/** Explains a request whose region was unavailable for at least the first half of its wait. */
 function explainPinnedWait({ client, invokedUs }: Operation, view: View): string | null {
-  const region = nodesRunning(view.nodes, 'client').find(({ id }) => id === client)?.memory?.region
+  const region = findRegion(client, view)
   if (region === undefined) return null
-  const [first, later] = [invokedUs, (invokedUs + view.nowUs) / 2].map((us) =>
-    haltedStatusOf(faultsDuring(view, us), region),
-  )
-  return first !== null && first === later
-    ? `${client} uses only its own region, and ${region} was ${first}`
-    : null
+  const [first, later] = [invokedUs, (invokedUs + view.nowUs) / 2].map((us) => {
+    const then = faultsDuring(view, us)
+    const halt = haltedStatusOf(then, region)
+    if (isCut(then, client, region)) return `was cut off from ${region}`
+    if (halt !== null) return `${region} was ${halt}`
+    return isCut(then, region, client) ? `the partition blocked ${region}’s replies` : null
+  })
+  return first !== null && first === later ? `${client} uses only its own region, and ${first}` : null
 }
 
 /** Reports the log entries that an ignored fsync cost, even if other regions have copies. */
@@ -196,15 +228,19 @@ function findWaitingClients(view: View): readonly Condition[] {
   ]
 }
 
-function describeMergedBalance(
+function describeMerge(
   node: NodeId,
   log: readonly Write[],
   { settings, broken }: View,
 ): { mechanism?: string } {
-  if (settings.resolution !== 'crdt' || broken?.appliesDuplicates || log.at(-1)!.key !== BALANCE) return {}
-  const balance = formatValue(BALANCE, cellOf(replay(log, 'crdt', broken ?? {}), BALANCE).value)
+  const { key } = log.at(-1)!
+  if (!mergesOperations(settings.resolution, key) || broken?.appliesDuplicates) return {}
+  const value = formatValue(key, cellOf(replay(log, 'crdt', broken ?? {}), key).value)
   return {
-    mechanism: `The CRDT added up the deposits and withdrawals of all regions, which left ${balance} in ${node}.`,
+    mechanism:
+      key === CART
+        ? `The CRDT left ${node} with ${describeCart(value)}. A removal cancels only the additions that its region had seen.`
+        : `The CRDT added up the deposits and withdrawals of all regions, which left ${value} in ${node}.`,
   }
 }
 
@@ -245,17 +281,20 @@ function describeRegions(view: View): readonly Condition[] {
   const pairs = running.flatMap((a, i) => running.slice(i + 1).map((b) => [a, b] as const))
   const apart = pairs.filter(([a, b]) => !canTalk(view, a.id, b.id))
   const findRelay = ([a, b]: readonly [RegionRecord, RegionRecord]) =>
-    running.find(({ id }) => canTalk(view, a.id, id) && canTalk(view, id, b.id))
+    running.find(
+      ({ id }) => !view.broken?.noAntiEntropy && canTalk(view, a.id, id) && canTalk(view, id, b.id),
+    )
   const split = apart.filter((pair) => findRelay(pair) === undefined)
   const diverged = split.find(
     ([a, b]) => countMissing(a.counts, b.counts) > 0 && countMissing(b.counts, a.counts) > 0,
   )
+  const writes = view.settings.withdrawals === 'home' ? 'writes other than withdrawals' : 'writes'
+  const independent = safe(`Each region [can|could] accept ${writes} without waiting for the others`)
   if (diverged !== undefined) {
     const text = `${diverged[0].id} and ${diverged[1].id} diverged: each had writes that the other lacked`
-    return [{ topic: 'diverged', tone: 'event', text }, safe(INDEPENDENT)]
+    return [{ topic: 'diverged', tone: 'event', text }, independent]
   }
-  if (split.length > 0 || running.length < regions.length)
-    return running.length > 0 ? [safe(INDEPENDENT)] : []
+  if (split.length > 0 || running.length < regions.length) return running.length > 0 ? [independent] : []
   if (apart.length > 0)
     return [safe(`Anti-entropy [can|could] relay writes through ${findRelay(apart[0]!)!.id}`)]
   const isSkewed = view.faults.some(({ command }) => command.kind === 'clock')
@@ -266,7 +305,8 @@ function describeRegions(view: View): readonly Condition[] {
   return [safe('Every region [can|could] replicate to the others')]
 }
 
-function describeDecline({ client, value }: Operation, { nodes, settings, broken }: View): string {
+function describeDecline({ client, value, invokedUs }: Operation, view: View): string {
+  const { nodes, settings, broken, truth } = view
   const { region, seen } = nodesRunning(nodes, 'client').find(({ id }) => id === client)!.memory!
   const leaders = nodesRunning(nodes, 'leader')
   const { id, disk } =
@@ -274,7 +314,14 @@ function describeDecline({ client, value }: Operation, { nodes, settings, broken
   const known = disk.log.filter((write) => hasSeen(seen, write))
   const balance = lowestBalance(cellOf(replay(known, settings.resolution, broken ?? {}), BALANCE).value)
   const isExact = balance < Number(value) && !broken?.appliesDuplicates
-  return `Declined: the balance in ${id} was ${isExact ? formatMoney(balance) : 'too low'}`
+  const missed = writesIn(view).filter((write) => {
+    const { acceptedUs, unreachable } = truth.lineage[write.id]!
+    return write.op === 'deposit' && !hasSeen(seen, write) && acceptedUs < invokedUs && id in unreachable
+  })
+  const sum = formatMoney(missed.reduce((total, { arg }) => total + Number(arg), 0))
+  const gap =
+    missed.length === 0 ? '' : `. It had missed ${sum} of deposits that other regions could not deliver`
+  return `Declined: the balance in ${id} was ${isExact ? formatMoney(balance) : 'too low'}${gap}`
 }
 
 /** Identifies the write that a read returned, if several writes had that same value. */
@@ -313,13 +360,18 @@ function reply(operation: Operation, view: View): string | null {
   return `${verb} while only ${listNodes(holders)} had it${balance}`
 }
 
-function resolution({ id }: Operation, view: View): string | null {
+function resolution({ id, client, f, completedUs }: Operation, view: View): string | null {
   const write = view.truth.lineage[id]?.write
   if (write !== undefined && view.truth.regions.some(({ counts }) => hasSeen(counts, write)))
-    return `took effect anyway: ${regionOf(write)} had accepted it`
+    return `took effect anyway: ${regionOf(write)} ${view.truth.lineage[id]!.acceptedUs > (completedUs ?? view.nowUs) ? `accepted it after ${client} had given up` : 'had accepted it'}`
   const isCarrier = (message: object) =>
     ('id' in message && message.id === id) || (write !== undefined && 'writes' in message)
-  if (mayStillArrive(view, isCarrier)) return null
+  // Only a withdrawal is ever forwarded, so any other request can be queued only in the client's region.
+  const region = write === undefined && f !== 'withdraw' ? findRegion(client, view) : undefined
+  const faults = view.faults.filter(
+    ({ command }) => !region || !('node' in command) || command.node === region,
+  )
+  if (mayStillArrive({ faults, inFlight: () => view.inFlight!() }, isCarrier)) return null
   return write === undefined ? 'never took effect: no region accepted it' : 'left no copy in any region'
 }
 

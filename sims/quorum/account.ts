@@ -1,10 +1,12 @@
 // Quorum-specific text for "What happened".
 
 import {
+  type AccountEvent,
   type AccountView,
   type AccountWords,
   type Condition,
   canTalk,
+  faultsDuring,
   haltedStatusOf,
   isSlow,
   listNodes,
@@ -17,7 +19,9 @@ import {
 } from '../../src/kit/index.ts'
 import { describeConcurrentOverwrite, describeMaskedLoss, explainHarm } from './account/harms.ts'
 import { effectiveSizes, failure, isAmongSlowest, reply, resolution } from './account/requests.ts'
+import { reflectsVersion } from './observer/visibility.ts'
 import { preferenceList } from './protocol/ring.ts'
+import { versionsAt } from './protocol/state.ts'
 import { valueText } from './protocol/versions.ts'
 import type { QuorumSystem } from './system.ts'
 
@@ -33,6 +37,8 @@ export const account: AccountWords<QuorumSystem> = {
   events: {
     takesSloppily: ({ key, value }, node) => ({
       text: `${node} accepted ${key}=${value} without a quorum of its home replicas`,
+      mechanism:
+        'A coordinator waits for the home replicas to time out before it settles for a sloppy quorum.',
     }),
     answersSloppily: ({ key }, node) => ({
       text: `${node} served ${key} without a quorum of its home replicas`,
@@ -40,14 +46,16 @@ export const account: AccountWords<QuorumSystem> = {
     }),
     hintKept: ({ owner }, node) => ({
       topic: `hint for ${owner}`,
-      text: `${node} stored a hint for ${owner}`,
+      text: `${node} stored a hint for ${owner}, which had not confirmed a write in time`,
       isMinor: true,
     }),
     stored({ key, why }, node, view) {
       const repair = why in REPAIRS ? `${REPAIRS[why]} updated ${key} on ${node}` : null
       const overwrite = describeConcurrentOverwrite(key, node, view)
       if (overwrite !== null) return { topic: 'overwritten', text: overwrite }
-      return repair === null ? null : { topic: why, text: repair, isMinor: why !== 'handoff' }
+      return repair === null
+        ? describeCatchUp(key, node, why, view)
+        : { topic: why, text: repair, isMinor: why !== 'handoff' }
     },
     truth: ({ key }, _node, view) => describeMaskedLoss(key, view),
     siblings: ({ key, count }, node) => ({ text: `${node} kept ${count} conflicting versions of ${key}` }),
@@ -65,30 +73,53 @@ export const account: AccountWords<QuorumSystem> = {
   tolerance,
 }
 
+/** Reports a replica that needs no repair, because a new write has replaced the value that a fault left it with. */
+function describeCatchUp(key: string, node: NodeId, why: string, view: View): AccountEvent | null {
+  const { nodes, truth, settings } = view
+  const { data, previousData = {} } = truth.replicas[nodes.findIndex(({ id }) => id === node)]!
+  const latest = truth.puts.findLast((put) => put.key === key && put.ackedRow >= 0)
+  if (why !== 'put' || latest === undefined || !canTalk(view, latest.coordinator, node)) return null
+  const [had, has] = [previousData, data].map((each) =>
+    reflectsVersion(versionsAt({ data: each, hints: [] }, key), latest.version, settings.conflicts),
+  )
+  if (had || !has || canTalk(faultsDuring(view, latest.ackedUs), latest.coordinator, node)) return null
+  return { topic: 'caughtUp', text: `A client’s write brought ${key} up to date on ${node}`, isMinor: true }
+}
+
 function ringIn({ nodes }: View): readonly NodeId[] {
   return nodesRunning(nodes, 'replica').map(({ id }) => id)
 }
 
 /**
- * Reports worst-case availability. For each client and key, it counts the replicas that are reachable through the best
- * coordinator, and then takes the minimum.
+ * Reports worst-case availability. For each client and key, it counts the replicas that are reachable through its
+ * coordinator (the best one, if clients pick any), and then takes the minimum.
  */
 function conditions(view: View): readonly Condition[] {
   const ring = ringIn(view)
   const { copies, r, w, isStrict } = effectiveSizes('default', view)
   const keys = new Set(nodesRunning(view.nodes, 'replica').flatMap(({ disk }) => Object.keys(disk.data)))
   const clients = nodesRunning(view.nodes, 'client').filter(({ id }) => haltedStatusOf(view, id) === null)
-  const cases = clients.flatMap(({ id: client }) => {
-    const coordinators = ring.filter((id) => canTalk(view, client, id))
+  const isolated = clients.find((client) => !ring.some((id) => canTalk(view, client.id, id)))
+  if (isolated !== undefined) return [stuck('noQuorum', `${isolated.id} [cannot|could not] reach any node`)]
+  const { anyCoordinator } = view.settings
+  const served = clients.filter(({ id, memory }) => anyCoordinator || canTalk(view, id, memory!.coordinator))
+  if (served.length === 0 && clients.length > 0)
+    return [stuck('noQuorum', 'No client [can|could] reach its coordinator')]
+  const cases = served.flatMap(({ id, memory }) => {
+    const coordinators = anyCoordinator
+      ? ring.filter((each) => canTalk(view, id, each))
+      : [memory!.coordinator]
+    const subject = anyCoordinator ? id : `${id}’s coordinator, ${coordinators[0]},`
     return [...keys].map((key) => {
       const home = preferenceList(ring, key, copies)
-      const counts = coordinators.map((from) => home.filter((id) => canTalk(view, from, id)).length)
-      return { client, key, reached: Math.max(-1, ...counts) }
+      const counts = coordinators.map((from) => home.filter((to) => canTalk(view, from, to)).length)
+      return { subject, key, reached: Math.max(...counts) }
     })
   })
   if (cases.length === 0) return []
-  const { client, key, reached } = cases.reduce((a, b) => (b.reached < a.reached ? b : a))
-  if (reached < 0) return [stuck('noQuorum', `${client} [cannot|could not] reach any node`)]
+  const { subject, key, reached } = cases.reduce((a, b) => (b.reached < a.reached ? b : a))
+  // A quorum is no help to a client that cannot reach its coordinator.
+  if (served.length < clients.length && (reached >= Math.max(r, w) || !isStrict)) return []
   if (reached === copies) return [safe('All replicas of every key [are|were] reachable')]
   const replicas = `${reached} of ${pluralize(copies, 'replica')}`
   const readQuorum = `R=${r}${view.broken?.quorumsMiss && r < Math.min(copies, view.settings.r) ? ' (lowered by the bug)' : ''}`
@@ -98,10 +129,10 @@ function conditions(view: View): readonly Condition[] {
     ]
   if (!isStrict) return [safe('A sloppy quorum kept the store available')]
   const unmet = [...(reached < r ? [readQuorum] : []), ...(reached < w ? [`W=${w}`] : [])].join(' and ')
-  if (reached === 0) return [stuck('noQuorum', `${client} [cannot|could not] reach any replica of ${key}`)]
+  if (reached === 0) return [stuck('noQuorum', `${subject} [cannot|could not] reach any replica of ${key}`)]
   const proviso = view.broken?.countsStandIns ? ' without counting fallback nodes' : ''
   return [
-    stuck('noQuorum', `${client} [can|could] reach ${replicas} of ${key}, too few for ${unmet}${proviso}`),
+    stuck('noQuorum', `${subject} [can|could] reach ${replicas} of ${key}, too few for ${unmet}${proviso}`),
   ]
 }
 

@@ -6,6 +6,7 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
+  describeAbsent,
   haltedStatusOf,
   isSlow,
   listNodes,
@@ -55,6 +56,12 @@ const REQUESTS: Readonly<Record<string, string>> = {
   wipe: 'deleted everything',
   snapshot: 'took a backup',
   restore: 'restored the last backup',
+}
+
+const REQUEST_NAMES: Readonly<Record<string, string>> = {
+  wipe: 'delete',
+  snapshot: 'backup',
+  restore: 'restore',
 }
 
 const PROMOTIONS: Readonly<Record<string, string>> = {
@@ -146,6 +153,7 @@ export const account: AccountWords<ReplicationSystem> = {
     if (name === 'read' && level === 'eventual') return `read ${key} at the nearest replica`
     return name in PROMOTIONS ? `${PROMOTIONS[name]} ${node}` : (REQUESTS[name] ?? null)
   },
+  requestName: ({ f, value }) => (f === 'append' ? `append of ${value}` : (REQUEST_NAMES[f] ?? null)),
   reply,
   failure,
   delay,
@@ -169,7 +177,8 @@ function tolerance({ command }: View['faults'][number], { truth, broken }: View)
 function describeMissingLease(node: NodeId, view: View): AccountEvent | null {
   // A backup that has left the group would reject the request with or without a lease.
   const wasPrimary = view.truth.groupChanges.removals[node]?.members[0] === node
-  if (groupIn(view)?.members.includes(node) === false && !wasPrimary) return null
+  if (groupIn(view)?.members.includes(node) === false && (!wasPrimary || view.broken?.ignoresLease))
+    return null
   const { id } = managerIn(view)
   const isCutOff = haltedStatusOf(view, id) === null && !canTalk(view, node, id)
   const event = { subject: node, text: 'rejected requests for lack of a lease', isMinor: true }
@@ -227,8 +236,8 @@ function describePassedOver(view: View): AccountEvent | null {
   if (requested?.epoch !== epoch || requested.replica === members[0]) return null
   const { replica } = requested
   if (!disk.base?.members.includes(replica)) return null
-  const reason = members.includes(replica) ? 'its log was behind' : 'it did not answer'
-  return { topic: `refused ${replica}`, text: `${id} chose ${members[0]} instead of ${replica}: ${reason}` }
+  const reason = members.includes(replica) ? 'whose log was behind' : 'which did not answer in time'
+  return { topic: `refused ${replica}`, text: `${id} chose ${members[0]} instead of ${replica}, ${reason}` }
 }
 
 function conditions(view: View): readonly Condition[] {
@@ -254,6 +263,7 @@ function conditions(view: View): readonly Condition[] {
     'any replica',
   )
   if (isShort || !memory.isActive || !canTalk(view, primary, managerIn(view).id)) return stranded
+  if (!nodesRunning(view.nodes, 'client').some(({ id }) => canTalk(view, id, primary))) return stranded
   if (isChain) return [...stranded, safe(`The chain was ${group.members.join(' → ')}`)]
   const away = nodesRunning(view.nodes, 'replica')
     .map(({ id }) => id)
@@ -302,12 +312,15 @@ function describeBlockedFailover(view: View, group: Configuration | null): strin
     return `Every lease [has|had] expired, and the failover manager [is|was] ${unavailabilityReason(view, manager.id)}`
   }
   const change = manager.memory?.change
+  const silent = replicas.map(({ id }) => id).filter((id) => change?.fenced[id] === undefined)
+  const absent = silent.filter((id) => !canTalk(view, id, manager.id))
+  if (change && manager.disk.isRecovering && absent.length > 0)
+    return `${manager.id} [needs|needed] every replica to rebuild its lost state, and [waits|waited] for ${describeAbsent(view, absent)}`
   // Do not report a failover as stuck too early, because a failover first waits for the old primary's lease to expire.
   if (!change || group === null || view.nowUs - change.sinceUs < 1.5 * leaseUs) return null
   const isForced = isForcing({ disk: manager.disk, memory: manager.memory! })
   if (!isForced && explainBlockedFailover(view.nodes) !== null)
     return 'Failover [waits|waited] for a replica that may hold the only copy of a write'
-  const silent = replicas.map(({ id }) => id).filter((id) => change.fenced[id] === undefined)
   const noMember = isForced ? null : describeMissingMembers(manager.disk.base, change)
   if (noMember !== null) return noMember
   if (failover === 'byHand' && silent.includes(group.members[0]!) && manager.memory!.wanted === null)
@@ -319,8 +332,8 @@ function describeBlockedFailover(view: View, group: Configuration | null): strin
     return `Failover [is|was] blocked: fencing is off, so ${listNodes(defiant)} ignored ${manager.id}’s order to stop`
   if (silent.length > 0 && !silent.includes(group.members[0]!))
     return `${manager.id} fenced ${group.members[0]} and [renews|renewed] no lease while it [waits|waited] for ${silent.join(' or ')}`
-  if (!isForced && view.settings.acks !== 'all' && group.acks > 0 && silent.length === replicas.length - 1)
-    return `Failover [is|was] waiting for ${silent.join(' or ')}, because semi-sync cannot continue with a single replica`
+  if (view.settings.acks !== 'all' && group.acks > 0 && silent.length === replicas.length - 1)
+    return `${isForced ? 'Even a forced promotion' : 'Failover'} [is|was] waiting for ${silent.join(' or ')}, because semi-sync cannot continue with a single replica`
   return silent.length === 0
     ? null
     : `Too few replicas [answer|answered], so failover [waits|waited] for ${silent.join(' or ')}`

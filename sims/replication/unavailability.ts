@@ -5,6 +5,7 @@ import {
   haltedStatusOf,
   isCut,
   isSlow,
+  listNodes,
   type NodeId,
   nodesRunning,
   type Operation,
@@ -23,16 +24,26 @@ export function explainUnavailability(
   tense: 'present' | 'past',
 ): string | null {
   const manager = view.nodes.find((node) => node.process === 'master')
-  const group = manager && currentOf(manager.disk)
-  if (!group || level === 'eventual') return null
+  if (manager === undefined || level === 'eventual') return null
+  const group = currentOf(manager.disk)
   const [is, cannot] = tense === 'past' ? ['was', 'could not'] : ['is', 'cannot']
+  if (group === null) {
+    if (!manager.disk.isRecovering) return null
+    const state = haltedStatusOf(view, manager.id) ?? 'waiting for every replica, to rebuild its lost state'
+    return `leases ${cannot} be renewed while ${manager.id} ${is} ${state}`
+  }
   const server: NodeId = f === 'read' ? readerOf(group) : group.members[0]!
   const role = group.shape !== 'chain' ? 'primary' : f === 'read' ? 'tail' : 'head'
   const name = `the ${role}, ${server},`
   const [halt, managerHalt] = [server, manager.id].map((id) => haltedStatusOf(view, id))
-  if (halt !== null)
-    return `${name} ${is} ${halt}${managerHalt ? ` and ${cannot} be replaced while ${manager.id} ${is} ${managerHalt}` : ''}`
-  if (!canTalk(view, client, server)) return `${name} ${is} cut off from ${client}`
+  if (halt !== null) {
+    const running = group.members.filter((id) => haltedStatusOf(view, id) === null)
+    const isManagerCut = running.length > 0 && !running.some((id) => canTalk(view, id, manager.id))
+    const state = managerHalt ?? (isManagerCut && 'cut off')
+    return `${name} ${is} ${halt}${state ? ` and ${cannot} be replaced while ${manager.id} ${is} ${state}` : ''}`
+  }
+  if (!canTalk(view, client, server))
+    return `it ${tense === 'past' ? 'needed' : 'needs'} ${name} which ${is} cut off from ${client}`
   if (managerHalt === null && isCut(view, manager.id, server) && !isCut(view, server, manager.id))
     return `${name} ${cannot} receive lease renewals from ${manager.id}. Its heartbeats ${tense === 'past' ? 'still reached' : 'still reach'} ${manager.id}, so it ${is} not replaced`
   if (!canTalk(view, server, manager.id))
@@ -56,7 +67,13 @@ export function explainUnavailability(
       (absent && `It ${cannot} reach ${absent}`) ??
       (distant && `Its link to ${distant} ${is} slow`) ??
       (slow && `${slow}${isSlow(view, slow) ? '' : '’s disk'} ${is} slow`)
-    return `${name} ${is} still syncing the reconfigured group${obstacle ? `. ${obstacle}` : ''}`
+    const prompt = others.filter(
+      (id) =>
+        canTalk(view, server, id) && !hasSlowLink(view, id, server) && !describeSlowness(view, server, id),
+    )
+    const isHindered = group.shape === 'chain' || prompt.length < group.acks
+    const task = describeSync(manager.disk.base?.members ?? group.members, group.members)
+    return `${name} ${is} still ${task}${obstacle && isHindered ? `. ${obstacle}` : ''}`
   }
   const leaseUntilUs = nodesRunning(view.nodes, 'replica').find(({ id }) => id === server)?.memory
     ?.leaseUntilUs
@@ -65,4 +82,14 @@ export function explainUnavailability(
   if (isSlow(view, server)) return `${name} ${is} too slow to renew its lease`
   const slowness = describeSlowness(view, manager.id, server, tense)
   return slowness && `${name} ${cannot} renew its lease in time: ${slowness}`
+}
+
+function describeSync(before: readonly NodeId[], after: readonly NodeId[]): string {
+  if (before[0] !== after[0]) return `completing the failover from ${before[0]}`
+  const removed = before.filter((id) => !after.includes(id))
+  if (removed.length > 0) return `syncing the group after the removal of ${listNodes(removed)}`
+  const added = after.filter((id) => !before.includes(id))
+  return added.length > 0
+    ? `syncing the group to let ${listNodes(added)} rejoin`
+    : 'syncing the reconfigured group'
 }

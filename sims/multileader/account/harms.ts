@@ -61,7 +61,7 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
 }
 
 /** Explains the first of `writes` that has the same sequence number as an earlier write of its region, if any. */
-function explainReuse(writes: readonly Write[], view: View): string | null {
+export function explainReuse(writes: readonly Write[], view: View): string | null {
   const all = writesIn(view)
   for (const write of writes) {
     const twin = all.find(
@@ -166,7 +166,7 @@ function preferVisibleMiss(
   return { ...evidence, missed, wasCut }
 }
 
-function findRegion(client: NodeId, { nodes }: View): NodeId | undefined {
+export function findRegion(client: NodeId, { nodes }: View): NodeId | undefined {
   return nodesRunning(nodes, 'client').find(({ id }) => id === client)?.memory?.region
 }
 
@@ -183,7 +183,9 @@ function describeOutrankedMiss({ missed, seen }: EvidenceOf<'stale'>, view: View
     (write) =>
       write.key === missed.key && hasSeen(seen, write) && stampOf(write, view) > stampOf(missed, view),
   )
-  return isOutranked ? ' The read counts as stale, although its value has the higher timestamp.' : ''
+  return isOutranked
+    ? ' The read counts as stale, although last write wins would have discarded that write.'
+    : ''
 }
 
 function stampOf(write: Write, { settings }: View): number {
@@ -307,13 +309,13 @@ function explainLoss({ operation, incident }: WrongOperation, view: View): strin
   )
   const older = rivals.findLast((write) => hasSeen(lost.vector, write))
   if (older !== undefined)
-    return `${accepted} after ${nameOf(older)} from ${regionOf(older)}, but gave it a lower timestamp.${describeSkew(lost, older, view)}`
+    return `${accepted} after ${nameOf(older)} from ${regionOf(older)}, but gave it ${stampOf(older, view) > stampOf(lost, view) ? 'a lower' : 'the same'} timestamp.${describeSkew(lost, older, view)}`
   const rival = rivals.find((write) => stampOf(write, view) > stampOf(lost, view)) ?? rivals[0]
   if (rival === undefined) return explainReuse([lost], view)
   const verdict =
     stampOf(rival, view) > stampOf(lost, view)
-      ? ` ${regionOf(rival)}’s write ${resolution === 'wallClock' && timeBetween(lost, rival, view) > 0 ? 'was later and ' : ''}had the higher timestamp.`
-      : ' Their timestamps tied.'
+      ? ` ${regionOf(rival)}’s write ${resolution === 'wallClock' && timeBetween(lost, rival, view) > 0 ? 'was later and ' : ''}had the higher ${resolution === 'wallClock' ? '' : 'Lamport '}timestamp.`
+      : ` Their timestamps tied${view.broken?.noTieBreak || rival.actor <= lost.actor || regionOf(rival) === regionOf(lost) ? '' : `, and ${regionOf(rival)} won the tie-break by region name`}.`
   const scope = lost.op === 'write' ? '' : ` Each write replaces the whole ${lost.key}.`
   return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeMiss(lost, rival, view)}${describeSkew(lost, rival, view) || verdict}${scope}`
 }
@@ -331,12 +333,19 @@ function describeIsolation(write: Write, untilUs: number, view: View): string {
 }
 
 /** Returns a sentence, with a leading space, about a fault that kept the earlier write from the other's region. */
-function describeMiss(a: Write, b: Write, view: View): string {
+export function describeMiss(a: Write, b: Write, view: View): string {
   const { truth } = view
   const [earlier, later] = timeBetween(a, b, view) >= 0 ? [a, b] : [b, a]
   if (!hadTimeToArrive(earlier, later, view)) return ''
   const region = regionOf(later)
-  const { unreachable } = truth.lineage[earlier.id]!
+  const { unreachable, acceptedUs } = truth.lineage[earlier.id]!
+  const { truncatedUs } = truth.regions.find(({ id }) => id === region)!
+  if (
+    !(region in unreachable) &&
+    truncatedUs > acceptedUs &&
+    truncatedUs < truth.lineage[later.id]!.acceptedUs
+  )
+    return ` Between the two, ${region} had crashed and lost log entries.`
   const reason =
     region in unreachable
       ? `${region} was ${unreachable[region]}`

@@ -29,6 +29,7 @@ type View = AccountView<QuorumSystem>
 const LAST_ARRIVAL = 'Each replica keeps the value that arrives last, even if it is older.'
 
 export function explainHarm(topic: string, row: number, view: View): string | null {
+  if (topic === 'conflictingReads') return explainSiblings(row, view)
   const isRead = topic === 'staleReads'
   if (!isRead && topic !== 'lostWrites') return explainViolation(topic, view)
   const wrong = view.truth.wrong.find(
@@ -36,6 +37,16 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
   )
   if (wrong === undefined) return null
   return isRead ? explainStaleRead(wrong, view) : explainLoss(wrong, view)
+}
+
+function explainSiblings(row: number, { truth, broken }: View): string | null {
+  const read = truth.shown.findLast(({ completedRow }) => completedRow === row)
+  if (read === undefined) return null
+  const values = listNodes(read.versions.map(({ value }) => `${read.key}=${valueText(value)}`))
+  const reason = broken?.forgetsContext
+    ? 'the writes did not record which versions they replaced'
+    : `each was written without seeing the ${read.versions.length > 2 ? 'others' : 'other'}`
+  return `${read.client} got ${values}, because ${reason}.`
 }
 
 /** Tells the step at which a disabled rule would have upheld the guarantee. */

@@ -6,6 +6,7 @@ import {
   faultsDuring,
   haltedStatusOf,
   hasLatencyBetween,
+  isCut,
   isLossy,
   isSlow,
   joinWithAnd,
@@ -14,7 +15,6 @@ import {
   type NodeId,
   nodesRunning,
   type Operation,
-  pluralize,
   slownessText,
   unavailabilityReason,
 } from '../../../src/kit/index.ts'
@@ -80,10 +80,22 @@ export function failure(operation: Operation, view: View): string | null {
       explainLateReplies(operation, coordinator, early) ??
       explainRejection(operation, coordinator, until(nowUs))
     )
+  const start = faultsDuring(view, invokedUs)
   const halt = haltedStatusOf(faultsDuring(view, (invokedUs + nowUs) / 2), coordinator)
   const isInterrupted = halt !== null && haltedStatusOf(view, coordinator) === halt
-  if (isInterrupted && canTalk(early, client, coordinator) && !isLossy(early, client, coordinator))
+  if (
+    isInterrupted &&
+    canTalk(start, client, coordinator) &&
+    !isCut(early, client, coordinator) &&
+    !isLossy(early, client, coordinator)
+  )
     return `its coordinator, ${coordinator}, ${halt === 'down' ? 'crashed' : 'was paused'} mid-request, and clients do not retry elsewhere`
+  if (
+    haltedStatusOf(early, coordinator) === null &&
+    isCut(early, coordinator, client) &&
+    !isCut(early, client, coordinator)
+  )
+    return `the partition blocked replies from its coordinator, ${coordinator}, and clients do not retry elsewhere`
   return canTalk(early, client, coordinator)
     ? (explainSloppyTimeout(operation, coordinator, early) ??
         explainSlowTimeout(operation, coordinator, early))
@@ -144,7 +156,7 @@ function explainRejection(operation: Operation, coordinator: NodeId, view: Past)
       ? home.filter((id) => !absent.includes(id) && isDiskTooSlow(id, operation, view))
       : []
   const causes = [describeStates(absent, view), ...late.sort().map((id) => `${id}’s disk was too slow`)]
-  return `${coordinator} needed ${need} of ${pluralize(copies, 'replica')}${purpose}, but ${joinWithAnd(causes)}`
+  return `${coordinator} needed ${copies === 1 ? 'the only replica' : `${need} of ${copies} replicas`}${purpose}, but ${joinWithAnd(causes)}`
 }
 
 /** True if, when the request began, one fsync on this replica outlasted the coordinator's last deadline. */

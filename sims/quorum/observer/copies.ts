@@ -31,7 +31,7 @@ export function watchReplica(
   if (memo.isUp && view.up) for (const key of changed) checkForward(world, view, memo, key, report)
   for (const key of changed) checkSiblings(truth, world, view, key, report)
   const unhinted = memo.hints.filter((hint) => !disk.hints.includes(hint)).map(({ key }) => key)
-  Object.assign(memo, { isUp: view.up, data: { ...disk.data }, hints: disk.hints })
+  Object.assign(memo, { isUp: view.up, previousData: memo.data, data: { ...disk.data }, hints: disk.hints })
   const keys = isCrash ? truth.live.map(({ key }) => key) : [...changed, ...unhinted]
   for (const key of new Set(keys)) checkLost(truth, world, key, report)
 }

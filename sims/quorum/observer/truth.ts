@@ -64,6 +64,8 @@ export interface RepairDeadline {
 export interface ReplicaMemo {
   isUp: boolean
   data: Data
+  /** The data before the replica's latest change. */
+  previousData?: Data
   hints: readonly Hint[]
 }
 

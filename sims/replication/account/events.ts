@@ -55,7 +55,7 @@ export function describeFence(
   if (why === 'memberSilent' && view.broken?.noFencing)
     return { topic, text: `${start} it had stopped hearing from ${replica}` }
   if (why === 'restarted')
-    return { topic, text: `${start} ${replica} cannot resume its role after a restart` }
+    return { topic, text: `${start} ${replica} needs a new epoch to serve after a restart` }
   if (why === 'recovering')
     return { topic, text: `${start} it had lost its record of the group and of its primary` }
   if (why === 'wiped') return { topic, text: `${start} ${replica} had lost its disk` }
@@ -89,41 +89,74 @@ function explainSuspicion(replica: NodeId, view: View): Mechanism {
 }
 
 export function explainPromotion(view: View): Mechanism {
-  const { id, disk } = managerIn(view)
+  const before = managerIn(view).disk.base?.members ?? []
+  const { members } = groupIn(view)!
+  const omitted = before.slice(1).filter((id) => !members.includes(id))
+  const added = before.length === 0 ? [] : members.filter((id) => !before.includes(id))
+  return toMechanism(
+    explainChoice(before[0], members, view),
+    omitted.length > 0 && `The new group left out ${listNodes(omitted)}, which had not answered in time.`,
+    added.length > 0 && `This reconfiguration brought ${listNodes(added)} back into the group.`,
+  )
+}
+
+function toMechanism(...sentences: readonly (string | false | null | undefined)[]): Mechanism {
+  const mechanism = sentences.filter(Boolean).join(' ')
+  return mechanism === '' ? {} : { mechanism }
+}
+
+function explainChoice(former: NodeId | undefined, members: readonly NodeId[], view: View): string | null {
+  const { id } = managerIn(view)
   if (view.broken?.promotesTooFew)
-    return { mechanism: `${id} took the first replica that answered, without waiting to compare logs.` }
+    return `${id} took the first replica that answered, without waiting to compare logs.`
   if (view.broken?.promotesLaggard)
-    return { mechanism: `${id} looked for the shortest log instead of the longest.` }
-  const former = disk.base?.members[0]
-  if (former !== undefined && replicaNamed(view, former).memory?.isDefiant)
-    return {
-      mechanism: `Every reconfiguration first fences the primary. ${former} did not comply, so ${id} replaced it.`,
-    }
-  const omitted = disk.base?.members.slice(1).filter((each) => !groupIn(view)!.members.includes(each)) ?? []
-  return omitted.length === 0 ? {} : { mechanism: `The new group also left out ${listNodes(omitted)}.` }
+    return `At every reconfiguration, ${id} picks the shortest log instead of the longest, or the first to answer in a tie.`
+  if (former === undefined || former === members[0]) return null
+  if (replicaNamed(view, former).memory?.isDefiant)
+    return `Every reconfiguration first fences the primary. ${former} did not comply, so ${id} replaced it.`
+  if (
+    !members.includes(former) &&
+    canTalk(view, former, id) &&
+    !view.truth.groupChanges.latest?.leaving.includes(former)
+  )
+    return `${former} was reachable, but ${members[0]} answered first, and ${id} did not wait for ${former}.`
+  const [had, has] = [former, members[0]!].map((each) => replicaNamed(view, each).disk.log.length)
+  return members.includes(former) && had! < has!
+    ? `${former} had answered ${id}, but its log was shorter than ${members[0]}’s.`
+    : null
 }
 
 export function describeMembership(manager: NodeId, view: View): AccountEvent | null {
-  const before = managerIn(view).disk.base?.members ?? []
-  const after = groupIn(view)?.members ?? []
+  const { members: after, shape } = groupIn(view)!
+  const { latest } = view.truth.groupChanges
+  const before = managerIn(view).disk.base?.members ?? after
   const removed = before.filter((id) => !after.includes(id))
   const added = after.filter((id) => !before.includes(id))
+  const kept =
+    (latest?.why === 'primarySilent' || latest?.why === 'restarted') &&
+    `${manager} heard from ${after[0]} and kept it as ${shape === 'chain' ? 'head' : 'primary'}`
+  const rejoined = added.length > 0 && `${listNodes(added)} rejoined the group`
   if (removed.length > 0) {
     const rest = after.length === 1 ? `, which left only ${after[0]}` : ''
-    const isSilent =
-      removed.length === 1 && view.truth.groupChanges.removals[removed[0]!]?.why === 'memberSilent'
     return {
       topic: `removed ${removed}`,
       text: `${manager} removed ${listNodes(removed)} from the group${rest}`,
-      ...(isSilent && {
-        mechanism: `${manager} had stopped hearing from it.`,
-        ...explainSuspicion(removed[0]!, view),
-      }),
+      ...toMechanism(kept && `${kept}.`, explainRemoval(manager, removed, view), rejoined && `${rejoined}.`),
     }
   }
-  return added.length === 0
+  if (rejoined) return { topic: `added ${added}`, text: rejoined, ...toMechanism(kept && `${kept}.`) }
+  return kept ? { topic: 'kept', text: kept } : null
+}
+
+/** A member is removed if it stopped acknowledging writes, which has its own line, or did not answer the fence. */
+function explainRemoval(manager: NodeId, removed: readonly NodeId[], view: View): string | null {
+  const { latest } = view.truth.groupChanges
+  if (removed.length === 1 && latest?.why === 'memberSilent')
+    return explainSuspicion(removed[0]!, view).mechanism ?? `${manager} had stopped hearing from it.`
+  const silent = removed.filter((id) => !latest?.leaving.includes(id))
+  return silent.length === 0
     ? null
-    : { topic: `added ${added}`, text: `${listNodes(added)} rejoined the group` }
+    : `${manager} had no answer from ${silent.join(' or ')} by the time it chose the new group.`
 }
 
 /** Reports the connected replicas that have stayed outside the group for longer than rejoining normally takes. */
@@ -180,6 +213,9 @@ export function describeSilentFallback(primary: NodeId, view: View): AccountEven
 export function describeExpiry(node: NodeId, view: View): AccountEvent {
   const { id, memory } = managerIn(view)
   const text = `${node}’s lease expired`
+  if (view.broken?.ignoresLease) return { text: `${text}, which it ignored` }
+  const slowness = canTalk(view, id, node) && !memory?.change && describeSlowness(view, id, node)
+  if (slowness) return { text, isMinor: true, mechanism: `No renewal arrived in time while ${slowness}.` }
   const isOneWay = haltedStatusOf(view, id) === null && isCut(view, id, node) && !isCut(view, node, id)
   if (!isOneWay || memory?.change || groupIn(view)?.members[0] !== node) return { text, isMinor: true }
   return {

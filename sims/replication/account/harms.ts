@@ -19,9 +19,10 @@ import type { StaleRead } from '../observer/truth.ts'
 import { describeBlock, describeObstacle } from '../obstacles.ts'
 import { idOf } from '../protocol/log.ts'
 import { displayValue } from '../protocol/machine.ts'
+import type { ReplicationMessage } from '../protocol/messages.ts'
 import type { ReplicationSystem } from '../system.ts'
 import { label } from '../view/operationText.ts'
-import { findHolders, findWrite } from './requests.ts'
+import { carriesEntry, findHolders, findWrite } from './requests.ts'
 
 type View = AccountView<ReplicationSystem>
 
@@ -83,8 +84,14 @@ function explainLoss(losses: readonly WrongOperation[], view: View): string | nu
   const { word, incident, operation } = losses[0]!
   const lost = listWrites(losses.map(({ truth }) => truth))
   if (word === 'dropped')
-    return `${lost} conflicted with a write that another replica had accepted, and lost.`
+    return `${lost} conflicted with a write that another replica had accepted, and conflict resolution kept the other one.`
   if (incident.explanation === ALL_COPIES_LOST) {
+    const { id, index } = findWrite(view.truth, operation)!
+    const isInFlight = view
+      .inFlight?.()
+      .some(({ message }) => carriesEntry(message as ReplicationMessage, id))
+    if (losses.length === 1 && index > 0 && (isInFlight || findHolders(view, id).length > 0))
+      return `The crash left ${lost} on no disk, but a copy was already in flight to another replica.`
     const { faults } = faultsDuring(view, incident.atUs)
     const liars = faults.flatMap(({ command }) => (command.kind === 'lyingDisk' ? [command.node] : []))
     const crashed = liars.filter((id) => haltedStatusOf({ faults }, id) === 'down')
@@ -113,13 +120,13 @@ function explainLoss(losses: readonly WrongOperation[], view: View): string | nu
 }
 
 /** Names a backup that had received one of the lost writes, in a sentence with a leading space. May be empty. */
-function describeDiscardedCopy(losses: readonly WrongOperation[], { nodes, truth }: View): string {
+function describeDiscardedCopy(losses: readonly WrongOperation[], { nodes, truth, broken }: View): string {
   for (const [i, { id }] of nodes.entries()) {
     const entry = truth.replicas[i]?.truncated
     if (!entry || id === truth.groupChanges.failover?.members[0]) continue
     const loss = losses.find(({ operation }) => operation === truth.writes[idOf(entry)]?.operation)
     if (loss !== undefined)
-      return ` ${id} had received ${loss.truth}, but rolled it back to match another primary.`
+      return ` ${id} had received ${loss.truth}, but rolled it back to match ${broken?.noFencing ? 'another' : 'the new'} primary.`
   }
   return ''
 }
@@ -135,7 +142,13 @@ function explainMissedWrite({ operation, incident, truth: name }: WrongOperation
   const unsent = describeBlock(then, former, chief) === null && explainUnsent(name, sinceUs, former, view)
   if (unsent) return unsent
   const obstacle = describeObstacle(then, former, chief)
-  if (obstacle === null) return ''
+  if (obstacle === null) {
+    const { acks, shipDelayUs } = view.settings
+    const isRecent = acks === 'none' && shipDelayUs > 0 && groupChanges.failover!.atUs - sinceUs < shipDelayUs
+    return isRecent
+      ? ` ${former} ships each write ${milliseconds(shipDelayUs)} ms late, and had not sent ${name} when the failover began.`
+      : ''
+  }
   const halt = haltedStatusOf(faultsDuring(view, incident.atUs), former)
   const end = halt === null ? '' : ` Then ${former} ${halt === 'down' ? 'crashed' : 'was paused'}.`
   return ` When ${name} was written, ${obstacle}.${end}`

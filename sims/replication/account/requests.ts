@@ -39,18 +39,42 @@ export function findHolders({ nodes }: View, id: string): readonly string[] {
     .map((node) => node.id)
 }
 
+export function carriesEntry(message: ReplicationMessage, id: string): boolean {
+  return 'entries' in message && message.entries.some((entry) => idOf(entry) === id)
+}
+
 export function failure(operation: Operation, view: View): string | null {
   const wait = explainMissingAcks(operation, view)
   if (wait !== null) return `its retries ran out, and ${wait}`
+  const hidden = explainHiddenPrimary(operation, view)
+  if (hidden !== null) return hidden
   const cause = findOutage(operation, view)
   if (cause !== null && !hasTimedOutAfterOneRejection(operation, view))
     return `it ran out of retries after being rejected because ${cause}`
+  if (cause !== null && operation.result === REFUSED) return describeDetour(operation, cause)
   if (operation.result === REFUSED) return 'a replica without a lease rejected it, and no retry succeeded'
   // A request that ends within one client timeout was rejected on every attempt.
   const isRejected = view.nowUs - operation.invokedUs < view.settings.clientTimeoutUs
   return isRejected
     ? 'its retries ran out, because no replica that it asked was ready to serve as primary'
     : null
+}
+
+/** Explains why neither another replica nor a failover helps a client that is cut off from a healthy primary. */
+function explainHiddenPrimary({ client, level, invokedUs }: Operation, view: View): string | null {
+  const { chief, promotedUs } = view.truth
+  if (level === 'eventual' || view.settings.protocol === 'chain' || promotedUs > invokedUs) return null
+  const manager = nodesRunning(view.nodes, 'master')[0]!.id
+  const throughout = faultsDuring(view, invokedUs, view.nowUs)
+  const isHidden = [faultsDuring(view, invokedUs), view].every((then) => !canTalk(then, client, chief))
+  const hasOthers = nodesRunning(view.nodes, 'replica').some(({ id }) => canTalk(throughout, client, id))
+  return isHidden && hasOthers && canTalk(throughout, chief, manager)
+    ? `only the primary, ${chief}, could serve it, and ${chief} was cut off from ${client}. ${manager} still heard from ${chief}, so it did not replace it`
+    : null
+}
+
+function describeDetour({ client }: Operation, cause: string): string {
+  return `its first attempt was rejected because ${cause}. ${client} then tried the next replica`
 }
 
 /** If only the first attempt was rejected, the request failed because its retries went unanswered. */
@@ -86,12 +110,16 @@ function explainWaitForFailover({ client, level, invokedUs }: Operation, view: V
   return `it was sent before ${chief} had taken over, and had to be retried`
 }
 
-/** A single rejection costs too little time to explain a delay. */
-function explainRetries({ id }: Operation, { truth }: View): string | null {
-  const rejection = truth.clients.find((memo) => memo?.rejection?.operation === id)?.rejection
-  return rejection?.firstOutage && rejection.attempt > 1
-    ? `it had to be retried because ${rejection.firstOutage}`
-    : null
+/** A single rejection costs little time, unless it sends the client on to a replica that cannot answer. */
+function explainRetries(operation: Operation, view: View): string | null {
+  const { id, client, invokedUs } = operation
+  const rejection = view.truth.clients.find((memo) => memo?.rejection?.operation === id)?.rejection
+  if (!rejection?.firstOutage) return null
+  if (rejection.attempt > 1) return `it had to be retried because ${rejection.firstOutage}`
+  const then = faultsDuring(view, invokedUs)
+  return nodesRunning(view.nodes, 'replica').every((node) => canTalk(then, client, node.id))
+    ? null
+    : describeDetour(operation, rejection.firstOutage)
 }
 
 /** Explains a synchronous write that could not commit until a replica had been removed from the group. */
@@ -120,9 +148,14 @@ function explainFirstChoice(operation: Operation, view: View): string | null {
   if (!first || findOutage(operation, view) !== null) return null
   if (canTalk(faultsDuring(view, invokedUs), client, first)) return null
   if (level === 'eventual') return `${client} always tries ${first} first for replica reads`
-  if (promotedUs < 0 || promotedUs > invokedUs || first === chief || view.settings.protocol === 'chain')
-    return null
-  return `clients are not told that ${chief} took over, and find out separately for reads and writes`
+  if (view.settings.protocol === 'chain') {
+    const removedUs = view.truth.groupChanges.removals[first]?.atUs ?? invokedUs
+    return removedUs < invokedUs
+      ? `clients are not told when the chain changes, so ${client} still tried ${first} first`
+      : null
+  }
+  if (promotedUs < 0 || promotedUs > invokedUs || first === chief) return null
+  return `clients are not told that ${chief} took over. Each remembers one server for reads and one for writes, and tries it first`
 }
 
 /** Describes a write that the primary has in its log, but cannot commit because of a replica that it cannot reach. */
@@ -138,8 +171,7 @@ function explainMissingAcks({ id, invokedUs }: Operation, view: View): string | 
   const reached = group.members.length - 1 - absent.length
   if (absent.length === 0 || reached >= group.acks || !findHolders(view, write.id).includes(primary))
     return null
-  const states = new Set(absent.map((member) => unavailabilityReason(then, member)))
-  const state = `${joinWithAnd(absent)} ${absent.length === 1 ? 'was' : 'were'} ${[...states].join(' or ')}`
+  const state = joinWithAnd(absent.map((member) => `${member} was ${unavailabilityReason(then, member)}`))
   return `${primary} could not get enough replicas to confirm the write while ${state}`
 }
 
@@ -155,10 +187,16 @@ export function resolution({ id }: Operation, view: View): string | null {
     return `took effect anyway, on ${joinWithAnd(members.length > 0 ? members : holders)}`
   }
   const isCarrier = (message: ReplicationMessage) =>
-    message.type === 'Request'
-      ? idOf(message) === write.id
-      : 'entries' in message && message.entries.some((entry) => idOf(entry) === write.id)
-  if (mayStillArrive(view, (message) => isCarrier(message as ReplicationMessage))) return null
+    message.type === 'Request' ? idOf(message) === write.id : carriesEntry(message, write.id)
+  // The failover manager never receives writes, so none can be queued there.
+  const manager = nodesRunning(view.nodes, 'master')[0]!.id
+  const faults = view.faults.filter(({ command }) => !('node' in command) || command.node !== manager)
+  if (
+    mayStillArrive({ faults, inFlight: () => view.inFlight!() }, (message) =>
+      isCarrier(message as ReplicationMessage),
+    )
+  )
+    return null
   return write.sinceUs < 0 ? 'never took effect: no replica has it' : 'took effect, but was then lost'
 }
 

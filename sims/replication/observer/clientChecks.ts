@@ -32,6 +32,8 @@ import {
 } from './truth.ts'
 
 const MAX_STALE_READS = 16
+/** Rejections keep arriving for this long after the failover manager has activated a new group. */
+const SETTLING_US = 200_000
 
 export function watchClient(
   truth: Truth,
@@ -43,7 +45,7 @@ export function watchClient(
   const { memory } = view
   if (memory === null) return
   memo.drop = findDrop(world, memory.operation, view.id, memory.server) ?? memo.drop
-  if (memory.task !== null && memory.isBackingOff) recordRejection(world, memory, memo)
+  if (memory.task !== null && memory.isBackingOff) recordRejection(truth, world, memory, memo)
   if (memory.finished !== memo.finished) {
     memo.finished = memory.finished
     if (memory.finished >= 0) onEnded(truth, world, view.id, memory, memo, report)
@@ -54,10 +56,19 @@ export function watchClient(
   if (memory.task !== null) onBegun(truth, world, view.id, memory, memo)
 }
 
-function recordRejection(world: WorldView, { operation, attempts }: ClientMemory, memo: ClientMemo): void {
+function recordRejection(
+  { groupChanges: { pendingUs } }: Truth,
+  world: WorldView,
+  { operation, attempts }: ClientMemory,
+  memo: ClientMemo,
+): void {
   const earlier = memo.rejection?.operation === operation ? memo.rejection : null
   if (earlier?.attempt === attempts) return
-  const outage = explainUnavailability(world, world.history[operation]!, 'past') ?? earlier?.outage ?? null
+  const isSettling = pendingUs !== undefined && world.nowUs - pendingUs < SETTLING_US
+  const outage =
+    explainUnavailability(world, world.history[operation]!, 'past') ??
+    earlier?.outage ??
+    (isSettling ? 'a reconfiguration was just finishing' : null)
   memo.rejection = { operation, attempt: attempts, outage, firstOutage: earlier?.firstOutage ?? outage }
 }
 

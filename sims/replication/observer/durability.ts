@@ -5,7 +5,6 @@ import { whyLogsMayDiverge, whyNotExactlyOnce } from '../guaranteeLimits.ts'
 import { type Entry, idOf } from '../protocol/log.ts'
 import { displayValue } from '../protocol/machine.ts'
 import type { Disk } from '../protocol/state.ts'
-import type { ReplicationSettings } from '../settings.ts'
 import type { WorldView } from '../system.ts'
 import { settingsInEffect, type Truth, updateWriteRecord } from './truth.ts'
 
@@ -50,15 +49,12 @@ export function markDropped(
   )
 }
 
-export function explainLoss(
-  { groupChanges }: Truth,
-  settings: ReplicationSettings,
-  isUnfenced: boolean,
-): string | null {
+export function explainLoss({ groupChanges }: Truth, { settings, nodes }: WorldView): string | null {
   if (groupChanges.failover?.isForced)
     return 'A forced promotion does not wait for a replica that has every acknowledged write.'
   const { protocol, acks } = settings
-  if (isUnfenced) return 'Fencing is off, so an old primary can keep acknowledging writes.'
+  if (nodes.some((node) => node.process === 'replica' && node.memory?.isDefiant))
+    return 'Fencing is off, so an old primary can keep acknowledging writes.'
   if (protocol !== 'chain' && acks === 'none') return 'Async replication does not protect against this.'
   return allowedBecause(whyLogsMayDiverge(settings))
 }

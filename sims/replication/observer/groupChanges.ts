@@ -22,6 +22,10 @@ export interface Trigger {
 export interface GroupChanges {
   /** What triggered the configuration change in progress. */
   trigger: Trigger | null
+  /** The trigger of the latest completed change. */
+  latest?: Trigger
+  /** The last time at which a new group was waiting to become active. */
+  pendingUs?: number
   /** Maps each replica to the trigger of its latest removal. */
   removals: Record<NodeId, Trigger>
   /** The trigger of the latest change of primary. */
@@ -36,8 +40,9 @@ export function watchMaster(changes: GroupChanges, { disk, memory }: Master, now
   const current = currentOf(disk)
   const { trigger } = changes
   if (current === null) return
+  if (disk.pending !== null && disk.base !== null) changes.pendingUs = nowUs
   const { members, shape } = current
-  if (memory?.change?.why === 'byHand' && memory.wanted !== null)
+  if (memory?.change && memory.wanted !== null && memory.wanted !== members[0])
     changes.requested = { replica: memory.wanted, epoch: disk.epoch }
   if (memory?.change && trigger?.epoch !== disk.epoch) {
     const { why, leaving } = memory.change
@@ -46,6 +51,7 @@ export function watchMaster(changes: GroupChanges, { disk, memory }: Master, now
     for (const id of trigger.members) if (!members.includes(id)) changes.removals[id] = { ...trigger }
     const isForced = memory?.forcedEpoch === current.epoch
     if (members[0] !== trigger.members[0]) changes.failover = { ...trigger, ...(isForced && { isForced }) }
+    changes.latest = { ...trigger }
     changes.trigger = null
   }
 }

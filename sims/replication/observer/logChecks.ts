@@ -263,7 +263,7 @@ export function markWriteLost(
       truth,
       world,
       { operation: known.operation, word: 'lost', truth: text },
-      explainLoss(truth, world.settings, world.broken?.noFencing === true),
+      explainLoss(truth, world),
     )
     if (known.isSafe && whyNotDurable(settingsInEffect(truth, world)) === null)
       report.violate('noLostWrite', known.operation, text, chief)

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { open, play } from '../../lab/explain/account/runs.ts'
-import { explained } from '../accountText.ts'
+import { accountText, explained } from '../accountText.ts'
 
 const explain = (script: string) =>
   explained(play(open('multileader', { settings: { workloadEveryUs: 0 } }), script))
@@ -158,7 +158,7 @@ test('a stale read of the winning value says why it counts', async () => {
       '2000 cut n1,c1; 2500 c1 write key=x value=7; 3000 c2 write key=x value=8; 3500 c2 read key=x; 5000',
     ),
   )
-  expect(text).toContain('although its value has the higher timestamp')
+  expect(text).toContain('although last write wins would have discarded that write')
 })
 
 test('a wait for a paused region is explained as a whole', async () => {
@@ -192,4 +192,23 @@ test('a stale read names a missed write that changes its cart', async () => {
   const text = await explained(play(session, '2000 sever EU,US; 4000 crash Asia; 7500 heal; 11000'))
   expect(text).toContain('answered c3 before it had “add tea”')
   expect(text).toContain('answered c2 before it had “add rice”')
+})
+
+test.each([
+  ['only its own region, and was cut off from EU', '2000 cut c1; 6000', {}],
+  ['never took effect', '2000 crash EU; 2100 pause US; 6000', {}],
+  ['accepted it after c1 had given up', '2000 pause EU; 6000 heal; 7000', {}],
+  ['Every region had caught up', '2000 cut US,c2; 5000 wipe US; 6000 heal; 9000', {}],
+  [
+    'US won the tie-break',
+    '2000 cut EU,c1; 2100 c1 write key=x value=1; 2300 c2 write key=x value=2; 2500 heal; 4000',
+    { settings: { workloadEveryUs: 0, resolution: 'lamport' } },
+  ],
+  [
+    'missed $20 of deposits',
+    '2000 cut EU,c1; 2100 c2 deposit value=20; 3000 c1 withdraw value=110; 4000',
+    {},
+  ],
+])('the account says “%s”', async (phrase, script, setup) => {
+  expect(await accountText('multileader', script, setup)).toContain(phrase)
 })

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { open, play } from '../../lab/explain/account/runs.ts'
-import { explained } from '../accountText.ts'
+import { accountText, explained } from '../accountText.ts'
 
 test('a rejected write names the missing replica, and is not rolled back', async () => {
   const session = open('quorum', { settings: { w: 3, workloadEveryUs: 0 } })
@@ -162,4 +162,21 @@ test('a write that no replica holds is not assumed to have been stored', async (
   const session = open('quorum/sandbox-2', { seed: '6205' })
   const text = await explained(play(session, '2500 crash n1; 4000 crash n2; 7000 heal; 10000'))
   expect(text).toContain('was superseded by x=4, if any replica ever stored it')
+})
+
+test.each([
+  ['Alice’s coordinator, n1, can reach 1 of 3', '2000 sever n1,n2,n3; 5000', {}],
+  ['No client can reach its coordinator', '2000 crash n1,n2; 5000', {}],
+  [
+    'written without seeing the other',
+    '2000 cut n1,Alice; 5500 heal; 8000',
+    { settings: { r: 1, w: 1, conflicts: 'siblings' } },
+  ],
+  [
+    'brought x up to date on n3',
+    '2000 pause n3; 2100 Alice write key=x value=7; 4000 heal; 6000',
+    { settings: { workloadEveryUs: 0 } },
+  ],
+])('the account says “%s”', async (phrase, script, setup) => {
+  expect(await accountText('quorum', script, setup)).toContain(phrase)
 })

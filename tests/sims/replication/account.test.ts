@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { open, play } from '../../lab/explain/account/runs.ts'
-import { explained } from '../accountText.ts'
+import { accountText, explained } from '../accountText.ts'
 
 test('a forced promotion under synchronous replication names the writes that it loses', async () => {
   const session = open('replication', { settings: { acks: 'all' } })
@@ -200,4 +200,26 @@ test('a request whose retries were lost is not blamed on an early rejection', as
   const text = await explained(play(session, '2000 crash n2; 3500 crash n1; 6000 restart n2; 11000'))
   expect(text).toContain('read got no reply from n2 and n1 (down)')
   expect(text).not.toContain('rejected because the primary, n1, was still syncing')
+})
+
+test.each([
+  ['needs every replica to rebuild its lost state', '2000 wipe m; 2500 crash n2; 4000 restart m; 8000', {}],
+  ['kept it as primary', '2000 crash n1; 2300 restart n1; 4000', {}],
+  ['m still heard from n1', '2000 sever n1,Alice; 6000', {}],
+  ['could not be replaced while m was cut off', '2000 crash n1; 2100 cut m; 6000', {}],
+  ['m did not wait for n1', '2000 cut m; 4100 heal; 6000', {}],
+  ['had not sent x=1 when the failover began', '2000 sever n1,m; 5000', { broken: ['ignoresLease'] }],
+  ['a copy was already in flight', '2000 wipe n1; 5000', { seed: '11' }],
+  ['Bob then tried the next replica', '2000 pause n2; 5000', {}],
+  ['after the removal of n3', '2000 crash n3; 5000', { settings: { protocol: 'chain' } }],
+])('the account says “%s”', async (phrase, script, setup) => {
+  expect(await accountText('replication', script, setup)).toContain(phrase)
+})
+
+test('disabled fencing is not blamed for an ordinary asynchronous loss', async () => {
+  const session = open('replication/sandbox-2')
+  session.setAtStart({ settings: {}, broken: ['noFencing'] })
+  const account = JSON.stringify(await play(session, '2000 cut n1,Alice; 5000').account())
+  expect(account).toContain('Async replication does not protect')
+  expect(account).not.toContain('Fencing is off')
 })

@@ -70,7 +70,9 @@ export function explainPendingEntry(
 
 /** Describes the fault that delays replication between two replicas. The list is empty if there is none. */
 function describeObstacle({ view }: Scene, from: string, to: string): readonly string[] {
-  const state = haltText(view, to) ?? (isDisconnected(view, from, to) ? 'is cut off' : slownessText(view, to))
+  const state =
+    haltText(view, to) ??
+    (isDisconnected(view, from, to) ? `is cut off from ${from}` : slownessText(view, to))
   if (state !== null) return [`${to} ${state}`]
   if (hasSlowLink(view, from, to) || hasSlowLink(view, to, from)) return [`the link to ${to} is slow`]
   if (view.faults.some(({ command }) => command.kind === 'latency' && command.links === 'all'))

@@ -74,5 +74,5 @@ test('a request to promote a member whose log is behind says who was chosen inst
   const lines = await told(
     play(session, '1000 sever n1,n3; 1010 c1 write key=x value=7; 1100 n3 promote; 2000'),
   )
-  expect(lines.at(-1)).toMatch(/m chose n1 instead of n3: its log was behind/)
+  expect(lines.at(-1)).toMatch(/m chose n1 instead of n3, whose log was behind/)
 })
