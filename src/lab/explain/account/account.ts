@@ -9,7 +9,15 @@ import type { Sim } from '../../../kit/system/sim.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
 import { createInterventionLookup, namesOf } from '../../run/words/narrate.ts'
-import { type Action, groupActions, isClientCommand, isDegradation, isEndedBy, isRepair } from './actions.ts'
+import {
+  type Action,
+  groupActions,
+  isClientCommand,
+  isCut,
+  isDegradation,
+  isEndedBy,
+  isRepair,
+} from './actions.ts'
 import { describeAction } from './actionText.ts'
 import { Blame, NO_FAULT, UNTRACED } from './blame.ts'
 import { addCauses } from './causes.ts'
@@ -270,6 +278,9 @@ export class AccountBuilder {
           words,
           names,
           isRequest: action.isRequest,
+          isOtherCutActive: this.actions.some(
+            (each) => isCut(each) && each.atUs < action.atUs && action.atUs < each.untilUs,
+          ),
           nodes: this.spec.nodes,
           servers: sim.servers,
           roles,

@@ -14,6 +14,7 @@ export interface ActionContext {
   readonly words: AccountWords
   readonly names: Names
   readonly isRequest: boolean
+  readonly isOtherCutActive: boolean
   readonly nodes: WorldSpec['nodes']
   /** The names of the server processes. */
   readonly servers: readonly string[]
@@ -111,7 +112,8 @@ function describeCommand(command: Command, context: ActionContext): string {
   if (command.kind === 'cut') return describeCut(command, context)
   const healed =
     command.kind === 'heal' && command.fault !== undefined ? context.names.fault(command.fault) : null
-  if (healed?.kind === 'cut') return 'healed the partition'
+  if (healed?.kind === 'cut')
+    return `healed the partition${context.isOtherCutActive ? ` “${cutTitle(healed.name)}”` : ''}`
   if (healed?.kind === 'clock') return `corrected ${healed.node}’s clock`
   if (healed?.kind === 'loss') return 'ended the message loss'
   if (healed?.kind === 'hold') return 'released the held messages'

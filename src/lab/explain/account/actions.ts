@@ -102,6 +102,10 @@ export function isRepair({ interventions }: Action): boolean {
   return interventions.every(({ do: { kind } }) => kind === 'heal' || kind === 'restart' || kind === 'resume')
 }
 
+export function isCut({ interventions }: Action): boolean {
+  return interventions.some((each) => each.do.kind === 'cut')
+}
+
 export function isWipe({ interventions }: Action): boolean {
   return interventions.some(({ do: command }) => command.kind === 'crash' && command.loseDisk === true)
 }

@@ -81,7 +81,12 @@ export function listDetails(lines: readonly Consequence[], index: number): reado
     [mechanism?.split('\n') ?? [], explanation ?? []].flat()
   const told = lines.slice(0, index).flatMap(detailsOf)
   const own = detailsOf(lines[index]!)
-  return own.filter((text, i) => ![...told, ...own.slice(0, i)].some((earlier) => earlier.includes(text)))
+  const news = own.filter(
+    (text, i) => ![...told, ...own.slice(0, i)].some((earlier) => earlier.includes(text)),
+  )
+  return news.length === 0 && lines[index]!.count && lines[index]!.mechanism
+    ? ['The cause is given above.']
+    : news
 }
 
 export function createAccount(actions: Account['actions'], otherHarms: readonly Consequence[]): Account {

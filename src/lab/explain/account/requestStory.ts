@@ -6,7 +6,7 @@ import { joinWithAnd } from '../../../kit/explain/obstacles.ts'
 import type { WhyNot } from '../../../kit/system/sim.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { pictureView } from '../../run/frame/clusterOf.ts'
-import { type Attempt, isBlocked } from './attempts.ts'
+import { type Attempt, type Attempts, isBlocked } from './attempts.ts'
 import { isCited } from './faultTerms.ts'
 import { type Delay, TICK_US, type Wait } from './findings.ts'
 import { lowerFirst } from './replyText.ts'
@@ -63,10 +63,8 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
   const verdict = hasEnded ? wait.verdict : undefined
   const sampled = wait.delays.filter((each) => each.row <= row)
   const isUnexplained = verdict === undefined && !listPhases(wait, sampled).some(isNotable)
-  // A sample that shows progress, such as a retry in flight, does not say why there had to be a retry.
-  const namesObstacle = verdict !== undefined || sampled.some((each) => each.isBlocked)
   const blocked =
-    attempts.hasFailedOver(row) || isUnexplained || !namesObstacle ? attempts.listBlocked(row) : []
+    isUnexplained || needsAttempts(attempts, row, verdict ? null : sampled) ? attempts.listBlocked(row) : []
   const phases = listPhases(
     wait,
     sampled.filter((each) => blocked.length === 0 || !isAboutBlocked(wait, each, row)),
@@ -85,6 +83,18 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
       ...reasons.map((text) => patternOf(text, [request.client, wait.key])),
     ],
   }
+}
+
+/**
+ * A sample describes one moment. It cannot list the servers tried, or tell a lost request from a lost reply, and one that
+ * shows a retry in flight does not say why it was needed. `sampled` is null if the system has explained the whole wait.
+ */
+function needsAttempts(attempts: Attempts, row: number, sampled: readonly Delay[] | null): boolean {
+  if (attempts.hasFailedOver(row)) return true
+  const isInTransit = attempts
+    .listBlocked(row)
+    .some(({ obstacle }) => /^(request|reply) /.test(obstacle!.label))
+  return sampled !== null && (isInTransit || !sampled.some((each) => each.isBlocked))
 }
 
 /** The blocked attempts come first, unless the request was already held up before them. */
