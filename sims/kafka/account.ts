@@ -1,8 +1,10 @@
 // Kafka's wording for "What happened".
 
 import * as kit from '../../src/kit/index.ts'
-import { controllerOf, minIsrOf } from './protocol/metadata.ts'
-import { PARTITIONS, type PartitionState, type System } from './system.ts'
+import { conditions } from './account/conditions.ts'
+import { explainHarm, resolution } from './account/harms.ts'
+import { controllerOf } from './protocol/metadata.ts'
+import { partitionAt, type System } from './system.ts'
 
 type View = kit.AccountView<System>
 
@@ -10,57 +12,99 @@ const countRecords = (count: number) => `${kit.pluralize(count, 'record')} ${cou
 
 export const account: kit.AccountWords<System> = {
   events: {
-    fences: ({ broker, limitUs }) => ({
-      topic: `fences ${broker}`,
-      text: `The session of ${broker} expired after ${kit.formatSeconds(limitUs)} without a heartbeat`,
-    }),
+    fences: ({ broker, limitUs }, _, view) => describeExpiry(view, broker, 'broker', limitUs),
+    evicts: ({ consumer, limitUs }, _, view) => describeExpiry(view, consumer, 'consumer', limitUs),
     elects: ({ partition, broker, epoch }) => ({
       topic: `elects ${partition} ${broker}`,
-      text: `The controller elected ${broker}, an in-sync replica, to lead ${partition} in epoch ${epoch}`,
+      text: `The controller elected ${broker} from the ISR to lead ${partition} in epoch ${epoch}`,
+      repeats: () => `The controller elected ${broker} to lead ${partition} again`,
+      isRepeatImportant: true,
     }),
     electsUnclean: ({ partition, broker }) => ({
-      topic: `unclean ${partition}`,
+      topic: `unclean ${partition} ${broker}`,
       text: `With no in-sync replica left, the controller elected ${broker} to lead ${partition}`,
     }),
-    lags: ({ partition, brokers, limitUs }) => ({
-      topic: `lags ${partition} ${brokers}`,
-      text: `${brokers} did not catch up with ${partition} within the lag limit of ${kit.formatSeconds(limitUs)}`,
+    lags({ partition, brokers, limitUs }, node, view) {
+      const { id, disk } = controllerOf(view)
+      if ((disk.states[partition]!.leader ?? node) !== node) return null
+      const isHeard = !kit.haltedStatusOf(view, id) && !kit.isCut(view, node, id)
+      return {
+        topic: `lags ${node} ${brokers}`,
+        text: `${kit.listNodes(brokers.split(', '))} lagged for over ${kit.formatSeconds(limitUs)}, so ${node} asked to shrink the ISR${isHeard ? '' : `, but the controller was ${kit.unavailabilityReason(view, id)}`}`,
+      }
+    },
+    leavesIsr: ({ partition, broker }, _, view) => ({
+      topic: `leaves ${broker}`,
+      ...(hasOnePartition(view)
+        ? { subject: broker, text: `left the ISR of ${partition}` }
+        : { subject: partition, text: `dropped ${broker} from the ISR` }),
     }),
-    leavesIsr: ({ partition, broker }) => ({
-      topic: `leaves ${partition} ${broker}`,
-      text: `${broker} left the ISR of ${partition}`,
+    joinsIsr: ({ partition, broker }, _, view) => ({
+      topic: `joins ${broker}`,
+      ...(hasOnePartition(view)
+        ? { subject: broker, text: `caught up and rejoined the ISR of ${partition}` }
+        : { subject: partition, text: `took ${broker} back into the ISR` }),
     }),
-    joinsIsr: ({ partition, broker }) => ({
-      topic: `joins ${partition} ${broker}`,
-      text: `${broker} caught up and rejoined the ISR of ${partition}`,
+    truncates: ({ partition, offset }, node, { broken }) => ({
+      topic: `truncates ${partition}`,
+      subject: node,
+      isMinor: !broken?.truncatesToWatermark,
+      text: `truncated ${partition} at offset ${offset}${broken?.truncatesToWatermark ? '' : ', dropping records that the leader did not have'}`,
     }),
-    truncates: ({ partition, offset }, node) => ({
-      topic: `truncates ${node}`,
-      text: `${node} dropped its records of ${partition} from offset ${offset} on`,
-    }),
-    deduplicates: (_, node) => ({
-      text: `${node} recognized a repeated record by its sequence number, and stored it once`,
+    deduplicates: ({ record }, node) => ({
+      text: `${node} received ${record} again, recognized its sequence number, and did not append it twice`,
       isMinor: true,
     }),
-    assigns: ({ generation, assignment }) =>
-      generation === 1 ? null : { topic: assignment, text: `A rebalance assigned ${assignment}` },
+    joins(_, node, view) {
+      const { id, memory } = controllerOf(view)
+      const { generation } = kit.nodeNamed(view, node, 'consumer').memory!
+      const isForgotten = generation > 0 && memory !== null && !(node in memory.serials)
+      return isForgotten
+        ? {
+            subject: node,
+            text: `had to rejoin the group, because ${id} forgot its members when it restarted`,
+          }
+        : null
+    },
+    assigns({ generation, assignment }, _, view) {
+      const shares = controllerOf(view).memory!.group.members.flatMap(({ id, owned }) =>
+        owned.length > 0 ? `${kit.joinWithAnd(owned.map(partitionAt).sort())} to ${id}` : [],
+      )
+      if (generation === 1 || shares.length === 0) return null
+      return { topic: assignment, subject: 'A rebalance', text: `assigned ${shares.join(', and ')}` }
+    },
+    processes({ partition, offset }, node, view) {
+      const { isResumed, skipped } = view.truth.logs[partition]!.poll
+      const poll = kit.nodeNamed(view, node, 'consumer').memory!.lastPoll!
+      if (offset !== poll.offset) return null
+      if (skipped > 0)
+        return {
+          topic: `skips ${partition}`,
+          text: `${node} resumed reading ${partition} at offset ${offset}, and skipped ${kit.pluralize(skipped, 'new record')}`,
+          mechanism:
+            'The log had lost records, so new ones reused offsets that the group had already passed.',
+        }
+      if (!isResumed) return null
+      return {
+        topic: `consumes ${partition} ${node}`,
+        text: `Consumption of ${partition} resumed: ${node} read ${kit.pluralize(poll.entries.length, 'record')}`,
+      }
+    },
     rejectsCommit: ({ consumer }) => ({
-      text: `The controller rejected an offset commit from ${consumer}, whose membership had ended`,
+      text: `The controller rejected an offset commit from ${consumer}, whose group membership was out of date`,
       isMinor: true,
     }),
   },
-  conditions: (view) => [
-    ...Object.values(controllerOf(view).disk.states).flatMap((state) => [
-      ...describeWrites(view, state),
-      ...describeReads(view, state),
-    ]),
-    ...describeController(view),
-  ],
+  conditions,
   role(id, view) {
-    const led = Object.values(controllerOf(view).disk.states).filter(({ leader }) => leader === id)
+    const states = Object.values(controllerOf(view).disk.states)
+    const led = states.filter(({ leader }) => leader === id)
     if (led.length > 0) return `the leader of ${kit.joinWithAnd(led.map(({ partition }) => partition))}`
     return {
-      broker: 'a follower',
+      broker:
+        kit.nodeNamed(view, id).up && states.some(({ leader, replicas }) => leader && replicas.includes(id))
+          ? 'a follower'
+          : 'a broker',
       controller: 'the controller',
       consumer: 'a consumer',
       client: 'a producer',
@@ -76,71 +120,42 @@ export const account: kit.AccountWords<System> = {
     const send = kit.nodeNamed(view, client, 'client').memory?.sends.find(({ batch }) => batch.id === id)
     return send?.error ? `${send.broker} refused it with ${send.error}, and ${client} kept retrying` : null
   },
-  resolution: ({ id }, { truth }) =>
-    Object.values(truth.logs).some(
-      ({ ids, committed }) => committed > 0 && ids.lastIndexOf(id, committed - 1) >= 0,
+  resolution,
+  explainHarm,
+  tolerance({ command }, view) {
+    if (!('node' in command) || command.kind === 'clock') return null
+    const { process, id } = kit.nodeNamed(view, command.node)
+    if (process === 'consumer' && (command.kind === 'slowDisk' || command.kind === 'lyingDisk'))
+      return 'A consumer keeps nothing on disk.'
+    if (process === 'consumer' && !(id in view.truth.polls)) return `${id} had not been reading any records.`
+    const isReplica = Object.values(controllerOf(view).disk.states).some(({ replicas }) =>
+      replicas.includes(id),
     )
-      ? 'took effect: the leader committed it'
-      : null,
-  explainHarm(topic, row, { truth }) {
-    if (topic === 'reprocessed')
-      return truth.reprocessed.events?.find((event) => event.row === row)?.mechanism ?? null
-    if (topic === 'duplicateWrites')
-      return 'The record was sent again, and the leader appended it without recognizing the first copy'
-    return truth.wrong.find(({ incident }) => incident.row === row)?.incident.mechanism ?? null
+    return process === 'broker' && !isReplica ? `${id} held no replica.` : null
   },
   harms: {
     lostWrites: (count) => `${countRecords(count)} considered written but lost`,
+    duplicateWrites: (count) => `The log gained ${kit.pluralize(count, 'duplicate record')}`,
     reprocessed: (count) => `${countRecords(count)} processed again`,
     outOfOrder: (count) => `${countRecords(count)} processed out of order`,
   },
 }
 
-function describeWrites(view: View, state: PartitionState): readonly kit.Condition[] {
-  const { partition, leader, isr } = state
-  const stuck = (topic: string, text: string) => [kit.stuck(`${topic} ${partition}`, text)]
-  if (leader === null)
-    return stuck(
-      'offline',
-      `${partition} [is|was] offline: only ${isr[0]}, its last in-sync replica, [may|could] lead it`,
-    )
-  if (kit.haltedStatusOf(view, leader))
-    return stuck('leader', `${partition} [is|was] still assigned to ${kit.describeAbsent(view, [leader])}`)
-  const min = minIsrOf(state, view.settings)
-  if (isr.length < min)
-    return stuck(
-      'minimum',
-      `${partition} [rejects|rejected] acks=all and [commits|committed] nothing with ${kit.pluralize(isr.length, 'in-sync replica')}: min.insync.replicas is ${min}`,
-    )
-  const absent = isr.filter((id) => !kit.canTalk(view, leader, id))
-  if (absent.length > 0)
-    return stuck(
-      'follower',
-      `Commits to ${partition} [wait|waited] for ${kit.describeAbsent(view, absent)} but still in the ISR`,
-    )
-  return kit.strandedClients(view, [leader], `the leader of ${partition}`)
+function hasOnePartition(view: View): boolean {
+  return Object.keys(controllerOf(view).disk.states).length === 1
 }
 
-function describeReads(view: View, { partition, leader }: PartitionState): kit.Condition[] {
-  const owner = controllerOf(view).memory?.group.members.find(({ owned }) =>
-    owned.includes(PARTITIONS.indexOf(partition)),
-  )?.id
-  if (owner === undefined || leader === null || kit.haltedStatusOf(view, leader)) return []
-  const stuck = (topic: string, reason: string) => [
-    kit.stuck(`${topic} ${partition}`, `Nobody [reads|read] ${partition}: ${reason}`),
-  ]
-  if (kit.haltedStatusOf(view, owner))
-    return stuck('unread', `it still [belongs|belonged] to ${kit.describeAbsent(view, [owner])}`)
-  if (!kit.canTalk(view, owner, leader))
-    return stuck('unreachable', `its consumer ${owner} [cannot|could not] reach ${leader}`)
-  const source = kit.nodeNamed(view, owner, 'consumer').memory?.states[partition]?.leader ?? leader
-  return source !== leader && kit.canTalk(view, owner, source)
-    ? stuck('deposed', `${owner} still [fetches|fetched] from the former leader ${source}`)
-    : []
-}
-
-function describeController(view: View): kit.Condition[] {
-  const text =
-    'Leaders [keep|kept] their partitions, but no election, ISR change or offset commit [is|was] possible (real Kafka commits offsets through a broker)'
-  return kit.haltedStatusOf(view, controllerOf(view).id) ? [{ topic: 'controller', tone: 'event', text }] : []
+function describeExpiry(view: View, subject: kit.NodeId, kind: string, limitUs: number): kit.AccountEvent {
+  const { id, disk } = controllerOf(view)
+  const isTotal = disk.fenced.length === kit.nodesRunning(view.nodes, 'broker').length
+  const wasPaused = kit.haltedStatusOf(kit.faultsDuring(view, view.nowUs - 1), id) === 'paused'
+  return {
+    subject,
+    topic: `expires ${subject}`,
+    isMinor: isTotal && !Object.values(disk.states).some(({ isr }) => isr.includes(subject)),
+    text: `hit the ${kind} session timeout: the controller saw no heartbeat for ${kit.formatSeconds(limitUs)}`,
+    ...(wasPaused && {
+      mechanism: `${id} had been paused, and checked the sessions before it had read all queued heartbeats.`,
+    }),
+  }
 }

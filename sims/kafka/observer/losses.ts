@@ -1,7 +1,7 @@
 // Finds the acknowledged records that the newest leader of their partition does not have.
 
-import type * as kit from '../../../src/kit/index.ts'
-import type { System } from '../system.ts'
+import * as kit from '../../../src/kit/index.ts'
+import type { Partition, System } from '../system.ts'
 import type { TrueLog, Truth } from './truth.ts'
 
 export interface Check {
@@ -30,21 +30,31 @@ export function checkAcknowledgments(check: Check): void {
   if (truth.open.length > 0) truth.open = truth.open.filter((id) => !settle(check, history[id]!))
 }
 
-function settle(check: Check, { id, outcome, abandonedUs, result }: kit.Operation): boolean {
+function settle(check: Check, { id, client, outcome, abandonedUs, result }: kit.Operation): boolean {
   const { truth, world } = check
   if (outcome !== 'ok') return outcome !== 'pending' || abandonedUs !== undefined
-  const isUnconfirmed = acksOf(truth, id) === 'none'
-  if (isUnconfirmed && world.inFlight!().some(({ message }) => 'id' in message && message.id === id))
+  const flight =
+    acksOf(truth, id) === 'none' &&
+    world.inFlight!().find(({ message }) => 'id' in message && message.id === id)
+  if (flight) {
+    truth.destinations[id] = flight.to
     return false
+  }
   const log = truth.logs[String(result)]!
-  const cause = isUnconfirmed
-    ? `The producer’s only attempt never reached the leader of ${result}`
-    : `A former leader of ${result} acknowledged records that its successor ${log.leader} did not have`
-  if (log.ids.lastIndexOf(id) < 0) recordLoss(check, id, log, cause)
+  if (log.ids.lastIndexOf(id) < 0) {
+    const known = kit.nodeNamed(world, client, 'client').memory?.states[result as Partition]
+    recordLoss(check, id, log, truth.destinations[id] ?? known?.leader ?? null)
+  }
+  delete truth.destinations[id]
   return true
 }
 
-export function recordLoss({ truth, world, report }: Check, id: number, log: TrueLog, cause: string): void {
+export function recordLoss(
+  { truth, world, report }: Check,
+  id: number,
+  log: TrueLog,
+  sentTo: kit.NodeId | null,
+): void {
   if (truth.wrong.some(({ operation }) => operation === id)) return
   const { key, value } = world.history[id]!
   const explanation =
@@ -53,7 +63,10 @@ export function recordLoss({ truth, world, report }: Check, id: number, log: Tru
   truth.wrong.push({
     operation: id,
     word: 'lost',
-    incident: { row: world.row, atUs: world.nowUs, explanation, mechanism: cause },
+    incident: { row: world.row, atUs: world.nowUs, explanation },
+    sentTo,
+    isUnconfirmed: acksOf(truth, id) === 'none',
+    takeover: log.takeover && { ...log.takeover },
   })
   report.note('lost', `${key}=${value}`, log.leader)
   if (explanation === null) report.violate('noLostWrite', `${key}=${value}`, log.leader)

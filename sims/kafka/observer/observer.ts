@@ -2,7 +2,7 @@
 
 import * as kit from '../../../src/kit/index.ts'
 import { formatRecord, listPartitions } from '../protocol/log.ts'
-import { controllerOf } from '../protocol/metadata.ts'
+import { controllerOf, findOwner } from '../protocol/metadata.ts'
 import {
   type ConsumerMemory,
   type Entry,
@@ -15,6 +15,8 @@ import { type Check, checkAcknowledgments, recordLoss } from './losses.ts'
 import type { TrueLog, Truth } from './truth.ts'
 
 const MAX_PROCESSED = 3
+const MAX_MECHANISMS = 50
+const MIN_GAP_US = 1_000 * kit.MS
 
 const emptyLog = (): TrueLog => ({
   leader: '',
@@ -23,6 +25,9 @@ const emptyLog = (): TrueLog => ({
   ids: [],
   committed: 0,
   consumed: 0,
+  reader: { id: '', isDeposed: false },
+  poll: { atUs: 0, epoch: 1, isResumed: false, skipped: 0 },
+  takeover: null,
   groupOffset: 0,
   checked: {},
   lastSequenced: {},
@@ -36,6 +41,8 @@ export const observer: kit.Observer<Truth, System> = {
     open: [],
     acks: [],
     wrong: [],
+    destinations: {},
+    mechanisms: [],
     duplicates: kit.noIncidents(),
     reprocessed: kit.noIncidents(),
     outOfOrder: kit.noIncidents(),
@@ -88,20 +95,31 @@ function changeLeader(check: Check, { state }: Replica, entries: readonly Entry[
   const differing = log.ids.findIndex((id, offset) => entries[offset]?.id !== id)
   const kept = differing < 0 ? log.ids.length : differing
   const dropped = new Set(log.ids.splice(kept))
-  const cause =
-    uncleanEpoch > log.epoch
-      ? `${leader} was elected from outside the ISR, and lacked records that ${log.leader} had acknowledged`
-      : `${leader} took over ${partition} without records that ${log.leader} had acknowledged`
+  log.takeover = { from: log.leader, to: leader, atUs: world.nowUs, isUnclean: uncleanEpoch > log.epoch }
   Object.assign(log, { leader, epoch, isUnclean: uncleanEpoch > 0 })
   extend(truth, log, entries)
   for (const id of dropped)
-    if (world.history[id]!.outcome === 'ok' && !log.ids.includes(id)) recordLoss(check, id, log, cause)
+    if (world.history[id]!.outcome === 'ok' && !log.ids.includes(id)) recordLoss(check, id, log, null)
   if (kept < log.consumed && !log.isUnclean) report.violate('committedReads', partition, kept, leader)
   log.consumed = Math.min(log.consumed, kept)
   if (kept < log.committed) Object.assign(log, { committed: kept, lastSequenced: {} })
 }
 
-function checkCommit({ truth, world, report }: Check, partition: Partition, entry: Entry): void {
+function recordMechanism({ truth, world: { row } }: Check, topics: string[], text: string): void {
+  truth.mechanisms = [...truth.mechanisms.slice(1 - MAX_MECHANISMS), { row, topics, text }]
+}
+
+function explainDuplicate({ world: { faults, settings, broken } }: Check, { sequence }: Entry): string {
+  const source =
+    settings.duplicateProbability > 0 || faults.some(({ command }) => command.kind === 'duplicate')
+      ? 'The record arrived more than once.'
+      : 'The producer had no acknowledgment, so it resent a record that was already in the log.'
+  if (sequence === null) return `${source} Without a sequence number, the leader appended it again.`
+  return `${source} The ${broken?.forgetsSequences ? 'new leader had forgotten' : 'leader did not recognize'} its sequence number, and appended it again.`
+}
+
+function checkCommit(check: Check, partition: Partition, entry: Entry): void {
+  const { truth, world, report } = check
   const { id, producerId, sequence } = entry
   const log = truth.logs[partition]!
   const isGuaranteed = sequence !== null && !log.isUnclean
@@ -111,6 +129,7 @@ function checkCommit({ truth, world, report }: Check, partition: Partition, entr
       world,
       sequence === null ? 'Only an idempotent producer, with acks=all, protects against this.' : null,
     )
+    recordMechanism(check, ['duplicateWrites', 'storedOnce'], explainDuplicate(check, entry))
     if (isGuaranteed) report.violate('storedOnce', formatRecord(entry), partition)
   } else if (isGuaranteed && id < (log.lastSequenced[producerId] ?? -1))
     report.violate('producerOrder', formatRecord(entry), partition)
@@ -127,6 +146,9 @@ function checkPoll(check: Check, consumer: kit.NodeId, { lastPoll, generation }:
     ...lastPoll.entries.map(formatRecord),
   ].slice(-MAX_PROCESSED)
   const log = truth.logs[lastPoll.partition]!
+  recordPoll(world, log, lastPoll.entries[0]!, lastPoll.offset)
+  const isDeposed =
+    generation < controllerOf(world).disk.generation && findOwner(world, lastPoll.partition) !== consumer
   for (const [i, entry] of lastPoll.entries.entries()) {
     const offset = lastPoll.offset + i
     if (log.ids[offset] !== entry.id) {
@@ -136,27 +158,57 @@ function checkPoll(check: Check, consumer: kit.NodeId, { lastPoll, generation }:
         truth.reprocessed,
         world,
         'Offsets are committed after processing, so delivery is at least once.',
-        { mechanism: explainRepeat(check, consumer, generation) },
+        { mechanism: explainRepeat(log.reader, { id: consumer, isDeposed }) },
       )
       report.note('reprocessed', formatRecord(entry))
     } else {
       log.consumed = offset + 1
+      log.reader = { id: consumer, isDeposed }
       checkOrder(check, entry, log)
     }
   }
 }
 
-function explainRepeat({ world }: Check, consumer: kit.NodeId, generation: number): string {
-  return generation < controllerOf(world).disk.generation
-    ? `${consumer} had missed a rebalance, and kept reading a partition that it no longer owned.`
-    : 'The partition’s owner resumed at the committed offset, and repeated records that were processed but not committed.'
+/** A gap between polls is an interruption only if a record waited or the leader changed. */
+function recordPoll({ nowUs, history }: Check['world'], log: TrueLog, first: Entry, offset: number): void {
+  const gapUs = nowUs - log.poll.atUs
+  const isDisturbed = log.epoch > log.poll.epoch || nowUs - history[first.id]!.invokedUs > MIN_GAP_US
+  log.poll = {
+    atUs: nowUs,
+    epoch: log.epoch,
+    isResumed: isDisturbed && gapUs > MIN_GAP_US,
+    skipped: log.ids[offset] === first.id ? Math.max(0, offset - log.consumed) : 0,
+  }
 }
 
-function checkOrder({ truth, world, report }: Check, entry: Entry, log: TrueLog): void {
+function explainRepeat(first: TrueLog['reader'], second: TrueLog['reader']): string {
+  if (first.id === second.id)
+    return `${first.id} rejoined the group and resumed at the last committed offset, although it had already processed records beyond it.`
+  const deposed = [first, second].find(({ isDeposed }) => isDeposed)
+  return deposed
+    ? `${deposed.id} had missed a rebalance and kept reading, so it processed the same records as the new owner.`
+    : `${second.id} took over at the last committed offset, but ${first.id} had already processed records beyond it.`
+}
+
+function checkOrder(check: Check, entry: Entry, log: TrueLog): void {
+  const { truth, world, report } = check
   const stream = `${entry.producerId} ${entry.key}`
   const last = truth.lastProcessed[stream] ?? -1
   truth.lastProcessed[stream] = Math.max(last, entry.id)
   if (entry.id >= last) return
+  const [earlier, later] = [formatRecord(entry), `${entry.key}=${world.history[last]!.value}`]
+  const isCopy = log.ids.indexOf(entry.id) < log.consumed - 1
+  const order = isCopy
+    ? `another copy of ${earlier} was appended after it`
+    : 'the leader appended them in the opposite order'
+  if (log.ids.includes(last))
+    recordMechanism(check, ['outOfOrder'], `${earlier} was produced before ${later}, but ${order}.`)
+  else if (Object.values(truth.logs).some(({ ids }) => ids.includes(last)))
+    recordMechanism(
+      check,
+      ['outOfOrder'],
+      `${earlier} was produced before ${later}, but they went to different partitions, and ${later} was read first.`,
+    )
   const unsequenced =
     entry.sequence === null
       ? 'Without idempotence, a record can overtake an earlier one that is delayed or retried.'

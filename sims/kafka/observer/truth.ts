@@ -2,6 +2,19 @@
 
 import * as kit from '../../../src/kit/index.ts'
 
+export type Takeover = { from: kit.NodeId; to: kit.NodeId; atUs: number; isUnclean: boolean }
+
+export interface Loss {
+  operation: number
+  word: 'lost'
+  incident: kit.EventRef & { explanation: string | null }
+  /** The broker that the producer took for the leader. Null if a takeover dropped the record. */
+  sentTo: kit.NodeId | null
+  /** True with acks=0. */
+  isUnconfirmed: boolean
+  takeover: Takeover | null
+}
+
 /** A partition as its newest leader has it. */
 export interface TrueLog {
   leader: kit.NodeId
@@ -12,6 +25,11 @@ export interface TrueLog {
   committed: number
   /** The offset after the furthest record that any consumer has processed. */
   consumed: number
+  /** The consumer that processed that record, and whether another one owned the partition by then. */
+  reader: { id: kit.NodeId; isDeposed: boolean }
+  /** The latest poll: whether it ended an interruption, and how many unread records it jumped over. */
+  poll: { atUs: number; epoch: number; isResumed: boolean; skipped: number }
+  takeover: Takeover | null
   groupOffset: number
   /** By broker, the length of the prefix that is known to agree with `ids`. */
   checked: Record<kit.NodeId, number>
@@ -28,11 +46,11 @@ export interface Truth {
   /** The `acks` setting from each of these operations on. */
   acks: { from: number; acks: string }[]
   /** Acknowledged records that the newest leader lacks. A later leader may still have them. */
-  wrong: {
-    operation: number
-    word: 'lost'
-    incident: kit.EventRef & { explanation: string | null; mechanism: string }
-  }[]
+  wrong: Loss[]
+  /** By operation, the destination of a record with acks=0 that is still in flight. */
+  destinations: Record<number, kit.NodeId>
+  /** How the latest duplicates and reorderings came about. */
+  mechanisms: { row: number; topics: string[]; text: string }[]
   duplicates: kit.Incidents
   reprocessed: kit.Incidents
   outOfOrder: kit.Incidents

@@ -1,7 +1,15 @@
 // Cluster metadata: where it is stored, and how other nodes fetch and cache it.
 
-import { type NodeOf, nodesRunning } from '../../../src/kit/index.ts'
-import type { ByPartition, Ctx, Partition, PartitionState, System } from '../system.ts'
+import { type NodeId, type NodeOf, nodeNamed, nodesRunning } from '../../../src/kit/index.ts'
+import {
+  type ByPartition,
+  type Ctx,
+  PARTITIONS,
+  type Partition,
+  type PartitionState,
+  type Replica,
+  type System,
+} from '../system.ts'
 
 export function controllerOf({
   nodes,
@@ -9,6 +17,26 @@ export function controllerOf({
   readonly nodes: readonly NodeOf<System>[]
 }): NodeOf<System, 'controller'> {
   return nodesRunning(nodes, 'controller')[0]!
+}
+
+/** A broker's replica, if the broker believes that it leads the partition. */
+export function findLedReplica(
+  view: { readonly nodes: readonly NodeOf<System>[] },
+  broker: NodeId,
+  partition: Partition,
+): Replica | undefined {
+  const replica = nodeNamed(view, broker, 'broker').memory?.replicas[partition]
+  return replica?.state.leader === broker ? replica : undefined
+}
+
+/** The consumer to which the group has assigned a partition. */
+export function findOwner(
+  view: { readonly nodes: readonly NodeOf<System>[] },
+  partition: Partition,
+): NodeId | undefined {
+  return controllerOf(view).memory?.group.members.find(({ owned }) =>
+    owned.includes(PARTITIONS.indexOf(partition)),
+  )?.id
 }
 
 /** A real client asks one broker to which it is connected. Without connections, it asks them all. */

@@ -1,8 +1,8 @@
 // Explains why a producer has no acknowledgment yet.
 
 import * as kit from '../../../src/kit/index.ts'
-import { controllerOf, minIsrOf } from '../protocol/metadata.ts'
-import type { PictureView, Send } from '../system.ts'
+import { controllerOf, findLedReplica, minIsrOf } from '../protocol/metadata.ts'
+import type { PictureView, Replica, Send } from '../system.ts'
 import { listAwaited } from './picture.ts'
 
 const blocked = (text: string): kit.Fact => ({ text, holds: false })
@@ -22,17 +22,43 @@ function diagnose(view: PictureView, client: kit.NodeId, send: Send): kit.Fact {
   const state = controllerOf(view).disk.states[partition]
   if (kit.haltText(view, client)) return blocked(`${client} ${kit.haltText(view, client)}`)
   if (broker && kit.isMessageInFlight(view, broker, client, isIts))
-    return { holds: true, text: `The reply from ${broker} is in flight` }
-  if (state?.leader === null)
-    return blocked(`${partition} is offline until its last in-sync replica, ${state.isr[0]}, returns`)
-  const leader = kit.nodeNamed(view, client, 'client').memory!.states[partition]?.leader
+    return {
+      holds: true,
+      text: `The reply from ${broker} is in flight${isSlowLink(view, client, broker) ? ' on a slow link' : ''}`,
+    }
+  const { states, sends } = kit.nodeNamed(view, client, 'client').memory!
+  const leader = states[partition]?.leader
+  const isLed = leader && !kit.haltText(view, leader) && findLedReplica(view, leader, partition)
+  if (state?.leader === null && !isLed)
+    return blocked(
+      view.settings.uncleanElection
+        ? `${partition} is offline, because the sessions of all its replicas expired`
+        : `${partition} is offline until the controller hears from its last in-sync replica, ${state.isr[0]}, and elects it`,
+    )
   if (!leader) return blocked(`${client} does not know the leader of ${partition} yet`)
   const obstacle = findObstacle(view, client, leader, send)
   if (obstacle !== null) return blocked(obstacle)
-  if (broker === null)
-    return blocked(`Earlier records to ${partition} fill the producer’s window of requests in flight`)
+  if (broker === null) {
+    const oldest = sends.find((each) => each.partition === partition)!
+    const cause = findObstacle(view, client, leader, oldest)
+    return blocked(`The record is queued at ${client} behind unacknowledged ones${cause ? `. ${cause}` : ''}`)
+  }
   if (kit.isMessageInFlight(view, client, broker, isIts))
-    return { holds: true, text: `The request is on the way to ${broker}` }
+    return {
+      holds: true,
+      text:
+        kit.explainTransit(view, client, broker) ??
+        `The request is on the way to ${broker}${isSlowLink(view, client, broker) ? ' on a slow link' : ''}`,
+    }
+  if (
+    !send.error &&
+    kit.isMessageInFlight(view, broker, client, (message) => 'id' in message && message.id === batch.id)
+  )
+    return { holds: true, text: `A refusal from ${broker} is in flight` }
+  if (send.error === 'OUT_OF_ORDER_SEQUENCE_NUMBER')
+    return blocked(
+      `${broker} refused the record as out of sequence, because an earlier one was missing, so ${client} retries`,
+    )
   return blocked(
     send.error
       ? `${broker} last answered ${send.error}, so ${client} retries`
@@ -47,18 +73,68 @@ function findObstacle(
   { partition, batch }: Send,
 ): string | null {
   const halt = kit.haltText(view, leader)
-  if (halt !== null) return `${leader} ${halt}, and ${client} knows of no other leader for ${partition}`
-  if (kit.isDisconnected(view, client, leader)) return `${client} is cut off from ${leader}`
-  const { memory, disk, unsyncedWrites } = kit.nodeNamed(view, leader, 'broker')
-  const replica = memory?.replicas[partition]
-  if (replica?.state.leader !== leader) return `${leader} does not lead ${partition}`
+  const controller = controllerOf(view)
+  const elected = controller.disk.states[partition]?.leader
+  const controllerHalt = kit.haltText(view, controller.id)
+  if (halt && controllerHalt && elected === leader)
+    return `${leader} ${halt}, and no new leader can be elected because the controller ${controller.id} ${controllerHalt}`
+  if (halt) return `${leader} ${halt}, and ${client} knows of no other leader for ${partition}`
+  if (kit.isCut(view, client, leader)) {
+    const isAlive =
+      elected === leader &&
+      !controllerHalt &&
+      !kit.isCut(view, leader, controller.id) &&
+      kit.isCut(view, controller.id, leader)
+    return `${client} is cut off from ${leader}${isAlive ? ', which stays the leader because its heartbeats still reach the controller' : ''}`
+  }
+  if (kit.isCut(view, leader, client)) return `Replies from ${leader} to ${client} are blocked`
+  const { disk, unsyncedWrites } = kit.nodeNamed(view, leader, 'broker')
+  const replica = findLedReplica(view, leader, partition)
+  if (replica === undefined)
+    return elected === leader
+      ? `${leader} has not heard from the controller that it leads ${partition}`
+      : `${leader} no longer leads ${partition}`
   const [size, min] = [replica.state.isr.length, minIsrOf(replica.state, view.settings)]
   if (batch.acks === 'all' && size < min)
-    return `${partition} has ${kit.pluralize(size, 'in-sync replica')}, and min.insync.replicas is ${min}`
-  if (unsyncedWrites > 0) return `${leader} waits for its disk`
+    return `${leader} rejects writes, because ${partition} has ${kit.pluralize(size, 'in-sync replica')} and min.insync.replicas is ${min}`
+  if (batch.acks === 'all' && elected && elected !== leader)
+    return `${client} still writes to the former leader ${leader}, which has not heard that ${elected} replaced it`
   const waiting = replica.waiting.find(({ offset }) => disk[partition][offset]!.id === batch.id)
   const awaited = waiting ? listAwaited(replica, waiting.offset) : []
-  return awaited.length > 0
-    ? `${leader} waits for ${kit.listNodes(awaited)}, because acks=all needs every in-sync replica`
-    : null
+  if (
+    unsyncedWrites > 0 &&
+    kit.slownessText(view, leader) &&
+    awaited.every((id) => kit.canTalk(view, leader, id))
+  )
+    return `${leader} ${kit.slownessText(view, leader)}`
+  return awaited.length > 0 ? explainReplication(view, leader, replica, awaited) : null
+}
+
+/** Names only the followers that a fault holds up, if there are any. */
+function explainReplication(
+  view: PictureView,
+  leader: kit.NodeId,
+  { proposedIsr }: Replica,
+  awaited: readonly kit.NodeId[],
+): string {
+  const absent = awaited.filter((id) => !kit.canTalk(view, leader, id))
+  const { id: controller } = controllerOf(view)
+  const waits = `${leader} waits for ${kit.listNodes(absent.length > 0 ? absent : awaited)}`
+  if (proposedIsr !== null && !kit.canTalk(view, leader, controller))
+    return `${waits}, and cannot change the ISR because the controller ${controller} is ${kit.unavailabilityReason(view, controller)}`
+  const need = `${waits}, because acks=all needs ${view.broken?.commitsOnMajority ? 'a majority of the ISR' : 'every in-sync replica'}`
+  if (absent.length > 0) return need
+  const slow = [leader, ...awaited].find((id) => kit.slownessText(view, id))
+  if (slow) return `${need}, and ${slow} ${kit.slownessText(view, slow)}`
+  if (awaited.some((id) => isSlowLink(view, leader, id)))
+    return `${need}, and replication crosses a slow link`
+  if (awaited.some((id) => kit.isLossy(view, leader, id))) return `${need}, and the network is lossy`
+  const idle = awaited.find(
+    (id) => !view.inFlight.some(({ from, to }) => [from, to].includes(id) && [from, to].includes(leader)),
+  )
+  return idle ? `${need}, and ${idle} has not sent another fetch yet` : need
+}
+
+function isSlowLink({ faults }: PictureView, a: kit.NodeId, b: kit.NodeId): boolean {
+  return faults.some(({ command }) => command.kind === 'latency' && kit.hasLinkBetween(command.links, a, b))
 }

@@ -1,0 +1,133 @@
+// What keeps a partition from being written or read. A broker acts on its own metadata, which can lag the controller's.
+
+import * as kit from '../../../src/kit/index.ts'
+import { listRequired } from '../protocol/leader.ts'
+import { controllerOf, findLedReplica, findOwner, minIsrOf } from '../protocol/metadata.ts'
+import type { Partition, PartitionState, Replica, System } from '../system.ts'
+
+type View = kit.AccountView<System>
+
+export function conditions(view: View): readonly kit.Condition[] {
+  const { id, disk } = controllerOf(view)
+  const found = Object.values(disk.states).flatMap((state) => describePartition(view, state))
+  if (!kit.haltedStatusOf(view, id)) return found
+  const text =
+    'Without the controller, no election, ISR change, rebalance or offset commit [is|was] possible (real Kafka runs the last two on a broker)'
+  return [...found, { topic: 'controller', tone: 'event', text }]
+}
+
+function describePartition(view: View, state: PartitionState): readonly kit.Condition[] {
+  const { partition, replicas } = state
+  const deposed = replicas.find(
+    (id) =>
+      id !== state.leader &&
+      findLedReplica(view, id, partition) &&
+      !kit.haltedStatusOf(view, id) &&
+      !kit.canTalk(view, id, controllerOf(view).id),
+  )
+  const leader = state.leader ?? deposed
+  if (leader === undefined) {
+    if (kit.canTalk(view, state.isr[0]!, controllerOf(view).id))
+      return [
+        kit.stuck(`offline ${partition}`, `${partition} [is|was] still marked offline, pending an election`),
+      ]
+    const reason = view.settings.uncleanElection
+      ? 'the sessions of all its replicas [have|had] expired'
+      : `only ${state.isr[0]}, its last in-sync replica, [may|could] lead it`
+    return [kit.stuck(`offline ${partition}`, `${partition} [is|was] offline: ${reason}`)]
+  }
+  const found = [...describeWrites(view, partition, leader), ...describeReads(view, partition, leader)]
+  if (deposed === undefined || !kit.isCut(view, controllerOf(view).id, deposed)) return found
+  const text =
+    state.leader === null
+      ? `The controller marked ${partition} offline, but could not tell ${deposed}, which kept acting as its leader`
+      : `${deposed} did not hear of the election, and kept acting as the leader of ${partition}`
+  return [...found, { topic: `unaware ${partition} ${deposed}`, tone: 'event', text }]
+}
+
+function describeWrites(view: View, partition: Partition, leader: kit.NodeId): readonly kit.Condition[] {
+  const stuck = (topic: string, text: string) => [kit.stuck(`${topic} ${partition} ${leader}`, text)]
+  if (kit.haltedStatusOf(view, leader))
+    return stuck('leader', `${partition} [is|was] still assigned to ${kit.describeAbsent(view, [leader])}`)
+  const replica = findLedReplica(view, leader, partition)
+  if (replica === undefined)
+    return kit.canTalk(view, leader, controllerOf(view).id)
+      ? []
+      : stuck('untold', `${leader} [cannot|could not] lead ${partition} without hearing from the controller`)
+  return [...describeCommits(view, replica), ...describeProducers(view, partition, leader)]
+}
+
+function describeProducers(view: View, partition: Partition, leader: kit.NodeId): readonly kit.Condition[] {
+  const name = `${leader}, the leader of ${partition}`
+  return kit.nodesRunning(view.nodes, 'client').flatMap(({ id }) => {
+    if (kit.haltedStatusOf(view, id) || kit.canTalk(view, id, leader)) return []
+    const isHeard = kit.isCut(view, leader, id) && !kit.isCut(view, id, leader)
+    if (isHeard && view.settings.acks === 'none') return []
+    return kit.stuck(
+      `stranded ${id} ${leader}`,
+      `${id} [cannot|could not] ${isHeard ? 'get replies from' : 'reach'} ${name}`,
+    )
+  })
+}
+
+function describeCommits(view: View, replica: Replica): readonly kit.Condition[] {
+  const { partition, leader, isr } = replica.state
+  const isAwaited = view.settings.acks === 'all'
+  const min = minIsrOf(replica.state, view.settings)
+  if (isr.length < min) {
+    const effect = isAwaited ? '[rejects|rejected] writes' : '[hides|hid] new records from consumers'
+    const text = `${partition} ${effect}: it [has|had] ${kit.pluralize(isr.length, 'in-sync replica')}, and min.insync.replicas is ${min}`
+    return [kit.stuck(`minimum ${partition}`, text)]
+  }
+  const required = (view.broken?.shrinksIsrAlone && replica.proposedIsr) || listRequired(replica)
+  const absent = required.filter((id) => !kit.canTalk(view, leader!, id))
+  const spare = view.broken?.commitsOnMajority ? required.length - kit.majoritySize(required.length) : 0
+  if (absent.length <= spare) return []
+  const followers = absent.some((id) => kit.haltedStatusOf(view, id))
+    ? kit.describeAbsent(view, absent)
+    : `${kit.listNodes(absent)}, cut off from ${leader}`
+  const waits = isAwaited
+    ? `Commits to ${partition} [wait|waited]`
+    : `The high watermark of ${partition} [waits|waited]`
+  const text = `${waits} for ${followers} but still in the ISR`
+  return [kit.stuck(`follower ${partition} ${absent}`, text)]
+}
+
+function describeReads(view: View, partition: Partition, leader: kit.NodeId): readonly kit.Condition[] {
+  const consumers = kit.nodesRunning(view.nodes, 'consumer')
+  if (consumers.length === 0 || kit.haltedStatusOf(view, leader)) return []
+  const stuck = (topic: string, reason: string) => [
+    kit.stuck(`${topic} ${partition}`, `No consumer [is|was] reading ${partition}: ${reason}`),
+  ]
+  // A consumer that has been dropped from the group reads on until it finds out.
+  const readers = consumers.filter(
+    ({ id, memory }) => memory?.positions[partition] !== undefined && !kit.haltedStatusOf(view, id),
+  )
+  const connected = readers.filter(({ id }) => kit.canTalk(view, id, leader))
+  if (connected.length > 0) {
+    const sources = connected.map(({ memory }) => memory!.states[partition]?.leader ?? leader)
+    const [{ id }, source] = [connected[0]!, sources[0]!]
+    return !sources.includes(leader) &&
+      kit.canTalk(view, id, source) &&
+      findLedReplica(view, source, partition)
+      ? stuck('deposed', `${id} still [fetches|fetched] from the former leader ${source}`)
+      : []
+  }
+  const { id: controller, memory } = controllerOf(view)
+  const members = memory?.group.members ?? []
+  const owner = findOwner(view, partition)
+  if (owner && kit.haltedStatusOf(view, owner))
+    return stuck(`unread ${owner}`, `it [is|was] still assigned to ${kit.describeAbsent(view, [owner])}`)
+  const reader = readers.find(({ id }) => id === (owner ?? id))?.id
+  if (reader) return stuck(`unreachable ${reader}`, `${reader} [is|was] cut off from the leader, ${leader}`)
+  if (kit.haltedStatusOf(view, controller))
+    return stuck('uncoordinated', `a rebalance [needs|needed] ${kit.describeAbsent(view, [controller])}`)
+  if (members.length === 0 && !consumers.some(({ id }) => kit.canTalk(view, id, controller)))
+    return stuck('empty', 'the group [has|had] no members left')
+  const awaited = members
+    .filter(({ id, hasJoined }) => (memory!.group.untilUs > 0 ? !hasJoined : id === owner))
+    .flatMap(({ id }) => (kit.canTalk(view, id, controller) ? [] : id))
+  return awaited.length > 0
+    ? stuck('rebalance', `the rebalance [waits|waited] for ${kit.describeAbsent(view, awaited)}`)
+    : []
+}
