@@ -26,6 +26,7 @@ import {
   describeRefutation,
   describeSpread,
   explainFalseAlarm,
+  findEarlyConvergence,
   isOnSmallerSide,
   membersIn,
 } from './account/deaths.ts'
@@ -82,8 +83,12 @@ function explainHarm(topic: string, row: number, view: View): string | null {
       return broken?.neverContactsDead
         ? 'Members never contact a member that they list as dead, so they cannot hear its refutation.'
         : null
-    case 'newestWins':
-      return 'The member applied updates in arrival order, without comparing their incarnation numbers and statuses.'
+    case 'newestWins': {
+      const [, , before, after] = view.violations.find(({ invariant }) => invariant === topic)?.params ?? []
+      const change =
+        before === after ? 'The status stayed the same, but its incarnation number went down. ' : ''
+      return `${change}The member applied updates in arrival order, without comparing their incarnation numbers and statuses.`
+    }
     default:
       return null
   }
@@ -222,6 +227,7 @@ function conditions(view: View): readonly Condition[] {
     ...findLastingDeaths(view, running),
     ...findMaskedCrashes(view, running),
     ...findStaleCaches(view),
+    ...findEarlyConvergence(view),
     ...(reason === null ? [] : [safe(reason)]),
   ]
 }

@@ -97,12 +97,14 @@ export function describeDeath(
   node: kit.NodeId,
   view: View,
 ): kit.AccountEvent | null {
-  if (isOnSmallerSide(view, node, member))
+  if (isOnSmallerSide(view, node, member)) {
+    const side = membersIn(view).find((id) => kit.canTalk(view, node, id)) ?? node
     return {
-      topic: 'dead across',
+      topic: `dead across ${side}`,
       subject: member,
-      text: 'ended up listed as dead on the smaller side of the partition',
+      text: `ended up listed as dead on ${side}’s side of the partition`,
     }
+  }
   if (isKnownCrash(view, node, member)) return null
   const alarms = view.truth.falseAlarms.filter((each) => each.member === member)
   const again = alarms.length > 1 && kit.haltedStatusOf(view, member) !== 'down' ? ' again' : ''
@@ -139,7 +141,7 @@ function describeOutdated(view: View, accuser: kit.NodeId, member: kit.NodeId): 
   const past = kit.faultsDuring(view, source.claim.atUs)
   return kit.canTalk(past, source.claim.by, member) || !kit.canTalk(view, source.claim.by, member)
     ? ''
-    : `, based on a suspicion from when ${member} was ${kit.haltedStatusOf(past, member) ?? 'unreachable'}`
+    : `, based on a suspicion from when ${member} was ${kit.haltedStatusOf(past, member) ?? `unreachable from ${source.claim.by}`}`
 }
 
 /** Reports that the news of a crash has reached every member, unless some had given the member up before it crashed. */
@@ -196,8 +198,27 @@ function isMuted(view: View, node: kit.NodeId, atUs = view.nowUs): boolean {
 
 /** Reports that the last mistaken entry has been corrected, unless a fault can still produce new ones. */
 export function describeConvergence(_: unknown, _node: kit.NodeId, view: View): kit.AccountEvent | null {
-  const isCalm = !kit.isLossy(view) && view.faults.every(({ command }) => command.kind === 'crash')
-  return isCalm && view.truth.convergedRow === view.row
+  return isCalm(view) && view.truth.convergedRow === view.row
     ? { topic: 'converged', text: 'All running members listed each other as alive again' }
     : null
+}
+
+/** Reports, when the last such fault ends, that its false positives were corrected while it was still in force. */
+export function findEarlyConvergence(view: View): readonly kit.Condition[] {
+  const { nowUs, disturbedUs, truth } = view
+  const alarm = truth.falseAlarms.at(-1)
+  if (nowUs !== disturbedUs || alarm === undefined || !isCalm(view)) return []
+  const hasEnded = kit
+    .faultsDuring(view, nowUs - 1)
+    .faults.some(({ command, sinceUs }) => command.kind !== 'crash' && sinceUs < alarm.atUs)
+  const isAccused = Object.values(truth.members).some(({ entries }) =>
+    Object.keys(truth.members).some((id) => entries[id]!.status === 'dead'),
+  )
+  return hasEnded && !isAccused
+    ? [{ topic: 'corrected', tone: 'event', text: 'By then, no running member was still listed as dead' }]
+    : []
+}
+
+function isCalm(view: View): boolean {
+  return !kit.isLossy(view) && view.faults.every(({ command }) => command.kind === 'crash')
 }

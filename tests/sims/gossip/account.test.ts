@@ -115,7 +115,7 @@ test('a flapping member is seen to rejoin again', async () => {
 
 test('a crash does not change how the deaths across a partition are reported', async () => {
   const text = await run('2500 cut n1,n2; 4000 crash n5; 9000')
-  expect(text).toContain('listed as dead on the smaller side')
+  expect(text).toMatch(/listed as dead on n\d’s side/)
   expect(text).toMatch(/n[34] declared n5 dead/)
 })
 
@@ -133,4 +133,10 @@ test('a link that is fast enough for probes is not blamed for false positives', 
 test('a member that is declared dead a second time is reported again', async () => {
   const text = await accountText('gossip', '2000 loss 0.2; 4000 slow n4 400; 14000', { seed: '5110' })
   expect(text).toMatch(/declared n4 dead.*n4 rejoined.*declared n4 dead again/s)
+})
+
+test('a heal says that the false positives had already been corrected', async () => {
+  expect(await accountText('gossip', '2000 loss 0.4; 3000 slow n2 70; 8000 heal; 10000')).toContain(
+    'no running member was still listed as dead',
+  )
 })
