@@ -109,7 +109,9 @@ export const account: AccountWords<HashingSystem> = {
     hintHome: ({ owner }) => ({ text: `Hinted handoff delivered a missed write to ${owner}` }),
     emptyDisk(_, node, { nowUs, truth }) {
       const repair = hasReplicas(truth.layout) ? ', and this store has no anti-entropy to restore them' : ''
-      return nowUs > 0 ? { subject: node, text: `came back without any keys${repair}` } : null
+      return nowUs > 0 && truth.everMember[node]
+        ? { subject: node, text: `came back without any keys${repair}` }
+        : null
     },
     startsEmpty: (_, node, { nowUs }) =>
       nowUs > 0 ? { subject: node, text: 'came back with an empty cache' } : null,
@@ -197,7 +199,7 @@ function describeMove(view: View): AccountEvent | null {
     const text =
       view.truth.totalMoved > 0 && listMembers(before) === listMembers(layout)
         ? 'Every key ends up with its owner from before this rebalancing'
-        : 'No key changed its owner'
+        : `No key changed its owner${explainIdleWeight(before, layout)}`
     return { topic, text }
   }
   const where = targets!.length === 1 ? ` to ${target}` : sources!.length === 1 ? ` off ${sources![0]}` : ''
@@ -205,8 +207,19 @@ function describeMove(view: View): AccountEvent | null {
   const also = copies > 0 ? `, which also replicates ${formatThousands(copies)} more` : ''
   return {
     topic,
-    text: `${formatThousands(moved.length)} of ${pluralize(keys.length, 'key')} ${where === '' ? 'changed owner' : `moved${where}`}${also}${describeReshuffle(before, layout, moved)}`,
+    text: `${formatThousands(moved.length)} of ${pluralize(keys.length, 'key')} ${where === '' ? `changed ${hasReplicas(layout) ? 'primary' : 'owner'}` : `moved${where}`}${also}${describeReshuffle(before, layout, moved)}`,
   }
+}
+
+function explainIdleWeight(before: Layout, { scheme, tokens, members }: Layout): string {
+  const changed = members.find(({ id, weight }) =>
+    before.members.some((old) => old.id === id && old.weight !== weight),
+  )
+  if (changed === undefined) return ''
+  if (scheme === 'modulo') return ': hash mod N ignores weights'
+  return scheme === 'ring' && tokens * changed.weight < 1
+    ? ': a node keeps at least one position on the ring'
+    : ''
 }
 
 function describeReshuffle(before: Layout, after: Layout, moved: readonly string[]): string {
@@ -354,6 +367,13 @@ function checkKeys(view: View, layout: Layout): readonly Condition[] {
     clients.map(({ id }) => id),
     members,
   )
+  if (entries.length === 0 && members.every((id) => haltedStatusOf(view, id) === null))
+    return [
+      stuck(
+        'keysUnavailable',
+        'No key [can|could] be read or written: clients [are|were] cut off from every member',
+      ),
+    ]
   const reached = keysOf(layout).map((key) => {
     const owners = ownersOf(layout, key)
     const coordinators = owners.filter((id) => entries.includes(id))

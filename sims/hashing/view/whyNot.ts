@@ -225,8 +225,10 @@ function nodeFact(view: PictureView, id: NodeId, { names, operation }: Task): Fa
   const isIts = (message: Message) => isAbout(message, names[0] ?? '')
   if (isMessageInFlight(view, id, client, isIts))
     return { holds: true, text: `The reply from ${id} is in flight` }
-  const slowness = slownessText(view, id)
-  const waiting = view.inFlight.filter(({ to, arrivesUs }) => to === id && arrivesUs < view.nowUs).length
+  const queue = view.inFlight.filter(({ to, arrivesUs }) => to === id && arrivesUs < view.nowUs)
+  const isTransferring = queue.some(({ message }) => message.type === 'Want' || message.type === 'Data')
+  const slowness = slownessText(view, id) ?? (isTransferring ? 'is busy transferring keys' : null)
+  const waiting = queue.length
   if (waiting > 1)
     return {
       holds: false,

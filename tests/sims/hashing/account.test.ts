@@ -158,3 +158,11 @@ test('only the latest misrouted operations are kept', () => {
   for (let id = 0; id < 1000; id++) recordMisroute(truth, id, { attempt: '', node: 'A', epoch: 1 })
   expect(Object.keys(truth.misrouted)).toEqual(Array.from({ length: 256 }, (_, i) => String(744 + i)))
 })
+
+test.each([
+  ['2000 dir weigh node=B weight=0.5; 4000', {}, 'at least one position'],
+  ['2000 D join; 6000', { bytesPerSecond: 10_000 }, 'busy transferring keys'],
+  ['2000 cut c1; 4000', {}, 'cut off from every member'],
+])('"%s" with %j is explained by "%s"', async (script, settings, expected) => {
+  expect(await accountText('hashing', script, { settings })).toContain(expected)
+})
