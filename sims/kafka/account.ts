@@ -3,6 +3,7 @@
 import * as kit from '../../src/kit/index.ts'
 import { conditions } from './account/conditions.ts'
 import { explainHarm, resolution } from './account/harms.ts'
+import { acksOf } from './observer/losses.ts'
 import { controllerOf } from './protocol/metadata.ts'
 import { partitionAt, type System } from './system.ts'
 
@@ -39,12 +40,18 @@ export const account: kit.AccountWords<System> = {
         ? { subject: broker, text: `left the ISR of ${partition}` }
         : { subject: partition, text: `dropped ${broker} from the ISR` }),
     }),
-    joinsIsr: ({ partition, broker }, _, view) => ({
-      topic: `joins ${broker}`,
-      ...(hasOnePartition(view)
-        ? { subject: broker, text: `caught up and rejoined the ISR of ${partition}` }
-        : { subject: partition, text: `took ${broker} back into the ISR` }),
-    }),
+    joinsIsr: ({ partition, broker }, _, view) =>
+      kit.isCut(view, controllerOf(view).disk.states[partition]!.leader!, broker)
+        ? {
+            topic: `joins unheard ${broker}`,
+            text: `${broker} rejoined the ISR of ${partition} although it could not hear the leader, because it had every committed record`,
+          }
+        : {
+            topic: `joins ${broker}`,
+            ...(hasOnePartition(view)
+              ? { subject: broker, text: `caught up and rejoined the ISR of ${partition}` }
+              : { subject: partition, text: `took ${broker} back into the ISR` }),
+          },
     truncates: ({ partition, offset }, node, { broken }) => ({
       topic: `truncates ${partition}`,
       subject: node,
@@ -110,12 +117,15 @@ export const account: kit.AccountWords<System> = {
       client: 'a producer',
     }[kit.nodeNamed(view, id).process]
   },
-  reply: ({ result }, { settings: { acks } }) =>
-    ({
-      all: `Committed to ${result}`,
-      leader: `Appended by the leader of ${result}`,
-      none: `Sent to ${result} without waiting`,
-    })[acks],
+  reply({ id, client, outcome, result }, { truth }) {
+    if (outcome !== 'ok')
+      return `${client} gave up${outcome === 'fail' ? ' without ever sending it' : ', so the outcome is unknown'}`
+    const acks = acksOf(truth, id)
+    if (acks === 'none') return `Sent to ${result} without waiting`
+    return acks === 'all'
+      ? `Committed to ${result}`
+      : `Acknowledged without waiting for the followers of ${result}`
+  },
   obstacle({ id, client }, view) {
     const send = kit.nodeNamed(view, client, 'client').memory?.sends.find(({ batch }) => batch.id === id)
     return send?.error ? `${send.broker} refused it with ${send.error}, and ${client} kept retrying` : null

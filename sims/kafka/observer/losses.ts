@@ -15,7 +15,7 @@ const EXPLANATIONS: Readonly<Record<string, string>> = {
   leader: 'With acks=1, the leader acknowledges before any follower has the record.',
 }
 
-const acksOf = ({ acks }: Truth, id: number): string => acks.findLast(({ from }) => from <= id)!.acks
+export const acksOf = ({ acks }: Truth, id: number): string => acks.findLast(({ from }) => from <= id)!.acks
 
 export function checkAcknowledgments(check: Check): void {
   const {
