@@ -83,12 +83,8 @@ function explainHarm(topic: string, row: number, view: View): string | null {
       return broken?.neverContactsDead
         ? 'Members never contact a member that they list as dead, so they cannot hear its refutation.'
         : null
-    case 'newestWins': {
-      const [, , before, after] = view.violations.find(({ invariant }) => invariant === topic)?.params ?? []
-      const change =
-        before === after ? 'The status stayed the same, but its incarnation number went down. ' : ''
-      return `${change}The member applied updates in arrival order, without comparing their incarnation numbers and statuses.`
-    }
+    case 'newestWins':
+      return 'The member applied updates in arrival order, so it went back to a lower incarnation number or an overridden status.'
     default:
       return null
   }
