@@ -67,6 +67,11 @@ export const account: AccountWords<System> = {
       isSameValue && (['verb', 'key', 'lastKey'] as const).every((part) => statement[part] === sent[part])
     )
   },
+  findConclusion(operation, later) {
+    const isRetried = replyOf(operation)?.isRetried
+    const isAutocommit = isWrite(statementOf(operation).verb) && later[0]?.f === 'commit'
+    return isRetried || isAutocommit ? later.find(({ f }) => f === 'commit') : undefined
+  },
   obstacle({ id, key }, view) {
     const store = databaseIn(view).memory?.store
     const waiter = store?.waiters.find(({ xid }) => findTransaction(store, xid)?.request === id)

@@ -143,6 +143,7 @@ export const account: kit.AccountWords<System> = {
     )
     return process === 'broker' && !isReplica ? `${id} held no replica.` : null
   },
+  operationIdOf: (message) => ('id' in message ? message.id : null),
   harms: {
     lostWrites: (count) => `${countRecords(count)} considered written but lost`,
     duplicateWrites: (count) => `The log gained ${kit.pluralize(count, 'duplicate record')}`,

@@ -47,6 +47,8 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
    * may run extra operations before or after it.
    */
   isOperationOf?(order: Order, operation: Operation): boolean
+  /** Of the operations that the client ran straight after a user's request, the one that gives its final result. */
+  findConclusion?(operation: Operation, later: readonly Operation[]): Operation | undefined
   /**
    * The id of the operation that a client's message or its reply belongs to, or null. Implement it if a client has
    * several requests in flight.

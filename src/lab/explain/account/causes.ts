@@ -4,7 +4,7 @@ import type { Settings } from '../../../engine/process.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
 import { settingText } from '../../../kit/system/settingText.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
-import { milliseconds, pluralize } from '../../../kit/system/words.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
 import type { Action } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { countLike, isAtMost, minimize } from './faultSets.ts'
@@ -171,9 +171,7 @@ function describeSettings(
 }
 
 function describeLeft(count: number): string {
-  return count === 0
-    ? 'this does not happen'
-    : `this happens less often (${pluralize(count, 'case')} in a rerun)`
+  return count === 0 ? 'this does not happen' : 'this happens less often'
 }
 
 function nameFaults({ describe }: Subject, actions: readonly Action[]): string {

@@ -12,6 +12,9 @@ import type { Consequence } from './picture.ts'
 const MAX_CONSEQUENCES = 8
 /** The number of lines in an action's summary that are reserved for how the system responded. */
 const MIN_RESPONSES = 4
+/** Major events may take this many lines, because the last of them often tells how the story ended. */
+const MAX_RESPONSES = 7
+const MAJOR_RANK = 3
 /** The maximum number of findings that are scanned for the node names to list in one line. */
 const MAX_SUBJECTS = 200
 /** An event that recurs after at least this long is listed again. */
@@ -87,13 +90,17 @@ export function selectLines(
     .map(({ line }) => line)
   const stuck = sorted.filter(({ tone }) => tone === 'stuck')
   const others = sorted.filter(({ tone }) => tone !== 'stuck')
-  const early = Math.max(1, MAX_CONSEQUENCES - MIN_RESPONSES - kept.length)
+  const responses = Math.max(
+    MIN_RESPONSES,
+    Math.min(MAX_RESPONSES, ranked.filter(({ rank }) => rank === MAJOR_RANK).length),
+  )
+  const early = Math.max(1, MAX_CONSEQUENCES - responses - kept.length)
   const chosen = [
     ...stuck.slice(0, early),
-    ...others.slice(0, MIN_RESPONSES),
+    ...others.slice(0, responses),
     ...stuck.slice(early),
-    ...others.slice(MIN_RESPONSES),
-  ].slice(0, Math.max(MIN_RESPONSES, MAX_CONSEQUENCES - kept.length))
+    ...others.slice(responses),
+  ].slice(0, Math.max(responses + Math.min(1, stuck.length), MAX_CONSEQUENCES - kept.length))
   return [...kept, ...chosen].sort(
     (a, b) => a.row - b.row || Number(a.isState ?? false) - Number(b.isState ?? false),
   )
@@ -119,7 +126,7 @@ function describeTopic(series: Series, horizon: Horizon): readonly Ranked[] {
     atUs: first.atUs,
     ...(first.isCondition && { isState: true }),
   }
-  const rank = tone === 'stuck' ? 1 : first.isMinor ? 4 : 3
+  const rank = tone === 'stuck' ? 1 : first.isMinor ? 4 : MAJOR_RANK
   if (first.subject === undefined)
     return [{ rank, line: { ...start, text } }, ...describeRepeats(series, horizon)]
   const seen = new Set<string | undefined>()
@@ -152,7 +159,7 @@ function describeRepeats(series: Series, horizon: Horizon): readonly Ranked[] {
   const text = (series.items[length - 1]!.repeats ?? second.repeats)(length - 1)
   return [
     {
-      rank: second.isMinor ? 6 : second.isRepeatImportant ? 3 : 5,
+      rank: second.isMinor ? 6 : second.isRepeatImportant ? MAJOR_RANK : 5,
       line: { text, tone, topic, row, atUs, ...until(second, series.items[length - 1]!) },
     },
   ]

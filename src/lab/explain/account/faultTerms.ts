@@ -20,5 +20,7 @@ export function isCited(command: Command, mechanism: string): boolean {
   const words = mechanism.split(/[^\w-]+/)
   if ('node' in command) return words.includes(command.node)
   if (!('links' in command) || command.links === 'all') return true
-  return command.links.some((link) => link.some((node) => words.includes(node)))
+  // If the sentence names two of the fault's nodes, the fault must lie between them.
+  const named = new Set(command.links.flat().filter((node) => words.includes(node)))
+  return named.size === 1 || command.links.some((link) => link.every((node) => named.has(node)))
 }

@@ -99,7 +99,9 @@ export class HarmAudit {
       const later = recent.filter(({ row }) => row >= last.row)
       const loss = isLost ? (later.find(({ harmed }) => harmed === operation) ?? later.at(-1)) : undefined
       const { row, atUs } = loss ?? this.now(nowUs)
-      if (isLost) lines.push({ text: 'The write was later lost', tone: 'harm', topic: 'loss', row, atUs })
+      const isExact = loss?.harmed === operation || later[0]?.row === row
+      const text = isExact ? 'The write was later lost' : 'By then, the write had been lost'
+      if (isLost) lines.push({ text, tone: 'harm', topic: 'loss', row, atUs })
       else if (last.topic === 'loss' || operation.f === 'write')
         lines.push({ text: 'The write reappeared', tone: 'event', topic: 'loss', isState: true, row, atUs })
     }

@@ -18,11 +18,12 @@ const QUEUED_US = 300_000
 export function listRequestLines(
   actions: readonly Action[],
   blame: Blame,
-  { words: { isOperationOf }, isSampled }: System,
+  { words: { isOperationOf, findConclusion }, isSampled }: System,
 ): ReadonlyMap<string, readonly Consequence[]> {
   const { log } = blame
   const lines = new Map<string, readonly Consequence[]>()
   const unpaired = new Set(log.ordered.values())
+  const paired = new Map<string, OrderedOperation>()
   for (const action of actions) {
     const command = action.interventions[0]!.do
     const occurrence = log.occurrences.get(action.id)
@@ -70,6 +71,7 @@ export function listRequestLines(
         )
       : [...unpaired].find(isIts)
     if (operation !== undefined) unpaired.delete(operation)
+    if (operation !== undefined) paired.set(action.id, operation)
     const reason = obstacle === 'paused' ? 'was paused' : 'was still waiting for an earlier reply'
     const isHeldUp = obstacle !== null && (operation === undefined || operation.atUs - atUs > QUEUED_US)
     const queued = isHeldUp ? [atOnce(`${client} ${reason}, so the request was queued`)] : []
@@ -77,6 +79,15 @@ export function listRequestLines(
       ...queued,
       ...(operation ? mergeRetries(order, operation).map((line) => addAnomaly(log, line)) : []),
     ])
+  }
+  for (const [id, { operation, row }] of paired) {
+    const later = listBurst(log, operation.client, row, false).slice(1)
+    const last = findConclusion?.(
+      operation,
+      later.map((each) => each.operation),
+    )
+    const conclusion = last && log.ordered.get(last.id)
+    if (conclusion && unpaired.delete(conclusion)) lines.set(id, [...lines.get(id)!, ...conclusion.lines])
   }
   return lines
 }

@@ -53,3 +53,8 @@ test('a cut link is not called unused because another cut dropped its messages',
   expect(actions[1]!.consequences).not.toHaveLength(0)
   expect(JSON.stringify(actions[1])).not.toContain('No message was sent')
 })
+
+test('a producer’s metadata requests are not attempts of its writes', async () => {
+  const text = await accountText('kafka', '2000 cut k1,Alice; 4000 heal; 8000', { seed: '8' })
+  expect(text).toContain('got no reply from b1 (reply blocked by the partition, then unreachable).')
+})

@@ -22,7 +22,7 @@ describe('isolation', () => {
       [
         "You ran BEGIN as c1 → T101 began",
         "You ran SELECT a as c1 → T101 read a=100",
-        "You ran UPDATE a += 1 as c2 → T102 wrote a=101, and c2 then sent COMMIT",
+        "You ran UPDATE a += 1 as c2 → T102 wrote a=101, and c2 then sent COMMIT → T102 committed",
         "You ran BEGIN as c2 → T103 began",
         "You ran DELETE b as c2 → T103 deleted b",
         "You ran UPDATE b = 5 as c1 → T101 waited for T103’s row lock on b → T101 wrote b=5",
@@ -103,13 +103,13 @@ describe('isolation', () => {
       '1000 c1 update key=a add=1; 1250 crash db; 2000 restart db; 4000 c1 begin; 4000 c1 delete key=a; 4500 crash c1; 4700 c2 delete key=a; 11000'
     expect(await run('isolation', { ...IDLE, synchronousCommit: false }, script)).toMatchInlineSnapshot(`
       [
-        "You ran UPDATE a += 1 as c1 → T101 wrote a=101, and c1 then sent COMMIT",
+        "You ran UPDATE a += 1 as c1 → T101 wrote a=101, and c1 then sent COMMIT → T101 committed",
         "You crashed db → 1 acknowledged commit was lost → No statement could run while db was down",
         "You restarted db → db had nothing to replay from its WAL. New transactions reuse the IDs from T101 on → No client was affected",
         "You ran BEGIN as c1 → T101 began",
         "You ran DELETE a as c1 → T101 deleted a",
         "You crashed c1 → c2 waited for a row lock held by client c1, which was down → 1 request waited past the client timeout → db rolled back T101 and released its locks, because its session had timed out → Requests from c2 succeeded again",
-        "You ran DELETE a as c2 → T102 waited for T101’s row lock on a → T102 deleted a, and c2 then sent COMMIT",
+        "You ran DELETE a as c2 → T102 waited for T101’s row lock on a → T102 deleted a, and c2 then sent COMMIT → T102 committed",
       ]
     `)
   })

@@ -110,7 +110,7 @@ const HARMS: Readonly<Record<string, RegExp>> = {
   slow: UNAVAILABLE,
   overdue: UNAVAILABLE,
   stalls: UNAVAILABLE,
-  lostWrites: /acknowledged (write|commit|job).* lost/,
+  lostWrites: /acknowledged (write|commit|job).* lost|considered written but lost/,
   duplicateWrites: /applied more than once|duplicate record/,
   staleReads: /stale data/,
   conflictingReads: /returned conflicting values/,
