@@ -1,6 +1,7 @@
 // Explains lost updates and violated guarantees, and what became of a job whose client gave up.
 
 import { type AccountView, faultsDuring, nodesRunning, type Operation } from '../../../src/kit/index.ts'
+import type { Version } from '../observer/ledger.ts'
 import { lineageOf } from '../outcome.ts'
 import type { LeasesSystem } from '../system.ts'
 
@@ -111,11 +112,16 @@ function explainOverwrite({ truth }: View, row: number): string | null {
 export function resolveJob({ id, client, value }: Operation, { truth, nodes }: View): string | null {
   const { disk } = nodesRunning(nodes, 'storage')[0]!
   const job = truth.ledger.jobNumbers[id]!
-  const writes = disk.log.filter((entry) => entry.client === client && entry.n === job)
+  const writesIn = (versions: readonly Version[]) =>
+    versions.map(({ entry }) => entry).filter((entry) => entry.client === client && entry.n === job)
+  const writes = writesIn(truth.ledger.versions)
   const count = new Set(writes.map(({ k }) => k)).size
-  if (count >= Number(value)) return `took effect: ${writes.at(-1)!.worker} completed its writes`
+  if (count >= Number(value)) {
+    const isKept = writesIn(lineageOf(truth.ledger)).length >= count
+    return `took effect: ${writes.at(-1)!.worker} completed its writes${isKept ? '' : ', but the file then lost at least one'}`
+  }
   // The storage ignores a job's writes once it has seen a later job from the same client.
-  if ((disk.last[client]?.n ?? 0) <= job || truth.ledger.truncations.length > 0) return null
+  if ((disk.last[client]?.n ?? 0) <= job || (count > 0 && truth.ledger.truncations.length > 0)) return null
   return count === 0
     ? 'never took effect: none of its writes was stored'
     : `took effect only in part: the storage has ${count} of its ${value} writes`

@@ -63,7 +63,10 @@ export function explainJob(operation: Operation, view: View): string | null {
         ? text
         : `${text} (${SLOWED_STEPS.test(text) ? 'the affected steps took ' : ''}${milliseconds(us)} ms${periods > 1 ? ' in total' : ''})`,
     )
-  return clauses.join('; ') + describeRestarts(view, workerOf(view.nodes, operation.client), invokedUs)
+  const restarts = describeRestarts(view, workerOf(view.nodes, operation.client), invokedUs)
+  const isContention =
+    unusual.length === 0 && restarts === '' && phases.some(([text]) => text.endsWith('own job'))
+  return `${isContention ? 'the workers competed for the lock. ' : ''}${clauses.join('; ')}${restarts}`
 }
 
 /** Returns the total time spent for each reason, in order of first occurrence. */

@@ -6,12 +6,14 @@ import {
   type Condition,
   canTalk,
   faultsDuring,
+  hasFault,
   isCut,
   listNodes,
   type NodeId,
   pluralize,
 } from '../../../src/kit/index.ts'
 import { containsEntry } from '../observer/truth.ts'
+import { toScalar } from '../protocol/apply.ts'
 import { isMember, isQuorum, isVoter, majorityOf } from '../protocol/configuration.ts'
 import { lastLogIndex, lastLogTerm } from '../protocol/log.ts'
 import type { RaftSystem, ServerView } from '../system.ts'
@@ -39,11 +41,12 @@ export function describeCandidacy(
       : (describeRemoved(node, view) ??
         describeHopeless(node, why, view) ??
         describeRivalry(node, term, view))
+  const lack = reachesQuorum(node, view) ? '' : ', but could not reach a majority'
   const mechanism = why === 'silence' || why === 'preVotes' ? explainMissedHeartbeats(node, view) : null
   return (
     special ??
     describeOutdated(node, view) ?? {
-      text: `${node} started an election${isTransfer ? ' at the leader’s request' : ''}`,
+      text: `${node} started an election${isTransfer ? ' at the leader’s request' : ''}${lack}`,
       // The line gives no number, because `count` counts candidacies and several of them can share a term.
       repeats: (count) => (count === 1 ? 'Another election followed' : 'More elections followed'),
       ...(mechanism ? { mechanism } : { isMinor: true }),
@@ -98,7 +101,8 @@ export function describePreCandidacy(
     return { text: `${node} asked for pre-votes: it starts an election only if a majority grants them` }
   const servers = serversIn(view.nodes)
   const candidate = servers.find(({ id }) => id === node)!
-  if (!reachesQuorum(node, view))
+  // If no server reaches a quorum, the outage is reported instead.
+  if (!reachesQuorum(node, view) && servers.some(({ id }) => reachesQuorum(id, view)))
     return {
       topic: 'minorityPreCandidate',
       subject: node,
@@ -133,6 +137,19 @@ function explainWin(winner: ServerView, view: View): string | null {
   while (first > 1 && leaders[`t${first - 1}`] === undefined) first--
   return first < last
     ? `The elections of terms ${first} ${first + 1 === last ? 'and' : 'to'} ${last} had no winner.`
+    : describeSurvivor(winner, view)
+}
+
+/** Names a write that the old leader committed just before it crashed. */
+function describeSurvivor({ id, disk }: ServerView, view: View): string | null {
+  const { committed, leaders, hasDiverged } = view.truth
+  const last = committed.at(-1)
+  if (last?.entry.op !== 'write' || hasDiverged) return null
+  const { entry, term, atUs } = last
+  const old = leaders[`t${term}`]!
+  const hasCrashed = hasFault(faultsDuring(view, atUs, atUs + view.settings.heartbeatUs), 'crash', old)
+  return hasCrashed && containsEntry(disk, committed.length, entry)
+    ? `${id}’s log already held ${entry.key}=${toScalar(entry.value)}, the last write that ${old} had committed.`
     : null
 }
 

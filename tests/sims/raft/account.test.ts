@@ -215,6 +215,8 @@ test.each([
   ['2000 n3 timeout; 4000', { reads: 'lease' }, 'n3 started no election'],
   ['2000 cut n3; 5000', { preVote: true }, 'n3 timed out, but could not collect the pre-votes'],
   ['2000 crash n3; 5000 restart n3; 5000 n3 timeout; 7000', {}, 'a log that was too far behind to win'],
+  ['2000 cut n3; 2100 n3 timeout; 2500', {}, 'n3 started an election, but could not reach a majority'],
+  ['3040 crash n1; 5000', {}, 'already held x=1, the last write that n1 had committed'],
   ['2000 sever n1,n2; 4000', {}, 'n1’s heartbeats could not reach it'],
   ['2000 set heartbeatUs 900000; 5000', {}, 'n1 sent a heartbeat only every 900 ms'],
   ['2000 slow n1 70; 3000 crash n2; 7000', {}, 'requests and acknowledgements waited in its queue'],

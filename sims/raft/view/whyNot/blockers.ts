@@ -40,7 +40,9 @@ export function describeShortfall(
     return `${listNodes(group)} ${group.length > 1 ? text!.replace('is', 'are') : text}`
   })
   const states = [
-    ...new Set(absent.map((id) => obstacle(id)!.replace('is ', '').replace('unable to reach it', 'cut off'))),
+    ...new Set(
+      absent.map((id) => obstacle(id)!.replace('is ', '').replace('unable to reach it', 'unreachable')),
+    ),
   ]
   const details = clauses.join(' and ')
   const reason =
