@@ -197,7 +197,7 @@ function describeStaleness(
 ): string {
   if (cause === 'skipped') return 'it had skipped that event after its crash'
   if (erasedBy !== null && (cause === 'writerAway' || cause === 'stopped')) {
-    const loss = erasedBy === 'crash' ? READ_CAUSES.erased : 'the rebuild had discarded that part'
+    const loss = erasedBy === 'crash' ? READ_CAUSES.erased : 'the rebuild had reset it'
     return `${loss}, and ${cause === 'stopped' ? 'it had been stopped' : READ_CAUSES.writerAway}`
   }
   if (cause === 'rebuilding' && view.settings.rebuild === 'beside')

@@ -132,7 +132,7 @@ test('a wiped read model that cannot refetch is stale for both reasons', async (
 })
 
 test.each([
-  ['2000 sever w,r1; 3000 r1 rebuild; 6000', 'the rebuild had discarded that part, and it could not fetch'],
+  ['2000 sever w,r1; 3000 r1 rebuild; 6000', 'the rebuild had reset it, and it could not fetch'],
   ['2000 sever w,r1; 3200 r1 stop; 6000', 'it had been cut off from the writer, then stopped'],
 ])('a stale read after "%s" names both causes', async (script, expected) => {
   expect(await accountText('events', script)).toContain(expected)
