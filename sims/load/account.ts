@@ -7,29 +7,27 @@ import {
   type Condition,
   canTalk,
   faultsDuring,
+  formatSeconds,
   haltedStatusOf,
+  hasLinkBetween,
   milliseconds,
   pluralize,
   safe,
   stuck,
 } from '../../src/kit/index.ts'
 import { backupEvents, describeBackupOrder } from './account/backups.ts'
-import {
-  describePromotion,
-  describeSuspicion,
-  explainTolerance,
-  findMissedFailovers,
-} from './account/failover.ts'
+import { describePromotion, describeSuspicion, findMissedFailovers } from './account/failover.ts'
 import { explainFailure, explainLateReplies, isRoutedTo, nameFailedFlow } from './account/failures.ts'
-import { describeUnhealthy, findPanic, findUndetected } from './account/rotation.ts'
-import { findNode, LONG_QUEUE, measureWait, type View } from './account/waits.ts'
+import { describeBypass, describeUnhealthy, findPanic, findUndetected } from './account/rotation.ts'
+import { explainTolerance } from './account/tolerance.ts'
+import { canSend, findNode, LONG_QUEUE, measureWait, type View } from './account/waits.ts'
 import { describeMembers, describeRole, describeShards } from './database/account.ts'
+import { hasLease } from './database/status.ts'
 import { rules } from './guarantees.ts'
 import { describeIncident } from './incidents.ts'
 import { INVARIANTS } from './invariants/index.ts'
 import { lengthOf } from './parts/fifo.ts'
-import { nameOrigin } from './parts/origin.ts'
-import { isKafka, isQueue, isServer } from './parts/roles.ts'
+import { isKafka, isQueue, isReplicated, isServer } from './parts/roles.ts'
 import { describeKafkaRole, describeStreams, explainLostRecords, kafkaEvents } from './stream/account.ts'
 import type { LoadSystem, NodeView } from './system.ts'
 
@@ -64,9 +62,12 @@ export const account: AccountWords<LoadSystem> = {
       subject: node,
       text: `kept the changes that ${box} did not acknowledge, and retried them`,
     }),
-    orderedSucceeds: ({ waitUs }, _, { nowUs }) => ({
-      topic: `request at ${nowUs - waitUs}`,
-      sentUs: nowUs - waitUs,
+    orderedSucceeds: ({ waitUs }, _, view) => ({
+      topic: `request at ${view.nowUs - waitUs}`,
+      sentUs: view.nowUs - waitUs,
+      ...(isPoisonWithoutWorker(view, view.nowUs - waitUs) && {
+        mechanism: 'A poison message fails only in a worker that consumes a queue, and this design has none.',
+      }),
       text: `The request succeeded in ${milliseconds(waitUs)} ms`,
     }),
     orderedFails: (failure, node, view) => ({
@@ -85,11 +86,7 @@ export const account: AccountWords<LoadSystem> = {
       text: REJECTIONS[why] ?? 'rejected requests',
     }),
     expired: (_, node) => ({ subject: node, text: 'dropped requests that were past their deadline' }),
-    bypasses: ({ box }, node, { nodes }) => ({
-      topic: `bypasses ${box}`,
-      subject: node,
-      text: `bypassed ${box} and called ${nameOrigin(boxPlan(nodes.find(({ id }) => id === node)!).calls)} directly`,
-    }),
+    bypasses: ({ box }, node, view) => describeBypass(view, node, box),
     noBudget: (_, node) => ({ subject: node, text: 'ran out of retry budget' }),
     uncounted: (_, node) => ({
       subject: node,
@@ -103,10 +100,10 @@ export const account: AccountWords<LoadSystem> = {
             subject: node,
             text: `${state === 'open' ? 'opened' : 'closed'} the circuit breaker for ${box}`,
           },
-    ejected: ({ server, errors }, node) => ({
+    ejected: ({ server, errors, ejectUs }, node) => ({
       topic: `ejected ${server}`,
       subject: node,
-      text: `ejected ${server} after ${errors === 1 ? 'a failure' : 'consecutive failures'}`,
+      text: `ejected ${server} for at least ${formatSeconds(ejectUs)} after ${errors === 1 ? 'a failure' : 'consecutive failures'}`,
     }),
     takenOut: ({ server }, node, view) => describeUnhealthy(view, node, server),
     takenBack: ({ server }, node, view) =>
@@ -135,8 +132,11 @@ export const account: AccountWords<LoadSystem> = {
       text: `${node} stopped serving as the primary, because its lease had expired`,
       isMinor: true,
     }),
-    'replication promotes': ({ primary, previous }, node, view) =>
-      previous === '' ? null : describePromotion(view, node, primary),
+    'replication promotes': describePromotion,
+    'replication leaseBack': ({ isPrimary }, node, view) =>
+      isPrimary && hasLease(findNode(view, node), view.nowUs)
+        ? { topic: `leaseBack ${node}`, text: `${node} renewed its lease as the primary`, isMinor: true }
+        : null,
     'replication keeps': ({ members, epoch }, node, view) =>
       describeMembers(view, node, members.split(' '), epoch),
     'replication dropped': (_, node) => ({
@@ -207,6 +207,15 @@ export const account: AccountWords<LoadSystem> = {
   requestFields: { note: 'request', message: 'n' },
 }
 
+function isPoisonWithoutWorker({ nodes, interventions }: View, sentUs: number): boolean {
+  return (
+    nodes.every(({ process }) => process !== 'worker') &&
+    interventions.some(
+      ({ atUs, do: command }) => atUs === sentUs && command.kind === 'tell' && command.order.isBroken,
+    )
+  )
+}
+
 /** Describes the disabled rules that protect this guarantee. */
 function explainViolation(guarantee: string, { broken }: View): string | null {
   const disabled = rules.filter(({ id, breaks }) => breaks === guarantee && broken?.[id])
@@ -215,15 +224,21 @@ function explainViolation(guarantee: string, { broken }: View): string | null {
 
 /**
  * True if `server` itself caused the timeout. A timeout propagates up the whole call chain, so a component that is
- * merely waiting for a downstream call is not blamed. Neither is one behind a cut link.
+ * merely waiting for a downstream call is not blamed. Neither is one behind a faulty link, or a database node, which
+ * may have answered with a redirect.
  */
 function isAtFault(view: View, caller: string, server: string): boolean {
   const call = Object.values(boxPlan(findNode(view, caller)).calls).find(({ to }) => to.includes(server))
   const timeoutUs = call?.timeoutUs ?? 0
   if (haltedStatusOf(faultsDuring(view, view.nowUs - timeoutUs / 2), server) !== null) return true
-  if (!canTalk(faultsDuring(view, view.nowUs - timeoutUs, view.nowUs), caller, server)) return false
+  const past = faultsDuring(view, view.nowUs - timeoutUs, view.nowUs)
+  const isLinkFaulty = past.faults.some(
+    ({ command }) => 'links' in command && hasLinkBetween(command.links, caller, server),
+  )
+  if (isLinkFaulty || !canTalk(past, caller, server)) return false
   const node = findNode(view, server)
   const { calls, hangs } = boxPlan(node)
+  if (isReplicated(node)) return hangs
   return hangs || Object.values(calls).every((each) => each.asyncMode) || findQueue(node).length > 0
 }
 
@@ -236,7 +251,7 @@ function findProviderOutage({ id, up, plan }: NodeView): readonly Condition[] {
 function findColdCaches({ nodes, nowUs }: View): readonly Condition[] {
   return nodes.flatMap(({ id, process, memory }) =>
     process === 'cache' && memory !== null && memory.sinceUs > 0 && nowUs - memory.sinceUs < RESTART_SHOWN_US
-      ? [{ topic: 'cold', tone: 'event', subject: id, text: 'came back empty, so reads missed at first' }]
+      ? [{ topic: 'cold', tone: 'event', subject: id, text: 'restarted empty' }]
       : [],
   )
 }
@@ -262,6 +277,12 @@ function findQueue(node: NodeView): readonly Condition[] {
   return [{ topic: `queue ${box}`, tone: 'event', subject: node.id, text, node: node.id }]
 }
 
+function isCacheDown(caller: NodeView): boolean {
+  return (caller.memory?.calls ?? []).some(
+    ({ box, servers }) => boxPlan(caller).calls[box]!.cache && servers.some(({ isDown }) => isDown),
+  )
+}
+
 function findOutages(view: View): readonly Condition[] {
   if (view.faults.length === 0) return []
   const callers = view.nodes.filter(
@@ -269,7 +290,7 @@ function findOutages(view: View): readonly Condition[] {
   )
   const found = new Map<string, Condition>()
   for (const caller of callers)
-    for (const [box, { to, cache, groups, streams, asyncMode, lease }] of Object.entries(
+    for (const [box, { to, cache, groups, streams, asyncMode, lease, onlyIfDown }] of Object.entries(
       boxPlan(caller).calls,
     )) {
       const reached = to.filter((id) => canTalk(view, caller.id, id)).length
@@ -287,6 +308,8 @@ function findOutages(view: View): readonly Condition[] {
       }
       // Callers bypass a cache that is down.
       if (reached === 0 && cache !== undefined) continue
+      // While the cache works, no request uses the connection that bypasses it.
+      if (onlyIfDown && !isCacheDown(caller)) continue
       // In a replicated group, availability depends on which servers are reachable rather than how many, so do not
       // report that only some are reachable.
       if (reached > 0 && (groups ?? streams) !== undefined) continue
@@ -295,9 +318,10 @@ function findOutages(view: View): readonly Condition[] {
         continue
       // A server that has left the rotation no longer holds up any request.
       if (caller.process === 'service' && !isRoutedTo(view, caller)) continue
+      const verb = to.some((id) => canSend(view, caller.id, id)) ? 'get a reply from' : 'reach'
       const outage = isQueue(caller)
         ? `No ${box} server [can|could] consume from ${isKafka(caller) ? boxPlan(caller).box : caller.id}`
-        : `${to.every((id) => haltedStatusOf(view, id) !== null) ? boxPlan(caller).box : caller.id} [cannot|could not] reach ${to.length === 1 ? to[0] : `any ${box} server`}`
+        : `${to.every((id) => haltedStatusOf(view, id) !== null) ? boxPlan(caller).box : caller.id} [cannot|could not] ${verb} ${to.length === 1 ? to[0] : `any ${box} server`}`
       found.set(
         box,
         reached === 0

@@ -1,7 +1,6 @@
 // Explains why a database failed over, or why it did not.
 
 import { boxPlan } from '../../../src/design/plan.ts'
-import type { ActiveFault } from '../../../src/engine/intervention.ts'
 import {
   type AccountEvent,
   type Condition,
@@ -9,17 +8,25 @@ import {
   faultsDuring,
   haltedStatusOf,
   hasFault,
+  listNodes,
   milliseconds,
   type NodeId,
   pluralize,
 } from '../../../src/kit/index.ts'
-import { listOutOfSync, listShards } from '../database/status.ts'
+import { listOutOfSync, listShards, managerOf } from '../database/status.ts'
 import { findNode, isDegraded, type View } from './waits.ts'
 
 interface Fence {
   readonly why: string
   readonly replica: NodeId
   readonly silentUs: number
+}
+
+interface Promotion {
+  readonly primary: NodeId
+  readonly previous: NodeId
+  readonly epoch: number
+  readonly members: string
 }
 
 /** A failover would have begun this long after a fault. */
@@ -43,18 +50,35 @@ export function describeSuspicion(
     case 'replication restarted':
     case 'replication wiped':
       return { topic, text: `${replica} told ${manager} that it had restarted and needed a new epoch` }
-    case 'replication unreachable':
-      return { topic, text: `The primary reported that ${replica} had stopped acknowledging writes` }
+    case 'replication unreachable': {
+      const { change } = managerOf(view.nodes, boxPlan(findNode(view, replica)).shard!)!
+      const replicas = listNodes(change?.leaving ?? [replica])
+      return { topic, text: `The primary reported that it was getting no acknowledgements from ${replicas}` }
+    }
     default:
       return null
   }
 }
 
-export function describePromotion(view: View, manager: NodeId, primary: NodeId): AccountEvent {
-  const isAutomatic = boxPlan(findNode(view, primary)).shard!.settings.failover !== 'byHand'
+export function describePromotion(
+  { primary, epoch, members, previous }: Promotion,
+  manager: NodeId,
+  view: View,
+): AccountEvent | null {
+  if (previous === '') return null
+  const plan = boxPlan(findNode(view, primary)).shard!
+  const { reports } = managerOf(view.nodes, plan)!
+  const unchanged = [previous, ...members.split(' '), ...listOutOfSync(view.nodes, plan)]
+  const removed = plan.members.filter((id) => !unchanged.includes(id))
+  const isAlone = plan.settings.acks === 'all' && members === primary
+  const mechanism = [
+    reports[previous]?.epoch !== epoch && `${manager} got no answer from the old primary, ${previous}.`,
+    `No candidate that answered had a more recent log than ${primary}.`,
+    removed.length > 0 && `The new replica set also left out ${listNodes(removed)}.`,
+  ]
   return {
-    text: `${primary} was promoted`,
-    ...(isAutomatic && { mechanism: `No other candidate that answered ${manager} had a more recent log.` }),
+    text: `${primary} was promoted${isAlone ? ' with no replica left, so sync writes needed only one copy' : ''}`,
+    ...(plan.settings.failover !== 'byHand' && { mechanism: mechanism.filter(Boolean).join(' ') }),
     repeats: (count) =>
       `${pluralize(count, 'more failover')} followed, ending with ${primary} as the primary`,
   }
@@ -78,22 +102,4 @@ export function findMissedFailovers(view: View): readonly Condition[] {
     const text = `${id} stayed the primary, because its heartbeats still reached ${manager}`
     return [{ topic: `no failover ${id}`, tone: 'event', text }]
   })
-}
-
-export function explainTolerance(fault: ActiveFault, view: View): string | null {
-  const { command } = fault
-  const alone = { faults: [fault] }
-  for (const { leader, plan } of listShards(view.nodes)) {
-    const dropped = listOutOfSync(view.nodes, plan).find((id) =>
-      'node' in command ? command.node === id : !canTalk(alone, id, plan.manager!),
-    )
-    if (
-      leader !== null &&
-      dropped !== undefined &&
-      dropped !== leader.id &&
-      canTalk(view, leader.id, plan.manager!)
-    )
-      return `${leader.id} could serve without ${dropped} once ${plan.manager} had removed it.`
-  }
-  return null
 }

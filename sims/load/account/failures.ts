@@ -11,6 +11,7 @@ import type { Call } from '../protocol/call/callState.ts'
 import { explainBroker } from '../stream/outages.ts'
 import type { NodeView } from '../system.ts'
 import { REASONS } from '../view/words.ts'
+import { nameBurst } from './arrivals.ts'
 import {
   countQueued,
   explainBacklog,
@@ -35,7 +36,10 @@ interface Failure {
 export function explainFailure(view: View, id: NodeId, { request, why, waitUs }: Failure): string {
   const users = findNode(view, id)
   if (why !== 'timeout')
-    return explainError(view, findPath(view, users, request), why, waitUs) ?? REASONS[why]!
+    return (
+      explainError(view, findPath(view, users, request), why, waitUs) ??
+      REASONS[why]!.replace(' is ', ' was ').replace(' has ', ' had ')
+    )
   return explainTimeout(view, users, request, waitUs) ?? 'no reply arrived within the timeout'
 }
 
@@ -85,7 +89,7 @@ function explainError(
       )
       // Callers bypass a cache that returns errors.
       const decisive = faulty.filter((node) => node.process !== 'cache' && isRoutedTo(view, node))
-      return named(decisive.length > 0 ? decisive : faulty, 'returned errors')
+      return named(decisive.length > 0 ? keepReachable(view, decisive, waitUs) : faulty, 'returned errors')
     }
     case 'limit':
       return named(
@@ -136,7 +140,7 @@ function explainFull(view: View, servers: readonly NodeView[], waitUs: number): 
   const routed = nearlyFull.filter((node) => isRoutedTo(view, node))
   // A server may leave the rotation while its rejection travels to the user.
   const candidates = routed.length > 0 ? routed : nearlyFull
-  const full = candidates.length > 1 ? keepReachable(view, candidates, waitUs) : candidates
+  const full = keepReachable(view, candidates, waitUs)
   const [first] = full
   // A hung server's queue empties at once when the fault ends, because its requests have expired.
   if (first === undefined) {
@@ -149,8 +153,12 @@ function explainFull(view: View, servers: readonly NodeView[], waitUs: number): 
   const { box } = boxPlan(first)
   const isPool =
     first.process === 'service' && view.nodes.some((node) => node !== first && boxPlan(node).box === box)
-  if (isPool && full.every((node) => boxPlan(node).box === box && explainBacklog(view, node) === OVERLOAD))
-    return `${box} was overloaded, and its servers rejected the requests that did not fit in their queues`
+  if (isPool && full.every((node) => boxPlan(node).box === box && explainBacklog(view, node) === OVERLOAD)) {
+    const burst = nameBurst(view, first)
+    return burst === null
+      ? `${box} was overloaded, and rejected the requests that did not fit in a server’s queue`
+      : `${box} was overloaded by ${burst}`
+  }
   if (full.length === 1) return `${first.id}’s queue was full, because ${reason}`
   // Naming a service instead of its servers keeps the sentence the same while their queues take turns being full.
   const isMixed = full.some((node) => boxPlan(node).box !== box)
@@ -162,11 +170,12 @@ function explainFull(view: View, servers: readonly NodeView[], waitUs: number): 
     : `the queues of ${ids} were full. ${impaired.id} fell behind because ${explainBacklog(view, impaired)}`
 }
 
-/** Drops the servers that a request cannot have reached in `waitUs`, because every path leads through a longer queue. */
+/** Drops the servers that a request cannot have reached in `waitUs`, past a longer queue or a failing server. */
 function keepReachable(view: View, servers: readonly NodeView[], waitUs: number): readonly NodeView[] {
+  if (servers.length < 2) return servers
   const reached = new Set<NodeView>(view.nodes.filter(({ process }) => process === 'users'))
   for (const node of reached) {
-    if (measureQueueDelay(node) > 2 * waitUs) continue
+    if (measureQueueDelay(node) > 2 * waitUs || boxPlan(node).errors >= 1) continue
     const targets = Object.values(boxPlan(node).calls).flatMap(({ to }) => to)
     for (const next of view.nodes) if (targets.includes(next.id) && isRoutedTo(view, next)) reached.add(next)
   }

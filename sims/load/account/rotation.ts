@@ -11,19 +11,33 @@ import {
   type NodeId,
   pluralize,
 } from '../../../src/kit/index.ts'
+import { nameOrigin } from '../parts/origin.ts'
+import { isServer } from '../parts/roles.ts'
 import type { NodeView } from '../system.ts'
-import { countQueued, findNode, isDegraded, LONG_QUEUE, type View } from './waits.ts'
+import { canSend, countQueued, findNode, isDegraded, LONG_QUEUE, type View } from './waits.ts'
 
 const LEFT = 'failed health checks and left the rotation'
 
 export function describeUnhealthy(view: View, caller: NodeId, server: NodeId): AccountEvent {
   const [from, to] = [findNode(view, caller), findNode(view, server)]
+  if (to.process === 'cache')
+    return haltedStatusOf(view, server) === null && !canSend(view, caller, server)
+      ? {
+          topic: `unreachable ${server}`,
+          subject: caller,
+          text: `could not reach ${server} and stopped routing to it`,
+        }
+      : {
+          topic: `takenOut ${server}`,
+          subject: caller,
+          text: `stopped using ${server} after failed health checks`,
+        }
   if (haltedStatusOf(view, server) !== null || boxPlan(to).hangs) return { subject: server, text: LEFT }
   if (!canTalk(view, caller, server))
     return {
-      topic: `unreachable ${server}`,
-      subject: caller,
-      text: `could not reach ${server} and stopped routing to it`,
+      topic: `unreachable from ${caller}`,
+      subject: server,
+      text: `failed health checks while cut off from ${caller}, and left its rotation`,
     }
   const call = Object.values(boxPlan(from).calls).find((each) => each.to.includes(server))
   if (call === undefined) return { subject: server, text: LEFT }
@@ -32,16 +46,11 @@ export function describeUnhealthy(view: View, caller: NodeId, server: NodeId): A
   if (wasHung || !canTalk(past, caller, server)) {
     const status = haltedStatusOf(past, server) ?? (wasHung ? 'unresponsive' : 'unreachable')
     return {
+      topic: `missed while ${status}`,
       subject: server,
-      text: `left the rotation over health checks that it had missed while ${status}`,
+      text: `had failed health checks while ${status}, and only now left the rotation`,
     }
   }
-  if (to.process === 'cache')
-    return {
-      topic: `takenOut ${server}`,
-      subject: caller,
-      text: `stopped using ${server} after failed health checks`,
-    }
   return (from.process === 'balancer' && describeFlapping(caller, to)) || { subject: server, text: LEFT }
 }
 
@@ -58,8 +67,30 @@ function describeFlapping(caller: NodeId, server: NodeView): AccountEvent | null
     repeats: (count) =>
       isSlow
         ? `${server.id} was flapping: it rejoined while still slow and left the rotation ${pluralize(count, 'more time')}`
-        : `A busy ${box} server left the rotation ${pluralize(count, 'more time')}`,
+        : `Busy ${box} servers left the rotation ${pluralize(count, 'more time')}, most recently ${server.id}`,
     isRepeatImportant: true,
+  }
+}
+
+export function describeBypass(view: View, caller: NodeId, box: string): AccountEvent {
+  const { calls } = boxPlan(findNode(view, caller))
+  const origin = nameOrigin(calls)
+  const isRelaying = (id: NodeId) =>
+    canTalk(view, caller, id) &&
+    !view.faults.some(({ command }) => 'node' in command && command.node === id) &&
+    Object.values(boxPlan(findNode(view, id)).calls).some(({ to }) =>
+      to.some((each) => {
+        const server = findNode(view, each)
+        return isDegraded(view, each, 'errors') && isServer(server) && server.memory?.failed
+      }),
+    )
+  return {
+    topic: `bypasses ${box}`,
+    subject: caller,
+    text: `bypassed ${box} and called ${origin} directly`,
+    ...(calls[box]?.to.every(isRelaying) && {
+      mechanism: `${box} passed on errors from ${origin}, and callers treat those as a cache failure.`,
+    }),
   }
 }
 

@@ -7,12 +7,21 @@ import {
   faultsDuring,
   haltedStatusOf,
   hasFault,
+  hasLatencyBetween,
   hasLinkBetween,
+  hasLinkFault,
   isSlow,
   listNodes,
   type NodeId,
 } from '../../../src/kit/index.ts'
-import { countNeeded, leaderTitle, listOutOfSync, listShards } from '../database/status.ts'
+import {
+  countNeeded,
+  hasLease,
+  leaderTitle,
+  listOutOfSync,
+  listShards,
+  managerOf,
+} from '../database/status.ts'
 import { awaitedHopsOf } from '../ledger/design.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { hopsOfAllVisits } from '../parts/hops.ts'
@@ -21,6 +30,7 @@ import { NO_FLOW } from '../parts/requestMetadata.ts'
 import { isServer } from '../parts/roles.ts'
 import { explainBroker } from '../stream/outages.ts'
 import type { LoadSystem, NodeView } from '../system.ts'
+import { BURST_US, explainMisses, explainResends, hasDiscarded, isHeld } from './arrivals.ts'
 
 export type View = AccountView<LoadSystem>
 type Faults = Pick<View, 'faults'>
@@ -28,15 +38,14 @@ type Faults = Pick<View, 'faults'>
 /** A queue is reported once it reaches this length. Shorter queues are normal in a healthy system. */
 export const LONG_QUEUE = 10
 export const OVERLOAD = 'requests arrived faster than it could serve them'
+const DROPPED = 'the network dropped a call or its reply'
 /** A queue may drain a little while its rejection travels to the user. */
 const NEARLY_FULL = 0.7
-/** A cache counts as cold for this long after a restart. */
-const COLD_US = 3_000_000
 /** A request that times out is among the oldest open calls, so the search for it stops early. */
 const MAX_SCANNED = 100
 const MAX_HOPS = 12
-/** The requests that a fault held up arrive within this time after it ends. */
-const BURST_US = 100_000
+/** A primary renews its lease within this time after its link has healed. */
+const RENEWAL_US = 200_000
 /** A healthy system answers nearly every request within this time. */
 const OVERDUE_US = 100_000
 
@@ -78,7 +87,7 @@ export function explainTimeout(view: View, users: NodeView, request: number, wai
   let slowHop: string | null = null
   for (let depth = 0; hop !== undefined && depth < MAX_HOPS; depth++) {
     const { caller, server, sentUs } = hop
-    if (isSlow(view, server.id)) slowHop ??= describeSlow(caller, server.id)
+    if (isSlow(faultsDuring(view, sentUs, view.nowUs), server.id)) slowHop ??= describeSlow(caller, server.id)
     // A call that took less than half of the wait is not the reason for the timeout.
     const open = listHops(view, server, flow)
     const next = open.filter((each) => 2 * each.sentUs <= view.nowUs + sentUs)
@@ -121,10 +130,20 @@ function explainLastHop(view: View, hop: Hop, open: readonly Hop[]): string | nu
     explainStallBeforeCrash(view, hop) ??
     (forwarded ? null : explainUnreachable({ faults: losses }, hop)) ??
     explainUnreachable(midway, hop) ??
+    explainDrop(view, hop) ??
     explainServer(view, hop, midway, forwarded?.server) ??
     explainLateBypass(open, request) ??
     explainUnreachable(view, hop)
   )
+}
+
+/** A call over a lossy link that its server does not hold was dropped, whatever else is wrong with that server. */
+function explainDrop(view: View, { caller, server, sentUs, request }: Hop): string | null {
+  const past = faultsDuring(view, sentUs, view.nowUs)
+  if (!hasLinkFault(faultsDuring(view, sentUs), 'loss', caller, server.id)) return null
+  const isDelayed = past.faults.some(({ command }) => ['latency', 'slow', 'slowDisk'].includes(command.kind))
+  if (isDelayed || !canTalk(past, caller, server.id) || !isServer(server)) return null
+  return isHeld(server, request) || (view.broken?.dropsSilently && hasDiscarded(server)) ? null : DROPPED
 }
 
 /** A crashed load balancer has forgotten its calls, but one that was already overdue had been held up by something else. */
@@ -200,13 +219,16 @@ function explainUnreachable(faults: Faults, { caller, server: { id } }: Hop): st
   const status = haltedStatusOf(faults, id)
   if (status !== null) return `${caller} waited for ${id}, which was ${status}`
   const own = haltedStatusOf(faults, caller)
-  return own === null ? `the network between ${caller} and ${id} was cut` : `${caller} was ${own}`
+  if (own !== null) return `${caller} was ${own}`
+  return canSend(faults, caller, id)
+    ? `the replies from ${id} to ${caller} were blocked`
+    : `the network between ${caller} and ${id} was cut`
 }
 
 /** `midway` has the faults from the middle of the wait. `next` is the server to which the request was passed on late. */
 function explainServer(
   view: View,
-  { caller, server, sentUs }: Hop,
+  { caller, server, sentUs, request }: Hop,
   midway: Faults,
   next?: NodeView,
 ): string | null {
@@ -223,6 +245,8 @@ function explainServer(
   }
   if (slower > 1 || isSlow(midway, id)) return describeSlow(caller, id)
   if (hasFault(midway, 'slowDisk', id)) return `${caller} waited for ${id}, whose disk was slow`
+  if (view.broken?.dropsSilently && !next && hasDiscarded(server) && !isHeld(server, request))
+    return `${id}’s queue had filled up, and it dropped the excess without a reply`
   return canTalk(view, caller, id) ? explainShard(view, id) : null
 }
 
@@ -249,12 +273,22 @@ function explainNetwork(view: View, hop: Hop, sinceUs: number): string | null {
   const linksOf = (kind: string) =>
     past.faults.flatMap(({ command }) => (command.kind === kind && 'links' in command ? [command.links] : []))
   if (linksOf('loss').length > 0 || view.truth.lossUs >= sinceUs || view.settings.lossProbability > 0)
-    return 'the network dropped a call or its reply'
+    return linksOf('latency').length > 0 ? 'the network dropped or delayed a call or its reply' : DROPPED
   const slow = linksOf('latency')
   if (slow.some((links) => links !== 'all' && hasLinkBetween(links, caller, server.id)))
     return `${caller} waited for ${server.id} over a slow link`
-  if (slow.length > 0) return 'the network delays along the call chain added up to more than the timeout'
-  return explainUnreachable(past, hop)
+  return explainUnreachable(past, hop) ?? (slow.length > 0 ? 'slow links delayed calls along the way' : null)
+}
+
+/** True if the caller's messages reach a running server, whether or not its replies get back. */
+export function canSend(view: Faults, caller: NodeId, server: NodeId): boolean {
+  const faults = view.faults.filter(
+    ({ command }) =>
+      !('links' in command) ||
+      command.links === 'all' ||
+      command.links.some(([from, to]) => from === caller && to === server),
+  )
+  return canTalk({ faults }, caller, server)
 }
 
 export function isDegraded({ faults }: Faults, id: NodeId, option: 'hangs' | 'errors' | 'slower'): boolean {
@@ -286,7 +320,17 @@ export function explainShard(view: View, id: NodeId): string | null {
   const { name, plan, leader } = shard
   const absent = plan.members.filter((other) => !canTalk(view, id, other))
   if (plan.protocol === 'quorum') return null
+  const why = managerOf(view.nodes, plan)?.change?.why
+  if (leader === null && why !== undefined && why !== 'primarySilent')
+    return `${name} had no primary while ${plan.manager} was changing its replica set`
   if (leader === null || leader.paused) return `${name} had no working ${leaderTitle(plan)}`
+  const recent = faultsDuring(view, view.nowUs - RENEWAL_US, view.nowUs)
+  if (
+    plan.manager !== null &&
+    !hasLease(leader, view.nowUs) &&
+    hasLatencyBetween(recent, leader.id, plan.manager)
+  )
+    return `${leader.id} could not renew its lease in time over the slow link to ${plan.manager}`
   const awaited = absent.filter((other) => !listOutOfSync(view.nodes, plan).includes(other))
   return plan.settings.acks === 'all' && leader.id === id && awaited.length > 0
     ? `sync writes on ${id} waited for ${listNodes(awaited)}`
@@ -302,41 +346,20 @@ export function explainBacklog(view: View, node: NodeView): string {
   const isPoolFull = isServer(node) && threads > 0 && activeJobCount(node.memory!.jobs) >= threads
   const awaited = isPoolFull && node.memory!.workers.idle.length > 0 ? listHops(view, node)[0] : undefined
   if (awaited !== undefined) return `its threads were tied up in calls to ${awaited.server.id}`
-  return explainPileUp(view, node) ?? explainMisses(view, node) ?? OVERLOAD
+  return explainPileUp(view, node) ?? explainMisses(view, node) ?? explainResends(view, node) ?? OVERLOAD
 }
 
 /** Explains a queue whose oldest request was held up by a fault that has since ended. */
 function explainPileUp(view: View, node: NodeView): string | null {
-  if (!isServer(node) || countQueued(node) === 0 || boxPlan(node).order === 'newest') return null
+  if (!isServer(node) || countQueued(node) === 0) return null
   const { items, head } = node.memory!.queue
-  const past = faultsDuring(view, items[head]!.atUs - BURST_US)
+  // The oldest request of a LIFO queue may be starved long after the fault.
+  const sinceUs = boxPlan(node).order === 'newest' ? view.nowUs : items[head]!.atUs
+  const past = faultsDuring(view, sinceUs - BURST_US)
   if (past.faults.every(({ id }) => view.faults.some((fault) => fault.id === id))) return null
   if (haltedStatusOf(past, node.id) === 'paused') return 'requests had piled up while it was paused'
   if (isDegraded(past, node.id, 'hangs')) return 'requests had piled up while it was unresponsive'
   if (isDegraded(past, node.id, 'slower') || isSlow(past, node.id))
     return 'requests had piled up while it was slow'
   return explainOutage(view, node.id, past) && 'the calls that had waited out the outage arrived all at once'
-}
-
-function explainMisses(view: View, store: NodeView): string | null {
-  const { nodes, nowUs, truth } = view
-  const home = truth.ledger.homes[nodes.indexOf(store)]!
-  for (const [i, cache] of nodes.entries()) {
-    if (cache.process !== 'cache' || !truth.ledger.backingStores[i]!.includes(home)) continue
-    if (cache.memory === null || isBypassed(view, cache))
-      return `it had to serve the reads that bypassed ${cache.id}`
-    const { sinceUs } = cache.memory
-    if (sinceUs > 0 && nowUs - sinceUs < COLD_US)
-      return `${cache.id} had restarted empty and the misses overloaded it`
-  }
-  return null
-}
-
-function isBypassed({ nodes }: View, cache: NodeView): boolean {
-  const { box, errors } = boxPlan(cache)
-  const isDownFor = (node: NodeView) =>
-    node.memory?.calls.some(
-      (call) => call.box === box && call.servers[boxPlan(node).calls[box]!.to.indexOf(cache.id)]?.isDown,
-    )
-  return errors >= 1 || nodes.some(isDownFor)
 }

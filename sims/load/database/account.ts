@@ -51,7 +51,7 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
     )
   }
   if (manager !== null && !members.some((id) => canTalk(view, id, manager)))
-    return stuck(topic, describeLeaseOutage(view, name, members, manager))
+    return stuck(topic, describeLeaseOutage(view, name, plan, manager))
   if (manager !== null && isFailoverBlocked(view, plan))
     return stuck(
       topic,
@@ -60,7 +60,7 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
   const isVacant = leader === null || haltedStatusOf(view, leader.id) !== null
   if (settings.failover === 'byHand' && isVacant)
     return stuck(topic, `Writes to ${name} [wait|waited] for you to promote a replica`)
-  if (leader !== null && settings.acks === 'all' && !isVacant) {
+  if (leader !== null && settings.acks === 'all' && canTalk(view, leader.id, manager!)) {
     const dropped = listOutOfSync(view.nodes, plan)
     const awaited = members.filter((id) => !dropped.includes(id) && !canTalk(view, leader.id, id))
     if (awaited.length > 0)
@@ -68,15 +68,16 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
   }
   if (connected === members.length) return null
   if (protocol === 'replication')
-    return settings.acks === 'all' && !isVacant
+    return settings.acks === 'all' && !isVacant && managerOf(view.nodes, plan)?.inSync?.length === connected
       ? safe(`Sync replication drops a node that stops answering, so writes [go|went] on with ${counts}`)
       : null
   return safe(`${counts} still [form|formed] a ${protocol === 'raft' ? 'majority' : 'quorum'}`)
 }
 
-function describeLeaseOutage(view: View, name: string, members: readonly NodeId[], manager: NodeId): string {
-  const running = members.filter((id) => haltedStatusOf(view, id) === null)
-  return haltedStatusOf(view, manager) === null && running.length < members.length
+function describeLeaseOutage(view: View, name: string, plan: ShardPlan, manager: NodeId): string {
+  const [primary] = managerOf(view.nodes, plan)!.inSync ?? plan.members
+  const running = plan.members.filter((id) => haltedStatusOf(view, id) === null)
+  return haltedStatusOf(view, manager) === null && !running.includes(primary!)
     ? `${manager} [cannot|could not] fail over, because it [is|was] cut off from ${listNodes(running)}`
     : `No primary of ${name} [can|could] get a lease from ${describeAbsent(view, [manager])}`
 }
@@ -104,7 +105,10 @@ export function describeMembers(
   if (removed.length > 0) {
     const { reports } = managerOf(view.nodes, plan)!
     const isSilent = removed.every((id) => reports[id]?.epoch !== epoch)
-    const text = `${manager} removed ${listNodes(removed)} from the ${set}${isSilent ? ' after missed heartbeats' : ''}`
+    const isDown = removed.every((id) => haltedStatusOf(view, id) !== null)
+    const reason = !isSilent ? '' : isDown ? ' after missed heartbeats' : ' after getting no answer'
+    const addition = added.length > 0 ? `added ${listNodes(added)} back and ` : ''
+    const text = `${manager} ${addition}removed ${listNodes(removed)} from the ${set}${reason}`
     const isAlone = plan.settings.acks === 'all' && members.length === 1
     const risk = isAlone ? `, so sync writes needed only one copy, on ${members[0]}` : ''
     const fallsBack = plan.settings.semiSyncTimeoutUs && members.length === 1

@@ -41,6 +41,12 @@ export function leaderTermOf(node: Server): number {
   return memory === null ? 0 : (log?.leaderTerm({ disk, memory: memory.protocol }, id) ?? 0)
 }
 
+/** True if a replica holds an unexpired lease from its failover manager. */
+export function hasLease(node: NodeView, nowUs: number): boolean {
+  const state = (node as Server).memory?.protocol as { readonly leaseUntilUs: number } | undefined
+  return state !== undefined && state.leaseUntilUs > nowUs
+}
+
 function highest<Node>(nodes: readonly Node[], termOf: (node: Node) => number): Node | null {
   return nodes.reduce<Node | null>(
     (best, node) => (termOf(node) > (best ? termOf(best) : 0) ? node : best),
@@ -69,7 +75,11 @@ interface ManagerState {
   readonly disk: { readonly base: { readonly members: readonly NodeId[] } | null }
   readonly memory: {
     readonly reports: Readonly<Record<NodeId, { readonly epoch: number }>>
-    readonly change: { readonly why: string; readonly fenced: Readonly<Record<NodeId, unknown>> } | null
+    readonly change: {
+      readonly why: string
+      readonly leaving: readonly NodeId[]
+      readonly fenced: Readonly<Record<NodeId, unknown>>
+    } | null
   } | null
 }
 

@@ -23,7 +23,7 @@ export const REASONS: Readonly<Record<string, string>> = {
   noSnapshot: 'there is no snapshot yet',
   underMinIsr: 'the partition has too few in-sync replicas',
   fenced: 'the fencing token is outdated',
-  conflict: 'it conflicted with another request on every attempt',
+  conflict: 'every attempt conflicted with another request',
 }
 
 export const notes = {

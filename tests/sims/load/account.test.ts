@@ -131,7 +131,7 @@ test('a violated guarantee names the disabled rule', async () => {
 test('a server that is cut off blocks nothing once it has left the rotation', async () => {
   const setup = { line: 'users (50 req/s) -> lb (checks every 200ms) -> api x3 -> db' }
   const text = await tell('500 cut api2; 3500', setup)
-  expect(text).toContain('lb could not reach api2 and stopped routing to it')
+  expect(text).toContain('api2 failed health checks while cut off from lb, and left its rotation')
   expect(text).not.toContain('cannot reach')
 })
 
@@ -265,4 +265,58 @@ test('sync writes are said to need a single copy once the last replica is remove
     'sync writes needed only one copy, on db-1',
   )
   expect(await tell('1000 crash db-2; 3000', setup)).not.toContain('only one copy')
+})
+
+const checked = line.replace('lb', 'lb (checks every 200ms)')
+const cached = database.replace('api', 'api -> cache')
+
+test.each([
+  ['500 cut users,lb; 2000', checked, 'api1, api2 and api3 failed health checks while cut off from lb'],
+  ['500 crash cache; 700 restart cache; 1000', cached, /^cache restarted empty $/m],
+  ['500 degrade db-1 errors=1; 1000', cached, 'cache passed on errors from db'],
+  ['500 sever db-1,db-2,db-3; 2000', database, 'no acknowledgements from db-2 and db-3'],
+  ['500 crash db-1,db-3; 1500', database, 'also left out db-3'],
+  ['500 lag db-1 300; 2500', database, 'could not renew its lease in time'],
+  ['500 pause db-manager; 1200 heal; 1500', database, 'db-1 renewed its lease'],
+  ['500 users ask isBroken=true; 1000', line, 'fails only in a worker'],
+  ['500 pause lb; 2000 resume lb; 2500', line.replace('50', '400'), 'piled up while lb was paused'],
+  ['500 degrade db-2 hangs=true; 2500', database, 'No request was sent to db-2'],
+  ['500 degrade users hotShare=0.8; 2500', cached, 'no hot shard'],
+])('"%s" is explained', async (script, design, expected) => {
+  const { actions } = await play(open('load', { line: design }), script).account()
+  const lines = actions.flatMap(({ consequences }) => consequences)
+  expect(lines.map((each) => `${each.text} ${each.mechanism ?? each.explanation ?? ''}`).join('\n')).toMatch(
+    expected,
+  )
+})
+
+test.each([
+  ['500 crash db-3; 1500 cut db-manager; 2500', database, 'fail over'],
+  ['500 sever api,db-1,db-2,db-3; 1500', cached, 'reach any db server'],
+  ['500 lag db-1 300; 2000', database, 'renewed'],
+  ['500 cut db-1; 1500 crash db-2; 2200', database.replace('async', 'sync'), 'Sync writes'],
+  ['500 loss 0.2; 2500', database, 'did not answer in time'],
+  ['500 slow lb 20; 2000 heal; 3200', line, 'no reply arrived'],
+])('"%s" gets no unfounded statement', async (script, design, wrong) => {
+  expect(await tell(script, { line: design })).not.toContain(wrong)
+})
+
+test('a node that can only send is not said to miss heartbeats or to be unable to reach others', async () => {
+  const session = play(open('load', { line: database }), '500')
+  const links = [
+    ['db-1', 'db-2'],
+    ['db-manager', 'db-2'],
+    ['api', 'users'],
+  ] as const
+  session.injectAll(null, [{ kind: 'cut', name: 'one way', links }])
+  const text = await explained(play(session, '2500'))
+  expect(text).toContain('the replies from api to users were blocked')
+  expect(text).toContain('removed db-2 from the replica set after getting no answer')
+})
+
+test('a queue is explained by the requests that are in it', async () => {
+  expect(await tellSandbox('500 crash cache; 1500 restart cache; 2200')).not.toContain('serve the misses')
+  expect(await tellSandbox('500 crash db-manager; 1500 crash db-1; 2000 restart db-manager; 3000')).toContain(
+    'resent all at once',
+  )
 })

@@ -1,0 +1,94 @@
+// Evidence from a server's queue: which requests it holds, and where the oldest came from.
+
+import { boxPlan } from '../../../src/design/plan.ts'
+import { type AccountView, faultsDuring, haltedStatusOf } from '../../../src/kit/index.ts'
+import { isServer } from '../parts/roles.ts'
+import { activeRequestCount } from '../protocol/components/service.ts'
+import type { LoadSystem, NodeView } from '../system.ts'
+
+type View = AccountView<LoadSystem>
+
+/** The requests that a fault held up arrive within this time after it ends. */
+export const BURST_US = 100_000
+/** Requests that arrive this soon after a batch of resent calls queue behind it. */
+const RESEND_WAKE_US = 300_000
+const MIN_RESENT = 10
+const BATCH_SPREAD_US = 2000
+/** A cache counts as cold for this long after a restart. */
+const COLD_US = 3_000_000
+const SAMPLE_SIZE = 30
+
+export function isHeld(node: NodeView, request: number): boolean {
+  if (!isServer(node) || node.memory === null) return false
+  const { queue, jobs, delayed } = node.memory
+  return (
+    jobs.list.some((job) => job?.n === request) ||
+    delayed.some(({ waiting }) => waiting.ask.n === request) ||
+    queue.items.some((item) => item?.ask.type === 'Ask' && item.ask.n === request)
+  )
+}
+
+/** True if the server has received requests that it neither answered nor still holds. */
+export function hasDiscarded(node: NodeView): boolean {
+  if (!isServer(node) || node.memory === null) return false
+  const { came, served, refused, failed, expired } = node.memory
+  return came > served + refused + failed + expired + activeRequestCount(node.memory)
+}
+
+function listOldest({ nodes }: View, node: NodeView, count: number) {
+  if (!isServer(node) || node.memory === null) return []
+  const { items, head } = node.memory.queue
+  return items
+    .slice(head, head + count)
+    .map((item) => ({ atUs: item!.atUs, caller: nodes.find(({ id }) => id === item!.from)! }))
+}
+
+/** Names the burst of requests that a caller sent when it resumed, if the queue began with it. */
+export function nameBurst(view: View, node: NodeView): string | null {
+  const [oldest] = listOldest(view, node, 1)
+  if (oldest === undefined || boxPlan(node).order === 'newest') return null
+  const { id } = oldest.caller
+  return haltedStatusOf(faultsDuring(view, oldest.atUs - BURST_US), id) === 'paused'
+    ? `the requests that had piled up while ${id} was paused`
+    : null
+}
+
+export function explainResends(view: View, node: NodeView): string | null {
+  const batch = listOldest(view, node, MIN_RESENT)
+  const [oldest] = batch
+  const memory = oldest?.caller.memory
+  if (!oldest || !memory || !('tries' in memory)) return null
+  const { box } = boxPlan(node)
+  const { atUs, latest } = memory.tries.resends
+  const resent = latest.filter(({ callee, cause }) => callee === box && cause === 'redirect')
+  // Only the latest resends are recorded, so a straggler can hide a batch that is still visible in the queue.
+  const isBatchQueued = batch.length === MIN_RESENT && batch.at(-1)!.atUs - oldest.atUs < BATCH_SPREAD_US
+  return resent.length >= (isBatchQueued ? 1 : MIN_RESENT) && Math.abs(oldest.atUs - atUs) < RESEND_WAKE_US
+    ? `the calls that ${box} had been unable to serve were resent all at once`
+    : null
+}
+
+export function explainMisses(view: View, store: NodeView): string | null {
+  const { nodes, nowUs, truth } = view
+  const home = truth.ledger.homes[nodes.indexOf(store)]!
+  for (const [i, cache] of nodes.entries()) {
+    if (cache.process !== 'cache' || !truth.ledger.backingStores[i]!.includes(home)) continue
+    const oldest = listOldest(view, store, SAMPLE_SIZE)
+    const bypassing = oldest.filter(({ caller }) => isBypassing(caller, cache, store))
+    if (3 * bypassing.length > oldest.length)
+      return `it had to serve the reads that bypassed ${boxPlan(cache).box}`
+    const sinceUs = cache.memory?.sinceUs ?? 0
+    if (sinceUs > 0 && nowUs - sinceUs < COLD_US && cache.memory!.misses > 0)
+      return `it had to serve the misses after ${cache.id} restarted empty`
+  }
+  return null
+}
+
+function isBypassing(caller: NodeView, cache: NodeView, store: NodeView): boolean {
+  const { box, errors } = boxPlan(cache)
+  const { calls } = boxPlan(caller)
+  const call = caller.memory?.calls.find((each) => each.box === box)
+  if (call === undefined) return false
+  if (calls[boxPlan(store).box]?.onlyIfDown || cache.memory === null || errors >= 1) return true
+  return call.servers[calls[box]!.to.indexOf(cache.id)]?.isDown === true
+}

@@ -1,0 +1,51 @@
+// Explains why a fault harmed no request.
+
+import { boxPlan } from '../../../src/design/plan.ts'
+import type { ActiveFault } from '../../../src/engine/intervention.ts'
+import { canTalk } from '../../../src/kit/index.ts'
+import { listOutOfSync, listShards } from '../database/status.ts'
+import { isKafka } from '../parts/roles.ts'
+import type { NodeView } from '../system.ts'
+import { findNode, type View } from './waits.ts'
+
+export function explainTolerance(fault: ActiveFault, view: View): string | null {
+  const { command } = fault
+  if (command.kind === 'degrade') {
+    const { id, process, memory } = findNode(view, command.node)
+    if (command.plan.hotShare !== undefined && !view.nodes.some(routesByKey))
+      return 'Nothing in this design is sharded by key, so there was no hot shard.'
+    return process === 'replica' && memory?.came === 0
+      ? `No request was sent to ${id}, and this fault affects only requests, not replication or heartbeats.`
+      : null
+  }
+  if (command.kind === 'slowDisk' || command.kind === 'lyingDisk') {
+    const { id, process } = findNode(view, command.node)
+    if (['balancer', 'service', 'cache'].includes(process)) return `${id} stores nothing on its disk.`
+  }
+  return command.kind === 'clock' || command.kind === 'lyingDisk' ? null : explainRemoval(fault, view)
+}
+
+function routesByKey(node: NodeView): boolean {
+  if (node.process === 'log' || isKafka(node)) return true
+  return Object.values(boxPlan(node).calls).some(({ to, choose, groups }) =>
+    groups ? groups.some(({ shards }) => shards > 1) : choose === 'key' && to.length > 1,
+  )
+}
+
+function explainRemoval(fault: ActiveFault, view: View): string | null {
+  const { command } = fault
+  const alone = { faults: [fault] }
+  for (const { leader, plan } of listShards(view.nodes)) {
+    const dropped = listOutOfSync(view.nodes, plan).find((id) =>
+      'node' in command ? command.node === id : !canTalk(alone, id, plan.manager!),
+    )
+    if (
+      leader !== null &&
+      dropped !== undefined &&
+      dropped !== leader.id &&
+      canTalk(view, leader.id, plan.manager!)
+    )
+      return `${leader.id} could serve without ${dropped} once ${plan.manager} had removed it.`
+  }
+  return null
+}
