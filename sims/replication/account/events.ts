@@ -47,10 +47,11 @@ export function describeFence(
   const start = `${manager} began a reconfiguration, because`
   if (why === 'primarySilent')
     return {
-      text: `${manager} stopped hearing from ${replica} and began a failover`,
+      text: `${manager} stopped hearing from ${replica} and ${view.settings.failover === 'byHand' ? 'fenced the group for a manual' : 'began a'} failover`,
       ...explainSuspicion(replica, view),
     }
-  if (why === 'unreachable') return { topic, text: `${start} ${replica} had stopped acknowledging writes` }
+  if (why === 'unreachable')
+    return { topic: `${topic} ${replica}`, text: `${start} ${replica} had stopped acknowledging writes` }
   // With fencing, the removal that follows gives this reason.
   if (why === 'memberSilent' && view.broken?.noFencing)
     return { topic, text: `${start} it had stopped hearing from ${replica}` }
@@ -95,7 +96,8 @@ export function explainPromotion(view: View): Mechanism {
   const added = before.length === 0 ? [] : members.filter((id) => !before.includes(id))
   return toMechanism(
     explainChoice(before[0], members, view),
-    omitted.length > 0 && `The new group left out ${listNodes(omitted)}, which had not answered in time.`,
+    omitted.length > 0 && `The new group left out ${listNodes(omitted)}.`,
+    explainRemoval(managerIn(view).id, omitted, view),
     added.length > 0 && `This reconfiguration brought ${listNodes(added)} back into the group.`,
   )
 }
@@ -215,7 +217,12 @@ export function describeExpiry(node: NodeId, view: View): AccountEvent {
   const text = `${node}’s lease expired`
   if (view.broken?.ignoresLease) return { text: `${text}, which it ignored` }
   const slowness = canTalk(view, id, node) && !memory?.change && describeSlowness(view, id, node)
-  if (slowness) return { text, isMinor: true, mechanism: `No renewal arrived in time while ${slowness}.` }
+  if (slowness)
+    return {
+      text,
+      isMinor: true,
+      mechanism: `No renewal arrived in time while ${slowness}. An expired lease alone does not trigger a failover.`,
+    }
   const isOneWay = haltedStatusOf(view, id) === null && isCut(view, id, node) && !isCut(view, node, id)
   if (!isOneWay || memory?.change || groupIn(view)?.members[0] !== node) return { text, isMinor: true }
   return {

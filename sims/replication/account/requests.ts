@@ -51,7 +51,9 @@ export function failure(operation: Operation, view: View): string | null {
   const cause = findOutage(operation, view)
   if (cause !== null && !hasTimedOutAfterOneRejection(operation, view))
     return `it ran out of retries after being rejected because ${cause}`
-  if (cause !== null && operation.result === REFUSED) return describeDetour(operation, cause)
+  const hasNewFault = view.faults.some(({ sinceUs }) => sinceUs > operation.invokedUs)
+  if (cause !== null && (operation.result === REFUSED || !hasNewFault))
+    return describeDetour(operation, cause)
   if (operation.result === REFUSED) return 'a replica without a lease rejected it, and no retry succeeded'
   // A request that ends within one client timeout was rejected on every attempt.
   const isRejected = view.nowUs - operation.invokedUs < view.settings.clientTimeoutUs
@@ -69,7 +71,7 @@ function explainHiddenPrimary({ client, level, invokedUs }: Operation, view: Vie
   const isHidden = [faultsDuring(view, invokedUs), view].every((then) => !canTalk(then, client, chief))
   const hasOthers = nodesRunning(view.nodes, 'replica').some(({ id }) => canTalk(throughout, client, id))
   return isHidden && hasOthers && canTalk(throughout, chief, manager)
-    ? `only the primary, ${chief}, could serve it, and ${chief} was cut off from ${client}. ${manager} still heard from ${chief}, so it did not replace it`
+    ? `only the primary, ${chief}, could serve it, and ${chief} was cut off from ${client}. ${manager} still heard from ${chief}, and saw no reason to fail over`
     : null
 }
 
@@ -171,7 +173,11 @@ function explainMissingAcks({ id, invokedUs }: Operation, view: View): string | 
   const reached = group.members.length - 1 - absent.length
   if (absent.length === 0 || reached >= group.acks || !findHolders(view, write.id).includes(primary))
     return null
-  const state = joinWithAnd(absent.map((member) => `${member} was ${unavailabilityReason(then, member)}`))
+  const states = absent.map((member) => unavailabilityReason(then, member))
+  const state =
+    absent.length > 1 && new Set(states).size === 1
+      ? `${joinWithAnd(absent)} were ${states[0]}`
+      : joinWithAnd(absent.map((member, i) => `${member} was ${states[i]}`))
   return `${primary} could not get enough replicas to confirm the write while ${state}`
 }
 

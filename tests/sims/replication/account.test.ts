@@ -205,6 +205,12 @@ test('a request whose retries were lost is not blamed on an early rejection', as
 test.each([
   ['needs every replica to rebuild its lost state', '2000 wipe m; 2500 crash n2; 4000 restart m; 8000', {}],
   ['kept it as primary', '2000 crash n1; 2300 restart n1; 4000', {}],
+  [
+    'session token makes the read wait',
+    '2000 sever n1,n2; 7000',
+    { settings: { reads: 'anywhere', session: 'token' } },
+  ],
+  ['for a manual failover', '2000 crash n1; 4000', { settings: { failover: 'byHand' } }],
   ['m still heard from n1', '2000 sever n1,Alice; 6000', {}],
   ['could not be replaced while m was cut off', '2000 crash n1; 2100 cut m; 6000', {}],
   ['m did not wait for n1', '2000 cut m; 4100 heal; 6000', {}],

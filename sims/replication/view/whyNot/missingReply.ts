@@ -93,6 +93,14 @@ function explainMissingReply(
   const takeover = isGuessOutdated ? ignorance : ''
   if (halt !== null) return [`${client} asked ${server}, which ${halt}${takeover}`]
   if (asked?.memory == null) return [`${client} asked ${server}, which is down`]
+  const isDetour = memory.level === 'strong' && view.settings.protocol !== 'chain' && server !== chief
+  if (
+    isDetour &&
+    scene.chief?.id === chief &&
+    isDisconnected(view, client, chief) &&
+    !isDisconnected(view, client, server)
+  )
+    return [`${client} is cut off from the primary, ${chief}`]
   if (isMessageInFlight(view, client, server, isRequest))
     return [
       explainTransit(view, client, server) ??
@@ -101,7 +109,7 @@ function explainMissingReply(
   const waits = asked.memory.reads.find((read) => read.client === client && read.sequenceNum === sequenceNum)
   if (waits !== undefined)
     return [
-      `${client} has seen entry ${waits.seen}, and ${server} has applied only ${asked.memory.machine.applied}`,
+      `${client} has seen entry ${waits.seen}, and ${server} has applied only ${asked.memory.machine.applied}${isDisconnected(view, chief, server) ? `. The session token makes the read wait, but ${server} is cut off from ${chief}` : ''}`,
       'Terry et al. 1994',
     ]
   const index =
