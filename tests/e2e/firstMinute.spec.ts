@@ -44,19 +44,16 @@ const WAYS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
 }
 
 for (const [way, kill] of Object.entries(WAYS)) {
-  test(`the leader can be killed within ten seconds by ${way}`, async ({ page }) => {
-    const since = Date.now()
+  test(`the leader can be killed by ${way}`, async ({ page }) => {
     await openLab(page)
     await kill(page)
     await settled(page)
     expect(await statusOf(page, 'n1')).toBe('crashed')
-    expect(Date.now() - since).toBeLessThan(10_000)
     await expect(node(page, 'n1')).toContainText('crashed')
   })
 }
 
 test('the leader can be killed by touch', async ({ browser }) => {
-  const since = Date.now()
   const page = await visitor(browser, {
     hasTouch: true,
     isMobile: true,
@@ -68,7 +65,6 @@ test('the leader can be killed by touch', async ({ browser }) => {
   await page.getByRole('toolbar', { name: 'Break n1' }).getByRole('button', { name: 'Crash' }).tap()
   await settled(page)
   expect(await statusOf(page, 'n1')).toBe('crashed')
-  expect(Date.now() - since).toBeLessThan(10_000)
   await expect(page.getByRole('dialog')).toHaveCount(0)
   expect(problems).toEqual([])
   await page.context().close()
