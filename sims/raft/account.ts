@@ -111,6 +111,9 @@ export const account: AccountWords<RaftSystem> = {
       text: canTalk(view, node, target)
         ? `The leadership transfer timed out: ${node} had not seen ${target} take over`
         : `The leadership transfer failed: ${node} timed out waiting for ${describeAbsent(view, [target])}`,
+      ...(serversIn(view.nodes).some((each) => each.id === target && isDiskFull(each)) && {
+        mechanism: `${target} had no disk space for the entries that it needed to catch up.`,
+      }),
     }),
     operatorDone: ({ op, servers }, _, view) => {
       if (op === 'transfer') return describeNeedlessTransfer(servers, view)

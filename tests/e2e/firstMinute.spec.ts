@@ -1,4 +1,4 @@
-// The first minute: no dialog, one main button, and the leader can be crashed within ten seconds by mouse, key or touch.
+// The first minute: no dialog, one main button, and the leader can be crashed by mouse, key or touch.
 
 import type { Page } from '@playwright/test'
 import { expect, labState, node, openLab, press, settled, statusOf, test, visitor, watch } from './page.ts'

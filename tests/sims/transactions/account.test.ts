@@ -212,7 +212,7 @@ test('a lock timeout behind a slow node does not cite its later crash', async ()
 test('a saga step that is still crossing a slow link is not blamed on a fresh cut', async () => {
   const setup = { seed: '3302', settings: { protocol: 'orchestrated' } }
   const text = await accountText('transactions', '2000 lag BankB 900; 3200 cut BankB; 6000', setup)
-  expect(text).toContain('had no reply')
+  expect(text).toContain('was still waiting')
   expect(text).not.toMatch(/at 3,250 ms: [^.]*cannot reach/)
 })
 

@@ -7,11 +7,12 @@ import type { Sim } from '../../../kit/system/sim.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { Action } from './actions.ts'
 import type { Blame } from './blame.ts'
-import { countLike, isAtMost, minimize } from './faultSets.ts'
+import { countLike, type Enabler, isAtMost, minimize } from './faultSets.ts'
 import { type Finding, isSafetyHarm, isViolation } from './findings.ts'
 import { isWithinExpected } from './oracle.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
+import { SECOND_US } from './replay.ts'
 import type { System } from './requestWatch.ts'
 import { detailOf, type Edit, MAX_RERUN_US } from './reruns.ts'
 import { recursWithout } from './sameHarm.ts'
@@ -57,7 +58,7 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     // them instead.
     rules === null ? line.explanation : describeRules(sim, rules),
     settings && describeSettings(subject, settings),
-    enablers.length > 0 && `It would not have happened without ${nameFaults(subject, enablers)}.`,
+    ...describeEnablers(subject, enablers),
     action !== null && faults.length === 0 && 'A rerun without any fault has such harm too.',
     isRedundant && `Even without this action, such harm would have come from ${nameFaults(subject, others)}.`,
   ]
@@ -69,6 +70,14 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     ...(settings && { settings: settings.ids }),
   }
   return { ...line, causes, ...(explanation && { explanation }) }
+}
+
+function describeEnablers(subject: Subject, enablers: readonly Enabler[]): readonly string[] {
+  return enablers.map(({ action, isCertain }) =>
+    isCertain
+      ? `It would not have happened without ${nameFaults(subject, [action])}.`
+      : `With this seed, it also depended on ${nameFaults(subject, [action])}.`,
+  )
 }
 
 function findRules(subject: Subject, findings: readonly Finding[]): Needed | null {
@@ -117,8 +126,8 @@ function defaultsOf({ settings }: Sim, keys: readonly string[]): Settings {
 }
 
 /**
- * Reruns with `edit` applied and counts the findings of the same kind. Returns that count if it is clearly lower than
- * in the actual run; otherwise null.
+ * Reruns with `edit` applied and counts the findings of the same kind. If there are clearly fewer than in the
+ * actual run, returns how many remain around the time of `findings`; otherwise null.
  */
 function countIfPrevented(
   { blame, system }: Subject,
@@ -127,8 +136,8 @@ function countIfPrevented(
 ): number | null {
   const last = findings.at(-1)!
   const untilUs = last.seenUs + blame.oracle.aheadUs
-  const countWith = (change: Edit) =>
-    countLike(blame.oracle.reruns.runEdited(change, detailOf(last), untilUs), findings, 0, untilUs)
+  const countWith = (change: Edit, fromUs = 0) =>
+    countLike(blame.oracle.reruns.runEdited(change, detailOf(last), untilUs), findings, fromUs, untilUs)
   const left = countWith(edit)
   const actual = countLike(blame.log, findings, 0, last.seenUs)
   // Once a disabled rule has broken a guarantee, a drop by more than half is due to that rule, however few the cases.
@@ -137,7 +146,7 @@ function countIfPrevented(
   const persists = (count: number) => (isExact ? 2 * count >= actual : isWithinExpected(actual, count))
   // Under load, one rerun has enough requests to rule out luck.
   const isLucky = () => !system.isSampled && LUCK_SALTS.some((salt) => persists(countWith({ ...edit, salt })))
-  return persists(left) || isLucky() ? null : left
+  return persists(left) || isLucky() ? null : countWith(edit, Math.max(0, findings[0]!.seenUs - SECOND_US))
 }
 
 function describeRules(sim: Sim, { ids, left }: Needed): string {

@@ -1,7 +1,7 @@
 // Finds a minimal set of actions whose removal prevents a harm. `Blame` judges one finding at a time and tolerates
 // noise. This module checks a whole line against reruns that omit exactly the named actions.
 
-import { type Action, isRepair, isWipe } from './actions.ts'
+import { type Action, isRepair, isSlight } from './actions.ts'
 import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, sumCounts } from './findings.ts'
 import { isWithinExpected, type Oracle } from './oracle.ts'
 import { secondBefore } from './replay.ts'
@@ -88,24 +88,32 @@ export function lastsPast(action: Action, us: number): boolean {
   return action.untilUs === action.atUs ? !isRepair(action) && !action.isRequest : action.untilUs > us
 }
 
-/** Returns the other actions that overlapped `blamed` before the first finding, and without which none occurs. */
+/** Another action without which a harm does not occur. */
+export interface Enabler {
+  readonly action: Action
+  /** False if the harm occurs without the action under other random numbers, so that it may only shift the timing. */
+  readonly isCertain: boolean
+}
+
+/** Tests the actions before the first finding. For harm to requests, they must also overlap `blamed`. */
 export function findEnablers(
   run: Evidence,
   actions: readonly Action[],
   blamed: Action,
   findings: readonly Finding[],
-): readonly Action[] {
+): readonly Enabler[] {
   const untilUs = findings.at(-1)!.seenUs + run.oracle.aheadUs
   const overlaps = (each: Action) =>
-    (each.untilUs >= blamed.atUs || (isSafetyHarm(findings[0]!) && isWipe(each))) &&
-    each.atUs <= Math.min(blamed.untilUs, findings[0]!.atUs) &&
-    untilUs - each.atUs <= 2 * MAX_APART_US
-  const others = actions.filter(
-    (each) => each !== blamed && !each.isRequest && !isRepair(each) && overlaps(each),
-  )
+    each.atUs <= blamed.atUs ? lastsPast(each, blamed.atUs - 1) : lastsPast(blamed, each.atUs - 1)
+  const others = actions
+    .filter((each) => each !== blamed && !each.isRequest && !isRepair(each) && !isSlight(each))
+    .filter(({ atUs }) => atUs <= findings[0]!.atUs && untilUs - atUs <= 2 * MAX_APART_US)
+    .filter((each) => overlaps(each) || isSafetyHarm(findings[0]!))
   // If the fault only decided which node had a role, such as the leader's, the user would have chosen another node.
+  const isTarget = (id: string) =>
+    blamed.interventions.some(({ do: each }) => !('node' in each) || each.node === id)
   const rolesIn = ({ occurrences }: FindingLog) =>
-    JSON.stringify([...(occurrences.get(blamed.id)?.roles ?? [])])
+    JSON.stringify([...(occurrences.get(blamed.id)?.roles ?? [])].filter(([id]) => isTarget(id)))
   const isHarmless = (edit: Edit) => {
     const log = run.oracle.reruns.runEdited(edit, detailOf(findings[0]!), untilUs)
     const hasSameRoles = !log.occurrences.has(blamed.id)
@@ -113,11 +121,10 @@ export function findEnablers(
       : rolesIn(log) === rolesIn(run.log)
     return countLike(log, findings, blamed.atUs, untilUs) === 0 && (hasSameRoles || edit.salt !== undefined)
   }
-  // Any action shifts the timing of later requests, so chance must be ruled out.
-  const isNeeded = (fault: Action) =>
-    isHarmless({ removed: [fault] }) &&
-    run.oracle.rareSalts.slice(0, 3).every((salt) => isHarmless({ removed: [fault], salt }))
-  return others.length < MAX_CANDIDATES ? others.filter(isNeeded) : []
+  const salts = run.oracle.rareSalts.slice(0, 3)
+  return (others.length < MAX_CANDIDATES ? others : [])
+    .filter((action) => isHarmless({ removed: [action] }))
+    .map((action) => ({ action, isCertain: salts.every((salt) => isHarmless({ removed: [action], salt })) }))
 }
 
 /** Adds other faults to `blamed` until their removal prevents the harm, and then drops those that make no difference. */

@@ -4,8 +4,9 @@ import { percentile } from '../../../kit/metrics/metric.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isDegradation, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
-import { type Success, TICK_US } from './findings.ts'
+import { type FindingLog, type Success, TICK_US } from './findings.ts'
 import type { AccountLine, Consequence } from './picture.ts'
+import { tellRequest } from './requestStory.ts'
 
 /** A large change shows in the first period. A small one, or one that affects only writes, needs the second. */
 const PERIODS_US = [1_500_000, 5_000_000]
@@ -63,10 +64,20 @@ export function findLatencyChange(
       ...KINDS.flatMap((kind) => compareTypical(answered, kind, isRepair(action), knownUs - action.atUs)),
       ...worst,
     ]
-    if (change !== undefined)
-      return { knownUs, line: { ...change, tone: 'event', topic: 'latency', isState: true } }
+    if (change === undefined) continue
+    const mechanism = worst.includes(change) && explainWait(log, change.row)
+    return {
+      knownUs,
+      line: { ...change, ...(mechanism && { mechanism }), tone: 'event', topic: 'latency', isState: true },
+    }
   }
   return { knownUs: ends.at(-1)!, line: null }
+}
+
+/** Explains the request that ended at `row`, if something was seen to block it. */
+function explainWait({ waits }: FindingLog, row: number): string | undefined {
+  const wait = [...waits.values()].find(({ endRow }) => endRow === row)
+  return wait?.delays.some(({ isBlocked }) => isBlocked) ? tellRequest(wait, row)?.text : undefined
 }
 
 function compareTypical(

@@ -5,7 +5,7 @@
 import { type Action, isRepair } from './actions.ts'
 import { type Blame, NO_FAULT, UNTRACED } from './blame.ts'
 import { listCitedFaults } from './citedFaults.ts'
-import { findEnablers, findFaultSet } from './faultSets.ts'
+import { type Enabler, findEnablers, findFaultSet } from './faultSets.ts'
 import { type Finding, isSafetyHarm } from './findings.ts'
 import type { HarmLine, HarmTally } from './harmLines.ts'
 import { describeMechanisms, tellHarm } from './mechanism.ts'
@@ -15,8 +15,7 @@ import { isBystander, recursWithout } from './sameHarm.ts'
 export interface PlacedHarm extends HarmLine {
   /** A minimal set of actions whose removal prevents the harm; null if the harm could not be traced. */
   readonly faults: readonly Action[] | null
-  /** Other actions without which the harm would not have happened. */
-  readonly enablers: readonly Action[]
+  readonly enablers: readonly Enabler[]
 }
 
 /** Findings by action id, or by the keys `NO_FAULT` and `UNTRACED`. */
@@ -70,7 +69,7 @@ function explain(run: Run, source: string, harm: HarmLine): PlacedHarm {
   const obscurity = (us: number) => rateObscurity(blamed, actions, us)
   const mechanism = describeMechanisms(harm.findings, obscurity, tally.horizon.playheadRow)
   const faults = findFaults(run, source, harm)
-  const mayHaveEnablers = blamed !== undefined && faults?.length === 1 && Boolean(harm.line.count)
+  const mayHaveEnablers = blamed !== undefined && Boolean(faults?.length) && Boolean(harm.line.count)
   return {
     ...harm,
     line: { ...harm.line, ...(mechanism && { mechanism }) },

@@ -1,6 +1,7 @@
 // Describes the part that an action played in harm that is listed elsewhere, so that no action is left without a line.
 
 import { listNodes } from '../../../kit/account/reachability.ts'
+import type { EventRef } from '../../../kit/outcome/findings.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import { parseTriggerId } from '../../run/document/triggerId.ts'
 import { type Action, isEndedBy, isRepair, isSlight } from './actions.ts'
@@ -11,6 +12,7 @@ import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf } from './fi
 import { isWithinExpected } from './oracle.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
+import { RECOVERY } from './recovery.ts'
 import { lowerFirst } from './replyText.ts'
 import { hasBlocked } from './requestCause.ts'
 import type { System } from './requestWatch.ts'
@@ -64,7 +66,7 @@ export function describeRestarts(
   })
 }
 
-/** Returns the line to add to an action's own `lines`, if there is one. */
+/** Returns the lines to add to an action's own `lines`. */
 export function describeQuiet(
   subject: Subject,
   action: Action,
@@ -77,22 +79,29 @@ export function describeQuiet(
     findPart(subject, action, harms, isSilent) ??
     findBlocked(subject, action, harms) ??
     findWorsened(subject, action, harms, playheadUs)
-  if (part !== undefined) return [part]
+  const { log } = subject.blame
+  const isRecoveryTold = lines.some(({ topic, tone }) => topic === RECOVERY || tone === 'safe')
+  const release =
+    (isSilent && describeReleased(subject, action, harms)) || describeUnblocked(subject.blame, action)
+  const told = [
+    part ?? [],
+    release && !isRecoveryTold ? createVerdict(release, log.occurrences.get(action.id)!) : [],
+  ].flat()
+  if (told.length > 0) return told
   const settledUs = action.atUs + SETTLE_US
   const isHarmNear = lines.some(({ tone, atUs }) => tone === 'harm' && atUs <= settledUs + SETTLE_US)
   if (!isSilent || isHarmNear || settledUs > lastUs) return []
-  const { log } = subject.blame
-  const release = describeReleased(subject, action, harms) ?? describeUnblocked(subject.blame, action)
-  const { row, atUs } = release ? log.occurrences.get(action.id)! : log.tickAt(settledUs)!
   const text =
-    release ??
     describeInfluence(
       subject.blame,
       action,
       Math.min(Math.max(settledUs, playheadUs), action.atUs + MAX_COMPARED_US),
-    ) ??
-    `No ${isRepair(action) ? 'change for' : 'harm to'} clients was traced to this`
-  return [{ text, tone: 'event', topic: 'verdict', isState: true, row, atUs }]
+    ) ?? `No ${isRepair(action) ? 'change for' : 'harm to'} clients was traced to this`
+  return [createVerdict(text, log.tickAt(settledUs)!)]
+}
+
+function createVerdict(text: string, { row, atUs }: EventRef): Consequence {
+  return { text, tone: 'event', topic: 'verdict', isState: true, row, atUs }
 }
 
 /** Counts the requests that an action's fault was holding up when the action ended that fault. */
@@ -114,7 +123,7 @@ function describeUnblocked({ log, spec }: Blame, repair: Action): string | null 
   const [before = [], after = []] = [repair.atUs - 1, repair.atUs].map((us) => log.tickAt(us)?.stuck)
   const ended = before.find((text) => !after.includes(text))
   if (!isRepair(repair) || ended === undefined || after.length >= before.length) return null
-  return `This ended a wait: until then, ${lowerFirst(ended, spec.nodes)}`
+  return `This removed an obstacle: until then, ${lowerFirst(ended, spec.nodes)}`
 }
 
 /** A fault without harm of its own is not harmless if it blocked attempts of requests that are listed elsewhere. */
@@ -198,7 +207,8 @@ function findPart(
   const parts = actions.flatMap((other) =>
     (other === action ? [] : (harms.get(other.id) ?? [])).flatMap(({ line, findings, faults, enablers }) => {
       const isSafety = isSafetyHarm(findings[0]!)
-      const isEnabler = enablers.includes(action) || (isSafety && citesIgnoredFsync(line, action))
+      const isEnabler =
+        enablers.some((each) => each.action === action) || (isSafety && citesIgnoredFsync(line, action))
       const isCause = isEnabler ? isSafety || !harms.has(action.id) : isSilent && faults?.includes(action)
       const isRevealed = isSafety && isEndedBy(other, action) && isRepair(action) && line.atUs >= action.atUs
       if (!(isRevealed || isCause) || line.atUs < action.atUs) return []

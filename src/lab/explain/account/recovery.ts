@@ -4,7 +4,7 @@
 import { listNodes } from '../../../kit/account/reachability.ts'
 import { STALL_MARGIN_US } from '../../../kit/outcome/stalls.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
-import { type Action, isDegradation } from './actions.ts'
+import { type Action, isDegradation, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Horizon, Ranked } from './consequences.ts'
 import type { Episode } from './episodes.ts'
@@ -16,6 +16,7 @@ import {
   type Success,
   TICK_US,
 } from './findings.ts'
+import { TOLERANCE_US } from './oracle.ts'
 import { listOutages } from './outages.ts'
 import type { Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
@@ -42,7 +43,7 @@ export function listRecoveries(
   // If one success ends the harm of several faults, it is reported once, for the latest of them.
   const bySuccess = new Map<Success, Episode>()
   for (const episode of episodes) {
-    const success = findRecovery(blame.log, episode, lastUs)
+    const success = findRecovery(blame.log, actions, episode, lastUs)
     if (success !== undefined) bySuccess.set(success, episode)
   }
   const recoveries = [...bySuccess].map(([success, episode]) => {
@@ -135,25 +136,33 @@ function findFirstSuccess(
   return first
 }
 
-/** Lists the client's correct answers in a period. */
+/** Lists the client's answers in a period. */
 function listSuccesses(
   log: FindingLog,
   client: string | undefined,
   fromUs: number,
   untilUs: number,
 ): Success[] {
-  const anomalies = [...log.topics.values()].filter(({ items }) => items[0] && isSafetyHarm(items[0]))
-  const wrongRows = new Set(anomalies.flatMap((each) => each.between(fromUs, untilUs)).map(({ row }) => row))
-  return log.successes
-    .between(fromUs, untilUs)
-    .filter((each) => (client ?? each.client) === each.client && !wrongRows.has(each.row))
+  return log.successes.between(fromUs, untilUs).filter((each) => (client ?? each.client) === each.client)
+}
+
+/** True if the client's first answer after its recovery was itself an anomaly, such as a stale read. */
+function isWrong(log: FindingLog, { success: { row, atUs } }: Recovery): boolean {
+  return [...log.topics.values()].some((series) =>
+    series.between(atUs, atUs).some((each) => each.row === row && isSafetyHarm(each)),
+  )
 }
 
 /**
  * Finds the client's first success after its last harm. While the fault still harms some requests and spares others,
  * a success is no recovery.
  */
-function findRecovery(log: FindingLog, episode: Episode, lastUs: number): Success | undefined {
+function findRecovery(
+  log: FindingLog,
+  actions: readonly Action[],
+  episode: Episode,
+  lastUs: number,
+): Success | undefined {
   const { cause, client, harms } = episode
   const lastHarmUs = harms.at(-1)!.seenUs
   // Under load, some requests succeed between failures, so the failures must be seen to stop.
@@ -161,7 +170,9 @@ function findRecovery(log: FindingLog, episode: Episode, lastUs: number): Succes
     log.countAll((first) => requestHarmOf(first) === 'errors', lastHarmUs + 1, lastHarmUs + SECOND_US) > 0
   if (client === undefined && (lastUs - lastHarmUs < SECOND_US || isFailing())) return undefined
   const fromUs =
-    client !== undefined && isDegradation(cause) ? Math.max(lastHarmUs, cause.untilUs) : lastHarmUs
+    client !== undefined && isDegradation(cause)
+      ? Math.max(lastHarmUs, findReliefUs(actions, episode, lastUs))
+      : lastHarmUs
   if (fromUs > lastUs) return undefined
   const maxLatencyUs = isStallOnly(episode) ? STALL_MARGIN_US : Number.POSITIVE_INFINITY
   // Damage that outlasts every fault, such as a corrupt read model, does not keep requests from succeeding.
@@ -174,6 +185,15 @@ function findRecovery(log: FindingLog, episode: Episode, lastUs: number): Succes
   return listSuccesses(log, client, fromUs, lastUs).find(
     ({ row, seenUs, latencyUs }) => row !== lateRow && latencyUs < maxLatencyUs && !isBlocked(seenUs),
   )
+}
+
+/** A slowdown or random loss harms until it ends, or until the harm stops for good at the repair of another fault. */
+function findReliefUs(actions: readonly Action[], { cause, harms }: Episode, lastUs: number): number {
+  const { wait, seenUs } = harms.at(-1)!
+  const isAtLastHarm = ({ atUs }: Action) =>
+    (wait?.request.invokedUs ?? seenUs) <= atUs && atUs <= seenUs + TOLERANCE_US
+  const hasLasted = Math.min(lastUs, cause.untilUs) - seenUs > TOLERANCE_US
+  return (hasLasted && actions.filter(isRepair).find(isAtLastHarm)?.atUs) || cause.untilUs
 }
 
 /** True if something still blocks requests after `us`, unless its description names only other clients. */
@@ -293,12 +313,8 @@ function isStallOnly({ harms }: Episode): boolean {
 function describeChange(log: FindingLog, own: readonly Recovery[]): string {
   const wasServed = ({ client, harms, success }: Recovery) =>
     listSuccesses(log, client, harms[0]!.seenUs, success.seenUs - 1).length > 0
+  if (own.some((each) => each.client !== undefined && isWrong(log, each)))
+    return 'were answered again, but not always correctly'
   if (own.every(isStallOnly)) return 'took less than 1 s again'
-  const wasMisled = ({ client, harms, success }: Recovery) => {
-    const period = [harms.at(-1)!.seenUs, success.seenUs] as const
-    const answers = log.successes.between(...period).filter((each) => each.client === client)
-    return answers.length > listSuccesses(log, client, ...period).length
-  }
-  if (own.some(wasMisled)) return 'got a correct answer again'
   return own.every(wasServed) ? 'were served normally again' : 'succeeded again'
 }

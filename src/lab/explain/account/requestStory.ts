@@ -69,7 +69,10 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
     wait,
     sampled.filter((each) => blocked.length === 0 || !isAboutBlocked(wait, each, row)),
   )
-  const notable = isUnexplained && blocked.length === 0 ? phases.slice(0, 1) : phases.filter(isNotable)
+  // Beside the blocked attempts, a retry that was merely in flight is no news.
+  const isNews = (phase: Phase) =>
+    blocked.length > 0 ? phase[0]!.isBlocked || phase.length > MIN_PHASE_SAMPLES : isNotable(phase)
+  const notable = isUnexplained && blocked.length === 0 ? phases.slice(0, 1) : phases.filter(isNews)
   const delays = verdict === undefined ? chooseDelays(notable, obscurity) : []
   const reasons = verdict ? [verdict.reason] : delays.map(({ text }) => text)
   if (blocked.length + reasons.length === 0) return undefined
@@ -111,7 +114,7 @@ function formatStory(
     ? [`Why ${blocked.length > 0 && !isRetry ? 'it' : subject} ${verdict.ending}: ${verdict.reason}.`]
     : delays.map(
         ({ seenUs, text }, i) =>
-          `${i === 0 ? `Why ${client} had no reply at` : 'At'} ${milliseconds(seenUs)} ms: ${text}.`,
+          `${i === 0 ? `Why ${client} was still waiting at` : 'At'} ${milliseconds(seenUs)} ms: ${text}.`,
       )
   if (blocked.length === 0) return reasons
   const silence = `got no reply from ${listServers(blocked)}.`
