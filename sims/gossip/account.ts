@@ -21,8 +21,8 @@ import {
   stuck,
 } from '../../src/kit/index.ts'
 import {
-  describeConvergence,
   describeDeath,
+  describeGossip,
   describeRefutation,
   describeSpread,
   explainFalseAlarm,
@@ -49,7 +49,7 @@ export const account: AccountWords<System> = {
     spreads: describeSpread,
     discovers: describeRefresh,
     refutes: describeRefutation,
-    hears: describeConvergence,
+    hears: describeGossip,
     ackedIndirectly: ({ member, from }, node, { broken }) => ({
       text: broken?.acksForTarget
         ? `${from} acked ${node}’s indirect probe of ${member} without pinging ${member}`

@@ -97,6 +97,16 @@ export const account: kit.AccountWords<System> = {
         text: `Consumption of ${partition} resumed: ${node} read ${kit.pluralize(poll.entries.length, 'record')}`,
       }
     },
+    givesUp(_, node, { history, row, settings }) {
+      const ended = history.filter(({ completedRow }) => completedRow === row)
+      const error = ended[0]?.result
+      const rest = ended.length > 1 ? ', and on the later records in flight to that partition' : ''
+      return {
+        topic: `givesUp ${node}`,
+        text: `${node} gave up on a record at its ${kit.formatSeconds(settings.deliveryTimeoutUs)} delivery timeout${rest}`,
+        ...(typeof error === 'string' && { mechanism: `Its last refusal was ${error}.` }),
+      }
+    },
     rejectsCommit: ({ consumer }) => ({
       text: `The controller rejected an offset commit from ${consumer}, whose group membership was out of date`,
       isMinor: true,

@@ -159,6 +159,8 @@ export function describeSpread(
     : null
 }
 
+const REJOINED = { topic: 'rejoins', text: 'rejoined with a higher incarnation number', isPerSubject: true }
+
 export function describeRefutation(_: unknown, node: kit.NodeId, view: View): kit.AccountEvent | null {
   const own = { subject: node, isPerSubject: true }
   if (view.broken?.keepsIncarnation)
@@ -171,7 +173,7 @@ export function describeRefutation(_: unknown, node: kit.NodeId, view: View): ki
       topic: 'unheard',
       text: 'tried to refute an accusation, but could not send to any other member',
     }
-  const isDead = Object.values(view.truth.members).some(({ entries }) => entries[node]!.status === 'dead')
+  const isDead = isListedDead(view, node)
   const alarm = view.truth.falseAlarms.findLast(({ member }) => member === node)
   if (isDead && alarm !== undefined && isFlapping(alarm, view))
     return {
@@ -183,9 +185,7 @@ export function describeRefutation(_: unknown, node: kit.NodeId, view: View): ki
           : `Members kept being declared dead and rejoining, most recently ${node}`,
       isRepeatImportant: true,
     }
-  return isDead
-    ? { ...own, topic: 'rejoins', text: 'rejoined with a higher incarnation number' }
-    : { ...own, text: 'refuted a suspicion' }
+  return isDead ? { ...own, ...REJOINED } : { ...own, text: 'refuted a suspicion' }
 }
 
 /** Whether every other member has crashed or is behind a link that drops the messages from `node`. */
@@ -197,10 +197,26 @@ function isMuted(view: View, node: kit.NodeId, atUs = view.nowUs): boolean {
 }
 
 /** Reports that the last mistaken entry has been corrected, unless a fault can still produce new ones. */
-export function describeConvergence(_: unknown, _node: kit.NodeId, view: View): kit.AccountEvent | null {
-  return isCalm(view) && view.truth.convergedRow === view.row
-    ? { topic: 'converged', text: 'All running members listed each other as alive again' }
-    : null
+/** Tells how the members reconcile their lists once no fault disturbs them. */
+export function describeGossip(
+  { member, status }: { readonly member: kit.NodeId; readonly status: string },
+  node: kit.NodeId,
+  view: View,
+): kit.AccountEvent | null {
+  if (!isCalm(view)) return null
+  if (view.truth.convergedRow === view.row)
+    return { topic: 'converged', text: 'All running members listed each other as alive again' }
+  if (kit.haltedStatusOf(view, member) !== null) return null
+  if (status === 'dead')
+    return { topic: 'misled', subject: node, text: 'believed gossip that listed a running member as dead' }
+  // A member that could not send has refuted already, and only now is it heard.
+  const isHeard =
+    status === 'alive' && isListedDead(view, member) && isMuted(view, member, view.disturbedUs - 1)
+  return isHeard ? { ...REJOINED, subject: member } : null
+}
+
+function isListedDead({ truth }: View, member: kit.NodeId): boolean {
+  return Object.values(truth.members).some(({ entries }) => entries[member]!.status === 'dead')
 }
 
 /** Reports, when the last such fault ends, that its false positives were corrected while it was still in force. */

@@ -76,7 +76,7 @@ function describeEnablers(subject: Subject, enablers: readonly Enabler[]): reado
   return enablers.map(({ action, isCertain }) =>
     isCertain
       ? `It would not have happened without ${nameFaults(subject, [action])}.`
-      : `With this seed, it also depended on ${nameFaults(subject, [action])}.`,
+      : `With this seed, it also depended on ${nameFaults(subject, [action])}, perhaps only through timing.`,
   )
 }
 

@@ -58,12 +58,14 @@ export function listEvents(
  */
 function dropFleeting(log: FindingLog, series: Series): Series {
   const [first, ...rest] = series.items
-  if (first?.tone !== 'stuck' || first.seenUs % TICK_US === 0) return series
+  const actions = [...log.occurrences.values()]
+  if (first?.tone !== 'stuck' || actions.every(({ atUs }) => atUs !== first.seenUs)) return series
   const untilUs = first.seenUs + IN_FLIGHT_US + TICK_US
-  const isActedOn = [...log.occurrences.values()].some(({ atUs }) => first.seenUs < atUs && atUs <= untilUs)
-  if (isActedOn || log.tickAt(untilUs)!.stuck.includes(first.text)) return series
+  const isActedOn = actions.some(({ atUs }) => first.seenUs < atUs && atUs <= untilUs)
+  const isConfirmed = log.countBetween(first.topic, first.seenUs + IN_FLIGHT_US, untilUs) > 0
+  if (isActedOn || isConfirmed || log.tickAt(untilUs)!.stuck.includes(first.text)) return series
   const lasting = new Series()
-  for (const each of rest) lasting.add(each)
+  for (const each of rest) if (each.seenUs > first.seenUs) lasting.add(each)
   return lasting
 }
 

@@ -207,12 +207,14 @@ function findPart(
   const parts = actions.flatMap((other) =>
     (other === action ? [] : (harms.get(other.id) ?? [])).flatMap(({ line, findings, faults, enablers }) => {
       const isSafety = isSafetyHarm(findings[0]!)
-      const isEnabler =
-        enablers.some((each) => each.action === action) || (isSafety && citesIgnoredFsync(line, action))
+      const enabler = enablers.find((each) => each.action === action)
+      const isEnabler = enabler !== undefined || (isSafety && citesIgnoredFsync(line, action))
       const isCause = isEnabler ? isSafety || !harms.has(action.id) : isSilent && faults?.includes(action)
       const isRevealed = isSafety && isEndedBy(other, action) && isRepair(action) && line.atUs >= action.atUs
       if (!(isRevealed || isCause) || line.atUs < action.atUs) return []
-      const part = isEnabler ? 'This contributed to' : 'This alone could also have caused'
+      const part = isEnabler
+        ? `${enabler?.isCertain === false ? 'With this seed, this' : 'This'} contributed to`
+        : 'This alone could also have caused'
       const harm = lowerFirst(line.text.replace(/^Guarantee violated: /, ''), blame.spec.nodes)
       const text = `${isRevealed ? 'Harm that surfaced later' : `${part} harm that`} is listed under “${describe(other)}”: ${harm}`
       return [{ text, tone: 'event', topic: 'part', isState: true, row: line.row, atUs: line.atUs } as const]

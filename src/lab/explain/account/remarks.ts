@@ -6,7 +6,7 @@ import { nameBugs } from './causes.ts'
 import type { Tick } from './findings.ts'
 import type { ActionAccount, Consequence } from './picture.ts'
 import type { RuleComparison } from './ruleEffect.ts'
-import { SETTLE_US } from './verdict.ts'
+import { isFailing, SETTLE_US } from './verdict.ts'
 
 /** The comparison describes every event of two runs, which is slow. */
 const MAX_COMPARED_ROWS = 10_000
@@ -28,7 +28,7 @@ export function describeRuleEffect(
 
 /** Lists what has blocked the system from before a repair until `now`, unless the repair's own lines say so. */
 export function describeUnrepaired(
-  { log }: Blame,
+  { log, system }: Blame,
   repair: ActionAccount | undefined,
   now: Tick | undefined,
 ): readonly Consequence[] {
@@ -36,10 +36,13 @@ export function describeUnrepaired(
   if (repair.consequences.some(({ topic, tone }) => topic === 'verdict' && tone === 'stuck')) return []
   const settled = log.tickAt(repair.atUs + SETTLE_US)!
   const { row, atUs } = settled
-  return now.stuck
-    .filter((text) => [log.tickAt(repair.atUs - 1), settled].every((tick) => tick?.stuck.includes(text)))
-    .slice(0, 1)
-    .map((text) => ({ text, tone: 'stuck', topic: 'verdict', isState: true, row, atUs }))
+  const lasting = now.stuck.find((text) =>
+    [log.tickAt(repair.atUs - 1), settled].every((tick) => tick?.stuck.includes(text)),
+  )
+  // Overload blocks nothing, but keeps failing requests.
+  const isOverloaded = system.isSampled && isFailing(log, settled) && isFailing(log, now)
+  const text = lasting ?? (isOverloaded ? 'Requests were still failing, and have not recovered since' : null)
+  return text === null ? [] : [{ text, tone: 'stuck', topic: 'verdict', isState: true, row, atUs }]
 }
 
 export function withRemarks(

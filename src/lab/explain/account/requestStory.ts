@@ -32,7 +32,8 @@ export function sampleDelays(whyNot: WhyNot, world: World, seenUs: number): Read
   const delays = new Map<number, Delay>()
   for (const { about, answer } of whyNot(pictureView(world, null))) {
     if (about.operation === undefined || delays.has(about.operation)) continue
-    const isBlocked = answer.facts.some(({ holds }) => !holds)
+    // A message in flight is progress, even where the answer lists its arrival as a missing fact.
+    const isBlocked = answer.facts.some(({ holds }) => !holds) && !/ is on the way to \S+$/.test(answer.say)
     const text = lowerFirst(answer.say, world.nodes)
     delays.set(about.operation, { row: world.row, seenUs, text, isBlocked })
   }
@@ -69,10 +70,7 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
     wait,
     sampled.filter((each) => blocked.length === 0 || !isAboutBlocked(wait, each, row)),
   )
-  // Beside the blocked attempts, a retry that was merely in flight is no news.
-  const isNews = (phase: Phase) =>
-    blocked.length > 0 ? phase[0]!.isBlocked || phase.length > MIN_PHASE_SAMPLES : isNotable(phase)
-  const notable = isUnexplained && blocked.length === 0 ? phases.slice(0, 1) : phases.filter(isNews)
+  const notable = isUnexplained && blocked.length === 0 ? phases.slice(0, 1) : phases.filter(isNotable)
   const delays = verdict === undefined ? chooseDelays(notable, obscurity) : []
   const reasons = verdict ? [verdict.reason] : delays.map(({ text }) => text)
   if (blocked.length + reasons.length === 0) return undefined

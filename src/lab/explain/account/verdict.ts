@@ -92,7 +92,7 @@ export function isRefutedBy(line: Consequence, part: Consequence, actions: reado
   return !actions.some(({ atUs, isRequest }) => !isRequest && line.atUs <= atUs && atUs <= part.atUs)
 }
 
-function isFailing(log: FindingLog, { seenUs }: Tick): boolean {
+export function isFailing(log: FindingLog, { seenUs }: Tick): boolean {
   return log.countAll(({ topic }) => requestHarmOf({ topic }) === 'errors', seenUs - SECOND_US, seenUs) > 0
 }
 

@@ -58,3 +58,28 @@ test('a producer’s metadata requests are not attempts of its writes', async ()
   const text = await accountText('kafka', '2000 cut k1,Alice; 4000 heal; 8000', { seed: '8' })
   expect(text).toContain('got no reply from b1 (reply blocked by the partition, then unreachable).')
 })
+
+test('a deposed leader’s stale reads are listed under the partition, although local reads can be stale anyway', async () => {
+  const session = open('raft/sandbox-2', { seed: '21', settings: { reads: 'local' } })
+  const [cut] = await told(play(session, '2000 cut n1,n2,Alice; 6000 Alice read key=x to=n1; 7500'))
+  expect(cut).toContain('returned stale data')
+})
+
+test.each([
+  ['gossip', '2000 cut n3; 7000 heal; 10000', { seed: '29' }, 'believed gossip that listed a running member'],
+  [
+    'kafka',
+    '2000 cut Alice; 8000',
+    {},
+    'gave up on a record at its 5.0 s delivery timeout, and on the later',
+  ],
+  ['paxos', '2000 crash a1; 3000 lag a2 900; 7000 restart a1; 12000', {}, /Requests .*again/],
+  [
+    'isolation',
+    '2000 set isolation read-committed; 2500 lag Bob 330; 9000',
+    { seed: '33' },
+    /^This contributed to harm/,
+  ],
+])('%s: "%s" is told to its end', async (system, script, setup, expected) => {
+  expect(await accountText(system, script, setup)).toMatch(expected)
+})
