@@ -36,12 +36,17 @@ interface Rejection {
 function fenced({ worker, token, newest }: Rejection, _: NodeId, { truth }: View): AccountEvent {
   const at = truth.grants.findLastIndex((grant) => grant.token === token && grant.worker === worker)
   if (!truth.grants.some((grant, i) => i < at && grant.token >= newest))
-    return { topic: 'fenced', text: `The storage rejected ${worker}’s stale fencing token, ${token}` }
+    return {
+      topic: 'fenced',
+      text: `The storage rejected ${worker}’s stale fencing token, ${token}`,
+      mechanism: `By then it had accepted a request with the newer token ${newest}.`,
+    }
   return {
     topic: 'reissued',
     text: `The storage rejected ${worker}’s reissued token ${token}, because it had already seen token ${newest}`,
     repeats: (count) =>
       `The storage rejected ${count} more ${count === 1 ? 'request' : 'requests'} with a reissued token`,
+    mechanism: `It accepts requests again once the lock server’s counter is back at ${newest}.`,
   }
 }
 

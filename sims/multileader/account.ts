@@ -270,7 +270,7 @@ function findPermanentGaps(view: View): readonly Condition[] {
     if (missed === undefined || haltedStatusOf(view, id) !== null) return []
     const isCarrier = (message: object) => (message as Partial<Replicate>).writes?.[0]?.id === missed.id
     if (mayStillArrive(view, isCarrier)) return []
-    const text = `${id} missed a write that is never resent, so it cannot apply any later write that depends on it`
+    const text = `${id} had missed a write that is never resent, so it cannot apply any later write that depends on it`
     return [{ topic: `gap ${id}`, tone: 'event', text }]
   })
 }

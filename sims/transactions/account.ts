@@ -237,7 +237,13 @@ function describeRecovery(view: View, node: NodeId): AccountEvent | null {
       text: `${node} found its yes vote on ${listNodes(names)} in its log, but no decision, so it was still in doubt`,
     }
   const noun = isSagaIn(view.settings) ? 'unfinished saga' : 'unfinished transaction'
-  return { topic, text: `${node} found ${pluralize(names.length, noun)} in its log: ${listNodes(names)}` }
+  return {
+    topic,
+    text: `${node} found ${pluralize(names.length, noun)} in its log: ${listNodes(names)}`,
+    ...(names.every((tx) => tx in sagas) && {
+      mechanism: 'It resent each pending step, with a fresh retry count.',
+    }),
+  }
 }
 
 /** A suffix that says why a logged commit did not survive the coordinator's crash. */

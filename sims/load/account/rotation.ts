@@ -118,7 +118,9 @@ export function findUndetected(view: View, node: NodeView): readonly Condition[]
       const isSilent = !canTalk(view, node.id, subject) || isDegraded(view, subject, 'hangs')
       const isFaulty = isDegraded(view, subject, 'errors')
       if (checkUs === 0) {
-        const text = `stayed in the rotation, because ${node.id} ran no health checks`
+        const text = isSilent
+          ? `stayed in the rotation, because ${node.id} ran no health checks`
+          : 'stayed in the rotation: health checks were off, and would not have seen the errors anyway'
         return ejectAfter === 0 && (isSilent || isFaulty)
           ? [{ topic: 'unchecked', tone: 'event', subject, text }]
           : []

@@ -305,8 +305,12 @@ function explainOutage(view: View, id: NodeId, faults: Faults): string | null {
   const { members, manager } = plan
   const absent = members.filter((other) => !canTalk(faults, id, other))
   const needed = countNeeded(plan)
+  const withState = (other: NodeId) => {
+    const status = haltedStatusOf(faults, other)
+    return status === null ? other : `${other} (it was ${status})`
+  }
   if (!absent.includes(id) && members.length - absent.length < needed)
-    return `${id} needed ${needed} of the ${members.length} nodes of ${name}, but could not reach ${listNodes(absent)}`
+    return `${name} needed ${needed} of its ${members.length} nodes to serve or fail over, but ${id} could not reach ${listNodes(absent.map(withState))}`
   return manager !== null && !members.some((member) => canTalk(faults, member, manager))
     ? `${name} had no primary, because no node could get a lease from ${manager}`
     : null

@@ -266,11 +266,15 @@ function describeDisruption(term: number, node: NodeId, view: View): AccountEven
   const { leaders, ledTerm } = view.truth
   const termFrom = serversIn(view.nodes).find(({ id }) => id === node)!.memory?.termFrom
   const candidates = serversIn(view.nodes).filter(
-    ({ id, disk, memory }) =>
-      disk.votedFor === id && (disk.currentTerm === term || id === termFrom) && !memory?.isSuccessor,
+    ({ id, disk }) => disk.votedFor === id && (disk.currentTerm === term || id === termFrom),
   )
-  if (leaders[`t${ledTerm}`] !== node || candidates.length === 0) return null
-  const { id } = candidates.find((each) => each.id === termFrom) ?? candidates[0]!
+  if (leaders[`t${ledTerm}`] !== node) return null
+  // An isolated candidate can have the same term by coincidence.
+  const source =
+    candidates.find(({ id }) => id === termFrom) ??
+    candidates.find(({ id }) => !isCut(view, id, termFrom ?? node))
+  if (source === undefined || source.memory?.isSuccessor) return null
+  const { id } = source
   if (isCut(view, node, id))
     return {
       topic: 'deafCandidate',

@@ -50,6 +50,7 @@ export function describeFence(
       text: `${manager} stopped hearing from ${replica} and ${view.settings.failover === 'byHand' ? 'fenced the group for a manual' : 'began a'} failover`,
       ...explainSuspicion(replica, view),
     }
+  if (why === 'settings') return { topic, text: `${start} a replication setting had changed` }
   if (why === 'unreachable')
     return { topic: `${topic} ${replica}`, text: `${start} ${replica} had stopped acknowledging writes` }
   // With fencing, the removal that follows gives this reason.

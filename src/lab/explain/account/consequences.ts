@@ -103,9 +103,9 @@ export function selectLines(
     ...stuck.slice(early),
     ...others.slice(responses),
   ].slice(0, Math.max(responses + Math.min(1, stuck.length), MAX_CONSEQUENCES - kept.length))
-  return [...kept, ...chosen].sort(
-    (a, b) => a.row - b.row || Number(a.isState ?? false) - Number(b.isState ?? false),
-  )
+  // Within one event: what happened, then the harm's aftermath, then the resulting state.
+  const order = ({ isState, topic }: Consequence) => (isState ? 2 : Number(topic === 'fate'))
+  return [...kept, ...chosen].sort((a, b) => a.row - b.row || order(a) - order(b))
 }
 
 export function isVisible({ row, seenUs }: Finding, { lastRow, lastUs }: Horizon): boolean {

@@ -75,18 +75,19 @@ export function withoutFuture({ actions, otherHarms = [] }: Account, row: number
   )
 }
 
-/** Returns the mechanism and the explanation of a line, without those that an earlier line of the list has given. */
+/**
+ * Returns the mechanisms and the explanation of a line, without those that an earlier line of the list has given. A new
+ * mechanism repeats its explanation, which would otherwise seem not to apply to it.
+ */
 export function listDetails(lines: readonly Consequence[], index: number): readonly string[] {
-  const detailsOf = ({ mechanism, explanation }: Consequence) =>
-    [mechanism?.split('\n') ?? [], explanation ?? []].flat()
-  const told = lines.slice(0, index).flatMap(detailsOf)
-  const own = detailsOf(lines[index]!)
-  const news = own.filter(
-    (text, i) => ![...told, ...own.slice(0, i)].some((earlier) => earlier.includes(text)),
+  const { mechanism, explanation, count } = lines[index]!
+  const told = lines.slice(0, index).flatMap((line) => [line.mechanism ?? [], line.explanation ?? []].flat())
+  const isNew = (text: string, earlier: readonly string[]) => earlier.every((each) => !each.includes(text))
+  const details = (mechanism?.split('\n') ?? []).filter((text, i, own) =>
+    isNew(text, [...told, ...own.slice(0, i)]),
   )
-  return news.length === 0 && lines[index]!.count && lines[index]!.mechanism
-    ? ['The cause is given above.']
-    : news
+  if (explanation && isNew(explanation, details.length > 0 ? details : told)) return [...details, explanation]
+  return details.length === 0 && count && mechanism ? ['The cause is given above.'] : details
 }
 
 export function createAccount(actions: Account['actions'], otherHarms: readonly Consequence[]): Account {

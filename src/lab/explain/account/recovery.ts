@@ -212,7 +212,7 @@ function findEnder(
   { oracle, log: actual }: Blame,
   actions: readonly Action[],
   { cause, client, harms }: Episode,
-  { seenUs }: Success,
+  { seenUs, latencyUs }: Success,
   isFinal: boolean,
 ): Action | undefined {
   const untilUs = seenUs + oracle.aheadUs
@@ -222,7 +222,9 @@ function findEnder(
     return (
       listSuccesses(log, client, Math.max(action.atUs, harms.at(-1)!.seenUs), seenUs + SECOND_US).length ===
         0 ||
-      (isFinal && (log.countAll(isItsHarm, seenUs, untilUs) > 0 || isStuckAfter(log, client, seenUs)))
+      (isFinal &&
+        (client === undefined || action.atUs <= seenUs - latencyUs) &&
+        (log.countAll(isItsHarm, seenUs, untilUs) > 0 || isStuckAfter(log, client, seenUs)))
     )
   }
   // A new fault can end an outage, as crashing a deaf leader does. In a working system it only shifts the timing.

@@ -108,11 +108,12 @@ function formatStory(
   const subject = `${client}’s ${name}`
   const reasonRow = verdict ? startRow : (delays[0]?.row ?? Number.POSITIVE_INFINITY)
   const isRetry = blocked.length > 0 && reasonRow < blocked[0]!.row
+  const pronoun = blocked.length > 0 && !isRetry ? 'it' : subject
   const reasons = verdict
-    ? [`Why ${blocked.length > 0 && !isRetry ? 'it' : subject} ${verdict.ending}: ${verdict.reason}.`]
+    ? [`Why ${pronoun} ${verdict.ending}: ${verdict.reason}.`]
     : delays.map(
         ({ seenUs, text }, i) =>
-          `${i === 0 ? `Why ${client} was still waiting at` : 'At'} ${milliseconds(seenUs)} ms: ${text}.`,
+          `${i === 0 ? `Why ${pronoun} was still waiting at` : 'At'} ${milliseconds(seenUs)} ms: ${text}.`,
       )
   if (blocked.length === 0) return reasons
   const silence = `got no reply from ${listServers(blocked)}.`

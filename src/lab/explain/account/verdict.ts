@@ -125,9 +125,16 @@ function describeSafety(blame: Blame, action: Action, tick: Tick): string | null
  * Returns the explanation of why the system can still make progress, or null if the same explanation applied before the
  * action.
  */
-function findReason(log: FindingLog, { atUs, untilUs }: Action, { safe }: Tick): string | null {
+function findReason(
+  log: FindingLog,
+  { atUs, untilUs, interventions }: Action,
+  { safe }: Tick,
+): string | null {
   const before = log.tickAt(atUs - 1)
   // A new fault does not explain why the system got over an earlier one.
   const isOfEarlierFault = untilUs > atUs && Boolean(before?.stuck.length)
+  const isSetting = interventions.every((each) => each.do.kind === 'set')
+  // A setting explains nothing if the system was already working without it.
+  if (isSetting && before?.safe && before.stuck.length === 0) return null
   return isOfEarlierFault || safe === before?.safe ? null : safe
 }

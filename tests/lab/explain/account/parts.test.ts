@@ -1,6 +1,7 @@
 // Each action and each disabled rule is credited with its own part, and with nothing else.
 
 import { expect, test } from 'vitest'
+import { formatAccount } from '../../../../src/lab/explain/account/text.ts'
 import { accountText, explained } from '../../../sims/accountText.ts'
 import { open, play, told } from './runs.ts'
 
@@ -73,6 +74,7 @@ test.each([
     {},
     'gave up on a record at its 5.0 s delivery timeout, and on the later',
   ],
+  ['replication', '2000 set acks all; 4000', {}, 'because a replication setting had changed'],
   ['paxos', '2000 crash a1; 3000 lag a2 900; 7000 restart a1; 12000', {}, /Requests .*again/],
   [
     'isolation',
@@ -82,4 +84,23 @@ test.each([
   ],
 ])('%s: "%s" is told to its end', async (system, script, setup, expected) => {
   expect(await accountText(system, script, setup)).toMatch(expected)
+})
+
+test('an isolated candidate with the same term is not said to depose the leader', async () => {
+  const session = play(open('raft/sandbox-2', { seed: '47' }), '2000 cut n2; 3000')
+  session.inject(session.menu('n5').find(({ title }) => title === 'Fill its disk')!.command)
+  expect(await explained(play(session, '4000'))).toContain('n5 stepped down as leader')
+})
+
+test('a restart is not credited with a request that succeeds without it', async () => {
+  const script = '2000 crash m; 3000 crash n1; 6000 restart m; 8500 restart n1; 12000'
+  const [, , manager, primary] = await told(play(open('replication/sandbox-2', { seed: '44' }), script))
+  expect(manager).toContain('succeeded again')
+  expect(primary).not.toContain('succeeded again')
+})
+
+test('two harms that need the same other fault both say so', async () => {
+  const session = play(open('kafka/sandbox', { seed: '43' }), '2000 pause k1; 3000 crash b2; 9000')
+  const lines = formatAccount(await session.account())
+  expect(lines.filter((line) => line.includes('would not have happened without'))).toHaveLength(2)
 })
