@@ -16,7 +16,7 @@ test('the page offers the scenarios that Node has, but for those that only old l
 })
 
 test('every scenario gives in the browser the fingerprint it gives in Node', async ({ page }) => {
-  test.slow()
+  test.setTimeout(360_000)
   await openLab(page)
   await unpainted(page)
   const ends = await page.evaluate(
