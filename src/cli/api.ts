@@ -53,7 +53,7 @@ export interface SweepQuestion extends SweepControl {
 const SWEEP_MS = 20_000
 
 /**
- * Runs a system or one of its stories with many seeds, using all cores, and checks every guarantee after every event.
+ * Runs a system or one of its stories with many seeds, in parallel, and checks every guarantee after every event.
  */
 export async function sweep(target: string, question: SweepQuestion = {}): Promise<SweepAnswer> {
   const { seeds: [from, to] = [1, 100], chaos = false, ms, settings = {}, rules = [], shard } = question

@@ -1,6 +1,7 @@
-// Runs many seeds on all CPU cores. Used by both the CLI and the programmatic API.
+// Runs many seeds in worker threads. Used by both the CLI and the programmatic API.
 
 import { availableParallelism } from 'node:os'
+import { setTimeout } from 'node:timers/promises'
 import type { Worker } from 'node:worker_threads'
 import { SYSTEMS } from '../app/systems.ts'
 import { scenarioOf } from '../document/document.ts'
@@ -15,6 +16,10 @@ import { combineAnswers, EMPTY_SWEEP, type Shard, type SweepAnswer } from './swe
 import { startWorker } from './workers.ts'
 
 const BATCH_SIZE = 10
+/** For about this long, V8 keeps a second core busy with compiling a new worker's code. */
+const WARM_UP_MS = 4000
+/** A sweep that is further along than this after the warm-up ends before more workers would pay for theirs. */
+const MAX_SHARE_TO_EXPAND = 1 / 3
 
 export interface SeedRange {
   readonly from: number
@@ -40,23 +45,36 @@ export async function sweepSeeds(
 ): Promise<SweepAnswer> {
   const { sim } = scenarioOf(await SYSTEMS.of(job.document.scenario), job.document)
   const work = batches(range)
-  // Start no more workers than there are batches of seeds, because each worker must first load the system.
-  const workerCount = Math.min(availableParallelism(), Math.ceil(countSeeds(range) / BATCH_SIZE))
-  const workers = Array.from({ length: workerCount }, () => startWorker('sweepWorker', job))
+  const workers: Worker[] = []
   let total = EMPTY_SWEEP
   let failures: readonly Trial[] = []
-  await Promise.all(
-    workers.map(async (worker) => {
-      for (let batch = work.next(); !batch.done && !signal?.aborted; batch = work.next()) {
-        const trials = await runBatch(worker, batch.value)
-        total = combineAnswers([total, ...trials.map((trial) => answerOf(sim, job, trial))])
-        failures = firstFailures(total, [...failures, ...trials])
-        onProgress?.(total.seeds)
+  const drain = async () => {
+    let worker: Worker | undefined
+    for (let batch = work.next(); !batch.done && !signal?.aborted; batch = work.next()) {
+      if (worker === undefined) {
+        worker = startWorker('sweepWorker', job)
+        workers.push(worker)
       }
-    }),
-  ).finally(() => Promise.all(workers.map((worker) => worker.terminate())))
+      const trials = await runBatch(worker, batch.value)
+      total = combineAnswers([total, ...trials.map((trial) => answerOf(sim, job, trial))])
+      failures = firstFailures(total, [...failures, ...trials])
+      onProgress?.(total.seeds)
+    }
+  }
+  await runOnCores(drain, () => total.seeds / countSeeds(range)).finally(() =>
+    Promise.all(workers.map((worker) => worker.terminate())),
+  )
   const answer = { ...(await withLinks(job, combineAnswers([total]), failures)), whole: !signal?.aborted }
   return range.shard === null ? answer : { ...answer, shard: { ...range.shard, sweep: identify(job, range) } }
+}
+
+/** Runs `drain` on half of the cores, and on the rest only if the sweep turns out to be long. */
+async function runOnCores(drain: () => Promise<void>, shareDone: () => number): Promise<void> {
+  const cores = availableParallelism()
+  const start = (length: number) => Promise.all(Array.from({ length }, drain))
+  const first = start(Math.ceil(cores / 2))
+  await Promise.race([first, setTimeout(WARM_UP_MS, null, { ref: false })])
+  await Promise.all([first, start(shareDone() < MAX_SHARE_TO_EXPAND ? Math.floor(cores / 2) : 0)])
 }
 
 function* batches(range: SeedRange): Generator<readonly string[]> {
