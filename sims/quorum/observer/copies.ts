@@ -1,7 +1,7 @@
 // Checks a replica's data whenever it changes. Versions must never regress, and siblings must be truly concurrent. An
 // acknowledged write must survive on some node until a causally later write supersedes it.
 
-import { ALL_COPIES_LOST, markRecovered, markWrong } from '../../../src/kit/index.ts'
+import { ALL_COPIES_LOST, isSameJson, markRecovered, markWrong } from '../../../src/kit/index.ts'
 import { type Disk, versionsAt } from '../protocol/state.ts'
 import {
   type ConflictMode,
@@ -31,7 +31,9 @@ export function watchReplica(
   if (memo.isUp && view.up) for (const key of changed) checkForward(world, view, memo, key, report)
   for (const key of changed) checkSiblings(truth, world, view, key, report)
   const unhinted = memo.hints.filter((hint) => !disk.hints.includes(hint)).map(({ key }) => key)
-  Object.assign(memo, { isUp: view.up, previousData: memo.data, data: { ...disk.data }, hints: disk.hints })
+  // After a checkpoint is restored, equal versions are no longer identical.
+  if (changed.some((key) => !isSameJson(memo.data[key], disk.data[key]))) memo.previousData = memo.data
+  Object.assign(memo, { isUp: view.up, data: { ...disk.data }, hints: disk.hints })
   const keys = isCrash ? truth.live.map(({ key }) => key) : [...changed, ...unhinted]
   for (const key of new Set(keys)) checkLost(truth, world, key, report)
 }
