@@ -71,6 +71,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'node:os',
     'node:path',
     'node:process',
+    'node:timers/promises',
     'node:url',
     'node:v8',
     'node:worker_threads',
