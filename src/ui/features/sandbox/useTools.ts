@@ -59,7 +59,8 @@ async function fetchChoices(
   latencyUs: number,
 ): Promise<readonly Choice[]> {
   const { frame, run } = lab.getState()
-  const items = target.kind === 'node' ? await lab.menu(target.id) : []
+  // Only a node needs the items. Every target waits for the lab, so that a click cannot overtake an earlier one.
+  const items = await lab.menu(target.kind === 'node' ? target.id : null)
   return listChoices({ frame, run, latencyUs }, target, items)
 }
 
