@@ -18,7 +18,7 @@ import { startWorker } from './workers.ts'
 const BATCH_SIZE = 10
 /** For about this long, V8 keeps a second core busy with compiling a new worker's code. */
 const WARM_UP_MS = 4000
-/** A sweep that is further along than this after the warm-up ends before more workers would pay for theirs. */
+/** If more than this share is done after the warm-up, extra workers would not recover their own start-up cost. */
 const MAX_SHARE_TO_EXPAND = 1 / 3
 
 export interface SeedRange {

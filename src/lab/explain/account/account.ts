@@ -13,9 +13,9 @@ import {
   type Action,
   groupActions,
   isClientCommand,
-  isCut,
   isDegradation,
   isEndedBy,
+  isPartition,
   isRepair,
 } from './actions.ts'
 import { describeAction } from './actionText.ts'
@@ -78,7 +78,7 @@ export class AccountBuilder {
   private readonly texts = new Map<string, string>()
   private readonly verdicts = new Map<string, Verdict>()
   private readonly latencies = new Map<string, LatencyChange>()
-  private rules: RuleComparison | null = null
+  private ruleComparison: RuleComparison | null = null
 
   constructor(system: System, run: AccountedRun) {
     this.system = system
@@ -95,7 +95,7 @@ export class AccountBuilder {
     if (spec !== this.spec || run.plannedIds.size !== this.run.plannedIds.size) {
       this.actions = groupActions(this.system.sim, this.system.words, spec, run.plannedIds)
       this.texts.clear()
-      this.rules = null
+      this.ruleComparison = null
     }
     this.run = run
     this.spec = spec
@@ -152,8 +152,8 @@ export class AccountBuilder {
   private listRuleEffects(lastUs: number): readonly Consequence[] {
     const { system, spec } = this
     if (spec.broken.length === 0 || system.isSampled) return []
-    this.rules ??= new RuleComparison(system.sim, spec)
-    return describeRuleEffect(system.sim, spec.broken, this.rules, lastUs)
+    this.ruleComparison ??= new RuleComparison(system.sim, spec)
+    return describeRuleEffect(system.sim, spec.broken, this.ruleComparison, lastUs)
   }
 
   /** Returns a function that lists all lines of an action that is not a request. */
@@ -279,7 +279,7 @@ export class AccountBuilder {
           names,
           isRequest: action.isRequest,
           isOtherCutActive: this.actions.some(
-            (each) => isCut(each) && each.atUs < action.atUs && action.atUs < each.untilUs,
+            (each) => isPartition(each) && each.atUs < action.atUs && action.atUs < each.untilUs,
           ),
           nodes: this.spec.nodes,
           servers: sim.servers,

@@ -102,7 +102,7 @@ export function isRepair({ interventions }: Action): boolean {
   return interventions.every(({ do: { kind } }) => kind === 'heal' || kind === 'restart' || kind === 'resume')
 }
 
-export function isCut({ interventions }: Action): boolean {
+export function isPartition({ interventions }: Action): boolean {
   return interventions.some((each) => each.do.kind === 'cut')
 }
 

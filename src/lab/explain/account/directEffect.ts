@@ -28,7 +28,8 @@ export function findEffect({ ticks }: FindingLog, action: Action, row: number): 
 }
 
 function describeEffect({ sim }: System, world: World, { id, command, sinceUs }: ActiveFault): string | null {
-  // The engine credits a lost message to one fault only, so the count says nothing if faults overlap.
+  // The engine credits a lost message to one fault only, so the count says nothing if faults overlap. Unlike null, the
+  // empty string also hides the count from before the overlap.
   if ('links' in command && isOverlapped(world, id, command.links, sinceUs)) return ''
   if (command.kind !== 'crash' && command.kind !== 'pause')
     return describeImpact(command, world.faultImpacts[id]!)

@@ -92,10 +92,10 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
  */
 function needsAttempts(attempts: Attempts, row: number, sampled: readonly Delay[] | null): boolean {
   if (attempts.hasFailedOver(row)) return true
-  const isInTransit = attempts
+  const wasLostInTransit = attempts
     .listBlocked(row)
     .some(({ obstacle }) => /^(request|reply) /.test(obstacle!.label))
-  return sampled !== null && (isInTransit || !sampled.some((each) => each.isBlocked))
+  return sampled !== null && (wasLostInTransit || !sampled.some((each) => each.isBlocked))
 }
 
 /** The blocked attempts come first, unless the request was already held up before them. */
@@ -108,12 +108,12 @@ function formatStory(
   const subject = `${client}’s ${name}`
   const reasonRow = verdict ? startRow : (delays[0]?.row ?? Number.POSITIVE_INFINITY)
   const isRetry = blocked.length > 0 && reasonRow < blocked[0]!.row
-  const pronoun = blocked.length > 0 && !isRetry ? 'it' : subject
+  const reasonSubject = blocked.length > 0 && !isRetry ? 'it' : subject
   const reasons = verdict
-    ? [`Why ${pronoun} ${verdict.ending}: ${verdict.reason}.`]
+    ? [`Why ${reasonSubject} ${verdict.ending}: ${verdict.reason}.`]
     : delays.map(
         ({ seenUs, text }, i) =>
-          `${i === 0 ? `Why ${pronoun} was still waiting at` : 'At'} ${milliseconds(seenUs)} ms: ${text}.`,
+          `${i === 0 ? `Why ${reasonSubject} was still waiting at` : 'At'} ${milliseconds(seenUs)} ms: ${text}.`,
       )
   if (blocked.length === 0) return reasons
   const silence = `got no reply from ${listServers(blocked)}.`
