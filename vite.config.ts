@@ -5,7 +5,8 @@ import { OLDEST } from './dev/browsers.ts'
 import { assetManifest, englishOnly, pageChunks, workerChunks } from './dev/bundling.ts'
 import { hashGraderSources } from './dev/graderVersion.ts'
 import { appendLicenses, collectLibraries, LICENSE_FILE } from './dev/workerLicenses.ts'
-import { SlowFirst, skippedFiles } from './tests/slowFiles.ts'
+import { IS_LONG } from './tests/effort.ts'
+import { ISOLATED_FILES, SlowFirst, skippedFiles } from './tests/slowFiles.ts'
 
 const target = Object.entries(OLDEST).map(([browser, version]) => `${browser}${version}`)
 
@@ -16,6 +17,7 @@ const JIT_FLAGS = process.version.startsWith('v20.')
 
 // Vite loads this file too, with arguments of its own.
 const skipped = process.env.VITEST ? skippedFiles(process.argv.slice(2), process.env) : []
+const isolated = IS_LONG ? [...ISOLATED_FILES] : []
 
 export default defineConfig({
   base: './',
@@ -41,15 +43,20 @@ export default defineConfig({
     rolldownOptions: { output: { codeSplitting: workerChunks } },
   },
   test: {
-    include: ['tests/**/*.test.ts', 'tests/**/*.test.tsx'],
+    projects: [
+      { extends: true, test: { name: 'isolated', include: isolated } },
+      // Modules hold no state between tests, so each worker loads them once.
+      {
+        extends: true,
+        test: { name: 'shared', include: ['tests/**/*.test.{ts,tsx}'], exclude: isolated, isolate: false },
+      },
+    ],
     exclude: ['tests/e2e/**', 'tests/bench/**', ...skipped],
     testTimeout: 300_000,
     // The default would use one worker on a two-core machine.
     maxWorkers: Math.max(2, availableParallelism() - 1),
     sequence: { sequencer: SlowFirst },
     setupFiles: ['tests/setup.ts'],
-    // Modules hold no state between tests, so each worker loads them once.
-    isolate: false,
     // Runs make many short-lived objects: a larger young generation is collected less often.
     execArgv: ['--import', './dev/stripTypes.js', '--max-semi-space-size=64', ...JIT_FLAGS],
     server: {

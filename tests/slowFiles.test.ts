@@ -2,10 +2,10 @@
 
 import { existsSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { SLOW_FILES, skippedFiles } from './slowFiles.ts'
+import { ISOLATED_FILES, SLOW_FILES, skippedFiles } from './slowFiles.ts'
 
 test('every slow file exists', () => {
-  expect(SLOW_FILES.filter((path) => !existsSync(path))).toEqual([])
+  expect([...SLOW_FILES, ...ISOLATED_FILES].filter((path) => !existsSync(path))).toEqual([])
 })
 
 test.each([

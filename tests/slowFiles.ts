@@ -2,6 +2,7 @@
 // `npm run rewrite`, and whenever the command line names a path that matches them.
 
 import { BaseSequencer, parseCLI, type TestSpecification } from 'vitest/node'
+import { IS_LONG } from './effort.ts'
 
 /**
  * Add a file that takes about three CPU seconds or more, unless it pins fingerprints or released formats, checks the
@@ -75,6 +76,29 @@ export const SLOW_FILES: readonly string[] = [
   'tests/outcome/load.test.ts',
 ]
 
+/**
+ * With LONG=1 these take a minute or more, and each gets a new process. In a process that has run other files, V8 has
+ * seen too many object shapes to optimize them well, which costs more than loading the sources again.
+ */
+export const ISOLATED_FILES: readonly string[] = [
+  'tests/lab/explain/account/attribution.test.ts',
+  'tests/sims/code/exercises/solutions.test.ts',
+  'tests/sims/load/data/verdicts.test.ts',
+  'tests/sims/load/data/recount.test.ts',
+  'tests/sims/load/challenges.test.ts',
+  'tests/lab/scenarios.test.ts',
+  'tests/lab/tools/search/search.test.ts',
+  'tests/design/import/properties.test.ts',
+  'tests/sims/load/knee.test.ts',
+  'tests/lab/laws.test.ts',
+  'tests/sims/load/design/freeText.test.ts',
+  'tests/sims/load/guides.test.ts',
+  'tests/sims/multileader/convergence.test.ts',
+  'tests/design/import/audit.test.ts',
+  'tests/lab/tools/diagnose/cases.test.ts',
+  'tests/lab/tools/search/walkthrough.test.ts',
+]
+
 /** `args` are Vitest's command line arguments. */
 export function skippedFiles(args: readonly string[], env: NodeJS.ProcessEnv): readonly string[] {
   const { filter, options } = parseCLI(['vitest', ...args])
@@ -90,6 +114,7 @@ export class SlowFirst extends BaseSequencer {
 }
 
 function rank({ moduleId }: TestSpecification): number {
-  const index = SLOW_FILES.findIndex((path) => moduleId.endsWith(`/${path}`))
-  return index < 0 ? SLOW_FILES.length : index
+  const order = [...(IS_LONG ? ISOLATED_FILES : []), ...SLOW_FILES]
+  const index = order.findIndex((path) => moduleId.endsWith(`/${path}`))
+  return index < 0 ? order.length : index
 }

@@ -102,22 +102,21 @@ describe.each(all)('%s', (_id, place) => {
   })
 })
 
-const some = SIMS.flatMap(({ scenarios }) => someStories(scenarios.filter(isStory), 0)).map(
-  (scenario) => [scenario.id, scenario] as const,
+const some = SIMS.flatMap((sim) =>
+  someStories(sim.scenarios.filter(isStory), 0).map((scenario) => [scenario.id, sim, scenario] as const),
 )
 
-test.each(some)('%s: a moment broken by hand comes back from its link', async (_id, scenario) => {
-  const lab = createLocalLab(SIMS)
-  await lab.open(scenario.id)
-  await lab.seek({ us: Math.floor(scenario.durationUs / 3) })
-  const items = [...(await lab.menu(null)), ...(await lab.menu(scenario.topology[0]!.id))]
+test.each(some)('%s: a moment broken by hand comes back from its link', async (_id, sim, scenario) => {
+  const broken = createDefaultSession(SIMS, { sim, scenario })
+  broken.seek({ us: Math.floor(scenario.durationUs / 3) })
+  const items = [...(await broken.menu(null)), ...(await broken.menu(scenario.topology[0]!.id))]
   const most = scenario.sim === 'load' ? 2 : 6
-  for (const { command } of items.slice(0, most)) await lab.inject(command)
-  await lab.seek({ us: Math.floor(scenario.durationUs / 2) })
-  const { frame, trouble } = lab.getState()
+  for (const { command } of items.slice(0, most)) broken.inject(command)
+  broken.seek({ us: Math.floor(scenario.durationUs / 2) })
+  const { frame, trouble } = broken.state
   expect(trouble).toBeNull()
   const other = createLocalLab(SIMS)
-  const restored = await other.open(await lab.link())
+  const restored = await other.open(await broken.link())
   expect([restored.trouble, restored.frame.row, restored.frame.fingerprint]).toEqual([
     null,
     frame.row,

@@ -2,7 +2,7 @@
 // outcome), so nothing here shares code with the account or with "Why?".
 
 import { SIMS } from '../../../../src/app/registry.ts'
-import { scenarioOf, specOfRun } from '../../../../src/document/document.ts'
+import { type RunDocument, scenarioOf, specOfRun } from '../../../../src/document/document.ts'
 import type { Command, Intervention } from '../../../../src/engine/intervention.ts'
 import { createStreams } from '../../../../src/engine/random.ts'
 import { Trace } from '../../../../src/engine/trace.ts'
@@ -10,7 +10,7 @@ import { createWorld, type World } from '../../../../src/engine/world.ts'
 import { between } from '../../../../src/kit/chaos/partitions.ts'
 import { measureOutcome } from '../../../../src/kit/outcome/measure.ts'
 import type { Harm } from '../../../../src/kit/outcome/outcome.ts'
-import type { Session } from '../../../../src/lab/session/session.ts'
+import { Session } from '../../../../src/lab/session/session.ts'
 import { open, type Setup } from './runs.ts'
 
 const MS = 1000
@@ -178,6 +178,14 @@ export interface Trial {
   readonly nudge: readonly Intervention[]
 }
 
+const documents = new Map<Setup, RunDocument>()
+
+/** Each edit of a session reruns it, so a setup is applied once for all seeds. */
+function openSeed(system: string, setup: Setup, seed: number): Session {
+  if (!documents.has(setup)) documents.set(setup, open(system, setup).document)
+  return new Session(SIMS, { document: { ...documents.get(setup)!, seed: String(seed) }, problem: null }, '')
+}
+
 function createDice(name: string) {
   const random = createStreams(name).open('trial')
   const below = (count: number) => Math.floor(random() * count)
@@ -213,7 +221,7 @@ function drawFault({ below, pick }: ReturnType<typeof createDice>, session: Sess
 export function drawFaults(system: string, seed: number) {
   const dice = createDice(`${system} ${seed} faults`)
   const { below, pick } = dice
-  const session = open(system, { ...pick(SETUPS[system]!), seed: String(seed) })
+  const session = openSeed(system, pick(SETUPS[system]!), seed)
   const faults = Array.from({ length: 2 + below(2) }, (_, i): readonly Intervention[] => {
     const fault = {
       id: `fault${i}`,
@@ -230,7 +238,7 @@ export function drawFaults(system: string, seed: number) {
 export function drawTrial(system: string, seed: number, setups = SETUPS[system]!): Trial {
   const dice = createDice(`${system} ${seed}`)
   const { below, pick } = dice
-  const session = open(system, { ...pick(setups), seed: String(seed) })
+  const session = openSeed(system, pick(setups), seed)
   const { ids, node, command } = drawFault(dice, session)
   const atUs = 3000 * MS + below(1000 * MS)
   const heal: Intervention = {

@@ -31,35 +31,25 @@ export function runTapped(design, seed, interventions, untilUs) {
     if (node.startsWith('db') && row?.writer === n) request.record ??= now()
     if (node.startsWith('db') && row?.value === n) request.result ??= now()
   }
-  const tap =
-    (handler, name) =>
-    (state, ...args) => {
-      const ctx = args.pop()
-      const { inTime } = state.memory
-      const send = (to, message) => {
-        onSend(ctx.id, message)
-        ctx.send(to, message)
-      }
-      handler(
-        state,
-        ...args,
-        new Proxy(ctx, { get: (_, key) => (key === 'send' ? send : (ctx[key]?.bind?.(ctx) ?? ctx[key])) }),
-      )
-      const reply = args[1]
-      if (name === 'users' && state.memory.inTime > inTime)
-        requests.get(reply.n).reply = { ...now(), ...reply.data, value: reply.row?.value }
-    }
-  const nodes = spec.nodes.map(({ process, ...node }) => {
-    const handlers = Object.entries(process).filter(([key]) => key.startsWith('on'))
-    return {
-      ...node,
-      process: {
-        ...process,
-        ...Object.fromEntries(handlers.map(([key, handler]) => [key, tap(handler, node.id)])),
-      },
-    }
-  })
+  const tap = (onMessage) => (state, from, reply, ctx) => {
+    const { inTime } = state.memory
+    onMessage(state, from, reply, ctx)
+    if (state.memory.inTime > inTime)
+      requests.get(reply.n).reply = { ...now(), ...reply.data, value: reply.row?.value }
+  }
+  const nodes = spec.nodes.map((node) =>
+    node.id === 'users'
+      ? { ...node, process: { ...node.process, onMessage: tap(node.process.onMessage) } }
+      : node,
+  )
   const world = createWorld({ ...spec, nodes })
+  for (const { ctx } of world.nodes) {
+    const send = ctx.send.bind(ctx)
+    ctx.send = (to, message) => {
+      onSend(ctx.id, message)
+      send(to, message)
+    }
+  }
   world.advanceTo(untilUs)
   return { requests: [...requests.values()], world, outcome: measureOutcome(sim, world).outcome }
 }
