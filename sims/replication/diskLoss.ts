@@ -20,7 +20,7 @@ export function explainBlockedFailover(nodes: readonly NodeView[]): string | nul
   if (
     base === null ||
     countFenceReplies(base, fenced) >= fenceRepliesNeeded(base) ||
-    canKeepPrimary(base, fenced)
+    canKeepPrimary(base, master.memory!.change!)
   )
     return null
   const wiped = fencedMembers(base, fenced).find((id) => fenced[id]!.isWiped)

@@ -58,10 +58,7 @@ export const hosted: HostedProtocol<Disk, Memory> = {
   manager: master,
   isFailoverBlocked({ disk: { base }, memory: { change } }: NodeState<MasterDisk, MasterMemory>, nowUs) {
     if (base === null || change === null || nowUs - change.sinceUs < base.leaseUs) return false
-    return (
-      countFenceReplies(base, change.fenced) < fenceRepliesNeeded(base) &&
-      !canKeepPrimary(base, change.fenced)
-    )
+    return countFenceReplies(base, change.fenced) < fenceRepliesNeeded(base) && !canKeepPrimary(base, change)
   },
   messageTypes: ['Report', 'Fence', 'View', 'Promote', 'Append', 'Appended'],
   settings: (roundTripUs) => ({

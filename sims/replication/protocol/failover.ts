@@ -52,14 +52,17 @@ export function candidates(base: Configuration, fenced: Fenced): readonly NodeId
 
 /**
  * Whether the current primary can remain primary. A primary stores every write before acknowledging it, so if its disk
- * is intact, it can stay as long as enough backups have replied.
+ * is intact, it can stay as long as enough backups have replied, or it may fall back to async.
  */
-export function canKeepPrimary(base: Configuration, fenced: Fenced): boolean {
+export function canKeepPrimary(
+  base: Configuration,
+  { fenced, mayFallBack }: { readonly fenced: Fenced; readonly mayFallBack?: true },
+): boolean {
   const primary = base.members[0]!
   const hasItsDisk = !fenced[primary]?.isWiped && (fenced[primary]?.verifiedEpoch ?? -1) >= base.epoch
   return (
     hasItsDisk &&
-    Object.keys(fenced).length > base.acks &&
+    (mayFallBack || Object.keys(fenced).length > base.acks) &&
     isBest(primary, fencedMembers(base, fenced), fenced)
   )
 }

@@ -265,7 +265,8 @@ function beginChange(state: State, why: Reason, ctx: MasterCtx, occasion: Change
   const { joining = [], leaving = [], about = '' } = occasion
   ctx.write('epoch', disk.epoch + 1)
   ctx.sync()
-  memory.change = { why, sinceUs: ctx.now(), fenced: {}, joining, leaving }
+  const fallback = ctx.settings.semiSyncTimeoutUs > 0 && ({ mayFallBack: true } as const)
+  memory.change = { why, sinceUs: ctx.now(), fenced: {}, joining, leaving, ...fallback }
   ctx.note('fences', disk.epoch, why, about, ctx.now() - (memory.heardUs[about] ?? ctx.now()))
   fenceOthers(state, ctx)
 }
@@ -364,7 +365,7 @@ function obstacleTo(state: State, base: Configuration, change: Change, ctx: Mast
   const answered = countFenceReplies(base, change.fenced)
   const isHasty = failover === 'fastest' || ctx.broken.promotesTooFew === true
   const isAwaited = (id: NodeId) => change.fenced[id] === undefined && !isSilent(state, id, base, ctx)
-  const keepsPrimary = canKeepPrimary(base, change.fenced) && !base.members.some(isAwaited)
+  const keepsPrimary = canKeepPrimary(base, change) && !base.members.some(isAwaited)
   const isShort =
     (state.disk.isRecovering && answered < base.members.length) ||
     (answered < (isHasty ? 1 : fenceRepliesNeeded(base)) && !keepsPrimary)

@@ -29,6 +29,8 @@ export interface Change {
   readonly fenced: Record<NodeId, FencedLog>
   readonly joining: readonly NodeId[]
   readonly leaving: readonly NodeId[]
+  /** Set if semi-sync has a timeout, so that the primary can go on without any backup. */
+  readonly mayFallBack?: true
 }
 
 export interface MasterMemory {

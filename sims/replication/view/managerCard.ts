@@ -88,7 +88,8 @@ function describeStatus(node: LiveManager, current: Configuration | null, view: 
 }
 
 /** Describes what a configuration change is waiting for. The conditions are tested in the same order as in `decide`. */
-function describeChange(node: LiveManager, { fenced, why }: Change, view: Settings): string {
+function describeChange(node: LiveManager, change: Change, view: Settings): string {
+  const { fenced, why } = change
   const { disk, memory, clock } = node
   const { base } = disk
   const unfenced = Object.keys(memory.heardUs).filter((id) => fenced[id] === undefined)
@@ -99,7 +100,7 @@ function describeChange(node: LiveManager, { fenced, why }: Change, view: Settin
     countFenceReplies(base, fenced),
     failover === 'fastest' ? 1 : fenceRepliesNeeded(base),
   ]
-  if (answered < needed && !canKeepPrimary(base, fenced))
+  if (answered < needed && !canKeepPrimary(base, change))
     return `fence: ${answered} of ${base.members.length} replied, needs ${needed}`
   const leased = unfenced.filter((id) => memory.leaseUntilUs[id]! >= clock.monotonicUs)
   if (leased.length > 0) return `waits out the lease of ${nameSome(leased)}`

@@ -78,7 +78,8 @@ function explainSilentPrimary(scene: Scene, base: Configuration | null): Answer 
 
 /** Explains a configuration change that is in progress, after the fence has been sent. */
 function explainChangeInProgress({ master, view, replicas }: Scene, base: Configuration | null): Answer {
-  const { fenced } = master!.memory!.change!
+  const change = master!.memory!.change!
+  const { fenced } = change
   const members = base?.members ?? replicas.map(({ id }) => id)
   const facts = members.map((id): Fact => {
     const halt = haltText(view, id)
@@ -100,7 +101,7 @@ function explainChangeInProgress({ master, view, replicas }: Scene, base: Config
     facts.push({ holds: false, text: `${id} was dropped from the group, so it may lack acknowledged writes` })
   const blocked = explainBlockedFailover(view.nodes)
   if (blocked !== null) return { say: blocked, facts, rule: RULE }
-  if (answered < needed && !(base !== null && canKeepPrimary(base, fenced)))
+  if (answered < needed && !(base !== null && canKeepPrimary(base, change)))
     return {
       say: `${begun} and has heard from ${answered} of ${needed} replicas: with fewer, a failover could lose a write`,
       facts,
