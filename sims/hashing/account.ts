@@ -1,7 +1,6 @@
 // Text that the "What happened" panel shows for the sharded store.
 
 import {
-  type AccountEvent,
   type AccountView,
   type AccountWords,
   type Condition,
@@ -25,6 +24,7 @@ import {
   explainHarm,
   resolveWrite,
 } from './account/harms.ts'
+import { describeMove, describePlan, hasCaches, hasReplicas, listMembers } from './account/moves.ts'
 import { checkTransfers } from './account/transfers.ts'
 import {
   type View as ClusterMap,
@@ -108,6 +108,8 @@ export const account: AccountWords<HashingSystem> = {
     }),
     hintHome: ({ owner }) => ({ text: `Hinted handoff delivered a missed write to ${owner}` }),
     emptyDisk(_, node, { nowUs, truth }) {
+      if (truth.everMember[node] && truth.layout !== null && !isMember(truth.layout, node))
+        return { subject: node, text: 'came back without any keys, but had already left the cluster' }
       const repair = hasReplicas(truth.layout) ? ', and this store has no anti-entropy to restore them' : ''
       return nowUs > 0 && truth.everMember[node]
         ? { subject: node, text: `came back without any keys${repair}` }
@@ -153,100 +155,6 @@ function isRejoining({ truth }: View, member: NodeId): boolean {
   return truth.isEvicted[member] === true
 }
 
-function hasReplicas(layout: Layout | null): boolean {
-  return layout !== null && copiesIn(layout) > 1
-}
-
-function hasCaches({ nodes }: View): boolean {
-  return nodes.some(({ process }) => process === 'cache')
-}
-
-/** Says how many keys a new cluster map reassigns, because the move may finish much later or never. */
-function describePlan(view: View, epoch: number): string {
-  const map = nodesRunning(view.nodes, 'directory')[0]!.disk.view
-  if (map?.epoch !== epoch || map.was === null || hasCaches(view)) return ''
-  const { was, now } = map
-  const keys = keysOf(now)
-  const { length } = keys.filter((key) => ownersOf(was, key)[0] !== ownersOf(now, key)[0])
-  const share = `${formatThousands(length)} of ${pluralize(keys.length, 'key')}`
-  return length === 0 ? '' : `, with a new ${hasReplicas(now) ? 'primary' : 'owner'} for ${share}`
-}
-
-/**
- * Describes the latest rebalancing. A key counts as moved if its primary replica changed, which is the definition that
- * the run's outcome uses.
- */
-function describeMove(view: View): AccountEvent | null {
-  const { before, layout } = view.truth
-  if (before === null || layout === null) return null
-  const keys = keysOf(layout)
-  const moved = keys.filter((key) => ownersOf(before, key)[0] !== ownersOf(layout, key)[0])
-  const [sources, targets] = [before, layout].map((each) => [
-    ...new Set(moved.map((key) => ownersOf(each, key)[0]!)),
-  ])
-  const topic = `moved ${listMembers(layout)} ${layout.scheme} ${moved.length}`
-  const [target] = targets!
-  const isNew = targets!.length === 1 && !isMember(before, target!)
-  const replicas = isNew || copiesIn(layout) === 1 ? null : describeNewReplicas(before, layout)
-  if (replicas !== null)
-    return {
-      topic,
-      text: `${replicas}, and ${moved.length === 0 ? 'none' : formatThousands(moved.length)} changed primary`,
-    }
-  if (moved.length === 0) {
-    // If a layout change reverses an unfinished rebalancing, there is no net movement, although keys changed owner in
-    // between.
-    const text =
-      view.truth.totalMoved > 0 && listMembers(before) === listMembers(layout)
-        ? 'Every key ends up with its owner from before this rebalancing'
-        : `No key changed its owner${explainIdleWeight(before, layout)}`
-    return { topic, text }
-  }
-  const where = targets!.length === 1 ? ` to ${target}` : sources!.length === 1 ? ` off ${sources![0]}` : ''
-  const copies = isNew ? keys.filter((key) => ownersOf(layout, key).indexOf(target!) > 0).length : 0
-  const also = copies > 0 ? `, which also replicates ${formatThousands(copies)} more` : ''
-  return {
-    topic,
-    text: `${formatThousands(moved.length)} of ${pluralize(keys.length, 'key')} ${where === '' ? `changed ${hasReplicas(layout) ? 'primary' : 'owner'}` : `moved${where}`}${also}${describeReshuffle(before, layout, moved)}`,
-  }
-}
-
-function explainIdleWeight(before: Layout, { scheme, tokens, members }: Layout): string {
-  const changed = members.find(({ id, weight }) =>
-    before.members.some((old) => old.id === id && old.weight !== weight),
-  )
-  if (changed === undefined) return ''
-  if (scheme === 'modulo') return ': hash mod N ignores weights'
-  return scheme === 'ring' && tokens * changed.weight < 1
-    ? ': a node keeps at least one position on the ring'
-    : ''
-}
-
-function describeReshuffle(before: Layout, after: Layout, moved: readonly string[]): string {
-  if (before.scheme !== 'modulo' || after.scheme !== 'modulo') return ''
-  if (before.members.length === after.members.length) return ''
-  const { length } = moved.filter(
-    (key) => isMember(after, ownersOf(before, key)[0]!) && isMember(before, ownersOf(after, key)[0]!),
-  )
-  return length === 0
-    ? ''
-    : `. Hash mod N moved ${formatThousands(length)} of them between nodes that neither joined nor left`
-}
-
-function describeNewReplicas(before: Layout, after: Layout): string | null {
-  const keys = keysOf(after)
-  const gains = keys
-    .map((key) => ownersOf(after, key).filter((id) => !ownersOf(before, key).includes(id)))
-    .filter((ids) => ids.length > 0)
-  if (gains.length === 0) return null
-  const nodes = listNodes([...new Set(gains.flat())].sort())
-  return `${nodes} took on replicas of ${formatThousands(gains.length)} of ${pluralize(keys.length, 'key')}`
-}
-
-function listMembers({ members }: Layout): string {
-  return members.map(({ id, weight }) => `${id}:${weight}`).join()
-}
-
 function conditions(view: View): readonly Condition[] {
   const { id, disk } = nodesRunning(view.nodes, 'directory')[0]!
   if (disk.view === null || haltedStatusOf(view, id) !== null || !hasLostMap(view, disk.view))
@@ -275,7 +183,14 @@ function checkFaults(view: View): readonly Condition[] {
     if (awaited.length === 0) return checkTransfers(view, map)
     if (haltedStatusOf(view, directory.id) === null && haveAllConfirmed(view, map)) return []
     const text = `Rebalancing [waits|waited] for ${describeAbsent(view, awaited)}: ${explainAwaited(map, awaited, directory.id)}`
-    return [stuck('rebalancing', text), ...cacheKeyConditions(view, map, () => checkMovingKeys(view, map))]
+    const detour = view.settings.meanwhile === 'forward' &&
+      !hasCaches(view) && {
+        mechanism: 'Until then, a request for a migrating key can need extra round trips to its old owner.',
+      }
+    return [
+      { ...stuck('rebalancing', text), ...detour },
+      ...cacheKeyConditions(view, map, () => checkMovingKeys(view, map)),
+    ]
   }
   const database = nodesRunning(view.nodes, 'database')[0]
   if (database !== undefined)

@@ -156,7 +156,7 @@ export const account: kit.AccountWords<System> = {
   operationIdOf: (message) => ('id' in message ? message.id : null),
   harms: {
     lostWrites: (count) => `${countRecords(count)} considered written but lost`,
-    duplicateWrites: (count) => `The log gained ${kit.pluralize(count, 'duplicate record')}`,
+    duplicateWrites: (count) => `${countRecords(count)} stored more than once`,
     reprocessed: (count) => `${countRecords(count)} processed again`,
     outOfOrder: (count) => `${countRecords(count)} processed out of order`,
   },

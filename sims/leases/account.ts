@@ -114,6 +114,10 @@ export const account: AccountWords<LeasesSystem> = {
   explainHarm,
   delay: explainJob,
   failure: explainJob,
+  tolerance: ({ command }, { settings }) =>
+    command.kind === 'clock' && command.driftPpm === 0 && settings.clock === 'wall'
+      ? 'Leases are timed by the wall clock, but a jump changes only a lease that is running at that moment.'
+      : null,
   requestName: () => 'job',
   resolution: resolveJob,
   role(node, { nodes }) {

@@ -91,6 +91,12 @@ export const account: AccountWords<System> = {
         repeats: (count) => `${pluralize(count, 'more slow write')} lost to a competing value`,
       }
     },
+    knows: ({ key, value }, node, view) =>
+      countReached(view, node) < quorumOf(view)
+        ? {
+            text: `${node} answered without a quorum, because it already knew that ${key}=${value} was chosen`,
+          }
+        : null,
     truth: describeUnnoticedChoice,
     recovered(_, node, view) {
       const { nodes, truth, broken } = view
@@ -111,7 +117,7 @@ export const account: AccountWords<System> = {
       }
     },
   },
-  conditions,
+  conditions: (view) => [...conditions(view), ...findUnsyncedLosses(view)],
   role: (node, view) => (findLeader(view) === node ? 'the leader' : null),
   reply,
   fate,
@@ -220,6 +226,23 @@ function conditions(view: View): readonly Condition[] {
         ? `${listNodes(able)} [can|could] propose without ${listNodes(others)}`
         : 'Every proposer [reaches|reached] every acceptor'
   return [...stranded, ...findDuel(view, able), ...findSlowQuorum(view, able), safe(reason)]
+}
+
+function findUnsyncedLosses({ nodes, truth, broken }: View): readonly Condition[] {
+  if (truth.hasLostState || broken?.skipsFsync) return []
+  return nodesRunning(nodes, 'acceptor').flatMap(({ id, up, disk }): Condition[] => {
+    const lost = up ? undefined : truth.written[id]?.[disk.log.length]
+    if (lost === undefined) return []
+    const record =
+      lost.value === null ? `promise for ballot ${lost.ballot}` : `acceptance of ${lost.key}=${lost.value}`
+    return [
+      {
+        topic: `unsynced ${id}`,
+        tone: 'event',
+        text: `${id} lost its unsynced ${record}, which it had not yet acknowledged`,
+      },
+    ]
+  })
 }
 
 /** Reports slow acceptors if no proposer can form a quorum without one of them. */

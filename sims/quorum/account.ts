@@ -165,11 +165,13 @@ function describeSlowQuorum(view: View): readonly Condition[] {
   return []
 }
 
-function describeHarmlessWipes({ faults, truth }: View): readonly Condition[] {
+function describeHarmlessWipes({ faults, nodes, truth }: View): readonly Condition[] {
   return faults.flatMap(({ command, sinceUs }): Condition[] => {
     if (command.kind !== 'crash' || !command.loseDisk) return []
     if (truth.wrong.some(({ word, incident }) => word === 'lost' && incident.atUs === sinceUs)) return []
-    const text = `${command.node} did not hold the only copy of any acknowledged write`
+    const hints = truth.replicas[nodes.findIndex(({ id }) => id === command.node)]?.lostHints
+    const loss = hints ? `lost ${pluralize(hints, 'undelivered hint')}, but ` : ''
+    const text = `${command.node} ${loss}did not hold the only copy of any acknowledged write`
     return [{ topic: `wiped ${command.node}`, tone: 'event', text }]
   })
 }

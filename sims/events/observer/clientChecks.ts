@@ -105,7 +105,7 @@ function judgeRead(
   const now = `${key}=${balanceIn(truth.balances, key)}`
   const own = logIn(world)[first - 1]!.client === client ? { against: 'read your writes' } : {}
   truth.wrong.push({ operation: id, word: 'stale', truth: now, versions: missing.length, behindUs, ...own })
-  const expected = missing.reduce((sum, n) => sum + effectOf(logIn(world)[n - 1]!), value)
+  const expected = balanceIn(expectedBalances(world, missing.at(-1)!), key)
   recordSource(truth, world, operation, { server: from, upTo }, logIn(world)[first - 1]!, expected)
   report.note('staleRead', client, `${key}=${value}`, missing.length, behindUs)
 }

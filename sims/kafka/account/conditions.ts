@@ -82,7 +82,10 @@ function describeCommits(view: View, replica: Replica): readonly kit.Condition[]
   const required = (view.broken?.shrinksIsrAlone && replica.proposedIsr) || listRequired(replica)
   const absent = required.filter((id) => !kit.canTalk(view, leader!, id))
   const spare = view.broken?.commitsOnMajority ? required.length - kit.majoritySize(required.length) : 0
-  if (absent.length <= spare) return []
+  const hasWrites =
+    replica.highWatermark < kit.nodeNamed(view, leader!, 'broker').disk[partition].length ||
+    kit.nodesRunning(view.nodes, 'client').some(({ id }) => !kit.isCut(view, id, leader!))
+  if (absent.length <= spare || !hasWrites) return []
   const followers = absent.some((id) => kit.haltedStatusOf(view, id))
     ? kit.describeAbsent(view, absent)
     : `${kit.listNodes(absent)}, cut off from ${leader}`
@@ -91,6 +94,20 @@ function describeCommits(view: View, replica: Replica): readonly kit.Condition[]
     : `The high watermark of ${partition} [waits|waited]`
   const text = `${waits} for ${followers} but still in the ISR`
   return [kit.stuck(`follower ${partition} ${absent}`, text)]
+}
+
+function describeLostFetches(
+  view: View,
+  partition: Partition,
+  consumer: kit.NodeId,
+  leader: kit.NodeId,
+): readonly kit.Condition[] {
+  const { ids, consumed, committed } = view.truth.logs[partition]!
+  if (consumed >= committed || !kit.isLossy(view, consumer, leader)) return []
+  const { nowUs, history, settings } = view
+  if (nowUs - (history[ids[consumed]!]!.completedUs ?? nowUs) < settings.clientTimeoutUs) return []
+  const text = `${consumer} fell behind on ${partition}: the network was lossy, and a lost fetch is retried only after a timeout`
+  return [{ topic: `behind ${partition}`, tone: 'event', text }]
 }
 
 function describeReads(view: View, partition: Partition, leader: kit.NodeId): readonly kit.Condition[] {
@@ -111,7 +128,7 @@ function describeReads(view: View, partition: Partition, leader: kit.NodeId): re
       kit.canTalk(view, id, source) &&
       findLedReplica(view, source, partition)
       ? stuck('deposed', `${id} still [fetches|fetched] from the former leader ${source}`)
-      : []
+      : describeLostFetches(view, partition, id, leader)
   }
   const { id: controller, memory } = controllerOf(view)
   const members = memory?.group.members ?? []

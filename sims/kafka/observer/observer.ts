@@ -124,11 +124,14 @@ function checkCommit(check: Check, partition: Partition, entry: Entry): void {
   const log = truth.logs[partition]!
   const isGuaranteed = sequence !== null && !log.isUnclean
   if (id <= log.maxCommittedId && log.ids.indexOf(id) < log.committed) {
-    kit.recordIncident(
-      truth.duplicates,
-      world,
-      sequence === null ? 'Only an idempotent producer, with acks=all, protects against this.' : null,
-    )
+    // The outcome counts the writes that were repeated, not their copies.
+    const isSecondCopy = log.ids.indexOf(id, log.ids.indexOf(id) + 1) === log.committed
+    if (isSecondCopy)
+      kit.recordIncident(
+        truth.duplicates,
+        world,
+        sequence === null ? 'Only an idempotent producer, with acks=all, protects against this.' : null,
+      )
     recordMechanism(check, ['duplicateWrites', 'storedOnce'], explainDuplicate(check, entry))
     if (isGuaranteed) report.violate('storedOnce', formatRecord(entry), partition)
   } else if (isGuaranteed && id < (log.lastSequenced[producerId] ?? -1))

@@ -132,7 +132,7 @@ function explainConflict({ read, seen }: EvidenceOf<'conflict'>, view: View): st
 }
 
 function explainOverdraft({ write, balance }: EvidenceOf<'overdraft'>, row: number, view: View): string {
-  const unseen = writesIn(view).find(
+  const unseen = writesIn(view).filter(
     (other) =>
       other.op === 'withdraw' &&
       view.truth.isDebited[other.id] &&
@@ -140,9 +140,27 @@ function explainOverdraft({ write, balance }: EvidenceOf<'overdraft'>, row: numb
       !hasSeen(write.vector, other),
   )
   const local = formatMoney(Number(write.value) - deltaOf(write))
-  const gap = unseen === undefined ? '' : `, without having seen ${nameWithRegion(unseen)}`
-  const miss = unseen === undefined ? '' : describeMiss(unseen, write, view)
+  const [first] = unseen
+  const gap = first === undefined ? '' : `, without having seen ${nameWithdrawals(unseen)}`
+  const miss = first === undefined ? '' : describeMiss(first, write, view)
   return `${regionOf(write)} approved ${view.history[write.id]!.client}’s ${nameOf(write)} from its own balance of ${local}${gap}.${miss} The true balance fell to ${formatMoney(balance)}.`
+}
+
+function nameWithdrawals([first, ...others]: readonly Write[]): string {
+  const total = formatMoney(-others.reduce((sum, each) => sum + deltaOf(each), 0))
+  return `${nameWithRegion(first!)}${others.length === 0 ? '' : ` and another ${total} in withdrawals`}`
+}
+
+/** Anti-entropy carries a write around a cut link, unless every third region is halted. */
+function describeHaltedRelays(ends: readonly NodeId[], atUs: number, view: View): string {
+  const then = faultsDuring(view, atUs)
+  const relays = nodesRunning(view.nodes, 'leader')
+    .map(({ id }) => id)
+    .filter((id) => !ends.includes(id) && !isCut(then, ends[0]!, id) && !isCut(then, id, ends[1]!))
+  const isHalted = relays.length > 0 && relays.every((id) => haltedStatusOf(then, id) !== null)
+  return isHalted && !view.broken?.noAntiEntropy
+    ? ` Nor could it be relayed through ${joinWithAnd(relays.map((id) => `${id} (${haltedStatusOf(then, id)})`))}.`
+    : ''
 }
 
 /** Replaces a missed write that makes no difference to the cart that was read with one that does, if there is one. */
@@ -208,7 +226,7 @@ function explainStaleRead(
   // A region that lost log entries may have had the write before its crash.
   const lack = evidence.truncatedUs > acceptedUs ? 'without' : 'before it had'
   const answer = `${region} answered ${client} ${lack} ${nameWithRegion(missed)}`
-  const cut = `${answer}, because the link between them was cut.`
+  const cut = `${answer}, because the link between them was cut.${describeHaltedRelays([source, region], incident.atUs, view)}`
   if (wasCut && unreachable[region]?.startsWith('cut')) return cut
   const ageUs = incident.atUs - view.history[missed.id]!.completedUs!
   const gap = explainGap(region, evidence, ageUs, view)

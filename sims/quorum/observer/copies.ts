@@ -33,6 +33,8 @@ export function watchReplica(
   const unhinted = memo.hints.filter((hint) => !disk.hints.includes(hint)).map(({ key }) => key)
   // After a checkpoint is restored, equal versions are no longer identical.
   if (changed.some((key) => !isSameJson(memo.data[key], disk.data[key]))) memo.previousData = memo.data
+  if (!view.up && (memo.isUp || memo.hints.length > disk.hints.length))
+    memo.lostHints = Math.max(0, memo.hints.length - disk.hints.length)
   Object.assign(memo, { isUp: view.up, data: { ...disk.data }, hints: disk.hints })
   const keys = isCrash ? truth.live.map(({ key }) => key) : [...changed, ...unhinted]
   for (const key of new Set(keys)) checkLost(truth, world, key, report)

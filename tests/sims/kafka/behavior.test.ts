@@ -221,7 +221,7 @@ test('after chaos the cluster recovers fully, and the outcome matches a recount 
     // An unclean election can erase a duplicate that consumers have already seen.
     const duplicates = world.settings.uncleanElection
       ? {}
-      : { duplicateWrites: stored.length - new Set(stored).size }
+      : { duplicateWrites: new Set(stored.filter((id, i) => stored.indexOf(id) < i)).size }
     expect(measureOutcome(sim, world).outcome, `seed ${seed}`).toMatchObject({ lostWrites, ...duplicates })
     lostInAll += lostWrites
   }

@@ -22,6 +22,8 @@ interface Obstacle {
   readonly label: string
   /** The id of the intervention that started the fault; null if a setting dropped the message. */
   readonly fault: string | null
+  /** Set if the server could be reached, but this request or its reply was lost. */
+  readonly isLostInTransit?: boolean
 }
 
 const LOST_REQUEST: Readonly<Record<LossReason, string>> = {
@@ -56,8 +58,10 @@ export class Attempts {
   lose(flight: Flight, row: number, reason: LossReason, fault: string | null): void {
     const attempt = this.find(flight)
     if (attempt === undefined) return
-    const labels = attempt.message === flight.id ? LOST_REQUEST : LOST_REPLY
-    attempt.obstacle ??= { row, label: labels[reason], fault }
+    const isRequest = attempt.message === flight.id
+    const label = (isRequest ? LOST_REQUEST : LOST_REPLY)[reason]
+    const isLostInTransit = reason === 'loss' || reason === 'dropped' || (reason === 'cut' && !isRequest)
+    attempt.obstacle ??= { row, label, fault, isLostInTransit }
   }
 
   /** Marks the current attempts whose server is paused, or has crashed since it received them. */

@@ -8,13 +8,13 @@ import type { Action } from './actions.ts'
 import type { FindingLog } from './findings.ts'
 import type { System } from './requestWatch.ts'
 
-/** Describes each active fault, by its id. */
+/** Describes each active fault, by its id. An empty description withdraws an earlier one that no longer holds. */
 export function describeEffects(system: System, world: World): ReadonlyMap<string, string> {
   return new Map(
-    world.faults.flatMap((fault) => {
-      const text = system.words.tolerance?.(fault, world) ?? describeEffect(system, world, fault)
-      return text === null ? [] : [[fault.id, text] as const]
-    }),
+    world.faults.map((fault) => [
+      fault.id,
+      system.words.tolerance?.(fault, world) ?? describeEffect(system, world, fault) ?? '',
+    ]),
   )
 }
 
@@ -28,9 +28,8 @@ export function findEffect({ ticks }: FindingLog, action: Action, row: number): 
 }
 
 function describeEffect({ sim }: System, world: World, { id, command, sinceUs }: ActiveFault): string | null {
-  // The engine credits a lost message to one fault only, so the count says nothing if faults overlap. Unlike null, the
-  // empty string also hides the count from before the overlap.
-  if ('links' in command && isOverlapped(world, id, command.links, sinceUs)) return ''
+  // The engine credits a lost message to one fault only, so the count says nothing if faults overlap.
+  if ('links' in command && isOverlapped(world, id, command.links, sinceUs)) return null
   if (command.kind !== 'crash' && command.kind !== 'pause')
     return describeImpact(command, world.faultImpacts[id]!)
   if (sim.servers.includes(world.nodes[world.indexOf[command.node]!]!.process)) return null

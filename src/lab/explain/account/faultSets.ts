@@ -21,6 +21,7 @@ const MIN_NOISY_COUNT = 10
 interface Evidence {
   readonly log: FindingLog
   readonly oracle: Oracle
+  readonly system: { readonly isSampled: boolean }
 }
 
 /** Counts the harm from `fromUs` on, in a rerun without these actions. */
@@ -119,7 +120,13 @@ export function findEnablers(
     const hasSameRoles = !log.occurrences.has(blamed.id)
       ? edit.removed![0]!.atUs > blamed.atUs
       : rolesIn(log) === rolesIn(run.log)
-    return countLike(log, findings, blamed.atUs, untilUs) === 0 && (hasSameRoles || edit.salt !== undefined)
+    // An action that only changes the mechanism of a harm does not enable it.
+    const isSameKind = ({ topic }: Finding) => topic.split(' ')[0] === findings[0]!.topic.split(' ')[0]
+    const hasMechanisms = findings[0]!.counted !== undefined && !run.system.isSampled
+    const alike = hasMechanisms
+      ? [...log.topics.values()].flatMap(({ items }) => items.slice(0, 1)).filter(isSameKind)
+      : findings
+    return countLike(log, alike, blamed.atUs, untilUs) === 0 && (hasSameRoles || edit.salt !== undefined)
   }
   const salts = run.oracle.rareSalts.slice(0, 3)
   return (others.length < MAX_CANDIDATES ? others : [])

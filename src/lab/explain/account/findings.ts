@@ -58,6 +58,7 @@ export interface Wait {
   /** Such as "write x=3". */
   readonly name: string
   readonly key: string
+  readonly isRead: boolean
   readonly attempts: Attempts
   delays: readonly Delay[]
   /** The system's own explanation, given when the request ended. `ending` is a predicate such as "failed". */
@@ -78,6 +79,7 @@ export interface Delay {
   readonly seenUs: number
   readonly text: string
   readonly isBlocked: boolean
+  readonly isDuringFault: boolean
 }
 
 export type RequestHarm = 'errors' | 'slow' | 'stalls'

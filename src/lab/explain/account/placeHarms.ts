@@ -38,7 +38,7 @@ export function placeHarms(
   const run: Run = { blame, actions, tally, isConfirmed: new Map() }
   const placed: Groups = new Map()
   for (const [source, findings] of groupByDirectCause(run))
-    for (const harm of tally.list(findings)) {
+    for (const harm of splitByMechanism(run, findings).flatMap((some) => tally.list(some))) {
       const home = chooseHome(source, harm, findFaults(run, source, harm))
       for (const finding of harm.visible)
         move(placed, finding, source, run.isConfirmed.has(finding) ? source : home)
@@ -49,6 +49,12 @@ export function placeHarms(
       tally.list(findings).map((harm) => explain(run, source, harm)),
     ]),
   )
+}
+
+/** Harms to data that a system tells apart by mechanism can have different causes, although they share a line. */
+function splitByMechanism({ blame }: Run, findings: readonly Finding[]): readonly (readonly Finding[])[] {
+  const keyOf = (each: Finding) => (isSafetyHarm(each) && !blame.system.isSampled ? each.topic : '')
+  return [...new Set(findings.map(keyOf))].map((key) => findings.filter((each) => keyOf(each) === key))
 }
 
 function findFaults(

@@ -8,7 +8,7 @@ import { type Action, isEndedBy, isRepair, isSlight } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Horizon } from './consequences.ts'
 import { lastsPast } from './faultSets.ts'
-import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf } from './findings.ts'
+import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, sumCounts } from './findings.ts'
 import { isWithinExpected } from './oracle.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
@@ -145,15 +145,20 @@ function findBlocked(
 
 /** Says whether the action clearly changed how many requests another fault harmed. */
 function describeInfluence({ log, oracle }: Blame, action: Action, untilUs: number): string | null {
-  const count = (each: FindingLog) =>
-    each.countAll((first) => requestHarmOf(first) === 'errors', action.atUs, untilUs)
-  const [actual, other] = [log, oracle.reruns.runEdited({ removed: [action] }, 'events', untilUs)].map(
-    count,
-  ) as [number, number]
-  if (isWithinExpected(Math.max(actual, other), Math.max(1, Math.min(actual, other))))
-    return actual > 0 && other > 0
-      ? 'Requests failed afterwards, as they also do in a rerun without this action'
-      : null
+  const logs = [log, oracle.reruns.runEdited({ removed: [action] }, 'events', untilUs)]
+  const failures = logs.map(({ topics }) =>
+    [...topics].flatMap(([topic, series]) =>
+      requestHarmOf({ topic }) === 'errors' ? series.between(action.atUs, untilUs) : [],
+    ),
+  )
+  const [actual, other] = failures.map(sumCounts) as [number, number]
+  if (isWithinExpected(Math.max(actual, other), Math.max(1, Math.min(actual, other)))) {
+    if (actual === 0 || other === 0) return null
+    const [isUnknown, wasUnknown] = failures.map((all) => all.some((each) => each.isUnknown))
+    const difference =
+      isUnknown && !wasUnknown ? '. But only with it did writes end with an unknown outcome' : ''
+    return `Requests failed afterwards, as they also do in a rerun without this action${difference}`
+  }
   return `${actual > other ? 'More' : 'Fewer'} requests failed afterwards than would have without this`
 }
 

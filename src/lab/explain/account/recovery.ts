@@ -182,8 +182,18 @@ function findRecovery(
   // A late answer ends an outage. If the client was served in between, only a timely answer is news.
   const wasServed = listSuccesses(log, client, harms[0]!.seenUs, lastHarmUs - 1).length > 0
   const lateRow = wasServed ? harms.at(-1)!.wait?.endRow : undefined
-  return listSuccesses(log, client, fromUs, lastUs).find(
-    ({ row, seenUs, latencyUs }) => row !== lateRow && latencyUs < maxLatencyUs && !isBlocked(seenUs),
+  const successes = listSuccesses(log, client, fromUs, lastUs)
+  const isNormal = ({ row, seenUs, latencyUs }: Success) =>
+    row !== lateRow && latencyUs < maxLatencyUs && !isBlocked(seenUs)
+  return successes.find((each) => isNormal(each) && !wasSpared(log, episode, each))
+}
+
+/** True if only reads or only writes were harmed, and this success is of the other kind, which worked all along. */
+function wasSpared(log: FindingLog, { client, harms }: Episode, { f, seenUs }: Success): boolean {
+  const isRead = f === 'read'
+  return (
+    harms.every(({ wait }) => wait?.isRead === !isRead) &&
+    listSuccesses(log, client, harms[0]!.seenUs, seenUs - 1).some((each) => (each.f === 'read') === isRead)
   )
 }
 

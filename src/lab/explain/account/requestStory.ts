@@ -35,7 +35,13 @@ export function sampleDelays(whyNot: WhyNot, world: World, seenUs: number): Read
     // A message in flight is progress, even where the answer lists its arrival as a missing fact.
     const isBlocked = answer.facts.some(({ holds }) => !holds) && !/ is on the way to \S+$/.test(answer.say)
     const text = lowerFirst(answer.say, world.nodes)
-    delays.set(about.operation, { row: world.row, seenUs, text, isBlocked })
+    delays.set(about.operation, {
+      row: world.row,
+      seenUs,
+      text,
+      isBlocked,
+      isDuringFault: world.faults.length > 0,
+    })
   }
   return delays
 }
@@ -70,7 +76,17 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
     wait,
     sampled.filter((each) => blocked.length === 0 || !isAboutBlocked(wait, each, row)),
   )
-  const notable = isUnexplained && blocked.length === 0 ? phases.slice(0, 1) : phases.filter(isNotable)
+  // Once the faults are over, a brief wait of the successful retry is an ordinary step of the protocol.
+  const isRoutine = (phase: Phase) =>
+    blocked.length > 0 &&
+    hasEnded &&
+    wait.answer !== undefined &&
+    !isLasting(phase) &&
+    !phase[0]!.isDuringFault
+  const notable =
+    isUnexplained && blocked.length === 0
+      ? phases.slice(0, 1)
+      : phases.filter((each) => isNotable(each) && !isRoutine(each))
   const delays = verdict === undefined ? chooseDelays(notable, obscurity) : []
   const reasons = verdict ? [verdict.reason] : delays.map(({ text }) => text)
   if (blocked.length + reasons.length === 0) return undefined
@@ -92,10 +108,10 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
  */
 function needsAttempts(attempts: Attempts, row: number, sampled: readonly Delay[] | null): boolean {
   if (attempts.hasFailedOver(row)) return true
-  const wasLostInTransit = attempts
-    .listBlocked(row)
-    .some(({ obstacle }) => /^(request|reply) /.test(obstacle!.label))
-  return sampled !== null && (wasLostInTransit || !sampled.some((each) => each.isBlocked))
+  const wasLostInTransit = attempts.listBlocked(row).some(({ obstacle }) => obstacle!.isLostInTransit)
+  return (
+    sampled !== null && (wasLostInTransit || !sampled.some((each) => each.isBlocked && each.isDuringFault))
+  )
 }
 
 /** The blocked attempts come first, unless the request was already held up before them. */

@@ -176,7 +176,8 @@ export class RequestWatch implements MessageListener {
     if (!this.log.waits.has(id)) {
       const name = nameRequest(this.system, operation)
       const request = { client, invokedUs }
-      this.log.waits.set(id, { request, name, key, startRow, attempts: new Attempts(), delays: [] })
+      const isRead = operation.f === 'read'
+      this.log.waits.set(id, { request, name, key, isRead, startRow, attempts: new Attempts(), delays: [] })
     }
     return this.log.waits.get(id)!
   }

@@ -104,3 +104,83 @@ test('two harms that need the same other fault both say so', async () => {
   const lines = formatAccount(await session.account())
   expect(lines.filter((line) => line.includes('would not have happened without'))).toHaveLength(2)
 })
+
+test('harms of one kind go to different faults if their mechanisms differ', async () => {
+  const session = open('kafka/sandbox', { seed: '66', settings: { partitions: 2 } })
+  const [pause, crash] = await told(play(session, '2500 pause w1; 3500 crash k1; 6000 restart k1; 10000'))
+  expect(pause).toContain('1 record was processed again')
+  expect(pause).not.toContain('contributed')
+  expect(crash).toContain('3 records were processed again')
+})
+
+test('a write is no evidence of recovery if only reads were harmed', async () => {
+  const session = play(
+    open('events/sandbox', { seed: '77', settings: { commit: 'before' } }),
+    '2303.5 crash r1; 5000 heal; 12000',
+  )
+  const { actions } = await session.account()
+  const recovery = actions
+    .flatMap(({ consequences }) => consequences)
+    .findLast(({ topic }) => topic === 'recovery')!
+  const { ledger } = await session.judge()
+  expect(ledger.find(({ completedUs }) => completedUs === recovery.atUs)!.f).toBe('read')
+})
+
+test('a node that has read its wall clock is not said to ignore it', async () => {
+  const session = open('leases/sandbox', { seed: '70', settings: { clock: 'wall' } })
+  play(session, '2300 skew lock 10; 9000')
+  const { consequences } = (await session.account()).actions[0]!
+  expect(consequences.find(({ topic }) => topic === 'verdict')!.explanation).toContain(
+    'timed by the wall clock',
+  )
+})
+
+test.each([
+  [
+    'kafka',
+    '2000 deafen b1; 8000 heal; 11000',
+    { seed: '64' },
+    'y=12 got no reply from b1 (unreachable). In the end',
+  ],
+  [
+    'events',
+    '1500 r1 stop; 2000 mute w; 2100 c1 deposit key=x amount=50; 2700 heal; 9000',
+    { seed: '79', broken: ['noRequestKey'] },
+    /^(?!.*cancel out).*a balance of 0 instead of 50/s,
+  ],
+  ['kafka', '2194 crash w1; 3000 loss 0.3; 12000', { seed: '57' }, 'fell behind on P0'],
+  [
+    'paxos',
+    '2000 Alice write key=z value=7; 3000 crash a1,a2; 3001 Alice read key=z; 4000',
+    { settings: { workloadEveryUs: 0 } },
+    'answered without a quorum',
+  ],
+  [
+    'hashing',
+    '2000 wipe B; 4000 dir remove node=B; 6000 heal; 7000',
+    { settings: { copies: 2 } },
+    'had already left the cluster',
+  ],
+  ['hashing', '2000 D join; 2100 crash D; 4000', {}, 'extra round trips'],
+  ['multileader', '2000 sever EU,US; 2000 crash Asia; 8000', {}, 'relayed through Asia (down)'],
+  [
+    'multileader',
+    '2000 cut Asia,c3; 3000 c1 withdraw value=60; 3200 c3 withdraw value=60; 6000 heal; 10000',
+    { seed: '77', settings: { resolution: 'crdt', workload: 'balance' } },
+    /\$130, .*\$20” from EU and another \$100 .* −\$50/,
+  ],
+  [
+    'quorum',
+    '2000 cut n1,n4,Alice; 3000 Alice write key=x value=77 level=any; 4500 wipe n4; 6000',
+    { seed: '71' },
+    'n4 lost 1 undelivered hint',
+  ],
+  [
+    'quorum',
+    '2000 set r 1; 2500 lag n3 400; 4000 crash n2; 7500',
+    { seed: '73' },
+    'only with it did writes end with an unknown outcome',
+  ],
+])('in %s, "%s" with %j explains %s', async (system, script, setup, expected) => {
+  expect(await accountText(system, script, setup)).toMatch(expected)
+})

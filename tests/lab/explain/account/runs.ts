@@ -61,6 +61,10 @@ function parseCommands(session: Session, [verb = '', ...args]: readonly string[]
       return [{ kind: 'cut', name: `${nodes.join(', ')} cut off`, links: between(nodes, others) }]
     case 'sever':
       return [{ kind: 'cut', name: 'link', links: between([node], nodes.slice(1)) }]
+    case 'deafen':
+      return [{ kind: 'cut', name: 'inbound', links: others.map((id) => [id, node]) }]
+    case 'mute':
+      return [{ kind: 'cut', name: 'outbound', links: others.map((id) => [node, id]) }]
     case 'slow':
       return [{ kind: 'slow', node, serviceUs: us }]
     case 'skew':

@@ -111,7 +111,7 @@ const HARMS: Readonly<Record<string, RegExp>> = {
   overdue: UNAVAILABLE,
   stalls: UNAVAILABLE,
   lostWrites: /acknowledged (write|commit|job).* lost|considered written but lost/,
-  duplicateWrites: /applied more than once|duplicate record/,
+  duplicateWrites: /(applied|stored) more than once/,
   staleReads: /stale data/,
   conflictingReads: /returned conflicting values/,
   keysLost: /last copy/,
