@@ -10,10 +10,12 @@ import { ISOLATED_FILES, SlowFirst, skippedFiles } from './tests/slowFiles.ts'
 
 const target = Object.entries(OLDEST).map(([browser, version]) => `${browser}${version}`)
 
-/** Tests run a lot of code briefly, so the default JIT thresholds of Node 20 cost more than they save. */
-const JIT_FLAGS = process.version.startsWith('v20.')
-  ? ['--interrupt-budget=600000', '--max-inlined-bytecode-size-cumulative=300']
-  : []
+/** Tests run a lot of code briefly, so the default JIT thresholds cost more than they save. Keyed by Node version. */
+const JIT_FLAGS: Record<string, string[]> = {
+  20: ['--interrupt-budget=600000', '--max-inlined-bytecode-size-cumulative=300'],
+  24: ['--invocation-count-for-turbofan=30000', '--max-inlined-bytecode-size-cumulative=300'],
+}
+const jitFlags = JIT_FLAGS[process.versions.node.split('.')[0]!] ?? []
 
 // Vite loads this file too, with arguments of its own.
 const skipped = process.env.VITEST ? skippedFiles(process.argv.slice(2), process.env) : []
@@ -58,7 +60,7 @@ export default defineConfig({
     sequence: { sequencer: SlowFirst },
     setupFiles: ['tests/setup.ts'],
     // Runs make many short-lived objects: a larger young generation is collected less often.
-    execArgv: ['--import', './dev/stripTypes.js', '--max-semi-space-size=64', ...JIT_FLAGS],
+    execArgv: ['--import', './dev/stripTypes.js', '--max-semi-space-size=64', ...jitFlags],
     server: {
       deps: { external: [/(?<!\/tests)\/(sims|src\/(engine|check|kit|design|document|lab))\/.*\.ts$/] },
     },
