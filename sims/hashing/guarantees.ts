@@ -40,7 +40,7 @@ export const invariants = defineGuarantees([
     fields: ['key', 'from', 'to'],
     broken: '{key} moves from {from} to {to}, although both are unchanged',
     unless: whyNotLeast,
-    isAboutPlacement: true,
+    prevents: [],
   },
   {
     id: 'fairShares',
@@ -51,7 +51,7 @@ export const invariants = defineGuarantees([
     fields: ['member', 'percent', 'fairPercent'],
     broken: '{member} owns {percent} % of the ring, and its fair share is {fairPercent} %',
     unless: whyNotFair,
-    isAboutPlacement: true,
+    prevents: [],
   },
   {
     id: 'loadBound',
@@ -62,7 +62,7 @@ export const invariants = defineGuarantees([
     fields: ['member', 'count', 'limit'],
     broken: '{member} has {count} partitions, and its limit is {limit}',
     unless: whyNoLoadLimit,
-    isAboutPlacement: true,
+    prevents: [],
   },
   {
     id: 'apart',
@@ -73,6 +73,6 @@ export const invariants = defineGuarantees([
     fields: ['key', 'domains'],
     broken: 'Replicas of {key} that should be in different failure domains are on {domains}',
     unless: whyNotApart,
-    isAboutPlacement: true,
+    prevents: [],
   },
 ])

@@ -51,6 +51,7 @@ export const invariants = defineGuarantees([
     broken: 'The commit of T{xid} was acknowledged, but did not survive the crash',
     unless: (settings: IsolationSettings) =>
       settings.synchronousCommit ? null : 'asynchronous commit replies before the fsync',
+    prevents: ['lostWrites'],
   },
   {
     id: 'atomicRecovery',

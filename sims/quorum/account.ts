@@ -78,12 +78,16 @@ function describeCatchUp(key: string, node: NodeId, why: string, view: View): Ac
   const { nodes, truth, settings } = view
   const { data, previousData = {} } = truth.replicas[nodes.findIndex(({ id }) => id === node)]!
   const latest = truth.puts.findLast((put) => put.key === key && put.ackedRow >= 0)
-  if (why !== 'put' || latest === undefined || !canTalk(view, latest.coordinator, node)) return null
+  if (latest === undefined || !canTalk(view, latest.coordinator, node)) return null
   const [had, has] = [previousData, data].map((each) =>
     reflectsVersion(versionsAt({ data: each, hints: [] }, key), latest.version, settings.conflicts),
   )
   if (had || !has || canTalk(faultsDuring(view, latest.ackedUs), latest.coordinator, node)) return null
-  return { topic: 'caughtUp', text: `A client’s write brought ${key} up to date on ${node}`, isMinor: true }
+  return {
+    topic: 'caughtUp',
+    text: `A client’s ${why === 'put' ? 'write' : 'read'} brought ${key} up to date on ${node}`,
+    isMinor: true,
+  }
 }
 
 function ringIn({ nodes }: View): readonly NodeId[] {

@@ -245,13 +245,15 @@ function conditions(view: View): readonly Condition[] {
       isQuorum(members, (id) => reaches(hub)(id) && !slow.includes(id), broken),
     ),
     safe(
-      isWhole && full.length === 0
-        ? `The leader, ${hub}, [reaches|reached] every voter`
-        : describeQuorum(
-            voters,
-            voters.filter((id) => !reaches(hub)(id) || full.includes(id)),
-            full.length > 0,
-          ),
+      hub === leader?.id && full.includes(hub)
+        ? `The leader, ${hub}, [needs|needed] no disk space until the next write`
+        : isWhole && full.length === 0
+          ? `The leader, ${hub}, [reaches|reached] every voter`
+          : describeQuorum(
+              voters,
+              voters.filter((id) => !reaches(hub)(id) || full.includes(id)),
+              full.length > 0,
+            ),
     ),
   ]
 }

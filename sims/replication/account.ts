@@ -10,6 +10,7 @@ import {
   haltedStatusOf,
   isSlow,
   listNodes,
+  milliseconds,
   type NodeId,
   nodesRunning,
   type Operation,
@@ -331,7 +332,7 @@ function describeBlockedFailover(view: View, group: Configuration | null): strin
   if (defiant.length > 0)
     return `Failover [is|was] blocked: fencing is off, so ${listNodes(defiant)} ignored ${manager.id}’s order to stop`
   if (silent.length > 0 && !silent.includes(group.members[0]!))
-    return `${manager.id} fenced ${group.members[0]} and [renews|renewed] no lease while it [waits|waited] for ${silent.join(' or ')}`
+    return `${group.members[0]} [has|had] no lease: ${manager.id} began a reconfiguration at ${milliseconds(change.sinceUs)} ms, which still [waits|waited] for ${silent.join(' or ')}`
   if (view.settings.acks !== 'all' && group.acks > 0 && silent.length === replicas.length - 1)
     return `${isForced ? 'Even a forced promotion' : 'Failover'} [is|was] waiting for ${silent.join(' or ')}, because semi-sync cannot continue with a single replica`
   return silent.length === 0

@@ -148,6 +148,11 @@ export const account: AccountWords<TransactionsSystem> = {
   failure,
   resolution,
   explainHarm,
+  // One compensation of a step that ran twice leaves it applied once, which is still wrong.
+  undoing: (topic) =>
+    topic === 'duplicateWrites'
+      ? (count, total) => `one of the runs was later undone${count < total ? ` for ${count} of them` : ''}`
+      : null,
   harms: {
     inconsistentOutcomes: (n) =>
       `${pluralize(n, 'transaction')} committed at one participant and aborted at another`,

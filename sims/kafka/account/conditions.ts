@@ -28,9 +28,7 @@ function describePartition(view: View, state: PartitionState): readonly kit.Cond
   const leader = state.leader ?? deposed
   if (leader === undefined) {
     if (kit.canTalk(view, state.isr[0]!, controllerOf(view).id))
-      return [
-        kit.stuck(`offline ${partition}`, `${partition} [is|was] still marked offline, pending an election`),
-      ]
+      return [kit.stuck(`offline ${partition}`, `${partition} [is|was] marked offline, pending an election`)]
     const reason = view.settings.uncleanElection
       ? 'the sessions of all its replicas [have|had] expired'
       : `only ${state.isr[0]}, its last in-sync replica, [may|could] lead it`

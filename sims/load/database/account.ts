@@ -44,7 +44,8 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
   if (connected < needed) {
     const goal =
       protocol === 'raft' ? 'a majority' : protocol === 'quorum' ? 'a quorum' : 'a semi-sync primary'
-    const purpose = protocol === 'replication' ? ' to serve reads or writes' : ''
+    const purpose =
+      protocol === 'replication' ? ' to commit a write. Reads stop too once it is fenced or down' : ''
     return stuck(
       topic,
       `Only ${counts} [${connected === 1 ? 'is|was' : 'are|were'}] available, and ${goal} needs ${needed}${purpose}`,

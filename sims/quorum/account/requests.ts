@@ -104,15 +104,17 @@ export function failure(operation: Operation, view: View): string | null {
 
 function explainSlowTimeout(operation: Operation, coordinator: NodeId, view: Past): string | null {
   const { client } = operation
-  const { reached, r, w } = quorumOf(operation, coordinator, view)
+  const { home, reached, r, w } = quorumOf(operation, coordinator, view)
   const delays = view.faults.filter(({ command }) => DELAYING_FAULTS.includes(command.kind))
   // Without a quorum, or with a second source of delay, something else may have used up the timeout.
   if (reached < Math.max(r, w) || delays.length > 1 || isLossy(view, client, coordinator)) return null
   if (isSlow(view, coordinator))
     return `its coordinator, ${coordinator}, was too slow to answer within the client timeout`
-  return hasLatencyBetween(view, client, coordinator)
-    ? `its round trips through ${coordinator} on the slow network outlasted the client timeout`
-    : null
+  if (!hasLatencyBetween(view, client, coordinator)) return null
+  const near = home.filter((id) => id === coordinator || !hasLatencyBetween(view, coordinator, id))
+  const quorum =
+    near.length < Math.min(r, w) ? `, and ${coordinator} needed slow links to reach a quorum too` : ''
+  return `its round trips through ${coordinator} on the slow network outlasted the client timeout${quorum}`
 }
 
 interface Quorum extends QuorumSizes {

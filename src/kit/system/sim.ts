@@ -75,8 +75,8 @@ export interface InvariantSpec<Values = Settings> {
    * guarantee always applies.
    */
   readonly unless?: (settings: Values) => string | null
-  /** Set if the guarantee only concerns where data is placed. Giving it up is then never blamed for harm to data. */
-  readonly isAboutPlacement?: true
+  /** If set, giving up the guarantee is blamed only for these harms, named by outcome field or detail id. */
+  readonly prevents?: readonly string[]
 }
 
 /** An action that the user can trigger on a node. */

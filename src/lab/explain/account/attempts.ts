@@ -24,6 +24,7 @@ interface Obstacle {
   readonly fault: string | null
   /** Set if the server could be reached, but this request or its reply was lost. */
   readonly isLostInTransit?: boolean
+  readonly isPause?: true
 }
 
 const LOST_REQUEST: Readonly<Record<LossReason, string>> = {
@@ -69,7 +70,8 @@ export class Attempts {
     for (const attempt of this.latestAt(row))
       for (const { id: fault, command } of faults) {
         if (!('node' in command) || command.node !== attempt.server) continue
-        if (command.kind === 'pause') attempt.obstacle ??= { row, label: 'paused', fault }
+        const label = attempt.deliveredRow === undefined ? 'paused' : 'paused after it got the request'
+        if (command.kind === 'pause') attempt.obstacle ??= { row, label, fault, isPause: true }
         if (command.kind === 'crash' && attempt.deliveredRow !== undefined)
           attempt.obstacle ??= { row, label: LOST_REQUEST.crashed, fault }
       }

@@ -10,7 +10,7 @@ import { type Finding, FindingLog, requestHarmOf, Series, TICK_US } from './find
 import { Oracle, type Question, TOLERANCE_US } from './oracle.ts'
 import { findFaultBehind } from './repairCause.ts'
 import { Replay, SECOND_US, secondBefore } from './replay.ts'
-import { findRequestCause, isAfterRecovery } from './requestCause.ts'
+import { findRequestCause, isAfterRecovery, isUnhindered } from './requestCause.ts'
 import type { System } from './requestWatch.ts'
 import { detailOf, MAX_RERUN_US, type Subject } from './reruns.ts'
 import { findNeededFault, findSupersedingFault, recursWithout } from './sameHarm.ts'
@@ -247,9 +247,11 @@ export class Blame {
   private refine(blamed: Action, suspects: readonly Action[], finding: Finding): Action | null {
     const cause = findRequestCause(this.log, this.oracle.reruns, suspects, blamed, finding)
     // A fault shifts the timing of everything after it, which can bring about an ordinary conflict or deadlock.
-    const isLate =
-      cause !== null && isAfterRecovery(this.log, cause, finding) && finding.seenUs <= MAX_RERUN_US
-    return isLate && happensByChance(this, this.suspects, [finding]) ? null : cause
+    const mayBeOrdinary =
+      cause !== null && (isAfterRecovery(this.log, cause, finding) || isUnhindered(suspects, finding))
+    return mayBeOrdinary && finding.seenUs <= MAX_RERUN_US && happensByChance(this, this.suspects, [finding])
+      ? null
+      : cause
   }
 
   /**

@@ -105,8 +105,8 @@ function findSettings(subject: Subject, findings: readonly Finding[]): Needed | 
     const reason = unless?.(actual)
     return reason && findings[0]!.explanation?.toLowerCase().includes(reason.toLowerCase())
   })
-  for (const { unless, isAboutPlacement } of named.length > 0 ? named : sim.invariants) {
-    if (isAboutPlacement) continue
+  for (const { unless, prevents } of named.length > 0 ? named : sim.invariants) {
+    if (prevents?.includes(findings[0]!.topic) === false) continue
     const holdsWith = (keys: readonly string[]) => !unless?.({ ...actual, ...defaultsOf(sim, keys) })
     if (holdsWith([]) || !holdsWith(changed)) continue
     const ids = minimize(changed, holdsWith)

@@ -1,7 +1,8 @@
 // Finds a minimal set of actions whose removal prevents a harm. `Blame` judges one finding at a time and tolerates
 // noise. This module checks a whole line against reruns that omit exactly the named actions.
 
-import { type Action, isRepair, isSlight } from './actions.ts'
+import { parseTriggerId } from '../../run/document/triggerId.ts'
+import { type Action, isDegradation, isRepair, isSlight } from './actions.ts'
 import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, sumCounts } from './findings.ts'
 import { isWithinExpected, type Oracle } from './oracle.ts'
 import { secondBefore } from './replay.ts'
@@ -129,9 +130,15 @@ export function findEnablers(
     return countLike(log, alike, blamed.atUs, untilUs) === 0 && (hasSameRoles || edit.salt !== undefined)
   }
   const salts = run.oracle.rareSalts.slice(0, 3)
+  // A rerun keeps the time of a triggered fault, although without a slowdown the trigger would fire at another moment.
+  const movesTrigger = (action: Action) =>
+    parseTriggerId(blamed.id) !== null && action.atUs < blamed.atUs && isDegradation(action)
   return (others.length < MAX_CANDIDATES ? others : [])
     .filter((action) => isHarmless({ removed: [action] }))
-    .map((action) => ({ action, isCertain: salts.every((salt) => isHarmless({ removed: [action], salt })) }))
+    .map((action) => ({
+      action,
+      isCertain: !movesTrigger(action) && salts.every((salt) => isHarmless({ removed: [action], salt })),
+    }))
 }
 
 /** Adds other faults to `blamed` until their removal prevents the harm, and then drops those that make no difference. */

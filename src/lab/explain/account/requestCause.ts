@@ -1,8 +1,8 @@
 // Tells apart faults that overlap. `Oracle` compares rates, so it cannot say which of two faults harmed a particular
 // request. These reruns leave everything before the request unchanged, and end one fault just before it starts.
 
-import { type Action, isRepair } from './actions.ts'
-import { type Finding, type FindingLog, isSameRequest, type Request } from './findings.ts'
+import { type Action, isDegradation, isRepair } from './actions.ts'
+import { type Finding, type FindingLog, isSameRequest, type Request, requestHarmOf } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import type { Reruns } from './reruns.ts'
 
@@ -51,6 +51,18 @@ export function findRequestCause(
 export function hasBlocked({ interventions }: Action, { wait, row }: Finding): boolean {
   const blocked = wait?.attempts.listBlocked(row) ?? []
   return interventions.some(({ id }) => blocked.some(({ obstacle }) => obstacle!.fault === id))
+}
+
+/** True for a long but timely request that nothing was seen to block, and that no fault slowed down. */
+export function isUnhindered(suspects: readonly Action[], finding: Finding): boolean {
+  const { wait, row } = finding
+  return (
+    wait !== undefined &&
+    requestHarmOf(finding) === 'stalls' &&
+    wait.attempts.listBlocked(row).length === 0 &&
+    !wait.delays.some((each) => each.row <= row && each.isBlocked) &&
+    !suspects.some((each) => isDegradation(each) && mayAffect(each, wait.request))
+  )
 }
 
 /** True for a lasting fault that acts on every message, not on a random share. */

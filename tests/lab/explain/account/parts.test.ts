@@ -181,6 +181,55 @@ test.each([
     { seed: '73' },
     'only with it did writes end with an unknown outcome',
   ],
+  [
+    'hashing',
+    '2000 wipe B; 7000 pause C; 11000',
+    { seed: '94', settings: { copies: 2 } },
+    /paused after it got the request.*12 of 12 keys/s,
+  ],
+  [
+    'quorum',
+    '2000 wipe n3; 3000 set r 1; 4500 restart n3; 6000',
+    { seed: '93', settings: { hints: false, exchangeEveryUs: 0 } },
+    'read brought x up to date on n3',
+  ],
+  [
+    'quorum',
+    '2000 lag n2 600; 6000',
+    { seed: '89', settings: { r: 3 } },
+    'needed slow links to reach a quorum',
+  ],
+  [
+    'replication',
+    '2000 pause n2; 3000 crash n3; 5500',
+    { seed: '83', settings: { acks: 'one' } },
+    'began a reconfiguration at 3,100 ms',
+  ],
+  [
+    'leases',
+    '2000 c1 add count=3; 2400 sever w1,file; 6000 crash w1; 14000',
+    { seed: '92', settings: { ttlUs: 5_000_000, workUs: 300_000 } },
+    /^1 request waited over 1 s/m,
+  ],
+  [
+    'raft',
+    '2000 degrade n1 logLimit=1; 5000',
+    { seed: '43', settings: { workloadReads: 1 } },
+    'no disk space until the next write',
+  ],
 ])('in %s, "%s" with %j explains %s', async (system, script, setup, expected) => {
   expect(await accountText(system, script, setup)).toMatch(expected)
+})
+
+test('asynchronous commit is blamed for a lost commit, but not for an anomaly', async () => {
+  const settings = { synchronousCommit: false, isolation: 'read-committed' }
+  const session = play(
+    open('isolation/sandbox-2', { seed: '90', settings }),
+    '3056 crash db; 7000 heal; 12000',
+  )
+  const { actions, otherHarms = [] } = await session.account()
+  const lines = [...actions.flatMap(({ consequences }) => consequences), ...otherHarms]
+  const blamed = lines.filter(({ causes }) => causes?.settings?.includes('synchronousCommit'))
+  expect(lines.map(({ topic }) => topic)).toContain('readSkews')
+  expect(blamed.map(({ topic }) => topic)).toEqual(['lostWrites'])
 })
