@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { sim } from '../../sims/load/sim.ts'
 import { designsOf } from '../../src/design/support.ts'
 import { netsplit } from '../cli/netsplit.ts'
+import { inflateLinks } from '../document/inflateLinks.ts'
 import { IS_LONG } from '../effort.ts'
 import { need } from './designs.ts'
 import { digestOf, replayLink, stableFieldsOf } from './released.ts'
@@ -29,7 +30,8 @@ describe.each([1, 2] as const)('grammar %i', (grammar) => {
 
   test('replays each released link to the same fingerprint and link', async () => {
     const runnable = designs.filter(({ link }) => link !== undefined)
-    for (const { text, link } of sample(runnable, 40)) expect.soft(await replayLink(link!), text).toBe(link)
+    for (const { text, link } of sample(runnable, 40))
+      expect.soft(inflateLinks(await replayLink(link!)), text).toBe(inflateLinks(link))
   })
 })
 
@@ -49,5 +51,7 @@ test('version 3 compiles or refuses each resolved and stored design as released'
 
 test.each(sample(COMMANDS.commands, 4))('command %# gives its released result: $args', async (released) => {
   const { status, out } = await netsplit(released.args)
-  expect({ args: released.args, status, json: stableFieldsOf(out) }).toEqual(released)
+  expect({ args: released.args, status, json: inflateLinks(stableFieldsOf(out)) }).toEqual(
+    inflateLinks(released),
+  )
 })

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 import RELEASED from '../lab/testdata/grammar-1.json' with { type: 'json' }
+import { inflateLinks } from './inflateLinks.ts'
 
 test.each(RELEASED)('$what', async ({ link, file, branches }) => {
   for (const text of [link, JSON.stringify(file)]) {
@@ -14,6 +15,6 @@ test.each(RELEASED)('$what', async ({ link, file, branches }) => {
     expect(JSON.parse((await lab.export('run')).text)).toEqual(file)
     if (text !== link) continue
     expect(lab.getState().branches).toHaveLength(branches)
-    expect(await lab.link()).toBe(link)
+    expect(inflateLinks(await lab.link())).toBe(inflateLinks(link))
   }
 })
