@@ -51,7 +51,6 @@ test('version 3 compiles or refuses each resolved and stored design as released'
 
 test.each(sample(COMMANDS.commands, 4))('command %# gives its released result: $args', async (released) => {
   const { status, out } = await netsplit(released.args)
-  expect({ args: released.args, status, json: inflateLinks(stableFieldsOf(out)) }).toEqual(
-    inflateLinks(released),
-  )
+  const result = { args: released.args, status, json: stableFieldsOf(out) }
+  expect(inflateLinks(result)).toEqual(inflateLinks(released))
 })
