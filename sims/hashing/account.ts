@@ -309,7 +309,7 @@ function checkKeys(view: View, layout: Layout): readonly Condition[] {
   const keys = `${formatThousands(Math.max(unreadable, unwritable))} of ${pluralize(reached.length, 'key')}`
   const reason = absent.length > 0 ? `without ${listNodes(absent)}` : 'across the partition'
   const quorum = copies === 1 ? '' : ` (each needs ${quorumOf(layout)} of ${copies} replicas)`
-  // A second absent node makes more keys unavailable, which is news.
+  // A second absent node makes more keys unavailable, so it gets a line of its own.
   const topic = absent.length > 1 ? `keysUnavailable ${Math.max(unreadable, unwritable)}` : 'keysUnavailable'
   return [stuck(topic, `${keys} [cannot|could not] be ${what} ${reason}${quorum}`)]
 }

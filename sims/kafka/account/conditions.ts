@@ -80,10 +80,10 @@ function describeCommits(view: View, replica: Replica): readonly kit.Condition[]
   const required = (view.broken?.shrinksIsrAlone && replica.proposedIsr) || listRequired(replica)
   const absent = required.filter((id) => !kit.canTalk(view, leader!, id))
   const spare = view.broken?.commitsOnMajority ? required.length - kit.majoritySize(required.length) : 0
-  const hasWrites =
+  const mayHaveWrites =
     replica.highWatermark < kit.nodeNamed(view, leader!, 'broker').disk[partition].length ||
     kit.nodesRunning(view.nodes, 'client').some(({ id }) => !kit.isCut(view, id, leader!))
-  if (absent.length <= spare || !hasWrites) return []
+  if (absent.length <= spare || !mayHaveWrites) return []
   const followers = absent.some((id) => kit.haltedStatusOf(view, id))
     ? kit.describeAbsent(view, absent)
     : `${kit.listNodes(absent)}, cut off from ${leader}`

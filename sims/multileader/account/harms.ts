@@ -151,7 +151,7 @@ function nameWithdrawals([first, ...others]: readonly Write[]): string {
   return `${nameWithRegion(first!)}${others.length === 0 ? '' : ` and another ${total} in withdrawals`}`
 }
 
-/** Anti-entropy carries a write around a cut link, unless every third region is halted. */
+/** Anti-entropy carries a write around a cut link, unless all the other regions are halted. */
 function describeHaltedRelays(ends: readonly NodeId[], atUs: number, view: View): string {
   const then = faultsDuring(view, atUs)
   const relays = nodesRunning(view.nodes, 'leader')

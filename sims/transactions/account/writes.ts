@@ -79,8 +79,8 @@ export function sumDeltas(writes: readonly Write[], isCounted: (key: string) => 
 /** Formats the net change of each row, such as "Alice −$33". */
 export function describeDeltas(writes: readonly Write[]): string {
   const keys = [...new Set(writes.flatMap(({ deltas }) => deltas.map(({ key }) => key)))]
-  const isOffset = writes.some(({ deltas }) => deltas.some(({ value }) => value !== 0))
-  const unchanged = isOffset ? 'unchanged, because the amounts add up to zero' : 'unchanged'
+  const hasAmounts = writes.some(({ deltas }) => deltas.some(({ value }) => value !== 0))
+  const unchanged = hasAmounts ? 'unchanged, because the amounts add up to zero' : 'unchanged'
   const named = keys.slice(0, MAX_NAMED).map((key) => {
     const delta = sumDeltas(writes, (each) => each === key)
     return `${rowName(key)} ${delta === 0 ? unchanged : deltaText(key, delta)}`

@@ -154,9 +154,9 @@ function describeInfluence({ log, oracle }: Blame, action: Action, untilUs: numb
   const [actual, other] = failures.map(sumCounts) as [number, number]
   if (isWithinExpected(Math.max(actual, other), Math.max(1, Math.min(actual, other)))) {
     if (actual === 0 || other === 0) return null
-    const [isUnknown, wasUnknown] = failures.map((all) => all.some((each) => each.isUnknown))
+    const [hasUnknown, rerunHasUnknown] = failures.map((all) => all.some((each) => each.isUnknown))
     const difference =
-      isUnknown && !wasUnknown ? '. But only with it did writes end with an unknown outcome' : ''
+      hasUnknown && !rerunHasUnknown ? '. But only with it did writes end with an unknown outcome' : ''
     return `Requests failed afterwards, as they also do in a rerun without this action${difference}`
   }
   return `${actual > other ? 'More' : 'Fewer'} requests failed afterwards than would have without this`

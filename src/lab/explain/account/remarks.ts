@@ -36,12 +36,14 @@ export function describeUnrepaired(
   if (repair.consequences.some(({ topic, tone }) => topic === 'verdict' && tone === 'stuck')) return []
   const settled = log.tickAt(repair.atUs + SETTLE_US)!
   const { row, atUs } = settled
-  const since = log.ticks.between(settled.seenUs, now.seenUs)
   const lasting = now.stuck.find((text) =>
     [log.tickAt(repair.atUs - 1), settled].every((tick) => tick?.stuck.includes(text)),
   )
   // Overload blocks nothing, but keeps failing requests.
-  const isOverloaded = system.isSampled && isFailing(log, now) && since.every((tick) => isFailing(log, tick))
+  const isOverloaded =
+    system.isSampled &&
+    isFailing(log, now) &&
+    log.ticks.between(settled.seenUs, now.seenUs).every((tick) => isFailing(log, tick))
   const text = lasting ?? (isOverloaded ? 'Requests were still failing, and have not recovered since' : null)
   return text === null ? [] : [{ text, tone: 'stuck', topic: 'verdict', isState: true, row, atUs }]
 }
