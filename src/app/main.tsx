@@ -10,6 +10,7 @@ import { createWorkspace } from '../ui/state/workspace.ts'
 import '../ui/base/styles/index.css'
 import '../ui/shell/index.css'
 import { App } from '../ui/shell/App.tsx'
+import { preserveHistoryEntry } from './historyBackup.ts'
 import { HOME } from './home.ts'
 import { keepOffline } from './keepOffline.ts'
 import { startWorker } from './startWorker.ts'
@@ -20,6 +21,7 @@ declare global {
   }
 }
 
+preserveHistoryEntry()
 const lab = connectLab(() => startWorker('run'), codeGate)
 const workspace = createWorkspace(lab, startFutures, startSpare, () => startWorker('search'))
 window.netsplit = createHandle(lab, {

@@ -62,6 +62,18 @@ test('a reload has every branch again, and its undo, however soon it comes', asy
   expect(after.lastAction).toBe(lastAction)
 })
 
+test('a reload keeps the session when the URL changes after the reload has started', async ({ page }) => {
+  await doSomething(page)
+  await expect(page).toHaveURL(/\?/)
+  const before = await here(page)
+  await page.evaluate(() =>
+    addEventListener('beforeunload', () => history.replaceState(history.state, '', `${location.hash}&`)),
+  )
+  await page.reload()
+  await ready(page)
+  expect(await here(page)).toEqual(before)
+})
+
 test.describe('without its script', () => {
   // What cannot be fetched is an error of the page, and here it is meant to be one.
   test.use({ problems: async ({ page: _ }, use) => use([]) })
