@@ -167,13 +167,12 @@ function hasOnePartition(view: View): boolean {
 }
 
 function describeExpiry(view: View, subject: kit.NodeId, kind: string, limitUs: number): kit.AccountEvent {
-  const { id, disk } = controllerOf(view)
-  const isTotal = disk.fenced.length === kit.nodesRunning(view.nodes, 'broker').length
+  const { id } = controllerOf(view)
   const wasPaused = kit.haltedStatusOf(kit.faultsDuring(view, view.nowUs - 1), id) === 'paused'
   return {
     subject,
-    topic: `expires ${subject}`,
-    isMinor: isTotal && !Object.values(disk.states).some(({ isr }) => isr.includes(subject)),
+    topic: `${kind}SessionExpired`,
+    isPerSubject: true,
     text: `hit the ${kind} session timeout: the controller saw no heartbeat for ${kit.formatSeconds(limitUs)}`,
     ...(wasPaused && {
       mechanism: `${id} had been paused, and checked the sessions before it had read all queued heartbeats.`,

@@ -48,7 +48,7 @@ function findFault({ by, member }: Claim, past: Pick<View, 'faults' | 'settings'
   const halted = kit.haltedStatusOf(past, member)
   if (halted !== null) return `${member} was ${halted} and could not answer probes`
   if (kit.isDisconnected(past, by, member))
-    return `the partition blocked probes or acks between ${by} and ${member}${past.settings.indirectProbes === 0 ? ' (indirect probes were off)' : ''}`
+    return `a cut link blocked probes or acks between ${by} and ${member}${past.settings.indirectProbes === 0 ? ' (indirect probes were off)' : ''}`
   if (kit.haltedStatusOf(past, by) === 'paused') return `${by} was paused during its own probe`
   const causes = [
     kit.isSlow(past, member) && `probes timed out while ${member} was slow`,
@@ -196,7 +196,6 @@ function isMuted(view: View, node: kit.NodeId, atUs = view.nowUs): boolean {
   )
 }
 
-/** Reports that the last mistaken entry has been corrected, unless a fault can still produce new ones. */
 /** Tells how the members reconcile their lists once no fault disturbs them. */
 export function describeGossip(
   { member, status }: { readonly member: kit.NodeId; readonly status: string },
@@ -205,7 +204,11 @@ export function describeGossip(
 ): kit.AccountEvent | null {
   if (!isCalm(view)) return null
   if (view.truth.convergedRow === view.row)
-    return { topic: 'converged', text: 'All running members listed each other as alive again' }
+    return {
+      topic: 'converged',
+      text: 'All running members listed each other as alive again',
+      isRecovery: true,
+    }
   if (kit.haltedStatusOf(view, member) !== null) return null
   if (status === 'dead')
     return { topic: 'misled', subject: node, text: 'believed gossip that listed a running member as dead' }

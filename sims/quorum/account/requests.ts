@@ -147,11 +147,7 @@ function explainRejection(operation: Operation, coordinator: NodeId, view: Past)
   if (!isStrict) return null
   const isWriteBack = f === 'read' && view.settings.writeBack && reached >= r && reached < w
   const need = outcome === 'unknown' || isWriteBack ? w : r
-  const purpose = isWriteBack
-    ? ' to write the value back'
-    : f === 'write' && outcome === 'fail' && r !== w
-      ? ' to read the current version first'
-      : ''
+  const purpose = isWriteBack ? ' to write the value back' : describeReadPhase(operation, { r, w })
   if (reached >= need) return null
   const late =
     outcome === 'unknown'
@@ -159,6 +155,11 @@ function explainRejection(operation: Operation, coordinator: NodeId, view: Past)
       : []
   const causes = [describeStates(absent, view), ...late.sort().map((id) => `${id}’s disk was too slow`)]
   return `${coordinator} needed ${copies === 1 ? 'the only replica' : `${need} of ${copies} replicas`}${purpose}, but ${joinWithAnd(causes)}`
+}
+
+/** A write that definitely failed never got past its read, which needs R replies rather than W. */
+function describeReadPhase({ f, outcome }: Operation, { r, w }: Pick<QuorumSizes, 'r' | 'w'>): string {
+  return f === 'write' && outcome === 'fail' && r !== w ? ' to read the current version first' : ''
 }
 
 /** True if, when the request began, one fsync on this replica outlasted the coordinator's last deadline. */
@@ -184,7 +185,7 @@ export function isAmongSlowest(id: NodeId, ids: readonly NodeId[], { faults }: P
 
 /** Explains a rejection although enough replicas were reachable. */
 function explainLateReplies(operation: Operation, coordinator: NodeId, view: Past): string | null {
-  const { home, absent } = quorumOf(operation, coordinator, view)
+  const { home, absent, ...sizes } = quorumOf(operation, coordinator, view)
   const reached = home.filter((id) => !absent.includes(id)).sort()
   const distant = reached.filter((id) => id !== coordinator && hasLatencyBetween(view, coordinator, id))
   // A slow disk delays only the phase that writes.
@@ -203,7 +204,7 @@ function explainLateReplies(operation: Operation, coordinator: NodeId, view: Pas
   const isCoordinatorAtFault = causes.length === 1 && slow[0] === coordinator && isSlow(view, coordinator)
   const missed = isCoordinatorAtFault ? [] : absent.filter((id) => !hasLatencyBetween(view, coordinator, id))
   if (missed.length > 0) causes.unshift(describeStates(missed, view))
-  return `${coordinator} got too few replies for a quorum while ${joinWithAnd(causes)}`
+  return `${coordinator} got too few replies for a quorum${describeReadPhase(operation, sizes)} while ${joinWithAnd(causes)}`
 }
 
 /** Explains a sloppy write that timed out because each of its two phases first waited for unreachable replicas. */

@@ -151,6 +151,8 @@ export interface AccountEvent {
   readonly isRepeatImportant?: boolean
   /** If set, the event's line is among the first to be dropped when an action has too many consequences. */
   readonly isMinor?: boolean
+  /** Set if the event is reported only once the faults behind it have ended. It is listed under the latest repair. */
+  readonly isRecovery?: boolean
   /** For a failed request, its flow and all flows that have traffic. */
   readonly flow?: { readonly name: string; readonly among: readonly string[] }
   /** If the event ends a user's request that the history does not record, the time at which the request was sent. */

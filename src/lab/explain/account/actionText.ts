@@ -22,6 +22,8 @@ export interface ActionContext {
   readonly roles: ReadonlyMap<string, string>
 }
 
+type Cut = Extract<Command, { kind: 'cut' }>
+
 const IRREGULAR: Readonly<Record<string, string>> = {
   cut: 'cut',
   drop: 'dropped',
@@ -112,6 +114,7 @@ function describeCommand(command: Command, context: ActionContext): string {
   if (command.kind === 'cut') return describeCut(command, context)
   const healed =
     command.kind === 'heal' && command.fault !== undefined ? context.names.fault(command.fault) : null
+  if (healed?.kind === 'cut' && nameLink(healed) !== null) return `restored ${nameLink(healed)}`
   if (healed?.kind === 'cut')
     return `healed the partition${context.isOtherCutActive ? ` “${cutTitle(healed.name)}”` : ''}`
   if (healed?.kind === 'clock') return `corrected ${healed.node}’s clock`
@@ -124,7 +127,7 @@ function describeCommand(command: Command, context: ActionContext): string {
   return isChoice ? text.replace(/” to (.*?)(?: \([^)]*\))?$/, '” to “$1”') : text
 }
 
-function describeCut({ name, links }: Extract<Command, { kind: 'cut' }>, context: ActionContext): string {
+function describeCut({ name, links }: Cut, context: ActionContext): string {
   const side = /^(.+) cut off(?: from the others)?$/.exec(name)?.[1]
   if (side !== undefined) {
     const ids = side.split(/, | and /)
@@ -133,9 +136,15 @@ function describeCut({ name, links }: Extract<Command, { kind: 'cut' }>, context
   const [, deaf, mute] = /^(?:(\S+) hears nothing|(\S+) not heard)$/.exec(name) ?? []
   if (deaf ?? mute)
     return `blocked all messages ${deaf ? 'to' : 'from'} ${nameNodes([deaf ?? mute!], context)}`
+  const link = nameLink({ links })
+  return link === null ? `partitioned the network: ${cutTitle(name)}` : `cut ${link}`
+}
+
+/** Null if the cut involves more than two nodes. */
+function nameLink({ links }: Pick<Cut, 'links'>): string | null {
   const ends = [...new Set(links.flat())]
-  if (ends.length !== 2) return `partitioned the network: ${cutTitle(name)}`
-  return `cut the link ${links.length === 1 ? `from ${ends[0]} to ${ends[1]}` : `between ${joinWithAnd(ends)}`}`
+  if (ends.length !== 2) return null
+  return `the link ${links.length === 1 ? `from ${ends[0]} to ${ends[1]}` : `between ${joinWithAnd(ends)}`}`
 }
 
 function nameNodes(ids: readonly string[], { nodes, servers, roles }: ActionContext): string {

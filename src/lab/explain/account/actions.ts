@@ -142,3 +142,8 @@ export function isSlight({ atUs, untilUs, interventions }: Action): boolean {
 export function isClientCommand({ isOnClient, interventions }: Action): boolean {
   return isOnClient && interventions.every((each) => each.do.kind === 'tell')
 }
+
+/** True if the action still applies after this time. A changed option starts no fault, so it never ends. */
+export function lastsPast(action: Action, us: number): boolean {
+  return action.untilUs === action.atUs ? !isRepair(action) && !action.isRequest : action.untilUs > us
+}

@@ -4,8 +4,16 @@
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { World } from '../../../engine/world.ts'
 import { firstChangeUs } from '../../run/timeline/timeline.ts'
-import { type Action, isClientCommand, isEndedBy, isRandomFault, isRepair, isSlight } from './actions.ts'
-import { happensByChance, lastsPast } from './faultSets.ts'
+import {
+  type Action,
+  isClientCommand,
+  isEndedBy,
+  isRandomFault,
+  isRepair,
+  isSlight,
+  lastsPast,
+} from './actions.ts'
+import { happensByChance } from './faultSets.ts'
 import { type Finding, FindingLog, requestHarmOf, Series, TICK_US } from './findings.ts'
 import { Oracle, type Question, TOLERANCE_US } from './oracle.ts'
 import { findFaultBehind } from './repairCause.ts'
@@ -189,6 +197,8 @@ export class Blame {
     const isEvent = finding.tone === 'event' && !finding.isCondition
     const own = isEvent && this.suspects.find(({ id }) => this.log.occurrences.get(id)?.row === row)
     if (own) return own
+    const latestRepair = finding.isRecovery && this.suspectsFor(finding).recent.findLast(isRepair)
+    if (latestRepair) return latestRepair
     // A rerun without an action has no check at the action's time, so a condition that goes on keeps its cause.
     const isBetweenTicks = finding.isCondition && seenUs % TICK_US !== 0
     if (isBetweenTicks && seenUs - (series.items[index - 1]?.seenUs ?? -TICK_US) < TICK_US)

@@ -1,25 +1,24 @@
 // Finds a minimal set of actions whose removal prevents a harm. `Blame` judges one finding at a time and tolerates
 // noise. This module checks a whole line against reruns that omit exactly the named actions.
 
-import { parseTriggerId } from '../../run/document/triggerId.ts'
-import { type Action, isDegradation, isRepair, isSlight } from './actions.ts'
-import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, sumCounts } from './findings.ts'
+import { type Action, isRepair } from './actions.ts'
+import { type Finding, type FindingLog, requestHarmOf, sumCounts } from './findings.ts'
 import { isWithinExpected, type Oracle } from './oracle.ts'
 import { secondBefore } from './replay.ts'
 import { SLACK_US } from './requestCause.ts'
-import { detailOf, type Edit } from './reruns.ts'
+import { detailOf } from './reruns.ts'
 
 /** With more faults than this around a harm, only the blamed action is named, because each subset costs a rerun. */
-const MAX_CANDIDATES = 4
+export const MAX_CANDIDATES = 4
 /** Other faults are tested as causes only if they occur within this interval of the blamed action. */
-const MAX_APART_US = 20_000_000
+export const MAX_APART_US = 20_000_000
 /** Reruns that look for a rare harm continue for this long after the actual one. */
 const RARE_HARM_SEARCH_US = 8_000_000
 /** Counts below this threshold are compared exactly. Larger ones have a tolerance of three standard deviations. */
 const MIN_NOISY_COUNT = 10
 
 /** The actual run's findings, and its reruns. */
-interface Evidence {
+export interface Evidence {
   readonly log: FindingLog
   readonly oracle: Oracle
   readonly system: { readonly isSampled: boolean }
@@ -83,62 +82,6 @@ export function happensByChance(
       untilUs,
     ) > 0
   return oracle.rareSalts.some(occursWith)
-}
-
-/** True if the action still applies after this time. A changed option starts no fault, so it never ends. */
-export function lastsPast(action: Action, us: number): boolean {
-  return action.untilUs === action.atUs ? !isRepair(action) && !action.isRequest : action.untilUs > us
-}
-
-/** Another action without which a harm does not occur. */
-export interface Enabler {
-  readonly action: Action
-  /** False if the harm occurs without the action under other random numbers, so that it may only shift the timing. */
-  readonly isCertain: boolean
-}
-
-/** Tests the actions before the first finding. For harm to requests, they must also overlap `blamed`. */
-export function findEnablers(
-  run: Evidence,
-  actions: readonly Action[],
-  blamed: Action,
-  findings: readonly Finding[],
-): readonly Enabler[] {
-  const untilUs = findings.at(-1)!.seenUs + run.oracle.aheadUs
-  const overlaps = (each: Action) =>
-    each.atUs <= blamed.atUs ? lastsPast(each, blamed.atUs - 1) : lastsPast(blamed, each.atUs - 1)
-  const others = actions
-    .filter((each) => each !== blamed && !each.isRequest && !isRepair(each) && !isSlight(each))
-    .filter(({ atUs }) => atUs <= findings[0]!.atUs && untilUs - atUs <= 2 * MAX_APART_US)
-    .filter((each) => overlaps(each) || isSafetyHarm(findings[0]!))
-  // If the fault only decided which node had a role, such as the leader's, the user would have chosen another node.
-  const isTarget = (id: string) =>
-    blamed.interventions.some(({ do: each }) => !('node' in each) || each.node === id)
-  const rolesIn = ({ occurrences }: FindingLog) =>
-    JSON.stringify([...(occurrences.get(blamed.id)?.roles ?? [])].filter(([id]) => isTarget(id)))
-  const isHarmless = (edit: Edit) => {
-    const log = run.oracle.reruns.runEdited(edit, detailOf(findings[0]!), untilUs)
-    const hasSameRoles = !log.occurrences.has(blamed.id)
-      ? edit.removed![0]!.atUs > blamed.atUs
-      : rolesIn(log) === rolesIn(run.log)
-    // An action that only changes the mechanism of a harm does not enable it.
-    const isSameKind = ({ topic }: Finding) => topic.split(' ')[0] === findings[0]!.topic.split(' ')[0]
-    const hasMechanisms = findings[0]!.counted !== undefined && !run.system.isSampled
-    const alike = hasMechanisms
-      ? [...log.topics.values()].flatMap(({ items }) => items.slice(0, 1)).filter(isSameKind)
-      : findings
-    return countLike(log, alike, blamed.atUs, untilUs) === 0 && (hasSameRoles || edit.salt !== undefined)
-  }
-  const salts = run.oracle.rareSalts.slice(0, 3)
-  // A rerun keeps the time of a triggered fault, although without a slowdown the trigger would fire at another moment.
-  const movesTrigger = (action: Action) =>
-    parseTriggerId(blamed.id) !== null && action.atUs < blamed.atUs && isDegradation(action)
-  return (others.length < MAX_CANDIDATES ? others : [])
-    .filter((action) => isHarmless({ removed: [action] }))
-    .map((action) => ({
-      action,
-      isCertain: !movesTrigger(action) && salts.every((salt) => isHarmless({ removed: [action], salt })),
-    }))
 }
 
 /** Adds other faults to `blamed` until their removal prevents the harm, and then drops those that make no difference. */

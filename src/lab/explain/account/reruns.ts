@@ -5,6 +5,7 @@ import type { Intervention } from '../../../engine/intervention.ts'
 import type { Settings } from '../../../engine/process.ts'
 import { type Action, isEndedBy, isRepair } from './actions.ts'
 import { type Finding, FindingLog } from './findings.ts'
+import { rearmTrigger } from './rearm.ts'
 import { Replay, type ReplayPlan, secondBefore } from './replay.ts'
 import type { System } from './requestWatch.ts'
 import type { StartPoints } from './startPoints.ts'
@@ -45,6 +46,8 @@ export interface Edit {
   readonly removed?: readonly Action[]
   /** An action whose crashes are replayed without disk loss. */
   readonly keepsDisks?: Action
+  /** An action after the removed ones, whose trigger picks its moment again. */
+  readonly rearmed?: Action
   readonly restoredRules?: readonly string[]
   readonly settings?: Settings
   /** Reseeds the random streams at the first removed fault or, if none is removed, at the first fault. */
@@ -86,16 +89,21 @@ export class Reruns {
   }
 
   runEdited(edit: Edit, detail: Detail, untilUs: number): FindingLog {
-    const { removed = [], keepsDisks, restoredRules, settings, salt } = edit
+    const { removed = [], keepsDisks, rearmed, restoredRules, settings, salt } = edit
     const name = JSON.stringify([
       detail,
       removed.map(({ id }) => id),
       keepsDisks?.id,
+      rearmed?.id,
       restoredRules,
       settings,
       salt,
     ])
-    if (!this.isCached(name)) this.keys.set(name, this.prepare(planEdit(this.subject!, edit), detail, 0))
+    if (!this.isCached(name)) {
+      const plan = planEdit(this.subject!, edit)
+      const spec = rearmed ? rearmTrigger(this.system, plan, rearmed) : plan.spec
+      this.keys.set(name, this.prepare({ ...plan, spec }, detail, 0))
+    }
     return this.resume(name, untilUs)
   }
 

@@ -1,0 +1,71 @@
+// Finds the actions, besides the blamed one, without which a harm does not occur.
+
+import { type Action, isRepair, isSlight, lastsPast } from './actions.ts'
+import { countLike, type Evidence, MAX_APART_US, MAX_CANDIDATES } from './faultSets.ts'
+import { type Finding, type FindingLog, isSafetyHarm } from './findings.ts'
+import { detailOf, type Edit } from './reruns.ts'
+
+/** The number of reruns with other seeds that must agree. */
+const CONFIRMATIONS = 3
+
+export interface Enabler {
+  readonly action: Action
+  /** False if the harm occurs without the action under other random numbers, so that it may only shift the timing. */
+  readonly isCertain: boolean
+}
+
+export function findEnablers(
+  run: Evidence,
+  actions: readonly Action[],
+  blamed: Action,
+  findings: readonly Finding[],
+): readonly Enabler[] {
+  const { reruns, aheadUs, rareSalts } = run.oracle
+  const untilUs = findings.at(-1)!.seenUs + aheadUs
+  const rerun = (edit: Edit) => reruns.runEdited(edit, detailOf(findings[0]!), untilUs)
+  const isHarmless = (log: FindingLog) => {
+    const fromUs = log.occurrences.get(blamed.id)?.atUs ?? blamed.atUs
+    return countLike(log, listAlike(run, log, findings), fromUs, untilUs) === 0
+  }
+  return listCandidates(actions, blamed, findings[0]!, untilUs).flatMap((action) => {
+    const edit = { removed: [action], ...(action.atUs < blamed.atUs && { rearmed: blamed }) }
+    const log = rerun(edit)
+    // If the action only decided which node had a role, such as the leader's, the user would have chosen another node.
+    const isComparable =
+      action.atUs > blamed.atUs || targetRoles(log, blamed) === targetRoles(run.log, blamed)
+    if (!isComparable || !isHarmless(log)) return []
+    const isCertain = rareSalts.slice(0, CONFIRMATIONS).every((salt) => isHarmless(rerun({ ...edit, salt })))
+    return [{ action, isCertain }]
+  })
+}
+
+/** Lists the actions before the first finding. For harm to requests, they must also overlap `blamed`. */
+function listCandidates(
+  actions: readonly Action[],
+  blamed: Action,
+  first: Finding,
+  untilUs: number,
+): readonly Action[] {
+  const overlaps = (each: Action) =>
+    each.atUs <= blamed.atUs ? lastsPast(each, blamed.atUs - 1) : lastsPast(blamed, each.atUs - 1)
+  const candidates = actions
+    .filter((each) => each !== blamed && !each.isRequest && !isRepair(each) && !isSlight(each))
+    .filter(({ atUs }) => atUs <= first.atUs && untilUs - atUs <= 2 * MAX_APART_US)
+    .filter((each) => overlaps(each) || isSafetyHarm(first))
+  return candidates.length < MAX_CANDIDATES ? candidates : []
+}
+
+/** The roles of the nodes that an action hit, as comparable text; null if the action did not occur. */
+function targetRoles({ occurrences }: FindingLog, { id, interventions }: Action): string | null {
+  const isTarget = (node: string) =>
+    interventions.some(({ do: each }) => !('node' in each) || each.node === node)
+  const roles = occurrences.get(id)?.roles
+  return roles === undefined ? null : JSON.stringify([...roles].filter(([node]) => isTarget(node)))
+}
+
+/** An action that only changes the mechanism of a harm does not enable it, so every mechanism in a rerun counts. */
+function listAlike({ system }: Evidence, log: FindingLog, findings: readonly Finding[]): readonly Finding[] {
+  if (findings[0]!.counted === undefined || system.isSampled) return findings
+  const isSameKind = ({ topic }: Finding) => topic.split(' ')[0] === findings[0]!.topic.split(' ')[0]
+  return [...log.topics.values()].flatMap(({ items }) => items.slice(0, 1)).filter(isSameKind)
+}

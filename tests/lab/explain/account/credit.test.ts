@@ -1,0 +1,32 @@
+// Earlier actions and repairs get the credit that a control run gives them.
+
+import { expect, test } from 'vitest'
+import { accountText } from '../../../sims/accountText.ts'
+import { open, play, told } from './runs.ts'
+
+test('a slow link that only delays a trigger has no part in its harm', async () => {
+  const session = open('isolation/sandbox-2', { seed: '90', settings: { synchronousCommit: false } })
+  await play(session, '1500 lag Bob 330; 3000').editSandbox({ kind: 'trigger', id: 'afterCommit' })
+  const [lag, crash] = await told(play(session, '7000 heal; 12000'))
+  expect(crash).toContain('1 acknowledged commit was lost')
+  expect(lag).not.toContain('contributed')
+})
+
+test('members converge under the repair of their link, not under an unrelated crash', async () => {
+  const session = open('gossip/sandbox', { seed: '98', settings: { indirectProbes: 0 } })
+  const { actions } = await play(session, '2000 sever n1,n2; 4000 crash n4').account()
+  const [, crash, repair] = await told(play(session, `9000 heal ${actions[0]!.id}; 14000`))
+  expect(repair).toMatch(/^You restored the link between n1 and n2 .*as alive again/)
+  expect(crash).not.toContain('as alive again')
+})
+
+test('every session that expires after a controller pause is named', async () => {
+  const text = await accountText('kafka', '3000 pause k1; 8000 resume k1; 12000', { seed: '90' })
+  expect(text).toContain('b1, b2 and b3 hit the broker session timeout')
+  expect(text).toContain('w1 and w2 hit the consumer session timeout')
+})
+
+test('a write that misses its read quorum on a slow network says that it reads first', async () => {
+  const text = await accountText('quorum', '2000 lag n2 600; 9000', { seed: '89', settings: { r: 3 } })
+  expect(text).toMatch(/write x=1 failed: .* to read the current version first/)
+})
