@@ -135,6 +135,8 @@ export const account: AccountWords<RaftSystem> = {
     serverUnknown: ({ server }) => ({ text: `The command had no effect: there is no server ${server}` }),
   },
   conditions,
+  degradation: ({ plan }, nodes, isEnded) =>
+    'logLimit' in plan ? `${isEnded ? 'freed space on' : 'filled'} the disk of ${nodes}` : null,
   role: (node, view) => (leadersIn(view)[0]?.id === node ? 'the leader' : null),
   order(order, node) {
     if (order.name === 'timeout') return `triggered an election timeout on ${node}`
@@ -220,9 +222,9 @@ function conditions(view: View): readonly Condition[] {
   const canStore = (hub: NodeId) => isQuorum(members, (id) => reaches(hub)(id) && !full.includes(id), broken)
   if (!hubs.some(canStore))
     return [
-      stuck(
-        'fullDisks',
-        `With no disk space on ${listNodes(full)}, no majority [can|could] store a new write`,
+      describeFullDisks(
+        full,
+        voters.filter((id) => !reaches(hubs[0]!)(id)),
       ),
     ]
   const [leader, ...deposed] = leadersIn(view)
@@ -349,4 +351,12 @@ function reply(operation: Operation, view: View): string | null {
     .map(({ id }) => id)
   if (absent.length > 0) return `Committed without ${listNodes(absent)}`
   return `Committed on ${voters.length - lacking.length} of ${pluralize(voters.length, 'node')}`
+}
+
+function describeFullDisks(full: readonly NodeId[], absent: readonly NodeId[]): Condition {
+  const without = absent.length === 0 ? '' : ` and without ${listNodes(absent)}`
+  return stuck(
+    'fullDisks',
+    `With no disk space on ${listNodes(full)}${without}, no majority [can|could] store a new write`,
+  )
 }

@@ -98,7 +98,7 @@ function isSameAction(last: Action, next: Action, { after = 0 }: Intervention): 
 }
 
 /** True if the action only ends faults. */
-export function isRepair({ interventions }: Action): boolean {
+export function isRepair({ interventions }: Pick<Action, 'interventions'>): boolean {
   return interventions.every(({ do: { kind } }) => kind === 'heal' || kind === 'restart' || kind === 'resume')
 }
 

@@ -12,6 +12,7 @@ import type { Intervention } from '../../../kit/engineTypes.ts'
 import { nameFields } from '../../../kit/system/notes.ts'
 import { fill } from '../../../kit/system/words.ts'
 import { MAX_ROWS } from '../../run/timeline/timeline.ts'
+import { isRepair } from './actions.ts'
 import { describeEffects } from './directEffect.ts'
 import { type Finding, type FindingLog, type Occurrence, TICK_US, VIOLATION } from './findings.ts'
 import { HarmAudit } from './harmAudit.ts'
@@ -132,10 +133,14 @@ export class Replay {
     const next = world.nextIntervention
     const { faults } = world
     const roles = this.listRoles()
+    const intervention = world.interventions[next]!
+    // A pause drops no message, so once it has ended, nothing shows why a request waited.
+    const hasPause = faults.some(({ command }) => command.kind === 'pause')
+    if (this.plan.explainsWaits && hasPause && isRepair({ interventions: [intervention] }))
+      this.requests.sampleDelays(intervention.atUs)
     world.step()
     this.read()
     if (world.nextIntervention === next) return
-    const intervention = world.interventions[next]!
     if (world.faults.some((fault) => !faults.includes(fault))) this.requests.interrupt()
     const obstacle = this.findObstacle(intervention)
     this.log.occurrences.set(intervention.id, { row: world.row, atUs: world.nowUs, roles, obstacle })

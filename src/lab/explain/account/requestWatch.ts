@@ -145,7 +145,7 @@ export class RequestWatch implements MessageListener {
   }
 
   /** For each request that has been pending for at least `NOTABLE_WAIT_US`, records why it has no reply yet. */
-  private sampleDelays(seenUs: number): void {
+  sampleDelays(seenUs: number): void {
     const { system, world } = this
     // With a short timeout, every request must be sampled at least once before its client gives up.
     const notableUs = Math.min(NOTABLE_WAIT_US, clientTimeoutUs(world.settings) - TICK_US)

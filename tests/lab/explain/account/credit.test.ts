@@ -30,3 +30,19 @@ test('a write that misses its read quorum on a slow network says that it reads f
   const text = await accountText('quorum', '2000 lag n2 600; 9000', { seed: '89', settings: { r: 3 } })
   expect(text).toMatch(/write x=1 failed: .* to read the current version first/)
 })
+
+test('a wait that a resume ends is explained by the pause', async () => {
+  const text = await accountText('raft', '2000 pause n1; 3000 resume n1; 6000', { seed: '102' })
+  expect(text).toMatch(/Alice’s read .*n1.*paused/)
+  expect(text).not.toContain('on the way to n1')
+})
+
+test('a full disk that costs the majority is named with the absent voters', async () => {
+  const session = play(
+    open('raft/sandbox-2', { seed: '102' }),
+    '2000 crash n3,n4; 2500 degrade n2 logLimit=1; 6000',
+  )
+  expect((await told(session))[1]).toMatch(
+    /^You filled the disk of n2 .*on n2 and without n3 and n4, no majority/,
+  )
+})
