@@ -84,6 +84,7 @@ function judgeCauses(
 async function checkRun(system: string, seed: number) {
   const { session, interventions } = drawFaults(system, seed)
   session.setInterventions(interventions)
+  expect(session.state.trouble).toBeNull()
   session.seek({ us: END_US })
   const { actions, otherHarms = [] } = withoutFuture(await session.account(), session.state.frame.row)
   const lines = [...actions.flatMap(({ consequences }) => consequences), ...otherHarms]

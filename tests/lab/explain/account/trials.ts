@@ -203,10 +203,12 @@ function drawFault({ below, pick }: ReturnType<typeof createDice>, session: Sess
     )
   const node = pick(servers)
   const side = [...new Set([node, pick(ids)])]
+  const wipe = { kind: 'crash', node, loseDisk: true } as const
+  const canWipe = !sim.faultProblem?.(scenario.topology[ids.indexOf(node)]!, wipe)
   const command = pick<Command>([
     { kind: 'crash', node },
     { kind: 'crash', node },
-    { kind: 'crash', node, loseDisk: true },
+    canWipe ? wipe : { kind: 'crash', node },
     { kind: 'pause', node },
     { kind: 'cut', name: `${node} cut off`, links: linksOf([node]) },
     { kind: 'cut', name: `${side.join(', ')} cut off`, links: linksOf(side) },
