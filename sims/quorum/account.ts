@@ -82,7 +82,8 @@ function describeCatchUp(key: string, node: NodeId, why: string, view: View): Ac
   const [had, has] = [previousData, data].map((each) =>
     reflectsVersion(versionsAt({ data: each, hints: [] }, key), latest.version, settings.conflicts),
   )
-  if (had || !has || canTalk(faultsDuring(view, latest.ackedUs), latest.coordinator, node)) return null
+  if (had || !has || canTalk(faultsDuring(view, latest.ackedUs, view.nowUs), latest.coordinator, node))
+    return null
   return {
     topic: 'caughtUp',
     text: `A client’s ${why === 'put' ? 'write' : 'read'} brought ${key} up to date on ${node}`,

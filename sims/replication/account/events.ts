@@ -13,7 +13,7 @@ import {
   nodesRunning,
 } from '../../../src/kit/index.ts'
 import { describeBlock, describeObstacle, describeSlowness } from '../obstacles.ts'
-import type { Entry } from '../protocol/log.ts'
+import { type Entry, idOf } from '../protocol/log.ts'
 import { currentOf } from '../protocol/master.ts'
 import type { Configuration } from '../protocol/messages.ts'
 import type { NodeView, Reason, ReplicationSystem } from '../system.ts'
@@ -189,7 +189,10 @@ function nameOf({ op, key, value }: Entry): string {
 export function describeRollback(node: NodeId, { nodes, truth }: View): AccountEvent {
   const entry = truth.replicas[nodes.findIndex(({ id }) => id === node)]?.truncated
   const hasRival = nodesRunning(nodes, 'replica').some(({ memory }) => memory?.isDefiant)
+  const { log } = nodesRunning(nodes, 'replica').find(({ id }) => id === truth.chief)!.disk
+  const isKept = entry && log.some((each) => idOf(each) === idOf(entry))
   return {
+    ...(isKept && { mechanism: `${nameOf(entry)} was not lost: ${truth.chief} has it too.` }),
     text: `${node} rolled back the end of its log${entry ? `, including ${nameOf(entry)},` : ''} to match ${hasRival ? 'one of the competing primaries' : 'the primary'}`,
   }
 }

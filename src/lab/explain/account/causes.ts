@@ -141,10 +141,10 @@ function countIfPrevented(
     countLike(blame.oracle.reruns.runEdited(change, detailOf(last), untilUs), findings, fromUs, untilUs)
   const left = countWith(edit)
   const actual = countLike(blame.log, findings, 0, last.seenUs)
-  // Once a disabled rule has broken a guarantee, a drop by more than half is due to that rule, however few the cases.
+  // Once a disabled rule has broken a guarantee, any drop that other seeds confirm is due to that rule, however few the cases.
   const isBroken = blame.log.countAll(isViolation, 0, untilUs) > 0
-  const isExact = edit.restoredRules !== undefined && isSafetyHarm(last) && isBroken
-  const persists = (count: number) => (isExact ? 2 * count >= actual : isWithinExpected(actual, count))
+  const isExact = !system.isSampled && edit.restoredRules !== undefined && isSafetyHarm(last) && isBroken
+  const persists = (count: number) => (isExact ? count >= actual : isWithinExpected(actual, count))
   // Under load, one rerun has enough requests to rule out luck.
   const isLucky = () => !system.isSampled && LUCK_SALTS.some((salt) => persists(countWith({ ...edit, salt })))
   return persists(left) || isLucky() ? null : countWith(edit, Math.max(0, findings[0]!.seenUs - SECOND_US))

@@ -46,3 +46,30 @@ test('a full disk that costs the majority is named with the absent voters', asyn
     /^You filled the disk of n2 .*on n2 and without n3 and n4, no majority/,
   )
 })
+
+test('a disabled rule that adds to the losses of async replication is named', async () => {
+  const session = open('replication/sandbox-2', { seed: '107' })
+  session.setAtStart({ settings: {}, broken: ['ignoresLease'] })
+  const { actions } = await play(
+    session,
+    '2000 cut n1,Alice; 4000 Alice write key=x value=77; 6500 heal; 10000',
+  ).account()
+  const loss = actions[0]!.consequences.find(({ topic }) => topic === 'lostWrites')!
+  expect(loss.explanation).toMatch(/Ignores its expired lease.*less often/)
+})
+
+test('a rollback is called harmless only if the primary has the write', async () => {
+  expect(await accountText('replication', '2000 mute n1; 6000 heal; 10000', { seed: '101' })).toContain(
+    'x=2 was not lost',
+  )
+  const lost = await accountText('replication', '2000 cut n1,Alice; 6500 heal; 10000', { seed: '107' })
+  expect(lost).toContain('rolled back')
+  expect(lost).not.toContain('was not lost')
+})
+
+test('a read that refills a wiped replica is reported', async () => {
+  const script =
+    '2000 Alice write key=x value=77; 2500 wipe n1; 2550 wipe n2; 4000 heal; 4050 Bob read key=x; 8000'
+  const text = await accountText('quorum', script, { seed: '113', settings: { workloadReads: 1 } })
+  expect(text).toContain('A client’s read brought x up to date on n2')
+})
