@@ -43,7 +43,14 @@ export const account: AccountWords<System> = {
     suspects: ({ member }, node, view) =>
       isOnSmallerSide(view, node, member)
         ? null
-        : { topic: `suspects ${member}`, text: `${node} suspected ${member}`, isMinor: true },
+        : {
+            topic: `suspects ${member}`,
+            text: `${node} suspected ${member}`,
+            isMinor: true,
+            ...(haltedStatusOf(view, member) === null && {
+              repeats: (count) => `${member} was suspected ${pluralize(count, 'more time')}`,
+            }),
+          },
     declaresDead: describeDeath,
     confirmsDead: describeDeath,
     spreads: describeSpread,

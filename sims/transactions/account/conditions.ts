@@ -5,6 +5,7 @@ import {
   type Condition,
   canTalk,
   describeAbsent,
+  faultsDuring,
   haltedStatusOf,
   listNodes,
   type NodeId,
@@ -51,11 +52,12 @@ function findForgottenSagas(view: View): readonly Condition[] {
   return names.length === 0 ? [] : [{ topic: 'forgottenSagas', tone: 'event', text }]
 }
 
-export function tolerance({ command }: ActiveFault, view: View): string | null {
+export function tolerance({ command, sinceUs }: ActiveFault, view: View): string | null {
   const coordinator = findSoleCoordinator(view)
   if (command.kind !== 'cut' || coordinator === null || view.settings.protocol === 'paxosCommit') return null
   const participants = nodesRunning(view.nodes, 'participant').map(({ id }) => id)
-  return command.links.flat().every((id) => participants.includes(id))
+  const past = faultsDuring(view, sinceUs, view.nowUs)
+  return command.links.flat().every((id) => participants.includes(id) && canTalk(past, id, coordinator))
     ? `Participants do not need to reach each other while ${coordinator} responds.`
     : null
 }

@@ -3,8 +3,9 @@
 import type { Sim } from '../../../kit/system/sim.ts'
 import type { Blame } from './blame.ts'
 import { nameBugs } from './causes.ts'
-import type { Tick } from './findings.ts'
+import { type FindingLog, requestHarmOf, type Tick } from './findings.ts'
 import type { ActionAccount, Consequence } from './picture.ts'
+import { SECOND_US } from './replay.ts'
 import type { RuleComparison } from './ruleEffect.ts'
 import { isFailing, SETTLE_US } from './verdict.ts'
 
@@ -21,7 +22,7 @@ export function describeRuleEffect(
   const effect = comparison.findUntil({ row: MAX_COMPARED_ROWS, us: lastUs })
   if (effect?.instead === undefined) return []
   const { row, atUs } = effect
-  const text = `This step differed because of ${nameBugs(sim, broken)}`
+  const text = `Meanwhile, ${nameBugs(sim, broken)} first changed a step of the protocol`
   const mechanism = `${effect.text}. In the correct protocol: ${effect.instead}.`
   return [{ text, mechanism, tone: 'event', topic: 'rule', row, atUs }]
 }
@@ -33,7 +34,8 @@ export function describeUnrepaired(
   now: Tick | undefined,
 ): readonly Consequence[] {
   if (!repair?.ends?.length || now === undefined || now.seenUs < repair.atUs + SETTLE_US) return []
-  if (repair.consequences.some(({ topic, tone }) => topic === 'verdict' && tone === 'stuck')) return []
+  const told = repair.consequences.filter(({ row }) => row <= now.row)
+  if (told.some(({ topic, tone }) => topic === 'verdict' && tone === 'stuck')) return []
   const settled = log.tickAt(repair.atUs + SETTLE_US)!
   const { row, atUs } = settled
   const lasting = now.stuck.find((text) =>
@@ -44,8 +46,22 @@ export function describeUnrepaired(
     system.isSampled &&
     isFailing(log, now) &&
     log.ticks.between(settled.seenUs, now.seenUs).every((tick) => isFailing(log, tick))
-  const text = lasting ?? (isOverloaded ? 'Requests were still failing, and have not recovered since' : null)
-  return text === null ? [] : [{ text, tone: 'stuck', topic: 'verdict', isState: true, row, atUs }]
+  const line = { tone: 'stuck', topic: 'verdict', isState: true, row, atUs } as const
+  if (lasting !== undefined) return [{ ...line, text: lasting }]
+  const text = 'Requests were still failing, and have not recovered since'
+  return isOverloaded ? [{ ...line, text, ...explainLatestFailures(log, now) }] : []
+}
+
+/** Without the current reason, the repaired fault would seem to be the one that still fails requests. */
+function explainLatestFailures({ topics }: FindingLog, { seenUs }: Tick): Pick<Consequence, 'mechanism'> {
+  const [commonest] = [...topics]
+    .filter(([topic]) => requestHarmOf({ topic }) === 'errors')
+    .map(([, series]) => series.between(seenUs - SECOND_US, seenUs))
+    .sort((a, b) => b.length - a.length)
+  const reason = commonest?.at(-1)?.mechanism
+  return reason === undefined
+    ? {}
+    : { mechanism: `${reason} That was the most common reason in the latest second.` }
 }
 
 export function withRemarks(

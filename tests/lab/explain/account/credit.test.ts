@@ -73,3 +73,27 @@ test('a read that refills a wiped replica is reported', async () => {
   const text = await accountText('quorum', script, { seed: '113', settings: { workloadReads: 1 } })
   expect(text).toContain('A client’s read brought x up to date on n2')
 })
+
+test('suspicions that keep recurring are counted', async () => {
+  const text = await accountText('gossip', '2000 sever n2,n4; 10000', {
+    seed: '117',
+    settings: { indirectProbes: 0 },
+  })
+  expect(text).toContain('n4 was suspected 2 more times')
+})
+
+test('a repair that does not end the failures gives their current reason', async () => {
+  const session = open('load', { line: 'users(50/s) -> api -> db' })
+  const { actions } = await play(
+    session,
+    '2000 crash api; 2500 degrade db errors=0.5; 3000 restart api; 8000',
+  ).account()
+  expect(JSON.stringify(actions[2])).toMatch(/db .*most common reason/)
+})
+
+test('a cut between participants is excused only while the coordinator is reachable', async () => {
+  const tell = async (script: string) =>
+    JSON.stringify(await play(open('transactions/sandbox-2'), script).account())
+  expect(await tell('2500 sever BankA,BankB; 6000')).toContain('do not need to reach each other')
+  expect(await tell('2000 crash k1; 2500 sever BankA,BankB; 6000')).not.toContain('do not need to reach')
+})
