@@ -2,7 +2,7 @@
 
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import type { Page } from '@playwright/test'
+import type { Page, Request } from '@playwright/test'
 import { stockLink } from '../../src/document/links/stockLink.ts'
 import { GOLDEN } from './golden.ts'
 import { answer } from './host.ts'
@@ -10,10 +10,19 @@ import { closeDialog, expect, inspect, labState, openLab, press, ready, settled,
 
 test.use({ savesData: false })
 
+/** Opens the lab and waits for the idle prefetch, which ends with the worker's analysis tools. */
+async function openPrefetched(page: Page): Promise<void> {
+  const pending = new Set<Request>()
+  page.on('request', (request) => /\/assets\/(?!worker)/.test(request.url()) && pending.add(request))
+  page.on('requestfinished', (request) => pending.delete(request))
+  await Promise.all([page.waitForResponse(/\/tools-[^/]*\.js$/, { timeout: 40_000 }), openLab(page)])
+  await settled(page)
+  await expect.poll(() => [...pending].map((request) => request.url())).toEqual([])
+}
+
 test('a paused page is still: two screenshots a second apart are the same', async ({ page }) => {
-  await openLab(page)
   // Prefetched stylesheets repaint a few pixels when they arrive.
-  await page.waitForTimeout(5000)
+  await openPrefetched(page)
   for (const key of [[], ['1', 'x', 'n', 'n']]) {
     await press(page, ...key)
     // Waits for transitions to end.
@@ -84,12 +93,10 @@ test('no request goes to another origin, and none at all once the page is idle',
   const asked: string[] = []
   page.on('request', (request) => asked.push(request.url()))
   page.on('websocket', (socket) => asked.push(socket.url()))
-  await openLab(page)
+  await openPrefetched(page)
   const origin = new URL(page.url()).origin
   expect(asked.filter((url) => !url.startsWith(origin) && !/^(blob|data):/.test(url))).toEqual([])
 
-  await page.waitForLoadState('networkidle')
-  await page.waitForTimeout(2500)
   asked.length = 0
   await page.context().setOffline(true)
   // Every lazy view must work offline now.
