@@ -288,8 +288,15 @@ export class RequestWatch implements MessageListener {
     return this.world.nowUs - invokedUs >= STALL_MARGIN_US
   }
 
-  private isOverdue({ invokedUs }: Operation): boolean {
-    return this.world.nowUs - invokedUs >= clientTimeoutUs(this.world.settings)
+  /** A request is reported when its timeout fires. As in the outcome, a reply at that very moment is in time. */
+  private isOverdue({ client, invokedUs, outcome }: Operation): boolean {
+    const { world } = this
+    const deadlineUs = invokedUs + clientTimeoutUs(world.settings)
+    if (world.nowUs !== deadlineUs) return world.nowUs > deadlineUs
+    return (
+      outcome === 'pending' &&
+      !world.inFlight().some(({ to, arrivesUs }) => to === client && arrivesUs === deadlineUs)
+    )
   }
 
   private isAnswered(operation: Operation): boolean {

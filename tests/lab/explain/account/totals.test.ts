@@ -131,3 +131,7 @@ test(
 test('under load, requests that are still overdue are counted as late', async () => {
   expect((await checkRun('load', 9057)).contradictions).toEqual([])
 })
+
+test('a reply that arrives exactly at the timeout is not late', async () => {
+  expect((await checkRun('isolation', 63072)).contradictions).toEqual([])
+})
