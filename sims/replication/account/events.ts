@@ -186,10 +186,11 @@ function nameOf({ op, key, value }: Entry): string {
 }
 
 /** A replica may truncate its log in several steps, so the count in one note is not the total. */
-export function describeRollback(node: NodeId, { nodes, truth }: View): AccountEvent {
+export function describeRollback(node: NodeId, view: View): AccountEvent {
+  const { nodes, truth } = view
   const entry = truth.replicas[nodes.findIndex(({ id }) => id === node)]?.truncated
   const hasRival = nodesRunning(nodes, 'replica').some(({ memory }) => memory?.isDefiant)
-  const { log } = nodesRunning(nodes, 'replica').find(({ id }) => id === truth.chief)!.disk
+  const { log } = replicaNamed(view, truth.chief).disk
   const isKept = entry && log.some((each) => idOf(each) === idOf(entry))
   return {
     ...(isKept && { mechanism: `${nameOf(entry)} was not lost: ${truth.chief} has it too.` }),

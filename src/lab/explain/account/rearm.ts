@@ -14,7 +14,7 @@ import type { System } from './requestWatch.ts'
 /** A trigger that fired much later would do its harm after the rerun has ended. */
 const MAX_DELAY_US = 2_000_000
 
-/** Returns the plan's run with the action moved to where its trigger fires, or without it if that is too late. */
+/** Moves a triggered action to where its trigger fires, or drops it if that is too late. Other actions stay put. */
 export function rearmTrigger(
   { sim, sandbox }: System,
   { spec, start }: Pick<ReplayPlan, 'spec' | 'start'>,
