@@ -85,10 +85,11 @@ export const account: AccountWords<EventsSystem> = {
       }`,
     }),
     stands: ({ offset }, node) => ({ topic: `stands ${node}`, text: `${node} stopped at event ${offset}` }),
-    waitsFor: ({ client }, node) => ({
-      text: `${client}’s read waited for ${node} to catch up`,
-      isMinor: true,
-    }),
+    waitsFor({ client }, node, { history }) {
+      const last = history.findLast((each) => each.client === client)
+      const isAwaited = last?.f === 'read' && last.outcome === 'pending' && last.level === 'own'
+      return isAwaited ? { text: `${client}’s read waited for ${node} to catch up`, isMinor: true } : null
+    },
   },
   conditions,
   tolerance: ({ command }, { settings, truth }) =>
@@ -297,7 +298,7 @@ function conditions(view: View): readonly Condition[] {
       ? [stuck('writer', `${waitFor(writing)} ${nameAbsentWriter(view, writer.id, writing)}`)]
       : []),
     ...(running.length === 0 ? [stuck('models', 'No read model [is|was] running')] : []),
-    ...describeDefects(view),
+    ...describeDefects(view).map((each) => ({ ...each, sparesClients: true })),
     ...models.flatMap((model) => describeCrashedModel(view, model)),
     ...running.flatMap((model) => describeModel(view, model, behind.includes(model))),
     ...(current.length > 0 && view.settings.reads !== 'writer'

@@ -79,7 +79,7 @@ export const invariants = defineGuarantees([
     formal: 'Idempotence: at most one event in the log has a given idempotency key.',
     paper: 'Helland, CIDR 2007',
     fields: ['client', 'first', 'second'],
-    broken: 'One request of {client} made both event {first} and event {second}',
+    broken: 'A request from {client} was appended twice, as events {first} and {second}',
   },
   {
     id: 'noOverdraft',

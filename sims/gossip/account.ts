@@ -47,6 +47,10 @@ export const account: AccountWords<System> = {
             topic: `suspects ${member}`,
             text: `${node} suspected ${member}`,
             isMinor: true,
+            ...(view.settings.indirectProbes === 0 &&
+              haltedStatusOf(view, member) === null && {
+                mechanism: 'Indirect probes are off, so one unanswered ping is enough.',
+              }),
             ...(haltedStatusOf(view, member) === null && {
               repeats: (count) => `${member} was suspected ${pluralize(count, 'more time')}`,
             }),
@@ -227,7 +231,7 @@ function conditions(view: View): readonly Condition[] {
   const reason = findReason(view, running)
   return [
     ...strandedClients(view, members, 'any member'),
-    ...findLastingDeaths(view, running),
+    ...findLastingDeaths(view, running).map((each) => ({ ...each, sparesClients: true })),
     ...findMaskedCrashes(view, running),
     ...findStaleCaches(view),
     ...findEarlyConvergence(view),

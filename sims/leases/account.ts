@@ -7,7 +7,9 @@ import {
   type Condition,
   canTalk,
   describeAbsent,
+  faultsDuring,
   haltedStatusOf,
+  hasFault,
   isCut,
   milliseconds,
   type NodeId,
@@ -176,6 +178,7 @@ function conditions(view: View): readonly Condition[] {
     ...explainClockJump(view),
     ...blocked(inPhase('asks'), lock.id, 'the lock server', ['Granted']),
     ...blocked(inPhase('reads', 'writes'), storage.id, 'the storage', ['Value', 'Written', 'Refused']),
+    ...(view.broken?.noTtl && !isHolderGone ? findForgottenLock(view) : []),
     ...(isHolderGone ? [stuck('lease', `${waitFor(next)} ${describeHold(view, holder, lock.id)}`)] : []),
     ...nodesRunning(view.nodes, 'client').flatMap(({ id }) => {
       const worker = workerOf(view.nodes, id)
@@ -185,6 +188,22 @@ function conditions(view: View): readonly Condition[] {
         : []
     }),
   ]
+}
+
+function findForgottenLock(view: View): readonly Condition[] {
+  const grant = view.truth.grants.at(-1)
+  if (
+    grant === undefined ||
+    grant.isLetGo ||
+    nodesRunning(view.nodes, 'lock')[0]!.memory?.lease?.token !== grant.token
+  )
+    return []
+  const { worker, atUs } = grant
+  const { memory } = nodesRunning(view.nodes, 'worker').find(({ id }) => id === worker)!
+  const isForgotten = memory?.held === null && hasFault(faultsDuring(view, atUs, view.nowUs), 'crash', worker)
+  return isForgotten
+    ? [stuck('forgotten', `${worker} had forgotten its lock in the crash, so nothing [releases|released] it`)]
+    : []
 }
 
 /** A peer that still receives the requests is not called unreachable. */

@@ -21,15 +21,8 @@ import {
   safe,
   stuck,
 } from '../../src/kit/index.ts'
-import {
-  describeMiss,
-  explainHarm,
-  explainReuse,
-  findRegion,
-  hadTimeToArrive,
-  MIN_MISSED_US,
-  writesIn,
-} from './account/harms.ts'
+import { explainHarm, explainReuse, findRegion, MIN_MISSED_US } from './account/harms.ts'
+import { describeMiss, hadTimeToArrive, writesIn } from './account/writes.ts'
 import type { RegionRecord } from './observer/truth.ts'
 import { cellOf, isConflict, lowestBalance, mergesOperations, replay } from './protocol/resolution.ts'
 import { formatMoney, formatValue } from './protocol/text.ts'
@@ -95,6 +88,9 @@ export const account: AccountWords<System> = {
       const batch = log.slice(-Number(/^(\d+) of /.exec(change)?.[1] ?? 1))
       if (!batch.some(({ id }) => isOverdue(id, view)) || !haveAllCaughtUp(view)) return null
       const { regions } = view.truth
+      // After a sequence number has been reused, equal version vectors no longer mean equal data.
+      if (regions.some(({ truncatedUs }) => truncatedUs >= 0) && explainReuse(writesIn(view), view) !== null)
+        return null
       const isExact = regions.every((a) => regions.every((b) => countMissing(a.counts, b.counts) === 0))
       return {
         topic: 'caughtUp',
@@ -162,7 +158,7 @@ function explainPinnedWait({ client, invokedUs }: Operation, view: View): string
     const halt = haltedStatusOf(then, region)
     if (isCut(then, client, region)) return `was cut off from ${region}`
     if (halt !== null) return `${region} was ${halt}`
-    return isCut(then, region, client) ? `the partition blocked ${region}’s replies` : null
+    return isCut(then, region, client) ? `a cut link blocked ${region}’s replies` : null
   })
   return first !== null && first === later ? `${client} uses only its own region, and ${first}` : null
 }
@@ -357,7 +353,7 @@ function reply(operation: Operation, view: View): string | null {
   const balance =
     key === BALANCE ? `. It left a balance of ${formatValue(key, write.value)} in ${regionOf(write)}` : ''
   if (holders.length === truth.regions.length) return `${verb} with a copy in every region${balance}`
-  return `${verb} while only ${listNodes(holders)} had it${balance}`
+  return `${verb} while only ${listNodes(holders)} ${f === 'withdraw' ? 'knew of' : 'had'} it${balance}`
 }
 
 function resolution({ id, client, f, completedUs }: Operation, view: View): string | null {

@@ -10,6 +10,7 @@ import {
   formatThousands,
   haltedStatusOf,
   hasFault,
+  hasLatencyBetween,
   isCut,
   isSlow,
   listNodes,
@@ -250,14 +251,19 @@ function findSlowQuorum(view: View, able: readonly NodeId[]): readonly Condition
   const acceptors = idsOf(view, 'acceptor').filter((id) => able.some((from) => canTalk(view, from, id)))
   const waitsForFsync = (id: NodeId) => !view.broken?.skipsFsync && !hasFault(view, 'lyingDisk', id)
   const slow = acceptors.filter(
-    (id) => isSlow(view, id) || (waitsForFsync(id) && hasFault(view, 'slowDisk', id)),
+    (id) =>
+      isSlow(view, id) ||
+      able.every((from) => hasLatencyBetween(view, from, id)) ||
+      (waitsForFsync(id) && hasFault(view, 'slowDisk', id)),
   )
   if (acceptors.length - slow.length >= quorumOf(view)) return []
   const awaited =
     slow.length === 1
       ? `the slow acceptor, ${slow[0]}`
       : `at least one of the slow acceptors, ${listNodes(slow)}`
-  return [{ topic: 'slowQuorum', tone: 'event', text: `Every quorum [has|had] to wait for ${awaited}` }]
+  const absent = idsOf(view, 'acceptor').filter((id) => !acceptors.includes(id))
+  const subject = absent.length === 0 ? 'Every quorum' : `Without ${listNodes(absent)}, every quorum`
+  return [{ topic: 'slowQuorum', tone: 'event', text: `${subject} [has|had] to wait for ${awaited}` }]
 }
 
 function describeOutage(view: View, needed: number): string {

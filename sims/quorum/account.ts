@@ -57,6 +57,8 @@ export const account: AccountWords<QuorumSystem> = {
         ? describeCatchUp(key, node, why, view)
         : { topic: why, text: repair, isMinor: why !== 'handoff' }
     },
+    restarted: (_, node, view) =>
+      wasWiped(node, view.nowUs - 1, view) ? { subject: node, text: 'restarted with an empty disk' } : null,
     truth: ({ key }, _node, view) => describeMaskedLoss(key, view),
     siblings: ({ key, count }, node) => ({ text: `${node} kept ${count} conflicting versions of ${key}` }),
     merges: ({ key, count }, node) => ({ text: `${node} merged ${count} conflicting values of ${key}` }),
@@ -78,17 +80,23 @@ function describeCatchUp(key: string, node: NodeId, why: string, view: View): Ac
   const { nodes, truth, settings } = view
   const { data, previousData = {} } = truth.replicas[nodes.findIndex(({ id }) => id === node)]!
   const latest = truth.puts.findLast((put) => put.key === key && put.ackedRow >= 0)
-  if (latest === undefined || !canTalk(view, latest.coordinator, node)) return null
+  if (latest === undefined) return null
+  const text = `A client’s ${why === 'put' ? 'write' : 'read'} brought ${key} up to date on ${node}`
   const [had, has] = [previousData, data].map((each) =>
     reflectsVersion(versionsAt({ data: each, hints: [] }, key), latest.version, settings.conflicts),
   )
-  if (had || !has || canTalk(faultsDuring(view, latest.ackedUs, view.nowUs), latest.coordinator, node))
-    return null
-  return {
-    topic: 'caughtUp',
-    text: `A client’s ${why === 'put' ? 'write' : 'read'} brought ${key} up to date on ${node}`,
-    isMinor: true,
-  }
+  if (had || !has) return null
+  if (wasWiped(node, latest.ackedUs, view)) return { topic: `refilled ${node}`, text }
+  const wasAway = !canTalk(faultsDuring(view, latest.ackedUs, view.nowUs), latest.coordinator, node)
+  return wasAway && canTalk(view, latest.coordinator, node)
+    ? { topic: 'caughtUp', text, isMinor: true }
+    : null
+}
+
+function wasWiped(node: NodeId, sinceUs: number, view: View): boolean {
+  return faultsDuring(view, sinceUs, view.nowUs).faults.some(
+    ({ command }) => command.kind === 'crash' && command.node === node && command.loseDisk,
+  )
 }
 
 function ringIn({ nodes }: View): readonly NodeId[] {

@@ -23,6 +23,7 @@ import {
 import {
   describeCandidacy,
   describePreCandidacy,
+  describeRefusedVote,
   describeStepDown,
   describeUnsafeVote,
   describeWin,
@@ -41,9 +42,6 @@ import { configurationOf, isDiskFull, latestConfiguration, latestLog, serversIn 
 import { operationReasons } from './view/operationWords.ts'
 
 type View = AccountView<RaftSystem>
-
-const UNCOMMITTED_CHANGE =
-  'The membership change was not committed yet, but a server uses a new configuration as soon as it is in its log.'
 
 const OPERATOR_ORDERS: Readonly<Record<string, (order: Order) => string>> = {
   transfer: ({ server }) => `asked to transfer leadership to ${server}`,
@@ -70,6 +68,7 @@ export const account: AccountWords<RaftSystem> = {
       text: `${node} started no election, because the leader’s read lease might still depend on it`,
     }),
     timeoutIgnored: (_, node) => ({ text: `${node} ignored it: a leader has no election timeout` }),
+    voteRefused: describeRefusedVote,
     elected: describeWin,
     steppedDown: describeStepDown,
     appended({ index, count }, node, { truth: { committed, hasDiverged } }) {
@@ -214,17 +213,18 @@ function conditions(view: View): readonly Condition[] {
       running < needed
         ? `${running === 0 ? 'None' : `Only ${running}`} of ${pluralize(voters.length, outgoing.length > 0 ? 'new voter' : 'voter')} ${running > 1 ? '[are|were]' : '[is|was]'} available`
         : `No node [can|could] reach a majority${outgoing.length > 0 ? ' of both the old and the new voters' : ''}`
-    const isChanging = !broken.adoptsAtCommit && members.index > view.truth.committed.length
-    const outage = stuck('noMajority', `${reason}, so nothing [can|could] commit`)
-    return [isChanging ? { ...outage, mechanism: UNCOMMITTED_CHANGE } : outage]
+    return [explainPendingChange(stuck('noMajority', `${reason}, so nothing [can|could] commit`), view)]
   }
   const full = servers.filter((each) => voters.includes(each.id) && isDiskFull(each)).map(({ id }) => id)
   const canStore = (hub: NodeId) => isQuorum(members, (id) => reaches(hub)(id) && !full.includes(id), broken)
   if (!hubs.some(canStore))
     return [
-      describeFullDisks(
-        full,
-        voters.filter((id) => !reaches(hubs[0]!)(id)),
+      explainPendingChange(
+        describeFullDisks(
+          full,
+          voters.filter((id) => !reaches(hubs[0]!)(id)),
+        ),
+        view,
       ),
     ]
   const [leader, ...deposed] = leadersIn(view)
@@ -258,6 +258,15 @@ function conditions(view: View): readonly Condition[] {
             ),
     ),
   ]
+}
+
+/** A change that is not committed yet already decides who forms a majority (Raft paper, §6). */
+function explainPendingChange(outage: Condition, { nodes, broken, truth }: View): Condition {
+  const { index, voters, outgoing } = latestConfiguration(serversIn(nodes))
+  if (broken?.adoptsAtCommit || index <= truth.committed.length) return outage
+  const old = outgoing.length === 0 ? '' : `, and also of ${listNodes(outgoing)}`
+  const mechanism = `The membership change could not commit either. A server uses a new configuration as soon as it is in its log, so commits needed a majority of ${listNodes(voters)}${old}.`
+  return { ...outage, mechanism }
 }
 
 /** Reports slow disks that delay every write, because the other reachable voters do not form a quorum. */

@@ -15,7 +15,7 @@ import {
   pluralize,
 } from '../../src/kit/index.ts'
 import { conditions, tolerance } from './account/conditions.ts'
-import { explainHarm } from './account/harms.ts'
+import { describeRepeatsOf, explainHarm } from './account/harms.ts'
 import {
   because,
   describeBlocker,
@@ -329,5 +329,5 @@ function reply(operation: Operation, view: View): string | null {
   if (outcome !== 'ok') return null
   if (result !== null) return `The accounts added up to ${result}`
   const origin = name.includes('@') ? ` (request ${request}, run after a coordinator restart)` : ''
-  return `${isSagaIn(view.settings) ? `Saga ${name} completed` : `Transaction ${name} committed`}${origin}`
+  return `${isSagaIn(view.settings) ? `Saga ${name} completed${describeRepeatsOf(name, view)}` : `Transaction ${name} committed`}${origin}`
 }

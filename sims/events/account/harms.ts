@@ -150,7 +150,10 @@ function explainRead(read: ReadSource | undefined, view: View): string | null {
     value === expected
       ? ', which was right only because the missed writes cancel out'
       : ` instead of ${expected}`
-  const answer = `${server} gave ${client} a balance of ${value}${contrast}`
+  const latest = view.truth.ledger.log.findLast((each) => each.row <= read.row)?.event.n ?? 0
+  // A read model that lags is compared with the part of the log that it has reached.
+  const basis = missed === null && read.upTo < latest ? `, the balance at its offset of ${read.upTo}` : ''
+  const answer = `${server} gave ${client} a balance of ${value}${contrast}${basis}`
   if (missed !== null) {
     const gap = read.cause === 'skipped' ? `event ${missed.n}` : `the log from event ${read.upTo + 1} onward`
     return `${answer}. It lacked ${gap}, because ${cause}.`

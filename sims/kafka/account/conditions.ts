@@ -75,7 +75,7 @@ function describeCommits(view: View, replica: Replica): readonly kit.Condition[]
   if (isr.length < min) {
     const effect = isAwaited ? '[rejects|rejected] writes' : '[hides|hid] new records from consumers'
     const text = `${partition} ${effect}: it [has|had] ${kit.pluralize(isr.length, 'in-sync replica')}, and min.insync.replicas is ${min}`
-    return [kit.stuck(`minimum ${partition}`, text)]
+    return [{ ...kit.stuck(`minimum ${partition}`, text), sparesClients: !isAwaited }]
   }
   const required = (view.broken?.shrinksIsrAlone && replica.proposedIsr) || listRequired(replica)
   const absent = required.filter((id) => !kit.canTalk(view, leader!, id))
@@ -91,7 +91,7 @@ function describeCommits(view: View, replica: Replica): readonly kit.Condition[]
     ? `Commits to ${partition} [wait|waited]`
     : `The high watermark of ${partition} [waits|waited]`
   const text = `${waits} for ${followers} but still in the ISR`
-  return [kit.stuck(`follower ${partition} ${absent}`, text)]
+  return [{ ...kit.stuck(`follower ${partition} ${absent}`, text), sparesClients: !isAwaited }]
 }
 
 function describeLostFetches(
@@ -112,7 +112,10 @@ function describeReads(view: View, partition: Partition, leader: kit.NodeId): re
   const consumers = kit.nodesRunning(view.nodes, 'consumer')
   if (consumers.length === 0 || kit.haltedStatusOf(view, leader)) return []
   const stuck = (topic: string, reason: string) => [
-    kit.stuck(`${topic} ${partition}`, `No consumer [is|was] reading ${partition}: ${reason}`),
+    {
+      ...kit.stuck(`${topic} ${partition}`, `No consumer [is|was] reading ${partition}: ${reason}`),
+      sparesClients: true,
+    },
   ]
   // A consumer that has been dropped from the group reads on until it finds out.
   const readers = consumers.filter(

@@ -1,6 +1,12 @@
 // Explains lost updates and violated guarantees, and what became of a job whose client gave up.
 
-import { type AccountView, faultsDuring, nodesRunning, type Operation } from '../../../src/kit/index.ts'
+import {
+  type AccountView,
+  faultsDuring,
+  mayStillArrive,
+  nodesRunning,
+  type Operation,
+} from '../../../src/kit/index.ts'
 import type { Version } from '../observer/ledger.ts'
 import { lineageOf } from '../outcome.ts'
 import type { LeasesSystem } from '../system.ts'
@@ -109,7 +115,18 @@ function explainOverwrite({ truth }: View, row: number): string | null {
   return `${worker} had last seen ${value - 1} and wrote ${value}${lease}. That discarded the writes that had since taken the file to ${previous.value}.`
 }
 
-export function resolveJob({ id, client, value }: Operation, { truth, nodes }: View): string | null {
+/** True if no worker has the job, and neither the job nor one of its writes can still arrive. */
+function isForgotten(client: string, n: number, view: View): boolean {
+  const isIts = (item: object | null) =>
+    item !== null && 'client' in item && 'n' in item && item.client === client && item.n === n
+  const jobs = nodesRunning(view.nodes, 'worker').flatMap(({ memory }) =>
+    memory ? [memory.job, ...memory.queue] : [],
+  )
+  return !jobs.some(isIts) && !mayStillArrive(view, isIts)
+}
+
+export function resolveJob({ id, client, value }: Operation, view: View): string | null {
+  const { truth, nodes } = view
   const { disk } = nodesRunning(nodes, 'storage')[0]!
   const job = truth.ledger.jobNumbers[id]!
   const writesIn = (versions: readonly Version[]) =>
@@ -121,7 +138,8 @@ export function resolveJob({ id, client, value }: Operation, { truth, nodes }: V
     return `took effect: ${writes.at(-1)!.worker} completed its writes${isKept ? '' : ', but the file then lost at least one'}`
   }
   // The storage ignores a job's writes once it has seen a later job from the same client.
-  if ((disk.last[client]?.n ?? 0) <= job || (count > 0 && truth.ledger.truncations.length > 0)) return null
+  const isOver = (disk.last[client]?.n ?? 0) > job || isForgotten(client, job, view)
+  if (!isOver || (count > 0 && truth.ledger.truncations.length > 0)) return null
   return count === 0
     ? 'never took effect: none of its writes was stored'
     : `took effect only in part: the storage has ${count} of its ${value} writes`

@@ -174,7 +174,7 @@ function describeLockWait(moment: Moment, worker: NodeId): string {
   const { view, us } = moment
   const lock = nodesRunning(view.nodes, 'lock')[0]!.id
   const block = describeObstacle(moment, worker, lock)
-  if (block !== null) return block
+  if (block !== null) return block.replace(new RegExp(`\\b${lock}\\b`), 'the lock server')
   const closedFor = view.truth.closures.findLast(({ atUs }) => atUs <= us)?.closedFor
   if (closedFor === 'restart') return `${lock} waited out the TTL after its crash`
   if (closedFor === 'delay') return `${lock} waited out the lock-delay that follows an expired lease`

@@ -149,7 +149,8 @@ function onAsk(state: LockState, from: NodeId, m: Ask, ctx: LockCtx): void {
   const leftUs = (lease?.untilUs ?? closedUntilUs) - clockUs(ctx)
   if (lease !== null && lease.worker === from && lease.n === m.n) return extend(state, lease, m, ctx)
   if (lease !== null) {
-    ctx.note('isHeld', from, lease.worker, lease.token, leftUs)
+    if (ctx.broken.noTtl === true && leftUs < 0) ctx.note('isHeldForever', from, lease.worker, lease.token)
+    else ctx.note('isHeld', from, lease.worker, lease.token, leftUs)
     return ctx.send(from, { type: 'Held', n: m.n, by: lease.worker, leftUs })
   }
   if (closedFor !== null) {

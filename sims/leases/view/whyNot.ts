@@ -217,11 +217,12 @@ function clientAnswer(view: PictureView, client: NodeId): Answer {
     return singleFactAnswer(`The job or its response was lost ${cause}, so ${client} waits for its timeout`)
   }
   if (memory.phase === 'asks') return lockAnswer(view, id)
+  const isEarlier = memory.job.n < nodeNamed(view, client, 'client').disk.n
   const file = idOf(view, 'storage')
   const isWaiting = memory.phase === 'reads' || memory.phase === 'writes'
   if (!isWaiting)
     return singleFactAnswer(
-      `${id} is working on it: ${memory.k} of ${memory.job.count} writes are done${explainSlowness(view, [id, file]) ?? ''}`,
+      `${id} is ${isEarlier ? `still working on an earlier job of ${client}` : 'working on it'}: ${memory.k} of ${memory.job.count} writes are done${explainSlowness(view, [id, file]) ?? ''}`,
       true,
     )
   const fileHalt = haltText(view, file)

@@ -9,6 +9,8 @@ export const notes = {
     'The lock is free: {node} grants it to {worker} for {ttlUs:ms}, with token {token}',
   'grantsAgain(worker, token)':
     '{node} gets {worker}’s request again, so it repeats token {token} and restarts the lease',
+  'isHeldForever(worker, holder, token)':
+    '{worker} requests the lock, but {holder} holds it with token {token}, which never expires',
   'isHeld(worker, holder, token, leftUs)':
     '{worker} requests the lock, but {holder} holds it with token {token} for another {leftUs:ms}',
   'isClosed(worker, leftUs, why)':

@@ -310,7 +310,7 @@ function explainOutage(view: View, id: NodeId, faults: Faults): string | null {
     return status === null ? other : `${other} (it was ${status})`
   }
   if (!absent.includes(id) && members.length - absent.length < needed)
-    return `${name} needed ${needed} of its ${members.length} nodes to serve or fail over, but ${id} could not reach ${listNodes(absent.map(withState))}`
+    return `${name} needed ${needed} of its ${members.length} nodes to commit a write or fail over, but ${id} could not reach ${listNodes(absent.map(withState))}`
   return manager !== null && !members.some((member) => canTalk(faults, member, manager))
     ? `${name} had no primary, because no node could get a lease from ${manager}`
     : null

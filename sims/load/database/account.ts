@@ -45,7 +45,9 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
     const goal =
       protocol === 'raft' ? 'a majority' : protocol === 'quorum' ? 'a quorum' : 'a semi-sync primary'
     const purpose =
-      protocol === 'replication' ? ' to commit a write. Reads stop too once it is fenced or down' : ''
+      protocol === 'replication'
+        ? ' to commit a write, so no replica [can|could] be promoted either. Reads from the primary stop too once it is fenced or down'
+        : ''
     return stuck(
       topic,
       `Only ${counts} [${connected === 1 ? 'is|was' : 'are|were'}] available, and ${goal} needs ${needed}${purpose}`,

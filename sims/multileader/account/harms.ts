@@ -5,30 +5,35 @@ import {
   ALL_COPIES_LOST,
   faultsDuring,
   haltedStatusOf,
-  hasLinkFault,
   isCut,
-  isLossy,
-  isSlow,
   joinWithAnd,
+  listNodes,
   milliseconds,
   type NodeId,
   nodesRunning,
-  slownessText,
   type WrongOperation,
 } from '../../../src/kit/index.ts'
 import type { Evidence } from '../observer/truth.ts'
 import { isLastWriteWins } from '../protocol/resolution.ts'
-import { formatMoney, formatTask } from '../protocol/text.ts'
+import { formatMoney } from '../protocol/text.ts'
 import { BALANCE, CART, deltaOf, hasDependencies, hasSeen, regionOf, type Write } from '../protocol/writes.ts'
 import type { System } from '../system.ts'
+import {
+  describeDelay,
+  describeIsolation,
+  describeMiss,
+  describeSkew,
+  nameOf,
+  nameWithRegion,
+  timeBetween,
+  writesIn,
+} from './writes.ts'
 
 type View = AccountView<System>
 type EvidenceOf<Kind> = Extract<Evidence, { readonly kind: Kind }>
 
 /** A write that is younger than this may simply be in flight, so a region that lacks it has not missed it. */
 export const MIN_MISSED_US = 500_000
-/** A write that a region lacks for no longer than this needs no fault to explain it. */
-const NORMAL_LAG_US = 100_000
 
 export function explainHarm(topic: string, row: number, view: View): string | null {
   const wrong = view.truth.wrong.filter(({ incident }) => incident.row === row)
@@ -51,8 +56,9 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
     if (each.kind === 'overdraft' && (topic === 'overdrafts' || topic === 'noOverdraft'))
       return explainOverdraft(each, row, view)
     if (each.kind === 'resurrection' && topic === 'resurrectedItems')
-      return `${each.region} ended up with the removed ${each.item}, because the cart that ${regionOf(each.write)} stored for ${nameOf(each.write)} still contained it.`
+      return explainResurrection(each, row, view)
   }
+  if (topic === 'durability') return explainErasure(view)
   if (topic !== 'convergence') return explainViolation(topic, view)
   const candidates = writesIn(view).filter((write) =>
     view.truth.regions.some(({ id, truncatedUs }) => id === regionOf(write) && truncatedUs >= 0),
@@ -77,9 +83,24 @@ export function explainReuse(writes: readonly Write[], view: View): string | nul
   return null
 }
 
+/** Names the acknowledged writes that a crash has just erased from their own region, and who still has them. */
+function explainErasure(view: View): string | null {
+  const holdersOf = (write: Write) =>
+    view.truth.regions.flatMap(({ id, counts }) => (hasSeen(counts, write) ? id : []))
+  const erased = writesIn(view).filter(
+    (write) => view.history[write.id]!.outcome === 'ok' && !holdersOf(write).includes(regionOf(write)),
+  )
+  const last = erased.at(-1)
+  if (last === undefined) return null
+  const names = erased.filter((write) => regionOf(write) === regionOf(last)).map(nameOf)
+  const copies =
+    holdersOf(last).length === 0
+      ? ''
+      : ` ${joinWithAnd(holdersOf(last))} still had a copy, so that alone lost no data.`
+  return `${regionOf(last)} acknowledged ${listNodes(names)} without a durable copy on its disk, and then crashed.${copies}`
+}
+
 function explainViolation(id: string, { broken, settings }: View): string | null {
-  if (id === 'durability')
-    return 'The region acknowledged the write before it was durable on disk, and then crashed.'
   if (id === 'eventualDelivery' && broken?.noAntiEntropy)
     return 'Each write is sent only once, and nothing resends the writes that a region missed.'
   if (id === 'causalOrder' && broken?.ignoresCausalOrder)
@@ -97,27 +118,6 @@ function explainViolation(id: string, { broken, settings }: View): string | null
     : null
 }
 
-function nameOf(write: Write): string {
-  return write.op === 'write' ? formatTask(write) : `“${formatTask(write)}”`
-}
-
-function nameWithRegion(write: Write): string {
-  return `${nameOf(write)} from ${regionOf(write)}`
-}
-
-export function writesIn({ truth }: View): readonly Write[] {
-  return truth.lineage.flatMap((each) => (each ? [each.write] : []))
-}
-
-function timeBetween(first: Write, second: Write, { truth }: View): number {
-  return truth.lineage[second.id]!.acceptedUs - truth.lineage[first.id]!.acceptedUs
-}
-
-/** False if even a healthy network could not have delivered `first` before `second` was accepted. */
-export function hadTimeToArrive(first: Write, second: Write, view: View): boolean {
-  return timeBetween(first, second, view) > view.settings.latencyMinUs
-}
-
 function explainConflict({ read, seen }: EvidenceOf<'conflict'>, view: View): string | null {
   const { client, key } = view.history[read]!
   const known = writesIn(view).filter((write) => write.key === key && hasSeen(seen, write))
@@ -129,6 +129,19 @@ function explainConflict({ read, seen }: EvidenceOf<'conflict'>, view: View): st
   )
   if (siblings.length < 2) return null
   return `${client} read the results of ${joinWithAnd(siblings.map(nameWithRegion))}, which were concurrent.${describeMiss(siblings[0]!, siblings[1]!, view)}`
+}
+
+function explainResurrection(
+  { region, item, write }: EvidenceOf<'resurrection'>,
+  row: number,
+  view: View,
+): string {
+  const start = `${region} had the removed ${item} again, because the cart that ${regionOf(write)} stored for ${nameOf(write)} still contained it.`
+  const removal = writesIn(view).findLast(
+    ({ id, op, arg }) => op === 'remove' && arg === item && view.history[id]!.invokedRow < row,
+  )
+  if (removal === undefined || hasSeen(write.vector, removal) || hasSeen(removal.vector, write)) return start
+  return `${start} That write was concurrent with ${nameWithRegion(removal)}.${describeMiss(removal, write, view)}`
 }
 
 function explainOverdraft({ write, balance }: EvidenceOf<'overdraft'>, row: number, view: View): string {
@@ -239,21 +252,6 @@ function explainStaleRead(
   return `${answer}, which had acknowledged that write ${milliseconds(ageUs)} ms earlier.`
 }
 
-/** Names a fault that delayed a write which `region` still lacked at `untilUs`, as the start of a sentence. */
-function describeDelay(write: Write, region: NodeId, untilUs: number, view: View): string | null {
-  const { acceptedUs } = view.truth.lineage[write.id]!
-  if (untilUs - acceptedUs < NORMAL_LAG_US) return null
-  const source = regionOf(write)
-  const then = { ...faultsDuring(view, acceptedUs), settings: view.settings }
-  if (hasLinkFault(then, 'latency', source, region)) return `The link from ${source} to ${region} was slow`
-  if (isSlow(then, region)) return `${region} was slow`
-  // A region sends a write only after it has synced it, so its disk matters only until the acknowledgement.
-  const isUnsent = untilUs < (view.history[write.id]!.completedUs ?? Number.POSITIVE_INFINITY)
-  if (isUnsent && slownessText(then, source) !== null)
-    return isSlow(then, source) ? `${source} was slow` : `${source}’s disk was slow`
-  return isLossy(then, source, region) ? 'The network was dropping messages' : null
-}
-
 /** Says why a region lacks a write, if the reason is more than replication lag. */
 function explainGap(
   region: NodeId,
@@ -336,57 +334,4 @@ function explainLoss({ operation, incident }: WrongOperation, view: View): strin
       : ` Their timestamps tied${view.broken?.noTieBreak || rival.actor <= lost.actor || regionOf(rival) === regionOf(lost) ? '' : `, and ${regionOf(rival)} won the tie-break by region name`}.`
   const scope = lost.op === 'write' ? '' : ` Each write replaces the whole ${lost.key}.`
   return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeMiss(lost, rival, view)}${describeSkew(lost, rival, view) || verdict}${scope}`
-}
-
-/** Returns sentences, with a leading space, about the faults that kept a write from the other regions. */
-function describeIsolation(write: Write, untilUs: number, view: View): string {
-  const { unreachable } = view.truth.lineage[write.id]!
-  const others = view.truth.regions.map(({ id }) => id).filter((id) => id !== regionOf(write))
-  const reasons = others.flatMap((id) => {
-    if (!(id in unreachable)) return describeDelay(write, id, untilUs, view) ?? []
-    const alike = others.filter((other) => unreachable[other] === unreachable[id])
-    return `${joinWithAnd(alike)} ${alike.length === 1 ? 'was' : 'were'} ${unreachable[id]}`
-  })
-  return [...new Set(reasons)].map((reason) => ` ${reason} when it was sent.`).join('')
-}
-
-/** Returns a sentence, with a leading space, about a fault that kept the earlier write from the other's region. */
-export function describeMiss(a: Write, b: Write, view: View): string {
-  const { truth } = view
-  const [earlier, later] = timeBetween(a, b, view) >= 0 ? [a, b] : [b, a]
-  if (!hadTimeToArrive(earlier, later, view)) return ''
-  const region = regionOf(later)
-  const { unreachable, acceptedUs } = truth.lineage[earlier.id]!
-  const { truncatedUs } = truth.regions.find(({ id }) => id === region)!
-  if (
-    !(region in unreachable) &&
-    truncatedUs > acceptedUs &&
-    truncatedUs < truth.lineage[later.id]!.acceptedUs
-  )
-    return ` Between the two, ${region} had crashed and lost log entries.`
-  const reason =
-    region in unreachable
-      ? `${region} was ${unreachable[region]}`
-      : describeDelay(earlier, region, truth.lineage[later.id]!.acceptedUs, view)
-  return reason === null || region === regionOf(earlier)
-    ? ''
-    : ` ${reason} when ${regionOf(earlier)} sent ${nameOf(earlier)}.`
-}
-
-/** Returns a sentence, with a leading space, about a clock offset that decided the winner. Empty if there was none. */
-function describeSkew(lost: Write, winner: Write, view: View): string {
-  if (view.settings.resolution !== 'wallClock' || regionOf(lost) === regionOf(winner)) return ''
-  // The earlier write loses with accurate clocks too.
-  if (timeBetween(lost, winner, view) > 0) return ''
-  const skews = [lost, winner].flatMap((write) =>
-    faultsDuring(view, view.truth.lineage[write.id]!.acceptedUs).faults.flatMap(({ command }) => {
-      if (command.kind !== 'clock' || command.node !== regionOf(write) || command.driftPpm !== 0) return []
-      const { offsetUs } = command
-      if (write === lost ? offsetUs >= 0 : offsetUs <= 0) return []
-      return `${command.node}’s clock was ${milliseconds(Math.abs(offsetUs))} ms ${offsetUs < 0 ? 'behind' : 'ahead'}`
-    }),
-  )
-  if (skews.length === 0) return ''
-  const stamps = `${milliseconds(lost.wallUs)} ms against ${milliseconds(winner.wallUs)} ms`
-  return ` ${joinWithAnd(skews)}, and ${nameOf(lost)} lost with a timestamp of ${stamps}.`
 }

@@ -3,6 +3,7 @@
 import {
   type AccountEvent,
   type AccountView,
+  faultsDuring,
   formatThousands,
   haltedStatusOf,
   listNodes,
@@ -111,15 +112,18 @@ function explainRead(row: number, view: View): string | null {
 }
 
 /** Names the acceptors that have lost the register's first chosen value. Null if there are none. */
-function describeForgetting(key: string, { truth, nodes }: View): string | null {
+function describeForgetting(key: string, view: View): string | null {
+  const { truth, nodes } = view
   const value = truth.registers[key]?.chosen[0]
   const isIt = (record: LogRecord) => record.key === key && record.value === value
   const ids = nodesRunning(nodes, 'acceptor')
     .filter(({ id, disk }) => truth.forgotten[id]?.some(isIt) && !disk.log.some(isIt))
     .map(({ id }) => id)
-  return ids.length === 0
-    ? null
-    : `${listNodes(ids)} had accepted ${key}=${value} but lost that record in a crash`
+  if (ids.length === 0) return null
+  const { faults } = faultsDuring(view, 0, view.nowUs)
+  const isWiped = (id: NodeId) =>
+    faults.some(({ command }) => command.kind === 'crash' && command.node === id && command.loseDisk)
+  return `${listNodes(ids)} had accepted ${key}=${value} but lost that record in a ${ids.every(isWiped) ? 'disk wipe' : 'crash'}`
 }
 
 /** Explains a conflict that only one disabled rule can have caused. */

@@ -177,12 +177,11 @@ function describeMissing(view: PictureView, proposer: kit.NodeId): string {
     if (kit.isCut(view, proposer, id)) return 'unreachable'
     return kit.isCut(view, id, proposer) ? 'unable to reach it' : null
   }
-  return [...new Set(acceptors.flatMap((id) => faultOf(id) ?? []))]
-    .map((fault) => {
-      const ids = acceptors.filter((id) => faultOf(id) === fault)
-      return `${kit.listNodes(ids)} ${ids.length === 1 ? 'is' : 'are'} ${fault}`
-    })
-    .join(' and ')
+  const clauses = [...new Set(acceptors.flatMap((id) => faultOf(id) ?? []))].map((fault) => {
+    const ids = acceptors.filter((id) => faultOf(id) === fault)
+    return `${kit.listNodes(ids)} ${ids.length === 1 ? 'is' : 'are'} ${fault}`
+  })
+  return kit.joinWithAnd(clauses)
 }
 
 function obstacleBetween(view: PictureView, from: kit.NodeId, to: kit.NodeId): string | null {

@@ -95,7 +95,7 @@ export function failure(operation: Operation, view: View): string | null {
     isCut(early, coordinator, client) &&
     !isCut(early, client, coordinator)
   )
-    return `the partition blocked replies from its coordinator, ${coordinator}, and clients do not retry elsewhere`
+    return `a cut link blocked replies from its coordinator, ${coordinator}, and clients do not retry elsewhere`
   return canTalk(early, client, coordinator)
     ? (explainSloppyTimeout(operation, coordinator, early) ??
         explainSlowTimeout(operation, coordinator, early))
@@ -204,6 +204,18 @@ function explainLateReplies(operation: Operation, coordinator: NodeId, view: Pas
   const isCoordinatorAtFault = causes.length === 1 && slow[0] === coordinator && isSlow(view, coordinator)
   const missed = isCoordinatorAtFault ? [] : absent.filter((id) => !hasLatencyBetween(view, coordinator, id))
   if (missed.length > 0) causes.unshift(describeStates(missed, view))
+  const prompt = reached.filter(
+    (id) =>
+      !distant.includes(id) && !slow.includes(id) && (id === coordinator || !isLossy(view, coordinator, id)),
+  )
+  const isWriteBack =
+    operation.f === 'read' &&
+    view.settings.writeBack &&
+    !slow.includes(coordinator) &&
+    sizes.r <= prompt.length &&
+    prompt.length < sizes.w
+  if (isWriteBack)
+    return `${coordinator} had its read quorum, but could not write the value back to W = ${sizes.w} replicas while ${joinWithAnd(causes)}`
   return `${coordinator} got too few replies for a quorum${describeReadPhase(operation, sizes)} while ${joinWithAnd(causes)}`
 }
 

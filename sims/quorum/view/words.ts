@@ -106,7 +106,7 @@ const rules: Words['rules'] = {
 }
 
 const timers: Words['timers'] = {
-  patience: 'All replicas that {node} asked have responded in time',
+  patience: '{node} checks its open requests for overdue replies',
   exchange: '{node} shares no keys with another node to compare',
 }
 

@@ -33,7 +33,7 @@ export function describeCandidacy(
   if (isTransfer && transfer?.to === node && transfer.term === term - 1)
     return {
       topic: 'fullLeader',
-      text: `${transfer.from} had no disk space for writes, so ${node} started an election at its request`,
+      text: `${transfer.from} had no disk space for writes, so it asked ${node} to start an election`,
     }
   const special =
     isTransfer || why === 'told'
@@ -72,6 +72,21 @@ function describeOutdated(node: NodeId, view: View): AccountEvent | null {
     subject: node,
     isPerSubject: true,
     text: 'ran for leader with a log that was too far behind to win',
+  }
+}
+
+/** A candidate can fall behind after it has timed out, if an entry that it missed was already on its way to the others. */
+export function describeRefusedVote(
+  { candidate, why }: RaftSystem['notes']['voteRefused']['fields'],
+  node: NodeId,
+  view: View,
+): AccountEvent | null {
+  if (why !== 'logShorter' || describeOutdated(candidate, view) === null) return null
+  return {
+    topic: `refused ${candidate}`,
+    subject: node,
+    text: `refused to vote for ${candidate}, whose log was shorter`,
+    isMinor: true,
   }
 }
 
@@ -135,6 +150,10 @@ function explainWin(winner: ServerView, view: View): string | null {
   const last = winner.disk.currentTerm - 1
   let first = last + 1
   while (first > 1 && leaders[`t${first - 1}`] === undefined) first--
+  if (first === last)
+    return [`That was a new election: the one of term ${last} had no winner.`, describeSurvivor(winner, view)]
+      .filter(Boolean)
+      .join(' ')
   return first < last
     ? `The elections of terms ${first} ${first + 1 === last ? 'and' : 'to'} ${last} had no winner.`
     : describeSurvivor(winner, view)

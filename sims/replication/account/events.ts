@@ -52,7 +52,11 @@ export function describeFence(
     }
   if (why === 'settings') return { topic, text: `${start} a replication setting had changed` }
   if (why === 'unreachable')
-    return { topic: `${topic} ${replica}`, text: `${start} ${replica} had stopped acknowledging writes` }
+    return {
+      topic: `${topic} ${replica}`,
+      text: `${start} ${replica} had stopped acknowledging writes`,
+      ...explainSilence(replica, view),
+    }
   // With fencing, the removal that follows gives this reason.
   if (why === 'memberSilent' && view.broken?.noFencing)
     return { topic, text: `${start} it had stopped hearing from ${replica}` }
@@ -78,6 +82,13 @@ export function describeInterruption(node: NodeId, client: NodeId, view: View): 
     topic: `interrupted to ${change}`,
     text: `${node} told ${client} to retry while it finished the reconfiguration to ${change}`,
   }
+}
+
+function explainSilence(replica: NodeId, view: View): Mechanism {
+  const primary = groupIn(view)?.members[0]
+  const obstacle =
+    primary && (describeObstacle(view, primary, replica) ?? describeObstacle(view, replica, primary))
+  return toMechanism(obstacle && `At that time, ${obstacle}.`)
 }
 
 /** Explains why the failover manager suspected a replica that was running and connected. */
@@ -190,10 +201,11 @@ export function describeRollback(node: NodeId, view: View): AccountEvent {
   const { nodes, truth } = view
   const entry = truth.replicas[nodes.findIndex(({ id }) => id === node)]?.truncated
   const hasRival = nodesRunning(nodes, 'replica').some(({ memory }) => memory?.isDefiant)
-  const { log } = replicaNamed(view, truth.chief).disk
+  const primary = groupIn(view)?.members[0] ?? truth.chief
+  const { log } = replicaNamed(view, primary).disk
   const isKept = entry && log.some((each) => idOf(each) === idOf(entry))
   return {
-    ...(isKept && { mechanism: `${nameOf(entry)} was not lost: ${truth.chief} has it too.` }),
+    ...(isKept && { mechanism: `${nameOf(entry)} was not lost: ${primary} has it too.` }),
     text: `${node} rolled back the end of its log${entry ? `, including ${nameOf(entry)},` : ''} to match ${hasRival ? 'one of the competing primaries' : 'the primary'}`,
   }
 }

@@ -108,7 +108,9 @@ function explainLoss(losses: readonly WrongOperation[], view: View): string | nu
   const { chief, promotedUs } = view.truth
   if (promotedUs < 0 || promotedUs > incident.atUs) return null
   if (view.history[operation]!.completedRow === incident.row)
-    return `${chief} had already taken over when a former primary’s acknowledgement of ${lost} arrived, and did not have that write.`
+    return view.history[operation]!.invokedUs > promotedUs
+      ? `A former primary accepted and acknowledged ${lost} after ${chief} had taken over, and ${chief} did not have that write.`
+      : `${chief} had already taken over when a former primary’s acknowledgement of ${lost} arrived, and did not have that write.`
   const holders = new Set(
     losses.flatMap((each) => findHolders(view, findWrite(view.truth, each.operation)!.id)),
   )

@@ -50,7 +50,6 @@ export function watchClient(
     memo.finished = memory.finished
     if (memory.finished >= 0) onEnded(truth, world, view.id, memory, memo, report)
   }
-  memo.contact = memory.attempts <= 1 ? memory.server : null
   if (memory.operation === memo.operation) return
   memo.operation = memory.operation
   if (memory.task !== null) onBegun(truth, world, view.id, memory, memo)
@@ -190,8 +189,8 @@ function judgeRead(
   }
   remember(truth.seen, memory.clientId, key, place)
   if (behind.any > 0 || isLost(truth, id)) onStale(truth, world, operation, place, behind, report)
-  const replica = memo.level === 'eventual' ? memo.contact : memory.reader
-  if (behind.any > 0 && replica !== null) {
+  const replica = memory.answeredBy
+  if (behind.any > 0 && replica !== undefined) {
     const primary = truth.chief
     const { id: missedId, value: missed } = versionsOf(truth, key)
       .slice(place, memo.floor)

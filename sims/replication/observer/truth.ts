@@ -83,11 +83,9 @@ export interface ClientMemo {
   seenFloor: number
   /** The side of the partition on which the operation began. null if no client was cut off from the master. */
   side: Side | null
-  /** The replica that the client has asked, or null after a retry, when any of several replicas may answer. */
-  contact: NodeId | null
   /** The replica that the client chose for its first attempt, or null if the user chose it. */
   firstChoice: NodeId | null
-  /** The client's latest stale reads, oldest first. A read is left out if the serving replica is uncertain. */
+  /** The client's latest stale reads, oldest first. */
   stale: readonly StaleRead[]
   drop: Drop | null
   rejection: Rejection | null
@@ -223,7 +221,6 @@ export function freshClientMemo(): ClientMemo {
     floor: 0,
     ownFloor: 0,
     seenFloor: 0,
-    contact: null,
     firstChoice: null,
     stale: [],
     drop: null,

@@ -37,6 +37,8 @@ export interface ClientMemory extends RequesterMemory<Task> {
    * read.
    */
   finishedVersion: string
+  /** The replica that sent that reply. After a retry, it need not be the one that was asked last. */
+  answeredBy?: NodeId
   /** The client's current guess at which replica serves writes (`writer`) and which serves reads (`reader`). */
   writer: NodeId
   reader: NodeId
@@ -156,6 +158,7 @@ function onReply({ memory }: State, from: NodeId, m: Reply, ctx: ClientCtx): voi
   if (op === 'read' && m.response === null) ctx.note('foundNothing', key, from)
   else ctx.note('completed', `${op}Done`, key, displayValue(op === 'read' ? m.response : value), from)
   memory.finishedVersion = m.version
+  memory.answeredBy = from
   requester.end(memory, 'ok', m.response, ctx)
 }
 

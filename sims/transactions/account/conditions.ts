@@ -85,7 +85,8 @@ function findDoubts(view: View): readonly Condition[] {
       ? '[holds|held] its locks and [waits|waited]'
       : '[hold|held] their locks and [wait|waited]'
   const rest = view.broken?.neverAsks ? ', without ever asking for it' : ''
-  return [stuck('inDoubt', `${listNodes(ids)} ${verbs} for ${decision}${rest}`)]
+  const mechanism = `${blocked.id} had voted yes on ${blocked.task.tx} and was in doubt: it did not know whether to commit or abort.`
+  return [{ ...stuck('inDoubt', `${listNodes(ids)} ${verbs} for ${decision}${rest}`), mechanism }]
 }
 
 function findOpenSagas(view: View): readonly Condition[] {

@@ -199,7 +199,15 @@ function explainAudit(view: View, writes: readonly Write[], row: number): string
     return `The audit read the accounts while ${suspects[0]} was moving $${Math.abs(error)}, and saw only one side of that transfer.`
   const others = listTransactions(concurrent)
   const overlap = `The audit read the accounts at different times, while ${listNodes(others)} changed them.`
-  return explainPartial(writes, error) ?? (others.length === 0 ? null : overlap)
+  return (
+    explainPartial(writes, error) ?? (others.length === 0 ? null : overlap + describeRepeatedShare(writes))
+  )
+}
+
+/** A suffix about the part of an audit's error that is not a matter of timing. */
+function describeRepeatedShare(writes: readonly Write[]): string {
+  const repeated = explainRepeatedSteps(writes.filter(hasChanges))
+  return repeated === null ? '' : ` A repeated step had also changed the real balances. ${repeated}`
 }
 
 /** Names the requests whose debits and credits do not cancel out. If `error` is given, they must add up to it. */
@@ -235,6 +243,15 @@ function explainRepeatedSteps(writes: readonly Write[]): string | null {
     return `Step ${number} of ${saga} ran ${times(runs)} at ${own[0]!.site}${rest}${remark} (net: ${describeDeltas(own)}).`
   })
   return sentences.slice(-MAX_NAMED).join(' ') || null
+}
+
+/** A suffix for the result of a saga, if one of its steps changed a value more than once. */
+export function describeRepeatsOf(tx: string, view: View): string {
+  if (!view.broken?.noStepKey || view.truth.ledger.changes.length > MAX_CHANGES) return ''
+  const repeated = explainRepeatedSteps(
+    listWrites(view, view.row).filter((write) => write.tx === tx && hasChanges(write)),
+  )
+  return repeated === null ? '' : `, but s${repeated.slice(1, -1)}`
 }
 
 /** Explains an abort record at a participant whose crash had erased its commit of the same transaction. */

@@ -175,6 +175,8 @@ export interface Condition {
    */
   readonly text: string
   readonly subject?: string
+  /** Set if clients are still served while the system is stuck in this way, as they are while a consumer is down. */
+  readonly sparesClients?: boolean
   /** How the state came about, in a full sentence. */
   readonly mechanism?: string
   /**

@@ -59,7 +59,7 @@ test('a worker whose reply left before the partition is not said to wait', async
 
 test('a slow job names the tokens that were rejected', async () => {
   expect(await tell('2000 wipe lock; 4500 restart lock; 9000')).toMatch(
-    /was slow: .*lock was down.*the storage rejected its token/,
+    /was slow: .*the lock server was down.*the storage rejected its token/,
   )
 })
 

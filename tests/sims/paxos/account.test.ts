@@ -21,7 +21,7 @@ test('a second chosen value names the acceptors that forgot the first', async ()
   const text = await run(
     '2000 c1 write key=x value=5; 3000 wipe a1; 3100 wipe a2; 3500 crash a3,p1,p2; 4000 restart a1,a2,p1,p2; 5000 c2 write key=x value=6; 9000',
   )
-  expect(text).toContain('a1 and a2 had accepted x=5 but lost that record in a crash')
+  expect(text).toContain('a1 and a2 had accepted x=5 but lost that record in a disk wipe')
   expect(text).toContain('Chosen, although x=5 had already been chosen')
 })
 
@@ -41,14 +41,14 @@ test('a read that finds a chosen register empty names the acceptors that forgot 
   const text = await run(
     '2000 c1 write key=x value=5; 3000 wipe a1; 3100 wipe a2; 3500 crash a3,p1,p2; 4000 restart a1,a2,p1,p2; 5000 c2 read key=x; 9000',
   )
-  expect(text).toContain('had accepted x=5 but lost that record in a crash, so the read found no value')
+  expect(text).toContain('had accepted x=5 but lost that record in a disk wipe, so the read found no value')
   expect(text).toContain('forgot accepting x=5')
 })
 
 test('a slow acceptor is reported only once every quorum needs it', async () => {
   expect(await run('2000 slow a1 150; 8000')).not.toContain('Every quorum')
   expect(await run('2000 slow a1 150; 3500 crash a3; 8000')).toMatch(
-    /Every quorum ha[sd] to wait for the slow acceptor, a1/,
+    /Without a\d, every quorum ha[sd] to wait for the slow acceptor, a1/,
   )
 })
 

@@ -212,7 +212,7 @@ test('a lock timeout behind a slow node does not cite its later crash', async ()
 test('a saga step that is still crossing a slow link is not blamed on a fresh cut', async () => {
   const setup = { seed: '3302', settings: { protocol: 'orchestrated' } }
   const text = await accountText('transactions', '2000 lag BankB 900; 3200 cut BankB; 6000', setup)
-  expect(text).toContain('was still waiting')
+  expect(text).toContain('was held up')
   expect(text).not.toMatch(/at 3,250 ms: [^.]*cannot reach/)
 })
 
@@ -221,7 +221,7 @@ test('a violation is explained with its own saga, not with another that is in pr
   session.setAtStart({ settings: { protocol: 'orchestrated' }, broken: ['noStepKey'] })
   play(session, '2000').injectAll(null, [{ kind: 'cut', name: 'one way', links: [['BankB', 'k1']] }])
   const text = await explained(play(session, '5000 heal; 7000'))
-  expect(text).toContain('fully compensated → Step 1 of c1.2 ran 3 times at BankB and was compensated once')
+  expect(text).toContain('match its outcome → Step 1 of c1.2 ran 3 times at BankB and was compensated once')
   expect(text).not.toContain('c2.2 had applied only one side')
 })
 

@@ -194,7 +194,11 @@ export class AccountBuilder {
   private addEffect(action: Action, line: Consequence, { playheadRow }: Horizon): Consequence {
     const explanation =
       line.topic === 'verdict' && findEffect(this.blame.log, action, Math.max(line.row, playheadRow))
-    return explanation ? { ...line, explanation } : line
+    if (!explanation) return line
+    return {
+      ...line,
+      explanation: line.tone === 'stuck' ? `That has an earlier cause. ${explanation}` : explanation,
+    }
   }
 
   /** Lists the harms under an action, or under no action if it is null. */

@@ -37,7 +37,7 @@ const LOST_REQUEST: Readonly<Record<LossReason, string>> = {
 
 const LOST_REPLY: Readonly<Record<LossReason, string>> = {
   ...LOST_REQUEST,
-  cut: 'reply blocked by the partition',
+  cut: 'reply lost on a cut link',
   loss: 'reply lost in the network',
   dropped: 'reply dropped',
 }

@@ -258,7 +258,8 @@ export class Blame {
     const cause = findRequestCause(this.log, this.oracle.reruns, suspects, blamed, finding)
     // A fault shifts the timing of everything after it, which can bring about an ordinary conflict or deadlock.
     const mayBeOrdinary =
-      cause !== null && (isAfterRecovery(this.log, cause, finding) || isUnhindered(suspects, finding))
+      cause !== null &&
+      (isAfterRecovery(this.log, cause, finding) || isUnhindered(this.log, suspects, finding))
     return mayBeOrdinary && finding.seenUs <= MAX_RERUN_US && happensByChance(this, this.suspects, [finding])
       ? null
       : cause
@@ -364,13 +365,13 @@ export class Blame {
 }
 
 /**
- * The run's outcome is checked for new failures every second around an action and while a fault is active, and
+ * The run's outcome is checked for new failures every second at first, around an action and while a fault is active, and
  * otherwise once per `SUSPECT_WINDOW_US`.
  */
 function isAuditDue(actions: readonly Action[], us: number): boolean {
   const isNear = ({ atUs, untilUs }: Action) =>
     secondBefore(atUs) <= us && us <= untilUs + 2 * SUSPECT_WINDOW_US
-  return us % SUSPECT_WINDOW_US === 0 || actions.some(isNear)
+  return us <= 2 * SUSPECT_WINDOW_US || us % SUSPECT_WINDOW_US === 0 || actions.some(isNear)
 }
 
 /** Near saturation, queues come and go by chance, so one rerun cannot tie a later one to a repair. */

@@ -26,6 +26,7 @@ const MAX_LOADED_RERUN_US = 30_000_000
 interface Subject {
   readonly system: System
   readonly blame: Blame
+  readonly actions: readonly Action[]
   readonly describe: (action: Action) => string
 }
 
@@ -74,10 +75,10 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
 }
 
 function describeEnablers(subject: Subject, enablers: readonly Enabler[]): readonly string[] {
-  return enablers.map(({ action, isCertain }) =>
+  return enablers.map(({ action, isCertain, clients }) =>
     isCertain
-      ? `It would not have happened without ${nameFaults(subject, [action])}.`
-      : `With this seed, it also depended on ${nameFaults(subject, [action])}, perhaps only through timing.`,
+      ? `It would not have happened ${clients ? `to ${listNodes(clients)} ` : ''}without ${nameFaults(subject, [action])}.`
+      : `Without ${nameFaults(subject, [action])}, it does not happen with this seed, although it can with others.`,
   )
 }
 
@@ -131,12 +132,17 @@ function defaultsOf({ settings }: Sim, keys: readonly string[]): Settings {
  * actual run, returns how many remain around the time of `findings`; otherwise null.
  */
 function countIfPrevented(
-  { blame, system }: Subject,
+  { blame, system, actions }: Subject,
   findings: readonly Finding[],
   edit: Edit,
 ): number | null {
   const last = findings.at(-1)!
-  const untilUs = last.seenUs + blame.oracle.aheadUs
+  // A later fault can cause the same kind of harm for another reason.
+  const next = actions.find((each) => each.atUs > findings[0]!.seenUs && each.untilUs > each.atUs)
+  const untilUs = Math.min(
+    last.seenUs + blame.oracle.aheadUs,
+    Math.max(last.seenUs, next?.atUs ?? Number.POSITIVE_INFINITY),
+  )
   const countWith = (change: Edit, fromUs = 0) =>
     countLike(blame.oracle.reruns.runEdited(change, detailOf(last), untilUs), findings, fromUs, untilUs)
   const left = countWith(edit)

@@ -2,6 +2,7 @@
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
 import { type Finding, type FindingLog, Series, TICK_US } from './findings.ts'
 import type { Consequence } from './picture.ts'
 
@@ -17,8 +18,9 @@ const MAX_RESPONSES = 7
 const MAJOR_RANK = 3
 /** The maximum number of findings that are scanned for the node names to list in one line. */
 const MAX_SUBJECTS = 200
-/** An event that recurs after at least this long is listed again. */
-const RECURRENCE_US = 1_500_000
+/** An event counts as recurring if it happens again after at least this long. */
+const RECURRENCE_US = 700_000
+const MAX_LISTED_TIMES = 3
 /** A message that was sent before a fault has normally arrived this long after it. */
 const IN_FLIGHT_US = 100_000
 
@@ -49,7 +51,10 @@ export function listEvents(
     .map((series) => dropFleeting(log, series))
     .filter(({ items: [first] }) => first && isVisible(first, horizon))
   const events = visible.filter(({ items }) => items[0]!.tone !== 'harm')
-  return mergeGroups(events).flatMap((series) => describeTopic(series, horizon))
+  const indexOf = ({ items }: Series) => items[0]!.noteIndex ?? 0
+  return [...mergeGroups(events)]
+    .sort((a, b) => indexOf(a) - indexOf(b))
+    .flatMap((series) => describeTopic(series, horizon))
 }
 
 /**
@@ -120,10 +125,12 @@ function describeTopic(series: Series, horizon: Horizon): readonly Ranked[] {
   const first = series.items[0]!
   const { topic, tone, text } = first
   const length = lengthAtRow(series, Math.max(first.row, horizon.playheadRow))
+  const alike = series.items.slice(0, Math.min(length, MAX_SUBJECTS)).filter((each) => each.text === text)
+  const mechanism = [first.mechanism, describeRecurrence(alike)].filter(Boolean).join(' ')
   const start = {
     tone,
     topic,
-    ...(first.mechanism && { mechanism: first.mechanism }),
+    ...(mechanism && { mechanism }),
     row: first.row,
     atUs: first.atUs,
     ...(first.isCondition && { isState: true }),
@@ -132,21 +139,25 @@ function describeTopic(series: Series, horizon: Horizon): readonly Ranked[] {
   if (first.subject === undefined)
     return [{ rank, line: { ...start, text } }, ...describeRepeats(series, horizon)]
   const seen = new Set<string | undefined>()
-  const alike = series.items.slice(0, Math.min(length, MAX_SUBJECTS)).filter((each) => each.text === text)
   const named = alike.filter((each) => !seen.has(each.subject) && seen.add(each.subject))
   return [
     { rank, line: { ...start, text: `${listSubjects(named)} ${text}`, ...until(first, named.at(-1)!) } },
-    ...describeRecurrence(alike.filter(({ atUs }) => atUs - named.at(-1)!.atUs > RECURRENCE_US)),
   ]
 }
 
-/** Without this line, a cycle such as "declared dead, rejoined" would seem to stop halfway. */
-function describeRecurrence(later: readonly Finding[]): readonly Ranked[] {
-  const [first] = later
-  if (first === undefined || first.isCondition) return []
-  const { tone, topic, row, atUs } = first
-  const text = `${listSubjects(later)} again ${first.text}`
-  return [{ rank: 5, line: { text, tone, topic, row, atUs, ...until(first, later.at(-1)!) } }]
+/** Without this, a cycle such as "left the ISR, rejoined it" would seem to happen once. */
+function describeRecurrence(alike: readonly Finding[]): string | null {
+  const { isCondition, repeats, subject } = alike[0]!
+  if (isCondition || (repeats !== undefined && subject === undefined)) return null
+  const later = alike.filter(
+    (each) => each.atUs - alike.find((first) => first.subject === each.subject)!.atUs >= RECURRENCE_US,
+  )
+  if (later.length === 0) return null
+  const times = [...new Set(later.map(({ atUs }) => milliseconds(atUs)))]
+  const whom = alike.every((each) => each.subject === subject) ? '' : ` for ${listSubjects(later)}`
+  return times.length > MAX_LISTED_TIMES
+    ? `This kept happening${whom}, at least until ${times.at(-1)} ms.`
+    : `This happened again${whom} at ${listNodes(times.map((time) => `${time} ms`))}.`
 }
 
 function listSubjects(findings: readonly Finding[]): string {
@@ -167,8 +178,8 @@ function describeRepeats(series: Series, horizon: Horizon): readonly Ranked[] {
   ]
 }
 
-export function until(first: Finding, { row, atUs }: Finding): Pick<Consequence, 'until'> {
-  return row === first.row ? {} : { until: { row, atUs } }
+export function until(first: Finding, { row, atUs, dueUs }: Finding): Pick<Consequence, 'until'> {
+  return row === first.row ? {} : { until: { row, atUs, ...(dueUs && { dueUs }) } }
 }
 
 /** Orders node names naturally: n2 before n10. */

@@ -12,6 +12,8 @@ export interface Enabler {
   readonly action: Action
   /** False if the harm occurs without the action under other random numbers, so that it may only shift the timing. */
   readonly isCertain: boolean
+  /** Set if the harm needed the action only for these clients. */
+  readonly clients?: readonly string[]
 }
 
 export function findEnablers(
@@ -27,15 +29,26 @@ export function findEnablers(
     const fromUs = log.occurrences.get(blamed.id)?.atUs ?? blamed.atUs
     return countLike(log, listAlike(run, log, findings), fromUs, untilUs) === 0
   }
-  return listCandidates(actions, blamed, findings[0]!, untilUs).flatMap((action) => {
+  return listCandidates(actions, blamed, findings[0]!, untilUs).flatMap((action): Enabler[] => {
     const edit = { removed: [action], ...(action.atUs < blamed.atUs && { rearmed: blamed }) }
     const log = rerun(edit)
     // If the action only decided which node had a role, such as the leader's, the user would have chosen another node.
     const isComparable =
-      action.atUs > blamed.atUs || targetRoles(log, blamed) === targetRoles(run.log, blamed)
-    if (!isComparable || !isHarmless(log)) return []
-    const isCertain = rareSalts.slice(0, CONFIRMATIONS).every((salt) => isHarmless(rerun({ ...edit, salt })))
-    return [{ action, isCertain }]
+      action.atUs > blamed.atUs ||
+      action.interventions.every((each) => each.do.kind === 'set') ||
+      targetRoles(log, blamed) === targetRoles(run.log, blamed)
+    if (!isComparable) return []
+    const holdsAlways = (holds: (other: FindingLog) => boolean) =>
+      rareSalts.slice(0, CONFIRMATIONS).every((salt) => holds(rerun({ ...edit, salt })))
+    if (isHarmless(log)) return [{ action, isCertain: holdsAlways(isHarmless) }]
+    const clients = [...new Set(findings.flatMap(({ wait }) => wait?.request.client ?? []))].filter(
+      (client) => {
+        const isSpared = (other: FindingLog) =>
+          other.countAll(({ wait }) => wait?.request.client === client, blamed.atUs, untilUs) === 0
+        return isSpared(log) && holdsAlways(isSpared)
+      },
+    )
+    return clients.length === 0 ? [] : [{ action, isCertain: true, clients }]
   })
 }
 

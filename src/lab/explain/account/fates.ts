@@ -1,6 +1,7 @@
 // Says what became of the harmed writes that a fault interrupted, or whose clients never learned the outcome.
 
 import { listNodes } from '../../../kit/account/reachability.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
 import type { Horizon, Ranked } from './consequences.ts'
 import { type Finding, requestHarmOf, type Wait } from './findings.ts'
 import type { AccountLine } from './picture.ts'
@@ -31,14 +32,21 @@ export function describeFates(findings: readonly Finding[], horizon: Horizon): r
     .sort((a, b) => a.resolution!.row - b.resolution!.row)
   const clauses = [...new Set(resolved.map(({ resolution }) => resolution!.clause))].slice(0, MAX_FATES)
   const groups = clauses.map((clause) => resolved.filter(({ resolution }) => resolution!.clause === clause))
-  return [...groups.map((alike) => describeResolved(alike, horizon)), ...answered]
+  return [...groups.map((alike) => describeResolved(alike, waits, horizon)), ...answered]
     .sort((a, b) => a.line.row - b.line.row)
     .slice(0, MAX_FATES)
 }
 
 /** Writes that ended in the same way share the line of the first. */
-function describeResolved([first, ...others]: readonly Wait[], { playheadRow }: Horizon): Fate {
-  const nameOf = ({ request, name }: Wait) => `${request.client}’s ${name}`
+function describeResolved(
+  [first, ...others]: readonly Wait[],
+  all: readonly Wait[],
+  { playheadRow }: Horizon,
+): Fate {
+  const nameOf = ({ request: { client, invokedUs }, name }: Wait) => {
+    const isAmbiguous = all.filter((each) => each.request.client === client && each.name === name).length > 1
+    return `${client}’s ${name}${isAmbiguous ? ` (sent at ${milliseconds(invokedUs)} ms)` : ''}`
+  }
   const { clause, row, atUs } = first!.resolution!
   const alike = others.filter(({ resolution }) => resolution!.row <= playheadRow).map(nameOf)
   const more = alike.length > 0 && { mechanism: `The same goes for ${listNodes(alike)}.` }

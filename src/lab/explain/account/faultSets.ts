@@ -5,7 +5,7 @@ import { type Action, isRepair } from './actions.ts'
 import { type Finding, type FindingLog, requestHarmOf, sumCounts } from './findings.ts'
 import { isWithinExpected, type Oracle } from './oracle.ts'
 import { secondBefore } from './replay.ts'
-import { SLACK_US } from './requestCause.ts'
+import { isUnhindered, SLACK_US } from './requestCause.ts'
 import { detailOf } from './reruns.ts'
 
 /** With more faults than this around a harm, only the blamed action is named, because each subset costs a rerun. */
@@ -59,10 +59,12 @@ export function findFaultSet(
     return countLike(run.log, findings, fromUs, startUs) + countLike(rerun, findings, startUs + 1, untilUs)
   }
   if (blamed !== null) return findWith(blamed, others, sumCounts(findings), count)
-  // A request that was waiting while a fault was in force is not put down to chance.
-  const metFault = ({ wait, seenUs }: Finding) =>
-    wait !== undefined &&
-    others.some(({ atUs, untilUs }) => atUs <= seenUs && wait.request.invokedUs <= untilUs)
+  // A request that a fault may have held up is not put down to chance.
+  const metFault = (each: Finding) =>
+    !isUnhindered(run.log, others, each) &&
+    others.some(
+      ({ atUs, untilUs }) => each.wait && atUs <= each.seenUs && each.wait.request.invokedUs <= untilUs,
+    )
   if (count(others, 0) > 0 || (!findings.every(metFault) && happensByChance(run, others, findings))) return []
   return minimize(others, (kept) => count(kept, 0) === 0)
 }

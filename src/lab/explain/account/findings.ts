@@ -21,6 +21,8 @@ export interface Finding extends EventRef, AccountEvent {
    * be later than the latest event.
    */
   readonly seenUs: number
+  /** Same meaning as `Consequence.dueUs`. */
+  readonly dueUs?: number
   readonly count: number
   /**
    * For a finding about a request, the client that sent the request. For a finding about a condition, the node at which
@@ -31,6 +33,8 @@ export interface Finding extends EventRef, AccountEvent {
   readonly wait?: Wait
   /** For an event, identifies the note that it reports. */
   readonly note?: string
+  /** The position of that note among those of its event. */
+  readonly noteIndex?: number
   readonly isCondition?: boolean
   /** Findings of several topics share one line if they have the same group. */
   readonly group?: string
@@ -147,6 +151,8 @@ export interface Tick extends EventRef {
   readonly seenUs: number
   readonly count: 1
   readonly stuck: readonly string[]
+  /** The part of `stuck` that holds up requests. */
+  readonly blocking: readonly string[]
   readonly safe: string | null
   /** True if a request has been pending for so long that it is at risk of failing. */
   readonly isWaiting: boolean

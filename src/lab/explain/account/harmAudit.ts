@@ -181,7 +181,7 @@ export class HarmAudit {
   }
 
   private reportRecovery(writes: number, nowUs: number): void {
-    const text = writes === 1 ? 'A write that was missing reappeared' : 'Writes that were missing reappeared'
+    const text = `By then, ${writes === 1 ? 'a missing write' : 'missing writes'} had reappeared`
     this.log.add({ topic: 'writeRecovered', tone: 'event', text, count: 1, ...this.now(nowUs) })
   }
 

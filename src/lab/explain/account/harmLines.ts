@@ -79,8 +79,13 @@ export class HarmTally {
   private summarize(kind: string, visible: readonly Finding[]): HarmLine {
     const topic = isViolation({ topic: kind }) ? VIOLATION : kind
     const findings = visible.filter(({ row }) => row <= Math.max(visible[0]!.row, this.horizon.playheadRow))
-    const { row, atUs, explanation } = findings[0]!
-    const place = { row, atUs, ...(topic !== VIOLATION && until(findings[0]!, findings.at(-1)!)) }
+    const { row, atUs, dueUs, explanation } = findings[0]!
+    const place = {
+      row,
+      atUs,
+      ...(dueUs && { dueUs }),
+      ...(topic !== VIOLATION && until(findings[0]!, findings.at(-1)!)),
+    }
     const words = { ...this.describe(topic, findings), ...(explanation && { explanation }) }
     return { line: { tone: 'harm', topic, ...words, ...place }, findings, visible }
   }

@@ -4,7 +4,7 @@ import { percentile } from '../../../kit/metrics/metric.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isDegradation, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
-import { type FindingLog, type Success, TICK_US } from './findings.ts'
+import { type FindingLog, requestHarmOf, type Success, TICK_US } from './findings.ts'
 import type { AccountLine, Consequence } from './picture.ts'
 import { tellRequest } from './requestStory.ts'
 
@@ -59,13 +59,26 @@ export function findLatencyChange(
       successes.between(action.atUs, knownUs).filter(isNew),
     )
     // A sample of the requests has a median, but not their maximum.
-    const worst = system.isSampled || isRepair(action) ? [] : compareWorst(answered, knownUs - action.atUs)
+    // If the rerun fails more requests, its slowest ones are missing from its successes.
+    const [failed, failedWithout] = [log, rerun].map((each) =>
+      each.countAll((first) => requestHarmOf(first) === 'errors', action.atUs, knownUs),
+    )
+    const worst =
+      system.isSampled || isRepair(action) || failedWithout! > failed!
+        ? []
+        : compareWorst(answered, knownUs - action.atUs)
     const [change] = [
       ...KINDS.flatMap((kind) => compareTypical(answered, kind, isRepair(action), knownUs - action.atUs)),
       ...worst,
     ]
     if (change === undefined) continue
-    const mechanism = worst.includes(change) && explainWait(log, change.row)
+    const overlap =
+      next !== undefined &&
+      next.atUs < change.atUs &&
+      `Both runs include the action at ${milliseconds(next.atUs)} ms, so this may be their combined effect.`
+    const mechanism = [worst.includes(change) && explainWait(log, change.row), overlap]
+      .filter(Boolean)
+      .join(' ')
     return {
       knownUs,
       line: { ...change, ...(mechanism && { mechanism }), tone: 'event', topic: 'latency', isState: true },
@@ -106,7 +119,7 @@ function compareWorst(answered: Answers, periodUs: number): readonly AccountLine
     const { row, atUs, latencyUs } = slowest.find((each) => each.f === f)!
     const other = answered[1]!.filter((each) => each.f === f).map((each) => each.latencyUs)
     const change = compare([[latencyUs], other], 1, WORST_CHANGE)
-    const noun = ['read', 'write', 'request'].includes(f) ? f : `${f} request`
+    const noun = ['read', 'write', 'request'].includes(f) ? f : `“${f}” request`
     const text = `The slowest ${noun} of the first ${milliseconds(periodUs)} ms took ${change?.actual}, against ${change?.other} ${IN_RERUN}`
     return change?.isWorse ? [{ text, row, atUs }] : []
   })

@@ -39,14 +39,20 @@ export function describeMechanisms(
 }
 
 export function tellHarm(
-  { wait, mechanism, row: ownRow, node = '' }: Finding,
+  { wait, mechanism, row: ownRow, node = '', topic }: Finding,
   row: number,
   obscurity: Obscurity,
 ): Story | undefined {
   if (wait !== undefined) return tellRequest(wait, Math.max(row, ownRow), obscurity)
-  return mechanism === undefined
-    ? undefined
-    : { text: mechanism, reasons: [mechanism], faults: [], patterns: [patternOf(mechanism, [node])] }
+  if (mechanism === undefined) return undefined
+  // Users look for their own write, so writes that were harmed in the same way are still named separately.
+  const isOfWrite = topic === 'lostWrites' || topic === 'duplicateWrites'
+  return {
+    text: mechanism,
+    reasons: [mechanism],
+    faults: [],
+    patterns: [isOfWrite ? mechanism : patternOf(mechanism, [node])],
+  }
 }
 
 /** True if the group has a reason or a client that no earlier group has. */

@@ -43,7 +43,9 @@ export interface Consequence extends AccountLine {
    */
   readonly isState?: boolean
   /** If the line summarizes several events, this is the last of those events up to the playhead. */
-  readonly until?: { readonly row: number; readonly atUs: number }
+  readonly until?: { readonly row: number; readonly atUs: number; readonly dueUs?: number }
+  /** When a wait became too long, if that was between two events. It is shown instead of `atUs`. */
+  readonly dueUs?: number
   /** Why the failure was possible, such as "Async replication does not protect against this." */
   readonly explanation?: string
   /** How it came about, such as who waited for whom. Several mechanisms are separated by line breaks. */
@@ -64,6 +66,12 @@ interface Causes {
   readonly rules?: readonly string[]
   /** The keys of the settings that, if reset to their defaults, would prevent the failure under the same actions. */
   readonly settings?: readonly string[]
+}
+
+/** The times to show for a line: when it began, and when the last of its events happened. */
+export function periodOf(line: Consequence): readonly [number, number] {
+  const last = line.until ?? line
+  return [line.dueUs ?? line.atUs, last.dueUs ?? last.atUs]
 }
 
 /** Returns the "What happened" data without the lines that come after `row`. */

@@ -76,7 +76,10 @@ function explain(run: Run, source: string, harm: HarmLine): PlacedHarm {
   const obscurity = (us: number) => rateObscurity(blamed, actions, us)
   const mechanism = describeMechanisms(harm.findings, obscurity, tally.horizon.playheadRow)
   const faults = findFaults(run, source, harm)
-  const mayHaveEnablers = blamed !== undefined && Boolean(faults?.length) && Boolean(harm.line.count)
+  const mayHaveEnablers =
+    blamed !== undefined &&
+    Boolean(faults?.length) &&
+    (Boolean(harm.line.count) || harm.line.topic === 'stalls')
   return {
     ...harm,
     line: { ...harm.line, ...(mechanism && { mechanism }) },

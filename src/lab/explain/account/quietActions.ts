@@ -7,7 +7,8 @@ import { parseTriggerId } from '../../run/document/triggerId.ts'
 import { type Action, isEndedBy, isRepair, isSlight, lastsPast } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Horizon } from './consequences.ts'
-import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, sumCounts } from './findings.ts'
+import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf } from './findings.ts'
+import { describeInfluence } from './influence.ts'
 import { isWithinExpected } from './oracle.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
@@ -90,12 +91,7 @@ export function describeQuiet(
   const settledUs = action.atUs + SETTLE_US
   const isHarmNear = lines.some(({ tone, atUs }) => tone === 'harm' && atUs <= settledUs + SETTLE_US)
   if (!isSilent || isHarmNear || settledUs > lastUs) return []
-  const text =
-    describeInfluence(
-      subject.blame,
-      action,
-      Math.min(Math.max(settledUs, playheadUs), action.atUs + MAX_COMPARED_US),
-    ) ?? `No ${isRepair(action) ? 'change for' : 'harm to'} clients was traced to this`
+  const text = describeInfluence(subject.blame, action, Math.max(settledUs, playheadUs))
   return [createVerdict(text, log.tickAt(settledUs)!)]
 }
 
@@ -140,25 +136,6 @@ function findBlocked(
     return { text, tone: 'event', topic: 'part', isState: true, row, atUs }
   }
   return undefined
-}
-
-/** Says whether the action clearly changed how many requests another fault harmed. */
-function describeInfluence({ log, oracle }: Blame, action: Action, untilUs: number): string | null {
-  const logs = [log, oracle.reruns.runEdited({ removed: [action] }, 'events', untilUs)]
-  const failures = logs.map(({ topics }) =>
-    [...topics].flatMap(([topic, series]) =>
-      requestHarmOf({ topic }) === 'errors' ? series.between(action.atUs, untilUs) : [],
-    ),
-  )
-  const [actual, other] = failures.map(sumCounts) as [number, number]
-  if (isWithinExpected(Math.max(actual, other), Math.max(1, Math.min(actual, other)))) {
-    if (actual === 0 || other === 0) return null
-    const [hasUnknown, rerunHasUnknown] = failures.map((all) => all.some((each) => each.isUnknown))
-    const difference =
-      hasUnknown && !rerunHasUnknown ? '. But only with it did writes end with an unknown outcome' : ''
-    return `Requests failed afterwards, as they also do in a rerun without this action${difference}`
-  }
-  return `${actual > other ? 'More' : 'Fewer'} requests failed afterwards than would have without this`
 }
 
 /** Under load, an action that is harmless by itself, such as disabling health checks, can worsen a later fault. */

@@ -4,7 +4,7 @@
 import { listNodes } from '../../../kit/account/reachability.ts'
 import { STALL_MARGIN_US } from '../../../kit/outcome/stalls.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
-import { type Action, isDegradation, isRepair } from './actions.ts'
+import { type Action, isDegradation, isEndedBy, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Horizon, Ranked } from './consequences.ts'
 import type { Episode } from './episodes.ts'
@@ -26,6 +26,7 @@ export const RECOVERY = 'recovery'
 const MIN_OUTAGE_US = 500_000
 /** To find the action that ended an outage, only this many of the outage's latest actions are tested. */
 const MAX_TESTED = 3
+const MORE_HARM = 'some later requests were still slow or unsuccessful'
 
 interface Recovery extends Episode {
   readonly success: Success
@@ -47,7 +48,8 @@ export function listRecoveries(
     if (success !== undefined) bySuccess.set(success, episode)
   }
   const recoveries = [...bySuccess].map(([success, episode]) => {
-    const owner = findEnder(blame, actions, episode, success, true) ?? episode.cause
+    const owner =
+      findEnder(blame, actions, episode, success, true) ?? findEarlierEnder(blame, actions, episode, success)
     return { ...episode, success, owner }
   })
   const partial = listPartialRecoveries(blame, actions, episodes, recoveries, lastUs)
@@ -65,6 +67,24 @@ export function listRecoveries(
         .map((some) => describeRecovery(blame.log, some, episodes, recoveries, playhead))
       return [action.id, [...(partial.get(action) ?? []), ...recovered, ...(outages.get(action) ?? [])]]
     }),
+  )
+}
+
+/** A recovery is not listed above the repair of its fault, or above the action that ended its outage. */
+function findEarlierEnder(
+  blame: Blame,
+  actions: readonly Action[],
+  episode: Episode,
+  { atUs }: Success,
+): Action {
+  const { cause, client } = episode
+  if (client === undefined) return cause
+  const repair = actions.find((each) => isEndedBy(cause, each) && isRepair(each) && each.atUs <= atUs)
+  const first = findFirstSuccess(blame.log, [episode], atUs)
+  return (
+    (first && findEnder(blame, actions, first, first.success, false)) ??
+    (blame.log.tickAt(cause.untilUs - 1)?.blocking.length ? repair : undefined) ??
+    cause
   )
 }
 
@@ -108,15 +128,19 @@ function listPartialRecoveries(
     const isFinalKnown = recoveries.some((each) => each.cause === cause)
     if (isTold || (isFinalKnown && blame.log.successes.countBetween(atUs - MIN_OUTAGE_US, atUs - 1) > 0))
       continue
+    const ender = findEnder(blame, actions, first, first.success, false)
+    // While a fault harms only some requests, such as those for one node, an answer is no news.
+    if (ender === undefined && !isLast && (!isFinalKnown || isStuckAfter(blame.log, first.client, atUs)))
+      continue
     const line: Consequence = {
-      text: `${first.client} got an answer again${isLast ? '' : ', but more requests were late or failed afterwards'}`,
+      text: `${first.client} got an answer again${isLast ? '' : `, but ${MORE_HARM}`}`,
       tone: 'event',
       topic: RECOVERY,
       isState: true,
       row,
       atUs,
     }
-    lines.set(findEnder(blame, actions, first, first.success, false) ?? cause, [{ line, rank: 0 }])
+    lines.set(ender ?? cause, [{ line, rank: 0 }])
   }
   return lines
 }
@@ -180,21 +204,28 @@ function findRecovery(
     (client === undefined || cause.untilUs === cause.atUs || log.tickAt(us)?.effects !== null) &&
     isStuckAfter(log, client, us)
   // A late answer ends an outage. If the client was served in between, only a timely answer is news.
-  const wasServed = listSuccesses(log, client, harms[0]!.seenUs, lastHarmUs - 1).length > 0
-  const lateRow = wasServed ? harms.at(-1)!.wait?.endRow : undefined
+  const wasServed = listSuccesses(log, client, harms[0]!.seenUs, lastHarmUs - 1).some(
+    (each) => !isOfOtherKind(harms, each),
+  )
+  const lateRow = wasServed ? harms.reduce((last, { wait }) => Math.max(last, wait?.endRow ?? -1), -1) : -1
   const successes = listSuccesses(log, client, fromUs, lastUs)
   const isNormal = ({ row, seenUs, latencyUs }: Success) =>
-    row !== lateRow && latencyUs < maxLatencyUs && !isBlocked(seenUs)
+    row > lateRow && latencyUs < maxLatencyUs && !isBlocked(seenUs)
   return successes.find((each) => isNormal(each) && !wasSpared(log, episode, each))
 }
 
 /** True if only reads or only writes were harmed, and this success is of the other kind, which worked all along. */
-function wasSpared(log: FindingLog, { client, harms }: Episode, { f, seenUs }: Success): boolean {
-  const isRead = f === 'read'
+function wasSpared(log: FindingLog, { client, harms }: Episode, success: Success): boolean {
   return (
-    harms.every(({ wait }) => wait?.isRead === !isRead) &&
-    listSuccesses(log, client, harms[0]!.seenUs, seenUs - 1).some((each) => (each.f === 'read') === isRead)
+    isOfOtherKind(harms, success) &&
+    listSuccesses(log, client, harms[0]!.seenUs, success.seenUs - 1).some((each) =>
+      isOfOtherKind(harms, each),
+    )
   )
+}
+
+function isOfOtherKind(harms: readonly Finding[], { f }: Success): boolean {
+  return harms.every(({ wait }) => wait?.isRead === (f !== 'read'))
 }
 
 /** A slowdown or random loss harms until it ends, or until the harm stops for good at the repair of another fault. */
@@ -214,7 +245,7 @@ function isStuckAfter(log: FindingLog, client: string | undefined, us: number): 
   }
   // The next check may show that the system was no longer stuck, unless an action came first.
   const isActedOn = [...log.occurrences.values()].some(({ atUs }) => us < atUs && atUs <= us + TICK_US)
-  return (isActedOn ? [us] : [us, us + TICK_US]).every((at) => log.tickAt(at)?.stuck.some(concernsClient))
+  return (isActedOn ? [us] : [us, us + TICK_US]).every((at) => log.tickAt(at)?.blocking.some(concernsClient))
 }
 
 /** Returns the action without which the success would not have occurred or, if `isFinal`, the harm would have gone on. */
@@ -241,7 +272,7 @@ function findEnder(
   const canHelp = ({ atUs, untilUs }: Action) =>
     untilUs === atUs ||
     client === undefined ||
-    (isStuckAfter(actual, client, atUs - 1) && !actual.tickAt(seenUs + TICK_US)?.stuck.length)
+    (isStuckAfter(actual, client, atUs - 1) && !actual.tickAt(seenUs + TICK_US)?.blocking.length)
   const later = actions
     .slice(actions.indexOf(cause) + 1)
     .filter((each) => !each.isRequest && each.atUs <= seenUs && (each.ends.length > 0 || canHelp(each)))
@@ -293,7 +324,7 @@ function describeRecovery(
       harms.some((harm) => last.row < harm.row && harm.row <= playhead.row),
   )
   const text = isOtherFaultActive
-    ? `${listNodes(clients)} got an answer again, but later requests ran into another fault`
+    ? `${listNodes(clients)} got an answer again, but ${MORE_HARM}`
     : `${subject} ${describeChange(log, own)}`
   const until = last.row > row && clients.length > 0 && { until: { row: last.row, atUs: last.atUs } }
   return {
@@ -328,5 +359,8 @@ function describeChange(log: FindingLog, own: readonly Recovery[]): string {
   if (own.some((each) => each.client !== undefined && isWrong(log, each)))
     return 'were answered again, but not always correctly'
   if (own.every(isStallOnly)) return 'took less than 1 s again'
-  return own.every(wasServed) ? 'were served normally again' : 'succeeded again'
+  if (!own.every(wasServed)) return 'succeeded again'
+  return own[0]!.client === undefined
+    ? 'were served normally again'
+    : 'were answered within the timeout again'
 }

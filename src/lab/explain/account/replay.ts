@@ -169,7 +169,8 @@ export class Replay {
   private read(): void {
     this.requests.update(this.notes.isIntervention, this.notes.sender)
     if (this.notes.sender !== undefined) this.requests.resolveOldest()
-    for (const note of this.notes.collected) this.readNote(note)
+    const { collected } = this.notes
+    for (let i = 0; i < collected.length; i++) this.readNote(collected[i]!, i)
     this.audit?.collect()
     while (this.loggedViolations < this.world.violations.length) this.readViolation()
   }
@@ -192,7 +193,7 @@ export class Replay {
     })
   }
 
-  private readNote({ node, code, params }: TraceNote): void {
+  private readNote({ node, code, params }: TraceNote, noteIndex: number): void {
     const { world, system, log } = this
     const { row, nowUs: atUs } = world
     const place = { row, atUs, seenUs: atUs, count: 1 }
@@ -202,7 +203,8 @@ export class Replay {
     const note = system.isSampled ? '' : [node, code, ...params].join()
     if (note !== '') log.notes.add({ note, seenUs: atUs, count: 1 })
     if (event?.topic === 'errors') log.add({ ...event, topic: failureTopic(event), tone: 'harm', ...place })
-    else if (event) log.add(this.bySubject({ topic: code, tone: 'event', note, ...event, ...place }))
+    else if (event)
+      log.add(this.bySubject({ topic: code, tone: 'event', note, noteIndex, ...event, ...place }))
   }
 
   /** Under load, which component is affected is not a matter of chance, so each is attributed separately. */
@@ -227,6 +229,16 @@ export class Replay {
     const isWaiting = this.requests.longestWaitUs() > LONG_WAIT_US
     const isFaulty = this.plan.explainsWaits && hasBooted && world.faults.length > 0
     const effects = isFaulty ? describeEffects(this.system, view) : null
-    log.ticks.add({ stuck: textsOf('stuck'), safe: textsOf('safe')[0] ?? null, isWaiting, effects, ...place })
+    const blocking = conditions.flatMap((each) =>
+      each.tone === 'stuck' && !each.sparesClients ? each.text : [],
+    )
+    log.ticks.add({
+      stuck: textsOf('stuck'),
+      blocking,
+      safe: textsOf('safe')[0] ?? null,
+      isWaiting,
+      effects,
+      ...place,
+    })
   }
 }

@@ -2,6 +2,7 @@
 // request. These reruns leave everything before the request unchanged, and end one fault just before it starts.
 
 import { type Action, isDegradation, isRepair } from './actions.ts'
+import { isCited } from './faultTerms.ts'
 import { type Finding, type FindingLog, isSameRequest, type Request, requestHarmOf } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import type { Reruns } from './reruns.ts'
@@ -53,15 +54,28 @@ export function hasBlocked({ interventions }: Action, { wait, row }: Finding): b
   return interventions.some(({ id }) => blocked.some(({ obstacle }) => obstacle!.fault === id))
 }
 
-/** True for a long but timely request that nothing was seen to block, and that no fault slowed down. */
-export function isUnhindered(suspects: readonly Action[], finding: Finding): boolean {
-  const { wait, row } = finding
+/** True for a request that no fault was seen to block or slow down, and that ran while the system worked. */
+export function isUnhindered(log: FindingLog, suspects: readonly Action[], finding: Finding): boolean {
+  const { wait, row, seenUs } = finding
+  if (wait === undefined || wait.attempts.listBlocked(row).length > 0) return false
+  const { request, verdict } = wait
+  const active = suspects.filter((each) => each.atUs <= seenUs && mayAffect(each, request))
+  if (active.some(isDegradation)) return false
+  const delays = wait.delays.filter((each) => each.row <= row)
+  if (requestHarmOf(finding) === 'stalls' && !delays.some((each) => each.isBlocked)) return true
+  const reasons = [
+    ...delays.map(({ text }) => text),
+    ...(verdict && wait.endRow === row ? [verdict.reason] : []),
+  ]
+  const isMentioned = ({ interventions }: Action) =>
+    interventions.some((each) => reasons.some((text) => isCited(each.do, text)))
+  const previous = log.successes
+    .between(0, request.invokedUs)
+    .findLast(({ client }) => client === request.client)
+  if (previous === undefined) return false
   return (
-    wait !== undefined &&
-    requestHarmOf(finding) === 'stalls' &&
-    wait.attempts.listBlocked(row).length === 0 &&
-    !wait.delays.some((each) => each.row <= row && each.isBlocked) &&
-    !suspects.some((each) => isDegradation(each) && mayAffect(each, wait.request))
+    active.every((each) => each.atUs < previous.atUs && !isMentioned(each)) &&
+    log.ticks.between(previous.atUs, seenUs).every(({ blocking }) => blocking.length === 0)
   )
 }
 
@@ -95,12 +109,16 @@ function isUnharmed(log: FindingLog, request: Request, finding: Finding, untilUs
 }
 
 /** True if the request began after its client had been served normally again since the end of `fault`. */
-export function isAfterRecovery(log: FindingLog, fault: Action, { wait }: Finding): boolean {
-  if (wait !== undefined && log.tickAt(wait.request.invokedUs)?.stuck.length) return false
+export function isAfterRecovery(log: FindingLog, fault: Action, { wait, topic }: Finding): boolean {
+  if (wait !== undefined && log.tickAt(wait.request.invokedUs)?.blocking.length) return false
   if (wait === undefined || fault.untilUs === fault.atUs || wait.request.invokedUs <= fault.untilUs)
     return false
   const since = log.successes.between(fault.untilUs, wait.request.invokedUs)
+  // Ordinary contention can make a request wait, so for a mere wait any answer well before it counts.
+  const isLongAgo = (us: number) =>
+    requestHarmOf({ topic }) === 'stalls' && wait.request.invokedUs - us > SLACK_US
   return since.some(
-    ({ client, atUs, latencyUs }) => client === wait.request.client && atUs - latencyUs > fault.untilUs,
+    ({ client, atUs, latencyUs }) =>
+      client === wait.request.client && (atUs - latencyUs > fault.untilUs || isLongAgo(atUs)),
   )
 }

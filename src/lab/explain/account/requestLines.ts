@@ -75,6 +75,14 @@ export function listRequestLines(
     const reason = obstacle === 'paused' ? 'was paused' : 'was still waiting for an earlier reply'
     const isHeldUp = obstacle !== null && (operation === undefined || operation.atUs - atUs > QUEUED_US)
     const queued = isHeldUp ? [atOnce(`${client} ${reason}, so the request was queued`)] : []
+    if (isHeldUp && operation !== undefined)
+      queued.push({
+        text: `${client} sent it`,
+        tone: 'event',
+        topic: 'sent',
+        row: operation.row,
+        atUs: operation.atUs,
+      })
     lines.set(action.id, [
       ...queued,
       ...(operation ? mergeRetries(order, operation).map((line) => addAnomaly(log, line)) : []),

@@ -13,6 +13,7 @@ import { lowerFirst } from './replyText.ts'
 
 /** A reason that holds for this many samples is more than an ordinary step of the protocol. */
 const MIN_PHASE_SAMPLES = 2
+const IN_TRANSIT = / is (on the way|in flight)( to \S+)?$/
 
 /** Rates how much other faults obscure, at a time, the mechanism of the action that is to blame. Lower is clearer. */
 export type Obscurity = (us: number) => number
@@ -33,7 +34,7 @@ export function sampleDelays(whyNot: WhyNot, world: World, seenUs: number): Read
   for (const { about, answer } of whyNot(pictureView(world, null))) {
     if (about.operation === undefined || delays.has(about.operation)) continue
     // A message in flight is progress, even where the answer lists its arrival as a missing fact.
-    const isBlocked = answer.facts.some(({ holds }) => !holds) && !/ is on the way to \S+$/.test(answer.say)
+    const isBlocked = answer.facts.some(({ holds }) => !holds) && !IN_TRANSIT.test(answer.say)
     const text = lowerFirst(answer.say, world.nodes)
     delays.set(about.operation, {
       row: world.row,
@@ -74,7 +75,9 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
     isUnexplained || needsAttempts(attempts, row, verdict ? null : sampled) ? attempts.listBlocked(row) : []
   const phases = listPhases(
     wait,
-    sampled.filter((each) => blocked.length === 0 || !isAboutBlocked(wait, each, row)),
+    sampled.filter(
+      (each) => blocked.length === 0 || !(IN_TRANSIT.test(each.text) || isAboutBlocked(wait, each, row)),
+    ),
   )
   // Once the faults are over, a brief wait of the successful retry is an ordinary step of the protocol.
   const isRoutine = (phase: Phase) =>
@@ -129,7 +132,7 @@ function formatStory(
     ? [`Why ${reasonSubject} ${verdict.ending}: ${verdict.reason}.`]
     : delays.map(
         ({ seenUs, text }, i) =>
-          `${i === 0 ? `Why ${reasonSubject} was still waiting at` : 'At'} ${milliseconds(seenUs)} ms: ${text}.`,
+          `${i === 0 ? `${reasonSubject === 'it' ? '' : `${subject} was held up. `}Its status at` : 'At'} ${milliseconds(seenUs)} ms: ${text}.`,
       )
   if (blocked.length === 0) return reasons
   const silence = `got no reply from ${listServers(blocked)}.`

@@ -306,8 +306,12 @@ export class RequestWatch implements MessageListener {
   private report(kind: RequestHarm, operation: Operation): void {
     if (this.system.isSampled) return
     const { client } = operation
-    const { row, nowUs: atUs } = this.world
-    const place = { row, atUs, seenUs: atUs, node: client, wait: this.waitOf(operation) }
+    const { row, nowUs: atUs, settings } = this.world
+    // No event marks the moment at which a wait becomes too long, so it is noticed only at the next one.
+    const limitUs = kind === 'stalls' ? STALL_MARGIN_US : clientTimeoutUs(settings)
+    const dueUs = Math.max(operation.invokedUs + limitUs, this.world.disturbedUs)
+    const due = kind !== 'errors' && dueUs < atUs && { dueUs }
+    const place = { row, atUs, ...due, seenUs: atUs, node: client, wait: this.waitOf(operation) }
     // Use one topic per client, because each client's requests may be failing due to a different fault.
     const topic = `${kind} ${client}`
     const isUnknown = isUnknownWrite(operation)

@@ -12,6 +12,8 @@ import type { AccountLine } from './picture.ts'
 interface RuleEffect extends AccountLine {
   /** What the run with the rules enabled says about the same event, if that differs. */
   readonly instead?: string
+  /** Set if the correct protocol, or the faulty one, does nothing worth noting at this event. */
+  readonly idle?: 'correct' | 'faulty'
 }
 
 export class RuleComparison {
@@ -47,8 +49,19 @@ export class RuleComparison {
     const isTold = (actual ?? instead) !== undefined
     this.hasDiverged = isTold || !isSameEvent || broken.world.fingerprint() !== restored.world.fingerprint()
     const differs = () => this.hasDiverged || !isSameJson(broken.stateAfter(row), restored.stateAfter(row))
+    const idle = !isSameEvent
+      ? undefined
+      : restored.isIdleAt(row)
+        ? 'correct'
+        : broken.isIdleAt(row) && 'faulty'
     if (isTold || (this.effect === null && differs()))
-      this.effect = { text: actual ?? said[0]!, row, atUs, ...(instead && { instead }) }
+      this.effect = {
+        text: actual ?? said[0]!,
+        row,
+        atUs,
+        ...(instead && { instead }),
+        ...(idle && { idle }),
+      }
   }
 }
 
@@ -59,6 +72,7 @@ function startTraced(sim: Sim, spec: WorldSpec) {
   return {
     world,
     eventAt: (row: number) => `${trace.atUs(row)} ${trace.kind(row)} ${trace.node(row)}`,
+    isIdleAt: (row: number) => trace.notes(row).length === 0,
     stateAfter: (row: number) => world.nodes[trace.node(row)]?.state ?? null,
     sentencesAt(row: number): string[] {
       const { text, also } = narrate({ sim, trace, landmarkOf: () => null, interventionOf }, row)

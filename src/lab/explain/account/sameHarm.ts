@@ -21,10 +21,9 @@ export function recursWithout(reruns: Reruns, fault: Action, finding: Finding): 
   if (isViolation(finding)) return violationRecurs(reruns, fault, finding)
   const log = reruns.runEdited({ removed: [fault] }, detailOf(finding), seenUs + MAX_SHIFT_US)
   const period = [seenUs - MAX_SHIFT_US, seenUs + MAX_SHIFT_US] as const
-  // A system may give the same note another topic under other faults.
-  return (
-    log.countBetween(topic, ...period) > 0 || log.notes.between(...period).some((each) => each.note === note)
-  )
+  // A system may give the same note another topic under other faults. If a repair changes the topic, that is its effect.
+  const hasSameNote = !isRepair(fault) && log.notes.between(...period).some((each) => each.note === note)
+  return hasSameNote || log.countBetween(topic, ...period) > 0
 }
 
 /** A violation is reported once, so it is the same one if it is about the same nodes at about the same time. */

@@ -1,7 +1,7 @@
 // Formats the account as terminal output, or as the steps of a lesson or story.
 
 import { milliseconds } from '../../../kit/system/words.ts'
-import { type Account, type AccountLine, type Consequence, listDetails } from './picture.ts'
+import { type Account, type AccountLine, type Consequence, listDetails, periodOf } from './picture.ts'
 
 const TIME_WIDTH = 12
 
@@ -21,14 +21,15 @@ function formatColumn(time: string): string {
 
 function formatLines(lines: readonly Consequence[], formatTime: (us: number) => string): readonly string[] {
   return lines.flatMap((line, i) => [
-    `${formatColumn(formatTime(line.atUs))}    ${line.text}${formatEnd(line, formatTime)}`,
+    `${formatColumn(formatTime(periodOf(line)[0]))}    ${line.text}${formatEnd(line, formatTime)}`,
     ...listDetails(lines, i).map((detail) => `${' '.repeat(TIME_WIDTH)}      ${detail}`),
   ])
 }
 
-function formatEnd({ atUs, until, tone, topic }: Consequence, formatTime: (us: number) => string): string {
-  if (until === undefined || topic === 'outage' || formatTime(until.atUs) === formatTime(atUs)) return ''
-  return ` (${tone === 'harm' ? 'the last at' : 'by'} ${formatTime(until.atUs)} ms)`
+function formatEnd(line: Consequence, formatTime: (us: number) => string): string {
+  const [start, end] = periodOf(line).map((us) => formatTime(us))
+  if (line.topic === 'outage' || start === end) return ''
+  return ` (${line.tone === 'harm' ? 'the last at' : 'by'} ${end} ms)`
 }
 
 /**

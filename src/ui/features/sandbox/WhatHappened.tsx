@@ -9,6 +9,7 @@ import {
   type ActionAccount,
   type Consequence,
   listDetails,
+  periodOf,
 } from '../../../lab/explain/account/picture.ts'
 import type { SandboxPicture } from '../../../lab/session/sandbox/picture.ts'
 import type { LabState } from '../../../lab/session/state.ts'
@@ -231,8 +232,8 @@ function Consequences({ lines, formatTime, seenRow, reachedRow }: ConsequencesPr
 }
 
 /** A line that sums up several events shows the times of the first and the last. */
-function formatPeriod({ atUs, until }: Consequence, formatTime: (us: number) => string): string {
-  return [...new Set([atUs, until?.atUs ?? atUs].map(formatTime))].join('\nto ')
+function formatPeriod(line: Consequence, formatTime: (us: number) => string): string {
+  return [...new Set(periodOf(line).map(formatTime))].join('\nto ')
 }
 
 function Miss({ line, reachedRow }: { line: Consequence; reachedRow: number }) {

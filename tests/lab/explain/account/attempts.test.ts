@@ -21,7 +21,7 @@ test('a request that met two faults names both', async () => {
 
 test('a lost attempt does not hide the reason for the rest of the wait', async () => {
   const text = await read(play(raft(), NO_MAJORITY))
-  expect(text).toMatch(/Why Bob.* needs 3 of 5 voters.* Bob also got no reply from n4 \(unreachable\)/)
+  expect(text).toMatch(/Bob.* needs 3 of 5 voters.* Bob also got no reply from n4 \(unreachable\)/)
 })
 
 test('an attempt is explained by its fault after that fault has ended', async () => {
@@ -33,7 +33,7 @@ test('an attempt is explained by its fault after that fault has ended', async ()
 test('a lost reply is not called a lost request', async () => {
   const session = play(raft(), '2800')
   session.injectAll(null, [{ kind: 'cut', name: 'replies', links: [['n1', 'Alice']] }])
-  expect(await read(play(session, '5000'))).toContain('from n1 (reply blocked by the partition)')
+  expect(await read(play(session, '5000'))).toContain('from n1 (reply lost on a cut link)')
 })
 
 test('attempts after the playhead are not told', async () => {

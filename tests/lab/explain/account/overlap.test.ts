@@ -242,15 +242,16 @@ test('a recovery names only the clients that have recovered by the playhead', as
   expect((await told(play(session, '4000')))[0]).toMatch(/Requests succeeded again$/)
 })
 
-test('a recurring event gets a second line, which stays in place as the run goes on', async () => {
+test('a recurring event says so, and stays in place as the run goes on', async () => {
   const session = play(open('replication/sandbox-2'), '2500 crash m')
   const findAt = async (ms: string) =>
     (await play(session, ms).account()).actions[0]!.consequences.find(({ text }) =>
-      text.includes('again rejected'),
+      text.includes('rejected requests'),
     )!
   const [early, late] = [await findAt('7000'), await findAt('9000')]
   expect(late.row).toBe(early.row)
-  expect(late.until!.row).toBeGreaterThan(early.until!.row)
+  expect(early.mechanism).toMatch(/happened again|kept happening/)
+  expect(late.mechanism).not.toBe(early.mechanism)
 })
 
 test('a rejection is listed under its reason, not under a crashed node that a retry met', async () => {

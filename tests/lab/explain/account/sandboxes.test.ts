@@ -170,14 +170,14 @@ describe('multileader', () => {
     expect(await run('multileader', crdt, script)).toMatchInlineSnapshot(`
       [
         "You cut off EU and c1 from the rest → 1 withdrawal overdrew the account → EU and US diverged: each had writes that the other lacked",
-        "You withdrew $60 as c1 → Approved while only EU had it. It left a balance of $40 in EU",
-        "You withdrew $60 as c2 → Approved while only US had it. It left a balance of $40 in US",
+        "You withdrew $60 as c1 → Approved while only EU knew of it. It left a balance of $40 in EU",
+        "You withdrew $60 as c2 → Approved while only US knew of it. It left a balance of $40 in US",
       ]
     `)
     expect(await run('multileader', { ...crdt, withdrawals: 'home' }, script)).toMatchInlineSnapshot(`
       [
         "You cut off EU and c1 from the rest → Withdrawals wait for the home region, EU, which is unreachable → 1 request waited past the client timeout",
-        "You withdrew $60 as c1 → Approved while only EU had it. It left a balance of $40 in EU",
+        "You withdrew $60 as c1 → Approved while only EU knew of it. It left a balance of $40 in EU",
         "You withdrew $60 as c2 → c2 got no reply within its timeout",
       ]
     `)

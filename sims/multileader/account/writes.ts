@@ -1,0 +1,110 @@
+// Names writes, and the faults that kept a write from a region or distorted its timestamp.
+
+import {
+  type AccountView,
+  faultsDuring,
+  hasLinkFault,
+  isLossy,
+  isSlow,
+  joinWithAnd,
+  milliseconds,
+  type NodeId,
+  slownessText,
+} from '../../../src/kit/index.ts'
+import { formatTask } from '../protocol/text.ts'
+import { regionOf, type Write } from '../protocol/writes.ts'
+import type { System } from '../system.ts'
+
+type View = AccountView<System>
+
+/** A write that a region lacks for no longer than this needs no fault to explain it. */
+const NORMAL_LAG_US = 100_000
+
+export function nameOf(write: Write): string {
+  return write.op === 'write' ? formatTask(write) : `“${formatTask(write)}”`
+}
+
+export function nameWithRegion(write: Write): string {
+  return `${nameOf(write)} from ${regionOf(write)}`
+}
+
+export function writesIn({ truth }: View): readonly Write[] {
+  return truth.lineage.flatMap((each) => (each ? [each.write] : []))
+}
+
+export function timeBetween(first: Write, second: Write, { truth }: View): number {
+  return truth.lineage[second.id]!.acceptedUs - truth.lineage[first.id]!.acceptedUs
+}
+
+/** False if even a healthy network could not have delivered `first` before `second` was accepted. */
+export function hadTimeToArrive(first: Write, second: Write, view: View): boolean {
+  return timeBetween(first, second, view) > view.settings.latencyMinUs
+}
+
+/** Names a fault that delayed a write which `region` still lacked at `untilUs`, as the start of a sentence. */
+export function describeDelay(write: Write, region: NodeId, untilUs: number, view: View): string | null {
+  const { acceptedUs } = view.truth.lineage[write.id]!
+  if (untilUs - acceptedUs < NORMAL_LAG_US) return null
+  const source = regionOf(write)
+  const then = { ...faultsDuring(view, acceptedUs), settings: view.settings }
+  if (hasLinkFault(then, 'latency', source, region)) return `The link from ${source} to ${region} was slow`
+  if (isSlow(then, region)) return `${region} was slow`
+  // A region sends a write only after it has synced it, so its disk matters only until the acknowledgement.
+  const isUnsent = untilUs < (view.history[write.id]!.completedUs ?? Number.POSITIVE_INFINITY)
+  if (isUnsent && slownessText(then, source) !== null)
+    return isSlow(then, source) ? `${source} was slow` : `${source}’s disk was slow`
+  return isLossy(then, source, region) ? 'The network was dropping messages' : null
+}
+
+/** Returns sentences, with a leading space, about the faults that kept a write from the other regions. */
+export function describeIsolation(write: Write, untilUs: number, view: View): string {
+  const { unreachable } = view.truth.lineage[write.id]!
+  const others = view.truth.regions.map(({ id }) => id).filter((id) => id !== regionOf(write))
+  const reasons = others.flatMap((id) => {
+    if (!(id in unreachable)) return describeDelay(write, id, untilUs, view) ?? []
+    const alike = others.filter((other) => unreachable[other] === unreachable[id])
+    return `${joinWithAnd(alike)} ${alike.length === 1 ? 'was' : 'were'} ${unreachable[id]}`
+  })
+  return [...new Set(reasons)].map((reason) => ` ${reason} when it was sent.`).join('')
+}
+
+/** Returns a sentence, with a leading space, about a fault that kept the earlier write from the other's region. */
+export function describeMiss(a: Write, b: Write, view: View): string {
+  const { truth } = view
+  const [earlier, later] = timeBetween(a, b, view) >= 0 ? [a, b] : [b, a]
+  if (!hadTimeToArrive(earlier, later, view)) return ''
+  const region = regionOf(later)
+  const { unreachable, acceptedUs } = truth.lineage[earlier.id]!
+  const { truncatedUs } = truth.regions.find(({ id }) => id === region)!
+  if (
+    !(region in unreachable) &&
+    truncatedUs > acceptedUs &&
+    truncatedUs < truth.lineage[later.id]!.acceptedUs
+  )
+    return ` Between the two, ${region} had crashed and lost log entries.`
+  const reason =
+    region in unreachable
+      ? `${region} was ${unreachable[region]}`
+      : describeDelay(earlier, region, truth.lineage[later.id]!.acceptedUs, view)
+  return reason === null || region === regionOf(earlier)
+    ? ''
+    : ` ${reason} when ${regionOf(earlier)} sent ${nameOf(earlier)}.`
+}
+
+/** Returns a sentence, with a leading space, about a clock offset that decided the winner. Empty if there was none. */
+export function describeSkew(lost: Write, winner: Write, view: View): string {
+  if (view.settings.resolution !== 'wallClock' || regionOf(lost) === regionOf(winner)) return ''
+  // The earlier write loses with accurate clocks too.
+  if (timeBetween(lost, winner, view) > 0) return ''
+  const skews = [lost, winner].flatMap((write) =>
+    faultsDuring(view, view.truth.lineage[write.id]!.acceptedUs).faults.flatMap(({ command }) => {
+      if (command.kind !== 'clock' || command.node !== regionOf(write) || command.driftPpm !== 0) return []
+      const { offsetUs } = command
+      if (write === lost ? offsetUs >= 0 : offsetUs <= 0) return []
+      return `${command.node}’s clock was ${milliseconds(Math.abs(offsetUs))} ms ${offsetUs < 0 ? 'behind' : 'ahead'}`
+    }),
+  )
+  if (skews.length === 0) return ''
+  const stamps = `${milliseconds(lost.wallUs)} ms against ${milliseconds(winner.wallUs)} ms`
+  return ` ${joinWithAnd(skews)}, and ${nameOf(lost)} lost with a timestamp of ${stamps}.`
+}
