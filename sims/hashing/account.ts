@@ -20,6 +20,7 @@ import {
 import {
   describeLastCopies,
   describeRewrites,
+  describeStrandedKeys,
   describeSurvivedWipes,
   explainHarm,
   resolveWrite,
@@ -90,7 +91,7 @@ export const account: AccountWords<HashingSystem> = {
       const end = view.broken?.settlesEarly
         ? 'was declared finished after only one node had confirmed'
         : 'finished'
-      return move && { ...move, text: `Rebalancing ${end}. ${move.text}` }
+      return move && { ...move, ...describeStrandedKeys(view), text: `Rebalancing ${end}. ${move.text}` }
     },
     letsIn: ({ member }, _, view) =>
       isRejoining(view, member)

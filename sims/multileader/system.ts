@@ -52,7 +52,7 @@ export const notes = {
   'repeated(client)': '{node} has already executed this request from {client}, so it does not apply it again',
   'duplicate(from)': '{node} already has the writes that {from} sent',
   'gap(from)':
-    '{node} cannot apply a write from {from}, because it is missing an earlier one, which anti-entropy will bring',
+    '{node} cannot apply a write from {from}, because it is missing an earlier one, which only anti-entropy resends',
   'repairs(peer, count)': '{node} sends {peer} the writes that it is missing: {count}',
   'replays(count)': '{node} rebuilds its data from the {count:entries} in its log',
   'newActor(actor)': '{node} has lost its disk, so it counts its future writes under a new name, {actor}',

@@ -59,6 +59,11 @@ export const account: AccountWords<QuorumSystem> = {
     },
     restarted: (_, node, view) =>
       wasWiped(node, view.nowUs - 1, view) ? { subject: node, text: 'restarted with an empty disk' } : null,
+    hintHome: ({ owner }, node) => ({
+      topic: `confirmed ${owner}`,
+      text: `${owner} confirmed that it had the missed write, so ${node} deleted its hint`,
+      isMinor: true,
+    }),
     truth: ({ key }, _node, view) => describeMaskedLoss(key, view),
     siblings: ({ key, count }, node) => ({ text: `${node} kept ${count} conflicting versions of ${key}` }),
     merges: ({ key, count }, node) => ({ text: `${node} merged ${count} conflicting values of ${key}` }),

@@ -61,7 +61,8 @@ export const account: AccountWords<RaftSystem> = {
     preVoteRefused: ({ candidate, why }, node, view) =>
       describeWithheldVote(`refused ${candidate} a pre-vote`, why, node, view),
     voteIgnored: ({ candidate, why }, node, view) =>
-      latestConfiguration(serversIn(view.nodes)).voters.includes(candidate)
+      latestConfiguration(serversIn(view.nodes)).voters.includes(candidate) &&
+      leadersIn(view)[0]?.id !== candidate
         ? describeWithheldVote(`ignored ${candidate}’s vote request`, why, node, view)
         : null,
     standsLater: (_, node) => ({

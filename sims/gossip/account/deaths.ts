@@ -185,7 +185,19 @@ export function describeRefutation(_: unknown, node: kit.NodeId, view: View): ki
           : `Members kept being declared dead and rejoining, most recently ${node}`,
       isRepeatImportant: true,
     }
-  return isDead ? { ...own, ...REJOINED } : { ...own, text: 'refuted a suspicion' }
+  if (isDead) return { ...own, ...REJOINED }
+  const deaf = kit
+    .nodesRunning(view.nodes, 'member')
+    .find(
+      ({ id, memory }) =>
+        memory?.members[node]?.status === 'suspect' &&
+        !kit.isCut(view, id, node) &&
+        membersIn(view).every((other) => other === id || kit.isCut(view, other, id)),
+    )
+  const mechanism =
+    deaf &&
+    `${deaf.id} received no acks, so it suspected healthy members. It could not receive their refutations either.`
+  return { ...own, text: 'refuted a suspicion', ...(mechanism && { mechanism }) }
 }
 
 /** Whether every other member has crashed or is behind a link that drops the messages from `node`. */

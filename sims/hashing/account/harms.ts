@@ -12,7 +12,7 @@ import {
 } from '../../../src/kit/index.ts'
 import { latestLosses } from '../observer/lostKeys.ts'
 import type { KeyLoss } from '../observer/truth.ts'
-import { copiesIn, keysOf, ownersOf } from '../protocol/layout.ts'
+import { copiesIn, isMember, keysOf, ownersOf } from '../protocol/layout.ts'
 import type { HashingSystem } from '../system.ts'
 
 type View = AccountView<HashingSystem>
@@ -150,6 +150,24 @@ export function describeLastCopies(view: View): readonly Condition[] {
         },
       ]
     })
+}
+
+/** Reports the keys that a finished rebalancing could not copy, because only a removed node had them. */
+export function describeStrandedKeys({
+  nodes,
+  truth: { layout },
+}: View): { readonly mechanism: string } | null {
+  if (layout === null) return null
+  const stores = nodesRunning(nodes, 'store')
+  const holdersOf = (key: string) => stores.flatMap(({ id, disk }) => (key in disk.data ? id : []))
+  const keys = keysOf(layout).filter(
+    (key) => holdersOf(key).length > 0 && !holdersOf(key).some((id) => isMember(layout, id)),
+  )
+  if (keys.length === 0) return null
+  const holders = listNodes([...new Set(keys.flatMap(holdersOf))])
+  return {
+    mechanism: `But no remaining member had a copy of ${listNodes(keys)}. That data was left behind on ${holders}, so reads no longer find it.`,
+  }
 }
 
 export function resolveWrite(operation: Operation, view: View): string | null {

@@ -2,7 +2,7 @@
 // sentence names a server only if the reason is specific to that server.
 
 import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
-import { canTalk, haltedStatusOf, hasLinkFault } from '../../../src/kit/index.ts'
+import { canTalk, haltedStatusOf, hasLinkFault, isCut } from '../../../src/kit/index.ts'
 import { PROTOCOLS } from '../database/protocols.ts'
 import { leaderTermOf, type Server } from '../database/status.ts'
 import { indexOf, termOf } from '../database/versions.ts'
@@ -90,7 +90,7 @@ function explainReplica(world: WorldView, replica: Server, shard: ShardRecord): 
   if (leaderTermOf(replica) > 0)
     return `${id} still served reads as the primary after ${primary} had replaced it.`
   const status = haltedStatusOf(world, primary)
-  if (status !== null)
+  if (status !== null && !isCut(world, primary, id))
     return `The replicas lacked the last writes that ${primary} had acknowledged, and could not get them while it was ${status}.`
   if (!canTalk(world, primary, id))
     return `${id} was cut off from the primary and kept serving reads from its old copy.`

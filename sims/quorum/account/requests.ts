@@ -74,6 +74,12 @@ export function failure(operation: Operation, view: View): string | null {
   const { nodes, settings, broken = {}, nowUs } = view
   const until = (us: number): Past => ({ nodes, settings, broken, ...faultsDuring(view, invokedUs, us) })
   const early = until(invokedUs + NORMAL_REQUEST_US)
+  // The current quorum sizes need not be those that the request began with.
+  const isResized = view.interventions.some(
+    ({ atUs, do: each }) =>
+      each.kind === 'set' && ['n', 'r', 'w'].includes(each.key) && invokedUs < atUs && atUs <= nowUs,
+  )
+  if (result === REFUSED && isResized) return null
   if (result === REFUSED)
     return (
       explainRejection(operation, coordinator, early) ??

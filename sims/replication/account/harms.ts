@@ -179,7 +179,7 @@ function explainStaleRead({ operation, incident, behindUs = 0 }: WrongOperation,
       (each) => each.word === 'lost' && each.truth === value && each.incident.row < incident.row,
     )
   )
-    return `${client} read ${value} from a replica that still had that lost write.`
+    return `${client} read ${value} from a replica that still had that write. It counts as stale, because the new primary lacked it.`
   if (stale === undefined) return `A replica answered ${client} with ${value}, which was out of date.`
   const { replica, missed, primary } = stale
   const change = missed === null ? `${key} was deleted` : `${key}=${displayValue(missed)} was written`

@@ -170,7 +170,8 @@ export class AccountBuilder {
       describeFates(findingsOf(cause), horizon).map((fate) => {
         const isBetween = (each: Action) =>
           isRepair(each) &&
-          ((fate.isAnswered && isEndedBy(cause, each) && recoveries.get(each.id)!.length > 0) ||
+          ((isEndedBy(cause, each) &&
+            (fate.isAnswered ? recoveries.get(each.id)!.length > 0 : fate.line.row > fate.endRow)) ||
             fate.endRow < (this.blame.log.occurrences.get(each.id)?.row ?? -1)) &&
           each.atUs <= fate.line.atUs
         return { ...fate, owner: this.actions.findLast(isBetween) ?? cause }

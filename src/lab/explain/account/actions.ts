@@ -143,6 +143,17 @@ export function isClientCommand({ isOnClient, interventions }: Action): boolean 
   return isOnClient && interventions.every((each) => each.do.kind === 'tell')
 }
 
+/** Ends a comparison at the first fault or command after `fromUs`, which can cause the same harm for another reason. */
+export function endBeforeNext(
+  actions: readonly Action[],
+  fromUs: number,
+  lastUs: number,
+  aheadUs: number,
+): number {
+  const next = actions.find((each) => each.atUs > fromUs && !each.isRequest && !isRepair(each))
+  return Math.max(lastUs, Math.min(lastUs + aheadUs, next?.atUs ?? Number.POSITIVE_INFINITY))
+}
+
 /** True if the action still applies after this time. A changed option starts no fault, so it never ends. */
 export function lastsPast(action: Action, us: number): boolean {
   return action.untilUs === action.atUs ? !isRepair(action) && !action.isRequest : action.untilUs > us

@@ -5,7 +5,7 @@ import { listNodes } from '../../../kit/account/reachability.ts'
 import { settingText } from '../../../kit/system/settingText.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
-import type { Action } from './actions.ts'
+import { type Action, endBeforeNext } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Enabler } from './enablers.ts'
 import { countLike, isAtMost, minimize } from './faultSets.ts'
@@ -78,7 +78,7 @@ function describeEnablers(subject: Subject, enablers: readonly Enabler[]): reado
   return enablers.map(({ action, isCertain, clients }) =>
     isCertain
       ? `It would not have happened ${clients ? `to ${listNodes(clients)} ` : ''}without ${nameFaults(subject, [action])}.`
-      : `Without ${nameFaults(subject, [action])}, it does not happen with this seed, although it can with others.`,
+      : `In this run it also needed ${nameFaults(subject, [action])}. With other timing, it can happen without that.`,
   )
 }
 
@@ -137,12 +137,7 @@ function countIfPrevented(
   edit: Edit,
 ): number | null {
   const last = findings.at(-1)!
-  // A later fault can cause the same kind of harm for another reason.
-  const next = actions.find((each) => each.atUs > findings[0]!.seenUs && each.untilUs > each.atUs)
-  const untilUs = Math.min(
-    last.seenUs + blame.oracle.aheadUs,
-    Math.max(last.seenUs, next?.atUs ?? Number.POSITIVE_INFINITY),
-  )
+  const untilUs = endBeforeNext(actions, findings[0]!.seenUs, last.seenUs, blame.oracle.aheadUs)
   const countWith = (change: Edit, fromUs = 0) =>
     countLike(blame.oracle.reruns.runEdited(change, detailOf(last), untilUs), findings, fromUs, untilUs)
   const left = countWith(edit)

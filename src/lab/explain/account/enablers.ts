@@ -1,8 +1,9 @@
 // Finds the actions, besides the blamed one, without which a harm does not occur.
 
-import { type Action, isRepair, isSlight, lastsPast } from './actions.ts'
+import { type Action, endBeforeNext, isRepair, isSlight, lastsPast } from './actions.ts'
 import { countLike, type Evidence, MAX_APART_US, MAX_CANDIDATES } from './faultSets.ts'
 import { type Finding, type FindingLog, isSafetyHarm } from './findings.ts'
+import { SLACK_US } from './requestCause.ts'
 import { detailOf, type Edit } from './reruns.ts'
 
 /** The number of reruns with other seeds that must agree. */
@@ -23,7 +24,8 @@ export function findEnablers(
   findings: readonly Finding[],
 ): readonly Enabler[] {
   const { reruns, aheadUs, rareSalts } = run.oracle
-  const untilUs = findings.at(-1)!.seenUs + aheadUs
+  const { seenUs } = findings.at(-1)!
+  const untilUs = endBeforeNext(actions, seenUs, seenUs + SLACK_US, aheadUs - SLACK_US)
   const rerun = (edit: Edit) => reruns.runEdited(edit, detailOf(findings[0]!), untilUs)
   const isHarmless = (log: FindingLog) => {
     const fromUs = log.occurrences.get(blamed.id)?.atUs ?? blamed.atUs

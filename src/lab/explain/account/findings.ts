@@ -1,6 +1,7 @@
 // Findings: the notable events and conditions that a replay logs, before they are attributed to an action.
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
+import type { ActiveFault } from '../../../engine/intervention.ts'
 import type { AccountEvent, Undoing } from '../../../kit/account/words.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
@@ -83,7 +84,7 @@ export interface Delay {
   readonly seenUs: number
   readonly text: string
   readonly isBlocked: boolean
-  readonly isDuringFault: boolean
+  readonly faults: readonly ActiveFault[]
 }
 
 export type RequestHarm = 'errors' | 'slow' | 'stalls'

@@ -32,7 +32,9 @@ const KINDS: Readonly<Record<string, (finding: Finding) => boolean>> = {
 export function describeInfluence({ log, oracle, system }: Blame, action: Action, nowUs: number): string {
   const untilUs = Math.min(nowUs, action.atUs + (system.isSampled ? MAX_LOADED_COMPARED_US : MAX_COMPARED_US))
   const actual = listHarms(log, action.atUs, untilUs)
-  const harmless = `No ${isRepair(action) ? 'change for' : 'harm to'} clients was traced to this`
+  const harmless = isRepair(action)
+    ? 'A rerun without this action had no clear rise in failures or data anomalies'
+    : 'No harm to clients was traced to this'
   const rerun = listHarms(
     oracle.reruns.runEdited({ removed: [action] }, 'outcome', untilUs),
     action.atUs,
@@ -40,9 +42,9 @@ export function describeInfluence({ log, oracle, system }: Blame, action: Action
   )
   const changes = Object.entries(KINDS).flatMap(([name, isOfKind]) => {
     const [own, other] = [sumCounts(actual.filter(isOfKind)), sumCounts(rerun.filter(isOfKind))]
-    // A repair is expected to help, so even a small difference is worth reporting.
+    // A repair is expected to help, so even a small improvement is worth reporting.
     const isNoise =
-      isRepair(action) && !system.isSampled
+      isRepair(action) && !system.isSampled && own <= other
         ? own === other
         : isWithinExpected(Math.max(own, other), Math.max(1, Math.min(own, other)))
     const counts = `${formatThousands(own)} instead of ${formatThousands(other)}`

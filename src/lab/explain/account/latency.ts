@@ -8,18 +8,27 @@ import { type FindingLog, requestHarmOf, type Success, TICK_US } from './finding
 import type { AccountLine, Consequence } from './picture.ts'
 import { tellRequest } from './requestStory.ts'
 
-/** A large change shows in the first period. A small one, or one that affects only writes, needs the second. */
-const PERIODS_US = [1_500_000, 5_000_000]
+/** A large change shows in the first period. A small one, or one that affects only writes, needs a longer one. */
+const PERIODS_US = [1_500_000, 3_000_000, 5_000_000]
 const MIN_SAMPLES = 3
 /** A repair shifts which requests are sent, so a few fast ones prove little. */
 const MIN_FASTER_SAMPLES = 6
 /** A latency change is reported only if it reaches both the factor and the minimum difference. */
 const P50_CHANGE = { factor: 1.25, minUs: 15_000 }
+/** One client has few requests, so its median is noisy. */
+const CLIENT_CHANGE = { factor: 3, minUs: 100_000 }
 const QUARTILES = [0.25, 0.75]
 const WORST_CHANGE = { factor: 1.5, minUs: 40_000 }
 const IN_RERUN = 'in a rerun without this action'
-const KINDS = [
-  { noun: 'Requests', f: undefined },
+
+interface Kind {
+  readonly noun: string
+  readonly f?: string
+  readonly client?: string
+}
+
+const KINDS: readonly Kind[] = [
+  { noun: 'Requests' },
   { noun: 'Writes', f: 'write' },
   { noun: 'Reads', f: 'read' },
 ]
@@ -49,6 +58,7 @@ export function findLatencyChange(
   const ends = PERIODS_US.map((us) => Math.min(action.atUs + us, endUs))
   // A request that had long been waiting was delayed by something else.
   const isNew = ({ atUs, latencyUs }: Success) => atUs - latencyUs > action.atUs - TICK_US
+  const kinds = [...KINDS, ...[...log.clients].map((client) => ({ noun: `Requests from ${client}`, client }))]
   for (const knownUs of new Set(ends)) {
     if (knownUs > lastUs) return null
     if (log.successes.countBetween(action.atUs, knownUs) === 0) continue
@@ -68,7 +78,7 @@ export function findLatencyChange(
         ? []
         : compareWorst(answered, knownUs - action.atUs)
     const [change] = [
-      ...KINDS.flatMap((kind) => compareTypical(answered, kind, isRepair(action), knownUs - action.atUs)),
+      ...kinds.flatMap((kind) => compareTypical(answered, kind, isRepair(action), knownUs - action.atUs)),
       ...worst,
     ]
     if (change === undefined) continue
@@ -95,14 +105,17 @@ function explainWait({ waits }: FindingLog, row: number): string | undefined {
 
 function compareTypical(
   answered: Answers,
-  { noun, f }: (typeof KINDS)[number],
+  { noun, f, client }: Kind,
   isAfterRepair: boolean,
   periodUs: number,
 ): readonly AccountLine[] {
-  const meant = answered.map((all) => all.filter((each) => (f ?? each.f) === each.f))
+  const meant = answered.map((all) =>
+    all.filter((each) => (f ?? each.f) === each.f && (client ?? each.client) === each.client),
+  )
   const pairs = pairLatencies(meant)
-  const change = compare(pairs, 0.5, P50_CHANGE)
-  if (change === null || pairs[0].length < (change.isWorse ? MIN_SAMPLES : MIN_FASTER_SAMPLES)) return []
+  const change = compare(pairs, 0.5, client ? CLIENT_CHANGE : P50_CHANGE)
+  if (change === null || pairs[0].length < (change.isWorse || client ? MIN_SAMPLES : MIN_FASTER_SAMPLES))
+    return []
   // Among a few fast reads and slow writes, a single request can move the median.
   if (QUARTILES.every((fraction) => compare(pairs, fraction, P50_CHANGE) === null)) return []
   // Without the repair, only the requests that avoid the fault succeed, and those tend to be the fast ones.

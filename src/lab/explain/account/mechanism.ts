@@ -31,11 +31,14 @@ export function describeMechanisms(
   }
   const [first, ...others] = groups.values()
   if (first === undefined) return undefined
-  return [first, ...others.sort((a, b) => b.nodes.length - a.nodes.length)]
-    .filter((group, i, all) => isNews(group, all.slice(0, i)))
-    .slice(0, MAX_MECHANISMS)
-    .map(describeGroup)
-    .join('\n')
+  const distinct = [first, ...others.sort((a, b) => b.nodes.length - a.nodes.length)].filter(
+    (group, i, all) => isNews(group, all.slice(0, i)),
+  )
+  const rest =
+    distinct.length > MAX_MECHANISMS && isOfWrite(findings[0]!.topic)
+      ? ' The other writes are not listed.'
+      : ''
+  return distinct.slice(0, MAX_MECHANISMS).map(describeGroup).join('\n') + rest
 }
 
 export function tellHarm(
@@ -45,14 +48,17 @@ export function tellHarm(
 ): Story | undefined {
   if (wait !== undefined) return tellRequest(wait, Math.max(row, ownRow), obscurity)
   if (mechanism === undefined) return undefined
-  // Users look for their own write, so writes that were harmed in the same way are still named separately.
-  const isOfWrite = topic === 'lostWrites' || topic === 'duplicateWrites'
   return {
     text: mechanism,
     reasons: [mechanism],
     faults: [],
-    patterns: [isOfWrite ? mechanism : patternOf(mechanism, [node])],
+    patterns: [isOfWrite(topic) ? mechanism : patternOf(mechanism, [node])],
   }
+}
+
+/** Users look for their own write, so writes that were harmed in the same way are still named separately. */
+function isOfWrite(topic: string): boolean {
+  return topic === 'lostWrites' || topic === 'duplicateWrites'
 }
 
 /** True if the group has a reason or a client that no earlier group has. */

@@ -41,8 +41,9 @@ export function placeHarms(
   for (const [source, findings] of groupByDirectCause(run))
     for (const harm of splitByMechanism(run, findings).flatMap((some) => tally.list(some))) {
       const home = chooseHome(source, harm, findFaults(run, source, harm))
+      const trigger = findLastNeeded(run, source, harm)?.id
       for (const finding of harm.visible)
-        move(placed, finding, source, run.isConfirmed.has(finding) ? source : home)
+        move(placed, finding, source, trigger ?? (run.isConfirmed.has(finding) ? source : home))
     }
   return new Map(
     [...placed].map(([source, findings]) => [
@@ -50,6 +51,23 @@ export function placeHarms(
       tally.list(findings).map((harm) => explain(run, source, harm)),
     ]),
   )
+}
+
+/** If requests were unharmed until a further action, and would have stayed so without it, that action began the harm. */
+function findLastNeeded({ blame, actions }: Run, source: string, { findings }: HarmLine): Action | undefined {
+  const blamed = actions.find(({ id }) => id === source)
+  if (blamed === undefined || findings[0]!.wait === undefined) return undefined
+  // A wait that the first fault began may only have been prolonged by the second.
+  const { invokedUs } = findings[0]!.wait.request
+  const firstHarmUs = Math.min(
+    ...[...(blame.effects.get(source)?.values() ?? [])].flatMap(({ items: [each] }) =>
+      each?.tone === 'harm' ? each.seenUs : [],
+    ),
+  )
+  return findEnablers(blame, actions, blamed, findings).findLast(
+    ({ action: { atUs }, isCertain, clients }) =>
+      isCertain && !clients && blamed.atUs < atUs && atUs <= Math.min(invokedUs, firstHarmUs),
+  )?.action
 }
 
 /** Harms to data that a system tells apart by mechanism can have different causes, although they share a line. */

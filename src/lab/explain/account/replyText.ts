@@ -97,6 +97,7 @@ function describeWrong(
   if (word.startsWith('wrong')) return `${got}, which is wrong: it should be ${truth}`
   if (operation.f !== 'read')
     return `${got}, with an anomaly: ${word}${explanation ? `. ${explanation}` : ''}`
+  if (truth === `${operation.key} exists`) return `${got}, although that key should exist`
   if (got.endsWith(truth)) return `${got}, which misses later writes that happen to leave the same value`
   const isAcknowledged = world.history.some(
     (each) =>

@@ -41,7 +41,7 @@ export function sampleDelays(whyNot: WhyNot, world: World, seenUs: number): Read
       seenUs,
       text,
       isBlocked,
-      isDuringFault: world.faults.length > 0,
+      faults: world.faults,
     })
   }
   return delays
@@ -85,13 +85,16 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
     hasEnded &&
     wait.answer !== undefined &&
     !isLasting(phase) &&
-    !phase[0]!.isDuringFault
+    phase[0]!.faults.length === 0
   const notable =
     isUnexplained && blocked.length === 0
       ? phases.slice(0, 1)
       : phases.filter((each) => isNotable(each) && !isRoutine(each))
-  const delays = verdict === undefined ? chooseDelays(notable, obscurity) : []
-  const reasons = verdict ? [verdict.reason] : delays.map(({ text }) => text)
+  const delays =
+    verdict === undefined
+      ? chooseDelays(notable, obscurity)
+      : findEarlierCause(notable, sampled, verdict.reason)
+  const reasons = [...delays.map(({ text }) => text), ...(verdict ? [verdict.reason] : [])]
   if (blocked.length + reasons.length === 0) return undefined
   return {
     text: [...formatStory(wait, blocked, verdict, delays), hasEnded && wait.answer].filter(Boolean).join(' '),
@@ -100,9 +103,22 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
     patterns: [
       ...blocked.slice(0, 1).map(({ server }) => `server ${server}`),
       ...blocked.map(({ obstacle }) => `fault ${obstacle!.fault}`),
+      ...(verdict ? [verdict.ending] : []),
       ...reasons.map((text) => patternOf(text, [request.client, wait.key])),
     ],
   }
+}
+
+/** A system explains how a request ended, which can omit what held it up before a second fault began. */
+function findEarlierCause(
+  [phase]: readonly Phase[],
+  sampled: readonly Delay[],
+  reason: string,
+): readonly Delay[] {
+  const first = phase?.[0]
+  if (!first?.isBlocked || first.faults.length === 0) return []
+  const isTold = ({ faults }: Delay) => faults.some(({ command }) => isCited(command, reason))
+  return !isTold(first) && sampled.some(isTold) ? [first] : []
 }
 
 /**
@@ -113,7 +129,8 @@ function needsAttempts(attempts: Attempts, row: number, sampled: readonly Delay[
   if (attempts.hasFailedOver(row)) return true
   const wasLostInTransit = attempts.listBlocked(row).some(({ obstacle }) => obstacle!.isLostInTransit)
   return (
-    sampled !== null && (wasLostInTransit || !sampled.some((each) => each.isBlocked && each.isDuringFault))
+    sampled !== null &&
+    (wasLostInTransit || !sampled.some((each) => each.isBlocked && each.faults.length > 0))
   )
 }
 
@@ -128,12 +145,12 @@ function formatStory(
   const reasonRow = verdict ? startRow : (delays[0]?.row ?? Number.POSITIVE_INFINITY)
   const isRetry = blocked.length > 0 && reasonRow < blocked[0]!.row
   const reasonSubject = blocked.length > 0 && !isRetry ? 'it' : subject
-  const reasons = verdict
-    ? [`Why ${reasonSubject} ${verdict.ending}: ${verdict.reason}.`]
-    : delays.map(
-        ({ seenUs, text }, i) =>
-          `${i === 0 ? `${reasonSubject === 'it' ? '' : `${subject} was held up. `}Its status at` : 'At'} ${milliseconds(seenUs)} ms: ${text}.`,
-      )
+  const intro = reasonSubject === 'it' ? 'The request’s status at' : `${subject} was held up. Its status at`
+  const reasons = delays.map(
+    ({ seenUs, text }, i) => `${i === 0 ? intro : 'At'} ${milliseconds(seenUs)} ms: ${text}.`,
+  )
+  if (verdict)
+    reasons.push(`Why ${delays.length > 0 ? 'it' : reasonSubject} ${verdict.ending}: ${verdict.reason}.`)
   if (blocked.length === 0) return reasons
   const silence = `got no reply from ${listServers(blocked)}.`
   return isRetry ? [...reasons, `${client} also ${silence}`] : [`${subject} ${silence}`, ...reasons]

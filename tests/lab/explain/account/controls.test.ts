@@ -136,3 +136,36 @@ test('a job behind an abandoned one is not said to be in progress', async () => 
   })
   expect(text).toContain('still working on an earlier job of c1')
 })
+
+test('timeouts that a transfer to a paused node begins are listed under the transfer', async () => {
+  const session = open('raft/sandbox-2', { seed: '183' })
+  const { actions } = await play(
+    session,
+    '2000 pause n2; 2500 Alice transfer server=n2; 4500 Alice remove server=n5; 7000',
+  ).account()
+  expect(actions[1]!.consequences.find(({ topic }) => topic === 'slow')!.explanation).toContain(
+    'you paused n2',
+  )
+})
+
+test('one client’s slow link is reported with its recovery', async () => {
+  const session = open('isolation/sandbox-2', { seed: '187' })
+  const [, heal] = await told(play(session, '2000 lag Bob 330; 10000 heal; 16000'))
+  expect(heal).toContain('became faster')
+})
+
+test('keys that only a removed node has are named', async () => {
+  const text = await accountText('hashing', '2000 wipe B; 4000 restart B; 6000 cut C; 13000', {
+    seed: '188',
+    settings: { copies: 2, removeAfterUs: 3_000_000 },
+  })
+  expect(text).toMatch(/no remaining member had a copy of .*kale.*left behind on C/)
+})
+
+test('a second fault does not hide what first held a request up', async () => {
+  const text = await accountText('transactions', '2100 mute BankB; 3000 crash k1; 4500 restart k1; 7000', {
+    seed: '183',
+    settings: { protocol: 'orchestrated' },
+  })
+  expect(text).toMatch(/transfer of \$5 .*BankB.*not confirmed: k1 crashed/)
+})

@@ -100,10 +100,11 @@ test('a fault that harms other requests in the same way is not named as a second
   expect(stopped?.explanation).not.toContain('you cut the link')
 })
 
-test('a later command that the harm needed is named', async () => {
+test('a later command that began the harm gets it, and names the fault', async () => {
   const session = open('raft/sandbox-2', { seed: '8521' })
   const about = await explain(play(session, '1910 crash n2; 3120 Alice transfer server=n2; 7000'))
-  expect(about('slow')[0]?.explanation).toContain('without the action at 3,120 ms')
+  expect(about('slow')[0]?.under).toContain('transfer leadership')
+  expect(about('slow')[0]?.explanation).toContain('without the action at 1,910 ms')
 })
 
 test('a rule or setting that avoids a harm by luck is not blamed', async () => {
