@@ -36,9 +36,16 @@ const SLOWDOWNS: readonly string[] = ['latency', 'slow', 'slowDisk', 'loss']
 export const account: AccountWords<System> = {
   events: {
     // Under a fault, the lost write has its own line. Without one, this is the step that leads up to the loss.
-    discards: ({ change, other }, node, { faults, disturbedUs }) => {
+    discards: ({ change, other }, node, { faults, disturbedUs, broken }) => {
       const rival = change === other ? 'another write of the same value' : other
       const text = `${node} discarded ${change}, whose timestamp was lower than that of ${rival}`
+      // Without anti-entropy, the write survives in its own region, so it never counts as lost.
+      if (broken?.noAntiEntropy && disturbedUs > 0)
+        return {
+          topic: 'discards after a fault',
+          text,
+          repeats: () => 'Regions discarded further writes in the same way',
+        }
       return faults.length === 0 && disturbedUs <= 0 ? { text, isMinor: true } : null
     },
     conflict({ value }, node, view) {
@@ -78,6 +85,7 @@ export const account: AccountWords<System> = {
       return {
         topic: isAfterCrash ? `repairs ${peer} after a crash` : `repairs ${peer}`,
         text: `Anti-entropy sent ${peer} ${pluralize(Math.min(count, lacking.length), 'write')} that it ${isErased ? 'lacked' : 'had missed'}${isRelay ? `, by way of ${node}` : ''}`,
+        repeats: () => `Anti-entropy sent ${peer} more writes`,
       }
     },
     applies({ change }, node, view) {

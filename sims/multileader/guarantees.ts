@@ -26,7 +26,8 @@ export const invariants = defineGuarantees([
     formal: 'Eventual delivery',
     paper: EPIDEMICS,
     fields: ['region', 'count', 'waitedUs'],
-    broken: '{region} is still missing {count:entries} from other logs after {waitedUs:ms} without a fault',
+    broken:
+      '{region} is still missing at least {count:entries} from other logs after {waitedUs:ms} without a fault',
   },
   {
     id: 'causalOrder',

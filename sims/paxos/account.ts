@@ -226,7 +226,27 @@ function conditions(view: View): readonly Condition[] {
       : others.length > 0
         ? `${listNodes(able)} [can|could] propose without ${listNodes(others)}`
         : 'Every proposer [reaches|reached] every acceptor'
-  return [...stranded, ...findDuel(view, able), ...findSlowQuorum(view, able), safe(reason)]
+  return [
+    ...stranded,
+    ...findDuel(view, able),
+    ...findOldLeaders(view, able),
+    ...findSlowQuorum(view, able),
+    safe(reason),
+  ]
+}
+
+function findOldLeaders(view: View, able: readonly NodeId[]): readonly Condition[] {
+  const leader = findLeader(view)
+  return nodesRunning(view.nodes, 'proposer')
+    .filter(
+      ({ id, memory, paused }) =>
+        leader !== undefined && id !== leader && memory?.term && !paused && !able.includes(id),
+    )
+    .map(({ id }) => ({
+      topic: `old leader ${id}`,
+      tone: 'event',
+      text: `${id} still believed it was the leader, but had no quorum`,
+    }))
 }
 
 function findUnsyncedLosses({ nodes, truth, broken }: View): readonly Condition[] {

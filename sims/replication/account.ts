@@ -279,7 +279,9 @@ function conditions(view: View): readonly Condition[] {
   const reason =
     group.acks === 0 || memory.isAsync
       ? `Async replication [does|did] not wait for ${listNodes([...new Set([...away, ...lagging])].sort())}`
-      : `Writes [need|needed] ${pluralize(group.acks, 'replica')} to confirm them, and ${primary} still [has|had] ${reached}`
+      : view.settings.acks === 'all'
+        ? `Sync replication waits only for the replicas in the group, which no longer [includes|included] ${listNodes(away)}`
+        : `Writes [need|needed] ${pluralize(group.acks, 'replica')} to confirm them, and ${primary} still [has|had] ${reached}`
   return [...stranded, safe(reason)]
 }
 

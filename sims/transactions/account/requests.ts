@@ -90,11 +90,18 @@ function explainInterruption(operation: Operation, view: View): string | null {
   const retriedUs = (completedUs ?? view.nowUs) - view.settings.clientTimeoutUs
   if (outage === undefined || outage.fromUs <= invokedUs || outage.fromUs > retriedUs) return null
   if (!canTalk(faultsDuring(view, invokedUs), client, coordinator!)) return null
-  const isDownThroughout = (site: NodeId) =>
-    [outage.fromUs, completedUs ?? view.nowUs].every((atUs) => wasDown(site, atUs - 1, atUs, view))
+  const [atCrash, atEnd] = [outage.fromUs - 1, completedUs ?? view.nowUs].map((us) => ({
+    faults: faultsDuring(view, us).faults.filter(
+      ({ command }) => !('node' in command) || command.node !== coordinator,
+    ),
+  }))
   const steps = isSagaIn(view.settings) ? listAppliedParts(operation, view) : []
-  const blocked = steps.find(({ site, isApplied }) => !isApplied && isDownThroughout(site))
-  if (blocked !== undefined) return `its saga needed ${blocked.site}, which was down`
+  const blocked = steps.find(
+    ({ site, isApplied }) =>
+      !isApplied && [atCrash!, atEnd!].every((then) => !canTalk(then, coordinator!, site)),
+  )
+  if (blocked !== undefined)
+    return `its saga needed ${blocked.site}, which was ${describeAbsence(atEnd!, coordinator!, blocked.site)}`
   return (outage.untilUs ?? view.nowUs) > retriedUs
     ? `${coordinator} crashed while the request was pending, and was still down when ${client} last retried`
     : null
@@ -213,10 +220,14 @@ function explainDeadlock(request: string, { truth }: View): string | null {
 /** The request's timed-out lock wait, if only one other transaction held locks at that site. */
 function findLockWait(request: string, view: View): { readonly wait: Span; readonly holder: string } | null {
   const { truth, settings } = view
-  const wait = truth.past.findLast(
+  const waits = truth.past.filter(
     ({ tx, kind, fromUs, untilUs }) =>
       kind === 'waits' && requestOf(tx) === request && untilUs - fromUs >= settings.lockTimeoutUs,
   )
+  // Of an attempt's timeouts, the first one that the coordinator hears of causes the abort.
+  const isHeard = ({ node, untilUs }: Span) =>
+    canTalk(faultsDuring(view, untilUs), node, findSoleCoordinator(view) ?? node)
+  const wait = waits.find((each) => each.tx === waits.at(-1)!.tx && isHeard(each)) ?? waits.at(-1)
   if (wait === undefined) return null
   const holders = [...truth.past, ...openSpans(truth)]
     .filter(

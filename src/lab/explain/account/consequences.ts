@@ -14,7 +14,7 @@ const MAX_CONSEQUENCES = 8
 /** The number of lines in an action's summary that are reserved for how the system responded. */
 const MIN_RESPONSES = 4
 /** Major events may take this many lines, because the last of them often tells how the story ended. */
-const MAX_RESPONSES = 7
+const MAX_RESPONSES = 10
 const MAJOR_RANK = 3
 /** The maximum number of findings that are scanned for the node names to list in one line. */
 const MAX_SUBJECTS = 200

@@ -3,6 +3,7 @@
 import type { ActiveFault, Command, FaultImpact, Links } from '../../../engine/intervention.ts'
 import type { World } from '../../../engine/world.ts'
 import { faultsDuring } from '../../../kit/account/faultHistory.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
 import { impactCountText } from '../../run/words/titles.ts'
 import type { Action } from './actions.ts'
 import type { FindingLog } from './findings.ts'
@@ -31,7 +32,7 @@ function describeEffect({ sim }: System, world: World, { id, command, sinceUs }:
   // The engine credits a lost message to one fault only, so the count says nothing if faults overlap.
   if ('links' in command && isOverlapped(world, id, command.links, sinceUs)) return null
   if (command.kind !== 'crash' && command.kind !== 'pause')
-    return describeImpact(command, world.faultImpacts[id]!)
+    return describeImpact(command, world.faultImpacts[id]!, world.nowUs)
   if (sim.servers.includes(world.nodes[world.indexOf[command.node]!]!.process)) return null
   return `${command.node} sent no new requests while it was ${command.kind === 'crash' ? 'down' : 'paused'}.`
 }
@@ -46,7 +47,7 @@ function isOverlapped(world: World, id: string, links: Links, sinceUs: number): 
   )
 }
 
-function describeImpact(command: Command, { messages, readings }: FaultImpact): string | null {
+function describeImpact(command: Command, { messages, readings }: FaultImpact, nowUs: number): string | null {
   switch (command.kind) {
     case 'lyingDisk':
       return `An ignored fsync can lose data only when ${command.node} crashes.`
@@ -58,5 +59,5 @@ function describeImpact(command: Command, { messages, readings }: FaultImpact): 
   if (!('links' in command)) return null
   return messages === 0 && !('probability' in command)
     ? 'No message was sent over the affected links.'
-    : `Direct effect: ${impactCountText(command, 'messages', messages)}.`
+    : `Direct effect: ${impactCountText(command, 'messages', messages)} by ${milliseconds(nowUs)} ms.`
 }

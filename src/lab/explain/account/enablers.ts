@@ -42,6 +42,14 @@ export function findEnablers(
     if (!isComparable) return []
     const holdsAlways = (holds: (other: FindingLog) => boolean) =>
       rareSalts.slice(0, CONFIRMATIONS).every((salt) => holds(rerun({ ...edit, salt })))
+    // A command has no end, so it is a candidate long after it ran. Reruns without it prove nothing about a rare harm.
+    const isCoincidence =
+      action.atUs < blamed.atUs &&
+      action.interventions.every((each) => each.do.kind === 'tell') &&
+      !isSafetyHarm(findings[0]!) &&
+      rareSalts.slice(0, CONFIRMATIONS).filter((salt) => isHarmless(rerun({ saltedAt: action, salt })))
+        .length > 1
+    if (isCoincidence) return []
     if (isHarmless(log)) return [{ action, isCertain: holdsAlways(isHarmless) }]
     const clients = [...new Set(findings.flatMap(({ wait }) => wait?.request.client ?? []))].filter(
       (client) => {

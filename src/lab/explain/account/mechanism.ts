@@ -52,7 +52,9 @@ export function tellHarm(
     text: mechanism,
     reasons: [mechanism],
     faults: [],
-    patterns: [isOfWrite(topic) ? mechanism : patternOf(mechanism, [node])],
+    patterns: [
+      isOfWrite(topic) || topic === `staleReads ${mechanism}` ? mechanism : patternOf(mechanism, [node]),
+    ],
   }
 }
 

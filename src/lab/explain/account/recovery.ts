@@ -216,12 +216,13 @@ function findRecovery(
 
 /** True if only reads or only writes were harmed, and this success is of the other kind, which worked all along. */
 function wasSpared(log: FindingLog, { client, harms }: Episode, success: Success): boolean {
-  return (
-    isOfOtherKind(harms, success) &&
-    listSuccesses(log, client, harms[0]!.seenUs, success.seenUs - 1).some((each) =>
-      isOfOtherKind(harms, each),
-    )
-  )
+  if (!isOfOtherKind(harms, success)) return false
+  const fromUs = harms[0]!.seenUs
+  const meanwhile = [
+    ...listSuccesses(log, client, fromUs, success.seenUs - 1),
+    ...log.successes.between(fromUs, harms.at(-1)!.seenUs),
+  ]
+  return meanwhile.some((each) => isOfOtherKind(harms, each))
 }
 
 function isOfOtherKind(harms: readonly Finding[], { f }: Success): boolean {

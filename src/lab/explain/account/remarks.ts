@@ -22,10 +22,10 @@ export function describeRuleEffect(
   const effect = comparison.findUntil({ row: MAX_COMPARED_ROWS, us: lastUs })
   if (effect?.instead === undefined) return []
   const { row, atUs } = effect
-  const text = `Meanwhile, ${nameBugs(sim, broken)} took effect for the first time`
+  const text = `Meanwhile, ${nameBugs(sim, broken)} changed what the protocol did`
   const mechanism = {
     correct: `${effect.text}. The correct protocol does not do this.`,
-    faulty: `It skipped this step: ${effect.instead}.`,
+    faulty: `The correct protocol would have taken this step: ${effect.instead}.`,
     neither: `${effect.text}. In the correct protocol: ${effect.instead}.`,
   }[effect.idle ?? 'neither']
   return [{ text, mechanism, tone: 'event', topic: 'rule', row, atUs }]

@@ -103,7 +103,7 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
     patterns: [
       ...blocked.slice(0, 1).map(({ server }) => `server ${server}`),
       ...blocked.map(({ obstacle }) => `fault ${obstacle!.fault}`),
-      ...(verdict ? [verdict.ending] : []),
+      verdict?.ending ?? (hasEnded ? 'ended' : 'pending'),
       ...reasons.map((text) => patternOf(text, [request.client, wait.key])),
     ],
   }

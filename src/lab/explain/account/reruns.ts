@@ -52,6 +52,8 @@ export interface Edit {
   readonly settings?: Settings
   /** Reseeds the random streams at the first removed fault or, if none is removed, at the first fault. */
   readonly salt?: string
+  /** Reseeds at this action instead, which stays in the rerun. */
+  readonly saltedAt?: Action
 }
 
 type Plan = Pick<ReplayPlan, 'spec' | 'start' | 'fromUs'>
@@ -98,6 +100,7 @@ export class Reruns {
       restoredRules,
       settings,
       salt,
+      edit.saltedAt?.id,
     ])
     if (!this.isCached(name)) {
       const plan = planEdit(this.subject!, edit)
@@ -161,11 +164,13 @@ function planEdit({ spec, starts, actions }: Subject, edit: Edit): Plan {
     .flatMap((action) => (action === keepsDisks ? action.interventions.map(keepDisk) : action.interventions))
   const faults = removed.length > 0 ? removed : actions.filter(({ isRequest }) => !isRequest)
   const rerollUs = faults.length > 0 ? Math.min(...faults.map(({ atUs }) => atUs)) : 0
-  if (salt !== undefined) interventions.push(rerollAt(rerollUs, salt))
+  if (salt !== undefined) interventions.push(rerollAt(edit.saltedAt?.atUs ?? rerollUs, salt))
   const broken = spec.broken.filter((rule) => !restoredRules.includes(rule))
   const edited = { ...spec, interventions, broken, settings: { ...spec.settings, ...settings } }
   if (restoredRules.length > 0 || settings !== undefined) return { spec: edited, start: null, fromUs: 0 }
-  const fromUs = secondBefore(Math.min(...[keepsDisks ?? [], removed].flat().map(({ atUs }) => atUs)))
+  const fromUs = secondBefore(
+    Math.min(...[keepsDisks ?? [], edit.saltedAt ?? [], removed].flat().map(({ atUs }) => atUs)),
+  )
   return { spec: edited, start: starts.find(fromUs), fromUs }
 }
 

@@ -37,7 +37,7 @@ describe('each system', () => {
     ).toMatchInlineSnapshot(`
       [
         "You wrote x=77 → Acknowledged with a copy on every replica",
-        "You crashed the primary, n1 → m stopped hearing from n1 and began a failover → m promoted n2 to primary → Writes need 1 replica to confirm them, and n2 still has 1",
+        "You crashed the primary, n1 → m stopped hearing from n1 and began a failover → m promoted n2 to primary → Sync replication waits only for the replicas in the group, which no longer includes n1",
       ]
     `)
   })

@@ -169,3 +169,34 @@ test('a second fault does not hide what first held a request up', async () => {
   })
   expect(text).toMatch(/transfer of \$5 .*BankB.*not confirmed: k1 crashed/)
 })
+
+test('a write does not show that reads have recovered', async () => {
+  const session = open('events/sandbox', { seed: '214' })
+  const [crash, heal] = await told(play(session, '2214 crash r2; 6000 heal; 11000'))
+  expect(crash).not.toContain('again')
+  expect(heal).toContain('answered within the timeout again')
+})
+
+test('a transfer that failed long before is not a cause of a chance election', async () => {
+  const text = await accountText(
+    'raft',
+    '2000 pause n1; 3000 Alice transfer server=n1; 5000 set heartbeatUs 900000; 7000 resume n1; 12000',
+    { seed: '215' },
+  )
+  expect(text).toContain('sent a heartbeat only every 900 ms')
+  expect(text).not.toContain('listed under “You set')
+})
+
+test('of two lock timeouts, the one that the coordinator heard of is named', async () => {
+  expect(await accountText('transactions', '2000 mute BankB; 6500', { seed: '201' })).toContain(
+    'c1.2 timed out at BankA',
+  )
+})
+
+test('an election is not crowded out by the events of other partitions', async () => {
+  const text = await accountText('kafka', '2000 crash k1; 3000 crash b2; 7000 restart k1; 14000', {
+    seed: '211',
+    settings: { partitions: 3 },
+  })
+  expect(text).toContain('elected b3 from the ISR to lead P1')
+})
