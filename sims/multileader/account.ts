@@ -85,7 +85,8 @@ export const account: AccountWords<System> = {
       return {
         topic: isAfterCrash ? `repairs ${peer} after a crash` : `repairs ${peer}`,
         text: `Anti-entropy sent ${peer} ${pluralize(Math.min(count, lacking.length), 'write')} that it ${isErased ? 'lacked' : 'had missed'}${isRelay ? `, by way of ${node}` : ''}`,
-        repeats: () => `Anti-entropy sent ${peer} more writes`,
+        // After a heal, several regions send the same writes, so only a relay's later batches are news.
+        ...(isRelay && { repeats: () => `${node} kept relaying writes to ${peer}` }),
       }
     },
     applies({ change }, node, view) {

@@ -63,6 +63,8 @@ export const account: AccountWords<System> = {
     preempted: ({ ballot }, node, view) =>
       view.settings.stableLeader
         ? {
+            // Once the network is whole, giving up a ballot ends the rivalry.
+            topic: view.faults.length === 0 ? 'yielded' : 'preempted',
             subject: node,
             text: `gave up ballot ${ballot}: an acceptor had promised a higher one`,
             isMinor: true,

@@ -7,6 +7,7 @@ import {
   type Condition,
   canTalk,
   describeAbsent,
+  faultsDuring,
   haltedStatusOf,
   isCut,
   listNodes,
@@ -72,8 +73,17 @@ export const account: AccountWords<RaftSystem> = {
     voteRefused: describeRefusedVote,
     elected: describeWin,
     steppedDown: describeStepDown,
-    appended({ index, count }, node, { truth: { committed, hasDiverged } }) {
-      const hasCaughtUp = !hasDiverged && index < committed.length && index + count > committed.length
+    appended({ index, count }, node, view) {
+      const { committed, hasDiverged } = view.truth
+      const isAtEnd = !hasDiverged && index <= committed.length && index + count > committed.length
+      if (isAtEnd && haltedStatusOf(faultsDuring(view, view.nowUs - 1), node) === 'paused')
+        return {
+          topic: 'resumed',
+          subject: node,
+          text: 'processed the queued messages and caught up with the committed log',
+          isMinor: true,
+        }
+      const hasCaughtUp = isAtEnd && index < committed.length
       return hasCaughtUp ? { subject: node, text: 'caught up with the leader’s log', isMinor: true } : null
     },
     sessionLost: (_, node) => ({ text: `${node}’s session had expired, so the leader rejected its write` }),

@@ -112,6 +112,10 @@ export const account: AccountWords<TransactionsSystem> = {
       const text = `${node} retried ${site}’s step of saga ${tx} (attempt ${attempt})`
       return { text, repeats: (count) => (count === 1 ? text : `${node} sent more retries`), isMinor: true }
     },
+    rowIsHeld: ({ name, other }, node) => ({
+      text: `${node} rejected step ${name} for now, because saga ${other} held a semantic lock on its row`,
+      isMinor: true,
+    }),
     asksUndo: ({ tx, site, attempt }, node) =>
       attempt === 2
         ? {

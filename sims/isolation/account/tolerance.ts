@@ -5,6 +5,7 @@ import {
   type AccountView,
   faultsDuring,
   listNodes,
+  milliseconds,
   type NodeId,
   nodesRunning,
   pluralize,
@@ -39,10 +40,11 @@ export function describeRetry(client: NodeId, view: View): AccountEvent | null {
   if (!faults.some(({ command }) => canDelay(command, view))) return null
   const { xid, error } = replyOf(failed)!
   const mechanism = findRemark(failed, view)
+  const text = `T${xid} ${ABORTS[error!]}. ${client} retried it`
   return {
-    text: `T${xid} ${ABORTS[error!]}. ${client} retried it`,
+    text,
     ...(mechanism && { mechanism }),
-    repeats: (count) => `Clients retried after ${pluralize(count, 'more abort')}`,
+    repeats: (count) => (count === 1 ? text : `Clients retried after ${count} more aborts`),
   }
 }
 
@@ -77,5 +79,5 @@ function describeAborts({ sinceUs, command }: ActiveFault, view: View): string |
   )
   return length === 0
     ? null
-    : `Conflicts aborted ${pluralize(length, 'transaction')}, which clients retried. Such aborts count as declined, not failed.`
+    : `Conflicts aborted ${pluralize(length, 'transaction')} in all by ${milliseconds(view.nowUs)} ms, which clients retried. Such aborts count as declined, not failed.`
 }

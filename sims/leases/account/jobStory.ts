@@ -299,7 +299,8 @@ export function explainExpiry(view: View, worker: NodeId, lock: NodeId): string 
     ({ command, sinceUs }) =>
       command.kind === 'clock' && command.node === lock && command.offsetUs > 0 && sinceUs > startUs,
   )
-  if (hasJumped && settings.clock === 'wall') return ` after ${lock}’s clock jumped ahead`
+  if (hasJumped && settings.clock === 'wall')
+    return ` after ${lock}’s clock jumped ahead${grant?.isLetGo ? `. ${worker} had already sent its release` : ''}`
   if (haltedStatusOf(faultsDuring(view, nowUs - 1), lock) === 'paused')
     return `: ${lock} had been paused, and could process no renewal or release`
   if (grant?.isLetGo && grant.token === truth.expiredToken)

@@ -87,9 +87,14 @@ export function reportLoss(scope: Scope, write: Write): void {
 
 function explainDiscard({ truth, world }: Scope, write: Write): string | null {
   if (!isLastWriteWins(world.settings.resolution)) return write.key === BALANCE ? UNMERGED : null
-  const winners = truth.regions.flatMap(({ held }) => held[write.key] ?? [])
-  const hasLostToCause = winners.some(
-    (winner) => hasSeen(write.vector, winner) && winner.wallUs > write.wallUs,
-  )
-  return hasLostToCause ? SKEWED : CONCURRENT
+  // The older write that beat this one may itself have been replaced since.
+  const wasOutranked =
+    world.settings.resolution === 'wallClock' &&
+    truth.lineage.some(
+      (each) =>
+        each?.write.key === write.key &&
+        each.write.wallUs > write.wallUs &&
+        hasSeen(write.vector, each.write),
+    )
+  return wasOutranked ? SKEWED : CONCURRENT
 }

@@ -112,13 +112,22 @@ function explainWaitForFailover({ client, level, invokedUs }: Operation, view: V
   return `it was sent before ${chief} had taken over, and had to be retried`
 }
 
+/** The replica that a request which has just ended tried first. Unknown once its client has begun another. */
+function firstChoiceOf(id: number, clients: View['truth']['clients']): string | null | undefined {
+  return clients.find((memo) => memo?.finished === id && memo.operation <= id)?.firstChoice
+}
+
 /** A single rejection costs little time, unless it sends the client on to a replica that cannot answer. */
 function explainRetries(operation: Operation, view: View): string | null {
   const { id, client, invokedUs } = operation
   const rejection = view.truth.clients.find((memo) => memo?.rejection?.operation === id)?.rejection
   if (!rejection?.firstOutage) return null
-  if (rejection.attempt > 1) return `it had to be retried because ${rejection.firstOutage}`
   const then = faultsDuring(view, invokedUs)
+  const first = firstChoiceOf(id, view.truth.clients)
+  if (rejection.attempt > 1)
+    return first && !canTalk(then, client, first)
+      ? `it first waited for ${first}, and then had to be retried because ${rejection.firstOutage}`
+      : `it had to be retried because ${rejection.firstOutage}`
   return nodesRunning(view.nodes, 'replica').every((node) => canTalk(then, client, node.id))
     ? null
     : describeDetour(operation, rejection.firstOutage)
@@ -146,7 +155,7 @@ function explainWaitForRemoval({ id, invokedUs }: Operation, view: View): string
 function explainFirstChoice(operation: Operation, view: View): string | null {
   const { id, client, level, invokedUs } = operation
   const { clients, chief, promotedUs } = view.truth
-  const first = clients.find((memo) => memo?.finished === id && memo.operation <= id)?.firstChoice
+  const first = firstChoiceOf(id, clients)
   if (!first || findOutage(operation, view) !== null) return null
   if (canTalk(faultsDuring(view, invokedUs), client, first)) return null
   if (level === 'eventual') return `${client} always tries ${first} first for replica reads`

@@ -192,9 +192,10 @@ export class AccountBuilder {
   }
 
   /** Adds what a harmless fault did to the line that calls it harmless. */
-  private addEffect(action: Action, line: Consequence, { playheadRow }: Horizon): Consequence {
+  private addEffect(action: Action, line: Consequence, { playheadRow, playheadUs }: Horizon): Consequence {
     const explanation =
-      line.topic === 'verdict' && findEffect(this.blame.log, action, Math.max(line.row, playheadRow))
+      line.topic === 'verdict' &&
+      findEffect(this.blame.log, action, Math.max(line.row, playheadRow), Math.max(line.atUs, playheadUs))
     if (!explanation) return line
     return {
       ...line,

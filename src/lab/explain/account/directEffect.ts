@@ -19,11 +19,16 @@ export function describeEffects(system: System, world: World): ReadonlyMap<strin
   )
 }
 
-/** Returns the latest description of an action's fault, up to `row`. */
-export function findEffect({ ticks }: FindingLog, action: Action, row: number): string | undefined {
+/** Returns the latest description of an action's fault, up to `row` and `us`. */
+export function findEffect(
+  { ticks }: FindingLog,
+  action: Action,
+  row: number,
+  us: number,
+): string | undefined {
   if (action.interventions.length > 1) return undefined
   return ticks
-    .between(action.atUs, action.untilUs)
+    .between(action.atUs, Math.min(action.untilUs, us))
     .findLast((tick) => tick.row <= row && tick.effects?.has(action.id))
     ?.effects?.get(action.id)
 }

@@ -200,3 +200,36 @@ test('an election is not crowded out by the events of other partitions', async (
   })
   expect(text).toContain('elected b3 from the ISR to lead P1')
 })
+
+test('a follower that resumes is seen to catch up', async () => {
+  expect(await accountText('raft', '2000 pause n4; 7000 resume n4; 8000', { seed: '221' })).toContain(
+    'n4 processed the queued messages and caught up',
+  )
+})
+
+test('a write that loses to one that it had seen is not called concurrent', async () => {
+  const { actions } = await play(
+    open('multileader/sandbox', { seed: '235' }),
+    '2000 skew US -2000; 7000',
+  ).account()
+  expect(actions[0]!.consequences.find(({ topic }) => topic === 'lostWrites')!.explanation).toContain(
+    'clock skew',
+  )
+})
+
+test('a rejected retry does not hide the attempt that timed out', async () => {
+  const script = '2000 crash m; 3000 crash n1; 5000 restart m; 8000 restart n1; 11000'
+  expect(await accountText('replication', script, { seed: '223', settings: { acks: 'one' } })).toMatch(
+    /x=5 .*it first waited for n1/,
+  )
+})
+
+test('a crash during an outage is not given the failures that would occur anyway', async () => {
+  const { actions } = await play(
+    open('load/sandbox'),
+    '2000 pause db-manager; 3000 crash db-1; 6000',
+  ).account()
+  expect(actions[1]!.consequences.find(({ topic }) => topic === 'errors')!.explanation).toContain(
+    'Most would have failed anyway',
+  )
+})
