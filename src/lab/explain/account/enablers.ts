@@ -31,35 +31,39 @@ export function findEnablers(
     const fromUs = log.occurrences.get(blamed.id)?.atUs ?? blamed.atUs
     return countLike(log, listAlike(run, log, findings), fromUs, untilUs) === 0
   }
+  const salts = rareSalts.slice(0, CONFIRMATIONS)
+  const harmed = [...new Set(findings.flatMap(({ wait }) => wait?.request.client ?? []))]
+  const spares = (client: string) => (log: FindingLog) =>
+    log.countAll(({ wait }) => wait?.request.client === client, blamed.atUs, untilUs) === 0
+  // A command has no end, so it is a candidate long after it ran. Reruns without it prove nothing about a rare harm.
+  const isCoincidence = (action: Action) =>
+    action.atUs < blamed.atUs &&
+    isOfKind(action, 'tell') &&
+    !isSafetyHarm(findings[0]!) &&
+    salts.filter((salt) => isHarmless(rerun({ saltedAt: action, salt }))).length > 1
   return listCandidates(actions, blamed, findings[0]!, untilUs).flatMap((action): Enabler[] => {
     const edit = { removed: [action], ...(action.atUs < blamed.atUs && { rearmed: blamed }) }
     const log = rerun(edit)
-    // If the action only decided which node had a role, such as the leader's, the user would have chosen another node.
-    const isComparable =
-      action.atUs > blamed.atUs ||
-      action.interventions.every((each) => each.do.kind === 'set') ||
-      targetRoles(log, blamed) === targetRoles(run.log, blamed)
-    if (!isComparable) return []
+    if (!isComparable(run.log, log, action, blamed) || isCoincidence(action)) return []
     const holdsAlways = (holds: (other: FindingLog) => boolean) =>
-      rareSalts.slice(0, CONFIRMATIONS).every((salt) => holds(rerun({ ...edit, salt })))
-    // A command has no end, so it is a candidate long after it ran. Reruns without it prove nothing about a rare harm.
-    const isCoincidence =
-      action.atUs < blamed.atUs &&
-      action.interventions.every((each) => each.do.kind === 'tell') &&
-      !isSafetyHarm(findings[0]!) &&
-      rareSalts.slice(0, CONFIRMATIONS).filter((salt) => isHarmless(rerun({ saltedAt: action, salt })))
-        .length > 1
-    if (isCoincidence) return []
+      holds(log) && salts.every((salt) => holds(rerun({ ...edit, salt })))
     if (isHarmless(log)) return [{ action, isCertain: holdsAlways(isHarmless) }]
-    const clients = [...new Set(findings.flatMap(({ wait }) => wait?.request.client ?? []))].filter(
-      (client) => {
-        const isSpared = (other: FindingLog) =>
-          other.countAll(({ wait }) => wait?.request.client === client, blamed.atUs, untilUs) === 0
-        return isSpared(log) && holdsAlways(isSpared)
-      },
-    )
+    const clients = harmed.filter((client) => holdsAlways(spares(client)))
     return clients.length === 0 ? [] : [{ action, isCertain: true, clients }]
   })
+}
+
+/** If the removed action only decided which node had a role, such as the leader's, the user would have chosen another node. */
+function isComparable(actual: FindingLog, rerun: FindingLog, removed: Action, blamed: Action): boolean {
+  return (
+    removed.atUs > blamed.atUs ||
+    isOfKind(removed, 'set') ||
+    targetRoles(rerun, blamed) === targetRoles(actual, blamed)
+  )
+}
+
+function isOfKind({ interventions }: Action, kind: 'tell' | 'set'): boolean {
+  return interventions.every((each) => each.do.kind === kind)
 }
 
 /** Lists the actions before the first finding. For harm to requests, they must also overlap `blamed`. */
