@@ -8,6 +8,7 @@ import {
   canTalk,
   describeAbsent,
   haltedStatusOf,
+  hasDiskWipe,
   isCut,
   listNodes,
   nodesRunning,
@@ -165,7 +166,7 @@ function conditions(view: View): readonly Condition[] {
 }
 
 function describeWipe({ faults }: View, id: string): readonly Condition[] {
-  return faults.some(({ command }) => command.kind === 'crash' && command.node === id && command.loseDisk)
+  return hasDiskWipe({ faults }, id)
     ? [{ topic: 'wiped', tone: 'event', text: 'The wipe erased the WAL and every row of the table' }]
     : []
 }

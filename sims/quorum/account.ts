@@ -8,6 +8,7 @@ import {
   canTalk,
   faultsDuring,
   haltedStatusOf,
+  hasDiskWipe,
   isSlow,
   listNodes,
   type NodeId,
@@ -99,9 +100,7 @@ function describeCatchUp(key: string, node: NodeId, why: string, view: View): Ac
 }
 
 function wasWiped(node: NodeId, sinceUs: number, view: View): boolean {
-  return faultsDuring(view, sinceUs, view.nowUs).faults.some(
-    ({ command }) => command.kind === 'crash' && command.node === node && command.loseDisk,
-  )
+  return hasDiskWipe(faultsDuring(view, sinceUs, view.nowUs), node)
 }
 
 function ringIn({ nodes }: View): readonly NodeId[] {

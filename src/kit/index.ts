@@ -69,6 +69,7 @@ export {
 export {
   explainSilence,
   explainTransit,
+  hasDiskWipe,
   hasFault,
   hasLatencyBetween,
   hasLinkBetween,

@@ -6,6 +6,7 @@ import {
   canTalk,
   faultsDuring,
   haltedStatusOf,
+  hasDiskWipe,
   hasFault,
   joinWithAnd,
   listNodes,
@@ -243,8 +244,7 @@ function explainLoss(row: number, view: View): string | null {
 /** Names the crash that has a node down at this moment, as the subject of "erased". */
 export function nameEraser(view: View, id: NodeId, atUs: number): string {
   const { faults } = faultsDuring(view, atUs)
-  if (faults.some(({ command }) => command.kind === 'crash' && command.node === id && command.loseDisk))
-    return `The wipe of ${id}’s disk`
+  if (hasDiskWipe({ faults }, id)) return `The wipe of ${id}’s disk`
   return hasFault({ faults }, 'lyingDisk', id) ? `${id} ignored fsync, so its crash` : `${id}’s crash`
 }
 

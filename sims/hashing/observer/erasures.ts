@@ -1,6 +1,6 @@
 // Records why a node may have lost data, so that a loss can still be explained after the fault has ended.
 
-import { hasFault } from '../../../src/kit/index.ts'
+import { hasDiskWipe, hasFault } from '../../../src/kit/index.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import type { Erasure, NodeMemo, Truth } from './truth.ts'
 
@@ -15,7 +15,6 @@ export function recordErasure(truth: Truth, world: WorldView, node: NodeView<'st
 
 function findCause({ faults }: WorldView, { id, up }: NodeView<'store'>): Erasure['cause'] {
   if (up) return 'rebalancing'
-  if (faults.some(({ command }) => command.kind === 'crash' && command.node === id && command.loseDisk))
-    return 'wipe'
+  if (hasDiskWipe({ faults }, id)) return 'wipe'
   return hasFault({ faults }, 'lyingDisk', id) ? 'lyingDisk' : 'crash'
 }

@@ -3,6 +3,7 @@
 import {
   type AccountView,
   faultsDuring,
+  hasDiskWipe,
   hasFault,
   listNodes,
   type NodeId,
@@ -124,8 +125,7 @@ function explainLoss(row: number, view: View): string | null {
     ),
   )
   const { faults } = faultsDuring(view, history[lost[0]!.operation]!.invokedUs, lost[0]!.atUs)
-  if (faults.some(({ command }) => command.kind === 'crash' && command.node === id && command.loseDisk))
-    return `The wiped disk held the only copy of ${names}.`
+  if (hasDiskWipe({ faults }, id)) return `The wiped disk held the only copy of ${names}.`
   if (hasFault({ faults }, 'lyingDisk', id))
     return lost.every(({ isSynchronous }) => isSynchronous) && !broken?.commitsBeforeFlush
       ? `${id}’s disk ignored fsync, so the crash erased ${names} from the WAL.`

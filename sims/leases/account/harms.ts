@@ -3,6 +3,7 @@
 import {
   type AccountView,
   faultsDuring,
+  hasDiskWipe,
   mayStillArrive,
   nodesRunning,
   type Operation,
@@ -63,9 +64,7 @@ function findEarlierLoss({ history, truth: { ledger } }: View, row: number): num
 
 function wasLockWiped(view: View): boolean {
   const { id } = nodesRunning(view.nodes, 'lock')[0]!
-  return faultsDuring(view, 0, view.nowUs).faults.some(
-    ({ command }) => command.kind === 'crash' && command.node === id && command.loseDisk,
-  )
+  return hasDiskWipe(faultsDuring(view, 0, view.nowUs), id)
 }
 
 function explainSecondLease({ truth, broken, nodes }: View): string | null {

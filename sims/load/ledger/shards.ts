@@ -2,7 +2,7 @@
 // a crash or failover. The observer reads the servers' logs and disks instead of trusting acknowledgments.
 
 import { boxPlan, type ShardPlan } from '../../../src/design/plan.ts'
-import { hasFault, listNodes, type NodeId } from '../../../src/kit/index.ts'
+import { hasDiskWipe, hasFault, listNodes, type NodeId } from '../../../src/kit/index.ts'
 import { entryIdAt } from '../database/backups.ts'
 import { PROTOCOLS, type Protocol } from '../database/protocols.ts'
 import { indexOf, versionAt } from '../database/versions.ts'
@@ -195,11 +195,7 @@ function explainLoss(
   isFailover: boolean,
 ): string {
   const down = nodes.filter(({ id, up }) => !up && members.includes(id)).map(({ id }) => id)
-  const lying = down.filter(
-    (id) =>
-      hasFault({ faults }, 'lyingDisk', id) &&
-      !faults.some(({ command }) => command.kind === 'crash' && command.node === id && command.loseDisk),
-  )
+  const lying = down.filter((id) => hasFault({ faults }, 'lyingDisk', id) && !hasDiskWipe({ faults }, id))
   if (!isFailover && lying.length === 1 && down.length === 1 && settings.acks === 'none')
     return `The disk of ${lying[0]} ignored fsync, and async replication had not yet made a durable copy elsewhere.`
   if (!isFailover && lying.length > 0)

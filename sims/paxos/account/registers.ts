@@ -6,6 +6,7 @@ import {
   faultsDuring,
   formatThousands,
   haltedStatusOf,
+  hasDiskWipe,
   listNodes,
   milliseconds,
   type NodeId,
@@ -121,8 +122,7 @@ function describeForgetting(key: string, view: View): string | null {
     .map(({ id }) => id)
   if (ids.length === 0) return null
   const { faults } = faultsDuring(view, 0, view.nowUs)
-  const isWiped = (id: NodeId) =>
-    faults.some(({ command }) => command.kind === 'crash' && command.node === id && command.loseDisk)
+  const isWiped = (id: NodeId) => hasDiskWipe({ faults }, id)
   return `${listNodes(ids)} had accepted ${key}=${value} but lost that record in a ${ids.every(isWiped) ? 'disk wipe' : 'crash'}`
 }
 

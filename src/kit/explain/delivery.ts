@@ -17,6 +17,10 @@ export function hasFault({ faults }: Faults, kind: CommandKind, id: NodeId): boo
   return faults.some(({ command }) => command.kind === kind && 'node' in command && command.node === id)
 }
 
+export function hasDiskWipe({ faults }: Faults, id: NodeId): boolean {
+  return faults.some(({ command }) => command.kind === 'crash' && command.node === id && command.loseDisk)
+}
+
 export function isSlow(view: Faults, id: NodeId): boolean {
   return hasFault(view, 'slow', id)
 }
