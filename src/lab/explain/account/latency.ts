@@ -68,11 +68,11 @@ export function findLatencyChange(
     const answered = [log, rerun].map(({ successes }) =>
       successes.between(action.atUs, knownUs).filter(isNew),
     )
-    // A sample of the requests has a median, but not their maximum.
     // If the rerun fails more requests, its slowest ones are missing from its successes.
     const [failed, failedWithout] = [log, rerun].map((each) =>
       each.countAll((first) => requestHarmOf(first) === 'errors', action.atUs, knownUs),
     )
+    // A sample of the requests has a median, but not their maximum.
     const worst =
       system.isSampled || isRepair(action) || failedWithout! > failed!
         ? []

@@ -41,9 +41,9 @@ export function placeHarms(
   for (const [source, findings] of groupByDirectCause(run))
     for (const harm of splitByMechanism(run, findings).flatMap((some) => tally.list(some))) {
       const home = chooseHome(source, harm, findFaults(run, source, harm))
-      const trigger = findLastNeeded(run, source, harm)?.id
+      const lastNeeded = findLastNeeded(run, source, harm)?.id
       for (const finding of harm.visible)
-        move(placed, finding, source, trigger ?? (run.isConfirmed.has(finding) ? source : home))
+        move(placed, finding, source, lastNeeded ?? (run.isConfirmed.has(finding) ? source : home))
     }
   return new Map(
     [...placed].map(([source, findings]) => [
@@ -64,9 +64,10 @@ function findLastNeeded({ blame, actions }: Run, source: string, { findings }: H
       each?.tone === 'harm' ? each.seenUs : [],
     ),
   )
+  const isBetween = ({ atUs }: Action) => blamed.atUs < atUs && atUs <= Math.min(invokedUs, firstHarmUs)
+  if (!actions.some(isBetween)) return undefined
   return findEnablers(blame, actions, blamed, findings).findLast(
-    ({ action: { atUs }, isCertain, clients }) =>
-      isCertain && !clients && blamed.atUs < atUs && atUs <= Math.min(invokedUs, firstHarmUs),
+    ({ action, isCertain, clients }) => isCertain && !clients && isBetween(action),
   )?.action
 }
 

@@ -69,9 +69,9 @@ export function isUnhindered(log: FindingLog, suspects: readonly Action[], findi
   ]
   const isMentioned = ({ interventions }: Action) =>
     interventions.some((each) => reasons.some((text) => isCited(each.do, text)))
-  const previous = log.successes
-    .between(0, request.invokedUs)
-    .findLast(({ client }) => client === request.client)
+  const previous = log.successes.items.findLast(
+    (each) => each.client === request.client && each.seenUs <= request.invokedUs,
+  )
   if (previous === undefined) return false
   return (
     active.every((each) => each.atUs < previous.atUs && !isMentioned(each)) &&

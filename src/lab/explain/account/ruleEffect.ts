@@ -49,19 +49,19 @@ export class RuleComparison {
     const isTold = (actual ?? instead) !== undefined
     this.hasDiverged = isTold || !isSameEvent || broken.world.fingerprint() !== restored.world.fingerprint()
     const differs = () => this.hasDiverged || !isSameJson(broken.stateAfter(row), restored.stateAfter(row))
+    if (!isTold && (this.effect !== null || !differs())) return
     const idle = !isSameEvent
       ? undefined
       : restored.isIdleAt(row)
         ? 'correct'
         : broken.isIdleAt(row) && 'faulty'
-    if (isTold || (this.effect === null && differs()))
-      this.effect = {
-        text: actual ?? said[0]!,
-        row,
-        atUs,
-        ...(instead && { instead }),
-        ...(idle && { idle }),
-      }
+    this.effect = {
+      text: actual ?? said[0]!,
+      row,
+      atUs,
+      ...(instead && { instead }),
+      ...(idle && { idle }),
+    }
   }
 }
 
