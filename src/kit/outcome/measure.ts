@@ -54,6 +54,7 @@ function combine(traffic: Traffic, findings: Findings, stalls: readonly Silence[
     failed: declined + errors.count,
     pending,
     declined,
+    ...(traffic.unknown !== undefined && { unknown: traffic.unknown }),
     availability: finished === 0 ? null : (succeeded + declined) / (finished + overdue.count),
     errorRate: errorFraction(succeeded + declined, errors.count),
     longestOutageMs: requests === 0 ? null : toMs(Math.max(traffic.longestOutageUs, longestUs(stalls))),
@@ -70,7 +71,7 @@ function combine(traffic: Traffic, findings: Findings, stalls: readonly Silence[
 }
 
 function listHarms(
-  { errors, overdue, slow }: Traffic,
+  { errors, unknown = 0, overdue, slow }: Traffic,
   findings: Findings,
   stalls: readonly Silence[],
   requests: number,
@@ -94,7 +95,7 @@ function listHarms(
     toHarm(
       'errors',
       explain(errors),
-      (n) => `${formatThousands(n)} of ${pluralize(requests, 'request')} failed`,
+      (n) => `${formatThousands(n)} of ${pluralize(requests, 'request')} ${describeEnding(n, unknown)}`,
     ),
     toHarm(
       'overdue',
@@ -109,6 +110,11 @@ function listHarms(
         `${pluralize(n, 'stall')} with no replies${n > 1 ? ', the longest' : ''} for at least ${milliseconds(longestUs(stalls))} ms`,
     ),
   ].filter((harm) => harm !== null)
+}
+
+function describeEnding(errors: number, unknown: number): string {
+  if (unknown === 0) return 'failed'
+  return `${unknown < errors ? 'failed or ' : ''}ended with an unknown outcome`
 }
 
 function toHarm(

@@ -18,6 +18,11 @@ export function requestStatus(operation: Operation, isAnswer: IsAnswer = isDone)
   return isAnswer(operation) ? 'answered' : 'failed'
 }
 
+/** True if the request may have changed data, although its client never heard so. */
+export function isUnknownWrite({ outcome, f }: Operation): boolean {
+  return outcome === 'unknown' && f !== 'read'
+}
+
 export function groupByStatus(
   operations: readonly Operation[],
   isAnswer?: IsAnswer,

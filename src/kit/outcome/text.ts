@@ -15,10 +15,17 @@ export function describeHarm({ text, explanation }: Harm): string {
 }
 
 /** Formats the request counts: "40 requests: 36 succeeded, 3 failed, 1 pending". */
-export function describeRequests({ requests, succeeded, failed, declined, pending }: RunOutcome): string {
+export function describeRequests(outcome: RunOutcome): string {
+  const { requests, succeeded, failed, declined, pending, unknown = 0 } = outcome
   if (requests === 0) return 'No client requests'
   if (succeeded === requests) return `${pluralize(requests, 'request')} succeeded`
-  const others = Object.entries({ failed: failed - declined, declined, pending }).filter(([, n]) => n > 0)
+  const counts = {
+    failed: failed - declined - unknown,
+    'with an unknown outcome': unknown,
+    declined,
+    pending,
+  }
+  const others = Object.entries(counts).filter(([, n]) => n > 0)
   const parts = [
     `${formatThousands(succeeded)} succeeded`,
     ...others.map(([label, n]) => `${formatThousands(n)} ${label}`),
@@ -71,7 +78,7 @@ function durationMs(title: string, ms: number | null): Metric {
   return duration(title, ms === null ? null : ms * 1000)
 }
 
-const HARM_TITLES: Readonly<Record<string, string>> = {
+export const HARM_TITLES: Readonly<Record<string, string>> = {
   lostWrites: 'acknowledged writes lost',
   duplicateWrites: 'duplicate writes',
   staleReads: 'stale reads',

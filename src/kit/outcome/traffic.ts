@@ -3,7 +3,7 @@
 import type { Operation } from '../../engine/observer.ts'
 import { percentile } from '../metrics/metric.ts'
 import { type EventRef, type Incidents, incidentsAt } from './findings.ts'
-import { groupByStatus, type IsAnswer } from './requests.ts'
+import { groupByStatus, type IsAnswer, isUnknownWrite } from './requests.ts'
 import { MIN_SILENCE_US, type Silence, type Span } from './stalls.ts'
 
 export interface Traffic {
@@ -11,6 +11,8 @@ export interface Traffic {
   readonly declined: number
   readonly pending: number
   readonly errors: Incidents
+  /** The errors that may have taken effect. */
+  readonly unknown?: number
   /** Pending requests that have already waited longer than the client timeout. */
   readonly overdue: Incidents
   /** Requests that were answered, but only after the client timeout. */
@@ -43,6 +45,7 @@ export function measureTraffic(
     declined: answered.length - latenciesUs.length,
     pending: pending.length,
     errors: incidentsAt(errors.map(completionOf)),
+    unknown: errors.filter(isUnknownWrite).length,
     overdue: incidentsAt(overdue.map(({ invokedRow, invokedUs }) => ({ row: invokedRow, atUs: invokedUs }))),
     slow: incidentsAt(slow.map(completionOf)),
     longestOutageUs: longestOutageUs(waits, answersUs),

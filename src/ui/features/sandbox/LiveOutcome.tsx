@@ -78,9 +78,10 @@ function Figure({ id, title }: OutcomeFigure) {
   const isHarmed = useLabPart(
     ({ frame }) => frame.clients?.outcome.harms.some(({ kind }) => kind === id) === true,
   )
+  const hasUnknown = useLabPart(({ frame }) => id === FAILED.id && Boolean(frame.clients?.outcome.unknown))
   return (
     <div data-harmed={isHarmed || undefined} title={id === P99 ? P99_HELP : undefined}>
-      <dt>{title}</dt>
+      <dt>{hasUnknown ? 'Failed or unknown' : title}</dt>
       <dd translate="no">
         {text}
         {(isHarmed || (HARM_COUNTS.includes(id) && text === '0')) && <ResultMark isGood={!isHarmed} />}
