@@ -54,7 +54,10 @@ function checkRead(scope: Scope, read: Operation, acked: typeof NONE, seen: Vect
     recordEvidence(scope, { kind: 'conflict', read: read.id, seen })
   }
   const missed = Object.values(acked).find(
-    (write) => !hasSeen(seen, write) && truth.references[write.id]! > 0,
+    (write) =>
+      !hasSeen(seen, write) &&
+      truth.references[write.id]! > 0 &&
+      !returnsLaterWrite(scope, read, write, seen),
   )
   if (missed === undefined) return
   const { truncatedUs } = truth.regions.find(({ id }) => id === region)!
@@ -64,4 +67,15 @@ function checkRead(scope: Scope, read: Operation, acked: typeof NONE, seen: Vect
   markWrong(scope, { operation: read.id, word: 'stale', truth: formatTask(missed) }, explanation)
   const wasCut = isCut(world, regionOf(missed), region)
   recordEvidence(scope, { kind: 'stale', missed, wasCut, truncatedUs, seen })
+}
+
+/** True if a register's read returned a write that began after `missed` was acknowledged, and so replaces it. */
+function returnsLaterWrite({ truth, world }: Scope, read: Operation, missed: Write, seen: Vector): boolean {
+  const ackedRow = world.history[missed.id]!.completedRow!
+  const source = truth.lineage
+    .slice(missed.id + 1)
+    .findLast(
+      (each) => each?.write.key === read.key && each.write.value === read.result && hasSeen(seen, each.write),
+    )
+  return missed.op === 'write' && source != null && world.history[source.write.id]!.invokedRow > ackedRow
 }
