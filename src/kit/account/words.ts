@@ -177,6 +177,8 @@ export interface Condition {
   readonly subject?: string
   /** Set if clients are still served while the system is stuck in this way, as they are while a consumer is down. */
   readonly sparesClients?: boolean
+  /** The clients that are held up. Default: those that the text names, or else all. */
+  readonly clients?: readonly NodeId[]
   /** How the state came about, in a full sentence. */
   readonly mechanism?: string
   /**

@@ -19,27 +19,31 @@ import {
   isRepair,
 } from './actions.ts'
 import { describeAction } from './actionText.ts'
-import { Blame, NO_FAULT, UNTRACED } from './blame.ts'
+import { Blame } from './blame.ts'
 import { addCauses } from './causes.ts'
 import { type Horizon, listEvents, type Ranked, selectLines } from './consequences.ts'
+import { compareWithControl } from './controlRun.ts'
 import { defaultWords } from './defaultWords.ts'
 import { findEffect } from './directEffect.ts'
 import { listEpisodes } from './episodes.ts'
 import { describeFates } from './fates.ts'
 import { VIOLATION } from './findings.ts'
-import { describeOtherHarm, HarmTally } from './harmLines.ts'
+import { HarmTally } from './harmLines.ts'
 import { findLatencyChange, type LatencyChange } from './latency.ts'
-import { type Account, type ActionAccount, type Consequence, createAccount } from './picture.ts'
+import { addOtherHarms } from './otherHarms.ts'
+import { chooseTense } from './pastTense.ts'
+import type { Account, ActionAccount, Consequence, Control } from './picture.ts'
 import { type PlacedHarm, placeHarms } from './placeHarms.ts'
 import { describeQuiet, describeRestarts, describeTrigger } from './quietActions.ts'
-import { listRecoveries, RECOVERY } from './recovery.ts'
+import { listRecoveries } from './recovery.ts'
+import { RECOVERY } from './recoveryText.ts'
 import { describeRuleEffect, describeUnrepaired, withRemarks } from './remarks.ts'
 import { lowerFirst } from './replyText.ts'
 import { listRequestLines } from './requestLines.ts'
 import type { System } from './requestWatch.ts'
 import { RuleComparison } from './ruleEffect.ts'
 import { StartPoints } from './startPoints.ts'
-import { findVerdict, isContradicted, isRefutedBy, type Verdict } from './verdict.ts'
+import { findVerdict, isContradicted, isRefutedAt, type Verdict } from './verdict.ts'
 
 /** How far the account looks ahead of the playhead. Under heavy load, `MAX_ROWS_AHEAD` ends the lookahead sooner. */
 const LOOKAHEAD_US = 3_000_000
@@ -54,6 +58,11 @@ export interface AccountedRun {
    * account then omits both.
    */
   readonly isCounterexample?: boolean
+}
+
+interface Effects {
+  readonly lines: readonly Consequence[]
+  readonly control: Control | null
 }
 
 export async function loadSystem(sim: Sim, spec: WorldSpec): Promise<System> {
@@ -129,14 +138,15 @@ export class AccountBuilder {
       const occurrence = this.blame.log.occurrences.get(interventions.at(-1)!.id)
       if (action.isSetup || occurrence === undefined || !isVisible(occurrence)) return []
       const { row, atUs } = occurrence
-      const consequences = (
-        requestLines.get(id) ?? listEffects(action).filter((line) => !isToldByRequest(line))
-      )
-        .filter(isVisible)
+      const replies = requestLines.get(id)
+      const { lines, control } = replies ? { lines: replies, control: null } : listEffects(action)
+      const consequences = lines
+        .filter((line) => isVisible(line) && !isToldByRequest(line))
         .map((line) => inTense(notBefore(line, row)))
       const ids = interventions.map((each) => each.id)
       const { kind } = interventions[0]!.do
-      return [{ id, ids, ends, kind, isPlanned, text: this.describe(action), row, atUs, consequences }]
+      const entry = { id, ids, ends, kind, isPlanned, text: this.describe(action), row, atUs, consequences }
+      return [control === null ? entry : { ...entry, control }]
     })
     if (this.run.isCounterexample) return { actions }
     const faults = actions.filter(({ id }) => !requestLines.has(id))
@@ -145,15 +155,17 @@ export class AccountBuilder {
       faults.findLast(({ row }) => row <= playhead.row),
       now,
     )
-    const remarks = [...unrepaired.map(inTense), ...this.listRuleEffects(lastUs)].filter(isVisible)
-    return withOtherHarms(withRemarks(actions, faults, remarks), this.listOtherHarms(harms))
+    const remarks = [...unrepaired.map(inTense), ...this.listRuleEffects(faults.at(-1), lastUs)].filter(
+      isVisible,
+    )
+    return addOtherHarms(this, withRemarks(actions, faults, remarks), harms)
   }
 
-  private listRuleEffects(lastUs: number): readonly Consequence[] {
+  private listRuleEffects(latest: ActionAccount | undefined, lastUs: number): readonly Consequence[] {
     const { system, spec } = this
     if (spec.broken.length === 0 || system.isSampled) return []
     this.ruleComparison ??= new RuleComparison(system.sim, spec)
-    return describeRuleEffect(system.sim, spec.broken, this.ruleComparison, lastUs)
+    return describeRuleEffect(this.blame, this.ruleComparison, latest, lastUs)
   }
 
   /** Returns a function that lists all lines of an action that is not a request. */
@@ -161,34 +173,53 @@ export class AccountBuilder {
     harms: ReadonlyMap<string, readonly PlacedHarm[]>,
     playhead: Playhead,
     horizon: Horizon,
-  ): (action: Action) => readonly Consequence[] {
+  ): (action: Action) => Effects {
     const findingsOf = ({ id }: Action) => harms.get(id)?.flatMap(({ visible }) => visible) ?? []
     const episodes = this.actions.flatMap((action) => listEpisodes(action, findingsOf(action), playhead))
     const recoveries = listRecoveries(this.blame, this.actions, episodes, playhead, horizon)
     // A write that takes effect only after a repair is listed under that repair.
     const fates = this.actions.flatMap((cause) =>
-      describeFates(findingsOf(cause), horizon).map((fate) => {
+      describeFates(this.blame.log, findingsOf(cause), horizon).map((fate) => {
         const isBetween = (each: Action) =>
           isRepair(each) &&
           ((isEndedBy(cause, each) &&
             (fate.isAnswered ? recoveries.get(each.id)!.length > 0 : fate.line.row > fate.endRow)) ||
             fate.endRow < (this.blame.log.occurrences.get(each.id)?.row ?? -1)) &&
           each.atUs <= fate.line.atUs
-        return { ...fate, owner: this.actions.findLast(isBetween) ?? cause }
+        return { ...fate, owner: (!fate.isVoid && this.actions.findLast(isBetween)) || cause }
       }),
     )
     return (action) => {
       const followUps = [...recoveries.get(action.id)!, ...fates.filter(({ owner }) => owner === action)]
       const lines = this.listEffects(action, this.listHarms(action, harms.get(action.id)), followUps, horizon)
-      if (this.run.isCounterexample) return lines
-      const quiet = describeQuiet(this, action, lines, harms, horizon)
-      const isKept = (line: Consequence) => !quiet.some((part) => isRefutedBy(line, part, this.actions))
-      return [
-        ...describeTrigger(this, action),
-        ...describeRestarts(this, action, lines),
-        ...[...lines.filter(isKept), ...quiet].map((line) => this.addEffect(action, line, horizon)),
-      ].sort((a, b) => a.row - b.row)
+      return this.run.isCounterexample
+        ? { lines, control: null }
+        : this.addContext(action, lines, harms, horizon)
     }
+  }
+
+  /** Adds how an action relates to the other actions and their harms. */
+  private addContext(
+    action: Action,
+    own: readonly Consequence[],
+    harms: ReadonlyMap<string, readonly PlacedHarm[]>,
+    horizon: Horizon,
+  ): Effects {
+    const isRecoveryTold = isRepair(action) && own.some(({ topic }) => topic === RECOVERY)
+    const control = isRecoveryTold
+      ? null
+      : compareWithControl(this, action, harms.get(action.id) ?? [], horizon.playheadUs)
+    const quiet = describeQuiet(this, action, own, harms, horizon, control)
+    const isHarmful = control?.totals.some(({ count, without }) => count > without)
+    const harmUs =
+      quiet.find(({ topic }) => topic === 'part')?.atUs ?? (isHarmful ? horizon.playheadUs : null)
+    const kept = own.filter((line) => harmUs === null || !isRefutedAt(line, harmUs, this.actions))
+    const lines = [
+      ...describeTrigger(this, action),
+      ...describeRestarts(this, action, own),
+      ...[...kept, ...quiet].map((line) => this.addEffect(action, line, horizon)),
+    ]
+    return { lines: lines.sort((a, b) => a.row - b.row), control }
   }
 
   /** Adds what a harmless fault did to the line that calls it harmless. */
@@ -203,25 +234,10 @@ export class AccountBuilder {
     }
   }
 
-  /** Lists the harms under an action, or under no action if it is null. */
-  private listHarms(action: Action | null, harms: readonly PlacedHarm[] = []): readonly Consequence[] {
+  private listHarms(action: Action, harms: readonly PlacedHarm[] = []): readonly Consequence[] {
     if (this.run.isCounterexample)
       return harms.map(({ line }) => line).filter(({ topic }) => topic !== VIOLATION)
     return harms.map((harm) => addCauses(this, action, harm))
-  }
-
-  private listOtherHarms(harms: ReadonlyMap<string, readonly PlacedHarm[]>): readonly Consequence[] {
-    // If no fault was injected, omit slow requests, because a long wait can be normal, for example when waiting for a
-    // lock.
-    const hasFault = this.actions.some(({ isRequest }) => !isRequest)
-    return [NO_FAULT, UNTRACED]
-      .flatMap((key) =>
-        this.listHarms(null, harms.get(key)).map((line) =>
-          hasFault ? describeOtherHarm(line, key === NO_FAULT) : line,
-        ),
-      )
-      .filter(({ topic }) => topic !== 'stalls' && (hasFault || topic !== 'slow'))
-      .sort((a, b) => a.row - b.row)
   }
 
   private listEffects(
@@ -297,20 +313,6 @@ export class AccountBuilder {
   }
 }
 
-/** A single harm that needs no fault is listed under the user's request whose reply it is, unless that tells it. */
-function withOtherHarms(actions: readonly ActionAccount[], harms: readonly Consequence[]): Account {
-  const isOf = ({ consequences }: ActionAccount, { row, until }: Consequence) =>
-    until === undefined &&
-    consequences.some((each) => each.topic === 'reply' && each.tone !== 'harm' && each.row === row)
-  return createAccount(
-    actions.map((action) => {
-      const own = harms.filter((harm) => isOf(action, harm))
-      return { ...action, consequences: [...action.consequences, ...own].sort((a, b) => a.row - b.row) }
-    }),
-    harms.filter((harm) => !actions.some((action) => isOf(action, harm))),
-  )
-}
-
 /**
  * Moves a consequence to `row` if the consequence would otherwise come earlier. An action is listed at the row of its
  * last intervention, but its first intervention may already have had consequences by then.
@@ -321,12 +323,9 @@ function notBefore(line: Consequence, row: number): Consequence {
   return { ...rest, row, ...(until !== undefined && until.row > row && { until }) }
 }
 
-/**
- * Resolves the `[present|past]` alternatives in a line. The present tense is used while the condition that the line
- * describes still holds.
- */
+/** The present tense is used while the condition that the line describes still holds. */
 function setTense(line: Consequence, spec: WorldSpec, isPresent: boolean): Consequence {
-  const text = line.text.replace(/\[([a-z ]+)\|([a-z ]+)\]/g, isPresent ? '$1' : '$2')
+  const text = chooseTense(line.text, isPresent)
   if (text === line.text) return line
   const isOldTrouble = line.topic === 'verdict' && line.tone === 'stuck'
   return { ...line, text: isOldTrouble ? `Still stuck: ${lowerFirst(text, spec.nodes)}` : text }

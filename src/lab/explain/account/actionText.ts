@@ -9,6 +9,7 @@ import { milliseconds } from '../../../kit/system/words.ts'
 import { findActor } from '../../run/words/actor.ts'
 import { cutTitle, interventionSentence, type Names, resolveHeal } from '../../run/words/titles.ts'
 import type { Action } from './actions.ts'
+import { pastOf } from './pastTense.ts'
 
 export interface ActionContext {
   readonly words: AccountWords
@@ -23,20 +24,6 @@ export interface ActionContext {
 }
 
 type Cut = Extract<Command, { kind: 'cut' }>
-
-const IRREGULAR: Readonly<Record<string, string>> = {
-  cut: 'cut',
-  drop: 'dropped',
-  hold: 'held',
-  leave: 'left',
-  make: 'made',
-  read: 'read',
-  run: 'ran',
-  send: 'sent',
-  set: 'set',
-  tell: 'told',
-  withdraw: 'withdrew',
-}
 
 const MAX_PHRASES = 3
 
@@ -71,7 +58,7 @@ function describeAmong(command: Command, all: readonly Command[], context: Actio
   const nodes = all.flatMap((each) => ('node' in each && shapeOf(each) === shapeOf(command) ? each.node : []))
   const target = nameNodes(nodes, context)
   // A name with a role, such as "the leader, n1", needs a closing comma if the sentence continues.
-  const inner = nodes.length === 1 && target !== command.node ? `${target},` : target
+  const inner = nodes.length === 1 && target.includes(',') ? `${target},` : target
   if (command.kind === 'crash' && command.loseDisk === true)
     return `crashed ${inner} and wiped ${nodes.length === 1 ? 'its disk' : 'their disks'}`
   if (command.kind === 'clock' && command.offsetUs !== 0 && command.driftPpm === 0) {
@@ -148,7 +135,9 @@ function nameLink({ links }: Pick<Cut, 'links'>): string | null {
 }
 
 function nameNodes(ids: readonly string[], { nodes, servers, roles }: ActionContext): string {
-  if (ids.length === 1) return roles.has(ids[0]!) ? `${roles.get(ids[0]!)}, ${ids[0]}` : ids[0]!
+  const role = ids.length === 1 ? roles.get(ids[0]!) : undefined
+  if (role !== undefined) return role.split(' ').includes(ids[0]!) ? role : `${role}, ${ids[0]}`
+  if (ids.length === 1) return ids[0]!
   const region = nodes.find(({ id }) => id === ids[0])?.region
   const inside = nodes.filter((node) => region !== undefined && node.region === region)
   const isAll = (some: typeof nodes) => some.length === ids.length && some.every(({ id }) => ids.includes(id))
@@ -172,5 +161,5 @@ function toPast(command: Command, names: Names): string {
 }
 
 function inPastTense(phrase: string): string {
-  return phrase.replace(/^\w+/, (verb) => IRREGULAR[verb] ?? `${verb.replace(/e$/, '')}ed`)
+  return phrase.replace(/^\w+/, pastOf)
 }

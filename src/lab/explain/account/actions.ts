@@ -102,6 +102,15 @@ export function isRepair({ interventions }: Pick<Action, 'interventions'>): bool
   return interventions.every(({ do: { kind } }) => kind === 'heal' || kind === 'restart' || kind === 'resume')
 }
 
+export function isOfKind({ interventions }: Action, kind: 'tell' | 'set'): boolean {
+  return interventions.every((each) => each.do.kind === kind)
+}
+
+/** An earlier setting makes a harm possible, but it is the fault that brings it about. */
+export function isPreconditionOf(setting: Action, fault: Action): boolean {
+  return isOfKind(setting, 'set') && setting.atUs < fault.atUs && fault.atUs < fault.untilUs
+}
+
 export function isPartition({ interventions }: Action): boolean {
   return interventions.some((each) => each.do.kind === 'cut')
 }

@@ -11,6 +11,7 @@ export interface Attempt {
   readonly server: string
   /** Attempts with the same row were sent in parallel. */
   readonly row: number
+  readonly sentUs: number
   deliveredRow?: number
   replyRow?: number
   obstacle?: Obstacle
@@ -46,8 +47,8 @@ const LOST_REPLY: Readonly<Record<LossReason, string>> = {
 export class Attempts {
   private all: Attempt[] = []
 
-  send({ id, to }: Flight, row: number): void {
-    if (this.all.length < MAX_ATTEMPTS) this.all.push({ message: id, server: to, row })
+  send({ id, to }: Flight, { row, nowUs: sentUs }: World): void {
+    if (this.all.length < MAX_ATTEMPTS) this.all.push({ message: id, server: to, row, sentUs })
   }
 
   deliver(flight: Flight, row: number): void {

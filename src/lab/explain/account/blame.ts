@@ -21,7 +21,7 @@ import { Replay, SECOND_US, secondBefore } from './replay.ts'
 import { findRequestCause, isAfterRecovery, isUnhindered } from './requestCause.ts'
 import type { System } from './requestWatch.ts'
 import { detailOf, MAX_RERUN_US, type Subject } from './reruns.ts'
-import { findNeededFault, findSupersedingFault, recursWithout } from './sameHarm.ts'
+import { findCloserAction, findNeededFault } from './sameHarm.ts'
 
 /**
  * The length of the time window in which to look for candidate causes (suspects). The suspects are the actions in the
@@ -227,13 +227,11 @@ export class Blame {
     const fault = isRepair(cause) ? (findFaultBehind(this, this.suspects, cause, finding) ?? cause) : cause
     const suspects = [...older, ...recent]
     if (this.system.isSampled || (finding.tone !== 'harm' && !isEvent)) return fault
-    const superseding = isEvent && findSupersedingFault(this.oracle.reruns, suspects, fault, finding)
-    if (superseding) return superseding
-    // An event after the end of its fault is part of the recovery, unless it also happens without the repair.
-    const repair =
-      isEvent &&
-      recent.find((each) => isRepair(each) && each.atUs === fault.untilUs && isEndedBy(fault, each))
-    if (repair && !recursWithout(this.oracle.reruns, repair, finding)) return repair
+    const owner = findCloserAction(this.oracle.reruns, suspects, fault, finding)
+    // A cycle that began after a repair stays in one place.
+    const previous = this.causeOf(topic, index - 1)
+    if (owner !== undefined)
+      return isEvent && previous && isRepair(previous) && previous.atUs > owner.atUs ? previous : owner
     const refined = requestHarmOf(finding) === null ? fault : this.refine(fault, suspects, finding)
     return refined && findNeededFault(this.oracle.reruns, suspects, refined, finding)
   }

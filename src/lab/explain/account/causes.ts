@@ -4,7 +4,7 @@ import type { Settings } from '../../../engine/process.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
 import { settingText } from '../../../kit/system/settingText.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
-import { milliseconds, pluralize } from '../../../kit/system/words.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, endBeforeNext } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Enabler } from './enablers.ts'
@@ -23,7 +23,7 @@ const LUCK_SALTS = ['first', 'second', 'third']
 /** Restoring a rule reruns from the start, which is costly under load. */
 const MAX_LOADED_RERUN_US = 30_000_000
 
-interface Subject {
+export interface Subject {
   readonly system: System
   readonly blame: Blame
   readonly actions: readonly Action[]
@@ -61,7 +61,6 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     rules === null ? line.explanation : describeRules(sim, rules),
     settings && describeSettings(subject, settings),
     ...describeEnablers(subject, enablers),
-    canRerun && isSampled && action !== null && describeOverlap(subject, action, harm),
     action !== null && faults.length === 0 && 'A rerun without any fault has such harm too.',
     isRedundant && `Even without this action, such harm would have come from ${nameFaults(subject, others)}.`,
   ]
@@ -73,24 +72,6 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     ...(settings && { settings: settings.ids }),
   }
   return { ...line, causes, ...(explanation && { explanation }) }
-}
-
-/** Under load, failures are divided by their mechanism, so a fault can be given many that would have occurred anyway. */
-function describeOverlap(
-  { blame, actions }: Subject,
-  action: Action,
-  { line, findings }: PlacedHarm,
-): string | null {
-  const isOverlapped = actions.some((each) => each.atUs < action.atUs && action.atUs < each.untilUs)
-  if (line.topic !== 'errors' || !isOverlapped) return null
-  const untilUs = findings.at(-1)!.seenUs
-  const rerun = blame.oracle.reruns.runEdited({ removed: [action] }, 'events', untilUs)
-  const [actual, other] = [blame.log, rerun].map((log) => countLike(log, findings, action.atUs, untilUs)) as [
-    number,
-    number,
-  ]
-  if (actual - other >= line.count! / 2) return null
-  return `Most would have failed anyway: a rerun without this action has ${pluralize(other, 'failure')} in the same period.`
 }
 
 function describeEnablers(subject: Subject, enablers: readonly Enabler[]): readonly string[] {

@@ -20,6 +20,8 @@ const MAJOR_RANK = 3
 const MAX_SUBJECTS = 200
 /** An event counts as recurring if it happens again after at least this long. */
 const RECURRENCE_US = 700_000
+const MAX_MERGED_GAP_US = 1_200_000
+const MAX_MERGED_PER_SUBJECT = 8
 const MAX_LISTED_TIMES = 3
 /** A message that was sent before a fault has normally arrived this long after it. */
 const IN_FLIGHT_US = 100_000
@@ -74,13 +76,16 @@ function dropFleeting(log: FindingLog, series: Series): Series {
   return lasting
 }
 
-/** Replaces the series of a group with one that holds the first finding of each. */
+/** Replaces the series of a group with one that holds the earliest findings of each. */
 function mergeGroups(all: readonly Series[]): readonly Series[] {
   const groups = new Map<string, Series>()
-  for (const first of all.map(({ items }) => items[0]!).sort((a, b) => a.row - b.row)) {
-    if (first.group === undefined) continue
-    if (!groups.has(first.group)) groups.set(first.group, new Series())
-    groups.get(first.group)!.add({ ...first, topic: first.group })
+  const earliest = all.flatMap(({ items }) =>
+    items.slice(0, items[0]!.isCondition ? 1 : MAX_MERGED_PER_SUBJECT),
+  )
+  for (const each of earliest.sort((a, b) => a.row - b.row)) {
+    if (each.group === undefined) continue
+    if (!groups.has(each.group)) groups.set(each.group, new Series())
+    groups.get(each.group)!.add({ ...each, topic: each.group })
   }
   return [...all.filter(({ items }) => items[0]!.group === undefined), ...groups.values()]
 }
@@ -109,7 +114,8 @@ export function selectLines(
     ...others.slice(responses),
   ].slice(0, Math.max(responses + Math.min(1, stuck.length), MAX_CONSEQUENCES - kept.length))
   // Within one event: what happened, then the harm's aftermath, then the resulting state.
-  const order = ({ isState, topic }: Consequence) => (isState ? 2 : Number(topic === 'fate'))
+  const order = ({ isState, topic, dueUs }: Consequence) =>
+    dueUs ? -1 : isState ? 2 : Number(topic === 'fate')
   return [...kept, ...chosen].sort((a, b) => a.row - b.row || order(a) - order(b))
 }
 
@@ -140,8 +146,19 @@ function describeTopic(series: Series, horizon: Horizon): readonly Ranked[] {
     return [{ rank, line: { ...start, text } }, ...describeRepeats(series, horizon)]
   const seen = new Set<string | undefined>()
   const named = alike.filter((each) => !seen.has(each.subject) && seen.add(each.subject))
+  const lineOf = (some: readonly Finding[]) => ({
+    text: `${listSubjects(some)} ${text}`,
+    row: some[0]!.row,
+    atUs: some[0]!.atUs,
+    ...until(some[0]!, some.at(-1)!),
+  })
+  // One line for "n1 and n3 stepped down" would hide that n3 was elected in between.
+  const gap = named.findIndex((each, i) => i > 0 && each.atUs - named[i - 1]!.atUs >= MAX_MERGED_GAP_US)
+  if (gap < 0) return [{ rank, line: { ...start, ...lineOf(named) } }]
+  const { mechanism: _, ...bare } = start
   return [
-    { rank, line: { ...start, text: `${listSubjects(named)} ${text}`, ...until(first, named.at(-1)!) } },
+    { rank, line: { ...start, ...lineOf(named.slice(0, gap)) } },
+    { rank, line: { ...bare, ...lineOf(named.slice(gap)) } },
   ]
 }
 
@@ -155,7 +172,8 @@ function describeRecurrence(alike: readonly Finding[]): string | null {
   if (later.length === 0) return null
   const times = [...new Set(later.map(({ atUs }) => milliseconds(atUs)))]
   const whom = alike.every((each) => each.subject === subject) ? '' : ` for ${listSubjects(later)}`
-  return times.length > MAX_LISTED_TIMES
+  const isComplete = later.length + new Set(alike.map((each) => each.subject)).size === alike.length
+  return times.length > MAX_LISTED_TIMES || !isComplete
     ? `This kept happening${whom}, at least until ${times.at(-1)} ms.`
     : `This happened again${whom} at ${listNodes(times.map((time) => `${time} ms`))}.`
 }

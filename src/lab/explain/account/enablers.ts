@@ -1,6 +1,6 @@
 // Finds the actions, besides the blamed one, without which a harm does not occur.
 
-import { type Action, endBeforeNext, isRepair, isSlight, lastsPast } from './actions.ts'
+import { type Action, endBeforeNext, isOfKind, isRepair, isSlight, lastsPast } from './actions.ts'
 import { countLike, type Evidence, MAX_APART_US, MAX_CANDIDATES } from './faultSets.ts'
 import { type Finding, type FindingLog, isSafetyHarm } from './findings.ts'
 import { SLACK_US } from './requestCause.ts'
@@ -60,10 +60,6 @@ function isComparable(actual: FindingLog, rerun: FindingLog, removed: Action, bl
     isOfKind(removed, 'set') ||
     targetRoles(rerun, blamed) === targetRoles(actual, blamed)
   )
-}
-
-function isOfKind({ interventions }: Action, kind: 'tell' | 'set'): boolean {
-  return interventions.every((each) => each.do.kind === kind)
 }
 
 /** Lists the actions before the first finding. For harm to requests, they must also overlap `blamed`. */

@@ -2,7 +2,7 @@
 
 import type { Playhead } from '../../run/timeline/seek.ts'
 import type { Action } from './actions.ts'
-import { type Finding, requestHarmOf } from './findings.ts'
+import { type Finding, type FindingLog, requestHarmOf, type Success } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 
 /** The requests of one client that one action harmed. Under load, all users count as one client without a name. */
@@ -25,4 +25,23 @@ export function listEpisodes(
   const harms = playhead.us - (past.at(-1)?.seenUs ?? playhead.us) > TOLERANCE_US ? past : all
   const clients = new Set(harms.map(({ node }) => node))
   return [...clients].map((client) => ({ cause, client, harms: harms.filter(({ node }) => node === client) }))
+}
+
+/** Lists the client's answers in a period. */
+export function listSuccesses(
+  log: FindingLog,
+  client: string | undefined,
+  fromUs: number,
+  untilUs: number,
+): Success[] {
+  return log.successes.between(fromUs, untilUs).filter((each) => (client ?? each.client) === each.client)
+}
+
+export function isStallOnly({ harms }: Episode): boolean {
+  return harms.every((each) => requestHarmOf(each) === 'stalls')
+}
+
+/** If the last harm was a mere long wait, requests were already within the timeout before it ended. */
+export function endsWithStall({ harms }: Episode): boolean {
+  return requestHarmOf(harms.at(-1)!) === 'stalls'
 }

@@ -3,7 +3,7 @@
 import { listNodes } from '../../../kit/account/reachability.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { Horizon, Ranked } from './consequences.ts'
-import { type Finding, requestHarmOf, type Wait } from './findings.ts'
+import { type Finding, type FindingLog, requestHarmOf, type Wait } from './findings.ts'
 import type { AccountLine } from './picture.ts'
 
 /** How an interrupted request ended ranks just below the system's main events. An unknown outcome is always resolved. */
@@ -13,9 +13,15 @@ const MAX_FATES = 4
 interface Fate extends Ranked {
   readonly endRow: number
   readonly isAnswered: boolean
+  /** Set if the write never took effect. A repair only makes that certain. */
+  readonly isVoid?: boolean
 }
 
-export function describeFates(findings: readonly Finding[], horizon: Horizon): readonly Fate[] {
+export function describeFates(
+  log: FindingLog,
+  findings: readonly Finding[],
+  horizon: Horizon,
+): readonly Fate[] {
   const waits = [
     ...new Set(findings.flatMap((each) => (requestHarmOf(each) === 'stalls' ? [] : (each.wait ?? [])))),
   ]
@@ -32,7 +38,9 @@ export function describeFates(findings: readonly Finding[], horizon: Horizon): r
     .sort((a, b) => a.resolution!.row - b.resolution!.row)
   const clauses = [...new Set(resolved.map(({ resolution }) => resolution!.clause))].slice(0, MAX_FATES)
   const groups = clauses.map((clause) => resolved.filter(({ resolution }) => resolution!.clause === clause))
-  return [...groups.map((alike) => describeResolved(alike, waits, horizon)), ...answered]
+  // A request of the workload must not be mistaken for the user's own.
+  const named = [...new Set([...waits, ...[...log.ordered.keys()].flatMap((id) => log.waits.get(id) ?? [])])]
+  return [...groups.map((alike) => describeResolved(alike, named, horizon)), ...answered]
     .sort((a, b) => a.line.row - b.line.row)
     .slice(0, MAX_FATES)
 }
@@ -48,8 +56,12 @@ function describeResolved(
     return `${client}’s ${name}${isAmbiguous ? ` (sent at ${milliseconds(invokedUs)} ms)` : ''}`
   }
   const { clause, row, atUs } = first!.resolution!
-  const alike = others.filter(({ resolution }) => resolution!.row <= playheadRow).map(nameOf)
-  const more = alike.length > 0 && { mechanism: `The same goes for ${listNodes(alike)}.` }
+  const alike = others.filter(({ resolution }) => resolution!.row <= playheadRow)
+  const last = alike.at(-1)?.resolution
+  const more = last && {
+    mechanism: `The same goes for ${listNodes(alike.map(nameOf))}.`,
+    ...(last.row > row && { until: { row: last.row, atUs: last.atUs } }),
+  }
   const line = {
     text: `${nameOf(first!)} ${clause}`,
     ...more,
@@ -58,5 +70,11 @@ function describeResolved(
     row,
     atUs,
   } as const
-  return { line, rank: 0, isAnswered: false, endRow: first!.endRow ?? row }
+  return {
+    line,
+    rank: 0,
+    isAnswered: false,
+    isVoid: clause.startsWith('never'),
+    endRow: first!.endRow ?? row,
+  }
 }

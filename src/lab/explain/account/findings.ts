@@ -2,7 +2,7 @@
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { ActiveFault } from '../../../engine/intervention.ts'
-import type { AccountEvent, Undoing } from '../../../kit/account/words.ts'
+import type { AccountEvent, Condition, Undoing } from '../../../kit/account/words.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
 import type { Attempts } from './attempts.ts'
@@ -153,7 +153,7 @@ export interface Tick extends EventRef {
   readonly count: 1
   readonly stuck: readonly string[]
   /** The part of `stuck` that holds up requests. */
-  readonly blocking: readonly string[]
+  readonly blocking: readonly Condition[]
   readonly safe: string | null
   /** True if a request has been pending for so long that it is at risk of failing. */
   readonly isWaiting: boolean
@@ -169,6 +169,20 @@ export interface Success extends EventRef {
   readonly latencyUs: number
   /** The kind of operation, such as "read". */
   readonly f: string
+  readonly isDeclined: boolean
+  readonly wait: Wait | undefined
+}
+
+/** How often one kind of harm has occurred since the start of the run. */
+export interface Total {
+  readonly title: string
+  readonly count: number
+}
+
+interface Audit {
+  readonly seenUs: number
+  readonly count: 1
+  readonly totals: ReadonlyMap<string, Total>
 }
 
 /** A decrease in a failure count, for example when a write that seemed lost reappears. */
@@ -203,6 +217,7 @@ export class FindingLog {
   readonly topics = new Map<string, Series>()
   readonly ticks = new Series<Tick>()
   readonly successes = new Series<Success>()
+  readonly audits = new Series<Audit>()
   readonly retractions = new Series<Retraction>()
   /** The decreases that have an `undoing`. These harms were not repaired, so they still count for blame. */
   readonly replacements = new Series<Retraction>()
@@ -246,6 +261,7 @@ export class FindingLog {
       ...this.topics.values(),
       this.ticks,
       this.successes,
+      this.audits,
       this.retractions,
       this.notes,
       this.replacements,

@@ -3,13 +3,20 @@
 
 import type { World } from '../../../engine/world.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
-import { type EventRef, type Incident, type Incidents, MAX_DATED } from '../../../kit/outcome/findings.ts'
+import {
+  type EventRef,
+  type Findings,
+  type Incident,
+  type Incidents,
+  MAX_DATED,
+} from '../../../kit/outcome/findings.ts'
 import type { Traffic } from '../../../kit/outcome/traffic.ts'
 import { ALL_COPIES_LOST } from '../../../kit/outcome/wrongAnswers.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import { formatThousands } from '../../../kit/util/result.ts'
 import { type Finding, type FindingLog, requestHarmOf } from './findings.ts'
 import type { System } from './requestWatch.ts'
+import { measureTotals } from './totals.ts'
 
 interface Harm extends Incidents {
   readonly topic: string
@@ -43,7 +50,7 @@ export class HarmAudit {
     this.system = system
     this.world = world
     this.log = log
-    this.harms = byTopic(this.listHarms())
+    this.harms = byTopic(this.listHarms(system.sim.outcome?.(world) ?? {}))
     this.row = world.row
     for (const [topic, { count }] of Object.entries(system.words.runningHarms?.(world) ?? {}))
       this.running.set(topic, { count, events: [] })
@@ -65,7 +72,10 @@ export class HarmAudit {
 
   run(nowUs: number): void {
     this.readRunning()
-    const harms = this.listHarms()
+    const { sim } = this.system
+    const findings = sim.outcome?.(this.world) ?? {}
+    this.log.audits.add({ seenUs: nowUs, count: 1, totals: measureTotals(sim, this.world, findings) })
+    const harms = this.listHarms(findings)
     for (const harm of harms) {
       const before = this.harms.get(harm.topic)
       const undoneRows = listUndoneRows(before, harm, this.running.get(harm.topic)?.events)
@@ -107,9 +117,8 @@ export class HarmAudit {
     }
   }
 
-  private listHarms(): readonly Harm[] {
-    const { sim, words } = this.system
-    const findings = sim.outcome?.(this.world) ?? {}
+  private listHarms(findings: Findings): readonly Harm[] {
+    const { words } = this.system
     const common = Object.entries(COMMON_HARMS).flatMap(([topic, counted]) => {
       const incidents = findings[topic as keyof typeof COMMON_HARMS]
       return incidents === undefined

@@ -124,12 +124,6 @@ function describeLater(line: Consequence): Consequence {
   return { ...line, text: `${line.text}, after the recovery`, explanation }
 }
 
-/** Appends a note to a failure line that explains why it is not attributed to any action. */
-export function describeOtherHarm(line: Consequence, isWithoutFault: boolean): Consequence {
-  const reason = isWithoutFault ? 'such harm also happens without any fault' : 'not caused by a recent action'
-  return { ...line, text: `${line.text} (${reason})` }
-}
-
 function describeTotal(kind: string, findings: readonly Finding[], count: number, isPart = false): string {
   const { text } = findings[0]!
   if (kind === 'errors')

@@ -72,9 +72,11 @@ export function findLatencyChange(
     const [failed, failedWithout] = [log, rerun].map((each) =>
       each.countAll((first) => requestHarmOf(first) === 'errors', action.atUs, knownUs),
     )
+    // One slow request would understate a lasting slowdown, which shows in the median of a longer period.
+    const isEarly = isLasting && knownUs < ends.at(-1)!
     // A sample of the requests has a median, but not their maximum.
     const worst =
-      system.isSampled || isRepair(action) || failedWithout! > failed!
+      isEarly || system.isSampled || isRepair(action) || failedWithout! > failed!
         ? []
         : compareWorst(answered, knownUs - action.atUs)
     const [change] = [
@@ -121,7 +123,7 @@ function compareTypical(
   // Without the repair, only the requests that avoid the fault succeed, and those tend to be the fast ones.
   if (isAfterRepair && change.isWorse) return []
   const { row, atUs } = meant[0]!.at(-1)!
-  const text = `${noun} became ${change.isWorse ? 'slower' : 'faster'}: their p50 in the first ${milliseconds(periodUs)} ms was ${change.actual}, against ${change.other} ${IN_RERUN}`
+  const text = `${noun} ${change.isWorse ? 'became slower' : 'were faster than they would have been'}: their p50 in the first ${milliseconds(periodUs)} ms was ${change.actual}, against ${change.other} ${IN_RERUN}`
   return [{ text, row, atUs }]
 }
 

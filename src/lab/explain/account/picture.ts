@@ -30,6 +30,23 @@ export interface ActionAccount extends AccountLine {
   readonly isPlanned: boolean
   /** The action's consequences in time order. */
   readonly consequences: readonly Consequence[]
+  /** The totals of a rerun without the action, if its consequences do not show the difference that it made. */
+  readonly control?: Control
+}
+
+export interface Control {
+  readonly untilUs: number
+  readonly totals: readonly ComparedTotal[]
+  /** Says what the rerun is stuck on at `untilUs`, if the actual run is not stuck. */
+  readonly blockage?: string
+}
+
+/** How often one kind of harm has occurred since the start: in the actual run, and in the rerun `without` the action. */
+export interface ComparedTotal {
+  readonly topic: string
+  readonly title: string
+  readonly count: number
+  readonly without: number
 }
 
 export interface Consequence extends AccountLine {

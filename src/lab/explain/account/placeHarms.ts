@@ -7,7 +7,7 @@ import { type Blame, NO_FAULT, UNTRACED } from './blame.ts'
 import { listCitedFaults } from './citedFaults.ts'
 import { type Enabler, findEnablers } from './enablers.ts'
 import { findFaultSet } from './faultSets.ts'
-import { type Finding, isSafetyHarm } from './findings.ts'
+import { type Finding, isSafetyHarm, TICK_US } from './findings.ts'
 import type { HarmLine, HarmTally } from './harmLines.ts'
 import { describeMechanisms, tellHarm } from './mechanism.ts'
 import type { Story } from './requestStory.ts'
@@ -64,7 +64,8 @@ function findLastNeeded({ blame, actions }: Run, source: string, { findings }: H
       each?.tone === 'harm' ? each.seenUs : [],
     ),
   )
-  const isBetween = ({ atUs }: Action) => blamed.atUs < atUs && atUs <= Math.min(invokedUs, firstHarmUs)
+  const isBetween = ({ atUs }: Action) =>
+    blamed.atUs < atUs && atUs <= Math.min(invokedUs + TICK_US, firstHarmUs)
   if (!actions.some(isBetween)) return undefined
   return findEnablers(blame, actions, blamed, findings).findLast(
     ({ action, isCertain, clients }) => isCertain && !clients && isBetween(action),
@@ -132,7 +133,7 @@ function groupByDirectCause({ blame, actions, tally, isConfirmed }: Run): Groups
   return groups
 }
 
-/** Of several faults that the mechanism mentions, prefers `blamed`, and then the latest one that the harm needs. */
+/** Of several faults that the mechanism mentions, prefers `blamed` unless it was a bystander, and then the latest one that the harm needs. */
 function findDirectCause(
   { log, oracle }: Blame,
   actions: readonly Action[],
@@ -149,7 +150,11 @@ function findDirectCause(
     reasons.length > 0 && finding.wait?.endRow === finding.row
       ? reasons
       : listCitedFaults(actions, finding, story)
-  if (blamed !== undefined && mentioned.includes(blamed)) return blamed
+  if (blamed !== undefined && mentioned.includes(blamed))
+    return (
+      mentioned.findLast((other) => other !== blamed && isBystander(oracle.reruns, blamed, other, finding)) ??
+      blamed
+    )
   const cited = mentioned.filter((fault) => !blamed || !isBystander(oracle.reruns, fault, blamed, finding))
   // While the system is stuck, a request is harmed whichever faulty node its attempts happen to meet.
   const isStuck = blamed !== undefined && Boolean(log.tickAt(finding.seenUs)?.stuck.length)

@@ -4,31 +4,17 @@ import { listNodes } from '../../../kit/account/reachability.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import { parseTriggerId } from '../../run/document/triggerId.ts'
-import { type Action, isEndedBy, isRepair, isSlight, lastsPast } from './actions.ts'
+import { type Action, isEndedBy, isRepair, isSlight } from './actions.ts'
 import type { Blame } from './blame.ts'
+import type { Subject } from './causes.ts'
 import type { Horizon } from './consequences.ts'
-import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf } from './findings.ts'
-import { describeInfluence } from './influence.ts'
-import { isWithinExpected } from './oracle.ts'
-import type { Consequence } from './picture.ts'
+import { isSafetyHarm } from './findings.ts'
+import type { Consequence, Control } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
-import { RECOVERY } from './recovery.ts'
+import { RECOVERY } from './recoveryText.ts'
 import { lowerFirst } from './replyText.ts'
 import { hasBlocked } from './requestCause.ts'
-import type { System } from './requestWatch.ts'
 import { SETTLE_US } from './verdict.ts'
-
-/** A run is compared with its rerun for this long after the action. */
-const MAX_COMPARED_US = 5_000_000
-/** A fault that comes later than this is not compared, because the rerun would take too long. */
-const MAX_APART_US = 10_000_000
-
-interface Subject {
-  readonly system: System
-  readonly blame: Blame
-  readonly actions: readonly Action[]
-  readonly describe: (action: Action) => string
-}
 
 /** Names the trigger that chose the moment of an action. */
 export function describeTrigger({ system, blame }: Subject, { id }: Action): readonly Consequence[] {
@@ -72,53 +58,67 @@ export function describeQuiet(
   action: Action,
   lines: readonly Consequence[],
   harms: ReadonlyMap<string, readonly PlacedHarm[]>,
-  { lastUs, playheadRow, playheadUs }: Horizon,
+  { lastUs, playheadRow }: Horizon,
+  control: Control | null,
 ): readonly Consequence[] {
   const isSilent = lines.every(({ row, atUs }) => row > playheadRow && atUs > action.atUs + SETTLE_US)
-  const part =
-    findPart(subject, action, harms, isSilent) ??
-    findBlocked(subject, action, harms) ??
-    findWorsened(subject, action, harms, playheadUs)
+  const part = findPart(subject, action, harms, isSilent) ?? findBlocked(subject, action, harms)
   const { log } = subject.blame
-  const isRecoveryTold = lines.some(({ topic, tone }) => topic === RECOVERY || tone === 'safe')
-  const release =
-    (isSilent && describeReleased(subject, action, harms)) || describeUnblocked(subject.blame, action)
+  const recovery = lines.find(({ topic, tone }) => topic === RECOVERY || tone === 'safe')
+  const isRecoveryLate = recovery?.topic === RECOVERY && recovery.atUs > action.atUs + SETTLE_US
+  const released = (isSilent && !recovery) || isRecoveryLate ? describeReleased(subject, action, harms) : null
+  const unblocked = recovery === undefined && describeUnblocked(subject.blame, action, lastUs)
   const told = [
-    part ?? [],
-    release && !isRecoveryTold ? createVerdict(release, log.occurrences.get(action.id)!) : [],
-  ].flat()
+    part,
+    released ?? (unblocked && createVerdict(unblocked, log.occurrences.get(action.id)!)),
+  ].flatMap((line) => line || [])
   if (told.length > 0) return told
   const settledUs = action.atUs + SETTLE_US
   const isHarmNear = lines.some(({ tone, atUs }) => tone === 'harm' && atUs <= settledUs + SETTLE_US)
   if (!isSilent || isHarmNear || settledUs > lastUs) return []
-  const text = describeInfluence(subject.blame, action, Math.max(settledUs, playheadUs))
-  return [createVerdict(text, log.tickAt(settledUs)!)]
+  return [createVerdict(summarizeControl(action, control), log.tickAt(settledUs)!)]
+}
+
+function summarizeControl(action: Action, control: Control | null): string {
+  if (control === null) return `No ${isRepair(action) ? 'change for' : 'harm to'} clients was traced to this`
+  const worse = control.totals.filter(({ count, without }) => count > without)
+  if (control.totals.length === 0) return 'This kept the system from staying stuck'
+  if (worse.length === 0) return `This led to fewer ${listNodes(control.totals.map(({ title }) => title))}`
+  return `Together with the other actions, this led to more ${listNodes(worse.map(({ title }) => title))}`
 }
 
 function createVerdict(text: string, { row, atUs }: EventRef): Consequence {
   return { text, tone: 'event', topic: 'verdict', isState: true, row, atUs }
 }
 
-/** Counts the requests that an action's fault was holding up when the action ended that fault. */
+/** Counts the requests that a fault was holding up, and that were answered soon after its repair. */
 function describeReleased(
   { blame, actions }: Subject,
   repair: Action,
   harms: ReadonlyMap<string, readonly PlacedHarm[]>,
-): string | null {
+): Consequence | null {
   const { row } = blame.log.occurrences.get(repair.id)!
-  const { length } = actions
+  const waits = actions
     .filter((each) => isEndedBy(each, repair))
     .flatMap(({ id }) => harms.get(id)?.flatMap(({ findings }) => findings) ?? [])
-    .filter(({ wait }) => wait?.answer !== undefined && wait.startRow < row && row < wait.endRow!)
-  return length === 0 ? null : `${pluralize(length, 'waiting request')} got an answer afterwards`
+    .flatMap(({ wait }) => (wait !== undefined && wait.startRow < row ? wait : []))
+  const answers = blame.log.successes
+    .between(repair.atUs, repair.atUs + SETTLE_US)
+    .filter(({ wait }) => wait !== undefined && waits.includes(wait))
+  const last = answers.at(-1)
+  return last
+    ? createVerdict(`${pluralize(answers.length, 'waiting request')} had been answered`, last)
+    : null
 }
 
-/** Names a blockage that a repair ended at once. */
-function describeUnblocked({ log, spec }: Blame, repair: Action): string | null {
-  const [before = [], after = []] = [repair.atUs - 1, repair.atUs].map((us) => log.tickAt(us)?.stuck)
-  const ended = before.find((text) => !after.includes(text))
-  if (!isRepair(repair) || ended === undefined || after.length >= before.length) return null
-  return `This removed an obstacle: until then, ${lowerFirst(ended, spec.nodes)}`
+/** Names what the system was stuck on, if a repair unblocked it at once. */
+function describeUnblocked({ log, spec }: Blame, repair: Action, lastUs: number): string | null {
+  const before = log.tickAt(repair.atUs - 1)?.stuck ?? []
+  const after = log.ticks
+    .between(repair.atUs, Math.min(lastUs, repair.atUs + SETTLE_US))
+    .filter(({ row }) => row >= log.occurrences.get(repair.id)!.row)
+  if (!isRepair(repair) || before.length === 0 || after.some(({ stuck }) => stuck.length > 0)) return null
+  return `The system could make progress again. Until then, ${lowerFirst(before[0]!, spec.nodes)}`
 }
 
 /** A fault without harm of its own is not harmless if it blocked attempts of requests that are listed elsewhere. */
@@ -132,50 +132,10 @@ function findBlocked(
     const blocked = all.filter((each) => hasBlocked(action, each)).sort((a, b) => a.row - b.row)
     if (blocked.length === 0) continue
     const { row, atUs } = blocked[0]!
-    const text = `This also held up ${blocked.length === 1 ? 'a request that is' : 'requests that are'} listed under “${describe(other)}”`
+    const text = `This held up ${blocked.length === 1 ? 'a request that is' : 'requests that are'} listed under “${describe(other)}”`
     return { text, tone: 'event', topic: 'part', isState: true, row, atUs }
   }
   return undefined
-}
-
-/** Under load, an action that is harmless by itself, such as disabling health checks, can worsen a later fault. */
-function findWorsened(
-  { system, actions, blame, describe }: Subject,
-  action: Action,
-  harms: ReadonlyMap<string, readonly PlacedHarm[]>,
-  playheadUs: number,
-): Consequence | undefined {
-  if (!system.isSampled || harms.has(action.id) || isSlight(action)) return undefined
-  for (const other of actions.slice(actions.indexOf(action) + 1)) {
-    if (!lastsPast(action, other.atUs) || other.atUs - action.atUs > MAX_APART_US) break
-    const harm = harms.get(other.id)?.find(({ findings }) => requestHarmOf(findings[0]!) === 'errors')
-    if (harm === undefined || !isWorsenedBy(blame, action, harm.findings, playheadUs)) continue
-    const text = `Without this, fewer requests would have failed for the reason listed under “${describe(other)}”`
-    return { text, tone: 'event', topic: 'part', isState: true, row: harm.line.row, atUs: harm.line.atUs }
-  }
-  return undefined
-}
-
-/** True if a rerun without the action has clearly fewer of these failures, and not clearly more in total. */
-function isWorsenedBy(
-  { log, oracle }: Blame,
-  action: Action,
-  findings: readonly Finding[],
-  playheadUs: number,
-): boolean {
-  const topics = new Set(findings.map(({ topic }) => topic))
-  const untilUs = Math.min(playheadUs, findings[0]!.seenUs + MAX_COMPARED_US)
-  if (untilUs <= findings[0]!.seenUs) return false
-  const rerun = oracle.reruns.runEdited({ removed: [action] }, 'events', untilUs)
-  const exceeds = (a: FindingLog, b: FindingLog, isCounted: (first: Finding) => boolean) =>
-    !isWithinExpected(
-      a.countAll(isCounted, action.atUs, untilUs),
-      Math.max(1, b.countAll(isCounted, action.atUs, untilUs)),
-    )
-  return (
-    exceeds(log, rerun, ({ topic }) => topics.has(topic)) &&
-    !exceeds(rerun, log, (first) => requestHarmOf(first) === 'errors')
-  )
 }
 
 /** Enabling or revealing harm to data is always reported. Any other part is reported if the action would otherwise look harmless. */
@@ -190,12 +150,14 @@ function findPart(
       const isSafety = isSafetyHarm(findings[0]!)
       const enabler = enablers.find((each) => each.action === action)
       const isEnabler = enabler !== undefined || (isSafety && citesIgnoredFsync(line, action))
-      const isCause = isEnabler ? isSafety || !harms.has(action.id) : isSilent && faults?.includes(action)
+      const isCause = isEnabler
+        ? (isSafety && enabler?.isCertain !== false) || !harms.has(action.id)
+        : isSilent && faults?.includes(action)
       const isRevealed = isSafety && isEndedBy(other, action) && isRepair(action) && line.atUs >= action.atUs
       if (!(isRevealed || isCause) || line.atUs < action.atUs) return []
       const part = isEnabler
         ? `${enabler?.isCertain === false ? 'With this seed, this' : 'This'} contributed to`
-        : 'This alone could also have caused'
+        : 'This was one of several causes of'
       const harm = lowerFirst(line.text.replace(/^Guarantee violated: /, ''), blame.spec.nodes)
       const text = `${isRevealed ? 'Harm that surfaced later' : `${part} harm that`} is listed under “${describe(other)}”: ${harm}`
       return [{ text, tone: 'event', topic: 'part', isState: true, row: line.row, atUs: line.atUs } as const]

@@ -1,37 +1,24 @@
 // Says when the clients that a fault harmed were served normally again. A recovery
 // is listed under the action without which it would not have happened, and otherwise under the fault.
 
-import { listNodes } from '../../../kit/account/reachability.ts'
+import type { Condition } from '../../../kit/account/words.ts'
 import { STALL_MARGIN_US } from '../../../kit/outcome/stalls.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
 import { type Action, isDegradation, isEndedBy, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Horizon, Ranked } from './consequences.ts'
-import type { Episode } from './episodes.ts'
-import {
-  type Finding,
-  type FindingLog,
-  isSafetyHarm,
-  requestHarmOf,
-  type Success,
-  TICK_US,
-} from './findings.ts'
+import { type Episode, isStallOnly, listSuccesses } from './episodes.ts'
+import { type Finding, type FindingLog, requestHarmOf, type Success, TICK_US } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import { listOutages } from './outages.ts'
 import type { Consequence } from './picture.ts'
+import { describeRecovery, MORE_HARM, RECOVERY, type Recovery } from './recoveryText.ts'
 import { SECOND_US } from './replay.ts'
 
-export const RECOVERY = 'recovery'
 /** A gap between two successful requests counts as a complete outage if it lasts at least this long. */
 const MIN_OUTAGE_US = 500_000
 /** To find the action that ended an outage, only this many of the outage's latest actions are tested. */
 const MAX_TESTED = 3
-const MORE_HARM = 'some later requests were still slow or unsuccessful'
-
-interface Recovery extends Episode {
-  readonly success: Success
-  readonly owner: Action
-}
 
 /** Maps each action id to its lines about recoveries and ongoing outages. `episodes` are in the order of their causes. */
 export function listRecoveries(
@@ -44,13 +31,22 @@ export function listRecoveries(
   // If one success ends the harm of several faults, it is reported once, for the latest of them.
   const bySuccess = new Map<Success, Episode>()
   for (const episode of episodes) {
-    const success = findRecovery(blame.log, actions, episode, lastUs)
+    const success = findRecovery(blame, actions, episode, lastUs)
     if (success !== undefined) bySuccess.set(success, episode)
   }
   const recoveries = [...bySuccess].map(([success, episode]) => {
     const owner =
-      findEnder(blame, actions, episode, success, true) ?? findEarlierEnder(blame, actions, episode, success)
-    return { ...episode, success, owner }
+      findRelief(actions, episode, lastUs) ??
+      findEnder(blame, actions, episode, success, true) ??
+      findEarlierEnder(blame, actions, episode, success)
+    const isTemporary = episodes.some((other) => harmsLater(other, success, playhead))
+    return {
+      ...episode,
+      success,
+      owner,
+      isTemporary,
+      noun: nameRecovered(blame.log, episode, success, owner),
+    }
   })
   const partial = listPartialRecoveries(blame, actions, episodes, recoveries, lastUs)
   const outages = listOutages(
@@ -63,9 +59,12 @@ export function listRecoveries(
     actions.map((action) => {
       const own = recoveries.filter(({ owner }) => owner === action)
       const recovered = splitAtPlayhead(own, playhead)
+        .flatMap(splitByWording)
         .flatMap(splitAtLastHarm)
-        .map((some) => describeRecovery(blame.log, some, episodes, recoveries, playhead))
-      return [action.id, [...(partial.get(action) ?? []), ...recovered, ...(outages.get(action) ?? [])]]
+        .map((some) => describeRecovery(blame.log, some))
+      const first = partial.get(action) ?? []
+      const later = recovered.filter(({ line }) => line.text !== first[0]?.line.text)
+      return [action.id, [...first, ...later, ...(outages.get(action) ?? [])]]
     }),
   )
 }
@@ -86,6 +85,25 @@ function findEarlierEnder(
     (blame.log.tickAt(cause.untilUs - 1)?.blocking.length ? repair : undefined) ??
     cause
   )
+}
+
+/** If the other kind of request was answered first, the recovery is that of reads or of writes alone. */
+function nameRecovered(log: FindingLog, { client, harms }: Episode, success: Success, owner: Action): string {
+  const earlier = listSuccesses(log, client, Math.max(owner.atUs, harms.at(-1)!.seenUs), success.seenUs - 1)
+  if (isOfOtherKind(harms, success) || !earlier.some((each) => isOfOtherKind(harms, each))) return 'Requests'
+  return success.f === 'read' ? 'Reads' : 'Writes'
+}
+
+function harmsLater({ client, cause, harms }: Episode, success: Success, playhead: Playhead): boolean {
+  const isActive = cause.atUs <= success.atUs && success.atUs < cause.untilUs
+  return (
+    client === success.client && isActive && harms.some(({ row }) => success.row < row && row <= playhead.row)
+  )
+}
+
+function splitByWording(own: readonly Recovery[]): readonly (readonly Recovery[])[] {
+  const keyOf = ({ noun, isTemporary }: Recovery) => (isTemporary ? '' : noun)
+  return [...new Set(own.map(keyOf))].map((key) => own.filter((each) => keyOf(each) === key))
 }
 
 function splitAtPlayhead(own: readonly Recovery[], { row }: Playhead): readonly (readonly Recovery[])[] {
@@ -160,33 +178,17 @@ function findFirstSuccess(
   return first
 }
 
-/** Lists the client's answers in a period. */
-function listSuccesses(
-  log: FindingLog,
-  client: string | undefined,
-  fromUs: number,
-  untilUs: number,
-): Success[] {
-  return log.successes.between(fromUs, untilUs).filter((each) => (client ?? each.client) === each.client)
-}
-
-/** True if the client's first answer after its recovery was itself an anomaly, such as a stale read. */
-function isWrong(log: FindingLog, { success: { row, atUs } }: Recovery): boolean {
-  return [...log.topics.values()].some((series) =>
-    series.between(atUs, atUs).some((each) => each.row === row && isSafetyHarm(each)),
-  )
-}
-
 /**
  * Finds the client's first success after its last harm. While the fault still harms some requests and spares others,
  * a success is no recovery.
  */
 function findRecovery(
-  log: FindingLog,
+  blame: Blame,
   actions: readonly Action[],
   episode: Episode,
   lastUs: number,
 ): Success | undefined {
+  const { log } = blame
   const { cause, client, harms } = episode
   const lastHarmUs = harms.at(-1)!.seenUs
   // Under load, some requests succeed between failures, so the failures must be seen to stop.
@@ -194,9 +196,7 @@ function findRecovery(
     log.countAll((first) => requestHarmOf(first) === 'errors', lastHarmUs + 1, lastHarmUs + SECOND_US) > 0
   if (client === undefined && (lastUs - lastHarmUs < SECOND_US || isFailing())) return undefined
   const fromUs =
-    client !== undefined && isDegradation(cause)
-      ? Math.max(lastHarmUs, findReliefUs(actions, episode, lastUs))
-      : lastHarmUs
+    client === undefined ? lastHarmUs : Math.max(lastHarmUs, findEndUs(blame, actions, episode, lastUs))
   if (fromUs > lastUs) return undefined
   const maxLatencyUs = isStallOnly(episode) ? STALL_MARGIN_US : Number.POSITIVE_INFINITY
   // Damage that outlasts every fault, such as a corrupt read model, does not keep requests from succeeding.
@@ -215,12 +215,12 @@ function findRecovery(
 }
 
 /** True if only reads or only writes were harmed, and this success is of the other kind, which worked all along. */
-function wasSpared(log: FindingLog, { client, harms }: Episode, success: Success): boolean {
+function wasSpared(log: FindingLog, { cause, client, harms }: Episode, success: Success): boolean {
   if (!isOfOtherKind(harms, success)) return false
   const fromUs = harms[0]!.seenUs
   const meanwhile = [
     ...listSuccesses(log, client, fromUs, success.seenUs - 1),
-    ...log.successes.between(fromUs, harms.at(-1)!.seenUs),
+    ...log.successes.between(Math.min(fromUs, cause.atUs + SECOND_US), harms.at(-1)!.seenUs),
   ]
   return meanwhile.some((each) => isOfOtherKind(harms, each))
 }
@@ -229,19 +229,45 @@ function isOfOtherKind(harms: readonly Finding[], { f }: Success): boolean {
   return harms.every(({ wait }) => wait?.isRead === (f !== 'read'))
 }
 
-/** A slowdown or random loss harms until it ends, or until the harm stops for good at the repair of another fault. */
-function findReliefUs(actions: readonly Action[], { cause, harms }: Episode, lastUs: number): number {
+/** The time until which a fault could still harm a client, even if the client's requests happened to avoid it. */
+function findEndUs(
+  { log, oracle }: Blame,
+  actions: readonly Action[],
+  episode: Episode,
+  lastUs: number,
+): number {
+  const { cause, client, harms } = episode
+  if (isDegradation(cause)) return findRelief(actions, episode, lastUs)?.atUs ?? cause.untilUs
+  const isIntermittent =
+    listSuccesses(log, client, harms[0]!.seenUs, harms.at(-1)!.seenUs).length > harms.length
+  if (!isIntermittent) return 0
+  const next = actions.slice(actions.indexOf(cause) + 1).find(({ isRequest }) => !isRequest)
+  if (next === undefined || !isEndedBy(cause, next) || next.atUs > lastUs || next.atUs < harms.at(-1)!.seenUs)
+    return 0
+  const untilUs = next.atUs + oracle.aheadUs
+  const isAlike = (first: Finding) =>
+    first.node === client && harms.some(({ topic }) => topic === first.topic)
+  return oracle.logWithout(next, untilUs).countAll(isAlike, next.atUs, untilUs) > 0 ? next.atUs : 0
+}
+
+/** The repair of another fault at which a slowdown or random loss stopped harming a client for good. */
+function findRelief(
+  actions: readonly Action[],
+  { cause, client, harms }: Episode,
+  lastUs: number,
+): Action | undefined {
+  if (client === undefined || !isDegradation(cause)) return undefined
   const { wait, seenUs } = harms.at(-1)!
   const isAtLastHarm = ({ atUs }: Action) =>
     (wait?.request.invokedUs ?? seenUs) <= atUs && atUs <= seenUs + TOLERANCE_US
   const hasLasted = Math.min(lastUs, cause.untilUs) - seenUs > TOLERANCE_US
-  return (hasLasted && actions.filter(isRepair).find(isAtLastHarm)?.atUs) || cause.untilUs
+  return hasLasted ? actions.filter(isRepair).find(isAtLastHarm) : undefined
 }
 
-/** True if something still blocks requests after `us`, unless its description names only other clients. */
+/** True if something still blocks requests after `us`, unless it concerns only other clients. */
 function isStuckAfter(log: FindingLog, client: string | undefined, us: number): boolean {
-  const concernsClient = (text: string) => {
-    const named = text.split(/[^\w-]+/).filter((word) => log.clients.has(word))
+  const concernsClient = ({ text, clients }: Condition) => {
+    const named = clients ?? text.split(/[^\w-]+/).filter((word) => log.clients.has(word))
     return client === undefined || named.length === 0 || named.includes(client)
   }
   // The next check may show that the system was no longer stuck, unless an action came first.
@@ -287,81 +313,4 @@ function findEnder(
     listSuccesses(actual, client, action.atUs, lastStartUs).length === 0 ||
     client === undefined
   return later.filter(isInTime).slice(-MAX_TESTED).findLast(isNeeded)
-}
-
-function describeRecovery(
-  log: FindingLog,
-  own: readonly Recovery[],
-  episodes: readonly Episode[],
-  all: readonly Recovery[],
-  playhead: Playhead,
-): Ranked {
-  const successes = own.map(({ success }) => success).sort((a, b) => a.row - b.row)
-  const { row, atUs } = findSampledEnd(own.at(-1)!) ?? successes[0]!
-  const last = successes.at(-1)!
-  const clients = [...new Set(own.flatMap(({ client }) => client ?? []))].sort()
-  const isConcurrent = ({ cause, harms }: Episode) =>
-    (harms[0]!.wait?.request.invokedUs ?? harms[0]!.seenUs) <= last.seenUs ||
-    own.some((each) => each.cause === cause)
-  const hasRecovered = ({ client, harms }: Episode) =>
-    all.some(
-      (each) =>
-        each.client === client && harms.at(-1)!.row <= each.success.row && each.success.row <= last.row,
-    )
-  const isStillHarmed = (episode: Episode) =>
-    episode.client !== undefined &&
-    !clients.includes(episode.client) &&
-    isConcurrent(episode) &&
-    !hasRecovered(episode)
-  const isPartial =
-    clients.length > 0 && [...log.clients].some((id) => episodes.every(({ client }) => client !== id))
-  const subject =
-    isPartial || episodes.some(isStillHarmed) ? `Requests from ${listNodes(clients)}` : 'Requests'
-  const isOtherFaultActive = episodes.some(
-    ({ client, cause, harms }) =>
-      clients.includes(client ?? '') &&
-      cause.atUs <= atUs &&
-      atUs < cause.untilUs &&
-      harms.some((harm) => last.row < harm.row && harm.row <= playhead.row),
-  )
-  const text = isOtherFaultActive
-    ? `${listNodes(clients)} got an answer again, but ${MORE_HARM}`
-    : `${subject} ${describeChange(log, own)}`
-  const until = last.row > row && clients.length > 0 && { until: { row: last.row, atUs: last.atUs } }
-  return {
-    line: {
-      text,
-      tone: isOtherFaultActive ? 'event' : 'safe',
-      topic: RECOVERY,
-      isState: true,
-      row,
-      atUs,
-      ...until,
-    },
-    rank: 0,
-  }
-}
-
-/** Under load only a sample of the successes is recorded, so the last failure marks the recovery more precisely. */
-function findSampledEnd({ client, harms, success, owner }: Recovery): Finding | undefined {
-  const last = harms.at(-1)!
-  const isClose = success.seenUs - last.seenUs < SECOND_US && last.atUs > owner.atUs
-  return client === undefined && isClose ? last : undefined
-}
-
-function isStallOnly({ harms }: Episode): boolean {
-  return harms.every((each) => requestHarmOf(each) === 'stalls')
-}
-
-/** Distinguishes the end of an outage from the end of a period in which only some requests were harmed. */
-function describeChange(log: FindingLog, own: readonly Recovery[]): string {
-  const wasServed = ({ client, harms, success }: Recovery) =>
-    listSuccesses(log, client, harms[0]!.seenUs, success.seenUs - 1).length > 0
-  if (own.some((each) => each.client !== undefined && isWrong(log, each)))
-    return 'were answered again, but not always correctly'
-  if (own.every(isStallOnly)) return 'took less than 1 s again'
-  if (!own.every(wasServed)) return 'succeeded again'
-  return own[0]!.client === undefined
-    ? 'were served normally again'
-    : 'were answered within the timeout again'
 }

@@ -1,6 +1,5 @@
 // Lines about the run as a whole, which no action caused. Each is listed under the latest action before it.
 
-import type { Sim } from '../../../kit/system/sim.ts'
 import type { Blame } from './blame.ts'
 import { nameBugs } from './causes.ts'
 import { type FindingLog, requestHarmOf, type Tick } from './findings.ts'
@@ -14,12 +13,23 @@ const MAX_COMPARED_ROWS = 10_000
 
 /** Shows where a disabled rule first changed the run, which may be long before any harm, or lead to none. */
 export function describeRuleEffect(
-  sim: Sim,
-  broken: readonly string[],
+  { system: { sim }, spec: { broken }, log }: Blame,
   comparison: RuleComparison,
+  latest: ActionAccount | undefined,
   lastUs: number,
 ): readonly Consequence[] {
   const effect = comparison.findUntil({ row: MAX_COMPARED_ROWS, us: lastUs })
+  const isCompared = (log.tickAt(lastUs)?.row ?? 0) < MAX_COMPARED_ROWS
+  if (
+    isCompared &&
+    !comparison.hasDivergedBy(lastUs) &&
+    latest !== undefined &&
+    latest.atUs + SETTLE_US <= lastUs
+  ) {
+    const { row, atUs } = log.tickAt(latest.atUs + SETTLE_US)!
+    const text = `With these settings and actions, the run is so far the same with and without ${nameBugs(sim, broken)}`
+    return [{ text, tone: 'event', topic: 'rule', isState: true, row, atUs }]
+  }
   if (effect?.instead === undefined) return []
   const { row, atUs } = effect
   const text = `Meanwhile, ${nameBugs(sim, broken)} changed what the protocol did`

@@ -229,9 +229,7 @@ export class Replay {
     const isWaiting = this.requests.longestWaitUs() > LONG_WAIT_US
     const isFaulty = this.plan.explainsWaits && hasBooted && world.faults.length > 0
     const effects = isFaulty ? describeEffects(this.system, view) : null
-    const blocking = conditions.flatMap((each) =>
-      each.tone === 'stuck' && !each.sparesClients ? each.text : [],
-    )
+    const blocking = conditions.filter((each) => each.tone === 'stuck' && !each.sparesClients)
     log.ticks.add({
       stuck: textsOf('stuck'),
       blocking,

@@ -9,11 +9,12 @@ import { pictureView } from '../../run/frame/clusterOf.ts'
 import { type Attempt, type Attempts, isBlocked } from './attempts.ts'
 import { isCited } from './faultTerms.ts'
 import { type Delay, TICK_US, type Wait } from './findings.ts'
+import { toPastTense } from './pastTense.ts'
 import { lowerFirst } from './replyText.ts'
 
 /** A reason that holds for this many samples is more than an ordinary step of the protocol. */
 const MIN_PHASE_SAMPLES = 2
-const IN_TRANSIT = / is (on the way|in flight)( to \S+)?$/
+const IN_TRANSIT = / (is|was) (on the way|in flight)( to \S+)?$/
 
 /** Rates how much other faults obscure, at a time, the mechanism of the action that is to blame. Lower is clearer. */
 export type Obscurity = (us: number) => number
@@ -35,7 +36,8 @@ export function sampleDelays(whyNot: WhyNot, world: World, seenUs: number): Read
     if (about.operation === undefined || delays.has(about.operation)) continue
     // A message in flight is progress, even where the answer lists its arrival as a missing fact.
     const isBlocked = answer.facts.some(({ holds }) => !holds) && !IN_TRANSIT.test(answer.say)
-    const text = lowerFirst(answer.say, world.nodes)
+    const names = [...world.nodes.map(({ id }) => id), world.history[about.operation]!.key]
+    const text = toPastTense(lowerFirst(answer.say, world.nodes), names)
     delays.set(about.operation, {
       row: world.row,
       seenUs,
@@ -101,7 +103,7 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
     reasons,
     faults: blocked.flatMap(({ obstacle }) => obstacle!.fault ?? []),
     patterns: [
-      ...blocked.slice(0, 1).map(({ server }) => `server ${server}`),
+      ...blocked.slice(0, 1).map(({ server, obstacle }) => `server ${server} ${obstacle!.label}`),
       ...blocked.map(({ obstacle }) => `fault ${obstacle!.fault}`),
       verdict?.ending ?? (hasEnded ? 'ended' : 'pending'),
       ...reasons.map((text) => patternOf(text, [request.client, wait.key])),
@@ -145,13 +147,19 @@ function formatStory(
   const reasonRow = verdict ? startRow : (delays[0]?.row ?? Number.POSITIVE_INFINITY)
   const isRetry = blocked.length > 0 && reasonRow < blocked[0]!.row
   const reasonSubject = blocked.length > 0 && !isRetry ? 'it' : subject
-  const intro = reasonSubject === 'it' ? 'The request’s status at' : `${subject} was held up. Its status at`
   const reasons = delays.map(
-    ({ seenUs, text }, i) => `${i === 0 ? intro : 'At'} ${milliseconds(seenUs)} ms: ${text}.`,
+    ({ seenUs, text }, i) =>
+      `At ${milliseconds(seenUs)} ms, ${i === 0 ? `${reasonSubject} was waiting: ` : ''}${text}.`,
   )
   if (verdict)
     reasons.push(`Why ${delays.length > 0 ? 'it' : reasonSubject} ${verdict.ending}: ${verdict.reason}.`)
-  if (blocked.length === 0) return reasons
+  const isTold = ({ server, obstacle }: Attempt) =>
+    delays.some(
+      ({ text, faults }) =>
+        [client, server].every((id) => text.includes(id)) &&
+        faults.some(({ id, command }) => id === obstacle!.fault && isCited(command, text)),
+    )
+  if (blocked.length === 0 || (isRetry && blocked.every(isTold))) return reasons
   const silence = `got no reply from ${listServers(blocked)}.`
   return isRetry ? [...reasons, `${client} also ${silence}`] : [`${subject} ${silence}`, ...reasons]
 }

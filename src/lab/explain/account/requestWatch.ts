@@ -5,7 +5,7 @@ import type { World } from '../../../engine/world.ts'
 import type { AccountView, AccountWords } from '../../../kit/account/words.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
 import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
-import { requestStatus } from '../../../kit/outcome/requests.ts'
+import { isUnknownWrite, requestStatus } from '../../../kit/outcome/requests.ts'
 import { STALL_MARGIN_US } from '../../../kit/outcome/stalls.ts'
 import type { Sandbox } from '../../../kit/sandbox/sandbox.ts'
 import type { Sim, WhyNot } from '../../../kit/system/sim.ts'
@@ -87,8 +87,7 @@ export class RequestWatch implements MessageListener {
     const { history } = this.world
     for (; this.seen < history.length; this.seen++) this.begin(history[this.seen]!, isIntervention)
     if (this.sent.length > 0)
-      for (const flight of this.sent.splice(0))
-        this.attemptsOf(flight, flight.from)?.send(flight, this.world.row)
+      for (const flight of this.sent.splice(0)) this.attemptsOf(flight, flight.from)?.send(flight, this.world)
     if (this.pending.length === 0) return
     let hasEnded = false
     for (const each of this.pending) hasEnded = this.check(each) || hasEnded
@@ -241,6 +240,8 @@ export class RequestWatch implements MessageListener {
         count: 1,
         client: operation.client,
         f: operation.f,
+        isDeclined: operation.outcome !== 'ok',
+        wait,
         latencyUs: atUs - operation.invokedUs,
       })
     const explained = hasFailed && lines !== undefined ? this.explain(operation) : {}
@@ -321,8 +322,4 @@ export class RequestWatch implements MessageListener {
 
 function isOver({ outcome, abandonedUs }: Operation): boolean {
   return outcome !== 'pending' || abandonedUs !== undefined
-}
-
-function isUnknownWrite({ outcome, f }: Operation): boolean {
-  return outcome === 'unknown' && f !== 'read'
 }

@@ -38,6 +38,11 @@ export class RuleComparison {
     return this.effect
   }
 
+  /** Call this after `findUntil`. */
+  hasDivergedBy(us: number): boolean {
+    return this.hasDiverged && this.broken.world.nowUs <= us
+  }
+
   private compareEvent(untilUs: number): void {
     const { broken, restored } = this
     const { row, nowUs: atUs } = broken.world

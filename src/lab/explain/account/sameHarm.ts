@@ -1,7 +1,15 @@
 // Clears a fault of a particular harm. No fault shifts another's random draws, so a harm that does not depend on a
 // fault recurs at the same moment in the rerun without it.
 
-import { type Action, isRepair, isSlight } from './actions.ts'
+import {
+  type Action,
+  isEndedBy,
+  isOfKind,
+  isPreconditionOf,
+  isRandomFault,
+  isRepair,
+  isSlight,
+} from './actions.ts'
 import { isCited } from './faultTerms.ts'
 import { type Finding, isViolation } from './findings.ts'
 import { hasBlocked, MAX_AGE_US } from './requestCause.ts'
@@ -35,7 +43,7 @@ function violationRecurs(reruns: Reruns, fault: Action, { topic, text, seenUs }:
 }
 
 /** True if a finding of the same topic occurs without these faults, from `fromUs` until soon after this one. */
-function occursWithout(
+export function occursWithout(
   reruns: Reruns,
   removed: readonly Action[],
   finding: Finding,
@@ -49,7 +57,12 @@ function occursWithout(
 
 /** True if such harm occurs without `fault`, but not without `cause`. */
 export function isBystander(reruns: Reruns, fault: Action, cause: Action, finding: Finding): boolean {
-  if (isRepair(cause) || finding.seenUs - Math.min(fault.atUs, cause.atUs) > MAX_AGE_US) return false
+  if (
+    isRepair(cause) ||
+    isPreconditionOf(cause, fault) ||
+    finding.seenUs - Math.min(fault.atUs, cause.atUs) > MAX_AGE_US
+  )
+    return false
   return (
     occursWithout(reruns, [fault], finding, finding.seenUs - NEAR_US) &&
     !occursWithout(reruns, [cause], finding, cause.atUs)
@@ -63,10 +76,12 @@ export function findNeededFault(
   blamed: Action,
   finding: Finding,
 ): Action {
-  const others = suspects.filter(
-    (each) =>
-      each !== blamed && !isRepair(each) && !isSlight(each) && finding.seenUs - each.atUs <= MAX_AGE_US,
-  )
+  const others = suspects
+    .filter((each) => !isPreconditionOf(each, blamed))
+    .filter(
+      (each) =>
+        each !== blamed && !isRepair(each) && !isSlight(each) && finding.seenUs - each.atUs <= MAX_AGE_US,
+    )
   if (others.length === 0) return blamed
   if (!recursWithout(reruns, blamed, finding)) {
     const isRival = (fault: Action) =>
@@ -79,11 +94,50 @@ export function findNeededFault(
   return others.slice(-MAX_TESTED).findLast((fault) => !recursWithout(reruns, fault, finding)) ?? blamed
 }
 
+/** Returns an action that is a more immediate cause of an event, or of a request's wait, than `blamed` is. */
+export function findCloserAction(
+  reruns: Reruns,
+  suspects: readonly Action[],
+  blamed: Action,
+  finding: Finding,
+): Action | undefined {
+  if (finding.tone !== 'event')
+    return finding.wait && !hasBlocked(blamed, finding)
+      ? findSupersedingFault(reruns, suspects, blamed, finding)
+      : undefined
+  const later = findSupersedingFault(reruns, suspects, blamed, finding)
+  const fault = later ?? blamed
+  // An event after the end of its fault is part of the recovery, unless it also happens without the repair.
+  const repair = suspects.findLast(
+    (each) =>
+      isRepair(each) &&
+      (isRepair(fault) ? each.atUs > fault.atUs : each.atUs === fault.untilUs && isEndedBy(fault, each)),
+  )
+  const owner = repair && !recursWithout(reruns, repair, finding) ? repair : later
+  return findLastingFault(reruns, suspects, owner ?? blamed, finding) ?? owner
+}
+
+/** Long after a repair, an event that needs a fault which is still in force is no part of the recovery. */
+function findLastingFault(
+  reruns: Reruns,
+  suspects: readonly Action[],
+  repair: Action,
+  event: Finding,
+): Action | undefined {
+  const { seenUs } = event
+  if (!isRepair(repair) || seenUs - repair.atUs < 2 * NEAR_US) return undefined
+  return suspects
+    .filter((each) => each.untilUs > seenUs && seenUs - each.atUs <= MAX_AGE_US && !isSlight(each))
+    .slice(-MAX_TESTED)
+    .findLast((fault) => !occursWithout(reruns, [fault], event, repair.atUs))
+}
+
 /**
  * An event belongs to a later fault or command that it mentions, or that changed its time and causes such events by itself.
+ * A finding also belongs to a command just before it, if it needs that command.
  * Otherwise the first fault would collect the events of every fault after it.
  */
-export function findSupersedingFault(
+function findSupersedingFault(
   reruns: Reruns,
   suspects: readonly Action[],
   blamed: Action,
@@ -98,7 +152,8 @@ export function findSupersedingFault(
   if (recursWithout(reruns, later, event)) return undefined
   const occurs = (...removed: readonly Action[]) =>
     occursWithout(reruns, removed, event, Math.max(later.atUs, seenUs - NEAR_US))
-  return occurs(blamed) && !occurs(blamed, later) ? later : undefined
+  if (isOfKind(later, 'tell') && !isRandomFault(blamed) && !occurs(later)) return later
+  return event.tone === 'event' && occurs(blamed) && !occurs(blamed, later) ? later : undefined
 }
 
 function mentions({ text, mechanism = '' }: Finding, { interventions }: Action): boolean {

@@ -1,18 +1,36 @@
 // Formats the account as terminal output, or as the steps of a lesson or story.
 
 import { milliseconds } from '../../../kit/system/words.ts'
-import { type Account, type AccountLine, type Consequence, listDetails, periodOf } from './picture.ts'
+import { formatThousands } from '../../../kit/util/result.ts'
+import {
+  type Account,
+  type AccountLine,
+  type Consequence,
+  type Control,
+  listDetails,
+  periodOf,
+} from './picture.ts'
 
 const TIME_WIDTH = 12
 
 export function formatAccount({ actions, otherHarms = [] }: Account): readonly string[] {
-  const listed = actions.flatMap(({ text, atUs, consequences }) => [
+  const listed = actions.flatMap(({ text, atUs, consequences, control }) => [
     `${formatColumn(milliseconds(atUs))}  ${text}`,
     ...formatLines(consequences, (us) => `+${milliseconds(us - atUs)}`),
+    ...(control ? formatControl(control) : []).map((text) => `${' '.repeat(TIME_WIDTH)}    ${text}`),
   ])
   const others = formatLines(otherHarms, milliseconds)
   const title = actions.length === 0 ? 'Harm without any fault' : 'Other harm'
   return others.length === 0 ? listed : [...listed, `${' '.repeat(TIME_WIDTH)}  ${title}`, ...others]
+}
+
+function formatControl({ untilUs, totals, blockage }: Control): readonly string[] {
+  const counts = totals.map(
+    ({ title, count, without }) =>
+      `${title} ${formatThousands(count)} with, ${formatThousands(without)} without`,
+  )
+  const table = `Totals at ${milliseconds(untilUs)} ms, with and without this action: ${counts.join('; ')}`
+  return [totals.length > 0 ? table : [], blockage ?? []].flat()
 }
 
 function formatColumn(time: string): string {

@@ -87,9 +87,9 @@ export function isContradicted(
 }
 
 /** An action that had a part in some harm is called harmless only if that harm needed an action after the verdict. */
-export function isRefutedBy(line: Consequence, part: Consequence, actions: readonly Action[]): boolean {
-  if (line.topic !== 'verdict' || line.tone !== 'safe' || part.topic !== 'part') return false
-  return !actions.some(({ atUs, isRequest }) => !isRequest && line.atUs <= atUs && atUs <= part.atUs)
+export function isRefutedAt(line: Consequence, harmUs: number, actions: readonly Action[]): boolean {
+  if (line.topic !== 'verdict' || line.tone !== 'safe') return false
+  return !actions.some(({ atUs, isRequest }) => !isRequest && line.atUs <= atUs && atUs <= harmUs)
 }
 
 export function isFailing(log: FindingLog, { seenUs }: Tick): boolean {

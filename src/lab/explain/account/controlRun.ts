@@ -1,0 +1,139 @@
+// Compares a run with a control run that lacks one action. Each harm is listed under one action only, so where actions
+// interact, their lines do not show how much difference each of them made.
+
+import { parseTriggerId } from '../../run/document/triggerId.ts'
+import { type Action, isRepair } from './actions.ts'
+import type { Blame } from './blame.ts'
+import { isAtMost } from './faultSets.ts'
+import { type FindingLog, sumCounts, type Total } from './findings.ts'
+import type { HarmLine } from './harmLines.ts'
+import { isWithinExpected } from './oracle.ts'
+import { chooseTense } from './pastTense.ts'
+import type { ComparedTotal, Control } from './picture.ts'
+import { SECOND_US } from './replay.ts'
+import { lowerFirst } from './replyText.ts'
+import type { Edit } from './reruns.ts'
+
+const MAX_COMPARED_US = 20 * SECOND_US
+const MAX_LOADED_COMPARED_US = 15 * SECOND_US
+/** Only the latest actions are compared, because each costs up to five reruns. */
+const MAX_ACTIONS = 6
+const MIN_BLOCKAGE_US = 3 * SECOND_US
+/** A small difference must also show under these other random numbers. */
+const SALTS = ['first', 'second']
+/** A repair stops these harms. It does not undo any other, even if it lets a later action do so. */
+const STOPPABLE_TOPICS = ['errors', 'slow', 'staleReads']
+
+interface Subject {
+  readonly blame: Blame
+  readonly actions: readonly Action[]
+}
+
+interface Comparison {
+  readonly blame: Blame
+  readonly action: Action
+  readonly untilUs: number
+  /** A later action whose trigger picks its moment again in each rerun. */
+  readonly rearmed: Action | undefined
+}
+
+/** Returns null if the control run shows no more than the action's own `harms` do. */
+export function compareWithControl(
+  subject: Subject,
+  action: Action,
+  harms: readonly HarmLine[],
+  playheadUs: number,
+): Control | null {
+  const comparison = planComparison(subject, action, playheadUs)
+  const control = comparison && rerun(comparison, { removed: [action] })
+  if (comparison === null || control === null) return null
+  const { untilUs } = comparison
+  const listedOf = ({ topic }: ComparedTotal) => countListed(harms, topic, untilUs)
+  const notable = compareTotals(comparison, control).filter(
+    (each) => listedOf(each) > 0 || (isRelevant(action, each) && isClear(comparison, each)),
+  )
+  // Unknown outcomes are among the errors, so they matter only if an action changed nothing but the kind of error.
+  const totals = notable.filter(
+    ({ topic }) => topic !== 'unknown' || notable.every((each) => each.topic !== 'errors'),
+  )
+  const blockage = findAvertedBlockage(comparison, control)
+  if (blockage !== undefined) return { untilUs, totals, blockage }
+  return totals.every((each) => isAbout(each.count - each.without, listedOf(each)))
+    ? null
+    : { untilUs, totals }
+}
+
+/** A lone fault needs no comparison, and a rerun can rearm only one trigger. */
+function planComparison({ blame, actions }: Subject, action: Action, playheadUs: number): Comparison | null {
+  const limitUs = action.atUs + (blame.system.isSampled ? MAX_LOADED_COMPARED_US : MAX_COMPARED_US)
+  const untilUs = Math.floor(Math.min(playheadUs, limitUs) / SECOND_US) * SECOND_US
+  const all = actions.filter(({ isRequest }) => !isRequest)
+  if (untilUs - action.atUs < SECOND_US || !all.slice(-MAX_ACTIONS).includes(action)) return null
+  const past = all.filter(({ atUs }) => atUs <= untilUs)
+  const triggered = past.slice(past.indexOf(action) + 1).filter(({ id }) => parseTriggerId(id) !== null)
+  const isAlone = past.every((each) => each === action || isRepair(each))
+  return isAlone || triggered.length > 1 ? null : { blame, action, untilUs, rearmed: triggered[0] }
+}
+
+/** Returns null if the trigger did not fire in time. */
+function rerun({ blame, untilUs, rearmed }: Comparison, edit: Edit): FindingLog | null {
+  const log = blame.oracle.reruns.runEdited({ ...edit, ...(rearmed && { rearmed }) }, 'outcome', untilUs)
+  const firedUs = rearmed === undefined ? 0 : log.occurrences.get(rearmed.id)?.atUs
+  return firedUs !== undefined && firedUs <= untilUs ? log : null
+}
+
+function compareTotals({ blame, untilUs }: Comparison, control: FindingLog): readonly ComparedTotal[] {
+  const [actual, other] = [blame.log, control].map((log) => totalsAt(log, untilUs))
+  if (actual === undefined || other === undefined) return []
+  return [...actual].map(([topic, total]) => ({ topic, ...total, without: other.get(topic)?.count ?? 0 }))
+}
+
+/** Undefined if the replay ended early, at a size limit. */
+function totalsAt(log: FindingLog | null, us: number): ReadonlyMap<string, Total> | undefined {
+  return log?.audits.between(us, us)[0]?.totals
+}
+
+function countListed(harms: readonly HarmLine[], topic: string, untilUs: number): number {
+  const counts = harms
+    .filter(({ line }) => line.topic === topic)
+    .map(({ line: { count = 0 }, findings }) => ({
+      count: Math.min(count, sumCounts(findings.filter(({ seenUs }) => seenUs <= untilUs))),
+    }))
+  return sumCounts(counts)
+}
+
+/** An outage hides lesser harm. That does not make a fault helpful, or its repair harmful. */
+function isRelevant(action: Action, { topic, count, without }: ComparedTotal): boolean {
+  if (isRepair(action)) return count < without && STOPPABLE_TOPICS.includes(topic)
+  const isFault = action.untilUs > action.atUs
+  return count > without || (count < without && (!isFault || topic === 'errors'))
+}
+
+/** Any action shifts the timing of a run, which by itself changes small counts. */
+function isClear(comparison: Comparison, { topic, count, without }: ComparedTotal): boolean {
+  const { blame, action, untilUs } = comparison
+  if (!isWithinExpected(Math.max(count, without), Math.max(1, Math.min(count, without)))) return true
+  if (blame.system.isSampled) return false
+  const countWith = (edit: Edit) =>
+    totalsAt(rerun(comparison, edit), untilUs)?.get(topic)?.count ?? Number.NaN
+  const agrees = (salt: string) =>
+    (countWith({ saltedAt: action, salt }) - countWith({ removed: [action], salt })) * (count - without) > 0
+  return Math.abs(count - without) > 1 ? SALTS.some(agrees) : SALTS.every(agrees)
+}
+
+function isAbout(a: number, b: number): boolean {
+  return isAtMost(a, b) && isAtMost(b, a)
+}
+
+/** A fault can unblock a system, as a crash does if the restart clears a node's state. */
+function findAvertedBlockage(
+  { blame, action, untilUs }: Comparison,
+  { ticks }: FindingLog,
+): string | undefined {
+  if (isRepair(action) || blame.log.tickAt(untilUs)?.stuck.length !== 0) return undefined
+  const [first, ...later] = ticks.between(untilUs - MIN_BLOCKAGE_US, untilUs)
+  const lasting = first?.stuck.find((text) => later.every(({ stuck }) => stuck.includes(text)))
+  return (
+    lasting && `In a rerun without this action, ${lowerFirst(chooseTense(lasting, false), blame.spec.nodes)}.`
+  )
+}
