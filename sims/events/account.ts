@@ -111,7 +111,7 @@ export const account: AccountWords<EventsSystem> = {
   undoing: (topic) =>
     topic === 'eventsSkipped' || topic === 'eventsAppliedTwice'
       ? (count, total) =>
-          `resetting the read model later cleared ${count === total ? 'that' : `${count} of them`}`
+          `rebuilding the read model later cleared ${count === total ? 'that' : `${count} of them`}`
       : null,
   harms: {
     eventsSkipped: (n) => `${pluralize(n, 'event')} ${were(n)} skipped by a read model`,
@@ -133,7 +133,7 @@ function describeRebuild({ settings, broken }: View, node: NodeId): AccountEvent
 /** Reports the batch with which a lagging read model reaches the end of the log. */
 function describeCatchUp(view: View, node: NodeId): AccountEvent | null {
   const { nodes, truth, nowUs } = view
-  if (isDefective(view, node)) return null
+  if (truth.models[node]!.hasOrphans) return null
   const { disk, memory } = nodesRunning(nodes, 'projector').find(({ id }) => id === node)!
   const { log } = truth.ledger
   const oldest = log[(memory?.pending[0]?.n ?? 0) - 1]
@@ -144,7 +144,10 @@ function describeCatchUp(view: View, node: NodeId): AccountEvent | null {
   // A model that is slowed down falls behind again with the next event.
   if (behind === 0 && listSlowdowns(view, node, nowUs, nowUs).length > 0) return null
   const lag = behind > 0 ? `, after falling ${pluralize(behind, 'event')} behind` : ''
-  return { topic: `caught up ${node}`, text: `${node} caught up with the log${lag}` }
+  return {
+    topic: `caught up ${node}`,
+    text: `${node} ${isDefective(view, node) ? 'reached the end of' : 'caught up with'} the log${lag}`,
+  }
 }
 
 /** Reports a declined withdrawal that the events erased by the writer's crash would have covered on its own. */

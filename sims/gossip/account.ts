@@ -59,6 +59,10 @@ export const account: AccountWords<System> = {
     confirmsDead: describeDeath,
     spreads: describeSpread,
     discovers: describeRefresh,
+    restarts: (_, node) => ({
+      subject: node,
+      text: 'restarted with a fresh list, in which every member was alive',
+    }),
     refutes: describeRefutation,
     hears: describeGossip,
     ackedIndirectly: ({ member, from }, node, { broken }) => ({
@@ -178,7 +182,7 @@ function findOmissions({ nodes }: View, running: readonly NodeId[]): readonly Co
 }
 
 /**
- * Reports clients whose unexpired cache holds a crashed or paused instance that their registry already lists as dead,
+ * Reports clients whose unexpired cache holds an unavailable instance that their registry already lists as dead,
  * or lacks an instance that has rejoined.
  */
 function findStaleCaches(view: View): readonly Condition[] {
@@ -188,7 +192,7 @@ function findStaleCaches(view: View): readonly Condition[] {
       return []
     const listed = members.find((each) => each.id === memory.registry)?.memory?.members
     const stale = memory.instances
-      .filter((each) => listed?.[each]?.status === 'dead' && haltedStatusOf(view, each) !== null)
+      .filter((each) => listed?.[each]?.status === 'dead' && !canTalk(view, id, each))
       .map(
         (each): Condition => ({
           topic: `cached ${each}`,

@@ -9,6 +9,7 @@ import {
   describeAbsent,
   haltedStatusOf,
   hasDiskWipe,
+  hasLatencyBetween,
   isCut,
   listNodes,
   nodesRunning,
@@ -55,7 +56,7 @@ export const account: AccountWords<System> = {
             isMinor: true,
           },
   },
-  conditions,
+  conditions: (view) => [...conditions(view), ...findSlowHolders(view)],
   tolerance,
   requestName: (operation) => formatStatement(statementOf(operation)),
   namesClient: true,
@@ -163,6 +164,18 @@ function conditions(view: View): readonly Condition[] {
   return bootUs > 0 && !hasLoss && view.truth.initial.length > 0
     ? [safe('Every acknowledged commit survived the crash')]
     : []
+}
+
+/** A client that is slow holds its row locks for longer, which delays the others too. */
+function findSlowHolders(view: View): readonly Condition[] {
+  const { id, memory, paused } = databaseIn(view)
+  if (memory === null || paused) return []
+  return memory.store.waiters.flatMap(({ xid, holder }): Condition[] => {
+    const [waiter, owner] = [xid, holder].map((each) => findTransaction(memory.store, each)?.session)
+    if (!waiter || !owner || !canTalk(view, id, owner) || !hasLatencyBetween(view, id, owner)) return []
+    const text = `${waiter} waited for a row lock that ${owner}’s T${holder} held across round trips on a slow link`
+    return [{ topic: `slow holder ${owner}`, tone: 'event', text }]
+  })
 }
 
 function describeWipe({ faults }: View, id: string): readonly Condition[] {

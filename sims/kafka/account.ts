@@ -155,10 +155,11 @@ export const account: kit.AccountWords<System> = {
   },
   operationIdOf: (message) => ('id' in message ? message.id : null),
   harms: {
-    lostWrites: (count) => `${countRecords(count)} considered written but lost`,
+    lostWrites: (count) => `${countRecords(count)} lost after the producer had reported success`,
     duplicateWrites: (count) => `${countRecords(count)} stored more than once`,
     reprocessed: (count) => `${countRecords(count)} processed again`,
-    outOfOrder: (count) => `${countRecords(count)} processed out of order`,
+    outOfOrder: (count) =>
+      `Consumers processed a record out of order ${count === 1 ? 'once' : `${kit.formatThousands(count)} times`}`,
   },
 }
 

@@ -19,7 +19,7 @@ import {
   stuck,
   waitFor,
 } from '../../src/kit/index.ts'
-import { explainHarm, resolveJob } from './account/harms.ts'
+import { describeRestoration, explainHarm, resolveJob } from './account/harms.ts'
 import { explainExpiry, explainJob } from './account/jobStory.ts'
 import { isInTransit } from './account/transit.ts'
 import { workerOf } from './protocol/client.ts'
@@ -77,6 +77,7 @@ export const account: AccountWords<LeasesSystem> = {
       const isTakeover = previous?.end === 'ranOut' && previous.worker !== node
       return isTakeover ? { topic: 'takeover', text: `${node} took over the lock with token ${token}` } : null
     },
+    stores: (_, __, view) => describeRestoration(view),
     refusesToken: fenced,
     refusesRead: fenced,
     refusesVersion: ({ worker }) => ({
@@ -161,9 +162,12 @@ function conditions(view: View): readonly Condition[] {
         !isArriving(view, id, replies) &&
         !isInTransit(view, id, server, view.nowUs),
     )
+    const clients = nodesRunning(view.nodes, 'client').flatMap(({ id }) =>
+      waiting.includes(workerOf(view.nodes, id)) ? id : [],
+    )
     return waiting.length === 0
       ? []
-      : [stuck(server, `${waitFor(waiting)} ${describePeer(view, waiting, server, what)}`)]
+      : [{ ...stuck(server, `${waitFor(waiting)} ${describePeer(view, waiting, server, what)}`), clients }]
   }
   const holder = lock.memory?.lease?.worker
   const holds = (worker: NodeId) =>

@@ -74,17 +74,26 @@ export const account: AccountWords<System> = {
       const { counts, truncatedUs } = view.truth.regions.find(({ id }) => id === peer)!
       // Anti-entropy often resends writes that are still in flight, or that arrived after the digest was sent.
       const lacking = log.filter((write) => !hasSeen(counts, write))
-      if (!lacking.some(({ id }) => isOverdue(id, view))) return null
+      const isMissed = (write: Write) =>
+        isOverdue(write.id, view) || peer in view.truth.lineage[write.id]!.unreachable
+      if (!lacking.some(isMissed)) return null
       // Catching up after a crash has its own topic, because a partition may cause other repairs in the same run.
       const isAfterCrash = lacking.some(({ id }) => {
         const { acceptedUs, unreachable } = view.truth.lineage[id]!
         return truncatedUs > acceptedUs || unreachable[peer] === 'down'
       })
       const isErased = lacking.some(({ id }) => truncatedUs > view.truth.lineage[id]!.acceptedUs)
+      const sent = Math.min(count, lacking.length)
+      const { length: missed } = writesIn(view).filter(
+        (write) => !hasSeen(counts, write) && view.truth.regions.some((each) => hasSeen(each.counts, write)),
+      )
+      const batch = sent < missed ? `${sent} of the ${missed} writes` : pluralize(sent, 'write')
       const isRelay = lacking.every((write) => isCut(view, regionOf(write), peer))
       return {
-        topic: isAfterCrash ? `repairs ${peer} after a crash` : `repairs ${peer}`,
-        text: `Anti-entropy sent ${peer} ${pluralize(Math.min(count, lacking.length), 'write')} that it ${isErased ? 'lacked' : 'had missed'}${isRelay ? `, by way of ${node}` : ''}`,
+        topic: isAfterCrash
+          ? `repairs ${peer} after a crash`
+          : `${isRelay ? 'relays to' : 'repairs'} ${peer}`,
+        text: `Anti-entropy sent ${peer} ${batch} that it ${isErased ? 'lacked' : 'had missed'}${isRelay ? `, by way of ${node}` : ''}`,
         // After a heal, several regions send the same writes, so only a relay's later batches are news.
         ...(isRelay && { repeats: () => `${node} kept relaying writes to ${peer}` }),
       }
@@ -103,7 +112,7 @@ export const account: AccountWords<System> = {
       const isExact = regions.every((a) => regions.every((b) => countMissing(a.counts, b.counts) === 0))
       return {
         topic: 'caughtUp',
-        text: `Every region had caught up with the writes of the others${isExact ? '' : ', except the most recent'}`,
+        text: `Every region had caught up with the writes of the others${isExact ? '' : `, except some from the last ${milliseconds(MIN_MISSED_US)} ms`}`,
         ...describeMerge(node, log, view),
       }
     },
@@ -353,7 +362,7 @@ function reply(operation: Operation, view: View): string | null {
   }
   const { write } = truth.lineage[id]!
   const holders: NodeId[] = truth.regions
-    .filter(({ counts }) => hasSeen(counts, write))
+    .filter((region) => logOf(region.id, view).findLast((each) => each.id === id))
     .map((region) => region.id)
   const verb = f === 'withdraw' ? 'Approved' : 'Acknowledged'
   // If the write was lost, do not say which regions had a copy. `holders` lists the regions that have seen the write,

@@ -22,6 +22,7 @@ import {
   safe,
   strandedClients,
   stuck,
+  unavailabilityReason,
 } from '../../src/kit/index.ts'
 import { describeUnnoticedChoice, explainHarm, fate, resolution } from './account/registers.ts'
 import { quorumSize } from './protocol/proposer.ts'
@@ -39,7 +40,13 @@ export const account: AccountWords<System> = {
   events: {
     retries: ({ proposer, next }, node, view) =>
       next !== proposer && canTalk(view, node, next) && countReached(view, next) >= quorumOf(view)
-        ? { topic: `left ${proposer}`, text: `${node} timed out on ${proposer} and retried at ${next}` }
+        ? {
+            topic: `left ${proposer}`,
+            text: `${node} timed out on ${proposer} and retried at ${next}`,
+            ...(!canTalk(view, node, proposer) && {
+              mechanism: `${proposer} was ${unavailabilityReason(view, proposer)}.`,
+            }),
+          }
         : null,
     forwards({ leader }, node, view) {
       if (canTalk(view, node, leader)) return null
@@ -50,7 +57,7 @@ export const account: AccountWords<System> = {
     },
     leaderTimedOut: (_, node, { settings }) => ({
       text: `${node} timed out after waiting ${formatThousands(Math.round(settings.leaderTimeoutUs / 1000))} ms for the leader`,
-      repeats: (count) => `A forwarded request waited out that timeout ${pluralize(count, 'more time')}`,
+      repeats: (count) => `${pluralize(count, 'more forwarded request')} timed out in the same way`,
       isRepeatImportant: true,
     }),
     elected: ({ ballot }, node, view) => ({
@@ -334,6 +341,8 @@ function reply(operation: Operation, view: View): string | null {
   const first = view.truth.registers[key]?.chosen[0]
   if (outcome === 'ok' && first !== undefined && first !== result)
     return `Chosen, although ${key}=${first} had already been chosen`
+  if (first !== undefined && first !== result)
+    return `Declined in favor of ${key}=${result}, although ${key}=${first} had been chosen first, which violates agreement`
   const acceptors = nodesRunning(view.nodes, 'acceptor')
   const lacking = acceptors
     .filter(({ disk }) => !disk.log.findLast((record) => record.key === key && record.value === result))

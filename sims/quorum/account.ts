@@ -62,7 +62,7 @@ export const account: AccountWords<QuorumSystem> = {
       wasWiped(node, view.nowUs - 1, view) ? { subject: node, text: 'restarted with an empty disk' } : null,
     hintHome: ({ owner }, node) => ({
       topic: `confirmed ${owner}`,
-      text: `${owner} confirmed that it had the missed write, so ${node} deleted its hint`,
+      text: `${node} had delivered its hint to ${owner}, which then had that write or one that supersedes it`,
       isMinor: true,
     }),
     truth: ({ key }, _node, view) => describeMaskedLoss(key, view),

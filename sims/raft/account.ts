@@ -12,6 +12,7 @@ import {
   isCut,
   listNodes,
   majoritySize,
+  milliseconds,
   type NodeId,
   nodesRunning,
   type Operation,
@@ -60,7 +61,9 @@ export const account: AccountWords<RaftSystem> = {
     candidate: describeCandidacy,
     preCandidate: describePreCandidacy,
     preVoteRefused: ({ candidate, why }, node, view) =>
-      describeWithheldVote(`refused ${candidate} a pre-vote`, why, node, view),
+      latestConfiguration(serversIn(view.nodes)).voters.includes(candidate)
+        ? describeWithheldVote(`refused ${candidate} a pre-vote`, why, node, view)
+        : null,
     voteIgnored: ({ candidate, why }, node, view) =>
       latestConfiguration(serversIn(view.nodes)).voters.includes(candidate) &&
       leadersIn(view)[0]?.id !== candidate
@@ -121,18 +124,23 @@ export const account: AccountWords<RaftSystem> = {
       text: canTalk(view, node, target)
         ? `The leadership transfer timed out: ${node} had not seen ${target} take over`
         : `The leadership transfer failed: ${node} timed out waiting for ${describeAbsent(view, [target])}`,
+      repeats: () => 'An automatic retry of the transfer had blocked writes again, and now timed out too',
+      isRepeatImportant: true,
       ...(serversIn(view.nodes).some((each) => each.id === target && isDiskFull(each)) && {
         mechanism: `${target} had no disk space for the entries that it needed to catch up.`,
       }),
     }),
     operatorDone: ({ op, servers }, _, view) => {
       if (op === 'transfer') return describeNeedlessTransfer(servers, view)
-      const { voters, learners } = latestConfiguration(serversIn(view.nodes))
+      const { voters, learners, index } = latestConfiguration(serversIn(view.nodes))
       const change =
         op === 'learner'
           ? `${listNodes(learners)} joined without a vote`
           : `The voters became ${voters.join(', ')}`
-      return { topic: `${op} ${servers}`, text: change }
+      const commitUs = view.truth.committed[index - 1]?.atUs ?? view.nowUs
+      const isLate = view.nowUs - commitUs > 2 * view.settings.latencyMaxUs
+      const mechanism = `The change was committed at ${milliseconds(commitUs)} ms, but confirmed only now.`
+      return { topic: `${op} ${servers}`, text: change, ...(isLate && { mechanism }) }
     },
     operatorFailed({ op, servers, status }) {
       // The `transferAbandoned` event has already reported a transfer that timed out.

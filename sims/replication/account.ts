@@ -109,6 +109,9 @@ export const account: AccountWords<ReplicationSystem> = {
     keeps: (_, node, view) => describePassedOver(view) ?? describeMembership(node, view),
     restarted: ({ length }, node, view) => describeUnsyncedLoss(node, length, view),
     leaseOut: (_, node, view) => describeExpiry(node, view),
+    mayNotAnswer: ({ client }, node) => ({
+      text: `${node} committed ${client}’s write, but could not acknowledge it without a lease`,
+    }),
     defies: (_, node, view) => ({
       topic: `defies ${node}`,
       text: `${node} ignored ${managerIn(view).id}’s order to stop acting as primary, because fencing is off`,

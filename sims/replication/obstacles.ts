@@ -37,3 +37,13 @@ export function describeSlowness(
 export function describeObstacle(then: Faults, from: NodeId, to: NodeId): string | null {
   return describeBlock(then, from, to) ?? describeSlowness(then, from, to)
 }
+
+/** Describes what hindered a message or its reply. A block in either direction outranks slowness. */
+export function describeRoundTripObstacle(then: Faults, from: NodeId, to: NodeId): string | null {
+  return (
+    describeBlock(then, from, to) ??
+    describeBlock(then, to, from) ??
+    describeSlowness(then, from, to) ??
+    describeSlowness(then, to, from)
+  )
+}

@@ -20,7 +20,7 @@ import type { WorldView } from './system.ts'
 /** Returns a clause in the given tense, or null if the group appears able to serve the request. */
 export function explainUnavailability(
   view: Pick<WorldView, 'nodes' | 'faults' | 'nowUs'>,
-  { client, f, level }: Operation,
+  { client, f, level, invokedUs }: Operation,
   tense: 'present' | 'past',
 ): string | null {
   const manager = view.nodes.find((node) => node.process === 'master')
@@ -36,6 +36,10 @@ export function explainUnavailability(
   const role = group.shape !== 'chain' ? 'primary' : f === 'read' ? 'tail' : 'head'
   const name = `the ${role}, ${server},`
   const [halt, managerHalt] = [server, manager.id].map((id) => haltedStatusOf(view, id))
+  // A server that already had no lease for this request is not explained by its later crash.
+  const before = { faults: view.faults.filter(({ sinceUs }) => sinceUs <= invokedUs) }
+  if (haltedStatusOf(before, manager.id) !== null && canTalk(before, client, server) && halt !== null)
+    return `leases ${cannot} be renewed while ${manager.id} ${is} ${managerHalt}`
   if (halt !== null) {
     const running = group.members.filter((id) => haltedStatusOf(view, id) === null)
     const isManagerCut = running.length > 0 && !running.some((id) => canTalk(view, id, manager.id))
@@ -56,7 +60,7 @@ export function explainUnavailability(
       (id) => change.fenced[id] === undefined && !canTalk(view, manager.id, id),
     )
     const wait = silent.length === 0 ? '' : `, with no answer from ${silent.join(' or ')}`
-    return `${manager.id} ${is} withholding leases during a reconfiguration${wait}`
+    return `${manager.id} ${tense === 'past' ? 'had' : 'has'} fenced the group for a reconfiguration${wait}`
   }
   if (manager.disk.pending !== null) {
     const others = manager.disk.pending.members.filter((id) => id !== server)

@@ -24,6 +24,7 @@ import {
   hasTimedOut,
   nameAttempt,
   resolution,
+  wasCompensated,
 } from './account/requests.ts'
 import { hasLostCommit } from './account/writes.ts'
 import { requestOf } from './observer/truth.ts'
@@ -113,8 +114,9 @@ export const account: AccountWords<TransactionsSystem> = {
       return { text, repeats: (count) => (count === 1 ? text : `${node} sent more retries`), isMinor: true }
     },
     rowIsHeld: ({ name, other }, node) => ({
-      text: `${node} rejected step ${name} for now, because saga ${other} held a semantic lock on its row`,
-      isMinor: true,
+      text: `${node} rejected ${name.endsWith('undo') ? 'a compensation' : 'a step'} of saga ${name.split('/')[0]} for now, because saga ${other} held a semantic lock on its row`,
+      topic: `held ${name.endsWith('undo')}`,
+      isMinor: !name.endsWith('undo'),
     }),
     asksUndo: ({ tx, site, attempt }, node) =>
       attempt === 2
@@ -318,8 +320,7 @@ function describeFailure({ f, result }: Operation, name: string, view: View): st
   const reason = because(view, name, result)
   const cause = f === 'order' ? reason : reason.replace('stock or ', '')
   if (!isSagaIn(view.settings)) return `Transaction ${name} was aborted${cause}`
-  const undone = view.truth.sagas[name]?.undone ?? {}
-  return `Saga ${name} failed${Object.keys(undone).length > 0 ? ' and was compensated' : ''}${cause}`
+  return `Saga ${name} failed${wasCompensated(name, view) ? ' and was compensated' : ''}${cause}`
 }
 
 function reply(operation: Operation, view: View): string | null {

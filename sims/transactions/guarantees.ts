@@ -23,7 +23,7 @@ export const invariants = defineGuarantees([
     formal: 'AC1: All processes that reach a decision reach the same one.',
     paper: AC,
     fields: ['tx', 'site', 'outcome', 'other'],
-    broken: '{tx} has two outcomes: {outcome} at {site}, and the opposite at {other}',
+    broken: '{tx} has two outcomes: {outcome} at {site}, but not at {other}',
     unless: onlyTwoPhase,
   },
   {

@@ -306,3 +306,22 @@ test('Next, pressed during its animation, jumps to the line instead of starting 
   // Every press comes before the previous animation has ended.
   await expect.poll(reachesElection, { intervals: [200] }).toMatch(/elected|became (the )?leader|won/)
 })
+
+test('a fault that worsens another shows the totals with and without it', async ({ page }) => {
+  await openLab(page, paused('kafka'))
+  const outcome = await page.evaluate(async () => {
+    const { lab } = window.netsplit
+    await lab.inject({ kind: 'pause', node: 'k1' })
+    await lab.seek({ us: 3_000_000 })
+    await lab.inject({ kind: 'crash', node: 'b3' })
+    await lab.seek({ us: 12_000_000 })
+    return window.netsplit.outcome()
+  })
+  const row = account(page)
+    .getByRole('table')
+    .first()
+    .getByRole('row', { name: /unsuccessful requests/i })
+  await expect(row.getByRole('cell')).toHaveText([String(outcome.failed), '0'])
+  await expect(figure(page, 'Failed or unknown')).toContainText(String(outcome.failed))
+  expect(await findings(page)).toEqual([])
+})

@@ -153,8 +153,9 @@ function explainRead(read: ReadSource | undefined, view: View): string | null {
       : ` instead of ${expected}`
   const latest = view.truth.ledger.log.findLast((each) => each.row <= read.row)?.event.n ?? 0
   // A read model that lags is compared with the part of the log that it has reached.
-  const basis = missed === null && read.upTo < latest ? `, the balance at its offset of ${read.upTo}` : ''
-  const answer = `${server} gave ${client} a balance of ${value}${contrast}${basis}`
+  const isBehind = missed === null && read.upTo < latest
+  const basis = `, although the log up to its offset, event ${read.upTo}, added up to ${expected}`
+  const answer = `${server} gave ${client} a balance of ${value}${isBehind ? basis : contrast}`
   if (missed !== null) {
     const gap = read.cause === 'skipped' ? `event ${missed.n}` : `the log from event ${read.upTo + 1} onward`
     return `${answer}. It lacked ${gap}, because ${cause}.`

@@ -22,7 +22,7 @@ export function explainFalseAlarm(row: number, view: View): string | null {
   const hasRefuted = (view.truth.firstRefutationRows[member] ?? row) < row
   return view.broken?.keepsIncarnation && hasRefuted && !isMuted(view, member, atUs)
     ? `${cause}, and its refutation could not clear the suspicion without a higher incarnation number.`
-    : `${cause}, and no refutation arrived within the suspicion timeout.`
+    : `${cause}, and no refutation reached ${accuser} within the suspicion timeout.`
 }
 
 /** True if the member was wrongly declared dead before, and no fault has begun since. */
@@ -110,7 +110,6 @@ export function describeDeath(
   const again = alarms.length > 1 && kit.haltedStatusOf(view, member) !== 'down' ? ' again' : ''
   return {
     topic: `dead ${member}${again}`,
-    ...(again !== '' && isFlapping(alarms.at(-1)!, view) && { isMinor: true }),
     text: `${node} declared ${member} dead${again}${describeOutdated(view, node, member)}`,
   }
 }
@@ -208,13 +207,19 @@ function isMuted(view: View, node: kit.NodeId, atUs = view.nowUs): boolean {
   )
 }
 
-/** Tells how the members reconcile their lists once no fault disturbs them. */
+/** Tells how the members reconcile their lists. */
 export function describeGossip(
   { member, status }: { readonly member: kit.NodeId; readonly status: string },
   node: kit.NodeId,
   view: View,
 ): kit.AccountEvent | null {
-  if (!isCalm(view)) return null
+  if (!isCalm(view))
+    return view.truth.revivedRows[member] === view.row && !isListedDead(view, member)
+      ? {
+          topic: `cleared ${member}`,
+          text: `${member}’s refutation reached ${node}, the last member that listed it as dead`,
+        }
+      : null
   if (view.truth.convergedRow === view.row)
     return {
       topic: 'converged',

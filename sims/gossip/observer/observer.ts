@@ -54,6 +54,8 @@ export interface Truth {
   /** The most recent false positives. */
   falseAlarms: readonly FalseAlarm[]
   firstRefutationRows: Record<kit.NodeId, number>
+  /** For each member, the latest event at which another member changed its entry from dead. */
+  revivedRows: Record<kit.NodeId, number>
   /** The event after which all running members listed each other as alive again. Null while a rejoin is spreading. */
   convergedRow: number | null
   misrouted: kit.Incidents
@@ -82,6 +84,7 @@ export const observer: kit.Observer<Truth, System> = {
     mechanisms: [],
     falseAlarms: [],
     firstRefutationRows: {},
+    revivedRows: {},
     convergedRow: -1,
     misrouted: kit.noIncidents(),
     messages: 0,
@@ -142,7 +145,10 @@ function observeMember(
     const earlier = seen.entries[entry.member]!
     if (entry.status === earlier.status && entry.incarnation === earlier.incarnation) continue
     if (entry.status !== 'alive') traceEntry(truth, id, entry, isProbed, world.nowUs)
-    if (earlier.status === 'dead') truth.convergedRow = null
+    if (earlier.status === 'dead') {
+      truth.convergedRow = null
+      truth.revivedRows[entry.member] = world.row
+    }
     seen.entries[entry.member] = entry
     seen.changedUs[entry.member] = world.nowUs
     if (overrides(earlier, entry))

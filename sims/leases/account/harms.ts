@@ -1,6 +1,7 @@
 // Explains lost updates and violated guarantees, and what became of a job whose client gave up.
 
 import {
+  type AccountEvent,
   type AccountView,
   faultsDuring,
   hasDiskWipe,
@@ -114,6 +115,19 @@ function explainOverwrite({ truth }: View, row: number): string | null {
   return `${worker} had last seen ${value - 1} and wrote ${value}${lease}. That discarded the writes that had since taken the file to ${previous.value}.`
 }
 
+/** Reports a write that undoes a stale one. It may lose no acknowledged job, and then no harm tells of it. */
+export function describeRestoration(view: View): AccountEvent | null {
+  const { versions } = view.truth.ledger
+  const [stale, latest] = versions.slice(-2)
+  const isRestoration =
+    latest?.row === view.row && stale!.parent !== versions.length - 3 && latest.parent === versions.length - 3
+  if (!isRestoration || explainOverwrite(view, view.row) === null) return null
+  const { worker, value } = latest.entry
+  return {
+    text: `${worker} overwrote ${stale!.entry.worker}’s write with ${value}, which lost that update but restored those that it had discarded`,
+  }
+}
+
 /** True if no worker has the job, and neither the job nor one of its writes can still arrive. */
 function isForgotten(client: string, n: number, view: View): boolean {
   const isIts = (item: object | null) =>
@@ -134,7 +148,7 @@ export function resolveJob({ id, client, value }: Operation, view: View): string
   const count = new Set(writes.map(({ k }) => k)).size
   if (count >= Number(value)) {
     const isKept = writesIn(lineageOf(truth.ledger)).length >= count
-    return `took effect: ${writes.at(-1)!.worker} completed its writes${isKept ? '' : ', but the file then lost at least one'}`
+    return `took effect: ${writes.at(-1)!.worker} completed its writes${isKept ? '' : ', but at least one of them had been overwritten or erased'}`
   }
   // The storage ignores a job's writes once it has seen a later job from the same client.
   const isOver = (disk.last[client]?.n ?? 0) > job || isForgotten(client, job, view)

@@ -75,6 +75,7 @@ function measurePhases(operation: Operation, view: View): ReadonlyMap<string, Ph
   const { truth, nowUs, interventions } = view
   const all = [...truth.past.filter(({ untilUs }) => untilUs > invokedUs), ...truth.open]
   const changes = [
+    findArrivalUs(operation, view),
     ...[...all, ...truth.slowExchanges].flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]),
     ...[...interventions, ...truth.closures].map(({ atUs }) => atUs),
   ].filter((us) => invokedUs < us && us < nowUs)
@@ -93,6 +94,11 @@ function measurePhases(operation: Operation, view: View): ReadonlyMap<string, Ph
   return phases
 }
 
+/** When a job that was sent over a slow link reached its worker. Without such a link, when it was sent. */
+function findArrivalUs({ client, invokedUs }: Operation, view: View): number {
+  return invokedUs + meanLatencyUs(faultsDuring(view, invokedUs), client, workerOf(view.nodes, client))
+}
+
 function findSpan({ spans }: Moment, node: NodeId, kind: SpanKind): Span | undefined {
   return spans.findLast((span) => span.node === node && span.kind === kind)
 }
@@ -107,6 +113,9 @@ function describeMoment(moment: Moment, operation: Operation): string {
   const worker = workerOf(moment.view.nodes, client)
   const [ask, hold] = [findSpan(moment, worker, 'asks'), findSpan(moment, worker, 'holds')]
   if (!ask && !hold && isCut(moment, client, worker)) return `${client} could not reach ${worker}`
+  const isInFlight = moment.us < findArrivalUs(operation, moment.view)
+  const transit = isInFlight && describeSlowness(faultsDuring(moment.view, invokedUs), client, worker)
+  if (transit) return transit
   const halt = haltedStatusOf(moment, worker)
   if (halt !== null) return `its worker, ${worker}, was ${halt}`
   if (ask) return describeLockWait(moment, worker)

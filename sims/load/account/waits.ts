@@ -127,6 +127,7 @@ function explainLastHop(view: View, hop: Hop, open: readonly Hop[]): string | nu
   const losses = faultsDuring(view, sentUs, midUs).faults.filter(({ command }) => command.kind !== 'pause')
   const forwarded = open.find((each) => each.request === request)
   return (
+    explainEarlierOutage(view, server.id, midway) ??
     explainStallBeforeCrash(view, hop) ??
     (forwarded ? null : explainUnreachable({ faults: losses }, hop)) ??
     explainUnreachable(midway, hop) ??
@@ -135,6 +136,12 @@ function explainLastHop(view: View, hop: Hop, open: readonly Hop[]): string | nu
     explainLateBypass(open, request) ??
     explainUnreachable(view, hop)
   )
+}
+
+/** A node's crash or pause is not what holds up calls if its shard had already stopped serving. */
+function explainEarlierOutage(view: View, id: NodeId, { faults }: Faults): string | null {
+  const halt = faults.findIndex((fault) => haltedStatusOf({ faults: [fault] }, id) !== null)
+  return halt > 0 ? explainOutage(view, id, { faults: faults.slice(0, halt) }) : null
 }
 
 /** A call over a lossy link that its server does not hold was dropped, whatever else is wrong with that server. */
@@ -307,12 +314,12 @@ function explainOutage(view: View, id: NodeId, faults: Faults): string | null {
   const needed = countNeeded(plan)
   const withState = (other: NodeId) => {
     const status = haltedStatusOf(faults, other)
-    return status === null ? other : `${other} (it was ${status})`
+    return `${other} (it was ${status ?? 'cut off'})`
   }
   if (!absent.includes(id) && members.length - absent.length < needed)
     return `${name} needed ${needed} of its ${members.length} nodes to commit a write or fail over, but ${id} could not reach ${listNodes(absent.map(withState))}`
   return manager !== null && !members.some((member) => canTalk(faults, member, manager))
-    ? `${name} had no primary, because no node could get a lease from ${manager}`
+    ? `${name} had no primary, because no node could be promoted or get a lease without ${manager}`
     : null
 }
 

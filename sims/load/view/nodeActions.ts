@@ -84,7 +84,7 @@ function balancingActions({ id, process }: NodeView, { calls }: BoxPlan): readon
     option(id, action, title, name, { calls: { [box]: call } })
   return [
     ...CHOICES.map(([choose, title, name]) => asks(choose, title, name, { choose })),
-    asks('ejects', 'Eject servers after 5 consecutive errors', 'outlier ejection', { ejectAfter: 5 }),
+    asks('ejects', 'Eject servers after 5 consecutive errors', 'use outlier ejection', { ejectAfter: 5 }),
     ...(calls[box]!.checkUs > 0
       ? [asks('unchecked', 'Disable health checks', 'skip health checks', { checkUs: 0 })]
       : []),

@@ -58,6 +58,7 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
     if (each.kind === 'resurrection' && topic === 'resurrectedItems')
       return explainResurrection(each, row, view)
   }
+  if (topic === 'eventualDelivery') return explainPermanentGap(view)
   if (topic === 'durability') return explainErasure(view)
   if (topic !== 'convergence') return explainViolation(topic, view)
   const candidates = writesIn(view).filter((write) =>
@@ -78,7 +79,7 @@ export function explainReuse(writes: readonly Write[], view: View): string | nul
       view.truth.lineage[twin.id]!.acceptedUs > view.truth.lineage[write.id]!.acceptedUs
     )
       continue
-    return `${regionOf(write)} lost ${nameOf(twin)} in a crash and reused its sequence number for ${nameOf(write) === nameOf(twin) ? 'another ' : ''}${nameOf(write)}. Replication treats the two as the same write.`
+    return `${regionOf(write)} lost ${nameOf(twin)} in a crash and reused its sequence number for ${nameOf(write) === nameOf(twin) ? 'another ' : ''}${nameOf(write)}. Replication treats the two as the same write, so a region that has one never gets the other, and the regions can stay diverged.`
   }
   return null
 }
@@ -100,9 +101,26 @@ function explainErasure(view: View): string | null {
   return `${regionOf(last)} acknowledged ${listNodes(names)} without a durable copy on its disk, and then crashed.${copies}`
 }
 
+function explainPermanentGap(view: View): string | null {
+  if (!view.broken?.noAntiEntropy) return null
+  const { regions, lineage } = view.truth
+  const causes = regions.flatMap(({ id, counts, truncatedUs }) => {
+    const missed = writesIn(view).find(
+      (write) => !hasSeen(counts, write) && regions.some((other) => hasSeen(other.counts, write)),
+    )
+    if (missed === undefined) return []
+    const { unreachable, acceptedUs } = lineage[missed.id]!
+    if (id in unreachable)
+      return `${id} was ${unreachable[id]} when ${regionOf(missed)} sent ${nameOf(missed)}.`
+    return truncatedUs > acceptedUs ? `${id} had lost entries from its own log.` : []
+  })
+  return [
+    ...causes,
+    'Each write is sent only once, and nothing resends the writes that a region missed.',
+  ].join(' ')
+}
+
 function explainViolation(id: string, { broken, settings }: View): string | null {
-  if (id === 'eventualDelivery' && broken?.noAntiEntropy)
-    return 'Each write is sent only once, and nothing resends the writes that a region missed.'
   if (id === 'causalOrder' && broken?.ignoresCausalOrder)
     return 'The region applied the write on arrival, instead of waiting for the earlier write that it depends on.'
   if (id === 'clockCondition' && broken?.lamportIgnoresPeers)
@@ -156,7 +174,7 @@ function explainOverdraft({ write, balance }: EvidenceOf<'overdraft'>, row: numb
   const [first] = unseen
   const gap = first === undefined ? '' : `, without having seen ${nameWithdrawals(unseen)}`
   const miss = first === undefined ? '' : describeMiss(first, write, view)
-  return `${regionOf(write)} approved ${view.history[write.id]!.client}’s ${nameOf(write)} from its own balance of ${local}${gap}.${miss} The true balance fell to ${formatMoney(balance)}.`
+  return `${regionOf(write)} approved ${view.history[write.id]!.client}’s ${nameOf(write)} from its own balance of ${local}${gap}.${miss} Counting the deposits and withdrawals of all regions, the true balance was ${formatMoney(balance)}.`
 }
 
 function nameWithdrawals([first, ...others]: readonly Write[]): string {
@@ -269,13 +287,18 @@ function explainGap(
     return `${region} lost log entries in a crash after that write was sent, and ${repair}`
   if (view.broken?.ignoresCausalOrder || hasDependencies(seen, missed)) return null
   // A recent write is blocked, and not merely in flight, if a write that it depends on is overdue.
-  const isBlocked = writesIn(view).some(
+  const blocker = writesIn(view).find(
     (write) =>
       hasSeen(missed.vector, write) &&
       !hasSeen(seen, write) &&
       ageUs + acceptedUs - view.truth.lineage[write.id]!.acceptedUs >= MIN_MISSED_US,
   )
-  return isBlocked ? `${region} applies writes in causal order, and was also missing an earlier one` : null
+  if (blocker === undefined) return null
+  const state = view.truth.lineage[blocker.id]!.unreachable[region]
+  const miss =
+    state === undefined ? '' : `. It was ${state} when ${regionOf(blocker)} sent ${nameOf(blocker)}`
+  const loss = truncatedUs >= 0 ? '. Its crash had erased entries from its log' : ''
+  return `${region} applies writes in causal order, and was also missing an earlier one${miss}${loss}`
 }
 
 /** Explains the writes that were lost in one event. A cart or a balance also carries the writes that it was built on. */

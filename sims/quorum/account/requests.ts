@@ -105,7 +105,7 @@ export function failure(operation: Operation, view: View): string | null {
   return canTalk(early, client, coordinator)
     ? (explainSloppyTimeout(operation, coordinator, early) ??
         explainSlowTimeout(operation, coordinator, early))
-    : `its coordinator, ${coordinator}, was ${unavailabilityReason(early, coordinator)}, and clients do not retry elsewhere`
+    : `its coordinator, ${coordinator}, was ${isCut(early, client, coordinator) ? 'unreachable' : unavailabilityReason(early, coordinator)}, and clients do not retry elsewhere`
 }
 
 function explainSlowTimeout(operation: Operation, coordinator: NodeId, view: Past): string | null {
@@ -250,6 +250,8 @@ export function resolution({ id, key }: Operation, view: View): string | null {
     return newer === undefined
       ? `was stored on ${listNodes(holders)} anyway, so later reads could return it`
       : `was stored anyway. ${listNodes(holders)} still had it, but another replica already had ${newer}, which supersedes it`
+  if (newer !== undefined && view.truth.replicas.some((memo) => has(memo?.recent ?? [])))
+    return `was stored anyway, and then superseded by ${newer}`
   if (newer !== undefined) return `was superseded by ${newer}, if any replica ever stored it`
   const isPending = replicas.some(
     ({ disk, memory }) =>

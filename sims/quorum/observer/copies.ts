@@ -17,6 +17,8 @@ import type { NodeView, Report, WorldView } from '../system.ts'
 import { isBefore, putOf, type ReplicaMemo, type Truth, type WriteRecord } from './truth.ts'
 import { conflictsSince } from './visibility.ts'
 
+const MAX_RECENT_VERSIONS = 8
+
 export function watchReplica(
   truth: Truth,
   world: WorldView,
@@ -32,7 +34,13 @@ export function watchReplica(
   for (const key of changed) checkSiblings(truth, world, view, key, report)
   const unhinted = memo.hints.filter((hint) => !disk.hints.includes(hint)).map(({ key }) => key)
   // After a checkpoint is restored, equal versions are no longer identical.
-  if (changed.some((key) => !isSameJson(memo.data[key], disk.data[key]))) memo.previousData = memo.data
+  const updated = changed.filter((key) => !isSameJson(memo.data[key], disk.data[key]))
+  if (updated.length > 0) {
+    memo.previousData = memo.data
+    memo.recent = [...(memo.recent ?? []), ...updated.flatMap((key) => versionsAt(disk, key))].slice(
+      -MAX_RECENT_VERSIONS,
+    )
+  }
   if (!view.up && (memo.isUp || memo.hints.length > disk.hints.length))
     memo.lostHints = Math.max(0, memo.hints.length - disk.hints.length)
   Object.assign(memo, { isUp: view.up, data: { ...disk.data }, hints: disk.hints })

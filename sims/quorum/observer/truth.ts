@@ -66,6 +66,8 @@ export interface ReplicaMemo {
   data: Data
   /** The data before the replica's latest change. */
   previousData?: Data
+  /** The latest versions that the replica has stored, including those that it has since replaced. */
+  recent?: readonly Version[]
   /** The number of hints that its latest crash destroyed. */
   lostHints?: number
   hints: readonly Hint[]

@@ -39,7 +39,7 @@ export const notes = {
   'hintKept(owner, key, value)':
     '{node} stores {key}={value} as a hint for {owner}, until it can reach {owner}',
   'handsOff(hints)': 'Hinted handoff: {node} tries to deliver {hints:hints}',
-  'hintHome(owner, key)': '{owner} has now stored the write of {key}, so {node} deletes the hint',
+  'hintHome(owner, key)': '{owner} now has the write of {key} or a newer one, so {node} deletes the hint',
   'restarted(keys, hints)': '{node} recovers from disk: {keys:keys}, {hints:hints}',
 
   // Anti-entropy

@@ -33,7 +33,7 @@ export function describeCandidacy(
   if (isTransfer && transfer?.to === node && transfer.term === term - 1)
     return {
       topic: 'fullLeader',
-      text: `${transfer.from} had no disk space for writes, so it asked ${node} to start an election`,
+      text: `${transfer.from} rejected a write for lack of disk space, and asked ${node} to start an election`,
     }
   const special =
     isTransfer || why === 'told'
@@ -114,6 +114,8 @@ export function describePreCandidacy(
 ): AccountEvent | null {
   if (why === 'told')
     return { text: `${node} asked for pre-votes: it starts an election only if a majority grants them` }
+  const removed = describeRemoved(node, view)
+  if (removed !== null) return removed
   const servers = serversIn(view.nodes)
   const candidate = servers.find(({ id }) => id === node)!
   // If no server reaches a quorum, the outage is reported instead.
@@ -243,15 +245,15 @@ export function describeUnsafeVote(
   return { topic: `vote ${why}`, subject: node, text: `voted for ${candidate} ${flaw}` }
 }
 
-function describeRemoved(node: NodeId, { nodes, truth, broken }: View): AccountEvent | null {
+function describeRemoved(node: NodeId, { nodes, truth, broken, settings }: View): AccountEvent | null {
   const servers = serversIn(nodes)
   const own = configurationOf(servers.find(({ id }) => id === node)!, servers)
   const latest = latestConfiguration(servers)
-  if (!isVoter(own, node) || isMember(latest, node) || latest.index > truth.committed.length) return null
-  const effect = broken?.removedDisturbs ? '' : '. Voters that hear from a leader ignore its vote requests'
+  if (isMember(latest, node) || latest.index > truth.committed.length) return null
+  const effect = broken?.removedDisturbs ? '' : '. Voters that hear from a leader do not vote for it'
   return {
     topic: `removedCandidate ${node}`,
-    text: `${node} had not learned of its removal and still started elections${effect}`,
+    text: `${node} had not learned ${isVoter(own, node) ? 'of its removal' : 'that its removal was committed,'} and still ${settings.preVote ? 'asked for pre-votes' : 'started elections'}${effect}`,
   }
 }
 

@@ -12,7 +12,7 @@ import {
   type NodeId,
   nodesRunning,
 } from '../../../src/kit/index.ts'
-import { describeBlock, describeObstacle, describeSlowness } from '../obstacles.ts'
+import { describeBlock, describeRoundTripObstacle, describeSlowness } from '../obstacles.ts'
 import { type Entry, idOf } from '../protocol/log.ts'
 import { currentOf } from '../protocol/master.ts'
 import type { Configuration } from '../protocol/messages.ts'
@@ -86,8 +86,7 @@ export function describeInterruption(node: NodeId, client: NodeId, view: View): 
 
 function explainSilence(replica: NodeId, view: View): Mechanism {
   const primary = groupIn(view)?.members[0]
-  const obstacle =
-    primary && (describeObstacle(view, primary, replica) ?? describeObstacle(view, replica, primary))
+  const obstacle = primary && describeRoundTripObstacle(view, primary, replica)
   return toMechanism(obstacle && `At that time, ${obstacle}.`)
 }
 
@@ -205,7 +204,9 @@ export function describeRollback(node: NodeId, view: View): AccountEvent {
   const { log } = replicaNamed(view, primary).disk
   const isKept = entry && log.some((each) => idOf(each) === idOf(entry))
   return {
-    ...(isKept && { mechanism: `${nameOf(entry)} was not lost: ${primary} has it too.` }),
+    ...(isKept && {
+      mechanism: `${nameOf(entry)} was not lost: ${primary} has it too, whether from replication or from a retry.`,
+    }),
     text: `${node} rolled back the end of its log${entry ? `, including ${nameOf(entry)},` : ''} to match ${hasRival ? 'one of the competing primaries' : 'the primary'}`,
   }
 }
@@ -221,7 +222,7 @@ export function describeHandover(replica: NodeId, key: string, primary: NodeId, 
 /** The silent fallback also fires on ordinary latency, which is not worth reporting. */
 export function describeSilentFallback(primary: NodeId, view: View): AccountEvent | null {
   const isHindered = groupIn(view)?.members.some(
-    (id) => id !== primary && (describeObstacle(view, primary, id) ?? describeObstacle(view, id, primary)),
+    (id) => id !== primary && describeRoundTripObstacle(view, primary, id),
   )
   return isHindered
     ? { text: `${primary} stopped waiting for its replicas and acknowledged writes alone` }

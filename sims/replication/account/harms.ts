@@ -51,9 +51,10 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
 }
 
 function explainSecondPrimary({ broken }: View): string | null {
-  if (broken?.noFencing) return 'Without fencing, a primary that has been replaced keeps serving its clients.'
+  if (broken?.noFencing)
+    return 'Split brain: without fencing, a primary that has been replaced keeps serving its clients.'
   return broken?.ignoresLease
-    ? 'The former primary kept serving its clients after its lease had expired.'
+    ? 'Split brain: the former primary kept serving its clients after its lease had expired.'
     : null
 }
 
@@ -102,7 +103,7 @@ function explainLoss(losses: readonly WrongOperation[], view: View): string | nu
         ? `The last copy of ${lost} was on ${crash.node}’s disk when it was wiped.`
         : `${crash.node} crashed before it had synced the last copy of ${lost} to disk.`
     return view.truth.hasWrittenAlone && findWrite(view.truth, operation)?.index === 0
-      ? `A replica accepted ${lost} while it was cut off, and never handed ${losses.length === 1 ? 'it' : 'them'} over.`
+      ? `A replica accepted ${lost} while it was cut off, and never handed ${losses.length === 1 ? 'it' : 'them'} over${view.broken?.dropsAlone ? ', because the deliberate bug discards such writes' : ''}.`
       : `No replica had ${lost} any longer.`
   }
   const { chief, promotedUs } = view.truth
@@ -179,7 +180,7 @@ function explainStaleRead({ operation, incident, behindUs = 0 }: WrongOperation,
       (each) => each.word === 'lost' && each.truth === value && each.incident.row < incident.row,
     )
   )
-    return `${client} read ${value} from a replica that still had that write. It counts as stale, because the new primary lacked it.`
+    return `${client} read ${value} from a replica that still had that write. It counts as stale, because that write had been lost by then.`
   if (stale === undefined) return `A replica answered ${client} with ${value}, which was out of date.`
   const { replica, missed, primary } = stale
   const change = missed === null ? `${key} was deleted` : `${key}=${displayValue(missed)} was written`

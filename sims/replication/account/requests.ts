@@ -14,7 +14,7 @@ import {
   unavailabilityReason,
 } from '../../../src/kit/index.ts'
 import { type Truth, versionNumber, versionsOf, type WriteRecord } from '../observer/truth.ts'
-import { describeObstacle } from '../obstacles.ts'
+import { describeRoundTripObstacle } from '../obstacles.ts'
 import { REFUSED } from '../protocol/client.ts'
 import { idOf } from '../protocol/log.ts'
 import { displayValue } from '../protocol/machine.ts'
@@ -144,7 +144,7 @@ function explainWaitForRemoval({ id, invokedUs }: Operation, view: View): string
   for (const [replica, { epoch, atUs, isChain }] of Object.entries(groupChanges.removals)) {
     if (isChain || entry === undefined || entry.epoch >= epoch || write.sinceUs < atUs) continue
     const then = faultsDuring(view, atUs)
-    const obstacle = describeObstacle(then, chief, replica) ?? describeObstacle(then, replica, chief)
+    const obstacle = describeRoundTripObstacle(then, chief, replica)
     if (obstacle !== null)
       return `${obstacle}, so ${chief} could not commit the write until ${replica} was removed from the group`
   }

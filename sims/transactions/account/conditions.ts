@@ -71,12 +71,18 @@ function findDoubts(view: View): readonly Condition[] {
     .filter(({ id }) => haltedStatusOf(view, id) === null)
     .flatMap(({ id, memory }) => Object.values(memory!.tasks).map((task) => ({ id, task })))
     .filter(({ task }) => task.phase === 'prepared' && view.nowUs - task.doubtUs >= NORMAL_DOUBT_US)
-  const blocked = doubts.find(
+  const stalled = doubts.filter(
     ({ id, task }) => view.broken?.neverAsks || !canTalk(view, id, task.coordinator),
   )
+  const [blocked] = stalled
   if (blocked === undefined) return []
   const { coordinator } = blocked.task
-  const ids = [...new Set(doubts.filter(({ task }) => task.coordinator === coordinator).map(({ id }) => id))]
+  // Until there is a decision, the participants that can reach the coordinator wait too.
+  const isUndecided = view.nodes
+    .filter(isSite)
+    .some(({ id, memory }) => id === coordinator && memory?.deals[blocked.task.tx]?.outcome === null)
+  const waiting = isUndecided ? doubts : stalled
+  const ids = [...new Set(waiting.filter(({ task }) => task.coordinator === coordinator).map(({ id }) => id))]
   const { protocol, place } = view.settings
   const decision =
     protocol === 'twoPhase' && place !== 'replicated' ? `${coordinator}’s decision` : 'a decision'

@@ -3,6 +3,7 @@
 import {
   type AccountView,
   faultsDuring,
+  haltedStatusOf,
   hasFault,
   joinWithAnd,
   listNodes,
@@ -192,22 +193,19 @@ function explainAudit(view: View, writes: readonly Write[], row: number): string
   if (audit === undefined) return null
   const error = Number(audit.result) - sumInitial(view)
   const concurrent = writes.filter((write) => write.row > audit.invokedRow)
+  const others = listTransactions(concurrent)
+  const settled = writes.filter(({ tx }) => !others.includes(tx))
+  const lasting = explainPartial(settled, error)
+  if (lasting !== null) return lasting
   const suspects = listTransactions(
     concurrent.filter((write) => Math.abs(sumDeltas([write], isAccount)) === Math.abs(error)),
   )
   if (suspects.length === 1)
     return `The audit read the accounts while ${suspects[0]} was moving $${Math.abs(error)}, and saw only one side of that transfer.`
-  const others = listTransactions(concurrent)
   const overlap = `The audit read the accounts at different times, while ${listNodes(others)} changed them.`
-  return (
-    explainPartial(writes, error) ?? (others.length === 0 ? null : overlap + describeRepeatedShare(writes))
-  )
-}
-
-/** A suffix about the part of an audit's error that is not a matter of timing. */
-function describeRepeatedShare(writes: readonly Write[]): string {
-  const repeated = explainRepeatedSteps(writes.filter(hasChanges))
-  return repeated === null ? '' : ` A repeated step had also changed the real balances. ${repeated}`
+  const share = explainRepeatedSteps(writes.filter(hasChanges)) ?? explainPartial(settled, null)
+  const rest = share === null ? '' : ` That was not the only cause. ${share}`
+  return explainPartial(writes, error) ?? (others.length === 0 ? null : overlap + rest)
 }
 
 /** Names the requests whose debits and credits do not cancel out. If `error` is given, they must add up to it. */
@@ -355,7 +353,8 @@ function explainLoneCommit({ truth }: View, isSubject: IsSubject): string | null
 }
 
 /** Explains a step that a disabled rule left in effect although its saga was rolled back. */
-function explainUncompensated({ truth, broken }: View, writes: readonly Write[], row: number): string | null {
+function explainUncompensated(view: View, writes: readonly Write[], row: number): string | null {
+  const { truth, broken } = view
   if (!broken?.noTombstone && !broken?.undoesOnce) return null
   const left = writes.filter(
     ({ tx, step, erasedRow }) =>
@@ -367,7 +366,9 @@ function explainUncompensated({ truth, broken }: View, writes: readonly Write[],
   if (write === undefined) return null
   const change = hasChanges(write) ? describeDeltas([write]) : 'a row reservation'
   const step = `${write.site}’s step of ${write.tx} (${change})`
+  const turn = truth.logged.findLast(({ tx, kind }) => tx === write.tx && kind === 'turned')
+  const halt = turn && haltedStatusOf(faultsDuring(view, turn.atUs), write.site)
   return broken.undoesOnce
-    ? `${step} stayed in effect: its compensation was tried only once, without success.`
+    ? `${step} stayed in effect: its compensation was tried only once, without success.${halt ? ` ${write.site} was ${halt} when the rollback began.` : ''}`
     : `${step} ran after its own compensation, which had left no tombstone to block it.`
 }

@@ -54,6 +54,8 @@ const RECENT_RECORDS = 200
 export function because({ truth, settings }: View, tx: string, why: unknown): string {
   // A step that fails at random sends the same reason as one that lacks the funds.
   if (why === 'tooFew' && isSagaIn(settings) && settings.stepFails > 0) return `: ${ABORT_REASONS.refused}`
+  // A saga uses this code for a semantic lock too, which rejects a step without any wait.
+  if (why === 'lockTimeout' && isSagaIn(settings)) return ': another saga had locked a row that it needed'
   const silent =
     truth.ledger.setbacks.latest.findLast(({ request }) => request === requestOf(tx))?.silent ?? []
   if (why === 'tooSlow' && silent.length > 0) return `: ${joinWithAnd(silent)} did not answer in time`
@@ -96,9 +98,11 @@ function explainInterruption(operation: Operation, view: View): string | null {
     ),
   }))
   const steps = isSagaIn(view.settings) ? listAppliedParts(operation, view) : []
+  const saga = memoryOf(view, coordinator!)?.sagas[view.truth.ledger.requests[operation.id]?.request ?? '']
   const blocked = steps.find(
     ({ site, isApplied }) =>
-      !isApplied && [atCrash!, atEnd!].every((then) => !canTalk(then, coordinator!, site)),
+      (!isApplied || saga?.parts[saga.step]?.site === site) &&
+      [atCrash!, atEnd!].every((then) => !canTalk(then, coordinator!, site)),
   )
   if (blocked !== undefined)
     return `its saga needed ${blocked.site}, which was ${describeAbsence(atEnd!, coordinator!, blocked.site)}`
@@ -343,8 +347,7 @@ export function resolution(operation: Operation, view: View): string | null {
   if (isWhole) return `took effect: saga ${tx} completed`
   if (applied.length > 0)
     return `took effect only at ${joinWithAnd(applied)}, which left ${tx} partially applied`
-  const isUndone = Object.keys(view.truth.sagas[tx]?.undone ?? {}).length > 0
-  if (isUndone) return `left no effect: saga ${tx} was compensated`
+  if (wasCompensated(tx, view)) return `left no effect: saga ${tx} was compensated`
   const known = findResult(view, request)
   // A coordinator that recovers an abort from its log no longer knows the original reason.
   const why = known?.outcome === 'abort' && known.why !== 'restarted' ? known.why : null
@@ -353,6 +356,12 @@ export function resolution(operation: Operation, view: View): string | null {
   return cause === '' && !isAborted
     ? `left no effect: no participant has the changes of ${request}`
     : `left no effect: ${tx} was aborted${cause}`
+}
+
+/** The compensation of a step that never ran reverses nothing. */
+export function wasCompensated(tx: string, { truth }: View): boolean {
+  const { undone = {}, net = {} } = truth.sagas[tx] ?? {}
+  return Object.keys(undone).some((step) => step in net)
 }
 
 function isInProgress(request: string, view: View): boolean {

@@ -38,6 +38,8 @@ interface Effect {
    */
   readonly overwrites: readonly EventRef[]
   readonly last: Logged | undefined
+  /** The abort of a part that was still durably prepared. Until then, an erased commit could have been redone. */
+  readonly abort: Logged | undefined
 }
 
 interface Index {
@@ -97,8 +99,11 @@ function nthApplication(effects: readonly Effect[], nth: number): EventRef | und
   return earliest
 }
 
-function lossOf(operation: Operation, { last }: Effect): EventRef & { readonly explanation: string | null } {
-  const { row, atUs } = notBeforeAnswer(last?.erasedBy ?? last ?? completionOf(operation), operation)
+function lossOf(
+  operation: Operation,
+  { last, abort }: Effect,
+): EventRef & { readonly explanation: string | null } {
+  const { row, atUs } = notBeforeAnswer(abort ?? last?.erasedBy ?? last ?? completionOf(operation), operation)
   return { row, atUs, explanation: last?.erasedBy ? UNREPLICATED : null }
 }
 
@@ -134,8 +139,10 @@ function effectOf(records: readonly Logged[], part: Part, step: number): Effect 
   )
   const applied: Logged[] = []
   const prepared = new Set<string>()
+  let abort: Logged | undefined
   for (const each of own.filter(({ erasedBy }) => erasedBy === null)) {
     const { kind, tx, effects } = each.record
+    if (kind === 'abort' && prepared.has(tx) && each === own.at(-1)) abort = each
     if (kind === 'prepared') prepared.add(tx)
     else prepared.delete(tx)
     if (kind === 'commit' || kind === 'done') applied.push(each)
@@ -145,6 +152,7 @@ function effectOf(records: readonly Logged[], part: Part, step: number): Effect 
     site: part.site,
     applied,
     overwrites: applied.filter((each, i) => isOverwrite(each, part) && !isIdleRepeat(each, applied[i - 1])),
+    abort,
     isInDoubt: prepared.size > 0,
     last: own.findLast(({ erasedBy }) => erasedBy !== null) ?? own.at(-1),
   }

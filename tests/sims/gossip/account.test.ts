@@ -48,7 +48,7 @@ test('a request to a crashed instance says why the client still listed it', asyn
 
 test('a reply that is slower than the timeout is not blamed on the lookup before it', async () => {
   const text = await run('2000 lag n3,c1 700; 8000')
-  expect(text).toContain('round trip to n3 takes longer than c2’s 400 ms timeout')
+  expect(text).toContain('round trip to n3 took longer than c2’s 400 ms timeout')
   expect(text).not.toContain('first spent a round trip')
 })
 
@@ -90,8 +90,8 @@ test('a refutation is blamed only for deaths that follow it, and is told once', 
   const session = open('gossip/sandbox', { seed: '1110' })
   session.setAtStart({ broken: ['keepsIncarnation'] })
   const text = await explained(play(session, '2500 pause n3; 6500 resume n3; 8000 loss 0.2; 15000'))
-  expect(text).toContain('n3 was paused and could not answer probes, and no refutation arrived')
-  expect(text).toContain('n1, n2, n4 and n5 tried to refute')
+  expect(text).toContain('n3 was paused and could not answer probes, and no refutation reached')
+  expect(text).toMatch(/n5 tried to refute.*n1, n2 and n4 tried to refute/s)
   expect(text).toContain('listed as dead by another, and none')
 })
 

@@ -13,7 +13,7 @@ async function tell(script: string, setup: Setup = {}): Promise<string> {
 
 test('a coordinator that lacks its quorum is the reason for a wait', async () => {
   expect(await tell('2000 crash B; 6000', { settings: { copies: 2 } })).toMatch(
-    /needs 2 of its 2 replicas, but B has crashed/,
+    /needed 2 of its 2 replicas, but B had crashed/,
   )
 })
 
@@ -48,7 +48,7 @@ test('clients keep routing when the directory loses its disk', async () => {
 
 test('a key that stays with its owner during a rebalance has no old or new owner', async () => {
   const text = await tell('2000 D join; 2050 crash A; 5000', { seed: '5' })
-  expect(text).toContain('A, which has cumin, has crashed')
+  expect(text).toContain('A, which had cumin, had crashed')
   expect(text).not.toContain('new owner during rebalancing')
 })
 

@@ -36,7 +36,7 @@ test('a wait in an undetected deadlock is traced to the deadlock, even if the ot
     '2300 Bob begin; 2500 Bob update key=b add=1; 2700 Alice update key=b add=1; 2900 Bob update key=a add=1'
   const setup = { ...MANUAL, broken: ['noDeadlockDetection'] }
   const text = await accountText('isolation', `${UPDATE}; ${cycle}; 3500 crash Alice; 10000`, setup)
-  expect(text).toContain('waits for a lock that T102 holds, and db has not broken this deadlock')
+  expect(text).toContain('waited for a lock that T102 held, and db had not broken this deadlock')
 })
 
 test('recovery names the open transaction that was rolled back, and the IDs that are reused', async () => {
@@ -112,7 +112,7 @@ test.each([
   ['2500 pause db; 8000 heal; 8500 Alice commit', 'session had timed out while db was paused'],
   ['2500 wipe db', 'erased the WAL and every row'],
   ['2500 Bob update key=b add=1; 3000 Alice select key=b', 'snapshot, which was taken before T102 committed'],
-  ['3000 crash Alice; 3500 heal; 4000 Bob update key=a add=1', 'Alice, has abandoned that transaction'],
+  ['3000 crash Alice; 3500 heal; 4000 Bob update key=a add=1', 'Alice, had abandoned that transaction'],
 ])('"%s" during an open transaction is explained', async (steps, expected) => {
   expect(await accountText('isolation', `${UPDATE}; ${steps}; 10000`, MANUAL)).toContain(expected)
 })

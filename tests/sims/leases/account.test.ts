@@ -32,8 +32,8 @@ test('a one-way partition is explained by the direction that is blocked', async 
   ] as const
   session.injectAll(null, [{ kind: 'cut', name: 'replies blocked', links }])
   const text = JSON.stringify((await play(session, '8000').account()).actions)
-  expect(text).toContain('waits for file, whose replies cannot reach it')
-  expect(text).not.toMatch(/which it cannot reach|cut off from file/)
+  expect(text).toContain('waited for file, whose replies could not reach it')
+  expect(text).not.toMatch(/which it could not reach|cut off from file/)
 })
 
 test('a disk loss says how far the file went back', async () => {
@@ -118,7 +118,11 @@ test.each([
     'it considered its lease expired, although the lock server did not',
   ],
   ['2300 pause lock; 5000 heal; 7000', {}, 'lock had been paused, and could process no renewal or release'],
-  ['2300 cut c1; 5000 wipe file; 9000', {}, 'completed its writes, but the file then lost at least one'],
+  [
+    '2300 cut c1; 5000 wipe file; 9000',
+    {},
+    'completed its writes, but at least one of them had been overwritten or erased',
+  ],
   ['2300 crash file; 2800 heal; 6000', {}, 'w1 had to retry an unanswered request to file'],
   ['2300 wipe file; 2800 heal; 6000', {}, 'restarted with the file at 0 and no record of any token'],
   ['2300 wipe file; 3800 heal; 7000', {}, 'by writing a value based on an earlier read'],

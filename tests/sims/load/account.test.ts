@@ -211,11 +211,11 @@ test('calls that had stalled before the load balancer crashed are not put down t
   )
 })
 
-test('disabled health checks point to the later crash that they made worse', async () => {
+test('disabled health checks show how much worse they made a later crash', async () => {
   const session = play(open('load', { line: line.replace('lb', 'lb (checks every 200ms)') }), '300')
   session.injectAll(null, [session.menu('lb').find(({ id }) => id === 'unchecked')!.command])
   const text = JSON.stringify(await play(session, '2500 crash api1; 6000').account())
-  expect(text).toContain('for the reason listed under “You crashed api1”')
+  expect(text).toContain('"count":37,"without":12')
 })
 
 test('stale reads after a cache outage name the bypass', async () => {

@@ -32,7 +32,7 @@ test('a request that was sent to a crashed region says so after the restart', as
 })
 
 test('a stale read names the region whose write it missed when another wrote the same value', async () => {
-  const writes = '2200 c1 write key=x value=7; 2500 c2 write key=x value=7'
+  const writes = '2200 c1 write key=x value=7; 2200.5 c2 write key=x value=7'
   const session = open('multileader', { line: 'n*3 + c*3', settings: { workloadEveryUs: 0 } })
   const text = await explained(play(session, `2000 cut n1,c1; ${writes}; 3000 c3 read key=x; 5000`))
   expect(text).toContain('n3 answered c3 before it had x=7 from n1, because the link between them was cut')
@@ -56,7 +56,7 @@ test('an overdraft names the unseen withdrawal, and a declined withdrawal gives 
   const withdrawals = '2200 c1 withdraw value=60; 2500 c2 withdraw value=70; 3000 c1 withdraw value=50'
   const text = await explain(`2000 cut n1,c1; ${withdrawals}; 4000`)
   expect(text).toContain('from its own balance of $100, without having seen “withdraw $60” from n1')
-  expect(text).toContain('The true balance fell to −$30')
+  expect(text).toContain('the true balance was −$30')
   expect(text).toContain('Declined: the balance in n1 was $40')
 })
 
@@ -155,7 +155,7 @@ test('a stale read of the winning value says why it counts', async () => {
   const text = await explained(
     play(
       session,
-      '2000 cut n1,c1; 2500 c1 write key=x value=7; 3000 c2 write key=x value=8; 3500 c2 read key=x; 5000',
+      '2000 cut n1,c1; 2500 c1 write key=x value=7; 2500.5 c2 write key=x value=8; 3500 c2 read key=x; 5000',
     ),
   )
   expect(text).toContain('although last write wins would have discarded that write')

@@ -27,7 +27,7 @@ test('a second chosen value names the acceptors that forgot the first', async ()
 
 test('a proposer without a majority names the missing acceptors and their faults', async () => {
   const text = await run('2000 crash a1; 2100 pause a2; 2500 c1 write key=x value=5; 8000')
-  expect(text).toContain('needs 2 of 3 acceptors, but a1 is down and a2 is paused')
+  expect(text).toContain('needed 2 of 3 acceptors, but a1 was down and a2 was paused')
 })
 
 test('a write that is forwarded to a paused leader says so', async () => {
@@ -55,13 +55,13 @@ test('a slow acceptor is reported only once every quorum needs it', async () => 
 test('a write that fails just after a restart names the outage that it waited through', async () => {
   const script = '2120 crash a1; 2870 crash a2; 3669 c1 write key=x value=6; 6640 restart a1; 10000'
   const text = await run(script, { workloadEveryUs: 0, clientRetries: 1 })
-  expect(text).toContain('needs 2 of 3 acceptors, but a1 and a2 are down')
+  expect(text).toContain('needed 2 of 3 acceptors, but a1 and a2 were down')
 })
 
 test('slow links explain a wait, and a write that loses the race says so', async () => {
   const script = '2000 lag p1 300; 2100 c1 write key=x value=5; 2110 c2 write key=x value=6; 7000'
   const text = await run(script, { workloadEveryUs: 0 })
-  expect(text).toContain('p1’s links are slow (300 ms one way), and a write takes three round trips')
+  expect(text).toContain('p1’s links were slow (300 ms one way), and a write took three round trips')
   expect(text).toContain('x=5 was declined: x=6 was chosen first')
 })
 
@@ -93,7 +93,7 @@ test('a slow quorum explains a wait better than a single preemption', async () =
   const session = play(open('paxos/sandbox-2', { seed: '4105', settings }), '2000 crash a1; 3000')
   session.injectAll(null, [{ kind: 'slowDisk', node: 'a2', syncUs: 300_000 }])
   const text = await explained(play(session, '9000'))
-  expect(text).toContain('p2 needs 2 acceptors, and a2 is slow to fsync')
+  expect(text).toContain('p2 needed 2 acceptors, and a2 was slow to fsync')
   expect(text).not.toContain('preempted p2 once')
   expect(text).toContain('preempting each other’s ballots')
 })
@@ -119,5 +119,5 @@ test('an answer without a quorum is explained', async () => {
 
 test('a forwarded write names the acceptors that the leader lacks', async () => {
   const text = await run('2000 crash a1,a2; 7000', { stableLeader: true })
-  expect(text).toContain('which has no quorum: a1 and a2 are down')
+  expect(text).toContain('which had no quorum: a1 and a2 were down')
 })

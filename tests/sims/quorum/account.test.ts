@@ -34,7 +34,7 @@ test('an unconfirmed write that a later write replaced is not said to have left 
   const session = open('quorum', { line: 'n*3 + c*2', settings: { w: 3, workloadEveryUs: 0 } })
   const writes = '2500 c1 write key=x value=77; 2800 c2 write key=x value=78'
   const text = await explained(play(session, `2000 crash n3; ${writes}; 6000`))
-  expect(text).toContain('was superseded by x=78')
+  expect(text).toContain('was stored anyway, and then superseded by x=78')
   expect(text).not.toContain('left no copy')
 })
 
@@ -72,7 +72,7 @@ test('an overwritten write is not called readable when a paused replica stores i
   const session = open('quorum', { line: 'n*3 + c*2', settings: { w: 3, workloadEveryUs: 0 } })
   const writes = '2500 c1 write key=x value=77; 2800 c2 write key=x value=78'
   const text = await explained(play(session, `2000 pause n3; ${writes}; 5000 resume n3; 7000`))
-  expect(text).toContain('was superseded by x=78')
+  expect(text).toContain('was stored anyway, and then superseded by x=78')
   expect(text).not.toContain('was stored on n3 anyway')
 })
 
@@ -129,7 +129,7 @@ test('a timeout at a slow coordinator is not blamed on a crash that left a quoru
   const session = open('quorum', { settings: { workloadEveryUs: 0 } })
   const text = await explained(play(session, '1900 crash n3; 2000 slow n1 600; 2500 c1 read key=x; 5000'))
   expect(text).toContain('n1, was too slow to answer')
-  expect(text).not.toContain('n3 has crashed')
+  expect(text).not.toContain('n3 had crashed')
 })
 
 test('a slight slowdown is not named beside a severe one', async () => {

@@ -8,7 +8,7 @@ const run = (script: string, settings = {}) => explained(play(open('raft', { see
 
 test('a write that its client gave up on commits when the majority returns', async () => {
   const text = await run('2000 crash n2,n3; 2001 c1 write key=x value=88; 12000 restart n3; 15000')
-  expect(text).toContain('it needs 2 of 3 voters, but n2 and n3 are down')
+  expect(text).toContain('it needed 2 of 3 voters, but n2 and n3 were down')
   expect(text).toMatch(/took effect: n\d committed it after \w+ gave up/)
 })
 
@@ -25,7 +25,7 @@ test('a server that returns with a higher term is named as the cause of the step
 
 test('a request names the partition that prevents any election', async () => {
   const text = await run('2000 crash n1; 2000 cut n3; 8000')
-  expect(text).toContain('leaves no server with 2 reachable voters')
+  expect(text).toContain('left no server with 2 reachable voters')
 })
 
 test('a stale read names the server that answered it', async () => {
@@ -46,8 +46,8 @@ test('a split vote is reported', async () => {
 
 test('a retry that cannot leave the minority names the leader that holds the first attempt', async () => {
   const text = await run('2000 cut n1,c1; 2001 c1 write key=x value=77; 9000')
-  expect(text).toMatch(/n1 cannot commit the write/)
-  expect(text).not.toContain('c1 is cut off from n2, which it asked')
+  expect(text).toMatch(/n1 could not commit the write/)
+  expect(text).not.toContain('c1 was cut off from n2, which it asked')
 })
 
 test('an election that a leadership transfer started says so', async () => {
@@ -75,7 +75,7 @@ test('a request to a crashed server says when no other server could serve it eit
 
 test('a write that waits for a leadership transfer names the transfer', async () => {
   const text = await run('2000 crash n3; 2300 c1 transfer server=n3; 2400 c1 write key=x value=77; 6000')
-  expect(text).toContain('rejects writes while it transfers leadership to n3, which is down')
+  expect(text).toContain('rejected writes while it transferred leadership to n3, which was down')
 })
 
 test('a server that missed its removal is said to be ignored', async () => {

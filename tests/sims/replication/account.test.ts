@@ -31,7 +31,7 @@ test('a write that is rejected while the failover manager is down is followed to
 test('a late synchronous write names the replica that it waits for', async () => {
   const session = open('replication', { settings: { acks: 'all' } })
   expect(await explained(play(session, '2000 crash n2; 2100 c1 write key=x value=77; 5000'))).toContain(
-    'n1 waits for n2 to confirm the write, but n2 has crashed',
+    'n1 waited for n2 to confirm the write, but n2 had crashed',
   )
 })
 

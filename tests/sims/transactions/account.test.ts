@@ -174,7 +174,7 @@ test('a lost update is named, and so is the slow link that delays a saga', async
   const setup = { seed: '20', settings: { protocol: 'orchestrated' }, broken: ['noSemanticLock'] }
   const text = await accountText('transactions', '2000 lag BankB 400; 11000', setup)
   expect(text).toMatch(/That overwrote c\d\.\d \(/)
-  expect(text).toContain('has not been confirmed yet (slow link')
+  expect(text).toContain('had not been confirmed yet (slow link')
 })
 
 test('the id suffix after a coordinator restart is explained once', async () => {
@@ -212,8 +212,8 @@ test('a lock timeout behind a slow node does not cite its later crash', async ()
 test('a saga step that is still crossing a slow link is not blamed on a fresh cut', async () => {
   const setup = { seed: '3302', settings: { protocol: 'orchestrated' } }
   const text = await accountText('transactions', '2000 lag BankB 900; 3200 cut BankB; 6000', setup)
-  expect(text).toContain('was held up')
-  expect(text).not.toMatch(/at 3,250 ms: [^.]*cannot reach/)
+  expect(text).toContain('had not been confirmed yet (slow link')
+  expect(text).not.toMatch(/At 3,250 ms, [^.]*could not reach/)
 })
 
 test('a violation is explained with its own saga, not with another that is in progress', async () => {
@@ -281,7 +281,7 @@ test.each([
     '2000 crash BankB; 3300 crash BankA; 4000 heal',
     'choreographed',
     ['noOutbox'],
-    'no running service has the next event',
+    'no running service had the next event',
   ],
 ])('"%s" under %s gives its mechanism', async (script, protocol, broken, expected) => {
   const text = await accountText('transactions', `${script}; 8000`, { settings: { protocol }, broken })

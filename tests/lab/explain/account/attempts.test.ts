@@ -21,7 +21,7 @@ test('a request that met two faults names both', async () => {
 
 test('a lost attempt does not hide the reason for the rest of the wait', async () => {
   const text = await read(play(raft(), NO_MAJORITY))
-  expect(text).toMatch(/Bob.* needs 3 of 5 voters.* Bob also got no reply from n4 \(unreachable\)/)
+  expect(text).toMatch(/Bob.* needed 3 of 5 voters.* Bob also got no reply from n4 \(unreachable\)/)
 })
 
 test('an attempt is explained by its fault after that fault has ended', async () => {

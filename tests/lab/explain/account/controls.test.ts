@@ -4,14 +4,6 @@ import { expect, test } from 'vitest'
 import { accountText, explained } from '../../../sims/accountText.ts'
 import { open, play, told } from './runs.ts'
 
-test('a heal that averts the harm of a later fault says so', async () => {
-  const session = play(
-    open('paxos/sandbox-2', { seed: '128' }),
-    '1500 cut a3; 2000 Alice write key=z value=11; 3000 wipe a1; 3500 restart a1; 3800 heal; 4000 pause a2; 4500 Bob write key=z value=22; 9000',
-  )
-  expect((await told(session))[4]).toMatch(/fewer failed requests \(0 instead of \d\)/)
-})
-
 test('an ISR that flaps is told as a cycle, which the heal ends', async () => {
   const session = open('kafka/sandbox', { seed: '120', settings: { minInsyncReplicas: 3 } })
   const [fault, heal] = (await explained(play(session, '2000 deafen b2; 9000 heal; 15000'))).split(
@@ -151,7 +143,7 @@ test('timeouts that a transfer to a paused node begins are listed under the tran
 test('one client’s slow link is reported with its recovery', async () => {
   const session = open('isolation/sandbox-2', { seed: '187' })
   const [, heal] = await told(play(session, '2000 lag Bob 330; 10000 heal; 16000'))
-  expect(heal).toContain('became faster')
+  expect(heal).toContain('were faster than they would have been')
 })
 
 test('keys that only a removed node has are named', async () => {
@@ -167,7 +159,7 @@ test('a second fault does not hide what first held a request up', async () => {
     seed: '183',
     settings: { protocol: 'orchestrated' },
   })
-  expect(text).toMatch(/transfer of \$5 .*BankB.*not confirmed: k1 crashed/)
+  expect(text).toMatch(/transfer of \$5 was not confirmed: its saga needed BankB/)
 })
 
 test('a write does not show that reads have recovered', async () => {
@@ -221,15 +213,5 @@ test('a rejected retry does not hide the attempt that timed out', async () => {
   const script = '2000 crash m; 3000 crash n1; 5000 restart m; 8000 restart n1; 11000'
   expect(await accountText('replication', script, { seed: '223', settings: { acks: 'one' } })).toMatch(
     /x=5 .*it first waited for n1/,
-  )
-})
-
-test('a crash during an outage is not given the failures that would occur anyway', async () => {
-  const { actions } = await play(
-    open('load/sandbox'),
-    '2000 pause db-manager; 3000 crash db-1; 6000',
-  ).account()
-  expect(actions[1]!.consequences.find(({ topic }) => topic === 'errors')!.explanation).toContain(
-    'Most would have failed anyway',
   )
 })

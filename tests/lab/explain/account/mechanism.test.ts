@@ -11,7 +11,7 @@ async function replay(name: string): Promise<string> {
 }
 
 test.each([
-  ['deaf-leader-unexplained', /heartbeats prevent an election[\s\S]*are unable to reach it/],
+  ['deaf-leader-unexplained', /heartbeats prevent an election[\s\S]*were unable to reach it/],
   [
     '2pc-partition-blamed-on-lock',
     /c2\.2: it needed a lock that c1\.2 held while waiting for p2, which was unreachable/,
@@ -35,7 +35,7 @@ test.each(['raft', 'replication', 'quorum', 'hashing', 'transactions', 'paxos', 
       .filter(({ topic }) => topic === 'errors' || topic === 'slow')
       .map(({ mechanism }) => mechanism)
     expect(mechanisms).not.toEqual([])
-    for (const text of mechanisms) expect(text).toMatch(/^(Why )?c1\b.*(cut off|reach)/)
+    for (const text of mechanisms) expect(text).toMatch(/^(Why |At [\d,]+ ms, )?c1\b.*(cut off|reach)/)
   },
 )
 

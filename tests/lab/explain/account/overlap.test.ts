@@ -25,7 +25,7 @@ test('two faults fail different clients, which recover at different repairs', as
   expect(about('errors')[1]?.explanation).toContain('without the action at 2,000 ms (you crashed n2)')
   expect(about('recovery').map(({ under, text }) => [under, text])).toEqual([
     ['You resumed n3', 'Requests from Alice succeeded again'],
-    ['You restarted n2', 'Requests succeeded again'],
+    ['You restarted n2', 'Requests from Bob succeeded again'],
   ])
 })
 
@@ -186,8 +186,8 @@ test('under load too, failures are listed under the fault that their mechanism m
   const about = await explain(play(session, '1620 crash db-manager; 1900 crash db-1; 3300'))
   expect(about('errors')).toMatchObject([
     {
-      under: 'You crashed the database primary, db-1',
-      explanation: expect.stringContaining('(you crashed the failover manager, db-manager)'),
+      under: 'You crashed the failover manager, db-manager',
+      mechanism: expect.stringContaining('get a lease without db-manager'),
     },
   ])
 })

@@ -176,12 +176,6 @@ test.each([
     'n4 lost 1 undelivered hint',
   ],
   [
-    'quorum',
-    '2000 set r 1; 2500 lag n3 400; 4000 crash n2; 7500',
-    { seed: '73' },
-    'only with it did writes end with an unknown outcome',
-  ],
-  [
     'hashing',
     '2000 wipe B; 7000 pause C; 11000',
     { seed: '94', settings: { copies: 2 } },

@@ -143,7 +143,7 @@ describe('multileader', () => {
   test('a partition is blamed for its own lost write, although writes are lost anyway', async () => {
     expect(await run('multileader', {}, '4000 cut EU,c1; 8000 heal; 11000')).toMatchInlineSnapshot(`
       [
-        "You cut off EU and c1 from the rest → EU and US diverged: each had writes that the other lacked → 6 reads returned stale data → The acknowledged write x=13 was lost",
+        "You cut off EU and c1 from the rest → EU and US diverged: each had writes that the other lacked → 4 reads returned stale data → The acknowledged write x=13 was lost",
         "You healed everything → Anti-entropy sent EU 2 writes that it had missed → Anti-entropy sent US 2 writes that it had missed → Anti-entropy sent Asia 2 writes that it had missed → Harm that surfaced later is listed under “You cut off EU and c1 from the rest”: the acknowledged write x=13 was lost → Every region had caught up with the writes of the others",
       ]
     `)
@@ -258,10 +258,10 @@ test('gossip: a crash is detected, a cut link is bypassed, and a paused member i
     [
       "You crashed n3 → n1 suspected n3 → No request failed → n1 declared n3 dead → c1 refreshed its list from n1 and stopped using n3 → All 4 remaining members listed n3 as dead",
       "You looked up the instances → c1 got a list of 5 instances, including n3, which was down",
-      "You restarted n3 → n3 rejoined with a higher incarnation number → All running members listed each other as alive again → c1 refreshed its list from n1 and used n3 again → No request failed: every member listed all the others as alive",
+      "You restarted n3 → n3 restarted with a fresh list, in which every member was alive → n3 rejoined with a higher incarnation number → All running members listed each other as alive again → c1 refreshed its list from n1 and used n3 again → No request failed: every member listed all the others as alive",
       "You cut the link between n1 and n2 → No request failed: indirect probes can bypass the cut → n2 reached n1 with an indirect probe through n3",
       "You paused n4 → n5 suspected n4 → 1 false positive: a live member was declared dead → n5 declared n4 dead → 1 request ended with an unknown outcome → Requests succeeded again → c1 refreshed its list from n1 and stopped using n4",
-      "You resumed n4 → n4 rejoined with a higher incarnation number → c1 refreshed its list from n1 and used n4 again → No request failed: indirect probes can bypass the cut",
+      "You resumed n4 → n4 rejoined with a higher incarnation number → n4’s refutation reached n3, the last member that listed it as dead → c1 refreshed its list from n1 and used n4 again → No request failed: indirect probes can bypass the cut",
     ]
   `)
 })

@@ -110,7 +110,7 @@ const HARMS: Readonly<Record<string, RegExp>> = {
   slow: UNAVAILABLE,
   overdue: UNAVAILABLE,
   stalls: UNAVAILABLE,
-  lostWrites: /acknowledged (write|commit|job).* lost|considered written but lost/,
+  lostWrites: /acknowledged (write|commit|job).* lost|lost after the producer had reported success/,
   duplicateWrites: /(applied|stored) more than once/,
   staleReads: /stale data/,
   conflictingReads: /returned conflicting values/,
