@@ -41,11 +41,7 @@ const AUXILIARIES: Readonly<Record<string, string>> = {
   must: 'had to',
 }
 
-/** An auxiliary, unless it is an infinitive. "Must not" has no past tense with the same meaning. */
-const AUXILIARY = new RegExp(
-  `(?<!(?:not|to|may|must|can|will) )\\b(?!must not)(?:${Object.keys(AUXILIARIES).join('|')})\\b`,
-  'g',
-)
+const BEFORE_INFINITIVE = ['not', 'cannot', 'to', 'may', 'must', 'can', 'will']
 
 /** These are never nouns in an answer. */
 const VERBS =
@@ -55,7 +51,8 @@ const VERBS =
 
 /** These are verbs only if their subject comes right before them. */
 const VERBS_OR_NOUNS = ['answers', 'commits', 'lists', 'replies', 'retries', 'times', 'transfers', 'tries']
-const PLURAL_VERB = /(?<=s (?:still )?|reply )(?:reach|wait|need)\b/g
+const PLURAL_VERBS = ['reach', 'wait', 'need']
+const PLURAL_SUBJECT = /(s|s still|reply) $/
 
 /** Resolves the `[present|past]` alternatives in the text of a condition. */
 export function chooseTense(text: string, isPresent: boolean): string {
@@ -63,21 +60,23 @@ export function chooseTense(text: string, isPresent: boolean): string {
 }
 
 export function pastOf(verb: string): string {
-  return IRREGULAR[verb] ?? `${verb.replace(/e$/, '').replace(/(?<![aeiou])y$/, 'i')}ed`
+  return IRREGULAR[verb] ?? `${verb.replace(/e$/, '').replace(/([^aeiou])y$/, '$1i')}ed`
 }
 
 /** A verb that this does not know stays in the present tense. `names`, such as node ids and keys, are never changed. */
 export function toPastTense(text: string, names: readonly string[]): string {
-  const isVerb = (word: string, before: string) =>
-    VERBS.includes(word) || (VERBS_OR_NOUNS.includes(word) && [...names, 'it', 'session'].includes(before))
-  return text
-    .replace(AUXILIARY, (word) => (names.includes(word) ? word : AUXILIARIES[word]!))
-    .replace(PLURAL_VERB, pastOf)
-    .replace(/(?<=(\S+) )[a-z]+s(?=[\s,.:]|$)/g, (word, before: string) =>
-      isVerb(word, before) && !names.includes(word) ? pastOf(stemOf(word)) : word,
-    )
+  // "Must not" is matched whole and kept, because it has no past tense with the same meaning.
+  return text.replace(/must not\b|[\w’=-]+/g, (word, at: number) => {
+    const before = text.slice(0, at)
+    const previous = before.split(' ').at(-2) ?? ''
+    if (names.includes(word) || BEFORE_INFINITIVE.includes(previous)) return word
+    if (Object.hasOwn(AUXILIARIES, word)) return AUXILIARIES[word]!
+    if (PLURAL_VERBS.includes(word) && PLURAL_SUBJECT.test(before)) return pastOf(word)
+    const hasSubject = [...names, 'it', 'session'].includes(previous)
+    return VERBS.includes(word) || (hasSubject && VERBS_OR_NOUNS.includes(word)) ? pastOf(stemOf(word)) : word
+  })
 }
 
 function stemOf(verb: string): string {
-  return verb.endsWith('ies') ? `${verb.slice(0, -3)}y` : verb.replace(/(?<=ss|sh|ch)es$|s$/, '')
+  return verb.endsWith('ies') ? `${verb.slice(0, -3)}y` : verb.replace(/(ss|sh|ch)es$|s$/, '$1')
 }
