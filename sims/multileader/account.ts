@@ -22,7 +22,7 @@ import {
   stuck,
 } from '../../src/kit/index.ts'
 import { explainHarm, explainReuse, findRegion, MIN_MISSED_US } from './account/harms.ts'
-import { describeMiss, hadTimeToArrive, writesIn } from './account/writes.ts'
+import { describeMiss, hadTimeToArrive, listMissing, writesIn } from './account/writes.ts'
 import type { RegionRecord } from './observer/truth.ts'
 import { cellOf, isConflict, lowestBalance, mergesOperations, replay } from './protocol/resolution.ts'
 import { formatMoney, formatValue } from './protocol/text.ts'
@@ -84,9 +84,7 @@ export const account: AccountWords<System> = {
       })
       const isErased = lacking.some(({ id }) => truncatedUs > view.truth.lineage[id]!.acceptedUs)
       const sent = Math.min(count, lacking.length)
-      const { length: missed } = writesIn(view).filter(
-        (write) => !hasSeen(counts, write) && view.truth.regions.some((each) => hasSeen(each.counts, write)),
-      )
+      const missed = listMissing(counts, view).length
       const batch = sent < missed ? `${sent} of the ${missed} writes` : pluralize(sent, 'write')
       const isRelay = lacking.every((write) => isCut(view, regionOf(write), peer))
       return {

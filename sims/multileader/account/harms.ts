@@ -23,6 +23,7 @@ import {
   describeIsolation,
   describeMiss,
   describeSkew,
+  listMissing,
   nameOf,
   nameWithRegion,
   timeBetween,
@@ -105,9 +106,7 @@ function explainPermanentGap(view: View): string | null {
   if (!view.broken?.noAntiEntropy) return null
   const { regions, lineage } = view.truth
   const causes = regions.flatMap(({ id, counts, truncatedUs }) => {
-    const missed = writesIn(view).find(
-      (write) => !hasSeen(counts, write) && regions.some((other) => hasSeen(other.counts, write)),
-    )
+    const [missed] = listMissing(counts, view)
     if (missed === undefined) return []
     const { unreachable, acceptedUs } = lineage[missed.id]!
     if (id in unreachable)

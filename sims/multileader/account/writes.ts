@@ -12,7 +12,7 @@ import {
   slownessText,
 } from '../../../src/kit/index.ts'
 import { formatTask } from '../protocol/text.ts'
-import { regionOf, type Write } from '../protocol/writes.ts'
+import { hasSeen, regionOf, type Vector, type Write } from '../protocol/writes.ts'
 import type { System } from '../system.ts'
 
 type View = AccountView<System>
@@ -30,6 +30,13 @@ export function nameWithRegion(write: Write): string {
 
 export function writesIn({ truth }: View): readonly Write[] {
   return truth.lineage.flatMap((each) => (each ? [each.write] : []))
+}
+
+/** The writes that a region with this version vector lacks, and that another region still has. */
+export function listMissing(counts: Vector, view: View): readonly Write[] {
+  return writesIn(view).filter(
+    (write) => !hasSeen(counts, write) && view.truth.regions.some((each) => hasSeen(each.counts, write)),
+  )
 }
 
 export function timeBetween(first: Write, second: Write, { truth }: View): number {

@@ -71,11 +71,12 @@ function checkRead(scope: Scope, read: Operation, acked: typeof NONE, seen: Vect
 
 /** True if a register's read returned a write that began after `missed` was acknowledged, and so replaces it. */
 function returnsLaterWrite({ truth, world }: Scope, read: Operation, missed: Write, seen: Vector): boolean {
+  if (missed.op !== 'write') return false
   const ackedRow = world.history[missed.id]!.completedRow!
   const source = truth.lineage
     .slice(missed.id + 1)
     .findLast(
       (each) => each?.write.key === read.key && each.write.value === read.result && hasSeen(seen, each.write),
     )
-  return missed.op === 'write' && source != null && world.history[source.write.id]!.invokedRow > ackedRow
+  return source != null && world.history[source.write.id]!.invokedRow > ackedRow
 }

@@ -48,14 +48,16 @@ export function describeService({ errorRate, p50Ms, p99Ms, longestOutageMs }: Ru
   ].join(', ')
 }
 
+export const DATA_HARMS = ['lostWrites', 'duplicateWrites', 'staleReads', 'conflictingReads'] as const
 export const SUCCEEDED_TITLE = 'requests succeeded'
 
 /** Formats the outcome as table rows. Omits anomaly counts, such as stale reads, that the system does not measure. */
 export function outcomeMetrics(measured: MeasuredOutcome): readonly Metric[] {
   const { outcome } = measured
-  const kinds = ['lostWrites', 'duplicateWrites', 'staleReads', 'conflictingReads'] as const
   return [
-    ...kinds.flatMap((kind) => (outcome[kind] === null ? [] : [harm(HARM_TITLES[kind]!, outcome[kind])])),
+    ...DATA_HARMS.flatMap((kind) =>
+      outcome[kind] === null ? [] : [harm(HARM_TITLES[kind]!, outcome[kind])],
+    ),
     ...detailMetrics(measured),
     count(SUCCEEDED_TITLE, outcome.succeeded, outcome.requests),
     { ...share('error rate', outcome.errorRate), isBroken: Boolean(outcome.errorRate) },

@@ -148,8 +148,8 @@ export function isSlight({ atUs, untilUs, interventions }: Action): boolean {
 }
 
 /** True for a command to a client that is not recorded as a request, such as one request under load. */
-export function isClientCommand({ isOnClient, interventions }: Action): boolean {
-  return isOnClient && interventions.every((each) => each.do.kind === 'tell')
+export function isClientCommand(action: Action): boolean {
+  return action.isOnClient && isOfKind(action, 'tell')
 }
 
 /** Ends a comparison at the first fault or command after `fromUs`, which can cause the same harm for another reason. */

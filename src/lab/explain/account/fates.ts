@@ -25,6 +25,7 @@ export function describeFates(
   const waits = [
     ...new Set(findings.flatMap((each) => (requestHarmOf(each) === 'stalls' ? [] : (each.wait ?? [])))),
   ]
+  if (waits.length === 0) return []
   const isKnown = (event: Omit<AccountLine, 'text'> | undefined) =>
     event !== undefined && event.row <= horizon.lastRow && event.atUs <= horizon.lastUs
   const answered = waits

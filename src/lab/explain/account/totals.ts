@@ -4,11 +4,9 @@ import type { World } from '../../../engine/world.ts'
 import type { Findings } from '../../../kit/outcome/findings.ts'
 import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
 import { isUnknownWrite, requestStatus } from '../../../kit/outcome/requests.ts'
-import { HARM_TITLES } from '../../../kit/outcome/text.ts'
+import { DATA_HARMS, HARM_TITLES } from '../../../kit/outcome/text.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { type Total, VIOLATION } from './findings.ts'
-
-const DATA_HARMS = ['lostWrites', 'duplicateWrites', 'staleReads', 'conflictingReads'] as const
 
 /** Returns the totals by the topic of their lines, most severe first. */
 export function measureTotals(sim: Sim, world: World, findings: Findings): ReadonlyMap<string, Total> {
@@ -33,8 +31,9 @@ function countRequests(
   if (traffic)
     return { errors: traffic.errors.count, unknown: 0, late: traffic.slow.count + traffic.overdue.count }
   const timeoutUs = clientTimeoutUs(settings)
-  const counts = { errors: 0, unknown: history.filter(isUnknownWrite).length, late: 0 }
+  const counts = { errors: 0, unknown: 0, late: 0 }
   for (const operation of history) {
+    if (isUnknownWrite(operation)) counts.unknown++
     const endUs = operation.completedUs ?? operation.abandonedUs ?? nowUs
     if (requestStatus(operation, isAnswer) === 'failed') counts.errors++
     else if (endUs - operation.invokedUs > timeoutUs) counts.late++

@@ -1,7 +1,7 @@
 // Builds the closing line for an action that caused no harm. The line either explains why the system kept working, or
 // says that the system was already stuck.
 
-import { type Action, isDegradation, isRepair } from './actions.ts'
+import { type Action, isDegradation, isOfKind, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Horizon } from './consequences.ts'
 import { type FindingLog, isSafetyHarm, isViolation, requestHarmOf, type Tick } from './findings.ts'
@@ -126,13 +126,13 @@ function describeSafety(blame: Blame, action: Action, tick: Tick): string | null
  * action.
  */
 function findReason(log: FindingLog, action: Action, { safe }: Tick): string | null {
-  const { atUs, untilUs, interventions } = action
+  const { atUs, untilUs } = action
   const before = log.tickAt(atUs - 1)
   // A new fault does not explain why the system got over an earlier one.
   const isOfEarlierFault = untilUs > atUs && Boolean(before?.stuck.length)
   // A slowdown does not change who can reach whom, so under another fault a new reason is about that one.
   if (isDegradation(action) && before?.effects) return null
-  const isSetting = interventions.every((each) => each.do.kind === 'set')
+  const isSetting = isOfKind(action, 'set')
   // A setting explains nothing if the system was already working without it.
   if (isSetting && before?.safe && before.stuck.length === 0) return null
   return isOfEarlierFault || safe === before?.safe ? null : safe
