@@ -32,7 +32,7 @@ import { HarmTally } from './harmLines.ts'
 import { findLatencyChange, type LatencyChange } from './latency.ts'
 import { addOtherHarms } from './otherHarms.ts'
 import { chooseTense } from './pastTense.ts'
-import type { Account, ActionAccount, Consequence, Control } from './picture.ts'
+import type { Account, ActionAccount, Consequence, ControlRun } from './picture.ts'
 import { type PlacedHarm, placeHarms } from './placeHarms.ts'
 import { describeQuiet, describeRestarts, describeTrigger } from './quietActions.ts'
 import { listRecoveries } from './recovery.ts'
@@ -62,7 +62,7 @@ export interface AccountedRun {
 
 interface Effects {
   readonly lines: readonly Consequence[]
-  readonly control: Control | null
+  readonly control: ControlRun | null
 }
 
 export async function loadSystem(sim: Sim, spec: WorldSpec): Promise<System> {
@@ -186,7 +186,7 @@ export class AccountBuilder {
             (fate.isAnswered ? recoveries.get(each.id)!.length > 0 : fate.line.row > fate.endRow)) ||
             fate.endRow < (this.blame.log.occurrences.get(each.id)?.row ?? -1)) &&
           each.atUs <= fate.line.atUs
-        return { ...fate, owner: (!fate.isVoid && this.actions.findLast(isBetween)) || cause }
+        return { ...fate, owner: (!fate.hadNoEffect && this.actions.findLast(isBetween)) || cause }
       }),
     )
     return (action) => {

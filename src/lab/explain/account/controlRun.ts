@@ -9,7 +9,7 @@ import { type FindingLog, sumCounts, type Total } from './findings.ts'
 import type { HarmLine } from './harmLines.ts'
 import { isWithinExpected } from './oracle.ts'
 import { chooseTense } from './pastTense.ts'
-import type { ComparedTotal, Control } from './picture.ts'
+import type { ComparedTotal, ControlRun } from './picture.ts'
 import { SECOND_US } from './replay.ts'
 import { lowerFirst } from './replyText.ts'
 import type { Edit } from './reruns.ts'
@@ -43,7 +43,7 @@ export function compareWithControl(
   action: Action,
   harms: readonly HarmLine[],
   playheadUs: number,
-): Control | null {
+): ControlRun | null {
   const comparison = planComparison(subject, action, playheadUs)
   const control = comparison && rerun(comparison, { removed: [action] })
   if (comparison === null || control === null) return null

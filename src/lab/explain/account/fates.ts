@@ -14,7 +14,7 @@ interface Fate extends Ranked {
   readonly endRow: number
   readonly isAnswered: boolean
   /** Set if the write never took effect. A repair only makes that certain. */
-  readonly isVoid?: boolean
+  readonly hadNoEffect?: boolean
 }
 
 export function describeFates(
@@ -75,7 +75,7 @@ function describeResolved(
     line,
     rank: 0,
     isAnswered: false,
-    isVoid: clause.startsWith('never'),
+    hadNoEffect: clause.startsWith('never'),
     endRow: first!.endRow ?? row,
   }
 }

@@ -31,10 +31,10 @@ export interface ActionAccount extends AccountLine {
   /** The action's consequences in time order. */
   readonly consequences: readonly Consequence[]
   /** The totals of a rerun without the action, if its consequences do not show the difference that it made. */
-  readonly control?: Control
+  readonly control?: ControlRun
 }
 
-export interface Control {
+export interface ControlRun {
   readonly untilUs: number
   readonly totals: readonly ComparedTotal[]
   /** Says what the rerun is stuck on at `untilUs`, if the actual run is not stuck. */

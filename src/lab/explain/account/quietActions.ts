@@ -9,7 +9,7 @@ import type { Blame } from './blame.ts'
 import type { Subject } from './causes.ts'
 import type { Horizon } from './consequences.ts'
 import { isSafetyHarm } from './findings.ts'
-import type { Consequence, Control } from './picture.ts'
+import type { Consequence, ControlRun } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { RECOVERY } from './recoveryText.ts'
 import { lowerFirst } from './replyText.ts'
@@ -59,7 +59,7 @@ export function describeQuiet(
   lines: readonly Consequence[],
   harms: ReadonlyMap<string, readonly PlacedHarm[]>,
   { lastUs, playheadRow }: Horizon,
-  control: Control | null,
+  control: ControlRun | null,
 ): readonly Consequence[] {
   const isSilent = lines.every(({ row, atUs }) => row > playheadRow && atUs > action.atUs + SETTLE_US)
   const part = findPart(subject, action, harms, isSilent) ?? findBlocked(subject, action, harms)
@@ -79,7 +79,7 @@ export function describeQuiet(
   return [createVerdict(summarizeControl(action, control), log.tickAt(settledUs)!)]
 }
 
-function summarizeControl(action: Action, control: Control | null): string {
+function summarizeControl(action: Action, control: ControlRun | null): string {
   if (control === null) return `No ${isRepair(action) ? 'change for' : 'harm to'} clients was traced to this`
   const worse = control.totals.filter(({ count, without }) => count > without)
   if (control.totals.length === 0) return 'This kept the system from staying stuck'

@@ -6,7 +6,7 @@ import {
   type Account,
   type AccountLine,
   type Consequence,
-  type Control,
+  type ControlRun,
   listDetails,
   periodOf,
 } from './picture.ts'
@@ -24,7 +24,7 @@ export function formatAccount({ actions, otherHarms = [] }: Account): readonly s
   return others.length === 0 ? listed : [...listed, `${' '.repeat(TIME_WIDTH)}  ${title}`, ...others]
 }
 
-function formatControl({ untilUs, totals, blockage }: Control): readonly string[] {
+function formatControl({ untilUs, totals, blockage }: ControlRun): readonly string[] {
   const counts = totals.map(
     ({ title, count, without }) =>
       `${title} ${formatThousands(count)} with, ${formatThousands(without)} without`,

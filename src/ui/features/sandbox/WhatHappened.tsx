@@ -23,9 +23,9 @@ import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
 import { usePlaying } from '../../state/player.ts'
 import { useLabPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { LessonWhy } from '../lesson/LessonWhy.tsx'
-import { ControlTable } from './ControlTable.tsx'
 import { listInvariants } from './invariants.ts'
 import { armTrigger } from './Toolbar.tsx'
+import { TotalsTable } from './TotalsTable.tsx'
 import { PENDING_ACCOUNT } from './useSandbox.ts'
 
 function listLines({ actions, otherHarms = [], miss }: Account): AccountLine[] {
@@ -183,7 +183,7 @@ function ActionEntry({ action, ...rows }: Rows & { readonly action: ActionAccoun
         formatTime={(us) => `+${formatDuration(us - action.atUs)}`}
         {...rows}
       />
-      {action.control && action.control.totals.length > 0 && <ControlTable {...action.control} />}
+      {action.control && action.control.totals.length > 0 && <TotalsTable {...action.control} />}
       {action.control?.blockage && <Detail text={action.control.blockage} />}
     </li>
   )

@@ -1,10 +1,10 @@
 // Compares the totals of the run with those of a rerun that lacks one action.
 
 import { formatThousands } from '../../../kit/util/result.ts'
-import type { Control } from '../../../lab/explain/account/picture.ts'
+import type { ControlRun } from '../../../lab/explain/account/picture.ts'
 import { formatSeconds } from '../../base/format.ts'
 
-export function ControlTable({ untilUs, totals }: Control) {
+export function TotalsTable({ untilUs, totals }: ControlRun) {
   return (
     // The totals change every second during playback, which is too often to announce.
     <table className="soft sandbox-totals" aria-live="off">
