@@ -1,9 +1,8 @@
 // Renders "What happened" as text, for the tests of what each system contributes to it.
 
-import { SIMS } from '../../src/app/registry.ts'
 import { withoutFuture } from '../../src/lab/explain/account/picture.ts'
 import type { Session } from '../../src/lab/session/session.ts'
-import { open, play, type Setup } from '../lab/explain/account/runs.ts'
+import { open, play, type Setup, sandboxOf } from '../lab/explain/account/runs.ts'
 
 /** Plays a script in a system's newest sandbox. Returns every line of the account, followed by its mechanism. */
 export async function accountText(
@@ -11,12 +10,7 @@ export async function accountText(
   script: string,
   setup?: Setup & { readonly broken?: string[] },
 ): Promise<string> {
-  const ids = SIMS.flatMap(({ scenarios }) => scenarios.map(({ id }) => id))
-  const sandbox = ids
-    .filter((id) => id.startsWith(`${system}/sandbox`))
-    .sort()
-    .at(-1)!
-  const session = open(sandbox, setup)
+  const session = open(sandboxOf(system), setup)
   if (setup?.broken) session.setAtStart({ settings: setup.settings ?? {}, broken: setup.broken })
   play(session, script)
   const { actions, otherHarms = [] } = withoutFuture(await session.account(), session.state.frame.row)

@@ -26,7 +26,18 @@ export function open(name: string, { line, seed, settings, sims = SIMS }: Setup 
   return checked(session)
 }
 
-function checked(session: Session): Session {
+/** The id of a system's newest sandbox. */
+export function sandboxOf(system: string): string {
+  const ids = SIMS.flatMap(({ scenarios }) => scenarios.map(({ id }) => id))
+  const newest = ids
+    .filter((id) => id.startsWith(`${system}/sandbox`))
+    .sort()
+    .at(-1)
+  if (newest) return newest
+  throw new Error(`"${system}" has no sandbox. Use a system such as raft or replication.`)
+}
+
+export function checked(session: Session): Session {
   if (session.state.trouble !== null) throw new Error(session.state.trouble.sentence)
   return session
 }
@@ -67,12 +78,21 @@ function parseCommands(session: Session, [verb = '', ...args]: readonly string[]
       return [{ kind: 'cut', name: 'outbound', links: others.map((id) => [node, id]) }]
     case 'slow':
       return [{ kind: 'slow', node, serviceUs: us }]
+    case 'slowDisk':
+      return [{ kind: 'slowDisk', node, syncUs: us }]
+    case 'noFsync':
+      return [{ kind: 'lyingDisk', node }]
+    case 'hold':
+      return [{ kind: 'hold', links: between([node], nodes.slice(1)) }]
+    case 'reorder':
+      return [{ kind: 'reorder', links: 'all', probability: Number(node), extraUs: us }]
     case 'skew':
       return [{ kind: 'clock', node, offsetUs: us, driftPpm: 0 }]
     case 'lag':
       return [{ kind: 'latency', links: between(nodes, others), latency: { kind: 'constant', us } }]
     case 'loss':
-      return [{ kind: 'loss', links: 'all', probability: Number(node) }]
+    case 'duplicate':
+      return [{ kind: verb, links: 'all', probability: Number(node) }]
     case 'degrade':
       return [{ kind: 'degrade', node, name: 'degraded', plan: fields }]
     case 'set':
@@ -84,7 +104,7 @@ function parseCommands(session: Session, [verb = '', ...args]: readonly string[]
   }
 }
 
-function parseValue(text: string): string | number | boolean {
+export function parseValue(text: string): string | number | boolean {
   return /^(-?[\d.]+|true|false)$/.test(text) ? JSON.parse(text) : text
 }
 

@@ -1,0 +1,93 @@
+// Plays an experiment in a system's sandbox, with the controls that the page offers, and prints what the page would show.
+
+import { describeHarm, describeRequests, describeService } from '../../src/kit/outcome/text.ts'
+import { withoutFuture } from '../../src/lab/explain/account/picture.ts'
+import { formatAccount } from '../../src/lab/explain/account/text.ts'
+import type { Session } from '../../src/lab/session/session.ts'
+import { checked, open, parseValue, play, sandboxOf } from '../lab/explain/account/runs.ts'
+
+export const USAGE = `npm run -s experiment -- <system> ['<step>; <step>; …'] [--history] [--events <from>-<to>] [--menu]
+
+Steps without a time set up the run:
+  seed 7    option <name>    set <setting> <value>    off <rule>
+The others start with a time in ms. A time alone moves the playhead there.
+  crash|restart|pause|resume <node>     wipe <node>             crash it and lose its disk
+  cut <a,b>      from all other nodes   sever <a,b>             cut one link, both ways
+  mute <node>    block outgoing         deafen <node>           block incoming
+  slow <node> <ms per event>            slowDisk <node> <ms>    noFsync <node>
+  lag <node> <ms>                       skew <node> <ms>        hold <a,b>
+  loss <0 to 1>                         duplicate <0 to 1>      reorder <0 to 1> <ms>
+  set <setting> <value>                 heal [n]                end all faults, or those of the nth action
+  do <node or -> <menu item> [a,b]      trigger <id>            incident <id>
+
+--menu lists the nodes, menu items, options, rules and settings at the playhead.
+Example: raft 'seed 7; 2000 crash n1; 2500 do Alice write; 5000 heal; 9000'`
+
+export async function runExperiment(system: string, script: string): Promise<Session> {
+  const session = open(sandboxOf(system))
+  for (const step of script.split(';')) {
+    const [first = '', ...words] = step.trim().split(/\s+/)
+    await (/^\d/.test(first) ? act(session, first, words) : setUp(session, first, words))
+    checked(session)
+  }
+  return session
+}
+
+async function setUp(session: Session, verb: string, words: readonly string[]): Promise<void> {
+  const [name = '', value = ''] = words
+  if (verb === 'seed') return session.setSeed(name)
+  if (verb === 'off') return session.setAtStart({ broken: words })
+  if (verb === 'set') return session.setAtStart({ settings: { [name]: parseValue(value) } })
+  if (verb !== 'option')
+    throw new Error(`Unknown step "${verb}". Start it with a time, seed, option, set or off.`)
+  const options = (await session.sandbox()).controls.flatMap((control) => control.options)
+  const { id, settings } = choose(
+    options.map((each) => ({ ...each, id: each.name })),
+    words.join(' '),
+  )
+  return session.editSandbox({ kind: 'settings', title: id, settings })
+}
+
+async function act(session: Session, ms: string, words: readonly string[]): Promise<void> {
+  const [verb, name = '', item = '', chosen] = words
+  play(session, ms)
+  if (verb === 'trigger') return session.editSandbox({ kind: 'trigger', id: name })
+  if (verb === 'incident') {
+    const { title, faults } = choose((await session.sandbox()).incidents, name)
+    return session.injectAll(title, faults)
+  }
+  if (verb === 'heal' && name) {
+    const actions = (await session.account()).actions.filter(({ isPlanned }) => !isPlanned)
+    const { ids = [] } = choose(
+      actions.map((each, i) => ({ ...each, id: String(i + 1) })),
+      name,
+    )
+    return session.injectAll(
+      null,
+      ids.map((fault) => ({ kind: 'heal', fault })),
+    )
+  }
+  if (verb !== 'do') return void play(session, [ms, ...words].join(' '))
+  if (name !== '-') choose(session.state.frame.nodes, name)
+  const { command, choice } = choose(session.menu(name === '-' ? null : name), item)
+  if (command.kind !== 'tell' || !choice || !chosen) return session.inject(command)
+  session.inject({ ...command, order: { ...command.order, [choice.field]: chosen.split(',') } })
+}
+
+function choose<T extends { readonly id: string }>(items: readonly T[], id: string): T {
+  const item = items.find((each) => each.id === id)
+  if (item) return item
+  throw new Error(`"${id}" is not offered here. Choose from: ${items.map((each) => each.id).join(', ')}.`)
+}
+
+export async function formatExperiment(session: Session): Promise<string> {
+  const outcome = session.outcome()
+  return [
+    'What happened',
+    ...formatAccount(withoutFuture(await session.account(), session.state.frame.row)),
+    'Outcome',
+    ...[...outcome.harms.map(describeHarm), describeRequests(outcome), describeService(outcome)].map(
+      (line) => `  ${line}`,
+    ),
+  ].join('\n')
+}
