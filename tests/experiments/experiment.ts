@@ -4,7 +4,7 @@ import { describeHarm, describeRequests, describeService } from '../../src/kit/o
 import { withoutFuture } from '../../src/lab/explain/account/picture.ts'
 import { formatAccount } from '../../src/lab/explain/account/text.ts'
 import type { Session } from '../../src/lab/session/session.ts'
-import { checked, open, parseValue, play, sandboxOf } from '../lab/explain/account/runs.ts'
+import { checked, open, parseCommands, parseValue, play, sandboxOf } from '../lab/explain/account/runs.ts'
 
 export const USAGE = `npm run -s experiment -- <system> ['<step>; <step>; …'] [--history] [--events <from>-<to>] [--menu]
 
@@ -67,11 +67,11 @@ async function act(session: Session, ms: string, words: readonly string[]): Prom
       ids.map((fault) => ({ kind: 'heal', fault })),
     )
   }
-  if (verb !== 'do') return void play(session, [ms, ...words].join(' '))
+  if (verb !== 'do') return session.injectAll(null, verb ? parseCommands(session, words) : [])
   if (name !== '-') choose(session.state.frame.nodes, name)
   const { command, choice } = choose(session.menu(name === '-' ? null : name), item)
   if (command.kind !== 'tell' || !choice || !chosen) return session.inject(command)
-  session.inject({ ...command, order: { ...command.order, [choice.field]: chosen.split(',') } })
+  return session.inject({ ...command, order: { ...command.order, [choice.field]: chosen.split(',') } })
 }
 
 function choose<T extends { readonly id: string }>(items: readonly T[], id: string): T {

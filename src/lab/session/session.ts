@@ -4,6 +4,7 @@
 import {
   interventionsOf,
   nodeProblem,
+  type RunDocument,
   stockPlaceOf,
   withCanvas,
   withoutPlayhead,
@@ -23,6 +24,7 @@ import {
 import { hasContrast } from '../run/document/contrast.ts'
 import type { InterventionEdit } from '../run/document/interventionEdits.ts'
 import { contrastRecipe, listRecipe, startRecipe } from '../run/document/recipes.ts'
+import { parseTriggerId } from '../run/document/trigger.ts'
 import { commandTitleOf } from '../run/timeline/runInfo.ts'
 import type { Target } from '../run/timeline/seek.ts'
 import type { InputProblem } from '../run/words/inputProblem.ts'
@@ -96,12 +98,15 @@ export class Session extends TopologyEditor {
   // Editing.
 
   /** Adds an intervention at the playhead and moves the playhead onto it, so that its effect is visible. */
-  inject(command: Command): void {
-    this.injectAll(null, [command])
+  inject(command: Command): Promise<void> | void {
+    return this.injectAll(null, [command])
   }
 
-  /** Adds several interventions as one undoable action. The title defaults to that of the last command. */
-  injectAll(title: string | null, commands: readonly Command[]): void {
+  /**
+   * Adds several interventions as one undoable action. The title defaults to that of the last command. It is
+   * asynchronous only if a trigger fires later in the run, because that needs the system's sandbox code.
+   */
+  injectAll(title: string | null, commands: readonly Command[]): Promise<void> | void {
     const { recording, document } = this
     const { sim, scenario } = recording.place
     const interventions =
@@ -110,10 +115,17 @@ export class Session extends TopologyEditor {
     const last = interventions.at(-1)
     if (last === undefined) return
     const commandTitle = commandTitleOf(sim, last.do, interventionsOf(document, scenario))
-    this.edit(title ?? applyLabels({ sim, scenario }, commandTitle), (draft) => {
-      draft.added.push(...(structuredClone(interventions) as never[]))
-    })
-    this.standOn(last.id)
+    const save = ({ added }: RunDocument): void => {
+      this.edit(title ?? applyLabels({ sim, scenario }, commandTitle), (draft) => {
+        draft.added = added as never
+      })
+      this.standOn(last.id)
+    }
+    const edited = { ...document, added: [...document.added, ...structuredClone(interventions)] }
+    if (!document.added.some(({ id, atUs }) => atUs > last.atUs && parseTriggerId(id))) return save(edited)
+    return import('./sandbox/edits.ts')
+      .then(({ rearmTriggers }) => rearmTriggers(recording.place, edited, last.atUs))
+      .then(save)
   }
 
   async editSandbox(edit: SandboxEdit): Promise<void> {

@@ -50,7 +50,7 @@ const LOOKAHEAD_US = 3_000_000
 const MAX_ROWS_AHEAD = 8_000
 
 export interface AccountedRun {
-  readonly timeline: Pick<Timeline, 'spec' | 'marks'>
+  readonly timeline: Pick<Timeline, 'spec' | 'marks' | 'trace'>
   /** The ids of the interventions that the user did not add. */
   readonly plannedIds: ReadonlySet<string>
   /**
@@ -215,7 +215,7 @@ export class AccountBuilder {
       quiet.find(({ topic }) => topic === 'part')?.atUs ?? (isHarmful ? horizon.playheadUs : null)
     const kept = own.filter((line) => harmUs === null || !isRefutedAt(line, harmUs, this.actions))
     const lines = [
-      ...describeTrigger(this, action),
+      ...describeTrigger(this, action, this.run.timeline.trace),
       ...describeRestarts(this, action, own),
       ...[...kept, ...quiet].map((line) => this.addEffect(action, line, horizon)),
     ]
@@ -250,9 +250,11 @@ export class AccountBuilder {
     const isHarmless = harms.length === 0
     const verdict = isHarmless ? this.judge(this.verdicts, findVerdict, action, horizon.lastUs) : null
     // After an outage, the rerun without the repair has too few answers to compare.
-    const isComparable = isDegradation(action)
-      ? harms.every(({ topic }) => topic !== 'errors' && topic !== 'slow')
-      : isHarmless && followUps.length === 0
+    const isComparable =
+      (this.system.isSampled && !isRepair(action)) ||
+      (isDegradation(action)
+        ? harms.every(({ topic }) => topic !== 'errors' && topic !== 'slow')
+        : isHarmless && followUps.length === 0)
     const latency =
       isComparable && this.judge(this.latencies, findLatencyChange, action, horizon.lastUs)?.line
     const isSuperseded =

@@ -1,7 +1,7 @@
 // Compares a run with a control run that lacks one action. Each harm is listed under one action only, so where actions
 // interact, their lines do not show how much difference each of them made.
 
-import { parseTriggerId } from '../../run/document/triggerId.ts'
+import { parseTriggerId } from '../../run/document/trigger.ts'
 import { type Action, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { isAtMost } from './faultSets.ts'

@@ -1,9 +1,10 @@
 // Describes the part that an action played in harm that is listed elsewhere, so that no action is left without a line.
 
+import type { Trace } from '../../../engine/trace.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
 import { pluralize } from '../../../kit/system/words.ts'
-import { parseTriggerId } from '../../run/document/triggerId.ts'
+import { fireTrigger, parseTriggerId } from '../../run/document/trigger.ts'
 import { type Action, isEndedBy, isRepair, isSlight } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Subject } from './causes.ts'
@@ -16,12 +17,23 @@ import { lowerFirst } from './replyText.ts'
 import { hasBlocked } from './requestCause.ts'
 import { SETTLE_US } from './verdict.ts'
 
-/** Names the trigger that chose the moment of an action. */
-export function describeTrigger({ system, blame }: Subject, { id }: Action): readonly Consequence[] {
+/** Names the trigger that chose the moment of an action. After a change such as another seed, it can miss its event. */
+export function describeTrigger(
+  { system, blame }: Subject,
+  { id }: Action,
+  trace: Trace,
+): readonly Consequence[] {
   const trigger = system.sandbox.triggers?.find((each) => each.id === parseTriggerId(id)?.trigger)
   if (trigger === undefined) return []
   const { row, atUs } = blame.log.occurrences.get(id)!
-  const text = `Your trigger chose this moment: “${trigger.title(blame.spec.settings)}”`
+  const nodes = blame.spec.nodes.map((node) => ({ id: node.id, process: node.process.name }))
+  const hasMissed =
+    row <= trace.rows &&
+    fireTrigger(trigger, system.sim, nodes, { row: row - 1, atUs, notes: trace.notes(row - 1) }) === null
+  const title = `“${trigger.title(blame.spec.settings)}”`
+  const text = hasMissed
+    ? `The run changed after you set the trigger ${title}, so this missed that moment`
+    : `Your trigger chose this moment: ${title}`
   return [{ text, tone: 'event', topic: 'trigger', isState: true, row, atUs }]
 }
 

@@ -3,9 +3,8 @@
 
 import { createWorld } from '../../../engine/world.ts'
 import type { WorldSpec } from '../../../engine/worldSpec.ts'
-import { nameFields } from '../../../kit/system/notes.ts'
 import { currentTiming } from '../../run/document/checks.ts'
-import { parseTriggerId } from '../../run/document/triggerId.ts'
+import { fireTrigger, parseTriggerId } from '../../run/document/trigger.ts'
 import type { Action } from './actions.ts'
 import { NoteCollector } from './noteCollector.ts'
 import type { ReplayPlan } from './replay.ts'
@@ -29,12 +28,14 @@ export function rearmTrigger(
   const world = createWorld({ ...spec, interventions: others }, { trace: notes })
   if (start !== null) world.restore(start)
   notes.isWanted = () => world.nowUs > armed.armedUs
-  while (world.step(Math.min(atUs + MAX_DELAY_US, untilUs - 1)))
-    for (const note of notes.collected) {
-      const fields = nameFields(sim.words.fields?.[note.code], note.params)
-      const command = trigger.fire({ row: world.row, atUs: world.nowUs, ...note, fields }, nodes)
-      if (command !== null)
-        return { ...spec, interventions: [...others, { id, ...currentTiming(world), do: command }] }
-    }
+  while (world.step(Math.min(atUs + MAX_DELAY_US, untilUs - 1))) {
+    const command = fireTrigger(trigger, sim, nodes, {
+      row: world.row,
+      atUs: world.nowUs,
+      notes: notes.collected,
+    })
+    if (command !== null)
+      return { ...spec, interventions: [...others, { id, ...currentTiming(world), do: command }] }
+  }
   return { ...spec, interventions: others }
 }

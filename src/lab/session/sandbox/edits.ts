@@ -52,6 +52,15 @@ export async function planEdit(
   }
 }
 
+/** A new action shifts the events after it, so each later trigger has to find its event again. */
+export async function rearmTriggers(
+  place: Place,
+  document: RunDocument,
+  fromUs: number,
+): Promise<RunDocument> {
+  return retimeTriggers(await loadSandbox(place.sim), place, document, fromUs)
+}
+
 function changeSettings(
   sandbox: Sandbox,
   recording: Recording,

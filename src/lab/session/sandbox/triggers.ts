@@ -4,9 +4,8 @@
 import { interventionsOf, type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
 import type { Intervention } from '../../../kit/engineTypes.ts'
 import type { Sandbox, Trigger } from '../../../kit/sandbox/sandbox.ts'
-import { nameFields } from '../../../kit/system/notes.ts'
 import { currentTiming } from '../../run/document/checks.ts'
-import { createTriggerId, parseTriggerId } from '../../run/document/triggerId.ts'
+import { createTriggerId, fireTrigger, parseTriggerId } from '../../run/document/trigger.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
 
 export const MAX_WAIT_US = 20_000_000
@@ -29,24 +28,26 @@ export function resolveTrigger(
     while (row >= timeline.rows && timeline.endUs < untilUs && !timeline.isFull)
       timeline.extendTo(timeline.endUs + SCAN_STEP_US)
     if (row >= timeline.rows || trace.atUs(row) > untilUs) return null
-    for (const { code, params, node } of trace.notes(row)) {
-      const fields = nameFields(sim.words.fields?.[code], params)
-      const command = trigger.fire(
-        { row, atUs: trace.atUs(row), node, code, params, fields },
-        scenario.topology,
-      )
-      if (command !== null)
-        return { id: createTriggerId(trigger.id, armedUs), ...currentTiming(timeline.at(row)), do: command }
-    }
+    const event = { row, atUs: trace.atUs(row), notes: trace.notes(row) }
+    const command = fireTrigger(trigger, sim, scenario.topology, event)
+    if (command !== null)
+      return { id: createTriggerId(trigger.id, armedUs), ...currentTiming(timeline.at(row)), do: command }
   }
 }
 
 /**
- * Recomputes the time of every trigger in the run. A trigger keeps its old time if its event does not occur before the
- * next intervention.
+ * Recomputes the time of every trigger that fires after `fromUs`. A trigger keeps its old time if its event does not
+ * occur before the next intervention.
  */
-export function retimeTriggers(sandbox: Sandbox, place: Place, document: RunDocument): RunDocument {
-  return document.added.reduce((run, { id }) => retime(sandbox, place, run, id), document)
+export function retimeTriggers(
+  sandbox: Sandbox,
+  place: Place,
+  document: RunDocument,
+  fromUs = -1,
+): RunDocument {
+  return document.added
+    .filter(({ atUs }) => atUs > fromUs)
+    .reduce((run, { id }) => retime(sandbox, place, run, id), document)
 }
 
 function retime({ triggers }: Sandbox, place: Place, document: RunDocument, id: string): RunDocument {

@@ -53,7 +53,7 @@ export function play(session: Session, script: string): Session {
   return session
 }
 
-function parseCommands(session: Session, [verb = '', ...args]: readonly string[]): readonly Command[] {
+export function parseCommands(session: Session, [verb = '', ...args]: readonly string[]): readonly Command[] {
   const ids = session.state.frame.nodes.map(({ id }) => id)
   const nodes = args[0]?.split(',') ?? []
   const node = nodes[0]!
@@ -73,9 +73,9 @@ function parseCommands(session: Session, [verb = '', ...args]: readonly string[]
     case 'sever':
       return [{ kind: 'cut', name: 'link', links: between([node], nodes.slice(1)) }]
     case 'deafen':
-      return [{ kind: 'cut', name: 'inbound', links: others.map((id) => [id, node]) }]
+      return [{ kind: 'cut', name: `${node} hears nothing`, links: others.map((id) => [id, node]) }]
     case 'mute':
-      return [{ kind: 'cut', name: 'outbound', links: others.map((id) => [node, id]) }]
+      return [{ kind: 'cut', name: `${node} not heard`, links: others.map((id) => [node, id]) }]
     case 'slow':
       return [{ kind: 'slow', node, serviceUs: us }]
     case 'slowDisk':
