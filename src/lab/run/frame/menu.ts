@@ -21,6 +21,7 @@ import { isSameJson } from '../../../kit/util/sameJson.ts'
 import type { MenuItem } from '../frame.ts'
 import { faultTitle } from '../words/titles.ts'
 import { serversOf } from './clusterOf.ts'
+import { withDistinctValue } from './writeValue.ts'
 
 type Degrade = Extract<Command, { kind: 'degrade' }>
 
@@ -108,7 +109,7 @@ function tellItems({ actions }: Sim, world: World, node: NodeView): MenuItem[] {
   return actions.flatMap((action) => {
     const told = action.to === undefined ? node : world.nodes.find(({ process }) => process === action.to)
     if (told === undefined || !told.up || !action.appliesTo(node)) return []
-    const order = action.order(node, world.history)
+    const order = withDistinctValue(action.order(node, world.history), world)
     return [item(action.id, action.title, { kind: 'tell', node: told.id, order }, action.key ?? null)]
   })
 }
