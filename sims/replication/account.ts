@@ -135,6 +135,7 @@ export const account: AccountWords<ReplicationSystem> = {
     },
     handedIn: ({ replica, key }, node, view) => describeHandover(replica, key, node, view),
     conflict: ({ replica, key, value, policy }) => ({
+      topic: `conflict ${key}`,
       text: `Both sides had written ${key}: ${RESOLUTIONS[policy]}, so ${policy === 'siblings' ? `${key} held the siblings “${value}”` : `${key} became ${value}`}`,
       mechanism: `The conflict surfaced when ${replica} handed over the writes that it had accepted alone.`,
     }),

@@ -137,7 +137,7 @@ export const invariants = defineGuarantees([
       'A saga runs as T1 … Tn, or as T1 … Tj Cj … C1: when it ends, either every step is in effect or none.',
     paper: 'Garcia-Molina and Salem 1987',
     fields: ['tx', 'name'],
-    broken: 'Saga {tx} ended with steps and compensations whose counts do not match its outcome',
+    broken: 'Saga {tx} ended with a step that was applied or compensated the wrong number of times',
     unless: onlySaga,
   },
   {

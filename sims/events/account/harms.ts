@@ -74,7 +74,7 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
       return explainFlaw(view, row, 'firstTwice')
     case 'duplicateWrites':
     case 'onceOnly':
-      return explainAppend(row, view, 'again: it did not recognize a retry or a duplicated message')
+      return explainRepeat(row, view)
     case 'overdrafts':
     case 'noOverdraft':
       return explainAppend(
@@ -279,6 +279,19 @@ function explainFlaw(view: View, row: number, kind: Flaw['kind']): string | null
   return kind === 'firstLost'
     ? `${id} crashed after committing its offset but before applying ${name}, so it resumes after that ${noun}.${impact}`
     : `${id} crashed after applying ${name} but before committing its offset, so it fetched the ${noun} again after restarting.${impact}`
+}
+
+/** Each attempt is validated separately, so one can be declined and another applied. */
+function explainRepeat(row: number, view: View): string | null {
+  const { log } = view.truth.ledger
+  const event = log.findLast((each) => each.row === row)?.event
+  if (event === undefined) return null
+  const first = log.find(
+    (each) => each.event.client === event.client && each.event.request === event.request,
+  )!.event
+  return first.kind === event.kind
+    ? explainAppend(row, view, 'again: it did not recognize a retry or a duplicated message')
+    : `The writer did not recognize ${event.client}’s repeated request and validated it again, with a different result: first ${nameEvent(first)}, then ${nameEvent(event)}. The money was withdrawn once, even if ${event.client} was told that the request was declined.`
 }
 
 function explainAppend(row: number, { truth }: View, how: string): string | null {

@@ -82,7 +82,7 @@ function whyUnanswered(view: PictureView, client: string, { server, n }: ClientM
     return [`${server} was down and did not answer this attempt, so ${client} waits for its timeout`]
   if (node.unsyncedWrites > 0)
     return [
-      `${server} answers when the event is on its disk${slownessText(view, server) === null ? '' : `, and ${server} ${slownessText(view, server)}`}`,
+      `${server} waits for fsync before replying${slownessText(view, server) === null ? '' : `, and ${server} ${slownessText(view, server)}`}`,
       'write ahead, then answer',
     ]
   return [`${client}’s request or ${server}’s response was lost, and ${client} cannot tell which`]

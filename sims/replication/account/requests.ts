@@ -50,7 +50,7 @@ export function failure(operation: Operation, view: View): string | null {
   if (hidden !== null) return hidden
   const cause = findOutage(operation, view)
   if (cause !== null && !hasTimedOutAfterOneRejection(operation, view))
-    return `it ran out of retries after being rejected because ${cause}`
+    return `it ran out of retries after being rejected because ${cause}${operation.outcome === 'unknown' && operation.f !== 'read' && operation.result !== REFUSED ? ', and at least one attempt got no reply in time' : ''}`
   const hasNewFault = view.faults.some(({ sinceUs }) => sinceUs > operation.invokedUs)
   if (cause !== null && (operation.result === REFUSED || !hasNewFault))
     return describeDetour(operation, cause)

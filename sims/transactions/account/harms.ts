@@ -238,7 +238,10 @@ function explainRepeatedSteps(writes: readonly Write[]): string | null {
     const rest = undone === 0 ? '' : ` and was compensated ${times(undone)}`
     const remark =
       undone === 0 && own.filter(hasChanges).length === 1 ? ', but only one run changed a value' : ''
-    return `Step ${number} of ${saga} ran ${times(runs)} at ${own[0]!.site}${rest}${remark} (net: ${describeDeltas(own)}).`
+    const effect = own.some(hasChanges)
+      ? `${remark} (net: ${describeDeltas(own)})`
+      : '. That step changes no value, so repeating it did not affect the data'
+    return `Step ${number} of ${saga} ran ${times(runs)} at ${own[0]!.site}${rest}${effect}.`
   })
   return sentences.slice(-MAX_NAMED).join(' ') || null
 }

@@ -123,12 +123,16 @@ function toHarm(
   describe: (count: number) => string,
 ): Harm | null {
   if (incidents === undefined || incidents.count === 0) return null
-  const { count, explanation, first, steps } = incidents
+  const { count, explanation, first, steps, events = [] } = incidents
+  const isMixed = events.some(
+    (each) => 'explanation' in each && each.explanation && each.explanation !== explanation,
+  )
   return {
     kind,
     count,
     text: describe(count),
-    explanation,
+    explanation:
+      explanation && isMixed ? `${explanation} That explains the first; the causes differ.` : explanation,
     event: first!.row + 1,
     atMs: first!.atUs / 1000,
     ...(steps && { steps }),

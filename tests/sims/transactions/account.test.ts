@@ -221,7 +221,9 @@ test('a violation is explained with its own saga, not with another that is in pr
   session.setAtStart({ settings: { protocol: 'orchestrated' }, broken: ['noStepKey'] })
   play(session, '2000').injectAll(null, [{ kind: 'cut', name: 'one way', links: [['BankB', 'k1']] }])
   const text = await explained(play(session, '5000 heal; 7000'))
-  expect(text).toContain('match its outcome → Step 1 of c1.2 ran 3 times at BankB and was compensated once')
+  expect(text).toContain(
+    'wrong number of times → Step 1 of c1.2 ran 3 times at BankB and was compensated once',
+  )
   expect(text).not.toContain('c2.2 had applied only one side')
 })
 

@@ -75,11 +75,18 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
 }
 
 function describeEnablers(subject: Subject, enablers: readonly Enabler[]): readonly string[] {
-  return enablers.map(({ action, isCertain, clients }) =>
-    isCertain
-      ? `It would not have happened ${clients ? `to ${listNodes(clients)} ` : ''}without ${nameFaults(subject, [action])}.`
-      : `In this run it also needed ${nameFaults(subject, [action])}. With other timing, it can happen without that.`,
-  )
+  const needed = enablers.filter(({ isCertain, clients }) => isCertain && !clients)
+  const names = needed.map(({ action }) => nameFaults(subject, [action]))
+  const others = enablers
+    .filter((each) => !needed.includes(each))
+    .map(({ action, clients }) =>
+      clients
+        ? `It would not have happened to ${listNodes(clients)} without ${nameFaults(subject, [action])}.`
+        : `In this run it also needed ${nameFaults(subject, [action])}. With other timing, it can happen without that.`,
+    )
+  return names.length === 0
+    ? others
+    : [`It would not have happened without ${names.join(', or without ')}.`, ...others]
 }
 
 function findRules(subject: Subject, findings: readonly Finding[]): Needed | null {

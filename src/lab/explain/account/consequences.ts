@@ -68,7 +68,7 @@ function dropFleeting(log: FindingLog, series: Series): Series {
   const actions = [...log.occurrences.values()]
   if (first?.tone !== 'stuck' || actions.every(({ atUs }) => atUs !== first.seenUs)) return series
   const untilUs = first.seenUs + IN_FLIGHT_US + TICK_US
-  const isActedOn = actions.some(({ atUs }) => first.seenUs < atUs && atUs <= untilUs)
+  const isActedOn = actions.some(({ row, atUs }) => first.row < row && atUs <= untilUs)
   const isConfirmed = log.countBetween(first.topic, first.seenUs + IN_FLIGHT_US, untilUs) > 0
   if (isActedOn || isConfirmed || log.tickAt(untilUs)!.stuck.includes(first.text)) return series
   const lasting = new Series()

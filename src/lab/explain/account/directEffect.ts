@@ -64,5 +64,5 @@ function describeImpact(command: Command, { messages, readings }: FaultImpact, n
   if (!('links' in command)) return null
   return messages === 0 && !('probability' in command)
     ? 'No message was sent over the affected links.'
-    : `Direct effect: ${impactCountText(command, 'messages', messages)} by ${milliseconds(nowUs)} ms.`
+    : `Direct effect on the network: ${impactCountText(command, 'messages', messages)} by ${milliseconds(nowUs)} ms.`
 }

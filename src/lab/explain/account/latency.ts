@@ -36,6 +36,8 @@ const KINDS: readonly Kind[] = [
 /** The successful requests of the actual run, and those of the rerun. */
 type Answers = readonly (readonly Success[])[]
 
+type Change = AccountLine & { readonly isWorse: boolean }
+
 export interface LatencyChange {
   /** Null if the latency did not change. */
   readonly line: Consequence | null
@@ -80,10 +82,21 @@ export function findLatencyChange(
         ? []
         : compareWorst(answered, knownUs - action.atUs)
     const [change] = [
-      ...kinds.flatMap((kind) => compareTypical(answered, kind, isRepair(action), knownUs - action.atUs)),
+      ...kinds.flatMap((kind) =>
+        compareTypical(
+          answered,
+          failed
+            ? { ...kind, noun: `Successful ${kind.noun.replace(/^./, (letter) => letter.toLowerCase())}` }
+            : kind,
+          isRepair(action),
+          knownUs - action.atUs,
+        ),
+      ),
       ...worst,
     ]
-    if (change === undefined) continue
+    // Requests only seem faster if the slow ones fail instead.
+    if (change === undefined || (!change.isWorse && failed! > failedWithout!)) continue
+    const { isWorse: _, ...line } = change
     const overlap =
       next !== undefined &&
       next.atUs < change.atUs &&
@@ -93,7 +106,7 @@ export function findLatencyChange(
       .join(' ')
     return {
       knownUs,
-      line: { ...change, ...(mechanism && { mechanism }), tone: 'event', topic: 'latency', isState: true },
+      line: { ...line, ...(mechanism && { mechanism }), tone: 'event', topic: 'latency', isState: true },
     }
   }
   return { knownUs: ends.at(-1)!, line: null }
@@ -110,7 +123,7 @@ function compareTypical(
   { noun, f, client }: Kind,
   isAfterRepair: boolean,
   periodUs: number,
-): readonly AccountLine[] {
+): readonly Change[] {
   const meant = answered.map((all) =>
     all.filter((each) => (f ?? each.f) === each.f && (client ?? each.client) === each.client),
   )
@@ -124,11 +137,11 @@ function compareTypical(
   if (isAfterRepair && change.isWorse) return []
   const { row, atUs } = meant[0]!.at(-1)!
   const text = `${noun} ${change.isWorse ? 'became slower' : 'were faster than they would have been'}: their p50 in the first ${milliseconds(periodUs)} ms was ${change.actual}, against ${change.other} ${IN_RERUN}`
-  return [{ text, row, atUs }]
+  return [{ text, row, atUs, isWorse: change.isWorse }]
 }
 
 /** Compares the slowest request of each kind, because a slow read can be faster than an ordinary write. */
-function compareWorst(answered: Answers, periodUs: number): readonly AccountLine[] {
+function compareWorst(answered: Answers, periodUs: number): readonly Change[] {
   const slowest = [...answered[0]!].sort((a, b) => b.latencyUs - a.latencyUs)
   return [...new Set(slowest.map(({ f }) => f))].flatMap((f) => {
     const { row, atUs, latencyUs } = slowest.find((each) => each.f === f)!
@@ -136,7 +149,7 @@ function compareWorst(answered: Answers, periodUs: number): readonly AccountLine
     const change = compare([[latencyUs], other], 1, WORST_CHANGE)
     const noun = ['read', 'write', 'request'].includes(f) ? f : `“${f}” request`
     const text = `The slowest ${noun} of the first ${milliseconds(periodUs)} ms took ${change?.actual}, against ${change?.other} ${IN_RERUN}`
-    return change?.isWorse ? [{ text, row, atUs }] : []
+    return change?.isWorse ? [{ text, row, atUs, isWorse: true }] : []
   })
 }
 

@@ -160,15 +160,21 @@ export class Oracle {
   }
 
   private count(
-    { topic, startUs, detail }: Question,
+    { topic, seenUs, startUs, detail }: Question,
     suspect: Action,
     excused: readonly Action[],
     salt: string | null,
     fromUs: number,
     untilUs: number,
   ): number {
-    const log = this.reruns.run({ suspect, excused, startUs, salt, detail }, untilUs)
-    return log.countBetween(topic, fromUs, untilUs)
+    const variant = { suspect, excused, startUs, salt, detail }
+    const log = this.reruns.run(variant, untilUs)
+    const count = log.countBetween(topic, fromUs, untilUs)
+    const repair = this.actions.find((each) => isRepair(each) && seenUs < each.atUs && each.atUs < untilUs)
+    if (repair === undefined || log.countBetween(topic, repair.atUs, untilUs) === 0) return count
+    // A later repair can cause such a finding by itself, as a heal causes an election. That does not clear the suspect.
+    const unrepaired = this.reruns.run({ ...variant, unrepairedUs: repair.atUs }, untilUs)
+    return Math.min(count, unrepaired.countBetween(topic, fromUs, untilUs))
   }
 }
 

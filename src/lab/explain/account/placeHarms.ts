@@ -13,6 +13,9 @@ import { describeMechanisms, tellHarm } from './mechanism.ts'
 import type { Story } from './requestStory.ts'
 import { isBystander, recursWithout } from './sameHarm.ts'
 
+/** Harm that resumes after this long without any is a new episode, which can have a new cause. */
+const MIN_CALM_US = 2_000_000
+
 export interface PlacedHarm extends HarmLine {
   /** A minimal set of actions whose removal prevents the harm; null if the harm could not be traced. */
   readonly faults: readonly Action[] | null
@@ -59,11 +62,10 @@ function findLastNeeded({ blame, actions }: Run, source: string, { findings }: H
   if (blamed === undefined || findings[0]!.wait === undefined) return undefined
   // A wait that the first fault began may only have been prolonged by the second.
   const { invokedUs } = findings[0]!.wait.request
-  const firstHarmUs = Math.min(
-    ...[...(blame.effects.get(source)?.values() ?? [])].flatMap(({ items: [each] }) =>
-      each?.tone === 'harm' ? each.seenUs : [],
-    ),
+  const recent = [...(blame.effects.get(source)?.values() ?? [])].flatMap(
+    (series) => series.between(invokedUs - MIN_CALM_US, findings[0]!.seenUs)[0] ?? [],
   )
+  const firstHarmUs = Math.min(...recent.flatMap(({ tone, seenUs }) => (tone === 'harm' ? seenUs : [])))
   const isBetween = ({ atUs }: Action) =>
     blamed.atUs < atUs && atUs <= Math.min(invokedUs + TICK_US, firstHarmUs)
   if (!actions.some(isBetween)) return undefined

@@ -6,7 +6,7 @@ import type { Action } from './actions.ts'
 import { isBlocked } from './attempts.ts'
 import type { Ranked } from './consequences.ts'
 import { type Episode, endsWithStall, isStallOnly, listSuccesses } from './episodes.ts'
-import { type Finding, type FindingLog, isSafetyHarm, type Success } from './findings.ts'
+import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, type Success } from './findings.ts'
 import { SECOND_US } from './replay.ts'
 
 export const RECOVERY = 'recovery'
@@ -31,7 +31,8 @@ export function describeRecovery(log: FindingLog, own: readonly Recovery[]): Ran
   const { noun, isTemporary } = own[0]!
   const subject =
     clients.length > 0 && clients.length < log.clients.size ? `${noun} from ${listNodes(clients)}` : noun
-  const mechanism = explainGap(own.find(({ success }) => success === successes[0])!)
+  const first = own.find(({ success }) => success === successes[0])!
+  const mechanism = explainEarlierAnswer(log, first) ?? explainGap(first)
   const text = isTemporary
     ? `${listNodes(clients)} got an answer again, but ${MORE_HARM}`
     : `${subject} ${describeChange(log, own)}`
@@ -73,9 +74,11 @@ function describeChange(log: FindingLog, own: readonly Recovery[]): string {
     return 'took less than 1 s again'
   if (!own.every(wasServed))
     return own.some(({ success }) => success.isDeclined) ? 'were answered again' : 'succeeded again'
-  return own[0]!.client === undefined
-    ? 'were served normally again'
-    : 'were answered within the timeout again'
+  // Latency can stay high while a queue drains, so this does not claim that service is normal.
+  const hasFailed = own.some(
+    ({ client, harms }) => client === undefined && requestHarmOf(harms.at(-1)!) === 'errors',
+  )
+  return hasFailed ? 'stopped failing' : 'were answered within the timeout again'
 }
 
 /** True if the client's first answer after its recovery was itself an anomaly, such as a stale read. */
@@ -83,6 +86,17 @@ function isWrong(log: FindingLog, { success: { row, atUs } }: Recovery): boolean
   return [...log.topics.values()].some((series) =>
     series.between(atUs, atUs).some((each) => each.row === row && isSafetyHarm(each)),
   )
+}
+
+/** An answer during a fault that harms only some requests is no recovery, but the line must not deny that answer. */
+function explainEarlierAnswer(log: FindingLog, { client, harms, success, noun }: Recovery): string | null {
+  if (client === undefined || noun !== 'Requests') return null
+  const earlier = listSuccesses(log, client, harms.at(-1)!.seenUs, success.seenUs - 1).find(({ wait }) =>
+    harms.every((each) => each.wait !== wait),
+  )
+  return earlier
+    ? `${client} had already got an answer at ${milliseconds(earlier.atUs)} ms, while other requests were still at risk.`
+    : null
 }
 
 /** A client notices a repair only at its next attempt, which makes a recovery look slower than it was. */

@@ -37,6 +37,8 @@ export interface Variant {
   readonly startUs: number
   /** If not null, the rerun uses different random numbers from the time of the suspect action onward. */
   readonly salt: string | null
+  /** Repairs from this time on are removed too. */
+  readonly unrepairedUs?: number
   readonly detail: Detail
 }
 
@@ -84,7 +86,14 @@ export class Reruns {
   run(variant: Variant, untilUs: number): FindingLog {
     const { suspect, excused, startUs, salt, detail } = variant
     const healUs = [suspect, ...excused].some(({ atUs }) => atUs < startUs) ? startUs : 0
-    const name = [detail, salt, healUs, suspect.id, ...excused.map(({ id }) => id)].join(' ')
+    const name = [
+      detail,
+      salt,
+      healUs,
+      variant.unrepairedUs,
+      suspect.id,
+      ...excused.map(({ id }) => id),
+    ].join(' ')
     if (!this.isCached(name))
       this.keys.set(name, this.prepare(planRerun(this.subject!, variant, healUs), detail, startUs))
     return this.resume(name, untilUs)
@@ -189,7 +198,7 @@ function keepDisk(intervention: Intervention): Intervention {
 
 function planRerun(
   { spec, starts, actions }: Subject,
-  { suspect, excused, salt }: Variant,
+  { suspect, excused, salt, unrepairedUs = Number.POSITIVE_INFINITY }: Variant,
   healUs: number,
 ): Plan {
   const index = actions.indexOf(suspect)
@@ -200,7 +209,10 @@ function planRerun(
   // blamed for the effects of the action under test.
   const stays = (action: Action) =>
     action.isRequest ||
-    (action !== suspect && isRepair(action) && earlier.some((each) => isEndedBy(each, action)))
+    (action !== suspect &&
+      action.atUs < unrepairedUs &&
+      isRepair(action) &&
+      earlier.some((each) => isEndedBy(each, action)))
   const undone = [...excused, ...actions.slice(index).filter((each) => !stays(each))]
   const removed = new Set(undone.filter(({ atUs }) => atUs >= healUs))
   const kept = actions.filter((each) => !removed.has(each)).flatMap(({ interventions }) => interventions)

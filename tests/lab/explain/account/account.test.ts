@@ -128,7 +128,7 @@ describe('each system', () => {
     )
     expect(await told(session)).toMatchInlineSnapshot(`
       [
-        "You crashed api1 → 42 requests failed → api1 did not answer in time → api1 failed health checks and left the rotation → Requests were served normally again",
+        "You crashed api1 → 42 requests failed → api1 did not answer in time → api1 failed health checks and left the rotation → Requests stopped failing",
       ]
     `)
     expect((await told(session))[0]).toContain(`→ ${session.outcome().failed} requests failed`)

@@ -1,0 +1,28 @@
+// What an account must and must not say. Each script also runs with `npm run experiment`.
+
+import { expect, test } from 'vitest'
+import { formatExperiment, runExperiment } from './experiment.ts'
+import CASES from './testdata/accounts.json' with { type: 'json' }
+
+/** The printed block of the first action whose title contains `title`. */
+function blockOf(text: string, title: string): string {
+  return text
+    .split(/\n(?= +[\d,.]+ ms {2}\S|Outcome| +Other harm)/)
+    .find((block) => block.split('\n')[0]!.includes(title))!
+}
+
+test.each(CASES)('$name', async ({ system, script, under, says, omits }) => {
+  const text = await formatExperiment(await runExperiment(system, script))
+  const block = under ? blockOf(text, under) : text
+  expect(block).toContain(says)
+  if (omits) expect(block).not.toContain(omits)
+})
+
+test('one undo takes back an action and the trigger’s new time', async () => {
+  const session = await runExperiment('paxos', 'seed 604; 2000 trigger afterPromises; 2100')
+  const before = session.document.added
+  await session.inject({ kind: 'tell', node: 'Alice', order: { name: 'write', key: 'x', value: 1 } })
+  expect(session.document.added[0]!.atUs).toBeLessThan(before[0]!.atUs)
+  session.undo()
+  expect(session.document.added).toEqual(before)
+})
