@@ -149,7 +149,9 @@ export const account: AccountWords<LoadSystem> = {
       if (waitUs < MIN_REPORTED_WAIT_US) return null
       return {
         subject: node,
-        text: `resent unanswered calls to ${server}, one of them after ${milliseconds(waitUs)} ms`,
+        text: `resent calls to ${server}, one of them after ${milliseconds(waitUs)} ms`,
+        mechanism:
+          'A driver resends a call that went to a node which no longer serves it, or that was rejected during a failover or reconfiguration.',
       }
     },
     acquires: (_, node) => ({ text: `${node} took over the lease` }),

@@ -22,7 +22,7 @@ import {
   stuck,
 } from '../../src/kit/index.ts'
 import { explainHarm, explainReuse, findRegion, MIN_MISSED_US } from './account/harms.ts'
-import { describeMiss, hadTimeToArrive, listMissing, writesIn } from './account/writes.ts'
+import { describeMiss, hadTimeToArrive, listMissing, nameWithRegion, writesIn } from './account/writes.ts'
 import type { RegionRecord } from './observer/truth.ts'
 import { cellOf, isConflict, lowestBalance, mergesOperations, replay } from './protocol/resolution.ts'
 import { formatMoney, formatValue } from './protocol/text.ts'
@@ -282,7 +282,7 @@ function findPermanentGaps(view: View): readonly Condition[] {
     if (missed === undefined || haltedStatusOf(view, id) !== null) return []
     const isCarrier = (message: object) => (message as Partial<Replicate>).writes?.[0]?.id === missed.id
     if (mayStillArrive(view, isCarrier)) return []
-    const text = `${id} had missed a write that is never resent, so it cannot apply any later write that depends on it`
+    const text = `${id} had missed ${nameWithRegion(missed)}, which is never resent. It cannot apply any later write that depends on it, so the regions stay diverged`
     return [{ topic: `gap ${id}`, tone: 'event', text }]
   })
 }
@@ -336,17 +336,6 @@ function describeDecline({ client, value, invokedUs }: Operation, view: View): s
   return `Declined: the balance in ${id} was ${isExact ? formatMoney(balance) : 'too low'}${gap}`
 }
 
-/** Identifies the write that a read returned, if several writes had that same value. */
-function describeAmbiguousRead({ id, client, key, result }: Operation, view: View): string | null {
-  const { region } = nodesRunning(view.nodes, 'client').find((node) => node.id === client)!.memory!
-  const isSame = (write: Write) => write.key === key && write.value === result
-  const source = view.truth.regions.find((each) => each.id === region)!.held[key]?.find(isSame)
-  if (source === undefined || view.truth.wrong.some(({ operation }) => operation === id)) return null
-  if (writesIn(view).every((write) => !isSame(write) || write.id === source.id)) return null
-  const { client: author, invokedUs } = view.history[source.id]!
-  return `${client} got ${formatValue(key, source.value)}, which ${author} wrote at ${milliseconds(invokedUs)} ms`
-}
-
 function reply(operation: Operation, view: View): string | null {
   const { id, f, client, key, outcome, result } = operation
   const { truth } = view
@@ -356,7 +345,7 @@ function reply(operation: Operation, view: View): string | null {
     const value = formatValue(key, result as Value)
     if (isConflict(key, result)) return `${client} got conflicting values, ${value}`
     if (key === CART) return `${client} got ${describeCart(value)}`
-    return key === BALANCE ? `${client} got a balance of ${value}` : describeAmbiguousRead(operation, view)
+    return key === BALANCE ? `${client} got a balance of ${value}` : null
   }
   const { write } = truth.lineage[id]!
   const holders: NodeId[] = truth.regions

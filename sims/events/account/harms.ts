@@ -31,7 +31,7 @@ const READ_CAUSES: Readonly<Record<ReadSource['cause'], string>> = {
   writerAway: 'it could not fetch from the writer',
   lag: 'it had not fetched and applied that part yet',
   orphans:
-    'still held events that the writer’s crash had erased, and would skip new events that reuse their numbers',
+    'still held events that the writer had lost, and therefore ignored any new event that reused their numbers',
   skipped: 'It had skipped an event, which only a rebuild fetches again',
   repeated: 'It had applied an event twice',
   corrupt: 'Its balances did not match the events in the log',
@@ -277,7 +277,7 @@ function explainFlaw(view: View, row: number, kind: Flaw['kind']): string | null
   const noun = isBatch ? 'batch' : 'event'
   const impact = !isBatch && event?.kind === 'refused' ? ' That event changes no balance.' : ''
   return kind === 'firstLost'
-    ? `${id} crashed after committing its offset but before applying ${name}, so it resumes after that ${noun}.${impact}`
+    ? `${id} crashed after committing its offset but before persisting ${name}, so it resumes after that ${noun}.${impact}`
     : `${id} crashed after applying ${name} but before committing its offset, so it fetched the ${noun} again after restarting.${impact}`
 }
 

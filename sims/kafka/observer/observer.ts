@@ -149,9 +149,10 @@ function checkPoll(check: Check, consumer: kit.NodeId, { lastPoll, generation }:
     ...lastPoll.entries.map(formatRecord),
   ].slice(-MAX_PROCESSED)
   const log = truth.logs[lastPoll.partition]!
-  recordPoll(world, log, lastPoll.entries[0]!, lastPoll.offset)
+  recordPoll(world, log, consumer, lastPoll)
   const isDeposed =
     generation < controllerOf(world).disk.generation && findOwner(world, lastPoll.partition) !== consumer
+  if (isDeposed) log.poll.isResumed = false
   for (const [i, entry] of lastPoll.entries.entries()) {
     const offset = lastPoll.offset + i
     if (log.ids[offset] !== entry.id) {
@@ -172,10 +173,18 @@ function checkPoll(check: Check, consumer: kit.NodeId, { lastPoll, generation }:
   }
 }
 
-/** A gap between polls is an interruption only if a record waited or the leader changed. */
-function recordPoll({ nowUs, history }: Check['world'], log: TrueLog, first: Entry, offset: number): void {
+/** A gap between polls is an interruption only if a record waited, or the leader or the consumer changed. */
+function recordPoll(
+  { nowUs, history }: Check['world'],
+  log: TrueLog,
+  consumer: kit.NodeId,
+  { entries, offset }: NonNullable<ConsumerMemory['lastPoll']>,
+): void {
+  const first = entries[0]!
+  const isHandover = log.reader.id !== '' && log.reader.id !== consumer
+  const isDisturbed =
+    isHandover || log.epoch > log.poll.epoch || nowUs - history[first.id]!.invokedUs > MIN_GAP_US
   const gapUs = nowUs - log.poll.atUs
-  const isDisturbed = log.epoch > log.poll.epoch || nowUs - history[first.id]!.invokedUs > MIN_GAP_US
   log.poll = {
     atUs: nowUs,
     epoch: log.epoch,

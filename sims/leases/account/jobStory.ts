@@ -63,7 +63,11 @@ export function explainJob(operation: Operation, view: View): string | null {
         ? text
         : `${text} (${SLOWED_STEPS.test(text) ? 'the affected steps took ' : ''}${milliseconds(us)} ms${periods > 1 ? ' in total' : ''})`,
     )
-  const restarts = describeRestarts(view, workerOf(view.nodes, operation.client), invokedUs)
+  const restarts = describeRestarts(
+    view,
+    workerOf(view.nodes, operation.client),
+    findStartUs(operation, view),
+  )
   const isContention =
     unusual.length === 0 && restarts === '' && phases.some(([text]) => text.endsWith('own job'))
   return `${isContention ? 'the workers competed for the lock. ' : ''}${clauses.join('; ')}${restarts}`
@@ -99,6 +103,11 @@ function findArrivalUs({ client, invokedUs }: Operation, view: View): number {
   return invokedUs + meanLatencyUs(faultsDuring(view, invokedUs), client, workerOf(view.nodes, client))
 }
 
+/** Until then, the worker may be busy with an earlier job that its client gave up on. */
+function findStartUs({ id }: Operation, { truth, nowUs }: View): number {
+  return truth.ledger.startedUs[id] ?? nowUs
+}
+
 function findSpan({ spans }: Moment, node: NodeId, kind: SpanKind): Span | undefined {
   return spans.findLast((span) => span.node === node && span.kind === kind)
 }
@@ -119,7 +128,7 @@ function describeMoment(moment: Moment, operation: Operation): string {
   const halt = haltedStatusOf(moment, worker)
   if (halt !== null) return `its worker, ${worker}, was ${halt}`
   if (ask) return describeLockWait(moment, worker)
-  if (hold) return describeWork(moment, worker, hold.fromUs < invokedUs)
+  if (hold) return describeWork(moment, worker, moment.us < findStartUs(operation, moment.view))
   return describeBlock(moment, client, worker) ?? describeSilence(moment, operation, worker)
 }
 

@@ -78,6 +78,8 @@ function onWorker(
   const { token: before } = memo
   watchWorker(truth, world, view, memo)
   if (memory === null) return
+  const operation = memory.job && truth.jobs[jobName(memory.job.client, memory.job.n)]
+  if (typeof operation === 'number') truth.ledger.startedUs[operation] ??= world.nowUs
   checkLeaseExpiry(truth, view.id, memory, report)
   truth.toldVersion = Math.max(truth.toldVersion, memory.version)
   // A worker in the 'works' phase has read the file, so the storage has accepted its token.

@@ -31,6 +31,9 @@ export function describeUnhealthy(view: View, caller: NodeId, server: NodeId): A
           topic: `takenOut ${server}`,
           subject: caller,
           text: `stopped using ${server} after failed health checks`,
+          ...((haltedStatusOf(view, server) !== null || boxPlan(to).hangs) && {
+            mechanism: `Until then, requests that needed ${server} waited for it without a reply.`,
+          }),
         }
   if (haltedStatusOf(view, server) !== null || boxPlan(to).hangs) return { subject: server, text: LEFT }
   if (!canTalk(view, caller, server))

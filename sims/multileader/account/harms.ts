@@ -5,6 +5,7 @@ import {
   ALL_COPIES_LOST,
   faultsDuring,
   haltedStatusOf,
+  hasDiskWipe,
   isCut,
   joinWithAnd,
   listNodes,
@@ -295,7 +296,9 @@ function explainGap(
   if (blocker === undefined) return null
   const state = view.truth.lineage[blocker.id]!.unreachable[region]
   const miss =
-    state === undefined ? '' : `. It was ${state} when ${regionOf(blocker)} sent ${nameOf(blocker)}`
+    state === undefined
+      ? ''
+      : `. It was ${state} when ${regionOf(blocker)} sent that earlier write, ${nameOf(blocker)}, at ${milliseconds(view.truth.lineage[blocker.id]!.acceptedUs)} ms`
   const loss = truncatedUs >= 0 ? '. Its crash had erased entries from its log' : ''
   return `${region} applies writes in causal order, and was also missing an earlier one${miss}${loss}`
 }
@@ -333,7 +336,7 @@ function explainLoss({ operation, incident }: WrongOperation, view: View): strin
   const { resolution } = view.settings
   const accepted = `${regionOf(lost)} accepted ${nameOf(lost)}`
   if (incident.explanation === ALL_COPIES_LOST)
-    return `${accepted} and lost it in a crash before any other region kept a copy.${describeIsolation(lost, incident.atUs, view)}`
+    return `${accepted} and lost it in a ${hasDiskWipe(faultsDuring(view, incident.atUs), regionOf(lost)) ? 'disk wipe' : 'crash'} before any other region kept a copy.${describeIsolation(lost, incident.atUs, view)}`
   if (!isLastWriteWins(resolution))
     return lost.key === BALANCE && !view.broken?.dropsSiblings
       ? `${accepted}, but a later write continued from a concurrent balance that did not include it.`

@@ -63,7 +63,10 @@ function checkRead(scope: Scope, read: Operation, acked: typeof NONE, seen: Vect
   const { truncatedUs } = truth.regions.find(({ id }) => id === region)!
   const { acceptedUs, unreachable } = truth.lineage[missed.id]!
   const isForgotten = truncatedUs > acceptedUs && !(region in unreachable)
-  const explanation = regionOf(missed) === region || isForgotten ? FORGOTTEN : ASYNC
+  const lag = world.broken?.noAntiEntropy
+    ? `${ASYNC} Without anti-entropy, a region that misses a write never catches up.`
+    : ASYNC
+  const explanation = regionOf(missed) === region || isForgotten ? FORGOTTEN : lag
   markWrong(scope, { operation: read.id, word: 'stale', truth: formatTask(missed) }, explanation)
   const wasCut = isCut(world, regionOf(missed), region)
   recordEvidence(scope, { kind: 'stale', missed, wasCut, truncatedUs, seen })

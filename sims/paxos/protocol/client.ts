@@ -125,7 +125,9 @@ export const actions = kit.forClients<System>([
     id: 'compete',
     title: 'Write a competing value',
     order(_, history) {
-      const key = writesIn(history).at(-1)?.key ?? 'x'
+      // A user means to compete with their own write, rather than with one of the workload's.
+      const keys = writesIn(history).map(({ key }) => key)
+      const key = keys.findLast((each) => !each.startsWith('r')) ?? keys.at(-1) ?? 'x'
       return { name: 'write', key, value: unusedValue(history, key) }
     },
   },

@@ -133,7 +133,7 @@ export function describeMaskedLoss(key: string, view: View): AccountEvent | null
   return {
     topic: 'maskedLoss',
     text: `${nameOf(put)} was acknowledged, but no replica kept it`,
-    mechanism: `${explainInversion(put, older, view)} The concurrent write ${nameOf(rival)} also outranked it.`,
+    mechanism: `${explainInversion(put, older, view)} The concurrent write ${nameOf(rival)} also outranked it, so it does not count as a lost write.`,
     repeats: (count) =>
       `Older writes outranked ${pluralize(count, 'more acknowledged write')} (${count > 1 ? 'including ' : ''}${nameOf(put)})`,
   }

@@ -153,7 +153,7 @@ function explainRejection(operation: Operation, coordinator: NodeId, view: Past)
   if (!isStrict) return null
   const isWriteBack = f === 'read' && view.settings.writeBack && reached >= r && reached < w
   const need = outcome === 'unknown' || isWriteBack ? w : r
-  const purpose = isWriteBack ? ' to write the value back' : describeReadPhase(operation, { r, w })
+  const purpose = isWriteBack ? ' to write the value back' : describeReadPhase(operation)
   if (reached >= need) return null
   const late =
     outcome === 'unknown'
@@ -164,8 +164,8 @@ function explainRejection(operation: Operation, coordinator: NodeId, view: Past)
 }
 
 /** A write that definitely failed never got past its read, which needs R replies rather than W. */
-function describeReadPhase({ f, outcome }: Operation, { r, w }: Pick<QuorumSizes, 'r' | 'w'>): string {
-  return f === 'write' && outcome === 'fail' && r !== w ? ' to read the current version first' : ''
+function describeReadPhase({ f, outcome }: Operation): string {
+  return f === 'write' && outcome === 'fail' ? ' to read the current version first' : ''
 }
 
 /** True if, when the request began, one fsync on this replica outlasted the coordinator's last deadline. */
@@ -222,7 +222,7 @@ function explainLateReplies(operation: Operation, coordinator: NodeId, view: Pas
     prompt.length < sizes.w
   if (isWriteBack)
     return `${coordinator} had its read quorum, but could not write the value back to W = ${sizes.w} replicas while ${joinWithAnd(causes)}`
-  return `${coordinator} got too few replies for a quorum${describeReadPhase(operation, sizes)} while ${joinWithAnd(causes)}`
+  return `${coordinator} got too few replies for a quorum${describeReadPhase(operation)} while ${joinWithAnd(causes)}`
 }
 
 /** Explains a sloppy write that timed out because each of its two phases first waited for unreachable replicas. */

@@ -204,7 +204,7 @@ function explainUnconfirmedRead(
 ): string | null {
   const check = settings.reads === 'lease' ? 'trusted its lease' : 'answered from its own state'
   if (successor !== null)
-    return `${server} ${check} without confirming that it was still the leader. ${successor} had replaced it${isCutOff ? ', but was cut off from it' : ''}.`
+    return `${server} ${check} without confirming that it was still the leader. ${successor} had replaced it${isCutOff ? `, but ${server} was cut off from ${successor}` : ''}.`
   const lag = isCutOff ? 'was cut off from the leader' : 'had not yet applied the latest write'
   return settings.reads === 'local'
     ? `${server} ${check}, but ${lag}. Local reads do not check for that.`

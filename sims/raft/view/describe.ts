@@ -174,7 +174,7 @@ function formatRecordedValue(value: unknown): string {
 }
 
 function arrivalOfReply(m: AppendEntriesReply, from: NodeId, to: NodeId): string {
-  if (!m.success) return `${from} rejected ${to}’s entries, which already knows that`
+  if (!m.success) return `${from} rejected ${to}’s entries, as ${to} already knew`
   if (m.matchIndex === 0) return `${from} acknowledges ${to}’s heartbeat in term ${m.term}`
   return `${from} acknowledges ${to}’s entries up to ${m.matchIndex} in term ${m.term}`
 }

@@ -62,7 +62,7 @@ export const { describe, look, arrival } = describeMessages<ReplicationMessage>(
       arrival: (m, from, to) =>
         m.success
           ? `${from} confirms to ${to} again that it has all entries up to ${m.match}`
-          : `${from} rejected ${to}’s entries, which already knows that`,
+          : `${from} rejected ${to}’s entries, as ${to} already knew`,
     },
     Handover: {
       caption: 'merge local writes',

@@ -14,7 +14,7 @@ test('a read model stays wrong after the log is wiped, until it is rebuilt', asy
     seed: '2',
   })
   expect(text).toContain('The wipe of w’s disk erased events 1 to 4 from the log')
-  expect(text).toContain('r1 and r2 still held events that the writer’s crash had erased')
+  expect(text).toContain('r1 and r2 still held events that the writer had lost')
   expect(text).toContain('r2 contains events that the log no longer has')
 })
 

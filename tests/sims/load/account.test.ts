@@ -160,7 +160,7 @@ test.each(['crash db-1', 'pause db-2'])('the delay that "%s" causes is reported'
   const text = await tell(`1000 ${fault}; 2500`, {
     line: 'users (100 req/s, 50% writes) -> api -> db (sync)',
   })
-  expect(text).toMatch(/resent unanswered calls to db-\d, one of them after [34]\d\d ms/)
+  expect(text).toMatch(/resent calls to db-\d, one of them after [34]\d\d ms/)
 })
 
 test('a full queue is named even if its server has just left the rotation', async () => {

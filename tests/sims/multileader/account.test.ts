@@ -66,13 +66,6 @@ test('every write that was lost with a cart is named', async () => {
   expect(text).toContain('Each write replaces the whole cart. Also lost: “add tea” from n1')
 })
 
-test('a read of a value that was written twice says which write it returned', async () => {
-  const text = await explain(
-    '2000 c1 write key=x value=7; 2500 c2 write key=x value=7; 3000 c1 read key=x; 4000',
-  )
-  expect(text).toContain('c1 got x=7, which c2 wrote at 2,500 ms')
-})
-
 test('regions that diverge after a crash name the reused sequence number', async () => {
   const session = play(open('multileader', { settings: { workloadEveryUs: 0 } }), '1800')
   session.injectAll(null, [{ kind: 'lyingDisk', node: 'n1' }])

@@ -19,6 +19,7 @@ import {
   isRepair,
 } from './actions.ts'
 import { describeAction } from './actionText.ts'
+import { describeAftermath } from './aftermath.ts'
 import { Blame } from './blame.ts'
 import { addCauses } from './causes.ts'
 import { type Horizon, listEvents, type Ranked, selectLines } from './consequences.ts'
@@ -209,13 +210,15 @@ export class AccountBuilder {
     const control = isRecoveryTold
       ? null
       : compareWithControl(this, action, harms.get(action.id) ?? [], horizon.playheadUs)
-    const quiet = describeQuiet(this, action, own, harms, horizon, control)
+    const aftermath = describeAftermath(this, action, harms)
+    const quiet = describeQuiet(this, action, [...own, ...aftermath], harms, horizon, control)
     const isHarmful = control?.totals.some(({ count, without }) => count > without)
     const harmUs =
       quiet.find(({ topic }) => topic === 'part')?.atUs ?? (isHarmful ? horizon.playheadUs : null)
     const kept = own.filter((line) => harmUs === null || !isRefutedAt(line, harmUs, this.actions))
     const lines = [
       ...describeTrigger(this, action, this.run.timeline.trace),
+      ...aftermath,
       ...describeRestarts(this, action, own),
       ...[...kept, ...quiet].map((line) => this.addEffect(action, line, horizon)),
     ]
@@ -230,7 +233,8 @@ export class AccountBuilder {
     if (!explanation) return line
     return {
       ...line,
-      explanation: line.tone === 'stuck' ? `That has an earlier cause. ${explanation}` : explanation,
+      explanation:
+        line.tone === 'stuck' ? `That was already so before this action. ${explanation}` : explanation,
     }
   }
 

@@ -9,7 +9,7 @@ import { type Action, endBeforeNext } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Enabler } from './enablers.ts'
 import { countLike, isAtMost, minimize } from './faultSets.ts'
-import { type Finding, isSafetyHarm, isViolation } from './findings.ts'
+import { type Finding, type FindingLog, isSafetyHarm, isViolation, requestHarmOf } from './findings.ts'
 import { isWithinExpected } from './oracle.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
@@ -37,6 +37,7 @@ export interface Subject {
 interface Needed {
   readonly ids: readonly string[]
   readonly left: number
+  readonly failsMore?: boolean
 }
 
 /**
@@ -119,13 +120,18 @@ function findSettings(subject: Subject, findings: readonly Finding[]): Needed | 
     const holdsWith = (keys: readonly string[]) => !unless?.({ ...actual, ...defaultsOf(sim, keys) })
     if (holdsWith([]) || !holdsWith(changed)) continue
     const ids = minimize(changed, holdsWith)
-    const countWith = (keys: readonly string[]) =>
-      keys.length === 0 ? null : countIfPrevented(subject, findings, { settings: defaultsOf(sim, keys) })
-    const left = countWith(ids)
-    // The guarantee may need more settings than this particular harm does.
-    if (left !== null) return { ids: minimize(ids, (keys) => countWith(keys) === left), left }
+    const edit = { settings: defaultsOf(sim, ids) }
+    const left = countIfPrevented(subject, findings, edit)
+    if (left !== null) return { ids, left, failsMore: failsMore(subject, findings.at(-1)!, edit) }
   }
   return null
+}
+
+/** A safer setting often prevents a wrong answer by giving none. */
+function failsMore({ blame }: Subject, last: Finding, edit: Edit): boolean {
+  const count = (log: FindingLog) =>
+    log.countAll((first) => requestHarmOf(first) === 'errors', 0, last.seenUs)
+  return count(blame.oracle.reruns.runEdited(edit, detailOf(last), last.seenUs)) > count(blame.log) + 1
 }
 
 function defaultsOf({ settings }: Sim, keys: readonly string[]): Settings {
@@ -170,7 +176,7 @@ export function nameBugs({ rules }: Sim, ids: readonly string[]): string {
 /** Names each setting as its sandbox control does, if it has one. */
 function describeSettings(
   { system: { sim, sandbox }, blame: { spec } }: Subject,
-  { ids, left }: Needed,
+  { ids, left, failsMore }: Needed,
 ): string {
   const nodes = spec.nodes.map(({ id, process }) => ({ id, process: process.name }))
   const buttons = (sandbox.controls?.(spec.settings, nodes) ?? []).flatMap(({ title, options }) =>
@@ -185,7 +191,7 @@ function describeSettings(
     .filter(({ key }) => ids.includes(key) && chosen.every(({ settings }) => settings[key] !== restored[key]))
     .map((setting) => ({ title: setting.title, label: settingText(setting, setting.default) }))
   const changes = [...chosen, ...others].map(({ title, label }) => `“${title}” set to “${label}”`)
-  return `With ${listNodes(changes)}, ${describeLeft(left)}.`
+  return `With ${listNodes(changes)}, ${describeLeft(left)}${failsMore ? ', but more requests fail' : ''}.`
 }
 
 function describeLeft(count: number): string {

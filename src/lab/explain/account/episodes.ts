@@ -45,3 +45,8 @@ export function isStallOnly({ harms }: Episode): boolean {
 export function endsWithStall({ harms }: Episode): boolean {
   return requestHarmOf(harms.at(-1)!) === 'stalls'
 }
+
+/** True for a read if only writes were harmed, and the reverse. */
+export function isOfOtherKind(harms: readonly Finding[], { f }: Success): boolean {
+  return harms.every(({ wait }) => wait?.isRead === (f !== 'read'))
+}

@@ -100,7 +100,7 @@ export function findLatencyChange(
     const overlap =
       next !== undefined &&
       next.atUs < change.atUs &&
-      `Both runs include the action at ${milliseconds(next.atUs)} ms, so this may be their combined effect.`
+      `Both runs include the action at ${milliseconds(next.atUs)} ms.`
     const mechanism = [worst.includes(change) && explainWait(log, change.row), overlap]
       .filter(Boolean)
       .join(' ')
@@ -148,7 +148,7 @@ function compareWorst(answered: Answers, periodUs: number): readonly Change[] {
     const other = answered[1]!.filter((each) => each.f === f).map((each) => each.latencyUs)
     const change = compare([[latencyUs], other], 1, WORST_CHANGE)
     const noun = ['read', 'write', 'request'].includes(f) ? f : `“${f}” request`
-    const text = `The slowest ${noun} of the first ${milliseconds(periodUs)} ms took ${change?.actual}, against ${change?.other} ${IN_RERUN}`
+    const text = `The slowest ${noun} that finished in the first ${milliseconds(periodUs)} ms took ${change?.actual}, against ${change?.other} ${IN_RERUN}`
     return change?.isWorse ? [{ text, row, atUs, isWorse: true }] : []
   })
 }

@@ -7,12 +7,12 @@ import type { Playhead } from '../../run/timeline/seek.ts'
 import { type Action, isDegradation, isEndedBy, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Horizon, Ranked } from './consequences.ts'
-import { type Episode, isStallOnly, listSuccesses } from './episodes.ts'
+import { type Episode, isOfOtherKind, isStallOnly, listSuccesses } from './episodes.ts'
 import { type Finding, type FindingLog, requestHarmOf, type Success, TICK_US } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import { listOutages } from './outages.ts'
 import type { Consequence } from './picture.ts'
-import { describeRecovery, MORE_HARM, RECOVERY, type Recovery } from './recoveryText.ts'
+import { describeChange, describeRecovery, MORE_HARM, RECOVERY, type Recovery } from './recoveryText.ts'
 import { SECOND_US } from './replay.ts'
 
 /** A gap between two successful requests counts as a complete outage if it lasts at least this long. */
@@ -45,6 +45,7 @@ export function listRecoveries(
       success,
       owner,
       isTemporary,
+      change: describeChange(blame.log, episode, success),
       noun: nameRecovered(blame.log, episode, success, owner),
     }
   })
@@ -102,7 +103,7 @@ function harmsLater({ client, cause, harms }: Episode, success: Success, playhea
 }
 
 function splitByWording(own: readonly Recovery[]): readonly (readonly Recovery[])[] {
-  const keyOf = ({ noun, isTemporary }: Recovery) => (isTemporary ? '' : noun)
+  const keyOf = ({ noun, change, isTemporary }: Recovery) => (isTemporary ? '' : `${noun} ${change}`)
   return [...new Set(own.map(keyOf))].map((key) => own.filter((each) => keyOf(each) === key))
 }
 
@@ -198,7 +199,6 @@ function findRecovery(
   const fromUs =
     client === undefined ? lastHarmUs : Math.max(lastHarmUs, findEndUs(blame, actions, episode, lastUs))
   if (fromUs > lastUs) return undefined
-  const maxLatencyUs = isStallOnly(episode) ? STALL_MARGIN_US : Number.POSITIVE_INFINITY
   // Damage that outlasts every fault, such as a corrupt read model, does not keep requests from succeeding.
   const isBlocked = (us: number) =>
     (client === undefined || cause.untilUs === cause.atUs || log.tickAt(us)?.effects !== null) &&
@@ -207,6 +207,7 @@ function findRecovery(
   const wasServed = listSuccesses(log, client, harms[0]!.seenUs, lastHarmUs - 1).some(
     (each) => !isOfOtherKind(harms, each),
   )
+  const maxLatencyUs = wasServed && isStallOnly(episode) ? STALL_MARGIN_US : Number.POSITIVE_INFINITY
   const lateRow = wasServed ? harms.reduce((last, { wait }) => Math.max(last, wait?.endRow ?? -1), -1) : -1
   const successes = listSuccesses(log, client, fromUs, lastUs)
   const isNormal = ({ row, seenUs, latencyUs }: Success) =>
@@ -223,10 +224,6 @@ function wasSpared(log: FindingLog, { cause, client, harms }: Episode, success: 
     ...log.successes.between(Math.min(fromUs, cause.atUs + SECOND_US), harms.at(-1)!.seenUs),
   ]
   return meanwhile.some((each) => isOfOtherKind(harms, each))
-}
-
-function isOfOtherKind(harms: readonly Finding[], { f }: Success): boolean {
-  return harms.every(({ wait }) => wait?.isRead === (f !== 'read'))
 }
 
 /** The time until which a fault could still harm a client, even if the client's requests happened to avoid it. */

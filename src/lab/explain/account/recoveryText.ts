@@ -5,7 +5,7 @@ import { milliseconds } from '../../../kit/system/words.ts'
 import type { Action } from './actions.ts'
 import { isBlocked } from './attempts.ts'
 import type { Ranked } from './consequences.ts'
-import { type Episode, endsWithStall, isStallOnly, listSuccesses } from './episodes.ts'
+import { type Episode, endsWithStall, isOfOtherKind, listSuccesses } from './episodes.ts'
 import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, type Success } from './findings.ts'
 import { SECOND_US } from './replay.ts'
 
@@ -13,12 +13,15 @@ export const RECOVERY = 'recovery'
 export const MORE_HARM = 'some later requests were still slow or unsuccessful'
 /** A recovery that comes this long after its repair or the last harm is explained. */
 const NOTABLE_GAP_US = 800_000
+const SINCE = 'as they had been since'
 
 export interface Recovery extends Episode {
   readonly success: Success
   readonly owner: Action
   /** What recovered: "Requests", or only "Reads" or "Writes". */
   readonly noun: string
+  /** A predicate such as "succeeded again". Recoveries share a line only if they agree on it. */
+  readonly change: string
   /** True if another fault was already in force, and harmed the client afterwards. */
   readonly isTemporary: boolean
 }
@@ -32,10 +35,10 @@ export function describeRecovery(log: FindingLog, own: readonly Recovery[]): Ran
   const subject =
     clients.length > 0 && clients.length < log.clients.size ? `${noun} from ${listNodes(clients)}` : noun
   const first = own.find(({ success }) => success === successes[0])!
-  const mechanism = explainEarlierAnswer(log, first) ?? explainGap(first)
+  const mechanism = first.change.includes(SINCE) ? null : explainGap(first)
   const text = isTemporary
     ? `${listNodes(clients)} got an answer again, but ${MORE_HARM}`
-    : `${subject} ${describeChange(log, own)}`
+    : `${subject} ${first.change}`
   const until = last.row > row && clients.length > 0 && { until: { row: last.row, atUs: last.atUs } }
   return {
     line: {
@@ -60,43 +63,33 @@ function findSampledEnd({ client, harms, success, owner }: Recovery): Finding | 
 }
 
 /** Distinguishes the end of an outage from the end of a period in which only some requests were harmed. */
-function describeChange(log: FindingLog, own: readonly Recovery[]): string {
-  const wasServed = ({ client, harms, success }: Recovery) =>
-    listSuccesses(log, client, harms[0]!.seenUs, success.seenUs - 1).length > 0
-  if (own.some((each) => each.client !== undefined && isWrong(log, each)))
+export function describeChange(log: FindingLog, episode: Episode, success: Success): string {
+  const { client, harms } = episode
+  const answers = listSuccesses(log, client, harms[0]!.seenUs, success.seenUs - 1)
+  if (client !== undefined && isWrongAnswer(log, success))
     return 'were answered again, but not always correctly'
-  if (
-    own.every(
-      (each) =>
-        isStallOnly(each) || (endsWithStall(each) && wasServed(each) && each.success.latencyUs < SECOND_US),
-    )
-  )
-    return 'took less than 1 s again'
-  if (!own.every(wasServed))
-    return own.some(({ success }) => success.isDeclined) ? 'were answered again' : 'succeeded again'
+  if (answers.length === 0) return success.isDeclined ? 'were answered again' : 'succeeded again'
   // Latency can stay high while a queue drains, so this does not claim that service is normal.
-  const hasFailed = own.some(
-    ({ client, harms }) => client === undefined && requestHarmOf(harms.at(-1)!) === 'errors',
-  )
-  return hasFailed ? 'stopped failing' : 'were answered within the timeout again'
+  if (client === undefined && requestHarmOf(harms.at(-1)!) === 'errors') return 'stopped failing'
+  const earlier =
+    client && answers.find((each) => !isOfOtherKind(harms, each) && isUnharmedSince(log, each, success))
+  if (earlier) return `were answered in time, ${SINCE} ${milliseconds(earlier.atUs)} ms`
+  return endsWithStall(episode) && success.latencyUs < SECOND_US
+    ? 'took less than 1 s again'
+    : 'were answered within the timeout again'
 }
 
-/** True if the client's first answer after its recovery was itself an anomaly, such as a stale read. */
-function isWrong(log: FindingLog, { success: { row, atUs } }: Recovery): boolean {
+/** An answer during a fault that harms only some requests is no recovery, but "again" would deny that answer. */
+function isUnharmedSince(log: FindingLog, { client, atUs, latencyUs }: Success, until: Success): boolean {
+  const isItsHarm = (first: Finding) => requestHarmOf(first) !== null && first.node === client
+  return log.countAll(isItsHarm, atUs - latencyUs + 1, until.atUs) === 0
+}
+
+/** True if the answer was itself an anomaly, such as a stale read. */
+export function isWrongAnswer(log: FindingLog, { row, atUs }: Success): boolean {
   return [...log.topics.values()].some((series) =>
     series.between(atUs, atUs).some((each) => each.row === row && isSafetyHarm(each)),
   )
-}
-
-/** An answer during a fault that harms only some requests is no recovery, but the line must not deny that answer. */
-function explainEarlierAnswer(log: FindingLog, { client, harms, success, noun }: Recovery): string | null {
-  if (client === undefined || noun !== 'Requests') return null
-  const earlier = listSuccesses(log, client, harms.at(-1)!.seenUs, success.seenUs - 1).find(({ wait }) =>
-    harms.every((each) => each.wait !== wait),
-  )
-  return earlier
-    ? `${client} had already got an answer at ${milliseconds(earlier.atUs)} ms, while other requests were still at risk.`
-    : null
 }
 
 /** A client notices a repair only at its next attempt, which makes a recovery look slower than it was. */

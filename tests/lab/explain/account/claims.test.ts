@@ -130,7 +130,7 @@ test.each([
     { seed: '350' },
     '2000 mute w2; 6000 heal; 11000',
     0,
-    'Requests from c1 took less than 1 s again',
+    'Requests from c1 succeeded again',
   ],
   [
     'requests that merely avoid a fault have not recovered',
@@ -138,7 +138,7 @@ test.each([
     { seed: '249', settings: { cacheTtlUs: 10_000_000 } },
     '2000 mute n3; 7000 heal; 13000',
     1,
-    'within the timeout again',
+    'were answered in time, as they had been since',
   ],
   [
     'an overdraft follows the withdrawal that raced another',

@@ -1,0 +1,58 @@
+// Says what a repair meant for the harm to data that its fault had been doing.
+
+import { type Action, isEndedBy, isRepair } from './actions.ts'
+import type { Subject } from './causes.ts'
+import { until } from './consequences.ts'
+import { listSuccesses } from './episodes.ts'
+import { type FindingLog, isSafetyHarm, sumCounts } from './findings.ts'
+import type { Consequence } from './picture.ts'
+import type { PlacedHarm } from './placeHarms.ts'
+import { isWrongAnswer } from './recoveryText.ts'
+import { lowerFirst } from './replyText.ts'
+import { SETTLE_US } from './verdict.ts'
+
+export function describeAftermath(
+  subject: Subject,
+  repair: Action,
+  harms: ReadonlyMap<string, readonly PlacedHarm[]>,
+): readonly Consequence[] {
+  if (!isRepair(repair)) return []
+  const { actions, blame, system } = subject
+  const ended = actions
+    .filter((fault) => isEndedBy(fault, repair))
+    .flatMap((fault) => (harms.get(fault.id) ?? []).map((harm) => ({ fault, harm })))
+  const stale = ended.findLast(({ harm }) => harm.line.topic === 'staleReads')?.harm
+  return [
+    ...ended.flatMap(({ fault, harm }) => describeContinued(subject, repair, fault, harm) ?? []),
+    ...(stale && !system.isSampled ? describeFreshRead(blame.log, repair, stale) : []),
+  ]
+}
+
+function describeContinued(
+  { blame, describe }: Subject,
+  repair: Action,
+  fault: Action,
+  { line, findings }: PlacedHarm,
+): Consequence | null {
+  const later = findings.filter(({ atUs }) => atUs > repair.atUs)
+  const [first] = later
+  if (!first?.counted || !isSafetyHarm(first) || first === findings[0]) return null
+  if (line.count !== sumCounts(findings) || later.at(-1)!.atUs - repair.atUs < SETTLE_US) return null
+  const harm = lowerFirst(first.counted(sumCounts(later)), blame.spec.nodes)
+  const text = `The harm under “${describe(fault)}” outlasted its fault. After this, ${harm}`
+  const { row, atUs } = first
+  return { text, tone: 'event', topic: 'aftermath', isState: true, row, atUs, ...until(first, later.at(-1)!) }
+}
+
+/** Reports the next read of the client that got the last stale one, if it came after the repair and was right. */
+function describeFreshRead(log: FindingLog, repair: Action, { visible }: PlacedHarm): readonly Consequence[] {
+  const last = visible.at(-1)!
+  const client = log.successes.between(last.atUs, last.atUs).find(({ row }) => row === last.row)?.client
+  const next = listSuccesses(log, client, last.atUs + 1, Number.POSITIVE_INFINITY).find(
+    ({ f }) => f === 'read',
+  )
+  if (client === undefined || next === undefined || next.atUs <= repair.atUs || isWrongAnswer(log, next))
+    return []
+  const text = `${client} read up-to-date data again`
+  return [{ text, tone: 'event', topic: 'aftermath', isState: true, row: next.row, atUs: next.atUs }]
+}
