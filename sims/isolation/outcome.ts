@@ -75,7 +75,12 @@ function findLostCommits({ truth, history }: View): NonNullable<Findings['lostWr
     .map((lost) => {
       const acknowledged = completionOf(history[lost.operation]!)
       const { row, atUs } = acknowledged.row > lost.row ? acknowledged : lost
-      return { row, atUs, explanation: lost.isOnLostDisk ? DISK_FAILURE : ASYNC_COMMIT }
+      return {
+        row,
+        atUs,
+        operation: lost.operation,
+        explanation: lost.isOnLostDisk ? DISK_FAILURE : ASYNC_COMMIT,
+      }
     })
   return incidentsAt(losses)
 }

@@ -26,6 +26,7 @@ import { hasLease } from './database/status.ts'
 import { rules } from './guarantees.ts'
 import { describeIncident } from './incidents.ts'
 import { INVARIANTS } from './invariants/index.ts'
+import { latencyAtUs } from './ledger/histogram.ts'
 import { lengthOf } from './parts/fifo.ts'
 import { isKafka, isQueue, isReplicated, isServer } from './parts/roles.ts'
 import { describeKafkaRole, describeStreams, explainLostRecords, kafkaEvents } from './stream/account.ts'
@@ -151,7 +152,7 @@ export const account: AccountWords<LoadSystem> = {
         subject: node,
         text: `resent calls to ${server}, one of them after ${milliseconds(waitUs)} ms`,
         mechanism:
-          'A driver resends a call that went to a node which no longer serves it, or that was rejected during a failover or reconfiguration.',
+          'A driver resends a call if its node is too slow to answer a probe, is no longer the leader, or rejects the call during a failover or reconfiguration.',
       }
     },
     acquires: (_, node) => ({ text: `${node} took over the lease` }),
@@ -189,6 +190,7 @@ export const account: AccountWords<LoadSystem> = {
     slow: ledger.tally.slow,
     deadLetters: ledger.deadLetters,
   }),
+  histogram: { copy: ({ truth }) => [...truth.ledger.tally.latencies], percentileUs: latencyAtUs },
   role: (id, view) => describeRole(id, view) ?? describeKafkaRole(id, view),
   order: ({ name, isBroken }, node) =>
     name === 'promote'

@@ -113,7 +113,7 @@ export const account: AccountWords<RaftSystem> = {
       }
     },
     barred: (_, node) => ({ text: `${node} could not rejoin: it lost its votes and log with its disk` }),
-    snapshotInstalled: (_, node) => ({ subject: node, text: 'caught up from a snapshot' }),
+    snapshotInstalled: (_, node) => ({ subject: node, text: 'installed a snapshot from the leader' }),
     compacted: ({ index }, node) => ({
       text: `${node} compacted its log up to entry ${index}`,
       isMinor: true,

@@ -23,7 +23,10 @@ async function listMenus(session: Session, system: string): Promise<string[]> {
     ...listItems(null),
     ...controls.flatMap(({ title, options }) => [
       title,
-      ...options.map(({ name, isChosen }) => `  option ${name}${isChosen ? ' (selected)' : ''}`),
+      ...options.map(
+        ({ name, label, isChosen }) =>
+          `  option ${name}${label ? ` (button: ${label})` : ''}${isChosen ? ' (selected)' : ''}`,
+      ),
     ]),
     'Other controls',
     ...list('trigger', triggers),

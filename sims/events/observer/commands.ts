@@ -22,6 +22,7 @@ export function lostCommands(
       return [
         {
           ...(crash.row > operation.completedRow! ? crash : completionOf(operation)),
+          operation: operation.id,
           explanation: UNREPLICATED,
         },
       ]

@@ -149,7 +149,7 @@ function checkPoll(check: Check, consumer: kit.NodeId, { lastPoll, generation }:
     ...lastPoll.entries.map(formatRecord),
   ].slice(-MAX_PROCESSED)
   const log = truth.logs[lastPoll.partition]!
-  recordPoll(world, log, consumer, lastPoll)
+  recordPoll(world, log, lastPoll)
   const isDeposed =
     generation < controllerOf(world).disk.generation && findOwner(world, lastPoll.partition) !== consumer
   if (isDeposed) log.poll.isResumed = false
@@ -173,15 +173,17 @@ function checkPoll(check: Check, consumer: kit.NodeId, { lastPoll, generation }:
   }
 }
 
-/** A gap between polls is an interruption only if a record waited, or the leader or the consumer changed. */
+/** A gap between polls is an interruption only if a record waited, the leader changed, or the reader left the group. */
 function recordPoll(
-  { nowUs, history }: Check['world'],
+  world: Check['world'],
   log: TrueLog,
-  consumer: kit.NodeId,
   { entries, offset }: NonNullable<ConsumerMemory['lastPoll']>,
 ): void {
   const first = entries[0]!
-  const isHandover = log.reader.id !== '' && log.reader.id !== consumer
+  const { nowUs, history } = world
+  const isHandover =
+    log.reader.id !== '' &&
+    controllerOf(world).memory?.group.members.every(({ id }) => id !== log.reader.id) === true
   const isDisturbed =
     isHandover || log.epoch > log.poll.epoch || nowUs - history[first.id]!.invokedUs > MIN_GAP_US
   const gapUs = nowUs - log.poll.atUs
@@ -223,7 +225,7 @@ function checkOrder(check: Check, entry: Entry, log: TrueLog): void {
     )
   const unsequenced =
     entry.sequence === null
-      ? 'Without idempotence, a record can overtake an earlier one that is delayed or retried.'
+      ? 'Without idempotence, which also needs acks=all, a record can overtake an earlier one that is delayed or retried.'
       : null
   kit.recordIncident(
     truth.outOfOrder,

@@ -212,11 +212,14 @@ function explainLag(
   // Within the configured delays, the replica would have lacked the write without any fault.
   if (obstacle !== null && behindUs >= applyDelayUs + shipDelayUs)
     return `At the time of that write, ${obstacle}`
-  if (behindUs <= applyDelayUs + shipDelayUs + latencyMaxUs + LAG_MARGIN_US) {
+  const readUs = view.history[operation]!.completedUs ?? invokedUs
+  const block = describeBlock(faultsDuring(view, writtenUs, readUs), primary, replica)
+  const normalUs = applyDelayUs + shipDelayUs + latencyMaxUs + LAG_MARGIN_US
+  // A read that was held up can be answered long after the write was due.
+  if (behindUs <= normalUs && (block === null || readUs - writtenUs <= normalUs + 2 * latencyMaxUs)) {
     if (applyDelayUs > 0) return `Replicas apply each write ${milliseconds(applyDelayUs)} ms late`
     if (shipDelayUs > 0) return `The primary ships each write ${milliseconds(shipDelayUs)} ms late`
   }
-  const block = describeBlock(faultsDuring(view, writtenUs, invokedUs), primary, replica)
   return block === null ? 'It had not caught up yet' : `Before that write could arrive, ${block}`
 }
 

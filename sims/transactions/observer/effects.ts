@@ -102,9 +102,9 @@ function nthApplication(effects: readonly Effect[], nth: number): EventRef | und
 function lossOf(
   operation: Operation,
   { last, abort }: Effect,
-): EventRef & { readonly explanation: string | null } {
+): EventRef & { readonly operation: number; readonly explanation: string | null } {
   const { row, atUs } = notBeforeAnswer(abort ?? last?.erasedBy ?? last ?? completionOf(operation), operation)
-  return { row, atUs, explanation: last?.erasedBy ? UNREPLICATED : null }
+  return { row, atUs, operation: operation.id, explanation: last?.erasedBy ? UNREPLICATED : null }
 }
 
 function notBeforeAnswer(event: EventRef, operation: Operation): EventRef {

@@ -94,7 +94,7 @@ function noAnswer(view: PictureView, { id, client }: Operation): Answer {
   if (haltText(view, client) !== null)
     return singleFactAnswer(`${client} is paused and cannot process a reply`)
   const halt = haltText(view, coordinator)
-  if (halt !== null) return singleFactAnswer(`${coordinator}, which it asked, ${halt}`)
+  if (halt !== null) return singleFactAnswer(`The coordinator, ${coordinator}, ${halt}`)
   if (isDisconnected(view, client, coordinator))
     return singleFactAnswer(
       isCut(view, client, coordinator)

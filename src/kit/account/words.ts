@@ -108,6 +108,11 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
    * frequent that `recordIncident` drops their events between two audits. It is called often, so it must be cheap.
    */
   runningHarms?(view: AccountView<S>): Readonly<Record<string, Incidents>>
+  /** The latencies of all successful requests so far, for a system whose history is only a sample. */
+  readonly histogram?: {
+    copy(view: AccountView<S>): readonly number[]
+    percentileUs(counts: readonly number[], fraction: number): number | null
+  }
   /** Formats the count of each kind of failure or anomaly. The keys are outcome fields or detail ids. */
   readonly harms?: Readonly<Record<string, (count: number) => string>>
   /**

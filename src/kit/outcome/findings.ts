@@ -14,6 +14,8 @@ export interface EventRef {
 export interface Incident extends EventRef {
   /** How the incident came about, as a sentence. The account attributes the incidents of each mechanism separately. */
   readonly mechanism?: string
+  /** The id of the operation that was harmed. */
+  readonly operation?: number
 }
 
 /** How often one kind of harm occurred. The record is plain JSON, so an observer can store it in the observer state. */

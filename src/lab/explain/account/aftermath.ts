@@ -9,7 +9,9 @@ import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { isWrongAnswer } from './recoveryText.ts'
 import { lowerFirst } from './replyText.ts'
-import { SETTLE_US } from './verdict.ts'
+
+/** Harm this soon after a repair is part of catching up. */
+const CATCH_UP_US = 700_000
 
 export function describeAftermath(
   subject: Subject,
@@ -37,7 +39,7 @@ function describeContinued(
   const later = findings.filter(({ atUs }) => atUs > repair.atUs)
   const [first] = later
   if (!first?.counted || !isSafetyHarm(first) || first === findings[0]) return null
-  if (line.count !== sumCounts(findings) || later.at(-1)!.atUs - repair.atUs < SETTLE_US) return null
+  if (line.count !== sumCounts(findings) || later.at(-1)!.atUs - repair.atUs < CATCH_UP_US) return null
   const harm = lowerFirst(first.counted(sumCounts(later)), blame.spec.nodes)
   const text = `The harm under “${describe(fault)}” outlasted its fault. After this, ${harm}`
   const { row, atUs } = first

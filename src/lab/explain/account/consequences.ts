@@ -15,6 +15,8 @@ const MAX_CONSEQUENCES = 8
 const MIN_RESPONSES = 4
 /** Major events may take this many lines, because the last of them often tells how the story ended. */
 const MAX_RESPONSES = 10
+/** What blocks a system often changes once, as when it stops waiting for a replica and rejects writes instead. */
+const MIN_BLOCKAGES = 2
 const MAJOR_RANK = 3
 /** The maximum number of findings that are scanned for the node names to list in one line. */
 const MAX_SUBJECTS = 200
@@ -106,13 +108,13 @@ export function selectLines(
     MIN_RESPONSES,
     Math.min(MAX_RESPONSES, ranked.filter(({ rank }) => rank === MAJOR_RANK).length),
   )
-  const early = Math.max(1, MAX_CONSEQUENCES - responses - kept.length)
+  const early = Math.max(MIN_BLOCKAGES, MAX_CONSEQUENCES - responses - kept.length)
   const chosen = [
     ...stuck.slice(0, early),
     ...others.slice(0, responses),
     ...stuck.slice(early),
     ...others.slice(responses),
-  ].slice(0, Math.max(responses + Math.min(1, stuck.length), MAX_CONSEQUENCES - kept.length))
+  ].slice(0, Math.max(responses + Math.min(MIN_BLOCKAGES, stuck.length), MAX_CONSEQUENCES - kept.length))
   // Within one event: what happened, then the harm's aftermath, then the resulting state.
   const order = ({ isState, topic, dueUs }: Consequence) =>
     dueUs ? -1 : isState ? 2 : Number(topic === 'fate')

@@ -159,6 +159,8 @@ export interface Tick extends EventRef {
   readonly isWaiting: boolean
   /** What each active fault has done so far, by its id. Reruns do not record it. */
   readonly effects: ReadonlyMap<string, string> | null
+  /** The system's latency histogram, at actions and whole seconds. */
+  readonly latencies: readonly number[] | undefined
 }
 
 /** A request that got an answer, which may be a correct "no". */

@@ -89,14 +89,14 @@ export class HarmAudit {
       if (change + undone > 0) this.report(harm, change + undone, nowUs)
       if (change < 0 && harm.topic === 'lostWrites') this.reportRecovery(-change, nowUs)
     }
-    if (this.isExplained) this.followRequests(nowUs)
+    if (this.isExplained) this.followRequests(findings.lostWrites?.events ?? [], nowUs)
     this.harms = byTopic(harms)
     this.row = this.world.row
     for (const { events } of this.running.values()) events.length = 0
   }
 
   /** Tells each explicitly requested write that has been lost or has reappeared since the previous audit. */
-  private followRequests(nowUs: number): void {
+  private followRequests(incidents: readonly Incident[], nowUs: number): void {
     const losses = this.log.topics.get('lostWrites')?.between(0, nowUs) ?? []
     if (losses.length === 0) return
     const lost = this.listLostWrites()
@@ -104,13 +104,14 @@ export class HarmAudit {
     for (const [id, { lines }] of this.log.ordered) {
       const operation = this.world.history[id]!
       const last = lines.findLast(({ topic }) => topic === 'reply' || topic === 'loss')
-      const isLost = lost.includes(operation)
+      const own = incidents.find((each) => each.operation === id)
+      const isLost = own !== undefined || lost.includes(operation)
       if (last === undefined || operation.outcome !== 'ok' || isLost === (last.tone === 'harm')) continue
       const later = recent.filter(({ row }) => row >= last.row)
       const loss = isLost ? (later.find(({ harmed }) => harmed === operation) ?? later.at(-1)) : undefined
-      const { row, atUs } = loss ?? this.now(nowUs)
-      const isExact = loss?.harmed === operation || later[0]?.row === row
-      const text = isExact ? 'The write was later lost' : 'By then, the write had been lost'
+      const { row, atUs } = own ?? loss ?? this.now(nowUs)
+      const isExact = own !== undefined || loss?.harmed === operation || later[0]?.row === row
+      const text = isExact ? describeLoss(operation) : 'By then, the write had been lost'
       if (isLost) lines.push({ text, tone: 'harm', topic: 'loss', row, atUs })
       else if (last.topic === 'loss' || operation.f === 'write')
         lines.push({ text: 'The write reappeared', tone: 'event', topic: 'loss', isState: true, row, atUs })
@@ -197,6 +198,11 @@ export class HarmAudit {
   private now(seenUs: number): EventRef & Pick<Finding, 'seenUs'> {
     return { row: this.world.row, atUs: this.world.nowUs, seenUs }
   }
+}
+
+/** A transaction counts as lost if any of its writes is. */
+function describeLoss({ f }: Operation): string {
+  return f === 'write' ? 'The write was later lost' : 'An acknowledged write of this request was lost'
 }
 
 function onlyOf<T>(items: readonly T[]): T | undefined {

@@ -1,11 +1,14 @@
 // Reports that an action made requests slower or faster, by comparing them with a rerun without the action.
 
+import type { AccountWords } from '../../../kit/account/words.ts'
+import { joinWithAnd } from '../../../kit/explain/obstacles.ts'
 import { percentile } from '../../../kit/metrics/metric.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isDegradation, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { type FindingLog, requestHarmOf, type Success, TICK_US } from './findings.ts'
 import type { AccountLine, Consequence } from './picture.ts'
+import { SECOND_US } from './replay.ts'
 import { tellRequest } from './requestStory.ts'
 
 /** A large change shows in the first period. A small one, or one that affects only writes, needs a longer one. */
@@ -19,6 +22,11 @@ const P50_CHANGE = { factor: 1.25, minUs: 15_000 }
 const CLIENT_CHANGE = { factor: 3, minUs: 100_000 }
 const QUARTILES = [0.25, 0.75]
 const WORST_CHANGE = { factor: 1.5, minUs: 40_000 }
+const MIN_HISTOGRAM_SAMPLES = 20
+const PERCENTILES = [
+  { name: 'p50', fraction: 0.5, threshold: P50_CHANGE },
+  { name: 'p99', fraction: 0.99, threshold: { factor: 2, minUs: 100_000 } },
+]
 const IN_RERUN = 'in a rerun without this action'
 
 interface Kind {
@@ -36,7 +44,14 @@ const KINDS: readonly Kind[] = [
 /** The successful requests of the actual run, and those of the rerun. */
 type Answers = readonly (readonly Success[])[]
 
-type Change = AccountLine & { readonly isWorse: boolean }
+type Change = AccountLine & Pick<Consequence, 'mechanism'>
+
+interface Period {
+  readonly log: FindingLog
+  readonly rerun: FindingLog
+  readonly action: Action
+  readonly untilUs: number
+}
 
 export interface LatencyChange {
   /** Null if the latency did not change. */
@@ -57,59 +72,88 @@ export function findLatencyChange(
 ): LatencyChange | null {
   const isLasting = isDegradation(action)
   const endUs = isLasting ? action.untilUs : (next?.atUs ?? Number.POSITIVE_INFINITY)
-  const ends = PERIODS_US.map((us) => Math.min(action.atUs + us, endUs))
-  // A request that had long been waiting was delayed by something else.
-  const isNew = ({ atUs, latencyUs }: Success) => atUs - latencyUs > action.atUs - TICK_US
-  const kinds = [...KINDS, ...[...log.clients].map((client) => ({ noun: `Requests from ${client}`, client }))]
+  const { histogram } = system.words
+  const ends = PERIODS_US.slice(histogram ? 1 : 0).map((us) => Math.min(action.atUs + us, endUs))
   for (const knownUs of new Set(ends)) {
     if (knownUs > lastUs) return null
     if (log.successes.countBetween(action.atUs, knownUs) === 0) continue
     const rerun = isLasting
       ? oracle.reruns.runEdited({ removed: [action] }, 'events', knownUs)
       : oracle.logWithout(action, knownUs)
-    const answered = [log, rerun].map(({ successes }) =>
-      successes.between(action.atUs, knownUs).filter(isNew),
-    )
-    // If the rerun fails more requests, its slowest ones are missing from its successes.
-    const [failed, failedWithout] = [log, rerun].map((each) =>
-      each.countAll((first) => requestHarmOf(first) === 'errors', action.atUs, knownUs),
-    )
-    // One slow request would understate a lasting slowdown, which shows in the median of a longer period.
-    const isEarly = isLasting && knownUs < ends.at(-1)!
-    // A sample of the requests has a median, but not their maximum.
-    const worst =
-      isEarly || system.isSampled || isRepair(action) || failedWithout! > failed!
-        ? []
-        : compareWorst(answered, knownUs - action.atUs)
-    const [change] = [
-      ...kinds.flatMap((kind) =>
-        compareTypical(
-          answered,
-          failed
-            ? { ...kind, noun: `Successful ${kind.noun.replace(/^./, (letter) => letter.toLowerCase())}` }
-            : kind,
-          isRepair(action),
-          knownUs - action.atUs,
-        ),
-      ),
-      ...worst,
-    ]
-    // Requests only seem faster if the slow ones fail instead.
-    if (change === undefined || (!change.isWorse && failed! > failedWithout!)) continue
-    const { isWorse: _, ...line } = change
+    const period = { log, rerun, action, untilUs: knownUs }
+    const change = histogram
+      ? compareHistograms(period, histogram)
+      : compareRequests(period, isLasting && knownUs < ends.at(-1)!)
+    if (change === undefined) continue
     const overlap =
       next !== undefined &&
       next.atUs < change.atUs &&
       `Both runs include the action at ${milliseconds(next.atUs)} ms.`
-    const mechanism = [worst.includes(change) && explainWait(log, change.row), overlap]
-      .filter(Boolean)
-      .join(' ')
+    const mechanism = [change.mechanism, overlap].filter(Boolean).join(' ')
     return {
       knownUs,
-      line: { ...line, ...(mechanism && { mechanism }), tone: 'event', topic: 'latency', isState: true },
+      line: { ...change, ...(mechanism && { mechanism }), tone: 'event', topic: 'latency', isState: true },
     }
   }
   return { knownUs: ends.at(-1)!, line: null }
+}
+
+/** Positive if the action made more requests fail. A run's slowest requests are missing from its successes if they fail. */
+function countExtraFailures({ log, rerun, action, untilUs }: Period): number {
+  const count = (each: FindingLog) =>
+    each.countAll((first) => requestHarmOf(first) === 'errors', action.atUs, untilUs)
+  return count(log) - count(rerun)
+}
+
+/** With `isEarly`, only medians count: one slow request would understate a lasting slowdown. */
+function compareRequests(period: Period, isEarly: boolean): Change | undefined {
+  const { log, rerun, action, untilUs } = period
+  // A request that had long been waiting was delayed by something else.
+  const isNew = ({ atUs, latencyUs }: Success) => atUs - latencyUs > action.atUs - TICK_US
+  const answered = [log, rerun].map(({ successes }) => successes.between(action.atUs, untilUs).filter(isNew))
+  const kinds = [...KINDS, ...[...log.clients].map((client) => ({ noun: `Requests from ${client}`, client }))]
+  const [typical] = kinds.flatMap((kind) =>
+    compareTypical(answered, kind, isRepair(action), untilUs - action.atUs),
+  )
+  if (typical || isEarly || isRepair(action) || countExtraFailures(period) < 0) return typical
+  const [worst] = compareWorst(answered, untilUs - action.atUs)
+  const mechanism = worst && explainWait(log, worst.row)
+  return mechanism ? { ...worst, mechanism } : worst
+}
+
+/** Compares all successful requests up to the period's last whole second. */
+function compareHistograms(
+  period: Period,
+  { percentileUs }: NonNullable<AccountWords['histogram']>,
+): Change | undefined {
+  const { log, rerun, action } = period
+  const untilUs = period.untilUs - (period.untilUs % SECOND_US)
+  const [start, ...ends] = [
+    log.tickAt(action.atUs),
+    ...[log, rerun].map(({ ticks }) => ticks.between(untilUs, untilUs)[0]),
+  ]
+  const counts = ends.map(
+    (tick) => tick?.latencies?.map((count, i) => count - (start?.latencies?.[i] ?? 0)) ?? [],
+  )
+  if (counts.some((each) => each.reduce((a, b) => a + b, 0) < MIN_HISTOGRAM_SAMPLES)) return undefined
+  const changes = PERCENTILES.flatMap(({ name, fraction, threshold }) => {
+    const [actualUs, otherUs] = counts.map((each) => percentileUs(each, fraction)!)
+    const change = compare([[actualUs!], [otherUs!]], 1, threshold)
+    const isFair = change?.isWorse ? !isRepair(action) : countExtraFailures(period) <= 0
+    return change && isFair ? { ...change, name } : []
+  })
+  const alike = changes.filter(({ isWorse }) => isWorse === changes[0]!.isWorse)
+  if (alike.length === 0) return undefined
+  const [actual, other] = [
+    alike.map(({ name, actual }) => `${name} was ${actual}`),
+    alike.map((each) => each.other),
+  ].map(joinWithAnd)
+  const text = `Successful requests ${describeDirection(alike[0]!.isWorse)}: in the first ${milliseconds(untilUs - action.atUs)} ms, ${actual}, against ${other} ${IN_RERUN}`
+  return { text, row: ends[0]!.row, atUs: ends[0]!.atUs }
+}
+
+function describeDirection(isWorse: boolean): string {
+  return isWorse ? 'became slower' : 'were faster than they would have been'
 }
 
 /** Explains the request that ended at `row`, if something was seen to block it. */
@@ -136,8 +180,8 @@ function compareTypical(
   // Without the repair, only the requests that avoid the fault succeed, and those tend to be the fast ones.
   if (isAfterRepair && change.isWorse) return []
   const { row, atUs } = meant[0]!.at(-1)!
-  const text = `${noun} ${change.isWorse ? 'became slower' : 'were faster than they would have been'}: their p50 in the first ${milliseconds(periodUs)} ms was ${change.actual}, against ${change.other} ${IN_RERUN}`
-  return [{ text, row, atUs, isWorse: change.isWorse }]
+  const text = `${noun} ${describeDirection(change.isWorse)}: their p50 in the first ${milliseconds(periodUs)} ms was ${change.actual}, against ${change.other} ${IN_RERUN}`
+  return [{ text, row, atUs }]
 }
 
 /** Compares the slowest request of each kind, because a slow read can be faster than an ordinary write. */
@@ -149,7 +193,7 @@ function compareWorst(answered: Answers, periodUs: number): readonly Change[] {
     const change = compare([[latencyUs], other], 1, WORST_CHANGE)
     const noun = ['read', 'write', 'request'].includes(f) ? f : `“${f}” request`
     const text = `The slowest ${noun} that finished in the first ${milliseconds(periodUs)} ms took ${change?.actual}, against ${change?.other} ${IN_RERUN}`
-    return change?.isWorse ? [{ text, row, atUs, isWorse: true }] : []
+    return change?.isWorse ? [{ text, row, atUs }] : []
   })
 }
 

@@ -74,6 +74,7 @@ export function describeChange(log: FindingLog, episode: Episode, success: Succe
   const earlier =
     client && answers.find((each) => !isOfOtherKind(harms, each) && isUnharmedSince(log, each, success))
   if (earlier) return `were answered in time, ${SINCE} ${milliseconds(earlier.atUs)} ms`
+  if (harms.every((each) => requestHarmOf(each) === 'errors') && !success.isDeclined) return 'stopped failing'
   return endsWithStall(episode) && success.latencyUs < SECOND_US
     ? 'took less than 1 s again'
     : 'were answered within the timeout again'

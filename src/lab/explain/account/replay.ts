@@ -146,7 +146,7 @@ export class Replay {
     this.log.occurrences.set(intervention.id, { row: world.row, atUs: world.nowUs, roles, obstacle })
     const following = world.interventions[next + 1]
     const isLastOfGroup = following?.atUs !== intervention.atUs || following.after !== intervention.after
-    if (isLastOfGroup) this.tick(world.nowUs)
+    if (isLastOfGroup) this.tick(world.nowUs, true)
   }
 
   private listRoles(): ReadonlyMap<string, string> {
@@ -215,7 +215,7 @@ export class Replay {
       : finding
   }
 
-  private tick(seenUs: number): void {
+  private tick(seenUs: number, isAction = false): void {
     const { world, log } = this
     const place = { row: world.row, atUs: world.nowUs, seenUs, count: 1 } as const
     const hasBooted = seenUs > 0
@@ -236,6 +236,7 @@ export class Replay {
       safe: textsOf('safe')[0] ?? null,
       isWaiting,
       effects,
+      latencies: isAction || seenUs % SECOND_US === 0 ? this.system.words.histogram?.copy(view) : undefined,
       ...place,
     })
   }

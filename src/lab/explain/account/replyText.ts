@@ -54,7 +54,7 @@ export function nameRequest({ sim, words }: Wording, operation: Operation): stri
 /** Prefixes a reply with the servers at which the client retried: "c1 retried at n2 and got x=3". */
 export function describeRetried(client: string, servers: readonly string[], reply: string): string {
   const start = `${client} retried at ${listNodes([...new Set(servers)])}`
-  if (!reply.startsWith(`${client} `)) return `${start}. ${reply}`
+  if (!reply.startsWith(`${client} `)) return `${start.replace(' retried', ' had retried')}. ${reply}`
   return `${start}${new Set(servers).size > 1 ? ', then' : ' and'}${reply.slice(client.length)}`
 }
 

@@ -205,9 +205,17 @@ export class RequestWatch implements MessageListener {
     else if (!pending.isLate && this.isOverdue(operation)) {
       pending.isLate = true
       this.report('slow', operation)
-      const text = `${operation.client} got no reply within its timeout`
+      const text = `${operation.client} had no result within the client timeout`
       if (operation.outcome === 'pending' && isUntold())
-        lines!.push({ text, tone: 'stuck', topic: 'slow', row, atUs, ...this.explain(operation) })
+        lines!.push({
+          text,
+          tone: 'stuck',
+          topic: 'slow',
+          row,
+          atUs,
+          ...this.findDue('slow', operation),
+          ...this.explain(operation),
+        })
     } else if (!pending.isLate && !pending.isStalled && this.isStalled(operation)) {
       pending.isStalled = true
       this.report('stalls', operation)
@@ -304,14 +312,19 @@ export class RequestWatch implements MessageListener {
     return requestStatus(operation, this.system.sim.isAnswer) === 'answered'
   }
 
+  /** No event marks the moment at which a wait becomes too long, so it is noticed only at the next one. */
+  private findDue(kind: RequestHarm, { invokedUs }: Operation): Pick<Consequence, 'dueUs'> {
+    const { nowUs, settings, disturbedUs } = this.world
+    const limitUs = kind === 'stalls' ? STALL_MARGIN_US : clientTimeoutUs(settings)
+    const dueUs = Math.max(invokedUs + limitUs, disturbedUs)
+    return kind !== 'errors' && dueUs < nowUs ? { dueUs } : {}
+  }
+
   private report(kind: RequestHarm, operation: Operation): void {
     if (this.system.isSampled) return
     const { client } = operation
-    const { row, nowUs: atUs, settings } = this.world
-    // No event marks the moment at which a wait becomes too long, so it is noticed only at the next one.
-    const limitUs = kind === 'stalls' ? STALL_MARGIN_US : clientTimeoutUs(settings)
-    const dueUs = Math.max(operation.invokedUs + limitUs, this.world.disturbedUs)
-    const due = kind !== 'errors' && dueUs < atUs && { dueUs }
+    const { row, nowUs: atUs } = this.world
+    const due = this.findDue(kind, operation)
     const place = { row, atUs, ...due, seenUs: atUs, node: client, wait: this.waitOf(operation) }
     // Use one topic per client, because each client's requests may be failing due to a different fault.
     const topic = `${kind} ${client}`

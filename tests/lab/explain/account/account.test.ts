@@ -90,7 +90,7 @@ describe('each system', () => {
     )
     expect(await told(play(session, '8000 restart k1; 12000'))).toMatchInlineSnapshot(`
       [
-        "You placed an order → c1 got no reply within its timeout → Transaction c1.1@2 committed (request c1.1, run after a coordinator restart)",
+        "You placed an order → c1 had no result within the client timeout → Transaction c1.1@2 committed (request c1.1, run after a coordinator restart)",
         "You crashed the coordinator, k1 → stock, card and courier held their locks and waited for k1’s decision → 1 request waited past the client timeout",
         "You restarted the coordinator, k1 → k1 had no record of transaction c1.1, so it presumed abort → card, stock and courier learned that c1.1 had aborted and released the locks → k1 received request c1.1 again and ran it as a new transaction, c1.1@2 → Outcome of c1’s interrupted order: transaction c1.1@2 committed (request c1.1, run after a coordinator restart) → Requests succeeded again",
       ]
@@ -114,9 +114,9 @@ describe('each system', () => {
     expect(await run('leases', { settings: IDLE }, script)).toMatchInlineSnapshot(`
       [
         "You asked to add 1 to the file as c1 → The job finished and left the file at 2",
-        "You paused the lock holder, w1 → w2 waited for w1’s lease to expire → 2 requests waited over 1 s → w1’s lease expired: w1 was paused, and no renewal came in time → w2 got the lock with token 2 while w1 still had token 1",
+        "You paused the lock holder, w1 → w2 waited for w1’s lease to expire → 2 requests waited over 1 s → w1’s lease expired: w1 was paused, and no renewal came in time → w2 got the lock with token 2 while w1 still had token 1 → Requests from c2 succeeded again",
         "You asked to add 1 to the file as c2 → The job finished and left the file at 1",
-        "You resumed w1 → w1 saw that its lease had expired and did not write → No request failed",
+        "You resumed w1 → w1 saw that its lease had expired and did not write → Requests from c1 succeeded again",
       ]
     `)
   })

@@ -17,7 +17,7 @@ test.each([
     'quorum',
     '2000 cut n1,n2,Alice; 2500 Alice write key=x value=77 level=any; 6000 heal; 10000',
     { seed: '293', settings: { r: 1, w: 1 } },
-    'Reads from Bob were answered',
+    'Reads from Bob stopped failing',
   ],
   [
     'a recovery that waits for a retry says so',

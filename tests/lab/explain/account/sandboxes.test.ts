@@ -103,7 +103,7 @@ describe('isolation', () => {
       '1000 c1 update key=a add=1; 1250 crash db; 2000 restart db; 4000 c1 begin; 4000 c1 delete key=a; 4500 crash c1; 4700 c2 delete key=a; 11000'
     expect(await run('isolation', { ...IDLE, synchronousCommit: false }, script)).toMatchInlineSnapshot(`
       [
-        "You ran UPDATE a += 1 as c1 → T101 wrote a=101, and c1 then sent COMMIT → T101 committed",
+        "You ran UPDATE a += 1 as c1 → T101 wrote a=101, and c1 then sent COMMIT → T101 committed → An acknowledged write of this request was lost",
         "You crashed db → 1 acknowledged commit was lost → No statement could run while db was down",
         "You restarted db → db had nothing to replay from its WAL. New transactions reuse the IDs from T101 on → No client was affected",
         "You ran BEGIN as c1 → T101 began",
@@ -178,7 +178,7 @@ describe('multileader', () => {
       [
         "You cut off EU and c1 from the rest → Withdrawals wait for the home region, EU, which is unreachable → 1 request waited past the client timeout",
         "You withdrew $60 as c1 → Approved while only EU knew of it. It left a balance of $40 in EU",
-        "You withdrew $60 as c2 → c2 got no reply within its timeout",
+        "You withdrew $60 as c2 → c2 had no result within the client timeout",
       ]
     `)
   })
@@ -189,7 +189,7 @@ test('paxos: an adopted value, a minority and a majority of crashed acceptors', 
     '1000 c1 write key=x value=1; 1110 crash p1; 1500 c2 write key=x value=2; 4000 crash a1; 4500 c2 write key=y value=3; 7000 crash a2; 8000'
   expect(await run('paxos', IDLE, script)).toMatchInlineSnapshot(`
     [
-      "You wrote x=1 → c1 got no reply within its timeout → c1 retried at p2. Chosen: 3 of 3 acceptors accepted it",
+      "You wrote x=1 → c1 had no result within the client timeout → c1 had retried at p2. Chosen: 3 of 3 acceptors accepted it",
       "You crashed p1 → x=1 was chosen when a1 and a3 accepted it, but p1 was down and could not tell the client → p2 adopted x=1, which p1 had proposed → 1 request waited past the client timeout → c1 timed out on p1 and retried at p2 → Outcome of c1’s interrupted write x=1: it succeeded, and the value was chosen at 1,110 ms → Requests from c1 succeeded again",
       "You wrote x=2 → Declined: x=1 had been chosen",
       "You crashed a1 → No request failed: 2 of 3 acceptors still formed a majority",
