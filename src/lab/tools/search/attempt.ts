@@ -7,6 +7,7 @@ import { AimedRun } from './aimedRun.ts'
 import { playCompound } from './compound.ts'
 import { playEndings } from './endings.ts'
 import { drawBadNetwork, HEALTHY_ATTEMPT, runKnownAttempt, withBriefFaults } from './exercise.ts'
+import { playFailovers } from './failovers.ts'
 import { classifyCommand } from './moves.ts'
 import { findNearMissUs } from './nearMiss.ts'
 import {
@@ -56,6 +57,8 @@ const CONTINUATIONS = 10
  * that most of the budget remains for failures that only many ordinary attempts find.
  */
 const COMPOUND_ATTEMPTS = { from: 500, until: 1500 }
+/** The next attempts each add `runs` calls of `playFailovers`, which together take about a tenth of the budget. */
+const FAILOVER_ATTEMPTS = { from: 1500, until: 1700, runs: 40 }
 /**
  * The kinds of partition that may be injected before a near miss (a disabled rule taking effect without a violation).
  * Unless the node at fault is isolated, the rest of the cluster often repairs the damage.
@@ -90,6 +93,14 @@ function* playRuns(space: SearchSpace, attempt: number, meter: Meter): Generator
   else yield* playAimed(space, dice, attempt, meter)
   if (isCompound(space, attempt))
     yield* playCompound(space, createRandomSource(space.seed, `compound ${attempt}`), meter)
+  for (let i = 0; i < countFailoverRuns(space, attempt); i++)
+    yield playFailovers(space, createRandomSource(space.seed, `failovers ${attempt} ${i}`), meter)
+}
+
+function countFailoverRuns({ sim, rules, faults }: SearchSpace, attempt: number): number {
+  const { from, until, runs } = FAILOVER_ATTEMPTS
+  const applies = rules.length > 0 && sim.leadership !== undefined && faults.includes('partition')
+  return applies && attempt >= from && attempt < until ? runs : 0
 }
 
 function isCompound({ rules }: SearchSpace, attempt: number): boolean {

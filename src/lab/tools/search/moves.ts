@@ -226,6 +226,17 @@ function drawRequest({ sim, world, dice, clients, servers }: MoveContext): Drawn
   )
 }
 
+/** Generates a read or write from an idle client to the targeted server. Returns null if no client can send it. */
+export function drawRequestTo(
+  { sim, world, dice, node }: MoveContext,
+  id: 'read' | 'write',
+): DrawnMove | null {
+  const action = sim.actions.find((each) => each.id === id)
+  const client = dice.pick(world.nodes.filter((each) => action?.appliesTo(each) && isIdle(world, each)))
+  const command = client && actionCommand(world, client, action)
+  return command ? { command: sendTo(command, node), victims: [] } : null
+}
+
 /**
  * Directs a read or write to a specific server, which by convention is named in `to`. The shrinker removes `to` if it
  * has no effect.

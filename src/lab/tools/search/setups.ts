@@ -54,11 +54,11 @@ export function drawSetup(
 }
 
 /**
- * Picks a setup like `drawSetup`, but with two to four servers if the system can run on them. With so few servers, a
+ * Picks a setup like `drawSetup`, but with at most four servers if the system can run on them. With so few servers, a
  * single fault or membership change decides whether there is a quorum. Half of these setups use the default settings,
  * because optional features often repair damage before it can be seen.
  */
-export function drawSmallSetup(space: SearchSpace, dice: RandomSource): Setup {
+export function drawSmallSetup(space: SearchSpace, dice: RandomSource, minServers = 2): Setup {
   const { sim } = space
   const setup = drawSetup(space, dice)
   const { place, document } = setup
@@ -66,7 +66,7 @@ export function drawSmallSetup(space: SearchSpace, dice: RandomSource): Setup {
   const cluster = toCluster(sim, defaultPlaceOf(sim).scenario)
   const small = placeOfCluster(
     sim,
-    resizeServers(sim, cluster, () => dice.integer(2, 4)),
+    resizeServers(sim, cluster, () => dice.integer(minServers, 4)),
   )
   if (small === null) return setup
   const plain = { ...defaultSettings(sim), ...sim.traffic, ...space.pinned }

@@ -1,0 +1,96 @@
+// Searches for failures in which a deposed leader and its successor both act. It partitions each new leader in turn and
+// sends it an operator command. Random steps rarely hit several leaders in a row, and clients soon leave a deposed one.
+
+import type { NodeId } from '../../../engine/process.ts'
+import { createWorld } from '../../../engine/world.ts'
+import type { RandomSource } from '../../../kit/chaos/random.ts'
+import { estimateHopUs, listNodes } from './cluster.ts'
+import { drawFavorite } from './draws.ts'
+import { type DrawnMove, drawRequestTo, MOVES, type MoveContext } from './moves.ts'
+import { type FinishedRun, type Meter, runMetered } from './replay.ts'
+import { healAt, type Move, NEVER, toInterventions, toSpec } from './schedule.ts'
+import { drawSmallSetup } from './setups.ts'
+import type { SearchSpace } from './space.ts'
+import { withStartUpOf } from './startUp.ts'
+import { CALM_US } from './tactic.ts'
+
+/** Partitions that let clients reach the leader while the other servers replace it. */
+const PARTITIONS = ['alone', 'deaf', 'splitGroup']
+/** In a smaller cluster, the other servers are not a majority. */
+const MIN_SERVERS = 3
+const MAX_FAILOVERS = 4
+/** The longest wait for a new leader or a reply. */
+const WAIT_EVENTS = 120
+
+export function playFailovers(space: SearchSpace, dice: RandomSource, meter: Meter): FinishedRun {
+  const { sim } = space
+  // Without a workload, runs are short and the clients are free to send a request at the right moment.
+  const setup = drawSmallSetup(
+    { ...space, pinned: { workloadEveryUs: 0, ...space.pinned } },
+    dice,
+    MIN_SERVERS,
+  )
+  let moves: Move[] = []
+  const toCandidate = () => ({ ...setup, moves })
+  const world = createWorld(toSpec(toCandidate()))
+  const roster = listNodes(setup.place)
+  const shared = {
+    sim,
+    world,
+    dice,
+    hopUs: estimateHopUs(world),
+    filterActions: drawFavorite(dice),
+    ...roster,
+  }
+  const aimAt = (node: NodeId): MoveContext => ({
+    node,
+    peer: node,
+    message: null,
+    isDirected: true,
+    ...shared,
+  })
+  const inject = (drawn: DrawnMove | null) => {
+    if (drawn === null) return
+    const atUs = world.nowUs + 1
+    moves = [
+      ...(drawn.command.kind === 'cut' ? healAt(moves, atUs) : moves),
+      { ...drawn, atUs, untilUs: NEVER },
+    ]
+    world.reschedule([...world.spec.interventions, ...toInterventions(moves)])
+    world.advanceTo(atUs)
+  }
+  const waitUntil = (isDone: () => boolean) => {
+    for (let i = 0; i < WAIT_EVENTS && !isDone() && world.step(world.nowUs + CALM_US); i++);
+    return isDone()
+  }
+  const request = (action: 'read' | 'write', server: NodeId) => {
+    inject(drawRequestTo(aimAt(server), action))
+    waitUntil(() => world.history.at(-1)?.outcome !== 'pending')
+  }
+  // Either each leader is partitioned as soon as it is elected, or it first takes a write that its predecessor misses.
+  const sendsRequests = dice.unit() < 0.5
+  runMetered(world, meter, toCandidate, () => {
+    world.advanceTo(withStartUpOf(space, setup).startUpUs)
+    let deposed: NodeId | null = null
+    const hasNewLeader = () => ![null, deposed].includes(sim.leader(world.nodes))
+    for (let i = 0; waitUntil(hasNewLeader) && i < MAX_FAILOVERS; i++) {
+      const leader = sim.leader(world.nodes)!
+      if (sendsRequests) {
+        request('write', leader)
+        request('read', deposed ?? leader)
+      }
+      inject(dice.pick(PARTITIONS.flatMap((shape) => MOVES[shape]!.draw(aimAt(leader)) ?? [])) ?? null)
+      const operation = MOVES.operator!.draw(aimAt(dice.pick(roster.servers)))
+      inject(operation && rotateClient(operation, roster.clients, i))
+      deposed = leader
+    }
+  })
+  return { candidate: toCandidate(), world }
+}
+
+/** Clients take turns as the operator, because the previous one may still be waiting for the deposed leader. */
+function rotateClient(move: DrawnMove, clients: readonly NodeId[], turn: number): DrawnMove {
+  const { command } = move
+  if (command.kind !== 'tell' || !clients.includes(command.node)) return move
+  return { ...move, command: { ...command, node: clients[turn % clients.length]! } }
+}
