@@ -210,9 +210,11 @@ function resolution(operation: Operation, view: View): string | null {
     .inFlight?.()
     .some(({ message }) => 'n' in message && message.n === request && message.type === 'Command')
   if (writer.paused || isInFlight) return null
-  return findEvents(operation, view, 'dropped').length > 0
-    ? 'left no effect: the writer’s crash erased it from the log'
-    : 'never took effect: the writer never appended it'
+  const dropped = findEvents(operation, view, 'dropped')
+  if (dropped.length === 0) return 'never took effect: the writer never appended it'
+  return dropped.every(({ kind }) => kind === 'refused')
+    ? 'never took effect: the writer declined it, and then lost that decision in its crash'
+    : 'left no effect: the writer’s crash erased it from the log'
 }
 
 function nameAbsentWriter(view: View, writer: NodeId, askers: readonly NodeId[]): string {

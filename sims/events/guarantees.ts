@@ -30,7 +30,7 @@ export const invariants = defineGuarantees([
     formal: 'Every event in a read model is in the log, and its balances are the fold of those events.',
     paper: YOUNG,
     fields: ['model', 'upTo'],
-    broken: '{model}’s balances differ from the log up to event {upTo}',
+    broken: '{model}, which has reached event {upTo}, does not match the log',
   },
   {
     id: 'rebuildsSame',

@@ -197,7 +197,7 @@ function findStaleCaches(view: View): readonly Condition[] {
         (each): Condition => ({
           topic: `cached ${each}`,
           tone: 'event',
-          text: `${id} still [has|had] ${each} in its cached list, although ${each} was declared dead (the cache lasts ${milliseconds(view.settings.cacheTtlUs)} ms)`,
+          text: `${id} still [has|had] ${each} in its cached list, although its registry, ${memory.registry}, [lists|listed] ${each} as dead (the cache lasts ${milliseconds(view.settings.cacheTtlUs)} ms)`,
         }),
       )
     const missing = membersIn(view).filter(

@@ -77,6 +77,13 @@ export const account: AccountWords<LeasesSystem> = {
       const isTakeover = previous?.end === 'ranOut' && previous.worker !== node
       return isTakeover ? { topic: 'takeover', text: `${node} took over the lock with token ${token}` } : null
     },
+    renews({ worker }, _, view) {
+      const storage = nodesRunning(view.nodes, 'storage')[0]!.id
+      if (haltedStatusOf(view, worker) !== null || canTalk(view, worker, storage)) return null
+      return {
+        text: `${worker} renewed its lease although it got no reply from the storage, so the lock stayed taken`,
+      }
+    },
     stores: (_, __, view) => describeRestoration(view),
     refusesToken: fenced,
     refusesRead: fenced,

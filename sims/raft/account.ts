@@ -9,6 +9,7 @@ import {
   describeAbsent,
   faultsDuring,
   haltedStatusOf,
+  hasFault,
   isCut,
   listNodes,
   majoritySize,
@@ -371,11 +372,16 @@ function reply(operation: Operation, view: View): string | null {
   while (index > compactedIndex(source.disk) && !isIt(source, index)) index--
   if (index <= compactedIndex(source.disk)) return 'Committed'
   const { voters } = configurationOf(source, servers)
+  const isUnsynced = ({ id, disk }: ServerView) =>
+    hasFault(view, 'slowDisk', id) && index > compactedIndex(disk) + view.unsynced(id).syncedLengths.log!
   const lacking = servers.filter(
-    (each) => voters.includes(each.id) && index > compactedIndex(each.disk) && !isIt(each, index),
+    (each) =>
+      voters.includes(each.id) &&
+      index > compactedIndex(each.disk) &&
+      (!isIt(each, index) || isUnsynced(each)),
   )
   const absent = lacking
-    .filter((each) => isDiskFull(each) || !canTalk(view, source.id, each.id))
+    .filter((each) => isDiskFull(each) || isUnsynced(each) || !canTalk(view, source.id, each.id))
     .map(({ id }) => id)
   if (absent.length > 0) return `Committed without ${listNodes(absent)}`
   return `Committed on ${voters.length - lacking.length} of ${pluralize(voters.length, 'node')}`

@@ -8,6 +8,7 @@ import {
   canTalk,
   describeAbsent,
   haltedStatusOf,
+  hasFault,
   isSlow,
   listNodes,
   milliseconds,
@@ -373,7 +374,15 @@ function reply(request: Operation, view: View): string | null {
   if (holders.length === 0) return null
   if (holders.length === 1 && replicas.length > 1) return `Acknowledged while only ${holders[0]} had it`
   const lacking = replicas.map(({ id }) => id).filter((id) => !holders.includes(id))
-  return lacking.length > 0
-    ? `Acknowledged without ${listNodes(lacking)}`
+  const unsynced = replicas
+    .filter(
+      ({ id, disk }) =>
+        hasFault(view, 'slowDisk', id) &&
+        disk.log.findLastIndex(isIt) >= view.unsynced(id).syncedLengths.log!,
+    )
+    .map(({ id }) => id)
+  if (lacking.length > 0) return `Acknowledged without ${listNodes(lacking)}`
+  return unsynced.length > 0
+    ? `Acknowledged before ${listNodes(unsynced)} had synced it to disk`
     : 'Acknowledged with a copy on every replica'
 }

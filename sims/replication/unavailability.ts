@@ -88,12 +88,11 @@ export function explainUnavailability(
   return slowness && `${name} ${cannot} renew its lease in time: ${slowness}`
 }
 
+/** A rejection that arrives now may have been sent in the fencing phase, so the wording covers both phases. */
 function describeSync(before: readonly NodeId[], after: readonly NodeId[]): string {
   if (before[0] !== after[0]) return `completing the failover from ${before[0]}`
   const removed = before.filter((id) => !after.includes(id))
-  if (removed.length > 0) return `syncing the group after the removal of ${listNodes(removed)}`
+  if (removed.length > 0) return `in a reconfiguration to remove ${listNodes(removed)}`
   const added = after.filter((id) => !before.includes(id))
-  return added.length > 0
-    ? `syncing the group to let ${listNodes(added)} rejoin`
-    : 'syncing the reconfigured group'
+  return added.length > 0 ? `in a reconfiguration to let ${listNodes(added)} rejoin` : 'in a reconfiguration'
 }

@@ -157,7 +157,7 @@ export const invariants = defineGuarantees([
     paper: 'Helland 2007',
     fields: ['total', 'expected'],
     broken:
-      'With no transaction running, all accounts, cards and the shop add up to {total} instead of {expected}',
+      'With no transaction running, the money in the system, including any card balances, is {total} instead of {expected}',
   },
   {
     id: 'chargedOnce',

@@ -194,7 +194,7 @@ function describeLockWait(moment: Moment, worker: NodeId): string {
   const block = describeObstacle(moment, worker, lock)
   if (block !== null) return block.replace(new RegExp(`\\b${lock}\\b`), 'the lock server')
   const closedFor = view.truth.closures.findLast(({ atUs }) => atUs <= us)?.closedFor
-  if (closedFor === 'restart') return `${lock} waited out the TTL after its crash`
+  if (closedFor === 'restart') return `the lock server, ${lock}, waited out the TTL after its crash`
   if (closedFor === 'delay') return `${lock} waited out the lock-delay that follows an expired lease`
   const asking = describeStep(moment, worker, lock, `${worker} waited for the lock`)
   const grant = view.truth.grants.findLast(({ atUs }) => atUs <= us)

@@ -65,7 +65,12 @@ function combine(traffic: Traffic, findings: Findings, stalls: readonly Silence[
     staleReads: findings.staleReads?.count ?? null,
     conflictingReads: findings.conflictingReads?.count ?? null,
     details: Object.fromEntries((findings.details ?? []).map(({ id, value }) => [id, value])),
-    harms: listHarms(traffic, findings, stalls, requests),
+    harms: listHarms(
+      traffic,
+      findings,
+      stalls.filter(({ isCounted }) => !isCounted),
+      requests,
+    ),
     ...(findings.flows && { flows: findings.flows }),
   }
 }

@@ -15,6 +15,8 @@ export interface Span {
 export interface Silence extends Span {
   /** The event at which the oldest pending request started. */
   readonly request: EventRef
+  /** Set if that request went on to be late or to fail. It then counts as that harm, and not as a stall too. */
+  readonly isCounted?: boolean
 }
 
 /**

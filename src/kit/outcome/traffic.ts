@@ -35,7 +35,8 @@ export function measureTraffic(
   const { pending, answered, failed: errors } = groupByStatus(history, isAnswer)
   const latenciesUs = answered.filter(({ outcome }) => outcome === 'ok').map(waitUs)
   const [overdue, slow] = [pending.filter(isLate), answered.filter(isLate)]
-  const waits = [...errors, ...overdue, ...slow].map((each) => ({
+  const harmed = [...errors, ...overdue, ...slow]
+  const waits = harmed.map((each) => ({
     fromUs: each.invokedUs,
     untilUs: endUs(each),
   }))
@@ -49,7 +50,7 @@ export function measureTraffic(
     overdue: incidentsAt(overdue.map(({ invokedRow, invokedUs }) => ({ row: invokedRow, atUs: invokedUs }))),
     slow: incidentsAt(slow.map(completionOf)),
     longestOutageUs: longestOutageUs(waits, answersUs),
-    silences: findSilences(history, [...answersUs, nowUs], endUs, timeoutUs),
+    silences: findSilences(history, [...answersUs, nowUs], endUs, timeoutUs, new Set(harmed)),
     p50Us: percentile(latenciesUs, 0.5),
     p99Us: percentile(latenciesUs, 0.99),
   }
@@ -87,6 +88,7 @@ function findSilences(
   timesUs: readonly number[],
   endUs: (operation: Operation) => number,
   timeoutUs: number,
+  harmed: ReadonlySet<Operation>,
 ): Silence[] {
   const silences: Silence[] = []
   let oldest = 0
@@ -96,7 +98,7 @@ function findSilences(
     const { invokedRow: row, invokedUs: atUs } = history[oldest]!
     const fromUs = Math.max(atUs, timesUs[i - 1] ?? 0)
     if (untilUs - fromUs >= MIN_SILENCE_US && untilUs - atUs <= timeoutUs)
-      silences.push({ fromUs, untilUs, request: { row, atUs } })
+      silences.push({ fromUs, untilUs, request: { row, atUs }, isCounted: harmed.has(history[oldest]!) })
   }
   return silences
 }

@@ -266,6 +266,11 @@ function writeAt(scene: Scene, server: Server, { memory }: Request): Finding | n
   if (shortfall !== null) return makeFinding(`${id} cannot commit the ${what} yet: ${shortfall}`, '§5.3, §8')
   if (isSlow(scene.view, id) && copies.ids.length >= copies.needed)
     return makeFinding(`${id} is slow and has not yet processed the acknowledgements for the ${what}`, '§5.3')
+  if (index > server.syncedIndex && copies.ids.length === 1)
+    return makeFinding(
+      `${id} has not committed the ${what} yet: it is still waiting for its own fsync${hasFault(scene.view, 'slowDisk', id) ? ' on a slow disk' : ''}`,
+      '§5.3',
+    )
   const lack = copies.holds ? `but ${id} is still waiting for acknowledgements` : `and ${neededText(copies)}`
   return makeFinding(
     `${id} has not committed the ${what} yet: it is stored on ${copies.of}, ${lack}`,

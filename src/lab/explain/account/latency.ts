@@ -117,7 +117,12 @@ function compareRequests(period: Period, isEarly: boolean): Change | undefined {
   )
   if (typical || isEarly || isRepair(action) || countExtraFailures(period) < 0) return typical
   const [worst] = compareWorst(answered, untilUs - action.atUs)
-  const mechanism = worst && explainWait(log, worst.row)
+  if (worst === undefined) return undefined
+  const { wait, latencyUs } = answered[0]!.find(({ row }) => row === worst.row)!
+  const isBlocked = wait?.delays.some((each) => each.isBlocked && each.faults.length > 0)
+  // One slow request long after the action is more likely due to shifted timing.
+  if (!isBlocked && worst.atUs - latencyUs > action.untilUs + SECOND_US) return undefined
+  const mechanism = wait?.delays.some((each) => each.isBlocked) && tellRequest(wait, worst.row)?.text
   return mechanism ? { ...worst, mechanism } : worst
 }
 
@@ -154,12 +159,6 @@ function compareHistograms(
 
 function describeDirection(isWorse: boolean): string {
   return isWorse ? 'became slower' : 'were faster than they would have been'
-}
-
-/** Explains the request that ended at `row`, if something was seen to block it. */
-function explainWait({ waits }: FindingLog, row: number): string | undefined {
-  const wait = [...waits.values()].find(({ endRow }) => endRow === row)
-  return wait?.delays.some(({ isBlocked }) => isBlocked) ? tellRequest(wait, row)?.text : undefined
 }
 
 function compareTypical(

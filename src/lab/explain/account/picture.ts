@@ -105,13 +105,17 @@ export function withoutFuture({ actions, otherHarms = [] }: Account, row: number
  * mechanism repeats its explanation, which would otherwise seem not to apply to it.
  */
 export function listDetails(lines: readonly Consequence[], index: number): readonly string[] {
-  const { mechanism, explanation, count } = lines[index]!
+  const { mechanism, explanation, count, causes } = lines[index]!
   const told = lines.slice(0, index).flatMap((line) => [line.mechanism ?? [], line.explanation ?? []].flat())
   const isNew = (text: string, earlier: readonly string[]) => earlier.every((each) => !each.includes(text))
   const details = (mechanism?.split('\n') ?? []).filter((text, i, own) =>
     isNew(text, [...told, ...own.slice(0, i)]),
   )
-  if (explanation && isNew(explanation, details.length > 0 ? details : told)) return [...details, explanation]
+  if (explanation && isNew(explanation, details.length > 0 ? details : told))
+    return [
+      ...details,
+      causes?.rules && told.includes(explanation) ? 'The same deliberate bug is behind this.' : explanation,
+    ]
   return details.length === 0 && count && mechanism ? ['The cause is given above.'] : details
 }
 

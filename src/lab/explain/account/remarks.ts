@@ -83,8 +83,15 @@ export function withRemarks(
   hosts: readonly ActionAccount[],
   remarks: readonly Consequence[],
 ): readonly ActionAccount[] {
+  const findHost = ({ row, topic, isState }: Consequence) => {
+    const latest = actions.findLast((each) => each.row <= row)
+    const isPending = latest?.consequences.some((line) => line.topic === 'reply' && line.row >= row)
+    // A rule that acts just after the user's request most likely acts on it.
+    const isOfRequest = topic === 'rule' && !isState && isPending
+    return isOfRequest ? latest : hosts.findLast((each) => each.row <= row)
+  }
   return actions.map((action) => {
-    const own = remarks.filter(({ row }) => hosts.findLast((each) => each.row <= row) === action)
+    const own = remarks.filter((remark) => findHost(remark) === action)
     return { ...action, consequences: [...own, ...action.consequences].sort((a, b) => a.row - b.row) }
   })
 }
