@@ -105,6 +105,7 @@ export const account: kit.AccountWords<System> = {
         topic: `givesUp ${node}`,
         text: `${node} gave up on a record at its ${kit.formatSeconds(settings.deliveryTimeoutUs)} delivery timeout${rest}`,
         ...(typeof error === 'string' && { mechanism: `Its last refusal was ${error}.` }),
+        repeats: (count) => `${node} gave up ${kit.pluralize(count, 'more time')}`,
       }
     },
     rejectsCommit: ({ consumer }) => ({

@@ -184,7 +184,15 @@ function checkLwwWinner(
     truth: `${put.key}=${valueText(winner.value)} in its place`,
   }
   const rank = world.broken?.trustsClock ? 'timestamp' : 'version number'
-  markWrong(truth, world, answer, `Last write wins discards the write with the lower ${rank}.`)
+  const isErased = world.faults.some(
+    ({ command, sinceUs }) => command.kind === 'crash' && sinceUs === world.nowUs,
+  )
+  markWrong(
+    truth,
+    world,
+    answer,
+    isErased ? ALL_COPIES_LOST : `Last write wins discards the write with the lower ${rank}.`,
+  )
   if (isMet) report.violate('noLostWrite', text, `${put.key}=${valueText(winner.value)}`, put.operation)
 }
 

@@ -202,6 +202,11 @@ function explainAudit(view: View, writes: readonly Write[], row: number): string
   )
   if (suspects.length === 1)
     return `The audit read the accounts while ${suspects[0]} was moving $${Math.abs(error)}, and saw only one side of that transfer.`
+  const initial = explainPartial(
+    writes.filter((write) => write.row <= audit.invokedRow),
+    error,
+  )
+  if (initial !== null) return `When the audit began, ${initial.replace(/^Step/, 'step')}`
   const overlap = `The audit read the accounts at different times, while ${listNodes(others)} changed them.`
   const share = explainRepeatedSteps(writes.filter(hasChanges)) ?? explainPartial(settled, null)
   const rest = share === null ? '' : ` That was not the only cause. ${share}`

@@ -15,7 +15,7 @@ export interface Span {
 export interface Silence extends Span {
   /** The event at which the oldest pending request started. */
   readonly request: EventRef
-  /** Set if that request went on to be late or to fail. It then counts as that harm, and not as a stall too. */
+  /** Set if every request that waited long in it went on to be late or to fail, and so counts as that harm. */
   readonly isCounted?: boolean
 }
 

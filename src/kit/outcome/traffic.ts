@@ -4,7 +4,7 @@ import type { Operation } from '../../engine/observer.ts'
 import { percentile } from '../metrics/metric.ts'
 import { type EventRef, type Incidents, incidentsAt } from './findings.ts'
 import { groupByStatus, type IsAnswer, isUnknownWrite } from './requests.ts'
-import { MIN_SILENCE_US, type Silence, type Span } from './stalls.ts'
+import { MIN_SILENCE_US, type Silence, type Span, STALL_MARGIN_US } from './stalls.ts'
 
 export interface Traffic {
   readonly succeeded: number
@@ -92,13 +92,18 @@ function findSilences(
 ): Silence[] {
   const silences: Silence[] = []
   let oldest = 0
+  const isCounted = (untilUs: number) => {
+    for (let i = oldest; i < history.length && history[i]!.invokedUs <= untilUs - STALL_MARGIN_US; i++)
+      if (endUs(history[i]!) >= untilUs && !harmed.has(history[i]!)) return false
+    return true
+  }
   for (const [i, untilUs] of timesUs.entries()) {
     while (oldest < history.length && endUs(history[oldest]!) < untilUs) oldest++
     if (oldest === history.length) break
     const { invokedRow: row, invokedUs: atUs } = history[oldest]!
     const fromUs = Math.max(atUs, timesUs[i - 1] ?? 0)
     if (untilUs - fromUs >= MIN_SILENCE_US && untilUs - atUs <= timeoutUs)
-      silences.push({ fromUs, untilUs, request: { row, atUs }, isCounted: harmed.has(history[oldest]!) })
+      silences.push({ fromUs, untilUs, request: { row, atUs }, isCounted: isCounted(untilUs) })
   }
   return silences
 }

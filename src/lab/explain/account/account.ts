@@ -31,6 +31,7 @@ import { describeFates } from './fates.ts'
 import { VIOLATION } from './findings.ts'
 import { HarmTally } from './harmLines.ts'
 import { findLatencyChange, type LatencyChange } from './latency.ts'
+import { describeLatencyRecovery } from './latencyRecovery.ts'
 import { addOtherHarms } from './otherHarms.ts'
 import { chooseTense } from './pastTense.ts'
 import type { Account, ActionAccount, Consequence, ControlRun } from './picture.ts'
@@ -88,6 +89,7 @@ export class AccountBuilder {
   private readonly texts = new Map<string, string>()
   private readonly verdicts = new Map<string, Verdict>()
   private readonly latencies = new Map<string, LatencyChange>()
+  private readonly slowdowns = new Set<string>()
   private ruleComparison: RuleComparison | null = null
 
   constructor(system: System, run: AccountedRun) {
@@ -210,7 +212,10 @@ export class AccountBuilder {
     const control = isRecoveryTold
       ? null
       : compareWithControl(this, action, harms.get(action.id) ?? [], horizon.playheadUs)
-    const aftermath = describeAftermath(this, action, harms)
+    const aftermath = [
+      ...describeAftermath(this, action, harms),
+      ...this.listLatencyRecovery(action, own, horizon),
+    ]
     const quiet = describeQuiet(this, action, [...own, ...aftermath], harms, horizon, control)
     const isHarmful = control?.totals.some(({ count, without }) => count > without)
     const harmUs =
@@ -223,6 +228,20 @@ export class AccountBuilder {
       ...[...kept, ...quiet].map((line) => this.addEffect(action, line, horizon)),
     ]
     return { lines: lines.sort((a, b) => a.row - b.row), control }
+  }
+
+  /** Actions are listed in time order, so the latency change of an ended fault is already known. */
+  private listLatencyRecovery(
+    repair: Action,
+    own: readonly Consequence[],
+    { lastUs }: Horizon,
+  ): readonly Consequence[] {
+    if (!isRepair(repair) || own.some(({ topic }) => topic === 'latency')) return []
+    const fault = this.actions.findLast(
+      (each) => each.untilUs === repair.atUs && isEndedBy(each, repair) && this.slowdowns.has(each.id),
+    )
+    const line = fault && describeLatencyRecovery(this.blame, fault, lastUs)
+    return line ? [line] : []
   }
 
   /** Adds what a harmless fault did to the line that calls it harmless. */
@@ -259,14 +278,15 @@ export class AccountBuilder {
       (isDegradation(action)
         ? harms.every(({ topic }) => topic !== 'errors' && topic !== 'slow')
         : isHarmless && followUps.length === 0)
-    const latency =
-      isComparable && this.judge(this.latencies, findLatencyChange, action, horizon.lastUs)?.line
+    const change = isComparable ? this.judge(this.latencies, findLatencyChange, action, horizon.lastUs) : null
+    if (change?.isSlowdown) this.slowdowns.add(action.id)
+    else this.slowdowns.delete(action.id)
     const isSuperseded =
       verdict === null ||
       (verdict.line.tone === 'stuck' && events.some(({ line }) => line.tone === 'stuck')) ||
       ((verdict.isEarly || isClientCommand(action)) && events.length > 0) ||
       (verdict.line.tone === 'safe' && followUps.length > 0)
-    const closing = [isSuperseded ? [] : verdict.line, latency || []]
+    const closing = [isSuperseded ? [] : verdict.line, change?.line ?? []]
       .flat()
       .map((line) => ({ line, rank: 2 }))
     const ranked = [...events, ...followUps, ...closing]

@@ -3,7 +3,6 @@
 import { type Action, isEndedBy, isRepair } from './actions.ts'
 import type { Subject } from './causes.ts'
 import { until } from './consequences.ts'
-import { listSuccesses } from './episodes.ts'
 import { type FindingLog, isSafetyHarm, sumCounts } from './findings.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
@@ -46,15 +45,17 @@ function describeContinued(
   return { text, tone: 'event', topic: 'aftermath', isState: true, row, atUs, ...until(first, later.at(-1)!) }
 }
 
-/** Reports the next read of the client that got the last stale one, if it came after the repair and was right. */
+/** Reports the next read by a client that had stale ones, if it came after the repair and was right. */
 function describeFreshRead(log: FindingLog, repair: Action, { visible }: PlacedHarm): readonly Consequence[] {
-  const last = visible.at(-1)!
-  const client = log.successes.between(last.atUs, last.atUs).find(({ row }) => row === last.row)?.client
-  const next = listSuccesses(log, client, last.atUs + 1, Number.POSITIVE_INFINITY).find(
-    ({ f }) => f === 'read',
+  const clients = new Set(
+    visible.map(
+      ({ atUs, row }) => log.successes.between(atUs, atUs).find((each) => each.row === row)?.client,
+    ),
   )
-  if (client === undefined || next === undefined || next.atUs <= repair.atUs || isWrongAnswer(log, next))
-    return []
-  const text = `${client} read up-to-date data again`
+  const next = log.successes
+    .between(visible.at(-1)!.atUs + 1, Number.POSITIVE_INFINITY)
+    .find(({ f, client }) => f === 'read' && clients.has(client))
+  if (next === undefined || next.atUs <= repair.atUs || isWrongAnswer(log, next)) return []
+  const text = `The stale reads had ended: ${next.client} read up-to-date data`
   return [{ text, tone: 'event', topic: 'aftermath', isState: true, row: next.row, atUs: next.atUs }]
 }

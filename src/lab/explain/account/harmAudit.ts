@@ -111,7 +111,9 @@ export class HarmAudit {
       const loss = isLost ? (later.find(({ harmed }) => harmed === operation) ?? later.at(-1)) : undefined
       const { row, atUs } = own ?? loss ?? this.now(nowUs)
       const isExact = own !== undefined || loss?.harmed === operation || later[0]?.row === row
-      const text = isExact ? describeLoss(operation) : 'By then, the write had been lost'
+      const text = isExact
+        ? `${own ? 'A write that it had made' : 'The write'} was later lost`
+        : 'By then, the write had been lost'
       if (isLost) lines.push({ text, tone: 'harm', topic: 'loss', row, atUs })
       else if (last.topic === 'loss' || operation.f === 'write')
         lines.push({ text: 'The write reappeared', tone: 'event', topic: 'loss', isState: true, row, atUs })
@@ -198,11 +200,6 @@ export class HarmAudit {
   private now(seenUs: number): EventRef & Pick<Finding, 'seenUs'> {
     return { row: this.world.row, atUs: this.world.nowUs, seenUs }
   }
-}
-
-/** A transaction counts as lost if any of its writes is. */
-function describeLoss({ f }: Operation): string {
-  return f === 'write' ? 'The write was later lost' : 'An acknowledged write of this request was lost'
 }
 
 function onlyOf<T>(items: readonly T[]): T | undefined {

@@ -6,7 +6,7 @@ import { percentile } from '../../../kit/metrics/metric.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isDegradation, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
-import { type FindingLog, requestHarmOf, type Success, TICK_US } from './findings.ts'
+import { type FindingLog, requestHarmOf, type Success, TICK_US, type Tick } from './findings.ts'
 import type { AccountLine, Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
 import { tellRequest } from './requestStory.ts'
@@ -23,7 +23,7 @@ const CLIENT_CHANGE = { factor: 3, minUs: 100_000 }
 const QUARTILES = [0.25, 0.75]
 const WORST_CHANGE = { factor: 1.5, minUs: 40_000 }
 const MIN_HISTOGRAM_SAMPLES = 20
-const PERCENTILES = [
+export const PERCENTILES = [
   { name: 'p50', fraction: 0.5, threshold: P50_CHANGE },
   { name: 'p99', fraction: 0.99, threshold: { factor: 2, minUs: 100_000 } },
 ]
@@ -44,7 +44,7 @@ const KINDS: readonly Kind[] = [
 /** The successful requests of the actual run, and those of the rerun. */
 type Answers = readonly (readonly Success[])[]
 
-type Change = AccountLine & Pick<Consequence, 'mechanism'>
+type Change = AccountLine & Pick<Consequence, 'mechanism'> & Pick<LatencyChange, 'isSlowdown'>
 
 interface Period {
   readonly log: FindingLog
@@ -56,6 +56,8 @@ interface Period {
 export interface LatencyChange {
   /** Null if the latency did not change. */
   readonly line: Consequence | null
+  /** True if many requests became slower, rather than just one. */
+  readonly isSlowdown?: boolean
   /** The result is based on the events up to this time. */
   readonly knownUs: number
 }
@@ -90,9 +92,11 @@ export function findLatencyChange(
       next.atUs < change.atUs &&
       `Both runs include the action at ${milliseconds(next.atUs)} ms.`
     const mechanism = [change.mechanism, overlap].filter(Boolean).join(' ')
+    const { isSlowdown = false, ...line } = change
     return {
       knownUs,
-      line: { ...change, ...(mechanism && { mechanism }), tone: 'event', topic: 'latency', isState: true },
+      isSlowdown,
+      line: { ...line, ...(mechanism && { mechanism }), tone: 'event', topic: 'latency', isState: true },
     }
   }
   return { knownUs: ends.at(-1)!, line: null }
@@ -133,17 +137,11 @@ function compareHistograms(
 ): Change | undefined {
   const { log, rerun, action } = period
   const untilUs = period.untilUs - (period.untilUs % SECOND_US)
-  const [start, ...ends] = [
-    log.tickAt(action.atUs),
-    ...[log, rerun].map(({ ticks }) => ticks.between(untilUs, untilUs)[0]),
-  ]
-  const counts = ends.map(
-    (tick) => tick?.latencies?.map((count, i) => count - (start?.latencies?.[i] ?? 0)) ?? [],
-  )
-  if (counts.some((each) => each.reduce((a, b) => a + b, 0) < MIN_HISTOGRAM_SAMPLES)) return undefined
+  const counts = [log, rerun].map((each) => countLatencies(log.tickAt(action.atUs), each, untilUs))
+  if (counts.includes(null)) return undefined
   const changes = PERCENTILES.flatMap(({ name, fraction, threshold }) => {
-    const [actualUs, otherUs] = counts.map((each) => percentileUs(each, fraction)!)
-    const change = compare([[actualUs!], [otherUs!]], 1, threshold)
+    const [actualUs, otherUs] = counts.map((each) => percentileUs(each!, fraction)!)
+    const change = compareLatencies(actualUs!, otherUs!, threshold)
     const isFair = change?.isWorse ? !isRepair(action) : countExtraFailures(period) <= 0
     return change && isFair ? { ...change, name } : []
   })
@@ -154,7 +152,20 @@ function compareHistograms(
     alike.map((each) => each.other),
   ].map(joinWithAnd)
   const text = `Successful requests ${describeDirection(alike[0]!.isWorse)}: in the first ${milliseconds(untilUs - action.atUs)} ms, ${actual}, against ${other} ${IN_RERUN}`
-  return { text, row: ends[0]!.row, atUs: ends[0]!.atUs }
+  const { row, atUs } = log.ticks.between(untilUs, untilUs)[0]!
+  return { text, row, atUs, isSlowdown: alike[0]!.isWorse }
+}
+
+/** The histogram of the requests between a tick and a whole second. Null if they are too few. */
+export function countLatencies(
+  start: Tick | undefined,
+  { ticks }: FindingLog,
+  untilUs: number,
+): readonly number[] | null {
+  const counts = ticks
+    .between(untilUs, untilUs)[0]
+    ?.latencies?.map((count, i) => count - (start?.latencies?.[i] ?? 0))
+  return counts && counts.reduce((a, b) => a + b, 0) >= MIN_HISTOGRAM_SAMPLES ? counts : null
 }
 
 function describeDirection(isWorse: boolean): string {
@@ -180,7 +191,7 @@ function compareTypical(
   if (isAfterRepair && change.isWorse) return []
   const { row, atUs } = meant[0]!.at(-1)!
   const text = `${noun} ${describeDirection(change.isWorse)}: their p50 in the first ${milliseconds(periodUs)} ms was ${change.actual}, against ${change.other} ${IN_RERUN}`
-  return [{ text, row, atUs }]
+  return [{ text, row, atUs, isSlowdown: change.isWorse }]
 }
 
 /** Compares the slowest request of each kind, because a slow read can be faster than an ordinary write. */
@@ -199,10 +210,17 @@ function compareWorst(answered: Answers, periodUs: number): readonly Change[] {
 function compare(
   [actual, other]: readonly [number[], number[]],
   fraction: number,
+  threshold: typeof P50_CHANGE,
+): ReturnType<typeof compareLatencies> {
+  if (actual.length === 0 || other.length === 0) return null
+  return compareLatencies(percentile(actual, fraction)!, percentile(other, fraction)!, threshold)
+}
+
+export function compareLatencies(
+  actualUs: number,
+  otherUs: number,
   { factor, minUs }: typeof P50_CHANGE,
 ): { readonly isWorse: boolean; readonly actual: string; readonly other: string } | null {
-  if (actual.length === 0 || other.length === 0) return null
-  const [actualUs, otherUs] = [percentile(actual, fraction)!, percentile(other, fraction)!]
   const [lowUs, highUs] = [Math.min(actualUs, otherUs), Math.max(actualUs, otherUs)]
   if (highUs < factor * lowUs || highUs - lowUs < minUs) return null
   return {

@@ -66,14 +66,14 @@ function findSampledEnd({ client, harms, success, owner }: Recovery): Finding | 
 export function describeChange(log: FindingLog, episode: Episode, success: Success): string {
   const { client, harms } = episode
   const answers = listSuccesses(log, client, harms[0]!.seenUs, success.seenUs - 1)
-  if (client !== undefined && isWrongAnswer(log, success))
-    return 'were answered again, but not always correctly'
-  if (answers.length === 0) return success.isDeclined ? 'were answered again' : 'succeeded again'
-  // Latency can stay high while a queue drains, so this does not claim that service is normal.
-  if (client === undefined && requestHarmOf(harms.at(-1)!) === 'errors') return 'stopped failing'
   const earlier =
     client && answers.find((each) => !isOfOtherKind(harms, each) && isUnharmedSince(log, each, success))
   if (earlier) return `were answered in time, ${SINCE} ${milliseconds(earlier.atUs)} ms`
+  if (client !== undefined && isWrongAnswer(log, success))
+    return `were answered ${answers.length > 0 ? 'in time ' : ''}again, but not always correctly`
+  // Latency can stay high while a queue drains, so this does not claim that service is normal.
+  if (client === undefined && requestHarmOf(harms.at(-1)!) === 'errors') return 'stopped failing'
+  if (answers.length === 0) return success.isDeclined ? 'were answered again' : 'succeeded again'
   if (harms.every((each) => requestHarmOf(each) === 'errors') && !success.isDeclined) return 'stopped failing'
   return endsWithStall(episode) && success.latencyUs < SECOND_US
     ? 'took less than 1 s again'

@@ -30,7 +30,7 @@ export function describeRuleEffect(
     const text = `With these settings and actions, the run is so far the same with and without ${nameBugs(sim, broken)}`
     return [{ text, tone: 'event', topic: 'rule', isState: true, row, atUs }]
   }
-  if (effect?.instead === undefined) return []
+  if (effect?.instead === undefined || !comparison.hasDivergedBy(lastUs)) return []
   const { row, atUs } = effect
   const text = `Meanwhile, ${nameBugs(sim, broken)} changed what the protocol did`
   const mechanism = {

@@ -197,7 +197,8 @@ function isLasting(phase: Phase): boolean {
 }
 
 function isNotable(phase: Phase): boolean {
-  return isLasting(phase) || phase[0]!.isBlocked
+  const { isBlocked, faults, text } = phase[0]!
+  return isLasting(phase) || isBlocked || faults.some(({ command }) => isCited(command, text))
 }
 
 /** Chooses the longest of the clearest phases, and one more if it came first or lasted. Returns a sample of each. */

@@ -51,9 +51,11 @@ export class RuleComparison {
     const expected = isSameEvent ? restored.sentencesAt(row) : said
     const actual = said.find((text) => !expected.includes(text))
     const instead = expected.find((text) => !said.includes(text))
+    const isSameRun = isSameEvent && broken.world.fingerprint() === restored.world.fingerprint()
+    const differs = () => !isSameRun || !isSameJson(broken.stateAfter(row), restored.stateAfter(row))
     const isTold = (actual ?? instead) !== undefined
-    this.hasDiverged = isTold || !isSameEvent || broken.world.fingerprint() !== restored.world.fingerprint()
-    const differs = () => this.hasDiverged || !isSameJson(broken.stateAfter(row), restored.stateAfter(row))
+    // Both runs can take the same step for different reasons. That matters only if they part ways later.
+    this.hasDiverged = !isSameRun || (isTold && differs())
     if (!isTold && (this.effect !== null || !differs())) return
     const idle = !isSameEvent
       ? undefined
