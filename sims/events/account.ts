@@ -66,7 +66,10 @@ export const account: AccountWords<EventsSystem> = {
         : { text: `${node} rebuilt its state from a log of ${pluralize(end, 'event')}` }
     },
     starts({ offset }, node, { nowUs }) {
-      const position = offset === 0 ? 'the start of the log' : `its committed offset, after event ${offset}`
+      const position =
+        offset === 0
+          ? 'its committed offset, which was the start of the log'
+          : `its committed offset, after event ${offset}`
       return nowUs > 0 ? { topic: `starts ${node}`, text: `${node} restarted from ${position}` } : null
     },
     applies: (_, node, view) => describeCatchUp(view, node),

@@ -243,7 +243,15 @@ function describePassedOver(view: View): AccountEvent | null {
   const { replica } = requested
   if (!disk.base?.members.includes(replica)) return null
   const reason = members.includes(replica) ? 'whose log was behind' : 'which did not answer in time'
-  return { topic: `refused ${replica}`, text: `${id} chose ${members[0]} instead of ${replica}, ${reason}` }
+  const removal = members.includes(replica) ? '' : ` The new group left out ${replica}.`
+  const fence = view.broken?.noFencing
+    ? ''
+    : `${id} had fenced the group for the promotion, so no primary accepted writes meanwhile.`
+  return {
+    topic: `refused ${replica}`,
+    text: `${id} chose ${members[0]} instead of ${replica}, ${reason}`,
+    mechanism: `${fence}${removal}`.trim(),
+  }
 }
 
 function conditions(view: View): readonly Condition[] {

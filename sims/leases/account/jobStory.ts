@@ -194,8 +194,8 @@ function describeLockWait(moment: Moment, worker: NodeId): string {
   const block = describeObstacle(moment, worker, lock)
   if (block !== null) return block.replace(new RegExp(`\\b${lock}\\b`), 'the lock server')
   const closedFor = view.truth.closures.findLast(({ atUs }) => atUs <= us)?.closedFor
-  if (closedFor === 'restart') return `the lock server, ${lock}, waited out the TTL after its crash`
-  if (closedFor === 'delay') return `${lock} waited out the lock-delay that follows an expired lease`
+  if (closedFor === 'restart') return 'the lock server waited out the TTL after its crash'
+  if (closedFor === 'delay') return 'the lock server waited out the lock-delay that follows an expired lease'
   const asking = describeStep(moment, worker, lock, `${worker} waited for the lock`)
   const grant = view.truth.grants.findLast(({ atUs }) => atUs <= us)
   if (grant === undefined || findSpan(moment, lock, 'given')?.token !== grant.token) return asking
@@ -234,7 +234,9 @@ function describeLease(moment: Moment, grant: Grant, worker: NodeId, lock: NodeI
     canTalk(moment, holder, lock) &&
     canTalk(firstTerm, holder, lock) &&
     view.settings.renews
-  const isLong = (lease.untilUs < 0 ? view.nowUs : lease.untilUs) - lease.fromUs > view.settings.ttlUs
+  // Only a lease that outlives the start of the trouble by its TTL was renewed during it.
+  const troubleUs = Math.max(lease.fromUs, moment.faults[0]?.sinceUs ?? 0)
+  const isLong = (lease.untilUs < 0 ? view.nowUs : lease.untilUs) - troubleUs > view.settings.ttlUs
   if (obstacle === null) return `${holder} held the lock for its own job`
   if (!isHeld && !wasHeld && isCut(moment, lock, holder))
     return `the lock was granted to ${holder}, but the grant could not reach it`

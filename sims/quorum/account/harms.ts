@@ -198,7 +198,7 @@ function explainStaleRead(wrong: WrongOperation, view: View): string | null {
       return inversion && `${result} after ${nameOf(missed)} was acknowledged. ${inversion}`
     }
     if (!isBefore(returned, missed) && !covers(missed.version, version))
-      return `${result} from replicas that did not have ${nameOf(missed)}. Last write wins ranks ${nameOf(missed)} higher although it was ${isBefore(missed, returned) ? 'written earlier' : 'concurrent'}, so this read counts as stale.`
+      return `${result} from replicas that did not have ${nameOf(missed)}. Last write wins ranks ${nameOf(missed)} higher although it was ${isBefore(missed, returned) ? 'written earlier' : 'concurrent'}, so this read counts as stale. ${explainRank(missed, returned, view)}`
   }
   const read = `The replicas that answered ${client}’s read`
   const { quorumsMiss, countsStandIns, lastArrivalWins } = view.broken ?? {}
@@ -215,6 +215,16 @@ function explainStaleRead(wrong: WrongOperation, view: View): string | null {
     shown?.r === 1 ? 'a single replica, which' : quorumsMiss ? 'a reduced quorum, which' : 'replicas that'
   const answer = shown ? `${shown.coordinator} answered ${client} after reading ${sources}` : read
   return `${describeCopies(missed)}.${explainMissingCopies(missed, view)}${erasure} ${answer} did not have it.`
+}
+
+function explainRank(winner: WriteRecord, loser: WriteRecord, view: View): string {
+  if (view.broken?.trustsClock)
+    return explainInversion(loser, winner, view) ?? 'The coordinators’ clocks decide the rank.'
+  const rank =
+    winner.version.stamp === loser.version.stamp
+      ? 'the same version number, and loses the tie'
+      : 'a lower version number'
+  return `${nameOf(loser)} was written without seeing ${nameOf(winner)}, so it got ${rank}.`
 }
 
 function explainLoss(wrong: WrongOperation, view: View): string | null {

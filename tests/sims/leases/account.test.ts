@@ -71,7 +71,7 @@ test('a job that waits for the lock names what slows the holder', async () => {
 
 test('a job that waits after a restart of the lock server names the TTL', async () => {
   expect(await tell('2000 crash lock; 3000 restart lock; 9000')).toContain(
-    'lock waited out the TTL after its crash',
+    'lock server waited out the TTL after its crash',
   )
 })
 
@@ -105,7 +105,7 @@ test('an outage is the reason for a wait only if the request arrives during it',
 })
 
 test.each([
-  ['2300 crash w1; 9000', { lockDelayUs: 2_000_000 }, 'lock waited out the lock-delay'],
+  ['2300 crash w1; 9000', { lockDelayUs: 2_000_000 }, 'lock server waited out the lock-delay'],
   [
     '2300 pause w1; 2500 crash lock; 3000 restart lock; 7000',
     {},

@@ -47,14 +47,15 @@ function describeContinued(
 
 /** Reports the next read by a client that had stale ones, if it came after the repair and was right. */
 function describeFreshRead(log: FindingLog, repair: Action, { visible }: PlacedHarm): readonly Consequence[] {
-  const clients = new Set(
-    visible.map(
-      ({ atUs, row }) => log.successes.between(atUs, atUs).find((each) => each.row === row)?.client,
-    ),
+  const clients = visible.map(
+    ({ atUs, row }) => log.successes.between(atUs, atUs).find((each) => each.row === row)?.client,
   )
+  // If the last of them read again before the repair, the stale reads had ended without it.
   const next = log.successes
     .between(visible.at(-1)!.atUs + 1, Number.POSITIVE_INFINITY)
-    .find(({ f, client }) => f === 'read' && clients.has(client))
+    .find(
+      ({ f, client, atUs }) => f === 'read' && clients.slice(atUs > repair.atUs ? 0 : -1).includes(client),
+    )
   if (next === undefined || next.atUs <= repair.atUs || isWrongAnswer(log, next)) return []
   const text = `The stale reads had ended: ${next.client} read up-to-date data`
   return [{ text, tone: 'event', topic: 'aftermath', isState: true, row: next.row, atUs: next.atUs }]

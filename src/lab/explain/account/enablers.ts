@@ -2,12 +2,14 @@
 
 import { type Action, endBeforeNext, isOfKind, isRepair, isSlight, lastsPast } from './actions.ts'
 import { countLike, type Evidence, MAX_APART_US, MAX_CANDIDATES } from './faultSets.ts'
-import { type Finding, type FindingLog, isSafetyHarm } from './findings.ts'
+import { type Finding, type FindingLog, isSafetyHarm, isViolation, sumCounts } from './findings.ts'
 import { SLACK_US } from './requestCause.ts'
 import { detailOf, type Edit } from './reruns.ts'
 
 /** The number of reruns with other seeds that must agree. */
 const CONFIRMATIONS = 3
+/** Under load there is only one rerun, which can lack a rarer harm by chance. */
+const MIN_LOADED_COUNT = 3
 
 export interface Enabler {
   readonly action: Action
@@ -24,6 +26,7 @@ export function findEnablers(
   findings: readonly Finding[],
 ): readonly Enabler[] {
   const { reruns, aheadUs, rareSalts } = run.oracle
+  if (run.system.isSampled && !isViolation(findings[0]!) && sumCounts(findings) < MIN_LOADED_COUNT) return []
   const { seenUs } = findings.at(-1)!
   const untilUs = endBeforeNext(actions, seenUs, seenUs + SLACK_US, aheadUs - SLACK_US)
   const rerun = (edit: Edit) => reruns.runEdited(edit, detailOf(findings[0]!), untilUs)

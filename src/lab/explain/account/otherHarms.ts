@@ -21,16 +21,10 @@ export function addOtherHarms(
   const hasFault = subject.actions.some(({ isRequest }) => !isRequest)
   // Without a fault, a long wait can be normal, for example for a lock.
   const isReported = ({ line: { topic } }: PlacedHarm) => topic !== 'stalls' && (hasFault || topic !== 'slow')
-  const isTold = (id: string | undefined) =>
-    entries.some(
-      (entry) =>
-        entry.id === id && entry.consequences.some(({ topic, tone }) => topic === 'reply' && tone === 'harm'),
-    )
   const placed = Object.entries(REASONS).flatMap(([key, reason]) =>
     (harms.get(key) ?? []).filter(isReported).map((harm) => {
       const line = addCauses(subject, null, harm)
-      const provoker = findProvokingRequest(subject, harm)
-      const owner = findReplyOwner(entries, line) ?? (isTold(provoker) ? undefined : provoker)
+      const owner = findReplyOwner(entries, line) ?? findProvokingRequest(subject, harm)
       return { owner, line: hasFault ? { ...line, text: `${line.text} (${reason})` } : line }
     }),
   )

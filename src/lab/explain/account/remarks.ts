@@ -28,7 +28,8 @@ export function describeRuleEffect(
   ) {
     const { row, atUs } = log.tickAt(latest.atUs + SETTLE_US)!
     const text = `With these settings and actions, the run is so far the same with and without ${nameBugs(sim, broken)}`
-    return [{ text, tone: 'event', topic: 'rule', isState: true, row, atUs }]
+    const mechanism = 'The rule that it disables has not been needed, or the settings already do without it.'
+    return [{ text, mechanism, tone: 'event', topic: 'rule', isState: true, row, atUs }]
   }
   if (effect?.instead === undefined || !comparison.hasDivergedBy(lastUs)) return []
   const { row, atUs } = effect
@@ -87,7 +88,8 @@ export function withRemarks(
     const latest = actions.findLast((each) => each.row <= row)
     const isPending = latest?.consequences.some((line) => line.topic === 'reply' && line.row >= row)
     // A rule that acts just after the user's request most likely acts on it.
-    const isOfRequest = topic === 'rule' && !isState && isPending
+    const isQueued = latest?.consequences.some((line) => line.topic === 'notSent')
+    const isOfRequest = topic === 'rule' && !isState && isPending && !isQueued
     return isOfRequest ? latest : hosts.findLast((each) => each.row <= row)
   }
   return actions.map((action) => {
