@@ -131,6 +131,7 @@ export const account: AccountWords<LoadSystem> = {
     'replication leaseOut': (_, node) => ({
       topic: `leaseOut ${node}`,
       text: `${node} stopped serving as the primary, because its lease had expired`,
+      repeats: () => `${node}’s lease expired again`,
       isMinor: true,
     }),
     'replication promotes': describePromotion,

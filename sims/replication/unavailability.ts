@@ -60,7 +60,7 @@ export function explainUnavailability(
       (id) => change.fenced[id] === undefined && !canTalk(view, manager.id, id),
     )
     const wait = silent.length === 0 ? '' : `, with no answer from ${silent.join(' or ')}`
-    return `${manager.id} ${tense === 'past' ? 'had' : 'has'} fenced the group for a reconfiguration${wait}`
+    return `${manager.id} ${tense === 'past' ? 'had' : 'has'} fenced the group for ${change.why === 'byHand' ? 'the requested promotion' : 'a reconfiguration'}${wait}`
   }
   if (manager.disk.pending !== null) {
     const others = manager.disk.pending.members.filter((id) => id !== server)

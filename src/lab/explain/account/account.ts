@@ -246,10 +246,14 @@ export class AccountBuilder {
 
   /** Adds what a harmless fault did to the line that calls it harmless. */
   private addEffect(action: Action, line: Consequence, { playheadRow, playheadUs }: Horizon): Consequence {
-    const explanation =
+    const { log } = this.blame
+    const latest =
       line.topic === 'verdict' &&
-      findEffect(this.blame.log, action, Math.max(line.row, playheadRow), Math.max(line.atUs, playheadUs))
-    if (!explanation) return line
+      findEffect(log, action, Math.max(line.row, playheadRow), Math.max(line.atUs, playheadUs))
+    if (!latest) return line
+    // What a crash left behind, such as an open transaction, changes later. The line is about its own moment.
+    const isCrash = action.interventions[0]!.do.kind === 'crash'
+    const explanation = (isCrash && findEffect(log, action, line.row, line.atUs)) || latest
     return {
       ...line,
       explanation:

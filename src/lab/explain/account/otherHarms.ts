@@ -13,6 +13,8 @@ const REASONS: Readonly<Record<string, string>> = {
   [UNTRACED]: 'not caused by a recent action',
 }
 
+const BY_CHANCE = 'It depends on timing, so a fault-free run with this seed may not show it.'
+
 export function addOtherHarms(
   subject: Subject,
   entries: readonly ActionAccount[],
@@ -25,7 +27,9 @@ export function addOtherHarms(
     (harms.get(key) ?? []).filter(isReported).map((harm) => {
       const line = addCauses(subject, null, harm)
       const owner = findReplyOwner(entries, line) ?? findProvokingRequest(subject, harm)
-      return { owner, line: hasFault ? { ...line, text: `${line.text} (${reason})` } : line }
+      const chance = key === NO_FAULT &&
+        harm.findings[0]!.wait && { explanation: line.explanation ?? BY_CHANCE }
+      return { owner, line: hasFault ? { ...line, ...chance, text: `${line.text} (${reason})` } : line }
     }),
   )
   const listUnder = (id: string | undefined, own: readonly Consequence[] = []) =>

@@ -74,7 +74,8 @@ export function describeChange(log: FindingLog, episode: Episode, success: Succe
   // Latency can stay high while a queue drains, so this does not claim that service is normal.
   if (client === undefined && requestHarmOf(harms.at(-1)!) === 'errors') return 'stopped failing'
   if (answers.length === 0) return success.isDeclined ? 'were answered again' : 'succeeded again'
-  if (harms.every((each) => requestHarmOf(each) === 'errors') && !success.isDeclined) return 'stopped failing'
+  if (!endsWithStall(episode) && harms.every((each) => requestHarmOf(each) !== 'slow') && !success.isDeclined)
+    return 'stopped failing'
   return endsWithStall(episode) && success.latencyUs < SECOND_US
     ? 'took less than 1 s again'
     : 'were answered within the timeout again'
