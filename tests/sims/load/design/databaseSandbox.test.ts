@@ -27,7 +27,7 @@ test.each([
     /drops a node that stops answering, so writes go on with 1 of 2/,
   ],
   ['db (semi-sync, 1 replica)', '1000 crash db-2', /a semi-sync primary needs 2 to commit a write/],
-  ['db (sync)', '1000 crash db-1', /api resent unanswered calls to db-\d/],
+  ['db (sync)', '1000 crash db-1', /api resent calls to db-\d/],
   ['db (raft)', '1000 crash db-1', /database leader, db-1 → db-\d was elected leader/],
   ['db (raft)', '1000 crash db-1,db-2', /Only 1 of 3 db nodes is available, and a majority needs 2/],
   [
