@@ -23,10 +23,17 @@ export function addOtherHarms(
   const hasFault = subject.actions.some(({ isRequest }) => !isRequest)
   // Without a fault, a long wait can be normal, for example for a lock.
   const isReported = ({ line: { topic } }: PlacedHarm) => topic !== 'stalls' && (hasFault || topic !== 'slow')
+  // A reply that tells the anomaly has its own "Why?", so a second line beside it would only repeat both.
+  const isTold = (id: string | undefined) =>
+    entries.some(
+      (entry) =>
+        entry.id === id && entry.consequences.some(({ topic, tone }) => topic === 'reply' && tone === 'harm'),
+    )
   const placed = Object.entries(REASONS).flatMap(([key, reason]) =>
     (harms.get(key) ?? []).filter(isReported).map((harm) => {
       const line = addCauses(subject, null, harm)
-      const owner = findReplyOwner(entries, line) ?? findProvokingRequest(subject, harm)
+      const provoker = findProvokingRequest(subject, harm)
+      const owner = findReplyOwner(entries, line) ?? (isTold(provoker) ? undefined : provoker)
       const chance = key === NO_FAULT &&
         harm.findings[0]!.wait && { explanation: line.explanation ?? BY_CHANCE }
       return { owner, line: hasFault ? { ...line, ...chance, text: `${line.text} (${reason})` } : line }

@@ -29,7 +29,7 @@ describe('isolation', () => {
         "You ran ROLLBACK as c2 → T103 rolled back",
         "You ran UPDATE a = 101 as c1 → T101 wrote a=101",
         "You ran COMMIT as c2",
-        "You ran COMMIT as c1 → 1 update was lost → T101 committed, with an anomaly: lost update. T101 overwrote T102’s update without having read it",
+        "You ran COMMIT as c1 → T101 committed, with an anomaly: lost update. T101 overwrote T102’s update without having read it",
         "You ran BEGIN as c2 → T104 began",
         "You ran COMMIT as c2 → T104 committed",
       ]
@@ -50,9 +50,9 @@ describe('isolation', () => {
       await lastLine('read-committed', repeat('select key=a', 'update key=a add=1')),
     ]).toMatchInlineSnapshot(`
       [
-        "You ran COMMIT as c2 → 1 transaction committed with write skew → T102 committed, with an anomaly: write skew. Each missed the other’s write: T101 read x..y and wrote x, while T102 read x..y and wrote y",
-        "You ran COMMIT as c1 → 1 transaction committed with a phantom read → T101 committed, with an anomaly: phantom read. T101 repeated SELECT x..y after T102 inserted x, and found x only the second time",
-        "You ran COMMIT as c1 → 1 transaction committed with a non-repeatable read → T101 committed, with an anomaly: non-repeatable read. T101 repeated SELECT a after T102 updated a, and got a=100, then a=101",
+        "You ran COMMIT as c2 → T102 committed, with an anomaly: write skew. Each missed the other’s write: T101 read x..y and wrote x, while T102 read x..y and wrote y",
+        "You ran COMMIT as c1 → T101 committed, with an anomaly: phantom read. T101 repeated SELECT x..y after T102 inserted x, and found x only the second time",
+        "You ran COMMIT as c1 → T101 committed, with an anomaly: non-repeatable read. T101 repeated SELECT a after T102 updated a, and got a=100, then a=101",
       ]
     `)
   })
