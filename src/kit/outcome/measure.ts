@@ -68,7 +68,7 @@ function combine(traffic: Traffic, findings: Findings, stalls: readonly Silence[
     harms: listHarms(
       traffic,
       findings,
-      stalls.filter(({ isCounted }) => !isCounted),
+      stalls.filter(({ isOtherHarm }) => !isOtherHarm),
       requests,
     ),
     ...(findings.flows && { flows: findings.flows }),

@@ -16,7 +16,7 @@ export interface Silence extends Span {
   /** The event at which the oldest pending request started. */
   readonly request: EventRef
   /** Set if every request that waited long in it went on to be late or to fail, and so counts as that harm. */
-  readonly isCounted?: boolean
+  readonly isOtherHarm?: boolean
 }
 
 /**

@@ -92,7 +92,7 @@ function findSilences(
 ): Silence[] {
   const silences: Silence[] = []
   let oldest = 0
-  const isCounted = (untilUs: number) => {
+  const isOtherHarm = (untilUs: number) => {
     for (let i = oldest; i < history.length && history[i]!.invokedUs <= untilUs - STALL_MARGIN_US; i++)
       if (endUs(history[i]!) >= untilUs && !harmed.has(history[i]!)) return false
     return true
@@ -103,7 +103,7 @@ function findSilences(
     const { invokedRow: row, invokedUs: atUs } = history[oldest]!
     const fromUs = Math.max(atUs, timesUs[i - 1] ?? 0)
     if (untilUs - fromUs >= MIN_SILENCE_US && untilUs - atUs <= timeoutUs)
-      silences.push({ fromUs, untilUs, request: { row, atUs }, isCounted: isCounted(untilUs) })
+      silences.push({ fromUs, untilUs, request: { row, atUs }, isOtherHarm: isOtherHarm(untilUs) })
   }
   return silences
 }

@@ -173,7 +173,7 @@ export class Oracle {
     const repair = this.actions.find((each) => isRepair(each) && seenUs < each.atUs && each.atUs < untilUs)
     if (repair === undefined || log.countBetween(topic, repair.atUs, untilUs) === 0) return count
     // A later repair can cause such a finding by itself, as a heal causes an election. That does not clear the suspect.
-    const unrepaired = this.reruns.run({ ...variant, unrepairedUs: repair.atUs }, untilUs)
+    const unrepaired = this.reruns.run({ ...variant, omitRepairsFromUs: repair.atUs }, untilUs)
     return Math.min(count, unrepaired.countBetween(topic, fromUs, untilUs))
   }
 }

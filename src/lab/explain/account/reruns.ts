@@ -38,7 +38,7 @@ export interface Variant {
   /** If not null, the rerun uses different random numbers from the time of the suspect action onward. */
   readonly salt: string | null
   /** Repairs from this time on are removed too. */
-  readonly unrepairedUs?: number
+  readonly omitRepairsFromUs?: number
   readonly detail: Detail
 }
 
@@ -90,7 +90,7 @@ export class Reruns {
       detail,
       salt,
       healUs,
-      variant.unrepairedUs,
+      variant.omitRepairsFromUs,
       suspect.id,
       ...excused.map(({ id }) => id),
     ].join(' ')
@@ -198,7 +198,7 @@ function keepDisk(intervention: Intervention): Intervention {
 
 function planRerun(
   { spec, starts, actions }: Subject,
-  { suspect, excused, salt, unrepairedUs = Number.POSITIVE_INFINITY }: Variant,
+  { suspect, excused, salt, omitRepairsFromUs = Number.POSITIVE_INFINITY }: Variant,
   healUs: number,
 ): Plan {
   const index = actions.indexOf(suspect)
@@ -210,7 +210,7 @@ function planRerun(
   const stays = (action: Action) =>
     action.isRequest ||
     (action !== suspect &&
-      action.atUs < unrepairedUs &&
+      action.atUs < omitRepairsFromUs &&
       isRepair(action) &&
       earlier.some((each) => isEndedBy(each, action)))
   const undone = [...excused, ...actions.slice(index).filter((each) => !stays(each))]
