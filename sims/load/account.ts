@@ -146,14 +146,15 @@ export const account: AccountWords<LoadSystem> = {
       text: 'discarded writes that the new primary did not have',
       isMinor: true,
     }),
-    resends({ request, server }, node, view) {
+    resends({ request, server, previous, isRejected }, node, view) {
       const waitUs = measureWait(view, node, request)
       if (waitUs < MIN_REPORTED_WAIT_US) return null
       return {
         subject: node,
         text: `resent calls to ${server}, one of them after ${milliseconds(waitUs)} ms`,
-        mechanism:
-          'A driver resends a call if its node is too slow to answer a probe, is no longer the leader, or rejects the call during a failover or reconfiguration.',
+        mechanism: isRejected
+          ? `${previous} had rejected that call${isKafka(findNode(view, previous)) ? '' : ', because it could not serve as the leader at the time'}.`
+          : `That call had gone to ${previous}, and no reply had arrived.`,
       }
     },
     acquires: (_, node) => ({ text: `${node} took over the lease` }),

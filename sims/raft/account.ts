@@ -88,7 +88,7 @@ export const account: AccountWords<RaftSystem> = {
           isMinor: true,
         }
       const hasCaughtUp = isAtEnd && index < committed.length
-      return hasCaughtUp ? { subject: node, text: 'caught up with the leader’s log', isMinor: true } : null
+      return hasCaughtUp ? { subject: node, text: 'caught up with the committed log', isMinor: true } : null
     },
     sessionLost: (_, node) => ({ text: `${node}’s session had expired, so the leader rejected its write` }),
     truncated: (_, node) => ({ subject: node, text: 'discarded log entries that the leader did not have' }),

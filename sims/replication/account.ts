@@ -28,6 +28,7 @@ import {
   describeHandover,
   describeInterruption,
   describeLaggingSpares,
+  describeLeaseWait,
   describeMembership,
   describeRollback,
   describeSilentFallback,
@@ -80,6 +81,7 @@ const RESOLUTIONS = {
 export const account: AccountWords<ReplicationSystem> = {
   events: {
     fences: ({ why, replica }, node, view) => describeFence(why, replica, node, view),
+    waits: ({ why }, _, view) => describeLeaseWait(why, view),
     asksForPromotion(_, node, view) {
       const { id } = managerIn(view)
       if (canTalk(view, node, id)) return null

@@ -57,7 +57,9 @@ export function explainUnavailability(
   const change = manager.memory?.change
   if (change) {
     const silent = group.members.filter(
-      (id) => change.fenced[id] === undefined && !canTalk(view, manager.id, id),
+      (id) =>
+        change.fenced[id] === undefined &&
+        (!canTalk(view, manager.id, id) || hasSlowLink(view, id, manager.id)),
     )
     const wait = silent.length === 0 ? '' : `, with no answer from ${silent.join(' or ')}`
     return `${manager.id} ${tense === 'past' ? 'had' : 'has'} fenced the group for ${change.why === 'byHand' ? 'the requested promotion' : 'a reconfiguration'}${wait}`
@@ -68,16 +70,21 @@ export function explainUnavailability(
     const distant = others.find((id) => hasSlowLink(view, server, id) || hasSlowLink(view, id, server))
     const slow = others.find((id) => slownessText({ faults: view.faults, settings: {} }, id) !== null)
     const obstacle =
-      (absent && `It ${cannot} reach ${absent}`) ??
-      (distant && `Its link to ${distant} ${is} slow`) ??
+      (absent && `${server} ${cannot} reach ${absent}`) ??
+      (distant && `${server}’s link to ${distant} ${is} slow`) ??
       (slow && `${slow}${isSlow(view, slow) ? '' : '’s disk'} ${is} slow`)
     const prompt = others.filter(
       (id) =>
         canTalk(view, server, id) && !hasSlowLink(view, id, server) && !describeSlowness(view, server, id),
     )
     const isHindered = group.shape === 'chain' || prompt.length < group.acks
-    const task = describeSync(manager.disk.base?.members ?? group.members, group.members)
-    return `${name} ${is} still ${task}${obstacle && isHindered ? `. ${obstacle}` : ''}`
+    const before = manager.disk.base?.members ?? group.members
+    // A rejection that arrives now may have been sent in the fencing phase, so the wording covers both phases.
+    const state =
+      before[0] === group.members[0]
+        ? `${name} ${is} still ${describeSync(before, group.members)}`
+        : `the failover from ${before[0]} to ${group.members[0]} ${is} not complete`
+    return `${state}${obstacle && isHindered ? `. ${obstacle}` : ''}`
   }
   const leaseUntilUs = nodesRunning(view.nodes, 'replica').find(({ id }) => id === server)?.memory
     ?.leaseUntilUs
@@ -88,9 +95,7 @@ export function explainUnavailability(
   return slowness && `${name} ${cannot} renew its lease in time: ${slowness}`
 }
 
-/** A rejection that arrives now may have been sent in the fencing phase, so the wording covers both phases. */
 function describeSync(before: readonly NodeId[], after: readonly NodeId[]): string {
-  if (before[0] !== after[0]) return `completing the failover from ${before[0]}`
   const removed = before.filter((id) => !after.includes(id))
   if (removed.length > 0) return `in a reconfiguration to remove ${listNodes(removed)}`
   const added = after.filter((id) => !before.includes(id))

@@ -323,6 +323,20 @@ function describeFailure({ f, result }: Operation, name: string, view: View): st
   return `Saga ${name} failed${wasCompensated(name, view) ? ' and was compensated' : ''}${cause}`
 }
 
+/** A client is told only that its request committed, even if it ran twice or a participant aborted it. */
+function describeCommit(tx: string, { truth: { fates } }: View): string {
+  const { writers = [], ended = {} } = fates[tx] ?? {}
+  const aborters = writers.filter((site) => ended[site] === 'abort')
+  if (aborters.length > 0)
+    return `Transaction ${tx} was reported as committed, although ${listNodes(aborters)} had already aborted it`
+  const runs = Object.keys(fates).filter(
+    (each) => requestOf(each) === requestOf(tx) && fates[each]!.coordinator === 'commit',
+  )
+  return runs.length > 1
+    ? `The request committed ${runs.length} times instead of once, as transactions ${listNodes(runs)}`
+    : `Transaction ${tx} committed`
+}
+
 function reply(operation: Operation, view: View): string | null {
   const { id, client, outcome, result } = operation
   const request = view.truth.ledger.requests[id]?.request
@@ -334,5 +348,5 @@ function reply(operation: Operation, view: View): string | null {
   if (outcome !== 'ok') return null
   if (result !== null) return `The accounts added up to ${result}`
   const origin = name.includes('@') ? ` (request ${request}, run after a coordinator restart)` : ''
-  return `${isSagaIn(view.settings) ? `Saga ${name} completed${describeRepeatsOf(name, view)}` : `Transaction ${name} committed`}${origin}`
+  return `${isSagaIn(view.settings) ? `Saga ${name} completed${describeRepeatsOf(name, view)}` : describeCommit(name, view)}${origin}`
 }

@@ -31,7 +31,7 @@ const READ_CAUSES: Readonly<Record<ReadSource['cause'], string>> = {
   writerAway: 'it could not fetch from the writer',
   lag: 'it had not fetched and applied that part yet',
   orphans:
-    'still held events that the writer had lost, and therefore ignored any new event that reused their numbers',
+    'still held events that the writer had lost, and would therefore ignore any new event that reused their numbers',
   skipped: 'It had skipped an event, which only a rebuild fetches again',
   repeated: 'It had applied an event twice',
   corrupt: 'Its balances did not match the events in the log',
@@ -291,7 +291,7 @@ function explainRepeat(row: number, view: View): string | null {
   )!.event
   return first.kind === event.kind
     ? explainAppend(row, view, 'again: it did not recognize a retry or a duplicated message')
-    : `The writer did not recognize ${event.client}’s repeated request and validated it again, with a different result: first ${nameEvent(first)}, then ${nameEvent(event)}. The money was withdrawn once, even if ${event.client} was told that the request was declined.`
+    : `The writer did not recognize ${event.client}’s repeated request and validated it again, with a different result: first ${nameEvent(first)}, then ${nameEvent(event)}. The money was withdrawn, even if ${event.client} was told that the request was declined.`
 }
 
 function explainAppend(row: number, { truth }: View, how: string): string | null {

@@ -36,7 +36,7 @@ function explain(view: PictureView, operation: Operation): [say: string, isProgr
   const halt = haltText(view, server.id)
   if (halt !== null) return [`${server.id} ${halt}`, false]
   if (server.memory!.store.active.some(({ request, isCommitting }) => request === id && isCommitting))
-    return [`${server.id} replies when the commit record is on disk`, true]
+    return [`${server.id} waits for the fsync of the commit record`, true]
   if (isCut(view, client, server.id)) return [`${client} is cut off from ${server.id}`, false]
   if (isCut(view, server.id, client))
     return [`A one-way cut drops ${server.id}’s replies to ${client}`, false]

@@ -90,7 +90,7 @@ export const notes = {
   'leads(term)': '{node} takes the lead and accepts requests',
   'redirects(request)': '{node} is not the primary or leader, so it turns request {request} away',
   'switches(server)': '{node} switches to the new primary or leader, {server}',
-  'resends(request, server)': '{node} sends request {request} to {server} instead',
+  'resends(request, server, previous, isRejected)': '{node} sends request {request} to {server} instead',
   'snapshots(rows, position)': '{node} stores a snapshot of {rows} rows, at log position {position}',
   'archives(position)': '{node} archives the log up to position {position}',
   keepsBackup: '{node} refuses a snapshot of a database that has lost its data, and keeps the older backup',

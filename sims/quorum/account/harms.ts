@@ -278,8 +278,15 @@ function explainInversion(loser: WriteRecord, winner: WriteRecord, view: View): 
   const { broken, history } = view
   if (!isBefore(winner, loser)) return null
   const result = `${nameOf(loser)} ranked below the older ${nameOf(winner)}`
-  if (broken?.trustsClock)
-    return `${result}, because ${describeSkew(loser, -1, view) ?? describeSkew(winner, 1, view) ?? 'the coordinators’ clocks disagreed'}.`
+  if (broken?.trustsClock) {
+    const [behind, ahead] = [describeSkew(loser, -1, view), describeSkew(winner, 1, view)]
+    const isCorrected = !hasFault(faultsDuring(view, loser.ackedUs), 'clock', winner.coordinator)
+    const rest =
+      !behind && ahead && isCorrected
+        ? ' Correcting the clock did not change that timestamp, which wins until the clocks pass it.'
+        : ''
+    return `${result}, because ${behind ?? ahead ?? 'the coordinators’ clocks disagreed'}.${rest}`
+  }
   const { client } = history[loser.operation]!
   return `${result}: ${client} took its version number from replicas that did not have ${nameOf(winner)}.`
 }

@@ -212,10 +212,16 @@ function describeHopeless(node: NodeId, why: string, view: View): AccountEvent |
       topic: 'minorityCandidate',
       subject: node,
       isPerSubject: true,
-      text: 'ran for leader, but could not reach a majority',
+      text: `ran for leader, but could not ${isDeaf(node, view) ? 'hear the replies' : 'reach a majority'}`,
       isMinor: true,
     }
   return why === 'noMajority' ? describeLateVotes(node, view) : null
+}
+
+function isDeaf(node: NodeId, view: View): boolean {
+  return serversIn(view.nodes).every(
+    ({ id }) => id === node || (isCut(view, id, node) && !isCut(view, node, id)),
+  )
 }
 
 function describeLateVotes(node: NodeId, view: View): AccountEvent | null {
@@ -296,7 +302,9 @@ function describeDisruption(term: number, node: NodeId, view: View): AccountEven
     candidates.find(({ id }) => !isCut(view, id, termFrom ?? node))
   if (source === undefined || source.memory?.isSuccessor) return null
   const { id } = source
-  if (isCut(view, node, id))
+  // The vote request may have been sent just before a heal.
+  const then = faultsDuring(view, view.nowUs - view.settings.latencyMaxUs)
+  if (isCut(view, node, id) || (isCut(then, node, id) && !isCut(then, id, node)))
     return {
       topic: 'deafCandidate',
       text: `${id} heard no heartbeats, and its higher term as a candidate forced ${node} to step down`,

@@ -70,6 +70,20 @@ export function describeFence(
     : null
 }
 
+/** Reports that a reconfiguration waits for the lease of a running replica that is slow to confirm the fence. */
+export function describeLeaseWait(why: Reason, view: View): AccountEvent | null {
+  const { id, memory } = managerIn(view)
+  if (why !== 'lease') return null
+  const late = groupIn(view)?.members.find(
+    (each) => !memory?.change?.fenced[each] && canTalk(view, id, each) && describeSlowness(view, each, id),
+  )
+  if (late === undefined) return null
+  return {
+    text: `${id} had to wait until ${late} answered or its lease had expired`,
+    mechanism: `${late} had not confirmed the fence yet: ${describeSlowness(view, late, id)}.`,
+  }
+}
+
 /** Describes a rejection by a primary that keeps its role while a replica is added to or removed from the group. */
 export function describeInterruption(node: NodeId, client: NodeId, view: View): AccountEvent | null {
   const { base, pending } = managerIn(view).disk

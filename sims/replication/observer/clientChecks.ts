@@ -15,7 +15,7 @@ import { idOf } from '../protocol/log.ts'
 import { appendItem, displayValue } from '../protocol/machine.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { explainUnavailability } from '../unavailability.ts'
-import { markDropped } from './durability.ts'
+import { explainExpiredPrimary, markDropped } from './durability.ts'
 import { markWriteLost } from './logChecks.ts'
 import {
   addVersion,
@@ -238,7 +238,9 @@ function onStale(
   const against = behind.own > 0 ? 'read your writes' : behind.seen > 0 ? 'monotonic reads' : 'fresh reads'
   const now = `${key}=${displayValue(latestVersion(truth, key)?.value ?? null)}`
   const answer = { operation: id, word: 'stale', truth: now, versions: behind.any, behindUs, against }
-  markWrong(truth, world, answer, allowedBecause(whyNotFresh(settingsInEffect(truth, world))))
+  const explanation =
+    explainExpiredPrimary(truth, world, id) ?? allowedBecause(whyNotFresh(settingsInEffect(truth, world)))
+  markWrong(truth, world, answer, explanation)
 }
 
 /** The earliest time at which a client saw a version newer than version number `place`, or -1 if no client has. */

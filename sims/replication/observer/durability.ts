@@ -49,6 +49,22 @@ export function markDropped(
   )
 }
 
+/** The settings do not explain a request that a former primary served after the latest failover. */
+export function explainExpiredPrimary(
+  { chief, promotedUs }: Truth,
+  { broken, history, nodes }: WorldView,
+  id: number,
+): string | null {
+  const operation = history[id]
+  if (!broken?.ignoresLease || !operation || operation.level === 'eventual' || promotedUs < 0) return null
+  const isElsewhere = nodes.some(
+    (node) => node.id === operation.client && node.process === 'client' && node.memory?.server !== chief,
+  )
+  return isElsewhere && operation.invokedUs > promotedUs
+    ? 'A former primary kept serving after its lease had expired.'
+    : null
+}
+
 export function explainLoss({ groupChanges }: Truth, { settings, nodes }: WorldView): string | null {
   if (groupChanges.failover?.isForced)
     return 'A forced promotion does not wait for a replica that has every acknowledged write.'

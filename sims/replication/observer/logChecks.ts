@@ -10,6 +10,7 @@ import type { NodeView, Report, WorldView } from '../system.ts'
 import {
   auditDisks,
   checkSources,
+  explainExpiredPrimary,
   explainLoss,
   markDropped,
   markDuplicate,
@@ -263,7 +264,7 @@ export function markWriteLost(
       truth,
       world,
       { operation: known.operation, word: 'lost', truth: text },
-      explainLoss(truth, world),
+      explainExpiredPrimary(truth, world, known.operation) ?? explainLoss(truth, world),
     )
     if (known.isSafe && whyNotDurable(settingsInEffect(truth, world)) === null)
       report.violate('noLostWrite', known.operation, text, chief)

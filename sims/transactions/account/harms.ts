@@ -307,7 +307,7 @@ function explainDuplicate(view: View, writes: readonly Write[], row: number): st
   const copy = canDuplicate ? 'a second copy' : 'a retry'
   const { site, tx, step } = write
   if (first.tx !== tx || step === null)
-    return `${site} applied ${requestOf(tx)} (${describeDeltas([write])}) again: the coordinator treated ${copy} of the client’s request as new.`
+    return `${site} applied ${requestOf(tx)} (${describeDeltas([write])}) again: the coordinator treated ${copy} of the client’s request as new, and ran the whole transaction again.`
   const name = `step ${step.split('/')[1]} of ${tx}`
   const cause = canDuplicate
     ? `${site} got ${copy} of ${name}`
@@ -337,14 +337,18 @@ function explainMissingPart(view: View, row: number, isSubject: IsSubject): stri
 }
 
 /** Names a commit that was acknowledged at this row, although a participant had aborted. */
-function describeFalseAcknowledgment({ history, truth }: View, row: number): string | null {
+function describeFalseAcknowledgment({ history, truth, settings }: View, row: number): string | null {
   const operation = history.find(({ outcome, completedRow }) => outcome === 'ok' && completedRow === row)
   if (operation === undefined) return null
   const request = truth.ledger.requests[operation.id]?.request
   for (const [tx, { coordinator, writers, ended }] of Object.entries(truth.fates)) {
     if (coordinator !== 'commit' || requestOf(tx) !== request) continue
     const isAborted = writers.some((site) => ended[site] === 'abort')
-    if (isAborted) return `${operation.client} was told that ${tx} had committed.`
+    const reason =
+      settings.protocol === 'threePhase'
+        ? ', because after the pre-commit a 3PC coordinator commits even if acknowledgments are missing'
+        : ''
+    if (isAborted) return `${operation.client} was told that ${tx} had committed${reason}.`
   }
   return null
 }

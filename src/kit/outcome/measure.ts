@@ -112,7 +112,7 @@ function listHarms(
       'stalls',
       explain(stalled),
       (n) =>
-        `${pluralize(n, 'stall')} within the client timeout, ${n > 1 ? 'the longest ' : ''}with no replies for at least ${milliseconds(longestUs(stalls))} ms`,
+        `${pluralize(n, 'stall')} within the client timeout, ${n > 1 ? 'the longest ' : ''}with no reply to any client for at least ${milliseconds(longestUs(stalls))} ms`,
     ),
   ].filter((harm) => harm !== null)
 }

@@ -20,7 +20,7 @@ test('a write to a deposed leader never takes effect', async () => {
 test('a server that returns with a higher term is named as the cause of the step-down', async () => {
   const text = await run('2000 cut n3; 6000 heal; 9000')
   expect(text).toContain('n3 had raised its term in failed elections, which forced n1 to step down')
-  expect(text).toContain('n3 caught up with the leader’s log')
+  expect(text).toContain('n3 caught up with the committed log')
 })
 
 test('a request names the partition that prevents any election', async () => {

@@ -139,10 +139,11 @@ export function resend(memory: CallerMemory, one: CallAttempt, server: number, c
   const breaker = breakerOf(call, one.server)
   if (breaker !== breakerOf(call, server)) releaseProbe(breaker, one.sentUs)
   call.servers[one.server]!.active--
+  const { to } = plansOf(ctx)[call.box]!
+  ctx.note('resends', memory.jobs.list[one.job]!.n, to[server]!, to[one.server]!, Number(one.isParked))
   one.server = server
   one.isParked = false
   recordResend(memory.tries.resends, memory.jobs.list[one.job]!, call.box, 'redirect', ctx)
-  ctx.note('resends', memory.jobs.list[one.job]!.n, plansOf(ctx)[call.box]!.to[server]!)
   transmit(memory, one, ctx)
 }
 

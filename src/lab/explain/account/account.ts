@@ -31,12 +31,12 @@ import { describeFates } from './fates.ts'
 import { VIOLATION } from './findings.ts'
 import { HarmTally } from './harmLines.ts'
 import { findLatencyChange, type LatencyChange } from './latency.ts'
-import { describeLatencyRecovery } from './latencyRecovery.ts'
+import { findRecoveryAfter, findRecoveryDuring } from './latencyRecovery.ts'
 import { addOtherHarms } from './otherHarms.ts'
 import { chooseTense } from './pastTense.ts'
 import type { Account, ActionAccount, Consequence, ControlRun } from './picture.ts'
 import { type PlacedHarm, placeHarms } from './placeHarms.ts'
-import { describeQuiet, describeRestarts, describeTrigger } from './quietActions.ts'
+import { describeQuiet, describeRemainingCuts, describeRestarts, describeTrigger } from './quietActions.ts'
 import { listRecoveries } from './recovery.ts'
 import { RECOVERY } from './recoveryText.ts'
 import { describeRuleEffect, describeUnrepaired, withRemarks } from './remarks.ts'
@@ -89,7 +89,8 @@ export class AccountBuilder {
   private readonly texts = new Map<string, string>()
   private readonly verdicts = new Map<string, Verdict>()
   private readonly latencies = new Map<string, LatencyChange>()
-  private readonly slowdowns = new Set<string>()
+  /** When each reported slowdown became known. */
+  private readonly slowdownsUs = new Map<string, number>()
   private ruleComparison: RuleComparison | null = null
 
   constructor(system: System, run: AccountedRun) {
@@ -128,7 +129,7 @@ export class AccountBuilder {
     const lasting = [...(now?.stuck ?? []), ...(now?.safe ? [now.safe] : [])].map((text) => text.slice(1))
     const inTense = (line: Consequence) =>
       setTense(line, this.spec, line.row > playhead.row || lasting.some((text) => line.text.endsWith(text)))
-    const requestLines = listRequestLines(this.actions, this.blame, this.system)
+    const requestLines = listRequestLines(this.actions, this.blame, this.system, playhead.row)
     const harms = placeHarms(this.blame, this.actions, new HarmTally(this.blame.log, horizon))
     const listEffects = this.prepareEffects(harms, playhead, horizon)
     const resolutions = [...requestLines.values()].flat().filter(({ topic }) => topic === 'resolution')
@@ -223,24 +224,32 @@ export class AccountBuilder {
     const kept = own.filter((line) => harmUs === null || !isRefutedAt(line, harmUs, this.actions))
     const lines = [
       ...describeTrigger(this, action, this.run.timeline.trace),
-      ...aftermath,
       ...describeRestarts(this, action, own),
+      ...describeRemainingCuts(this, action),
       ...[...kept, ...quiet].map((line) => this.addEffect(action, line, horizon)),
+      ...aftermath,
     ]
     return { lines: lines.sort((a, b) => a.row - b.row), control }
   }
 
   /** Actions are listed in time order, so the latency change of an ended fault is already known. */
   private listLatencyRecovery(
-    repair: Action,
+    action: Action,
     own: readonly Consequence[],
     { lastUs }: Horizon,
   ): readonly Consequence[] {
-    if (!isRepair(repair) || own.some(({ topic }) => topic === 'latency')) return []
+    const { blame, slowdownsUs } = this
+    const findEarly = (fault: Action) => findRecoveryDuring(blame, fault, slowdownsUs.get(fault.id)!, lastUs)
+    if (slowdownsUs.has(action.id)) return [findEarly(action) ?? []].flat()
+    if (!isRepair(action) || own.some(({ topic }) => topic === 'latency')) return []
     const fault = this.actions.findLast(
-      (each) => each.untilUs === repair.atUs && isEndedBy(each, repair) && this.slowdowns.has(each.id),
+      (each) =>
+        each.untilUs === action.atUs &&
+        isEndedBy(each, action) &&
+        slowdownsUs.has(each.id) &&
+        !findEarly(each),
     )
-    const line = fault && describeLatencyRecovery(this.blame, fault, lastUs)
+    const line = fault && findRecoveryAfter(blame, fault, lastUs)
     return line ? [line] : []
   }
 
@@ -283,8 +292,8 @@ export class AccountBuilder {
         ? harms.every(({ topic }) => topic !== 'errors' && topic !== 'slow')
         : isHarmless && followUps.length === 0)
     const change = isComparable ? this.judge(this.latencies, findLatencyChange, action, horizon.lastUs) : null
-    if (change?.isSlowdown) this.slowdowns.add(action.id)
-    else this.slowdowns.delete(action.id)
+    if (change?.isSlowdown) this.slowdownsUs.set(action.id, change.knownUs)
+    else this.slowdownsUs.delete(action.id)
     const isSuperseded =
       verdict === null ||
       (verdict.line.tone === 'stuck' && events.some(({ line }) => line.tone === 'stuck')) ||

@@ -33,16 +33,17 @@ function describeContinued(
   { blame, describe }: Subject,
   repair: Action,
   fault: Action,
-  { line, findings }: PlacedHarm,
+  { line: { count }, findings }: PlacedHarm,
 ): Consequence | null {
   const later = findings.filter(({ atUs }) => atUs > repair.atUs)
   const [first] = later
   if (!first?.counted || !isSafetyHarm(first) || first === findings[0]) return null
-  if (line.count !== sumCounts(findings) || later.at(-1)!.atUs - repair.atUs < CATCH_UP_US) return null
+  if (count !== sumCounts(findings) || later.at(-1)!.atUs - repair.atUs < CATCH_UP_US) return null
   const harm = lowerFirst(first.counted(sumCounts(later)), blame.spec.nodes)
-  const text = `The harm under “${describe(fault)}” outlasted its fault. After this, ${harm}`
-  const { row, atUs } = first
-  return { text, tone: 'event', topic: 'aftermath', isState: true, row, atUs, ...until(first, later.at(-1)!) }
+  const text = `The harm under “${describe(fault)}” continued: after this, ${harm}`
+  const { row, atUs, mechanism } = first
+  const line = { text, ...(mechanism && { mechanism }), row, atUs, ...until(first, later.at(-1)!) }
+  return { ...line, tone: 'event', topic: 'aftermath', isState: true }
 }
 
 /** Reports the next read by a client that had stale ones, if it came after the repair and was right. */
@@ -57,6 +58,6 @@ function describeFreshRead(log: FindingLog, repair: Action, { visible }: PlacedH
       ({ f, client, atUs }) => f === 'read' && clients.slice(atUs > repair.atUs ? 0 : -1).includes(client),
     )
   if (next === undefined || next.atUs <= repair.atUs || isWrongAnswer(log, next)) return []
-  const text = `The stale reads had ended: ${next.client} read up-to-date data`
+  const text = `${next.client}’s next read returned up-to-date data`
   return [{ text, tone: 'event', topic: 'aftermath', isState: true, row: next.row, atUs: next.atUs }]
 }

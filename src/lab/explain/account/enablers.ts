@@ -1,6 +1,14 @@
 // Finds the actions, besides the blamed one, without which a harm does not occur.
 
-import { type Action, endBeforeNext, isOfKind, isRepair, isSlight, lastsPast } from './actions.ts'
+import {
+  type Action,
+  endBeforeNext,
+  isOfKind,
+  isRandomFault,
+  isRepair,
+  isSlight,
+  lastsPast,
+} from './actions.ts'
 import { countLike, type Evidence, MAX_APART_US, MAX_CANDIDATES } from './faultSets.ts'
 import { type Finding, type FindingLog, isSafetyHarm, isViolation, sumCounts } from './findings.ts'
 import { SLACK_US } from './requestCause.ts'
@@ -35,6 +43,8 @@ export function findEnablers(
     return countLike(log, listAlike(run, log, findings), fromUs, untilUs) === 0
   }
   const salts = rareSalts.slice(0, CONFIRMATIONS)
+  // A random fault does harm with only some seeds, so a few harmless reruns prove less.
+  const confirming = isRandomFault(blamed) ? rareSalts : salts
   const harmed = [...new Set(findings.flatMap(({ wait }) => wait?.request.client ?? []))]
   const spares = (client: string) => (log: FindingLog) =>
     log.countAll(({ wait }) => wait?.request.client === client, blamed.atUs, untilUs) === 0
@@ -49,7 +59,7 @@ export function findEnablers(
     const log = rerun(edit)
     if (!isComparable(run.log, log, action, blamed) || isCoincidence(action)) return []
     const holdsAlways = (holds: (other: FindingLog) => boolean) =>
-      holds(log) && salts.every((salt) => holds(rerun({ ...edit, salt })))
+      holds(log) && confirming.every((salt) => holds(rerun({ ...edit, salt })))
     if (isHarmless(log)) return [{ action, isCertain: holdsAlways(isHarmless) }]
     const clients = harmed.filter((client) => holdsAlways(spares(client)))
     return clients.length === 0 ? [] : [{ action, isCertain: true, clients }]

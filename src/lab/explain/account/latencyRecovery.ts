@@ -1,13 +1,14 @@
-// Says when latency recovered after the repair of a fault that had raised it.
+// Says when latency recovered from a fault that had raised it.
 
 import { percentile } from '../../../kit/metrics/metric.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
-import type { Action } from './actions.ts'
+import { type Action, isDegradation } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { FindingLog } from './findings.ts'
 import { compareLatencies, countLatencies, PERCENTILES } from './latency.ts'
 import type { Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
+import { isFailing } from './verdict.ts'
 
 /** The rerun covers the whole fault, so a longer one costs too much. */
 const MAX_FAULT_US = 20 * SECOND_US
@@ -16,28 +17,78 @@ const MAX_WAIT_US = 6 * SECOND_US
 const SPARSE_WINDOW_US = 3 * SECOND_US
 const MIN_SAMPLES = 3
 
+/** Each of `PERCENTILES` over a short period, in the actual run and in a rerun without the fault. */
+interface Window {
+  readonly fromUs: number
+  readonly untilUs: number
+  readonly actualUs: readonly number[]
+  readonly otherUs: readonly number[]
+  readonly isNormal: boolean
+  readonly hasFailures: boolean
+}
+
 /** Finds the first window after the fault's end that is no slower than in a rerun without the fault. */
-export function describeLatencyRecovery(blame: Blame, fault: Action, lastUs: number): Consequence | null {
+export function findRecoveryAfter(blame: Blame, fault: Action, lastUs: number): Consequence | null {
   if (fault.untilUs - fault.atUs > MAX_FAULT_US) return null
+  for (const window of compareWindows(blame, fault, fault.untilUs, lastUs))
+    if (window.isNormal) return describeWindow(blame, window, window.untilUs)
+  return null
+}
+
+/**
+ * A failover can restore the latency while its fault lasts. That takes two normal windows after a slow one, and is
+ * reported no earlier than the slowdown, at `toldUs`.
+ */
+export function findRecoveryDuring(
+  blame: Blame,
+  fault: Action,
+  toldUs: number,
+  lastUs: number,
+): Consequence | null {
+  if (!blame.system.isSampled || isDegradation(fault)) return null
+  const startUs = fault.atUs - (fault.atUs % SECOND_US)
+  let calm: Window[] | null = null
+  for (const window of compareWindows(blame, fault, startUs, Math.min(lastUs, fault.untilUs))) {
+    if (window.isNormal && !window.hasFailures) calm?.push(window)
+    else calm = []
+    if (calm !== null && calm.length >= 2 && window.untilUs >= toldUs)
+      return describeWindow(blame, calm[0]!, window.untilUs)
+  }
+  return null
+}
+
+function* compareWindows(blame: Blame, fault: Action, startUs: number, lastUs: number): Generator<Window> {
   const { log, oracle, system } = blame
   const windowUs = system.isSampled ? SECOND_US : SPARSE_WINDOW_US
-  const endUs = Math.min(lastUs, fault.untilUs + MAX_WAIT_US)
+  const endUs = Math.min(lastUs, startUs + MAX_WAIT_US)
   for (
-    let fromUs = Math.ceil(fault.untilUs / SECOND_US) * SECOND_US;
+    let fromUs = Math.ceil(startUs / SECOND_US) * SECOND_US;
     fromUs + windowUs <= endUs;
     fromUs += SECOND_US
   ) {
     const untilUs = fromUs + windowUs
     const rerun = oracle.reruns.runEdited({ removed: [fault] }, 'events', untilUs)
-    const [actual, other] = [log, rerun].map((each) => measure(blame, each, fromUs, untilUs))
-    if (!actual || !other) continue
-    if (PERCENTILES.some(({ threshold }, i) => compareLatencies(actual[i]!, other[i]!, threshold)?.isWorse))
-      continue
-    const { row, atUs } = log.tickAt(untilUs)!
-    const text = `Latency had recovered: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, p50 was ${milliseconds(actual[0]!)} ms, against ${milliseconds(other[0]!)} ms without the fault`
-    return { text, tone: 'event', topic: 'aftermath', isState: true, row, atUs }
+    const [actualUs, otherUs] = [log, rerun].map((each) => measure(blame, each, fromUs, untilUs))
+    if (!actualUs || !otherUs) continue
+    const isNormal = PERCENTILES.every(
+      ({ threshold }, i) => !compareLatencies(actualUs[i]!, otherUs[i]!, threshold)?.isWorse,
+    )
+    yield { fromUs, untilUs, actualUs, otherUs, isNormal, hasFailures: isFailing(log, log.tickAt(untilUs)!) }
   }
-  return null
+}
+
+function describeWindow(
+  { log, system }: Blame,
+  { fromUs, untilUs, actualUs, otherUs }: Window,
+  knownUs: number,
+): Consequence {
+  // The p99 of a few requests says little.
+  const shown = PERCENTILES.slice(0, system.isSampled ? 2 : 1)
+  const actual = shown.map(({ name }, i) => `${name} was ${milliseconds(actualUs[i]!)} ms`).join(' and ')
+  const other = shown.map((_, i) => `${milliseconds(otherUs[i]!)} ms`).join(' and ')
+  const text = `Latency had recovered: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${actual}, against ${other} without the fault`
+  const { row, atUs } = log.ticks.between(knownUs, knownUs)[0] ?? log.tickAt(knownUs)!
+  return { text, tone: 'event', topic: 'aftermath', isState: true, row, atUs }
 }
 
 /** Returns each of `PERCENTILES`, or null if too few requests were answered. */

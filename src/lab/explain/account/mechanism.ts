@@ -4,6 +4,7 @@ import { listNodes } from '../../../kit/account/reachability.ts'
 import type { Finding } from './findings.ts'
 import { type Obscurity, patternOf, type Story, tellRequest } from './requestStory.ts'
 
+export const STILL_PENDING = 'The request is still pending.'
 const MAX_MECHANISMS = 3
 /** The mechanisms of a line are chosen from a sample of at most this many of its harms. */
 const MAX_COMPARED = 200
@@ -46,7 +47,11 @@ export function tellHarm(
   row: number,
   obscurity: Obscurity,
 ): Story | undefined {
-  if (wait !== undefined) return tellRequest(wait, Math.max(row, ownRow), obscurity)
+  if (wait !== undefined) {
+    const story = tellRequest(wait, Math.max(row, ownRow), obscurity)
+    const isPending = ownRow <= row && row < (wait.endRow ?? Number.POSITIVE_INFINITY)
+    return story && isPending ? { ...story, text: `${story.text} ${STILL_PENDING}` } : story
+  }
   if (mechanism === undefined) return undefined
   return {
     text: mechanism,

@@ -2,6 +2,8 @@
 
 import type { CommandKind } from '../../../engine/intervention.ts'
 
+const GIVEN_ABOVE = 'The cause is given above.'
+
 export interface Account {
   readonly actions: readonly ActionAccount[]
   /** Client-visible failures that are not attributed to any action, in time order. Absent if there are none. */
@@ -108,15 +110,23 @@ export function listDetails(lines: readonly Consequence[], index: number): reado
   const { mechanism, explanation, count, causes } = lines[index]!
   const told = lines.slice(0, index).flatMap((line) => [line.mechanism ?? [], line.explanation ?? []].flat())
   const isNew = (text: string, earlier: readonly string[]) => earlier.every((each) => !each.includes(text))
-  const details = (mechanism?.split('\n') ?? []).filter((text, i, own) =>
-    isNew(text, [...told, ...own.slice(0, i)]),
-  )
+  const details = (mechanism?.split('\n') ?? [])
+    .filter((text, i, own) => isNew(text, [...told, ...own.slice(0, i)]))
+    .map((text) => abridge(text, told))
   if (explanation && isNew(explanation, details.length > 0 ? details : told))
     return [
       ...details,
       causes?.rules && told.includes(explanation) ? 'The same deliberate bug is behind this.' : explanation,
     ]
-  return details.length === 0 && count && mechanism ? ['The cause is given above.'] : details
+  return details.length === 0 && count && mechanism ? [GIVEN_ABOVE] : details
+}
+
+/** Keeps only the first sentence, if the several that follow have been told. */
+function abridge(text: string, told: readonly string[]): string {
+  const [first, ...rest] = text.split('. ')
+  return rest.length > 1 && told.some((each) => each.includes(rest.join('. ')))
+    ? `${first}. ${GIVEN_ABOVE}`
+    : text
 }
 
 export function createAccount(actions: Account['actions'], otherHarms: readonly Consequence[]): Account {

@@ -1,7 +1,11 @@
 // Describes the part that an action played in harm that is listed elsewhere, so that no action is left without a line.
 
+import { faultsAfter } from '../../../engine/faultsInForce.ts'
 import type { Trace } from '../../../engine/trace.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
+import { hasLatencyBetween } from '../../../kit/explain/delivery.ts'
+
+import { isCut } from '../../../kit/explain/obstacles.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import { fireTrigger, parseTriggerId } from '../../run/document/trigger.ts'
@@ -62,6 +66,23 @@ export function describeRestarts(
     const text = `${listNodes(nodes)} ${kind === 'crash' ? 'restarted' : 'resumed'}`
     return nodes.length === 0 ? [] : [{ text, tone: 'event', topic: 'restart', isState: true, row, atUs }]
   })
+}
+
+/** A restart looks like a full repair, but ends no fault on the node's links. */
+export function describeRemainingCuts({ blame, actions }: Subject, action: Action): readonly Consequence[] {
+  const { do: command } = action.interventions[0]!
+  if (command.kind !== 'restart' && command.kind !== 'resume') return []
+  const { node } = command
+  const earlier = actions.slice(0, actions.indexOf(action)).flatMap(({ interventions }) => interventions)
+  const view = { faults: earlier.reduce(faultsAfter, []) }
+  const others = blame.spec.nodes.flatMap(({ id }) => (id === node ? [] : id))
+  const apart = others.filter((id) => isCut(view, id, node) || isCut(view, node, id))
+  const isSlow = others.every((id) => hasLatencyBetween(view, id, node))
+  if (apart.length === 0 && !isSlow) return []
+  const peers = apart.length === others.length ? 'the other nodes' : listNodes(apart)
+  const text = `${node} was running again, but ${apart.length > 0 ? `a cut still kept it from exchanging messages with ${peers}` : 'its links still had the changed latency'}`
+  const { row, atUs } = blame.log.occurrences.get(action.id)!
+  return [{ text, tone: 'event', topic: 'restart', isState: true, row, atUs }]
 }
 
 /** Returns the lines to add to an action's own `lines`. */
@@ -143,8 +164,8 @@ function findBlocked(
     const all = harms.get(other.id)?.flatMap(({ findings }) => findings) ?? []
     const blocked = all.filter((each) => hasBlocked(action, each)).sort((a, b) => a.row - b.row)
     if (blocked.length === 0) continue
-    const { row, atUs } = blocked[0]!
-    const text = `This held up ${blocked.length === 1 ? 'a request that is' : 'requests that are'} listed under “${describe(other)}”`
+    const { row, atUs, wait } = blocked[0]!
+    const text = `This held up ${blocked.length === 1 ? `${wait!.request.client}’s ${wait!.name}, which is` : 'requests that are'} listed under “${describe(other)}”`
     return { text, tone: 'event', topic: 'part', isState: true, row, atUs }
   }
   return undefined

@@ -13,7 +13,7 @@ export const RECOVERY = 'recovery'
 export const MORE_HARM = 'some later requests were still slow or unsuccessful'
 /** A recovery that comes this long after its repair or the last harm is explained. */
 const NOTABLE_GAP_US = 800_000
-const SINCE = 'as they had been since'
+const SINCE = 'had not failed or been late since'
 
 export interface Recovery extends Episode {
   readonly success: Success
@@ -68,7 +68,7 @@ export function describeChange(log: FindingLog, episode: Episode, success: Succe
   const answers = listSuccesses(log, client, harms[0]!.seenUs, success.seenUs - 1)
   const earlier =
     client && answers.find((each) => !isOfOtherKind(harms, each) && isUnharmedSince(log, each, success))
-  if (earlier) return `were answered in time, ${SINCE} ${milliseconds(earlier.atUs)} ms`
+  if (earlier) return `${SINCE} ${milliseconds(earlier.atUs)} ms`
   if (client !== undefined && isWrongAnswer(log, success))
     return `were answered ${answers.length > 0 ? 'in time ' : ''}again, but not always correctly`
   // Latency can stay high while a queue drains, so this does not claim that service is normal.

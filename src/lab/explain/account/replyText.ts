@@ -98,7 +98,10 @@ function describeWrong(
   if (operation.f !== 'read')
     return `${got}, with an anomaly: ${word}${explanation ? `. ${explanation}` : ''}`
   if (truth === `${operation.key} exists`) return `${got}, although that key should exist`
+  // A system that merges updates names a missed one, such as "add tea", rather than the latest value.
+  const isUpdate = world.history.some(({ f }) => truth.startsWith(`${f} `))
   if (got.endsWith(truth)) return `${got}, which misses later writes that happen to leave the same value`
+  if (isUpdate) return `${got}, which is stale: it misses at least one acknowledged write`
   const isAcknowledged = world.history.some(
     (each) =>
       each.outcome === 'ok' &&

@@ -4,6 +4,7 @@ import type { Order } from '../../../kit/engineTypes.ts'
 import type { Action } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { type FindingLog, isSafetyHarm, type OrderedOperation } from './findings.ts'
+import { STILL_PENDING } from './mechanism.ts'
 import type { Consequence } from './picture.ts'
 import { describeRetried } from './replyText.ts'
 import type { System } from './requestWatch.ts'
@@ -19,6 +20,7 @@ export function listRequestLines(
   actions: readonly Action[],
   blame: Blame,
   { words: { isOperationOf, findConclusion }, isSampled }: System,
+  playheadRow: number,
 ): ReadonlyMap<string, readonly Consequence[]> {
   const { log } = blame
   const lines = new Map<string, readonly Consequence[]>()
@@ -97,7 +99,16 @@ export function listRequestLines(
     const conclusion = last && log.ordered.get(last.id)
     if (conclusion && unpaired.delete(conclusion)) lines.set(id, [...lines.get(id)!, ...conclusion.lines])
   }
+  for (const id of paired.keys()) lines.set(id, markPending(lines.get(id)!, playheadRow))
   return lines
+}
+
+/** A client retries after its timeout, so the line about the timeout must not read as the end of the request. */
+function markPending(lines: readonly Consequence[], playheadRow: number): readonly Consequence[] {
+  const latest = lines.findLast(({ row }) => row <= playheadRow)
+  return lines.map((line) =>
+    line === latest && line.topic === 'slow' ? { ...line, explanation: STILL_PENDING } : line,
+  )
 }
 
 /**

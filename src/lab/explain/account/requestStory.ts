@@ -2,7 +2,11 @@
 // wait is explained by the system's "Why not?" answers, which are sampled while the request is pending.
 
 import type { World } from '../../../engine/world.ts'
+import { faultsDuring } from '../../../kit/account/faultHistory.ts'
+import { meanLatencyUs } from '../../../kit/explain/delivery.ts'
+
 import { joinWithAnd } from '../../../kit/explain/obstacles.ts'
+import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
 import type { WhyNot } from '../../../kit/system/sim.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { pictureView } from '../../run/frame/clusterOf.ts'
@@ -61,6 +65,18 @@ export function agreesWithAttempts({ text }: Delay, { attempts }: Wait, { row, f
   return (
     lost.length === 0 || lost.length < latest.length || causes.some(({ command }) => isCited(command, text))
   )
+}
+
+/** "In flight" does not say that the reply cannot arrive in time. */
+export function withRoundTrip(delay: Delay, { attempts, request: { client } }: Wait, world: World): Delay {
+  const [attempt, ...others] = attempts.latestAt(world.row)
+  if (delay.isBlocked || attempt === undefined || others.length > 0) return delay
+  const { server, sentUs } = attempt
+  const roundTripUs =
+    meanLatencyUs(faultsDuring(world, sentUs), client, server) + meanLatencyUs(world, server, client)
+  const timeoutUs = clientTimeoutUs(world.settings)
+  const text = `a round trip over the slow link to ${server} took ${milliseconds(roundTripUs)} ms, more than the ${milliseconds(timeoutUs)} ms client timeout`
+  return roundTripUs > timeoutUs ? { ...delay, text } : delay
 }
 
 /** Consecutive or recurring samples that give the same reason. */

@@ -14,7 +14,7 @@ import { type FindingLog, type RequestHarm, TICK_US, type Wait } from './finding
 import type { Flight, MessageListener } from './noteCollector.ts'
 import type { Consequence } from './picture.ts'
 import { describeInterrupted, describeLateAnswer, describeReply, nameRequest } from './replyText.ts'
-import { agreesWithAttempts, sampleDelays, tellRequest } from './requestStory.ts'
+import { agreesWithAttempts, sampleDelays, tellRequest, withRoundTrip } from './requestStory.ts'
 
 /**
  * The reasons why a request is waiting are sampled once the request has been pending for this long, and at most
@@ -157,7 +157,8 @@ export class RequestWatch implements MessageListener {
       if (!isDue || wait.delays.at(-1)?.seenUs === seenUs) continue
       delays ??= sampleDelays(system.whyNot, world, seenUs)
       const delay = delays.get(operation.id)
-      if (delay && agreesWithAttempts(delay, wait, world)) wait.delays = [...wait.delays, delay]
+      if (delay && agreesWithAttempts(delay, wait, world))
+        wait.delays = [...wait.delays, withRoundTrip(delay, wait, world)]
     }
   }
 
