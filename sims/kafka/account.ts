@@ -97,15 +97,21 @@ export const account: kit.AccountWords<System> = {
         text: `Consumption of ${partition} resumed: ${node} read ${kit.pluralize(poll.entries.length, 'record')}`,
       }
     },
-    givesUp(_, node, { history, row, settings }) {
+    givesUp({ record }, node, { history, row, settings }) {
       const ended = history.filter(({ completedRow }) => completedRow === row)
+      // One timeout ends several records, and each has a note.
+      if (record !== `${ended[0]?.key}=${ended[0]?.value}`) return null
       const error = ended[0]?.result
-      const rest = ended.length > 1 ? ', and on the later records in flight to that partition' : ''
+      const rest =
+        ended.length > 1
+          ? `, and on ${kit.pluralize(ended.length - 1, 'later record')} in flight to that partition`
+          : ''
       return {
         topic: `givesUp ${node}`,
-        text: `${node} gave up on a record at its ${kit.formatSeconds(settings.deliveryTimeoutUs)} delivery timeout${rest}`,
+        text: `${node} gave up on ${record} at its ${kit.formatSeconds(settings.deliveryTimeoutUs)} delivery timeout${rest}`,
         ...(typeof error === 'string' && { mechanism: `Its last refusal was ${error}.` }),
-        repeats: (count) => `${node} gave up ${kit.pluralize(count, 'more time')}`,
+        repeats: (count) => `${node}’s delivery timeout expired ${kit.pluralize(count, 'more time')}`,
+        isRepeatImportant: true,
       }
     },
     rejectsCommit: ({ consumer }) => ({

@@ -288,7 +288,7 @@ function explainTermination({ truth }: View, node: NodeId, tx: string, outcome: 
     : `${node} timed out without the pre-commit and heard from no participant that had it, so 3PC aborts.`
 }
 
-/** Introduces the suffixes of transaction ids: "+" for a request that runs again, and "@2" after a restart. */
+/** Reports a request that runs again under a new transaction id. */
 function describeAttempt(view: View, node: NodeId, tx: string): AccountEvent | null {
   const request = requestOf(tx)
   if (tx === request) return null
@@ -297,14 +297,7 @@ function describeAttempt(view: View, node: NodeId, tx: string): AccountEvent | n
       topic: 'rerun',
       text: `${node} received request ${request} again and ran it as a new transaction, ${tx}`,
     }
-  const suffix = tx.slice(request.length)
-  const requests = Object.values(memoryOf(view, node)?.requests ?? {})
-  return requests.some((each) => each.tx !== tx && each.tx.endsWith(suffix))
-    ? null
-    : {
-        topic: 'epoch',
-        text: `${node} began ${tx}. The “${suffix}” marks transactions begun after its restart`,
-      }
+  return null
 }
 
 function describeCompensation(node: NodeId, saga: string): AccountEvent {

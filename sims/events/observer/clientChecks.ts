@@ -3,7 +3,7 @@
 
 import { canTalk, haltedStatusOf, nodeNamed, nodesRunning, type Operation } from '../../../src/kit/index.ts'
 import type { Finished } from '../protocol/client.ts'
-import { balanceIn, type Event, effectOf, eventAt } from '../protocol/log.ts'
+import { balanceIn, type Event, effectOf, eventAt, foldEvents } from '../protocol/log.ts'
 import { countApplications } from '../protocol/readModel.ts'
 import { isAtStop } from '../protocol/state.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
@@ -93,6 +93,7 @@ function judgeRead(
   const value = Number(result)
   const right = balanceIn(expectedBalances(world, upTo), key)
   if (value !== right) {
+    if (wasRightBeforeLoss(truth, operation, upTo)) return
     truth.wrong.push({ operation: id, word: 'wrong', truth: `${key}=${right}` })
     recordSource(truth, world, operation, { server: from, upTo }, null, right)
     report.note('wrongRead', client, key, value, right)
@@ -108,6 +109,21 @@ function judgeRead(
   const expected = balanceIn(expectedBalances(world, missing.at(-1)!), key)
   recordSource(truth, world, operation, { server: from, upTo }, logIn(world)[first - 1]!, expected)
   report.note('staleRead', client, `${key}=${value}`, missing.length, behindUs)
+}
+
+/** A read that overlaps the writer's crash may return the balance from before the crash shortened the log. */
+function wasRightBeforeLoss(
+  { ledger }: Truth,
+  { key, result, invokedRow }: Operation,
+  upTo: number,
+): boolean {
+  const lossRow = ledger.dropped.find(({ row }) => row > invokedRow)?.row
+  if (lossRow === undefined) return false
+  const log = [
+    ...ledger.log.filter(({ row }) => row < lossRow),
+    ...ledger.dropped.filter(({ row }) => row === lossRow),
+  ]
+  return balanceIn(foldEvents(log.slice(0, upTo).map(({ event }) => event)), key) === Number(result)
 }
 
 function recordSource(

@@ -2,10 +2,12 @@
 
 import {
   type AccountView,
+  canTalk,
   faultsDuring,
   hasDiskWipe,
   hasFault,
   listNodes,
+  milliseconds,
   type NodeId,
   nodesRunning,
   type Operation,
@@ -53,9 +55,30 @@ export function failure(operation: Operation, view: View): string | null {
       ? `${operation.client}’s session had timed out while ${id} was paused, so ${id} rolled back T${reply.xid} on resuming`
       : `${id} had heard nothing from ${operation.client} within the session timeout, and rolled back T${reply.xid}`
   if (!hasFault(faultsDuring(view, begin.invokedUs, view.nowUs), 'crash', id)) return null
+  const fsyncUs = findInterruptedFsyncUs(operation, id, view)
+  if (fsyncUs !== null)
+    return `${id} crashed before T${reply.xid}’s commit record was on its slow disk, where an fsync took ${milliseconds(fsyncUs)} ms`
   return hasCommitted(operation, view)
     ? `T${reply.xid} committed, but no acknowledgment reached ${operation.client}. ${id} had crashed, so it no longer knew the session when ${operation.client} retried`
     : `${id} had crashed and restarted since T${reply.xid} began, which ended the session`
+}
+
+/** The fsync time of a slow disk, if a COMMIT of writes was sent less than that before the crash. */
+function findInterruptedFsyncUs(operation: Operation, id: NodeId, view: View): number | null {
+  const { f, client, invokedUs } = operation
+  const then = faultsDuring(view, invokedUs)
+  const slow = then.faults.find(({ command }) => command.kind === 'slowDisk' && command.node === id)?.command
+  if (
+    f !== 'commit' ||
+    slow?.kind !== 'slowDisk' ||
+    hasCommitted(operation, view) ||
+    !canTalk(then, client, id)
+  )
+    return null
+  const hasWrites = listStatements(view, operation).some((each) => isWrite(statementOf(each).verb))
+  return hasWrites && hasFault(faultsDuring(view, invokedUs, invokedUs + slow.syncUs), 'crash', id)
+    ? slow.syncUs
+    : null
 }
 
 function hasJustResumed(view: View, id: NodeId, atUs: number): boolean {

@@ -112,7 +112,7 @@ function listHarms(
       'stalls',
       explain(stalled),
       (n) =>
-        `${pluralize(n, 'stall')} within the client timeout, ${n > 1 ? 'the longest ' : ''}with no reply to any client for at least ${milliseconds(longestUs(stalls))} ms`,
+        `${pluralize(n, 'stall')} within the client timeout, with no successful request for at least ${milliseconds(longestUs(stalls))} ms${n > 1 ? ' in the longest' : ''}`,
     ),
   ].filter((harm) => harm !== null)
 }
@@ -128,20 +128,24 @@ function toHarm(
   describe: (count: number) => string,
 ): Harm | null {
   if (incidents === undefined || incidents.count === 0) return null
-  const { count, explanation, first, steps, events = [] } = incidents
-  const isMixed = events.some(
-    (each) => 'explanation' in each && each.explanation && each.explanation !== explanation,
-  )
+  const { count, first, steps } = incidents
   return {
     kind,
     count,
     text: describe(count),
-    explanation:
-      explanation && isMixed ? `${explanation} That explains the first; the causes differ.` : explanation,
+    explanation: explainAll(incidents),
     event: first!.row + 1,
     atMs: first!.atUs / 1000,
     ...(steps && { steps }),
   }
+}
+
+/** Gives the cause of the first incident, and that of the latest one with another cause. */
+function explainAll({ explanation, events = [] }: Incidents): string | null {
+  const causes = events.map((each) => ('explanation' in each ? each.explanation : null))
+  const other = causes.findLast((each) => each && each !== explanation)
+  if (!explanation || !other) return explanation
+  return `${explanation} Another cause, for ${causes.filter((each) => each === other).length} of them: ${other}`
 }
 
 function toMs(us: number | null): number | null {

@@ -122,7 +122,7 @@ test('a slow link explains both lag and late replies', async () => {
   expect(await accountText('events', '2000 lag w,r1 900; 9000')).toContain(
     'because its link to the writer was slow',
   )
-  expect(await accountText('events', '2000 lag w,c1 400; 9000')).toContain('link between c2 and w was slow')
+  expect(await accountText('events', '2000 lag w,c1 400; 9000')).toContain('slow link to w took 800 ms')
 })
 
 test('a wiped read model that cannot refetch is stale for both reasons', async () => {

@@ -231,7 +231,7 @@ test('a lost write names the transaction that its client was told had committed'
   const setup = { seed: '5302', settings: { protocol: 'threePhase' } }
   const text = await accountText('transactions', '2000 cut BankB; 3500 crash k1; 5000', setup)
   expect(text).toContain(
-    'c1 was told that c1.1 had committed. BankA committed its part of c1.1, but BankB aborted',
+    'c1 was told that c1.1 had committed, because after the pre-commit a 3PC coordinator commits even if acknowledgments are missing. BankA committed its part of c1.1, but BankB aborted',
   )
 })
 

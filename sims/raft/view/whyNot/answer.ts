@@ -271,6 +271,14 @@ function writeAt(scene: Scene, server: Server, { memory }: Request): Finding | n
       `${id} has not committed the ${what} yet: it is still waiting for its own fsync${hasFault(scene.view, 'slowDisk', id) ? ' on a slow disk' : ''}`,
       '§5.3',
     )
+  const syncing = copies.ids.filter(
+    (each) => hasFault(scene.view, 'slowDisk', each) && index > serverOf(scene, each).syncedIndex,
+  )
+  if (copies.holds && copies.ids.length - syncing.length < copies.needed)
+    return makeFinding(
+      `${id} has not committed the ${what} yet: it is waiting for a slow fsync on ${syncing.join(' or ')}`,
+      '§5.3',
+    )
   const lack = copies.holds ? `but ${id} is still waiting for acknowledgements` : `and ${neededText(copies)}`
   return makeFinding(
     `${id} has not committed the ${what} yet: it is stored on ${copies.of}, ${lack}`,

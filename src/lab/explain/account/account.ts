@@ -45,7 +45,7 @@ import { listRequestLines } from './requestLines.ts'
 import type { System } from './requestWatch.ts'
 import { RuleComparison } from './ruleEffect.ts'
 import { StartPoints } from './startPoints.ts'
-import { findVerdict, isContradicted, isRefutedAt, type Verdict } from './verdict.ts'
+import { findVerdict, isContradicted, qualifyVerdict, type Verdict } from './verdict.ts'
 
 /** How far the account looks ahead of the playhead. Under heavy load, `MAX_ROWS_AHEAD` ends the lookahead sooner. */
 const LOOKAHEAD_US = 3_000_000
@@ -221,7 +221,8 @@ export class AccountBuilder {
     const isHarmful = control?.totals.some(({ count, without }) => count > without)
     const harmUs =
       quiet.find(({ topic }) => topic === 'part')?.atUs ?? (isHarmful ? horizon.playheadUs : null)
-    const kept = own.filter((line) => harmUs === null || !isRefutedAt(line, harmUs, this.actions))
+    const kept =
+      harmUs === null ? own : own.flatMap((line) => qualifyVerdict(line, harmUs, this.actions) ?? [])
     const lines = [
       ...describeTrigger(this, action, this.run.timeline.trace),
       ...describeRestarts(this, action, own),

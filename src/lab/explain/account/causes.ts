@@ -161,7 +161,11 @@ function countIfPrevented(
   const persists = (count: number) => (isExact ? count >= actual : isWithinExpected(actual, count))
   // Under load, one rerun has enough requests to rule out luck.
   const isLucky = () => !system.isSampled && LUCK_SALTS.some((salt) => persists(countWith({ ...edit, salt })))
-  return persists(left) || isLucky() ? null : countWith(edit, Math.max(0, findings[0]!.seenUs - SECOND_US))
+  // "This does not happen" must also rule out an earlier case under the same faults.
+  const faultUs =
+    actions.find((each) => !each.isRequest && isSafetyHarm(last))?.atUs ?? Number.POSITIVE_INFINITY
+  const fromUs = Math.min(faultUs, Math.max(0, findings[0]!.seenUs - SECOND_US))
+  return persists(left) || isLucky() ? null : countWith(edit, fromUs)
 }
 
 function describeRules(sim: Sim, { ids, left }: Needed): string {

@@ -149,7 +149,7 @@ function findDirectCause(
   // The system's own reason outranks a faulty node that a retry happened to meet.
   const reasons = listCitedFaults(actions, finding, { ...story, faults: [] })
   const mentioned =
-    reasons.length > 0 && finding.wait?.endRow === finding.row
+    reasons.length > 0 && (story.isReasonFirst || finding.wait?.endRow === finding.row)
       ? reasons
       : listCitedFaults(actions, finding, story)
   if (blamed !== undefined && mentioned.includes(blamed))

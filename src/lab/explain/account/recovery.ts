@@ -58,13 +58,20 @@ export function listRecoveries(
   )
   return new Map(
     actions.map((action) => {
-      const own = recoveries.filter(({ owner }) => owner === action)
+      const own = recoveries.filter(
+        (each) =>
+          each.owner === action &&
+          each.change !== null &&
+          !recoveries.some((other) => supersedes(other, each, playhead)),
+      )
       const recovered = splitAtPlayhead(own, playhead)
         .flatMap(splitByWording)
         .flatMap(splitAtLastHarm)
         .map((some) => describeRecovery(blame.log, some))
       const first = partial.get(action) ?? []
-      const later = recovered.filter(({ line }) => line.text !== first[0]?.line.text)
+      const later = recovered.filter(
+        ({ line }) => ![line, first[0]?.line].every((each) => each?.text.endsWith(MORE_HARM)),
+      )
       return [action.id, [...first, ...later, ...(outages.get(action) ?? [])]]
     }),
   )
@@ -99,6 +106,18 @@ function harmsLater({ client, cause, harms }: Episode, success: Success, playhea
   const isActive = cause.atUs <= success.atUs && success.atUs < cause.untilUs
   return (
     client === success.client && isActive && harms.some(({ row }) => success.row < row && row <= playhead.row)
+  )
+}
+
+/** If one repair ends the harm of two faults, a client has recovered only when it has recovered from both. */
+function supersedes(later: Recovery, { owner, client, success }: Recovery, playhead: Playhead): boolean {
+  const { row } = later.success
+  return (
+    later.owner === owner &&
+    later.client === client &&
+    later.change !== null &&
+    success.row < row &&
+    row <= playhead.row
   )
 }
 

@@ -20,8 +20,8 @@ export interface Recovery extends Episode {
   readonly owner: Action
   /** What recovered: "Requests", or only "Reads" or "Writes". */
   readonly noun: string
-  /** A predicate such as "succeeded again". Recoveries share a line only if they agree on it. */
-  readonly change: string
+  /** A predicate such as "succeeded again". Recoveries share a line only if they agree on it. Null if nothing changed. */
+  readonly change: string | null
   /** True if another fault was already in force, and harmed the client afterwards. */
   readonly isTemporary: boolean
 }
@@ -35,7 +35,7 @@ export function describeRecovery(log: FindingLog, own: readonly Recovery[]): Ran
   const subject =
     clients.length > 0 && clients.length < log.clients.size ? `${noun} from ${listNodes(clients)}` : noun
   const first = own.find(({ success }) => success === successes[0])!
-  const mechanism = first.change.includes(SINCE) ? null : explainGap(first)
+  const mechanism = first.change?.includes(SINCE) ? null : explainGap(first)
   const text = isTemporary
     ? `${listNodes(clients)} got an answer again, but ${MORE_HARM}`
     : `${subject} ${first.change}`
@@ -63,11 +63,13 @@ function findSampledEnd({ client, harms, success, owner }: Recovery): Finding | 
 }
 
 /** Distinguishes the end of an outage from the end of a period in which only some requests were harmed. */
-export function describeChange(log: FindingLog, episode: Episode, success: Success): string {
+export function describeChange(log: FindingLog, episode: Episode, success: Success): string | null {
   const { client, harms } = episode
   const answers = listSuccesses(log, client, harms[0]!.seenUs, success.seenUs - 1)
   const earlier =
     client && answers.find((each) => !isOfOtherKind(harms, each) && isUnharmedSince(log, each, success))
+  // Timely answers are no recovery if they were wrong, and the end of the wrong answers has its own line.
+  if (earlier && answers.some((each) => isWrongAnswer(log, each))) return null
   if (earlier) return `${SINCE} ${milliseconds(earlier.atUs)} ms`
   if (client !== undefined && isWrongAnswer(log, success))
     return `were answered ${answers.length > 0 ? 'in time ' : ''}again, but not always correctly`

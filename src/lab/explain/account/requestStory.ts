@@ -29,6 +29,8 @@ export interface Story {
   readonly reasons: readonly string[]
   /** The ids of the faults that blocked the attempts in the text. */
   readonly faults: readonly string[]
+  /** True if the system explained the whole wait, and faults blocked only the retries. */
+  readonly isReasonFirst?: boolean
   /** One entry for each reason in the text. Requests that were harmed in the same way have the same entries. */
   readonly patterns: readonly string[]
 }
@@ -117,6 +119,7 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
   return {
     text: [...formatStory(wait, blocked, verdict, delays), hasEnded && wait.answer].filter(Boolean).join(' '),
     reasons,
+    isReasonFirst: verdict !== undefined && blocked.every((each) => each.row > wait.startRow),
     faults: blocked.flatMap(({ obstacle }) => obstacle!.fault ?? []),
     patterns: [
       ...blocked.slice(0, 1).map(({ server, obstacle }) => `server ${server} ${obstacle!.label}`),

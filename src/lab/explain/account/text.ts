@@ -47,7 +47,7 @@ function formatLines(lines: readonly Consequence[], formatTime: (us: number) => 
 function formatEnd(line: Consequence, formatTime: (us: number) => string): string {
   const [start, end] = periodOf(line).map((us) => formatTime(us))
   if (line.topic === 'outage' || start === end) return ''
-  return ` (${line.topic === 'recovery' ? 'for the last client at' : 'the last at'} ${end} ms)`
+  return ` (${line.tone === 'harm' ? 'the last at' : line.topic === 'recovery' ? 'for the last client at' : 'by'} ${end} ms)`
 }
 
 /**

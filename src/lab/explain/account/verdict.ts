@@ -16,7 +16,8 @@ import { lowerFirst } from './replyText.ts'
 export const SETTLE_US = 1_500_000
 const MAX_SETTLE_US = 8 * SECOND_US
 
-const UNHARMED = 'No request failed because of this'
+const NO_FAILURE = 'No request failed'
+const UNHARMED = `${NO_FAILURE} because of this`
 
 export interface Verdict {
   readonly line: Consequence
@@ -87,9 +88,14 @@ export function isContradicted(
 }
 
 /** An action that had a part in some harm is called harmless only if that harm needed an action after the verdict. */
-export function isRefutedAt(line: Consequence, harmUs: number, actions: readonly Action[]): boolean {
-  if (line.topic !== 'verdict' || line.tone !== 'safe') return false
-  return !actions.some(({ atUs, isRequest }) => !isRequest && line.atUs <= atUs && atUs <= harmUs)
+export function qualifyVerdict(
+  line: Consequence,
+  harmUs: number,
+  actions: readonly Action[],
+): Consequence | null {
+  if (line.topic !== 'verdict' || line.tone !== 'safe') return line
+  const needsLater = actions.some(({ atUs, isRequest }) => !isRequest && line.atUs <= atUs && atUs <= harmUs)
+  return needsLater ? { ...line, text: line.text.replace(NO_FAILURE, 'So far, no request had failed') } : null
 }
 
 export function isFailing(log: FindingLog, { seenUs }: Tick): boolean {
@@ -118,7 +124,7 @@ function describeSafety(blame: Blame, action: Action, tick: Tick): string | null
   const reason = findReason(log, action, tick)
   const because = reason === null ? '' : `: ${lowerFirst(reason, blame.spec.nodes)}`
   if (log.countAll(({ tone }) => tone === 'harm', atUs, tick.seenUs) > 0) return `${UNHARMED}${because}`
-  return hasTraffic ? `No request failed${because}` : (reason ?? 'No client was affected')
+  return hasTraffic ? `${NO_FAILURE}${because}` : (reason ?? 'No client was affected')
 }
 
 /**

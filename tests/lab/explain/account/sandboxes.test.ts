@@ -144,7 +144,7 @@ describe('multileader', () => {
     expect(await run('multileader', {}, '4000 cut EU,c1; 8000 heal; 11000')).toMatchInlineSnapshot(`
       [
         "You cut off EU and c1 from the rest → EU and US diverged: each had writes that the other lacked → 4 reads returned stale data → The acknowledged write x=13 was lost",
-        "You healed everything → Anti-entropy sent EU 2 writes that it had missed → Anti-entropy sent US 2 writes that it had missed → Anti-entropy sent Asia 2 writes that it had missed → Harm that surfaced later is listed under “You cut off EU and c1 from the rest”: the acknowledged write x=13 was lost → Every region had caught up with the writes of the others → The stale reads had ended: c1 read up-to-date data",
+        "You healed everything → Anti-entropy sent EU 2 writes that it had missed → Anti-entropy sent US 2 writes that it had missed → Anti-entropy sent Asia 2 writes that it had missed → Harm that surfaced later is listed under “You cut off EU and c1 from the rest”: the acknowledged write x=13 was lost → Every region had caught up with the writes of the others → c1’s next read returned up-to-date data",
       ]
     `)
   })
