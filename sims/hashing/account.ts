@@ -134,7 +134,7 @@ export const account: AccountWords<HashingSystem> = {
   reply({ f, outcome, client, result }, { nodes }) {
     if (f !== 'query' || outcome !== 'ok') return null
     const { shards } = nodesRunning(nodes, 'client').find(({ id }) => id === client)!.memory!
-    return `${client} queried ${pluralize(shards, 'node')} and counted ${pluralize(Number(result), 'matching post')}`
+    return `${client} queried ${pluralize(shards, 'node')} and counted ${pluralize(Number(result), 'matching post')}${result === 0 ? '. Keys that are not posts do not count' : ''}`
   },
   role(node, { nodes }) {
     const { process } = nodes.find(({ id }) => id === node)!

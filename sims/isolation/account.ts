@@ -146,7 +146,10 @@ function conditions(view: View): readonly Condition[] {
   const sessionOf = (xid: number) => findTransaction(store, xid)?.session ?? id
   const isAbsent = (session: string) => !canTalk(view, id, session)
   const waiters = store.waiters.filter(
-    ({ xid, holder }) => isAbsent(sessionOf(holder)) && !isAbsent(sessionOf(xid)),
+    ({ xid, holder }) =>
+      isAbsent(sessionOf(holder)) &&
+      !findTransaction(store, holder)?.isCommitting &&
+      !isAbsent(sessionOf(xid)),
   )
   const holder = waiters[0]?.holder
   const stranded = findStranded(view, id)

@@ -139,8 +139,10 @@ export const account: kit.AccountWords<System> = {
       return `${client} gave up${outcome === 'fail' ? ' without ever sending it' : ', so the outcome is unknown'}`
     const acks = acksOf(truth, id)
     if (acks === 'none') return `Sent to ${result} without waiting`
+    const copies = Object.values(truth.logs).flatMap(({ ids }) => ids.filter((each) => each === id)).length
+    if (copies > 1) return `Acknowledged, after ${result} had stored it ${copies} times`
     return acks === 'all'
-      ? `Committed to ${result}`
+      ? `Acknowledged as committed to ${result}`
       : `Acknowledged without waiting for the followers of ${result}`
   },
   obstacle({ id, client }, view) {

@@ -35,7 +35,7 @@ import {
 } from './account/elections.ts'
 import { explainHarm, listRepeats } from './account/harms.ts'
 import { explainSlowRequest, explainTolerance } from './account/slowness.ts'
-import { describeEarlyCommit, isEntryOf, resolution } from './account/writes.ts'
+import { describeEarlyCommit, findFirstCopy, isEntryOf, resolution } from './account/writes.ts'
 import { toScalar } from './protocol/apply.ts'
 import { isBarred, isQuorum, majorityOf } from './protocol/configuration.ts'
 import { compactedIndex, entryAt, lastLogIndex } from './protocol/log.ts'
@@ -371,6 +371,7 @@ function reply(operation: Operation, view: View): string | null {
   let index = lastLogIndex(source.disk)
   while (index > compactedIndex(source.disk) && !isIt(source, index)) index--
   if (index <= compactedIndex(source.disk)) return 'Committed'
+  index = findFirstCopy(source, index)
   const { voters } = configurationOf(source, servers)
   const isUnsynced = ({ id, disk }: ServerView) =>
     hasFault(view, 'slowDisk', id) && index > compactedIndex(disk) + view.unsynced(id).syncedLengths.log!

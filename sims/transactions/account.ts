@@ -4,6 +4,7 @@ import {
   type AccountEvent,
   type AccountView,
   type AccountWords,
+  type Condition,
   canTalk,
   describeAbsent,
   faultsDuring,
@@ -26,7 +27,7 @@ import {
   resolution,
   wasCompensated,
 } from './account/requests.ts'
-import { hasLostCommit } from './account/writes.ts'
+import { hasLostCommit, listErasedVotes } from './account/writes.ts'
 import { requestOf } from './observer/truth.ts'
 import { isSagaIn, isSite, memoryOf } from './protocol/state.ts'
 import type { TransactionsSystem } from './system.ts'
@@ -141,7 +142,7 @@ export const account: AccountWords<TransactionsSystem> = {
       isMinor: true,
     }),
   },
-  conditions,
+  conditions: (view) => [...conditions(view), ...findUnsyncedVotes(view)],
   tolerance,
   requestName: ({ f, value }) => (value === null ? f : `${f === 'deposit' ? 'transfer' : f} of $${value}`),
   role(node, view) {
@@ -169,6 +170,18 @@ export const account: AccountWords<TransactionsSystem> = {
     oversold: (n) => `${pluralize(n, 'item')} ${were(n)} oversold`,
     partialResults: (n) => `${pluralize(n, 'audit')} saw a wrong total`,
   },
+}
+
+/** Reports a crash that came between a participant's decision to vote yes and the fsync of that vote. */
+function findUnsyncedVotes(view: View): readonly Condition[] {
+  return view.faults.flatMap(({ command, sinceUs }): Condition[] => {
+    if (command.kind !== 'crash' || command.loseDisk || sinceUs !== view.nowUs) return []
+    const { node } = command
+    const earlier = listErasedVotes(view, node, view.row - 1)
+    const names = listErasedVotes(view, node, view.row).filter((tx) => !earlier.includes(tx))
+    const text = `${node}’s yes vote on ${listNodes(names)} was not on disk yet, so the crash erased it`
+    return names.length === 0 ? [] : [{ topic: `unsynced ${node}`, tone: 'event', text }]
+  })
 }
 
 /** Whether the coordinator knows that it decided this outcome, so that presuming it is no news. */

@@ -18,7 +18,7 @@ test('a member that receives nothing is named as the source of suspicion, and it
     expect.arrayContaining([
       'n3 can send but hears no acks, so it accuses healthy peers. It never hears that it is accused, so it cannot refute',
       'n3 first suspected n1 at 3.6 s, after a failed probe, and gossip told n2, n4 and n5. n1’s refutation is still spreading',
-      'n5 hears that it is listed as suspect, and refutes that with incarnation 1: a higher incarnation wins',
+      'n5 hears that it is listed as suspect, and refutes that with incarnation 1: only a higher one wins',
     ]),
   )
 })

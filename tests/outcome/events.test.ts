@@ -32,20 +32,28 @@ function recountReads(run: Recorded) {
   const writer = stepsOf(run, 'writer')
   const log: { key: string; amount: number; kind: string; toldUs?: number }[] = []
   const askedUs = new Map<string, number>()
+  const logsBeforeCrash = new Map<string, typeof log>()
   const counts = { stale: 0, wrong: 0 }
   for (const { row, node, atUs, notes, received, isCrash } of run.steps) {
     const { key, amount, f, offset, upTo, value } = received ?? {}
-    if (isCrash && node === writer[0]!.node) log.splice(lengthAfterCrash(run, row))
+    if (isCrash && node === writer[0]!.node && lengthAfterCrash(run, row) < log.length) {
+      for (const client of askedUs.keys())
+        logsBeforeCrash.set(client, logsBeforeCrash.get(client) ?? [...log])
+      log.splice(lengthAfterCrash(run, row))
+    }
     if (notes('appends').length > 0)
       log.push({ key, amount, kind: f === 'deposit' ? 'deposited' : 'withdrawn' })
     if (notes('refuses').length > 0) log.push({ key, amount, kind: 'refused' })
     if (notes('isDone').length > 0 && offset <= log.length) log[offset - 1]!.toldUs ??= atUs
     if (notes('isShown').length > 0) {
-      if (value !== balanceOf(log.slice(0, upTo), key)) counts.wrong++
+      const differs = (events = log) => value !== balanceOf(events.slice(0, upTo), key)
+      if (differs()) counts.wrong += Number(differs(logsBeforeCrash.get(node)))
       else if (log.slice(upTo).some((each) => each.key === key && each.toldUs! < askedUs.get(node)!))
         counts.stale++
     }
-    if (notes('reads').length > 0) askedUs.set(node, atUs)
+    if (notes('reads').length === 0) continue
+    askedUs.set(node, atUs)
+    logsBeforeCrash.delete(node)
   }
   return counts
 }

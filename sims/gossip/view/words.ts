@@ -26,7 +26,7 @@ export const notes = {
   'hears(from, member, status, incarnation)':
     'Gossip from {from} makes {node} list {member} as {status} at incarnation {incarnation}',
   'refutes(status, incarnation)':
-    '{node} hears that it is listed as {status}, and refutes that with incarnation {incarnation}: a higher incarnation wins',
+    '{node} hears that it is listed as {status}, and refutes that with incarnation {incarnation}: only a higher one wins',
   'syncs(member)': '{node} sends its whole membership list to {member}',
   restarts: '{node} restarts, and assumes that everyone is alive until it hears otherwise',
   'lists(from, count)': '{node} tells {from} about {count:nodes} that it believes to be up',

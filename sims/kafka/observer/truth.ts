@@ -81,7 +81,7 @@ export function outcome({ truth, nodes }: kit.OutcomeView<Truth>): kit.Findings 
         'outOfOrder',
         'records out of order',
         outOfOrder,
-        `${kit.pluralize(outOfOrder.count, 'record')} processed out of order`,
+        `${kit.pluralize(outOfOrder.count, 'case')} of a record processed out of order`,
       ),
       {
         id: 'consumerLag',

@@ -100,9 +100,14 @@ export function describeMiss(a: Write, b: Write, view: View): string {
 
 /** Returns a sentence, with a leading space, about a clock offset that decided the winner. Empty if there was none. */
 export function describeSkew(lost: Write, winner: Write, view: View): string {
-  if (view.settings.resolution !== 'wallClock' || regionOf(lost) === regionOf(winner)) return ''
+  if (view.settings.resolution !== 'wallClock') return ''
   // The earlier write loses with accurate clocks too.
   if (timeBetween(lost, winner, view) > 0) return ''
+  const stamps = `${milliseconds(lost.wallUs)} ms against ${milliseconds(winner.wallUs)} ms`
+  if (regionOf(lost) === regionOf(winner))
+    return lost.wallUs < winner.wallUs
+      ? ` ${regionOf(lost)}’s clock had been set back in between: ${stamps}.`
+      : ''
   const skews = [lost, winner].flatMap((write) =>
     faultsDuring(view, view.truth.lineage[write.id]!.acceptedUs).faults.flatMap(({ command }) => {
       if (command.kind !== 'clock' || command.node !== regionOf(write) || command.driftPpm !== 0) return []
@@ -112,6 +117,5 @@ export function describeSkew(lost: Write, winner: Write, view: View): string {
     }),
   )
   if (skews.length === 0) return ''
-  const stamps = `${milliseconds(lost.wallUs)} ms against ${milliseconds(winner.wallUs)} ms`
   return ` ${joinWithAnd(skews)}, and ${nameOf(lost)} lost with a timestamp of ${stamps}.`
 }

@@ -2,9 +2,10 @@
 
 import { type AccountView, milliseconds, type Operation } from '../../../src/kit/index.ts'
 import { isSameEntry } from '../observer/truth.ts'
+import { compactedIndex, entryAt } from '../protocol/log.ts'
 import { isJsonEqual, isRegistered } from '../protocol/machine.ts'
 import type { Entry } from '../protocol/state.ts'
-import type { RaftSystem } from '../system.ts'
+import type { RaftSystem, ServerView } from '../system.ts'
 
 type View = AccountView<RaftSystem>
 
@@ -73,5 +74,17 @@ function mayStillArrive({ id, client }: Operation, view: View): boolean {
   return (
     view.faults.some(({ command }) => ['pause', 'slow', 'hold'].includes(command.kind)) ||
     view.inFlight?.().some(({ message }) => message.type === 'ClientRequest') === true
+  )
+}
+
+/** A retry appends its request again, but the client is answered when the first copy commits. */
+export function findFirstCopy({ disk }: ServerView, index: number): number {
+  const { clientId, sequenceNum, value } = entryAt(disk, index)
+  return (
+    compactedIndex(disk) +
+    1 +
+    disk.log.findIndex(
+      (each) => each.clientId === clientId && each.sequenceNum === sequenceNum && each.value === value,
+    )
   )
 }

@@ -50,7 +50,7 @@ export function failure(operation: Operation, view: View): string | null {
   if (hidden !== null) return hidden
   const cause = findOutage(operation, view)
   if (cause !== null && !hasTimedOutAfterOneRejection(operation, view))
-    return `it ran out of retries after being rejected because ${cause}${operation.outcome === 'unknown' && operation.f !== 'read' && operation.result !== REFUSED ? ', and at least one attempt got no reply in time' : ''}`
+    return `it ran out of retries. When it was first rejected, ${cause}${operation.outcome === 'unknown' && operation.f !== 'read' && operation.result !== REFUSED ? '. At least one attempt got no reply in time' : ''}`
   const hasNewFault = view.faults.some(({ sinceUs }) => sinceUs > operation.invokedUs)
   if (cause !== null && (operation.result === REFUSED || !hasNewFault))
     return describeDetour(operation, cause)
@@ -76,7 +76,7 @@ function explainHiddenPrimary({ client, level, invokedUs }: Operation, view: Vie
 }
 
 function describeDetour({ client }: Operation, cause: string): string {
-  return `its first attempt was rejected because ${cause}. ${client} then tried the next replica`
+  return `its first attempt was rejected while ${cause}. ${client} then tried the next replica`
 }
 
 /** If only the first attempt was rejected, the request failed because its retries went unanswered. */

@@ -175,7 +175,7 @@ export const reasons = {
   cutOff: 'has no lease and rejected the request',
   notReady: 'refused',
   'noAnswer(previous)': 'no answer from {previous}',
-  refused: 'the last attempt was rejected',
+  refused: 'an attempt was rejected',
   'fail(op, key)': 'the read of {key} failed',
   'unknown(op, key)': 'the write of {key} may or may not have taken effect',
 }

@@ -87,7 +87,7 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
   tolerance?(fault: ActiveFault, view: AccountView<S>): string | null
   /**
    * For a request whose client never learned the outcome, describes what became of it once that is certain, as a
-   * clause: "took effect: n3 committed it" or "never took effect: n1 discarded it". Called after every message
+   * clause: "took effect: n3 committed it" or "never took effect: n1 discarded it". Called after every event
    * until it returns a clause.
    */
   resolution?(operation: Operation, view: AccountView<S>): string | null

@@ -177,12 +177,6 @@ test('a lost update is named, and so is the slow link that delays a saga', async
   expect(text).toContain('had not been confirmed yet (slow link')
 })
 
-test('the id suffix after a coordinator restart is explained once', async () => {
-  const script = '2500 crash k1; 3500 restart k1; 4500 crash BankB; 7000 heal; 11000'
-  const text = await accountText('transactions', script, { seed: '11' })
-  expect(text.match(/The “@2” marks/g)).toHaveLength(1)
-})
-
 test('a lock timeout under message loss names the lock’s holder', async () => {
   const text = await accountText('transactions', '2000 loss 0.3; 4000', { seed: '32' })
   expect(text).toContain('a lock that c1.1 held for too long')

@@ -9,9 +9,6 @@ import type { PlacedHarm } from './placeHarms.ts'
 import { isWrongAnswer } from './recoveryText.ts'
 import { lowerFirst } from './replyText.ts'
 
-/** Harm this soon after a repair is part of catching up. */
-const CATCH_UP_US = 700_000
-
 export function describeAftermath(
   subject: Subject,
   repair: Action,
@@ -38,7 +35,7 @@ function describeContinued(
   const later = findings.filter(({ atUs }) => atUs > repair.atUs)
   const [first] = later
   if (!first?.counted || !isSafetyHarm(first) || first === findings[0]) return null
-  if (count !== sumCounts(findings) || later.at(-1)!.atUs - repair.atUs < CATCH_UP_US) return null
+  if (count !== sumCounts(findings)) return null
   const harm = lowerFirst(first.counted(sumCounts(later)), blame.spec.nodes)
   const text = `The harm under “${describe(fault)}” continued: after this, ${harm}`
   const { row, atUs, mechanism } = first
@@ -58,6 +55,6 @@ function describeFreshRead(log: FindingLog, repair: Action, { visible }: PlacedH
       ({ f, client, atUs }) => f === 'read' && clients.slice(atUs > repair.atUs ? 0 : -1).includes(client),
     )
   if (next === undefined || next.atUs <= repair.atUs || isWrongAnswer(log, next)) return []
-  const text = `${next.client}’s next read returned up-to-date data`
+  const text = `${next.client} read up-to-date data again`
   return [{ text, tone: 'event', topic: 'aftermath', isState: true, row: next.row, atUs: next.atUs }]
 }

@@ -302,13 +302,13 @@ function findEnder(
   const untilUs = seenUs + oracle.aheadUs
   const isNeeded = (action: Action) => {
     const log = oracle.logWithout(action, untilUs)
+    const isSentAfter = client === undefined || action.atUs <= seenUs - latencyUs
     const isItsHarm = (first: Finding) => requestHarmOf(first) !== null && first.node === client
     return (
       listSuccesses(log, client, Math.max(action.atUs, harms.at(-1)!.seenUs), seenUs + SECOND_US).length ===
         0 ||
       (isFinal &&
-        (client === undefined || action.atUs <= seenUs - latencyUs) &&
-        (log.countAll(isItsHarm, seenUs, untilUs) > 0 || isStuckAfter(log, client, seenUs)))
+        ((isSentAfter && log.countAll(isItsHarm, seenUs, untilUs) > 0) || isStuckAfter(log, client, seenUs)))
     )
   }
   // A new fault can end an outage, as crashing a deaf leader does. In a working system it only shifts the timing.

@@ -1,6 +1,7 @@
 // Words a recovery so that it claims no more than the answers that mark it.
 
 import { listNodes } from '../../../kit/account/reachability.ts'
+import type { EventRef } from '../../../kit/outcome/findings.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { Action } from './actions.ts'
 import { isBlocked } from './attempts.ts'
@@ -28,7 +29,7 @@ export interface Recovery extends Episode {
 
 export function describeRecovery(log: FindingLog, own: readonly Recovery[]): Ranked {
   const successes = own.map(({ success }) => success).sort((a, b) => a.row - b.row)
-  const { row, atUs } = findSampledEnd(own.at(-1)!) ?? successes[0]!
+  const { row, atUs } = findSampledEnd(log, own.at(-1)!) ?? successes[0]!
   const last = successes.at(-1)!
   const clients = [...new Set(own.flatMap(({ client }) => client ?? []))].sort()
   const { noun, isTemporary } = own[0]!
@@ -56,10 +57,10 @@ export function describeRecovery(log: FindingLog, own: readonly Recovery[]): Ran
 }
 
 /** Under load only a sample of the successes is recorded, so the last failure marks the recovery more precisely. */
-function findSampledEnd({ client, harms, success, owner }: Recovery): Finding | undefined {
+function findSampledEnd(log: FindingLog, { client, harms, success, owner }: Recovery): EventRef | undefined {
   const last = harms.at(-1)!
-  const isClose = success.seenUs - last.seenUs < SECOND_US && last.atUs > owner.atUs
-  return client === undefined && isClose ? last : undefined
+  if (client !== undefined || success.seenUs - last.seenUs >= SECOND_US) return undefined
+  return last.atUs > owner.atUs ? last : log.occurrences.get(owner.id)
 }
 
 /** Distinguishes the end of an outage from the end of a period in which only some requests were harmed. */

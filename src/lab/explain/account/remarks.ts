@@ -85,6 +85,11 @@ export function withRemarks(
   remarks: readonly Consequence[],
 ): readonly ActionAccount[] {
   const findHost = ({ row, topic, isState }: Consequence) => {
+    const harmful =
+      topic === 'rule' &&
+      !isState &&
+      hosts.find((each) => each.consequences.some((line) => line.row === row && line.tone === 'harm'))
+    if (harmful) return harmful
     const latest = actions.findLast((each) => each.row <= row)
     const isPending = latest?.consequences.some((line) => line.topic === 'reply' && line.row >= row)
     // A rule that acts just after the user's request most likely acts on it.

@@ -168,7 +168,7 @@ export class Replay {
 
   private read(): void {
     this.requests.update(this.notes.isIntervention, this.notes.sender)
-    if (this.notes.sender !== undefined) this.requests.resolveOldest()
+    if (this.plan.explainsWaits && !this.system.isSampled) this.requests.resolveOldest()
     const { collected } = this.notes
     for (let i = 0; i < collected.length; i++) this.readNote(collected[i]!, i)
     this.audit?.collect()

@@ -157,12 +157,13 @@ function needsAttempts(attempts: Attempts, row: number, sampled: readonly Delay[
 
 /** The blocked attempts come first, unless the request was already held up before them. */
 function formatStory(
-  { request: { client }, name, startRow }: Wait,
+  { request: { client, invokedUs }, name, startRow }: Wait,
   blocked: readonly Attempt[],
   verdict: Wait['verdict'],
   delays: readonly Delay[],
 ): readonly string[] {
-  const subject = `${client}’s ${name}`
+  // Jobs have no key or value that would tell them apart.
+  const subject = `${client}’s ${name}${name === 'job' ? ` (sent at ${milliseconds(invokedUs)} ms)` : ''}`
   const reasonRow = verdict ? startRow : (delays[0]?.row ?? Number.POSITIVE_INFINITY)
   const isRetry = blocked.length > 0 && reasonRow < blocked[0]!.row
   const reasonSubject = blocked.length > 0 && !isRetry ? 'it' : subject

@@ -116,7 +116,7 @@ export class RequestWatch implements MessageListener {
       if (!isLate && !interruptedUs.has(operation.id)) interruptedUs.set(operation.id, this.world.nowUs)
   }
 
-  /** Call after every message of the actual run, so that the first few resolutions get their exact time. */
+  /** Call after every event of the actual run, so that the first few resolutions get their exact time. */
   resolveOldest(): void {
     if (this.unresolved.length === 0) return
     this.unresolved = this.unresolved.filter((each, i) => i >= MAX_WATCHED || !this.resolve(each, this.world))

@@ -52,7 +52,7 @@ test.each([
     'leases',
     '2000 lag w2 900; 9000 heal; 14000',
     { seed: '268' },
-    /c2’s job was slow: the link between c2 and w2 was slow/,
+    /c2’s job .* was slow: the link between c2 and w2 was slow/,
   ],
   [
     'a false positive is followed to its end',

@@ -103,7 +103,7 @@ describe('isolation', () => {
       '1000 c1 update key=a add=1; 1250 crash db; 2000 restart db; 4000 c1 begin; 4000 c1 delete key=a; 4500 crash c1; 4700 c2 delete key=a; 11000'
     expect(await run('isolation', { ...IDLE, synchronousCommit: false }, script)).toMatchInlineSnapshot(`
       [
-        "You ran UPDATE a += 1 as c1 → T101 wrote a=101, and c1 then sent COMMIT → T101 committed → A write that it had made was later lost",
+        "You ran UPDATE a += 1 as c1 → T101 wrote a=101, and c1 then sent COMMIT → T101 committed → A write of this request was later lost",
         "You crashed db → 1 acknowledged commit was lost → No statement could run while db was down",
         "You restarted db → db had nothing to replay from its WAL. New transactions reuse the IDs from T101 on → No client was affected",
         "You ran BEGIN as c1 → T101 began",
@@ -144,7 +144,7 @@ describe('multileader', () => {
     expect(await run('multileader', {}, '4000 cut EU,c1; 8000 heal; 11000')).toMatchInlineSnapshot(`
       [
         "You cut off EU and c1 from the rest → EU and US diverged: each had writes that the other lacked → 4 reads returned stale data → The acknowledged write x=13 was lost",
-        "You healed everything → Anti-entropy sent EU 2 writes that it had missed → Anti-entropy sent US 2 writes that it had missed → Anti-entropy sent Asia 2 writes that it had missed → Harm that surfaced later is listed under “You cut off EU and c1 from the rest”: the acknowledged write x=13 was lost → Every region had caught up with the writes of the others → c1’s next read returned up-to-date data",
+        "You healed everything → Anti-entropy sent EU 2 writes that it had missed → Anti-entropy sent US 2 writes that it had missed → Anti-entropy sent Asia 2 writes that it had missed → Harm that surfaced later is listed under “You cut off EU and c1 from the rest”: the acknowledged write x=13 was lost → Every region had caught up with the writes of the others → c1 read up-to-date data again",
       ]
     `)
   })
