@@ -16,7 +16,7 @@ import {
   pluralize,
 } from '../../src/kit/index.ts'
 import { conditions, tolerance } from './account/conditions.ts'
-import { describeRepeatsOf, explainHarm } from './account/harms.ts'
+import { describeRepeatsOf, explainHarm, explainWipe } from './account/harms.ts'
 import {
   because,
   describeBlocker,
@@ -70,12 +70,15 @@ export const account: AccountWords<TransactionsSystem> = {
         repeats: (count) => (count === 1 ? text : `${count} more transactions were aborted before the vote`),
       }
     },
-    decides: ({ tx, outcome }, node, view) =>
-      outcome === 'abort'
-        ? {
-            text: `${node} decided to abort transaction ${tx}${because(view, tx, memoryOf(view, node)?.requests[requestOf(tx)]?.why)}`,
-          }
-        : null,
+    decides({ tx, outcome }, node, view) {
+      if (outcome !== 'abort') return null
+      const why = memoryOf(view, node)?.requests[requestOf(tx)]?.why
+      const mechanism = why === 'tooFew' && explainWipe(view, view.row)
+      return {
+        text: `${node} decided to abort transaction ${tx}${because(view, tx, why)}`,
+        ...(mechanism && { mechanism }),
+      }
+    },
     commits: ({ tx }, node, view) =>
       describeEarlyCommit(view, node, tx) ?? describeRelease(view, node, tx, 'commit'),
     aborts: ({ tx }, node, view) => describeRelease(view, node, tx, 'abort'),
@@ -326,7 +329,7 @@ function describeFailure({ f, result }: Operation, name: string, view: View): st
   const reason = because(view, name, result)
   const cause = f === 'order' ? reason : reason.replace('stock or ', '')
   if (!isSagaIn(view.settings)) return `Transaction ${name} was aborted${cause}`
-  return `Saga ${name} failed${wasCompensated(name, view) ? ' and was compensated' : ''}${cause}`
+  return `Saga ${name} failed${wasCompensated(name, view) ? ' and was compensated' : ''}${cause}${describeRepeatsOf(name, view)}`
 }
 
 /** A client is told only that its request committed, even if it ran twice or a participant aborted it. */

@@ -48,7 +48,7 @@ function explain(view: PictureView, operation: Operation): [say: string, isProgr
       `${server.id} was down and did not answer this attempt, so ${client} waits for its timeout`,
       false,
     ]
-  return ['The statement or its reply was lost, so the client will retransmit it', false]
+  return [`${client} waits to retransmit, because an earlier attempt or its reply was lost`, false]
 }
 
 function explainLock(view: PictureView, holder: number, { id: request, key }: Operation): string {

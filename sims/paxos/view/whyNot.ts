@@ -152,7 +152,7 @@ function explainRead(
     return obstacle(kit.explainSilence(view, client, id))
   return isExchangeOver(view, id, key)
     ? obstacle(
-        `${id}’s query for ${key} got ${read.replies.length} of the ${quorum} replies that it needs, and a proposer does not resend queries`,
+        `${id}’s query for ${key} has only ${read.replies.length} of the ${quorum} replies that it needs, and is never resent`,
       )
     : progress(`${id} is asking the acceptors about ${key}`)
 }

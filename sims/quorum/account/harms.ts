@@ -191,7 +191,15 @@ function explainStaleRead(wrong: WrongOperation, view: View): string | null {
   const shown = truth.shown.findLast(({ operation }) => operation === wrong.operation)
   const [version] = shown?.versions ?? []
   const returned = version && putOf(truth, version)
-  if (returned && settings.conflicts === 'lww') {
+  // The ranking plays no part if the read could reach no replica that had received the write.
+  const then = faultsDuring(view, wrong.incident.atUs)
+  const isApart =
+    shown !== undefined &&
+    missed.storedAt.length > 0 &&
+    [faultsDuring(view, missed.ackedUs), then].every(
+      (at) => !missed.storedAt.some((id) => canTalk(at, shown.coordinator, id)),
+    )
+  if (returned && settings.conflicts === 'lww' && !(isApart && isBefore(returned, missed))) {
     const result = `${client} read ${nameOf(returned)}`
     if (compareByStamp(version, missed.version) > 0) {
       const inversion = explainInversion(missed, returned, view)
@@ -243,7 +251,7 @@ function explainLoss(wrong: WrongOperation, view: View): string | null {
     return `Only hints held ${nameOf(lost)}, and they were deleted when sent, before any home replica confirmed them.`
   if (winner === undefined) return `${describeCopies(lost)}.${explainErasure(wrong, lost, view)}`
   if (isBefore(winner, lost)) return explainInversion(lost, winner, view)
-  return `${describeCopies(lost)}.${explainMissingCopies(lost, view)} ${nameOf(winner)} overwrote it, although its writer had never seen ${nameOf(lost)}.`
+  return `${describeCopies(lost)}.${explainMissingCopies(lost, view)} It was discarded, and ranks below ${nameOf(winner)}, whose writer had never seen ${nameOf(lost)}.`
 }
 
 /** Explains a write that had no copy left when its acknowledgement arrived. */

@@ -76,7 +76,7 @@ function explainHiddenPrimary({ client, level, invokedUs }: Operation, view: Vie
 }
 
 function describeDetour({ client }: Operation, cause: string): string {
-  return `its first attempt was rejected while ${cause}. ${client} then tried the next replica`
+  return `its first attempt was rejected. At that time, ${cause}. ${client} then tried the next replica`
 }
 
 /** If only the first attempt was rejected, the request failed because its retries went unanswered. */

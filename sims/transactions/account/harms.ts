@@ -100,7 +100,11 @@ function explainCause(topic: string, row: number, view: View, all: readonly Writ
 }
 
 /** A wiped participant loses its initial rows as well as its log. Names those of `writes` that the wipe erased. */
-function explainWipe({ nodes, truth }: View, row: number, writes: readonly Write[] = []): string | null {
+export function explainWipe(
+  { nodes, truth }: View,
+  row: number,
+  writes: readonly Write[] = [],
+): string | null {
   const isLater = (id: NodeId) =>
     truth.ledger.changes.some((each) => each.site === id && each.record === null && each.row > row)
   const wiped = nodesRunning(nodes, 'participant')
@@ -200,6 +204,9 @@ function explainAudit(view: View, writes: readonly Write[], row: number): string
   const suspects = listTransactions(
     concurrent.filter((write) => Math.abs(sumDeltas([write], isAccount)) === Math.abs(error)),
   )
+  const repeated = explainRepeatedSteps(writes.filter((each) => others.includes(each.tx) && hasChanges(each)))
+  if (repeated !== null)
+    return `The audit read the accounts while ${listNodes(others)} changed them. ${repeated}`
   if (suspects.length === 1)
     return `The audit read the accounts while ${suspects[0]} was moving $${Math.abs(error)}, and saw only one side of that transfer.`
   const initial = explainPartial(

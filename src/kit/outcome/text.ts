@@ -37,13 +37,13 @@ export function describeRequests(outcome: RunOutcome): string {
  * Formats the error rate, latency and longest outage. Latency is always shown with the error rate, because the
  * percentiles exclude failed requests.
  */
-export function describeService({ errorRate, p50Ms, p99Ms, longestOutageMs }: RunOutcome): string {
+export function describeService({ errorRate, failed, p50Ms, p99Ms, longestOutageMs }: RunOutcome): string {
   const time = (label: string, ms: number | null) =>
     ms === null ? [] : [`${label} ${milliseconds(ms * 1000)} ms`]
   return [
     ...(errorRate === null ? [] : [`error rate ${metricText(share('', errorRate))}`]),
     ...time('p50', p50Ms),
-    ...time('p99', p99Ms),
+    ...time('p99', p99Ms).map((text) => (failed > 0 ? `${text} (successes only)` : text)),
     ...time('longest outage', longestOutageMs || null),
   ].join(', ')
 }

@@ -122,14 +122,14 @@ function diagnoseRequest(scene: Scene, request: Request): Finding {
   if (refusal !== null) return makeFinding(refusal, '§8')
   if (memory.isBackingOff)
     return makeFinding(
-      `${id} ${server.memory?.role === 'leader' ? 'was not yet serving as leader' : 'is not the leader'} and refused, so ${client} waits before it retries`,
+      `${id} ${server.memory?.role === 'leader' ? 'was not yet serving as leader' : 'is not the leader'}, so ${client} waits before it retries`,
       '§8',
     )
   if (isRefused)
     return makeFinding(
       server.memory?.role === 'leader'
         ? `${id} refused, so ${client} has to retry`
-        : `${id} is not the leader and refused, so ${client} is still looking for the leader`,
+        : `${id} is not the leader, so ${client} has to try another server`,
       '§8',
     )
   if (isMessageInFlight(view, id, client, (message) => isReplyTo(message, memory)))

@@ -37,7 +37,7 @@ function describeContinued(
   if (!first?.counted || !isSafetyHarm(first) || first === findings[0]) return null
   if (count !== sumCounts(findings)) return null
   const harm = lowerFirst(first.counted(sumCounts(later)), blame.spec.nodes)
-  const text = `The harm under “${describe(fault)}” continued: after this, ${harm}`
+  const text = `Part of the harm under “${describe(fault)}” came after this: ${harm}`
   const { row, atUs, mechanism } = first
   const line = { text, ...(mechanism && { mechanism }), row, atUs, ...until(first, later.at(-1)!) }
   return { ...line, tone: 'event', topic: 'aftermath', isState: true }

@@ -186,8 +186,18 @@ export class Blame {
         this.effectsOf(cause.id, topic).add({ ...finding, isAfterRecovery: true })
       else if (cause !== null) this.effectsOf(cause.id, topic).add(finding)
       else if (finding.tone === 'harm')
-        this.effectsOf(this.listPastSuspects(finding) === null ? UNTRACED : NO_FAULT, topic).add(finding)
+        this.effectsOf(this.isUntraced(finding) ? UNTRACED : NO_FAULT, topic).add(finding)
     }
+  }
+
+  /** Harm that has been occurring without any fault does not become doubtful when the actions get too old to test. */
+  private isUntraced(finding: Finding): boolean {
+    const { topic, seenUs } = finding
+    const isOngoing = this.effects
+      .get(NO_FAULT)
+      ?.get(topic)
+      ?.countBetween(seenUs - TOLERANCE_US, seenUs)
+    return !isOngoing && this.listPastSuspects(finding) === null
   }
 
   private blame(finding: Finding, series: Series, index: number): Action | null {
@@ -369,7 +379,7 @@ export class Blame {
 function isAuditDue(actions: readonly Action[], us: number): boolean {
   const isNear = ({ atUs, untilUs }: Action) =>
     secondBefore(atUs) <= us && us <= untilUs + 2 * SUSPECT_WINDOW_US
-  return us <= 2 * SUSPECT_WINDOW_US || us % SUSPECT_WINDOW_US === 0 || actions.some(isNear)
+  return us <= 6 * SUSPECT_WINDOW_US || us % SUSPECT_WINDOW_US === 0 || actions.some(isNear)
 }
 
 /** Near saturation, queues come and go by chance, so one rerun cannot tie a later one to a repair. */

@@ -49,9 +49,18 @@ export function compareWithControl(
   if (comparison === null || control === null) return null
   const { untilUs } = comparison
   const listedOf = ({ topic }: ComparedTotal) => countListed(harms, topic, untilUs)
-  const notable = compareTotals(comparison, control).filter(
-    (each) => listedOf(each) > 0 || (isRelevant(action, each) && isClear(comparison, each)),
+  // A fault that makes each request wait longer lowers the failure count without helping anyone.
+  const [served, servedWithout] = [subject.blame.log, control].map(({ successes }) =>
+    successes.countBetween(action.atUs, untilUs),
   )
+  const isFlattering = ({ topic, count, without }: ComparedTotal) =>
+    ['errors', 'unknown'].includes(topic) &&
+    count < without &&
+    served! <= servedWithout! &&
+    !subject.blame.system.isSampled
+  const notable = compareTotals(comparison, control)
+    .filter((each) => !isFlattering(each))
+    .filter((each) => listedOf(each) > 0 || (isRelevant(action, each) && isClear(comparison, each)))
   // Unknown outcomes are among the errors, so they matter only if an action changed nothing but the kind of error.
   const totals = notable.filter(
     ({ topic }) => topic !== 'unknown' || notable.every((each) => each.topic !== 'errors'),

@@ -1,10 +1,10 @@
 // Says what became of the harmed writes that a fault interrupted, or whose clients never learned the outcome.
 
 import { listNodes } from '../../../kit/account/reachability.ts'
-import { milliseconds } from '../../../kit/system/words.ts'
 import type { Horizon, Ranked } from './consequences.ts'
 import { type Finding, type FindingLog, requestHarmOf, type Wait } from './findings.ts'
 import type { AccountLine } from './picture.ts'
+import { identifyRequest } from './requestStory.ts'
 
 /** How an interrupted request ended ranks just below the system's main events. An unknown outcome is always resolved. */
 const ANSWERED_RANK = 3.5
@@ -52,10 +52,13 @@ function describeResolved(
   all: readonly Wait[],
   { playheadRow }: Horizon,
 ): Fate {
-  const nameOf = ({ request: { client, invokedUs }, name }: Wait) => {
-    const isAmbiguous = all.filter((each) => each.request.client === client && each.name === name).length > 1
-    return `${client}’s ${name}${isAmbiguous ? ` (sent at ${milliseconds(invokedUs)} ms)` : ''}`
-  }
+  const nameOf = (wait: Wait) =>
+    identifyRequest(
+      wait,
+      all.some(
+        (each) => each !== wait && each.request.client === wait.request.client && each.name === wait.name,
+      ),
+    )
   const { clause, row, atUs } = first!.resolution!
   const alike = others.filter(({ resolution }) => resolution!.row <= playheadRow)
   const last = alike.at(-1)?.resolution

@@ -202,7 +202,7 @@ function compareWorst(answered: Answers, periodUs: number): readonly Change[] {
     const other = answered[1]!.filter((each) => each.f === f).map((each) => each.latencyUs)
     const change = compare([[latencyUs], other], 1, WORST_CHANGE)
     const noun = ['read', 'write', 'request'].includes(f) ? f : `“${f}” request`
-    const text = `The slowest ${noun} that finished in the first ${milliseconds(periodUs)} ms took ${change?.actual}, against ${change?.other} ${IN_RERUN}`
+    const text = `The slowest ${noun} that finished within ${milliseconds(periodUs)} ms of this took ${change?.actual}, against ${change?.other} ${IN_RERUN}`
     return change?.isWorse ? [{ text, row, atUs }] : []
   })
 }

@@ -113,6 +113,8 @@ export function describeQuiet(
 }
 
 function summarizeControl(action: Action, control: ControlRun | null): string {
+  if (isRepair(action) && action.ends.length === 0)
+    return 'There was no such fault to end, so this changed nothing'
   if (control === null) return `No ${isRepair(action) ? 'change for' : 'harm to'} clients was traced to this`
   const worse = control.totals.filter(({ count, without }) => count > without)
   if (control.totals.length === 0) return 'This kept the system from staying stuck'

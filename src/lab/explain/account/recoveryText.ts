@@ -14,7 +14,7 @@ export const RECOVERY = 'recovery'
 export const MORE_HARM = 'some later requests were still slow or unsuccessful'
 /** A recovery that comes this long after its repair or the last harm is explained. */
 const NOTABLE_GAP_US = 800_000
-const SINCE = 'had not failed or been late since'
+const IN_TIME = 'were being answered in time'
 
 export interface Recovery extends Episode {
   readonly success: Success
@@ -36,7 +36,7 @@ export function describeRecovery(log: FindingLog, own: readonly Recovery[]): Ran
   const subject =
     clients.length > 0 && clients.length < log.clients.size ? `${noun} from ${listNodes(clients)}` : noun
   const first = own.find(({ success }) => success === successes[0])!
-  const mechanism = first.change?.includes(SINCE) ? null : explainGap(first)
+  const mechanism = first.change === IN_TIME ? null : explainGap(first)
   const text = isTemporary
     ? `${listNodes(clients)} got an answer again, but ${MORE_HARM}`
     : `${subject} ${first.change}`
@@ -71,7 +71,7 @@ export function describeChange(log: FindingLog, episode: Episode, success: Succe
     client && answers.find((each) => !isOfOtherKind(harms, each) && isUnharmedSince(log, each, success))
   // Timely answers are no recovery if they were wrong, and the end of the wrong answers has its own line.
   if (earlier && answers.some((each) => isWrongAnswer(log, each))) return null
-  if (earlier) return `${SINCE} ${milliseconds(earlier.atUs)} ms`
+  if (earlier) return IN_TIME
   if (client !== undefined && isWrongAnswer(log, success))
     return `were answered ${answers.length > 0 ? 'in time ' : ''}again, but not always correctly`
   // Latency can stay high while a queue drains, so this does not claim that service is normal.

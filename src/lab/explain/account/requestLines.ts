@@ -10,7 +10,7 @@ import { describeRetried } from './replyText.ts'
 import type { System } from './requestWatch.ts'
 
 /** A request's wait in the client's queue is reported only if it lasts longer than this. */
-const QUEUED_US = 20_000
+const QUEUED_US = 100_000
 
 /**
  * Returns the lines that describe the outcome of each request, and of each command that its target node never executed.

@@ -155,15 +155,23 @@ function needsAttempts(attempts: Attempts, row: number, sampled: readonly Delay[
   )
 }
 
+/** Jobs have no key or value that would tell them apart, so they always get their time. */
+export function identifyRequest({ request: { client, invokedUs }, name }: Wait, isAmbiguous = false): string {
+  return `${client}’s ${name}${isAmbiguous || name === 'job' ? ` (sent at ${milliseconds(invokedUs)} ms)` : ''}`
+}
+
 /** The blocked attempts come first, unless the request was already held up before them. */
 function formatStory(
-  { request: { client, invokedUs }, name, startRow }: Wait,
+  wait: Wait,
   blocked: readonly Attempt[],
   verdict: Wait['verdict'],
   delays: readonly Delay[],
 ): readonly string[] {
-  // Jobs have no key or value that would tell them apart.
-  const subject = `${client}’s ${name}${name === 'job' ? ` (sent at ${milliseconds(invokedUs)} ms)` : ''}`
+  const {
+    request: { client },
+    startRow,
+  } = wait
+  const subject = identifyRequest(wait)
   const reasonRow = verdict ? startRow : (delays[0]?.row ?? Number.POSITIVE_INFINITY)
   const isRetry = blocked.length > 0 && reasonRow < blocked[0]!.row
   const reasonSubject = blocked.length > 0 && !isRetry ? 'it' : subject

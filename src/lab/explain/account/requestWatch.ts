@@ -253,7 +253,8 @@ export class RequestWatch implements MessageListener {
         wait,
         latencyUs: atUs - operation.invokedUs,
       })
-    const explained = hasFailed && lines !== undefined ? this.explain(operation) : {}
+    const isUnexplained = isDelayed && !lines?.some(({ tone }) => tone === 'stuck')
+    const explained = (hasFailed || isUnexplained) && lines !== undefined ? this.explain(operation) : {}
     const reason = lines?.some(({ mechanism }) => mechanism === explained.mechanism) ? {} : explained
     lines?.push({ ...describeReply(system, operation, world), topic: 'reply', row, atUs, ...reason })
     if (isDelayed && log.interruptedUs.has(operation.id) && operation.f !== 'read')

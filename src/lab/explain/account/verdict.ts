@@ -37,6 +37,7 @@ export function findVerdict(
   next: Action | undefined,
   lastUs: number,
 ): Verdict | null {
+  if (isRepair(action) && action.ends.length === 0) return null
   const { occurrences, ticks } = blame.log
   const startRow = occurrences.get(action.interventions.at(-1)!.id)?.row ?? Number.POSITIVE_INFINITY
   const nextRow = (next && occurrences.get(next.id)?.row) ?? Number.POSITIVE_INFINITY

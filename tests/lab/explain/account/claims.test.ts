@@ -38,7 +38,7 @@ test.each([
     'replication',
     '2000 crash m; 3000 crash n1; 5000',
     { seed: '263', settings: { acks: 'one' } },
-    /x=3 was not confirmed: [^.]*leases could not be renewed while m was down/,
+    /x=3 was not confirmed: .*rejected, leases could not be renewed while m was down/,
   ],
   [
     'a withheld acknowledgement is reported',
@@ -138,7 +138,7 @@ test.each([
     { seed: '249', settings: { cacheTtlUs: 10_000_000 } },
     '2000 mute n3; 7000 heal; 13000',
     1,
-    'had not failed or been late since',
+    'were being answered in time',
   ],
   [
     'an overdraft follows the withdrawal that raced another',
