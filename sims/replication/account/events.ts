@@ -54,7 +54,7 @@ export function describeFence(
   if (why === 'unreachable')
     return {
       topic: `${topic} ${replica}`,
-      text: `${start} ${replica} had stopped acknowledging writes`,
+      text: `${start} no acknowledgement from ${replica} had arrived in time`,
       ...explainSilence(replica, view),
     }
   // With fencing, the removal that follows gives this reason.

@@ -14,7 +14,6 @@ import { listAppliedParts } from '../observer/effects.ts'
 import type { Setback } from '../observer/setbacks.ts'
 import { openSpans, requestOf, type Span } from '../observer/truth.ts'
 import type { Part } from '../protocol/messages.ts'
-import { ITEM } from '../protocol/requests.ts'
 import { isSagaIn, isSite, type Memory, memoryOf } from '../protocol/state.ts'
 import type { SiteView, TransactionsSystem } from '../system.ts'
 import { describeAbsence, describeAbsentParty, describeSlowness, findAbsentParty } from '../view/blockers.ts'
@@ -52,10 +51,10 @@ const IMMEDIATE_ABORTS: Readonly<Record<string, string>> = {
 const RECENT_RECORDS = 200
 
 /** A suffix that gives the reason for an abort, and names the participants that timed out. Empty if it is unknown. */
-export function because({ truth, settings }: View, tx: string, why: unknown): string {
+export function because({ truth, settings, history }: View, tx: string, why: unknown): string {
   // A step that fails at random sends the same reason as one that lacks the funds.
   if (why === 'tooFew' && isSagaIn(settings) && settings.stepFails > 0) return `: ${ABORT_REASONS.refused}`
-  if (why === 'tooFew' && !(ITEM in truth.initial)) return ': the balance was too low'
+  if (why === 'tooFew' && history.every(({ f }) => f !== 'order')) return ': the balance was too low'
   // A saga uses this code for a semantic lock too, which rejects a step without any wait.
   if (why === 'lockTimeout' && isSagaIn(settings)) return ': another saga had locked a row that it needed'
   const silent =

@@ -122,7 +122,7 @@ function diagnoseRequest(scene: Scene, request: Request): Finding {
   if (refusal !== null) return makeFinding(refusal, '§8')
   if (memory.isBackingOff)
     return makeFinding(
-      `${id} ${server.memory?.role === 'leader' ? 'was not yet serving as leader' : 'is not the leader'}, so ${client} waits before it retries`,
+      `${id} ${server.memory?.role === 'leader' ? 'had refused before it began to serve as leader' : 'is not the leader'}, so ${client} waits before it retries`,
       '§8',
     )
   if (isRefused)
