@@ -199,7 +199,7 @@ test('a request whose retries were lost is not blamed on an early rejection', as
   const session = open('replication/sandbox-2', { seed: '6202', settings: { acks: 'one' } })
   const text = await explained(play(session, '2000 crash n2; 3500 crash n1; 6000 restart n2; 11000'))
   expect(text).toContain('read got no reply from n2 and n1 (down)')
-  expect(text).not.toContain('rejected because the primary, n1, was still syncing')
+  expect(text).not.toContain('the primary, n1, was still syncing')
 })
 
 test.each([
