@@ -38,6 +38,7 @@ export function outcome(view: OutcomeView<Truth, LeasesSystem>): Findings {
   return {
     timeoutUs: lateAfterUs(view),
     lostWrites: incidentsAt(losses),
+    lossUnit: 'job',
     duplicateWrites: incidentsAt([...kept.values()].flatMap((versions) => versions.find(isRepeat) ?? [])),
     // Overlapping lock holders are reported as a metric, not a failure. They affect clients only if an update is lost,
     // which fencing prevents.

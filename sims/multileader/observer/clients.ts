@@ -6,7 +6,7 @@ import { formatTask } from '../protocol/text.ts'
 import { hasSeen, regionOf, type Vector, type Write } from '../protocol/writes.ts'
 import type { ClientView } from '../system.ts'
 import { debit } from './data.ts'
-import { reportLoss, retain } from './lineage.ts'
+import { markReversed, reportLoss, retain } from './lineage.ts'
 import { markWrong, recordEvidence, type Scope } from './truth.ts'
 
 const ASYNC = 'Replication is asynchronous, so a region answers before it has the writes of the others.'
@@ -40,6 +40,7 @@ function onAcknowledged(scope: Scope, id: number): void {
   if (write.op === 'withdraw') debit(scope, write)
   // A register value that was overwritten on purpose is not lost, even if the write that replaced it is lost later.
   if (write.op === 'write') for (const parent of parents) retain(scope, parent)
+  if (write.op === 'add' || write.op === 'remove') markReversed(scope, write)
   if (truth.references[id] === 0) reportLoss(scope, write)
 }
 

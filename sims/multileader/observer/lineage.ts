@@ -21,12 +21,13 @@ export function recordLineage(
   basis: readonly Write[],
   isCoordinated: boolean,
 ): void {
-  const { lineage, references, isDebited, isDroppable, duplicateWrites } = scope.truth
+  const { lineage, references, isDebited, isDroppable, isReversed, duplicateWrites } = scope.truth
   while (lineage.length <= write.id) {
     lineage.push(null)
     references.push(0)
     isDebited.push(false)
     isDroppable.push(false)
+    isReversed.push(false)
   }
   const parents = basis.map(({ id }) => id).filter((id) => id !== write.id)
   if (references[write.id]! > 0) {
@@ -79,10 +80,27 @@ export function reportLoss(scope: Scope, write: Write): void {
   const change = formatTask(write)
   const isLogged = truth.regions.some(({ counts }) => hasSeen(counts, write))
   const answer = { operation: write.id, word: 'lost', truth: 'no region kept it' }
-  markWrong(scope, answer, isLogged ? explainDiscard(scope, write) : ALL_COPIES_LOST)
-  report.note('writeLost', change, world.history[write.id]!.client)
+  if (!truth.isReversed[write.id]) {
+    markWrong(scope, answer, isLogged ? explainDiscard(scope, write) : ALL_COPIES_LOST)
+    report.note('writeLost', change, world.history[write.id]!.client)
+  }
   if (isLogged && write.key !== BALANCE && !truth.isDroppable[write.id])
     report.violate('keepsSiblings', change)
+}
+
+/** Marks the cart updates that an acknowledged `write` undid on purpose. They have no effect left to lose. */
+export function markReversed({ truth, world }: Scope, write: Write): void {
+  const ancestors = new Set(truth.lineage[write.id]!.parents)
+  for (const id of ancestors) {
+    const { write: earlier, parents } = truth.lineage[id]!
+    if (earlier.arg === write.arg && earlier.op !== write.op) {
+      truth.isReversed[id] = true
+      if (truth.references[id] === 0) unmarkLost(truth, id)
+    }
+    // An equal update has marked its own ancestors.
+    if (earlier.arg === write.arg && earlier.op === write.op && world.history[id]!.outcome === 'ok') continue
+    for (const parent of parents) ancestors.add(parent)
+  }
 }
 
 function explainDiscard({ truth, world }: Scope, write: Write): string | null {

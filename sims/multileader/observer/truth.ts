@@ -84,6 +84,8 @@ export interface Truth {
    * the strategy changes later.
    */
   isDroppable: boolean[]
+  /** By write id: whether a later, acknowledged update of the cart undid it. */
+  isReversed: boolean[]
   /** For each key, the latest acknowledged write of each actor. */
   acked: Record<string, Readonly<Record<string, Write>>>
   /** For each client, its request in progress and the writes that had been acknowledged when that request began. */
@@ -142,6 +144,7 @@ export function startTruth(nodes: readonly kit.NodeView[]): Truth {
     references: [],
     isDebited: [],
     isDroppable: [],
+    isReversed: [],
     acked: {},
     pending: {},
     balance: OPENING_BALANCE,

@@ -43,6 +43,8 @@ export interface Findings {
   /** A sentence that explains why the system is currently refusing requests. */
   readonly outageExplanation?: string
   readonly lostWrites?: Incidents
+  /** What `lostWrites` counts, if one request makes several writes: "job". */
+  readonly lossUnit?: string
   readonly duplicateWrites?: Incidents
   readonly staleReads?: Incidents
   readonly conflictingReads?: Incidents

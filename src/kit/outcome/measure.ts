@@ -81,14 +81,18 @@ function listHarms(
   stalls: readonly Silence[],
   requests: number,
 ): Harm[] {
-  const { lostWrites, duplicateWrites, staleReads, conflictingReads, details = [] } = findings
+  const { lostWrites, lossUnit, duplicateWrites, staleReads, conflictingReads, details = [] } = findings
   const explain = (incidents: Incidents) => ({
     ...incidents,
     explanation: findings.outageExplanation ?? incidents.explanation,
   })
   const stalled = incidentsAt(stalls.map(({ request }) => request))
   return [
-    toHarm('lostWrites', lostWrites, (n) => `${pluralize(n, 'acknowledged write')} lost`),
+    toHarm('lostWrites', lostWrites, (n) =>
+      lossUnit
+        ? `${pluralize(n, `acknowledged ${lossUnit}`)} lost updates`
+        : `${pluralize(n, 'acknowledged write')} lost`,
+    ),
     toHarm('duplicateWrites', duplicateWrites, (n) => `${pluralize(n, 'write')} applied more than once`),
     toHarm('staleReads', staleReads, (n) => pluralize(n, 'stale read')),
     toHarm(

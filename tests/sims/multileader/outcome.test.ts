@@ -177,7 +177,7 @@ test.each<[number, Step[], string]>([
 
 const precedes = (a: Write, b: Write) => a !== b && (b.vector[a.actor] ?? 0) >= a.seq
 
-/** Acknowledged writes that the final value is not made from, and that no acknowledged write replaced on purpose. */
+/** Acknowledged writes that the final value is not made from, and that no acknowledged write replaced or undid. */
 function recountLost(world: World): number[] {
   const { resolution } = world.settings
   const log = logOf(world)
@@ -192,6 +192,12 @@ function recountLost(world: World): number[] {
   const acked = log.filter(({ id }) => world.history[id]!.outcome === 'ok')
   const kept = new Set([...visible(log), ...acked.filter(({ op }) => op === 'write').flatMap(basis)])
   for (const write of kept) for (const parent of basis(write)) kept.add(parent)
+  const parents = new Map(log.map((write) => [write, basis(write)]))
+  for (const write of acked.filter(({ key }) => key === 'cart')) {
+    const ancestors = new Set([write])
+    for (const each of ancestors) for (const parent of parents.get(each)!) ancestors.add(parent)
+    for (const each of ancestors) if (each.arg === write.arg && each.op !== write.op) kept.add(each)
+  }
   return acked.filter((write) => !kept.has(write)).map(({ id }) => id)
 }
 
