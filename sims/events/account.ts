@@ -56,6 +56,19 @@ const ORDERS: Readonly<Record<string, (order: Order, node: NodeId) => string | n
 
 const were = (count: number) => (count === 1 ? 'was' : 'were')
 
+const describeClearing = (count: number, total: number): string =>
+  `rebuilding the read model later cleared ${count === total ? 'that' : `${count} of them`}`
+
+const describeErasure = (count: number, total: number): string =>
+  `the outcome omits ${count === total ? 'that' : `${count} of them`}, because the log later lost those events`
+
+const UNDOINGS: Readonly<Record<string, typeof describeClearing>> = {
+  eventsSkipped: describeClearing,
+  eventsAppliedTwice: describeClearing,
+  duplicateWrites: describeErasure,
+  overdrafts: describeErasure,
+}
+
 export const account: AccountWords<EventsSystem> = {
   events: {
     writerStarts({ count, snapshot, end }, node, { nowUs }) {
@@ -111,11 +124,7 @@ export const account: AccountWords<EventsSystem> = {
   requestName: ({ f, value }) => (f === 'read' ? null : `${f === 'deposit' ? f : 'withdrawal'} of ${value}`),
   namesClient: true,
   reply,
-  undoing: (topic) =>
-    topic === 'eventsSkipped' || topic === 'eventsAppliedTwice'
-      ? (count, total) =>
-          `rebuilding the read model later cleared ${count === total ? 'that' : `${count} of them`}`
-      : null,
+  undoing: (topic) => UNDOINGS[topic] ?? null,
   harms: {
     eventsSkipped: (n) => `${pluralize(n, 'event')} ${were(n)} skipped by a read model`,
     eventsAppliedTwice: (n) => `${pluralize(n, 'event')} ${were(n)} applied twice`,

@@ -119,7 +119,13 @@ function describeRefresh(
     ...(dropped.length > 0 ? [`stopped using ${listNodes(dropped)}`] : []),
   ].join(', but ')
   const reason = describeMistake(view, from, dropped)
-  return { topic: change, subject: client, text: `refreshed its list from ${from} and ${change}${reason}` }
+  const [member, ...others] = [...dropped, ...added]
+  return {
+    topic: change,
+    ...(others.length === 0 && { continues: `death ${member}` }),
+    subject: client,
+    text: `refreshed its list from ${from} and ${change}${reason}`,
+  }
 }
 
 /** Returns a clause that names the dropped instances that are running and did not crash, or an empty string. */
@@ -209,7 +215,7 @@ function findStaleCaches(view: View): readonly Condition[] {
     const text = `${id}’s cached list [has|had] not expired yet, so it still [omits|omitted] ${listNodes(missing)}`
     return missing.length === 0
       ? stale
-      : [...stale, { topic: `uncached ${id}`, tone: 'event' as const, text }]
+      : [...stale, { topic: `uncached ${id} ${missing}`, tone: 'event' as const, text }]
   })
 }
 

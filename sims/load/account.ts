@@ -16,7 +16,13 @@ import {
   stuck,
 } from '../../src/kit/index.ts'
 import { backupEvents, describeBackupOrder } from './account/backups.ts'
-import { describePromotion, describeSuspicion, findMissedFailovers } from './account/failover.ts'
+import {
+  describeLeaseExpiry,
+  describePromotion,
+  describeSuspicion,
+  findExcludedReplicas,
+  findMissedFailovers,
+} from './account/failover.ts'
 import { explainFailure, explainLateReplies, isRoutedTo, nameFailedFlow } from './account/failures.ts'
 import { describeBypass, describeUnhealthy, findPanic, findUndetected } from './account/rotation.ts'
 import { explainTolerance } from './account/tolerance.ts'
@@ -128,12 +134,7 @@ export const account: AccountWords<LoadSystem> = {
           }
         : null,
     'replication fences': describeSuspicion,
-    'replication leaseOut': (_, node) => ({
-      topic: `leaseOut ${node}`,
-      text: `${node} stopped serving as the primary, because its lease had expired`,
-      repeats: () => `${node}’s lease expired again`,
-      isMinor: true,
-    }),
+    'replication leaseOut': (_, node, view) => describeLeaseExpiry(node, view),
     'replication promotes': describePromotion,
     'replication leaseBack': ({ isPrimary }, node, view) =>
       isPrimary && hasLease(findNode(view, node), view.nowUs)
@@ -150,6 +151,7 @@ export const account: AccountWords<LoadSystem> = {
       const waitUs = measureWait(view, node, request)
       if (waitUs < MIN_REPORTED_WAIT_US) return null
       return {
+        continues: `failover ${server}`,
         subject: node,
         text: `resent calls to ${server}, one of them after ${milliseconds(waitUs)} ms`,
         mechanism: isRejected
@@ -179,6 +181,7 @@ export const account: AccountWords<LoadSystem> = {
     ...view.nodes.flatMap(findPanic),
     ...view.nodes.flatMap((node) => findUndetected(view, node)),
     ...findMissedFailovers(view),
+    ...findExcludedReplicas(view),
   ],
   tolerance: explainTolerance,
   explainHarm: (topic, row, view) =>

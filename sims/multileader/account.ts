@@ -21,10 +21,11 @@ import {
   safe,
   stuck,
 } from '../../src/kit/index.ts'
+import { describeAvoidableDecline, describeDecline } from './account/declines.ts'
 import { explainHarm, explainReuse, findRegion, MIN_MISSED_US } from './account/harms.ts'
 import { describeMiss, hadTimeToArrive, listMissing, nameWithRegion, writesIn } from './account/writes.ts'
 import type { RegionRecord } from './observer/truth.ts'
-import { cellOf, isConflict, lowestBalance, mergesOperations, replay } from './protocol/resolution.ts'
+import { cellOf, isConflict, mergesOperations, replay } from './protocol/resolution.ts'
 import { formatMoney, formatValue } from './protocol/text.ts'
 import { BALANCE, CART, countMissing, hasSeen, regionOf, type Value, type Write } from './protocol/writes.ts'
 import type { Replicate, System } from './system.ts'
@@ -123,6 +124,7 @@ export const account: AccountWords<System> = {
         ? { text: `${node} accepted a write that looks like a duplicate to another region`, mechanism }
         : null
     },
+    declines: describeAvoidableDecline,
     replays: (_, node) => ({ subject: node, text: 'replayed the local log', isMinor: true }),
     newActor: (_, node) => ({ text: `${node} came back with an empty log` }),
   },
@@ -282,7 +284,7 @@ function findPermanentGaps(view: View): readonly Condition[] {
     if (missed === undefined || haltedStatusOf(view, id) !== null) return []
     const isCarrier = (message: object) => (message as Partial<Replicate>).writes?.[0]?.id === missed.id
     if (mayStillArrive(view, isCarrier)) return []
-    const text = `${id} had missed ${nameWithRegion(missed)}, which is never resent. It cannot apply any later write that depends on it, so the regions stay diverged`
+    const text = `${id} had missed ${nameWithRegion(missed)}, which is never resent. It cannot apply any later write that depends on it, so the regions’ logs stay diverged`
     return [{ topic: `gap ${id}`, tone: 'event', text }]
   })
 }
@@ -315,25 +317,6 @@ function describeRegions(view: View): readonly Condition[] {
       ? []
       : [safe('Conflict resolution [does|did] not use wall clocks')]
   return [safe('Every region [can|could] replicate to the others')]
-}
-
-function describeDecline({ client, value, invokedUs }: Operation, view: View): string {
-  const { nodes, settings, broken, truth } = view
-  const { region, seen } = nodesRunning(nodes, 'client').find(({ id }) => id === client)!.memory!
-  const leaders = nodesRunning(nodes, 'leader')
-  const { id, disk } =
-    settings.withdrawals === 'home' ? leaders[0]! : leaders.find((node) => node.id === region)!
-  const known = disk.log.filter((write) => hasSeen(seen, write))
-  const balance = lowestBalance(cellOf(replay(known, settings.resolution, broken ?? {}), BALANCE).value)
-  const isExact = balance < Number(value) && !broken?.appliesDuplicates
-  const missed = writesIn(view).filter((write) => {
-    const { acceptedUs, unreachable } = truth.lineage[write.id]!
-    return write.op === 'deposit' && !hasSeen(seen, write) && acceptedUs < invokedUs && id in unreachable
-  })
-  const sum = formatMoney(missed.reduce((total, { arg }) => total + Number(arg), 0))
-  const gap =
-    missed.length === 0 ? '' : `. It had missed ${sum} of deposits that other regions could not deliver`
-  return `Declined: the balance in ${id} was ${isExact ? formatMoney(balance) : 'too low'}${gap}`
 }
 
 function reply(operation: Operation, view: View): string | null {

@@ -34,7 +34,7 @@ import {
   findSplitVote,
 } from './account/elections.ts'
 import { explainHarm, listRepeats } from './account/harms.ts'
-import { explainSlowRequest, explainTolerance } from './account/slowness.ts'
+import { explainSlowRequest, explainTolerance, takeover } from './account/slowness.ts'
 import { describeEarlyCommit, findFirstCopy, isEntryOf, resolution } from './account/writes.ts'
 import { toScalar } from './protocol/apply.ts'
 import { isBarred, isQuorum, majorityOf } from './protocol/configuration.ts'
@@ -167,6 +167,7 @@ export const account: AccountWords<RaftSystem> = {
   fate,
   delay: explainSlowRequest,
   failure: explainSlowRequest,
+  takeover,
   tolerance: explainTolerance,
   resolution,
   explainHarm,

@@ -8,6 +8,7 @@ import {
   canTalk,
   describeAbsent,
   faultsDuring,
+  hasFault,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -182,7 +183,10 @@ function findUnsyncedVotes(view: View): readonly Condition[] {
     const { node } = command
     const earlier = listErasedVotes(view, node, view.row - 1)
     const names = listErasedVotes(view, node, view.row).filter((tx) => !earlier.includes(tx))
-    const text = `${node}’s yes vote on ${listNodes(names)} was not on disk yet, so the crash erased it`
+    const state = hasFault(view, 'lyingDisk', node)
+      ? 'was not durable (its disk had ignored fsync)'
+      : 'was not on disk yet'
+    const text = `${node}’s yes vote on ${listNodes(names)} ${state}, so the crash erased it`
     return names.length === 0 ? [] : [{ topic: `unsynced ${node}`, tone: 'event', text }]
   })
 }

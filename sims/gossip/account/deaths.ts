@@ -110,6 +110,7 @@ export function describeDeath(
   const again = alarms.length > 1 && kit.haltedStatusOf(view, member) !== 'down' ? ' again' : ''
   return {
     topic: `dead ${member}${again}`,
+    begins: `death ${member}`,
     text: `${node} declared ${member} dead${again}${describeOutdated(view, node, member)}`,
   }
 }
@@ -217,6 +218,7 @@ export function describeGossip(
     return view.truth.revivedRows[member] === view.row && !isListedDead(view, member)
       ? {
           topic: `cleared ${member}`,
+          continues: `death ${member}`,
           text: `${member}’s refutation reached ${node}, the last member that listed it as dead`,
         }
       : null

@@ -69,7 +69,7 @@ function explainTolerance({ command }: ActiveFault, view: View): string | null {
   const keys = rows.filter(({ lockedBy }) => lockedBy === xid).map(({ key }) => key)
   return keys.length === 0
     ? `${command.node}’s open T${xid} held no row locks.`
-    : `${command.node}’s open T${xid} had locked ${listNodes(keys)}, but row locks do not block plain reads.`
+    : `${command.node}’s open T${xid} had locked ${listNodes(keys)}, but no other session was waiting for such a lock yet. Row locks do not block plain reads.`
 }
 
 function describeAborts({ sinceUs, command }: ActiveFault, view: View): string | null {

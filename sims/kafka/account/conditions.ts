@@ -125,9 +125,12 @@ function describeReads(view: View, partition: Partition, leader: kit.NodeId): re
   if (connected.length > 0) {
     const sources = connected.map(({ memory }) => memory!.states[partition]?.leader ?? leader)
     const [{ id }, source] = [connected[0]!, sources[0]!]
-    return !sources.includes(leader) &&
-      kit.canTalk(view, id, source) &&
-      findLedReplica(view, source, partition)
+    if (!sources.includes(leader) && !kit.canTalk(view, id, source)) {
+      const text = `${id} still [sends|sent] its fetches for ${partition} to the former leader ${source}`
+      const mechanism = 'A consumer asks for new metadata only after a fetch has timed out.'
+      return [{ topic: `outdated ${partition} ${source}`, tone: 'event', text, mechanism }]
+    }
+    return !sources.includes(leader) && findLedReplica(view, source, partition)
       ? stuck('deposed', `${id} still [fetches|fetched] from the former leader ${source}`)
       : describeLostFetches(view, partition, id, leader)
   }

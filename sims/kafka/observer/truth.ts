@@ -68,7 +68,7 @@ export function outcome({ truth, nodes }: kit.OutcomeView<Truth>): kit.Findings 
     0,
   )
   return {
-    lostWrites: kit.incidentsAt(wrong.map(({ incident }) => incident)),
+    lostWrites: kit.incidentsAt(wrong.map(({ incident, operation }) => ({ ...incident, operation }))),
     duplicateWrites: duplicates,
     details: [
       kit.harmfulDetail(

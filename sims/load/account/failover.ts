@@ -8,7 +8,9 @@ import {
   faultsDuring,
   haltedStatusOf,
   hasFault,
+  hasLatencyBetween,
   listNodes,
+  meanLatencyUs,
   milliseconds,
   type NodeId,
   pluralize,
@@ -29,6 +31,9 @@ interface Promotion {
   readonly members: string
 }
 
+const MIN_REPORTED_ROUND_TRIP_US = 100_000
+/** A healthy replica has rejoined this long after a repair. */
+const REJOIN_US = 2_000_000
 /** A failover would have begun this long after a fault. */
 const DETECTION_US = 500_000
 
@@ -78,6 +83,7 @@ export function describePromotion(
   ]
   return {
     text: `${primary} was promoted${isAlone ? ' with no replica left, so sync writes needed only one copy' : ''}`,
+    begins: `failover ${primary}`,
     ...(plan.settings.failover !== 'byHand' && { mechanism: mechanism.filter(Boolean).join(' ') }),
     repeats: (count) =>
       `${pluralize(count, 'more failover')} followed, ending with ${primary} as the primary`,
@@ -102,4 +108,44 @@ export function findMissedFailovers(view: View): readonly Condition[] {
     const text = `${id} stayed the primary, because its heartbeats still reached ${manager}`
     return [{ topic: `no failover ${id}`, tone: 'event', text }]
   })
+}
+
+/** Reports the running replicas that stay outside the replica set, where they cannot be promoted. */
+export function findExcludedReplicas(view: View): readonly Condition[] {
+  if (view.faults.length === 0 || view.nowUs - view.disturbedUs < REJOIN_US) return []
+  return listShards(view.nodes).flatMap(({ leader, plan }) =>
+    listOutOfSync(view.nodes, plan)
+      .filter(
+        (id) =>
+          leader !== null &&
+          id !== leader.id &&
+          canTalk(view, id, leader.id) &&
+          canTalk(view, id, plan.manager!),
+      )
+      .map(
+        (id): Condition => ({
+          topic: `excluded ${id}`,
+          tone: 'event',
+          text: `${id} [is|was] running, but ${plan.manager} [has|had] not added it back yet: it first [has|had] to catch up with ${leader!.id}`,
+          ...(hasLatencyBetween(view, id, leader!.id) && {
+            mechanism: 'Over the slow link, it can stay behind for as long as new writes keep arriving.',
+          }),
+        }),
+      ),
+  )
+}
+
+export function describeLeaseExpiry(node: NodeId, view: View): AccountEvent {
+  const manager = boxPlan(findNode(view, node)).shard!.manager!
+  const roundTripUs = meanLatencyUs(view, node, manager) + meanLatencyUs(view, manager, node)
+  const isLate = roundTripUs >= MIN_REPORTED_ROUND_TRIP_US && canTalk(view, node, manager)
+  return {
+    topic: `leaseOut ${node}`,
+    text: `${node} stopped serving as the primary, because its lease had expired`,
+    ...(isLate && {
+      mechanism: `Each renewal needed a round trip of ${milliseconds(roundTripUs)} ms to ${manager}.`,
+    }),
+    repeats: () => `${node}’s lease expired again`,
+    isMinor: true,
+  }
 }

@@ -12,6 +12,7 @@ import {
   hasLinkFault,
   isSlow,
   listNodes,
+  meanLatencyUs,
   type NodeId,
 } from '../../../src/kit/index.ts'
 import {
@@ -118,6 +119,7 @@ function explainLastHop(view: View, hop: Hop, open: readonly Hop[]): string | nu
   const midway = faultsDuring(view, midUs)
   if (isParked)
     return (
+      explainEarlierOutage(view, server.id, midway) ??
       explainOutage(view, server.id, midway) ??
       explainUnreachable(view, hop) ??
       explainShard(view, server.id) ??
@@ -318,9 +320,18 @@ function explainOutage(view: View, id: NodeId, faults: Faults): string | null {
   }
   if (!absent.includes(id) && members.length - absent.length < needed)
     return `${name} needed ${needed} of its ${members.length} nodes to commit a write or fail over, but ${id} could not reach ${listNodes(absent.map(withState))}`
-  return manager !== null && !members.some((member) => canTalk(faults, member, manager))
-    ? `${name} had no primary, because no node could be promoted or get a lease without ${manager}`
+  if (manager === null) return null
+  if (!members.some((member) => canTalk(faults, member, manager)))
+    return `${name} had no primary, because no node could be promoted or get a lease without ${manager}`
+  const { inSync, leaseUs } = managerOf(view.nodes, plan)!
+  const roundTripUs = meanLatencyUs(faults, id, manager) + meanLatencyUs(faults, manager, id)
+  return inSync?.[0] === id && roundTripUs >= leaseUs && canTalk(faults, id, manager)
+    ? describeLateRenewal(id, manager)
     : null
+}
+
+function describeLateRenewal(primary: NodeId, manager: NodeId): string {
+  return `${primary} could not renew its lease in time over the slow link to ${manager}`
 }
 
 /** Explains why the database shard of this server cannot serve requests now, or returns null if it can. */
@@ -341,7 +352,7 @@ export function explainShard(view: View, id: NodeId): string | null {
     !hasLease(leader, view.nowUs) &&
     hasLatencyBetween(recent, leader.id, plan.manager)
   )
-    return `${leader.id} could not renew its lease in time over the slow link to ${plan.manager}`
+    return describeLateRenewal(leader.id, plan.manager)
   const awaited = absent.filter((other) => !listOutOfSync(view.nodes, plan).includes(other))
   return plan.settings.acks === 'all' && leader.id === id && awaited.length > 0
     ? `sync writes on ${id} waited for ${listNodes(awaited)}`

@@ -72,7 +72,7 @@ export function findLeader(nodes: readonly NodeView[], box: string, shard = 0): 
  * another system, whose state is not part of this system's types.
  */
 interface ManagerState {
-  readonly disk: { readonly base: { readonly members: readonly NodeId[] } | null }
+  readonly disk: { readonly base: { readonly members: readonly NodeId[]; readonly leaseUs: number } | null }
   readonly memory: {
     readonly reports: Readonly<Record<NodeId, { readonly epoch: number }>>
     readonly change: {
@@ -93,6 +93,7 @@ export function managerOf(nodes: readonly NodeView[], { manager }: ShardPlan) {
   const state = { disk: node.disk, memory: node.memory?.protocol ?? null } as unknown as ManagerState
   return {
     inSync: state.disk.base?.members ?? null,
+    leaseUs: state.disk.base?.leaseUs ?? Number.POSITIVE_INFINITY,
     change: state.memory?.change ?? null,
     reports: state.memory?.reports ?? {},
     state: state as never,

@@ -24,6 +24,14 @@ type View = AccountView<RaftSystem>
 type Fields = RaftSystem['notes']['steppedDown']['fields']
 
 export function describeCandidacy(
+  fields: RaftSystem['notes']['candidate']['fields'],
+  node: NodeId,
+  view: View,
+): AccountEvent {
+  return { ...explainCandidacy(fields, node, view), begins: `election ${node}` }
+}
+
+function explainCandidacy(
   { why, term }: RaftSystem['notes']['candidate']['fields'],
   node: NodeId,
   view: View,
@@ -153,12 +161,23 @@ function explainWin(winner: ServerView, view: View): string | null {
   let first = last + 1
   while (first > 1 && leaders[`t${first - 1}`] === undefined) first--
   if (first === last)
-    return [`That was a new election: the one of term ${last} had no winner.`, describeSurvivor(winner, view)]
+    return [
+      `That was a new election: the one of term ${last} had no winner.`,
+      describeCrashedCandidate(last, view),
+      describeSurvivor(winner, view),
+    ]
       .filter(Boolean)
       .join(' ')
   return first < last
     ? `The elections of terms ${first} ${first + 1 === last ? 'and' : 'to'} ${last} had no winner.`
     : describeSurvivor(winner, view)
+}
+
+function describeCrashedCandidate(term: number, { nodes }: View): string | undefined {
+  const crashed = serversIn(nodes).find(
+    ({ id, up, disk }) => !up && disk.currentTerm === term && disk.votedFor === id,
+  )
+  return crashed && `${crashed.id} had run in it, and then crashed.`
 }
 
 /** Names a write that the old leader committed just before it crashed. */
@@ -192,6 +211,7 @@ export function describeWin(
   const mechanism = explainWin(winner, view)
   return {
     text: `${node} won with ${tally}`,
+    continues: `election ${node}`,
     ...(mechanism && { mechanism }),
     repeats: (count) =>
       count === 1 ? `${node} won a later election` : `${count} more elections were won, the last by ${node}`,

@@ -97,7 +97,19 @@ export function explainSlowRequest({ f, client, invokedUs }: kit.Operation, view
   if (reasons.length === 0) return null
   const reason = reasons.join(', and ')
   if (!truth.servers.some((each) => each?.leads)) return `no new leader had been elected yet, and ${reason}`
-  return truth.reignUs > invokedUs ? `it spanned an election, and ${reason}` : reason
+  return truth.electedUs > invokedUs ? `it spanned an election, and ${reason}` : reason
+}
+
+/** Names an election that took up a good part of the wait. */
+export function takeover(
+  { invokedUs }: kit.Operation,
+  server: kit.NodeId,
+  { truth, nowUs }: View,
+): string | null {
+  return truth.leaders[`t${truth.ledTerm}`] === server &&
+    truth.electedUs - invokedUs > (nowUs - invokedUs) / 3
+    ? `The wait spanned an election, which ${server} won at ${kit.milliseconds(truth.electedUs)} ms.`
+    : null
 }
 
 /** Explains why a follower heard nothing from a leader that was running and connected to it. */

@@ -42,6 +42,7 @@ export const observer: Observer = {
     wrong: [],
     staleReads: [],
     reignUs: 0,
+    electedUs: 0,
     nextLookUs: 0,
     patience: { progressUs: 0, quorumUs: 0, electionUs: 0 },
   }),
@@ -93,6 +94,7 @@ function watchServer(
   if (!view.up || (disk.currentTerm > memo.term && disk.votedFor === view.id)) memo.mayBeBacklogged = false
   if (memo.leads && !leads && isRunning(view)) checkDeposed(state, view, memo, report)
   if (isElected || leads !== memo.leads) state.reignUs = world.nowUs
+  if (isElected && disk.currentTerm >= state.ledTerm) state.electedUs = world.nowUs
   // Check commits before updating `memo.configuration`: a leader commits under the old configuration, and may append
   // the next configuration in the same event.
   if (lastApplied > memo.lastApplied && isRunning(view)) onApplied(state, world, view, memo, report)

@@ -160,6 +160,8 @@ export interface Truth {
   staleReads: StaleRead[]
   /** The last time that a server became the leader or stopped being the leader. */
   reignUs: number
+  /** When the leader of `ledTerm` was elected. */
+  electedUs: number
   /** The time of the next liveness check, and the timeouts that the check uses. */
   nextLookUs: number
   patience: LivenessTimeouts

@@ -209,10 +209,11 @@ function explainLag(
   const obstacle =
     source === replica ? null : describeObstacle(faultsDuring(view, writtenUs), source, replica)
   const { applyDelayUs, shipDelayUs, latencyMaxUs } = view.settings
-  // Within the configured delays, the replica would have lacked the write without any fault.
-  if (obstacle !== null && behindUs >= applyDelayUs + shipDelayUs)
-    return `At the time of that write, ${obstacle}`
   const readUs = view.history[operation]!.completedUs ?? invokedUs
+  const isBlocked = [writtenUs, readUs].every((us) => describeBlock(faultsDuring(view, us), source, replica))
+  // Within the configured delays, a fault that only slows replication makes no difference.
+  if (obstacle !== null && (isBlocked || behindUs >= applyDelayUs + shipDelayUs))
+    return `At the time of that write, ${obstacle}`
   const block = describeBlock(faultsDuring(view, writtenUs, readUs), primary, replica)
   const normalUs = applyDelayUs + shipDelayUs + latencyMaxUs + LAG_MARGIN_US
   // A read that was held up can be answered long after the write was due.

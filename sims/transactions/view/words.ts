@@ -285,7 +285,7 @@ export const reasons = {
   everybody: 'every node that may know',
   order: 'an order',
   transfer: 'a transfer',
-  deposit: 'a read-modify-write deposit',
+  deposit: 'a read-modify-write transfer',
   audit: 'an audit of all accounts',
 }
 

@@ -80,6 +80,8 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
    * from its wait.
    */
   delay?(operation: Operation, view: AccountView<S>): string | null
+  /** Says in a full sentence that the server behind a late answer took over while the request was waiting. */
+  takeover?(operation: Operation, server: NodeId, view: AccountView<S>): string | null
   /**
    * Explains in a full sentence why the system has tolerated an active fault so far. It is shown only if the fault harmed
    * no client. Return null for the default, which counts what the fault affected.
@@ -158,6 +160,10 @@ export interface AccountEvent {
   readonly isMinor?: boolean
   /** Set if the event is reported only once the faults behind it have ended. It is listed under the latest repair. */
   readonly isRecovery?: boolean
+  /** Names what this event begins, such as one node's election. */
+  readonly begins?: string
+  /** Names what this event continues. It is listed with the event that began it, unless an action came in between. */
+  readonly continues?: string
   /** For a failed request, its flow and all flows that have traffic. */
   readonly flow?: { readonly name: string; readonly among: readonly string[] }
   /** If the event ends a user's request that the history does not record, the time at which the request was sent. */

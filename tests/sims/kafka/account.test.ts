@@ -22,7 +22,11 @@ test('a recovery is listed under the restart that caused it', async () => {
 test.each([
   ['2000 crash b1; 6000', { acks: 'none' }, 'once, to b1, which was down'],
   ['2000 cut b1,Alice; 6000', { acks: 'leader' }, 'kept writing to the former leader b1'],
-  ['2000 cut b1,Alice; 2500 Alice write key=x value=77; 6000', { acks: 'leader' }, 'the write had been lost'],
+  [
+    '2000 cut b1,Alice; 2500 Alice write key=x value=77; 6000',
+    { acks: 'leader' },
+    'The write was later lost',
+  ],
   ['2000 wipe b1; 5000 heal; 9000', { replicationFactor: 1 }, /b1’s disk was wiped.*skipped 3 new records/s],
   ['2000 crash b2,b3; 6000', { acks: 'leader' }, 'new records from consumers'],
   ['2000 pause b3; 6000', { idempotence: false }, /stored more than once.*Without a sequence number/s],

@@ -23,7 +23,12 @@ import { isSameEntry } from '../../observer/truth.ts'
 import type { ClientMemory } from '../../protocol/client.ts'
 import { compactedIndex, entryAt } from '../../protocol/log.ts'
 import type { ClientQuery, ClientReply, ClientRequest } from '../../protocol/messages.ts'
-import { describeShortfall, explainBlockedLeader, explainRefusal } from './blockers.ts'
+import {
+  describeShortfall,
+  explainBlockedLeader,
+  explainRefusal,
+  explainUnreachableLeader,
+} from './blockers.ts'
 import {
   hasEntry,
   type Leader,
@@ -163,7 +168,11 @@ function needsLeader({ view }: Scene, { isRead }: Request): boolean {
 /** A client that is trying other servers would get no reply from a blocked leader either, so that reason comes first. */
 function explainBlockedRetry(scene: Scene, request: Request): string | null {
   const isRetry = request.memory.attempts > 1 || request.memory.redirects > 0
-  return isRetry && needsLeader(scene, request) ? explainBlockedLeader(scene, request.isRead) : null
+  if (!isRetry || !needsLeader(scene, request)) return null
+  const server = scene.servers.find(({ id }) => id === request.memory.server)!
+  return (
+    explainUnreachableLeader(scene, server, request.client) ?? explainBlockedLeader(scene, request.isRead)
+  )
 }
 
 /** Returns a clause that explains why no other server can help either, or an empty string if a majority is running. */

@@ -62,6 +62,18 @@ export function explainBlockedLeader(scene: Scene, isRead: boolean): string | nu
   return `The leader, ${leader.id}, rejects writes while it transfers leadership to ${target}${obstacle === null ? '' : `, which ${obstacle}`}`
 }
 
+/** A request that cannot reach the leader is not waiting for that leader's quorum. */
+export function explainUnreachableLeader(
+  { leader, view }: Scene,
+  server: Server,
+  client: NodeId,
+): string | null {
+  if (leader === null || leader === server || server.memory?.leader !== leader.id) return null
+  return isCut(view, client, leader.id) && canTalk(view, client, server.id)
+    ? `${server.id} redirects ${client} to the leader, ${leader.id}, which ${client} cannot reach`
+    : null
+}
+
 /** Explains why a server that is not the leader cannot send the client to a working leader. Null if it can. */
 export function explainRefusal(scene: Scene, server: Server, client: NodeId, isRead: boolean): string | null {
   const { leader, view } = scene
@@ -82,7 +94,7 @@ export function explainRefusal(scene: Scene, server: Server, client: NodeId, isR
   if (memory.role === 'leader') return memory.transfer === null ? null : explainBlockedLeader(scene, isRead)
   const halt = haltText(view, leader.id)
   if (halt !== null) return `The leader, ${leader.id}, ${halt}, and no other server has won an election yet`
-  const blockage = explainBlockedLeader(scene, isRead)
+  const blockage = explainUnreachableLeader(scene, server, client) ?? explainBlockedLeader(scene, isRead)
   if (blockage !== null) return blockage
   if (memory.leader !== null) return null
   return isCut(view, leader.id, id)

@@ -3,6 +3,7 @@
 import { type Action, isEndedBy, isRepair } from './actions.ts'
 import type { Subject } from './causes.ts'
 import { until } from './consequences.ts'
+import { listSuccesses } from './episodes.ts'
 import { type FindingLog, isSafetyHarm, sumCounts } from './findings.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
@@ -22,7 +23,7 @@ export function describeAftermath(
   const stale = ended.findLast(({ harm }) => harm.line.topic === 'staleReads')?.harm
   return [
     ...ended.flatMap(({ fault, harm }) => describeContinued(subject, repair, fault, harm) ?? []),
-    ...(stale && !system.isSampled ? describeFreshRead(blame.log, repair, stale) : []),
+    ...(stale && !system.isSampled ? describeFreshReads(blame.log, repair, stale) : []),
   ]
 }
 
@@ -43,18 +44,26 @@ function describeContinued(
   return { ...line, tone: 'event', topic: 'aftermath', isState: true }
 }
 
-/** Reports the next read by a client that had stale ones, if it came after the repair and was right. */
-function describeFreshRead(log: FindingLog, repair: Action, { visible }: PlacedHarm): readonly Consequence[] {
-  const clients = visible.map(
-    ({ atUs, row }) => log.successes.between(atUs, atUs).find((each) => each.row === row)?.client,
+/** Reports the clients whose stale reads lasted until the repair, and whose next read after both was right. */
+function describeFreshReads(
+  log: FindingLog,
+  repair: Action,
+  { visible }: PlacedHarm,
+): readonly Consequence[] {
+  const stale = visible.flatMap(({ atUs, row }) =>
+    log.successes.between(atUs, atUs).filter((each) => each.row === row),
   )
-  // If the last of them read again before the repair, the stale reads had ended without it.
-  const next = log.successes
-    .between(visible.at(-1)!.atUs + 1, Number.POSITIVE_INFINITY)
-    .find(
-      ({ f, client, atUs }) => f === 'read' && clients.slice(atUs > repair.atUs ? 0 : -1).includes(client),
+  const lastStaleUs = new Map(stale.map(({ client, atUs }) => [client, atUs]))
+  const fresh = [...lastStaleUs].flatMap(([client, staleUs]) => {
+    const reads = listSuccesses(log, client, staleUs + 1, Number.POSITIVE_INFINITY).filter(
+      ({ f }) => f === 'read',
     )
-  if (next === undefined || next.atUs <= repair.atUs || isWrongAnswer(log, next)) return []
-  const text = `${next.client} read up-to-date data again`
-  return [{ text, tone: 'event', topic: 'aftermath', isState: true, row: next.row, atUs: next.atUs }]
+    // A read that was in flight during the repair may not have needed it.
+    const next = reads.find(({ atUs, latencyUs }) => atUs - latencyUs >= repair.atUs)
+    return next && reads[0]!.atUs > repair.atUs && !isWrongAnswer(log, next) ? next : []
+  })
+  return fresh.map(({ client, row, atUs }) => {
+    const text = `${client} read up-to-date data again`
+    return { text, tone: 'event', topic: 'aftermath', isState: true, row, atUs }
+  })
 }

@@ -4,15 +4,8 @@
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { World } from '../../../engine/world.ts'
 import { firstChangeUs } from '../../run/timeline/timeline.ts'
-import {
-  type Action,
-  isClientCommand,
-  isEndedBy,
-  isRandomFault,
-  isRepair,
-  isSlight,
-  lastsPast,
-} from './actions.ts'
+import { type Action, isClientCommand, isEndedBy, isRepair, isSlight, lastsPast } from './actions.ts'
+import { measureBaseRate, wasHarmfulBefore } from './baseline.ts'
 import { happensByChance } from './faultSets.ts'
 import { type Finding, FindingLog, requestHarmOf, Series, TICK_US } from './findings.ts'
 import { Oracle, type Question, TOLERANCE_US } from './oracle.ts'
@@ -22,6 +15,7 @@ import { findRequestCause, isAfterRecovery, isUnhindered } from './requestCause.
 import type { System } from './requestWatch.ts'
 import { detailOf, MAX_RERUN_US, type Subject } from './reruns.ts'
 import { findCloserAction, findNeededFault } from './sameHarm.ts'
+import { findFirstStep } from './steps.ts'
 
 /**
  * The length of the time window in which to look for candidate causes (suspects). The suspects are the actions in the
@@ -30,16 +24,6 @@ import { findCloserAction, findNeededFault } from './sameHarm.ts'
 const SUSPECT_WINDOW_US = 10 * SECOND_US
 const MAX_RECENT_SUSPECTS = 12
 const MAX_OLDER_SUSPECTS = 6
-/** The length of the period before an action that serves as the baseline for normal behavior. */
-const BASELINE_US = 30 * SECOND_US
-/** Request failures during this startup period are excluded from the baseline. Wrong replies are not excluded. */
-const STARTUP_US = 1_500_000
-/**
- * Findings caused by random faults, such as message loss, are included in the baseline rate only if there are at least
- * this many of them.
- */
-const MIN_RANDOM_EVENTS = 3
-
 /**
  * The keys in `Blame.effects` for failures that occur without any fault, and for failures whose cause was not found.
  */
@@ -180,7 +164,8 @@ export class Blame {
     const causes = this.causes.get(topic)!
     for (const length = series.lengthAt(untilUs); causes.length < length; ) {
       const finding = series.items[causes.length]!
-      const cause = this.blame(finding, series, causes.length)
+      const own = this.blame(finding, series, causes.length)
+      const cause = own && (this.causeOfFirstStep(finding) ?? own)
       causes.push(cause?.id ?? null)
       if (cause !== null && isAfterRecovery(this.log, cause, finding))
         this.effectsOf(cause.id, topic).add({ ...finding, isAfterRecovery: true })
@@ -188,6 +173,15 @@ export class Blame {
       else if (finding.tone === 'harm')
         this.effectsOf(this.isUntraced(finding) ? UNTRACED : NO_FAULT, topic).add(finding)
     }
+  }
+
+  private causeOfFirstStep(step: Finding): Action | null {
+    const first = findFirstStep(this.log, this.suspects, step)
+    if (first === undefined) return null
+    const series = this.log.topics.get(first.topic)!
+    this.judge(first.topic, series, first.seenUs)
+    const cause = this.causeOf(first.topic, series.items.lastIndexOf(first))
+    return cause && !isSlight(cause) ? cause : null
   }
 
   /** Harm that has been occurring without any fault does not become doubtful when the actions get too old to test. */
@@ -226,7 +220,7 @@ export class Blame {
       countSince: (fromUs) =>
         series.total(index + 1) - series.total(Math.min(index, series.lengthAt(fromUs - 1))),
       baseRate: (action) => this.baseRate(finding, series, action),
-      wasHarmful: (action) => this.wasHarmful(action),
+      wasHarmful: (action) => wasHarmfulBefore(this.log, action),
     }
     const cause =
       this.oracle.findCause(question, recent) ??
@@ -336,32 +330,11 @@ export class Blame {
     return { recent: suspects.slice(start, end), older: older.slice(-MAX_OLDER_SUSPECTS), startUs }
   }
 
-  private wasHarmful({ atUs }: Action): boolean {
-    const fromUs = Math.max(STARTUP_US, atUs - BASELINE_US)
-    return fromUs < atUs && this.log.countAll(({ tone }) => tone === 'harm', fromUs, atUs - 1) > 0
-  }
-
   private baseRate(finding: Finding, series: Series, action: Action): number {
     const key = `${action.id} ${finding.topic}`
-    if (!this.baseRates.has(key)) this.baseRates.set(key, this.measureBaseRate(finding, series, action))
+    if (!this.baseRates.has(key))
+      this.baseRates.set(key, measureBaseRate(this.effects, this.suspects, finding, series, action))
     return this.baseRates.get(key)!
-  }
-
-  private measureBaseRate({ topic, tone, counted }: Finding, series: Series, { atUs }: Action): number {
-    const isWrongAnswer = counted !== undefined && requestHarmOf({ topic }) === null
-    const fromUs = Math.max(isWrongAnswer ? 0 : STARTUP_US, atUs - BASELINE_US)
-    const causes = this.causes.get(topic)!
-    const countOf = (id: string) =>
-      this.effects
-        .get(id)
-        ?.get(topic)
-        ?.countBetween(fromUs, atUs - 1) ?? 0
-    const isRandom = (action: Action) => action.untilUs > atUs && isRandomFault(action)
-    if (fromUs >= atUs || causes.length === 0) return 0
-    const blamed = sum(this.suspects.map(({ id }) => countOf(id)))
-    const anyway = tone === 'harm' ? series.countBetween(fromUs, atUs - 1) - blamed : 0
-    const random = sum(this.suspects.filter(isRandom).map(({ id }) => countOf(id)))
-    return (anyway + (random >= MIN_RANDOM_EVENTS ? random : 0)) / Math.max(atUs - fromUs, TOLERANCE_US)
   }
 
   private effectsOf(id: string, topic: string): Series {
@@ -387,8 +360,4 @@ function isLongAfterRepair({ isCondition, node, seenUs }: Finding, action: Actio
   return (
     isCondition === true && node !== undefined && isRepair(action) && seenUs - action.atUs > 2 * SECOND_US
   )
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((a, b) => a + b, 0)
 }

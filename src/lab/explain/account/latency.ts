@@ -120,6 +120,8 @@ function compareRequests(period: Period, isEarly: boolean): Change | undefined {
     compareTypical(answered, kind, isRepair(action), untilUs - action.atUs),
   )
   if (typical || isEarly || isRepair(action) || countExtraFailures(period) < 0) return typical
+  // The slowest request of the rerun may not have finished.
+  if (rerun.tickAt(untilUs)?.isWaiting) return undefined
   const [worst] = compareWorst(answered, untilUs - action.atUs)
   if (worst === undefined) return undefined
   const { wait, latencyUs } = answered[0]!.find(({ row }) => row === worst.row)!
@@ -142,7 +144,9 @@ function compareHistograms(
   const changes = PERCENTILES.flatMap(({ name, fraction, threshold }) => {
     const [actualUs, otherUs] = counts.map((each) => percentileUs(each!, fraction)!)
     const change = compareLatencies(actualUs!, otherUs!, threshold)
-    const isFair = change?.isWorse ? !isRepair(action) : countExtraFailures(period) <= 0
+    const isFair = change?.isWorse
+      ? !isRepair(action) && countExtraFailures(period) >= 0
+      : countExtraFailures(period) <= 0
     return change && isFair ? { ...change, name } : []
   })
   const alike = changes.filter(({ isWorse }) => isWorse === changes[0]!.isWorse)

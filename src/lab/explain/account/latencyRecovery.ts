@@ -31,7 +31,7 @@ interface Window {
 export function findRecoveryAfter(blame: Blame, fault: Action, lastUs: number): Consequence | null {
   if (fault.untilUs - fault.atUs > MAX_FAULT_US) return null
   for (const window of compareWindows(blame, fault, fault.untilUs, lastUs))
-    if (window.isNormal) return describeWindow(blame, window, window.untilUs)
+    if (window.isNormal) return describeWindow(blame, fault, window, window.untilUs)
   return null
 }
 
@@ -52,7 +52,7 @@ export function findRecoveryDuring(
     if (window.isNormal && !window.hasFailures) calm?.push(window)
     else calm = []
     if (calm !== null && calm.length >= 2 && window.untilUs >= toldUs)
-      return describeWindow(blame, calm[0]!, window.untilUs)
+      return describeWindow(blame, fault, calm[0]!, window.untilUs)
   }
   return null
 }
@@ -79,6 +79,7 @@ function* compareWindows(blame: Blame, fault: Action, startUs: number, lastUs: n
 
 function describeWindow(
   { log, system }: Blame,
+  fault: Action,
   { fromUs, untilUs, actualUs, otherUs }: Window,
   knownUs: number,
 ): Consequence {
@@ -86,7 +87,7 @@ function describeWindow(
   const shown = PERCENTILES.slice(0, system.isSampled ? 2 : 1)
   const actual = shown.map(({ name }, i) => `${name} was ${milliseconds(actualUs[i]!)} ms`).join(' and ')
   const other = shown.map((_, i) => `${milliseconds(otherUs[i]!)} ms`).join(' and ')
-  const text = `Latency had recovered: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${actual}, against ${other} without the fault`
+  const text = `Latency had recovered: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${actual}, against ${other} without the fault at ${milliseconds(fault.atUs)} ms`
   const { row, atUs } = log.ticks.between(knownUs, knownUs)[0] ?? log.tickAt(knownUs)!
   return { text, tone: 'event', topic: 'aftermath', isState: true, row, atUs }
 }

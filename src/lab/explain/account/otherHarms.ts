@@ -20,7 +20,8 @@ export function addOtherHarms(
   entries: readonly ActionAccount[],
   harms: ReadonlyMap<string, readonly PlacedHarm[]>,
 ): Account {
-  const hasFault = subject.actions.some(({ isRequest }) => !isRequest)
+  const firstFault = subject.actions.find(({ isRequest }) => !isRequest)
+  const hasFault = firstFault !== undefined
   // Without a fault, a long wait can be normal, for example for a lock.
   const isReported = ({ line: { topic } }: PlacedHarm) => topic !== 'stalls' && (hasFault || topic !== 'slow')
   // A reply that tells the anomaly has its own "Why?", so a second line beside it would only repeat both.
@@ -35,6 +36,8 @@ export function addOtherHarms(
       const provoker = findProvokingRequest(subject, harm)
       const owner = findReplyOwner(entries, line) ?? (isTold(provoker) ? undefined : provoker)
       const chance = key === NO_FAULT &&
+        hasFault &&
+        harm.findings.at(-1)!.atUs >= firstFault.atUs &&
         harm.findings[0]!.wait && { explanation: line.explanation ?? BY_CHANCE }
       return { owner, line: hasFault ? { ...line, ...chance, text: `${line.text} (${reason})` } : line }
     }),

@@ -13,12 +13,13 @@ import { type Action, isEndedBy, isRepair, isSlight } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Subject } from './causes.ts'
 import type { Horizon } from './consequences.ts'
-import { isSafetyHarm } from './findings.ts'
+import { isSafetyHarm, requestHarmOf } from './findings.ts'
 import type { Consequence, ControlRun } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { RECOVERY } from './recoveryText.ts'
 import { lowerFirst } from './replyText.ts'
 import { hasBlocked } from './requestCause.ts'
+import { identifyRequest } from './requestStory.ts'
 import { SETTLE_US } from './verdict.ts'
 
 /** Names the trigger that chose the moment of an action. After a change such as another seed, it can miss its event. */
@@ -103,7 +104,12 @@ export function describeQuiet(
   const unblocked = recovery === undefined && describeUnblocked(subject.blame, action, lastUs)
   const told = [
     part,
-    released ?? (unblocked && createVerdict(unblocked, log.occurrences.get(action.id)!)),
+    released ??
+      (unblocked &&
+        createVerdict(
+          `${unblocked}${describeTooLate(subject, action, harms)}`,
+          log.occurrences.get(action.id)!,
+        )),
   ].flatMap((line) => line || [])
   if (told.length > 0) return told
   const settledUs = action.atUs + SETTLE_US
@@ -154,6 +160,20 @@ function describeUnblocked({ log, spec }: Blame, repair: Action, lastUs: number)
     .filter(({ row }) => row >= log.occurrences.get(repair.id)!.row)
   if (!isRepair(repair) || before.length === 0 || after.some(({ stuck }) => stuck.length > 0)) return null
   return `The system could make progress again. Until then, ${lowerFirst(before[0]!, spec.nodes)}`
+}
+
+/** Names a request that was pending at a repair and failed all the same, as a further sentence. May be empty. */
+function describeTooLate(
+  { actions }: Subject,
+  repair: Action,
+  harms: ReadonlyMap<string, readonly PlacedHarm[]>,
+): string {
+  const wait = actions
+    .filter((each) => isEndedBy(each, repair))
+    .flatMap(({ id }) => harms.get(id)?.flatMap(({ findings }) => findings) ?? [])
+    .filter((each) => requestHarmOf(each) === 'errors' && each.atUs > repair.atUs)
+    .find((each) => each.wait !== undefined && each.wait.request.invokedUs < repair.atUs)?.wait
+  return wait ? `. The repair came too late for ${identifyRequest(wait)}` : ''
 }
 
 /** A fault without harm of its own is not harmless if it blocked attempts of requests that are listed elsewhere. */

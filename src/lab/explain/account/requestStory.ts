@@ -177,7 +177,7 @@ function formatStory(
   const reasonSubject = blocked.length > 0 && !isRetry ? 'it' : subject
   const reasons = delays.map(
     ({ seenUs, text }, i) =>
-      `At ${milliseconds(seenUs)} ms, ${i === 0 ? `${reasonSubject} was waiting: ` : ''}${text}.`,
+      `At ${milliseconds(seenUs)} ms, ${i === 0 ? `${reasonSubject} was` : 'it was still'} waiting: ${text}.`,
   )
   if (verdict)
     reasons.push(`Why ${delays.length > 0 ? 'it' : reasonSubject} ${verdict.ending}: ${verdict.reason}.`)

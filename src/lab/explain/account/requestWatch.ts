@@ -239,8 +239,10 @@ export class RequestWatch implements MessageListener {
     }
     const isDelayed = wait !== undefined && !hasFailed && (isLate || isStalled)
     if (hasFailed || isDelayed) this.addVerdict(operation, hasFailed)
-    if (isDelayed && this.sender !== undefined)
-      wait.answer = describeLateAnswer(operation, this.sender, world)
+    if (isDelayed && this.sender !== undefined) {
+      const takeover = !wait.verdict && system.words.takeover?.(operation, this.sender, world)
+      wait.answer = [describeLateAnswer(operation, this.sender, world), takeover].filter(Boolean).join(' ')
+    }
     if (!hasFailed)
       this.log.successes.add({
         row,
