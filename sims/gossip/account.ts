@@ -45,6 +45,7 @@ export const account: AccountWords<System> = {
         ? null
         : {
             topic: `suspects ${member}`,
+            begins: `suspicion ${member}`,
             text: `${node} suspected ${member}`,
             isMinor: true,
             ...(view.settings.indirectProbes === 0 &&

@@ -110,7 +110,8 @@ export const account: kit.AccountWords<System> = {
         topic: `givesUp ${node}`,
         text: `${node} gave up on ${record} at its ${kit.formatSeconds(settings.deliveryTimeoutUs)} delivery timeout${rest}`,
         ...(typeof error === 'string' && { mechanism: `Its last refusal was ${error}.` }),
-        repeats: (count) => `${node}’s delivery timeout expired ${kit.pluralize(count, 'more time')}`,
+        repeats: (count) =>
+          `${node}’s delivery timeout expired ${kit.pluralize(count, 'more time')}, for later records`,
         isRepeatImportant: true,
       }
     },

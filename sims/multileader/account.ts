@@ -23,10 +23,17 @@ import {
 } from '../../src/kit/index.ts'
 import { describeAvoidableDecline, describeDecline } from './account/declines.ts'
 import { explainHarm, explainReuse, findRegion, MIN_MISSED_US } from './account/harms.ts'
-import { describeMiss, hadTimeToArrive, listMissing, nameWithRegion, writesIn } from './account/writes.ts'
+import {
+  describeMiss,
+  findOverwrite,
+  hadTimeToArrive,
+  listMissing,
+  nameWithRegion,
+  writesIn,
+} from './account/writes.ts'
 import type { RegionRecord } from './observer/truth.ts'
 import { cellOf, isConflict, mergesOperations, replay } from './protocol/resolution.ts'
-import { formatMoney, formatValue } from './protocol/text.ts'
+import { formatMoney, formatTask, formatValue } from './protocol/text.ts'
 import { BALANCE, CART, countMissing, hasSeen, regionOf, type Value, type Write } from './protocol/writes.ts'
 import type { Replicate, System } from './system.ts'
 
@@ -37,11 +44,12 @@ const SLOWDOWNS: readonly string[] = ['latency', 'slow', 'slowDisk', 'loss']
 export const account: AccountWords<System> = {
   events: {
     // Under a fault, the lost write has its own line. Without one, this is the step that leads up to the loss.
-    discards: ({ change, other }, node, { faults, disturbedUs, broken }) => {
+    discards: ({ change, other }, node, view) => {
+      const { faults, disturbedUs } = view
       const rival = change === other ? 'another write of the same value' : other
       const text = `${node} discarded ${change}, whose timestamp was lower than that of ${rival}`
-      // Without anti-entropy, the write survives in its own region, so it never counts as lost.
-      if (broken?.noAntiEntropy && disturbedUs > 0)
+      // The write survives in a region that never catches up, so it does not count as lost.
+      if (isFromStuckRegion(change, view))
         return {
           topic: 'discards after a fault',
           text,
@@ -144,6 +152,7 @@ export const account: AccountWords<System> = {
   failure: explainPinnedWait,
   delay: explainPinnedWait,
   resolution,
+  findOverwrite,
   explainHarm,
   findHarmed,
   tolerance,
@@ -286,6 +295,13 @@ function findPermanentGaps(view: View): readonly Condition[] {
     if (mayStillArrive(view, isCarrier)) return []
     const text = `${id} had missed ${nameWithRegion(missed)}, which is never resent. It cannot apply any later write that depends on it, so the regions’ logs stay diverged`
     return [{ topic: `gap ${id}`, tone: 'event', text }]
+  })
+}
+
+function isFromStuckRegion(change: string, view: View): boolean {
+  return findPermanentGaps(view).some(({ topic }) => {
+    const write = writesIn(view).findLast((each) => formatTask(each) === change)
+    return write !== undefined && topic === `gap ${regionOf(write)}`
   })
 }
 

@@ -83,9 +83,10 @@ export const account: AccountWords<TransactionsSystem> = {
     commits: ({ tx }, node, view) =>
       describeEarlyCommit(view, node, tx) ?? describeRelease(view, node, tx, 'commit'),
     aborts: ({ tx }, node, view) => describeRelease(view, node, tx, 'abort'),
-    givesUp: (_, node) => ({
+    givesUp: ({ tx }, node) => ({
       subject: node,
       text: 'timed out waiting for a prepare request and rolled back',
+      mechanism: `${node} had kept ${tx} open until then, with any locks, because no abort had reached it either.`,
     }),
     recovers: ({ inDoubt, open }, node, view) =>
       describeForgottenVotes(view, node) ?? (inDoubt + open === 0 ? null : describeRecovery(view, node)),

@@ -162,7 +162,7 @@ export function describeSpread(
 const REJOINED = { topic: 'rejoins', text: 'rejoined with a higher incarnation number', isPerSubject: true }
 
 export function describeRefutation(_: unknown, node: kit.NodeId, view: View): kit.AccountEvent | null {
-  const own = { subject: node, isPerSubject: true }
+  const own = { subject: node, isPerSubject: true, continues: `death ${node}` }
   if (view.broken?.keepsIncarnation)
     return view.truth.firstRefutationRows[node] === view.row
       ? { ...own, text: 'tried to refute without a higher incarnation number, which overrides nothing' }
@@ -178,6 +178,7 @@ export function describeRefutation(_: unknown, node: kit.NodeId, view: View): ki
   if (isDead && alarm !== undefined && isFlapping(alarm, view))
     return {
       topic: 'flaps',
+      continues: own.continues,
       text: `${node} rejoined again after another false positive`,
       repeats: (count) =>
         count === 1
@@ -197,7 +198,12 @@ export function describeRefutation(_: unknown, node: kit.NodeId, view: View): ki
   const mechanism =
     deaf &&
     `${deaf.id} received no acks, so it suspected healthy members. It could not receive their refutations either.`
-  return { ...own, text: 'refuted a suspicion', ...(mechanism && { mechanism }) }
+  return {
+    ...own,
+    continues: `suspicion ${node}`,
+    text: 'refuted a suspicion',
+    ...(mechanism && { mechanism }),
+  }
 }
 
 /** Whether every other member has crashed or is behind a link that drops the messages from `node`. */

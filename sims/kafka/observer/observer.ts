@@ -181,11 +181,15 @@ function recordPoll(
 ): void {
   const first = entries[0]!
   const { nowUs, history } = world
+  const reader = log.reader.id
+  // A consumer that has been dropped from the group reads on while it can reach the leader.
   const isHandover =
-    log.reader.id !== '' &&
-    controllerOf(world).memory?.group.members.every(({ id }) => id !== log.reader.id) === true
-  const isDisturbed =
-    isHandover || log.epoch > log.poll.epoch || nowUs - history[first.id]!.invokedUs > MIN_GAP_US
+    reader !== '' &&
+    !kit.canTalk(world, reader, log.leader) &&
+    controllerOf(world).memory?.group.members.every(({ id }) => id !== reader) === true
+  const unread = entries[Math.max(0, log.consumed - offset)]
+  const hasWaited = unread !== undefined && nowUs - history[unread.id]!.invokedUs > MIN_GAP_US
+  const isDisturbed = isHandover || log.epoch > log.poll.epoch || hasWaited
   const gapUs = nowUs - log.poll.atUs
   log.poll = {
     atUs: nowUs,

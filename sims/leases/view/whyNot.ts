@@ -99,7 +99,7 @@ function lockAnswer(view: PictureView, id: NodeId): Answer {
   const own = haltText(view, id)
   if (own !== null) return singleFactAnswer(`${id} ${own}, and gets no messages`)
   const halt = haltText(view, server)
-  if (halt !== null) return singleFactAnswer(`${server} ${halt}, and only it can grant the lock`)
+  if (halt !== null) return singleFactAnswer(`The lock server ${halt}, and only it can grant the lock`)
   if (isCut(view, id, server)) return singleFactAnswer(`${id} is cut off from ${server}`)
   if (isCut(view, server, id))
     return singleFactAnswer(`${id} asks for the lock, but the lock server’s replies cannot reach it`)
@@ -141,7 +141,7 @@ function heldAnswer(view: PictureView, server: NodeId, id: NodeId, again: readon
     }
   const say =
     closedFor === 'restart'
-      ? `${server} lost track of the holder in a crash, so it waits one TTL before granting the lock`
+      ? `The lock server lost track of the holder in a crash, so it waits one TTL before granting the lock`
       : `The last holder never released it, so ${server} waits before it grants the lock again`
   return {
     say,

@@ -9,6 +9,7 @@ import {
   joinWithAnd,
   milliseconds,
   type NodeId,
+  type Operation,
   slownessText,
 } from '../../../src/kit/index.ts'
 import { formatTask } from '../protocol/text.ts'
@@ -118,4 +119,14 @@ export function describeSkew(lost: Write, winner: Write, view: View): string {
   )
   if (skews.length === 0) return ''
   return ` ${joinWithAnd(skews)}, and ${nameOf(lost)} lost with a timestamp of ${stamps}.`
+}
+
+/** A write that a fault kept from some region invites the question of whether it won the conflict. */
+export function findOverwrite({ id, f }: Operation, { truth, history }: View): Operation | undefined {
+  if (f !== 'write' || Object.keys(truth.lineage[id]?.unreachable ?? {}).length === 0) return undefined
+  const next = truth.lineage.find(
+    (each) => each?.parents.includes(id) && history[each.write.id]!.outcome === 'ok',
+  )
+  // With a skewed clock, the newer write can lose at once.
+  return next && next.write.wallUs > truth.lineage[id]!.write.wallUs ? history[next.write.id] : undefined
 }

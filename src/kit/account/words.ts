@@ -93,6 +93,8 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
    * until it returns a clause.
    */
   resolution?(operation: Operation, view: AccountView<S>): string | null
+  /** The acknowledged write that replaced a user's write on purpose, if that is worth reporting. */
+  findOverwrite?(operation: Operation, view: AccountView<S>): Operation | undefined
   /**
    * Explains how a data anomaly came about, in one or two full sentences. `topic` is an outcome field, a detail id, or
    * the id of a violated guarantee, and `row` is the anomaly's event. `view` may be up to a second later, so

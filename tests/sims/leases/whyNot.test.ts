@@ -28,10 +28,10 @@ test('a lock that is not given', () => {
   expect(facts('two-holders', 300, LOCK)).toContain('w1 is paused, and lock cannot know')
   expect(said('two-holders', 300, { add: [CUT] })[LOCK]).toBe('w2 is cut off from lock')
   expect(said('two-holders', 300, { add: [crash('lock')] })[LOCK]).toBe(
-    'lock has crashed, and only it can grant the lock',
+    'The lock server has crashed, and only it can grant the lock',
   )
   expect(said('server-restarts', 200)[LOCK]).toBe(
-    'lock lost track of the holder in a crash, so it waits one TTL before granting the lock',
+    'The lock server lost track of the holder in a crash, so it waits one TTL before granting the lock',
   )
   expect(said('two-holders', 500, { settings: { lockDelayUs: 300_000 } })[LOCK]).toBe(
     'The last holder never released it, so lock waits before it grants the lock again',

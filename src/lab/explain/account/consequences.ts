@@ -5,6 +5,7 @@ import { listNodes } from '../../../kit/account/reachability.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Finding, type FindingLog, Series, TICK_US } from './findings.ts'
 import type { Consequence } from './picture.ts'
+import { findFirstStep } from './steps.ts'
 
 /**
  * The maximum number of consequences listed for an action. The limit can be exceeded to list failures that affected
@@ -58,7 +59,7 @@ export function listEvents(
   const indexOf = ({ items }: Series) => items[0]!.noteIndex ?? 0
   return [...mergeGroups(events)]
     .sort((a, b) => indexOf(a) - indexOf(b))
-    .flatMap((series) => describeTopic(series, horizon))
+    .flatMap((series) => describeTopic(log, series, horizon))
 }
 
 /**
@@ -129,7 +130,7 @@ function lengthAtRow({ items }: Series, row: number): number {
   return firstWhere(items.length, (i) => items[i]!.row > row)
 }
 
-function describeTopic(series: Series, horizon: Horizon): readonly Ranked[] {
+function describeTopic(log: FindingLog, series: Series, horizon: Horizon): readonly Ranked[] {
   const first = series.items[0]!
   const { topic, tone, text } = first
   const length = lengthAtRow(series, Math.max(first.row, horizon.playheadRow))
@@ -155,7 +156,10 @@ function describeTopic(series: Series, horizon: Horizon): readonly Ranked[] {
     ...until(some[0]!, some.at(-1)!),
   })
   // One line for "n1 and n3 stepped down" would hide that n3 was elected in between.
-  const gap = named.findIndex((each, i) => i > 0 && each.atUs - named[i - 1]!.atUs >= MAX_MERGED_GAP_US)
+  const beganLater = (each: Finding) => (findFirstStep(log, [], each)?.row ?? 0) > first.row
+  const gap = named.findIndex(
+    (each, i) => i > 0 && (each.atUs - named[i - 1]!.atUs >= MAX_MERGED_GAP_US || beganLater(each)),
+  )
   if (gap < 0) return [{ rank, line: { ...start, ...lineOf(named) } }]
   const { mechanism: _, ...bare } = start
   return [

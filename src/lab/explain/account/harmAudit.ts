@@ -90,6 +90,7 @@ export class HarmAudit {
       if (change < 0 && harm.topic === 'lostWrites') this.reportRecovery(-change, nowUs)
     }
     if (this.isExplained) this.followRequests(findings.lostWrites?.events ?? [], nowUs)
+    if (this.isExplained) this.followOverwrites()
     this.harms = byTopic(harms)
     this.row = this.world.row
     for (const { events } of this.running.values()) events.length = 0
@@ -117,6 +118,24 @@ export class HarmAudit {
       if (isLost) lines.push({ text, tone: 'harm', topic: 'loss', row, atUs })
       else if (last.topic === 'loss' || operation.f === 'write')
         lines.push({ text: 'The write reappeared', tone: 'event', topic: 'loss', isState: true, row, atUs })
+    }
+  }
+
+  private followOverwrites(): void {
+    const { words, sim } = this.system
+    for (const [id, { lines }] of words.findOverwrite ? this.log.ordered : []) {
+      const reply = lines.at(-1)
+      if (reply?.topic !== 'reply' || reply.tone === 'harm') continue
+      const next = words.findOverwrite!(this.world.history[id]!, this.world)
+      if (next === undefined || next.completedRow! < reply.row) continue
+      const text = `${next.client} overwrote it with ${sim.operation(next).label}, so it does not count as lost`
+      lines.push({
+        text,
+        tone: 'event',
+        topic: 'overwrite',
+        row: next.completedRow!,
+        atUs: next.completedUs!,
+      })
     }
   }
 

@@ -190,11 +190,16 @@ function compareTypical(
   if (change === null || pairs[0].length < (change.isWorse || client ? MIN_SAMPLES : MIN_FASTER_SAMPLES))
     return []
   // Among a few fast reads and slow writes, a single request can move the median.
-  if (QUARTILES.every((fraction) => compare(pairs, fraction, P50_CHANGE) === null)) return []
+  const moved = QUARTILES.filter((fraction) => compare(pairs, fraction, P50_CHANGE) !== null)
+  if (moved.length < (change.isWorse ? 1 : QUARTILES.length)) return []
+  // Pairing makes the test fair, but the figures must be those of all requests.
+  const [actualUs, otherUs] = meant.map((all) => all.map(({ latencyUs }) => latencyUs))
+  const overall = compare([actualUs!, otherUs!], 0.5, P50_CHANGE)
+  if (overall?.isWorse !== change.isWorse) return []
   // Without the repair, only the requests that avoid the fault succeed, and those tend to be the fast ones.
   if (isAfterRepair && change.isWorse) return []
   const { row, atUs } = meant[0]!.at(-1)!
-  const text = `${noun} ${describeDirection(change.isWorse)}: their p50 in the first ${milliseconds(periodUs)} ms was ${change.actual}, against ${change.other} ${IN_RERUN}`
+  const text = `${noun} ${describeDirection(change.isWorse)}: their p50 in the first ${milliseconds(periodUs)} ms was ${overall.actual}, against ${overall.other} ${IN_RERUN}`
   return [{ text, row, atUs, isSlowdown: change.isWorse }]
 }
 

@@ -159,7 +159,11 @@ function describeUnblocked({ log, spec }: Blame, repair: Action, lastUs: number)
     .between(repair.atUs, Math.min(lastUs, repair.atUs + SETTLE_US))
     .filter(({ row }) => row >= log.occurrences.get(repair.id)!.row)
   if (!isRepair(repair) || before.length === 0 || after.some(({ stuck }) => stuck.length > 0)) return null
-  return `The system could make progress again. Until then, ${lowerFirst(before[0]!, spec.nodes)}`
+  // What another fault blocks may show only at the next request.
+  const change = after[0]?.effects
+    ? 'That removed one obstacle, but another fault remained'
+    : 'The system could make progress again'
+  return `${change}. Until then, ${lowerFirst(before[0]!, spec.nodes)}`
 }
 
 /** Names a request that was pending at a repair and failed all the same, as a further sentence. May be empty. */
