@@ -186,7 +186,8 @@ function checkFaults(view: View): readonly Condition[] {
     const text = `Rebalancing [waits|waited] for ${describeAbsent(view, awaited)}: ${explainAwaited(map, awaited, directory.id)}`
     const detour = view.settings.meanwhile === 'forward' &&
       !hasCaches(view) && {
-        mechanism: 'Until then, a request for a migrating key can need extra round trips to its old owner.',
+        mechanism:
+          'During a move, a request for a migrating key can need extra round trips to its old owner.',
       }
     return [
       { ...stuck('rebalancing', text), ...detour },

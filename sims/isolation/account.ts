@@ -9,6 +9,7 @@ import {
   describeAbsent,
   haltedStatusOf,
   hasDiskWipe,
+  hasFault,
   hasLatencyBetween,
   isCut,
   listNodes,
@@ -169,12 +170,16 @@ function conditions(view: View): readonly Condition[] {
     : []
 }
 
-/** A client that is slow holds its row locks for longer, which delays the others too. */
+/** A slow link or fsync keeps row locks held for longer, which delays other clients too. */
 function findSlowHolders(view: View): readonly Condition[] {
   const { id, memory, paused } = databaseIn(view)
   if (memory === null || paused) return []
   return memory.store.waiters.flatMap(({ xid, holder }): Condition[] => {
     const [waiter, owner] = [xid, holder].map((each) => findTransaction(memory.store, each)?.session)
+    if (findTransaction(memory.store, holder)?.isCommitting && hasFault(view, 'slowDisk', id)) {
+      const text = `${waiter} waited for a row lock that ${owner}’s T${holder} held during the slow fsync of its COMMIT`
+      return [{ topic: 'slow commit', tone: 'event', text }]
+    }
     if (!waiter || !owner || !canTalk(view, id, owner) || !hasLatencyBetween(view, id, owner)) return []
     const text = `${waiter} waited for a row lock that ${owner}’s T${holder} held across round trips on a slow link`
     return [{ topic: `slow holder ${owner}`, tone: 'event', text }]

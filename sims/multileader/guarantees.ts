@@ -27,7 +27,7 @@ export const invariants = defineGuarantees([
     paper: EPIDEMICS,
     fields: ['region', 'count', 'waitedUs'],
     broken:
-      '{region} is still missing at least {count:entries} from other logs after {waitedUs:ms} without a fault',
+      '{region} is still missing at least {count:entries} from other logs after {waitedUs:ms} or more without a fault',
   },
   {
     id: 'causalOrder',

@@ -3,6 +3,7 @@
 import {
   type AccountEvent,
   type AccountView,
+  canTalk,
   faultsDuring,
   listNodes,
   milliseconds,
@@ -40,6 +41,14 @@ export function describeRetry(client: NodeId, view: View): AccountEvent | null {
   if (!faults.some(({ command }) => canDelay(command, view))) return null
   const { xid, error } = replyOf(failed)!
   const mechanism = findRemark(failed, view)
+  const database = nodesRunning(view.nodes, 'database')[0]!.id
+  // The abort may be much older than its reply.
+  if (!canTalk(faultsDuring(view, failed.invokedUs, view.nowUs), client, database))
+    return {
+      topic: 'learnsAbort',
+      text: `${client} learned that T${xid} had been aborted, and retried it`,
+      ...(mechanism && { mechanism }),
+    }
   const text = `T${xid} ${ABORTS[error!]}. ${client} retried it`
   return {
     text,

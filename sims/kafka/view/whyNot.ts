@@ -36,10 +36,11 @@ function diagnose(view: PictureView, client: kit.NodeId, send: Send): kit.Fact {
         : `${partition} is offline until the controller hears from its last in-sync replica, ${state.isr[0]}, and elects it`,
     )
   if (!leader) return blocked(`${client} does not know the leader of ${partition} yet`)
-  const obstacle = findObstacle(view, client, leader, send)
+  const oldest = sends.find((each) => each.partition === partition)!
+  const isQueued = broker === null && oldest !== send
+  const obstacle = isQueued ? null : findObstacle(view, client, leader, send)
   if (obstacle !== null) return blocked(obstacle)
   if (broker === null) {
-    const oldest = sends.find((each) => each.partition === partition)!
     const cause = findObstacle(view, client, leader, oldest)
     return blocked(`The record is queued at ${client} behind unacknowledged ones${cause ? `. ${cause}` : ''}`)
   }

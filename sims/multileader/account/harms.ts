@@ -17,7 +17,16 @@ import {
 import type { Evidence } from '../observer/truth.ts'
 import { isLastWriteWins } from '../protocol/resolution.ts'
 import { formatMoney } from '../protocol/text.ts'
-import { BALANCE, CART, deltaOf, hasDependencies, hasSeen, regionOf, type Write } from '../protocol/writes.ts'
+import {
+  BALANCE,
+  CART,
+  deltaOf,
+  hasDependencies,
+  hasSeen,
+  OPENING_BALANCE,
+  regionOf,
+  type Write,
+} from '../protocol/writes.ts'
 import type { System } from '../system.ts'
 import {
   describeDelay,
@@ -171,14 +180,27 @@ function explainOverdraft({ write, balance }: EvidenceOf<'overdraft'>, row: numb
       !hasSeen(write.vector, other),
   )
   const local = formatMoney(Number(write.value) - deltaOf(write))
-  const [first] = unseen
+  const seen = writesIn(view).filter((other) => other.key === BALANCE && hasSeen(write.vector, other))
+  const excess = isLastWriteWins(view.settings.resolution)
+    ? Number(write.value) - OPENING_BALANCE - sumDeltas(seen)
+    : 0
+  const inflated =
+    excess > 0
+      ? ` ${regionOf(write)}’s balance was ${formatMoney(excess)} too high, because last write wins had discarded earlier updates.`
+      : ''
+  // The unseen withdrawals are no cause if the region would have approved it with them too.
+  const [first] = excess > 0 && Number(write.value) + sumDeltas(unseen) >= 0 ? [] : unseen
   const gap = first === undefined ? '' : `, without having seen ${nameWithdrawals(unseen)}`
   const miss = first === undefined ? '' : describeMiss(first, write, view)
-  return `${regionOf(write)} approved ${view.history[write.id]!.client}’s ${nameOf(write)} from its own balance of ${local}${gap}.${miss} Counting the deposits and withdrawals of all regions, the true balance was ${formatMoney(balance)}.`
+  return `${regionOf(write)} approved ${view.history[write.id]!.client}’s ${nameOf(write)} from its own balance of ${local}${gap}.${miss}${inflated} Counting the deposits and withdrawals of all regions, the true balance was ${formatMoney(balance)}.`
+}
+
+function sumDeltas(writes: readonly Write[]): number {
+  return writes.reduce((sum, each) => sum + deltaOf(each), 0)
 }
 
 function nameWithdrawals([first, ...others]: readonly Write[]): string {
-  const total = formatMoney(-others.reduce((sum, each) => sum + deltaOf(each), 0))
+  const total = formatMoney(-sumDeltas(others))
   return `${nameWithRegion(first!)}${others.length === 0 ? '' : ` and another ${total} in withdrawals`}`
 }
 

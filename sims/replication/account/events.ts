@@ -74,8 +74,14 @@ export function describeFence(
 export function describeLeaseWait(why: Reason, view: View): AccountEvent | null {
   const { id, memory } = managerIn(view)
   if (why !== 'lease') return null
+  const hasLease = (each: NodeId) =>
+    (memory?.leaseUntilUs[each] ?? 0) > view.nowUs + view.settings.latencyMaxUs
   const late = groupIn(view)?.members.find(
-    (each) => !memory?.change?.fenced[each] && canTalk(view, id, each) && describeSlowness(view, each, id),
+    (each) =>
+      !memory?.change?.fenced[each] &&
+      hasLease(each) &&
+      canTalk(view, id, each) &&
+      describeSlowness(view, each, id),
   )
   if (late === undefined) return null
   return {

@@ -1,6 +1,6 @@
 // Detects lost and duplicated writes, whether or not a guarantee covers them.
 
-import { ALL_COPIES_LOST, allowedBecause, markWrong } from '../../../src/kit/index.ts'
+import { ALL_COPIES_LOST, allowedBecause, markWrong, nodesRunning } from '../../../src/kit/index.ts'
 import { whyLogsMayDiverge, whyNotExactlyOnce } from '../guaranteeLimits.ts'
 import { type Entry, idOf } from '../protocol/log.ts'
 import { displayValue } from '../protocol/machine.ts'
@@ -49,18 +49,19 @@ export function markDropped(
   )
 }
 
-/** The settings do not explain a request that a former primary served after the latest failover. */
+/** The settings do not explain a request that a former primary served without a lease. */
 export function explainExpiredPrimary(
   { chief, promotedUs }: Truth,
   { broken, history, nodes }: WorldView,
   id: number,
 ): string | null {
   const operation = history[id]
-  if (!broken?.ignoresLease || !operation || operation.level === 'eventual' || promotedUs < 0) return null
-  const isElsewhere = nodes.some(
-    (node) => node.id === operation.client && node.process === 'client' && node.memory?.server !== chief,
-  )
-  return isElsewhere && operation.invokedUs > promotedUs
+  if (!broken?.ignoresLease || !operation || operation.level === 'eventual') return null
+  const server = nodesRunning(nodes, 'client').find((node) => node.id === operation.client)?.memory?.server
+  const leaseUntilUs = nodesRunning(nodes, 'replica').find((node) => node.id === server)?.memory?.leaseUntilUs
+  return promotedUs >= 0 &&
+    server !== chief &&
+    operation.invokedUs > Math.min(promotedUs, leaseUntilUs || promotedUs)
     ? 'A former primary kept serving after its lease had expired.'
     : null
 }

@@ -15,7 +15,7 @@ const MAX_CONSEQUENCES = 8
 /** The number of lines in an action's summary that are reserved for how the system responded. */
 const MIN_RESPONSES = 4
 /** Major events may take this many lines, because the last of them often tells how the story ended. */
-const MAX_RESPONSES = 10
+const MAX_RESPONSES = 12
 /** What blocks a system often changes once, as when it stops waiting for a replica and rejects writes instead. */
 const MIN_BLOCKAGES = 2
 const MAJOR_RANK = 3

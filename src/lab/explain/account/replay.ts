@@ -226,7 +226,7 @@ export class Replay {
       if (condition.tone !== 'safe') log.add(this.bySubject({ isCondition: true, ...condition, ...place }))
     const textsOf = (tone: string) => conditions.filter((each) => each.tone === tone).map(({ text }) => text)
     if (this.plan.explainsWaits) this.requests.sample(view)
-    const isWaiting = this.requests.longestWaitUs() > LONG_WAIT_US
+    const isWaiting = this.requests.longestWaitUs(seenUs) > LONG_WAIT_US
     const isFaulty = this.plan.explainsWaits && hasBooted && world.faults.length > 0
     const effects = isFaulty ? describeEffects(this.system, view) : null
     const blocking = conditions.filter((each) => each.tone === 'stuck' && !each.sparesClients)

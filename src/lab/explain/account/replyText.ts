@@ -67,7 +67,7 @@ export function lowerFirst(text: string, nodes: readonly { readonly id: string }
 
 /** Avoids a second colon in the sentence. */
 function asClause(text: string, nodes: readonly { readonly id: string }[]): string {
-  return lowerFirst(text, nodes).replace(/: (.*)$/, ' ($1)')
+  return lowerFirst(text, nodes).replace(/: (.*?)(\. |$)/, ' ($1)$2')
 }
 
 function describeAnswer(sim: Sim, operation: Operation): string {

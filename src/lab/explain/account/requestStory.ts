@@ -238,7 +238,10 @@ function chooseDelays(phases: readonly Phase[], obscurity: Obscurity): readonly 
   const longest = [...phases].sort((a, b) => weigh(b) - weigh(a))
   const main = clearest(longest.map(clearest))
   const other = longest.find((phase) => !phase.includes(main) && (isLasting(phase) || phase === phases[0]))
-  return [main, other?.[0] ?? []].flat().sort((a, b) => a.seenUs - b.seenUs)
+  return [main, other?.[0] ?? []]
+    .flat()
+    .sort((a, b) => a.seenUs - b.seenUs)
+    .filter(({ text }, i, both) => i === 0 || !both[0]!.text.endsWith(text))
 }
 
 /** Reduces a sentence to what it shares with the same sentence about another request. */

@@ -77,8 +77,8 @@ export class RequestWatch implements MessageListener {
     )
   }
 
-  longestWaitUs(): number {
-    return this.world.nowUs - (this.pending[0]?.operation.invokedUs ?? this.world.nowUs)
+  longestWaitUs(nowUs: number): number {
+    return nowUs - (this.pending[0]?.operation.invokedUs ?? nowUs)
   }
 
   /** Call after every event. `sender` sent the message that the event delivered. */
