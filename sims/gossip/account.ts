@@ -208,13 +208,10 @@ function findStaleCaches(view: View): readonly Condition[] {
         }),
       )
     const missing = membersIn(view).filter(
-      (each) =>
-        listed?.[each]?.status === 'alive' &&
-        haltedStatusOf(view, each) === null &&
-        !memory.instances.includes(each),
+      (each) => haltedStatusOf(view, each) === null && !memory.instances.includes(each),
     )
     const text = `${id}’s cached list [has|had] not expired yet, so it still [omits|omitted] ${listNodes(missing)}`
-    return missing.length === 0
+    return missing.every((each) => listed?.[each]?.status !== 'alive')
       ? stale
       : [...stale, { topic: `uncached ${id} ${missing}`, tone: 'event' as const, text }]
   })

@@ -9,7 +9,6 @@ import {
   describeAbsent,
   haltedStatusOf,
   hasDiskWipe,
-  hasFault,
   hasLatencyBetween,
   isCut,
   listNodes,
@@ -174,11 +173,12 @@ function conditions(view: View): readonly Condition[] {
 function findSlowHolders(view: View): readonly Condition[] {
   const { id, memory, paused } = databaseIn(view)
   if (memory === null || paused) return []
+  const slowDisk = view.faults.findLast(({ command }) => command.kind === 'slowDisk' && command.node === id)
   return memory.store.waiters.flatMap(({ xid, holder }): Condition[] => {
     const [waiter, owner] = [xid, holder].map((each) => findTransaction(memory.store, each)?.session)
-    if (findTransaction(memory.store, holder)?.isCommitting && hasFault(view, 'slowDisk', id)) {
+    if (findTransaction(memory.store, holder)?.isCommitting && slowDisk) {
       const text = `${waiter} waited for a row lock that ${owner}’s T${holder} held during the slow fsync of its COMMIT`
-      return [{ topic: 'slow commit', tone: 'event', text }]
+      return [{ topic: 'slow commit', tone: 'event', text, fault: slowDisk.id }]
     }
     if (!waiter || !owner || !canTalk(view, id, owner) || !hasLatencyBetween(view, id, owner)) return []
     const text = `${waiter} waited for a row lock that ${owner}’s T${holder} held across round trips on a slow link`

@@ -92,8 +92,8 @@ export const account: AccountWords<System> = {
         return truncatedUs > acceptedUs || unreachable[peer] === 'down'
       })
       const isErased = lacking.some(({ id }) => truncatedUs > view.truth.lineage[id]!.acceptedUs)
-      const sent = Math.min(count, lacking.length)
-      const missed = listMissing(counts, view).length
+      const sent = Math.min(count, lacking.filter(isMissed).length)
+      const missed = listMissing(counts, view).filter(isMissed).length
       const batch = sent < missed ? `${sent} of the ${missed} writes` : pluralize(sent, 'write')
       const isRelay = lacking.every((write) => isCut(view, regionOf(write), peer))
       return {

@@ -57,7 +57,7 @@ export const account: AccountWords<System> = {
     },
     leaderTimedOut: (_, node, { settings }) => ({
       text: `${node} timed out after waiting ${formatThousands(Math.round(settings.leaderTimeoutUs / 1000))} ms for the leader`,
-      repeats: (count) => `${pluralize(count, 'more forwarded request')} timed out in the same way`,
+      repeats: (count) => `${pluralize(count, 'more forwarded request')} timed out, the last at ${node}`,
       isRepeatImportant: true,
     }),
     elected: ({ ballot }, node, view) => ({

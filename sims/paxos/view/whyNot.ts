@@ -2,7 +2,7 @@
 
 import * as kit from '../../../src/kit/index.ts'
 import { leaderOf, quorumSize } from '../protocol/proposer.ts'
-import type { Message, PictureView } from '../system.ts'
+import { ALL_KEYS, type Message, type PictureView } from '../system.ts'
 
 const progress = (text: string): kit.Fact => ({ text, holds: true })
 const obstacle = (text: string): kit.Fact => ({ text, holds: false })
@@ -126,7 +126,8 @@ function explainSlowAcceptors(
 function explainForwarded(view: PictureView, id: kit.NodeId, key: string): kit.Fact {
   const proposers = kit.nodesRunning(view.nodes, 'proposer').map((node) => node.id)
   const leader = leaderOf(kit.nodeNamed(view, id, 'proposer').memory!, proposers)
-  const start = `${id} forwarded the request to the leader, ${leader}`
+  const isCandidate = kit.nodeNamed(view, leader, 'proposer').memory?.attempts[ALL_KEYS] !== undefined
+  const start = `${id} forwarded the request to the ${isCandidate ? 'candidate for ' : ''}leader, ${leader}`
   const fault = kit.haltText(view, leader) ?? (kit.isDisconnected(view, id, leader) ? 'is unreachable' : null)
   if (fault !== null) return obstacle(`${start}, which ${fault}; ${id} takes over only after a timeout`)
   const acceptors = kit.nodesRunning(view.nodes, 'acceptor')

@@ -188,6 +188,8 @@ export interface Condition {
    */
   readonly text: string
   readonly subject?: string
+  /** The id of the fault that the text names as the cause. Reruns can mistake a fault that only shifted the timing for it. */
+  readonly fault?: string
   /** Set if clients are still served while the system is stuck in this way, as they are while a consumer is down. */
   readonly sparesClients?: boolean
   /** The clients that are held up. Default: those that the text names, or else all. */

@@ -33,7 +33,7 @@ function describeContinued(
   fault: Action,
   { line: { count }, findings }: PlacedHarm,
 ): Consequence | null {
-  const later = findings.filter(({ atUs }) => atUs > repair.atUs)
+  const later = findings.filter(({ row }) => row >= blame.log.occurrences.get(repair.id)!.row)
   const [first] = later
   if (!first?.counted || !isSafetyHarm(first) || first === findings[0]) return null
   if (count !== sumCounts(findings)) return null

@@ -198,6 +198,11 @@ export class Blame {
     const { topic, seenUs, row, sentUs } = finding
     if (sentUs !== undefined)
       return this.subject.actions.findLast((each) => isClientCommand(each) && each.atUs <= sentUs) ?? null
+    if (finding.fault !== undefined)
+      return (
+        this.suspects.find(({ interventions }) => interventions.some(({ id }) => id === finding.fault)) ??
+        null
+      )
     const isEvent = finding.tone === 'event' && !finding.isCondition
     const own = isEvent && this.suspects.find(({ id }) => this.log.occurrences.get(id)?.row === row)
     if (own) return own
