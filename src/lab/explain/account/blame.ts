@@ -181,7 +181,8 @@ export class Blame {
     const series = this.log.topics.get(first.topic)!
     this.judge(first.topic, series, first.seenUs)
     const cause = this.causeOf(first.topic, series.items.lastIndexOf(first))
-    return cause && !isSlight(cause) ? cause : null
+    // A slight fault, or a scenario's own timer, may only have decided when the incident began.
+    return cause && !isSlight(cause) && !cause.isPlanned ? cause : null
   }
 
   /** Harm that has been occurring without any fault does not become doubtful when the actions get too old to test. */
