@@ -34,10 +34,11 @@ export function describeAvoidableDecline(
   const request = Object.values(disk.executed)
     .flatMap(({ id, isOk }) => (isOk ? [] : view.history[id]!))
     .find(({ key, value }) => formatTask({ op: 'withdraw', key, arg: Number(value) }) === change)
+  if (!request || view.truth.balance < Number(request.value)) return null
   const { counts } = view.truth.regions.find(({ id }) => id === region)!
   const missed = sumMissedDeposits(region, counts, view.nowUs, view)
   const balance = lowestBalance(cellOf(memory!.data, BALANCE).value)
-  if (!request || Math.min(balance + missed, view.truth.balance) < Number(request.value)) return null
+  if (balance + missed < Number(request.value)) return null
   return {
     text: `${region} declined “${change}”, because its balance of ${formatMoney(balance)} lacked ${formatMoney(missed)} of deposits from other regions`,
     repeats: (count) =>

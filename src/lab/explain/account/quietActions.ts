@@ -13,7 +13,7 @@ import { type Action, isEndedBy, isRepair, isSlight } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Subject } from './causes.ts'
 import type { Horizon } from './consequences.ts'
-import { isSafetyHarm, requestHarmOf } from './findings.ts'
+import { type Finding, isSafetyHarm, requestHarmOf } from './findings.ts'
 import type { Consequence, ControlRun } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { RECOVERY } from './recoveryText.ts'
@@ -132,6 +132,17 @@ function createVerdict(text: string, { row, atUs }: EventRef): Consequence {
   return { text, tone: 'event', topic: 'verdict', isState: true, row, atUs }
 }
 
+/** The harms of the faults that a repair ended. */
+function listEndedHarms(
+  actions: readonly Action[],
+  repair: Action,
+  harms: ReadonlyMap<string, readonly PlacedHarm[]>,
+): readonly Finding[] {
+  return actions
+    .filter((each) => isEndedBy(each, repair))
+    .flatMap(({ id }) => harms.get(id)?.flatMap(({ findings }) => findings) ?? [])
+}
+
 /** Counts the requests that a fault was holding up, and that were answered soon after its repair. */
 function describeReleased(
   { blame, actions }: Subject,
@@ -139,10 +150,9 @@ function describeReleased(
   harms: ReadonlyMap<string, readonly PlacedHarm[]>,
 ): Consequence | null {
   const { row } = blame.log.occurrences.get(repair.id)!
-  const waits = actions
-    .filter((each) => isEndedBy(each, repair))
-    .flatMap(({ id }) => harms.get(id)?.flatMap(({ findings }) => findings) ?? [])
-    .flatMap(({ wait }) => (wait !== undefined && wait.startRow < row ? wait : []))
+  const waits = listEndedHarms(actions, repair, harms).flatMap(({ wait }) =>
+    wait !== undefined && wait.startRow < row ? wait : [],
+  )
   const answers = blame.log.successes
     .between(repair.atUs, repair.atUs + SETTLE_US)
     .filter(({ wait }) => wait !== undefined && waits.includes(wait))
@@ -172,9 +182,7 @@ function describeTooLate(
   repair: Action,
   harms: ReadonlyMap<string, readonly PlacedHarm[]>,
 ): string {
-  const wait = actions
-    .filter((each) => isEndedBy(each, repair))
-    .flatMap(({ id }) => harms.get(id)?.flatMap(({ findings }) => findings) ?? [])
+  const wait = listEndedHarms(actions, repair, harms)
     .filter((each) => requestHarmOf(each) === 'errors' && each.atUs > repair.atUs)
     .find((each) => each.wait !== undefined && each.wait.request.invokedUs < repair.atUs)?.wait
   return wait ? `. The repair came too late for ${identifyRequest(wait)}` : ''
