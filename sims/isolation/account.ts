@@ -230,7 +230,7 @@ function reply(operation: Operation, view: View): string {
 /** A suffix for a write that its client follows with COMMIT at once, as it does outside an explicit transaction. */
 function describeCommit(operation: Operation, { history }: View): string {
   const { id, client, completedUs } = operation
-  const next = history.find((each) => each.client === client && each.id > id)
+  const next = history.slice(id + 1).find((each) => each.client === client)
   const isFollowed = next?.f === 'commit' && next.invokedUs === completedUs
   return isFollowed && isWrite(statementOf(operation).verb) ? `, and ${client} then sent COMMIT` : ''
 }

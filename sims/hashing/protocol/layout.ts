@@ -139,7 +139,9 @@ export function movesOfLayouts(before: Layout, now: Layout): Moves {
 }
 
 export function isMember({ members }: Layout, node: NodeId): boolean {
-  return members.some(({ id }) => id === node)
+  // The observer calls this after every event, and V8 does not optimize `some` on a frozen array.
+  for (let i = 0; i < members.length; i++) if (members[i]!.id === node) return true
+  return false
 }
 
 // Quorums.

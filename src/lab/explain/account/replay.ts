@@ -14,7 +14,14 @@ import { fill } from '../../../kit/system/words.ts'
 import { MAX_ROWS } from '../../run/timeline/timeline.ts'
 import { isRepair } from './actions.ts'
 import { describeEffects } from './directEffect.ts'
-import { type Finding, type FindingLog, type Occurrence, TICK_US, VIOLATION } from './findings.ts'
+import {
+  type Finding,
+  type FindingLog,
+  type Occurrence,
+  type Request,
+  TICK_US,
+  VIOLATION,
+} from './findings.ts'
 import { HarmAudit } from './harmAudit.ts'
 import { NoteCollector } from './noteCollector.ts'
 import { RequestWatch, type System } from './requestWatch.ts'
@@ -94,11 +101,27 @@ export class Replay {
 
   /** Replays whole seconds until `us` is covered. */
   advanceTo(us: number, afterSecond?: (world: World, us: number) => void): void {
-    try {
-      while (this.untilUs < us && this.world.rows < this.maxRows) {
+    this.repeatWhile(
+      () => this.untilUs < us,
+      () => {
         this.replaySecond()
         afterSecond?.(this.world, this.untilUs)
-      }
+      },
+    )
+  }
+
+  /** Replays until the request has ended or `limitUs` is covered. It may stop in mid-second, and runs no audits. */
+  advancePast(request: Request, limitUs: number): void {
+    const isOpen = () => this.untilUs < request.invokedUs || this.requests.isPending(request)
+    this.repeatWhile(
+      () => this.untilUs < limitUs && isOpen(),
+      () => this.replayTick(),
+    )
+  }
+
+  private repeatWhile(isNeeded: () => boolean, step: () => void): void {
+    try {
+      while (isNeeded() && this.world.rows < this.maxRows) step()
     } catch (error) {
       // If an action stopped an overload, the rerun without that action can exceed the size limits. Stop replaying, but
       // keep the findings so far.
@@ -108,12 +131,12 @@ export class Replay {
   }
 
   private replaySecond(): void {
-    for (let tick = 0; tick < SECOND_US / TICK_US; tick++)
-      this.replayUntil(Math.max(this.untilUs, 0) + TICK_US)
+    for (let tick = 0; tick < SECOND_US / TICK_US; tick++) this.replayTick()
     if (this.plan.isAuditDue?.(this.untilUs)) this.audit?.run(this.untilUs)
   }
 
-  private replayUntil(us: number): void {
+  private replayTick(): void {
+    const us = Math.max(this.untilUs, 0) + TICK_US
     const { world } = this
     for (;;) {
       while (world.step(Math.min(us, world.interventionUs - 1))) this.read()

@@ -34,11 +34,11 @@ export function findRequestCause(
   const untilUs = seenUs + TOLERANCE_US
   if (active.every((each) => each === blamed)) {
     // A request that was already blocked, as in a deadlock, is harmed without the fault too.
-    const other = blamed.atUs > request.invokedUs && reruns.runWithoutFrom(blamed, request.invokedUs, untilUs)
+    const other = blamed.atUs > request.invokedUs && reruns.runRequestWithout(blamed, request, untilUs)
     return other && findSame(other, request, finding, untilUs) ? null : blamed
   }
   const isSavedWithout = (fault: Action) =>
-    isUnharmed(reruns.runWithoutFrom(fault, request.invokedUs, untilUs), request, finding, untilUs)
+    isUnharmed(reruns.runRequestWithout(fault, request, untilUs), request, finding, untilUs)
   const savers = active.slice(-MAX_TESTED).filter(isSavedWithout)
   const hasDropped = (fault: Action) => hasBlocked(fault, finding)
   const direct = active.filter(hasDropped)

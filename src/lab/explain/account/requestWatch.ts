@@ -10,7 +10,14 @@ import { STALL_MARGIN_US } from '../../../kit/outcome/stalls.ts'
 import type { Sandbox } from '../../../kit/sandbox/sandbox.ts'
 import type { Sim, WhyNot } from '../../../kit/system/sim.ts'
 import { Attempts } from './attempts.ts'
-import { type FindingLog, type RequestHarm, TICK_US, type Wait } from './findings.ts'
+import {
+  type FindingLog,
+  isSameRequest,
+  type Request,
+  type RequestHarm,
+  TICK_US,
+  type Wait,
+} from './findings.ts'
 import type { Flight, MessageListener } from './noteCollector.ts'
 import type { Consequence } from './picture.ts'
 import { describeInterrupted, describeLateAnswer, describeReply, nameRequest } from './replyText.ts'
@@ -79,6 +86,10 @@ export class RequestWatch implements MessageListener {
 
   longestWaitUs(nowUs: number): number {
     return nowUs - (this.pending[0]?.operation.invokedUs ?? nowUs)
+  }
+
+  isPending(request: Request): boolean {
+    return this.pending.some(({ operation }) => isSameRequest(operation, request))
   }
 
   /** Call after every event. `sender` sent the message that the event delivered. */

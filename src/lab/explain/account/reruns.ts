@@ -4,7 +4,7 @@
 import type { Intervention } from '../../../engine/intervention.ts'
 import type { Settings } from '../../../engine/process.ts'
 import { type Action, isEndedBy, isRepair } from './actions.ts'
-import { type Finding, FindingLog } from './findings.ts'
+import { type Finding, FindingLog, type Request } from './findings.ts'
 import { rearmTrigger } from './rearm.ts'
 import { Replay, type ReplayPlan, secondBefore } from './replay.ts'
 import type { System } from './requestWatch.ts'
@@ -119,8 +119,9 @@ export class Reruns {
     return this.resume(name, untilUs)
   }
 
-  /** Reruns without a fault from `us` on. If it began earlier, it is healed just before then. */
-  runWithoutFrom(fault: Action, us: number, untilUs: number): FindingLog {
+  /** Reruns one request without a fault. A fault that began earlier is healed just before the request. */
+  runRequestWithout(fault: Action, request: Request, untilUs: number): FindingLog {
+    const us = request.invokedUs
     if (fault.atUs > us || fault.untilUs === fault.atUs)
       return this.runEdited({ removed: [fault] }, 'events', untilUs)
     const { spec, starts } = this.subject!
@@ -130,7 +131,7 @@ export class Reruns {
     // Each of these reruns serves one request, so it is not cached.
     const plan = { spec: healed, start: starts.find(fromUs), fromUs, isAuditDue: null }
     const replay = new Replay(this.system, plan, new FindingLog())
-    replay.advanceTo(untilUs)
+    replay.advancePast(request, untilUs)
     return replay.log
   }
 
