@@ -1,6 +1,7 @@
 // The facts about a design that audits look up.
 
 import { boxPlan } from '../../../src/design/plan.ts'
+import { memoize } from '../../../src/kit/util/memoize.ts'
 import { queuesOf } from '../protocol/queue/ids.ts'
 import type { NodeView } from '../system.ts'
 import { countPathsTo, downstreamOf, groupsFor, passesJobsOn, poolOf } from './design.ts'
@@ -25,13 +26,5 @@ export function analyze(nodes: readonly NodeView[]) {
       const node = nodes.find((each) => each.id === id)!
       return { plan: boxPlan(node), paths: countPathsTo(node, nodes) }
     }),
-  }
-}
-
-function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
-  const values = new Map<Key, Value>()
-  return (key) => {
-    if (!values.has(key)) values.set(key, compute(key))
-    return values.get(key)!
   }
 }

@@ -1,5 +1,6 @@
 // Chooses the rates of proposed flows: what the users state, or else a load that the design can carry.
 
+import { memoize } from '../../kit/util/memoize.ts'
 import { MS, S } from '../../kit/util/time.ts'
 import { type Component, type Design, type Flow, findComponent } from '../design.ts'
 import { isQueueKind, isRouterKind } from '../kinds.ts'
@@ -58,11 +59,6 @@ function withWorkload(flow: Flow, flows: readonly Flow[], { options, label }: Co
   }
 }
 
-function memoize(compute: (name: string) => number): (name: string) => number {
-  const known = new Map<string, number>()
-  return (name) => known.get(name) ?? known.set(name, compute(name)).get(name)!
-}
-
 function numberOf({ kind, options }: Component, key: 'workers' | 'serviceUs'): number {
   const defaults = kind === 'service' || kind === 'store' ? DEFAULTS[kind]! : { workers: Infinity, workUs: 0 }
   return Number(options[key] ?? defaults[key === 'serviceUs' ? 'workUs' : key])
@@ -75,7 +71,7 @@ function numberOf({ kind, options }: Component, key: 'workers' | 'serviceUs'): n
 function estimateCosts(design: Design, flow: Flow): Map<string, number> {
   const hops = flow.hops.map(toStops)
   const get = (stop: string) => findComponent(design, nameAt(stop))!
-  const shareOf = memoize((name) =>
+  const shareOf = memoize((name: string) =>
     isRouterKind(get(name).kind)
       ? 1 / Math.max(1, listAwaited(name).filter((to) => get(to).kind === 'service').length)
       : 1,
@@ -90,7 +86,7 @@ function estimateCosts(design: Design, flow: Flow): Map<string, number> {
           ),
       )
       .map(({ to }) => to)
-  const visitsOf = memoize((name): number =>
+  const visitsOf = memoize((name: string): number =>
     hops
       .filter(({ to }) => to === name)
       .reduce(
@@ -98,7 +94,7 @@ function estimateCosts(design: Design, flow: Flow): Map<string, number> {
         name === flow.from ? get(name).count : 0,
       ),
   )
-  const holdUsOf = memoize((name): number =>
+  const holdUsOf = memoize((name: string): number =>
     (isQueueKind(get(name).kind) ? [] : listAwaited(name)).reduce(
       (sum, to) => sum + (ROUND_TRIP_US + holdUsOf(to)) * shareOf(name),
       numberOf(get(name), 'serviceUs'),

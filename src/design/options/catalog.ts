@@ -1,6 +1,7 @@
 // The catalog of design options, with each option's standard spelling, aliases and scope. The parser, the serializer,
 // the property panel and the reference page all read this one list. The default values are defined by the load system.
 
+import { memoize } from '../../kit/util/memoize.ts'
 import { modeOf, PRIMARY_MODES, type ReplicationMode } from '../database.ts'
 import type { Component, Options } from '../design.ts'
 import { isQueueKind, type Kind } from '../kinds.ts'
@@ -40,9 +41,9 @@ export const CONNECTION_GROUPS: readonly OptionGroup[] = [
 
 const COMPONENT_OPTIONS = COMPONENT_GROUPS.flatMap(({ options }) => options)
 
-export function optionsOfKind(kind: Kind): readonly OptionSpec[] {
-  return COMPONENT_OPTIONS.filter(({ kinds }) => kinds.includes(kind))
-}
+export const optionsOfKind = memoize((kind: Kind): readonly OptionSpec[] =>
+  COMPONENT_OPTIONS.filter(({ kinds }) => kinds.includes(kind)),
+)
 
 /**
  * The options that apply to a component, excluding the options of replication modes that the component does not use.

@@ -1,5 +1,6 @@
 // Matches the text of an option against the spellings in the catalog, and writes an option in its standard spelling.
 
+import { groupBy } from '../../kit/util/groupBy.ts'
 import { nearest } from '../../kit/util/suggestions.ts'
 import type { OptionValue } from '../design.ts'
 import { formatQuantity, type Quantity, type Token, tokenize, withSpelledNumbers } from './quantity.ts'
@@ -78,24 +79,39 @@ function formsOf(spec: OptionSpec): readonly Form[] {
   return forms
 }
 
+/** The forms of a list of options, by their exact and their loose wording. */
+type FormIndex = Readonly<Record<'exact' | 'loose', ReadonlyMap<string, readonly Form[]>>>
+
+const indexesBySpecs = new WeakMap<readonly OptionSpec[], FormIndex>()
+
+function indexForms(specs: readonly OptionSpec[]): FormIndex {
+  const known = indexesBySpecs.get(specs)
+  if (known !== undefined) return known
+  const forms = specs.flatMap(formsOf)
+  const looseForms = forms.filter(({ words, loose }) =>
+    words.length === 1 ? loose !== '#' : loose.includes(' '),
+  )
+  const index = {
+    exact: groupBy(forms, ({ exact }) => exact),
+    loose: groupBy(looseForms, ({ loose }) => loose),
+  }
+  indexesBySpecs.set(specs, index)
+  return index
+}
+
 /**
  * Matches the tokens as one phrase. Exact wording takes priority over a match that ignores word order and filler words,
  * so that "breaker at 1" and "breaker of 1" stay distinct.
  */
-function matchPhrase(tokens: readonly Token[], forms: readonly Form[]): Match | null {
+function matchPhrase(tokens: readonly Token[], forms: FormIndex): Match | null {
   const quantities = tokens.filter((token) => typeof token !== 'string')
   if (quantities.length > 1) return null
   const words = tokens.map(wordOf)
   const [exact, loose] = [words.join(' '), looseKey(words)]
   const literal = exact.replace('#', `#${quantities[0]?.value}`)
-  const tests = [
-    (form: Form) => form.exact === literal,
-    (form: Form) => form.exact === exact,
-    (form: Form) => form.loose === loose && (form.words.length === 1 ? loose !== '#' : loose.includes(' ')),
-  ]
-  for (const test of tests)
-    for (const form of forms) {
-      const match = test(form) ? form.read(quantities[0]) : null
+  for (const candidates of [forms.exact.get(literal), forms.exact.get(exact), forms.loose.get(loose)])
+    for (const form of candidates ?? []) {
+      const match = form.read(quantities[0])
       if (match !== null) return match
     }
   return null
@@ -105,7 +121,7 @@ function matchPhrase(tokens: readonly Token[], forms: readonly Form[]): Match | 
  * Splits the tokens into the fewest matching phrases, or returns null. Examples: "primary + 2 replicas", "N=3 R=2 W=2",
  * "3 retries with backoff".
  */
-function matchSequence(tokens: readonly Token[], forms: readonly Form[]): Match[] | null {
+function matchSequence(tokens: readonly Token[], forms: FormIndex): Match[] | null {
   const best: (Match[] | null)[] = [[]]
   for (let end = 1; end <= tokens.length; end++) {
     best[end] = CONNECTORS.has(wordOf(tokens[end - 1]!)) ? best[end - 1]! : null
@@ -132,7 +148,7 @@ function isLoneQuantity([first, ...rest]: readonly Token[]): boolean {
 export function matchOptions(text: string, specs: readonly OptionSpec[]): Match[] | null {
   const tokens = tokenize(text)
   if (tokens.length === 0 || tokens.length > MAX_TOKENS) return null
-  const forms = specs.flatMap(formsOf)
+  const forms = indexForms(specs)
   const whole = matchPhrase(tokens, forms)
   if (whole !== null) return [whole]
   return matchSequence(tokens, forms) ?? matchSequence(withSpelledNumbers(tokens), forms)
@@ -152,6 +168,7 @@ export function suggestOption(text: string, specs: readonly OptionSpec[]): strin
   const tokens = tokenize(text)
   const quantity = tokens.find((token) => typeof token !== 'string')
   const typed = looseKey(tokens.map(wordOf))
+  if (!specs.some((spec) => formsOf(spec).some(({ loose }) => isClose(typed, loose)))) return null
   const candidates = specs.flatMap((spec) =>
     formsOf(spec).flatMap((form) => {
       const unitOf = /^(?:service|latency)Us$/.test(spec.key)
@@ -175,11 +192,17 @@ export function suggestOption(text: string, specs: readonly OptionSpec[]): strin
 
 /** True if the two strings share at least 75% of their characters, in any order. */
 function isClose(a: string, b: string): boolean {
+  const needed = 0.75 * Math.max(a.length, b.length)
+  if (Math.min(a.length, b.length) < needed) return false
   const left = [...b]
-  const shared = [...a].filter(
-    (letter) => left.includes(letter) && left.splice(left.indexOf(letter), 1),
-  ).length
-  return shared >= 0.75 * Math.max(a.length, b.length)
+  let shared = 0
+  for (const letter of a) {
+    const at = left.indexOf(letter)
+    if (at < 0) continue
+    left[at] = ''
+    shared++
+  }
+  return shared >= needed
 }
 
 /** Formats a value without its option name: "500ms", "Round robin", "unlimited". */

@@ -1,6 +1,7 @@
 // The options that distinguish real products. None is tied to a replication mode, so that PostgreSQL still behaves
 // like itself after the user turns replication on.
 
+import { memoize } from '../../kit/util/memoize.ts'
 import { MS, S } from '../../kit/util/time.ts'
 import type { Kind } from '../kinds.ts'
 import { MAX_EJECTED } from '../plan.ts'
@@ -86,8 +87,8 @@ const DEFAULTS = {
   maxEjected: MAX_EJECTED,
 }
 
-export function productDefaults(kind: Kind): Partial<typeof DEFAULTS> {
+export const productDefaults = memoize((kind: Kind): Readonly<Partial<typeof DEFAULTS>> => {
   const applies = (key: string) =>
     PRODUCT_OPTIONS.some((spec) => spec.key === key && spec.kinds.includes(kind))
   return Object.fromEntries(Object.entries(DEFAULTS).filter(([key]) => applies(key)))
-}
+})

@@ -15,14 +15,16 @@ export function nearest(typed: string, names: readonly string[], most: number): 
 
 /** Returns the Levenshtein distance: the number of insertions, deletions and substitutions that turn `a` into `b`. */
 export function editDistance(a: string, b: string): number {
-  let above = Array.from({ length: b.length + 1 }, (_, i) => i)
-  for (let row = 1; row <= a.length; row++) {
-    const here = [row]
+  const distances: number[] = []
+  for (let column = 0; column <= b.length; column++) distances.push(column)
+  for (let row = 0; row < a.length; row++) {
+    const letter = a.charCodeAt(row)
+    let diagonal = distances[0]!++
     for (let column = 1; column <= b.length; column++) {
-      const changed = above[column - 1]! + (a[row - 1] === b[column - 1] ? 0 : 1)
-      here.push(Math.min(changed, above[column]! + 1, here[column - 1]! + 1))
+      const changed = diagonal + (letter === b.charCodeAt(column - 1) ? 0 : 1)
+      diagonal = distances[column]!
+      distances[column] = Math.min(changed, diagonal + 1, distances[column - 1]! + 1)
     }
-    above = here
   }
-  return above[b.length]!
+  return distances[b.length]!
 }

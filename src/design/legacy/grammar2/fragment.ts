@@ -24,9 +24,10 @@ export function slice({ text, from }: Fragment, start: number, end: number = tex
 export function mask({ text, from, to }: Fragment): string {
   const open: number[] = []
   let masked = ''
-  for (let i = 0; i < text.length; i++) {
+  for (let i = indexOfDelimiter(text, 0); i >= 0; i = indexOfDelimiter(text, i + 1)) {
+    masked += open.length > 0 ? HIDDEN.repeat(i - masked.length) : text.slice(masked.length, i)
     const sign = text[i]!
-    const closer = CLOSERS[text[open.at(-1) ?? -1] ?? '']
+    const closer = open.length > 0 ? CLOSERS[text[open.at(-1)!]!] : undefined
     const isQuoted = closer === '"' || closer === '”'
     const depth = open.length
     const here = { from: from + i, to: from + i + 1 }
@@ -39,7 +40,7 @@ export function mask({ text, from, to }: Fragment): string {
     if (open.length > MAX_DEPTH) throw new ParseError(`Brackets can be nested ${MAX_DEPTH} deep`, here)
     masked += Math.min(depth, open.length) > 0 ? HIDDEN : sign
   }
-  if (open.length === 0) return masked
+  if (open.length === 0) return masked + text.slice(masked.length)
   const at = open.at(-1)!
   const end = at + (/\s*(?:[-=]+>|→|[;\n]|$)/.exec(text.slice(at))?.index ?? 0)
   const repaired = text.slice(at, end) + CLOSERS[text[at]!]
@@ -48,6 +49,13 @@ export function mask({ text, from, to }: Fragment): string {
     { from: from + at, to: Math.min(to, from + end) },
     repaired,
   )
+}
+
+const DELIMITER = /[()[\]{}"“”]/g
+
+function indexOfDelimiter(text: string, start: number): number {
+  DELIMITER.lastIndex = start
+  return DELIMITER.test(text) ? DELIMITER.lastIndex - 1 : -1
 }
 
 export interface Split {

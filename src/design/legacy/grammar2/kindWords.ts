@@ -1,7 +1,10 @@
 // Infers a component's kind from its name. Released links depend on these word lists, so they are frozen.
 
+import { memoize } from '../../../kit/util/memoize.ts'
 import { editDistance } from '../../../kit/util/suggestions.ts'
 import type { Kind } from '../../kinds.ts'
+
+const MAX_CACHED_NAMES = 1_000
 
 /** The role words and product names that imply a kind. */
 function defineWords(kind: Kind, words: string, products = '') {
@@ -101,7 +104,7 @@ function lookUpMisspelled(word: string): Kind | undefined {
  * Infers a kind from a name, or returns null. The last word decides: "user-db" is a database and "db-proxy" is a
  * balancer.
  */
-export function kindOfName(name: string): Kind | null {
+export const kindOfName = memoize((name: string): Kind | null => {
   const words = wordsOf(name).filter((word) => !GENERIC_WORD.test(word) && !REPLICA_WORD.test(word))
   const last = words.at(-1) ?? ''
   const product = words.map((word) => BY_PRODUCT.get(word)).findLast((kind) => kind !== undefined)
@@ -116,7 +119,7 @@ export function kindOfName(name: string): Kind | null {
   const first = product ?? lookUp(words[0] ?? '')
   if (/(?:er|or|sync|job)s?$/.test(last) && !/^(?:user|order|customer|counter)s?$/.test(last)) return null
   return product ?? (first === 'service' || /^(?:db|cache|lb|queue)$/.test(words[0] ?? '') ? first! : null)
-}
+}, MAX_CACHED_NAMES)
 
 /**
  * Parses a kind from its id, or from a name that consists only of known words: "database", "load balancer", "Postgres".

@@ -2,6 +2,7 @@
 
 import { ParseError, parseSmallNumber, SMALL_NUMBER } from '../../../kit/topology/grammar.ts'
 import { isRegionName } from '../../../kit/topology/regionText.ts'
+import { memoize } from '../../../kit/util/memoize.ts'
 import { formatThousands, quoted } from '../../../kit/util/result.ts'
 import { nearest } from '../../../kit/util/suggestions.ts'
 import { MAX_SERVERS } from '../../design.ts'
@@ -204,13 +205,16 @@ const MODIFIERS: Partial<Record<Kind, readonly string[]>> = {
   balancer: ['routing'],
   limiter: ['algorithm', 'perUser'],
 }
+const modifiersOf = memoize((kind: Kind) =>
+  optionsOfKind(kind).filter(({ key }) => MODIFIERS[kind]?.includes(key)),
+)
 
 /** Splits a leading or trailing option from a name, as in "sharded postgres" or "round robin lb". */
 function takeModifiers(named: Fragment): { words: Fragment; modifiers: Fragment[] } {
   const kind =
     kindOfName(named.text) ??
     (/^(?:raft|quorum|sharded|replicated)\s/i.test(named.text) ? 'store' : 'service')
-  const specs = optionsOfKind(kind).filter(({ key }) => MODIFIERS[kind]?.includes(key))
+  const specs = modifiersOf(kind)
   const gaps = [...mask(named).matchAll(/\s+/g)].map(({ index }) => index)
   const cuts = [
     ...[...gaps].reverse().map((at) => [slice(named, at), slice(named, 0, at)] as const),
