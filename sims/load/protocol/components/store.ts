@@ -166,13 +166,13 @@ function writeRow(memory: StoreMemory, job: Job, stored: Row | undefined, ctx: L
   const row = applyAccess(stored, tags!.access!, ctx.wallNow())
   if (row === null) return null
   const version = (versions[keyField(key)] ?? 0) + 1
-  const fields = {
-    [keyField(key)]: version,
-    [rowField(key)]: row,
-    ...(boxPlan(ctx).dedupe === 'requests' && { [resultField]: row }),
+  const store = (field: string, value: Row | number) => {
+    ctx.write(field, value as number)
+    versions[field] = value as number
   }
-  for (const [name, value] of Object.entries(fields)) ctx.write(name, value as number)
-  Object.assign(versions, fields)
+  store(keyField(key), version)
+  store(rowField(key), row)
+  if (boxPlan(ctx).dedupe === 'requests') store(resultField, row)
   appendToOutbox(versions, job, ctx)
   memory.writes++
   memory.written = { key, version }

@@ -110,16 +110,19 @@ export function meetsCircle(box: Box, at: Point, radius: number): boolean {
 }
 
 /** Whether the segment intersects the box, using Liang–Barsky clipping. */
-export function meetsBox(segment: Segment, box: Box): boolean {
-  const dx = segment.to.x - segment.from.x
-  const dy = segment.to.y - segment.from.y
+export function meetsBox({ from, to }: Segment, box: Box): boolean {
+  // Routing tests every segment against every box, and most are nowhere near each other.
+  if (Math.max(from.x, to.x) < box.x || Math.min(from.x, to.x) > box.x + box.w) return false
+  if (Math.max(from.y, to.y) < box.y || Math.min(from.y, to.y) > box.y + box.h) return false
+  const dx = to.x - from.x
+  const dy = to.y - from.y
   let enter = 0
   let leave = 1
   const edges: readonly (readonly [number, number])[] = [
-    [-dx, segment.from.x - box.x],
-    [dx, box.x + box.w - segment.from.x],
-    [-dy, segment.from.y - box.y],
-    [dy, box.y + box.h - segment.from.y],
+    [-dx, from.x - box.x],
+    [dx, box.x + box.w - from.x],
+    [-dy, from.y - box.y],
+    [dy, box.y + box.h - from.y],
   ]
   for (const [p, q] of edges) {
     if (p === 0 && q < 0) return false
