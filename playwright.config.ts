@@ -12,6 +12,15 @@ const FOLDER = `dist/under-test-${PORT}`
 // Read by the specs that start their own server.
 process.env.PAGE_FOLDER = FOLDER
 
+const V8_FLAGS = [
+  // Most pages live for a second or two, too short to benefit from early JIT compilation.
+  '--invocation-count-for-maglev=4000',
+  '--invocation-count-for-turbofan=60000',
+  // The two workers leave no core free for the collector's threads.
+  '--single-threaded-gc',
+  '--min-semi-space-size=16',
+]
+
 export default defineConfig({
   testDir: 'tests/e2e',
   outputDir: `test-results/${PORT}`,
@@ -42,8 +51,7 @@ export default defineConfig({
         '--disable-gpu',
         // Gives the headless shell the same text metrics as desktop Chromium.
         '--font-render-hinting=none',
-        // Most pages live for a second or two, too short to benefit from early JIT compilation.
-        '--js-flags=--invocation-count-for-maglev=2000',
+        `--js-flags=${V8_FLAGS.join(' ')}`,
         '--disable-quic',
         '--no-first-run',
         '--disable-background-networking',

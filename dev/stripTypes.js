@@ -3,17 +3,18 @@
 
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
-import { register } from 'node:module'
+import modules from 'node:module'
 import { basename } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { isMainThread, threadId } from 'node:worker_threads'
 
 /** Worker threads must call this explicitly. */
 export function install() {
-  register(import.meta.url)
+  // Node 20 has only hooks that run in another thread, which doubles the time to load the sources.
+  if (modules.registerHooks) modules.registerHooks({ load })
+  else modules.register(import.meta.url)
+  modules.enableCompileCache?.(CACHE)
 }
-
-if (isMainThread) install()
 
 const CACHE = fileURLToPath(new URL('../node_modules/.cache/stripped/', import.meta.url))
 /** A change to any of these files makes the cache stale. */
@@ -21,8 +22,10 @@ const compiler = createHash('sha256')
 for (const name of ['stripTypes.js', '../tsconfig.json', '../package-lock.json'])
   compiler.update(readFileSync(new URL(name, import.meta.url)))
 
-/** @type {import('node:module').LoadHook} */
-export async function load(url, context, nextLoad) {
+if (isMainThread) install()
+
+/** @type {import('node:module').LoadHookSync} */
+export function load(url, context, nextLoad) {
   // Playwright compiles its own tests, so that it can report their line numbers.
   if (!url.endsWith('.ts') || url.includes('/tests/e2e/')) return nextLoad(url, context)
   const path = fileURLToPath(url)
@@ -31,14 +34,15 @@ export async function load(url, context, nextLoad) {
   const cachePath = CACHE + compiler.copy().update(basename(path)).update(text).digest('hex')
   const source = existsSync(cachePath)
     ? readFileSync(cachePath, 'utf8')
-    : writeCache(cachePath, await compile(text, path))
+    : writeCache(cachePath, compile(text, path))
   return { format: 'module', source, shortCircuit: true }
 }
 
-/** @type {(text: string, path: string) => Promise<string>} */
-async function compile(text, path) {
-  const { transformWithOxc } = await import('vite')
-  const { code, map } = await transformWithOxc(text, path)
+/** @type {(text: string, path: string) => string} */
+function compile(text, path) {
+  const require = modules.createRequire(import.meta.url)
+  const { code, map, errors } = require('rolldown/utils').transformSync(path, text, { sourcemap: true })
+  if (errors.length > 0) throw errors[0]
   const relativeMap = { ...map, sources: [basename(path)], sourcesContent: [] }
   const inline = Buffer.from(JSON.stringify(relativeMap)).toString('base64')
   return `${code}\n//# sourceMappingURL=data:application/json;base64,${inline}`

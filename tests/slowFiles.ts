@@ -97,6 +97,12 @@ export const ISOLATED_FILES: readonly string[] = [
   'tests/design/import/audit.test.ts',
   'tests/lab/tools/diagnose/cases.test.ts',
   'tests/lab/tools/search/walkthrough.test.ts',
+  'tests/lab/explain/export/file.test.ts',
+  'tests/lab/links.test.ts',
+  'tests/sims/load/account.test.ts',
+  'tests/sims/load/data/operations.test.ts',
+  'tests/sims/load/data/shortcuts.test.ts',
+  'tests/cards/load.test.ts',
 ]
 
 /** `args` are Vitest's command line arguments. */
