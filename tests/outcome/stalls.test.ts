@@ -44,3 +44,14 @@ test('a service that is always slow does not stall, with or without a fault', as
       longestOutageMs: 0,
     })
 })
+
+test('failures and the stall after them are one outage', async () => {
+  const steps: Step[] = [
+    [2000, { kind: 'crash', node: 'file' }],
+    [10_000, { kind: 'restart', node: 'file' }],
+  ]
+  const { outcome } = await runScripted('leases', steps, { set: ['clientRetries=0'] }, 14_000)
+  expect(outcome.harms.map(({ kind }) => kind)).toEqual(['errors', 'stalls'])
+  expect(outcome.longestOutageMs).toBeGreaterThan(8000)
+  expect(outcome.longestOutageMs).toBeLessThan(10_000)
+})

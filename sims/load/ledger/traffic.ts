@@ -151,12 +151,14 @@ function oldestPending({ pending }: Tally): Pending | null {
 }
 
 function currentSilence(tally: Tally, nowUs: number): Silence | null {
-  const { answeredUs } = tally.outages
+  const { answeredUs, failingUs } = tally.outages
   if (nowUs - answeredUs < MIN_SILENCE_US) return null
   const oldest = oldestPending(tally)
   if (oldest === null || nowUs - oldest.atUs < MIN_SILENCE_US || nowUs > oldest.dueUs) return null
   const { row, atUs } = oldest
-  return Object.freeze({ fromUs: Math.max(answeredUs, atUs), untilUs: nowUs, request: { row, atUs } })
+  const fromUs = Math.max(answeredUs, atUs)
+  const outageFromUs = Math.min(fromUs, failingUs ?? fromUs)
+  return Object.freeze({ fromUs, outageFromUs, untilUs: nowUs, request: { row, atUs } })
 }
 
 export function summarizeTraffic(tally: Tally, nowUs: number): Traffic {

@@ -15,6 +15,8 @@ export interface Span {
 export interface Silence extends Span {
   /** The event at which the oldest pending request started. */
   readonly request: EventRef
+  /** Earlier than `fromUs` if requests had already failed since the last reply. */
+  readonly outageFromUs: number
   /** Set if every request that waited long in it went on to be late or to fail, and so counts as that harm. */
   readonly isOtherHarm?: boolean
 }

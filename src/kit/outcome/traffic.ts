@@ -98,12 +98,24 @@ function findSilences(
     return true
   }
   for (const [i, untilUs] of timesUs.entries()) {
-    while (oldest < history.length && endUs(history[oldest]!) < untilUs) oldest++
+    const answeredUs = timesUs[i - 1] ?? 0
+    let failingUs = untilUs
+    for (; oldest < history.length && endUs(history[oldest]!) < untilUs; oldest++) {
+      const ended = history[oldest]!
+      if (harmed.has(ended) && endUs(ended) > answeredUs) failingUs = Math.min(failingUs, ended.invokedUs)
+    }
     if (oldest === history.length) break
     const { invokedRow: row, invokedUs: atUs } = history[oldest]!
-    const fromUs = Math.max(atUs, timesUs[i - 1] ?? 0)
+    const fromUs = Math.max(atUs, answeredUs)
+    const outageFromUs = Math.max(Math.min(atUs, failingUs), answeredUs)
     if (untilUs - fromUs >= MIN_SILENCE_US && untilUs - atUs <= timeoutUs)
-      silences.push({ fromUs, untilUs, request: { row, atUs }, isOtherHarm: isOtherHarm(untilUs) })
+      silences.push({
+        fromUs,
+        outageFromUs,
+        untilUs,
+        request: { row, atUs },
+        isOtherHarm: isOtherHarm(untilUs),
+      })
   }
   return silences
 }
