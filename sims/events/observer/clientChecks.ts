@@ -142,7 +142,9 @@ function recordSource(
       : findDelay(truth, world, server, invokedUs, missed)
   const latest = outages[server]
   const outage =
-    latest !== undefined && missed !== null && missed.n <= latest.upTo ? latest.states.join(', then ') : null
+    latest !== undefined && missed !== null && Math.min(missed.n, upTo + 1) <= latest.upTo
+      ? latest.states.join(', then ')
+      : null
   const { discardedUpTo = 0, isDiscardedByCrash = false } = truth.models[server] ?? {}
   const eraser = isDiscardedByCrash ? 'crash' : 'rebuild'
   badReads.push(

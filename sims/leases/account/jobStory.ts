@@ -279,19 +279,20 @@ function describeSlowness({ faults }: Faults, from: NodeId, to: NodeId): string 
 
 /** Says why the worker had to acquire the lock more than once, as a sentence to append. */
 function describeRestarts(view: View, worker: NodeId, sinceUs: number): string {
-  const grants = view.truth.past
-    .filter(({ node, kind, untilUs }) => node === worker && kind === 'holds' && untilUs > sinceUs)
-    .flatMap((span) => findGrant(view, span) ?? [])
+  const spans = view.truth.past.filter(
+    ({ node, kind, untilUs }) => node === worker && kind === 'holds' && untilUs > sinceUs,
+  )
+  const grants = spans.flatMap((span) => findGrant(view, span) ?? [])
   const rejected = grants.filter(({ refused }) => refused > 0).map(({ token }) => String(token))
   const lost = grants.filter(({ refused, isAborted }) => refused === 0 && isAborted)
+  const lostSpan = lost.length === 1 && spans.findLast((span) => findGrant(view, span) === lost[0])
+  const remark = lostSpan ? describeFailedRenewal(view, worker, lostSpan.untilUs) : ` (${lost.length} times)`
   const tokens =
     rejected.length > 3
       ? `${rejected.length} of its tokens`
       : `its token${rejected.length > 1 ? 's' : ''} ${joinWithAnd(rejected)}`
   const causes = [
-    ...(lost.length > 0
-      ? [describeLeaseLoss(view, lost) + (lost.length > 1 ? ` (${lost.length} times)` : '')]
-      : []),
+    ...(lost.length > 0 ? [describeLeaseLoss(view, lost) + remark] : []),
     ...(rejected.length > 0
       ? [`the storage rejected ${view.settings.storage === 'tokens' ? tokens : 'its write'}`]
       : []),
@@ -299,6 +300,12 @@ function describeRestarts(view: View, worker: NodeId, sinceUs: number): string {
   return causes.length === 0
     ? ''
     : `. ${worker} had to request the lock again, because ${joinWithAnd(causes)}`
+}
+
+function describeFailedRenewal(view: View, worker: NodeId, endUs: number): string {
+  const lock = nodesRunning(view.nodes, 'lock')[0]!.id
+  const block = view.settings.renews && describeBlock(faultsDuring(view, endUs - 1), worker, lock)
+  return block ? ` (it could not renew it: ${block})` : ''
 }
 
 /** A worker releases a lease in the middle of a job only if its own clock says that the lease is over. */

@@ -80,7 +80,7 @@ export function describeIsolation(write: Write, untilUs: number, view: View): st
 export function describeMiss(a: Write, b: Write, view: View): string {
   const { truth } = view
   const [earlier, later] = timeBetween(a, b, view) >= 0 ? [a, b] : [b, a]
-  if (!hadTimeToArrive(earlier, later, view)) return ''
+  if (!hadTimeToArrive(earlier, later, view)) return describeCausalGap(earlier, later, view)
   const region = regionOf(later)
   const { unreachable, acceptedUs } = truth.lineage[earlier.id]!
   const { truncatedUs } = truth.regions.find(({ id }) => id === region)!
@@ -95,8 +95,22 @@ export function describeMiss(a: Write, b: Write, view: View): string {
       ? `${region} was ${unreachable[region]}`
       : describeDelay(earlier, region, truth.lineage[later.id]!.acceptedUs, view)
   return reason === null || region === regionOf(earlier)
-    ? ''
+    ? describeCausalGap(earlier, later, view)
     : ` ${reason} when ${regionOf(earlier)} sent ${nameOf(earlier)}.`
+}
+
+/** Without anti-entropy, one missed write blocks every write that depends on it. */
+function describeCausalGap(earlier: Write, later: Write, view: View): string {
+  if (!view.broken?.noAntiEntropy || view.broken.ignoresCausalOrder) return ''
+  const region = regionOf(later)
+  const stateAt = ({ id }: Write) => view.truth.lineage[id]!.unreachable[region]
+  const missed = writesIn(view)
+    .filter(
+      (write) => write.id !== earlier.id && hasSeen(earlier.vector, write) && !hasSeen(later.vector, write),
+    )
+    .find((write) => stateAt(write) !== undefined && stateAt(write) !== 'paused')
+  if (missed === undefined) return ''
+  return ` ${region} could not apply ${nameOf(earlier)} before the earlier ${nameOf(missed)}, which it missed while it was ${stateAt(missed)} and which nothing resends.`
 }
 
 /** Returns a sentence, with a leading space, about a clock offset that decided the winner. Empty if there was none. */

@@ -71,7 +71,7 @@ export interface Wait {
   readonly startRow: number
   endRow?: number
   /** Which server answered the request in the end, and after how long. */
-  answer?: string
+  answer?: { readonly text: string; readonly latencyUs: number }
   /** How the request ended. Set only if a fault began while the request was in progress. */
   fate?: EventRef & { readonly text: string }
   /** What became of the request after its client gave up. */

@@ -1,18 +1,21 @@
 // Explains how the harms of a line came about.
 
 import { listNodes } from '../../../kit/account/reachability.ts'
-import type { Finding } from './findings.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
+import type { Finding, Wait } from './findings.ts'
 import { type Obscurity, patternOf, type Story, tellRequest } from './requestStory.ts'
 
 export const STILL_PENDING = 'The request is still pending.'
 const MAX_MECHANISMS = 3
 /** The mechanisms of a line are chosen from a sample of at most this many of its harms. */
 const MAX_COMPARED = 200
+const MUCH_SLOWER = 1.5
 
 /** Harms that came about in the same way. */
 interface Group {
   readonly story: Story
   readonly nodes: string[]
+  readonly waits: Wait[]
 }
 
 /** Explains a line's harms with what is known at `row`: the first mechanism, and the most frequent other ones. */
@@ -27,19 +30,23 @@ export function describeMechanisms(
     const story = tellHarm(finding, row, obscurity)
     if (story === undefined) continue
     const key = [...new Set(story.patterns)].sort().join()
-    if (!groups.has(key)) groups.set(key, { story, nodes: [] })
+    if (!groups.has(key)) groups.set(key, { story, nodes: [], waits: [] })
     groups.get(key)!.nodes.push(finding.node ?? '')
+    if (finding.wait) groups.get(key)!.waits.push(finding.wait)
   }
   const [first, ...others] = groups.values()
   if (first === undefined) return undefined
+  const isPair = findings.length === 2 && first.waits.length > 0
   const distinct = [first, ...others.sort((a, b) => b.nodes.length - a.nodes.length)].filter(
-    (group, i, all) => isNews(group, all.slice(0, i)),
+    (group, i, all) => isPair || isNews(group, all.slice(0, i)),
   )
   const rest =
     distinct.length > MAX_MECHANISMS && isOfWrite(findings[0]!.topic)
       ? ' The other writes are not listed.'
       : ''
-  return distinct.slice(0, MAX_MECHANISMS).map(describeGroup).join('\n') + rest
+  const describe = (group: Group) =>
+    describeGroup(group, isPair) + (stride > 1 ? '' : describeSlowest(group, row))
+  return distinct.slice(0, MAX_MECHANISMS).map(describe).join('\n') + rest
 }
 
 export function tellHarm(
@@ -75,7 +82,17 @@ function isNews({ story, nodes }: Group, earlier: readonly Group[]): boolean {
 }
 
 /** Gives the first of several harms with the same mechanism, and names the other clients that they affected. */
-function describeGroup({ story, nodes }: Group): string {
-  const [, ...others] = new Set(nodes)
+function describeGroup({ story, nodes, waits: [, second] }: Group, isPair: boolean): string {
+  const [client, ...others] = new Set(nodes)
+  if (isPair && second && others.length === 0) others.push(`${client}’s later ${second.name}`)
   return story.text + (others.length === 0 ? '' : ` It was similar for ${listNodes(others)}.`)
+}
+
+/** The first request's latency must not stand for one that took much longer. */
+function describeSlowest({ waits }: Group, row: number): string {
+  const latencyUs = (wait?: Wait) => (wait?.answer && wait.endRow! <= row ? wait.answer.latencyUs : 0)
+  const [slowest] = [...waits].sort((a, b) => latencyUs(b) - latencyUs(a))
+  const firstUs = latencyUs(waits[0])
+  if (!slowest || firstUs === 0 || latencyUs(slowest) < MUCH_SLOWER * firstUs) return ''
+  return ` The slowest such request, ${slowest.request.client}’s ${slowest.name}, took ${milliseconds(latencyUs(slowest))} ms.`
 }

@@ -2,7 +2,7 @@
 // mechanism mentions, or whose own event it is. Any other harm stays under the action that `Blame` chose, unless the
 // reruns of its whole line clear that action.
 
-import { type Action, isRepair } from './actions.ts'
+import { type Action, isDegradation, isRepair } from './actions.ts'
 import { type Blame, NO_FAULT, UNTRACED } from './blame.ts'
 import { listCitedFaults } from './citedFaults.ts'
 import { type Enabler, findEnablers } from './enablers.ts'
@@ -157,7 +157,11 @@ function findDirectCause(
       mentioned.findLast((other) => other !== blamed && isBystander(oracle.reruns, blamed, other, finding)) ??
       blamed
     )
-  const cited = mentioned.filter((fault) => !blamed || !isBystander(oracle.reruns, fault, blamed, finding))
+  // A slowdown that is the stated reason is no bystander, even if `blamed` harmed other requests at about that time.
+  const isReason = (fault: Action) => isDegradation(fault) && reasons.includes(fault)
+  const cited = mentioned.filter(
+    (fault) => !blamed || isReason(fault) || !isBystander(oracle.reruns, fault, blamed, finding),
+  )
   // While the system is stuck, a request is harmed whichever faulty node its attempts happen to meet.
   const isStuck = blamed !== undefined && Boolean(log.tickAt(finding.seenUs)?.stuck.length)
   if (isStuck && reasons.length === 0) return undefined

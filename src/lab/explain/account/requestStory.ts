@@ -117,7 +117,9 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
   const reasons = [...delays.map(({ text }) => text), ...(verdict ? [verdict.reason] : [])]
   if (blocked.length + reasons.length === 0) return undefined
   return {
-    text: [...formatStory(wait, blocked, verdict, delays), hasEnded && wait.answer].filter(Boolean).join(' '),
+    text: [...formatStory(wait, blocked, verdict, delays), hasEnded && wait.answer?.text]
+      .filter(Boolean)
+      .join(' '),
     reasons,
     isReasonFirst: verdict !== undefined && blocked.every((each) => each.row > wait.startRow),
     faults: blocked.flatMap(({ obstacle }) => obstacle!.fault ?? []),

@@ -252,7 +252,8 @@ export class RequestWatch implements MessageListener {
     if (hasFailed || isDelayed) this.addVerdict(operation, hasFailed)
     if (isDelayed && this.sender !== undefined) {
       const takeover = !wait.verdict && system.words.takeover?.(operation, this.sender, world)
-      wait.answer = [describeLateAnswer(operation, this.sender, world), takeover].filter(Boolean).join(' ')
+      const text = [describeLateAnswer(operation, this.sender, world), takeover].filter(Boolean).join(' ')
+      wait.answer = { text, latencyUs: atUs - operation.invokedUs }
     }
     if (!hasFailed)
       this.log.successes.add({
