@@ -91,7 +91,10 @@ export const store: Process<Disk, Memory> = {
   onTimer(state, timer, ctx) {
     if (timer === 'ops') onOpsTimer(state, ctx)
     if (timer === 'hints') onHintsTimer(state, ctx)
-    if (timer === 'pull') onPullTimer(state, ctx)
+    if (timer === 'pull') {
+      onPullTimer(state, ctx)
+      answerWaiting(state, ctx)
+    }
     if (timer === 'view') onViewTimer(state, ctx)
     ctx.sync()
   },

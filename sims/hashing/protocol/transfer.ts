@@ -154,7 +154,9 @@ export function onPullTimer(state: State, ctx: StoreCtx): void {
   const { pull } = memory
   if (pull === null || disk.view?.epoch !== pull.epoch || disk.view.was === null) return
   if (pull.isReady) ctx.send(directoryOf(ctx), { type: 'Ready', epoch: pull.epoch })
-  else retryPull(state, ctx)
+  // A write or a read repair can deliver the last missing key, and then there is nothing left to request.
+  else checkReady(state, disk.view, ctx)
+  if (!pull.isReady) retryPull(state, ctx)
   pull.silences++
   setPullTimer(pull, ctx)
 }

@@ -10,6 +10,7 @@ import {
   MS,
   memoryOf,
   misplaced,
+  read,
   restart,
   runOf,
   tell,
@@ -126,6 +127,22 @@ describe('when something is lost', () => {
     run.until(2_990)
     expect(viewOf(run).was).not.toBeNull()
     run.until(10_000)
+    expect(misplaced(run)).toEqual([])
+  })
+
+  test.each([
+    ['read repair', (key: string) => read(key)],
+    ['writes', (key: string) => write(key, 1)],
+  ])('batches whose keys then arrive through %s: the move still ends', (_, request) => {
+    const requests = allKeys(40).map((key, i) => [6_000 + 30 * i, request(key)] as const)
+    const run = runOf({ bytesPerSecond: 300_000, chunkKeys: 1 }, [
+      [100, join],
+      [160, cut(...NODES.map((id) => [id, 'n6'] as const))],
+      [5_990, { kind: 'heal' }],
+      ...requests,
+    ])
+    run.until(30_000)
+    expect(run.story().first('tookKeys', undefined, 5_990 * MS)).toBeNull()
     expect(misplaced(run)).toEqual([])
   })
 
