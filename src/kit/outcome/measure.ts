@@ -7,7 +7,7 @@ import { formatThousands } from '../util/result.ts'
 import { type Detail, type Findings, type Incidents, incidentsAt, type OutcomeView } from './findings.ts'
 import type { Harm, RunOutcome } from './outcome.ts'
 import { errorFraction } from './requests.ts'
-import { findStalls, longestUs, type Silence } from './stalls.ts'
+import { findStalls, longestStallUs, type Silence } from './stalls.ts'
 import { measureTraffic, type Traffic } from './traffic.ts'
 
 /** The timeout for systems that have no `clientTimeoutUs` setting. */
@@ -48,7 +48,6 @@ function combine(traffic: Traffic, findings: Findings, stalls: readonly Silence[
   const { succeeded, declined, pending, errors, overdue } = traffic
   const finished = succeeded + declined + errors.count
   const requests = finished + pending
-  const stalledUs = longestUs(stalls.map(({ outageFromUs, untilUs }) => ({ fromUs: outageFromUs, untilUs })))
   return {
     requests,
     succeeded,
@@ -58,7 +57,7 @@ function combine(traffic: Traffic, findings: Findings, stalls: readonly Silence[
     ...(traffic.unknown !== undefined && { unknown: traffic.unknown }),
     availability: finished === 0 ? null : (succeeded + declined) / (finished + overdue.count),
     errorRate: errorFraction(succeeded + declined, errors.count),
-    longestOutageMs: requests === 0 ? null : toMs(Math.max(traffic.longestOutageUs, stalledUs)),
+    longestOutageMs: requests === 0 ? null : toMs(Math.max(traffic.longestOutageUs, longestStallUs(stalls))),
     p50Ms: toMs(traffic.p50Us),
     p99Ms: toMs(traffic.p99Us),
     lostWrites: findings.lostWrites?.count ?? null,
@@ -117,7 +116,7 @@ function listHarms(
       'stalls',
       explain(stalled),
       (n) =>
-        `${pluralize(n, 'stall')} within the client timeout, with no successful request for at least ${milliseconds(longestUs(stalls))} ms${n > 1 ? ' in the longest' : ''}`,
+        `${pluralize(n, 'stall')}: no request succeeded for ${milliseconds(longestStallUs(stalls))} ms${n > 1 ? ' in the longest' : ''}`,
     ),
   ].filter((harm) => harm !== null)
 }

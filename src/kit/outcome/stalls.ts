@@ -51,7 +51,12 @@ export function findStalls(
   )
 }
 
-export function longestUs(spans: readonly Span[]): number {
+/** Includes the failures that led into each stall. */
+export function longestStallUs(stalls: readonly Silence[]): number {
+  return longestUs(stalls.map(({ outageFromUs, untilUs }) => ({ fromUs: outageFromUs, untilUs })))
+}
+
+function longestUs(spans: readonly Span[]): number {
   return spans.reduce((maxUs, { fromUs, untilUs }) => Math.max(maxUs, untilUs - fromUs), 0)
 }
 
