@@ -194,9 +194,12 @@ function conditions(view: View): readonly Condition[] {
     ...nodesRunning(view.nodes, 'client').flatMap(({ id }) => {
       const worker = workerOf(view.nodes, id)
       const isStranded = haltedStatusOf(view, id) === null && !canTalk(view, id, worker)
-      return isStranded && worker !== holder && !holds(worker)
-        ? [stuck(worker, `${id} [cannot|could not] use its only worker, ${describePeer(view, [id], worker)}`)]
-        : []
+      if (!isStranded || worker === holder || holds(worker)) return []
+      const fault = view.faults.find((each) => !canTalk({ faults: [each] }, id, worker))!.id
+      return {
+        ...stuck(worker, `${id} [cannot|could not] use its only worker, ${describePeer(view, [id], worker)}`),
+        fault,
+      }
     }),
   ]
 }

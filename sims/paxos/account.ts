@@ -57,13 +57,16 @@ export const account: AccountWords<System> = {
     },
     leaderTimedOut: (_, node, { settings }) => ({
       text: `${node} timed out after waiting ${formatThousands(Math.round(settings.leaderTimeoutUs / 1000))} ms for the leader`,
-      repeats: (count) => `${pluralize(count, 'more forwarded request')} timed out, the last at ${node}`,
+      repeats: (count) =>
+        `${pluralize(count, 'more forwarded request')} timed out${count > 1 ? ', the last' : ''} at ${node}`,
       isRepeatImportant: true,
     }),
     elected: ({ ballot }, node, view) => ({
       text: `${node} became the leader with ballot ${ballot}`,
       repeats: (count) =>
-        `A leader was elected ${pluralize(count, 'more time')}, most recently ${node} with ballot ${ballot}`,
+        count === 1
+          ? `${node} was elected next, with ballot ${ballot}`
+          : `A leader was elected ${pluralize(count, 'more time')}, most recently ${node} with ballot ${ballot}`,
       isRepeatImportant: true,
       ...explainRivalry(view, node),
     }),

@@ -56,13 +56,18 @@ export function explainUnavailability(
       : `${name} ${cannot} renew its lease while ${manager.id} ${is} ${managerHalt}`
   const change = manager.memory?.change
   if (change) {
-    const silent = group.members.filter(
+    const silent = [...new Set([...group.members, ...change.joining])].filter(
       (id) =>
         change.fenced[id] === undefined &&
         (!canTalk(view, manager.id, id) || hasSlowLink(view, id, manager.id)),
     )
-    const wait = silent.length === 0 ? '' : `, with no answer from ${silent.join(' or ')}`
-    return `${manager.id} ${tense === 'past' ? 'had' : 'has'} fenced the group for ${change.why === 'byHand' ? 'the requested promotion' : 'a reconfiguration'}${wait}`
+    const isDistant = silent.every((id) => canTalk(view, manager.id, id))
+    const wait =
+      silent.length === 0
+        ? ''
+        : `, with no answer from ${silent.join(' or ')}${isDistant ? ' over a slow link' : ''}`
+    const purpose = change.joining.length === 0 ? '' : ` to add ${change.joining.join(' and ')}`
+    return `${manager.id} ${tense === 'past' ? 'had' : 'has'} fenced the group for ${change.why === 'byHand' ? 'the requested promotion' : `a reconfiguration${purpose}`}${wait}`
   }
   if (manager.disk.pending !== null) {
     const others = manager.disk.pending.members.filter((id) => id !== server)

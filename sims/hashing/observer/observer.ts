@@ -45,6 +45,7 @@ export const observer: Observer = {
     epoch: 0,
     layout: null,
     before: null,
+    epochUs: 0,
     moved: 0,
     keys: 0,
     ideal: 0,
@@ -206,6 +207,7 @@ function watchView(truth: Truth, world: WorldView, view: View | null, node: stri
   truth.layout = view.now
   for (const { id } of view.now.members) truth.everMember[id] = true
   truth.epoch = view.epoch
+  truth.epochUs = world.nowUs
 }
 
 // Views are immutable, so each one is hashed only once.

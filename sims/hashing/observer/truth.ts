@@ -103,8 +103,9 @@ export interface Truth {
    * "not found" while its key is being moved.
    */
   missUs: number
-  /** The latest epoch announced, and its layout. */
+  /** The latest epoch announced, its time and its layout. */
   epoch: number
+  epochUs: number
   layout: Layout | null
   /** The layout before the latest change; null if there has been none. */
   before: Layout | null

@@ -83,7 +83,8 @@ function routeFacts(view: PictureView, client: NodeId, memory: ClientMemory, tas
       : blocked(
           `${client} must look up ${key} at ${directory}, which ${haltText(view, directory) ?? 'is cut off'}`,
         )
-  const { now, was } = viewIn(view) ?? memory.view!
+  const { now, was: moving } = viewIn(view) ?? memory.view!
+  const was = moving ?? findFinishedMove(view, client, task)
   if (!view.nodes.some(({ process }) => process === 'store')) return databaseFacts(view, target)
   const isMoving = was !== null && !hasSameOwners(was, now, key)
   for (const layout of was === null ? [now] : [now, was]) {
@@ -101,6 +102,10 @@ function routeFacts(view: PictureView, client: NodeId, memory: ClientMemory, tas
     const kind = !isMoving ? '' : layout === now ? 'new ' : 'old '
     const quorum =
       owners.length === 1 ? `its ${kind}owner` : `${needed} of its ${owners.length} ${kind}replicas`
+    if (moving === null && layout !== now)
+      return blocked(
+        `The attempt began before rebalancing ended, so it needed ${quorum.replace('its', `${key}’s`)}, but ${joinWithAnd(states)}`,
+      )
     return blocked(
       `${key} needs ${quorum}${isMoving ? ' during rebalancing' : ''}, but ${joinWithAnd(states)}`,
     )
@@ -113,6 +118,13 @@ function routeFacts(view: PictureView, client: NodeId, memory: ClientMemory, tas
     ({ message }) => message.client === client,
   )
   return isHeld ? blocked(`${target} holds the request until ${key} has moved to it`) : []
+}
+
+/** The old layout, if the attempt was dropped during a rebalancing that has finished since. */
+function findFinishedMove(view: PictureView, client: NodeId, task: Task): Layout | null {
+  const sentUs = nodeNamed(view, client, 'client').timers.retry?.setUs ?? view.nowUs
+  const hasChanged = sentUs < view.truth.epochUs || view.truth.epoch < (viewIn(view)?.epoch ?? 0)
+  return hasChanged && isAbandoned(view, task) ? view.truth.before : null
 }
 
 function hasSameOwners(was: Layout, now: Layout, key: string): boolean {

@@ -36,7 +36,7 @@ function explain(view: PictureView, operation: Operation): [say: string, isProgr
   const halt = haltText(view, server.id)
   if (halt !== null) return [`${server.id} ${halt}`, false]
   if (server.memory!.store.active.some(({ request, isCommitting }) => request === id && isCommitting))
-    return [`${server.id} waits for the fsync of the commit record`, true]
+    return [`${server.id} waits for the fsync of the commit record (fsyncs run one at a time)`, true]
   if (isCut(view, client, server.id)) return [`${client} is cut off from ${server.id}`, false]
   if (isCut(view, server.id, client))
     return [`A one-way cut drops ${server.id}’s replies to ${client}`, false]

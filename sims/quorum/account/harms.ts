@@ -164,15 +164,11 @@ function explainMissingCopies(
 }
 
 /** Names the replicas that confirmed a write and later lost data in a crash, as a further sentence. May be empty. */
-function explainErasure(
-  { incident }: WrongOperation,
-  { storedAt, ackedUs }: WriteRecord,
-  view: View,
-): string {
+function explainErasure(untilUs: number, { storedAt, ackedUs }: WriteRecord, view: View): string {
   const liars = faultsDuring(view, ackedUs).faults.flatMap(({ command }) =>
     command.kind === 'lyingDisk' ? command.node : [],
   )
-  const losses = faultsDuring(view, ackedUs, incident.atUs).faults.flatMap(({ command }) => {
+  const losses = faultsDuring(view, ackedUs, untilUs).faults.flatMap(({ command }) => {
     if (command.kind !== 'crash' || !storedAt.includes(command.node)) return []
     if (command.loseDisk) return `${command.node} was wiped`
     if (liars.includes(command.node)) return `${command.node} crashed after ignoring fsync`
@@ -183,7 +179,7 @@ function explainErasure(
 
 function explainStaleRead(wrong: WrongOperation, view: View): string | null {
   const { truth, history, settings } = view
-  const { client, invokedRow } = history[wrong.operation]!
+  const { client, invokedRow, invokedUs } = history[wrong.operation]!
   const missed = truth.puts.findLast(
     (put) => nameOf(put) === wrong.truth && put.ackedRow >= 0 && put.ackedRow < invokedRow,
   )
@@ -210,7 +206,12 @@ function explainStaleRead(wrong: WrongOperation, view: View): string | null {
   }
   const read = `The replicas that answered ${client}’s read`
   const { quorumsMiss, countsStandIns, lastArrivalWins } = view.broken ?? {}
-  const erasure = explainErasure(wrong, missed, view)
+  // A crash during the read may have come after the replicas answered, so it counts only if nothing else explains the read.
+  const erasure = explainErasure(
+    wrong.incident.explanation === null ? wrong.incident.atUs : invokedUs,
+    missed,
+    view,
+  )
   const past = erasure && `${describeCopies(missed)}.${erasure} `
   const dropped = `${past}${read} no longer had ${nameOf(missed)}.`
   if (wrong.incident.explanation === null && lastArrivalWins && past === '')
@@ -249,7 +250,8 @@ function explainLoss(wrong: WrongOperation, view: View): string | null {
   if (winner === undefined && view.broken?.lastArrivalWins) return `${describeCopies(lost)}. ${LAST_ARRIVAL}`
   if (winner === undefined && lost.storedAt.length === 0 && view.broken?.hintsUnconfirmed)
     return `Only hints held ${nameOf(lost)}, and they were deleted when sent, before any home replica confirmed them.`
-  if (winner === undefined) return `${describeCopies(lost)}.${explainErasure(wrong, lost, view)}`
+  if (winner === undefined)
+    return `${describeCopies(lost)}.${explainErasure(wrong.incident.atUs, lost, view)}`
   if (isBefore(winner, lost)) return explainInversion(lost, winner, view)
   return `${describeCopies(lost)}.${explainMissingCopies(lost, view)} It was discarded, and ranks below ${nameOf(winner)}, whose writer had never seen ${nameOf(lost)}.`
 }

@@ -14,9 +14,11 @@ import { hasSplitOutcome, requestOf } from '../observer/truth.ts'
 import { accountName, isAccount } from '../protocol/requests.ts'
 import { isSagaIn } from '../protocol/state.ts'
 import type { TransactionsSystem } from '../system.ts'
+import { explainPartial, explainRepeatedSteps } from './imbalance.ts'
 import { type IsSubject, matchSubjects } from './subjects.ts'
 import {
   describeDeltas,
+  hasChanges,
   hasLostCommit,
   listErased,
   listErasedVotes,
@@ -30,7 +32,6 @@ type View = AccountView<TransactionsSystem>
 
 /** Every anomaly replays the logs, so anomalies late in a very long run are not explained. */
 const MAX_CHANGES = 5_000
-const MAX_NAMED = 3
 
 export function explainHarm(topic: string, row: number, view: View): string | null {
   if (view.truth.ledger.changes.length > MAX_CHANGES) return null
@@ -220,44 +221,6 @@ function explainAudit(view: View, writes: readonly Write[], row: number): string
   return explainPartial(writes, error) ?? (others.length === 0 ? null : overlap + rest)
 }
 
-/** Names the requests whose debits and credits do not cancel out. If `error` is given, they must add up to it. */
-function explainPartial(writes: readonly Write[], error: number | null): string | null {
-  const live = writes.filter(({ erasedRow }) => erasedRow === null)
-  const balances = new Map<string, number>()
-  for (const write of live) {
-    const request = requestOf(write.tx)
-    balances.set(request, (balances.get(request) ?? 0) + sumDeltas([write], isAccount))
-  }
-  const partial = live.filter(({ tx }) => balances.get(requestOf(tx)) !== 0)
-  if (partial.length === 0 || (error !== null && sumDeltas(partial, isAccount) !== error)) return null
-  const repeated = explainRepeatedSteps(partial)
-  if (repeated !== null) return repeated
-  const missing = partial[0]!.step !== null ? 'a matching step or compensation' : 'a matching commit'
-  return `${listNodes(listTransactions(partial))} had applied only one side (${describeDeltas(partial)}), without ${missing}.`
-}
-
-const times = (count: number) => ['once', 'twice'][count - 1] ?? `${count} times`
-
-/** Describes the latest saga steps that were applied more than once, with their net effect. */
-function explainRepeatedSteps(writes: readonly Write[]): string | null {
-  const steps = writes.filter(({ step, erasedRow }) => step !== null && erasedRow === null)
-  const sentences = [...new Set(steps.map(({ step }) => step!))].flatMap((name) => {
-    const own = steps.filter(({ step }) => step === name)
-    const undone = own.filter(({ isCompensation }) => isCompensation).length
-    const runs = own.length - undone
-    if (runs < 2) return []
-    const [saga, number] = name.split('/')
-    const rest = undone === 0 ? '' : ` and was compensated ${times(undone)}`
-    const remark =
-      undone === 0 && own.filter(hasChanges).length === 1 ? ', but only one run changed a value' : ''
-    const effect = own.some(hasChanges)
-      ? `${remark} (net: ${describeDeltas(own)})`
-      : '. That step changes no value, so repeating it did not affect the data'
-    return `Step ${number} of ${saga} ran ${times(runs)} at ${own[0]!.site}${rest}${effect}.`
-  })
-  return sentences.slice(-MAX_NAMED).join(' ') || null
-}
-
 /** A suffix for the result of a saga, if one of its steps changed a value more than once. */
 export function describeRepeatsOf(tx: string, view: View): string {
   if (!view.broken?.noStepKey || view.truth.ledger.changes.length > MAX_CHANGES) return ''
@@ -289,10 +252,6 @@ function explainOverwrite(writes: readonly Write[], row: number): string | null 
   const rest =
     lost.length === 0 ? '' : ` That overwrote ${listNodes(listTransactions(lost))} (${describeDeltas(lost)}).`
   return `${tx} wrote a value at ${site} that was based on an outdated read.${rest}`
-}
-
-function hasChanges({ deltas }: Write): boolean {
-  return deltas.some(({ value }) => value !== 0)
 }
 
 /** A suffix that says how much money these writes create or destroy without their other side. */

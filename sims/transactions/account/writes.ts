@@ -122,3 +122,7 @@ export function hasLostCommit({ nodes, truth }: View, node: NodeId, tx: string):
     !nodes.filter(isSite).some(({ id, disk }) => id === node && disk.log.some(isCommit))
   )
 }
+
+export function hasChanges({ deltas }: Write): boolean {
+  return deltas.some(({ value }) => value !== 0)
+}

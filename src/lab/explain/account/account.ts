@@ -45,7 +45,7 @@ import { listRequestLines } from './requestLines.ts'
 import type { System } from './requestWatch.ts'
 import { RuleComparison } from './ruleEffect.ts'
 import { StartPoints } from './startPoints.ts'
-import { findVerdict, isContradicted, qualifyVerdict, type Verdict } from './verdict.ts'
+import { findVerdict, isContradicted, isOutdated, qualifyVerdict, type Verdict } from './verdict.ts'
 
 /** How far the account looks ahead of the playhead. Under heavy load, `MAX_ROWS_AHEAD` ends the lookahead sooner. */
 const LOOKAHEAD_US = 3_000_000
@@ -299,7 +299,8 @@ export class AccountBuilder {
       verdict === null ||
       (verdict.line.tone === 'stuck' && events.some(({ line }) => line.tone === 'stuck')) ||
       ((verdict.isEarly || isClientCommand(action)) && events.length > 0) ||
-      (verdict.line.tone === 'safe' && followUps.length > 0)
+      (verdict.line.tone === 'safe' &&
+        (followUps.length > 0 || isOutdated(this.blame.log, verdict, this.nextAfter(action), horizon)))
     const closing = [isSuperseded ? [] : verdict.line, change?.line ?? []]
       .flat()
       .map((line) => ({ line, rank: 2 }))

@@ -107,7 +107,10 @@ export function selectLines(
   const others = sorted.filter(({ tone }) => tone !== 'stuck')
   const responses = Math.max(
     MIN_RESPONSES,
-    Math.min(MAX_RESPONSES, ranked.filter(({ rank }) => rank === MAJOR_RANK).length),
+    Math.min(
+      MAX_RESPONSES,
+      ranked.filter(({ rank, line }) => rank > 0 && rank <= MAJOR_RANK && line.tone !== 'stuck').length,
+    ),
   )
   const early = Math.max(MIN_BLOCKAGES, MAX_CONSEQUENCES - responses - kept.length)
   const chosen = [

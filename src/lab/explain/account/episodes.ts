@@ -37,6 +37,15 @@ export function listSuccesses(
   return log.successes.between(fromUs, untilUs).filter((each) => (client ?? each.client) === each.client)
 }
 
+/** True if the answer came after the client timeout. */
+export function isLate(log: FindingLog, { wait, atUs, latencyUs }: Success): boolean {
+  const isItsDelay = (each: Finding) => each.wait === wait && requestHarmOf(each) === 'slow'
+  return (
+    wait !== undefined &&
+    [...log.topics.values()].some((series) => series.between(atUs - latencyUs, atUs).some(isItsDelay))
+  )
+}
+
 export function isStallOnly({ harms }: Episode): boolean {
   return harms.every((each) => requestHarmOf(each) === 'stalls')
 }

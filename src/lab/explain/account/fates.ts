@@ -1,6 +1,7 @@
 // Says what became of the harmed writes that a fault interrupted, or whose clients never learned the outcome.
 
 import { listNodes } from '../../../kit/account/reachability.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
 import type { Horizon, Ranked } from './consequences.ts'
 import { type Finding, type FindingLog, requestHarmOf, type Wait } from './findings.ts'
 import type { AccountLine } from './picture.ts'
@@ -62,13 +63,11 @@ function describeResolved(
   const { clause, row, atUs } = first!.resolution!
   const alike = others.filter(({ resolution }) => resolution!.row <= playheadRow)
   const last = alike.at(-1)?.resolution
-  const more = last && {
-    mechanism: `The same goes for ${listNodes(alike.map(nameOf))}.`,
-    ...(last.row > row && { until: { row: last.row, atUs: last.atUs } }),
-  }
   const line = {
     text: `${nameOf(first!)} ${clause}`,
-    ...more,
+    ...(last && {
+      mechanism: `The same goes for ${listNodes(alike.map(nameOf))}${last.row > row ? `, by ${milliseconds(last.atUs)} ms` : ''}.`,
+    }),
     tone: 'event',
     topic: 'fate',
     row,

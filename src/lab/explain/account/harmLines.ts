@@ -91,7 +91,7 @@ export class HarmTally {
   }
 
   private describe(kind: string, findings: readonly Finding[]): Pick<Consequence, 'text' | 'count'> {
-    if (kind === 'stalls') return { text: `${pluralize(findings.length, 'request')} waited over 1 s` }
+    if (kind === 'stalls') return { text: `${pluralize(findings.length, 'request')} waited at least 1 s` }
     const total = sumCounts(findings)
     const temporary = findings.reduce((sum, each) => sum + (this.retracted.get(each) ?? 0), 0)
     const text = describeTotal(kind, findings, total)

@@ -39,6 +39,7 @@ const KINDS: readonly Kind[] = [
   { noun: 'Requests' },
   { noun: 'Writes', f: 'write' },
   { noun: 'Reads', f: 'read' },
+  { noun: 'Commits', f: 'commit' },
 ]
 
 /** The successful requests of the actual run, and those of the rerun. */

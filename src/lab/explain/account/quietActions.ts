@@ -77,7 +77,10 @@ export function describeRemainingCuts({ blame, actions }: Subject, action: Actio
   const earlier = actions.slice(0, actions.indexOf(action)).flatMap(({ interventions }) => interventions)
   const view = { faults: earlier.reduce(faultsAfter, []) }
   const others = blame.spec.nodes.flatMap(({ id }) => (id === node ? [] : id))
-  const apart = others.filter((id) => isCut(view, id, node) || isCut(view, node, id))
+  const isApart = (a: string, b: string) => isCut(view, a, b) || isCut(view, b, a)
+  const isIsolated = (id: string) => blame.spec.nodes.every((each) => each.id === id || isApart(id, each.id))
+  // A peer that is cut off from everyone is not this node's problem.
+  const apart = others.filter((id) => isApart(id, node) && (isIsolated(node) || !isIsolated(id)))
   const isSlow = others.every((id) => hasLatencyBetween(view, id, node))
   if (apart.length === 0 && !isSlow) return []
   const peers = apart.length === others.length ? 'the other nodes' : listNodes(apart)
@@ -170,9 +173,10 @@ function describeUnblocked({ log, spec }: Blame, repair: Action, lastUs: number)
     .filter(({ row }) => row >= log.occurrences.get(repair.id)!.row)
   if (!isRepair(repair) || before.length === 0 || after.some(({ stuck }) => stuck.length > 0)) return null
   // What another fault blocks may show only at the next request.
-  const change = after[0]?.effects
-    ? 'That removed one obstacle, but another fault remained'
-    : 'The system could make progress again'
+  const change =
+    after[0]?.effects && !after[0].safe
+      ? 'That removed an obstacle, although another fault was still in force'
+      : 'The system could make progress again'
   return `${change}. Until then, ${lowerFirst(before[0]!, spec.nodes)}`
 }
 

@@ -7,7 +7,7 @@ import type { Playhead } from '../../run/timeline/seek.ts'
 import { type Action, isDegradation, isEndedBy, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Horizon, Ranked } from './consequences.ts'
-import { type Episode, isOfOtherKind, isStallOnly, listSuccesses } from './episodes.ts'
+import { type Episode, isLate, isOfOtherKind, isStallOnly, listSuccesses } from './episodes.ts'
 import { type Finding, type FindingLog, requestHarmOf, type Success, TICK_US } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import { listOutages } from './outages.ts'
@@ -97,7 +97,8 @@ function findEarlierEnder(
 
 /** If the other kind of request was answered first, the recovery is that of reads or of writes alone. */
 function nameRecovered(log: FindingLog, { client, harms }: Episode, success: Success, owner: Action): string {
-  const earlier = listSuccesses(log, client, Math.max(owner.atUs, harms.at(-1)!.seenUs), success.seenUs - 1)
+  const fromUs = isLate(log, success) ? harms[0]!.seenUs : Math.max(owner.atUs, harms.at(-1)!.seenUs)
+  const earlier = listSuccesses(log, client, fromUs, success.seenUs - 1)
   if (isOfOtherKind(harms, success) || !earlier.some((each) => isOfOtherKind(harms, each))) return 'Requests'
   return success.f === 'read' ? 'Reads' : 'Writes'
 }
@@ -231,7 +232,9 @@ function findRecovery(
   const successes = listSuccesses(log, client, fromUs, lastUs)
   const isNormal = ({ row, seenUs, latencyUs }: Success) =>
     row > lateRow && latencyUs < maxLatencyUs && !isBlocked(seenUs)
-  return successes.find((each) => isNormal(each) && !wasSpared(log, episode, each))
+  return successes.find(
+    (each) => isNormal(each) && !(wasServed && isLate(log, each)) && !wasSpared(log, episode, each),
+  )
 }
 
 /** True if only reads or only writes were harmed, and this success is of the other kind, which worked all along. */

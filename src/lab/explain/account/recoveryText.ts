@@ -6,7 +6,7 @@ import { milliseconds } from '../../../kit/system/words.ts'
 import type { Action } from './actions.ts'
 import { isBlocked } from './attempts.ts'
 import type { Ranked } from './consequences.ts'
-import { type Episode, endsWithStall, isOfOtherKind, listSuccesses } from './episodes.ts'
+import { type Episode, endsWithStall, isLate, isOfOtherKind, listSuccesses } from './episodes.ts'
 import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, type Success } from './findings.ts'
 import { SECOND_US } from './replay.ts'
 
@@ -76,7 +76,8 @@ export function describeChange(log: FindingLog, episode: Episode, success: Succe
     return `were answered ${answers.length > 0 ? 'in time ' : ''}again, but not always correctly`
   // Latency can stay high while a queue drains, so this does not claim that service is normal.
   if (client === undefined && requestHarmOf(harms.at(-1)!) === 'errors') return 'stopped failing'
-  if (answers.length === 0) return success.isDeclined ? 'were answered again' : 'succeeded again'
+  if (answers.length === 0 || isLate(log, success))
+    return success.isDeclined ? 'were answered again' : 'succeeded again'
   if (!endsWithStall(episode) && harms.every((each) => requestHarmOf(each) !== 'slow') && !success.isDeclined)
     return 'stopped failing'
   return endsWithStall(episode) && success.latencyUs < SECOND_US

@@ -88,6 +88,17 @@ export function isContradicted(
   })
 }
 
+/** True if requests failed between a verdict and the next action. The verdict would seem to cover them too. */
+export function isOutdated(
+  log: FindingLog,
+  { knownUs }: Verdict,
+  next: Action | undefined,
+  { playheadUs }: Horizon,
+): boolean {
+  const untilUs = Math.min(playheadUs, next?.atUs ?? playheadUs, knownUs + MAX_SETTLE_US)
+  return knownUs < untilUs && log.countAll((first) => requestHarmOf(first) === 'errors', knownUs, untilUs) > 0
+}
+
 /** An action that had a part in some harm is called harmless only if that harm needed an action after the verdict. */
 export function qualifyVerdict(
   line: Consequence,

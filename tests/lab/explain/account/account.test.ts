@@ -86,7 +86,7 @@ describe('each system', () => {
   test('transactions: 2PC blocks, in the present tense while it lasts', async () => {
     const session = play(open('transactions', { settings: IDLE }), '3000 c1 order; 3004.6 crash k1; 4500')
     expect((await told(session))[1]).toMatchInlineSnapshot(
-      `"You crashed the coordinator, k1 → stock, card and courier hold their locks and wait for k1’s decision → 1 request waited over 1 s"`,
+      `"You crashed the coordinator, k1 → stock, card and courier hold their locks and wait for k1’s decision → 1 request waited at least 1 s"`,
     )
     expect(await told(play(session, '8000 restart k1; 12000'))).toMatchInlineSnapshot(`
       [
@@ -114,7 +114,7 @@ describe('each system', () => {
     expect(await run('leases', { settings: IDLE }, script)).toMatchInlineSnapshot(`
       [
         "You asked to add 1 to the file as c1 → The job finished and left the file at 2",
-        "You paused the lock holder, w1 → w2 waited for w1’s lease to expire → 2 requests waited over 1 s → w1’s lease expired: w1 was paused, and no renewal came in time → w2 got the lock with token 2 while w1 still had token 1 → Requests from c2 succeeded again",
+        "You paused the lock holder, w1 → w2 waited for w1’s lease to expire → 2 requests waited at least 1 s → w1’s lease expired: w1 was paused, and no renewal came in time → w2 got the lock with token 2 while w1 still had token 1 → Requests from c2 succeeded again",
         "You asked to add 1 to the file as c2 → The job finished and left the file at 1",
         "You resumed w1 → w1 saw that its lease had expired and did not write → Requests from c1 succeeded again",
       ]

@@ -37,7 +37,7 @@ test('a late write ends an outage during which only local reads worked', async (
 test('contention long after a restart does not postpone the recovery', async () => {
   const session = open('leases/sandbox', { seed: '135' })
   const [wipe] = await told(play(session, '3000 wipe lock; 4000 restart lock; 6000 c1 add count=3; 12000'))
-  expect(wipe).toContain('2 requests waited over 1 s')
+  expect(wipe).toContain('2 requests waited at least 1 s')
 })
 
 test('a stale read after a retry names the replica that answered', async () => {
@@ -62,7 +62,7 @@ test('a slow acceptor matters only once another is down', async () => {
     play(open('paxos/sandbox', { seed: '146' }), '2000 lag a1 300; 3000 crash a2; 8000'),
   )
   expect(crash).toContain('Without a2, every quorum had to wait for the slow acceptor, a1')
-  expect(crash).toContain('waited over 1 s')
+  expect(crash).toContain('waited at least 1 s')
 })
 
 test('a job that its worker forgot is resolved as partly applied', async () => {

@@ -143,7 +143,7 @@ test('long waits are reported for each request, although none reaches the client
     '2330 sever p1,p2; 9240 heal; 14000',
   )
   const about = await explain(session)
-  expect(about('stalls').map(({ text }) => text)).toEqual(['4 requests waited over 1 s'])
+  expect(about('stalls').map(({ text }) => text)).toEqual(['4 requests waited at least 1 s'])
   expect(about('recovery').at(-1)?.text).toContain('took less than 1 s again')
 })
 

@@ -198,7 +198,7 @@ test.each([
     'leases',
     '2000 c1 add count=3; 2400 sever w1,file; 6000 crash w1; 14000',
     { seed: '92', settings: { ttlUs: 5_000_000, workUs: 300_000 } },
-    /^1 request waited over 1 s/m,
+    /^1 request waited at least 1 s/m,
   ],
   [
     'raft',

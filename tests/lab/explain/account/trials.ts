@@ -104,7 +104,7 @@ const EVENTS: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   gossip: { declaresDead: /declared \w+ dead/, confirmsDead: /declared \w+ dead/ },
 }
 
-const UNAVAILABLE = /requests? failed|unknown outcome|past the client timeout|waited over 1 s/
+const UNAVAILABLE = /requests? failed|unknown outcome|past the client timeout|waited at least 1 s/
 const HARMS: Readonly<Record<string, RegExp>> = {
   errors: /^[\d,]+ requests? (failed|ended with an unknown outcome)/,
   slow: UNAVAILABLE,
