@@ -95,6 +95,16 @@ export async function unpainted(page: Page): Promise<void> {
   await page.addStyleTag({ content: '#root { content-visibility: hidden }' })
 }
 
+/** Skips rasterizing, which takes a fifth of the CPU time without a GPU. Layout and hit testing still work, but axe does not. */
+export async function whileTransparent<T>(page: Page, check: () => Promise<T>): Promise<T> {
+  const setOpacity = (value: string) =>
+    page.evaluate((opacity) => document.body.style.setProperty('opacity', opacity), value)
+  await setOpacity('0')
+  const result = await check()
+  await setOpacity('')
+  return result
+}
+
 /** As one text: Playwright is slow at carrying it value by value. */
 export async function labState(page: Page): Promise<LabState> {
   return JSON.parse(await page.evaluate(() => JSON.stringify(window.netsplit.lab.getState())))

@@ -8,7 +8,18 @@ import { startSettings } from '../../src/kit/system/worldSpec.ts'
 import { chaosFor } from '../../src/lab/tools/batch/trial.ts'
 import { findings } from './axe.ts'
 import { expectCardsToMatchFrame } from './cardText.ts'
-import { expect, inspect, labState, node, openLab, press, settled, statusOf, test } from './page.ts'
+import {
+  expect,
+  inspect,
+  labState,
+  node,
+  openLab,
+  press,
+  settled,
+  statusOf,
+  test,
+  whileTransparent,
+} from './page.ts'
 import { DESKTOP, SCREENS, stageProblems, storePrefs } from './screens.ts'
 
 const SEED = '7'
@@ -83,12 +94,14 @@ for (const [nth, { name, viewport, hasTouch, isPresenting }] of SCREENS.entries(
         await openWithFaults(page, sandbox)
         for (const isOpen of [false, true]) {
           const what = `${sandbox.system}, Inspect ${isOpen ? 'open' : 'closed'}`
-          await setInspecting(page, isOpen)
-          for (const ms of MOMENTS_MS.filter((_, at) => at % 2 === Number(isOpen))) {
-            await seek(page, ms)
-            expect.soft(await stageProblems(page), `${what}, at ${ms} ms`).toEqual([])
-          }
-          if (WITH_CARDS.includes(sandbox)) await expectEveryCardReachable(page, what)
+          await whileTransparent(page, async () => {
+            await setInspecting(page, isOpen)
+            for (const ms of MOMENTS_MS.filter((_, at) => at % 2 === Number(isOpen))) {
+              await seek(page, ms)
+              expect.soft(await stageProblems(page), `${what}, at ${ms} ms`).toEqual([])
+            }
+            if (WITH_CARDS.includes(sandbox)) await expectEveryCardReachable(page, what)
+          })
           if (isOpen === turn >= 2) expect.soft(await findings(page), what).toEqual([])
         }
       }

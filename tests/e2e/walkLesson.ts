@@ -3,7 +3,7 @@
 
 import type { Page } from '@playwright/test'
 import { stockLink } from '../../src/document/links/stockLink.ts'
-import { expect, openLab, settled } from './page.ts'
+import { expect, openLab, settled, whileTransparent } from './page.ts'
 import { type StageCheck, stageCheck } from './screens.ts'
 import { listSubjectProblems } from './subjects.ts'
 
@@ -21,7 +21,8 @@ export async function walkLesson(
   const checkSubjects = await page.evaluateHandle<StageCheck>(
     checksSubjects ? `(${listSubjectProblems})` : '(() => [])',
   )
-  return page.evaluate(walk, { key, checkStage: await stageCheck(page), checkSubjects })
+  const checkStage = await stageCheck(page)
+  return whileTransparent(page, () => page.evaluate(walk, { key, checkStage, checkSubjects }))
 }
 
 /** Runs in the page. */
