@@ -52,8 +52,7 @@ export const directory: Process<DirectoryDisk, DirectoryMemory> = {
     const state = { disk, memory }
     if (ctx.now() === 0) ctx.write('seats', knownNodesOf(disk, ctx))
     if (ctx.now() === 0 && disk.view === null) announceFirst(state, ctx)
-    // After a restart with an empty disk, recover the view from the nodes.
-    else if (disk.view === null) for (const id of nodesOf(ctx)) ctx.send(id, { type: 'AskView', epoch: 0 })
+    else if (disk.view === null) askNodesForView(ctx)
     else broadcastView(state, ctx)
     ctx.setTimer('tick', TICK_US)
     ctx.sync()
@@ -157,6 +156,11 @@ export function withoutTable(view: View): View {
   return bare
 }
 
+/** After a restart with an empty disk, only the nodes know the view. */
+function askNodesForView(ctx: DirectoryCtx): void {
+  for (const id of nodesOf(ctx)) ctx.send(id, { type: 'AskView', epoch: 0 })
+}
+
 /** Adopts a newer view from a node, after the directory has lost its disk. */
 function recover(state: State, from: NodeId, view: View, ctx: DirectoryCtx): void {
   if (view.epoch <= (state.disk.view?.epoch ?? 0)) return
@@ -247,7 +251,7 @@ function onLookup({ disk }: State, from: NodeId, { part }: Lookup, ctx: Director
 function tick(state: State, ctx: DirectoryCtx): void {
   const { disk, memory } = state
   const { view } = disk
-  if (view === null) return
+  if (view === null) return askNodesForView(ctx)
   const late = [...nodesOf(ctx), ...ctx.group('client')].filter((id) => (memory.seen[id] ?? 0) < view.epoch)
   for (const id of late) sendView(state, id, 0, ctx)
   if (late.length > 0) ctx.note('tellsAgain', late.length, view.epoch)

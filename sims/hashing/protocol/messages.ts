@@ -166,6 +166,7 @@ export interface Digest {
   readonly epoch: number
   readonly count: number
   readonly items: readonly Item[]
+  readonly $meta?: { readonly wasWiped: true }
 }
 
 export interface Want {
@@ -180,6 +181,8 @@ export interface Data {
   readonly epoch: number
   readonly count: number
   readonly records: readonly (Item & { readonly value: number })[]
+  /** Set if the source no longer has some of the requested keys. */
+  readonly $meta?: { readonly isPartial: true }
 }
 
 /** Reports that a member has received all its keys for this epoch. */

@@ -33,6 +33,8 @@ export interface Disk {
   readonly hints: readonly Hint[]
   /** Whether the node was told to leave, in which case it must not ask to rejoin. */
   readonly hasLeft: boolean
+  /** Set on a replacement disk. Without anti-entropy, it may lack keys indefinitely. */
+  readonly wasWiped?: true
 }
 
 /** A client request that this node is coordinating. */
@@ -58,6 +60,7 @@ export interface Source {
   items: readonly Item[] | null
   /** Keys that were requested and have not arrived yet. */
   asked: readonly string[]
+  wasWiped?: true
 }
 
 export interface Pull {

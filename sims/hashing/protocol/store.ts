@@ -67,6 +67,7 @@ export const store: Process<Disk, Memory> = {
     data: {},
     hints: [],
     hasLeft: false,
+    ...(isReplacement && { wasWiped: true }),
   }),
 
   boot(disk, ctx) {

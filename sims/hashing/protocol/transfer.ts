@@ -36,6 +36,8 @@ import {
 const PULL_RETRY_US = 200_000
 /** The retry timeout doubles on each retry, up to this multiple of its initial value. */
 const MAX_BACKOFF_FACTOR = 16
+/** A source that has left the cluster is presumed dead after this many retries. */
+const MAX_DEPARTED_RETRIES = 3
 
 /** Starts pulling the keys that this node owns in a new view. */
 export function beginPull(state: State, view: View, ctx: StoreCtx): void {
@@ -67,7 +69,7 @@ function setPullTimer({ silences }: Pull, ctx: StoreCtx): void {
 
 export function onAsk(state: State, from: NodeId, m: Ask, ctx: StoreCtx): void {
   if (!isOfEpoch(state, from, m, ctx)) return
-  const { view, data } = state.disk
+  const { view, data, wasWiped } = state.disk
   if (view === null || view.was === null) return
   const { was, now } = view
   const items = Object.keys(data)
@@ -76,7 +78,13 @@ export function onAsk(state: State, from: NodeId, m: Ask, ctx: StoreCtx): void {
   ctx.note('listsKeys', items.length, from)
   // Sync first, so that a crash cannot lose a key that the digest lists.
   ctx.sync()
-  ctx.send(from, { type: 'Digest', epoch: m.epoch, count: items.length, items: Object.freeze(items) })
+  ctx.send(from, {
+    type: 'Digest',
+    epoch: m.epoch,
+    count: items.length,
+    items: Object.freeze(items),
+    ...(wasWiped && { $meta: { wasWiped } }),
+  })
 }
 
 export function onWant(state: State, from: NodeId, m: Want, ctx: StoreCtx): void {
@@ -86,7 +94,13 @@ export function onWant(state: State, from: NodeId, m: Want, ctx: StoreCtx): void
     return rec === null ? [] : [{ key, ...rec }]
   })
   ctx.note('sendsKeys', records.length, from)
-  ctx.send(from, { type: 'Data', epoch: m.epoch, count: records.length, records: Object.freeze(records) })
+  ctx.send(from, {
+    type: 'Data',
+    epoch: m.epoch,
+    count: records.length,
+    records: Object.freeze(records),
+    ...(records.length < m.keys.length && { $meta: { isPartial: true } }),
+  })
 }
 
 // Handlers on the new owner, which receives the keys.
@@ -96,6 +110,7 @@ export function onDigest(state: State, from: NodeId, m: Digest, ctx: StoreCtx): 
   if (source === null) return sendViewIfNewer(state, from, m.epoch, ctx)
   if (source.items !== null) return ctx.note('lateAnswer', from)
   source.items = m.items
+  if (m.$meta?.wasWiped) source.wasWiped = true
   resetBackoff(state, ctx)
   ctx.note('heardList', from, m.count, missing(state, source).length)
   requestNextBatch(state, from, source, ctx)
@@ -116,6 +131,12 @@ export function onData(state: State, from: NodeId, m: Data, ctx: StoreCtx): void
   const come = m.records.map(({ key }) => key)
   source.asked = source.asked.filter((key) => !come.includes(key))
   ctx.note('tookKeys', taken, from, missing(state, source).length)
+  // A source that has lost data since its digest can never deliver all of it.
+  if (m.$meta?.isPartial || missing(state, source).some(({ key }) => come.includes(key))) {
+    source.items = null
+    source.asked = []
+    return ctx.send(from, { type: 'Ask', epoch: m.epoch })
+  }
   if (source.asked.length === 0) requestNextBatch(state, from, source, ctx)
   checkReady(state, state.disk.view!, ctx)
 }
@@ -184,12 +205,26 @@ function silentSources({ memory }: State): readonly NodeId[] {
  */
 function checkReady(state: State, view: View, ctx: StoreCtx): void {
   const pull = state.memory.pull!
-  if (pull.isReady || silentSources(state).length > maxSilentSources(view.was!)) return
+  if (pull.isReady || !canFinishWithout(silentSources(state), pull, view)) return
   if (Object.keys(pull.sources).some((id) => missing(state, pull.sources[id]!).length > 0)) return
   pull.isReady = true
   ctx.note('ready', view.epoch, state.memory.takenKeys)
   ctx.sync()
   ctx.send(directoryOf(ctx), { type: 'Ready', epoch: view.epoch })
+}
+
+/**
+ * Whether the digests of the other sources suffice. That of a wiped source may omit keys, so it counts only if the
+ * `silent` sources have left the cluster and seem dead: waiting for them would block their removal forever.
+ */
+export function canFinishWithout(
+  silent: readonly NodeId[],
+  { sources, silences }: Pull,
+  { was, now }: View,
+): boolean {
+  const wiped = Object.values(sources).filter(({ wasWiped }) => wasWiped).length
+  const mayAnswer = (id: NodeId) => isMember(now, id) || silences < MAX_DEPARTED_RETRIES
+  return silent.length + (silent.some(mayAnswer) ? wiped : 0) <= maxSilentSources(was!)
 }
 
 /** The maximum number of previous members that can fail to reply while every key still has a fencing quorum. */

@@ -12,6 +12,7 @@ import {
   pluralize,
 } from '../../../src/kit/index.ts'
 import { copiesIn, fencingQuorumOf, isMember, type View } from '../protocol/layout.ts'
+import { canFinishWithout } from '../protocol/transfer.ts'
 import { listEntryNodes } from '../reach.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { quorumOf } from './availability.ts'
@@ -123,6 +124,8 @@ function explainTransfer({ id, disk: { view }, memory }: NodeView<'store'>): str
   const silent = listSilentSources(pull)
   const { length } = view.was.members
   const needed = length - copiesIn(view.was) + fencingQuorumOf(view.was)
+  if (silent.length <= length - needed && !canFinishWithout(silent, pull, view))
+    return `${id} waits for the key list of ${listNodes(silent)}, because that of a wiped node may be incomplete`
   const need =
     silent.length <= length - needed
       ? `${id} asked for keys that have not arrived`

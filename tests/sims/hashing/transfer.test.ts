@@ -10,6 +10,7 @@ import {
   MS,
   memoryOf,
   misplaced,
+  type Run,
   read,
   restart,
   runOf,
@@ -175,4 +176,56 @@ test('as many nodes stay as a key has copies', () => {
   expect(viewOf(run).now.members).toHaveLength(3)
   expect(run.story().count('keepsIn')).toBeGreaterThan(0)
   expect(misplaced(run)).toEqual([])
+})
+
+describe('a wiped replica', () => {
+  const wipe = [
+    [20, { kind: 'crash', node: 'n1', loseDisk: true }],
+    [30, restart('n1')],
+  ] as const
+  const listLost = (run: Run) =>
+    allKeys(40).filter((key) => !ownersOf(viewOf(run).now, key).some((id) => key in diskOf(run, id).data))
+
+  test.each([
+    ['joins', join],
+    ['leaves', tell('n2', 'leave')],
+  ])('does not stand in for a slower source when a node %s', (_, change) => {
+    const links = ['n1', 'n3', 'n4', 'n5', 'n6'].map((id) => ['n2', id] as const)
+    const run = runOf({ copies: 2, scheme: 'modulo' }, [
+      ...wipe,
+      [190, cut(...links)],
+      [200, change],
+      [400, { kind: 'heal' }],
+    ])
+    run.until(10_000)
+    expect(viewOf(run).was).toBeNull()
+    expect(listLost(run)).toEqual([])
+  })
+
+  test('does not block the removal of a dead node', () => {
+    const run = runOf({ copies: 3 }, [
+      ...wipe,
+      [190, crash('n2')],
+      [200, tell('dir', 'remove', { node: 'n2' })],
+    ])
+    run.until(10_000)
+    expect(viewOf(run).was).toBeNull()
+    expect(listLost(run)).toEqual([])
+  })
+})
+
+test.each([
+  ['a source is wiped after it has listed its keys', 'n1'],
+  ['the directory is wiped, and its first requests for the map are lost', 'dir'],
+])('the move ends although %s', (_, node) => {
+  const others = [...NODES, 'n6'].filter((id) => id !== node)
+  const run = runOf({ scheme: 'modulo', bytesPerSecond: 100_000, chunkKeys: 1 }, [
+    [100, join],
+    [180, { kind: 'crash', node, loseDisk: true }],
+    [200, cut(...others.map((id) => [node, id] as const))],
+    [300, restart(node)],
+    [400, { kind: 'heal' }],
+  ])
+  run.until(30_000)
+  expect(viewOf(run)).toMatchObject({ epoch: 3, was: null })
 })
