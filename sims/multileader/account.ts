@@ -100,7 +100,7 @@ export const account: AccountWords<System> = {
         topic: isAfterCrash
           ? `repairs ${peer} after a crash`
           : `${isRelay ? 'relays to' : 'repairs'} ${peer}`,
-        text: `Anti-entropy sent ${peer} ${batch} that it ${isErased ? 'lacked' : 'had missed'}${isRelay ? `, by way of ${node}` : ''}`,
+        text: `Anti-entropy sent ${peer} ${count > sent ? `${count} writes, including ` : ''}${batch} that it ${isErased ? 'lacked' : 'had missed'}${isRelay ? `, by way of ${node}` : ''}`,
         // After a heal, several regions send the same writes, so only a relay's later batches are news.
         ...(isRelay && { repeats: () => `${node} kept relaying writes to ${peer}` }),
       }

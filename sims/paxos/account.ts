@@ -53,7 +53,7 @@ export const account: AccountWords<System> = {
       const isOneWay =
         !haltedStatusOf(view, leader) && isCut(view, leader, node) && !isCut(view, node, leader)
       const target = isOneWay ? `${leader}, whose replies were blocked` : describeAbsent(view, [leader])
-      return { text: `${node} forwarded a write to the leader, ${target}` }
+      return { text: `${node} forwarded a proposal to the leader, ${target}` }
     },
     leaderTimedOut: (_, node, { settings }) => ({
       text: `${node} timed out after waiting ${formatThousands(Math.round(settings.leaderTimeoutUs / 1000))} ms for the leader`,

@@ -46,7 +46,7 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
       protocol === 'raft' ? 'a majority' : protocol === 'quorum' ? 'a quorum' : 'a semi-sync primary'
     const purpose =
       protocol === 'replication'
-        ? ' to commit a write, so no replica [can|could] be promoted either. Reads from the primary stop too once it is fenced or down'
+        ? ` to commit a write, so no replica [can|could] be promoted either${plan.settings.reads === 'primary' ? '. Reads from the primary stop too once it is fenced or down' : ''}`
         : ''
     return stuck(
       topic,

@@ -239,7 +239,7 @@ describe('faults', () => {
   test('a write stays invisible until its commit record is on disk', () => {
     const world = play('1 set a 1, 2 select a', { settings: { diskSyncUs: 100_000 } })
     expect(lines(world)).toContain('c2 SELECT a: 100')
-    expect(reasons(world)).toEqual(['db waits for the fsync of the commit record'])
+    expect(reasons(world)).toEqual(['db waits for the fsync of the commit record (fsyncs run one at a time)'])
   })
 
   test('lost and duplicated messages apply each statement once', () => {

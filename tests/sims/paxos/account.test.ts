@@ -33,7 +33,7 @@ test('a proposer without a majority names the missing acceptors and their faults
 test('a write that is forwarded to a paused leader says so', async () => {
   const script = '1000 c1 write key=x value=5; 2000 pause p1; 2500 c2 write key=y value=6; 6000'
   expect(await run(script, { stableLeader: true, workloadEveryUs: 0 })).toMatch(
-    /p2 forwarded a write to the leader, p1, which (is|was) paused/,
+    /p2 forwarded a proposal to the leader, p1, which (is|was) paused/,
   )
 })
 

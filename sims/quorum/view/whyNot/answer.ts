@@ -6,6 +6,7 @@ import {
   explainSilence,
   type Fact,
   haltText,
+  hasFault,
   hasLatencyBetween,
   isDisconnected,
   isLossy,
@@ -132,6 +133,8 @@ function describeObstacle({ view }: Scene, id: string, request: Request, missing
     isMessageInFlight(view, id, node, isPartOf(request)) ||
     isMessageInFlight(view, node, id, isPartOf(request))
   const distant = silent.filter(isOnItsWay)
+  if (distant.length === 0 && hasFault(view, 'slowDisk', id))
+    return `: its own disk is slow, and its outgoing messages wait behind each fsync`
   return distant.length > 0
     ? `: messages to or from ${listNodes(distant)} are still in flight`
     : `: ${listNodes(silent)} ${silent.length === 1 ? 'has' : 'have'} not replied, and ${id} does not resend lost messages`

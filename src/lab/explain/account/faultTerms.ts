@@ -4,7 +4,7 @@ import type { Command, CommandKind } from '../../../engine/intervention.ts'
 
 /** The terms that the systems' mechanisms use for each kind of fault. */
 const TERMS: Partial<Record<CommandKind, RegExp>> = {
-  crash: /\b(crash(ed)?|(is|was|are|were) down|wiped?)\b/,
+  crash: /\b(crash(ed)?|(is|was|are|were) down|wiped?|restarted empty)\b/,
   pause: /\bpaused?\b/,
   cut: /\b(cut|blocked|partition|unreachable|not reach|cannot reach)\b/,
   slow: /\bslow/,

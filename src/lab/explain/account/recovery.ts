@@ -46,7 +46,7 @@ export function listRecoveries(
       owner,
       isTemporary,
       change: describeChange(blame.log, episode, success),
-      noun: nameRecovered(blame.log, episode, success, owner),
+      noun: nameRecovered(blame.log, episode, success),
     }
   })
   const partial = listPartialRecoveries(blame, actions, episodes, recoveries, lastUs)
@@ -96,8 +96,8 @@ function findEarlierEnder(
 }
 
 /** If the other kind of request was answered first, the recovery is that of reads or of writes alone. */
-function nameRecovered(log: FindingLog, { client, harms }: Episode, success: Success, owner: Action): string {
-  const fromUs = isLate(log, success) ? harms[0]!.seenUs : Math.max(owner.atUs, harms.at(-1)!.seenUs)
+function nameRecovered(log: FindingLog, { client, harms }: Episode, success: Success): string {
+  const fromUs = harms.at(isLate(log, success) ? 0 : -1)!.seenUs
   const earlier = listSuccesses(log, client, fromUs, success.seenUs - 1)
   if (isOfOtherKind(harms, success) || !earlier.some((each) => isOfOtherKind(harms, each))) return 'Requests'
   return success.f === 'read' ? 'Reads' : 'Writes'

@@ -77,8 +77,8 @@ export function withRoundTrip(delay: Delay, { attempts, request: { client } }: W
   const roundTripUs =
     meanLatencyUs(faultsDuring(world, sentUs), client, server) + meanLatencyUs(world, server, client)
   const timeoutUs = clientTimeoutUs(world.settings)
-  const text = `a round trip over the slow link to ${server} took ${milliseconds(roundTripUs)} ms, more than the ${milliseconds(timeoutUs)} ms client timeout`
-  return roundTripUs > timeoutUs ? { ...delay, text } : delay
+  const text = `a round trip over the slow link to ${server} took ${milliseconds(roundTripUs)} ms, ${roundTripUs > timeoutUs ? 'more than' : 'which used up'} the ${milliseconds(timeoutUs)} ms client timeout`
+  return roundTripUs >= timeoutUs ? { ...delay, text } : delay
 }
 
 /** Consecutive or recurring samples that give the same reason. */

@@ -14,10 +14,11 @@ export function findFirstStep(
 ): Finding | undefined {
   const { continues, row, seenUs } = step
   if (continues === undefined) return undefined
-  const fromUs = Math.max(seenUs - MAX_GAP_US, actions.findLast(({ atUs }) => atUs <= seenUs)?.atUs ?? 0)
+  const latest = actions.findLast(({ atUs }) => atUs <= seenUs)
+  const fromRow = (latest && log.occurrences.get(latest.id)?.row) ?? 0
   return [...log.topics.values()]
     .filter(({ items }) => items[0]?.begins !== undefined)
-    .flatMap((series) => series.between(fromUs + 1, seenUs))
-    .filter((each) => each.begins === continues && each.row < row)
+    .flatMap((series) => series.between(seenUs - MAX_GAP_US, seenUs))
+    .filter((each) => each.begins === continues && fromRow <= each.row && each.row < row)
     .sort((a, b) => b.row - a.row)[0]
 }
