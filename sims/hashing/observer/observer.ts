@@ -5,7 +5,14 @@ import { Fingerprint } from '../../../src/engine/fingerprint.ts'
 import { ALL_COPIES_LOST, allowedBecause, markWrong, type Operation } from '../../../src/kit/index.ts'
 import { whyNotFresh } from '../guaranteeLimits.ts'
 import type { Finished, Task } from '../protocol/clientState.ts'
-import { canLocateKeys, hasOverlappingQuorums, isMember, keysOf, type View } from '../protocol/layout.ts'
+import {
+  canLocateKeys,
+  copiesIn,
+  hasOverlappingQuorums,
+  isMember,
+  keysOf,
+  type View,
+} from '../protocol/layout.ts'
 import { murmur3 } from '../protocol/placement/hash.ts'
 import type { Rec } from '../protocol/state.ts'
 import type { NodeView, Observer, Report, WorldView } from '../system.ts'
@@ -324,7 +331,8 @@ function onAcked(
 ): void {
   const rec = { version, tag, value: Number(value) }
   for (const name of names) {
-    const holders = isStore(truth) ? holdersOf(world, name, rec) : 1
+    // The extra copies of a key that is moving are temporary.
+    const holders = isStore(truth) ? Math.min(holdersOf(world, name, rec), copiesIn(truth.layout!)) : 1
     const acked = { rec, operation: id, holders, wipes: truth.wipes, loose: truth.loose }
     // A disk may have been wiped while the acknowledgment was in flight.
     if (holders === 0) recordLostWrite(truth, world, name, { ...acked, holders: 1, wipes }, report)

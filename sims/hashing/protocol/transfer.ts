@@ -37,7 +37,7 @@ const PULL_RETRY_US = 200_000
 /** The retry timeout doubles on each retry, up to this multiple of its initial value. */
 const MAX_BACKOFF_FACTOR = 16
 /** A source that has left the cluster is presumed dead after this many retries. */
-const MAX_DEPARTED_RETRIES = 3
+const MAX_DEPARTED_RETRIES = 2
 
 /** Starts pulling the keys that this node owns in a new view. */
 export function beginPull(state: State, view: View, ctx: StoreCtx): void {
