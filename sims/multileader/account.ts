@@ -92,7 +92,7 @@ export const account: AccountWords<System> = {
         return truncatedUs > acceptedUs || unreachable[peer] === 'down'
       })
       const isErased = lacking.some(({ id }) => truncatedUs > view.truth.lineage[id]!.acceptedUs)
-      const sent = Math.min(count, lacking.filter(isMissed).length)
+      const sent = Math.min(count, lacking.length)
       const missed = listMissing(counts, view).filter(isMissed).length
       const batch = sent < missed ? `${sent} of the ${missed} writes` : pluralize(sent, 'write')
       const isRelay = lacking.every((write) => isCut(view, regionOf(write), peer))
@@ -100,7 +100,7 @@ export const account: AccountWords<System> = {
         topic: isAfterCrash
           ? `repairs ${peer} after a crash`
           : `${isRelay ? 'relays to' : 'repairs'} ${peer}`,
-        text: `Anti-entropy sent ${peer} ${count > sent ? `${count} writes, including ` : ''}${batch} that it ${isErased ? 'lacked' : 'had missed'}${isRelay ? `, by way of ${node}` : ''}`,
+        text: `Anti-entropy sent ${peer} ${count > sent ? `${count} writes, including ` : ''}${batch} that it ${isErased || !lacking.every(isMissed) ? 'lacked' : 'had missed'}${isRelay ? `, by way of ${node}` : ''}`,
         // After a heal, several regions send the same writes, so only a relay's later batches are news.
         ...(isRelay && { repeats: () => `${node} kept relaying writes to ${peer}` }),
       }

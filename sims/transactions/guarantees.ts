@@ -157,7 +157,7 @@ export const invariants = defineGuarantees([
     paper: 'Helland 2007',
     fields: ['total', 'expected'],
     broken:
-      'With no transaction running, the money in the system, including any card balances, is {total} instead of {expected}',
+      'With no transaction running, all balances add up to {total} instead of {expected}. That includes the prepaid cards, which only orders use',
   },
   {
     id: 'chargedOnce',

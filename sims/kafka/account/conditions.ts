@@ -108,6 +108,20 @@ function describeLostFetches(
   return [{ topic: `behind ${partition}`, tone: 'event', text }]
 }
 
+/** A consumer that has found the new leader reads nothing either, if no producer can write there. */
+function describeIdleLeader(
+  view: View,
+  partition: Partition,
+  consumer: kit.NodeId,
+  leader: kit.NodeId,
+): readonly kit.Condition[] {
+  const isNew = controllerOf(view).disk.states[partition]!.replicas[0] !== leader
+  if (!isNew || kit.nodesRunning(view.nodes, 'client').some(({ id }) => !kit.isCut(view, id, leader)))
+    return []
+  const text = `${consumer} had switched to ${leader} for ${partition}, but no producer could send new records there`
+  return [{ topic: `idle ${partition}`, tone: 'event', text }]
+}
+
 function describeReads(view: View, partition: Partition, leader: kit.NodeId): readonly kit.Condition[] {
   const consumers = kit.nodesRunning(view.nodes, 'consumer')
   if (consumers.length === 0 || kit.haltedStatusOf(view, leader)) return []
@@ -132,7 +146,10 @@ function describeReads(view: View, partition: Partition, leader: kit.NodeId): re
     }
     return !sources.includes(leader) && findLedReplica(view, source, partition)
       ? stuck('deposed', `${id} still [fetches|fetched] from the former leader ${source}`)
-      : describeLostFetches(view, partition, id, leader)
+      : [
+          ...describeLostFetches(view, partition, id, leader),
+          ...(source === leader ? describeIdleLeader(view, partition, id, leader) : []),
+        ]
   }
   const { id: controller, memory } = controllerOf(view)
   const members = memory?.group.members ?? []

@@ -29,6 +29,7 @@ import {
 } from '../protocol/writes.ts'
 import type { System } from '../system.ts'
 import {
+  describeBacklog,
   describeDelay,
   describeIsolation,
   describeMiss,
@@ -340,14 +341,17 @@ function explainLosses(losses: readonly WrongOperation[], view: View): string | 
 }
 
 /** Returns a sentence, with a leading space, about items that are in every cart although an “add” of them was lost. */
-function describeSurvivingItems(losses: readonly WrongOperation[], { truth }: View): string {
+function describeSurvivingItems(losses: readonly WrongOperation[], view: View): string {
+  const { truth } = view
   const isInEveryCart = (item: Write['arg']) =>
     truth.regions.every(({ held }) =>
       held[CART]?.some(({ value }) => Array.isArray(value) && value.includes(item)),
     )
+  // The view can be later than the loss.
+  const later = writesIn(view).filter(({ id }) => truth.lineage[id]!.acceptedUs > losses[0]!.incident.atUs)
   const items = losses
     .map(({ operation }) => truth.lineage[operation]!.write)
-    .filter(({ op, arg }) => op === 'add' && isInEveryCart(arg))
+    .filter(({ op, arg }) => op === 'add' && isInEveryCart(arg) && later.every((write) => write.arg !== arg))
     .map(({ arg }) => String(arg))
   if (items.length === 0) return ''
   return ` The cart still contained ${joinWithAnd([...new Set(items)])}, from a separate “add”.`
@@ -380,5 +384,5 @@ function explainLoss({ operation, incident }: WrongOperation, view: View): strin
       ? ` ${regionOf(rival)}’s write ${resolution === 'wallClock' && timeBetween(lost, rival, view) > 0 ? 'was later and ' : ''}had the higher ${resolution === 'wallClock' ? '' : 'Lamport '}timestamp.`
       : ` Their timestamps tied${view.broken?.noTieBreak || rival.actor <= lost.actor || regionOf(rival) === regionOf(lost) ? '' : `, and ${regionOf(rival)} won the tie-break by region name`}.`
   const scope = lost.op === 'write' ? '' : ` Each write replaces the whole ${lost.key}.`
-  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeMiss(lost, rival, view)}${describeSkew(lost, rival, view) || verdict}${scope}`
+  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeMiss(lost, rival, view) || describeBacklog(rival, view)}${describeSkew(lost, rival, view) || verdict}${scope}`
 }

@@ -144,3 +144,17 @@ export function findOverwrite({ id, f }: Operation, { truth, history }: View): O
   // With a skewed clock, the newer write can lose at once.
   return next && next.write.wallUs > truth.lineage[id]!.write.wallUs ? history[next.write.id] : undefined
 }
+
+/** Says, with a leading space, that a write was accepted before its region had recovered from a crash. May be empty. */
+export function describeBacklog(write: Write, { truth }: View): string {
+  const region = regionOf(write)
+  const isBehind = truth.lineage.some(
+    (each) =>
+      each?.unreachable[region] === 'down' &&
+      each.acceptedUs < truth.lineage[write.id]!.acceptedUs &&
+      !hasSeen(write.vector, each.write),
+  )
+  return isBehind
+    ? ` ${region} wrote from stale state: it had not caught up on the writes from while it was down.`
+    : ''
+}

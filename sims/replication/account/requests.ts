@@ -46,7 +46,7 @@ export function carriesEntry(message: ReplicationMessage, id: string): boolean {
 export function failure(operation: Operation, view: View): string | null {
   const wait = explainMissingAcks(operation, view)
   if (wait !== null) return `its retries ran out, and ${wait}`
-  const hidden = explainHiddenPrimary(operation, view)
+  const hidden = explainDeposedPrimary(operation, view) ?? explainHiddenPrimary(operation, view)
   if (hidden !== null) return hidden
   const cause = findOutage(operation, view)
   if (cause !== null && !hasTimedOutAfterOneRejection(operation, view))
@@ -59,6 +59,17 @@ export function failure(operation: Operation, view: View): string | null {
   const isRejected = view.nowUs - operation.invokedUs < view.settings.clientTimeoutUs
   return isRejected
     ? 'its retries ran out, because no replica that it asked was ready to serve as primary'
+    : null
+}
+
+/** Explains a write that only a former primary has logged, while its client cannot reach the new one. */
+function explainDeposedPrimary({ id, client, invokedUs }: Operation, view: View): string | null {
+  const { chief, promotedUs } = view.truth
+  const write = findWrite(view.truth, id)
+  const [holder, ...others] = write ? findHolders(view, write.id) : []
+  if (holder === undefined || others.length > 0 || promotedUs > invokedUs) return null
+  return canTalk(view, client, holder) && !canTalk(view, holder, chief) && !canTalk(view, client, chief)
+    ? `${holder} still acted as primary and logged it, but no other replica confirmed it. ${client} could not reach the new primary, ${chief}`
     : null
 }
 

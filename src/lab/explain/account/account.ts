@@ -146,7 +146,7 @@ export class AccountBuilder {
       const { lines, control } = replies ? { lines: replies, control: null } : listEffects(action)
       const consequences = lines
         .filter((line) => isVisible(line) && !isToldByRequest(line))
-        .map((line) => inTense(notBefore(line, row)))
+        .map((line) => inTense(notBefore(line, occurrence)))
       const ids = interventions.map((each) => each.id)
       const { kind } = interventions[0]!.do
       const entry = { id, ids, ends, kind, isPlanned, text: this.describe(action), row, atUs, consequences }
@@ -358,7 +358,8 @@ export class AccountBuilder {
  * Moves a consequence to `row` if the consequence would otherwise come earlier. An action is listed at the row of its
  * last intervention, but its first intervention may already have had consequences by then.
  */
-function notBefore(line: Consequence, row: number): Consequence {
+function notBefore(given: Consequence, { row, atUs }: Pick<Consequence, 'row' | 'atUs'>): Consequence {
+  const line = (given.dueUs ?? atUs) < atUs ? { ...given, dueUs: atUs } : given
   if (line.row >= row) return line
   const { until, ...rest } = line
   return { ...rest, row, ...(until !== undefined && until.row > row && { until }) }

@@ -69,7 +69,17 @@ export function compareWithControl(
   if (blockage !== undefined) return { untilUs, totals, blockage }
   return totals.every((each) => isAbout(each.count - each.without, listedOf(each)))
     ? null
-    : { untilUs, totals }
+    : { untilUs, totals, ...explainEqualTotals(totals) }
+}
+
+/** Equal totals seem to contradict the harm that is listed under the action. */
+function explainEqualTotals(totals: readonly ComparedTotal[]): Pick<ControlRun, 'remark'> {
+  return totals.some(({ count, without }) => count === without)
+    ? {
+        remark:
+          'An equal total means that without this action, as much of that harm comes about in another way.',
+      }
+    : {}
 }
 
 /** A lone fault needs no comparison, and a rerun can rearm only one trigger. */

@@ -330,9 +330,9 @@ export class RequestWatch implements MessageListener {
 
   /** No event marks the moment at which a wait becomes too long, so it is noticed only at the next one. */
   private findDue(kind: RequestHarm, { invokedUs }: Operation): Pick<Consequence, 'dueUs'> {
-    const { nowUs, settings, disturbedUs } = this.world
+    const { nowUs, settings } = this.world
     const limitUs = kind === 'stalls' ? STALL_MARGIN_US : clientTimeoutUs(settings)
-    const dueUs = Math.max(invokedUs + limitUs, disturbedUs)
+    const dueUs = invokedUs + limitUs
     return kind !== 'errors' && dueUs < nowUs ? { dueUs } : {}
   }
 

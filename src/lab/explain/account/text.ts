@@ -24,13 +24,13 @@ export function formatAccount({ actions, otherHarms = [] }: Account): readonly s
   return others.length === 0 ? listed : [...listed, `${' '.repeat(TIME_WIDTH)}  ${title}`, ...others]
 }
 
-function formatControl({ untilUs, totals, blockage }: ControlRun): readonly string[] {
+function formatControl({ untilUs, totals, blockage, remark }: ControlRun): readonly string[] {
   const counts = totals.map(
     ({ title, count, without }) =>
       `${title} ${formatThousands(count)} with, ${formatThousands(without)} without`,
   )
   const table = `Totals at ${milliseconds(untilUs)} ms, with and without this action: ${counts.join('; ')}`
-  return [totals.length > 0 ? table : [], blockage ?? []].flat()
+  return [totals.length > 0 ? table : [], blockage ?? [], remark ?? []].flat()
 }
 
 function formatColumn(time: string): string {

@@ -185,6 +185,7 @@ function ActionEntry({ action, ...rows }: Rows & { readonly action: ActionAccoun
       />
       {action.control && action.control.totals.length > 0 && <TotalsTable {...action.control} />}
       {action.control?.blockage && <Detail text={action.control.blockage} />}
+      {action.control?.remark && <Detail text={action.control.remark} />}
     </li>
   )
 }
