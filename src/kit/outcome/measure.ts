@@ -7,7 +7,7 @@ import { formatThousands } from '../util/result.ts'
 import { type Detail, type Findings, type Incidents, incidentsAt, type OutcomeView } from './findings.ts'
 import type { Harm, RunOutcome } from './outcome.ts'
 import { errorFraction } from './requests.ts'
-import { findStalls, longestStallUs, type Silence } from './stalls.ts'
+import { findStalls, longestStallUs, prolongsOutage, type Silence } from './stalls.ts'
 import { measureTraffic, type Traffic } from './traffic.ts'
 
 /** The timeout for systems that have no `clientTimeoutUs` setting. */
@@ -57,7 +57,15 @@ function combine(traffic: Traffic, findings: Findings, stalls: readonly Silence[
     ...(traffic.unknown !== undefined && { unknown: traffic.unknown }),
     availability: finished === 0 ? null : (succeeded + declined) / (finished + overdue.count),
     errorRate: errorFraction(succeeded + declined, errors.count),
-    longestOutageMs: requests === 0 ? null : toMs(Math.max(traffic.longestOutageUs, longestStallUs(stalls))),
+    longestOutageMs:
+      requests === 0
+        ? null
+        : toMs(
+            Math.max(
+              traffic.longestOutageUs,
+              longestStallUs([...stalls, ...traffic.silences.filter(prolongsOutage)]),
+            ),
+          ),
     p50Ms: toMs(traffic.p50Us),
     p99Ms: toMs(traffic.p99Us),
     lostWrites: findings.lostWrites?.count ?? null,
@@ -116,7 +124,7 @@ function listHarms(
       'stalls',
       explain(stalled),
       (n) =>
-        `${pluralize(n, 'stall')}: no request succeeded for ${milliseconds(longestStallUs(stalls))} ms${n > 1 ? ' in the longest' : ''}`,
+        `${pluralize(n, 'stall')} of ${n > 1 ? 'up to ' : ''}${milliseconds(longestStallUs(stalls))} ms, in which requests waited and none was answered`,
     ),
   ].filter((harm) => harm !== null)
 }

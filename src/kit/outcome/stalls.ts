@@ -51,6 +51,11 @@ export function findStalls(
   )
 }
 
+/** Straight after failures, a long silence is part of their outage, however slow the system normally is. */
+export function prolongsOutage({ outageFromUs, fromUs, untilUs }: Silence): boolean {
+  return outageFromUs < fromUs && untilUs - fromUs >= STALL_MARGIN_US
+}
+
 /** Includes the failures that led into each stall. */
 export function longestStallUs(stalls: readonly Silence[]): number {
   return longestUs(stalls.map(({ outageFromUs, untilUs }) => ({ fromUs: outageFromUs, untilUs })))
