@@ -17,7 +17,7 @@ import {
   nodesRunning,
   type Operation,
 } from '../../../src/kit/index.ts'
-import type { Grant, Span, SpanKind } from '../observer/truth.ts'
+import type { Grant, Span, SpanKind, Truth } from '../observer/truth.ts'
 import { workerOf } from '../protocol/client.ts'
 import type { LeasesSystem } from '../system.ts'
 import { isInTransit } from './transit.ts'
@@ -136,16 +136,26 @@ function describeWork(moment: Moment, worker: NodeId, isEarlierJob: boolean): st
   const file = nodesRunning(moment.view.nodes, 'storage')[0]!.id
   const obstacle = describeObstacle(moment, worker, file) ?? describeResend(moment, worker, file)
   if (obstacle !== null) return obstacle
+  // A repair does not speed up an fsync or a message that is already under way.
+  const slowed = {
+    ...moment,
+    ...faultsDuring(moment.view, findExchange(moment, worker)?.fromUs ?? moment.us, moment.us),
+  }
   return isEarlierJob
-    ? `${worker} worked on an earlier job${during(describeSlowness(moment, worker, file))}`
-    : describeStep(moment, worker, file, `${worker} worked on the job`)
+    ? `${worker} worked on an earlier job${during(describeSlowness(slowed, worker, file))}`
+    : describeStep(slowed, worker, file, `${worker} worked on the job`)
+}
+
+function findExchange({ view, us }: Moment, worker: NodeId): Truth['slowExchanges'][number] | undefined {
+  return view.truth.slowExchanges.find(
+    ({ node, fromUs, untilUs }) => node === worker && fromUs <= us && us < untilUs,
+  )
 }
 
 /** After a fault has dropped its request or the reply, a worker still waits for its retry timer. */
-function describeResend({ view, us }: Moment, worker: NodeId, file: NodeId): string | null {
-  const exchange = view.truth.slowExchanges.find(
-    ({ node, fromUs, untilUs }) => node === worker && fromUs <= us && us < untilUs,
-  )
+function describeResend(moment: Moment, worker: NodeId, file: NodeId): string | null {
+  const { view, us } = moment
+  const exchange = findExchange(moment, worker)
   if (exchange === undefined || exchange.untilUs - exchange.fromUs < view.settings.retryUs) return null
   const past = faultsDuring(view, exchange.fromUs, us)
   if (canTalk(withoutPauses(past), worker, file) || isInTransit(view, worker, file, us)) return null

@@ -64,7 +64,7 @@ export function explainResends(view: View, node: NodeView): string | null {
   // Only the latest resends are recorded, so a straggler can hide a batch that is still visible in the queue.
   const isBatchQueued = batch.length === MIN_RESENT && batch.at(-1)!.atUs - oldest.atUs < BATCH_SPREAD_US
   return resent.length >= (isBatchQueued ? 1 : MIN_RESENT) && Math.abs(oldest.atUs - atUs) < RESEND_WAKE_US
-    ? `the calls that ${box} had been unable to serve were resent all at once`
+    ? `the calls that ${box} had left unanswered were resent all at once, with part of their timeout already used`
     : null
 }
 

@@ -202,7 +202,7 @@ function explainStaleRead(wrong: WrongOperation, view: View): string | null {
       return inversion && `${result} after ${nameOf(missed)} was acknowledged. ${inversion}`
     }
     if (!isBefore(returned, missed) && !covers(missed.version, version))
-      return `${result} from replicas that did not have ${nameOf(missed)}. Last write wins ranks ${nameOf(missed)} higher although it was ${isBefore(missed, returned) ? 'written earlier' : 'concurrent'}, so this read counts as stale. ${explainRank(missed, returned, view)}`
+      return `${result} from ${shown?.r === 1 ? 'a replica' : 'replicas'} that did not have ${nameOf(missed)}. Last write wins ranks ${nameOf(missed)} higher although it was ${isBefore(missed, returned) ? 'written earlier' : 'concurrent'}, so this read counts as stale. ${explainRank(missed, returned, view)}`
   }
   const read = `The replicas that answered ${client}’s read`
   const { quorumsMiss, countsStandIns, lastArrivalWins } = view.broken ?? {}
@@ -229,11 +229,8 @@ function explainStaleRead(wrong: WrongOperation, view: View): string | null {
 function explainRank(winner: WriteRecord, loser: WriteRecord, view: View): string {
   if (view.broken?.trustsClock)
     return explainInversion(loser, winner, view) ?? 'The coordinators’ clocks decide the rank.'
-  const rank =
-    winner.version.stamp === loser.version.stamp
-      ? 'the same version number, and loses the tie'
-      : 'a lower version number'
-  return `${nameOf(loser)} was written without seeing ${nameOf(winner)}, so it got ${rank}.`
+  const [high, low] = [winner.version.stamp, loser.version.stamp]
+  return `A write’s version is one above the highest that its writer has seen: ${high} for ${nameOf(winner)}, and ${low} for ${nameOf(loser)}${high === low ? ', which loses the tie' : ''}.`
 }
 
 function explainLoss(wrong: WrongOperation, view: View): string | null {

@@ -27,7 +27,9 @@ test('a read of the latest write says why it counts as stale when an older write
   const session = open('quorum', { line: 'n*3 + c*2', settings: { r: 1, w: 1, workloadEveryUs: 0 } })
   const writes = '2100 c2 write key=x value=5; 2400 c2 write key=x value=6; 2800 c1 write key=x value=77'
   const text = await explained(play(session, `2000 cut n1,c1; ${writes}; 3200 c1 read key=x; 5000`))
-  expect(text).toContain('c1 read x=77 from replicas that did not have x=6. Last write wins ranks x=6 higher')
+  expect(text).toContain(
+    'c1 read x=77 from a replica that did not have x=6. Last write wins ranks x=6 higher',
+  )
 })
 
 test('an unconfirmed write that a later write replaced is not said to have left no copy', async () => {

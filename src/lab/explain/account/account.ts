@@ -189,7 +189,7 @@ export class AccountBuilder {
           ((isEndedBy(cause, each) &&
             (fate.isAnswered ? recoveries.get(each.id)!.length > 0 : fate.line.row > fate.endRow)) ||
             fate.endRow < (this.blame.log.occurrences.get(each.id)?.row ?? -1)) &&
-          each.atUs <= fate.line.atUs
+          (fate.isAnswered ? each.atUs < fate.line.atUs : each.atUs <= fate.line.atUs)
         return { ...fate, owner: (!fate.hadNoEffect && this.actions.findLast(isBetween)) || cause }
       }),
     )

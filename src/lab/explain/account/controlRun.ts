@@ -76,8 +76,7 @@ export function compareWithControl(
 function explainEqualTotals(totals: readonly ComparedTotal[]): Pick<ControlRun, 'remark'> {
   return totals.some(({ count, without }) => count === without)
     ? {
-        remark:
-          'An equal total means that without this action, as much of that harm comes about in another way.',
+        remark: 'Where the totals are equal, this action changed how the harm happened, but not how often.',
       }
     : {}
 }

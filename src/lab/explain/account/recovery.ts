@@ -279,8 +279,10 @@ function findRelief(
   const { wait, seenUs } = harms.at(-1)!
   const isAtLastHarm = ({ atUs }: Action) =>
     (wait?.request.invokedUs ?? seenUs) <= atUs && atUs <= seenUs + TOLERANCE_US
-  const hasLasted = Math.min(lastUs, cause.untilUs) - seenUs > TOLERANCE_US
-  return hasLasted ? actions.filter(isRepair).find(isAtLastHarm) : undefined
+  const relief = actions.filter(isRepair).find(isAtLastHarm)
+  // Until the repair, the other fault may have hidden this one's harm.
+  const hasLasted = Math.min(lastUs, cause.untilUs) - Math.max(seenUs, relief?.atUs ?? 0) > TOLERANCE_US
+  return hasLasted ? relief : undefined
 }
 
 /** True if something still blocks requests after `us`, unless it concerns only other clients. */
