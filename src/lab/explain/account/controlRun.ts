@@ -69,16 +69,7 @@ export function compareWithControl(
   if (blockage !== undefined) return { untilUs, totals, blockage }
   return totals.every((each) => isAbout(each.count - each.without, listedOf(each)))
     ? null
-    : { untilUs, totals, ...explainEqualTotals(totals) }
-}
-
-/** Equal totals seem to contradict the harm that is listed under the action. */
-function explainEqualTotals(totals: readonly ComparedTotal[]): Pick<ControlRun, 'remark'> {
-  return totals.some(({ count, without }) => count === without)
-    ? {
-        remark: 'Where the totals are equal, this action changed how the harm happened, but not how often.',
-      }
-    : {}
+    : { untilUs, totals }
 }
 
 /** A lone fault needs no comparison, and a rerun can rearm only one trigger. */

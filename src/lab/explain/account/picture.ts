@@ -41,8 +41,6 @@ export interface ControlRun {
   readonly totals: readonly ComparedTotal[]
   /** Says what the rerun is stuck on at `untilUs`, if the actual run is not stuck. */
   readonly blockage?: string
-  /** Says how to read totals that are equal. */
-  readonly remark?: string
 }
 
 /** How often one kind of harm has occurred since the start: in the actual run, and in the rerun `without` the action. */
