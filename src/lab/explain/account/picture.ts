@@ -132,3 +132,11 @@ function abridge(text: string, told: readonly string[]): string {
 export function createAccount(actions: Account['actions'], otherHarms: readonly Consequence[]): Account {
   return otherHarms.length > 0 ? { actions, otherHarms } : { actions }
 }
+
+/** The sentences below a table of totals. Equal totals would seem to contradict the harm listed under the action. */
+export function listControlNotes({ totals, blockage }: ControlRun): readonly string[] {
+  if (blockage !== undefined) return [blockage]
+  return totals.some(({ count, without }) => count === without)
+    ? ['Where the totals are equal, this action changed how the harm happened, but not how often.']
+    : []
+}

@@ -7,6 +7,7 @@ import {
   type AccountLine,
   type Consequence,
   type ControlRun,
+  listControlNotes,
   listDetails,
   periodOf,
 } from './picture.ts'
@@ -24,13 +25,14 @@ export function formatAccount({ actions, otherHarms = [] }: Account): readonly s
   return others.length === 0 ? listed : [...listed, `${' '.repeat(TIME_WIDTH)}  ${title}`, ...others]
 }
 
-function formatControl({ untilUs, totals, blockage, remark }: ControlRun): readonly string[] {
+function formatControl(control: ControlRun): readonly string[] {
+  const { untilUs, totals } = control
   const counts = totals.map(
     ({ title, count, without }) =>
       `${title} ${formatThousands(count)} with, ${formatThousands(without)} without`,
   )
   const table = `Totals at ${milliseconds(untilUs)} ms, with and without this action: ${counts.join('; ')}`
-  return [totals.length > 0 ? table : [], blockage ?? [], remark ?? []].flat()
+  return [totals.length > 0 ? table : [], listControlNotes(control)].flat()
 }
 
 function formatColumn(time: string): string {

@@ -8,6 +8,7 @@ import {
   type AccountLine,
   type ActionAccount,
   type Consequence,
+  listControlNotes,
   listDetails,
   periodOf,
 } from '../../../lab/explain/account/picture.ts'
@@ -184,8 +185,7 @@ function ActionEntry({ action, ...rows }: Rows & { readonly action: ActionAccoun
         {...rows}
       />
       {action.control && action.control.totals.length > 0 && <TotalsTable {...action.control} />}
-      {action.control?.blockage && <Detail text={action.control.blockage} />}
-      {action.control?.remark && <Detail text={action.control.remark} />}
+      {action.control && listControlNotes(action.control).map((text) => <Detail key={text} text={text} />)}
     </li>
   )
 }
