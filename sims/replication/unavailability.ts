@@ -61,11 +61,11 @@ export function explainUnavailability(
         change.fenced[id] === undefined &&
         (!canTalk(view, manager.id, id) || hasSlowLink(view, id, manager.id)),
     )
-    const isDistant = silent.every((id) => canTalk(view, manager.id, id))
+    const isOnlySlow = silent.every((id) => canTalk(view, manager.id, id))
     const wait =
       silent.length === 0
         ? ''
-        : `, with no answer from ${silent.join(' or ')}${isDistant ? ' over a slow link' : ''}`
+        : `, with no answer from ${silent.join(' or ')}${isOnlySlow ? ' over a slow link' : ''}`
     const purpose = change.joining.length === 0 ? '' : ` to add ${change.joining.join(' and ')}`
     return `${manager.id} ${tense === 'past' ? 'had' : 'has'} fenced the group for ${change.why === 'byHand' ? 'the requested promotion' : `a reconfiguration${purpose}`}${wait}`
   }

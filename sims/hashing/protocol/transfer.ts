@@ -130,9 +130,10 @@ export function onData(state: State, from: NodeId, m: Data, ctx: StoreCtx): void
   resetBackoff(state, ctx)
   const come = m.records.map(({ key }) => key)
   source.asked = source.asked.filter((key) => !come.includes(key))
-  ctx.note('tookKeys', taken, from, missing(state, source).length)
+  const remaining = missing(state, source)
+  ctx.note('tookKeys', taken, from, remaining.length)
   // A source that has lost data since its digest can never deliver all of it.
-  if (m.$meta?.isPartial || missing(state, source).some(({ key }) => come.includes(key))) {
+  if (m.$meta?.isPartial || remaining.some(({ key }) => come.includes(key))) {
     source.items = null
     source.asked = []
     return ctx.send(from, { type: 'Ask', epoch: m.epoch })

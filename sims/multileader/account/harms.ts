@@ -29,11 +29,11 @@ import {
 } from '../protocol/writes.ts'
 import type { System } from '../system.ts'
 import {
-  describeBacklog,
   describeDelay,
   describeIsolation,
   describeMiss,
   describeSkew,
+  describeStaleRestart,
   listMissing,
   nameOf,
   nameWithRegion,
@@ -384,5 +384,5 @@ function explainLoss({ operation, incident }: WrongOperation, view: View): strin
       ? ` ${regionOf(rival)}’s write ${resolution === 'wallClock' && timeBetween(lost, rival, view) > 0 ? 'was later and ' : ''}had the higher ${resolution === 'wallClock' ? '' : 'Lamport '}timestamp.`
       : ` Their timestamps tied${view.broken?.noTieBreak || rival.actor <= lost.actor || regionOf(rival) === regionOf(lost) ? '' : `, and ${regionOf(rival)} won the tie-break by region name`}.`
   const scope = lost.op === 'write' ? '' : ` Each write replaces the whole ${lost.key}.`
-  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeMiss(lost, rival, view) || describeBacklog(rival, view)}${describeSkew(lost, rival, view) || verdict}${scope}`
+  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeMiss(lost, rival, view) || describeStaleRestart(rival, view)}${describeSkew(lost, rival, view) || verdict}${scope}`
 }

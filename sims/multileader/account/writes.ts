@@ -146,7 +146,7 @@ export function findOverwrite({ id, f }: Operation, { truth, history }: View): O
 }
 
 /** Says, with a leading space, that a write was accepted before its region had recovered from a crash. May be empty. */
-export function describeBacklog(write: Write, { truth }: View): string {
+export function describeStaleRestart(write: Write, { truth }: View): string {
   const region = regionOf(write)
   const isBehind = truth.lineage.some(
     (each) =>

@@ -48,6 +48,7 @@ function combine(traffic: Traffic, findings: Findings, stalls: readonly Silence[
   const { succeeded, declined, pending, errors, overdue } = traffic
   const finished = succeeded + declined + errors.count
   const requests = finished + pending
+  const stalledUs = longestStallUs([...stalls, ...traffic.silences.filter(prolongsOutage)])
   return {
     requests,
     succeeded,
@@ -57,15 +58,7 @@ function combine(traffic: Traffic, findings: Findings, stalls: readonly Silence[
     ...(traffic.unknown !== undefined && { unknown: traffic.unknown }),
     availability: finished === 0 ? null : (succeeded + declined) / (finished + overdue.count),
     errorRate: errorFraction(succeeded + declined, errors.count),
-    longestOutageMs:
-      requests === 0
-        ? null
-        : toMs(
-            Math.max(
-              traffic.longestOutageUs,
-              longestStallUs([...stalls, ...traffic.silences.filter(prolongsOutage)]),
-            ),
-          ),
+    longestOutageMs: requests === 0 ? null : toMs(Math.max(traffic.longestOutageUs, stalledUs)),
     p50Ms: toMs(traffic.p50Us),
     p99Ms: toMs(traffic.p99Us),
     lostWrites: findings.lostWrites?.count ?? null,

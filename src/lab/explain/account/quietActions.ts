@@ -5,7 +5,7 @@ import type { Trace } from '../../../engine/trace.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
 import { hasLatencyBetween } from '../../../kit/explain/delivery.ts'
 
-import { isCut } from '../../../kit/explain/obstacles.ts'
+import { isDisconnected } from '../../../kit/explain/obstacles.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import { fireTrigger, parseTriggerId } from '../../run/document/trigger.ts'
@@ -77,10 +77,10 @@ export function describeRemainingCuts({ blame, actions }: Subject, action: Actio
   const earlier = actions.slice(0, actions.indexOf(action)).flatMap(({ interventions }) => interventions)
   const view = { faults: earlier.reduce(faultsAfter, []) }
   const others = blame.spec.nodes.flatMap(({ id }) => (id === node ? [] : id))
-  const isApart = (a: string, b: string) => isCut(view, a, b) || isCut(view, b, a)
-  const isIsolated = (id: string) => blame.spec.nodes.every((each) => each.id === id || isApart(id, each.id))
+  const isIsolated = (id: string) =>
+    blame.spec.nodes.every((each) => each.id === id || isDisconnected(view, id, each.id))
   // A peer that is cut off from everyone is not this node's problem.
-  const apart = others.filter((id) => isApart(id, node) && (isIsolated(node) || !isIsolated(id)))
+  const apart = others.filter((id) => isDisconnected(view, id, node) && (isIsolated(node) || !isIsolated(id)))
   const isSlow = others.every((id) => hasLatencyBetween(view, id, node))
   if (apart.length === 0 && !isSlow) return []
   const peers = apart.length === others.length ? 'the other nodes' : listNodes(apart)
