@@ -156,8 +156,7 @@ export const invariants = defineGuarantees([
       'Conservation: when no transaction is running, the sum of all accounts, cards and the shop is unchanged.',
     paper: 'Helland 2007',
     fields: ['total', 'expected'],
-    broken:
-      'With no transaction running, all balances add up to {total} instead of {expected}. That includes the prepaid cards, which only orders use',
+    broken: 'After the system has settled, all balances add up to {total} instead of {expected}',
   },
   {
     id: 'chargedOnce',

@@ -96,8 +96,10 @@ export function explainSlowRequest({ f, client, invokedUs }: kit.Operation, view
   ].filter(Boolean)
   if (reasons.length === 0) return null
   const reason = reasons.join(', and ')
-  if (!truth.servers.some((each) => each?.leads)) return `no new leader had been elected yet, and ${reason}`
-  return truth.electedUs > invokedUs ? `it spanned an election, and ${reason}` : reason
+  if (truth.electedUs > invokedUs) return `it spanned an election, and ${reason}`
+  return truth.servers.some((each) => each?.leads)
+    ? reason
+    : `no new leader had been elected yet, and ${reason}`
 }
 
 /** Names an election that took up a good part of the wait. */

@@ -252,7 +252,9 @@ export function describeSilentFallback(primary: NodeId, view: View): AccountEven
 /** An expired lease is major if no failover will follow, because the primary's heartbeats still arrive. */
 export function describeExpiry(node: NodeId, view: View): AccountEvent {
   const { id, memory } = managerIn(view)
-  const text = `${node}’s lease expired`
+  // A paused node's timer fires only when the node resumes.
+  const wasPaused = haltedStatusOf(faultsDuring(view, view.nowUs - 1), node) === 'paused'
+  const text = `${node}’s lease ${wasPaused ? 'had expired during its pause' : 'expired'}`
   if (view.broken?.ignoresLease) return { text: `${text}, which it ignored` }
   const slowness = canTalk(view, id, node) && !memory?.change && describeSlowness(view, id, node)
   if (slowness)

@@ -33,7 +33,7 @@ export const notes = {
   'restarted(epoch, length, committed)':
     '{node} recovers from disk: epoch {epoch}, {length:entries}, of which it replays the {committed} known to be committed',
   'leaseOut(epoch, silentUs)':
-    '{node}’s lease expires after {silentUs:ms} without contact with the failover manager',
+    '{node}’s lease has expired. It last heard from the failover manager {silentUs:ms} ago',
   'cutOff(epoch, silentUs)':
     '{node} has not heard from the failover manager for {silentUs:ms}, so it assumes it is partitioned',
   'leaseBack(epoch, isPrimary)': '{node} is back in contact with the failover manager',

@@ -10,6 +10,8 @@ import {
   type NodeId,
   nodesRunning,
 } from '../../../src/kit/index.ts'
+import { initialMoney } from '../observer/liveness.ts'
+import { totalMoney } from '../observer/sagas.ts'
 import { hasSplitOutcome, requestOf } from '../observer/truth.ts'
 import { accountName, isAccount } from '../protocol/requests.ts'
 import { isSagaIn } from '../protocol/state.ts'
@@ -39,9 +41,16 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
   const cause = explainCause(topic, row, view, writes)
   const acknowledgment = topic === 'lostWrites' && describeFalseAcknowledgment(view, row)
   if (acknowledgment) return `${acknowledgment} ${cause ?? ''}`.trim()
+  if (topic === 'totalAtEnd') return [describeSettledCheck(view), cause ?? []].flat().join('\n')
   const audit = topic === 'partialResults' && view.history.find(({ completedRow }) => completedRow === row)
   if (!audit) return cause
   return `${audit.client}’s audit found $${audit.result} instead of $${sumInitial(view)}. ${cause ?? ''}`.trim()
+}
+
+function describeSettledCheck({ nodes, truth }: View): string {
+  const surplus = totalMoney(nodes) - initialMoney(truth)
+  const error = `The $${Math.abs(surplus)} had been ${surplus > 0 ? 'created' : 'lost'} earlier`
+  return `${error}: this check waits until the system is idle and has had time to recover. Unlike an audit, it also counts unused accounts and prepaid cards.`
 }
 
 function sumInitial({ truth, settings }: View): number {

@@ -52,5 +52,5 @@ function describeOtherSteps(writes: readonly Write[]): string {
   const others = writes.filter((write) => countRuns(write) < 2)
   return sumDeltas(others, isAccount) === 0
     ? ''
-    : ` The total also includes the other steps of ${listNodes(listTransactions(others))} (${describeDeltas(others)}).`
+    : ` The other steps of ${listNodes(listTransactions(others))} were not repeated (net: ${describeDeltas(others)}).`
 }

@@ -41,10 +41,15 @@ export function checkLiveness(truth: Truth, world: WorldView, report: Report): v
 /** Checks that total money is conserved once all sites are idle, under any protocol. */
 function checkMoney(truth: Truth, world: WorldView, report: Report): void {
   if (!isAllIdle(world.nodes)) return
-  const names = Object.keys(truth.initial).filter(isMoney)
-  const before = names.reduce((sum, name) => sum + truth.initial[name]!, 0)
+  const before = initialMoney(truth)
   const now = totalMoney(world.nodes)
   if (now !== before) report.violate('totalAtEnd', now, before)
+}
+
+export function initialMoney({ initial }: Truth): number {
+  return Object.keys(initial)
+    .filter(isMoney)
+    .reduce((sum, name) => sum + initial[name]!, 0)
 }
 
 /** Whether every site is up and has no work in progress. */

@@ -4,6 +4,7 @@ import type { World } from '../../engine/world.ts'
 import type { Sim } from '../system/sim.ts'
 import { milliseconds, pluralize } from '../system/words.ts'
 import { formatThousands } from '../util/result.ts'
+import { summarizeCauses } from './causes.ts'
 import { type Detail, type Findings, type Incidents, incidentsAt, type OutcomeView } from './findings.ts'
 import type { Harm, RunOutcome } from './outcome.ts'
 import { errorFraction } from './requests.ts'
@@ -145,12 +146,12 @@ function toHarm(
   }
 }
 
-/** Gives the cause of the first incident, and that of the latest one with another cause. */
-function explainAll({ explanation, events = [] }: Incidents): string | null {
-  const causes = events.map((each) => ('explanation' in each ? each.explanation : null))
-  const other = causes.findLast((each) => each && each !== explanation)
-  if (!explanation || !other) return explanation
-  return `${explanation} Another cause, for ${causes.filter((each) => each === other).length} of them: ${other}`
+function explainAll({ count, explanation, events = [] }: Incidents): string | null {
+  if (!explanation) return explanation
+  const causes = events.flatMap((each) =>
+    'explanation' in each && each.explanation ? String(each.explanation) : [],
+  )
+  return summarizeCauses(causes.includes(explanation) ? causes : [explanation, ...causes], count)
 }
 
 function toMs(us: number | null): number | null {

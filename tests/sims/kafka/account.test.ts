@@ -35,7 +35,7 @@ test.each([
   ['2000 crash k1; 2500 crash b1; 6000', {}, 'no new leader could be elected'],
   ['2000 crash k1; 2500 crash b2; 9000', {}, 'could not change the ISR'],
   ['2000 crash k1; 4000 heal; 6000', {}, 'k1 forgot its members'],
-  ['2500 crash w1; 7000', {}, /consumer session timeout.*w2 took over.*P0 resumed/s],
+  ['2500 crash w1; 7000', {}, /consumer session timeout.*P0 resumed.*w2 took over/s],
   ['2000 crash w2; 2500 crash w1; 7000', {}, 'no members left'],
   ['2000 lag b2 600; 6000', {}, 'slow link'],
 ])('"%s" with %j is explained by "%s"', async (script, settings, expected) => {

@@ -11,6 +11,7 @@ import type { Timeline } from '../../run/timeline/timeline.ts'
 import { createInterventionLookup, namesOf } from '../../run/words/narrate.ts'
 import {
   type Action,
+  countUserClients,
   groupActions,
   isClientCommand,
   isDegradation,
@@ -344,6 +345,7 @@ export class AccountBuilder {
           isOtherCutActive: this.actions.some(
             (each) => isPartition(each) && each.atUs < action.atUs && action.atUs < each.untilUs,
           ),
+          hasOtherClient: countUserClients(this.actions) > 1,
           nodes: this.spec.nodes,
           servers: sim.servers,
           roles,
@@ -359,7 +361,9 @@ export class AccountBuilder {
  * last intervention, but its first intervention may already have had consequences by then.
  */
 function notBefore(given: Consequence, { row, atUs }: Pick<Consequence, 'row' | 'atUs'>): Consequence {
-  const line = (given.dueUs ?? atUs) < atUs ? { ...given, dueUs: atUs } : given
+  const line = { ...given }
+  if ((line.dueUs ?? atUs) < atUs) line.dueUs = atUs
+  if (line.atUs <= atUs) delete line.isPolled
   if (line.row >= row) return line
   const { until, ...rest } = line
   return { ...rest, row, ...(until !== undefined && until.row > row && { until }) }

@@ -16,6 +16,8 @@ export interface ActionContext {
   readonly names: Names
   readonly isRequest: boolean
   readonly isOtherCutActive: boolean
+  /** True if the user has also sent a request through another client. */
+  readonly hasOtherClient: boolean
   readonly nodes: WorldSpec['nodes']
   /** The names of the server processes. */
   readonly servers: readonly string[]
@@ -36,7 +38,7 @@ export function describeAction(action: Action, context: ActionContext): string {
     phrases.length > MAX_PHRASES ? [phrases[0]!, `made ${phrases.length - 1} more changes`] : phrases
   const doer = findActor(action.id, action.isPlanned)
   if (doer === 'scenario' && client !== null) return `${client} ${joinWithAnd(named)}`
-  return `${doer === 'you' ? 'You' : `The ${doer}`} ${joinWithAnd(named)}${client !== null && context.words.namesClient ? ` as ${client}` : ''}`
+  return `${doer === 'you' ? 'You' : `The ${doer}`} ${joinWithAnd(named)}${client !== null && (context.words.namesClient || context.hasOtherClient) ? ` as ${client}` : ''}`
 }
 
 /**

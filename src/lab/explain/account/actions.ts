@@ -167,3 +167,11 @@ export function endBeforeNext(
 export function lastsPast(action: Action, us: number): boolean {
   return action.untilUs === action.atUs ? !isRepair(action) && !action.isRequest : action.untilUs > us
 }
+
+/** Counts the clients through which the user has sent requests. */
+export function countUserClients(actions: readonly Action[]): number {
+  const requests = actions.filter(({ isRequest, isSetup, isPlanned }) => isRequest && !isSetup && !isPlanned)
+  return new Set(
+    requests.flatMap(({ interventions }) => interventions.map(({ do: each }) => 'node' in each && each.node)),
+  ).size
+}

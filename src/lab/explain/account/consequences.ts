@@ -119,9 +119,9 @@ export function selectLines(
     ...stuck.slice(early),
     ...others.slice(responses),
   ].slice(0, Math.max(responses + Math.min(MIN_BLOCKAGES, stuck.length), MAX_CONSEQUENCES - kept.length))
-  // Within one event: what happened, then the harm's aftermath, then the resulting state.
-  const order = ({ isState, topic, dueUs }: Consequence) =>
-    dueUs ? -1 : isState ? 2 : Number(topic === 'fate')
+  // Within one event: what happened, the harm that it did, the harm's aftermath, and then the resulting state.
+  const order = ({ isState, tone, topic, dueUs }: Consequence) =>
+    dueUs ? -1 : isState ? 3 : topic === 'fate' ? 2 : Number(tone === 'harm')
   return [...kept, ...chosen].sort((a, b) => a.row - b.row || order(a) - order(b))
 }
 
@@ -145,7 +145,7 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon): reado
     ...(mechanism && { mechanism }),
     row: first.row,
     atUs: first.atUs,
-    ...(first.isCondition && { isState: true }),
+    ...(first.isCondition && { isState: true, isPolled: true }),
   }
   const rank = tone === 'stuck' ? 1 : first.isMinor ? 4 : MAJOR_RANK
   if (first.subject === undefined)

@@ -2,6 +2,7 @@
 // was late and then failed counts only as failed. Failures that the outcome no longer counts get a line of their own.
 
 import type { Undoing } from '../../../kit/account/words.ts'
+import { summarizeCauses } from '../../../kit/outcome/causes.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import { formatThousands } from '../../../kit/util/result.ts'
 import { type Horizon, isVisible, until } from './consequences.ts'
@@ -79,7 +80,13 @@ export class HarmTally {
   private summarize(kind: string, visible: readonly Finding[]): HarmLine {
     const topic = isViolation({ topic: kind }) ? VIOLATION : kind
     const findings = visible.filter(({ row }) => row <= Math.max(visible[0]!.row, this.horizon.playheadRow))
-    const { row, atUs, dueUs, explanation } = findings[0]!
+    const { row, atUs, dueUs } = findings[0]!
+    const explanation =
+      findings[0]!.explanation &&
+      summarizeCauses(
+        findings.flatMap((each) => each.explanation ?? []),
+        sumCounts(findings),
+      )
     const place = {
       row,
       atUs,

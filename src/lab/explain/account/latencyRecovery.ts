@@ -89,7 +89,7 @@ function describeWindow(
   const other = shown.map((_, i) => `${milliseconds(otherUs[i]!)} ms`).join(' and ')
   const text = `Latency had recovered: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${actual}, against ${other} without the fault at ${milliseconds(fault.atUs)} ms`
   const { row, atUs } = log.ticks.between(knownUs, knownUs)[0] ?? log.tickAt(knownUs)!
-  return { text, tone: 'event', topic: 'aftermath', isState: true, row, atUs }
+  return { text, tone: 'event', topic: 'aftermath', isState: true, isPolled: true, row, atUs }
 }
 
 /** Returns each of `PERCENTILES`, or null if too few requests were answered. */

@@ -2,8 +2,6 @@
 
 import type { CommandKind } from '../../../engine/intervention.ts'
 
-const GIVEN_ABOVE = 'The cause is given above.'
-
 export interface Account {
   readonly actions: readonly ActionAccount[]
   /** Client-visible failures that are not attributed to any action, in time order. Absent if there are none. */
@@ -61,6 +59,8 @@ export interface Consequence extends AccountLine {
    * explain the line.
    */
   readonly isState?: boolean
+  /** True if a periodic check found the state, which may have begun before `atUs`. */
+  readonly isPolled?: boolean
   /** If the line summarizes several events, this is the last of those events up to the playhead. */
   readonly until?: { readonly row: number; readonly atUs: number; readonly dueUs?: number }
   /** When a wait became too long, if that was between two events. It is shown instead of `atUs`. */
@@ -87,10 +87,12 @@ interface Causes {
   readonly settings?: readonly string[]
 }
 
-/** The times to show for a line: when it began, and when the last of its events happened. */
-export function periodOf(line: Consequence): readonly [number, number] {
-  const last = line.until ?? line
-  return [line.dueUs ?? line.atUs, last.dueUs ?? last.atUs]
+/** Formats when a line began and, if that differs, when the last of its events happened. */
+export function formatPeriod(line: Consequence, formatTime: (us: number) => string): readonly string[] {
+  const [start, ...end] = new Set(
+    [line, line.until ?? line].map(({ dueUs, atUs }) => formatTime(dueUs ?? atUs)),
+  )
+  return [line.isPolled ? `by ${start}` : start!, ...end]
 }
 
 /** Returns the "What happened" data without the lines that come after `row`. */
@@ -108,25 +110,38 @@ export function withoutFuture({ actions, otherHarms = [] }: Account, row: number
  */
 export function listDetails(lines: readonly Consequence[], index: number): readonly string[] {
   const { mechanism, explanation, count, causes } = lines[index]!
-  const told = lines.slice(0, index).flatMap((line) => [line.mechanism ?? [], line.explanation ?? []].flat())
+  const above = lines.slice(0, index)
+  const told = above.flatMap((line) => [line.mechanism ?? [], line.explanation ?? []].flat())
   const isNew = (text: string, earlier: readonly string[]) => earlier.every((each) => !each.includes(text))
   const details = (mechanism?.split('\n') ?? [])
     .filter((text, i, own) => isNew(text, [...told, ...own.slice(0, i)]))
-    .map((text) => abridge(text, told))
+    .map((text) => abridge(text, above))
   if (explanation && isNew(explanation, details.length > 0 ? details : told))
     return [
       ...details,
       causes?.rules && told.includes(explanation) ? 'The same deliberate bug is behind this.' : explanation,
     ]
-  return details.length === 0 && count && mechanism ? [GIVEN_ABOVE] : details
+  return details.length === 0 && count && mechanism
+    ? [referTo(mechanism.split('\n')[0]!, above) ?? mechanism]
+    : details
 }
 
 /** Keeps only the first sentence, if the several that follow have been told. */
-function abridge(text: string, told: readonly string[]): string {
+function abridge(text: string, above: readonly Consequence[]): string {
   const [first, ...rest] = text.split('. ')
-  return rest.length > 1 && told.some((each) => each.includes(rest.join('. ')))
-    ? `${first}. ${GIVEN_ABOVE}`
-    : text
+  const reference = rest.length > 1 && referTo(rest.join('. '), above)
+  return reference ? `${first}. ${reference}` : text
+}
+
+/** Points to the line that first gave a cause. Null if none did. */
+function referTo(cause: string, above: readonly Consequence[]): string | null {
+  const source = above.find(
+    ({ mechanism, explanation }) => mechanism?.includes(cause) || explanation?.includes(cause),
+  )
+  if (source === undefined) return null
+  return source === above.at(-1)
+    ? 'The cause is the same as on the previous line.'
+    : `The cause is given above, under “${source.text.replace(/^Guarantee violated: /, '')}”.`
 }
 
 export function createAccount(actions: Account['actions'], otherHarms: readonly Consequence[]): Account {

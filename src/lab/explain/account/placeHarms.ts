@@ -12,6 +12,7 @@ import type { HarmLine, HarmTally } from './harmLines.ts'
 import { describeMechanisms, tellHarm } from './mechanism.ts'
 import type { Story } from './requestStory.ts'
 import { isBystander, recursWithout } from './sameHarm.ts'
+import { findTippingFault } from './tippingFault.ts'
 
 /** Harm that resumes after this long without any is a new episode, which can have a new cause. */
 const MIN_CALM_US = 2_000_000
@@ -127,7 +128,10 @@ function groupByDirectCause({ blame, actions, tally, isConfirmed }: Run): Groups
       const twin = !finding.mechanism && isSafetyHarm(finding) && explainedAt.get(finding.row)
       const obscurity = (us: number) => rateObscurity(blamed, actions, us)
       const story = tellHarm(twin || finding, tally.horizon.playheadRow, obscurity)
-      const home = findDirectCause(blame, actions, blamed, finding, story)?.id
+      const direct = findDirectCause(blame, actions, blamed, finding, story)
+      const home = (
+        findTippingFault(blame, actions, direct ?? blamed, finding, tally.horizon.playheadUs) ?? direct
+      )?.id
       const moved = move(groups, finding, source, home ?? source)
       if (home !== undefined) isConfirmed.set(moved, home === source)
     }

@@ -32,7 +32,8 @@ export function listRecoveries(
   const bySuccess = new Map<Success, Episode>()
   for (const episode of episodes) {
     const success = findRecovery(blame, actions, episode, lastUs)
-    if (success !== undefined) bySuccess.set(success, episode)
+    if (success !== undefined && !episodes.some((other) => resumesFailing(other, success, playhead)))
+      bySuccess.set(success, episode)
   }
   const recoveries = [...bySuccess].map(([success, episode]) => {
     const owner =
@@ -101,6 +102,17 @@ function nameRecovered(log: FindingLog, { client, harms }: Episode, success: Suc
   const earlier = listSuccesses(log, client, fromUs, success.seenUs - 1)
   if (isOfOtherKind(harms, success) || !earlier.some((each) => isOfOtherKind(harms, each))) return 'Requests'
   return success.f === 'read' ? 'Reads' : 'Writes'
+}
+
+/** Under load, a lull is no recovery if a fault from before it goes on to fail requests. */
+function resumesFailing(
+  { client, cause, harms }: Episode,
+  { row, atUs }: Success,
+  playhead: Playhead,
+): boolean {
+  const isLater = (harm: Finding) =>
+    row < harm.row && harm.row <= playhead.row && requestHarmOf(harm) === 'errors'
+  return client === undefined && cause.atUs <= atUs && harms.some(isLater)
 }
 
 function harmsLater({ client, cause, harms }: Episode, success: Success, playhead: Playhead): boolean {

@@ -56,15 +56,13 @@ export function describeUnrepaired(
   const lasting = now.stuck.find((text) =>
     [log.tickAt(repair.atUs - 1), settled].every((tick) => tick?.stuck.includes(text)),
   )
-  // Overload blocks nothing, but keeps failing requests.
-  const isOverloaded =
-    system.isSampled &&
-    isFailing(log, now) &&
-    log.ticks.between(settled.seenUs, now.seenUs).every((tick) => isFailing(log, tick))
   const line = { tone: 'stuck', topic: 'verdict', isState: true, row, atUs } as const
   if (lasting !== undefined) return [{ ...line, text: lasting }]
-  const text = 'Requests were still failing, and have not recovered since'
-  return isOverloaded ? [{ ...line, text, ...explainLatestFailures(log, now) }] : []
+  // Overload blocks nothing, but keeps failing requests.
+  if (!system.isSampled || !isFailing(log, settled) || !isFailing(log, now)) return []
+  const isConstant = log.ticks.between(settled.seenUs, now.seenUs).every((tick) => isFailing(log, tick))
+  const text = `Requests were still failing, and have ${isConstant ? 'not recovered' : 'failed intermittently'} since`
+  return [{ ...line, text, ...explainLatestFailures(log, now) }]
 }
 
 /** Without the current reason, the repaired fault would seem to be the one that still fails requests. */

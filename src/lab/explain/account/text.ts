@@ -7,9 +7,9 @@ import {
   type AccountLine,
   type Consequence,
   type ControlRun,
+  formatPeriod,
   listControlNotes,
   listDetails,
-  periodOf,
 } from './picture.ts'
 
 const TIME_WIDTH = 12
@@ -41,14 +41,14 @@ function formatColumn(time: string): string {
 
 function formatLines(lines: readonly Consequence[], formatTime: (us: number) => string): readonly string[] {
   return lines.flatMap((line, i) => [
-    `${formatColumn(formatTime(periodOf(line)[0]))}    ${line.text}${formatEnd(line, formatTime)}`,
+    `${formatColumn(formatPeriod(line, formatTime)[0]!)}    ${line.text}${formatEnd(line, formatTime)}`,
     ...listDetails(lines, i).map((detail) => `${' '.repeat(TIME_WIDTH)}      ${detail}`),
   ])
 }
 
 function formatEnd(line: Consequence, formatTime: (us: number) => string): string {
-  const [start, end] = periodOf(line).map((us) => formatTime(us))
-  if (line.topic === 'outage' || start === end) return ''
+  const [, end] = formatPeriod(line, formatTime)
+  if (line.topic === 'outage' || end === undefined) return ''
   return ` (${line.tone === 'harm' ? 'the last at' : line.topic === 'recovery' ? 'for the last client at' : 'by'} ${end} ms)`
 }
 

@@ -62,6 +62,7 @@ export function findVerdict(
     text: state.text,
     topic: 'verdict',
     isState: true,
+    isPolled: true,
     row: tick.row,
     atUs: tick.atUs,
   }

@@ -7,10 +7,13 @@ import type { Order } from '../../../kit/engineTypes.ts'
 const WORKLOAD_OFFSET = 100
 
 export function withDistinctValue(order: Order, { settings, interventions }: World): Order {
-  if (order.name !== 'write' || typeof order.value !== 'number' || !settings.workloadEveryUs) return order
+  const [, prefix, number] = /^([a-z]*)(\d+)$/.exec(String(order.value)) ?? []
+  if (!['write', 'append'].includes(order.name) || number === undefined || !settings.workloadEveryUs)
+    return order
+  const toValue = (n: number) => (typeof order.value === 'number' ? n : `${prefix}${n}`)
   // A write that waits in its client's queue is not in the history yet.
   const taken = new Set(interventions.map(({ do: each }) => each.kind === 'tell' && each.order.value))
-  let value = order.value + WORKLOAD_OFFSET
-  while (taken.has(value)) value++
-  return { ...order, value }
+  let next = Number(number) + WORKLOAD_OFFSET
+  while (taken.has(toValue(next))) next++
+  return { ...order, value: toValue(next) }
 }

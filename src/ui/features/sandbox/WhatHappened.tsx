@@ -8,9 +8,9 @@ import {
   type AccountLine,
   type ActionAccount,
   type Consequence,
+  formatPeriod,
   listControlNotes,
   listDetails,
-  periodOf,
 } from '../../../lab/explain/account/picture.ts'
 import type { SandboxPicture } from '../../../lab/session/sandbox/picture.ts'
 import type { LabState } from '../../../lab/session/state.ts'
@@ -224,7 +224,7 @@ function Consequences({ lines, formatTime, seenRow, reachedRow }: ConsequencesPr
           // The React key must not depend on the line's text. That text counts requests up to the playhead, so it
           // changes when "Why?" moves the playhead.
           <li key={`${line.row} ${i - all.findIndex(({ row }) => row === line.row)}`} data-tone={line.tone}>
-            <Line line={line} time={formatPeriod(line, formatTime)} reachedRow={reachedRow} />
+            <Line line={line} time={formatPeriod(line, formatTime).join('\nto ')} reachedRow={reachedRow} />
             {listDetails(all, i).map((text) => (
               <Detail key={text} text={text} />
             ))}
@@ -233,11 +233,6 @@ function Consequences({ lines, formatTime, seenRow, reachedRow }: ConsequencesPr
         ))}
     </ol>
   )
-}
-
-/** A line that sums up several events shows the times of the first and the last. */
-function formatPeriod(line: Consequence, formatTime: (us: number) => string): string {
-  return [...new Set(periodOf(line).map(formatTime))].join('\nto ')
 }
 
 function Miss({ line, reachedRow }: { line: Consequence; reachedRow: number }) {

@@ -49,10 +49,10 @@ describe('each system', () => {
       await run('quorum', { line: 'n*3 + c*2', settings: { ...IDLE, r: 1, w: 1 } }, script),
     ).toMatchInlineSnapshot(`
       [
-        "You wrote x=3 → Acknowledged with a copy on every replica",
+        "You wrote x=3 as c1 → Acknowledged with a copy on every replica",
         "You cut off n2 and c2 from the rest → 1 read returned stale data",
-        "You wrote x=7 → Acknowledged without n2",
-        "You read x → c2 got x=3, which is stale: x=7 was acknowledged",
+        "You wrote x=7 as c1 → Acknowledged without n2",
+        "You read x as c2 → c2 got x=3, which is stale: x=7 was acknowledged",
       ]
     `)
   })

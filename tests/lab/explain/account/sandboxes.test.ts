@@ -189,11 +189,11 @@ test('paxos: an adopted value, a minority and a majority of crashed acceptors', 
     '1000 c1 write key=x value=1; 1110 crash p1; 1500 c2 write key=x value=2; 4000 crash a1; 4500 c2 write key=y value=3; 7000 crash a2; 8000'
   expect(await run('paxos', IDLE, script)).toMatchInlineSnapshot(`
     [
-      "You wrote x=1 → c1 had no result within the client timeout → c1 had retried at p2. Chosen: 3 of 3 acceptors accepted it",
-      "You crashed p1 → x=1 was chosen when a1 and a3 accepted it, but p1 was down and could not tell the client → p2 adopted x=1, which p1 had proposed → 1 request waited past the client timeout → c1 timed out on p1 and retried at p2 → Outcome of c1’s interrupted write x=1: it succeeded, and the value was chosen at 1,110 ms → Requests from c1 succeeded again",
-      "You wrote x=2 → Declined: x=1 had been chosen",
+      "You wrote x=1 as c1 → c1 had no result within the client timeout → c1 had retried at p2. Chosen: 3 of 3 acceptors accepted it",
+      "You crashed p1 → x=1 was chosen when a1 and a3 accepted it, but p1 was down and could not tell the client → p2 adopted x=1, which p1 had proposed → c1 timed out on p1 and retried at p2 → 1 request waited past the client timeout → Outcome of c1’s interrupted write x=1: it succeeded, and the value was chosen at 1,110 ms → Requests from c1 succeeded again",
+      "You wrote x=2 as c2 → Declined: x=1 had been chosen",
       "You crashed a1 → No request failed: 2 of 3 acceptors still formed a majority",
-      "You wrote y=3 → Chosen by a2 and a3, without a1",
+      "You wrote y=3 as c2 → Chosen by a2 and a3, without a1",
       "You crashed a2 → Only 1 of 3 acceptors is available, so no value can be chosen",
     ]
   `)
@@ -260,7 +260,7 @@ test('gossip: a crash is detected, a cut link is bypassed, and a paused member i
       "You looked up the instances → c1 got a list of 5 instances, including n3, which was down",
       "You restarted n3 → n3 restarted with a fresh list, in which every member was alive → n3 rejoined with a higher incarnation number → All running members listed each other as alive again → c1 refreshed its list from n1 and used n3 again → No request failed: every member listed all the others as alive",
       "You cut the link between n1 and n2 → No request failed: indirect probes can bypass the cut → n2 reached n1 with an indirect probe through n3",
-      "You paused n4 → n5 suspected n4 → 1 false positive: a live member was declared dead → n5 declared n4 dead → 1 request ended with an unknown outcome → Requests succeeded again → c1 refreshed its list from n1 and stopped using n4",
+      "You paused n4 → n5 suspected n4 → n5 declared n4 dead → 1 false positive: a live member was declared dead → 1 request ended with an unknown outcome → Requests succeeded again → c1 refreshed its list from n1 and stopped using n4",
       "You resumed n4 → n4 rejoined with a higher incarnation number → n4’s refutation reached n3, the last member that listed it as dead → c1 refreshed its list from n1 and used n4 again → No request failed: indirect probes can bypass the cut",
     ]
   `)

@@ -1,0 +1,36 @@
+// Under load, a system can absorb a slowdown until a further fault takes its spare capacity. The requests then still
+// fail at the slow component, but it is the later fault that made them fail.
+
+import { type Action, isDegradation, isRepair, isSlight } from './actions.ts'
+import { type Evidence, MAX_APART_US } from './faultSets.ts'
+import { type Finding, requestHarmOf } from './findings.ts'
+
+/** Each tested fault costs one rerun, which all harms share. */
+const MAX_TESTED = 2
+const MIN_FAILURE_RATIO = 5
+
+/** Returns the fault after `slowdown` that has multiplied such failures so far. */
+export function findTippingFault(
+  { log, oracle, system }: Evidence,
+  actions: readonly Action[],
+  slowdown: Action | undefined,
+  finding: Finding,
+  playheadUs: number,
+): Action | undefined {
+  if (!system.isSampled || !slowdown || !isDegradation(slowdown) || requestHarmOf(finding) !== 'errors')
+    return undefined
+  const isNeeded = (fault: Action): boolean => {
+    const untilUs = Math.min(playheadUs, fault.atUs + MAX_APART_US)
+    const rerun = oracle.reruns.runEdited({ removed: [fault] }, 'events', untilUs)
+    // Only failures with this mechanism count. Those that the later fault caused directly prove nothing about them.
+    const [actual, without] = [log, rerun].map((each) =>
+      each.countBetween(finding.topic, fault.atUs, untilUs),
+    )
+    return actual! >= MIN_FAILURE_RATIO * Math.max(1, without!)
+  }
+  return actions
+    .filter((each) => slowdown.atUs < each.atUs && each.atUs <= finding.seenUs)
+    .filter((each) => !each.isRequest && !isRepair(each) && !isSlight(each))
+    .slice(-MAX_TESTED)
+    .findLast(isNeeded)
+}
