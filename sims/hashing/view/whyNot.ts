@@ -301,8 +301,11 @@ function unreadyText(view: PictureView, { id, disk, memory }: Node<'store'>, epo
   if ((disk.view?.epoch ?? 0) < epoch) return `${id} does not have cluster map ${epoch} yet`
   const sources = memory?.pull?.sources ?? {}
   const silent = Object.keys(sources).filter((source) => sources[source]!.items === null)
+  const wiped = Object.keys(sources).filter((source) => sources[source]!.wasWiped)
+  const caveat =
+    wiped.length > 0 ? `, and the list from ${joinWithAnd(wiped)} may be incomplete after a wipe` : ''
   return silent.length > 0
-    ? `${id} has no list of keys from ${joinWithAnd(silent)} yet`
+    ? `${id} has no list of keys from ${joinWithAnd(silent)} yet${caveat}`
     : `${id} is still receiving keys in batches`
 }
 

@@ -149,3 +149,15 @@ test('a spare that was told to join is joining at once, so “Add a node” take
   const joining = frame.cluster.nodes.filter(({ role }) => role === 'joining')
   expect(joining.map(({ id }) => id)).toEqual(['D'])
 })
+
+test('a move that cannot rely on a wiped source says so', async () => {
+  await run(
+    '&set=copies:2',
+    [1_000, { kind: 'crash', node: 'A', loseDisk: true }],
+    [1_100, { kind: 'restart', node: 'A' }],
+    [1_900, cut('B', 'D')],
+    [2_000, { kind: 'tell', node: 'D', order: { name: 'join' } }],
+  )
+  expect((await cardsAt(5_000)).D!.reason).toContain('that of a wiped node may be incomplete')
+  expect(JSON.stringify(await lab.whyNot())).toContain('the list from A may be incomplete after a wipe')
+})

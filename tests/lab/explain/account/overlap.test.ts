@@ -178,7 +178,9 @@ test('a harm that needed two faults is listed under the one that its mechanism m
   expect(about('lostWrites')).toMatchObject([
     { under: 'You crashed a2 and wiped its disk', explanation: expect.stringContaining('you crashed a1') },
   ])
-  expect(about('loss')).toMatchObject([{ under: 'You wrote x=77 as Alice', text: 'The write was later lost' }])
+  expect(about('loss')).toMatchObject([
+    { under: 'You wrote x=77 as Alice', text: 'The write was later lost' },
+  ])
 })
 
 test('under load too, failures are listed under the fault that their mechanism mentions', async () => {
