@@ -235,7 +235,7 @@ export function outcome({ truth }: kit.OutcomeView<Truth, System>): kit.Findings
   const { falsePositives, misrouted, latestCrash } = truth
   const toMs = (us: number | null = null) => (us === null ? null : us / 1000)
   const misroutedText = `${kit.pluralize(misrouted.count, 'request')} sent to a crashed instance`
-  const falseText = `${kit.pluralize(falsePositives.count, 'false positive')}: ${falsePositives.count === 1 ? 'a running member was' : 'running members were'} declared dead`
+  const falseText = `${kit.pluralize(falsePositives.count, 'false positive')}: a running member was declared dead`
   return {
     details: [
       kit.harmfulDetail('misroutedRequests', 'requests sent to a crashed instance', misrouted, misroutedText),
