@@ -20,6 +20,7 @@ import {
   describeLeaseExpiry,
   describePromotion,
   describeSuspicion,
+  explainRejection,
   findExcludedReplicas,
   findMissedFailovers,
 } from './account/failover.ts'
@@ -155,7 +156,7 @@ export const account: AccountWords<LoadSystem> = {
         subject: node,
         text: `resent calls to ${server}, one of them after ${milliseconds(waitUs)} ms`,
         mechanism: isRejected
-          ? `${previous} had rejected that call${isKafka(findNode(view, previous)) ? '' : ', because it could not serve as the leader at the time'}.`
+          ? `${previous} had rejected that call${isKafka(findNode(view, previous)) ? '' : `, because ${explainRejection(view, previous, server, waitUs)}`}.`
           : `That call had gone to ${previous}, and no reply had arrived.`,
       }
     },

@@ -13,6 +13,7 @@ import {
   joinWithAnd,
   listNodes,
   mayStillArrive,
+  meanLatencyUs,
   milliseconds,
   type NodeId,
   nodesRunning,
@@ -83,8 +84,7 @@ export const account: AccountWords<System> = {
       const { counts, truncatedUs } = view.truth.regions.find(({ id }) => id === peer)!
       // Anti-entropy often resends writes that are still in flight, or that arrived after the digest was sent.
       const lacking = log.filter((write) => !hasSeen(counts, write))
-      const isMissed = (write: Write) =>
-        isOverdue(write.id, view) || peer in view.truth.lineage[write.id]!.unreachable
+      const isMissed = (write: Write) => hasMissed(peer, write, view)
       if (!lacking.some(isMissed)) return null
       // Catching up after a crash has its own topic, because a partition may cause other repairs in the same run.
       const isAfterCrash = lacking.some(({ id }) => {
@@ -267,6 +267,13 @@ function describeMerge(
   }
 }
 
+/** A write that is still crossing a slow link is late, but has not been missed. */
+function hasMissed(peer: NodeId, write: Write, view: View): boolean {
+  const { acceptedUs, unreachable } = view.truth.lineage[write.id]!
+  const transitUs = meanLatencyUs(faultsDuring(view, acceptedUs), regionOf(write), peer)
+  return peer in unreachable || view.nowUs - acceptedUs >= MIN_MISSED_US + transitUs
+}
+
 function isOverdue(id: number, { truth, nowUs }: View): boolean {
   return nowUs - truth.lineage[id]!.acceptedUs >= MIN_MISSED_US
 }
@@ -360,18 +367,13 @@ function reply(operation: Operation, view: View): string | null {
   return `${verb} while only ${listNodes(holders)} ${f === 'withdraw' ? 'knew of' : 'had'} it${balance}`
 }
 
-function resolution({ id, client, f, completedUs }: Operation, view: View): string | null {
+function resolution({ id, client, completedUs }: Operation, view: View): string | null {
   const write = view.truth.lineage[id]?.write
   if (write !== undefined && view.truth.regions.some(({ counts }) => hasSeen(counts, write)))
     return `took effect anyway: ${regionOf(write)} ${view.truth.lineage[id]!.acceptedUs > (completedUs ?? view.nowUs) ? `accepted it after ${client} had given up` : 'had accepted it'}`
   const isCarrier = (message: object) =>
     ('id' in message && message.id === id) || (write !== undefined && 'writes' in message)
-  // Only a withdrawal is ever forwarded, so any other request can be queued only in the client's region.
-  const region = write === undefined && f !== 'withdraw' ? findRegion(client, view) : undefined
-  const faults = view.faults.filter(
-    ({ command }) => !region || !('node' in command) || command.node === region,
-  )
-  if (mayStillArrive({ faults, inFlight: () => view.inFlight!() }, isCarrier)) return null
+  if (mayStillArrive(view, isCarrier)) return null
   return write === undefined ? 'never took effect: no region accepted it' : 'left no copy in any region'
 }
 

@@ -166,7 +166,7 @@ function sortByInterest(records: readonly LogRecord[]): readonly LogRecord[] {
 }
 
 function describeLoss(log: readonly LogRecord[], forgotten: readonly LogRecord[]): string {
-  const start = `lost ${log.length === 0 ? 'all' : 'some'} acceptor state and forgot`
+  const start = `had lost ${log.length === 0 ? 'all' : 'some'} acceptor state and forgotten`
   const isOnDisk = ({ key, value }: LogRecord) => log.some((each) => each.key === key && each.value === value)
   const acceptances = forgotten.filter(({ value }) => value !== null)
   const accepted = sortByInterest(acceptances)
@@ -321,7 +321,10 @@ function findDuel({ nodes }: View, able: readonly NodeId[]): readonly Condition[
   const rivals = losing.filter(({ key }) => key === losing[0]!.key).map(({ id }) => id)
   if (rivals.length < 2) return []
   return [
-    stuck('duel', `${listNodes(rivals)} [keep|kept] preempting each other’s ballots for ${losing[0]!.key}`),
+    stuck(
+      'duel',
+      `${listNodes(rivals)} [keep|kept] preempting each other’s ballots for ${losing[0]!.key} (livelock)`,
+    ),
   ]
 }
 

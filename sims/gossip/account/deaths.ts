@@ -179,7 +179,7 @@ export function describeRefutation(_: unknown, node: kit.NodeId, view: View): ki
     return {
       topic: 'flaps',
       continues: own.continues,
-      text: `${node} rejoined again after another false positive`,
+      text: `${node} rejoined after another false positive`,
       repeats: (count) =>
         count === 1
           ? `${node} rejoined once more`

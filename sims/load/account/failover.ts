@@ -149,3 +149,14 @@ export function describeLeaseExpiry(node: NodeId, view: View): AccountEvent {
     isMinor: true,
   }
 }
+
+/** Says why `previous` rejected a call that is now resent to `server`, as a clause. */
+export function explainRejection(view: View, previous: NodeId, server: NodeId, waitUs: number): string {
+  const manager = boxPlan(findNode(view, previous)).shard?.manager
+  if (!manager || previous !== server) return 'it could not serve as the leader at the time'
+  const isUnhindered = faultsDuring(view, view.nowUs - waitUs, view.nowUs).faults.every(
+    ({ command }) => 'node' in command && command.node !== server && command.node !== manager,
+  )
+  const fence = `${manager} briefly fences the primary whenever it changes the replica set`
+  return isUnhindered ? fence : `it had no lease or was fenced: ${fence}`
+}

@@ -8,6 +8,7 @@ import {
   haltedStatusOf,
   hasDiskWipe,
   listNodes,
+  mayStillArrive,
   milliseconds,
   type NodeId,
   nodesRunning,
@@ -74,8 +75,7 @@ export function resolution(operation: Operation, view: View): string | null {
 /** True if the value is on a node or in a message, including one that may be queued at a paused or slow node. */
 function mayBeProposed({ key, value }: Operation, view: View): boolean {
   return (
-    view.faults.some(({ command }) => ['pause', 'slow', 'hold'].includes(command.kind)) ||
-    view.inFlight?.().some(({ message }) => 'key' in message && message.key === key) === true ||
+    mayStillArrive(view, (message) => 'key' in message && message.key === key) ||
     nodesRunning(view.nodes, 'proposer').some(({ memory }) => memory !== null && key in memory.attempts) ||
     nodesRunning(view.nodes, 'acceptor').some(({ disk }) =>
       disk.log.some((record) => record.key === key && record.value === value),

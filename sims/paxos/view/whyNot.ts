@@ -46,14 +46,8 @@ function explainSlowPath(view: PictureView, { client, f }: kit.Operation): kit.F
     return obstacle(`${proposer} is slow, so the request and every acceptor’s reply wait in its queue`)
   if (isSyncingSlowly(view, node))
     return obstacle(`${proposer} has a slow disk, and must fsync its ballot before phase 2`)
-  const acceptors = kit.nodesRunning(view.nodes, 'acceptor')
-  const quorumUs =
-    acceptors
-      .filter(({ id }) => kit.canTalk(view, proposer, id))
-      .map(({ id }) => kit.meanLatencyUs(view, proposer, id))
-      .sort((a, b) => a - b)[quorumSize(acceptors.length, view.broken) - 1] ?? 0
+  const quorumUs = quorumLatencyUs(view, proposer)
   const clientUs = kit.meanLatencyUs(view, client, proposer)
-  const slowLinks = (us: number) => `slow (${kit.milliseconds(us)} ms one way)`
   if (clientUs >= SLOW_LINK_US && clientUs > quorumUs)
     return obstacle(`The link from ${client} to ${proposer} is ${slowLinks(clientUs)}`)
   if (quorumUs < SLOW_LINK_US) return null
@@ -64,6 +58,19 @@ function explainSlowPath(view: PictureView, { client, f }: kit.Operation): kit.F
     )
   const trips = isBasic ? 'three round trips: request, prepare and accept' : 'several hops'
   return obstacle(`${proposer}’s links are ${slowLinks(quorumUs)}, and a ${f} takes ${trips}`)
+}
+
+function slowLinks(us: number): string {
+  return `slow (${kit.milliseconds(us)} ms one way)`
+}
+
+/** The one-way latency to the farthest member of the proposer's nearest quorum, or 0 if it reaches none. */
+function quorumLatencyUs(view: PictureView, proposer: kit.NodeId): number {
+  const acceptors = kit.nodesRunning(view.nodes, 'acceptor')
+  const latenciesUs = acceptors
+    .filter(({ id }) => kit.canTalk(view, proposer, id))
+    .map(({ id }) => kit.meanLatencyUs(view, proposer, id))
+  return latenciesUs.sort((a, b) => a - b)[quorumSize(acceptors.length, view.broken) - 1] ?? 0
 }
 
 function isSyncingSlowly(view: PictureView, { id, unsyncedWrites }: PictureView['nodes'][number]): boolean {
@@ -86,9 +93,13 @@ function explainProposer(view: PictureView, id: kit.NodeId, client: kit.NodeId, 
   const slowness = isAsking ? explainSlowAcceptors(view, id, attempt.replies, reachable) : null
   // One rejection is routine and needs no fsync, so it explains less of the wait than a slow quorum does.
   if (slowness !== null && attempt.rejections <= 1) return slowness
+  const preempted = `A higher ballot has preempted ${id}, so it had to start over (attempt ${attempt.rejections + 1})`
+  const quorumUs = quorumLatencyUs(view, id)
   if (attempt.rejections > 0)
     return obstacle(
-      `A higher ballot has preempted ${id}, so it had to start over (attempt ${attempt.rejections + 1})`,
+      quorumUs < SLOW_LINK_US
+        ? preempted
+        : `${preempted}, and each phase needs an acceptor whose link is ${slowLinks(quorumUs)}`,
     )
   if (attempt.phase === 'queued') return progress(`${id} has to become the leader first`)
   const phase = attempt.phase === 'prepare' ? 1 : 2

@@ -41,7 +41,7 @@ function explainCandidacy(
   if (isTransfer && transfer?.to === node && transfer.term === term - 1)
     return {
       topic: 'fullLeader',
-      text: `${transfer.from} rejected a write for lack of disk space, and asked ${node} to start an election`,
+      text: `${node} started an election at the request of ${transfer.from}, which had rejected a write for lack of disk space`,
     }
   const special =
     isTransfer || why === 'told'

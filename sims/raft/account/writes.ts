@@ -1,6 +1,6 @@
 // Describes what became of a write whose client gave up.
 
-import { type AccountView, milliseconds, type Operation } from '../../../src/kit/index.ts'
+import { type AccountView, mayStillArrive, milliseconds, type Operation } from '../../../src/kit/index.ts'
 import { isSameEntry } from '../observer/truth.ts'
 import { compactedIndex, entryAt } from '../protocol/log.ts'
 import { isJsonEqual, isRegistered } from '../protocol/machine.ts'
@@ -45,7 +45,7 @@ export function resolution(operation: Operation, view: View): string | null {
   const lastTerm = committed.at(-1)?.entry.term ?? 0
   const canCommit = copies.some(({ index, term }) => index > committed.length && term >= lastTerm)
   const isKept = view.broken?.noTruncate && copies.length > 0
-  if (canCommit || isKept || mayStillArrive(operation, view)) return null
+  if (canCommit || isKept || mayStillBeAccepted(operation, view)) return null
   return copies.length === 0
     ? 'never took effect: no leader accepted it'
     : `never took effect: ${leaders[`t${copies[0]!.term}`]} appended it, but a later leader did not have that entry`
@@ -66,15 +66,12 @@ function findUncommittedCopies(operation: Operation, { truth }: View): { index: 
  * True if a copy of the request may be in flight, or queued at a paused or slow server. Such a copy is harmless once
  * the client's session has executed a later write.
  */
-function mayStillArrive({ id, client }: Operation, view: View): boolean {
+function mayStillBeAccepted({ id, client }: Operation, view: View): boolean {
   const isSuperseded = view.history
     .slice(id + 1)
     .some((each) => each.client === client && each.f !== 'read' && each.outcome === 'ok')
   if (isSuperseded && !view.broken?.noDedup && view.settings.sessionTtlUs === 0) return false
-  return (
-    view.faults.some(({ command }) => ['pause', 'slow', 'hold'].includes(command.kind)) ||
-    view.inFlight?.().some(({ message }) => message.type === 'ClientRequest') === true
-  )
+  return mayStillArrive(view, ({ type }) => type === 'ClientRequest')
 }
 
 /** A retry appends its request again, but the client is answered when the first copy commits. */

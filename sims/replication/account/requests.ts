@@ -214,15 +214,7 @@ export function resolution({ id }: Operation, view: View): string | null {
   }
   const isCarrier = (message: ReplicationMessage) =>
     message.type === 'Request' ? idOf(message) === write.id : carriesEntry(message, write.id)
-  // The failover manager never receives writes, so none can be queued there.
-  const manager = nodesRunning(view.nodes, 'master')[0]!.id
-  const faults = view.faults.filter(({ command }) => !('node' in command) || command.node !== manager)
-  if (
-    mayStillArrive({ faults, inFlight: () => view.inFlight!() }, (message) =>
-      isCarrier(message as ReplicationMessage),
-    )
-  )
-    return null
+  if (mayStillArrive(view, (message) => isCarrier(message as ReplicationMessage))) return null
   return write.sinceUs < 0 ? 'never took effect: no replica has it' : 'took effect, but was then lost'
 }
 

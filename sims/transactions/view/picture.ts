@@ -175,6 +175,7 @@ export function resultText({
   if (outcome === 'unknown') return 'outcome unknown'
   if (outcome === 'fail' && result === 'tooFew')
     return f === 'order' ? 'out of stock or funds' : failureText(result, false)
+  if (outcome === 'fail' && result === null) return 'timed out'
   if (outcome === 'fail') return ABORTED[String(result)] ?? 'aborted'
   return result === null ? 'done' : `total $${String(result)}`
 }

@@ -93,11 +93,11 @@ export function explainSilence(view: Network, client: NodeId, server: NodeId): s
     : `${server} is reachable now, but ${client}’s request or the reply was dropped earlier`
 }
 
-/** True if a matching message is in flight, or could be queued at a paused or slow node or on a held link. */
+/** True if a matching message is in flight or queued at a paused or slow node, or could be on a held link. */
 export function mayStillArrive(
   view: Pick<WorldView, 'faults' | 'inFlight'>,
   isMeant: (message: Message) => boolean,
 ): boolean {
-  if (view.faults.some(({ command }) => ['pause', 'slow', 'hold'].includes(command.kind))) return true
+  if (view.faults.some(({ command }) => command.kind === 'hold')) return true
   return view.inFlight?.().some(({ message }) => isMeant(message)) ?? true
 }

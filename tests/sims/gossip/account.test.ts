@@ -110,7 +110,7 @@ test('repeated deaths under one fault are reported as flapping', async () => {
 
 test('a flapping member is seen to rejoin again', async () => {
   const session = open('gossip/sandbox', { seed: '2109', settings: { suspicionUs: 0, indirectProbes: 0 } })
-  expect(await explained(play(session, '2500 sever n1,n3; 9000'))).toContain('n1 rejoined again')
+  expect(await explained(play(session, '2500 sever n1,n3; 9000'))).toContain('n1 rejoined after another')
 })
 
 test('a crash does not change how the deaths across a partition are reported', async () => {

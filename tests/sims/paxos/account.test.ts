@@ -42,7 +42,7 @@ test('a read that finds a chosen register empty names the acceptors that forgot 
     '2000 c1 write key=x value=5; 3000 wipe a1; 3100 wipe a2; 3500 crash a3,p1,p2; 4000 restart a1,a2,p1,p2; 5000 c2 read key=x; 9000',
   )
   expect(text).toContain('had accepted x=5 but lost that record in a disk wipe, so the read found no value')
-  expect(text).toContain('forgot accepting x=5')
+  expect(text).toContain('forgotten accepting x=5')
 })
 
 test('a slow acceptor is reported only once every quorum needs it', async () => {

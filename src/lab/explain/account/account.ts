@@ -20,7 +20,7 @@ import {
   isRepair,
 } from './actions.ts'
 import { describeAction } from './actionText.ts'
-import { describeAftermath } from './aftermath.ts'
+import { describeAftermath, describeLingering } from './aftermath.ts'
 import { Blame } from './blame.ts'
 import { addCauses } from './causes.ts'
 import { type Horizon, listEvents, type Ranked, selectLines } from './consequences.ts'
@@ -228,6 +228,7 @@ export class AccountBuilder {
       ...describeTrigger(this, action, this.run.timeline.trace),
       ...describeRestarts(this, action, own),
       ...describeRemainingCuts(this, action),
+      ...describeLingering(this, action, harms),
       ...[...kept, ...quiet].map((line) => this.addEffect(action, line, horizon)),
       ...aftermath,
     ]

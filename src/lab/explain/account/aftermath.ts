@@ -1,14 +1,20 @@
-// Says what a repair meant for the harm to data that its fault had been doing.
+// Says what a repair meant for the harm that its fault had been doing.
 
+import type { CommandKind } from '../../../engine/intervention.ts'
 import { type Action, isEndedBy, isRepair } from './actions.ts'
 import type { Subject } from './causes.ts'
 import { until } from './consequences.ts'
 import { listSuccesses } from './episodes.ts'
-import { type FindingLog, isSafetyHarm, sumCounts } from './findings.ts'
+import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, sumCounts } from './findings.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { isWrongAnswer } from './recoveryText.ts'
 import { lowerFirst } from './replyText.ts'
+
+const LINGERING: Partial<Record<CommandKind, string>> = {
+  slowDisk: 'Any fsync that had already begun still ran at the slow speed',
+  latency: 'Any message that was already in flight kept its delay',
+}
 
 export function describeAftermath(
   subject: Subject,
@@ -27,6 +33,28 @@ export function describeAftermath(
   ]
 }
 
+/** Ending a slowdown does not speed up what has already begun, so requests can suffer from it after the repair. */
+export function describeLingering(
+  { actions, blame }: Subject,
+  repair: Action,
+  harms: ReadonlyMap<string, readonly PlacedHarm[]>,
+): readonly Consequence[] {
+  const { row, atUs } = blame.log.occurrences.get(repair.id)!
+  const isLater = (harm: Finding) => harm.row > row && requestHarmOf(harm) !== null
+  const texts = actions
+    .filter((fault) => isRepair(repair) && isEndedBy(fault, repair))
+    .filter(({ id }) => harms.get(id)?.some(({ findings }) => findings.some(isLater)))
+    .flatMap(({ interventions }) => interventions.flatMap((each) => LINGERING[each.do.kind] ?? []))
+  return [...new Set(texts)].map((text) => ({
+    text,
+    tone: 'event',
+    topic: 'aftermath',
+    isState: true,
+    row,
+    atUs,
+  }))
+}
+
 function describeContinued(
   { blame, describe }: Subject,
   repair: Action,
@@ -38,7 +66,7 @@ function describeContinued(
   if (!first?.counted || !isSafetyHarm(first) || first === findings[0]) return null
   if (count !== sumCounts(findings)) return null
   const harm = lowerFirst(first.counted(sumCounts(later)), blame.spec.nodes)
-  const text = `Part of the harm under “${describe(fault)}” came after this: ${harm}`
+  const text = `Even after this, ${harm}, as already counted under “${describe(fault)}”`
   const { row, atUs, mechanism } = first
   const line = { text, ...(mechanism && { mechanism }), row, atUs, ...until(first, later.at(-1)!) }
   return { ...line, tone: 'event', topic: 'aftermath', isState: true }

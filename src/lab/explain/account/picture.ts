@@ -92,7 +92,7 @@ export function formatPeriod(line: Consequence, formatTime: (us: number) => stri
   const [start, ...end] = new Set(
     [line, line.until ?? line].map(({ dueUs, atUs }) => formatTime(dueUs ?? atUs)),
   )
-  return [line.isPolled ? `by ${start}` : start!, ...end]
+  return [line.isPolled ? `≈ ${start}` : start!, ...end]
 }
 
 /** Returns the "What happened" data without the lines that come after `row`. */

@@ -183,6 +183,7 @@ function listPartialRecoveries(
     // While a fault harms only some requests, such as those for one node, an answer is no news.
     if (ender === undefined && !isLast && (!isFinalKnown || isStuckAfter(blame.log, first.client, atUs)))
       continue
+    if (ender === undefined && [...lines.values()].flat().some(({ line }) => line.row === row)) continue
     const line: Consequence = {
       text: `${first.client} got an answer again${isLast ? '' : `, but ${MORE_HARM}`}`,
       tone: 'event',

@@ -21,7 +21,7 @@ test.each([
     /Outcome of c1’s interrupted write x=4: the client retried, and n3 committed it in term 2/,
   ],
   ['local-read-redirected', /got no reply from n5 \(unreachable\)\.\n.*c1 retried at n1 and got x=5/],
-  ['paxos-forgot-value', /forgot ballot 3, but still had r2=30/],
+  ['paxos-forgot-value', /forgotten ballot 3, but still had r2=30/],
 ])('%s', async (name, expected) => {
   expect(await replay(name)).toMatch(expected)
 })

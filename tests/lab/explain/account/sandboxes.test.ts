@@ -227,8 +227,8 @@ test('paxos: a restarted acceptor says what it recovered or forgot', async () =>
     [
       "You restarted a3 → a3 had no promises or accepted values to recover → Every proposer reaches every acceptor",
       "You restarted a3 → a3 recovered promises and accepted values from disk → Every proposer reaches every acceptor",
-      "You restarted a3 → a3 lost all acceptor state and forgot accepting x=1 → Every proposer reaches every acceptor",
-      "You restarted a3 → a3 lost all acceptor state and forgot accepting y=2 and 1 other value → Every proposer reaches every acceptor",
+      "You restarted a3 → a3 had lost all acceptor state and forgotten accepting x=1 → Every proposer reaches every acceptor",
+      "You restarted a3 → a3 had lost all acceptor state and forgotten accepting y=2 and 1 other value → Every proposer reaches every acceptor",
     ]
   `)
 })
@@ -248,7 +248,7 @@ test('paxos: dueling proposers are a stuck system', async () => {
   const listStuck = () => account.conditions!(world as never).filter(({ tone }) => tone === 'stuck')
   world.advanceTo(1)
   while (listStuck().length === 0 && world.step(place.scenario.durationUs));
-  expect(listStuck()[0]?.text).toBe('p1 and p2 [keep|kept] preempting each other’s ballots for x')
+  expect(listStuck()[0]?.text).toBe('p1 and p2 [keep|kept] preempting each other’s ballots for x (livelock)')
 })
 
 test('gossip: a crash is detected, a cut link is bypassed, and a paused member is a false positive', async () => {
