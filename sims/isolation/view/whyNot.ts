@@ -26,7 +26,7 @@ export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
 function explain(view: PictureView, operation: Operation): [say: string, isProgressing: boolean] {
   const { id, client, abandonedUs } = operation
   const server = findDatabase(view)
-  const isIts = (message: Message) => 'n' in message && message.n === id
+  const isIts = (message: Message) => message.type !== 'Busy' && 'n' in message && message.n === id
   if (abandonedUs !== undefined) return [`${client} crashed and no longer waits`, false]
   if (haltText(view, client) !== null) return [`${client} ${haltText(view, client)}`, false]
   const holder = findBlocker(server.memory?.store, operation)

@@ -132,7 +132,11 @@ function checkCommit(check: Check, partition: Partition, entry: Entry): void {
         world,
         sequence === null ? 'Only an idempotent producer, with acks=all, protects against this.' : null,
       )
-    recordMechanism(check, ['duplicateWrites', 'storedOnce'], explainDuplicate(check, entry))
+    recordMechanism(
+      check,
+      ['duplicateWrites', 'storedOnce'],
+      `${explainDuplicate(check, entry)} A record counts once, when its second copy is committed.`,
+    )
     if (isGuaranteed) report.violate('storedOnce', formatRecord(entry), partition)
   } else if (isGuaranteed && id < (log.lastSequenced[producerId] ?? -1))
     report.violate('producerOrder', formatRecord(entry), partition)

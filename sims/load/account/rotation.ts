@@ -97,13 +97,15 @@ export function describeBypass(view: View, caller: NodeId, box: string): Account
   }
 }
 
+function isExcluded(server: { readonly isDown: boolean; readonly outUntilUs: number }): boolean {
+  return server.isDown || server.outUntilUs > 0
+}
+
 /** Reports that a caller routes to unhealthy servers again, because too few healthy ones remain. */
 export function findPanic(node: NodeView): readonly Condition[] {
   return (node.memory?.calls ?? []).flatMap(({ box, servers, usable }) => {
     const { to } = boxPlan(node).calls[box]!
-    const unhealthy = usable
-      .filter((i) => servers[i]!.isDown || servers[i]!.outUntilUs > 0)
-      .map((i) => to[i]!)
+    const unhealthy = usable.filter((i) => isExcluded(servers[i]!)).map((i) => to[i]!)
     if (unhealthy.length === 0) return []
     const text = `Too few ${box} servers were healthy, so ${node.id} routed to the unhealthy ${listNodes(unhealthy)} anyway (panic mode)`
     return [{ topic: `panic ${box}`, tone: 'event', text }]
@@ -117,6 +119,8 @@ export function findUndetected(view: View, node: NodeView): readonly Condition[]
     const { to, checkUs, ejectAfter, groups, choose } = boxPlan(node).calls[box]!
     if (to.length === 1 || groups !== undefined) return []
     return usable.flatMap((i): readonly Condition[] => {
+      // Only panic mode keeps such a server in use.
+      if (isExcluded(servers[i]!)) return []
       const subject = to[i]!
       const isSilent = !canTalk(view, node.id, subject) || isDegraded(view, subject, 'hangs')
       const isFaulty = isDegraded(view, subject, 'errors')
@@ -128,7 +132,7 @@ export function findUndetected(view: View, node: NodeView): readonly Condition[]
           ? [{ topic: 'unchecked', tone: 'event', subject, text }]
           : []
       }
-      if (!isFaulty || isSilent || servers[i]!.isDown || servers[i]!.against > 0) return []
+      if (!isFaulty || isSilent || servers[i]!.against > 0) return []
       if (!isDegraded(faultsDuring(view, view.nowUs - checkUs), subject, 'errors')) return []
       const text = 'stayed in the rotation by passing health checks, which do not run a real request'
       const undetected: Condition = { topic: 'undetected', tone: 'event', subject, text }

@@ -383,6 +383,15 @@ function explainLoss({ operation, incident }: WrongOperation, view: View): strin
     stampOf(rival, view) > stampOf(lost, view)
       ? ` ${regionOf(rival)}’s write ${resolution === 'wallClock' && timeBetween(lost, rival, view) > 0 ? 'was later and ' : ''}had the higher ${resolution === 'wallClock' ? '' : 'Lamport '}timestamp.`
       : ` Their timestamps tied${view.broken?.noTieBreak || rival.actor <= lost.actor || regionOf(rival) === regionOf(lost) ? '' : `, and ${regionOf(rival)} won the tie-break by region name`}.`
-  const scope = lost.op === 'write' ? '' : ` Each write replaces the whole ${lost.key}.`
-  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeMiss(lost, rival, view) || describeStaleRestart(rival, view)}${describeSkew(lost, rival, view) || verdict}${scope}`
+  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeMiss(lost, rival, view) || describeStaleRestart(rival, view)}${describeSkew(lost, rival, view) || verdict}${describeScope(lost, rival)}`
+}
+
+function describeScope(lost: Write, rival: Write): string {
+  if (lost.op === 'write') return ''
+  const [winner, loser] = [rival, lost].map(({ value }) =>
+    Array.isArray(value) ? `[${value.join(', ')}]` : null,
+  )
+  const carts =
+    winner && loser ? `: ${regionOf(lost)} wrote ${loser}, and ${regionOf(rival)} wrote ${winner}` : ''
+  return ` Each write replaces the whole ${lost.key}${carts}.`
 }

@@ -249,8 +249,20 @@ function explainLoss(wrong: WrongOperation, view: View): string | null {
     return `Only hints held ${nameOf(lost)}, and they were deleted when sent, before any home replica confirmed them.`
   if (winner === undefined)
     return `${describeCopies(lost)}.${explainErasure(wrong.incident.atUs, lost, view)}`
-  if (isBefore(winner, lost)) return explainInversion(lost, winner, view)
+  const older = isBefore(winner, lost) ? winner : findOlderRival(lost, view)
+  if (older !== undefined) return explainInversion(lost, older, view)
   return `${describeCopies(lost)}.${explainMissingCopies(lost, view)} It was discarded, and ranks below ${nameOf(winner)}, whose writer had never seen ${nameOf(lost)}.`
+}
+
+/** A write that ranks below an earlier one is lost from the start, whichever write replaces its last copy. */
+function findOlderRival(lost: WriteRecord, { truth }: View): WriteRecord | undefined {
+  return truth.puts.findLast(
+    (put) =>
+      put.key === lost.key &&
+      isBefore(put, lost) &&
+      compareByStamp(put.version, lost.version) > 0 &&
+      truth.vanished.every(({ operation }) => operation !== put.operation),
+  )
 }
 
 /** Explains a write that had no copy left when its acknowledgement arrived. */

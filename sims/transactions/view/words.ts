@@ -71,6 +71,8 @@ export const notes = {
     '{node} has already logged “{outcome} {tx}”, which is final, so a later decision changes nothing',
   'heardAck(from, tx, left)':
     '{from} acknowledges the outcome of {tx}. Acknowledgments still missing: {left}',
+  'heardPreAck(from, tx, left)':
+    '{from} acknowledges the pre-commit of {tx}. Acknowledgments still missing: {left}',
   'forgets(tx, outcome)': '{node} can forget {tx} now: no participant still needs its outcome',
 
   // Decisions stored in a Raft cluster

@@ -2,13 +2,13 @@
 
 import type { World } from '../../engine/world.ts'
 import type { Sim } from '../system/sim.ts'
-import { milliseconds, pluralize } from '../system/words.ts'
+import { pluralize } from '../system/words.ts'
 import { formatThousands } from '../util/result.ts'
 import { summarizeCauses } from './causes.ts'
 import { type Detail, type Findings, type Incidents, incidentsAt, type OutcomeView } from './findings.ts'
 import type { Harm, RunOutcome } from './outcome.ts'
 import { errorFraction } from './requests.ts'
-import { findStalls, longestStallUs, prolongsOutage, type Silence } from './stalls.ts'
+import { describeStalls, findStalls, longestStallUs, prolongsOutage, type Silence } from './stalls.ts'
 import { measureTraffic, type Traffic } from './traffic.ts'
 
 /** The timeout for systems that have no `clientTimeoutUs` setting. */
@@ -114,12 +114,7 @@ function listHarms(
       (n) => `${pluralize(n, 'request')} unanswered past the client timeout`,
     ),
     toHarm('slow', slow, (n) => `${pluralize(n, 'request')} delayed past the client timeout`),
-    toHarm(
-      'stalls',
-      explain(stalled),
-      (n) =>
-        `${pluralize(n, 'stall')} of ${n > 1 ? 'up to ' : ''}${milliseconds(longestStallUs(stalls))} ms, in which requests waited and none was answered`,
-    ),
+    toHarm('stalls', explain(stalled), () => describeStalls(stalls)),
   ].filter((harm) => harm !== null)
 }
 

@@ -2,6 +2,7 @@
 
 import { faultsAfter } from '../../engine/faultsInForce.ts'
 import type { ActiveFault, Intervention } from '../../engine/intervention.ts'
+import { milliseconds, pluralize } from '../system/words.ts'
 import type { EventRef } from './findings.ts'
 
 export interface Span {
@@ -59,6 +60,14 @@ export function prolongsOutage({ outageFromUs, fromUs, untilUs }: Silence): bool
 /** Includes the failures that led into each stall. */
 export function longestStallUs(stalls: readonly Silence[]): number {
   return longestUs(stalls.map(({ outageFromUs, untilUs }) => ({ fromUs: outageFromUs, untilUs })))
+}
+
+/** Says what sets stalls apart from the other gaps between answers, which the outcome does not count. */
+export function describeStalls(stalls: readonly Silence[]): string {
+  const length = `${stalls.length > 1 ? 'up to ' : ''}${milliseconds(longestStallUs(stalls))} ms`
+  const includesFailures = stalls.some(({ outageFromUs, fromUs }) => outageFromUs < fromUs)
+  const timeout = includesFailures ? '' : ', but none reached its timeout'
+  return `${pluralize(stalls.length, 'stall')} of ${length}, in which no request was answered for unusually long${timeout}`
 }
 
 function longestUs(spans: readonly Span[]): number {

@@ -90,7 +90,7 @@ test('rebalancing does not wait for a node that crashed after every member had c
 test('a crashed node that was removed does not explain a later coordinator timeout', async () => {
   const setup = { seed: '4422', settings: { copies: 2 } }
   const text = await accountText('hashing', '2270 wipe B; 5120 dir remove node=B; 13000', setup)
-  expect(text).toContain('also happens without any fault')
+  expect(text).toContain('can also happen without any fault')
   expect(text).toContain('the coordinator timed out before a quorum of replicas replied')
   expect(text).not.toContain('the last attempt went unanswered')
 })

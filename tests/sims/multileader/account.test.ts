@@ -63,7 +63,9 @@ test('an overdraft names the unseen withdrawal, and a declined withdrawal gives 
 test('every write that was lost with a cart is named', async () => {
   const adds = '2200 c1 add value=tea; 2500 c1 add value=jam; 3000 c2 add value=rice'
   const text = await explain(`2000 cut n1,c1; ${adds}; 3500 heal; 6000`)
-  expect(text).toContain('Each write replaces the whole cart. Also lost: “add tea” from n1')
+  expect(text).toContain(
+    'Each write replaces the whole cart: n1 wrote [jam, tea], and n2 wrote [rice]. Also lost: “add tea” from n1',
+  )
 })
 
 test('regions that diverge after a crash name the reused sequence number', async () => {

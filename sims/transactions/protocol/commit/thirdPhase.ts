@@ -26,7 +26,7 @@ export function onPreAck(state: State, from: NodeId, { tx }: PreAck, ctx: SiteCt
   const left = transaction.parts.filter(
     ({ site }) => transaction.votes[site] === 'yes' && transaction.acks[site] === undefined,
   ).length
-  ctx.note('heardAck', from, tx, left)
+  ctx.note('heardPreAck', from, tx, left)
   if (left === 0) commitAfterPreCommit(state, transaction, ctx)
 }
 

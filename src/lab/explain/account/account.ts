@@ -215,7 +215,7 @@ export class AccountBuilder {
       ? null
       : compareWithControl(this, action, harms.get(action.id) ?? [], horizon.playheadUs)
     const aftermath = [
-      ...describeAftermath(this, action, harms),
+      ...describeAftermath(this, action, harms, horizon.playheadUs),
       ...this.listLatencyRecovery(action, own, horizon),
     ]
     const quiet = describeQuiet(this, action, [...own, ...aftermath], harms, horizon, control)

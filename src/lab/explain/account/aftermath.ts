@@ -1,11 +1,13 @@
 // Says what a repair meant for the harm that its fault had been doing.
 
 import type { CommandKind } from '../../../engine/intervention.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isEndedBy, isRepair } from './actions.ts'
 import type { Subject } from './causes.ts'
 import { until } from './consequences.ts'
 import { listSuccesses } from './episodes.ts'
-import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, sumCounts } from './findings.ts'
+import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, sumCounts, TICK_US } from './findings.ts'
+import { TOLERANCE_US } from './oracle.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { isWrongAnswer } from './recoveryText.ts'
@@ -20,6 +22,7 @@ export function describeAftermath(
   subject: Subject,
   repair: Action,
   harms: ReadonlyMap<string, readonly PlacedHarm[]>,
+  playheadUs: number,
 ): readonly Consequence[] {
   if (!isRepair(repair)) return []
   const { actions, blame, system } = subject
@@ -28,7 +31,10 @@ export function describeAftermath(
     .flatMap((fault) => (harms.get(fault.id) ?? []).map((harm) => ({ fault, harm })))
   const stale = ended.findLast(({ harm }) => harm.line.topic === 'staleReads')?.harm
   return [
-    ...ended.flatMap(({ fault, harm }) => describeContinued(subject, repair, fault, harm) ?? []),
+    ...ended.flatMap(({ fault, harm }) => {
+      const continued = describeContinued(subject, repair, fault, harm)
+      return continued ? [continued, ...describeEndOfLosses(blame.log, harm, playheadUs)] : []
+    }),
     ...(stale && !system.isSampled ? describeFreshReads(blame.log, repair, stale) : []),
   ]
 }
@@ -66,10 +72,27 @@ function describeContinued(
   if (!first?.counted || !isSafetyHarm(first) || first === findings[0]) return null
   if (count !== sumCounts(findings)) return null
   const harm = lowerFirst(first.counted(sumCounts(later)), blame.spec.nodes)
-  const text = `Even after this, ${harm}, as already counted under “${describe(fault)}”`
+  const text = `After this, ${harm}, as already counted under “${describe(fault)}”`
   const { row, atUs, mechanism } = first
   const line = { text, ...(mechanism && { mechanism }), row, atUs, ...until(first, later.at(-1)!) }
   return { ...line, tone: 'event', topic: 'aftermath', isState: true }
+}
+
+/** A repair that is followed by a lost write would otherwise seem not to have worked. */
+function describeEndOfLosses(
+  log: FindingLog,
+  { line, findings }: PlacedHarm,
+  playheadUs: number,
+): readonly Consequence[] {
+  const fromUs = findings.at(-1)!.seenUs
+  const untilUs = fromUs + TOLERANCE_US
+  if (line.topic !== 'lostWrites' || untilUs + TICK_US > playheadUs) return []
+  const isLoss = ({ topic }: Finding) => topic.startsWith('lostWrites')
+  const hasWrites = log.successes.between(fromUs, untilUs).some(({ f }) => f !== 'read')
+  if (!hasWrites || log.countAll(isLoss, fromUs + 1, untilUs) > 0) return []
+  const { row, atUs } = log.tickAt(untilUs + TICK_US)!
+  const text = `Writes succeeded, and no more were lost, in the ${milliseconds(TOLERANCE_US)} ms after the last loss`
+  return [{ text, tone: 'event', topic: 'aftermath', isState: true, isPolled: true, row, atUs }]
 }
 
 /** Reports the clients whose stale reads lasted until the repair, and whose next read after both was right. */

@@ -11,7 +11,7 @@ import { type Finding, FindingLog, requestHarmOf, Series, TICK_US } from './find
 import { Oracle, type Question, TOLERANCE_US } from './oracle.ts'
 import { findFaultBehind } from './repairCause.ts'
 import { Replay, SECOND_US, secondBefore } from './replay.ts'
-import { findRequestCause, isAfterRecovery, isUnhindered } from './requestCause.ts'
+import { findOutageCause, findRequestCause, isAfterRecovery, isUnhindered } from './requestCause.ts'
 import type { System } from './requestWatch.ts'
 import { detailOf, MAX_RERUN_US, type Subject } from './reruns.ts'
 import { findCloserAction, findNeededFault } from './sameHarm.ts'
@@ -164,7 +164,7 @@ export class Blame {
     const causes = this.causes.get(topic)!
     for (const length = series.lengthAt(untilUs); causes.length < length; ) {
       const finding = series.items[causes.length]!
-      const own = this.blame(finding, series, causes.length)
+      const own = this.blame(finding, series, causes.length) ?? findOutageCause(this, this.suspects, finding)
       const cause = own && (this.causeOfFirstStep(finding) ?? own)
       causes.push(cause?.id ?? null)
       if (cause !== null && isAfterRecovery(this.log, cause, finding))

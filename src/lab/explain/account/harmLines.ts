@@ -127,7 +127,7 @@ function groupByKind(harms: readonly Finding[]): Map<string, Finding[]> {
 }
 
 function describeLater(line: Consequence): Consequence {
-  const explanation = 'The fault had ended by then, so it may only have shifted the timing.'
+  const explanation = 'The fault had ended by then, so it left a backlog or only shifted the timing.'
   return { ...line, text: `${line.text}, after the recovery`, explanation }
 }
 

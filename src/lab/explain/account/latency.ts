@@ -122,8 +122,8 @@ function compareRequests(period: Period, isEarly: boolean): Change | undefined {
   )
   if (typical || isEarly || isRepair(action) || countExtraFailures(period) < 0) return typical
   // The slowest request of the rerun may not have finished.
-  if (rerun.tickAt(untilUs)?.isWaiting) return undefined
-  const [worst] = compareWorst(answered, untilUs - action.atUs)
+  const slowest = rerun.tickAt(untilUs)?.isWaiting ? [] : compareWorst(answered, untilUs - action.atUs)
+  const [worst] = [...slowest, ...(isDegradation(action) ? compareSameRequests(answered) : [])]
   if (worst === undefined) return undefined
   const { wait, latencyUs } = answered[0]!.find(({ row }) => row === worst.row)!
   const isBlocked = wait?.delays.some((each) => each.isBlocked && each.faults.length > 0)
@@ -211,10 +211,27 @@ function compareWorst(answered: Answers, periodUs: number): readonly Change[] {
     const { row, atUs, latencyUs } = slowest.find((each) => each.f === f)!
     const other = answered[1]!.filter((each) => each.f === f).map((each) => each.latencyUs)
     const change = compare([[latencyUs], other], 1, WORST_CHANGE)
-    const noun = ['read', 'write', 'request'].includes(f) ? f : `“${f}” request`
-    const text = `The slowest ${noun} that finished within ${milliseconds(periodUs)} ms of this took ${change?.actual}, against ${change?.other} ${IN_RERUN}`
+    const text = `The slowest ${nameKind(f)} that finished within ${milliseconds(periodUs)} ms of this took ${change?.actual}, against ${change?.other} ${IN_RERUN}`
     return change?.isWorse ? [{ text, row, atUs }] : []
   })
+}
+
+/** Compares the requests that both runs sent at the same time. Another fault can hide their delay in any summary. */
+function compareSameRequests([actual, other]: Answers): readonly Change[] {
+  return actual!.flatMap(({ client, f, row, atUs, latencyUs }) => {
+    const sentUs = atUs - latencyUs
+    const same = other!.find(
+      (each) => each.client === client && each.f === f && each.atUs - each.latencyUs === sentUs,
+    )
+    const change = same && compareLatencies(latencyUs, same.latencyUs, CLIENT_CHANGE)
+    if (!change?.isWorse) return []
+    const text = `${client}’s ${nameKind(f)}, sent at ${milliseconds(sentUs)} ms, took ${change.actual}, against ${change.other} ${IN_RERUN}`
+    return [{ text, row, atUs }]
+  })
+}
+
+function nameKind(f: string): string {
+  return ['read', 'write', 'request'].includes(f) ? f : `“${f}” request`
 }
 
 function compare(

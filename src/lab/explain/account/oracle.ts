@@ -71,8 +71,11 @@ export class Oracle {
       if (!isRepair(suspect) && this.isBlocking(question, suspect, excused)) return suspect
       if (this.happensWithout(question, suspect, excused)) continue
       // A repair is not the cause if the finding still occurs in a rerun without both the repair and the fault that it
-      // ended.
-      const repaired = isRepair(suspect) ? suspects.filter((each) => isEndedBy(each, suspect)) : []
+      // ended. For harm that preceded the fault, this also holds if the fault is older than the suspects.
+      const isTested = (fault: Action) => suspects.includes(fault) || question.baseRate(fault) > 0
+      const repaired = isRepair(suspect)
+        ? this.actions.filter((each) => isEndedBy(each, suspect) && isTested(each))
+        : []
       if (repaired.length > 0 && this.happensWithout(question, suspect, [...excused, ...repaired])) {
         excused = [...excused, ...repaired]
         continue

@@ -2,26 +2,28 @@
 
 import { NO_FAULT, UNTRACED } from './blame.ts'
 import { addCauses, type Subject } from './causes.ts'
+import { countLike } from './faultSets.ts'
 import { isSafetyHarm } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import { type Account, type ActionAccount, type Consequence, createAccount } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
+import { detailOf, MAX_RERUN_US } from './reruns.ts'
 import { occursWithout } from './sameHarm.ts'
 
 const REASONS: Readonly<Record<string, string>> = {
-  [NO_FAULT]: 'such harm also happens without any fault',
+  [NO_FAULT]: 'such harm can also happen without any fault',
   [UNTRACED]: 'not caused by a recent action',
 }
 
-const BY_CHANCE = 'It depends on timing, so a fault-free run with this seed may not show it.'
+const BY_CHANCE =
+  'It depends on timing, which your actions changed. With this seed and no faults, it had not happened by then.'
 
 export function addOtherHarms(
   subject: Subject,
   entries: readonly ActionAccount[],
   harms: ReadonlyMap<string, readonly PlacedHarm[]>,
 ): Account {
-  const firstFault = subject.actions.find(({ isRequest }) => !isRequest)
-  const hasFault = firstFault !== undefined
+  const hasFault = subject.actions.some(({ isRequest }) => !isRequest)
   // Without a fault, a long wait can be normal, for example for a lock.
   const isReported = ({ line: { topic } }: PlacedHarm) => topic !== 'stalls' && (hasFault || topic !== 'slow')
   // A reply that tells the anomaly has its own "Why?", so a second line beside it would only repeat both.
@@ -36,9 +38,7 @@ export function addOtherHarms(
       const provoker = findProvokingRequest(subject, harm)
       const owner = findReplyOwner(entries, line) ?? (isTold(provoker) ? undefined : provoker)
       const chance = key === NO_FAULT &&
-        hasFault &&
-        harm.findings.at(-1)!.atUs >= firstFault.atUs &&
-        harm.findings[0]!.wait && { explanation: line.explanation ?? BY_CHANCE }
+        isByChance(subject, harm) && { mechanism: [line.mechanism, BY_CHANCE].filter(Boolean).join('\n') }
       return { owner, line: hasFault ? { ...line, ...chance, text: `${line.text} (${reason})` } : line }
     }),
   )
@@ -48,6 +48,16 @@ export function addOtherHarms(
     entries.map((entry) => ({ ...entry, consequences: listUnder(entry.id, entry.consequences) })),
     listUnder(undefined),
   )
+}
+
+/** True if the harm needs no fault, although a user who removed the faults would not see it. */
+function isByChance({ actions, blame }: Subject, { findings }: PlacedHarm): boolean {
+  const untilUs = findings.at(-1)!.seenUs
+  const removed = actions.filter(({ isRequest, atUs }) => !isRequest && atUs <= untilUs)
+  if (removed.length === 0 || blame.system.isSampled || untilUs > MAX_RERUN_US) return false
+  if (countLike(blame.log, findings, 0, removed[0]!.atUs) > 0) return false
+  const rerun = blame.oracle.reruns.runEdited({ removed }, detailOf(findings[0]!), untilUs)
+  return countLike(rerun, findings, 0, untilUs) === 0
 }
 
 /** The request whose reply is this single harm, unless the reply tells it. */

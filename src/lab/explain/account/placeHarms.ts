@@ -46,8 +46,13 @@ export function placeHarms(
     for (const harm of splitByMechanism(run, findings).flatMap((some) => tally.list(some))) {
       const home = chooseHome(source, harm, findFaults(run, source, harm))
       const lastNeeded = findLastNeeded(run, source, harm)?.id
+      const cause = actions.find(({ id }) => id === home)
+      const stays = (finding: Finding) =>
+        run.isConfirmed.has(finding) ||
+        (home !== source &&
+          findTippingFault(blame, actions, cause, finding, tally.horizon.playheadUs)?.id === source)
       for (const finding of harm.visible)
-        move(placed, finding, source, lastNeeded ?? (run.isConfirmed.has(finding) ? source : home))
+        move(placed, finding, source, lastNeeded ?? (stays(finding) ? source : home))
     }
   return new Map(
     [...placed].map(([source, findings]) => [

@@ -164,7 +164,8 @@ export class Replay {
     world.step()
     this.read()
     if (world.nextIntervention === next) return
-    if (world.faults.some((fault) => !faults.includes(fault))) this.requests.interrupt()
+    const isSlowdown = ['slow', 'slowDisk', 'latency'].includes(intervention.do.kind)
+    if (!isSlowdown && world.faults.some((fault) => !faults.includes(fault))) this.requests.interrupt()
     const obstacle = this.findObstacle(intervention)
     this.log.occurrences.set(intervention.id, { row: world.row, atUs: world.nowUs, roles, obstacle })
     const following = world.interventions[next + 1]

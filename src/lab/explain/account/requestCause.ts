@@ -3,7 +3,14 @@
 
 import { type Action, isDegradation, isRepair } from './actions.ts'
 import { isCited } from './faultTerms.ts'
-import { type Finding, type FindingLog, isSameRequest, type Request, requestHarmOf } from './findings.ts'
+import {
+  type Finding,
+  type FindingLog,
+  isSameRequest,
+  type Request,
+  requestHarmOf,
+  type Series,
+} from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import type { Reruns } from './reruns.ts'
 
@@ -46,6 +53,32 @@ export function findRequestCause(
   const isKept = isSteady(blamed) && (direct.includes(blamed) || Boolean(log.tickAt(seenUs)?.stuck.length))
   const fallback = isKept ? blamed : direct.findLast(isSteady)
   return savers.findLast(isSteady) ?? fallback ?? savers.findLast(hasDropped) ?? savers.at(-1) ?? blamed
+}
+
+/**
+ * Where long waits are ordinary, their rate does not tie one to a fault. The wait that directly follows a client's failed
+ * request is still part of that outage.
+ */
+export function findOutageCause(
+  {
+    log,
+    effects,
+  }: { readonly log: FindingLog; readonly effects: ReadonlyMap<string, ReadonlyMap<string, Series>> },
+  suspects: readonly Action[],
+  finding: Finding,
+): Action | null {
+  if (finding.wait === undefined || requestHarmOf(finding) !== 'stalls') return null
+  const { client, invokedUs } = finding.wait.request
+  const fromUs = invokedUs - TOLERANCE_US
+  // Once any client has been served again, the wait may be ordinary.
+  const servedUs = log.successes.between(fromUs, invokedUs).at(-1)?.seenUs ?? fromUs
+  const isFailure = (each: Finding) =>
+    requestHarmOf(each) === 'errors' && each.wait?.request.client === client
+  const hasCausedFailure = ({ id }: Action) =>
+    [...(effects.get(id)?.values() ?? [])].some((series) =>
+      series.between(servedUs, invokedUs).some(isFailure),
+    )
+  return suspects.findLast(hasCausedFailure) ?? null
 }
 
 /** True if the fault kept one of the request's attempts from being answered. */

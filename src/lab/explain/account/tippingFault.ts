@@ -3,7 +3,7 @@
 
 import { type Action, isDegradation, isRepair, isSlight } from './actions.ts'
 import { type Evidence, MAX_APART_US } from './faultSets.ts'
-import { type Finding, requestHarmOf } from './findings.ts'
+import { type Finding, type FindingLog, requestHarmOf } from './findings.ts'
 
 /** Each tested fault costs one rerun, which all harms share. */
 const MAX_TESTED = 2
@@ -20,16 +20,19 @@ export function findTippingFault(
   if (!system.isSampled || !slowdown || !isDegradation(slowdown) || requestHarmOf(finding) !== 'errors')
     return undefined
   const isNeeded = (fault: Action): boolean => {
-    const untilUs = Math.min(playheadUs, fault.atUs + MAX_APART_US)
+    const untilUs = Math.min(playheadUs, slowdown.untilUs, fault.atUs + MAX_APART_US)
     const rerun = oracle.reruns.runEdited({ removed: [fault] }, 'events', untilUs)
     // Only failures with this mechanism count. Those that the later fault caused directly prove nothing about them.
     const [actual, without] = [log, rerun].map((each) =>
       each.countBetween(finding.topic, fault.atUs, untilUs),
     )
-    return actual! >= MIN_FAILURE_RATIO * Math.max(1, without!)
+    // A fault that lowers the total has only changed how the requests fail.
+    const countFailures = (each: FindingLog) =>
+      each.countAll((first) => requestHarmOf(first) === 'errors', fault.atUs, untilUs)
+    return actual! >= MIN_FAILURE_RATIO * Math.max(1, without!) && countFailures(log) > countFailures(rerun)
   }
   return actions
-    .filter((each) => slowdown.atUs < each.atUs && each.atUs <= finding.seenUs)
+    .filter((each) => slowdown.atUs < each.atUs && each.atUs <= Math.min(finding.seenUs, slowdown.untilUs))
     .filter((each) => !each.isRequest && !isRepair(each) && !isSlight(each))
     .slice(-MAX_TESTED)
     .findLast(isNeeded)
