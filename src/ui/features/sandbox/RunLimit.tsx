@@ -1,15 +1,21 @@
 // The notice shown when a run has reached its limit and cannot continue.
 
+import { useLayoutEffect } from 'react'
 import { startOver } from '../../actions/playing.ts'
 import { startSandbox } from '../../state/sandbox.ts'
 import { saveRunToShelf } from '../../state/shelf/autosave.ts'
-import { useLabPart, useWorkspace } from '../../state/workspace.ts'
+import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
 
 export function RunLimit() {
   const workspace = useWorkspace()
   const limit = useLabPart(({ run, frame, code }) =>
     frame.atUs >= run.endUs && !code?.error ? run.limit : null,
   )
+  // Playback announces the limit too, in a notice that would cover the button.
+  const isRepeated = useViewPart((view) => view.notice) === limit
+  useLayoutEffect(() => {
+    if (isRepeated) workspace.view.set({ notice: '' })
+  }, [isRepeated, workspace])
   const restart = async () => {
     await saveRunToShelf(workspace)
     startOver(workspace)
