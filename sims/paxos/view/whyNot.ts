@@ -49,18 +49,18 @@ function explainSlowPath(view: PictureView, { client, f }: kit.Operation): kit.F
   const quorumUs = quorumLatencyUs(view, proposer)
   const clientUs = kit.meanLatencyUs(view, client, proposer)
   if (clientUs >= SLOW_LINK_US && clientUs > quorumUs)
-    return obstacle(`The link from ${client} to ${proposer} is ${slowLinks(clientUs)}`)
+    return obstacle(`The link from ${client} to ${proposer} is ${describeSlowLink(clientUs)}`)
   if (quorumUs < SLOW_LINK_US) return null
   const isBasic = f === 'write' && !view.settings.stableLeader
   if (clientUs < quorumUs)
     return obstacle(
-      `${proposer} needs ${isBasic ? 'two round trips to ' : ''}an acceptor whose link is ${slowLinks(quorumUs)}`,
+      `${proposer} needs ${isBasic ? 'two round trips to ' : ''}an acceptor whose link is ${describeSlowLink(quorumUs)}`,
     )
   const trips = isBasic ? 'three round trips: request, prepare and accept' : 'several hops'
-  return obstacle(`${proposer}’s links are ${slowLinks(quorumUs)}, and a ${f} takes ${trips}`)
+  return obstacle(`${proposer}’s links are ${describeSlowLink(quorumUs)}, and a ${f} takes ${trips}`)
 }
 
-function slowLinks(us: number): string {
+function describeSlowLink(us: number): string {
   return `slow (${kit.milliseconds(us)} ms one way)`
 }
 
@@ -99,7 +99,7 @@ function explainProposer(view: PictureView, id: kit.NodeId, client: kit.NodeId, 
     return obstacle(
       quorumUs < SLOW_LINK_US
         ? preempted
-        : `${preempted}, and each phase needs an acceptor whose link is ${slowLinks(quorumUs)}`,
+        : `${preempted}, and each phase needs an acceptor whose link is ${describeSlowLink(quorumUs)}`,
     )
   if (attempt.phase === 'queued') return progress(`${id} has to become the leader first`)
   const phase = attempt.phase === 'prepare' ? 1 : 2

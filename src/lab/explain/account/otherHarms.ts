@@ -38,7 +38,9 @@ export function addOtherHarms(
       const provoker = findProvokingRequest(subject, harm)
       const owner = findReplyOwner(entries, line) ?? (isTold(provoker) ? undefined : provoker)
       const chance = key === NO_FAULT &&
-        isByChance(subject, harm) && { mechanism: [line.mechanism, BY_CHANCE].filter(Boolean).join('\n') }
+        isAbsentWithoutFaults(subject, harm) && {
+          mechanism: [line.mechanism, BY_CHANCE].filter(Boolean).join('\n'),
+        }
       return { owner, line: hasFault ? { ...line, ...chance, text: `${line.text} (${reason})` } : line }
     }),
   )
@@ -50,8 +52,8 @@ export function addOtherHarms(
   )
 }
 
-/** True if the harm needs no fault, although a user who removed the faults would not see it. */
-function isByChance({ actions, blame }: Subject, { findings }: PlacedHarm): boolean {
+/** True if a fault-free rerun with the same seed has no such harm by then. False if that rerun would cost too much. */
+function isAbsentWithoutFaults({ actions, blame }: Subject, { findings }: PlacedHarm): boolean {
   const untilUs = findings.at(-1)!.seenUs
   const removed = actions.filter(({ isRequest, atUs }) => !isRequest && atUs <= untilUs)
   if (removed.length === 0 || blame.system.isSampled || untilUs > MAX_RERUN_US) return false
