@@ -4,7 +4,7 @@
 import type { Snapshot } from '../../../engine/snapshot.ts'
 import { isRunTooLarge } from '../../../engine/stateSize.ts'
 import type { TraceNote } from '../../../engine/trace.ts'
-import { createWorld, type World } from '../../../engine/world.ts'
+import { createWorld, World } from '../../../engine/world.ts'
 import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import { haltedStatusOf } from '../../../kit/account/reachability.ts'
 import type { AccountEvent } from '../../../kit/account/words.ts'
@@ -73,6 +73,11 @@ export class Replay {
   private readonly system: System
   private readonly plan: ReplayPlan
   private readonly world: World
+  /**
+   * A shallow copy of the world at the latest tick. It must not inherit from the world itself: V8 gives each prototype
+   * its own hidden class, which slows every later run.
+   */
+  private readonly view: World = Object.create(World.prototype)
   private readonly notes: NoteCollector
   private readonly requests: RequestWatch
   private readonly audit: HarmAudit | null
@@ -244,7 +249,7 @@ export class Replay {
     const place = { row: world.row, atUs: world.nowUs, seenUs, count: 1 } as const
     const hasBooted = seenUs > 0
     // An idle world's clock stays at its latest event, so override `nowUs` with the tick time.
-    const view: World = Object.create(world, { nowUs: { value: seenUs } })
+    const view: World = Object.assign(this.view, world, { nowUs: seenUs })
     const conditions = (hasBooted && this.system.words.conditions?.(view)) || []
     for (const condition of conditions)
       if (condition.tone !== 'safe') log.add(this.bySubject({ isCondition: true, ...condition, ...place }))
