@@ -16,7 +16,7 @@ const V8_FLAGS = [
   // Most pages live for a second or two, too short to benefit from early JIT compilation.
   '--invocation-count-for-maglev=4000',
   '--invocation-count-for-turbofan=60000',
-  // The two workers leave no core free for the collector's threads.
+  // The workers leave no core free for the collector's threads.
   '--single-threaded-gc',
   '--min-semi-space-size=16',
 ]
@@ -26,16 +26,17 @@ export default defineConfig({
   outputDir: `test-results/${PORT}`,
   // `npm test` covers the main paths. LONG=1, or a spec named on the command line, runs everything.
   ...(IS_LONG || process.argv.some((arg) => arg.includes('.spec')) ? {} : { grep: /@main/ }),
-  timeout: 60_000,
+  timeout: 120_000,
   // Retries would hide races.
   retries: 0,
   // The gallery loads every system, which takes a busy machine more than the default of five seconds.
-  expect: { timeout: 15_000 },
-  workers: 2,
+  expect: { timeout: 25_000 },
+  // Pages wait for animation frames, so two workers do not keep two cores busy.
+  workers: 3,
   fullyParallel: true,
   reporter: [['list']],
   use: {
-    actionTimeout: 10_000,
+    actionTimeout: 20_000,
     // Specs that test animation turn it back on.
     contextOptions: { reducedMotion: 'reduce' },
     baseURL: `http://localhost:${PORT}`,

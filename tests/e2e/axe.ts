@@ -1,7 +1,10 @@
 // Runs axe on a page. It is injected once, and reports only violations, because listing passes takes most of its time.
 
+import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
-import axe from 'axe-core'
+import type axe from 'axe-core'
+
+const SOURCE = readFileSync('node_modules/axe-core/axe.min.js', 'utf8')
 
 interface Scope {
   /** Without this, all rules. */
@@ -10,7 +13,7 @@ interface Scope {
 }
 
 export async function findings(page: Page, { rules, within }: Scope = {}): Promise<string[]> {
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source)
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(SOURCE)
   const { violations } = await page.evaluate(
     ([part, runOnly]) =>
       (window as unknown as { axe: typeof axe }).axe.run(part ?? document, {
