@@ -202,7 +202,7 @@ function explainStaleRead(wrong: WrongOperation, view: View): string | null {
       return inversion && `${result} after ${nameOf(missed)} was acknowledged. ${inversion}`
     }
     if (!isBefore(returned, missed) && !covers(missed.version, version))
-      return `${result} from ${shown?.r === 1 ? 'a replica' : 'replicas'} that did not have ${nameOf(missed)}. Last write wins ranks ${nameOf(missed)} higher although it was ${isBefore(missed, returned) ? 'written earlier' : 'concurrent'}, so this read counts as stale. ${explainRank(missed, returned, view)}`
+      return `${result} from ${shown?.r === 1 ? 'a replica' : 'replicas'} that did not have ${nameOf(missed)}. Last write wins ranks ${nameOf(missed)} higher although it was concurrent, so this read counts as stale. ${explainRank(missed, returned, view)}`
   }
   const read = `The replicas that answered ${client}’s read`
   const { quorumsMiss, countsStandIns, lastArrivalWins } = view.broken ?? {}

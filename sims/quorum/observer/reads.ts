@@ -5,7 +5,7 @@ import type { Answer } from '../protocol/client.ts'
 import { compareByStamp, type Version, valueText, versionsText } from '../protocol/versions.ts'
 import type { Report, WorldView } from '../system.ts'
 import { isBefore, putOf, type ReadRecord, type Truth, type WriteRecord } from './truth.ts'
-import { conflictsSince, reflectsVersion, reflectsWrite } from './visibility.ts'
+import { conflictsSince, hasLaterWrite, reflectsVersion, reflectsWrite } from './visibility.ts'
 
 export function judgeRead(
   truth: Truth,
@@ -32,9 +32,12 @@ export function judgeRead(
         versionsText(before.versions),
         before.client,
       )
-  const fault = readAnomalyOf(world, operation, missed, passed)
+  const isOverwritten = (version: Version) => hasLaterWrite(truth, answer.versions, version)
+  const lacked = missed.filter(({ version }) => !isOverwritten(version))
+  const newer = passed.filter(({ versions }) => !versions.every(isOverwritten))
+  const fault = readAnomalyOf(world, operation, lacked, newer)
   if (fault !== null)
-    markWrong(truth, world, { operation: operation.id, ...fault }, explainStale(missed.at(-1), answer))
+    markWrong(truth, world, { operation: operation.id, ...fault }, explainStale(lacked.at(-1), answer))
   if (answer.versions.length > 1 && conflicts !== 'rule')
     recordIncident(
       truth.conflictingReads,

@@ -36,3 +36,14 @@ export function reflectsVersion(
     (each) => covers(each, version) || (conflicts === 'lww' && compareByStamp(each, version) >= 0),
   )
 }
+
+/**
+ * Whether `versions` has a write that began after `version` was acknowledged. Under LWW, a read that returns such a write
+ * is up to date in real time, even if the older write ranks higher and wins later.
+ */
+export function hasLaterWrite(truth: Truth, versions: readonly Version[], version: Version): boolean {
+  return versions.some((each) => {
+    const put = putOf(truth, each)
+    return put !== undefined && conflictsSince(truth, put.sinceRow) === 'lww' && isOlder(truth, version, put)
+  })
+}

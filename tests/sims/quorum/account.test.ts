@@ -23,13 +23,20 @@ test('a stale read names the replicas that had the write', async () => {
   expect(await explained(play(session, script))).toContain('x=77 was acknowledged while only n1 had it')
 })
 
-test('a read of the latest write says why it counts as stale when an older write outranks it', async () => {
+test.each([
+  ['later', 2800, 0, 'c1 got x=77'],
+  [
+    'concurrent',
+    2401,
+    1,
+    'ranks x=6 higher although it was concurrent, so this read counts as stale. A write’s version is one above',
+  ],
+])('a read of an outranked write is judged by real time: a %s write', async (_, atMs, staleReads, says) => {
   const session = open('quorum', { line: 'n*3 + c*2', settings: { r: 1, w: 1, workloadEveryUs: 0 } })
-  const writes = '2100 c2 write key=x value=5; 2400 c2 write key=x value=6; 2800 c1 write key=x value=77'
+  const writes = `2100 c2 write key=x value=5; 2400 c2 write key=x value=6; ${atMs} c1 write key=x value=77`
   const text = await explained(play(session, `2000 cut n1,c1; ${writes}; 3200 c1 read key=x; 5000`))
-  expect(text).toContain(
-    'c1 read x=77 from a replica that did not have x=6. Last write wins ranks x=6 higher',
-  )
+  expect(text).toContain(says)
+  expect(await session.outcome()).toMatchObject({ staleReads })
 })
 
 test('an unconfirmed write that a later write replaced is not said to have left no copy', async () => {
