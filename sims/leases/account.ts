@@ -19,7 +19,7 @@ import {
   stuck,
   waitFor,
 } from '../../src/kit/index.ts'
-import { describeRestoration, explainHarm, resolveJob } from './account/harms.ts'
+import { describeProgress, describeRestoration, explainHarm, resolveJob } from './account/harms.ts'
 import { explainExpiry, explainJob } from './account/jobStory.ts'
 import { isInTransit } from './account/transit.ts'
 import { workerOf } from './protocol/client.ts'
@@ -123,7 +123,10 @@ export const account: AccountWords<LeasesSystem> = {
   namesClient: true,
   explainHarm,
   delay: explainJob,
-  failure: explainJob,
+  failure(operation, view) {
+    const reason = explainJob(operation, view)
+    return reason && reason + describeProgress(operation, view)
+  },
   tolerance: ({ command }, { settings }) =>
     command.kind === 'clock' && command.driftPpm === 0 && settings.clock === 'wall'
       ? 'Leases are timed by the wall clock, but a jump changes only a lease that is running at that moment.'

@@ -18,6 +18,7 @@ import type { Rec } from '../protocol/state.ts'
 import type { NodeView, Observer, Report, WorldView } from '../system.ts'
 import { recordErasure } from './erasures.ts'
 import { checkLayout } from './layoutChecks.ts'
+import { mayLoseRequests } from './lossyFaults.ts'
 import { isReadOfRewrite, recordKeyLosses } from './lostKeys.ts'
 import { watchRoute } from './routes.ts'
 import {
@@ -93,24 +94,6 @@ function watchTally({ tallies, past }: Truth, node: number, memory: Partial<Tall
     if (memory === null) past[what] += own[what]
     own[what] = memory?.[what] ?? 0
   }
-}
-
-const LOSSY_FAULTS: ReadonlySet<string> = new Set(['pause', 'cut', 'loss', 'hold'])
-
-function mayLoseRequests({ faults, nodes }: WorldView): boolean {
-  return faults.some(({ command }) =>
-    command.kind === 'crash' ? !isUnusedStore(nodes, command.node) : LOSSY_FAULTS.has(command.kind),
-  )
-}
-
-/** True for a store that no client's cluster map lists, such as one that was removed. No request depends on it. */
-function isUnusedStore(nodes: WorldView['nodes'], id: string): boolean {
-  const isListed = ({ now, was }: View) => isMember(now, id) || (was !== null && isMember(was, id))
-  return nodes.every((node) =>
-    node.id === id
-      ? node.process === 'store'
-      : node.process !== 'client' || !node.memory?.view || !isListed(node.memory.view),
-  )
 }
 
 const COUNTED = ['takenBytes', 'forwarded', 'hits', 'reads'] as const

@@ -138,16 +138,31 @@ function isForgotten(client: string, n: number, view: View): boolean {
   return !jobs.some(isIts) && !mayStillArrive(view, isIts)
 }
 
-export function resolveJob({ id, client, value }: Operation, view: View): string | null {
+function listWrites(
+  { id, client }: Operation,
+  { truth }: View,
+  versions: readonly Version[] = truth.ledger.versions,
+): readonly Version['entry'][] {
+  const job = truth.ledger.jobNumbers[id]
+  return versions.map(({ entry }) => entry).filter((entry) => entry.client === client && entry.n === job)
+}
+
+/** A job that may still continue has no resolution yet, but other jobs already build on its writes. */
+export function describeProgress(operation: Operation, view: View): string {
+  const count = new Set(listWrites(operation, view).map(({ k }) => k)).size
+  const isOpen = count > 0 && resolveJob(operation, view) === null
+  return isOpen ? `. By then, ${count} of its ${operation.value} writes had been stored` : ''
+}
+
+export function resolveJob(operation: Operation, view: View): string | null {
+  const { id, client, value } = operation
   const { truth, nodes } = view
   const { disk } = nodesRunning(nodes, 'storage')[0]!
   const job = truth.ledger.jobNumbers[id]!
-  const writesIn = (versions: readonly Version[]) =>
-    versions.map(({ entry }) => entry).filter((entry) => entry.client === client && entry.n === job)
-  const writes = writesIn(truth.ledger.versions)
+  const writes = listWrites(operation, view)
   const count = new Set(writes.map(({ k }) => k)).size
   if (count >= Number(value)) {
-    const isKept = writesIn(lineageOf(truth.ledger)).length >= count
+    const isKept = listWrites(operation, view, lineageOf(truth.ledger)).length >= count
     return `took effect: ${writes.at(-1)!.worker} completed its writes${isKept ? '' : ', but at least one of them had been overwritten or erased'}`
   }
   // The storage ignores a job's writes once it has seen a later job from the same client.

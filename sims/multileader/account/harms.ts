@@ -54,7 +54,12 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
       wrong.filter(({ word }) => word === 'lost'),
       view,
     )
-  for (const each of view.truth.evidence.filter((evidence) => evidence.row === row)) {
+  const evidence = view.truth.evidence.filter((each) => each.row === row)
+  // One merge can bring back several items.
+  const returns = evidence.filter((each) => each.kind === 'resurrection')
+  if (topic === 'resurrectedItems' && returns.length > 0)
+    return returns.map((each) => explainResurrection(each, row, view)).join(' ')
+  for (const each of evidence) {
     const read = wrong.find(({ word }) => word === 'stale')
     if (each.kind === 'stale' && topic === 'staleReads' && read) {
       const miss = preferVisibleMiss(read, each, view)
@@ -67,8 +72,6 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
     if (each.kind === 'conflict' && topic === 'conflictingReads') return explainConflict(each, view)
     if (each.kind === 'overdraft' && (topic === 'overdrafts' || topic === 'noOverdraft'))
       return explainOverdraft(each, row, view)
-    if (each.kind === 'resurrection' && topic === 'resurrectedItems')
-      return explainResurrection(each, row, view)
   }
   if (topic === 'eventualDelivery') return explainPermanentGap(view)
   if (topic === 'durability') return explainErasure(view)

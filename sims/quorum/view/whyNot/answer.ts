@@ -135,6 +135,11 @@ function describeObstacle({ view }: Scene, id: string, request: Request, missing
   const distant = silent.filter(isOnItsWay)
   if (distant.length === 0 && hasFault(view, 'slowDisk', id))
     return `: its own disk is slow, and its outgoing messages wait behind each fsync`
+  const syncing = silent.filter((node) =>
+    view.nodes.some((each) => each.id === node && each.unsyncedWrites > 0),
+  )
+  if (distant.length === 0 && syncing.length > 0)
+    return `: ${listNodes(syncing)} ${syncing.length === 1 ? 'is' : 'are'} still waiting for an fsync`
   return distant.length > 0
     ? `: messages to or from ${listNodes(distant)} are still in flight`
     : `: ${listNodes(silent)} ${silent.length === 1 ? 'has' : 'have'} not replied, and ${id} does not resend lost messages`

@@ -72,7 +72,15 @@ export async function loadSystem(sim: Sim, spec: WorldSpec): Promise<System> {
   const words = (await sim.account?.()) ?? defaultWords(sim)
   const whyNot = await sim.whyNot()
   const sandbox = (await sim.sandbox?.()) ?? {}
-  return { sim, words, whyNot, sandbox, isSampled: sim.outcome?.(createWorld(spec)).traffic !== undefined }
+  const { traffic, timeoutUs } = sim.outcome?.(createWorld(spec)) ?? {}
+  return {
+    sim,
+    words,
+    whyNot,
+    sandbox,
+    isSampled: traffic !== undefined,
+    excusesWaits: timeoutUs !== undefined,
+  }
 }
 
 export function lookAheadOf({ us }: Playhead): Playhead {

@@ -88,7 +88,9 @@ function describeEndOfLosses(
   const untilUs = fromUs + TOLERANCE_US
   if (line.topic !== 'lostWrites' || untilUs + TICK_US > playheadUs) return []
   const isLoss = ({ topic }: Finding) => topic.startsWith('lostWrites')
-  const hasWrites = log.successes.between(fromUs, untilUs).some(({ f }) => f !== 'read')
+  const hasWrites = log.successes
+    .between(fromUs, untilUs)
+    .some(({ f, isDeclined }) => f !== 'read' && !isDeclined)
   if (!hasWrites || log.countAll(isLoss, fromUs + 1, untilUs) > 0) return []
   const { row, atUs } = log.tickAt(untilUs + TICK_US)!
   const text = `Writes succeeded, and no more were lost, in the ${milliseconds(TOLERANCE_US)} ms after the last loss`

@@ -2,7 +2,7 @@
 // mechanism is about: "n1 has crashed" must not appear under the pause of n2.
 
 import { type Action, isSlight } from './actions.ts'
-import { isCited } from './faultTerms.ts'
+import { isAftereffectCited, isCited } from './faultTerms.ts'
 import { type Finding, isSafetyHarm } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import type { Story } from './requestStory.ts'
@@ -13,14 +13,19 @@ export function listCitedFaults(
   finding: Finding,
   { faults, reasons }: Story,
 ): readonly Action[] {
-  // Damage to data outlasts its fault, but a request is harmed only by faults in force while it waits.
+  // Damage to data outlasts its fault, but a request is harmed only by faults in force while it waits, or by a recovery.
   const fromUs = isSafetyHarm(finding)
     ? 0
     : (finding.wait?.request.invokedUs ?? finding.seenUs - TOLERANCE_US)
+  const lingering = actions.findLast(
+    ({ atUs, interventions }) =>
+      atUs <= finding.seenUs &&
+      interventions.some((each) => reasons.some((text) => isAftereffectCited(each.do, text))),
+  )
   return actions.filter(
     (action) =>
       action.atUs <= finding.seenUs &&
-      action.untilUs >= fromUs &&
+      (action.untilUs >= fromUs || action === lingering) &&
       !isSlight(action) &&
       action.interventions.some(
         (each) => faults.includes(each.id) || reasons.some((text) => isCited(each.do, text)),

@@ -69,21 +69,23 @@ export function findFaultSet(
   return minimize(others, (kept) => count(kept, 0) === 0)
 }
 
-/** True if such harm occurs without these faults under some other random numbers. One rerun can miss a rare harm. */
+/** True if such harm occurs without these faults with this seed or another. One rerun can miss a rare harm. */
 export function happensByChance(
   { oracle }: Evidence,
   removed: readonly Action[],
   findings: readonly Finding[],
 ): boolean {
   const untilUs = findings.at(-1)!.seenUs + RARE_HARM_SEARCH_US
-  const occursWith = (salt: string) =>
+  const occursWith = (seed: { readonly salt?: string }) =>
     countLike(
-      oracle.reruns.runEdited({ removed, salt }, detailOf(findings[0]!), untilUs),
+      oracle.reruns.runEdited({ removed, ...seed }, detailOf(findings[0]!), untilUs),
       findings,
       0,
       untilUs,
     ) > 0
-  return oracle.rareSalts.some(occursWith)
+  return (
+    oracle.rareSalts.length > 0 && (occursWith({}) || oracle.rareSalts.some((salt) => occursWith({ salt })))
+  )
 }
 
 /** Adds other faults to `blamed` until their removal prevents the harm, and then drops those that make no difference. */

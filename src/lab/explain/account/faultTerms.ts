@@ -24,3 +24,8 @@ export function isCited(command: Command, mechanism: string): boolean {
   const named = new Set(command.links.flat().filter((node) => words.includes(node)))
   return named.size === 1 || command.links.some((link) => link.every((node) => named.has(node)))
 }
+
+/** True if the sentence blames the recovery from a crash, which goes on after the restart. */
+export function isAftereffectCited(command: Command, mechanism: string): boolean {
+  return mechanism.split(';').some((clause) => clause.includes('after its crash') && isCited(command, clause))
+}

@@ -24,8 +24,9 @@ export function addOtherHarms(
   harms: ReadonlyMap<string, readonly PlacedHarm[]>,
 ): Account {
   const hasFault = subject.actions.some(({ isRequest }) => !isRequest)
-  // Without a fault, a long wait can be normal, for example for a lock.
-  const isReported = ({ line: { topic } }: PlacedHarm) => topic !== 'stalls' && (hasFault || topic !== 'slow')
+  const countsLate = hasFault || !subject.blame.system.excusesWaits
+  const isReported = ({ line: { topic } }: PlacedHarm) =>
+    topic !== 'stalls' && (countsLate || topic !== 'slow')
   // A reply that tells the anomaly has its own "Why?", so a second line beside it would only repeat both.
   const isTold = (id: string | undefined) =>
     entries.some(

@@ -108,7 +108,7 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
     phase[0]!.faults.length === 0
   const notable =
     isUnexplained && blocked.length === 0
-      ? phases.slice(0, 1)
+      ? [...phases.filter(([first]) => !IN_TRANSIT.test(first!.text)), ...phases].slice(0, 1)
       : phases.filter((each) => isNotable(each) && !isRoutine(each))
   const delays =
     verdict === undefined

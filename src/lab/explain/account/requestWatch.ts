@@ -53,6 +53,8 @@ export interface System {
    * True if the system's history holds only a sample of the requests. Failures are then not counted from the history.
    */
   readonly isSampled: boolean
+  /** True if, without a fault, the outcome allows waits past the client timeout, for example for a lock. */
+  readonly excusesWaits: boolean
 }
 
 export class RequestWatch implements MessageListener {
