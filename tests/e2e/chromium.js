@@ -13,7 +13,7 @@ export const PLAIN_WINDOW = `--disable-features=${[
   'WebUIOmniboxPopup',
   'WebUIOmniboxAimPopup',
   'SpareRendererForSitePerProcess',
-  // Without these two, a page load reuses the frame and the compiled scripts, and takes a fifth less CPU time.
+  // With these two off, a page load reuses the frame and the compiled scripts, and takes a fifth less CPU time.
   'RenderDocument',
   'ScriptStreaming',
   'AimEnabled',

@@ -56,9 +56,9 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
     )
   const evidence = view.truth.evidence.filter((each) => each.row === row)
   // One merge can bring back several items.
-  const returns = evidence.filter((each) => each.kind === 'resurrection')
-  if (topic === 'resurrectedItems' && returns.length > 0)
-    return returns.map((each) => explainResurrection(each, row, view)).join(' ')
+  const resurrections = evidence.filter((each) => each.kind === 'resurrection')
+  if (topic === 'resurrectedItems' && resurrections.length > 0)
+    return resurrections.map((each) => explainResurrection(each, row, view)).join(' ')
   for (const each of evidence) {
     const read = wrong.find(({ word }) => word === 'stale')
     if (each.kind === 'stale' && topic === 'staleReads' && read) {
