@@ -18,7 +18,7 @@ import { linePart } from '../../../document/line.ts'
 import { writeLink } from '../../../document/links/link.ts'
 import { isRunTooLarge } from '../../../engine/stateSize.ts'
 import { createWorld } from '../../../engine/world.ts'
-import type { Submission, Trial, TrialResult } from '../../../kit/challenge/grader.ts'
+import type { Grader, Submission, Trial, TrialResult } from '../../../kit/challenge/grader.ts'
 import { isNotApplicable } from '../../../kit/challenge/score.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { LATEST_GRAMMAR } from '../../../kit/topology/grammar.ts'
@@ -41,10 +41,10 @@ export async function runGradeTask(sims: readonly Sim[], task: GradeTask): Promi
       error: `${quoted(id)} has no challenge; try ${known.join(', ') || 'load/url-shortener'}`,
     }
   }
-  const { line = '', design, followUp } = task.design
+  const { followUp } = task.design
   const selected = followUp === undefined ? grader : grader.forFollowUp?.(followUp)
   if (selected === undefined) return { ok: false, error: `${id} has no follow-up ${quoted(followUp!)}` }
-  const prepared = selected.prepare(design ?? line)
+  const prepared = prepareOnce(place.sim, selected, task.design)
   if (!prepared.ok) return prepared
   const submission = prepared.value
   if (task.name === 'trials') return { ok: true, value: submission.trials.map(({ title }) => title) }
@@ -53,6 +53,18 @@ export async function runGradeTask(sims: readonly Sim[], task: GradeTask): Promi
     ok: true,
     value: await writeScorecard(place, submission, task.results, await canvasFor(submission, task.design)),
   }
+}
+
+type Prepared = ReturnType<Grader['prepare']>
+
+const latestSubmissions = new WeakMap<Sim, { readonly key: string; readonly prepared: Prepared }>()
+
+/** Each trial is a task of its own, and would otherwise parse and compile the same design again. */
+function prepareOnce(sim: Sim, grader: Grader, request: GradeRequest): Prepared {
+  const key = JSON.stringify(request)
+  if (latestSubmissions.get(sim)?.key !== key)
+    latestSubmissions.set(sim, { key, prepared: grader.prepare(request.design ?? request.line ?? '') })
+  return latestSubmissions.get(sim)!.prepared
 }
 
 /** A challenge can rename the users. It keeps the order of the components, which pairs their names. */
