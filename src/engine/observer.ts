@@ -1,7 +1,7 @@
 // An observer inspects the global state after every event. Invariants and history variables (such as the leader of each
 // term, or every entry ever committed) belong in the observer, never in a node's state.
 
-import type { ActiveFault } from './intervention.ts'
+import type { ActiveFault, Intervention } from './intervention.ts'
 import type { Json, Scalar } from './json.ts'
 import type { Message, NodeId, Plan } from './process.ts'
 import type {
@@ -81,6 +81,9 @@ export interface WorldView<S extends SystemTypes = AnySystem> {
    * disturbance.
    */
   readonly disturbedUs: number
+  /** The schedule, for looking up past faults. Only the entries before `nextIntervention` have happened. */
+  readonly interventions?: readonly Intervention[]
+  readonly nextIntervention?: number
   /** One entry for each message on hold. Holding a single message is not listed in `faults`. */
   readonly held?: readonly unknown[]
   /** For each log on the node's disk, the number of leading items that would survive a crash. */

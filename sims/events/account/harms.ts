@@ -299,6 +299,9 @@ function explainAppend(row: number, { truth }: View, how: string): string | null
   return event === undefined ? null : `The writer appended ${event.client}’s ${eventText(event)} ${how}.`
 }
 
+const REUSED_NUMBERS =
+  'The writer gives the lost numbers to new events, and a read model skips every number that it has already applied.'
+
 const DEFECTS = {
   hasOrphans: 'events that the log no longer [has|had]',
   lost: 'a gap from a skipped event',
@@ -344,7 +347,10 @@ export function describeDefects(view: View): readonly Condition[] {
         models[id]![defect] && (defect === 'hasOrphans' ? !isWriterDown : affectsBalance(view, id, defect)),
     )
     const text = `${listNodes(ids)} [${ids.length === 1 ? 'contains' : 'contain'}|contained] ${DEFECTS[defect]}`
-    return ids.length === 0 ? [] : [stuck(defect, `${text}. Only a rebuild repairs that`)]
+    const condition = stuck(defect, `${text}. Only a rebuild repairs that`)
+    return ids.length === 0
+      ? []
+      : { ...condition, ...(defect === 'hasOrphans' && { mechanism: REUSED_NUMBERS }) }
   })
   return [...repairable, ...inflated]
 }

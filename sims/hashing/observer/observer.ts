@@ -18,7 +18,6 @@ import type { Rec } from '../protocol/state.ts'
 import type { NodeView, Observer, Report, WorldView } from '../system.ts'
 import { recordErasure } from './erasures.ts'
 import { checkLayout } from './layoutChecks.ts'
-import { mayLoseRequests } from './lossyFaults.ts'
 import { isReadOfRewrite, recordKeyLosses } from './lostKeys.ts'
 import { watchRoute } from './routes.ts'
 import {
@@ -62,7 +61,6 @@ export const observer: Observer = {
     keyLosses: [],
     missingKeys: [],
     erasures: [],
-    lossyUs: 0,
     everLost: {},
     everMember: {},
     rejoinUs: {},
@@ -74,7 +72,6 @@ export const observer: Observer = {
 
   after(truth, world, node, report) {
     const view = world.nodes[node]!
-    truth.lossyUs = mayLoseRequests(world) ? world.nowUs : Math.max(truth.lossyUs, world.disturbedUs)
     if (world.settings.meanwhile === 'miss') truth.missUs = world.nowUs
     if (view.process === 'store' || view.process === 'cache') watchTally(truth, node, view.memory)
     if (view.process === 'directory') watchDepartures(truth, world, view.disk.view)

@@ -125,8 +125,6 @@ export interface Truth {
   missingKeys: readonly string[]
   /** The latest events at which a node may have lost data. */
   erasures: readonly Erasure[]
-  /** The last time at which a fault may have lost a message or a request. */
-  lossyUs: number
   /** Keys that lost all their replicas at some point, even if a client has rewritten them since. */
   everLost: Record<string, true>
   /** Nodes that have been in any cluster map. */

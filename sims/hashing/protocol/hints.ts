@@ -18,7 +18,10 @@ export function onOpsTimer(state: State, ctx: StoreCtx): void {
   const { memory, disk } = state
   const over = memory.ops.filter(({ dueUs }) => dueUs <= ctx.now())
   memory.ops = memory.ops.filter((op) => !over.includes(op))
-  for (const op of over) if (op.isAnswered && op.request.type === 'Put') leaveHints(state, op, ctx)
+  for (const op of over) {
+    if (!op.isAnswered) memory.timedOut = { ...memory.timedOut, [op.request.client]: op }
+    else if (op.request.type === 'Put') leaveHints(state, op, ctx)
+  }
   const nextUs = Math.min(...memory.ops.map(({ dueUs }) => dueUs))
   if (memory.ops.length > 0) ctx.setTimer('ops', nextUs - ctx.now())
   if (disk.hints.length > 0) ctx.setTimer('hints', TRY_EVERY_US)

@@ -82,6 +82,8 @@ interface ParkedMessage<M = StoreMessage> {
 
 export interface Memory {
   ops: Op[]
+  /** For each client, its latest request that reached the deadline without a quorum. Only explanations read it. */
+  timedOut?: Readonly<Record<NodeId, Op>>
   /** The last operation id. It is initialized from the clock, so that new ids exceed all those used before a crash. */
   lastOp: number
   pull: Pull | null

@@ -63,7 +63,7 @@ function noAnswer(view: PictureView, { id, client }: Operation): Answer {
     ...route,
     ...nodeFacts(view, memory, task, (node) => !isReplicated || canTalk(view, client, node)),
   ]
-  const deadline = causes.every(({ holds }) => holds) ? deadlineFacts(view, client, task) : []
+  const deadline = causes.every(({ holds }) => holds) ? deadlineFacts(view, client, memory, task) : []
   const facts = [...deadline, ...route, ...nodeFacts(view, memory, task), ...retryFact(view, client, task)]
   const blocked = [...deadline, ...causes].find(({ holds }) => !holds)
   const say = blocked?.text ?? explainTransit(view, client, task)
@@ -144,19 +144,19 @@ function databaseFacts(view: PictureView, cache: NodeId): readonly Fact[] {
   ]
 }
 
-/** Explains an attempt that its coordinator dropped, because the replicas' replies came after its deadline. */
-function deadlineFacts(view: PictureView, client: NodeId, task: Task): readonly Fact[] {
-  const latest = viewIn(view)
-  const timer = nodeNamed(view, client, 'client').timers.retry
-  if (latest === null || timer === undefined || !isAbandoned(view, task)) return []
-  const { now, was } = latest
-  const needed = quorumSizeOf(task.step === 'put' ? now.writes : now.reads, copiesIn(now))
-  const mayBeLost = view.truth.lossyUs >= timer.setUs || view.settings.lossProbability > 0
-  if (mayBeLost || (needed === 1 && was === null)) return []
-  const cause = view.faults.some(({ command }) => command.kind === 'latency')
-    ? 'The network is slow, so the'
-    : 'The'
-  const text = `${cause} coordinator timed out before a quorum of replicas replied, and ${client} waits for its own timeout`
+/** Explains an attempt that its coordinator dropped at its deadline. Random loss has its own explanation. */
+function deadlineFacts(view: PictureView, client: NodeId, memory: ClientMemory, task: Task): readonly Fact[] {
+  const has = (kind: string) => view.faults.some(({ command }) => command.kind === kind)
+  if (!isAbandoned(view, task) || has('loss') || view.settings.lossProbability > 0) return []
+  const key = task.names[0]!
+  const coordinator = targetOf(memory, key, task)
+  const op = coordinator && nodeNamed(view, coordinator, 'store').memory?.timedOut?.[client]
+  if (!op || op.request.n !== memory.n) return []
+  const silent = allOwners(viewIn(view) ?? memory.view!, key).filter(
+    (id) => id !== coordinator && !Object.hasOwn(op.heard, id),
+  )
+  const detail = silent.length === 0 ? '' : ` (${coordinator} had no reply from ${joinWithAnd(silent)})`
+  const text = `${has('latency') ? 'The network is slow, so the' : 'The'} coordinator timed out before a quorum of replicas replied${detail}, and ${client} waits for its own timeout`
   return [{ holds: false, text }]
 }
 

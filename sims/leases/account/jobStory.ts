@@ -237,20 +237,19 @@ function describeLease(moment: Moment, grant: Grant, worker: NodeId, lock: NodeI
     describeObstacle(moment, holder, file) ??
     describeSlowness(moment, holder, file) ??
     describeSlowness(moment, holder, lock)
-  const lease = findSpan(moment, lock, 'given')!
-  const firstTerm = faultsDuring(view, lease.fromUs, lease.fromUs + view.settings.ttlUs)
-  const isRenewed =
-    !view.broken?.noTtl &&
-    canTalk(moment, holder, lock) &&
-    canTalk(firstTerm, holder, lock) &&
-    view.settings.renews
-  // Only a lease that outlives the start of the trouble by its TTL was renewed during it.
-  const troubleUs = Math.max(lease.fromUs, moment.faults[0]?.sinceUs ?? 0)
-  const isLong = (lease.untilUs < 0 ? view.nowUs : lease.untilUs) - troubleUs > view.settings.ttlUs
+  const isRenewed = canTalk(moment, holder, lock) && wasRenewedDuring(moment, grant)
   if (obstacle === null) return `${holder} held the lock for its own job`
   if (!isHeld && !wasHeld && isCut(moment, lock, holder))
     return `the lock was granted to ${holder}, but the grant could not reach it`
-  return `${holder} held ${isRenewed && isLong ? 'and renewed ' : ''}the lock while ${obstacle.startsWith(`${holder} `) ? obstacle.replace(holder, 'it') : obstacle}`
+  return `${holder} held ${isRenewed ? 'and renewed ' : ''}the lock while ${obstacle.startsWith(`${holder} `) ? obstacle.replace(holder, 'it') : obstacle}`
+}
+
+/** True if the lease was renewed while all faults of this moment were in force. */
+function wasRenewedDuring({ view, faults }: Moment, { renewalsUs = [] }: Grant): boolean {
+  const renewedUs = renewalsUs.find((us) => faults.every(({ sinceUs }) => sinceUs < us))
+  if (renewedUs === undefined) return false
+  const then = faultsDuring(view, renewedUs).faults
+  return faults.every(({ id }) => then.some((each) => each.id === id))
 }
 
 function during(cause: string | null): string {
@@ -309,7 +308,17 @@ function describeRestarts(view: View, worker: NodeId, sinceUs: number): string {
   ]
   return causes.length === 0
     ? ''
-    : `. ${worker} had to request the lock again, because ${joinWithAnd(causes)}`
+    : `. ${worker} had to request the lock again, because ${joinWithAnd(causes)}${describeSlowGrant(view, lost[0])}`
+}
+
+function describeSlowGrant(view: View, grant: Grant | undefined): string {
+  if (grant === undefined || view.broken?.countsFromAnswer) return ''
+  const lock = nodesRunning(view.nodes, 'lock')[0]!.id
+  const then = faultsDuring(view, grant.atUs)
+  const roundTripUs = meanLatencyUs(then, grant.worker, lock) + meanLatencyUs(then, lock, grant.worker)
+  return roundTripUs < view.settings.ttlUs / 2
+    ? ''
+    : `. A worker counts its lease from the request, and the round trip alone took ${milliseconds(roundTripUs)} ms`
 }
 
 function describeFailedRenewal(view: View, worker: NodeId, endUs: number): string {
@@ -342,6 +351,8 @@ export function explainExpiry(view: View, worker: NodeId, lock: NodeId): string 
     return `: ${lock} had been paused, and could process no renewal or release`
   if (grant?.isLetGo && grant.token === truth.expiredToken)
     return ', because its release had not reached the lock server'
+  if (hasFault(term, 'crash', worker) && haltedStatusOf(view, worker) !== 'down')
+    return `: ${worker} had forgotten it in the crash, and so neither renewed nor released it`
   if (!settings.renews) return ' (renewals are turned off)'
   // A fault that began late in the term is not the one that stopped the first renewal.
   const early = faultsDuring(view, startUs, (startUs + nowUs) / 2)

@@ -32,6 +32,7 @@ function onServerAction(
       return dropExpiredLeases(truth, world.nowUs, said.atUs)
     case 'granted':
       return onGrant(truth, world, node, said, report)
+    case 'extended':
     case 'renewed':
       return onRenewal(truth, world, node, said, report)
     default:
@@ -97,6 +98,8 @@ function onRenewal(
   const lease = truth.inForce.find((one) => one.token === token)
   const grant = grantOf(truth, token)
   if (grant !== undefined) grant.untilUs = untilUs
+  if (grant !== undefined && said.what === 'renewed')
+    grant.renewalsUs = [...(grant.renewalsUs ?? []), world.nowUs]
   if (lease !== undefined) lease.untilUs = untilUs
   else if (grant !== undefined) {
     truth.inForce.push({ worker, token, untilUs })

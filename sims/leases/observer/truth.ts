@@ -21,6 +21,8 @@ export interface Grant {
   readonly atUs: number
   /** The expiry after the latest renewal, on the lock server's clock. */
   untilUs: number
+  /** When the holder renewed the lease. A repeated request for the lock also extends it, but does not count. */
+  renewalsUs?: readonly number[]
   writes: number
   lost: number
   refused: number

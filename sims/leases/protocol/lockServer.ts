@@ -36,7 +36,7 @@ interface Lease {
  * cannot read that clock.
  */
 export interface ServerAction {
-  readonly what: 'starts' | 'granted' | 'renewed' | 'released' | 'ranOut' | 'opens'
+  readonly what: 'starts' | 'granted' | 'extended' | 'renewed' | 'released' | 'ranOut' | 'opens'
   readonly worker: NodeId
   readonly token: number
   readonly untilUs: number
@@ -186,7 +186,7 @@ function extend({ memory }: LockState, lease: Lease, { n, atUs }: Ask, ctx: Lock
   memory.lease = longer
   memory.pending = memory.pending.map((one) => (one.token === token ? longer : one))
   ctx.note('grantsAgain', worker, token)
-  recordAction(memory, 'renewed', longer, ctx)
+  recordAction(memory, 'extended', longer, ctx)
   ctx.send(worker, { type: 'Granted', n, token, ttlUs, atUs })
 }
 

@@ -2,7 +2,7 @@
 // sentence names a server only if the reason is specific to that server.
 
 import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
-import { canTalk, haltedStatusOf, hasLinkFault, isCut } from '../../../src/kit/index.ts'
+import { canTalk, faultsDuring, haltedStatusOf, hasLinkFault, isCut } from '../../../src/kit/index.ts'
 import { PROTOCOLS } from '../database/protocols.ts'
 import { leaderTermOf, type Server } from '../database/status.ts'
 import { indexOf, termOf } from '../database/versions.ts'
@@ -10,6 +10,8 @@ import { entryOf, floorOf } from '../parts/entries.ts'
 import { keyField } from '../protocol/components/store.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import type { ShardRecord } from './shards.ts'
+
+const MAX_CATCH_UP_US = 5_000_000
 
 interface Read {
   readonly key: number
@@ -102,8 +104,20 @@ function explainReplica(world: WorldView, replica: Server, shard: ShardRecord): 
   const slow = world.faults.find(
     ({ command }) => (command.kind === 'slow' || command.kind === 'slowDisk') && command.node === id,
   )
-  if (slow === undefined) return `${id} served reads before it had caught up with the primary.`
+  if (slow === undefined)
+    return `${id} served reads before it had caught up with the primary${describeAbsence(world, id, primary)}.`
   return `${id} fell behind the primary, because ${slow.command.kind === 'slow' ? 'it was running slowly' : 'its disk was slow'}.`
+}
+
+/** Names the recently ended fault that left a replica behind, as a suffix that may be empty. */
+function describeAbsence(
+  { interventions = [], nextIntervention = 0, nowUs }: WorldView,
+  replica: string,
+  primary: string,
+): string {
+  const past = faultsDuring({ interventions, nextIntervention }, nowUs - MAX_CATCH_UP_US, nowUs)
+  const status = haltedStatusOf(past, replica) ?? (isCut(past, primary, replica) ? 'cut off' : null)
+  return status === null ? '' : ` on the writes that it missed while it was ${status}`
 }
 
 function isFarBehind(replica: Server, { settled }: ShardRecord): boolean {

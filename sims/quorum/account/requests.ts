@@ -40,6 +40,8 @@ const DELAYING_FAULTS: readonly string[] = ['slow', 'slowDisk', 'latency', 'loss
 export function reply({ id, key, outcome }: Operation, view: View): string | null {
   const put = view.truth.puts.findLast(({ operation }) => operation === id)
   if (put === undefined || outcome !== 'ok') return null
+  // The loss has its own explanation, which a later rival has no part in.
+  if (view.truth.wrong.some(({ operation }) => operation === id)) return 'Acknowledged'
   const replicas = nodesRunning(view.nodes, 'replica')
   const stored = replicas.flatMap(({ disk }) => versionsAt(disk, key))
   // A rival write that is still in progress may not have reached any replica yet.

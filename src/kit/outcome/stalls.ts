@@ -18,6 +18,8 @@ export interface Silence extends Span {
   readonly request: EventRef
   /** Earlier than `fromUs` if requests had already failed since the last reply. */
   readonly outageFromUs: number
+  /** Set if an older request failed during this interval. */
+  readonly overlapsFailure?: boolean
   /** Set if every request that waited long in it went on to be late or to fail, and so counts as that harm. */
   readonly isOtherHarm?: boolean
 }
@@ -52,9 +54,9 @@ export function findStalls(
   )
 }
 
-/** Straight after failures, a long silence is part of their outage, however slow the system normally is. */
-export function prolongsOutage({ outageFromUs, fromUs, untilUs }: Silence): boolean {
-  return outageFromUs < fromUs && untilUs - fromUs >= STALL_MARGIN_US
+/** A wait that overlaps failures is part of their outage. So is a long one after them, however slow the system normally is. */
+export function prolongsOutage({ outageFromUs, fromUs, untilUs, overlapsFailure = false }: Silence): boolean {
+  return overlapsFailure || (outageFromUs < fromUs && untilUs - fromUs >= STALL_MARGIN_US)
 }
 
 /** Includes the failures that led into each stall. */
@@ -66,8 +68,8 @@ export function longestStallUs(stalls: readonly Silence[]): number {
 export function describeStalls(stalls: readonly Silence[]): string {
   const length = `${stalls.length > 1 ? 'up to ' : ''}${milliseconds(longestStallUs(stalls))} ms`
   const includesFailures = stalls.some(({ outageFromUs, fromUs }) => outageFromUs < fromUs)
-  const timeout = includesFailures ? '' : ', but none reached its timeout in that time'
-  return `${pluralize(stalls.length, 'stall')} of ${length}, in which no request was answered for unusually long${timeout}`
+  const timeout = includesFailures ? '' : ', although none timed out'
+  return `${pluralize(stalls.length, 'stall')} of ${length}, in which no request was answered${timeout}`
 }
 
 function longestUs(spans: readonly Span[]): number {

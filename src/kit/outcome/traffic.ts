@@ -99,10 +99,12 @@ function findSilences(
   }
   for (const [i, untilUs] of timesUs.entries()) {
     const answeredUs = timesUs[i - 1] ?? 0
-    let failingUs = untilUs
+    let [failingUs, failedUs] = [untilUs, 0]
     for (; oldest < history.length && endUs(history[oldest]!) < untilUs; oldest++) {
       const ended = history[oldest]!
-      if (harmed.has(ended) && endUs(ended) > answeredUs) failingUs = Math.min(failingUs, ended.invokedUs)
+      if (!harmed.has(ended) || endUs(ended) <= answeredUs) continue
+      failingUs = Math.min(failingUs, ended.invokedUs)
+      failedUs = Math.max(failedUs, endUs(ended))
     }
     if (oldest === history.length) break
     const { invokedRow: row, invokedUs: atUs } = history[oldest]!
@@ -114,6 +116,7 @@ function findSilences(
         outageFromUs,
         untilUs,
         request: { row, atUs },
+        overlapsFailure: failedUs > fromUs,
         isOtherHarm: isOtherHarm(untilUs),
       })
   }

@@ -97,9 +97,9 @@ export function percent(share: number): number {
  * below 1 ms.
  */
 export function milliseconds(us: number): string {
-  const ms = us / 1000
+  const ms = Math.abs(us) / 1000
   const digits = ms >= 10 || ms === 0 ? 0 : ms >= 1 ? 1 : 2
-  const [whole = '0', rest] = Math.abs(ms).toFixed(digits).split('.')
+  const [whole = '0', rest] = ms.toFixed(digits).split('.')
   return (
     (us < 0 ? '\u2212' : '') +
     formatThousands(whole) +

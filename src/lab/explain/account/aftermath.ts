@@ -73,7 +73,9 @@ function describeContinued(
   if (count !== sumCounts(findings)) return null
   const harm = lowerFirst(first.counted(sumCounts(later)), blame.spec.nodes)
   const text = `After this, ${harm}, as already counted under “${describe(fault)}”`
-  const { row, atUs, mechanism } = first
+  const { row, atUs } = first
+  const isTypical = later.every((each) => each.mechanism === first.mechanism)
+  const mechanism = first.mechanism && `${isTypical ? '' : 'First case: '}${first.mechanism}`
   const line = { text, ...(mechanism && { mechanism }), row, atUs, ...until(first, later.at(-1)!) }
   return { ...line, tone: 'event', topic: 'aftermath', isState: true }
 }

@@ -11,10 +11,16 @@ import { type Finding, FindingLog, requestHarmOf, Series, TICK_US } from './find
 import { Oracle, type Question, TOLERANCE_US } from './oracle.ts'
 import { findFaultBehind } from './repairCause.ts'
 import { Replay, SECOND_US, secondBefore } from './replay.ts'
-import { findOutageCause, findRequestCause, isAfterRecovery, isUnhindered } from './requestCause.ts'
+import {
+  findOutageCause,
+  findRequestCause,
+  hasBlocked,
+  isAfterRecovery,
+  isUnhindered,
+} from './requestCause.ts'
 import type { System } from './requestWatch.ts'
 import { detailOf, MAX_RERUN_US, type Subject } from './reruns.ts'
-import { findCloserAction, findNeededFault } from './sameHarm.ts'
+import { findCloserAction, findNeededFault, recursWithout } from './sameHarm.ts'
 import { findFirstStep } from './steps.ts'
 
 /**
@@ -263,6 +269,12 @@ export class Blame {
 
   /** Checks the cause that the rates suggest against reruns of this particular request. */
   private refine(blamed: Action, suspects: readonly Action[], finding: Finding): Action | null {
+    if (
+      suspects.length === 1 &&
+      !hasBlocked(blamed, finding) &&
+      recursWithout(this.oracle.reruns, blamed, finding)
+    )
+      return null
     const cause = findRequestCause(this.log, this.oracle.reruns, suspects, blamed, finding)
     // A fault shifts the timing of everything after it, which can bring about an ordinary conflict or deadlock.
     const mayBeOrdinary =

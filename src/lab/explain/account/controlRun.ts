@@ -5,7 +5,7 @@ import { parseTriggerId } from '../../run/document/trigger.ts'
 import { type Action, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { isAtMost } from './faultSets.ts'
-import { type FindingLog, sumCounts, type Total } from './findings.ts'
+import { type FindingLog, sumCounts, type Total, VIOLATION } from './findings.ts'
 import type { HarmLine } from './harmLines.ts'
 import { isWithinExpected } from './oracle.ts'
 import { chooseTense } from './pastTense.ts'
@@ -111,9 +111,10 @@ function countListed(harms: readonly HarmLine[], topic: string, untilUs: number)
   return sumCounts(counts)
 }
 
-/** An outage hides lesser harm. That does not make a fault helpful, or its repair harmful. */
+/** An outage hides lesser harm. That does not make a fault helpful, or its repair harmful, unless a guarantee breaks. */
 function isRelevant(action: Action, { topic, count, without }: ComparedTotal): boolean {
-  if (isRepair(action)) return count < without && STOPPABLE_TOPICS.includes(topic)
+  if (isRepair(action))
+    return topic === VIOLATION ? count > without : count < without && STOPPABLE_TOPICS.includes(topic)
   const isFault = action.untilUs > action.atUs
   return count > without || (count < without && (!isFault || topic === 'errors'))
 }

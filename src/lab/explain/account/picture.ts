@@ -152,6 +152,6 @@ export function createAccount(actions: Account['actions'], otherHarms: readonly 
 export function listControlNotes({ totals, blockage }: ControlRun): readonly string[] {
   if (blockage !== undefined) return [blockage]
   return totals.some(({ count, without }) => count === without)
-    ? ['Where the totals are equal, this action changed how the harm happened, but not how often.']
+    ? ['Equal totals mean that the rerun has as many cases, which need not be the same ones.']
     : []
 }

@@ -35,7 +35,7 @@ export function listRecoveries(
     if (success !== undefined && !episodes.some((other) => resumesFailing(other, success, playhead)))
       bySuccess.set(success, episode)
   }
-  const recoveries = [...bySuccess].map(([success, episode]) => {
+  const all = [...bySuccess].map(([success, episode]) => {
     const owner =
       findRelief(actions, episode, lastUs) ??
       findEnder(blame, actions, episode, success, true) ??
@@ -50,6 +50,7 @@ export function listRecoveries(
       noun: nameRecovered(blame.log, episode, success),
     }
   })
+  const recoveries = all.filter((each) => !all.some((other) => supersedes(other, each, playhead)))
   const partial = listPartialRecoveries(blame, actions, episodes, recoveries, lastUs)
   const outages = listOutages(
     blame.log,
@@ -59,12 +60,7 @@ export function listRecoveries(
   )
   return new Map(
     actions.map((action) => {
-      const own = recoveries.filter(
-        (each) =>
-          each.owner === action &&
-          each.change !== null &&
-          !recoveries.some((other) => supersedes(other, each, playhead)),
-      )
+      const own = recoveries.filter(({ owner, change }) => owner === action && change !== null)
       const recovered = splitAtPlayhead(own, playhead)
         .flatMap(splitByWording)
         .flatMap(splitAtLastHarm)
@@ -259,11 +255,12 @@ function findRecovery(
 function wasSpared(log: FindingLog, { cause, client, harms }: Episode, success: Success): boolean {
   if (!isOfOtherKind(harms, success)) return false
   const fromUs = harms[0]!.seenUs
-  const meanwhile = [
-    ...listSuccesses(log, client, fromUs, success.seenUs - 1),
-    ...log.successes.between(Math.min(fromUs, cause.atUs + SECOND_US), harms.at(-1)!.seenUs),
-  ]
-  return meanwhile.some((each) => isOfOtherKind(harms, each))
+  const isOther = (each: Success) => isOfOtherKind(harms, each)
+  if (listSuccesses(log, client, fromUs, success.seenUs - 1).some(isOther)) return true
+  const served = log.successes.between(Math.min(fromUs, cause.atUs + SECOND_US), harms.at(-1)!.seenUs)
+  // After the repair, other clients' requests are evidence only if the fault singled out one kind for them too.
+  const isGeneral = success.atUs < cause.untilUs || served.every(isOther)
+  return served.some((each) => isOther(each) && (each.client === client || isGeneral))
 }
 
 /** The time until which a fault could still harm a client, even if the client's requests happened to avoid it. */

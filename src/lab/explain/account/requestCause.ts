@@ -141,10 +141,19 @@ function isUnharmed(log: FindingLog, request: Request, finding: Finding, untilUs
     .some(({ client, atUs, latencyUs }) => isSameRequest({ client, invokedUs: atUs - latencyUs }, request))
 }
 
+/** An fsync that began before the repair still takes its full time. */
+function lingerUs({ interventions }: Action): number {
+  return Math.max(...interventions.map(({ do: each }) => (each.kind === 'slowDisk' ? each.syncUs : 0)))
+}
+
 /** True if the request began after its client had been served normally again since the end of `fault`. */
 export function isAfterRecovery(log: FindingLog, fault: Action, { wait, topic }: Finding): boolean {
   if (wait !== undefined && log.tickAt(wait.request.invokedUs)?.blocking.length) return false
-  if (wait === undefined || fault.untilUs === fault.atUs || wait.request.invokedUs <= fault.untilUs)
+  if (
+    wait === undefined ||
+    fault.untilUs === fault.atUs ||
+    wait.request.invokedUs <= fault.untilUs + lingerUs(fault)
+  )
     return false
   const since = log.successes.between(fault.untilUs, wait.request.invokedUs)
   // Ordinary contention can make a request wait, so for a mere wait any answer well before it counts.

@@ -56,7 +56,9 @@ export function findVerdict(
   const trouble = describeTrouble(blame, action, tick)
   const text = () => (isTooSoon ? findReason(blame.log, action, tick) : describeSafety(blame, action, tick))
   const state = trouble ?? { tone: 'safe' as const, text: text() }
-  if (state.text === null) return null
+  // Trouble that began after the action is reported as an event, under its own cause.
+  const isNew = tick.stuck.length > 0 && !isRepair(action) && !blame.log.tickAt(action.atUs - 1)?.stuck.length
+  if (state.text === null || isNew) return null
   const line = {
     tone: state.tone,
     text: state.text,

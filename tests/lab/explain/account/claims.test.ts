@@ -13,11 +13,11 @@ test.each([
     'Requests from c1 were answered again',
   ],
   [
-    'a recovery of reads alone says so',
+    'a client that was cut off recovers with its first answer of any kind',
     'quorum',
     '2000 cut n1,n2,Alice; 2500 Alice write key=x value=77 level=any; 6000 heal; 10000',
     { seed: '293', settings: { r: 1, w: 1 } },
-    'Reads from Bob stopped failing',
+    'Requests from Bob succeeded again',
   ],
   [
     'a recovery that waits for a retry says so',
