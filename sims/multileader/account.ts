@@ -370,7 +370,7 @@ function reply(operation: Operation, view: View): string | null {
 function resolution({ id, client, completedUs }: Operation, view: View): string | null {
   const write = view.truth.lineage[id]?.write
   if (write !== undefined && view.truth.regions.some(({ counts }) => hasSeen(counts, write)))
-    return `took effect anyway: ${regionOf(write)} ${view.truth.lineage[id]!.acceptedUs > (completedUs ?? view.nowUs) ? `accepted it after ${client} had given up` : 'had accepted it'}`
+    return `took effect anyway: ${regionOf(write)} ${view.truth.lineage[id]!.acceptedUs > (completedUs ?? view.nowUs) ? `accepted it after ${client} had given up` : 'had accepted it'}${view.truth.references[id] === 0 ? '. It then lost to a conflicting write, and no region kept it' : ''}`
   const isCarrier = (message: object) =>
     ('id' in message && message.id === id) || (write !== undefined && 'writes' in message)
   if (mayStillArrive(view, isCarrier)) return null

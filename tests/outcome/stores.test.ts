@@ -59,14 +59,11 @@ function recountTraffic({ history, nowUs, settings }) {
   const outages = edges.slice(1).map((until, i) => {
     const inside = bad.filter((each) => each.invokedUs < until && end(each) > edges[i])
     const lastUs = Math.max(...inside.map(end))
-    // A request that was waiting when an older one failed carries the outage on, if it waits for at least 100 ms.
-    const waiting = history.filter(
-      (each) => end(each) >= until && until - Math.max(edges[i], each.invokedUs) >= 1e5,
+    const started = history.filter((each) => each.invokedUs < lastUs)
+    return (
+      Math.min(until, Math.max(lastUs, ...started.map(end))) -
+      Math.max(edges[i], Math.min(...inside.map((each) => each.invokedUs)))
     )
-    const outlasts = (each) => inside.some((older) => older.id < each.id && each.invokedUs < end(older))
-    const isProlonged = lastUs < until && waiting.some(outlasts)
-    const fromUs = Math.max(edges[i], Math.min(...inside.map((each) => each.invokedUs)))
-    return (isProlonged ? until : Math.min(until, lastUs)) - fromUs
   })
   return {
     requests: history.length,

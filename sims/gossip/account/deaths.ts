@@ -161,7 +161,11 @@ export function describeSpread(
 
 const REJOINED = { topic: 'rejoins', text: 'rejoined with a higher incarnation number', isPerSubject: true }
 
-export function describeRefutation(_: unknown, node: kit.NodeId, view: View): kit.AccountEvent | null {
+export function describeRefutation(
+  { status }: { readonly status: string },
+  node: kit.NodeId,
+  view: View,
+): kit.AccountEvent | null {
   const own = { subject: node, isPerSubject: true, continues: `death ${node}` }
   if (view.broken?.keepsIncarnation)
     return view.truth.firstRefutationRows[node] === view.row
@@ -173,7 +177,12 @@ export function describeRefutation(_: unknown, node: kit.NodeId, view: View): ki
       topic: 'unheard',
       text: 'tried to refute an accusation, but could not send to any other member',
     }
-  const isDead = isListedDead(view, node)
+  // A refutation changes nothing for members that it cannot reach.
+  const isDead =
+    status === 'dead' ||
+    Object.entries(view.truth.members).some(
+      ([id, { entries }]) => entries[node]!.status === 'dead' && kit.canTalk(view, node, id),
+    )
   const alarm = view.truth.falseAlarms.findLast(({ member }) => member === node)
   if (isDead && alarm !== undefined && isFlapping(alarm, view))
     return {

@@ -5,13 +5,14 @@ import type { NodeId } from '../../../src/kit/index.ts'
 import type { Entry } from '../system.ts'
 import type { Truth } from './observer.ts'
 
-/** The first report that a given incarnation of a member is suspect or dead. */
+/** A report that a given incarnation of a member is suspect or dead. */
 export interface Claim extends Entry {
   readonly by: NodeId
   readonly atUs: number
 }
 
 export interface Source {
+  /** The member's own failed probe, or else the first one anywhere. */
   readonly claim: Claim
   /** Whether the member learned of the claim from another member, rather than from its own failed probe. */
   readonly isHeard: boolean
@@ -45,5 +46,8 @@ export function traceEntry(
     truth.claims[member] = [...others, claim].slice(-MAX_CLAIMS_PER_MEMBER)
   }
   if (claim === undefined) delete seen.sources[member]
-  else seen.sources[member] = Object.freeze({ claim, isHeard: !isProbed })
+  else {
+    const own = isProbed ? Object.freeze({ ...entry, by: holder, atUs: nowUs }) : claim
+    seen.sources[member] = Object.freeze({ claim: own, isHeard: !isProbed })
+  }
 }

@@ -68,14 +68,35 @@ function describeProducers(view: View, partition: Partition, leader: kit.NodeId)
   })
 }
 
+/** Names the fault that keeps these followers from their leader, if only one fault can be to blame. */
+export function blameFollowers(
+  view: View,
+  leader: kit.NodeId,
+  followers: readonly kit.NodeId[],
+): Pick<kit.Condition, 'fault'> {
+  const faults = followers.map((id) =>
+    view.faults.filter((fault) => {
+      const alone = { faults: [fault], settings: view.settings }
+      return !kit.canTalk(alone, leader, id) || kit.slownessText(alone, id) !== null
+    }),
+  )
+  const fault = faults[0]?.[0]
+  return fault && faults.every((own) => own.length === 1 && own[0] === fault) ? { fault: fault.id } : {}
+}
+
 function describeCommits(view: View, replica: Replica): readonly kit.Condition[] {
-  const { partition, leader, isr } = replica.state
+  const { partition, leader, isr, replicas } = replica.state
   const isAwaited = view.settings.acks === 'all'
   const min = minIsrOf(replica.state, view.settings)
   if (isr.length < min) {
     const effect = isAwaited ? '[rejects|rejected] writes' : '[hides|hid] new records from consumers'
     const text = `${partition} ${effect}: it [has|had] ${kit.pluralize(isr.length, 'in-sync replica')}, and min.insync.replicas is ${min}`
-    return [{ ...kit.stuck(`minimum ${partition}`, text), sparesClients: !isAwaited }]
+    const missing = replicas.filter((id) => !isr.includes(id))
+    const cause = {
+      mechanism: `${kit.listNodes(missing)} had left the ISR.`,
+      ...blameFollowers(view, leader!, missing),
+    }
+    return [{ ...kit.stuck(`minimum ${partition}`, text), ...cause, sparesClients: !isAwaited }]
   }
   const required = (view.broken?.shrinksIsrAlone && replica.proposedIsr) || listRequired(replica)
   const absent = required.filter((id) => !kit.canTalk(view, leader!, id))

@@ -162,6 +162,8 @@ export interface AccountEvent {
   readonly isMinor?: boolean
   /** Set if the event is reported only once the faults behind it have ended. It is listed under the latest repair. */
   readonly isRecovery?: boolean
+  /** The id of the fault that is known to have caused the event. Without it, reruns decide. */
+  readonly fault?: string
   /** Names what this event begins, such as one node's election. */
   readonly begins?: string
   /** Names what this event continues. It is listed with the event that began it, unless an action came in between. */

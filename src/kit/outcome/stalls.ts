@@ -18,8 +18,6 @@ export interface Silence extends Span {
   readonly request: EventRef
   /** Earlier than `fromUs` if requests had already failed since the last reply. */
   readonly outageFromUs: number
-  /** Set if an older request failed during this interval. */
-  readonly overlapsFailure?: boolean
   /** Set if every request that waited long in it went on to be late or to fail, and so counts as that harm. */
   readonly isOtherHarm?: boolean
 }
@@ -54,9 +52,9 @@ export function findStalls(
   )
 }
 
-/** A wait that overlaps failures is part of their outage. So is a long one after them, however slow the system normally is. */
-export function prolongsOutage({ outageFromUs, fromUs, untilUs, overlapsFailure = false }: Silence): boolean {
-  return overlapsFailure || (outageFromUs < fromUs && untilUs - fromUs >= STALL_MARGIN_US)
+/** Straight after failures, a long silence is part of their outage, however slow the system normally is. */
+export function prolongsOutage({ outageFromUs, fromUs, untilUs }: Silence): boolean {
+  return outageFromUs < fromUs && untilUs - fromUs >= STALL_MARGIN_US
 }
 
 /** Includes the failures that led into each stall. */

@@ -36,10 +36,7 @@ export function measureTraffic(
   const latenciesUs = answered.filter(({ outcome }) => outcome === 'ok').map(waitUs)
   const [overdue, slow] = [pending.filter(isLate), answered.filter(isLate)]
   const harmed = [...errors, ...overdue, ...slow]
-  const waits = harmed.map((each) => ({
-    fromUs: each.invokedUs,
-    untilUs: endUs(each),
-  }))
+  const spanOf = (each: Operation) => ({ fromUs: each.invokedUs, untilUs: endUs(each) })
   const answersUs = [...new Float64Array(answered.map(endUs)).sort()]
   return {
     succeeded: latenciesUs.length,
@@ -49,7 +46,7 @@ export function measureTraffic(
     unknown: errors.filter(isUnknownWrite).length,
     overdue: incidentsAt(overdue.map(({ invokedRow, invokedUs }) => ({ row: invokedRow, atUs: invokedUs }))),
     slow: incidentsAt(slow.map(completionOf)),
-    longestOutageUs: longestOutageUs(waits, answersUs),
+    longestOutageUs: longestOutageUs(harmed.map(spanOf), history.map(spanOf), answersUs),
     silences: findSilences(history, [...answersUs, nowUs], endUs, timeoutUs, new Set(harmed)),
     p50Us: percentile(latenciesUs, 0.5),
     p99Us: percentile(latenciesUs, 0.99),
@@ -62,18 +59,20 @@ export function completionOf({ completedRow, completedUs }: Operation): EventRef
 
 /**
  * Returns the duration of the longest outage. An outage lies between two consecutive successful replies. It runs from
- * the start of the first failed or late request to the end of the last such request, so idle time before and after
- * those requests does not count.
+ * the start of the first failed or late request to the end of the last such request, or of any request that was
+ * waiting by then. Idle time before and after does not count. `all` must be ordered by start time.
  */
-function longestOutageUs(waits: Span[], answersUs: readonly number[]): number {
+function longestOutageUs(waits: Span[], all: readonly Span[], answersUs: readonly number[]): number {
   waits.sort((a, b) => a.fromUs - b.fromUs)
-  let [longestUs, previousUs, waitedUntilUs, next] = [0, 0, 0, 0]
+  let [longestUs, previousUs, waitedUntilUs, next, busyUntilUs, started] = [0, 0, 0, 0, 0, 0]
   for (const answerUs of [...answersUs, Number.MAX_SAFE_INTEGER]) {
     const fromUs = waitedUntilUs > previousUs ? previousUs : waits[next]?.fromUs
     if (fromUs === undefined) break
     for (; next < waits.length && waits[next]!.fromUs < answerUs; next++)
       waitedUntilUs = Math.max(waitedUntilUs, waits[next]!.untilUs)
-    longestUs = Math.max(longestUs, Math.min(waitedUntilUs, answerUs) - fromUs)
+    for (; started < all.length && all[started]!.fromUs < waitedUntilUs; started++)
+      busyUntilUs = Math.max(busyUntilUs, all[started]!.untilUs)
+    longestUs = Math.max(longestUs, Math.min(Math.max(waitedUntilUs, busyUntilUs), answerUs) - fromUs)
     previousUs = answerUs
   }
   return longestUs
@@ -99,12 +98,10 @@ function findSilences(
   }
   for (const [i, untilUs] of timesUs.entries()) {
     const answeredUs = timesUs[i - 1] ?? 0
-    let [failingUs, failedUs] = [untilUs, 0]
+    let failingUs = untilUs
     for (; oldest < history.length && endUs(history[oldest]!) < untilUs; oldest++) {
       const ended = history[oldest]!
-      if (!harmed.has(ended) || endUs(ended) <= answeredUs) continue
-      failingUs = Math.min(failingUs, ended.invokedUs)
-      failedUs = Math.max(failedUs, endUs(ended))
+      if (harmed.has(ended) && endUs(ended) > answeredUs) failingUs = Math.min(failingUs, ended.invokedUs)
     }
     if (oldest === history.length) break
     const { invokedRow: row, invokedUs: atUs } = history[oldest]!
@@ -116,7 +113,6 @@ function findSilences(
         outageFromUs,
         untilUs,
         request: { row, atUs },
-        overlapsFailure: failedUs > fromUs,
         isOtherHarm: isOtherHarm(untilUs),
       })
   }

@@ -113,8 +113,11 @@ function describeFreshReads(
     const reads = listSuccesses(log, client, staleUs + 1, Number.POSITIVE_INFINITY).filter(
       ({ f }) => f === 'read',
     )
-    // A read that was in flight during the repair may not have needed it.
-    const next = reads.find(({ atUs, latencyUs }) => atUs - latencyUs >= repair.atUs)
+    // A read that the server got before the repair may not have needed it. A retry counts from when it was sent.
+    const next = reads.find(
+      ({ wait, row, atUs, latencyUs }) =>
+        (wait?.attempts.latestAt(row)[0]?.sentUs ?? atUs - latencyUs) >= repair.atUs,
+    )
     return next && reads[0]!.atUs > repair.atUs && !isWrongAnswer(log, next) ? next : []
   })
   return fresh.map(({ client, row, atUs }) => {

@@ -5,6 +5,9 @@ import type { Action } from './actions.ts'
 import { type Finding, type FindingLog, requestHarmOf, type Success } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 
+/** Harm that resumes after this long without any is a new episode, which can have a new cause. */
+export const MIN_CALM_US = 2_000_000
+
 /** The requests of one client that one action harmed. Under load, all users count as one client without a name. */
 export interface Episode {
   readonly cause: Action

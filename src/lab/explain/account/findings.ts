@@ -14,7 +14,7 @@ import type { Consequence } from './picture.ts'
  */
 export const TICK_US = 250_000
 
-export interface Finding extends EventRef, AccountEvent, Pick<Condition, 'fault'> {
+export interface Finding extends EventRef, AccountEvent {
   readonly topic: string
   readonly tone: Consequence['tone']
   /**

@@ -6,16 +6,15 @@ import { type Action, isDegradation, isRepair } from './actions.ts'
 import { type Blame, NO_FAULT, UNTRACED } from './blame.ts'
 import { listCitedFaults } from './citedFaults.ts'
 import { type Enabler, findEnablers } from './enablers.ts'
+import { MIN_CALM_US } from './episodes.ts'
 import { findFaultSet } from './faultSets.ts'
 import { type Finding, isSafetyHarm, TICK_US } from './findings.ts'
 import type { HarmLine, HarmTally } from './harmLines.ts'
 import { describeMechanisms, tellHarm } from './mechanism.ts'
 import type { Story } from './requestStory.ts'
+import type { Reruns } from './reruns.ts'
 import { isBystander, recursWithout } from './sameHarm.ts'
 import { findTippingFault } from './tippingFault.ts'
-
-/** Harm that resumes after this long without any is a new episode, which can have a new cause. */
-const MIN_CALM_US = 2_000_000
 
 export interface PlacedHarm extends HarmLine {
   /** A minimal set of actions whose removal prevents the harm; null if the harm could not be traced. */
@@ -163,7 +162,7 @@ function findDirectCause(
       : listCitedFaults(actions, finding, story)
   if (blamed !== undefined && mentioned.includes(blamed))
     return (
-      mentioned.findLast((other) => other !== blamed && isBystander(oracle.reruns, blamed, other, finding)) ??
+      mentioned.findLast((other) => other !== blamed && outranks(oracle.reruns, other, blamed, finding)) ??
       blamed
     )
   // A slowdown that is the stated reason is no bystander, even if `blamed` harmed other requests at about that time.
@@ -177,6 +176,15 @@ function findDirectCause(
   return cited.length < 2
     ? cited[0]
     : (cited.findLast((fault) => !recursWithout(oracle.reruns, fault, finding)) ?? cited[0])
+}
+
+/** A fault that ended long before a request did matters less than one that held the request up until later. */
+function outranks(reruns: Reruns, other: Action, blamed: Action, finding: Finding): boolean {
+  const hasOutlasted =
+    finding.wait !== undefined && blamed.untilUs + MIN_CALM_US < Math.min(other.untilUs, finding.seenUs)
+  return (
+    (hasOutlasted && !recursWithout(reruns, other, finding)) || isBystander(reruns, blamed, other, finding)
+  )
 }
 
 /** Adds a finding to a group, and returns it as added. */

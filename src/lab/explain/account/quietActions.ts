@@ -110,7 +110,7 @@ export function describeQuiet(
     released ??
       (unblocked &&
         createVerdict(
-          `${unblocked}${describeTooLate(subject, action, harms)}`,
+          `${unblocked}${describeUnsaved(subject, action, harms)}`,
           log.occurrences.get(action.id)!,
         )),
   ].flatMap((line) => line || [])
@@ -181,7 +181,7 @@ function describeUnblocked({ log, spec }: Blame, repair: Action, lastUs: number)
 }
 
 /** Names a request that was pending at a repair and failed all the same, as a further sentence. May be empty. */
-function describeTooLate(
+function describeUnsaved(
   { actions }: Subject,
   repair: Action,
   harms: ReadonlyMap<string, readonly PlacedHarm[]>,
@@ -189,7 +189,7 @@ function describeTooLate(
   const wait = listEndedHarms(actions, repair, harms)
     .filter((each) => requestHarmOf(each) === 'errors' && each.atUs > repair.atUs)
     .find((each) => each.wait !== undefined && each.wait.request.invokedUs < repair.atUs)?.wait
-  return wait ? `. The repair came too late for ${identifyRequest(wait)}` : ''
+  return wait ? `. Even so, ${identifyRequest(wait)} did not succeed` : ''
 }
 
 /** A fault without harm of its own is not harmless if it blocked attempts of requests that are listed elsewhere. */

@@ -4,10 +4,10 @@
 import type { Condition } from '../../../kit/account/words.ts'
 import { STALL_MARGIN_US } from '../../../kit/outcome/stalls.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
-import { type Action, isDegradation, isEndedBy, isRepair } from './actions.ts'
+import { type Action, isDegradation, isEndedBy, isRandomFault, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Horizon, Ranked } from './consequences.ts'
-import { type Episode, isLate, isOfOtherKind, isStallOnly, listSuccesses } from './episodes.ts'
+import { type Episode, isLate, isOfOtherKind, isStallOnly, listSuccesses, MIN_CALM_US } from './episodes.ts'
 import { type Finding, type FindingLog, requestHarmOf, type Success, TICK_US } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import { listOutages } from './outages.ts'
@@ -271,7 +271,10 @@ function findEndUs(
   lastUs: number,
 ): number {
   const { cause, client, harms } = episode
-  if (isDegradation(cause)) return findRelief(actions, episode, lastUs)?.atUs ?? cause.untilUs
+  if (isDegradation(cause))
+    return (
+      findRelief(actions, episode, lastUs)?.atUs ?? (isWorkedAround(log, episode, lastUs) ? 0 : cause.untilUs)
+    )
   const isIntermittent =
     listSuccesses(log, client, harms[0]!.seenUs, harms.at(-1)!.seenUs).length > harms.length
   if (!isIntermittent) return 0
@@ -282,6 +285,20 @@ function findEndUs(
   const isAlike = (first: Finding) =>
     first.node === client && harms.some(({ topic }) => topic === first.topic)
   return oracle.logWithout(next, untilUs).countAll(isAlike, next.atUs, untilUs) > 0 ? next.atUs : 0
+}
+
+/** True if a steady slowdown stopped harming anyone well before its end, as when the slow replica is removed. */
+function isWorkedAround(log: FindingLog, { cause, harms }: Episode, lastUs: number): boolean {
+  const fromUs = harms.at(-1)!.seenUs
+  const untilUs = Math.min(lastUs, cause.untilUs)
+  if (isRandomFault(cause) || untilUs - fromUs < MIN_CALM_US) return false
+  return (
+    log.countAll(
+      (first) => requestHarmOf(first) !== null,
+      untilUs - MIN_CALM_US,
+      Math.min(lastUs, untilUs + SECOND_US),
+    ) === 0
+  )
 }
 
 /** The repair of another fault at which a slowdown or random loss stopped harming a client for good. */

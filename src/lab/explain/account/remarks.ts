@@ -28,7 +28,7 @@ export function describeRuleEffect(
   ) {
     const { row, atUs } = log.tickAt(latest.atUs + SETTLE_US)!
     const text = `With these settings and actions, the run is so far the same with and without ${nameBugs(sim, broken)}`
-    const mechanism = 'The rule that it disables has not been needed, or the settings already do without it.'
+    const mechanism = 'Nothing in this run has used the rule that it disables.'
     return [{ text, mechanism, tone: 'event', topic: 'rule', isState: true, row, atUs }]
   }
   if (effect?.instead === undefined || !comparison.hasDivergedBy(lastUs)) return []
