@@ -152,7 +152,8 @@ function describeCatchUp(view: View, node: NodeId): AccountEvent | null {
   if (disk.isRebuilding || disk.model.upTo !== log.length || oldest === undefined) return null
   if (nowUs - oldest.atUs <= NORMAL_LAG_US) return null
   const outage = truth.ledger.outages[node]
-  const behind = outage && oldest.event.n <= outage.upTo ? Math.max(outage.behind, memory!.pending.length) : 0
+  const behind =
+    outage && isBacklog(view, node, oldest.event.n) ? Math.max(outage.behind, memory!.pending.length) : 0
   // A model that is slowed down falls behind again with the next event.
   if (behind === 0 && listSlowdowns(view, node, nowUs, nowUs).length > 0) return null
   const lag = behind > 0 ? `, after falling ${pluralize(behind, 'event')} behind` : ''
@@ -236,6 +237,11 @@ function nameAbsentWriter(view: View, writer: NodeId, askers: readonly NodeId[])
     : describeAbsent(view, [writer], 'the writer')
 }
 
+/** True for an event that a read model missed in an outage, or that was appended while it was still fetching those. */
+function isBacklog({ truth }: View, id: NodeId, n: number): boolean {
+  return n <= (truth.ledger.outages[id]?.backlogUpTo ?? 0)
+}
+
 /** Describes a read model that is stopped, cut off or lagging. */
 function describeModel(view: View, model: NodeView<'projector'>, isBehind: boolean): readonly Condition[] {
   const { id, disk, memory } = model
@@ -258,7 +264,7 @@ function describeModel(view: View, model: NodeView<'projector'>, isBehind: boole
   if (hasStoppedFetching(view, id, disk.offset + 1))
     return [stuck(`hung ${id}`, `${id} [waits|waited] for the reply to a lost fetch, which it never retries`)]
   // A read model that has just started, resumed or begun a rebuild is expected to lag.
-  const isCatchingUp = disk.offset < (view.truth.ledger.outages[id]?.upTo ?? 0)
+  const isCatchingUp = isBacklog(view, id, disk.offset + 1)
   const isExpected =
     isCatchingUp || disk.isRebuilding || memory!.isFirst || view.nowUs - view.disturbedUs < NORMAL_LAG_US
   const slowdowns = listSlowdowns(view, id, view.nowUs - NORMAL_LAG_US, view.nowUs)

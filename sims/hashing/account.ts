@@ -26,7 +26,7 @@ import {
   resolveWrite,
 } from './account/harms.ts'
 import { describeMove, describePlan, hasCaches, hasReplicas, listMembers } from './account/moves.ts'
-import { checkTransfers } from './account/transfers.ts'
+import { checkBackoff, checkTransfers } from './account/transfers.ts'
 import {
   type View as ClusterMap,
   copiesIn,
@@ -167,7 +167,7 @@ function conditions(view: View): readonly Condition[] {
 function checkFaults(view: View): readonly Condition[] {
   const directory = nodesRunning(view.nodes, 'directory')[0]!
   const map = directory.disk.view
-  if (view.faults.length === 0) return []
+  if (view.faults.length === 0) return map?.was ? checkBackoff(view, map) : []
   // A directory whose disk was wiped has no cluster map, but the clients still have theirs.
   if (map === null)
     return view.truth.layout === null ? [] : checkDirectory(view, directory.id, view.truth.layout)

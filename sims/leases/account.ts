@@ -19,7 +19,7 @@ import {
   stuck,
   waitFor,
 } from '../../src/kit/index.ts'
-import { describeProgress, describeRestoration, explainHarm, resolveJob } from './account/harms.ts'
+import { describeProgress, describeStaleWrite, explainHarm, resolveJob } from './account/harms.ts'
 import { explainExpiry, explainJob } from './account/jobStory.ts'
 import { isInTransit } from './account/transit.ts'
 import { workerOf } from './protocol/client.ts'
@@ -84,7 +84,7 @@ export const account: AccountWords<LeasesSystem> = {
         text: `${worker} renewed its lease although it got no reply from the storage, so the lock stayed taken`,
       }
     },
-    stores: (_, __, view) => describeRestoration(view),
+    stores: (_, __, view) => describeStaleWrite(view),
     refusesToken: fenced,
     refusesRead: fenced,
     refusesVersion: ({ worker }) => ({

@@ -19,6 +19,7 @@ export const invariants = defineGuarantees([
     fields: ['operation', 'write', 'primary', 'index?'],
     broken: 'The acknowledged write {write} is lost: {primary} does not have it',
     unless: whyNotDurable,
+    prevents: ['lostWrites'],
   },
   {
     id: 'freshReads',
@@ -57,6 +58,7 @@ export const invariants = defineGuarantees([
     broken:
       '{replica} committed a write at log position {index}, where a different write had already been committed',
     unless: whyLogsMayDiverge,
+    prevents: ['lostWrites'],
   },
   {
     id: 'exactlyOnce',

@@ -75,7 +75,7 @@ export function explainUnavailability(
     const distant = others.find((id) => hasSlowLink(view, server, id) || hasSlowLink(view, id, server))
     const slow = others.find((id) => slownessText({ faults: view.faults, settings: {} }, id) !== null)
     const obstacle =
-      (absent && `${server} ${cannot} reach ${absent}`) ??
+      (absent && `That ${cannot} finish while ${server} ${cannot} reach ${absent}`) ??
       (distant && `${server}’s link to ${distant} ${is} slow`) ??
       (slow && `${slow}${isSlow(view, slow) ? '' : '’s disk'} ${is} slow`)
     const prompt = others.filter(

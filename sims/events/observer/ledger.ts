@@ -68,11 +68,16 @@ export interface Ledger {
   flaws: readonly Flaw[]
   /**
    * For each read model, the last event that was appended while it could not follow the log, its lag then, and the
-   * states that have kept it behind.
+   * states that have kept it behind. `backlogUpTo` includes the events that were appended while it caught up.
    */
   outages: Record<
     NodeId,
-    { readonly upTo: number; readonly states: readonly string[]; readonly behind: number }
+    {
+      readonly upTo: number
+      readonly states: readonly string[]
+      readonly behind: number
+      readonly backlogUpTo: number
+    }
   >
   /** The most recent stale and wrong reads. */
   readonly badReads: ReadSource[]
@@ -107,11 +112,18 @@ function recordOutages({ outages }: Ledger, world: WorldView, writer: NodeId, up
   for (const { id, process, disk } of world.nodes) {
     if (process !== 'projector') continue
     const model: ProjectorDisk = disk
+    const previous = outages[id]
+    if (previous !== undefined && model.offset < previous.upTo)
+      outages[id] = { ...previous, backlogUpTo: upTo }
     if (!isAtStop(model) && (world.faults.length === 0 || canTalk(world, id, writer))) continue
     const state = isAtStop(model) ? 'stopped' : (haltedStatusOf(world, id) ?? 'cut off from the writer')
-    const previous = outages[id]
     const earlier = previous !== undefined && model.offset < previous.upTo ? previous.states : []
-    outages[id] = { upTo, behind: upTo - model.offset, states: [...new Set([...earlier, state])] }
+    outages[id] = {
+      upTo,
+      backlogUpTo: upTo,
+      behind: upTo - model.offset,
+      states: [...new Set([...earlier, state])],
+    }
   }
 }
 

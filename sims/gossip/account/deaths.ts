@@ -245,7 +245,11 @@ export function describeGossip(
     }
   if (kit.haltedStatusOf(view, member) !== null) return null
   if (status === 'dead')
-    return { topic: 'misled', subject: node, text: 'believed gossip that listed a running member as dead' }
+    return {
+      topic: 'misled',
+      subject: member,
+      text: 'ended up wrongly listed as dead by members that believed gossip',
+    }
   // A member that could not send has refuted already, and only now is it heard.
   const isHeard =
     status === 'alive' && isListedDead(view, member) && isMuted(view, member, view.disturbedUs - 1)

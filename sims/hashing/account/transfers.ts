@@ -6,12 +6,15 @@ import {
   canTalk,
   describeAbsent,
   haltedStatusOf,
+  listNodes,
   nodesRunning,
   stuck,
 } from '../../../src/kit/index.ts'
 import type { View as ClusterMap } from '../protocol/layout.ts'
 import { canFinishWithout } from '../protocol/transfer.ts'
 import type { HashingSystem } from '../system.ts'
+
+const MIN_NOTABLE_RETRIES = 2
 
 export function checkTransfers(view: AccountView<HashingSystem>, map: ClusterMap): readonly Condition[] {
   const { epoch, was } = map
@@ -25,5 +28,18 @@ export function checkTransfers(view: AccountView<HashingSystem>, map: ClusterMap
       ? `${id} [needs|needed] a list of keys from ${describeAbsent(view, absent)}`
       : []
   })
-  return waits.length === 0 ? [] : [stuck('transfer', `Rebalancing [cannot|could not] finish: ${waits[0]}`)]
+  return waits.length === 0
+    ? checkBackoff(view, map)
+    : [stuck('transfer', `Rebalancing [cannot|could not] finish: ${waits[0]}`)]
+}
+
+/** After an outage of their source, nodes do not ask it again until their retry timers fire. */
+export function checkBackoff(view: AccountView<HashingSystem>, { epoch }: ClusterMap): readonly Condition[] {
+  const waiting = nodesRunning(view.nodes, 'store').flatMap(({ id, memory }) => {
+    const pull = memory?.pull
+    if (pull?.epoch !== epoch || pull.isReady || pull.silences < MIN_NOTABLE_RETRIES) return []
+    return Object.keys(pull.sources).every((source) => canTalk(view, id, source)) ? id : []
+  })
+  const text = `Rebalancing waited for ${listNodes(waiting)} to ask for keys again, with exponential backoff after unanswered requests`
+  return waiting.length === 0 ? [] : [{ topic: 'backoff', tone: 'event', text }]
 }

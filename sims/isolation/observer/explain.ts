@@ -13,10 +13,10 @@ import {
 
 const MAX_EDGES = 3
 
-export function explainAnomaly(last: CommittedTransaction, { kind, others }: Anomaly): string {
+export function explainAnomaly(last: CommittedTransaction, { kind, others, key }: Anomaly): string {
   const other = others[0]!
   if (kind === 'phantom read' || kind === 'non-repeatable read') return describeChangedRead(last, other)
-  if (kind === 'lost update') return `T${last.xid} overwrote T${other.xid}’s update without having read it`
+  if (kind === 'lost update') return describeLostUpdate(last, other, key!)
   if (kind === 'write skew' && others.length === 1) {
     const [first, second] = [findMissed(other, last), findMissed(last, other)]
     const [a, b] = [`T${other.xid}`, `T${last.xid}`]
@@ -29,6 +29,14 @@ export function explainAnomaly(last: CommittedTransaction, { kind, others }: Ano
   })
   const rest = cycle.length > MAX_EDGES ? `, in a cycle of ${pluralize(cycle.length, 'transaction')}` : ''
   return `${edges.slice(0, -1).join(', ')}, and ${edges.at(-1)}${rest}`
+}
+
+function describeLostUpdate(last: CommittedTransaction, other: CommittedTransaction, key: string): string {
+  const [own, lost] = [last, other].map((each) => {
+    const value = findWrite(each, key)![1]
+    return value === null ? `a delete of ${key}` : `${key}=${value}`
+  })
+  return `T${last.xid} overwrote T${other.xid}’s update without having read it: it saw row ${key} from before T${other.xid} committed ${lost}, and then wrote ${own}`
 }
 
 function describeChangedRead(reader: CommittedTransaction, writer: CommittedTransaction): string {

@@ -115,16 +115,20 @@ function explainOverwrite({ truth }: View, row: number): string | null {
   return `${worker} had last seen ${value - 1} and wrote ${value}${lease}. That discarded the writes that had since taken the file to ${previous.value}.`
 }
 
-/** Reports a write that undoes a stale one. It may lose no acknowledged job, and then no harm tells of it. */
-export function describeRestoration(view: View): AccountEvent | null {
+/** Reports a stale write, and one that undoes it. They may lose no acknowledged job, and then no harm tells of them. */
+export function describeStaleWrite(view: View): AccountEvent | null {
   const { versions } = view.truth.ledger
-  const [stale, latest] = versions.slice(-2)
-  const isRestoration =
-    latest?.row === view.row && stale!.parent !== versions.length - 3 && latest.parent === versions.length - 3
-  if (!isRestoration || explainOverwrite(view, view.row) === null) return null
-  const { worker, value } = latest.entry
+  const [previous, latest] = versions.slice(-2)
+  if (latest?.row !== view.row || explainOverwrite(view, view.row) === null) return null
+  const [{ worker, value, token }, before] = [latest.entry, previous!.entry]
+  if (previous!.parent !== versions.length - 3 && latest.parent === versions.length - 3)
+    return {
+      text: `${worker} overwrote ${before.worker}’s write with ${value}, which lost that update but restored those that it had discarded`,
+    }
+  if (token >= before.token) return null
   return {
-    text: `${worker} overwrote ${stale!.entry.worker}’s write with ${value}, which lost that update but restored those that it had discarded`,
+    topic: 'staleWrite',
+    text: `The storage did not fence off ${worker}’s stale token ${token}, and let it overwrite ${before.worker}’s value ${before.value} with ${value}`,
   }
 }
 

@@ -248,7 +248,9 @@ function explainServer(
     return `${caller} waited for ${id}, which was down`
   const outage = explainOutage(view, id, midway)
   if (outage !== null) return outage
-  if (countQueued(server) >= LONG_QUEUE) {
+  // A queue is not the reason if even an idle server's reply could not have arrived by now.
+  const roundTripUs = meanLatencyUs(midway, caller, id) + meanLatencyUs(midway, id, caller)
+  if (countQueued(server) >= LONG_QUEUE && sentUs + roundTripUs < view.nowUs) {
     const isNextBusy = next && countQueued(next) >= LONG_QUEUE && explainBacklog(view, server) === OVERLOAD
     return explainLongQueue(view, isNextBusy ? next : server)
   }

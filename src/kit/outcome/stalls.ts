@@ -66,7 +66,7 @@ export function longestStallUs(stalls: readonly Silence[]): number {
 export function describeStalls(stalls: readonly Silence[]): string {
   const length = `${stalls.length > 1 ? 'up to ' : ''}${milliseconds(longestStallUs(stalls))} ms`
   const includesFailures = stalls.some(({ outageFromUs, fromUs }) => outageFromUs < fromUs)
-  const timeout = includesFailures ? '' : ', although none timed out'
+  const timeout = includesFailures ? '' : ', although none timed out in that time'
   return `${pluralize(stalls.length, 'stall')} of ${length}, in which no request was answered${timeout}`
 }
 

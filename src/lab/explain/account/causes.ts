@@ -116,7 +116,7 @@ function findSettings(subject: Subject, findings: readonly Finding[]): Needed | 
     return reason && findings[0]!.explanation?.toLowerCase().includes(reason.toLowerCase())
   })
   for (const { unless, prevents } of named.length > 0 ? named : sim.invariants) {
-    if (prevents?.includes(findings[0]!.topic) === false) continue
+    if (prevents?.includes(findings[0]!.topic.split(' ')[0]!) === false) continue
     const holdsWith = (keys: readonly string[]) => !unless?.({ ...actual, ...defaultsOf(sim, keys) })
     if (holdsWith([]) || !holdsWith(changed)) continue
     const ids = minimize(changed, holdsWith)

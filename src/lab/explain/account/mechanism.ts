@@ -41,9 +41,7 @@ export function describeMechanisms(
     (group, i, all) => isPair || isNews(group, all.slice(0, i)),
   )
   const rest =
-    distinct.length > MAX_MECHANISMS && isOfWrite(findings[0]!.topic)
-      ? ' The other writes are not listed.'
-      : ''
+    distinct.length > MAX_MECHANISMS && isOfWrite(findings[0]!.topic) ? ' This list is not complete.' : ''
   const describe = (group: Group) =>
     describeGroup(group, isPair) + (stride > 1 ? '' : describeSlowest(group, row))
   return distinct.slice(0, MAX_MECHANISMS).map(describe).join('\n') + rest

@@ -104,6 +104,9 @@ export function withoutFuture({ actions, otherHarms = [] }: Account, row: number
   )
 }
 
+/** A repeated explanation omits the names of the bugs, but still says how much difference they make. */
+const BUG_NAMES = /^The protocol ran with (?:a )?deliberate bug(s?) .*?\. Without (?:it|them)/
+
 /**
  * Returns the mechanisms and the explanation of a line, without those that an earlier line of the list has given. A new
  * mechanism repeats its explanation, which would otherwise seem not to apply to it.
@@ -119,7 +122,9 @@ export function listDetails(lines: readonly Consequence[], index: number): reado
   if (explanation && isNew(explanation, details.length > 0 ? details : told))
     return [
       ...details,
-      causes?.rules && told.includes(explanation) ? 'The same deliberate bug is behind this.' : explanation,
+      causes?.rules && told.includes(explanation)
+        ? explanation.replace(BUG_NAMES, 'Without the same deliberate bug$1')
+        : explanation,
     ]
   return details.length === 0 && count && mechanism
     ? [referTo(mechanism.split('\n')[0]!, above) ?? mechanism]

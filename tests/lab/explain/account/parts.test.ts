@@ -67,7 +67,12 @@ test('a deposed leader’s stale reads are listed under the partition, although 
 })
 
 test.each([
-  ['gossip', '2000 cut n3; 7000 heal; 10000', { seed: '29' }, 'believed gossip that listed a running member'],
+  [
+    'gossip',
+    '2000 cut n3; 7000 heal; 10000',
+    { seed: '29' },
+    'n5 ended up wrongly listed as dead by members that believed gossip',
+  ],
   ['kafka', '2000 cut Alice; 8000', {}, 'later records in flight to that partition'],
   ['replication', '2000 set acks all; 4000', {}, 'because a replication setting had changed'],
   ['paxos', '2000 crash a1; 3000 lag a2 900; 7000 restart a1; 12000', {}, /Requests .*again/],

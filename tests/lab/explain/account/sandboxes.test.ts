@@ -29,7 +29,7 @@ describe('isolation', () => {
         "You ran ROLLBACK as c2 → T103 rolled back",
         "You ran UPDATE a = 101 as c1 → T101 wrote a=101",
         "You ran COMMIT as c2",
-        "You ran COMMIT as c1 → T101 committed, with an anomaly: lost update. T101 overwrote T102’s update without having read it",
+        "You ran COMMIT as c1 → T101 committed, with an anomaly: lost update. T101 overwrote T102’s update without having read it: it saw row a from before T102 committed a=101, and then wrote a=101",
         "You ran BEGIN as c2 → T104 began",
         "You ran COMMIT as c2 → T104 committed",
       ]
@@ -103,7 +103,7 @@ describe('isolation', () => {
       '1000 c1 update key=a add=1; 1250 crash db; 2000 restart db; 4000 c1 begin; 4000 c1 delete key=a; 4500 crash c1; 4700 c2 delete key=a; 11000'
     expect(await run('isolation', { ...IDLE, synchronousCommit: false }, script)).toMatchInlineSnapshot(`
       [
-        "You ran UPDATE a += 1 as c1 → T101 wrote a=101, and c1 then sent COMMIT → T101 committed → A write of this request was later lost",
+        "You ran UPDATE a += 1 as c1 → T101 wrote a=101, and c1 then sent COMMIT → T101 committed → At least one of its updates was later lost",
         "You crashed db → 1 acknowledged commit was lost → No statement could run while db was down",
         "You restarted db → db had nothing to replay from its WAL. New transactions reuse the IDs from T101 on → No client was affected",
         "You ran BEGIN as c1 → T101 began",
