@@ -26,17 +26,16 @@ export default defineConfig({
   outputDir: `test-results/${PORT}`,
   // `npm test` covers the main paths. LONG=1, or a spec named on the command line, runs everything.
   ...(IS_LONG || process.argv.some((arg) => arg.includes('.spec')) ? {} : { grep: /@main/ }),
-  timeout: 120_000,
+  timeout: 60_000,
   // Retries would hide races.
   retries: 0,
   // The gallery loads every system, which takes a busy machine more than the default of five seconds.
-  expect: { timeout: 25_000 },
-  // Pages wait for animation frames, so two workers do not keep two cores busy.
-  workers: 3,
+  expect: { timeout: 15_000 },
+  workers: 2,
   fullyParallel: true,
   reporter: [['list']],
   use: {
-    actionTimeout: 20_000,
+    actionTimeout: 10_000,
     // Specs that test animation turn it back on.
     contextOptions: { reducedMotion: 'reduce' },
     baseURL: `http://localhost:${PORT}`,

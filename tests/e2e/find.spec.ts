@@ -5,7 +5,7 @@ import { ownLink, stockLink } from '../../src/document/links/stockLink.ts'
 import { findings } from './axe.ts'
 import { expect, inspect, labState, moment, openLab, press, sentence, test } from './page.ts'
 
-const SEARCH = { timeout: 90_000 }
+const SEARCH = { timeout: 45_000 }
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const status = (page: Page) => page.getByRole('dialog').getByRole('status')
 

@@ -9,7 +9,7 @@ test.use({ hasTouch: true })
 
 const MAX_ACTIONS = 6
 /** Simulated seconds pass at a quarter of real time. */
-const PLAYING = { timeout: 90_000 }
+const PLAYING = { timeout: 45_000 }
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 const account = (page: Page) => page.getByRole('region', { name: 'What happened' })

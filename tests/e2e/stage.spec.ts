@@ -86,7 +86,7 @@ for (const [nth, { name, viewport, hasTouch, isPresenting }] of SCREENS.entries(
     test.beforeEach(({ page }) => storePrefs(page, { isPresenting }))
 
     test('every sandbox is readable under random faults, with Inspect closed and open', async ({ page }) => {
-      test.setTimeout(360_000)
+      test.setTimeout(240_000)
       for (const [i, sandbox] of SANDBOXES.entries()) {
         // Each system gets both color schemes and both states of the drawer from axe, on one screen each.
         const turn = (i + nth) % SCREENS.length
