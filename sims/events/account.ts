@@ -202,7 +202,7 @@ function reply(operation: Operation, view: View): string | null {
   if (outcome === 'ok')
     return applied.length === 0
       ? 'Acknowledged, but the writer’s crash had already erased it from the log'
-      : `Acknowledged: the writer appended it ${nameEvents(applied)}`
+      : `Acknowledged: the writer appended it ${nameEvents(applied)}${describeReversal(events)}`
   const refusal = events.find(({ kind }) => kind === 'refused')
   if (refusal === undefined) return 'The writer declined it: the balance was too low'
   const earlier = view.truth.ledger.log.slice(0, refusal.n - 1).map(({ event }) => event)
@@ -212,12 +212,20 @@ function reply(operation: Operation, view: View): string | null {
     : `The writer declined it because of an outdated balance. The true balance was ${balance}`
 }
 
+/** A writer that does not recognize a retry decides the request again, perhaps differently. */
+function describeReversal([first]: ReturnType<typeof findEvents>): string {
+  return first?.kind === 'refused'
+    ? `. It had declined the request as event ${first.n}, but took a retry for a new request`
+    : ''
+}
+
 function resolution(operation: Operation, view: View): string | null {
   const request = view.truth.ledger.requestNumbers[operation.id]
   const writer = nodesRunning(view.nodes, 'writer')[0]!
   const events = findEvents(operation, view, 'log')
   const applied = events.filter(({ kind }) => kind !== 'refused')
-  if (applied.length > 0) return `took effect: the writer appended it ${nameEvents(applied)}`
+  if (applied.length > 0)
+    return `took effect: the writer appended it ${nameEvents(applied)}${describeReversal(events)}`
   if (events.length > 0) return 'never took effect: the writer declined it, because the balance was too low'
   const isInFlight = view
     .inFlight?.()

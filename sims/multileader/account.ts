@@ -83,7 +83,10 @@ export const account: AccountWords<System> = {
       const log = logOf(node, view)
       const { counts, truncatedUs } = view.truth.regions.find(({ id }) => id === peer)!
       // Anti-entropy often resends writes that are still in flight, or that arrived after the digest was sent.
-      const lacking = log.filter((write) => !hasSeen(counts, write))
+      // An unsynced write has not left its region yet.
+      const lacking = log
+        .slice(0, view.unsynced(node).syncedLengths.log)
+        .filter((write) => !hasSeen(counts, write))
       const isMissed = (write: Write) => hasMissed(peer, write, view)
       if (!lacking.some(isMissed)) return null
       // Catching up after a crash has its own topic, because a partition may cause other repairs in the same run.

@@ -35,6 +35,8 @@ type View = AccountView<System>
  * compete.
  */
 const MIN_DUEL_REJECTIONS = 4
+/** Without backoff, nothing but chance ends a duel. */
+const MIN_DUEL_REJECTIONS_WITHOUT_BACKOFF = 3
 
 export const account: AccountWords<System> = {
   events: {
@@ -313,11 +315,14 @@ function describeOutage(view: View, needed: number): string {
     : 'No proposer [is|was] running'
 }
 
-function findDuel({ nodes }: View, able: readonly NodeId[]): readonly Condition[] {
+function findDuel({ nodes, settings }: View, able: readonly NodeId[]): readonly Condition[] {
   const losing = nodesRunning(nodes, 'proposer')
     .filter(({ id }) => able.includes(id))
     .flatMap(({ id, memory }) => Object.values(memory!.attempts).map((attempt) => ({ id, ...attempt })))
-    .filter(({ rejections }) => rejections >= MIN_DUEL_REJECTIONS)
+    .filter(
+      ({ rejections }) =>
+        rejections >= (settings.backoffUs > 0 ? MIN_DUEL_REJECTIONS : MIN_DUEL_REJECTIONS_WITHOUT_BACKOFF),
+    )
   const rivals = losing.filter(({ key }) => key === losing[0]!.key).map(({ id }) => id)
   if (rivals.length < 2) return []
   return [

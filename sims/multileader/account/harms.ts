@@ -396,5 +396,7 @@ function describeScope(lost: Write, rival: Write): string {
   )
   const carts =
     winner && loser ? `: ${regionOf(lost)} wrote ${loser}, and ${regionOf(rival)} wrote ${winner}` : ''
-  return ` Each write replaces the whole ${lost.key}${carts}.`
+  const remark =
+    winner && winner === loser ? ' The carts are equal, but a discarded write still counts as lost.' : ''
+  return ` Each write replaces the whole ${lost.key}${carts}.${remark}`
 }

@@ -35,9 +35,11 @@ export function writesIn({ truth }: View): readonly Write[] {
 
 /** The writes that a region with this version vector lacks, and that another region still has. */
 export function listMissing(counts: Vector, view: View): readonly Write[] {
-  return writesIn(view).filter(
+  const missing = writesIn(view).filter(
     (write) => !hasSeen(counts, write) && view.truth.regions.some((each) => hasSeen(each.counts, write)),
   )
+  // A region that lost a write can give its number to a later one.
+  return [...new Map(missing.map((write) => [`${write.actor} ${write.seq}`, write])).values()]
 }
 
 export function timeBetween(first: Write, second: Write, { truth }: View): number {
@@ -57,8 +59,9 @@ export function describeDelay(write: Write, region: NodeId, untilUs: number, vie
   const then = { ...faultsDuring(view, acceptedUs), settings: view.settings }
   if (hasLinkFault(then, 'latency', source, region)) return `The link from ${source} to ${region} was slow`
   if (isSlow(then, region)) return `${region} was slow`
-  // A region sends a write only after it has synced it, so its disk matters only until the acknowledgement.
-  const isUnsent = untilUs < (view.history[write.id]!.completedUs ?? Number.POSITIVE_INFINITY)
+  // A region sends a write only after it has synced it, which is normally when it acknowledges it.
+  const isUnsent =
+    view.broken?.acksBeforeSync || untilUs < (view.history[write.id]!.completedUs ?? Number.POSITIVE_INFINITY)
   if (isUnsent && slownessText(then, source) !== null)
     return isSlow(then, source) ? `${source} was slow` : `${source}’s disk was slow`
   return isLossy(then, source, region) ? 'The network was dropping messages' : null
@@ -73,7 +76,7 @@ export function describeIsolation(write: Write, untilUs: number, view: View): st
     const alike = others.filter((other) => unreachable[other] === unreachable[id])
     return `${joinWithAnd(alike)} ${alike.length === 1 ? 'was' : 'were'} ${unreachable[id]}`
   })
-  return [...new Set(reasons)].map((reason) => ` ${reason} when it was sent.`).join('')
+  return [...new Set(reasons)].map((reason) => ` ${reason} when it was accepted.`).join('')
 }
 
 /** Returns a sentence, with a leading space, about a fault that kept the earlier write from the other's region. */
@@ -96,7 +99,7 @@ export function describeMiss(a: Write, b: Write, view: View): string {
       : describeDelay(earlier, region, truth.lineage[later.id]!.acceptedUs, view)
   return reason === null || region === regionOf(earlier)
     ? describeCausalGap(earlier, later, view)
-    : ` ${reason} when ${regionOf(earlier)} sent ${nameOf(earlier)}.`
+    : ` ${reason} when ${regionOf(earlier)} accepted ${nameOf(earlier)}.`
 }
 
 /** Without anti-entropy, one missed write blocks every write that depends on it. */

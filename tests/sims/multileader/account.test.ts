@@ -97,7 +97,7 @@ test('a lost write says why the winning region had not seen it', async () => {
   const text = await explain(
     '2000 cut n1,c1; 2500 c1 write key=x value=7; 3500 c2 write key=x value=8; 5000 heal; 7000',
   )
-  expect(text).toContain('n2 was cut off from n1 when n1 sent x=7')
+  expect(text).toContain('n2 was cut off from n1 when n1 accepted x=7')
 })
 
 test('siblings from a partition are reported although the fault-free run also has a conflict', async () => {
@@ -134,7 +134,7 @@ test('a write that is lost in a crash says why it had no other copy', async () =
   const session = open('multileader', { settings: { workloadEveryUs: 0 } })
   const script = '2000 cut n1,c1; 2500 c1 write key=x value=7; 3000 wipe n1; 5000'
   const text = await explained(play(session, script))
-  expect(text).toContain('cut off from n1 when it was sent')
+  expect(text).toContain('cut off from n1 when it was accepted')
 })
 
 test('a lost write names a skewed clock that has since been reset', async () => {

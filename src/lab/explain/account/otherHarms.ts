@@ -7,6 +7,7 @@ import { isSafetyHarm } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import { type Account, type ActionAccount, type Consequence, createAccount } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
+import { SLACK_US } from './requestCause.ts'
 import { detailOf, MAX_RERUN_US } from './reruns.ts'
 import { occursWithout } from './sameHarm.ts'
 
@@ -53,10 +54,11 @@ export function addOtherHarms(
   )
 }
 
-/** True if a fault-free rerun with the same seed has no such harm by then. False if that rerun would cost too much. */
+/** True if a fault-free rerun with the same seed has no such harm by about then. False if that rerun would cost too much. */
 function isAbsentWithoutFaults({ actions, blame }: Subject, { findings }: PlacedHarm): boolean {
-  const untilUs = findings.at(-1)!.seenUs
-  const removed = actions.filter(({ isRequest, atUs }) => !isRequest && atUs <= untilUs)
+  const { seenUs } = findings.at(-1)!
+  const untilUs = seenUs + SLACK_US
+  const removed = actions.filter(({ isRequest, atUs }) => !isRequest && atUs <= seenUs)
   if (removed.length === 0 || blame.system.isSampled || untilUs > MAX_RERUN_US) return false
   if (countLike(blame.log, findings, 0, removed[0]!.atUs) > 0) return false
   const rerun = blame.oracle.reruns.runEdited({ removed }, detailOf(findings[0]!), untilUs)
