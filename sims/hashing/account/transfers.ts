@@ -15,6 +15,7 @@ import { canFinishWithout } from '../protocol/transfer.ts'
 import type { HashingSystem } from '../system.ts'
 
 const MIN_NOTABLE_RETRIES = 2
+const MIN_NOTABLE_WAIT_US = 500_000
 
 export function checkTransfers(view: AccountView<HashingSystem>, map: ClusterMap): readonly Condition[] {
   const { epoch, was } = map
@@ -35,6 +36,7 @@ export function checkTransfers(view: AccountView<HashingSystem>, map: ClusterMap
 
 /** After an outage of their source, nodes do not ask it again until their retry timers fire. */
 export function checkBackoff(view: AccountView<HashingSystem>, { epoch }: ClusterMap): readonly Condition[] {
+  if (view.nowUs - view.disturbedUs < MIN_NOTABLE_WAIT_US) return []
   const waiting = nodesRunning(view.nodes, 'store').flatMap(({ id, memory }) => {
     const pull = memory?.pull
     if (pull?.epoch !== epoch || pull.isReady || pull.silences < MIN_NOTABLE_RETRIES) return []

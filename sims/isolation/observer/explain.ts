@@ -36,7 +36,7 @@ function describeLostUpdate(last: CommittedTransaction, other: CommittedTransact
     const value = findWrite(each, key)![1]
     return value === null ? `a delete of ${key}` : `${key}=${value}`
   })
-  return `T${last.xid} overwrote T${other.xid}’s update without having read it: it saw row ${key} from before T${other.xid} committed ${lost}, and then wrote ${own}`
+  return `T${last.xid} overwrote T${other.xid}’s update (${lost}) with ${own}, without having read it`
 }
 
 function describeChangedRead(reader: CommittedTransaction, writer: CommittedTransaction): string {

@@ -32,6 +32,7 @@ import {
   describeDelay,
   describeIsolation,
   describeMiss,
+  describeScope,
   describeSkew,
   describeStaleRestart,
   listMissing,
@@ -387,16 +388,4 @@ function explainLoss({ operation, incident }: WrongOperation, view: View): strin
       ? ` ${regionOf(rival)}’s write ${resolution === 'wallClock' && timeBetween(lost, rival, view) > 0 ? 'was later and ' : ''}had the higher ${resolution === 'wallClock' ? '' : 'Lamport '}timestamp.`
       : ` Their timestamps tied${view.broken?.noTieBreak || rival.actor <= lost.actor || regionOf(rival) === regionOf(lost) ? '' : `, and ${regionOf(rival)} won the tie-break by region name`}.`
   return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeMiss(lost, rival, view) || describeStaleRestart(rival, view)}${describeSkew(lost, rival, view) || verdict}${describeScope(lost, rival)}`
-}
-
-function describeScope(lost: Write, rival: Write): string {
-  if (lost.op === 'write') return ''
-  const [winner, loser] = [rival, lost].map(({ value }) =>
-    Array.isArray(value) ? `[${value.join(', ')}]` : null,
-  )
-  const carts =
-    winner && loser ? `: ${regionOf(lost)} wrote ${loser}, and ${regionOf(rival)} wrote ${winner}` : ''
-  const remark =
-    winner && winner === loser ? ' The carts are equal, but a discarded write still counts as lost.' : ''
-  return ` Each write replaces the whole ${lost.key}${carts}.${remark}`
 }

@@ -161,3 +161,16 @@ export function describeStaleRestart(write: Write, { truth }: View): string {
     ? ` ${region} wrote from stale state: it had not caught up on the writes from while it was down.`
     : ''
 }
+
+/** Says, with a leading space, that an update replaces its whole value. Empty for a plain write. */
+export function describeScope(lost: Write, rival: Write): string {
+  if (lost.op === 'write') return ''
+  const [winner, loser] = [rival, lost].map(({ value }) =>
+    Array.isArray(value) ? `[${value.join(', ')}]` : null,
+  )
+  const carts =
+    winner && loser ? `: ${regionOf(lost)} wrote ${loser}, and ${regionOf(rival)} wrote ${winner}` : ''
+  const remark =
+    winner && winner === loser ? ' The carts are equal, but a discarded write still counts as lost.' : ''
+  return ` Each write replaces the whole ${lost.key}${carts}.${remark}`
+}

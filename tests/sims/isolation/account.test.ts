@@ -23,7 +23,7 @@ test('a lost update names both transactions', async () => {
     '2400 Alice update key=a value=1; 2600 Alice commit; 2800 Bob update key=a value=2; 3000 Bob commit'
   const settings = { ...MANUAL.settings, isolation: 'read-committed' }
   const text = await accountText('isolation', `${reads}; ${writes}; 5000`, { settings })
-  expect(text).toMatch(/T\d+ overwrote T\d+’s update without having read it/)
+  expect(text).toMatch(/T\d+ overwrote T\d+’s update \(\w+=\d+\) with \w+=\d+, without having read it/)
 })
 
 test('a rollback after a partition is traced to the session timeout', async () => {

@@ -29,7 +29,7 @@ describe('isolation', () => {
         "You ran ROLLBACK as c2 → T103 rolled back",
         "You ran UPDATE a = 101 as c1 → T101 wrote a=101",
         "You ran COMMIT as c2",
-        "You ran COMMIT as c1 → T101 committed, with an anomaly: lost update. T101 overwrote T102’s update without having read it: it saw row a from before T102 committed a=101, and then wrote a=101",
+        "You ran COMMIT as c1 → T101 committed, with an anomaly: lost update. T101 overwrote T102’s update (a=101) with a=101, without having read it",
         "You ran BEGIN as c2 → T104 began",
         "You ran COMMIT as c2 → T104 committed",
       ]
