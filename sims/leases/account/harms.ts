@@ -119,7 +119,8 @@ function explainOverwrite({ truth }: View, row: number): string | null {
 export function describeStaleWrite(view: View): AccountEvent | null {
   const { versions } = view.truth.ledger
   const [previous, latest] = versions.slice(-2)
-  if (latest?.row !== view.row || explainOverwrite(view, view.row) === null) return null
+  if (latest?.row !== view.row || latest.parent === versions.length - 2) return null
+  if (explainOverwrite(view, view.row) === null) return null
   const [{ worker, value, token }, before] = [latest.entry, previous!.entry]
   if (previous!.parent !== versions.length - 3 && latest.parent === versions.length - 3)
     return {

@@ -46,7 +46,8 @@ export function measureTraffic(
     unknown: errors.filter(isUnknownWrite).length,
     overdue: incidentsAt(overdue.map(({ invokedRow, invokedUs }) => ({ row: invokedRow, atUs: invokedUs }))),
     slow: incidentsAt(slow.map(completionOf)),
-    longestOutageUs: longestOutageUs(harmed.map(spanOf), history.map(spanOf), answersUs),
+    longestOutageUs:
+      harmed.length === 0 ? 0 : longestOutageUs(harmed.map(spanOf), history.map(spanOf), answersUs),
     silences: findSilences(history, [...answersUs, nowUs], endUs, timeoutUs, new Set(harmed)),
     p50Us: percentile(latenciesUs, 0.5),
     p99Us: percentile(latenciesUs, 0.99),
