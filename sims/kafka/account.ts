@@ -1,7 +1,7 @@
 // Kafka's wording for "What happened".
 
 import * as kit from '../../src/kit/index.ts'
-import { blameFollowers, conditions } from './account/conditions.ts'
+import { conditions, findFollowerFault } from './account/conditions.ts'
 import { explainHarm, resolution } from './account/harms.ts'
 import { acksOf } from './observer/losses.ts'
 import { controllerOf } from './protocol/metadata.ts'
@@ -31,7 +31,7 @@ export const account: kit.AccountWords<System> = {
       const isHeard = !kit.haltedStatusOf(view, id) && !kit.isCut(view, node, id)
       return {
         topic: `lags ${node} ${brokers}`,
-        ...blameFollowers(view, node, brokers.split(', ')),
+        ...findFollowerFault(view, node, brokers.split(', ')),
         text: `${kit.listNodes(brokers.split(', '))} lagged for over ${kit.formatSeconds(limitUs)}, so ${node} asked to shrink the ISR${isHeard ? '' : `, but the controller was ${kit.unavailabilityReason(view, id)}`}`,
       }
     },

@@ -69,7 +69,7 @@ function describeProducers(view: View, partition: Partition, leader: kit.NodeId)
 }
 
 /** Names the fault that keeps these followers from their leader, if only one fault can be to blame. */
-export function blameFollowers(
+export function findFollowerFault(
   view: View,
   leader: kit.NodeId,
   followers: readonly kit.NodeId[],
@@ -94,7 +94,7 @@ function describeCommits(view: View, replica: Replica): readonly kit.Condition[]
     const missing = replicas.filter((id) => !isr.includes(id))
     const cause = {
       mechanism: `${kit.listNodes(missing)} had left the ISR.`,
-      ...blameFollowers(view, leader!, missing),
+      ...findFollowerFault(view, leader!, missing),
     }
     return [{ ...kit.stuck(`minimum ${partition}`, text), ...cause, sparesClients: !isAwaited }]
   }

@@ -113,7 +113,7 @@ function describeFreshReads(
     const reads = listSuccesses(log, client, staleUs + 1, Number.POSITIVE_INFINITY).filter(
       ({ f }) => f === 'read',
     )
-    // A read that the server got before the repair may not have needed it. A retry counts from when it was sent.
+    // A read that was sent before the repair may not have needed it. A retry counts from when it was sent.
     const next = reads.find(
       ({ wait, row, atUs, latencyUs }) =>
         (wait?.attempts.latestAt(row)[0]?.sentUs ?? atUs - latencyUs) >= repair.atUs,

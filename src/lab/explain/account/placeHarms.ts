@@ -143,7 +143,7 @@ function groupByDirectCause({ blame, actions, tally, isConfirmed }: Run): Groups
   return groups
 }
 
-/** Of several faults that the mechanism mentions, prefers `blamed` unless it was a bystander, and then the latest one that the harm needs. */
+/** Of several faults that the mechanism mentions, prefers `blamed` unless another outranks it, and then the latest one that the harm needs. */
 function findDirectCause(
   { log, oracle }: Blame,
   actions: readonly Action[],

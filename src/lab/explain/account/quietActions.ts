@@ -110,7 +110,7 @@ export function describeQuiet(
     released ??
       (unblocked &&
         createVerdict(
-          `${unblocked}${describeUnsaved(subject, action, harms)}`,
+          `${unblocked}${describeFailureDespiteRepair(subject, action, harms)}`,
           log.occurrences.get(action.id)!,
         )),
   ].flatMap((line) => line || [])
@@ -181,7 +181,7 @@ function describeUnblocked({ log, spec }: Blame, repair: Action, lastUs: number)
 }
 
 /** Names a request that was pending at a repair and failed all the same, as a further sentence. May be empty. */
-function describeUnsaved(
+function describeFailureDespiteRepair(
   { actions }: Subject,
   repair: Action,
   harms: ReadonlyMap<string, readonly PlacedHarm[]>,
