@@ -120,6 +120,7 @@ export const account: AccountWords<HashingSystem> = {
       nowUs > 0 ? { subject: node, text: 'came back with an empty cache' } : null,
   },
   conditions: (view) => [...describeSurvivedWipes(view), ...describeLastCopies(view), ...conditions(view)],
+  operationIdOf: ({ type }) => (type === 'ViewSeen' ? null : undefined),
   requestName: ({ f, key }) => (f === 'read' ? `read of ${key}` : null),
   explainHarm,
   undoing: describeRewrites,

@@ -60,6 +60,7 @@ export const account: AccountWords<System> = {
   tolerance,
   requestName: (operation) => formatStatement(statementOf(operation)),
   namesClient: true,
+  operationIdOf: ({ type }) => (type === 'Keepalive' ? null : undefined),
   isOperationOf(order, operation) {
     const [{ statement, logic }, sent] = [parseOrder(order), statementOf(operation)]
     // A COMMIT of a failed transaction is sent as ROLLBACK.

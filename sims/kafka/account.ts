@@ -89,8 +89,7 @@ export const account: kit.AccountWords<System> = {
         return {
           topic: `skips ${partition}`,
           text: `${node} resumed reading ${partition} at offset ${offset}, and skipped ${kit.pluralize(skipped, 'new record')}`,
-          mechanism:
-            'The log had lost records, so new ones reused offsets that the group had already passed.',
+          mechanism: `The log had lost records, so new ones reused offsets that the group had already passed: ${nameRecords(view.truth.logs[partition]!.ids.slice(offset - skipped, offset), view)}.`,
         }
       if (!isResumed) return null
       return {
@@ -98,6 +97,12 @@ export const account: kit.AccountWords<System> = {
         text: `Consumption of ${partition} resumed: ${node} read ${kit.pluralize(poll.entries.length, 'record')}`,
       }
     },
+    resets: ({ partition, offset }, node) => ({
+      topic: `resets ${partition} ${node}`,
+      text: `${node} was past the end of ${partition}, and moved back to offset ${offset}`,
+      mechanism:
+        'The group had already processed records that the leader does not have. New records reuse their offsets.',
+    }),
     givesUp({ record }, node, { history, row, settings }) {
       const ended = history.filter(({ completedRow }) => completedRow === row)
       // One timeout ends several records, and each has a note.
@@ -111,8 +116,7 @@ export const account: kit.AccountWords<System> = {
         topic: `givesUp ${node}`,
         text: `${node} gave up on ${record} at its ${kit.formatSeconds(settings.deliveryTimeoutUs)} delivery timeout${rest}`,
         ...(typeof error === 'string' && { mechanism: `Its last refusal was ${error}.` }),
-        repeats: (count) =>
-          `${node}’s delivery timeout expired ${kit.pluralize(count, 'more time')}, for later records`,
+        repeats: (count) => `${node}’s delivery timeout expired ${kit.pluralize(count, 'more time')}`,
         isRepeatImportant: true,
       }
     },
@@ -172,6 +176,10 @@ export const account: kit.AccountWords<System> = {
     outOfOrder: (count) =>
       `Consumers processed a record out of order ${count === 1 ? 'once' : `${kit.formatThousands(count)} times`}`,
   },
+}
+
+function nameRecords(ids: readonly number[], { history }: View): string {
+  return kit.listNodes(ids.map((id) => `${history[id]!.key}=${history[id]!.value}`))
 }
 
 function hasOnePartition(view: View): boolean {

@@ -18,7 +18,12 @@ import {
   slownessText,
   stuck,
 } from '../../src/kit/index.ts'
-import { describeConcurrentOverwrite, describeMaskedLoss, explainHarm } from './account/harms.ts'
+import {
+  describeConcurrentOverwrite,
+  describeMaskedLoss,
+  explainHarm,
+  findOverwrite,
+} from './account/harms.ts'
 import { effectiveSizes, failure, isAmongSlowest, reply, resolution } from './account/requests.ts'
 import { reflectsVersion } from './observer/visibility.ts'
 import { preferenceList } from './protocol/ring.ts'
@@ -78,6 +83,7 @@ export const account: AccountWords<QuorumSystem> = {
   failure,
   resolution,
   explainHarm,
+  findOverwrite,
   tolerance,
 }
 

@@ -78,6 +78,7 @@ export {
   isSlow,
   mayStillArrive,
   meanLatencyUs,
+  meanRoundTripUs,
   slownessText,
 } from './explain/delivery.ts'
 export { type Drop, findDrop } from './explain/drops.ts'

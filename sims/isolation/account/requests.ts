@@ -17,6 +17,7 @@ import { replyOf } from '../outcome.ts'
 import { statementOf } from '../protocol/client.ts'
 import { isWrite, type SqlError } from '../protocol/sql.ts'
 import type { System } from '../system.ts'
+import { explainOverlap } from './overlap.ts'
 
 type View = AccountView<System>
 
@@ -118,7 +119,9 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
     return 'Each transaction in the cycle waits for a row lock that the next one holds.'
   if (!ANOMALY_TOPICS.includes(topic)) return null
   const anomaly = view.truth.wrong.findLast((each) => each.row === row)
-  return anomaly === undefined ? null : `${anomaly.explanation}.`
+  return anomaly === undefined
+    ? null
+    : `${anomaly.explanation}. ${explainOverlap(anomaly, view) ?? ''}`.trim()
 }
 
 function explainWrongRead({ broken }: View): string | null {

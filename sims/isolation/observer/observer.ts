@@ -79,6 +79,8 @@ export interface Truth {
   readonly wrong: {
     readonly row: number
     readonly operation: number
+    /** The transactions that form the anomaly. */
+    readonly xids: readonly number[]
     readonly word: string
     readonly truth: string
     readonly explanation: string
@@ -336,6 +338,7 @@ function onAnomaly(
     Object.freeze({
       row: world.row,
       operation: commit!.operation,
+      xids: cycle.map((each) => each.xid),
       word: kind,
       truth: `missed a write of T${other}`,
       explanation,

@@ -12,6 +12,7 @@ import {
   isSlow,
   joinWithAnd,
   meanLatencyUs,
+  meanRoundTripUs,
   milliseconds,
   type NodeId,
   nodesRunning,
@@ -315,7 +316,7 @@ function describeSlowGrant(view: View, grant: Grant | undefined): string {
   if (grant === undefined || view.broken?.countsFromAnswer) return ''
   const lock = nodesRunning(view.nodes, 'lock')[0]!.id
   const then = faultsDuring(view, grant.atUs)
-  const roundTripUs = meanLatencyUs(then, grant.worker, lock) + meanLatencyUs(then, lock, grant.worker)
+  const roundTripUs = meanRoundTripUs(then, grant.worker, lock)
   return roundTripUs < view.settings.ttlUs / 2
     ? ''
     : `. A worker counts its lease from the request, and the round trip alone took ${milliseconds(roundTripUs)} ms`

@@ -10,7 +10,7 @@ import {
   hasFault,
   hasLatencyBetween,
   listNodes,
-  meanLatencyUs,
+  meanRoundTripUs,
   milliseconds,
   type NodeId,
   pluralize,
@@ -137,7 +137,7 @@ export function findExcludedReplicas(view: View): readonly Condition[] {
 
 export function describeLeaseExpiry(node: NodeId, view: View): AccountEvent {
   const manager = boxPlan(findNode(view, node)).shard!.manager!
-  const roundTripUs = meanLatencyUs(view, node, manager) + meanLatencyUs(view, manager, node)
+  const roundTripUs = meanRoundTripUs(view, node, manager)
   const isLate = roundTripUs >= MIN_REPORTED_ROUND_TRIP_US && canTalk(view, node, manager)
   return {
     topic: `leaseOut ${node}`,

@@ -12,7 +12,7 @@ import {
   hasLinkFault,
   isSlow,
   listNodes,
-  meanLatencyUs,
+  meanRoundTripUs,
   type NodeId,
 } from '../../../src/kit/index.ts'
 import {
@@ -249,7 +249,7 @@ function explainServer(
   const outage = explainOutage(view, id, midway)
   if (outage !== null) return outage
   // A queue is not the reason if even an idle server's reply could not have arrived by now.
-  const roundTripUs = meanLatencyUs(midway, caller, id) + meanLatencyUs(midway, id, caller)
+  const roundTripUs = meanRoundTripUs(midway, caller, id)
   if (countQueued(server) >= LONG_QUEUE && sentUs + roundTripUs < view.nowUs) {
     const isNextBusy = next && countQueued(next) >= LONG_QUEUE && explainBacklog(view, server) === OVERLOAD
     return explainLongQueue(view, isNextBusy ? next : server)
@@ -334,7 +334,7 @@ function explainOutage(view: View, id: NodeId, faults: Faults): string | null {
   if (!members.some((member) => canTalk(faults, member, manager)))
     return `${name} had no primary, because no node could be promoted or get a lease without ${manager}`
   const { inSync, leaseUs } = managerOf(view.nodes, plan)!
-  const roundTripUs = meanLatencyUs(faults, id, manager) + meanLatencyUs(faults, manager, id)
+  const roundTripUs = meanRoundTripUs(faults, id, manager)
   return inSync?.[0] === id && roundTripUs >= leaseUs && canTalk(faults, id, manager)
     ? describeLateRenewal(id, manager)
     : null

@@ -15,6 +15,7 @@ import {
   milliseconds,
   type NodeId,
   nodesRunning,
+  type Operation,
   pluralize,
   type WrongOperation,
 } from '../../../src/kit/index.ts'
@@ -137,6 +138,23 @@ export function describeMaskedLoss(key: string, view: View): AccountEvent | null
     repeats: (count) =>
       `Older writes outranked ${pluralize(count, 'more acknowledged write')} (${count > 1 ? 'including ' : ''}${nameOf(put)})`,
   }
+}
+
+/** A write that a fault confined to one replica looks lost when that replica is, unless a later write had replaced it. */
+export function findOverwrite({ id }: Operation, view: View): Operation | undefined {
+  const { puts } = view.truth
+  const put = puts.findLast(({ operation }) => operation === id)
+  if (
+    put === undefined ||
+    put.ackedRow < 0 ||
+    put.storedAt.length > 1 ||
+    explainMissingCopies(put, view) === ''
+  )
+    return undefined
+  const next = puts.find(
+    (each) => each.key === put.key && each.ackedRow > put.ackedRow && covers(each.version, put.version),
+  )
+  return next && compareByStamp(next.version, put.version) > 0 ? view.history[next.operation] : undefined
 }
 
 function describeCopies(put: WriteRecord): string {

@@ -14,11 +14,6 @@ function fsyncUs({ faults }: Past, id: kit.NodeId): number {
   return own.findLast((command) => command.kind === 'slowDisk')?.syncUs ?? 0
 }
 
-/** The mean round-trip time that latency faults set, or 0 if there are none. */
-function roundTripUs(past: Past, a: kit.NodeId, b: kit.NodeId): number {
-  return a === b ? 0 : kit.meanLatencyUs(past, a, b) + kit.meanLatencyUs(past, b, a)
-}
-
 /** How long the fastest quorum that `hub` reaches takes to reply. Infinite if it reaches none. */
 function quorumUs(view: View, past: Past, hub: kit.NodeId, delayOf: (id: kit.NodeId) => number): number {
   const servers = serversIn(view.nodes)
@@ -38,7 +33,7 @@ export function describeSlowQuorum(view: View, past: Past, hub: kit.NodeId, limi
       .filter((id) => kit.canTalk(past, hub, id) && fsyncUs(past, id) >= diskUs)
     return `every majority needed ${slow.join(' or ')}, whose slow disk held up replies for ${kit.milliseconds(diskUs)} ms per fsync`
   }
-  const linkUs = quorumUs(view, past, hub, (id) => roundTripUs(past, hub, id))
+  const linkUs = quorumUs(view, past, hub, (id) => kit.meanRoundTripUs(past, hub, id))
   return linkUs < limitUs
     ? null
     : `a round trip from ${hub} to a majority took about ${kit.milliseconds(linkUs)} ms over slow links`
@@ -88,7 +83,7 @@ export function explainSlowRequest({ f, client, invokedUs }: kit.Operation, view
     return truth.reignUs <= invokedUs ? describeSlowLeader(view, all, leader, invokedUs) : null
   const past = kit.faultsDuring(view, (invokedUs + nowUs) / 2)
   const limitUs = settings.clientTimeoutUs / 2
-  const clientUs = roundTripUs(past, client, leader)
+  const clientUs = kit.meanRoundTripUs(past, client, leader)
   const reasons = [
     describeSlowQuorum(view, past, leader, limitUs),
     clientUs >= limitUs &&
@@ -132,7 +127,8 @@ export function explainMissedHeartbeats(node: kit.NodeId, view: View): string | 
     fsyncUs(past, id) >= settings.electionMinUs / 2 && `${id}’s heartbeats waited behind its slow fsync`,
     kit.isSlow(past, node) && `it was too slow to process ${id}’s heartbeats`,
     kit.isLossy(past, node, id) && `the network was dropping ${id}’s heartbeats`,
-    roundTripUs(past, node, id) >= settings.electionMinUs && `the slow link delayed ${id}’s heartbeats`,
+    kit.meanRoundTripUs(past, node, id) >= settings.electionMinUs &&
+      `the slow link delayed ${id}’s heartbeats`,
   ].filter(Boolean)
   if (causes.length === 0) return null
   // With several candidate faults, there is no telling which one acted.
@@ -153,7 +149,7 @@ export function explainTolerance({ command, sinceUs }: Past['faults'][number], v
   const leader = truth.leaders[`t${truth.ledTerm}`]
   if (leader === undefined || truth.reignUs > sinceUs) return null
   const isSlowed = (past: Past, id: kit.NodeId): boolean =>
-    kit.isSlow(past, id) || fsyncUs(past, id) + roundTripUs(past, leader, id) > 0
+    kit.isSlow(past, id) || fsyncUs(past, id) + kit.meanRoundTripUs(past, leader, id) > 0
   const own = { faults: view.faults.filter((each) => each.command === command) }
   const slowed = latestConfiguration(serversIn(view.nodes)).voters.filter((id) => isSlowed(own, id))
   const all = kit.faultsDuring(view, sinceUs, view.nowUs)

@@ -7,6 +7,7 @@ import {
   canTalk,
   faultsDuring,
   haltedStatusOf,
+  hasFault,
   isCut,
   listNodes,
   type NodeId,
@@ -49,6 +50,7 @@ export function describeFence(
     return {
       text: `${manager} stopped hearing from ${replica} and ${view.settings.failover === 'byHand' ? 'fenced the group for a manual' : 'began a'} failover`,
       ...explainSuspicion(replica, view),
+      ...explainLateDetection(replica, manager, view),
     }
   if (why === 'settings') return { topic, text: `${start} a replication setting had changed` }
   if (why === 'unreachable')
@@ -110,13 +112,20 @@ function explainSilence(replica: NodeId, view: View): Mechanism {
   return toMechanism(obstacle && `At that time, ${obstacle}.`)
 }
 
+function explainLateDetection(replica: NodeId, manager: NodeId, view: View): Mechanism {
+  const crash = view.faults.find(({ command }) => command.kind === 'crash' && command.node === replica)
+  const status = crash && haltedStatusOf(faultsDuring(view, crash.sinceUs), manager)
+  return status ? { mechanism: `${replica} had crashed earlier, while ${manager} was ${status}.` } : {}
+}
+
 /** Explains why the failover manager suspected a replica that was running and connected. */
 function explainSuspicion(replica: NodeId, view: View): Mechanism {
   const { id } = managerIn(view)
   const then = faultsDuring(view, view.nowUs - view.settings.leaseUs, view.nowUs)
   const slowness = describeBlock(then, replica, id) === null && describeSlowness(then, replica, id)
+  const wait = hasFault(then, 'slowDisk', replica) ? ' A replica’s messages wait for its pending fsync.' : ''
   return slowness
-    ? { mechanism: `${replica} was running, but its heartbeats did not arrive in time: ${slowness}.` }
+    ? { mechanism: `${replica} was running, but its heartbeats did not arrive in time: ${slowness}.${wait}` }
     : {}
 }
 

@@ -70,18 +70,21 @@ function findDoubts(view: View): readonly Condition[] {
   const doubts = nodesRunning(view.nodes, 'participant')
     .filter(({ id }) => haltedStatusOf(view, id) === null)
     .flatMap(({ id, memory }) => Object.values(memory!.tasks).map((task) => ({ id, task })))
-    .filter(({ task }) => task.phase === 'prepared' && view.nowUs - task.doubtUs >= NORMAL_DOUBT_US)
+    .filter(({ task }) => task.phase === 'prepared')
+  const isOverdue = ({ task }: (typeof doubts)[number]) => view.nowUs - task.doubtUs >= NORMAL_DOUBT_US
   const stalled = doubts.filter(
     ({ id, task }) => view.broken?.neverAsks || !canTalk(view, id, task.coordinator),
   )
-  const [blocked] = stalled
+  const blocked = stalled.find(isOverdue)
   if (blocked === undefined) return []
   const { coordinator } = blocked.task
   // Until there is a decision, the participants that can reach the coordinator wait too.
   const isUndecided = view.nodes
     .filter(isSite)
     .some(({ id, memory }) => id === coordinator && memory?.deals[blocked.task.tx]?.outcome === null)
-  const waiting = isUndecided ? doubts : stalled
+  const waiting = (isUndecided ? doubts : stalled).filter(
+    (each) => isOverdue(each) || each.task.tx === blocked.task.tx,
+  )
   const ids = [...new Set(waiting.filter(({ task }) => task.coordinator === coordinator).map(({ id }) => id))]
   const { protocol, place } = view.settings
   const decision =

@@ -50,10 +50,10 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
   /** Of the operations that the client ran straight after a user's request, the one that gives its final result. */
   findConclusion?(operation: Operation, later: readonly Operation[]): Operation | undefined
   /**
-   * The id of the operation that a client's message or its reply belongs to, or null. Implement it if a client has
-   * several requests in flight.
+   * The id of the operation that a client's message or its reply belongs to. Null for background traffic, such as a
+   * keepalive. Default, also for undefined: the client's latest pending operation.
    */
-  operationIdOf?(message: S['message']): number | null
+  operationIdOf?(message: S['message']): number | null | undefined
   /** Names a request, such as "deposit of 30" in "c1’s deposit of 30". Return null for the default wording. */
   requestName?(operation: Operation): string | null
   /** Describes what delays a user's request, if it is worth reporting: "T2 waited for T1’s row lock on a". */

@@ -63,6 +63,11 @@ export function meanLatencyUs(view: Faults, from: NodeId, to: NodeId): number {
   return latency?.kind === 'constant' ? latency.us : 0
 }
 
+/** The mean round-trip time that latency faults set, or 0 if there are none. */
+export function meanRoundTripUs(view: Faults, a: NodeId, b: NodeId): number {
+  return a === b ? 0 : meanLatencyUs(view, a, b) + meanLatencyUs(view, b, a)
+}
+
 /** Describes a fault that slows the node down, such as "has a slow disk"; null if there is none. */
 export function slownessText(view: Network, id: NodeId): string | null {
   if (isSlow(view, id)) return 'is slow'

@@ -66,8 +66,10 @@ export function longestStallUs(stalls: readonly Silence[]): number {
 export function describeStalls(stalls: readonly Silence[]): string {
   const length = `${stalls.length > 1 ? 'up to ' : ''}${milliseconds(longestStallUs(stalls))} ms`
   const includesFailures = stalls.some(({ outageFromUs, fromUs }) => outageFromUs < fromUs)
-  const timeout = includesFailures ? '' : ', although none timed out in that time'
-  return `${pluralize(stalls.length, 'stall')} of ${length}, in which no request was answered${timeout}`
+  const meaning = includesFailures
+    ? ', in which no request succeeded'
+    : ': a request waited that long within its timeout, while any other client was idle or not served either'
+  return `${pluralize(stalls.length, 'stall')} of ${length}${meaning}`
 }
 
 function longestUs(spans: readonly Span[]): number {

@@ -36,7 +36,7 @@ test('a client that drops a running instance names the member that misled it', a
 test('a false positive names a partition that healed before the suspicion timed out', async () => {
   const texts: string[] = []
   for (const healMs of [3900, 4300, 4700, 5100]) texts.push(await run(`2000 cut n4,n5; ${healMs} heal; 7000`))
-  expect(texts.join('\n')).toMatch(/dead because a cut link blocked probes or acks between n\d and n\d/)
+  expect(texts.join('\n')).toMatch(/dead because a cut link blocked n\d’s probes of n\d/)
   expect(texts.join('\n')).not.toContain('a probe got no ack in time')
 })
 
@@ -83,7 +83,7 @@ test('a member whose refutation reaches nobody has not rejoined', async () => {
 
 test('a false positive names the probe that started the suspicion, not a later one', async () => {
   const text = await explained(play(open('gossip', { seed: '2010' }), '2190 cut n1,n2; 6000'))
-  expect(text).toContain('n4 declared n1 dead because a cut link blocked probes or acks between n4 and n1')
+  expect(text).toContain('n4 declared n1 dead because a cut link blocked n4’s probes of n1')
 })
 
 test('a refutation is blamed only for deaths that follow it, and is told once', async () => {

@@ -383,5 +383,5 @@ function setTense(line: Consequence, spec: WorldSpec, isPresent: boolean): Conse
   const text = chooseTense(line.text, isPresent)
   if (text === line.text) return line
   const isOldTrouble = line.topic === 'verdict' && line.tone === 'stuck'
-  return { ...line, text: isOldTrouble ? `Still stuck: ${lowerFirst(text, spec.nodes)}` : text }
+  return { ...line, text: isOldTrouble ? `Still unresolved: ${lowerFirst(text, spec.nodes)}` : text }
 }

@@ -195,7 +195,7 @@ function describeSettings(
     .filter(({ key }) => ids.includes(key) && chosen.every(({ settings }) => settings[key] !== restored[key]))
     .map((setting) => ({ title: setting.title, label: settingText(setting, setting.default) }))
   const changes = [...chosen, ...others].map(({ title, label }) => `“${title}” set to “${label}”`)
-  return `With ${listNodes(changes)}, ${describeLeft(left)}${failsMore ? ', but more requests fail' : ''}.`
+  return `With ${listNodes(changes)}, ${describeLeft(left)}${failsMore ? ', but more requests fail or time out' : ''}.`
 }
 
 function describeLeft(count: number): string {

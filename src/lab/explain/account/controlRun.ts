@@ -61,6 +61,10 @@ export function compareWithControl(
   const notable = compareTotals(comparison, control)
     .filter((each) => !isFlattering(each))
     .filter((each) => listedOf(each) > 0 || (isRelevant(action, each) && isClear(comparison, each)))
+    .map(
+      (each): ComparedTotal =>
+        listedOf(each) > 0 && each.count <= each.without ? { ...each, isOffset: true } : each,
+    )
   // Unknown outcomes are among the errors, so they matter only if an action changed nothing but the kind of error.
   const totals = notable.filter(
     ({ topic }) => topic !== 'unknown' || notable.every((each) => each.topic !== 'errors'),

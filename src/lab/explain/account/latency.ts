@@ -218,20 +218,20 @@ function compareWorst(answered: Answers, periodUs: number): readonly Change[] {
 
 /** Compares the requests that both runs sent at the same time. Another fault can hide their delay in any summary. */
 function compareSameRequests([actual, other]: Answers): readonly Change[] {
-  return actual!.flatMap(({ client, f, row, atUs, latencyUs }) => {
+  return actual!.flatMap(({ client, f, wait, row, atUs, latencyUs }) => {
     const sentUs = atUs - latencyUs
     const same = other!.find(
       (each) => each.client === client && each.f === f && each.atUs - each.latencyUs === sentUs,
     )
     const change = same && compareLatencies(latencyUs, same.latencyUs, CLIENT_CHANGE)
     if (!change?.isWorse) return []
-    const text = `${client}’s ${nameKind(f)}, sent at ${milliseconds(sentUs)} ms, took ${change.actual}, against ${change.other} ${IN_RERUN}`
+    const text = `${client}’s ${wait?.name ?? nameKind(f)}, sent at ${milliseconds(sentUs)} ms, took ${change.actual}, against ${change.other} ${IN_RERUN}`
     return [{ text, row, atUs }]
   })
 }
 
 function nameKind(f: string): string {
-  return ['read', 'write', 'request'].includes(f) ? f : `“${f}” request`
+  return ['read', 'write', 'commit', 'request'].includes(f) ? f : `“${f}” request`
 }
 
 function compare(

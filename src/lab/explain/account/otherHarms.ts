@@ -43,7 +43,8 @@ export function addOtherHarms(
         isAbsentWithoutFaults(subject, harm) && {
           mechanism: [line.mechanism, BY_CHANCE].filter(Boolean).join('\n'),
         }
-      return { owner, line: hasFault ? { ...line, ...chance, text: `${line.text} (${reason})` } : line }
+      const bug = key === NO_FAULT && line.causes?.rules ? 'with the deliberate bug, ' : ''
+      return { owner, line: hasFault ? { ...line, ...chance, text: `${line.text} (${bug}${reason})` } : line }
     }),
   )
   const listUnder = (id: string | undefined, own: readonly Consequence[] = []) =>

@@ -47,7 +47,7 @@ const BEFORE_INFINITIVE = ['not', 'cannot', 'to', 'may', 'must', 'can', 'will']
 const VERBS =
   `aborts accepts activates acts applies arrives asks becomes begins believes continues costs crosses drops elects
   expires finishes follows gets gives hears holds keeps knows lacks leads learns leaves needs reaches receives redirects rejects
-  removes replaces says sends shows starts stays takes uses waits wins`.split(/\s+/)
+  removes renews replaces says sends shows starts stays takes uses waits wins`.split(/\s+/)
 
 /** These are verbs only if their subject comes right before them. */
 const VERBS_OR_NOUNS = ['answers', 'commits', 'lists', 'replies', 'retries', 'times', 'transfers', 'tries']

@@ -47,6 +47,8 @@ export interface ComparedTotal {
   readonly title: string
   readonly count: number
   readonly without: number
+  /** Set if such harm is listed under the action, although the rerun has at least as much of it. */
+  readonly isOffset?: true
 }
 
 export interface Consequence extends AccountLine {
@@ -153,10 +155,13 @@ export function createAccount(actions: Account['actions'], otherHarms: readonly 
   return otherHarms.length > 0 ? { actions, otherHarms } : { actions }
 }
 
-/** The sentences below a table of totals. Equal totals would seem to contradict the harm listed under the action. */
+/** The sentences below a table of totals. An offset total would seem to contradict the harm listed under the action. */
 export function listControlNotes({ totals, blockage }: ControlRun): readonly string[] {
   if (blockage !== undefined) return [blockage]
-  return totals.some(({ count, without }) => count === without)
-    ? ['Equal totals mean that the rerun has as many cases, which need not be the same ones.']
-    : []
+  return totals
+    .filter(({ isOffset }) => isOffset)
+    .map(
+      ({ title, count, without }) =>
+        `Without this action, other causes lead to ${count < without ? 'even more' : 'as many'} ${title}.`,
+    )
 }

@@ -98,6 +98,8 @@ export function describeQuiet(
   { lastUs, playheadRow }: Horizon,
   control: ControlRun | null,
 ): readonly Consequence[] {
+  if (isRepair(action) && action.ends.length === 0)
+    return [createVerdict(describeNeedlessRepair(action), subject.blame.log.occurrences.get(action.id)!)]
   const isSilent = lines.every(({ row, atUs }) => row > playheadRow && atUs > action.atUs + SETTLE_US)
   const part = findPart(subject, action, harms, isSilent) ?? findBlocked(subject, action, harms)
   const { log } = subject.blame
@@ -121,9 +123,16 @@ export function describeQuiet(
   return [createVerdict(summarizeControl(action, control), log.tickAt(settledUs)!)]
 }
 
+function describeNeedlessRepair({ interventions }: Action): string {
+  const reasons = interventions.map(({ do: command }) =>
+    command.kind === 'restart' || command.kind === 'resume'
+      ? `${command.node} was not ${command.kind === 'restart' ? 'down' : 'paused'}`
+      : 'There was no fault to end',
+  )
+  return `${listNodes([...new Set(reasons)])}, so this changed nothing`
+}
+
 function summarizeControl(action: Action, control: ControlRun | null): string {
-  if (isRepair(action) && action.ends.length === 0)
-    return 'There was no such fault to end, so this changed nothing'
   if (control === null) return `No ${isRepair(action) ? 'change for' : 'harm to'} clients was traced to this`
   const worse = control.totals.filter(({ count, without }) => count > without)
   if (control.totals.length === 0) return 'This kept the system from staying stuck'

@@ -259,7 +259,9 @@ function wasSpared(log: FindingLog, { cause, client, harms }: Episode, success: 
   if (listSuccesses(log, client, fromUs, success.seenUs - 1).some(isOther)) return true
   const served = log.successes.between(Math.min(fromUs, cause.atUs + SECOND_US), harms.at(-1)!.seenUs)
   // After the repair, other clients' requests are evidence only if the fault singled out one kind for them too.
-  const isGeneral = success.atUs < cause.untilUs || served.every(isOther)
+  const isOthersHarm = (first: Finding) => requestHarmOf(first) !== null && first.node !== client
+  const isShared = served.every(isOther) && log.countAll(isOthersHarm, cause.atUs, success.seenUs) > 0
+  const isGeneral = success.atUs < cause.untilUs || isShared
   return served.some((each) => isOther(each) && (each.client === client || isGeneral))
 }
 
@@ -332,10 +334,11 @@ function isStuckAfter(log: FindingLog, client: string | undefined, us: number): 
 function findEnder(
   { oracle, log: actual }: Blame,
   actions: readonly Action[],
-  { cause, client, harms }: Episode,
+  episode: Episode,
   { seenUs, latencyUs }: Success,
   isFinal: boolean,
 ): Action | undefined {
+  const { cause, client, harms } = episode
   const untilUs = seenUs + oracle.aheadUs
   const isNeeded = (action: Action) => {
     const log = oracle.logWithout(action, untilUs)
@@ -357,7 +360,8 @@ function findEnder(
     .slice(actions.indexOf(cause) + 1)
     .filter((each) => !each.isRequest && each.atUs <= seenUs && (each.ends.length > 0 || canHelp(each)))
   const repair = later.find(({ atUs }) => atUs === cause.untilUs)
-  if (repair !== undefined && client !== undefined && isDegradation(cause)) return repair
+  if (repair && client !== undefined && isDegradation(cause) && !isWorkedAround(actual, episode, seenUs))
+    return repair
   // An action that was followed by a success and then by more harm has not ended that harm, unless it ended the fault.
   // A client with several requests in flight can be harmed after a success, so what counts is when the request began.
   const lastStartUs = harms.at(-1)!.wait?.request.invokedUs ?? harms.at(-1)!.seenUs

@@ -109,6 +109,6 @@ function explainGap({ owner, cause, harms, success }: Recovery): string | null {
   const retry = attempts.latestAt(success.row)[0]
   if (retry === undefined || retry.sentUs - sinceUs < (atUs - sinceUs) / 2) return null
   return attempts.latestAt(retry.row - 1).every((each) => isBlocked(each, retry.row))
-    ? `${client} was waiting out a timeout, and sent its successful retry to ${retry.server} only at ${milliseconds(retry.sentUs)} ms.`
+    ? `${client} was waiting out a timeout, and retried at ${retry.server} only at ${milliseconds(retry.sentUs)} ms.`
     : null
 }

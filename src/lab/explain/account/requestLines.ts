@@ -11,6 +11,7 @@ import type { System } from './requestWatch.ts'
 
 /** A request's wait in the client's queue is reported only if it lasts longer than this. */
 const QUEUED_US = 100_000
+const UNFINISHED = ['sent', 'obstacle', 'slow']
 
 /**
  * Returns the lines that describe the outcome of each request, and of each command that its target node never executed.
@@ -103,11 +104,11 @@ export function listRequestLines(
   return lines
 }
 
-/** A client retries after its timeout, so the line about the timeout must not read as the end of the request. */
+/** A line about a step on the way, such as a timeout before a retry, must not read as the end of the request. */
 function markPending(lines: readonly Consequence[], playheadRow: number): readonly Consequence[] {
   const latest = lines.findLast(({ row }) => row <= playheadRow)
   return lines.map((line) =>
-    line === latest && line.topic === 'slow' ? { ...line, explanation: STILL_PENDING } : line,
+    line === latest && UNFINISHED.includes(line.topic!) ? { ...line, explanation: STILL_PENDING } : line,
   )
 }
 
