@@ -235,7 +235,9 @@ function resolution(operation: Operation, view: View): string | null {
   if (dropped.length === 0) return 'never took effect: the writer never appended it'
   return dropped.every(({ kind }) => kind === 'refused')
     ? 'never took effect: the writer declined it, and then lost that decision in its crash'
-    : 'left no effect: the writer’s crash erased it from the log'
+    : view.broken?.shipsUnsynced
+      ? 'was erased from the log by the writer’s crash, but stays in any read model that had applied it'
+      : 'left no effect: the writer’s crash erased it from the log'
 }
 
 function nameAbsentWriter(view: View, writer: NodeId, askers: readonly NodeId[]): string {

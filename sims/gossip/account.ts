@@ -120,11 +120,13 @@ function describeRefresh(
     ...(dropped.length > 0 ? [`stopped using ${listNodes(dropped)}`] : []),
   ].join(', but ')
   const reason = describeMistake(view, from, dropped)
+  const isOrdered = view.history.some(({ f, completedRow }) => f === 'lookup' && completedRow === view.row)
   const [member, ...others] = [...dropped, ...added]
   return {
     topic: change,
     ...(others.length === 0 && { continues: `death ${member}` }),
     subject: client,
+    ...(isOrdered && { mechanism: 'An explicit lookup refreshed the cache.' }),
     text: `refreshed its list from ${from} and ${change}${reason}`,
   }
 }

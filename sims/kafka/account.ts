@@ -2,7 +2,7 @@
 
 import * as kit from '../../src/kit/index.ts'
 import { conditions, findFollowerFault } from './account/conditions.ts'
-import { explainHarm, resolution } from './account/harms.ts'
+import { explainHarm, nameRecords, resolution } from './account/harms.ts'
 import { acksOf } from './observer/losses.ts'
 import { controllerOf } from './protocol/metadata.ts'
 import { partitionAt, type System } from './system.ts'
@@ -61,6 +61,7 @@ export const account: kit.AccountWords<System> = {
     }),
     deduplicates: ({ record }, node) => ({
       text: `${node} received ${record} again, recognized its sequence number, and did not append it twice`,
+      repeats: (count) => `Sequence numbers caught ${kit.pluralize(count, 'more duplicate')}`,
       isMinor: true,
     }),
     joins(_, node, view) {
@@ -95,6 +96,9 @@ export const account: kit.AccountWords<System> = {
       return {
         topic: `consumes ${partition} ${node}`,
         text: `Consumption of ${partition} resumed: ${node} read ${kit.pluralize(poll.entries.length, 'record')}`,
+        repeats: (count) =>
+          `Consumption of ${partition} stalled and resumed ${kit.pluralize(count, 'more time')}`,
+        isRepeatImportant: true,
       }
     },
     resets: ({ partition, offset }, node) => ({
@@ -116,7 +120,8 @@ export const account: kit.AccountWords<System> = {
         topic: `givesUp ${node}`,
         text: `${node} gave up on ${record} at its ${kit.formatSeconds(settings.deliveryTimeoutUs)} delivery timeout${rest}`,
         ...(typeof error === 'string' && { mechanism: `Its last refusal was ${error}.` }),
-        repeats: (count) => `${node}’s delivery timeout expired ${kit.pluralize(count, 'more time')}`,
+        repeats: (count) =>
+          `${node}’s delivery timeout expired ${kit.pluralize(count, 'more time')}, most recently for ${record}${ended.length > 1 ? ` and ${kit.pluralize(ended.length - 1, 'later record')}` : ''}`,
         isRepeatImportant: true,
       }
     },
@@ -176,10 +181,6 @@ export const account: kit.AccountWords<System> = {
     outOfOrder: (count) =>
       `Consumers processed a record out of order ${count === 1 ? 'once' : `${kit.formatThousands(count)} times`}`,
   },
-}
-
-function nameRecords(ids: readonly number[], { history }: View): string {
-  return kit.listNodes(ids.map((id) => `${history[id]!.key}=${history[id]!.value}`))
 }
 
 function hasOnePartition(view: View): boolean {

@@ -37,6 +37,7 @@ export {
   type AccountView,
   type AccountWords,
   type Condition,
+  type Overwrite,
   safe,
   stuck,
 } from './account/words.ts'

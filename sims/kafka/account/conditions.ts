@@ -7,6 +7,8 @@ import type { Partition, PartitionState, Replica, System } from '../system.ts'
 
 type View = kit.AccountView<System>
 
+const NOTABLE_WAIT_US = 500 * kit.MS
+
 export function conditions(view: View): readonly kit.Condition[] {
   const { id, disk } = controllerOf(view)
   const found = Object.values(disk.states).flatMap((state) => describePartition(view, state))
@@ -104,7 +106,7 @@ function describeCommits(view: View, replica: Replica): readonly kit.Condition[]
   const mayHaveWrites =
     replica.highWatermark < kit.nodeNamed(view, leader!, 'broker').disk[partition].length ||
     kit.nodesRunning(view.nodes, 'client').some(({ id }) => !kit.isCut(view, id, leader!))
-  if (absent.length <= spare || !mayHaveWrites) return []
+  if (absent.length <= spare || !mayHaveWrites) return describeSlowFollowers(view, replica, required)
   const followers = absent.some((id) => kit.haltedStatusOf(view, id))
     ? kit.describeAbsent(view, absent)
     : `${kit.listNodes(absent)}, cut off from ${leader}`
@@ -113,6 +115,30 @@ function describeCommits(view: View, replica: Replica): readonly kit.Condition[]
     : `The high watermark of ${partition} [waits|waited]`
   const text = `${waits} for ${followers} but still in the ISR`
   return [{ ...kit.stuck(`follower ${partition} ${absent}`, text), sparesClients: !isAwaited }]
+}
+
+/** A slow follower holds up consumers whatever `acks` is, because they read only committed records. */
+function describeSlowFollowers(
+  view: View,
+  replica: Replica,
+  required: readonly kit.NodeId[],
+): readonly kit.Condition[] {
+  const { partition, leader } = replica.state
+  const oldest = kit.nodeNamed(view, leader!, 'broker').disk[partition][replica.highWatermark]
+  if (oldest === undefined || view.nowUs - view.history[oldest.id]!.invokedUs < NOTABLE_WAIT_US) return []
+  return required.flatMap((id): kit.Condition[] => {
+    const isBehind = id !== leader && (replica.followers[id]?.endOffset ?? 0) <= replica.highWatermark
+    if (!isBehind || kit.slownessText(view, id) === null) return []
+    const text = `The high watermark of ${partition} waited for the slow ${id}, so consumers could not read new records yet`
+    return [
+      {
+        topic: `slow follower ${partition} ${id}`,
+        tone: 'event',
+        text,
+        ...findFollowerFault(view, leader!, [id]),
+      },
+    ]
+  })
 }
 
 function describeLostFetches(

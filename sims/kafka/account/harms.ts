@@ -10,12 +10,19 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
   const { wrong, mechanisms } = view.truth
   if (topic === 'lostWrites' || topic === 'noLostWrite') {
     const loss = wrong.find(({ incident }) => incident.row === row)
-    return loss ? explainLoss(view, loss) : null
+    const cause = loss && explainLoss(view, loss)
+    if (!cause || loss.sentTo !== null) return cause ?? null
+    const ids = wrong.flatMap(({ incident, operation }) => (incident.row === row ? operation : []))
+    return `${cause} That lost ${nameRecords(ids, view)}.`
   }
   return (
     mechanisms.find((each) => each.row === row && each.topics.includes(topic))?.text ??
     explainViolation(topic, view)
   )
+}
+
+export function nameRecords(ids: readonly number[], { history }: View): string {
+  return kit.listNodes(ids.map((id) => `${history[id]!.key}=${history[id]!.value}`))
 }
 
 function explainViolation(topic: string, { broken, truth }: View): string | null {
@@ -86,7 +93,8 @@ function explainTakeover(
 export function resolution({ id }: kit.Operation, view: View): string | null {
   for (const { ids, committed } of Object.values(view.truth.logs)) {
     const offset = ids.indexOf(id)
-    if (offset >= 0) return offset < committed ? 'took effect: the leader committed it' : null
+    if (offset >= 0)
+      return offset < committed ? 'took effect: the leader had appended it, and committed it' : null
   }
   const isIt = (each: object) => 'id' in each && each.id === id
   const carriesIt = (message: Message) =>

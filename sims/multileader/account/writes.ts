@@ -10,6 +10,7 @@ import {
   milliseconds,
   type NodeId,
   type Operation,
+  type Overwrite,
   slownessText,
 } from '../../../src/kit/index.ts'
 import { formatTask } from '../protocol/text.ts'
@@ -139,13 +140,37 @@ export function describeSkew(lost: Write, winner: Write, view: View): string {
 }
 
 /** A write that a fault kept from some region invites the question of whether it won the conflict. */
-export function findOverwrite({ id, f }: Operation, { truth, history }: View): Operation | undefined {
-  if (f !== 'write' || Object.keys(truth.lineage[id]?.unreachable ?? {}).length === 0) return undefined
+export function findOverwrite({ id, f }: Operation, view: View): Overwrite | undefined {
+  const { truth, history } = view
+  if (Object.keys(truth.lineage[id]?.unreachable ?? {}).length === 0) return undefined
+  if (f === 'add' || f === 'remove') return findReversal(truth.lineage[id]!.write, view)
+  if (f !== 'write') return undefined
   const next = truth.lineage.find(
     (each) => each?.parents.includes(id) && history[each.write.id]!.outcome === 'ok',
   )
   // With a skewed clock, the newer write can lose at once.
-  return next && next.write.wallUs > truth.lineage[id]!.write.wallUs ? history[next.write.id] : undefined
+  return next && next.write.wallUs > truth.lineage[id]!.write.wallUs
+    ? { by: history[next.write.id]! }
+    : undefined
+}
+
+/** Another client's opposite update to the cart must not be taken for the effect of a merge. */
+function findReversal(own: Write, { truth, history }: View): Overwrite | undefined {
+  const isOpposite = (other: Write) =>
+    other.key === own.key && other.arg === own.arg && other.op !== own.op && !hasSeen(own.vector, other)
+  const [by] = truth.lineage
+    .flatMap((each) => (each && isOpposite(each.write) ? history[each.write.id]! : []))
+    .filter(({ outcome }) => outcome === 'ok')
+    .sort((a, b) => a.completedRow! - b.completedRow!)
+  if (by === undefined) return undefined
+  const { write } = truth.lineage[by.id]!
+  const update = `${by.client} ${write.op === 'add' ? 'added' : 'removed'} ${write.arg}`
+  return {
+    by,
+    text: hasSeen(write.vector, own)
+      ? `${update} again, in ${regionOf(write)}`
+      : `${update} concurrently: ${regionOf(write)} accepted that without having seen this update`,
+  }
 }
 
 /** Says, with a leading space, that a write was accepted before its region had recovered from a crash. May be empty. */

@@ -16,6 +16,7 @@ import {
   type NodeId,
   nodesRunning,
   type Operation,
+  type Overwrite,
   pluralize,
   type WrongOperation,
 } from '../../../src/kit/index.ts'
@@ -141,20 +142,21 @@ export function describeMaskedLoss(key: string, view: View): AccountEvent | null
 }
 
 /** A write that a fault confined to one replica looks lost when that replica is, unless a later write had replaced it. */
-export function findOverwrite({ id }: Operation, view: View): Operation | undefined {
+export function findOverwrite({ id }: Operation, view: View): Overwrite | undefined {
   const { puts } = view.truth
+  const isConfined = (put?: WriteRecord): put is WriteRecord =>
+    put !== undefined &&
+    put.ackedRow >= 0 &&
+    put.storedAt.length <= 1 &&
+    explainMissingCopies(put, view) !== ''
   const put = puts.findLast(({ operation }) => operation === id)
-  if (
-    put === undefined ||
-    put.ackedRow < 0 ||
-    put.storedAt.length > 1 ||
-    explainMissingCopies(put, view) === ''
-  )
-    return undefined
+  if (!isConfined(put)) return undefined
   const next = puts.find(
     (each) => each.key === put.key && each.ackedRow > put.ackedRow && covers(each.version, put.version),
   )
-  return next && compareByStamp(next.version, put.version) > 0 ? view.history[next.operation] : undefined
+  return isConfined(next) && compareByStamp(next.version, put.version) > 0
+    ? { by: view.history[next.operation]! }
+    : undefined
 }
 
 function describeCopies(put: WriteRecord): string {

@@ -215,10 +215,10 @@ function explainAudit(view: View, writes: readonly Write[], row: number): string
     concurrent.filter((write) => Math.abs(sumDeltas([write], isAccount)) === Math.abs(error)),
   )
   const repeated = explainRepeatedSteps(writes.filter((each) => others.includes(each.tx) && hasChanges(each)))
-  if (repeated !== null)
-    return `The audit read the accounts while ${listNodes(others)} changed them. ${repeated}`
-  if (suspects.length === 1)
+  if (repeated === null && suspects.length === 1)
     return `The audit read the accounts while ${suspects[0]} was moving $${Math.abs(error)}, and saw only one side of that transfer.`
+  const final = explainPartial(writes, error)
+  if (repeated !== null && final !== null) return final
   const initial = explainPartial(
     writes.filter((write) => write.row <= audit.invokedRow),
     error,
@@ -227,7 +227,7 @@ function explainAudit(view: View, writes: readonly Write[], row: number): string
   const overlap = `The audit read the accounts at different times, while ${listNodes(others)} changed them.`
   const share = explainRepeatedSteps(writes.filter(hasChanges)) ?? explainPartial(settled, null)
   const rest = share === null ? '' : ` That was not the only cause. ${share}`
-  return explainPartial(writes, error) ?? (others.length === 0 ? null : overlap + rest)
+  return final ?? (others.length === 0 ? null : overlap + rest)
 }
 
 /** A suffix for the result of a saga, if one of its steps changed a value more than once. */
@@ -236,7 +236,7 @@ export function describeRepeatsOf(tx: string, view: View): string {
   const repeated = explainRepeatedSteps(
     listWrites(view, view.row).filter((write) => write.tx === tx && hasChanges(write)),
   )
-  return repeated === null ? '' : `, but s${repeated.slice(1, -1)}`
+  return repeated === null ? '' : `. However, s${repeated.slice(1, -1)}`
 }
 
 /** Explains an abort record at a participant whose crash had erased its commit of the same transaction. */

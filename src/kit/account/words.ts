@@ -93,8 +93,8 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
    * until it returns a clause.
    */
   resolution?(operation: Operation, view: AccountView<S>): string | null
-  /** The acknowledged write that replaced a user's write on purpose, if that is worth reporting. */
-  findOverwrite?(operation: Operation, view: AccountView<S>): Operation | undefined
+  /** The acknowledged write that replaced or reversed a user's write, if that is worth reporting. */
+  findOverwrite?(operation: Operation, view: AccountView<S>): Overwrite | undefined
   /**
    * Explains how a data anomaly came about, in one or two full sentences. `topic` is an outcome field, a detail id, or
    * the id of a violated guarantee, and `row` is the anomaly's event. `view` may be up to a second later, so
@@ -131,6 +131,12 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
    * through timers that are shared by many requests.
    */
   readonly requestFields?: { readonly note: string; readonly message: string }
+}
+
+export interface Overwrite {
+  readonly by: Operation
+  /** Default: that the write was overwritten, and so is not lost. */
+  readonly text?: string
 }
 
 /** Formats a clause about `count` of `total` harms: "clients later wrote new values to 3 of them". */

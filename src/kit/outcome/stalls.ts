@@ -68,7 +68,7 @@ export function describeStalls(stalls: readonly Silence[]): string {
   const includesFailures = stalls.some(({ outageFromUs, fromUs }) => outageFromUs < fromUs)
   const meaning = includesFailures
     ? ', in which no request succeeded'
-    : ': a request waited that long within its timeout, while any other client was idle or not served either'
+    : ': a request waited that long within its timeout, and no other succeeded meanwhile'
   return `${pluralize(stalls.length, 'stall')} of ${length}${meaning}`
 }
 

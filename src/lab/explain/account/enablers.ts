@@ -38,8 +38,8 @@ export function findEnablers(
   const { seenUs } = findings.at(-1)!
   const untilUs = endBeforeNext(actions, seenUs, seenUs + SLACK_US, aheadUs - SLACK_US)
   const rerun = (edit: Edit) => reruns.runEdited(edit, detailOf(findings[0]!), untilUs)
-  const isHarmless = (log: FindingLog) => {
-    const fromUs = log.occurrences.get(blamed.id)?.atUs ?? blamed.atUs
+  const isHarmless = (log: FindingLog, sinceUs = 0) => {
+    const fromUs = Math.max(sinceUs, log.occurrences.get(blamed.id)?.atUs ?? blamed.atUs)
     return countLike(log, listAlike(run, log, findings), fromUs, untilUs) === 0
   }
   const salts = rareSalts.slice(0, CONFIRMATIONS)
@@ -60,7 +60,10 @@ export function findEnablers(
     if (!isComparable(run.log, log, action, blamed) || isCoincidence(action)) return []
     const holdsAlways = (holds: (other: FindingLog) => boolean) =>
       holds(log) && confirming.every((salt) => holds(rerun({ ...edit, salt })))
-    if (isHarmless(log)) return [{ action, isCertain: holdsAlways(isHarmless) }]
+    // Harm that ended before these requests began says nothing about a later action.
+    const sinceUs = action.atUs > blamed.atUs ? findings[0]!.wait?.request.invokedUs : 0
+    const isPrevented = (other: FindingLog) => isHarmless(other, sinceUs)
+    if (isPrevented(log)) return [{ action, isCertain: holdsAlways(isPrevented) }]
     const clients = harmed.filter((client) => holdsAlways(spares(client)))
     return clients.length === 0 ? [] : [{ action, isCertain: true, clients }]
   })

@@ -11,6 +11,7 @@ import {
   MAX_DATED,
 } from '../../../kit/outcome/findings.ts'
 import type { Traffic } from '../../../kit/outcome/traffic.ts'
+import { completionOf } from '../../../kit/outcome/traffic.ts'
 import { ALL_COPIES_LOST } from '../../../kit/outcome/wrongAnswers.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import { formatThousands } from '../../../kit/util/result.ts'
@@ -126,16 +127,14 @@ export class HarmAudit {
     for (const [id, { lines }] of words.findOverwrite ? this.log.ordered : []) {
       const reply = lines.at(-1)
       if (reply?.topic !== 'reply' || reply.tone === 'harm') continue
-      const next = words.findOverwrite!(this.world.history[id]!, this.world)
-      if (next === undefined || next.completedRow! < reply.row) continue
-      const text = `${next.client} overwrote it with ${sim.operation(next).label}, so it does not count as lost`
-      lines.push({
-        text,
-        tone: 'event',
-        topic: 'overwrite',
-        row: next.completedRow!,
-        atUs: next.completedUs!,
-      })
+      const overwrite = words.findOverwrite!(this.world.history[id]!, this.world)
+      if (overwrite === undefined) continue
+      const { by } = overwrite
+      const text =
+        overwrite.text ??
+        `${by.client} overwrote it with ${sim.operation(by).label}, so it does not count as lost`
+      const { row, atUs } = by.completedRow! > reply.row ? completionOf(by) : reply
+      lines.push({ text, tone: 'event', topic: 'overwrite', row, atUs })
     }
   }
 

@@ -3,12 +3,13 @@
 import { listNodes } from '../../../kit/account/reachability.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { Finding, Wait } from './findings.ts'
-import { type Obscurity, patternOf, type Story, tellRequest } from './requestStory.ts'
+import { identifyRequest, type Obscurity, patternOf, type Story, tellRequest } from './requestStory.ts'
 
 export const STILL_PENDING = 'The request is still pending.'
 const MAX_MECHANISMS = 3
 /** The mechanisms of a line are chosen from a sample of at most this many of its harms. */
 const MAX_COMPARED = 200
+const MAX_NAMED = 2
 const MUCH_SLOWER = 1.5
 
 /** Harms that came about in the same way. */
@@ -42,8 +43,7 @@ export function describeMechanisms(
   )
   const rest =
     distinct.length > MAX_MECHANISMS && isOfWrite(findings[0]!.topic) ? ' This list is not complete.' : ''
-  const describe = (group: Group) =>
-    describeGroup(group, isPair) + (stride > 1 ? '' : describeSlowest(group, row))
+  const describe = (group: Group) => describeGroup(group) + (stride > 1 ? '' : describeSlowest(group, row))
   return distinct.slice(0, MAX_MECHANISMS).map(describe).join('\n') + rest
 }
 
@@ -79,10 +79,11 @@ function isNews({ story, nodes }: Group, earlier: readonly Group[]): boolean {
   return [...story.patterns, ...nodes].some((each) => !told.has(each))
 }
 
-/** Gives the first of several harms with the same mechanism, and names the other clients that they affected. */
-function describeGroup({ story, nodes, waits: [, second] }: Group, isPair: boolean): string {
-  const [client, ...others] = new Set(nodes)
-  if (isPair && second && others.length === 0) others.push(`${client}’s later ${second.name}`)
+/** Gives the first of several harms with the same mechanism, and names the other requests or their clients. */
+function describeGroup({ story, nodes, waits: [, ...later] }: Group): string {
+  const [, ...clients] = new Set(nodes)
+  const isListed = later.length > 0 && later.length <= MAX_NAMED
+  const others = isListed ? later.map((wait) => identifyRequest(wait, true)) : clients
   return story.text + (others.length === 0 ? '' : ` It was similar for ${listNodes(others)}.`)
 }
 

@@ -227,8 +227,11 @@ function isLasting(phase: Phase): boolean {
 }
 
 function isNotable(phase: Phase): boolean {
-  const { isBlocked, faults, text } = phase[0]!
-  return isLasting(phase) || isBlocked || faults.some(({ command }) => isCited(command, text))
+  return isLasting(phase) || phase[0]!.isBlocked || isDueToFault(phase[0]!)
+}
+
+export function isDueToFault({ faults, text }: Delay): boolean {
+  return faults.some(({ command }) => isCited(command, text))
 }
 
 /** Chooses the longest of the clearest phases, and one more if it came first or lasted. Returns a sample of each. */
@@ -239,7 +242,13 @@ function chooseDelays(phases: readonly Phase[], obscurity: Obscurity): readonly 
   const weigh = (phase: Phase) => phase.length + phase.filter((each) => each.isBlocked).length
   const longest = [...phases].sort((a, b) => weigh(b) - weigh(a))
   const main = clearest(longest.map(clearest))
-  const other = longest.find((phase) => !phase.includes(main) && (isLasting(phase) || phase === phases[0]))
+  const causeOf = ({ text }: Delay) => text.split(': ').at(-1)
+  const other = longest.find(
+    (phase) =>
+      !phase.includes(main) &&
+      causeOf(phase[0]!) !== causeOf(main) &&
+      (isLasting(phase) || phase === phases[0]),
+  )
   return [main, other?.[0] ?? []]
     .flat()
     .sort((a, b) => a.seenUs - b.seenUs)

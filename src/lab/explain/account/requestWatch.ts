@@ -21,7 +21,7 @@ import {
 import type { Flight, MessageListener } from './noteCollector.ts'
 import type { Consequence } from './picture.ts'
 import { describeInterrupted, describeLateAnswer, describeReply, nameRequest } from './replyText.ts'
-import { agreesWithAttempts, sampleDelays, tellRequest, withRoundTrip } from './requestStory.ts'
+import { agreesWithAttempts, isDueToFault, sampleDelays, tellRequest, withRoundTrip } from './requestStory.ts'
 
 /**
  * The reasons why a request is waiting are sampled once the request has been pending for this long, and at most
@@ -269,7 +269,8 @@ export class RequestWatch implements MessageListener {
         wait,
         latencyUs: atUs - operation.invokedUs,
       })
-    const isUnexplained = isDelayed && !lines?.some(({ tone }) => tone === 'stuck')
+    const wasHeldUp = isDelayed || (wait?.delays.filter(isDueToFault).length ?? 0) > 1
+    const isUnexplained = wasHeldUp && !lines?.some(({ tone }) => tone === 'stuck')
     const explained = (hasFailed || isUnexplained) && lines !== undefined ? this.explain(operation) : {}
     const reason = lines?.some(({ mechanism }) => mechanism === explained.mechanism) ? {} : explained
     lines?.push({ ...describeReply(system, operation, world), topic: 'reply', row, atUs, ...reason })
