@@ -21,7 +21,7 @@ function explainWait(view: kit.PictureView, { id, client }: kit.Operation): kit.
   if (flight?.to === client) return { holds: true, text: `The reply from ${flight.from} is in flight` }
   const halt = kit.haltText(view, to)
   if (halt !== null) return { holds: false, text: `${to} ${halt}` }
-  if (kit.isDisconnected(view, client, to)) return { holds: false, text: `${client} is cut off from ${to}` }
+  if (kit.isDisconnected(view, client, to)) return { holds: false, text: kit.describeCut(view, client, to) }
   if (flight) return { holds: true, text: `The request is on its way to ${to}` }
   return {
     holds: false,

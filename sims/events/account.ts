@@ -145,12 +145,16 @@ function describeRebuild({ settings, broken }: View, node: NodeId): AccountEvent
 /** Reports the batch with which a lagging read model reaches the end of the log. */
 function describeCatchUp(view: View, node: NodeId): AccountEvent | null {
   const { nodes, truth, nowUs } = view
-  if (truth.models[node]!.hasOrphans) return null
   const { disk, memory } = nodesRunning(nodes, 'projector').find(({ id }) => id === node)!
   const { log } = truth.ledger
   const oldest = log[(memory?.pending[0]?.n ?? 0) - 1]
   if (disk.isRebuilding || disk.model.upTo !== log.length || oldest === undefined) return null
   if (nowUs - oldest.atUs <= NORMAL_LAG_US) return null
+  if (truth.models[node]!.hasOrphans)
+    return {
+      topic: `resumed ${node}`,
+      text: `${node} applied new events again, on top of those that the log had lost`,
+    }
   const outage = truth.ledger.outages[node]
   const behind =
     outage && isBacklog(view, node, oldest.event.n) ? Math.max(outage.behind, memory!.pending.length) : 0

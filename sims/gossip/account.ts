@@ -59,6 +59,14 @@ export const account: AccountWords<System> = {
     declaresDead: describeDeath,
     confirmsDead: describeDeath,
     spreads: describeSpread,
+    looksUp(_, client, { truth }) {
+      const { registry, previousRegistry } = truth.clients[client]!
+      if (previousRegistry === null || previousRegistry === registry) return null
+      return {
+        topic: `fails over ${client} ${previousRegistry}`,
+        text: `${client}’s lookup at ${previousRegistry} had timed out, so it asked ${registry} for the member list instead`,
+      }
+    },
     discovers: describeRefresh,
     restarts: (_, node) => ({
       subject: node,

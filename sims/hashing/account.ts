@@ -289,7 +289,7 @@ function checkKeys(view: View, layout: Layout): readonly Condition[] {
     return [
       stuck(
         'keysUnavailable',
-        'No key [can|could] be read or written: clients [are|were] cut off from every member',
+        'No key [can|could] be read or written: clients [cannot|could not] get a reply from any member',
       ),
     ]
   const reached = keysOf(layout).map((key) => {

@@ -10,8 +10,8 @@ import {
   haltedStatusOf,
   hasDiskWipe,
   hasLatencyBetween,
-  isCut,
   listNodes,
+  milliseconds,
   nodesRunning,
   type Operation,
   pluralize,
@@ -153,7 +153,7 @@ function conditions(view: View): readonly Condition[] {
       !isAbsent(sessionOf(xid)),
   )
   const holder = waiters[0]?.holder
-  const stranded = findStranded(view, id)
+  const stranded = strandedClients(view, [id], id)
   if (holder !== undefined) {
     const sessions = waiters.filter((each) => each.holder === holder).map(({ xid }) => sessionOf(xid))
     const owner = describeAbsent(view, [sessionOf(holder)], `client ${sessionOf(holder)}`)
@@ -193,14 +193,6 @@ function describeWipe({ faults }: View, id: string): readonly Condition[] {
     : []
 }
 
-function findStranded(view: View, server: string): readonly Condition[] {
-  const clients = nodesRunning(view.nodes, 'client').map(({ id }) => id)
-  const deaf = clients.filter((id) => isCut(view, server, id))
-  return deaf.length === 0 || clients.some((id) => isCut(view, id, server))
-    ? strandedClients(view, [server], server)
-    : [stuck('stranded', `${listNodes(deaf)} [can|could] send to ${server}, but not receive its replies`)]
-}
-
 function reply(operation: Operation, view: View): string {
   const { client, outcome } = operation
   const result = replyOf(operation)!
@@ -210,6 +202,9 @@ function reply(operation: Operation, view: View): string {
     return `T${xid} rolled back, because an earlier statement had failed`
   if (error === 'alreadyAborted')
     return 'The statement was refused, because an earlier error had aborted its transaction'
+  const commit = error === null && view.truth.commits.findLast((each) => each.operation === operation.id)
+  if (commit && view.nowUs - commit.committedUs > 2 * view.settings.latencyMaxUs)
+    return `${client} learned that T${xid} had committed at ${milliseconds(commit.committedUs)} ms`
   const remark =
     error === null &&
     operation.f === 'select' &&

@@ -49,6 +49,10 @@ export const account: kit.AccountWords<System> = {
           }
         : {
             topic: `joins ${broker}`,
+            ...(kit.slownessText(view, broker) && {
+              mechanism:
+                'Reaching the high watermark is enough to rejoin, but lag is measured against the end of the log.',
+            }),
             ...(hasOnePartition(view)
               ? { subject: broker, text: `caught up and rejoined the ISR of ${partition}` }
               : { subject: partition, text: `took ${broker} back into the ISR` }),
@@ -96,9 +100,7 @@ export const account: kit.AccountWords<System> = {
       return {
         topic: `consumes ${partition} ${node}`,
         text: `Consumption of ${partition} resumed: ${node} read ${kit.pluralize(poll.entries.length, 'record')}`,
-        repeats: (count) =>
-          `Consumption of ${partition} stalled and resumed ${kit.pluralize(count, 'more time')}`,
-        isRepeatImportant: true,
+        ...blameSlowFollower(view, partition, node),
       }
     },
     resets: ({ partition, offset }, node) => ({
@@ -121,7 +123,7 @@ export const account: kit.AccountWords<System> = {
         text: `${node} gave up on ${record} at its ${kit.formatSeconds(settings.deliveryTimeoutUs)} delivery timeout${rest}`,
         ...(typeof error === 'string' && { mechanism: `Its last refusal was ${error}.` }),
         repeats: (count) =>
-          `${node}’s delivery timeout expired ${kit.pluralize(count, 'more time')}, most recently for ${record}${ended.length > 1 ? ` and ${kit.pluralize(ended.length - 1, 'later record')}` : ''}`,
+          `${node}’s delivery timeout expired ${count > 1 ? `${count} more times, most recently` : 'again,'} for ${record}${ended.length > 1 ? ` and ${kit.pluralize(ended.length - 1, 'later record')}` : ''}`,
         isRepeatImportant: true,
       }
     },
@@ -145,9 +147,11 @@ export const account: kit.AccountWords<System> = {
       client: 'a producer',
     }[kit.nodeNamed(view, id).process]
   },
-  reply({ id, client, outcome, result }, { truth }) {
+  reply({ id, client, outcome, result, invokedUs }, { truth, nowUs, settings }) {
+    const occasion =
+      nowUs - invokedUs < settings.deliveryTimeoutUs ? ' at the delivery timeout of an earlier record' : ''
     if (outcome !== 'ok')
-      return `${client} gave up${outcome === 'fail' ? ' without ever sending it' : ', so the outcome is unknown'}`
+      return `${client} gave up${occasion}${outcome === 'fail' ? ' without ever sending it' : ', so the outcome is unknown'}`
     const acks = acksOf(truth, id)
     if (acks === 'none') return `Sent to ${result} without waiting`
     const copies = Object.values(truth.logs).flatMap(({ ids }) => ids.filter((each) => each === id)).length
@@ -181,6 +185,23 @@ export const account: kit.AccountWords<System> = {
     outOfOrder: (count) =>
       `Consumers processed a record out of order ${count === 1 ? 'once' : `${kit.formatThousands(count)} times`}`,
   },
+}
+
+/** A consumer that could read all along was waiting for commits, which a slow follower holds up again and again. */
+function blameSlowFollower(view: View, partition: string, consumer: kit.NodeId): Partial<kit.AccountEvent> {
+  const { leader, poll } = view.truth.logs[partition]!
+  const past = kit.faultsDuring(view, poll.previous.atUs, view.nowUs)
+  const { replicas } = controllerOf(view).disk.states[partition]!
+  const slow = replicas.filter((id) => id !== leader && kit.slownessText(view, id) !== null)
+  const isConnected = [consumer, ...replicas].every((id) => kit.canTalk(past, leader, id))
+  if (slow.length === 0 || poll.previous.id !== consumer || !isConnected) return {}
+  return {
+    topic: `consumes late ${partition}`,
+    ...findFollowerFault(view, leader, slow),
+    repeats: (count) =>
+      `Consumption of ${partition} stalled and resumed ${kit.pluralize(count, 'more time')}`,
+    isRepeatImportant: true,
+  }
 }
 
 function hasOnePartition(view: View): boolean {

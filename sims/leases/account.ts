@@ -131,6 +131,7 @@ export const account: AccountWords<LeasesSystem> = {
     command.kind === 'clock' && command.driftPpm === 0 && settings.clock === 'wall'
       ? 'Leases are timed by the wall clock, but a jump changes only a lease that is running at that moment.'
       : null,
+  sharesRequestNames: true,
   requestName: () => 'job',
   resolution: resolveJob,
   role(node, { nodes }) {

@@ -60,7 +60,7 @@ export const account: AccountWords<System> = {
     leaderTimedOut: (_, node, { settings }) => ({
       text: `${node} timed out after waiting ${formatThousands(Math.round(settings.leaderTimeoutUs / 1000))} ms for the leader`,
       repeats: (count) =>
-        `${pluralize(count, 'more forwarded request')} timed out${count > 1 ? ', the last' : ''} at ${node}`,
+        `${pluralize(count, 'more forwarded request')} timed out${count > 1 ? ', the last' : ''} at ${node}. Each timeout starts a higher ballot, which preempts the previous leader’s`,
       isRepeatImportant: true,
     }),
     elected: ({ ballot }, node, view) => ({

@@ -55,8 +55,8 @@ export const account: AccountWords<QuorumSystem> = {
       text: `${node} stored a hint for ${owner}, which had not confirmed a write in time`,
       isMinor: true,
     }),
-    stored({ key, why }, node, view) {
-      const repair = why in REPAIRS ? `${REPAIRS[why]} updated ${key} on ${node}` : null
+    stored({ key, value, why }, node, view) {
+      const repair = why in REPAIRS ? `${REPAIRS[why]} stored ${key}=${value} on ${node}` : null
       const overwrite = describeConcurrentOverwrite(key, node, view)
       if (overwrite !== null) return { topic: 'overwritten', text: overwrite }
       return repair === null
@@ -123,7 +123,8 @@ function conditions(view: View): readonly Condition[] {
   const keys = new Set(nodesRunning(view.nodes, 'replica').flatMap(({ disk }) => Object.keys(disk.data)))
   const clients = nodesRunning(view.nodes, 'client').filter(({ id }) => haltedStatusOf(view, id) === null)
   const isolated = clients.find((client) => !ring.some((id) => canTalk(view, client.id, id)))
-  if (isolated !== undefined) return [stuck('noQuorum', `${isolated.id} [cannot|could not] reach any node`)]
+  if (isolated !== undefined)
+    return [stuck('noQuorum', `${isolated.id} [cannot|could not] get a reply from any node`)]
   const { anyCoordinator } = view.settings
   const served = clients.filter(({ id, memory }) => anyCoordinator || canTalk(view, id, memory!.coordinator))
   if (served.length === 0 && clients.length > 0)
@@ -194,7 +195,7 @@ function describeHarmlessWipes({ faults, nodes, truth }: View): readonly Conditi
     if (truth.wrong.some(({ word, incident }) => word === 'lost' && incident.atUs === sinceUs)) return []
     const hints = truth.replicas[nodes.findIndex(({ id }) => id === command.node)]?.lostHints
     const loss = hints ? `lost ${pluralize(hints, 'undelivered hint')}, but ` : ''
-    const text = `${command.node} ${loss}did not hold the only copy of any acknowledged write`
+    const text = `${command.node} ${loss}lost no current write: for each acknowledged one, another node had it or a write that outranks it`
     return [{ topic: `wiped ${command.node}`, tone: 'event', text }]
   })
 }

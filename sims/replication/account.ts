@@ -123,7 +123,7 @@ export const account: AccountWords<ReplicationSystem> = {
     fallsBack: (_, node) => ({ text: `${node} fell back to async replication` }),
     answersAnyway: (_, node, view) => describeSilentFallback(node, view),
     aloneForgotten: ({ count }, node) => ({
-      text: `${node} discarded ${pluralize(count, 'write')} that it had accepted while it was cut off`,
+      text: `${node} discarded ${pluralize(count, 'write')} that it had accepted without a lease`,
     }),
     waitsAgain: (_, node, { broken }) =>
       broken?.fallsBackSilently ? null : { text: `${node} went back to waiting for its replicas` },

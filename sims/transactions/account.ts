@@ -149,6 +149,7 @@ export const account: AccountWords<TransactionsSystem> = {
   },
   conditions: (view) => [...conditions(view), ...findUnsyncedVotes(view)],
   tolerance,
+  sharesRequestNames: true,
   requestName: ({ f, value }) => (value === null ? f : `${f === 'deposit' ? 'transfer' : f} of $${value}`),
   role(node, view) {
     if (view.nodes.find(({ id }) => id === node)!.process === 'provider') return 'the payment provider'

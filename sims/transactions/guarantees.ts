@@ -23,7 +23,7 @@ export const invariants = defineGuarantees([
     formal: 'AC1: All processes that reach a decision reach the same one.',
     paper: AC,
     fields: ['tx', 'site', 'outcome', 'other'],
-    broken: '{tx} has two outcomes: {outcome} at {site}, but not at {other}',
+    broken: '{tx} has two outcomes: {outcome} at {site}, and the opposite at {other}',
     unless: onlyTwoPhase,
   },
   {
@@ -146,7 +146,7 @@ export const invariants = defineGuarantees([
     formal: 'Compensations run in the reverse order of their steps: Cj before Cj-1.',
     paper: 'Garcia-Molina and Salem 1987',
     fields: ['tx', 'name', 'later'],
-    broken: 'Saga {tx} compensated an earlier step while step {later} was still in effect',
+    broken: 'Saga {tx} compensated an earlier step although step {later} was not fully undone',
     unless: onlySaga,
   },
   {

@@ -80,10 +80,12 @@ export {
   mayStillArrive,
   meanLatencyUs,
   meanRoundTripUs,
+  slowDiskSuffix,
   slownessText,
 } from './explain/delivery.ts'
 export { type Drop, findDrop } from './explain/drops.ts'
 export {
+  describeCut,
   haltText,
   isCut,
   isDisconnected,

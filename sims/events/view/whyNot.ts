@@ -2,6 +2,7 @@
 // client's own write.
 
 import {
+  describeCut,
   type Fact,
   haltText,
   hasLinkBetween,
@@ -76,7 +77,7 @@ function whyUnanswered(view: PictureView, client: string, { server, n }: ClientM
     ]
   if (isCut(view, server, client) && !isCut(view, client, server))
     return [`A one-way cut drops ${server}’s replies to ${client}`]
-  if (isDisconnected(view, client, server)) return [`${client} is cut off from ${server}`]
+  if (isDisconnected(view, client, server)) return [describeCut(view, client, server)]
   const sentUs = nodeNamed(view, client, 'client').timers.retry?.setUs ?? view.nowUs
   if ((view.truth.restarts[server]?.atUs ?? -1) > sentUs)
     return [`${server} was down and did not answer this attempt, so ${client} waits for its timeout`]

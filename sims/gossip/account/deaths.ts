@@ -48,7 +48,7 @@ function findFault({ by, member }: Claim, past: Pick<View, 'faults' | 'settings'
   const halted = kit.haltedStatusOf(past, member)
   if (halted !== null) return `${member} was ${halted} and could not answer probes`
   if (kit.isDisconnected(past, by, member))
-    return `a cut link blocked ${kit.isCut(past, by, member) ? `${by}’s probes of ${member}` : `${member}’s acks to ${by}`}${past.settings.indirectProbes === 0 ? ' (indirect probes were off)' : ''}`
+    return `a ${kit.isCut(past, by, member) && kit.isCut(past, member, by) ? 'cut link' : 'one-way cut'} blocked ${kit.isCut(past, by, member) ? `${by}’s probes of ${member}` : `${member}’s acks to ${by}`}${past.settings.indirectProbes === 0 ? ' (indirect probes were off)' : ''}`
   if (kit.haltedStatusOf(past, by) === 'paused') return `${by} was paused during its own probe`
   const causes = [
     kit.isSlow(past, member) && `probes timed out while ${member} was slow`,

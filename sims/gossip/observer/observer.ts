@@ -32,6 +32,8 @@ interface Crash {
 interface SeenClient extends Pick<ClientMemory, 'requestCount' | 'lookupCount' | 'instances'> {
   /** The client's list of instances before its latest event. */
   readonly previous: readonly kit.NodeId[]
+  readonly registry: kit.NodeId | null
+  readonly previousRegistry: kit.NodeId | null
 }
 
 interface FalseAlarm extends kit.EventRef {
@@ -208,9 +210,16 @@ function observeClient(
   memory: ClientMemory | null,
   report: Report,
 ): void {
-  const { requestCount = 0, lookupCount = 0, target = null, instances = [] } = memory ?? {}
-  const seen = truth.clients[id] ?? { requestCount, lookupCount, instances }
-  truth.clients[id] = { requestCount, lookupCount, instances, previous: seen.instances }
+  const { requestCount = 0, lookupCount = 0, target = null, instances = [], registry = null } = memory ?? {}
+  const seen = truth.clients[id] ?? { requestCount, lookupCount, instances, registry }
+  truth.clients[id] = {
+    requestCount,
+    lookupCount,
+    instances,
+    previous: seen.instances,
+    registry,
+    previousRegistry: seen.registry,
+  }
   truth.lookups += Math.max(0, lookupCount - seen.lookupCount)
   if (target === null || requestCount === seen.requestCount || target in truth.members) return
   kit.recordIncident(truth.misrouted, world, STALE_LIST)

@@ -2,6 +2,7 @@
 
 import {
   canTalk,
+  describeCut,
   type Fact,
   haltText,
   isDisconnected,
@@ -54,6 +55,7 @@ function noAnswer(view: PictureView, { id, client }: Operation): Answer {
     const say = `${client} ${memory === null ? (haltText(view, client) ?? 'is down') : 'has restarted'} and no longer waits`
     return { say, facts: [{ holds: false, text: say }], rule: null }
   }
+  if (haltText(view, client) !== null) return one(`${client} ${haltText(view, client)}`, false, null)
   if (memory.view === null)
     return one(`${client} has no cluster map yet, so it does not know which node to ask`, false, null)
   const route = routeFacts(view, client, memory, task)
@@ -233,7 +235,7 @@ function nodeFact(view: PictureView, id: NodeId, { names, operation }: Task): Fa
   const halt = haltText(view, id)
   const holding = names[0] ?? 'a shard that the query needs'
   if (halt !== null) return { holds: false, text: `${id}, which has ${holding}, ${halt}` }
-  if (isDisconnected(view, client, id)) return { holds: false, text: `${client} is cut off from ${id}` }
+  if (isDisconnected(view, client, id)) return { holds: false, text: describeCut(view, client, id) }
   const isIts = (message: Message) => isAbout(message, names[0] ?? '')
   if (isMessageInFlight(view, id, client, isIts))
     return { holds: true, text: `The reply from ${id} is in flight` }

@@ -60,7 +60,8 @@ interface ObservedTransaction {
   readonly writeRequests: number[]
 }
 
-type Commit = Pick<CommittedTransaction, 'xid' | 'writes'> & NonNullable<ObservedTransaction['commit']>
+type Commit = Pick<CommittedTransaction, 'xid' | 'writes'> &
+  NonNullable<ObservedTransaction['commit']> & { readonly committedUs: number }
 
 export interface Truth {
   step: number
@@ -278,7 +279,7 @@ function onCommit(truth: Truth, open: ObservedTransaction, world: WorldView, rep
   const { xid, reads } = open
   const writes = open.writes ?? []
   if (open.writes !== null) {
-    truth.commits.push(Object.freeze({ xid, writes, ...open.commit! }))
+    truth.commits.push(Object.freeze({ xid, writes, committedUs: world.nowUs, ...open.commit! }))
     truth.table = Object.freeze(applyWrites(truth.table, writes))
   }
   const position = truth.commits.length

@@ -9,6 +9,7 @@ import {
   noAnswerQuestions,
   nodesRunning,
   type Operation,
+  slowDiskSuffix,
   unavailabilityReason,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
@@ -36,7 +37,10 @@ function explain(view: PictureView, operation: Operation): [say: string, isProgr
   const halt = haltText(view, server.id)
   if (halt !== null) return [`${server.id} ${halt}`, false]
   if (server.memory!.store.active.some(({ request, isCommitting }) => request === id && isCommitting))
-    return [`${server.id} waits for the fsync of the commit record (fsyncs run one at a time)`, true]
+    return [
+      `${server.id} waits for the fsync of the commit record (fsyncs run one at a time)${slowDiskSuffix(view, server.id)}`,
+      true,
+    ]
   if (isCut(view, client, server.id)) return [`${client} is cut off from ${server.id}`, false]
   if (isCut(view, server.id, client))
     return [`A one-way cut drops ${server.id}’s replies to ${client}`, false]
@@ -60,13 +64,13 @@ function explainLock(view: PictureView, holder: number, { id: request, key }: Op
   if (waiters.some((each) => each.xid === holder && each.holder === xid))
     return `${lock} and waits for a lock that T${xid} holds, and ${id} has not broken this deadlock`
   if (findTransaction(memory!.store, holder)?.isCommitting)
-    return `${lock} until its commit record is on disk`
+    return `${lock} until its commit record is on disk${slowDiskSuffix(view, id)}`
   const owner = nodesRunning(view.nodes, 'client').find((node) => node.id === session)
   if (owner?.memory?.transaction === null)
     return `${lock} until its session ends, although its client, ${session}, has abandoned that transaction`
   if (haltText(view, session) === null && isCut(view, id, session) && !isCut(view, session, id))
     return `${lock}. A one-way cut drops the replies to its client, ${session}, whose messages keep the session alive`
   return canTalk(view, id, session)
-    ? `${lock} until it commits or aborts`
+    ? `${lock} and is still open`
     : `${lock} until its session times out, because its client, ${session}, is ${unavailabilityReason(view, session)}`
 }

@@ -26,7 +26,7 @@ const emptyLog = (): TrueLog => ({
   committed: 0,
   consumed: 0,
   reader: { id: '', isDeposed: false },
-  poll: { atUs: 0, epoch: 1, isResumed: false, skipped: 0 },
+  poll: { atUs: 0, epoch: 1, isResumed: false, previous: { id: '', atUs: 0 }, skipped: 0 },
   takeover: null,
   groupOffset: 0,
   checked: {},
@@ -198,6 +198,7 @@ function recordPoll(
   log.poll = {
     atUs: nowUs,
     epoch: log.epoch,
+    previous: { id: reader, atUs: log.poll.atUs },
     isResumed: isDisturbed && gapUs > MIN_GAP_US,
     skipped: log.ids[offset] === first.id ? Math.max(0, offset - log.consumed) : 0,
   }

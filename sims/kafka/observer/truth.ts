@@ -27,8 +27,14 @@ export interface TrueLog {
   consumed: number
   /** The consumer that processed that record, and whether another one owned the partition by then. */
   reader: { id: kit.NodeId; isDeposed: boolean }
-  /** The latest poll: whether it ended an interruption, and how many unread records it jumped over. */
-  poll: { atUs: number; epoch: number; isResumed: boolean; skipped: number }
+  /** The latest poll: whether it ended an interruption, the poll before it, and how many unread records it jumped over. */
+  poll: {
+    atUs: number
+    epoch: number
+    isResumed: boolean
+    previous: { id: kit.NodeId; atUs: number }
+    skipped: number
+  }
   takeover: Takeover | null
   groupOffset: number
   /** By broker, the length of the prefix that is known to agree with `ids`. */

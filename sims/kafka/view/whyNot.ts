@@ -124,7 +124,8 @@ function explainReplication(
   if (proposedIsr !== null && !kit.canTalk(view, leader, controller))
     return `${waits}, and cannot change the ISR because the controller ${controller} is ${kit.unavailabilityReason(view, controller)}`
   const need = `${waits}, because acks=all needs ${view.broken?.commitsOnMajority ? 'a majority of the ISR' : 'every in-sync replica'}`
-  if (absent.length > 0) return need
+  const states = [...new Set(absent.map((id) => kit.unavailabilityReason(view, id)))].join(' or ')
+  if (absent.length > 0) return `${need}, and ${absent.length > 1 ? 'they are' : `${absent[0]} is`} ${states}`
   const slow = [leader, ...awaited].find((id) => kit.slownessText(view, id))
   if (slow) return `${need}, and ${slow} ${kit.slownessText(view, slow)}`
   if (awaited.some((id) => isSlowLink(view, leader, id)))

@@ -62,7 +62,7 @@ export function explainJob(operation: Operation, view: View): string | null {
     .map(([text, { us, periods }]) =>
       longest.length === 1
         ? text
-        : `${text} (${SLOWED_STEPS.test(text) ? 'the slowed steps took ' : ''}${milliseconds(us)} ms${periods > 1 ? ` over ${periods} periods` : ''})`,
+        : `${text} (${SLOWED_STEPS.test(text) ? 'the slowed steps took ' : 'for '}${milliseconds(us)} ms${periods > 1 ? ` over ${periods} periods` : ''})`,
     )
   const restarts = describeRestarts(
     view,

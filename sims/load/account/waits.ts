@@ -332,7 +332,7 @@ function explainOutage(view: View, id: NodeId, faults: Faults): string | null {
     return `${name} needed ${needed} of its ${members.length} nodes to commit a write or fail over, but ${id} could not reach ${listNodes(absent.map(withState))}`
   if (manager === null) return null
   if (!members.some((member) => canTalk(faults, member, manager)))
-    return `${name} had no primary, because no node could be promoted or get a lease without ${manager}`
+    return `${name} had no primary, because no node could be promoted or get a lease without ${haltedStatusOf(faults, manager) ? withState(manager) : manager}`
   const { inSync, leaseUs } = managerOf(view.nodes, plan)!
   const roundTripUs = meanRoundTripUs(faults, id, manager)
   return inSync?.[0] === id && roundTripUs >= leaseUs && canTalk(faults, id, manager)

@@ -9,6 +9,7 @@ import {
   canTalk,
   describeAbsent,
   haltedStatusOf,
+  hasLatencyBetween,
   listNodes,
   type NodeId,
   safe,
@@ -56,10 +57,7 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
   if (manager !== null && !members.some((id) => canTalk(view, id, manager)))
     return stuck(topic, describeLeaseOutage(view, name, plan, manager))
   if (manager !== null && isFailoverBlocked(view, plan))
-    return stuck(
-      topic,
-      `The failover of ${name} [waits|waited] for a node that may hold the only copy of a write`,
-    )
+    return describeBlockedFailover(view, topic, name, plan)
   const isVacant = leader === null || haltedStatusOf(view, leader.id) !== null
   if (settings.failover === 'byHand' && isVacant)
     return stuck(topic, `Writes to ${name} [wait|waited] for you to promote a replica`)
@@ -99,7 +97,7 @@ export function describeMembers(
   manager: NodeId,
   members: readonly NodeId[],
   epoch: number,
-): AccountEvent {
+): AccountEvent | readonly AccountEvent[] {
   const { plan } = listShards(view.nodes).find((each) => each.plan.manager === manager)!
   const outside = listOutOfSync(view.nodes, plan)
   const added = members.filter((id) => outside.includes(id))
@@ -111,18 +109,44 @@ export function describeMembers(
     const isDown = removed.every((id) => haltedStatusOf(view, id) !== null)
     const reason = !isSilent ? '' : isDown ? ' after missed heartbeats' : ' after getting no answer'
     const addition = added.length > 0 ? `added ${listNodes(added)} back and ` : ''
-    const text = `${manager} ${addition}removed ${listNodes(removed)} from the ${set}${reason}`
     const isAlone = plan.settings.acks === 'all' && members.length === 1
     const risk = isAlone ? `, so sync writes needed only one copy, on ${members[0]}` : ''
     const fallsBack = plan.settings.semiSyncTimeoutUs && members.length === 1
     const effect = fallsBack ? ', so replication fell back to async' : risk
-    return {
-      topic: `removed ${removed}`,
-      text: `${text}${effect}`,
-    }
+    return groupByFault(view, manager, removed).map(({ ids, ...cause }) => ({
+      topic: `removed ${ids}`,
+      text: `${manager} ${addition}removed ${listNodes(ids)} from the ${set}${reason}${effect}`,
+      ...cause,
+    }))
   }
   if (added.length === 0) return { text: `${manager} confirmed ${members[0]} as the primary` }
   return { topic: `added ${added}`, text: `${manager} added ${listNodes(added)} back to the ${set}` }
+}
+
+/** Keeps the nodes together, unless a different single fault lies between each of them and the manager. */
+function groupByFault(
+  { faults }: View,
+  manager: NodeId,
+  ids: readonly NodeId[],
+): readonly { ids: readonly NodeId[]; fault?: string }[] {
+  const causes = ids.map((id) =>
+    faults.filter(
+      (fault) =>
+        !canTalk({ faults: [fault] }, id, manager) || hasLatencyBetween({ faults: [fault] }, id, manager),
+    ),
+  )
+  const isSeparate =
+    ids.length > 1 && causes.every(({ length }) => length === 1) && new Set(causes.flat()).size === ids.length
+  return isSeparate ? ids.map((id, i) => ({ ids: [id], fault: causes[i]![0]!.id })) : [{ ids }]
+}
+
+function describeBlockedFailover({ nodes }: View, topic: string, name: string, plan: ShardPlan): Condition {
+  const { inSync, change } = managerOf(nodes, plan)!
+  const silent = (inSync ?? plan.members).filter((id) => change?.fenced[id] === undefined)
+  const outside = inSync === null ? [] : listOutOfSync(nodes, plan)
+  const text = `The failover of ${name} [waits|waited] for ${listNodes(silent) || 'a node'}, which may hold the only copy of a write`
+  const mechanism = `${listNodes(outside)} had been removed earlier, and a removed replica is never promoted automatically.`
+  return { ...stuck(topic, text), ...(outside.length > 0 && { mechanism }) }
 }
 
 export function describeRole(id: string, view: View): string | null {

@@ -168,7 +168,7 @@ function findReversal(own: Write, { truth, history }: View): Overwrite | undefin
   return {
     by,
     text: hasSeen(write.vector, own)
-      ? `${update} again, in ${regionOf(write)}`
+      ? `Later, ${update} in ${regionOf(write)}`
       : `${update} concurrently: ${regionOf(write)} accepted that without having seen this update`,
   }
 }

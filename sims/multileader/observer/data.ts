@@ -4,7 +4,7 @@
 import { recordIncident } from '../../../src/kit/index.ts'
 import { type Data, isLastWriteWins, itemsOf } from '../protocol/resolution.ts'
 import { formatMoney } from '../protocol/text.ts'
-import { CART, countMissing, deltaOf, type Write } from '../protocol/writes.ts'
+import { CART, countMissing, deltaOf, hasSeen, type Write } from '../protocol/writes.ts'
 import { type RegionRecord, recordEvidence, type Scope } from './truth.ts'
 
 const UNION = 'A union of carts cannot tell a removed item from one that was never added.'
@@ -13,14 +13,21 @@ const UNCOORDINATED = 'A region approved a withdrawal from a balance that was mi
 
 /**
  * Checks for resurrected items. An item is resurrected if it is in the cart even though every add of that item was
- * observed by a remove. A resurrected item is not counted again while any region still shows it.
+ * observed by a remove. A resurrected item is not counted again while any region still shows it, unless it has been
+ * removed again since.
  */
 export function checkCart(scope: Scope, region: RegionRecord, data: Data): void {
   const { truth, world, report } = scope
   const shown = itemsOf(data[CART]?.value ?? null)
   const items = shown.filter((item) => !region.adds.some(({ arg }) => arg === item))
   for (const item of items) {
-    if (truth.regions.some(({ resurrected }) => resurrected.includes(item))) continue
+    if (region.resurrected.includes(item)) continue
+    const removal = truth.lineage.findLastIndex(
+      (each) => each?.write.op === 'remove' && each.write.arg === item && hasSeen(region.counts, each.write),
+    )
+    const isShown = truth.regions.some(({ resurrected }) => resurrected.includes(item))
+    if (isShown && removal <= truth.undoneRemovals[item]!) continue
+    truth.undoneRemovals[item] = removal
     recordIncident(
       truth.resurrections,
       world,

@@ -106,6 +106,8 @@ export interface Truth {
   conflictingReads: kit.Incidents
   duplicateWrites: kit.Incidents
   resurrections: kit.Incidents
+  /** By item, the latest removal that a counted resurrection undid. */
+  undoneRemovals: Record<string, number>
   overdrafts: kit.Incidents
 }
 
@@ -157,6 +159,7 @@ export function startTruth(nodes: readonly kit.NodeView[]): Truth {
     conflictingReads: noIncidents(),
     duplicateWrites: noIncidents(),
     resurrections: noIncidents(),
+    undoneRemovals: {},
     overdrafts: noIncidents(),
   }
 }

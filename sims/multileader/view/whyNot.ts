@@ -33,7 +33,7 @@ function withContext(obstacle: Answer | null, context: string): Answer | null {
 
 function findSync(view: PictureView, id: kit.NodeId): Answer | null {
   return kit.nodeNamed(view, id).unsyncedWrites > 0
-    ? toAnswer(true, `${id} is waiting for its disk sync`)
+    ? toAnswer(true, `${id} is waiting for its disk sync${kit.slowDiskSuffix(view, id)}`)
     : null
 }
 

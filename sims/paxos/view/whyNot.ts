@@ -148,7 +148,9 @@ function explainForwarded(view: PictureView, id: kit.NodeId, key: string): kit.F
   const isAtLeader = key in kit.nodeNamed(view, leader, 'proposer').memory!.attempts
   return !isAtLeader && isExchangeOver(view, id, key)
     ? obstacle(`${start}, but no reply is coming; ${id} takes over only after a timeout`)
-    : progress(`${id} is waiting for the leader, ${leader}`)
+    : progress(
+        `${id} is waiting for the leader, ${leader}${kit.isSlow(view, leader) ? ', which is slow' : ''}`,
+      )
 }
 
 /** Explains a request for which the proposer runs no ballot: a read, or a request that the proposer does not have. */
@@ -162,6 +164,13 @@ function explainRead(
   const read = kit.nodeNamed(view, id, 'proposer').memory!.reads[client]
   if (read?.n !== kit.nodeNamed(view, client, 'client').memory!.n)
     return obstacle(kit.explainSilence(view, client, id))
+  const slow = kit
+    .nodesRunning(view.nodes, 'acceptor')
+    .find((node) => kit.slownessText(view, node.id) && !read.replies.includes(node.id))
+  if (slow && !isExchangeOver(view, id, key))
+    return progress(
+      `${id}’s query for ${key} lacks a quorum and is never resent, and ${slow.id} ${kit.slownessText(view, slow.id)}`,
+    )
   return isExchangeOver(view, id, key)
     ? obstacle(
         `${id}’s query for ${key} has only ${read.replies.length} of the ${quorum} replies that it needs, and is never resent`,

@@ -271,7 +271,11 @@ function explainLoss(wrong: WrongOperation, view: View): string | null {
     return `${describeCopies(lost)}.${explainErasure(wrong.incident.atUs, lost, view)}`
   const older = isBefore(winner, lost) ? winner : findOlderRival(lost, view)
   if (older !== undefined) return explainInversion(lost, older, view)
-  return `${describeCopies(lost)}.${explainMissingCopies(lost, view)} It was discarded, and ranks below ${nameOf(winner)}, whose writer had never seen ${nameOf(lost)}.`
+  const tie =
+    winner.version.stamp === lost.version.stamp
+      ? ` Their versions were equal, and ${nameOf(winner)} won the tie.`
+      : ''
+  return `${describeCopies(lost)}.${explainMissingCopies(lost, view)} It was discarded, and ranks below ${nameOf(winner)}, whose writer had never seen ${nameOf(lost)}.${tie}`
 }
 
 /** A write that ranks below an earlier one is lost from the start, whichever write replaces its last copy. */

@@ -191,7 +191,7 @@ function checkLwwWinner(
     truth,
     world,
     answer,
-    isErased ? ALL_COPIES_LOST : `Last write wins discards the write with the lower ${rank}.`,
+    isErased ? ALL_COPIES_LOST : `Last write wins keeps only one write, chosen by ${rank}.`,
   )
   if (isMet) report.violate('noLostWrite', text, `${put.key}=${valueText(winner.value)}`, put.operation)
 }

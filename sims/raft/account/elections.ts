@@ -51,9 +51,10 @@ function explainCandidacy(
         describeRivalry(node, term, view))
   const lack = reachesQuorum(node, view) ? '' : ', but could not reach a majority'
   const mechanism = why === 'silence' || why === 'preVotes' ? explainMissedHeartbeats(node, view) : null
+  const outdated = describeOutdated(node, view)
   return (
     special ??
-    describeOutdated(node, view) ?? {
+    (outdated && { ...outdated, ...(mechanism && { mechanism }) }) ?? {
       text: `${node} started an election${isTransfer ? ' at the leader’s request' : ''}${lack}`,
       // The line gives no number, because `count` counts candidacies and several of them can share a term.
       repeats: (count) => (count === 1 ? 'Another election followed' : 'More elections followed'),

@@ -54,7 +54,7 @@ function explainSecondPrimary({ broken }: View): string | null {
   if (broken?.noFencing)
     return 'Split brain: without fencing, a primary that has been replaced keeps serving its clients.'
   return broken?.ignoresLease
-    ? 'Split brain: the former primary kept serving its clients after its lease had expired.'
+    ? 'Split brain: after its lease had expired, the former primary still answered requests, whether or not their clients were still waiting.'
     : null
 }
 
@@ -72,7 +72,7 @@ function explainDuplicate(row: number, { truth, history, broken }: View): string
   if (request === undefined) return null
   const cause = broken?.noDedup
     ? 'the request was retried or duplicated'
-    : 'a replica that was cut off accepted it too, and later handed it over'
+    : 'a replica without a lease accepted it too, and later handed it over'
   return `${request.client}’s “${label(request)}” was applied twice: ${cause}.`
 }
 
@@ -103,7 +103,7 @@ function explainLoss(losses: readonly WrongOperation[], view: View): string | nu
         ? `The last copy of ${lost} was on ${crash.node}’s disk when it was wiped.`
         : `${crash.node} crashed before it had synced the last copy of ${lost} to disk.`
     return view.truth.hasWrittenAlone && findWrite(view.truth, operation)?.index === 0
-      ? `A replica accepted ${lost} while it was cut off, and never handed ${losses.length === 1 ? 'it' : 'them'} over${view.broken?.dropsAlone ? ', because the deliberate bug discards such writes' : ''}.`
+      ? `A replica accepted ${lost} without a lease, and never handed ${losses.length === 1 ? 'it' : 'them'} over${view.broken?.dropsAlone ? ', because the deliberate bug discards such writes' : ''}.`
       : `No replica had ${lost} any longer.`
   }
   const { chief, promotedUs } = view.truth
@@ -189,7 +189,14 @@ function explainStaleRead({ operation, incident, behindUs = 0 }: WrongOperation,
     return `${answer} The head acknowledges writes before they have passed through the chain.`
   if (stale.isolated !== null && stale.isolated !== replica)
     return `${answer} ${stale.isolated} had accepted that write without a lease, and had not replicated it.`
-  if (replica === primary) return answer
+  const isRepeated = Object.entries(view.truth.duplicates).some(([id, { row }]) => {
+    const write = view.history[view.truth.writes[id]?.operation ?? -1]
+    return row < incident.row && write?.key === key && write.value === result
+  })
+  if (replica === primary)
+    return isRepeated
+      ? `${answer} ${value} had been applied a second time, which overwrote the later write.`
+      : answer
   if (level === 'strong' && promotedUs >= 0 && view.settings.protocol !== 'chain')
     return `${answer} It still acted as primary after ${primary} had replaced it${view.broken?.ignoresLease ? ', ignoring its expired lease' : ''}.`
   return `${answer} ${explainLag(stale, behindUs, view)}.`

@@ -223,8 +223,9 @@ function explainAudit(view: View, writes: readonly Write[], row: number): string
     writes.filter((write) => write.row <= audit.invokedRow),
     error,
   )
-  if (initial !== null) return `When the audit began, ${initial.replace(/^Step/, 'step')}`
-  const overlap = `The audit read the accounts at different times, while ${listNodes(others)} changed them.`
+  if (initial !== null && repeated === null)
+    return `When the audit began, ${initial.replace(/^Step/, 'step')}`
+  const overlap = `The audit read the accounts at different times, while ${listNodes(others)} changed them${concurrent.some(({ step }) => step !== null) ? ': sagas have no isolation' : ''}.`
   const share = explainRepeatedSteps(writes.filter(hasChanges)) ?? explainPartial(settled, null)
   const rest = share === null ? '' : ` That was not the only cause. ${share}`
   return final ?? (others.length === 0 ? null : overlap + rest)
@@ -266,7 +267,7 @@ function explainOverwrite(writes: readonly Write[], row: number): string | null 
 /** A suffix that says how much money these writes create or destroy without their other side. */
 function describeImbalance(writes: readonly Write[]): string {
   const sum = sumDeltas(writes, isAccount)
-  return sum === 0 ? '' : ` That ${sum > 0 ? 'created' : 'destroyed'} $${Math.abs(sum)}.`
+  return sum === 0 ? '' : ` In all, that ${sum > 0 ? 'created' : 'destroyed'} $${Math.abs(sum)}.`
 }
 
 function explainDuplicate(view: View, writes: readonly Write[], row: number): string | null {

@@ -117,6 +117,11 @@ function messageAnswer(view: PictureView, client: NodeId, coordinator: NodeId, r
       `The request to ${coordinator} or its response is in flight${describeSlowness(view, [client, coordinator])}`,
       true,
     )
+  if (nodeNamed(view, client).unsyncedWrites > 0)
+    return singleFactAnswer(
+      `${client} sends its request only after its disk sync${describeSlowness(view, [client])}`,
+      true,
+    )
   const { outages } = view.truth.ledger.setbacks
   const sentUs = nodeNamed(view, client, 'client').timers.retry?.setUs ?? view.nowUs
   const timeout = `so ${client} waits for its timeout`

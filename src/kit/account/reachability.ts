@@ -2,7 +2,7 @@
 
 import type { WorldView } from '../../engine/observer.ts'
 import type { NodeId } from '../../engine/process.ts'
-import { joinWithAnd } from '../explain/obstacles.ts'
+import { dropsOnlyReplies, joinWithAnd } from '../explain/obstacles.ts'
 import { type Condition, stuck } from './words.ts'
 
 type View = Pick<WorldView, 'faults'>
@@ -60,7 +60,10 @@ export function strandedClients(
     .filter(({ id, process }) => process === 'client' && haltedStatusOf(view, id) === null)
     .map(({ id }) => id)
     .filter((id) => !servers.some((server) => canTalk(view, id, server)))
-  return ids.length === 0 ? [] : [stuck('stranded', `${listNodes(ids)} [cannot|could not] reach ${name}`)]
+  const isHeard = (id: NodeId) =>
+    servers.some((server) => haltedStatusOf(view, server) === null && dropsOnlyReplies(view, id, server))
+  const verb = ids.every(isHeard) ? 'get replies from' : 'reach'
+  return ids.length === 0 ? [] : [stuck('stranded', `${listNodes(ids)} [cannot|could not] ${verb} ${name}`)]
 }
 
 const MAX_LISTED = 5

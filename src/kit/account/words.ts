@@ -15,14 +15,14 @@ export type AccountView<S extends SystemTypes = AnySystem> = WorldView<S> &
 export interface AccountWords<S extends SystemTypes = AnySystem> {
   /**
    * Formatters for the notes that are worth reporting, by note code. The text is in the past tense. `view` is the state
-   * after the event.
+   * after the event. Return a list if parts of one note have different causes.
    */
   readonly events?: {
     readonly [Code in NoteCode<S>]?: (
       fields: S['notes'][Code]['fields'],
       node: NodeId,
       view: AccountView<S>,
-    ) => AccountEvent | null
+    ) => AccountEvent | readonly AccountEvent[] | null
   }
   /**
    * Describes what currently blocks the system, or why it can still make progress. Called four times per simulated
@@ -56,6 +56,8 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
   operationIdOf?(message: S['message']): number | null | undefined
   /** Names a request, such as "deposit of 30" in "c1’s deposit of 30". Return null for the default wording. */
   requestName?(operation: Operation): string | null
+  /** Set if many requests have the same name, such as "audit". Their send times then tell them apart. */
+  readonly sharesRequestNames?: true
   /** Describes what delays a user's request, if it is worth reporting: "T2 waited for T1’s row lock on a". */
   obstacle?(operation: Operation, view: AccountView<S>): string | null
   /** Describes how a user's request succeeded, such as "Committed without n1". Return null for the default wording. */

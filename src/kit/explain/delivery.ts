@@ -11,6 +11,10 @@ interface Network {
   readonly settings: object
 }
 
+interface Disks {
+  readonly nodes: readonly { readonly id: NodeId; readonly unsyncedWrites: number }[]
+}
+
 type Faults = Pick<Network, 'faults'>
 
 export function hasFault({ faults }: Faults, kind: CommandKind, id: NodeId): boolean {
@@ -74,6 +78,11 @@ export function slownessText(view: Network, id: NodeId): string | null {
   return hasFault(view, 'slowDisk', id) ? 'has a slow disk' : null
 }
 
+/** A suffix for a sentence about waiting for the node's disk. Empty unless a fault slows that disk. */
+export function slowDiskSuffix(view: Faults, id: NodeId): string {
+  return hasFault(view, 'slowDisk', id) ? `, and ${id} has a slow disk` : ''
+}
+
 /** True if a fault or a setting randomly drops messages on a link that has all of `ends`. */
 export function isLossy({ faults, settings }: Network, ...ends: readonly NodeId[]): boolean {
   if ('lossProbability' in settings && Number(settings.lossProbability) > 0) return true
@@ -89,10 +98,15 @@ export function explainTransit(view: Network, client: NodeId, server: NodeId): s
  * Explains the silence of a server that is running and reachable, when no request or reply is in flight. The network is
  * blamed only if it is lossy, because a crash or partition that has since ended also drops messages.
  */
-export function explainSilence(view: Network, client: NodeId, server: NodeId): string {
+export function explainSilence(view: Network & Disks, client: NodeId, server: NodeId): string {
   const slowness = slownessText(view, server)
   if (slowness !== null) return `${client} waits for ${server}, which ${slowness}`
   if (isSlow(view, client)) return `${client} is slow and has not processed the reply yet`
+  // An fsync that began on a slow disk outlasts the fault.
+  const syncing = view.nodes.find(
+    ({ id, unsyncedWrites }) => unsyncedWrites > 0 && [client, server].includes(id),
+  )
+  if (syncing) return `${syncing.id}’s messages wait for its pending fsync`
   return isLossy(view, client, server)
     ? `${client}’s request to ${server}, or the reply, was lost in the network`
     : `${server} is reachable now, but ${client}’s request or the reply was dropped earlier`

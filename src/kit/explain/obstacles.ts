@@ -49,3 +49,14 @@ export function timeUntilTimerText(view: PictureView, id: NodeId, name: string):
 export function joinWithAnd(ids: readonly string[]): string {
   return ids.length < 2 ? ids.join('') : `${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`
 }
+
+export function dropsOnlyReplies(view: Network, client: NodeId, server: NodeId): boolean {
+  return isCut(view, server, client) && !isCut(view, client, server)
+}
+
+/** Describes a cut between a client and a server. A client whose requests still arrive is not "cut off". */
+export function describeCut(view: Network, client: NodeId, server: NodeId, name = server): string {
+  return dropsOnlyReplies(view, client, server)
+    ? `A one-way cut drops the replies to ${client} from ${name}`
+    : `${client} is cut off from ${name}`
+}

@@ -5,7 +5,7 @@ import type { Operation } from '../../engine/observer.ts'
 import type { Message } from '../../engine/process.ts'
 import type { PictureView, Sim } from '../system/sim.ts'
 import { explainSilence } from './delivery.ts'
-import { haltText, isDisconnected, isMessageInFlight, timeUntilTimerText } from './obstacles.ts'
+import { describeCut, haltText, isDisconnected, isMessageInFlight, timeUntilTimerText } from './obstacles.ts'
 import type { Fact, WhyNotQuestion } from './question.ts'
 import { noAnswerQuestions } from './question.ts'
 
@@ -44,7 +44,7 @@ function diagnoseRequest(view: PictureView, client: string, n: number, serverPro
   if (halt !== null) return blockedFinding(`${id} ${halt}`)
   if (isMessageInFlight(view, client, id, isIts))
     return progressFinding(`The request of ${client} is on the way to ${id}`)
-  if (isDisconnected(view, client, id)) return blockedFinding(`${client} is cut off from ${id}`)
+  if (isDisconnected(view, client, id)) return blockedFinding(describeCut(view, client, id))
   if (server.unsyncedWrites > 0)
     return progressFinding(`${id} answers when the write is on its disk`, 'write ahead, then answer')
   return blockedFinding(explainSilence(view, client, id))

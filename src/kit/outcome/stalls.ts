@@ -66,10 +66,8 @@ export function longestStallUs(stalls: readonly Silence[]): number {
 export function describeStalls(stalls: readonly Silence[]): string {
   const length = `${stalls.length > 1 ? 'up to ' : ''}${milliseconds(longestStallUs(stalls))} ms`
   const includesFailures = stalls.some(({ outageFromUs, fromUs }) => outageFromUs < fromUs)
-  const meaning = includesFailures
-    ? ', in which no request succeeded'
-    : ': a request waited that long within its timeout, and no other succeeded meanwhile'
-  return `${pluralize(stalls.length, 'stall')} of ${length}${meaning}`
+  const scope = includesFailures ? '' : ' (gaps due only to late or failed requests are not counted)'
+  return `${pluralize(stalls.length, 'stall')} of ${length}, in which no request succeeded${scope}`
 }
 
 function longestUs(spans: readonly Span[]): number {

@@ -163,7 +163,7 @@ test('only the latest misrouted operations are kept', () => {
 test.each([
   ['2000 dir weigh node=B weight=0.5; 4000', {}, 'at least one position'],
   ['2000 D join; 6000', { bytesPerSecond: 10_000 }, 'busy transferring keys'],
-  ['2000 cut c1; 4000', {}, 'cut off from every member'],
+  ['2000 cut c1; 4000', {}, 'cannot get a reply from any member'],
 ])('"%s" with %j is explained by "%s"', async (script, settings, expected) => {
   expect(await accountText('hashing', script, { settings })).toContain(expected)
 })

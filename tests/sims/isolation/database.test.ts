@@ -147,7 +147,7 @@ test('a blocked statement waits as long as the lock is held, and says why', () =
   const world = play(`${BOTH}, 1 set a 1, 2 add a 1, 2 commit`)
   wait(world, 30_000)
   expect(lines(world).at(-1)).toBe('c2 UPDATE a += 1: waiting for T101')
-  expect(reasons(world)).toEqual(['T101 holds the row lock on a until it commits or aborts'])
+  expect(reasons(world)).toEqual(['T101 holds the row lock on a and is still open'])
   expect(measureOutcome(sim, world).outcome.harms[0]!.explanation).toContain('row lock')
   expect(lines(play('1 commit', world)).at(-1)).toBe('c2 COMMIT: OK')
   expect(valueOfA(world)).toBe(2)

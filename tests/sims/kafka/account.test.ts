@@ -30,7 +30,11 @@ test.each([
   ['2000 wipe b1; 5000 heal; 9000', { replicationFactor: 1 }, /b1’s disk was wiped.*skipped 3 new records/s],
   ['2000 crash b2,b3; 6000', { acks: 'leader' }, 'new records from consumers'],
   ['2000 pause b3; 6000', { idempotence: false }, /stored more than once.*Without a sequence number/s],
-  ['2000 crash b2,b3; 2100 Alice write key=x value=77; 9000', {}, 'Alice gave up, so'],
+  [
+    '2000 crash b2,b3; 2100 Alice write key=x value=77; 9000',
+    {},
+    'Alice gave up at the delivery timeout of an earlier record, so',
+  ],
   ['2000 cut Alice; 9000', {}, 'never took effect'],
   ['2000 crash k1; 2500 crash b1; 6000', {}, 'no new leader could be elected'],
   ['2000 crash k1; 2500 crash b2; 9000', {}, 'could not change the ISR'],

@@ -109,7 +109,7 @@ test.each([
   [
     '2300 pause w1; 2500 crash lock; 3000 restart lock; 7000',
     {},
-    'waited out the TTL after its crash (1,500 ms)',
+    'waited out the TTL after its crash (for 1,500 ms)',
   ],
   ['2300 pause w1; 2500 skew lock 2000; 5000', { clock: 'wall' }, 'expired after lock’s clock jumped ahead'],
   [

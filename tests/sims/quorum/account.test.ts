@@ -104,7 +104,7 @@ test('a wipe says that it destroyed no write', async () => {
   const session = open('quorum', { settings: { workloadEveryUs: 0 } })
   const script = '2000 c1 write key=x value=7; 2500 wipe n3; 4000'
   const text = await explained(play(session, script))
-  expect(text).toContain('n3 did not hold the only copy')
+  expect(text).toContain('n3 lost no current write')
 })
 
 test('a timeout names its slow coordinator', async () => {

@@ -148,7 +148,7 @@ test('a second primary is explained by the lease that it ignores', async () => {
   const session = open('replication', { settings: { workloadEveryUs: 0, acks: 'none' } })
   session.setAtStart({ broken: ['ignoresLease'] })
   const text = await explained(play(session, '2000 cut n1,c1; 4500 c1 write key=x value=7; 6000'))
-  expect(text).toContain('kept serving its clients after its lease had expired')
+  expect(text).toContain('after its lease had expired, the former primary still answered')
 })
 
 test('a lost write names the backup that rolled it back', async () => {

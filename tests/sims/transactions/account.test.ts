@@ -32,7 +32,9 @@ test('a request that the client gave up on is followed until its saga completes'
 
 test('a request to a crashed coordinator is not described as lost in the network', async () => {
   const text = await accountText('transactions', '2160 crash k1; 7000 restart k1; 10000', { seed: '3' })
-  expect(text).toMatch(/c1’s \w+ of \$\d+ left no effect: no participant has the changes of c1\.\d/)
+  expect(text).toMatch(
+    /c1’s \w+ of \$\d+ \(sent at 2,407 ms\) left no effect: no participant has the changes of c1\.\d/,
+  )
   expect(text).toContain('got no reply from k1 (down)')
 })
 
@@ -153,7 +155,7 @@ test('a lost yes vote explains the lost write and the money that it created', as
   const setup = { seed: '5', broken: ['votesBeforeForce'] }
   const text = await accountText('transactions', '2258 crash BankA; 6000 heal; 8000', setup)
   expect(text).toContain('BankA’s yes vote on c1.1 was not on disk')
-  expect(text).toContain('That created $3.')
+  expect(text).toContain('In all, that created $3.')
 })
 
 test('a node whose replies are dropped is not called unreachable', () => {
@@ -186,7 +188,7 @@ test('a lock timeout that a slow link made certain is not blamed on a later part
   const setup = { seed: '3302', settings: { protocol: 'threePhase' } }
   const text = await accountText('transactions', '2000 lag BankB 400; 3200 cut BankB; 4500', setup)
   expect(text).toContain(
-    'c1’s transfer of $9 failed: c1.2 timed out at BankA waiting for a lock that c2.2 held for too long (slow link',
+    'c1’s transfer of $9 (sent at 2,692 ms) failed: c1.2 timed out at BankA waiting for a lock that c2.2 held for too long (slow link',
   )
   expect(text).not.toMatch(/c1\.2.*unreachable/)
 })

@@ -3,6 +3,7 @@
 // will do then.
 
 import {
+  describeCut,
   explainSilence,
   type Fact,
   haltText,
@@ -78,7 +79,7 @@ function explainClientLink(scene: Scene, coordinator: Replica, client: string, m
     return isSlow(view, id)
       ? `${id} is slow, and has yet to process ${client}’s request`
       : `${client}’s request is in flight to ${id}`
-  if (isDisconnected(view, client, id)) return `${client} is cut off from ${id}, which it asked`
+  if (isDisconnected(view, client, id)) return describeCut(view, client, id, `${id}, which it asked`)
   const drop = view.truth.clients.find((memo) => memo?.drop?.operation === memory.operation)?.drop
   return drop?.text ?? explainSilence(view, client, id)
 }

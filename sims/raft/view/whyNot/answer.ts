@@ -2,6 +2,7 @@
 // leader; the leader may be waiting to commit a write or to confirm its leadership for a read; or a message was lost.
 
 import {
+  describeCut,
   explainSilence,
   explainTransit,
   type Fact,
@@ -196,7 +197,9 @@ function explainCutOff(scene: Scene, id: string, request: Request): Finding {
   )
   const [earlier] = holders.flatMap((each) => (isRead ? readAt : writeAt)(scene, each, request) ?? [])
   return earlier === undefined
-    ? makeFinding(explainBlockedRetry(scene, request) ?? `${client} is cut off from ${id}, which it asked`)
+    ? makeFinding(
+        explainBlockedRetry(scene, request) ?? describeCut(view, client, id, `${id}, which it asked`),
+      )
     : makeFinding(`${earlier.text}; ${client}’s retry cannot reach ${id}`, earlier.rule)
 }
 

@@ -8,6 +8,7 @@ import {
   isDisconnected,
   isLossy,
   joinWithAnd,
+  slowDiskSuffix,
   slownessText,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
@@ -56,11 +57,12 @@ export function explainPendingEntry(
       'van Renesse and Schneider 2004, §3',
     ]
   }
-  if (memory.isAsync || configuration.acks === 0) return [`${id} waits until the write is on its own disk`]
+  const ownSync = `${id} waits until the write is on its own disk${slowDiskSuffix(scene.view, id)}`
+  if (memory.isAsync || configuration.acks === 0) return [ownSync]
   const backups = membersAfter(configuration, id)
   const awaited = backups.filter((to) => (memory.hops[to]?.match ?? 0) < index)
   const needed = configuration.acks - (backups.length - awaited.length)
-  if (needed <= 0) return [`${id} waits until the write is on its own disk`]
+  if (needed <= 0) return [ownSync]
   const names = awaited.join(needed < awaited.length ? ' or ' : ' and ')
   const slowness = slownessText(scene.view, id)
   const own = slowness === null ? [] : [`${id} itself ${slowness}`]

@@ -3,6 +3,7 @@
 // lost.
 
 import {
+  describeCut,
   explainSilence,
   explainTransit,
   type Fact,
@@ -100,7 +101,7 @@ function explainMissingReply(
     isDisconnected(view, client, chief) &&
     !isDisconnected(view, client, server)
   )
-    return [`${client} is cut off from the primary, ${chief}`]
+    return [describeCut(view, client, chief, `the primary, ${chief}`)]
   if (isMessageInFlight(view, client, server, isRequest))
     return [
       explainTransit(view, client, server) ??
@@ -115,8 +116,8 @@ function explainMissingReply(
   const index =
     asked.disk.log.findLastIndex((e) => e.clientId === clientId && e.sequenceNum === sequenceNum) + 1
   if (isDisconnected(view, client, server)) {
-    const cut = `${client} is cut off from ${server}, which it asked`
-    return [scene.chief?.id === server ? `${client} is cut off from the primary, ${server}` : cut]
+    const cut = describeCut(view, client, server, `${server}, which it asked`)
+    return [scene.chief?.id === server ? describeCut(view, client, server, `the primary, ${server}`) : cut]
   }
   // A backup may have the entry too, but it is the primary that waits for confirmations.
   const live = { ...asked, memory: asked.memory }

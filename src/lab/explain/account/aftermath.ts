@@ -95,11 +95,11 @@ function describeEndOfLosses(
     .some(({ f, isDeclined }) => f !== 'read' && !isDeclined)
   if (!hasWrites || log.countAll(isLoss, fromUs + 1, untilUs) > 0) return []
   const { row, atUs } = log.tickAt(untilUs + TICK_US)!
-  const text = `Writes succeeded, and no more were lost, in the ${milliseconds(TOLERANCE_US)} ms after the last loss`
+  const text = `Writes succeeded, and no more were lost, in the ${milliseconds(Math.min(TOLERANCE_US, atUs - fromUs))} ms after the last loss`
   return [{ text, tone: 'event', topic: 'aftermath', isState: true, isPolled: true, row, atUs }]
 }
 
-/** Reports the clients whose stale reads lasted until the repair, and whose next read after both was right. */
+/** Reports the clients whose stale reads lasted until the repair, and whose next read of such a key after both was right. */
 function describeFreshReads(
   log: FindingLog,
   repair: Action,
@@ -111,7 +111,7 @@ function describeFreshReads(
   const lastStaleUs = new Map(stale.map(({ client, atUs }) => [client, atUs]))
   const fresh = [...lastStaleUs].flatMap(([client, staleUs]) => {
     const reads = listSuccesses(log, client, staleUs + 1, Number.POSITIVE_INFINITY).filter(
-      ({ f }) => f === 'read',
+      ({ f, wait }) => f === 'read' && stale.some((each) => each.wait?.key === wait?.key),
     )
     // A read that was sent before the repair may not have needed it. A retry counts from when it was sent.
     const next = reads.find(

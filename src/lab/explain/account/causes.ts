@@ -62,7 +62,9 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     rules === null ? line.explanation : describeRules(sim, rules),
     settings && describeSettings(subject, settings),
     ...describeEnablers(subject, enablers),
-    action !== null && faults.length === 0 && 'A rerun without any fault has such harm too.',
+    action !== null &&
+      faults.length === 0 &&
+      'A rerun with the same requests and no fault has such harm too.',
     isRedundant && `Even without this action, such harm would have come from ${nameFaults(subject, others)}.`,
   ]
     .filter(Boolean)

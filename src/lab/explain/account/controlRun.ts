@@ -2,10 +2,10 @@
 // interact, their lines do not show how much difference each of them made.
 
 import { parseTriggerId } from '../../run/document/trigger.ts'
-import { type Action, isRepair } from './actions.ts'
+import { type Action, isEndedBy, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { isAtMost } from './faultSets.ts'
-import { type FindingLog, sumCounts, type Total, VIOLATION } from './findings.ts'
+import { type FindingLog, isViolation, sumCounts, type Total, VIOLATION } from './findings.ts'
 import type { HarmLine } from './harmLines.ts'
 import { isWithinExpected } from './oracle.ts'
 import { chooseTense } from './pastTense.ts'
@@ -59,7 +59,7 @@ export function compareWithControl(
     served! <= servedWithout! &&
     !subject.blame.system.isSampled
   const notable = compareTotals(comparison, control)
-    .filter((each) => !isFlattering(each))
+    .filter((each) => !isFlattering(each) && !(each.topic === VIOLATION && revealsViolation(subject, action)))
     .filter((each) => listedOf(each) > 0 || (isRelevant(action, each) && isClear(comparison, each)))
     .map(
       (each): ComparedTotal =>
@@ -74,6 +74,13 @@ export function compareWithControl(
   return totals.every((each) => isAbout(each.count - each.without, listedOf(each)))
     ? null
     : { untilUs, totals }
+}
+
+/** Some guarantees are checked only once a fault has ended. The repair does not break them. */
+function revealsViolation({ blame, actions }: Subject, repair: Action): boolean {
+  const isViolator = ({ id }: Action) =>
+    [...(blame.effects.get(id)?.values() ?? [])].some(({ items }) => items.some(isViolation))
+  return isRepair(repair) && actions.some((fault) => isEndedBy(fault, repair) && isViolator(fault))
 }
 
 /** A lone fault needs no comparison, and a rerun can rearm only one trigger. */

@@ -6,12 +6,12 @@ import type { Command, CommandKind } from '../../../engine/intervention.ts'
 const TERMS: Partial<Record<CommandKind, RegExp>> = {
   crash: /\b(crash(ed)?|(is|was|are|were) down|wiped?|restarted empty)\b/,
   pause: /\bpaused?\b/,
-  cut: /\b(cut|blocked|partition|unreachable|not reach|cannot reach)\b/,
+  cut: /\b(cut|blocked|partition|unreachable|not reach|cannot reach|not receive|replies were dropped)\b/,
   slow: /\bslow/,
   slowDisk: /\bslow/,
   latency: /\bslow/,
   loss: /network (dropped|was dropping)|lost in the network|messages were dropped|lossy|reply was lost/,
-  degrade: /\b(unresponsive|faulty|returned errors|slower|disk (is|was) full|full disk)\b/,
+  degrade: /\b(unresponsive|faulty|returned errors|slower|disk (is|was) full|full disk|out of space)\b/,
   clock: /\bclocks?\b/,
 }
 

@@ -64,6 +64,8 @@ export interface Wait {
   readonly name: string
   readonly key: string
   readonly isRead: boolean
+  /** See `AccountWords.sharesRequestNames`. */
+  readonly isNameShared: boolean
   readonly attempts: Attempts
   delays: readonly Delay[]
   /** The system's own explanation, given when the request ended. `ending` is a predicate such as "failed". */

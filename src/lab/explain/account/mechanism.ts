@@ -38,7 +38,13 @@ export function describeMechanisms(
   const [first, ...others] = groups.values()
   if (first === undefined) return undefined
   const isPair = findings.length === 2 && first.waits.length > 0
-  const distinct = [first, ...others.sort((a, b) => b.nodes.length - a.nodes.length)].filter(
+  const slowest = findSlowest(
+    [...groups.values()].flatMap(({ waits }) => waits),
+    row,
+  )
+  const weigh = ({ nodes, waits }: Group) =>
+    slowest && waits.includes(slowest) ? findings.length : nodes.length
+  const distinct = [first, ...others.sort((a, b) => weigh(b) - weigh(a))].filter(
     (group, i, all) => isPair || isNews(group, all.slice(0, i)),
   )
   const rest =
@@ -89,9 +95,19 @@ function describeGroup({ story, nodes, waits: [, ...later] }: Group): string {
 
 /** The first request's latency must not stand for one that took much longer. */
 function describeSlowest({ waits }: Group, row: number): string {
-  const latencyUs = (wait?: Wait) => (wait?.answer && wait.endRow! <= row ? wait.answer.latencyUs : 0)
-  const [slowest] = [...waits].sort((a, b) => latencyUs(b) - latencyUs(a))
-  const firstUs = latencyUs(waits[0])
-  if (!slowest || firstUs === 0 || latencyUs(slowest) < MUCH_SLOWER * firstUs) return ''
-  return ` The slowest such request, ${slowest.request.client}’s ${slowest.name}, took ${milliseconds(latencyUs(slowest))} ms.`
+  const slowest = findSlowest(waits, row)
+  const [firstUs, slowestUs] = [latencyUs(waits[0], row), latencyUs(slowest, row)]
+  if (!slowest || firstUs === 0 || slowestUs < MUCH_SLOWER * firstUs) return ''
+  return ` The slowest such request, ${slowest.request.client}’s ${slowest.name}, took ${milliseconds(slowestUs)} ms.`
+}
+
+function findSlowest(waits: readonly Wait[], row: number): Wait | undefined {
+  return waits
+    .filter((wait) => latencyUs(wait, row) > 0)
+    .sort((a, b) => latencyUs(b, row) - latencyUs(a, row))[0]
+}
+
+/** 0 unless the request had been answered by `row`. */
+function latencyUs(wait: Wait | undefined, row: number): number {
+  return wait?.answer && wait.endRow! <= row ? wait.answer.latencyUs : 0
 }

@@ -11,6 +11,7 @@ import { findFaultSet } from './faultSets.ts'
 import { type Finding, isSafetyHarm, TICK_US } from './findings.ts'
 import type { HarmLine, HarmTally } from './harmLines.ts'
 import { describeMechanisms, tellHarm } from './mechanism.ts'
+import { hasBlocked } from './requestCause.ts'
 import type { Story } from './requestStory.ts'
 import type { Reruns } from './reruns.ts'
 import { isBystander, recursWithout } from './sameHarm.ts'
@@ -178,13 +179,16 @@ function findDirectCause(
     : (cited.findLast((fault) => !recursWithout(oracle.reruns, fault, finding)) ?? cited[0])
 }
 
-/** A fault that ended long before a request did matters less than one that held the request up until later. */
+/**
+ * Of two faults that a request needed, the one that acted last matters more: it held the request up for much longer, or
+ * it completed the blockage that the request ran into.
+ */
 function outranks(reruns: Reruns, other: Action, blamed: Action, finding: Finding): boolean {
-  const hasOutlasted =
-    finding.wait !== undefined && blamed.untilUs + MIN_CALM_US < Math.min(other.untilUs, finding.seenUs)
-  return (
-    (hasOutlasted && !recursWithout(reruns, other, finding)) || isBystander(reruns, blamed, other, finding)
-  )
+  const { wait, seenUs } = finding
+  const hasOutlasted = blamed.untilUs + MIN_CALM_US < Math.min(other.untilUs, seenUs)
+  const cameLast = blamed.atUs < other.atUs && other.atUs <= (wait?.request.invokedUs ?? 0)
+  const isLast = wait !== undefined && (hasOutlasted || (cameLast && !hasBlocked(blamed, finding)))
+  return (isLast && !recursWithout(reruns, other, finding)) || isBystander(reruns, blamed, other, finding)
 }
 
 /** Adds a finding to a group, and returns it as added. */

@@ -137,7 +137,7 @@ function summarizeControl(action: Action, control: ControlRun | null): string {
   const worse = control.totals.filter(({ count, without }) => count > without)
   if (control.totals.length === 0) return 'This kept the system from staying stuck'
   if (worse.length === 0) return `This led to fewer ${listNodes(control.totals.map(({ title }) => title))}`
-  return `Together with the other actions, this led to more ${listNodes(worse.map(({ title }) => title))}`
+  return `In combination with another action, this led to more ${listNodes(worse.map(({ title }) => title))}`
 }
 
 function createVerdict(text: string, { row, atUs }: EventRef): Consequence {
@@ -240,7 +240,10 @@ function findPart(
         : 'This was one of several causes of'
       const harm = lowerFirst(line.text.replace(/^Guarantee violated: /, ''), blame.spec.nodes)
       const text = `${isRevealed ? 'Harm that surfaced later' : `${part} harm that`} is listed under “${describe(other)}”: ${harm}`
-      return [{ text, tone: 'event', topic: 'part', isState: true, row: line.row, atUs: line.atUs } as const]
+      const { row, atUs, dueUs } = line
+      return [
+        { text, tone: 'event', topic: 'part', isState: true, row, atUs, ...(dueUs && { dueUs }) } as const,
+      ]
     }),
   )
   return parts.sort((a, b) => a.row - b.row)[0]

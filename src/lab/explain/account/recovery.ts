@@ -12,7 +12,14 @@ import { type Finding, type FindingLog, requestHarmOf, type Success, TICK_US } f
 import { TOLERANCE_US } from './oracle.ts'
 import { listOutages } from './outages.ts'
 import type { Consequence } from './picture.ts'
-import { describeChange, describeRecovery, MORE_HARM, RECOVERY, type Recovery } from './recoveryText.ts'
+import {
+  describeChange,
+  describeRecovery,
+  isWrongAnswer,
+  MORE_HARM,
+  RECOVERY,
+  type Recovery,
+} from './recoveryText.ts'
 import { SECOND_US } from './replay.ts'
 
 /** A gap between two successful requests counts as a complete outage if it lasts at least this long. */
@@ -26,8 +33,9 @@ export function listRecoveries(
   actions: readonly Action[],
   episodes: readonly Episode[],
   playhead: Playhead,
-  { lastUs }: Horizon,
+  horizon: Horizon,
 ): ReadonlyMap<string, readonly Ranked[]> {
+  const { lastUs } = horizon
   // If one success ends the harm of several faults, it is reported once, for the latest of them.
   const bySuccess = new Map<Success, Episode>()
   for (const episode of episodes) {
@@ -50,8 +58,10 @@ export function listRecoveries(
       noun: nameRecovered(blame.log, episode, success),
     }
   })
-  const recoveries = all.filter((each) => !all.some((other) => supersedes(other, each, playhead)))
-  const partial = listPartialRecoveries(blame, actions, episodes, recoveries, lastUs)
+  const recoveries = all.filter(
+    (each) => !all.some((other) => supersedes(other, each, playhead) || preempts(other, each)),
+  )
+  const partial = listPartialRecoveries(blame, actions, episodes, recoveries, horizon)
   const outages = listOutages(
     blame.log,
     episodes.filter(({ client }) => client !== undefined),
@@ -135,6 +145,18 @@ function supersedes(later: Recovery, { owner, client, success }: Recovery, playh
   )
 }
 
+/** A client that has recovered from a later fault needs no second recovery from an earlier one, whose harm had ended. */
+function preempts(other: Recovery, { client, harms, success, owner }: Recovery): boolean {
+  const isBetween = harms.at(-1)!.seenUs < other.cause.atUs && other.success.row < success.row
+  return (
+    other.client === client &&
+    other.owner !== owner &&
+    other.change !== null &&
+    !other.isTemporary &&
+    isBetween
+  )
+}
+
 function splitByWording(own: readonly Recovery[]): readonly (readonly Recovery[])[] {
   const keyOf = ({ noun, change, isTemporary }: Recovery) => (isTemporary ? '' : `${noun} ${change}`)
   return [...new Set(own.map(keyOf))].map((key) => own.filter((each) => keyOf(each) === key))
@@ -159,7 +181,7 @@ function listPartialRecoveries(
   actions: readonly Action[],
   episodes: readonly Episode[],
   recoveries: readonly Recovery[],
-  lastUs: number,
+  { lastUs, playheadRow }: Horizon,
 ): ReadonlyMap<Action, readonly Ranked[]> {
   const lines = new Map<Action, readonly Ranked[]>()
   for (const cause of new Set(episodes.map((each) => each.cause))) {
@@ -185,8 +207,11 @@ function listPartialRecoveries(
     if (ender === undefined && !isLast && (!isFinalKnown || isStuckAfter(blame.log, first.client, atUs)))
       continue
     if (ender === undefined && [...lines.values()].flat().some(({ line }) => line.row === row)) continue
+    const hasRelapsed =
+      !isLast && own.some(({ harms }) => harms.some((each) => row < each.row && each.row <= playheadRow))
+    const answer = isWrongAnswer(blame.log, first.success) ? 'a stale or wrong answer' : 'an answer again'
     const line: Consequence = {
-      text: `${first.client} got an answer again${isLast ? '' : `, but ${MORE_HARM}`}`,
+      text: `${first.client} got ${answer}${hasRelapsed ? `, but ${MORE_HARM}` : ''}`,
       tone: 'event',
       topic: RECOVERY,
       isState: true,

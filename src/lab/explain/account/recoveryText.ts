@@ -73,7 +73,7 @@ export function describeChange(log: FindingLog, episode: Episode, success: Succe
   if (earlier && answers.some((each) => isWrongAnswer(log, each))) return null
   if (earlier) return IN_TIME
   if (client !== undefined && isWrongAnswer(log, success))
-    return `were answered ${answers.length > 0 ? 'in time ' : ''}again, but not always correctly`
+    return `were answered ${answers.length > 0 ? 'in time ' : ''}again, at first with a stale or wrong result`
   // Latency can stay high while a queue drains, so this does not claim that service is normal.
   if (client === undefined && requestHarmOf(harms.at(-1)!) === 'errors') return 'stopped failing'
   if (answers.length === 0 || isLate(log, success))

@@ -1,5 +1,6 @@
 // Lines about the run as a whole, which no action caused. Each is listed under the latest action before it.
 
+import type { Sim } from '../../../kit/system/sim.ts'
 import type { Blame } from './blame.ts'
 import { nameBugs } from './causes.ts'
 import { type FindingLog, requestHarmOf, type Tick } from './findings.ts'
@@ -13,11 +14,12 @@ const MAX_COMPARED_ROWS = 10_000
 
 /** Shows where a disabled rule first changed the run, which may be long before any harm, or lead to none. */
 export function describeRuleEffect(
-  { system: { sim }, spec: { broken }, log }: Blame,
+  { system: { sim }, spec, log }: Blame,
   comparison: RuleComparison,
   latest: ActionAccount | undefined,
   lastUs: number,
 ): readonly Consequence[] {
+  const { broken } = spec
   const effect = comparison.findUntil({ row: MAX_COMPARED_ROWS, us: lastUs })
   const isCompared = (log.tickAt(lastUs)?.row ?? 0) < MAX_COMPARED_ROWS
   if (
@@ -28,7 +30,7 @@ export function describeRuleEffect(
   ) {
     const { row, atUs } = log.tickAt(latest.atUs + SETTLE_US)!
     const text = `With these settings and actions, the run is so far the same with and without ${nameBugs(sim, broken)}`
-    const mechanism = 'Nothing in this run has used the rule that it disables.'
+    const mechanism = explainUnusedRule(sim, spec)
     return [{ text, mechanism, tone: 'event', topic: 'rule', isState: true, row, atUs }]
   }
   if (effect?.instead === undefined || !comparison.hasDivergedBy(lastUs)) return []
@@ -40,6 +42,15 @@ export function describeRuleEffect(
     neither: `${effect.text}. In the correct protocol: ${effect.instead}.`,
   }[effect.idle ?? 'neither']
   return [{ text, mechanism, tone: 'event', topic: 'rule', row, atUs }]
+}
+
+/** Settings can waive the very guarantee that a rule protects, and then its typical harm occurs without the bug. */
+function explainUnusedRule({ rules, invariants }: Sim, { broken, settings }: Blame['spec']): string {
+  const breaks = broken.length === 1 && rules.find(({ id }) => id === broken[0])?.breaks
+  const guarantee = invariants.find(({ id }) => id === breaks)
+  return guarantee?.unless?.(settings)
+    ? `The settings already give up the guarantee that this bug breaks (“${guarantee.title}”).`
+    : 'Nothing in this run has used the rule that it disables.'
 }
 
 /** Lists what has blocked the system from before a repair until `now`, unless the repair's own lines say so. */

@@ -228,12 +228,14 @@ export class Replay {
     const place = { row, atUs, seenUs: atUs, count: 1 }
     if (this.plan.logsEveryNote) log.add({ topic: noteTopic(code), tone: 'event', text: '', ...place })
     const fields = nameFields(system.sim.words.fields?.[code], params)
-    const event = system.words.events?.[code]?.(fields, node, world)
+    const events = system.words.events?.[code]?.(fields, node, world)
     const note = system.isSampled ? '' : [node, code, ...params].join()
     if (note !== '') log.notes.add({ note, seenUs: atUs, count: 1 })
-    if (event?.topic === 'errors') log.add({ ...event, topic: failureTopic(event), tone: 'harm', ...place })
-    else if (event)
-      log.add(this.bySubject({ topic: code, tone: 'event', note, noteIndex, ...event, ...place }))
+    if (!events) return
+    for (const event of [events].flat()) {
+      if (event.topic === 'errors') log.add({ ...event, topic: failureTopic(event), tone: 'harm', ...place })
+      else log.add(this.bySubject({ topic: code, tone: 'event', note, noteIndex, ...event, ...place }))
+    }
   }
 
   /** Under load, which component is affected is not a matter of chance, so each is attributed separately. */

@@ -53,9 +53,11 @@ export function nameRequest({ sim, words }: Wording, operation: Operation): stri
 
 /** Prefixes a reply with the servers at which the client retried: "c1 retried at n2 and got x=3". */
 export function describeRetried(client: string, servers: readonly string[], reply: string): string {
-  const start = `${client} retried at ${listNodes([...new Set(servers)])}`
+  const distinct = [...new Set(servers)]
+  const last = distinct.at(-1) === servers.at(-1) ? '' : ` (last at ${servers.at(-1)})`
+  const start = `${client} retried at ${listNodes(distinct)}${last}`
   if (!reply.startsWith(`${client} `)) return `${start.replace(' retried', ' had retried')}. ${reply}`
-  return `${start}${new Set(servers).size > 1 ? ', then' : ' and'}${reply.slice(client.length)}`
+  return `${start}${distinct.length > 1 ? ', then' : ' and'}${reply.slice(client.length)}`
 }
 
 /** Lowercases the first word, unless it is a node name or an acronym. */

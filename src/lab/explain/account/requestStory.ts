@@ -3,7 +3,7 @@
 
 import type { World } from '../../../engine/world.ts'
 import { faultsDuring } from '../../../kit/account/faultHistory.ts'
-import { meanLatencyUs } from '../../../kit/explain/delivery.ts'
+import { hasFault, isSlow, meanLatencyUs, meanRoundTripUs } from '../../../kit/explain/delivery.ts'
 
 import { joinWithAnd } from '../../../kit/explain/obstacles.ts'
 import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
@@ -18,7 +18,7 @@ import { lowerFirst } from './replyText.ts'
 
 /** A reason that holds for this many samples is more than an ordinary step of the protocol. */
 const MIN_PHASE_SAMPLES = 2
-const IN_TRANSIT = / (is|was) (on the way|in flight)( to \S+)?$/
+const IN_TRANSIT = / (is|was) (on (the|its) way|in flight)( to \S+)?$/
 
 /** Rates how much other faults obscure, at a time, the mechanism of the action that is to blame. Lower is clearer. */
 export type Obscurity = (us: number) => number
@@ -69,8 +69,8 @@ export function agreesWithAttempts({ text }: Delay, { attempts }: Wait, { row, f
   )
 }
 
-/** "In flight" does not say that the reply cannot arrive in time. */
-export function withRoundTrip(delay: Delay, { attempts, request: { client } }: Wait, world: World): Delay {
+/** "In flight" does not say what slows a message down, or that the reply cannot arrive in time. */
+export function withTransitFault(delay: Delay, { attempts, request: { client } }: Wait, world: World): Delay {
   const [attempt, ...others] = attempts.latestAt(world.row)
   if (delay.isBlocked || attempt === undefined || others.length > 0) return delay
   const { server, sentUs } = attempt
@@ -78,7 +78,23 @@ export function withRoundTrip(delay: Delay, { attempts, request: { client } }: W
     meanLatencyUs(faultsDuring(world, sentUs), client, server) + meanLatencyUs(world, server, client)
   const timeoutUs = clientTimeoutUs(world.settings)
   const text = `a round trip over the slow link to ${server} took ${milliseconds(roundTripUs)} ms, ${roundTripUs > timeoutUs ? 'more than' : 'which used up'} the ${milliseconds(timeoutUs)} ms client timeout`
-  return roundTripUs >= timeoutUs ? { ...delay, text } : delay
+  if (roundTripUs >= timeoutUs) return { ...delay, text }
+  const fault = !isDueToFault(delay) && describeTransitFault(delay, attempt, client, world)
+  return fault ? { ...delay, text: `${delay.text}, and ${fault}` } : delay
+}
+
+function describeTransitFault(
+  { text }: Delay,
+  { server, sentUs }: Attempt,
+  client: string,
+  world: World,
+): string | null {
+  if (hasFault(world, 'pause', client)) return `${client} was paused`
+  const slow = IN_TRANSIT.test(text) && [client, server].find((id) => isSlow(world, id))
+  if (slow) return `${slow} was slow`
+  return meanRoundTripUs(faultsDuring(world, sentUs), client, server) > TICK_US
+    ? `the request had been sent over a slow link between ${client} and ${server}`
+    : null
 }
 
 /** Consecutive or recurring samples that give the same reason. */
@@ -132,7 +148,7 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
   }
 }
 
-/** A system explains how a request ended, which can omit what held it up before a second fault began. */
+/** A system explains how a request ended, which can omit what held it up at first, as before a second fault began. */
 function findEarlierCause(
   [phase]: readonly Phase[],
   sampled: readonly Delay[],
@@ -141,7 +157,8 @@ function findEarlierCause(
   const first = phase?.[0]
   if (!first?.isBlocked || first.faults.length === 0) return []
   const isTold = ({ faults }: Delay) => faults.some(({ command }) => isCited(command, reason))
-  return !isTold(first) && sampled.some(isTold) ? [first] : []
+  const isOmitted = sampled.some(isTold) || (isLasting(phase!) && isDueToFault(first))
+  return !isTold(first) && isOmitted ? [first] : []
 }
 
 /**
@@ -157,9 +174,8 @@ function needsAttempts(attempts: Attempts, row: number, sampled: readonly Delay[
   )
 }
 
-/** Jobs have no key or value that would tell them apart, so they always get their time. */
-export function identifyRequest({ request: { client, invokedUs }, name }: Wait, isAmbiguous = false): string {
-  return `${client}’s ${name}${isAmbiguous || name === 'job' ? ` (sent at ${milliseconds(invokedUs)} ms)` : ''}`
+export function identifyRequest({ request, name, isNameShared }: Wait, isAmbiguous = false): string {
+  return `${request.client}’s ${name}${isAmbiguous || isNameShared ? ` (sent at ${milliseconds(request.invokedUs)} ms)` : ''}`
 }
 
 /** The blocked attempts come first, unless the request was already held up before them. */
@@ -206,7 +222,9 @@ function listServers(blocked: readonly Attempt[]): string {
   const byLabels = new Map<string, readonly string[]>()
   for (const server of new Set(blocked.map((each) => each.server))) {
     const own = blocked.flatMap((each) => (each.server === server ? each.obstacle!.label : []))
-    const labels = [...new Set(own)].join(', then ')
+    const labels = own
+      .filter((label, i) => !own.slice(0, i).some((earlier) => earlier.startsWith(label)))
+      .join(', then ')
     byLabels.set(labels, [...(byLabels.get(labels) ?? []), server])
   }
   return [...byLabels].map(([labels, servers]) => `${joinWithAnd(servers)} (${labels})`).join(', or from ')
@@ -242,11 +260,11 @@ function chooseDelays(phases: readonly Phase[], obscurity: Obscurity): readonly 
   const weigh = (phase: Phase) => phase.length + phase.filter((each) => each.isBlocked).length
   const longest = [...phases].sort((a, b) => weigh(b) - weigh(a))
   const main = clearest(longest.map(clearest))
-  const causeOf = ({ text }: Delay) => text.split(': ').at(-1)
+  const causeOf = ({ text }: Delay) => text.split(': ').at(-1)!
   const other = longest.find(
     (phase) =>
       !phase.includes(main) &&
-      causeOf(phase[0]!) !== causeOf(main) &&
+      !causeOf(main).startsWith(causeOf(phase[0]!)) &&
       (isLasting(phase) || phase === phases[0]),
   )
   return [main, other?.[0] ?? []]

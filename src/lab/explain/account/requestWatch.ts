@@ -21,7 +21,13 @@ import {
 import type { Flight, MessageListener } from './noteCollector.ts'
 import type { Consequence } from './picture.ts'
 import { describeInterrupted, describeLateAnswer, describeReply, nameRequest } from './replyText.ts'
-import { agreesWithAttempts, isDueToFault, sampleDelays, tellRequest, withRoundTrip } from './requestStory.ts'
+import {
+  agreesWithAttempts,
+  isDueToFault,
+  sampleDelays,
+  tellRequest,
+  withTransitFault,
+} from './requestStory.ts'
 
 /**
  * The reasons why a request is waiting are sampled once the request has been pending for this long, and at most
@@ -171,7 +177,7 @@ export class RequestWatch implements MessageListener {
       delays ??= sampleDelays(system.whyNot, world, seenUs)
       const delay = delays.get(operation.id)
       if (delay && agreesWithAttempts(delay, wait, world))
-        wait.delays = [...wait.delays, withRoundTrip(delay, wait, world)]
+        wait.delays = [...wait.delays, withTransitFault(delay, wait, world)]
     }
   }
 
@@ -190,7 +196,8 @@ export class RequestWatch implements MessageListener {
       const name = nameRequest(this.system, operation)
       const request = { client, invokedUs }
       const isRead = operation.f === 'read'
-      this.log.waits.set(id, { request, name, key, isRead, startRow, attempts: new Attempts(), delays: [] })
+      const about = { name, key, isRead, isNameShared: this.system.words.sharesRequestNames === true }
+      this.log.waits.set(id, { request, ...about, startRow, attempts: new Attempts(), delays: [] })
     }
     return this.log.waits.get(id)!
   }

@@ -159,7 +159,7 @@ test('a second fault does not hide what first held a request up', async () => {
     seed: '183',
     settings: { protocol: 'orchestrated' },
   })
-  expect(text).toMatch(/transfer of \$5 was not confirmed: its saga needed BankB/)
+  expect(text).toMatch(/transfer of \$5 \(sent at 1,951 ms\) was not confirmed: its saga needed BankB/)
 })
 
 test('a write does not show that reads have recovered', async () => {
