@@ -145,7 +145,7 @@ function describeBlockedFailover({ nodes }: View, topic: string, name: string, p
   const silent = (inSync ?? plan.members).filter((id) => change?.fenced[id] === undefined)
   const outside = inSync === null ? [] : listOutOfSync(nodes, plan)
   const text = `The failover of ${name} [waits|waited] for ${listNodes(silent) || 'a node'}, which may hold the only copy of a write`
-  const mechanism = `${listNodes(outside)} had been removed earlier, and a removed replica is never promoted automatically.`
+  const mechanism = `${listNodes(outside)} had been removed earlier, and a removed replica may lack acknowledged writes.`
   return { ...stuck(topic, text), ...(outside.length > 0 && { mechanism }) }
 }
 

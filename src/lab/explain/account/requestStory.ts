@@ -150,15 +150,15 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
 
 /** A system explains how a request ended, which can omit what held it up at first, as before a second fault began. */
 function findEarlierCause(
-  [phase]: readonly Phase[],
+  phases: readonly Phase[],
   sampled: readonly Delay[],
   reason: string,
 ): readonly Delay[] {
-  const first = phase?.[0]
-  if (!first?.isBlocked || first.faults.length === 0) return []
+  const first = phases[0]?.[0]
   const isTold = ({ faults }: Delay) => faults.some(({ command }) => isCited(command, reason))
-  const isOmitted = sampled.some(isTold) || (isLasting(phase!) && isDueToFault(first))
-  return !isTold(first) && isOmitted ? [first] : []
+  if (!sampled.some(isTold))
+    return phases.find((each) => isLasting(each) && isDueToFault(each[0]!))?.slice(0, 1) ?? []
+  return first?.isBlocked && first.faults.length > 0 && !isTold(first) ? [first] : []
 }
 
 /**
