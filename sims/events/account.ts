@@ -7,6 +7,7 @@ import {
   type Condition,
   canTalk,
   describeAbsent,
+  faultsDuring,
   haltedStatusOf,
   isCut,
   joinWithAnd,
@@ -38,6 +39,7 @@ type View = AccountView<EventsSystem>
 
 /** A read model always lags a little. Lag up to this value is not reported. */
 const NORMAL_LAG_US = 400_000
+const RECENT_REPAIR_US = 1_000_000
 
 const ORDERS: Readonly<Record<string, (order: Order, node: NodeId) => string | null>> = {
   deposit: ({ key, amount }) => `deposited ${amount} in ${key}`,
@@ -145,16 +147,12 @@ function describeRebuild({ settings, broken }: View, node: NodeId): AccountEvent
 /** Reports the batch with which a lagging read model reaches the end of the log. */
 function describeCatchUp(view: View, node: NodeId): AccountEvent | null {
   const { nodes, truth, nowUs } = view
+  if (truth.models[node]!.hasOrphans) return describeResumption(view, node)
   const { disk, memory } = nodesRunning(nodes, 'projector').find(({ id }) => id === node)!
   const { log } = truth.ledger
   const oldest = log[(memory?.pending[0]?.n ?? 0) - 1]
   if (disk.isRebuilding || disk.model.upTo !== log.length || oldest === undefined) return null
   if (nowUs - oldest.atUs <= NORMAL_LAG_US) return null
-  if (truth.models[node]!.hasOrphans)
-    return {
-      topic: `resumed ${node}`,
-      text: `${node} applied new events again, on top of those that the log had lost`,
-    }
   const outage = truth.ledger.outages[node]
   const behind =
     outage && isBacklog(view, node, oldest.event.n) ? Math.max(outage.behind, memory!.pending.length) : 0
@@ -165,6 +163,14 @@ function describeCatchUp(view: View, node: NodeId): AccountEvent | null {
     topic: `caught up ${node}`,
     text: `${node} ${isDefective(view, node) ? 'reached the end of' : 'caught up with'} the log${lag}`,
   }
+}
+
+/** A read model that holds lost events never catches up, but it does follow the log again after a repair. */
+function describeResumption(view: View, node: NodeId): AccountEvent | null {
+  const writer = nodesRunning(view.nodes, 'writer')[0]!.id
+  const wasCutOff = isCut(faultsDuring(view, view.nowUs - RECENT_REPAIR_US), writer, node)
+  const text = `${node} applied new events again, on top of those that the log had lost`
+  return wasCutOff && !isCut(view, writer, node) ? { topic: `resumed ${node}`, text, isRecovery: true } : null
 }
 
 /** Reports a declined withdrawal that the events erased by the writer's crash would have covered on its own. */

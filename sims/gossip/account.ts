@@ -130,8 +130,13 @@ function describeRefresh(
   const reason = describeMistake(view, from, dropped)
   const isOrdered = view.history.some(({ f, completedRow }) => f === 'lookup' && completedRow === view.row)
   const [member, ...others] = [...dropped, ...added]
+  const claimUs = view.truth.members[from]?.sources[member!]?.claim.atUs ?? 0
+  const crash = view.faults.find(
+    ({ command, sinceUs }) => command.kind === 'crash' && command.node === dropped[0] && sinceUs < claimUs,
+  )
   return {
     topic: change,
+    ...(others.length === 0 && crash && { fault: crash.id }),
     ...(others.length === 0 && { continues: `death ${member}` }),
     subject: client,
     ...(isOrdered && { mechanism: 'An explicit lookup refreshed the cache.' }),

@@ -314,5 +314,5 @@ function checkKeys(view: View, layout: Layout): readonly Condition[] {
   const quorum = copies === 1 ? '' : ` (each needs ${quorumOf(layout)} of ${copies} replicas)`
   // A second absent node makes more keys unavailable, so it gets a line of its own.
   const topic = absent.length > 1 ? `keysUnavailable ${Math.max(unreadable, unwritable)}` : 'keysUnavailable'
-  return [stuck(topic, `${keys} [cannot|could not] be ${what} ${reason}${quorum}`)]
+  return [{ ...stuck(topic, `${keys} [cannot|could not] be ${what} ${reason}${quorum}`), isPartial: true }]
 }

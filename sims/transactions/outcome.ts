@@ -40,7 +40,11 @@ export function outcome(view: View): Findings {
       doubleCharges(view.truth, duplicated.explanation),
       chargedButAborted(view),
       oversoldItems(view.truth),
-      partialResults(view, lost.count + duplicated.count + applied.count > 0 || hasAbandonedSaga(view)),
+      partialResults(
+        view,
+        lost.count + duplicated.count + applied.count > 0 || hasAbandonedSaga(view),
+        duplicated.first?.row,
+      ),
       {
         id: 'blockedMs',
         title: 'longest in doubt',
@@ -112,10 +116,15 @@ function hasAbandonedSaga(view: View): boolean {
 }
 
 /** Missing isolation explains a wrong total only if the accounts themselves are intact. */
-function partialResults({ truth, history }: View, isDamaged: boolean): Detail {
+function partialResults(
+  { truth, history }: View,
+  isDamaged: boolean,
+  duplicateRow = Number.POSITIVE_INFINITY,
+): Detail {
   const audits = incidentsAt(
     truth.wrong.map(({ operation }) => ({
       ...completionOf(history[operation]!),
+      ...(history[operation]!.completedRow! > duplicateRow && { variant: 'after a duplicate' }),
       explanation: isSagaIn(truth.ledger.requests[operation]!) && !isDamaged ? NO_ISOLATION : null,
     })),
   )

@@ -124,7 +124,8 @@ export function describeStaleWrite(view: View): AccountEvent | null {
   const [{ worker, value, token }, before] = [latest.entry, previous!.entry]
   if (previous!.parent !== versions.length - 3 && latest.parent === versions.length - 3)
     return {
-      text: `${worker} overwrote ${before.worker}’s write with ${value}, which lost that update but restored those that it had discarded`,
+      text: `${worker} overwrote ${before.worker}’s write with ${value}, which undid the rollback but erased ${before.worker}’s own update`,
+      mechanism: 'The file now lacks that update. It counts as a lost write only if its job is acknowledged.',
     }
   if (token >= before.token) return null
   return {

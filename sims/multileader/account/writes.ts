@@ -106,6 +106,8 @@ export function describeMiss(a: Write, b: Write, view: View): string {
 /** Without anti-entropy, one missed write blocks every write that depends on it. */
 function describeCausalGap(earlier: Write, later: Write, view: View): string {
   if (!view.broken?.noAntiEntropy || view.broken.ignoresCausalOrder) return ''
+  // A write that may still have been in flight was not blocked yet.
+  if (timeBetween(earlier, later, view) <= view.settings.latencyMaxUs) return ''
   const region = regionOf(later)
   const stateAt = ({ id }: Write) => view.truth.lineage[id]!.unreachable[region]
   const missed = writesIn(view)

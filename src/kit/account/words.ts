@@ -202,6 +202,8 @@ export interface Condition {
   readonly fault?: string
   /** Set if clients are still served while the system is stuck in this way, as they are while a consumer is down. */
   readonly sparesClients?: boolean
+  /** Set if only some keys are affected, so that a request can be late for another reason meanwhile. */
+  readonly isPartial?: boolean
   /** The clients that are held up. Default: those that the text names, or else all. */
   readonly clients?: readonly NodeId[]
   /** How the state came about, in a full sentence. */

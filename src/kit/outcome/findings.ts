@@ -14,6 +14,8 @@ export interface EventRef {
 export interface Incident extends EventRef {
   /** How the incident came about, as a sentence. The account attributes the incidents of each mechanism separately. */
   readonly mechanism?: string
+  /** Sets apart incidents with a different cause, if their mechanism is worded only later. */
+  readonly variant?: string
   /** The id of the operation that was harmed. */
   readonly operation?: number
 }

@@ -31,6 +31,7 @@ import { listEpisodes } from './episodes.ts'
 import { describeFates } from './fates.ts'
 import { VIOLATION } from './findings.ts'
 import { HarmTally } from './harmLines.ts'
+import { describeHeldUp } from './heldUp.ts'
 import { findLatencyChange, type LatencyChange } from './latency.ts'
 import { findRecoveryAfter, findRecoveryDuring } from './latencyRecovery.ts'
 import { addOtherHarms } from './otherHarms.ts'
@@ -303,7 +304,8 @@ export class AccountBuilder {
         ? harms.every(({ topic }) => topic !== 'errors' && topic !== 'slow')
         : isHarmless && followUps.length === 0)
     const change = isComparable ? this.judge(this.latencies, findLatencyChange, action, horizon.lastUs) : null
-    if (change?.isSlowdown) this.slowdownsUs.set(action.id, change.knownUs)
+    const heldUp = change?.isSlowdown ? null : describeHeldUp(this.blame.log, action, horizon)
+    if (change && (change.isSlowdown || heldUp)) this.slowdownsUs.set(action.id, change.knownUs)
     else this.slowdownsUs.delete(action.id)
     const isSuperseded =
       verdict === null ||
@@ -311,7 +313,7 @@ export class AccountBuilder {
       ((verdict.isEarly || isClientCommand(action)) && events.length > 0) ||
       (verdict.line.tone === 'safe' &&
         (followUps.length > 0 || isOutdated(this.blame.log, verdict, this.nextAfter(action), horizon)))
-    const closing = [isSuperseded ? [] : verdict.line, change?.line ?? []]
+    const closing = [isSuperseded ? [] : verdict.line, change?.line ?? [], heldUp ?? []]
       .flat()
       .map((line) => ({ line, rank: 2 }))
     const ranked = [...events, ...followUps, ...closing]

@@ -182,7 +182,7 @@ export class Blame {
   }
 
   private causeOfFirstStep(step: Finding): Action | null {
-    const first = findFirstStep(this.log, this.suspects, step)
+    const first = step.fault === undefined ? findFirstStep(this.log, this.suspects, step) : undefined
     if (first === undefined) return null
     const series = this.log.topics.get(first.topic)!
     this.judge(first.topic, series, first.seenUs)

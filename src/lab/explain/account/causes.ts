@@ -16,7 +16,7 @@ import type { PlacedHarm } from './placeHarms.ts'
 import { SECOND_US } from './replay.ts'
 import type { System } from './requestWatch.ts'
 import { detailOf, type Edit, MAX_RERUN_US } from './reruns.ts'
-import { recursWithout } from './sameHarm.ts'
+import { recursWith, recursWithout } from './sameHarm.ts'
 
 /** A rule or setting is blamed only if restoring it also prevents the harm under these other random numbers. */
 const LUCK_SALTS = ['first', 'second', 'third']
@@ -94,8 +94,10 @@ function describeEnablers(subject: Subject, enablers: readonly Enabler[]): reado
 
 function findRules(subject: Subject, findings: readonly Finding[]): Needed | null {
   const { broken } = subject.blame.spec
+  const recurs = (finding: Finding) =>
+    !subject.system.isSampled && recursWith(subject.blame.oracle.reruns, { restoredRules: broken }, finding)
   const least = broken.length === 0 ? null : countIfPrevented(subject, findings, { restoredRules: broken })
-  if (least === null) return null
+  if (least === null || (least > 0 && findings.every(recurs))) return null
   const countWith = (restoredRules: readonly string[]) =>
     restoredRules.length === 0 ? null : countIfPrevented(subject, findings, { restoredRules })
   const ids = minimize(broken, (rules) => isAtMost(countWith(rules) ?? Number.POSITIVE_INFINITY, least))

@@ -2,8 +2,9 @@
 
 import type { Playhead } from '../../run/timeline/seek.ts'
 import type { Action } from './actions.ts'
-import { type Finding, type FindingLog, requestHarmOf, type Success } from './findings.ts'
+import { type Finding, type FindingLog, requestHarmOf, type Success, type Wait } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
+import { SECOND_US } from './replay.ts'
 
 /** Harm that resumes after this long without any is a new episode, which can have a new cause. */
 export const MIN_CALM_US = 2_000_000
@@ -61,4 +62,25 @@ export function endsWithStall({ harms }: Episode): boolean {
 /** True for a read if only writes were harmed, and the reverse. */
 export function isOfOtherKind(harms: readonly Finding[], { f }: Success): boolean {
   return harms.every(({ wait }) => wait?.isRead === (f !== 'read'))
+}
+
+/** True if the harmed requests were all answered in the end, and none of them by the server behind this success. */
+function usesOtherServer(harms: readonly Finding[], success: Success): boolean {
+  const serverOf = (wait?: Wait) => wait?.attempts.latestAt(success.row)[0]?.server
+  return harms.every(({ wait }) => wait?.answer !== undefined && serverOf(wait) !== serverOf(success.wait))
+}
+
+/** True if only reads or only writes were harmed, and this success is of the other kind, which worked all along. */
+export function wasSpared(log: FindingLog, { cause, client, harms }: Episode, success: Success): boolean {
+  if (!isOfOtherKind(harms, success)) return false
+  const fromUs = harms[0]!.seenUs
+  const isOther = (each: Success) => isOfOtherKind(harms, each)
+  if (listSuccesses(log, client, fromUs, success.seenUs - 1).some(isOther)) return true
+  if (success.atUs < cause.untilUs && usesOtherServer(harms, success)) return true
+  const served = log.successes.between(Math.min(fromUs, cause.atUs + SECOND_US), harms.at(-1)!.seenUs)
+  // After the repair, other clients' requests are evidence only if the fault singled out one kind for them too.
+  const isOthersHarm = (first: Finding) => requestHarmOf(first) !== null && first.node !== client
+  const isShared = served.every(isOther) && log.countAll(isOthersHarm, cause.atUs, success.seenUs) > 0
+  const isGeneral = success.atUs < cause.untilUs || isShared
+  return served.some((each) => isOther(each) && (each.client === client || isGeneral))
 }

@@ -183,7 +183,7 @@ export class HarmAudit {
         incident.mechanism ??
         (this.isExplained && this.system.words.explainHarm?.(requestHarmOf(harm) ?? topic, row, this.world))
       this.log.add({
-        topic: incident.mechanism === undefined ? topic : `${topic} ${incident.mechanism}`,
+        topic: [topic, incident.mechanism ?? incident.variant ?? []].flat().join(' '),
         ...(mechanism && { mechanism }),
         tone: 'harm',
         text,

@@ -1,25 +1,15 @@
 // Reports that an action made requests slower or faster, by comparing them with a rerun without the action.
 
-import { listNodes } from '../../../kit/account/reachability.ts'
 import type { AccountWords } from '../../../kit/account/words.ts'
 import { joinWithAnd } from '../../../kit/explain/obstacles.ts'
 import { percentile } from '../../../kit/metrics/metric.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isDegradation, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
-import { isCited } from './faultTerms.ts'
-import {
-  type Delay,
-  type FindingLog,
-  requestHarmOf,
-  type Success,
-  TICK_US,
-  type Tick,
-  type Wait,
-} from './findings.ts'
+import { type FindingLog, requestHarmOf, type Success, TICK_US, type Tick } from './findings.ts'
 import type { AccountLine, Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
-import { identifyRequest, isDueToFault, tellRequest } from './requestStory.ts'
+import { tellRequest } from './requestStory.ts'
 
 /** A large change shows in the first period. A small one, or one that affects only writes, needs a longer one. */
 const PERIODS_US = [1_500_000, 3_000_000, 5_000_000]
@@ -139,20 +129,8 @@ function compareRequests(period: Period, isEarly: boolean): Change | undefined {
   const isBlocked = wait?.delays.some((each) => each.isBlocked && each.faults.length > 0)
   // One slow request long after the action is more likely due to shifted timing.
   if (!isBlocked && worst.atUs - latencyUs > action.untilUs + SECOND_US) return undefined
-  const story =
-    wait?.delays.some((each) => each.isBlocked || isDueToFault(each)) && tellRequest(wait, worst.row)?.text
-  const others = listHeldUp(answered[0]!, action).filter((each) => each !== wait)
-  const names = listNodes(others.map((each) => identifyRequest(each, true)))
-  const rest =
-    others.length > 0 && `In the first ${milliseconds(untilUs - action.atUs)} ms, this also held up ${names}.`
-  const mechanism = [story, rest].filter(Boolean).join(' ')
-  return mechanism ? { ...worst, mechanism, isSlowdown: others.length > 0 } : worst
-}
-
-/** The requests that were seen waiting for a slowdown. They can be too few to compare medians. */
-function listHeldUp(answers: readonly Success[], action: Action): readonly Wait[] {
-  const isIts = ({ text }: Delay) => action.interventions.some((each) => isCited(each.do, text))
-  return isDegradation(action) ? answers.flatMap(({ wait }) => (wait?.delays.some(isIts) ? wait : [])) : []
+  const mechanism = wait?.delays.some((each) => each.isBlocked) && tellRequest(wait, worst.row)?.text
+  return mechanism ? { ...worst, mechanism } : worst
 }
 
 /** Compares all successful requests up to the period's last whole second. */

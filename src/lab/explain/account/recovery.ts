@@ -7,7 +7,15 @@ import type { Playhead } from '../../run/timeline/seek.ts'
 import { type Action, isDegradation, isEndedBy, isRandomFault, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Horizon, Ranked } from './consequences.ts'
-import { type Episode, isLate, isOfOtherKind, isStallOnly, listSuccesses, MIN_CALM_US } from './episodes.ts'
+import {
+  type Episode,
+  isLate,
+  isOfOtherKind,
+  isStallOnly,
+  listSuccesses,
+  MIN_CALM_US,
+  wasSpared,
+} from './episodes.ts'
 import { type Finding, type FindingLog, requestHarmOf, type Success, TICK_US } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import { listOutages } from './outages.ts'
@@ -146,7 +154,8 @@ function supersedes(later: Recovery, { owner, client, success }: Recovery, playh
 }
 
 /** A client that has recovered from a later fault needs no second recovery from an earlier one, whose harm had ended. */
-function preempts(other: Recovery, { client, harms, success, owner }: Recovery): boolean {
+function preempts(other: Recovery, { cause, client, harms, success, owner }: Recovery): boolean {
+  if (isDegradation(cause)) return false
   const isBetween = harms.at(-1)!.seenUs < other.cause.atUs && other.success.row < success.row
   return (
     other.client === client &&
@@ -274,20 +283,6 @@ function findRecovery(
   return successes.find(
     (each) => isNormal(each) && !(wasServed && isLate(log, each)) && !wasSpared(log, episode, each),
   )
-}
-
-/** True if only reads or only writes were harmed, and this success is of the other kind, which worked all along. */
-function wasSpared(log: FindingLog, { cause, client, harms }: Episode, success: Success): boolean {
-  if (!isOfOtherKind(harms, success)) return false
-  const fromUs = harms[0]!.seenUs
-  const isOther = (each: Success) => isOfOtherKind(harms, each)
-  if (listSuccesses(log, client, fromUs, success.seenUs - 1).some(isOther)) return true
-  const served = log.successes.between(Math.min(fromUs, cause.atUs + SECOND_US), harms.at(-1)!.seenUs)
-  // After the repair, other clients' requests are evidence only if the fault singled out one kind for them too.
-  const isOthersHarm = (first: Finding) => requestHarmOf(first) !== null && first.node !== client
-  const isShared = served.every(isOther) && log.countAll(isOthersHarm, cause.atUs, success.seenUs) > 0
-  const isGeneral = success.atUs < cause.untilUs || isShared
-  return served.some((each) => isOther(each) && (each.client === client || isGeneral))
 }
 
 /** The time until which a fault could still harm a client, even if the client's requests happened to avoid it. */

@@ -108,7 +108,9 @@ export function isUnhindered(log: FindingLog, suspects: readonly Action[], findi
   if (previous === undefined) return false
   return (
     active.every((each) => each.atUs < previous.atUs && !isMentioned(each)) &&
-    log.ticks.between(previous.atUs, seenUs).every(({ blocking }) => blocking.length === 0)
+    log.ticks
+      .between(previous.atUs, seenUs)
+      .every(({ blocking }) => blocking.every(({ isPartial }) => isPartial))
   )
 }
 

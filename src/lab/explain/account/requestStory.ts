@@ -3,7 +3,13 @@
 
 import type { World } from '../../../engine/world.ts'
 import { faultsDuring } from '../../../kit/account/faultHistory.ts'
-import { hasFault, isSlow, meanLatencyUs, meanRoundTripUs } from '../../../kit/explain/delivery.ts'
+import {
+  hasFault,
+  hasLatencyBetween,
+  isSlow,
+  meanLatencyUs,
+  meanRoundTripUs,
+} from '../../../kit/explain/delivery.ts'
 
 import { joinWithAnd } from '../../../kit/explain/obstacles.ts'
 import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
@@ -92,9 +98,8 @@ function describeTransitFault(
   if (hasFault(world, 'pause', client)) return `${client} was paused`
   const slow = IN_TRANSIT.test(text) && [client, server].find((id) => isSlow(world, id))
   if (slow) return `${slow} was slow`
-  return meanRoundTripUs(faultsDuring(world, sentUs), client, server) > TICK_US
-    ? `the request had been sent over a slow link between ${client} and ${server}`
-    : null
+  if (meanRoundTripUs(faultsDuring(world, sentUs), client, server) <= TICK_US) return null
+  return `the link between ${client} and ${server} ${hasLatencyBetween(world, client, server) ? 'was' : 'had been'} slow`
 }
 
 /** Consecutive or recurring samples that give the same reason. */

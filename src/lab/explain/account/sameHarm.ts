@@ -13,7 +13,7 @@ import {
 import { isCited } from './faultTerms.ts'
 import { type Finding, isViolation } from './findings.ts'
 import { hasBlocked, MAX_AGE_US } from './requestCause.ts'
-import { detailOf, type Reruns } from './reruns.ts'
+import { detailOf, type Edit, type Reruns } from './reruns.ts'
 
 /** Messages that share a link with those of the removed fault take other draws, which shifts a harm slightly. */
 const MAX_SHIFT_US = 50_000
@@ -32,6 +32,16 @@ export function recursWithout(reruns: Reruns, fault: Action, finding: Finding): 
   // A system may give the same note another topic under other faults. If a repair changes the topic, that is its effect.
   const hasSameNote = !isRepair(fault) && log.notes.between(...period).some((each) => each.note === note)
   return hasSameNote || log.countBetween(topic, ...period) > 0
+}
+
+/** True if the same harm occurs at the same time in a rerun with this edit. */
+export function recursWith(reruns: Reruns, edit: Edit, finding: Finding): boolean {
+  const untilUs = finding.seenUs + MAX_SHIFT_US
+  return (
+    reruns
+      .runEdited(edit, detailOf(finding), untilUs)
+      .countBetween(finding.topic, finding.seenUs - MAX_SHIFT_US, untilUs) > 0
+  )
 }
 
 /** A violation is reported once, so it is the same one if it is about the same nodes at about the same time. */

@@ -1,0 +1,45 @@
+// Counts the requests that were seen waiting for a slowdown, but not for long enough to count as harm.
+
+import { listNodes } from '../../../kit/account/reachability.ts'
+import { STALL_MARGIN_US } from '../../../kit/outcome/stalls.ts'
+import { milliseconds, pluralize } from '../../../kit/system/words.ts'
+import { type Action, isDegradation } from './actions.ts'
+import type { Horizon } from './consequences.ts'
+import { isLate } from './episodes.ts'
+import { isCited } from './faultTerms.ts'
+import type { Delay, FindingLog } from './findings.ts'
+import type { Consequence } from './picture.ts'
+import { tellRequest } from './requestStory.ts'
+
+/** Null for fewer than two requests, because the latency comparison reports a single one. */
+export function describeHeldUp(
+  log: FindingLog,
+  action: Action,
+  { playheadRow, playheadUs }: Horizon,
+): Consequence | null {
+  if (!isDegradation(action)) return null
+  const isIts = ({ text, faults }: Delay) =>
+    action.interventions.some((each) => faults.some(({ id }) => id === each.id) && isCited(each.do, text))
+  const held = log.successes
+    .between(action.atUs, Math.min(playheadUs, action.untilUs + STALL_MARGIN_US))
+    .filter(
+      ({ row, wait, latencyUs }) =>
+        row <= playheadRow && latencyUs < STALL_MARGIN_US && wait?.delays.some(isIts),
+    )
+    .filter((each) => !isLate(log, each))
+  if (held.length < 2) return null
+  const [first, last] = [held[0]!, held.at(-1)!]
+  const clients = listNodes([...new Set(held.map(({ client }) => client))].sort())
+  const slowestUs = held.reduce((maxUs, { latencyUs }) => Math.max(maxUs, latencyUs), 0)
+  const mechanism = tellRequest(first.wait!, first.row)?.text
+  return {
+    text: `At least ${pluralize(held.length, 'request')} from ${clients} were held up but answered in time, in up to ${milliseconds(slowestUs)} ms`,
+    ...(mechanism && { mechanism }),
+    tone: 'event',
+    topic: 'latency',
+    isState: true,
+    row: first.row,
+    atUs: first.atUs,
+    until: { row: last.row, atUs: last.atUs },
+  }
+}
