@@ -28,7 +28,8 @@ export function describeHeldUp(
     )
     .filter((each) => !isLate(log, each))
   if (held.length < 2) return null
-  const [first, last] = [held[0]!, held.at(-1)!]
+  // The line must still exist after seeking to its row.
+  const [first, second, last] = [held[0]!, held[1]!, held.at(-1)!]
   const clients = listNodes([...new Set(held.map(({ client }) => client))].sort())
   const slowestUs = held.reduce((maxUs, { latencyUs }) => Math.max(maxUs, latencyUs), 0)
   const mechanism = tellRequest(first.wait!, first.row)?.text
@@ -38,8 +39,8 @@ export function describeHeldUp(
     tone: 'event',
     topic: 'latency',
     isState: true,
-    row: first.row,
-    atUs: first.atUs,
-    until: { row: last.row, atUs: last.atUs },
+    row: second.row,
+    atUs: second.atUs,
+    ...(last !== second && { until: { row: last.row, atUs: last.atUs } }),
   }
 }

@@ -24,14 +24,14 @@ const MAX_TESTED = 4
 
 /** True if the same harm occurs at the same time without this fault. */
 export function recursWithout(reruns: Reruns, fault: Action, finding: Finding): boolean {
-  const { topic, seenUs, note } = finding
+  const { seenUs, note } = finding
   if (seenUs - fault.atUs > MAX_AGE_US) return false
   if (isViolation(finding)) return violationRecurs(reruns, fault, finding)
   const log = reruns.runEdited({ removed: [fault] }, detailOf(finding), seenUs + MAX_SHIFT_US)
   const period = [seenUs - MAX_SHIFT_US, seenUs + MAX_SHIFT_US] as const
   // A system may give the same note another topic under other faults. If a repair changes the topic, that is its effect.
   const hasSameNote = !isRepair(fault) && log.notes.between(...period).some((each) => each.note === note)
-  return hasSameNote || log.countBetween(topic, ...period) > 0
+  return hasSameNote || recursWith(reruns, { removed: [fault] }, finding)
 }
 
 /** True if the same harm occurs at the same time in a rerun with this edit. */

@@ -33,7 +33,7 @@ test.each([
   [
     'db (semi-sync, 3 replicas)',
     '1000 crash db-1,db-2',
-    /waits for a node that may hold the only copy of a write/,
+    /waits for db-1 and db-2, which may hold the only copy of a write/,
   ],
   ['db (async, manual failover)', '1000 crash db-1', /Writes to db wait for you to promote a replica/],
 ])('%s, %s is explained', async (db, script, expected) => {
