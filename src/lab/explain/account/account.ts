@@ -313,10 +313,10 @@ export class AccountBuilder {
       ((verdict.isEarly || isClientCommand(action)) && events.length > 0) ||
       (verdict.line.tone === 'safe' &&
         (followUps.length > 0 || isOutdated(this.blame.log, verdict, this.nextAfter(action), horizon)))
-    const closing = [isSuperseded ? [] : verdict.line, change?.line ?? [], heldUp ?? []]
+    const closing = [isSuperseded ? [] : verdict.line, change?.line ?? []]
       .flat()
       .map((line) => ({ line, rank: 2 }))
-    const ranked = [...events, ...followUps, ...closing]
+    const ranked = [...events, ...followUps, ...closing, ...(heldUp ? [{ line: heldUp, rank: 5 }] : [])]
     if (!isContradicted(this.blame.log, action, this.nextAfter(action), horizon))
       return selectLines(harms, ranked)
     const unassured = ranked.flatMap(({ line, rank }): Ranked[] => {
