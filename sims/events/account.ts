@@ -7,6 +7,7 @@ import {
   type Condition,
   canTalk,
   describeAbsent,
+  dropsOnlyReplies,
   faultsDuring,
   haltedStatusOf,
   isCut,
@@ -251,7 +252,7 @@ function resolution(operation: Operation, view: View): string | null {
 }
 
 function nameAbsentWriter(view: View, writer: NodeId, askers: readonly NodeId[]): string {
-  const isMuted = askers.every((id) => isCut(view, writer, id) && !isCut(view, id, writer))
+  const isMuted = askers.every((id) => dropsOnlyReplies(view, id, writer))
   return isMuted && haltedStatusOf(view, writer) === null
     ? 'the writer, whose replies [are|were] dropped by a one-way cut'
     : describeAbsent(view, [writer], 'the writer')

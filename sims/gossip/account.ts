@@ -128,7 +128,7 @@ function describeRefresh(
     ...(dropped.length > 0 ? [`stopped using ${listNodes(dropped)}`] : []),
   ].join(', but ')
   const reason = describeMistake(view, from, dropped)
-  const isOrdered = view.history.some(({ f, completedRow }) => f === 'lookup' && completedRow === view.row)
+  const isExplicit = view.history.some(({ f, completedRow }) => f === 'lookup' && completedRow === view.row)
   const [member, ...others] = [...dropped, ...added]
   const claimUs = view.truth.members[from]?.sources[member!]?.claim.atUs ?? 0
   const crash = view.faults.find(
@@ -139,7 +139,7 @@ function describeRefresh(
     ...(others.length === 0 && crash && { fault: crash.id }),
     ...(others.length === 0 && { continues: `death ${member}` }),
     subject: client,
-    ...(isOrdered && { mechanism: 'An explicit lookup refreshed the cache.' }),
+    ...(isExplicit && { mechanism: 'An explicit lookup refreshed the cache.' }),
     text: `refreshed its list from ${from} and ${change}${reason}`,
   }
 }

@@ -86,6 +86,7 @@ export {
 export { type Drop, findDrop } from './explain/drops.ts'
 export {
   describeCut,
+  dropsOnlyReplies,
   haltText,
   isCut,
   isDisconnected,

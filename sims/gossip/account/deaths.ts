@@ -47,8 +47,12 @@ function explainFailedProbe(claim: Claim, view: View): string | null {
 function findFault({ by, member }: Claim, past: Pick<View, 'faults' | 'settings'>): string | null {
   const halted = kit.haltedStatusOf(past, member)
   if (halted !== null) return `${member} was ${halted} and could not answer probes`
-  if (kit.isDisconnected(past, by, member))
-    return `a ${kit.isCut(past, by, member) && kit.isCut(past, member, by) ? 'cut link' : 'one-way cut'} blocked ${kit.isCut(past, by, member) ? `${by}’s probes of ${member}` : `${member}’s acks to ${by}`}${past.settings.indirectProbes === 0 ? ' (indirect probes were off)' : ''}`
+  if (kit.isDisconnected(past, by, member)) {
+    const dropsProbes = kit.isCut(past, by, member)
+    const cut = dropsProbes && kit.isCut(past, member, by) ? 'cut link' : 'one-way cut'
+    const messages = dropsProbes ? `${by}’s probes of ${member}` : `${member}’s acks to ${by}`
+    return `a ${cut} blocked ${messages}${past.settings.indirectProbes === 0 ? ' (indirect probes were off)' : ''}`
+  }
   if (kit.haltedStatusOf(past, by) === 'paused') return `${by} was paused during its own probe`
   const causes = [
     kit.isSlow(past, member) && `probes timed out while ${member} was slow`,

@@ -61,7 +61,7 @@ function describeProducers(view: View, partition: Partition, leader: kit.NodeId)
   const name = `${leader}, the leader of ${partition}`
   return kit.nodesRunning(view.nodes, 'client').flatMap(({ id }) => {
     if (kit.haltedStatusOf(view, id) || kit.canTalk(view, id, leader)) return []
-    const isHeard = kit.isCut(view, leader, id) && !kit.isCut(view, id, leader)
+    const isHeard = kit.dropsOnlyReplies(view, id, leader)
     if (isHeard && view.settings.acks === 'none') return []
     return kit.stuck(
       `stranded ${id} ${leader}`,

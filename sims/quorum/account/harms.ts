@@ -141,7 +141,7 @@ export function describeMaskedLoss(key: string, view: View): AccountEvent | null
   }
 }
 
-/** A write that a fault confined to one replica looks lost when that replica is, unless a later write had replaced it. */
+/** Finds the write that replaced one that a fault had confined to a single replica, which would otherwise look lost. */
 export function findOverwrite({ id }: Operation, view: View): Overwrite | undefined {
   const { puts } = view.truth
   const isConfined = (put?: WriteRecord): put is WriteRecord =>

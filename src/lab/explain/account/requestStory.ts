@@ -85,7 +85,7 @@ export function withTransitFault(delay: Delay, { attempts, request: { client } }
   const timeoutUs = clientTimeoutUs(world.settings)
   const text = `a round trip over the slow link to ${server} took ${milliseconds(roundTripUs)} ms, ${roundTripUs > timeoutUs ? 'more than' : 'which used up'} the ${milliseconds(timeoutUs)} ms client timeout`
   if (roundTripUs >= timeoutUs) return { ...delay, text }
-  const fault = !isDueToFault(delay) && describeTransitFault(delay, attempt, client, world)
+  const fault = !mentionsFault(delay) && describeTransitFault(delay, attempt, client, world)
   return fault ? { ...delay, text: `${delay.text}, and ${fault}` } : delay
 }
 
@@ -162,7 +162,7 @@ function findEarlierCause(
   const first = phases[0]?.[0]
   const isTold = ({ faults }: Delay) => faults.some(({ command }) => isCited(command, reason))
   if (!sampled.some(isTold))
-    return phases.find((each) => isLasting(each) && isDueToFault(each[0]!))?.slice(0, 1) ?? []
+    return phases.find((each) => isLasting(each) && mentionsFault(each[0]!))?.slice(0, 1) ?? []
   return first?.isBlocked && first.faults.length > 0 && !isTold(first) ? [first] : []
 }
 
@@ -250,10 +250,10 @@ function isLasting(phase: Phase): boolean {
 }
 
 function isNotable(phase: Phase): boolean {
-  return isLasting(phase) || phase[0]!.isBlocked || isDueToFault(phase[0]!)
+  return isLasting(phase) || phase[0]!.isBlocked || mentionsFault(phase[0]!)
 }
 
-export function isDueToFault({ faults, text }: Delay): boolean {
+export function mentionsFault({ faults, text }: Delay): boolean {
   return faults.some(({ command }) => isCited(command, text))
 }
 

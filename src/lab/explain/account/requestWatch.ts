@@ -23,7 +23,7 @@ import type { Consequence } from './picture.ts'
 import { describeInterrupted, describeLateAnswer, describeReply, nameRequest } from './replyText.ts'
 import {
   agreesWithAttempts,
-  isDueToFault,
+  mentionsFault,
   sampleDelays,
   tellRequest,
   withTransitFault,
@@ -276,7 +276,7 @@ export class RequestWatch implements MessageListener {
         wait,
         latencyUs: atUs - operation.invokedUs,
       })
-    const wasHeldUp = isDelayed || (wait?.delays.filter(isDueToFault).length ?? 0) > 1
+    const wasHeldUp = isDelayed || (wait?.delays.filter(mentionsFault).length ?? 0) > 1
     const isUnexplained = wasHeldUp && !lines?.some(({ tone }) => tone === 'stuck')
     const explained = (hasFailed || isUnexplained) && lines !== undefined ? this.explain(operation) : {}
     const reason = lines?.some(({ mechanism }) => mechanism === explained.mechanism) ? {} : explained
