@@ -71,7 +71,7 @@ const REQUESTS: Readonly<Record<string, readonly RequestTool[]>> = {
 
 const HARMS: Readonly<Record<string, OutcomeFigure>> = {
   register: { id: 'conflictingReads', title: 'Conflicts read' },
-  cart: { id: 'resurrectedItems', title: 'Items returned' },
+  cart: { id: 'resurrectedItems', title: 'Resurrected items' },
   balance: { id: 'overdrafts', title: 'Overdrafts' },
 }
 

@@ -328,3 +328,14 @@ test('a fault that worsens another shows the totals with and without it', async 
   await expect(figure(page, 'Failed or unknown')).toContainText(String(outcome.failed))
   expect(await findings(page)).toEqual([])
 })
+
+test('on a short screen, the account expands over the settings and keeps the focus', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 657 })
+  await openLab(page, paused('isolation'))
+  const height = async () => (await account(page).boundingBox())!.height
+  const before = await height()
+  await button(page, 'Expand').press('Enter')
+  await expect.poll(height).toBeGreaterThan(2 * before)
+  await page.keyboard.press('Enter')
+  await expect.poll(height).toBe(before)
+})

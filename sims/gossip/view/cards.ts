@@ -121,7 +121,7 @@ export function drawCache(
       ? 'no list yet'
       : crashed.length > 0
         ? `still lists ${nameAll(crashed, 3)}`
-        : `looks up at ${registry}`
+        : `asks ${registry}`
   return {
     ...kit.CLIENT,
     ...(memory !== null && { caption, value: `${instances.length} up` }),

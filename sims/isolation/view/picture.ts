@@ -133,7 +133,8 @@ function drawSession(
   server: Database,
 ): DatabasePicture['sessions'][number] {
   const transaction = memory?.transaction ?? null
-  if (transaction === null || transaction.xid === 0) return { node: id, hue: null, status: 'idle' }
+  if (transaction === null || transaction.xid === 0)
+    return { node: id, hue: null, status: memory?.query ? 'waiting' : 'idle' }
   const { xid, bootUs, isFailed } = transaction
   const isBlocked = server.memory?.store.waiters.some((waiter) => waiter.xid === xid)
   const isAborted = isFailed || bootUs !== server.memory?.bootUs

@@ -44,7 +44,11 @@ export function explainDamage({ truth: { lost, wrong }, history }: PictureView):
     const cause = loss.isOnLostDisk
       ? 'The disk lost its data, and the database has no replica.'
       : 'Asynchronous commit replies before the WAL is flushed, and the crash came first.'
-    return `${pluralize(lost.length, 'acknowledged commit')} lost, most recently T${loss.xid}. ${cause}`
+    const isReused = history.some(
+      (each) => each.id > loss.operation && each.f === 'begin' && replyOf(each)?.xid === loss.xid,
+    )
+    const name = isReused ? `an earlier T${loss.xid}, whose ID has been reused` : `T${loss.xid}`
+    return `${pluralize(lost.length, 'acknowledged commit')} lost, most recently ${name}. ${cause}`
   }
   const anomaly = wrong.at(-1)
   if (anomaly === undefined || history.length - anomaly.operation <= VISIBLE_STATEMENTS) return null

@@ -12,6 +12,7 @@ import {
   unavailabilityReason,
 } from '../../../src/kit/index.ts'
 import type { BoxPicture, FlowPicture, WirePicture } from '../../../src/kit/pictures/flowPicture.ts'
+import { listShards } from '../database/status.ts'
 import { auditLedger, findLosses } from '../ledger/partitions.ts'
 import { nameOrigin } from '../parts/origin.ts'
 import { isQueue, isServer } from '../parts/roles.ts'
@@ -193,7 +194,7 @@ function explainHarm({ nodes, truth, nowUs }: PictureView): (readonly [readonly 
       ? []
       : [
           [
-            [...nodes.filter((node) => boxPlan(node).box === boxPlan(loser).box).map(({ id }) => id), ...ids],
+            [...listSpeakers(nodes, boxPlan(loser).box), ...ids],
             `${pluralize(incidents.count, 'write')} lost. ${incidents.explanation}`,
           ] as const,
         ]),
@@ -205,4 +206,13 @@ function explainHarm({ nodes, truth, nowUs }: PictureView): (readonly [readonly 
       return [[ids, `${title} at ${formatSeconds(first!.atUs)}. ${explanation}`] as const]
     }),
   ]
+}
+
+/** A loss is about the whole database, so its manager reports it rather than a replica that had no part in it. */
+function listSpeakers(nodes: PictureView['nodes'], box: string): readonly NodeId[] {
+  const own = nodes.filter((node) => boxPlan(node).box === box).map(({ id }) => id)
+  const managers = listShards(nodes).flatMap(
+    ({ plan }) => (own.includes(plan.members[0]!) && plan.manager) || [],
+  )
+  return [...(managers.length === 1 ? managers : []), ...own]
 }

@@ -1,14 +1,11 @@
 // The placeholder workspace shown while a run loads, and a progress bar for when the simulation is busy.
 
-import { useEffect, useState } from 'react'
 import { useStore } from '../base/store.ts'
 import { PageBar } from '../features/header/PageBar.tsx'
 import { reviews } from '../state/code/trust.ts'
-import { usePlaying } from '../state/player.ts'
-import { useLabPart, useWorkspace } from '../state/workspace.ts'
+import { useIsLabBusy } from '../state/hooks/useIsLabBusy.ts'
+import { useLabPart } from '../state/workspace.ts'
 import { Stopped } from './Stopped.tsx'
-
-const POLL_MS = 300
 
 interface Props {
   readonly text?: string
@@ -41,18 +38,5 @@ export function Loading({ text = 'Loading the system and simulating the run…',
 }
 
 export function BusyBar() {
-  const { lab, player } = useWorkspace()
-  const { isPlaying } = usePlaying(player)
-  const [isWaiting, setWaiting] = useState(false)
-  useEffect(() => {
-    if (isPlaying) return
-    let wasBusy = false
-    const timer = setInterval(() => {
-      setWaiting(wasBusy && lab.isBusy())
-      wasBusy = lab.isBusy()
-    }, POLL_MS)
-    return () => clearInterval(timer)
-  }, [lab, isPlaying])
-  if (!isWaiting || isPlaying) return null
-  return <progress className="lab-busy" aria-label="Simulating" />
+  return useIsLabBusy() ? <progress className="lab-busy" aria-label="Simulating" /> : null
 }

@@ -77,6 +77,16 @@ test('a long outage is reported by its length, although availability is still hi
   expect(new Set(frame.clientStatus[0]!.slots)).toEqual(new Set(['waiting', 'failed']))
 })
 
+test('a client’s timeline keeps its past when an outage ends', async () => {
+  const { lab } = await open('transactions/sandbox')
+  const slotsAt = async (us: number) => (await lab.seek({ us })).frame.clientStatus[0]!.slots
+  await lab.seek({ us: 1_940_000 })
+  await lab.inject({ kind: 'crash', node: 'k2' })
+  const during = await slotsAt(6_000_000)
+  await lab.inject({ kind: 'heal' })
+  expect((await slotsAt(11_000_000)).slice(0, 13)).toEqual(during.slice(10, 23))
+})
+
 test('unavailable keys are reported before a client happens to ask for one', async () => {
   const { lab } = await open('hashing/sandbox')
   const { frame } = await lab.inject({ kind: 'crash', node: 'B' })

@@ -3,6 +3,7 @@
 
 import type { World } from '../../../engine/world.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
+import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
 import { requestStatus } from '../../../kit/outcome/requests.ts'
 import type { NodePicture } from '../../../kit/pictures/picture.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
@@ -11,7 +12,7 @@ import { type ClientStatus, SLOT_STATES, type SlotState } from '../frame.ts'
 
 export const SLOTS = 24
 export const SLOT_US = 500_000
-/** A request that has waited this long is shown as waiting. */
+/** A request that has waited this long is shown as waiting, even if its timeout is longer. */
 export const LATE_US = 750_000
 /** A client that has sent no request for this long is no longer considered to be in an outage. */
 export const GAVE_UP_US = 3_000_000
@@ -22,11 +23,12 @@ type Wrong = ReturnType<Sim['wrong']>
 
 export function clientStatusOf(
   { isAnswer }: Pick<Sim, 'isAnswer'>,
-  { history, nowUs }: Pick<World, 'history' | 'nowUs'>,
+  { history, nowUs, settings }: Pick<World, 'history' | 'nowUs' | 'settings'>,
   nodes: readonly NodePicture[],
   wrong: Wrong,
 ): ClientStatus[] {
   const recent = history.slice(-MAX_SCANNED_OPERATIONS)
+  const lateUs = Math.min(LATE_US, clientTimeoutUs(settings))
   const isAnswered = (operation: Operation) => requestStatus(operation, isAnswer) === 'answered'
   return nodes
     .filter(({ glyph }) => glyph === 'client')
@@ -36,14 +38,13 @@ export function clientStatusOf(
       const unanswered = own.slice(answered + 1)
       const last = own[answered]
       const outage = findOutage(unanswered, nowUs, isRefused)
-      const slots = fillSlots(own, nowUs, (each) =>
+      const slots = fillSlots(own, nowUs, lateUs, (each) =>
         wrong[each.id] ? 'wrong' : isAnswered(each) ? 'ok' : 'failed',
       )
-      const isInOutage = (slot: number) => (SLOTS - slot) * SLOT_US <= (outage?.durationUs ?? 0)
       const isFresh = last !== undefined && nowUs - last.completedUs! < GAVE_UP_US
       return {
         name: label,
-        slots: slots.map((state, slot) => (state === 'idle' && isInOutage(slot) ? 'waiting' : state)),
+        slots,
         outage,
         wrongAnswer: (isFresh && wrong[last.id]?.word) || null,
         failure: unanswered.some(({ outcome }) => outcome !== 'pending') ? 'the last request failed' : null,
@@ -71,6 +72,7 @@ function findOutage(
 function fillSlots(
   operations: readonly Operation[],
   nowUs: number,
+  lateUs: number,
   resultOf: (operation: Operation) => SlotState,
 ): SlotState[] {
   const slots = Array<SlotState>(SLOTS).fill('idle')
@@ -83,7 +85,7 @@ function fillSlots(
     const last = slotAt(completedUs ?? nowUs)
     if (last < 0) continue
     if (completedUs !== null) mark(last, resultOf(operation))
-    if ((completedUs ?? nowUs) - invokedUs < LATE_US) continue
+    if ((completedUs ?? nowUs) - invokedUs < lateUs) continue
     const waitedUntil = completedUs === null ? last : last - 1
     for (let slot = Math.max(0, slotAt(invokedUs)); slot <= waitedUntil; slot++) mark(slot, 'waiting')
   }

@@ -106,7 +106,7 @@ export interface Comparison {
  * 1. Each selected option against the option that prevents its anomaly (`fixedBy`).
  * 2. The user's changes against the defaults.
  * 3. Each control's selected option against its first option, or against its last if the first is selected.
- * Groups 1 and 3 include only the controls that are relevant to `actions`.
+ * Only the controls that are relevant to `actions` count, unless the user changed none of those.
  */
 export function listComparisons(
   sandbox: Sandbox,
@@ -121,11 +121,13 @@ export function listComparisons(
     (sandbox.controls?.(values, scenario.topology) ?? []).filter(({ isWorkload }) => !isWorkload)
   const controls = controlsAt(settings)
   const relevant = rankControls(controls, actions)
-  const changed = controls.flatMap((control) => {
+  const restore = (control: SettingControl) => {
     const atDefaults = controlsAt(defaults).find(({ title }) => title === control.title) ?? control
     const [current, original] = [chosenIn(control, settings), chosenIn(atDefaults, defaults)]
     return current && original && current.name !== original.name ? [pair(control, current, original)] : []
-  })
+  }
+  const relevantChanges = controls.filter((each) => relevant.includes(each)).flatMap(restore)
+  const changed = relevantChanges.length > 0 ? relevantChanges : controls.flatMap(restore)
   const flipped = relevant.flatMap((control) => {
     const { options } = control
     const current = chosenIn(control, settings) ?? { name: 'Current settings', settings: {} }

@@ -14,7 +14,7 @@ const SLOT_TITLES: Readonly<Record<SlotState, string>> = {
   ok: 'answered',
   waiting: 'no reply',
   failed: 'failed',
-  wrong: 'wrong answer',
+  wrong: 'stale, lost or wrong',
 }
 
 export function ClientStatus({ figures }: { readonly figures: readonly OutcomeFigure[] }) {

@@ -1,7 +1,7 @@
 // The "What happened" panel: the user's actions up to the playhead, each with its consequences. Clicking a line seeks
 // to its event.
 
-import { CircleX, Undo2 } from 'lucide-react'
+import { CircleX, Maximize2, Minimize2, Undo2 } from 'lucide-react'
 import { memo, useEffect, useRef, useState } from 'react'
 import {
   type Account,
@@ -20,6 +20,7 @@ import { iconOf } from '../../base/actionIcons.ts'
 import { formatDuration, formatSeconds } from '../../base/format.ts'
 import { useFurthestSeenUs } from '../../state/hooks/useFurthestSeenUs.ts'
 import { findGradedDrill } from '../../state/hooks/useGradedDrill.ts'
+import { useIsLabBusy } from '../../state/hooks/useIsLabBusy.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
 import { usePlaying } from '../../state/player.ts'
 import { useLabPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
@@ -47,7 +48,13 @@ export async function stepThroughAccount({ lab, player, view }: Workspace, step:
   else player.playTo(line)
 }
 
-interface Props {
+interface Expansion {
+  /** An expanded account replaces the client status and the settings. */
+  readonly isExpanded: boolean
+  readonly setExpanded: (isExpanded: boolean) => void
+}
+
+interface Props extends Expansion {
   readonly account: Account
   readonly triggers: SandboxPicture['triggers']
   readonly isDrill: boolean
@@ -69,16 +76,24 @@ interface Rows {
   readonly reachedRow: number
 }
 
-const Actions = memo(function Actions({ account, triggers, isDrill, ...rows }: Props & Rows) {
+const Actions = memo(function Actions({
+  account,
+  triggers,
+  isDrill,
+  isExpanded,
+  setExpanded,
+  ...rows
+}: Props & Rows) {
   const list = useRef<HTMLOListElement>(null)
-  // Deliberate extra dependencies: scroll the current line into view when the playhead reaches another line or the
-  // number of actions changes.
-  useEffect(() => showCurrentLine(list.current!), [rows.reachedRow, account.actions.length])
+  // Deliberate extra dependencies: scroll the current line into view when the playhead reaches another line, or the
+  // list changes in length or height.
+  useEffect(() => showCurrentLine(list.current!), [rows.reachedRow, account.actions.length, isExpanded])
   return (
     <section className="sandbox-account" aria-labelledby="sandbox-account">
       <header>
         <h2 id="sandbox-account">What happened</h2>
         <Undo />
+        <Expand isExpanded={isExpanded} setExpanded={setExpanded} />
       </header>
       <ol ref={list} aria-live="polite">
         {account.actions.length === 0 &&
@@ -97,6 +112,7 @@ const Actions = memo(function Actions({ account, triggers, isDrill, ...rows }: P
         )}
         {account.miss && <Miss line={account.miss} reachedRow={rows.reachedRow} />}
       </ol>
+      {account !== PENDING_ACCOUNT && <Updating />}
     </section>
   )
 })
@@ -111,6 +127,20 @@ function showCurrentLine(list: HTMLElement): void {
   const current = [...list.querySelectorAll('[aria-current]')].at(-1)
   current?.scrollIntoView({ block: 'nearest' })
   if (page?.scrollTop !== top) page?.scrollTo({ top: top! })
+}
+
+/** Under load the reruns take seconds, and until then the list describes an earlier moment. */
+function Updating() {
+  return useIsLabBusy() ? <p className="sandbox-updating">Updating…</p> : null
+}
+
+function Expand({ isExpanded, setExpanded }: Expansion) {
+  const Icon = isExpanded ? Minimize2 : Maximize2
+  return (
+    <button type="button" className="btn" onClick={() => setExpanded(!isExpanded)}>
+      <Icon size={16} aria-hidden /> {isExpanded ? 'Collapse' : 'Expand'}
+    </button>
+  )
 }
 
 function Undo() {

@@ -19,8 +19,7 @@ export function describeClients({
   const stuck = clients.filter((client) => client.outage !== null)
   if (stuck.length > 0) return harmed(describeOutage(stuck, clients.length))
   const wrong = clients.find(({ wrongAnswer }) => wrongAnswer !== null)
-  const kind = wrong?.wrongAnswer === 'wrong' ? '' : ` (${wrong?.wrongAnswer})`
-  if (wrong) return harmed(`${wrong.name} just got a wrong answer${kind}`)
+  if (wrong) return harmed(describeWrongAnswer(wrong))
   const failed = clients.find(({ failure }) => failure !== null)
   if (failed) return harmed(`${failed.name}: ${failed.failure}`)
   if (ring?.keys.some(({ fault }) => fault === 'unavailable')) return harmed('Some keys are unavailable')
@@ -31,6 +30,13 @@ export function describeClients({
     slots.slice(isGroup ? -GROUP_IDLE_SLOTS : 0).every((slot) => slot === 'idle'),
   )
   return { text: isIdle ? 'No recent requests' : 'Requests are succeeding', isHarmed: false }
+}
+
+/** A stale read can return the right value by chance, and a lost write was acknowledged correctly. */
+function describeWrongAnswer({ name, wrongAnswer }: ClientStatus): string {
+  if (wrongAnswer === 'stale') return `${name}’s latest read was stale`
+  if (wrongAnswer === 'lost' || wrongAnswer === 'dropped') return `${name}’s latest write was lost`
+  return `${name} just got a wrong answer${wrongAnswer === 'wrong' ? '' : ` (${wrongAnswer})`}`
 }
 
 /** Group names are chosen by the design's author and may be plural ("users") or singular ("mobile"). */
@@ -47,7 +53,7 @@ function describeOutage(stuck: readonly ClientStatus[], clients: number): string
   const what = stuck.some(({ outage }) => outage!.hasErrors) ? 'successful reply' : 'reply'
   if (stuck.length === 1)
     return `${stuck[0]!.name} ${isPlural(stuck[0]!) ? 'have' : 'has'} had no ${what} for ${duration}`
-  if (stuck.length === clients) return `No client has had a ${what} for ${duration}`
+  if (stuck.length === clients) return `All clients have waited ${duration} for a ${what}`
   const names = stuck.length === 2 ? stuck.map(({ name }) => name).join(' and ') : `${stuck.length} clients`
   return `${names} have had no ${what} for ${duration}`
 }

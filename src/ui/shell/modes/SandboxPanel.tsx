@@ -1,5 +1,6 @@
 // The sandbox's side panel: what the system guarantees, what clients see, the settings, and what each action caused.
 
+import { useState } from 'react'
 import type { Account } from '../../../lab/explain/account/picture.ts'
 import { findActor } from '../../../lab/run/words/actor.ts'
 import type { SandboxPicture } from '../../../lab/session/sandbox/picture.ts'
@@ -19,6 +20,7 @@ interface Props {
 }
 
 export function SandboxPanel({ sandbox, account, drill, onCompare }: Props) {
+  const [isExpanded, setExpanded] = useState(false)
   // The alternative is chosen from the faults alone, so it would pose as the fix for an unrelated race.
   const hasBrokenInvariant = drill?.requirement.steps !== undefined
   const canCompare = !hasBrokenInvariant && sandbox.alternatives.length > 0 && account.actions.length > 0
@@ -26,10 +28,24 @@ export function SandboxPanel({ sandbox, account, drill, onCompare }: Props) {
   const actions = account.actions.every(({ kind }) => kind === 'tell') ? 'requests' : 'faults'
   return (
     <>
-      {drill ? <DrillOutcome requirement={drill.requirement} /> : <ClientStatus figures={sandbox.figures} />}
-      {drill && <BrokenInvariants />}
-      <Settings controls={sandbox.controls} guarantee={sandbox.guarantee} />
-      <WhatHappened account={account} triggers={sandbox.triggers} isDrill={drill !== null} />
+      {!isExpanded && (
+        <>
+          {drill ? (
+            <DrillOutcome requirement={drill.requirement} />
+          ) : (
+            <ClientStatus figures={sandbox.figures} />
+          )}
+          {drill && <BrokenInvariants />}
+          <Settings controls={sandbox.controls} guarantee={sandbox.guarantee} />
+        </>
+      )}
+      <WhatHappened
+        account={account}
+        triggers={sandbox.triggers}
+        isDrill={drill !== null}
+        isExpanded={isExpanded}
+        setExpanded={setExpanded}
+      />
       <div className="sandbox-next">
         {canCompare && (
           <button type="button" className="primary" onClick={onCompare}>

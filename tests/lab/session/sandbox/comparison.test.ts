@@ -7,6 +7,7 @@ import { count } from '../../../../src/kit/metrics/metric.ts'
 import type { TradeoffPicture } from '../../../../src/lab/explain/tradeoff.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
 import { buildRows, type Trial } from '../../../../src/lab/session/sandbox/seedTable.ts'
+import { runExperiment } from '../../../experiments/experiment.ts'
 
 const SIMS = await SYSTEMS.all()
 /** With PreVote on, the follower n5 is cut off at 2 s and rejoins at 5 s. The first election delays one request. */
@@ -79,4 +80,10 @@ test.each([
   const nodes = frame.nodes.map(({ id }) => id)
   expect((await lab.inject(parseFault(fault, nodes))).trouble).toBeNull()
   expect((await lab.sandbox()).alternatives).toEqual(expected)
+})
+
+test('a replay restores only the changed settings that bear on the fault', async () => {
+  const script = 'option Serializable; option Asynchronous commit; 2000 crash db; 2100'
+  const { alternatives } = await (await runExperiment('isolation', script)).sandbox()
+  expect(alternatives[0]).toBe('Synchronous commit')
 })
