@@ -174,22 +174,32 @@ function describeResumption(view: View, node: NodeId): AccountEvent | null {
   return wasCutOff && !isCut(view, writer, node) ? { topic: `resumed ${node}`, text, isRecovery: true } : null
 }
 
-/** Reports a declined withdrawal that the events erased by the writer's crash would have covered on its own. */
+/** Reports a declined withdrawal that the events erased by the writer's crash would have covered. */
 function describeRefusal(view: View, node: NodeId, offset: number, balance: number): AccountEvent | null {
   const { log, dropped } = view.truth.ledger
   const refusal = log[offset - 1]?.event
   if (refusal === undefined) return null
   const { client, key, amount } = refusal
   const erased = dropped.reduce((sum, { event }) => sum + (event.key === key ? effectOf(event) : 0), 0)
-  if (erased <= 0 || balance + erased < amount) return null
+  if (erased <= 0 || balance + countUnspent(view, key, offset, erased) < amount) return null
   const text = `${node} declined ${client}’s withdrawal of ${amount}: ${key} was only ${balance}, after its crash had erased a net +${erased}`
   return {
     text,
     repeats: (count) =>
-      count === 1
-        ? text
-        : `${count} more withdrawals were declined, each of which the erased money would have covered`,
+      count === 1 ? text : `${count} more withdrawals were declined that the erased money would have covered`,
   }
+}
+
+/** What would be left of the erased money before `offset`, had it paid for the withdrawals declined since the crash. */
+function countUnspent({ truth }: View, key: string, offset: number, erased: number): number {
+  const { log, dropped } = truth.ledger
+  let [balance, unspent] = [0, erased]
+  for (const { event, row } of log.slice(0, offset - 1).filter((each) => each.event.key === key)) {
+    const isDeclined = event.kind === 'refused' && row > dropped.at(-1)!.row
+    if (isDeclined && balance + unspent >= event.amount) unspent -= event.amount
+    balance += effectOf(event)
+  }
+  return unspent
 }
 
 /** The events that the writer appended for a request. There are several if it did not recognize a retry. */

@@ -52,7 +52,7 @@ export const account: AccountWords<System> = {
       xid === 0
         ? null
         : {
-            text: `${client} tried to continue T${xid}, which ${node} no longer had`,
+            text: `${client} tried to continue its old T${xid}, which ${node} no longer had`,
             isMinor: true,
           },
   },

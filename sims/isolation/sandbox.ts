@@ -88,7 +88,7 @@ export const sandbox: Sandbox<System> = {
     },
     {
       id: 'afterCommit',
-      title: () => 'Crash the database right after it acknowledges a commit',
+      title: () => 'Crash the database right after it acknowledges a write’s commit',
       fire: (note) => crashIf(note.code === 'committed' && note.fields.count > 0, note.node),
     },
   ],

@@ -1,6 +1,7 @@
 // Paxos-specific text for "What happened".
 
 import {
+  type AccountEvent,
   type AccountView,
   type AccountWords,
   type Condition,
@@ -45,9 +46,7 @@ export const account: AccountWords<System> = {
         ? {
             topic: `left ${proposer}`,
             text: `${node} timed out on ${proposer} and retried at ${next}`,
-            ...(!canTalk(view, node, proposer) && {
-              mechanism: `${proposer} was ${unavailabilityReason(view, proposer)}.`,
-            }),
+            ...explainSilence(view, node, proposer),
           }
         : null,
     forwards({ leader }, node, view) {
@@ -364,4 +363,16 @@ function reply(operation: Operation, view: View): string | null {
   if (absent.length > 0)
     return `Chosen by ${listNodes(idsOf(view, 'acceptor').filter((id) => !lacking.includes(id)))}, without ${listNodes(absent)}`
   return `Chosen: ${acceptors.length - lacking.length} of ${pluralize(acceptors.length, 'acceptor')} accepted it`
+}
+
+/** The fault that cost a client its reply may have ended before the timeout. */
+function explainSilence(view: View, client: NodeId, proposer: NodeId): Partial<AccountEvent> {
+  const past = faultsDuring(view, view.nowUs - view.settings.clientTimeoutUs, view.nowUs)
+  const fault = past.faults.find((each) => !canTalk({ faults: [each] }, client, proposer))
+  if (fault === undefined) return {}
+  const verb = view.faults.some(({ id }) => id === fault.id) ? 'was' : 'had been'
+  return {
+    fault: fault.id,
+    mechanism: `${proposer} ${verb} ${unavailabilityReason({ faults: [fault] }, proposer)}.`,
+  }
 }

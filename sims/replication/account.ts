@@ -6,12 +6,10 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
-  describeAbsent,
   haltedStatusOf,
   hasFault,
   isSlow,
   listNodes,
-  milliseconds,
   type NodeId,
   nodesRunning,
   type Operation,
@@ -20,8 +18,8 @@ import {
   slownessText,
   strandedClients,
   stuck,
-  unavailabilityReason,
 } from '../../src/kit/index.ts'
+import { describeBlockedFailover } from './account/blockedFailover.ts'
 import {
   describeExpiry,
   describeFence,
@@ -40,11 +38,7 @@ import {
 import { describeRestored, describeUnsyncedLoss, explainHarm } from './account/harms.ts'
 import { delay, describeBulkChange, failure, resolution } from './account/requests.ts'
 import { findPrimary } from './actions.ts'
-import { explainBlockedFailover } from './diskLoss.ts'
-import { fenceRepliesNeeded } from './protocol/failover.ts'
 import { isForcing } from './protocol/master.ts'
-import type { Change } from './protocol/masterState.ts'
-import type { Configuration } from './protocol/messages.ts'
 import { hasSlowLink } from './replicas.ts'
 import type { ReplicationSystem } from './system.ts'
 
@@ -314,58 +308,6 @@ function describeRejoin(view: View): readonly Condition[] {
   if (added.length === 0 || !isHeldUp) return []
   const text = `Requests [wait|waited] while the group [is|was] reconfigured to add ${listNodes(added)}`
   return [{ topic: 'rejoining', tone: 'event', text }]
-}
-
-function describeBlockedFailover(view: View, group: Configuration | null): string | null {
-  const manager = managerIn(view)
-  const { whenCutOff, failover, leaseUs } = view.settings
-  const replicas = nodesRunning(view.nodes, 'replica')
-  if (!replicas.some(({ id }) => canTalk(view, id, manager.id))) {
-    const running = replicas.filter(({ id }) => haltedStatusOf(view, id) === null)
-    if (running.length === 0) return 'No replica [is|was] running'
-    const hasLease = running.some(({ memory }) => memory!.leaseUntilUs > view.nowUs)
-    if (hasLease || whenCutOff === 'answer') return null
-    if (haltedStatusOf(view, manager.id) === null)
-      return `${listNodes(running.map(({ id }) => id))} [cannot|could not] reach the failover manager to renew an expired lease`
-    return `Every lease [has|had] expired, and the failover manager [is|was] ${unavailabilityReason(view, manager.id)}`
-  }
-  const change = manager.memory?.change
-  const silent = replicas.map(({ id }) => id).filter((id) => change?.fenced[id] === undefined)
-  const absent = silent.filter((id) => !canTalk(view, id, manager.id))
-  if (change && manager.disk.isRecovering && absent.length > 0)
-    return `${manager.id} [needs|needed] every replica to rebuild its lost state, and [waits|waited] for ${describeAbsent(view, absent)}`
-  // Do not report a failover as stuck too early, because a failover first waits for the old primary's lease to expire.
-  if (!change || group === null || view.nowUs - change.sinceUs < 1.5 * leaseUs) return null
-  const isForced = isForcing({ disk: manager.disk, memory: manager.memory! })
-  if (!isForced && explainBlockedFailover(view.nodes) !== null)
-    return 'Failover [waits|waited] for a replica that may hold the only copy of a write'
-  const noMember = isForced ? null : describeMissingMembers(manager.disk.base, change)
-  if (noMember !== null) return noMember
-  if (failover === 'byHand' && silent.includes(group.members[0]!) && manager.memory!.wanted === null)
-    return `Failover is manual: ${manager.id} [waits|waited] for you to promote a replica`
-  const defiant = silent.filter((id) => replicaNamed(view, id).memory?.isDefiant)
-  if (defiant.length > 1)
-    return `Split brain: ${listNodes(defiant)} each [act|acted] as primary, and ${manager.id} [cannot|could not] stop them`
-  if (defiant.length > 0)
-    return `Failover [is|was] blocked: fencing is off, so ${listNodes(defiant)} ignored ${manager.id}’s order to stop`
-  if (silent.length > 0 && !silent.includes(group.members[0]!))
-    return `${group.members[0]} [has|had] no lease: ${manager.id} began a reconfiguration at ${milliseconds(change.sinceUs)} ms, which still [waits|waited] for ${silent.join(' or ')}`
-  if (view.settings.acks !== 'all' && group.acks > 0 && silent.length === replicas.length - 1)
-    return `${isForced ? 'Even a forced promotion' : 'Failover'} [is|was] waiting for ${silent.join(' or ')}, because semi-sync cannot continue with a single replica`
-  return silent.length === 0
-    ? null
-    : `Too few replicas [answer|answered], so failover [waits|waited] for ${silent.join(' or ')}`
-}
-
-/**
- * Describes a failover that is blocked because the only replicas that have replied are outside the replication group.
- * Returns null in any other case.
- */
-function describeMissingMembers(base: Configuration | null, { fenced }: Change): string | null {
-  const spares = Object.keys(fenced).sort()
-  if (base === null || spares.length === 0 || spares.some((id) => base.members.includes(id))) return null
-  const awaited = base.members.join(fenceRepliesNeeded(base) < base.members.length ? ' or ' : ' and ')
-  return `Failover [waits|waited] for ${awaited}, because ${listNodes(spares)} ${spares.length === 1 ? '[is|was]' : '[are|were]'} not in the group and [may lack|may have lacked] acknowledged writes`
 }
 
 function reply(request: Operation, view: View): string | null {

@@ -26,3 +26,10 @@ test('one undo takes back an action and the trigger’s new time', async () => {
   session.undo()
   expect(session.document.added).toEqual(before)
 })
+
+test('the history does not mark a job as lost once a later write has restored it', async () => {
+  const script =
+    'seed 1567; option No fencing; 2000 trigger beforeWrite; 2100 do c1 add; 3000 do c2 add; 7000 heal; 9000'
+  const { ledger } = await (await runExperiment('leases', script)).judge()
+  expect(ledger.filter(({ broken }) => broken)).toMatchObject([{ client: 'c1', outcome: 'unknown' }])
+})

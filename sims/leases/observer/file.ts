@@ -38,7 +38,20 @@ function onEntry(truth: Truth, world: WorldView, log: readonly Entry[], at: numb
   const overwritten = log.slice(entry.base, at).filter((each) => !isSameWrite(each, entry))
   for (const lost of overwritten) onLost(truth, world, lost, entry, report)
   const { worker, token, value } = entry
-  if (overwritten.length > 0) truth.lastOverwrite = { worker, token, value, count: overwritten.length }
+  if (overwritten.length === 0) return
+  truth.lastOverwrite = { worker, token, value, count: overwritten.length }
+  unmarkRestored(truth, world, log.slice(0, at + 1))
+}
+
+/** A worker that read the file before a stale write brings back the jobs which that write erased. */
+function unmarkRestored(truth: Truth, { history }: WorldView, log: readonly Entry[]): void {
+  const kept: Entry[] = []
+  for (let at = log.length - 1; at >= 0; at = Math.min(at, log[at]!.base) - 1) kept.push(log[at]!)
+  truth.wrong = truth.wrong.filter(({ operation }) => {
+    const job = truth.ledger.jobNumbers[operation]
+    const own = log.filter(({ client, n }) => n === job && client === history[operation]!.client)
+    return own.length === 0 || own.some((entry) => !kept.some((each) => isSameWrite(each, entry)))
+  })
 }
 
 export function isSameWrite(a: Entry, b: Entry): boolean {

@@ -88,7 +88,7 @@ function explainWorker(node: Node<'worker'>, view: PictureView): string | null {
   if (held !== null && lock !== undefined && !canTalk(view, id, lock))
     return `${id} cannot renew with ${lock}, but may use the lock until the lease expires on its own clock`
   if (server === undefined || canTalk(view, id, server)) return null
-  if (phase === 'asks') return `${id} may not write without the lock, so it keeps retrying ${server}`
+  if (phase === 'asks') return `${id} may not write without the lock, so it keeps asking ${server} for it`
   return view.settings.renews
     ? `${id} keeps renewing its lease while it waits for ${server}, which blocks other workers`
     : null

@@ -219,7 +219,7 @@ function describeCall(
 export function explainLateReplies({ nodes }: View): string | null {
   const users = nodes.filter(({ process }) => process === 'users')
   if (users.some(({ memory }) => memory?.calls.some(({ again }) => again > 0)))
-    return 'Their first attempts failed or timed out, and they succeeded only on a retry.'
+    return 'The first attempt failed or timed out, and only a retry succeeded.'
   return users.every((node) => Object.values(boxPlan(node).calls).every(({ tries }) => tries === 1))
     ? 'The users were paused or slowed down, so they handled the replies late.'
     : null

@@ -155,16 +155,17 @@ function explainDrop(view: View, { caller, server, sentUs, request }: Hop): stri
   return isHeld(server, request) || (view.broken?.dropsSilently && hasDiscarded(server)) ? null : DROPPED
 }
 
-/** A crashed load balancer has forgotten its calls, but one that was already overdue had been held up by something else. */
-function explainStallBeforeCrash(view: View, { caller, server, sentUs }: Hop): string | null {
-  if (server.process !== 'balancer' || (server.memory !== null && server.memory.tries.bootUs <= sentUs))
+/** A crashed server has forgotten its calls, but one that was already overdue had been held up by something else. */
+function explainStallBeforeCrash(view: View, { caller, server, sentUs, request }: Hop): string | null {
+  if (server.memory !== null && !('tries' in server.memory && server.memory.tries.bootUs > sentUs))
     return null
   const early = faultsDuring(view, sentUs, sentUs + OVERDUE_US)
   if (!canTalk(early, caller, server.id)) return null
-  const absent = Object.values(boxPlan(server).calls).flatMap(({ to }) =>
-    to.filter((id) => !canTalk(early, server.id, id)),
-  )
-  return absent.length === 0
+  const targets = Object.values(boxPlan(server).calls).flatMap(({ to }) => to)
+  const holder = targets.map((id) => findNode(view, id)).find((node) => isHeld(node, request))
+  if (holder && countQueued(holder) >= LONG_QUEUE) return explainLongQueue(view, holder)
+  const absent = targets.filter((id) => !canTalk(early, server.id, id))
+  return absent.length === 0 || server.process !== 'balancer'
     ? null
     : `the call had stalled at ${server.id} while it could not reach ${listNodes(absent)}`
 }
@@ -373,8 +374,8 @@ export function explainShard(view: View, id: NodeId): string | null {
 export function explainBacklog(view: View, node: NodeView): string {
   const { hangs, slower, threads } = boxPlan(node)
   if (hangs) return 'it was unresponsive'
-  if (slower > 1) return `it was running ${slower} times slower`
-  if (isSlow(view, node.id)) return 'it was running slowly'
+  const pace = slower > 1 ? `${slower} times slower` : isSlow(view, node.id) && 'slowly'
+  if (pace) return [`it was running ${pace}`, explainMisses(view, node) ?? []].flat().join(', and ')
   const isPoolFull = isServer(node) && threads > 0 && activeJobCount(node.memory!.jobs) >= threads
   const awaited = isPoolFull && node.memory!.workers.idle.length > 0 ? listHops(view, node)[0] : undefined
   if (awaited !== undefined) return `its threads were tied up in calls to ${awaited.server.id}`

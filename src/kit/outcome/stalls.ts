@@ -62,12 +62,17 @@ export function longestStallUs(stalls: readonly Silence[]): number {
   return longestUs(stalls.map(({ outageFromUs, untilUs }) => ({ fromUs: outageFromUs, untilUs })))
 }
 
-/** Says what sets stalls apart from the other gaps between answers, which the outcome does not count. */
-export function describeStalls(stalls: readonly Silence[]): string {
-  const length = `${stalls.length > 1 ? 'up to ' : ''}${milliseconds(longestStallUs(stalls))} ms`
-  const includesFailures = stalls.some(({ outageFromUs, fromUs }) => outageFromUs < fromUs)
-  const scope = includesFailures ? '' : ' (gaps due only to late or failed requests are not counted)'
-  return `${pluralize(stalls.length, 'stall')} of ${length}, in which no request succeeded${scope}`
+/** Gives the times of the longest stall, so that it is not mistaken for an outage in which requests timed out. */
+export function describeStalls(stalls: readonly Silence[], longestOutageUs: number): string {
+  const lengthUs = longestStallUs(stalls)
+  const { outageFromUs, untilUs } = stalls.find((each) => each.untilUs - each.outageFromUs === lengthUs)!
+  const length = `${stalls.length > 1 ? 'up to ' : ''}${milliseconds(lengthUs)} ms`
+  const period = `from ${milliseconds(outageFromUs)} to ${milliseconds(untilUs)} ms`
+  const scope =
+    longestOutageUs > lengthUs
+      ? ' (longer gaps due to late or failed requests are not counted as stalls)'
+      : ''
+  return `${pluralize(stalls.length, 'stall')} of ${length}: ${period}, clients waited and no request succeeded${scope}`
 }
 
 function longestUs(spans: readonly Span[]): number {

@@ -88,7 +88,7 @@ export function explainRefusal(scene: Scene, server: Server, client: NodeId, isR
       return `No leader can be elected: ${without}the partition leaves no server with ${needed} reachable voters`
     return holds
       ? `No server is the leader, so ${client}’s request cannot be served until one wins an election`
-      : `No leader can be elected with ${of} running; that takes ${needed} votes`
+      : `No leader can be elected with ${of} running; an election needs ${needed} votes`
   }
   if (memory === null) return null
   if (memory.role === 'leader') return memory.transfer === null ? null : explainBlockedLeader(scene, isRead)

@@ -10,7 +10,14 @@ import {
   lastsPast,
 } from './actions.ts'
 import { countLike, type Evidence, MAX_APART_US, MAX_CANDIDATES } from './faultSets.ts'
-import { type Finding, type FindingLog, isSafetyHarm, isViolation, sumCounts } from './findings.ts'
+import {
+  type Finding,
+  type FindingLog,
+  isSafetyHarm,
+  isViolation,
+  requestHarmOf,
+  sumCounts,
+} from './findings.ts'
 import { SLACK_US } from './requestCause.ts'
 import { detailOf, type Edit } from './reruns.ts'
 
@@ -40,6 +47,9 @@ export function findEnablers(
   const rerun = (edit: Edit) => reruns.runEdited(edit, detailOf(findings[0]!), untilUs)
   const isHarmless = (log: FindingLog, sinceUs = 0) => {
     const fromUs = Math.max(sinceUs, log.occurrences.get(blamed.id)?.atUs ?? blamed.atUs)
+    // Under load, late requests that then fail are subtracted, which can cancel out those that stayed late.
+    if (requestHarmOf(findings[0]!) === 'slow')
+      return log.countAll((first) => requestHarmOf(first) === 'slow', fromUs, untilUs) === 0
     return countLike(log, listAlike(run, log, findings), fromUs, untilUs) === 0
   }
   const salts = rareSalts.slice(0, CONFIRMATIONS)

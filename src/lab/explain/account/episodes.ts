@@ -1,7 +1,7 @@
 // Groups failed and late requests by their cause and their client.
 
 import type { Playhead } from '../../run/timeline/seek.ts'
-import type { Action } from './actions.ts'
+import { type Action, isDegradation, isRandomFault } from './actions.ts'
 import { type Finding, type FindingLog, requestHarmOf, type Success, type Wait } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import { SECOND_US } from './replay.ts'
@@ -83,4 +83,12 @@ export function wasSpared(log: FindingLog, { cause, client, harms }: Episode, su
   const isShared = served.every(isOther) && log.countAll(isOthersHarm, cause.atUs, success.seenUs) > 0
   const isGeneral = success.atUs < cause.untilUs || isShared
   return served.some((each) => isOther(each) && (each.client === client || isGeneral))
+}
+
+/** Under a slowdown or random loss, successes and failures alternate, unless the system works around the slow node. */
+export function isAlternating(log: FindingLog, cause: Action, { atUs }: Success, lastUs: number): boolean {
+  if (!isDegradation(cause) || atUs >= cause.untilUs) return false
+  const untilUs = atUs + MIN_CALM_US
+  if (isRandomFault(cause) || untilUs > Math.min(lastUs, cause.untilUs)) return true
+  return log.countAll((first) => requestHarmOf(first) !== null, atUs, untilUs) > 0
 }

@@ -114,7 +114,7 @@ export class HarmAudit {
       const { row, atUs } = own ?? loss ?? this.now(nowUs)
       const isExact = own !== undefined || loss?.harmed === operation || later[0]?.row === row
       const text = isExact
-        ? `${own && operation.f !== 'write' ? 'At least one of its updates' : 'The write'} ${row === last.row ? 'was already' : 'was later'} lost`
+        ? `${own && operation.f !== 'write' ? 'What it wrote' : 'The write'} ${row === last.row ? 'was already' : 'was later'} lost`
         : 'By then, the write had been lost'
       if (isLost) lines.push({ text, tone: 'harm', topic: 'loss', row, atUs })
       else if (last.topic === 'loss' || operation.f === 'write')

@@ -211,7 +211,7 @@ function compareWorst(answered: Answers, periodUs: number): readonly Change[] {
     const { row, atUs, latencyUs } = slowest.find((each) => each.f === f)!
     const other = answered[1]!.filter((each) => each.f === f).map((each) => each.latencyUs)
     const change = compare([[latencyUs], other], 1, WORST_CHANGE)
-    const text = `The slowest ${nameKind(f)} that finished within ${milliseconds(periodUs)} ms of this took ${change?.actual}, against ${change?.other} ${IN_RERUN}`
+    const text = `The slowest ${nameKind(f)} that began and finished in the first ${milliseconds(periodUs)} ms took ${change?.actual}, against ${change?.other} ${IN_RERUN}`
     return change?.isWorse ? [{ text, row, atUs }] : []
   })
 }

@@ -37,7 +37,7 @@ export function findRecoveryAfter(blame: Blame, fault: Action, lastUs: number): 
 
 /**
  * A failover can restore the latency while its fault lasts. That takes two normal windows after a slow one, and is
- * reported no earlier than the slowdown, at `toldUs`.
+ * reported after the slowdown, which is at `toldUs`.
  */
 export function findRecoveryDuring(
   blame: Blame,
@@ -51,7 +51,7 @@ export function findRecoveryDuring(
   for (const window of compareWindows(blame, fault, startUs, Math.min(lastUs, fault.untilUs))) {
     if (window.isNormal && !window.hasFailures) calm?.push(window)
     else calm = []
-    if (calm !== null && calm.length >= 2 && window.untilUs >= toldUs)
+    if (calm !== null && calm.length >= 2 && window.untilUs > toldUs)
       return describeWindow(blame, fault, calm[0]!, window.untilUs)
   }
   return null

@@ -48,7 +48,9 @@ export function describeMechanisms(
     (group, i, all) => isPair || isNews(group, all.slice(0, i)),
   )
   const rest =
-    distinct.length > MAX_MECHANISMS && isOfWrite(findings[0]!.topic) ? ' This list is not complete.' : ''
+    distinct.length > MAX_MECHANISMS && isOfWrite(findings[0]!.topic)
+      ? ' The others are not listed here.'
+      : ''
   const describe = (group: Group) => describeGroup(group) + (stride > 1 ? '' : describeSlowest(group, row))
   return distinct.slice(0, MAX_MECHANISMS).map(describe).join('\n') + rest
 }
@@ -90,7 +92,7 @@ function describeGroup({ story, nodes, waits: [, ...later] }: Group): string {
   const [, ...clients] = new Set(nodes)
   const isListed = later.length > 0 && later.length <= MAX_NAMED
   const others = isListed ? later.map((wait) => identifyRequest(wait, true)) : clients
-  return story.text + (others.length === 0 ? '' : ` It was similar for ${listNodes(others)}.`)
+  return story.text + (others.length === 0 ? '' : ` The cause was similar for ${listNodes(others)}.`)
 }
 
 /** The first request's latency must not stand for one that took much longer. */

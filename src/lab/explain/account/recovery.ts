@@ -9,6 +9,7 @@ import type { Blame } from './blame.ts'
 import type { Horizon, Ranked } from './consequences.ts'
 import {
   type Episode,
+  isAlternating,
   isLate,
   isOfOtherKind,
   isStallOnly,
@@ -198,8 +199,7 @@ function listPartialRecoveries(
       (each) => each.cause === cause && each.client !== undefined && !isStallOnly(each),
     )
     const first = findFirstSuccess(blame.log, own, lastUs)
-    // Under a slowdown or random loss, successes and failures alternate from the start.
-    if (first === undefined || (isDegradation(cause) && first.success.atUs < cause.untilUs)) continue
+    if (first === undefined || isAlternating(blame.log, cause, first.success, lastUs)) continue
     const { row, atUs } = first.success
     const isLast = own.every(
       ({ harms }) => harms.at(-1)!.row <= row || (harms.at(-1)!.wait?.request.invokedUs ?? atUs) < atUs,

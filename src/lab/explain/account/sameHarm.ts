@@ -123,8 +123,25 @@ export function findCloserAction(
       isRepair(each) &&
       (isRepair(fault) ? each.atUs > fault.atUs : each.atUs === fault.untilUs && isEndedBy(fault, each)),
   )
-  const owner = repair && !recursWithout(reruns, repair, finding) ? repair : later
+  const owner =
+    repair && !recursWithout(reruns, repair, finding)
+      ? repair
+      : (findEnablingRepair(reruns, suspects, fault, finding) ?? later)
   return findLastingFault(reruns, suspects, owner ?? blamed, finding) ?? owner
+}
+
+/** The repair of an older fault, if the event follows it closely and does not occur without it. */
+function findEnablingRepair(
+  reruns: Reruns,
+  suspects: readonly Action[],
+  fault: Action,
+  event: Finding,
+): Action | undefined {
+  const last = suspects.at(-1)
+  if (last === undefined || !isRepair(last) || last.atUs <= fault.atUs || event.seenUs - last.atUs > NEAR_US)
+    return undefined
+  const endsOlder = suspects.some((each) => each.atUs < fault.atUs && isEndedBy(each, last))
+  return !endsOlder || occursWithout(reruns, [last], event, last.atUs) ? undefined : last
 }
 
 /** Long after a repair, an event that needs a fault which is still in force is no part of the recovery. */

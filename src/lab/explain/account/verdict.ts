@@ -139,7 +139,11 @@ function describeSafety(blame: Blame, action: Action, tick: Tick): string | null
   const reason = findReason(log, action, tick)
   const because = reason === null ? '' : `: ${lowerFirst(reason, blame.spec.nodes)}`
   if (log.countAll(({ tone }) => tone === 'harm', atUs, tick.seenUs) > 0) return `${UNHARMED}${because}`
-  return hasTraffic ? `${NO_FAILURE}${because}` : (reason ?? 'No client was affected')
+  const since =
+    log.countAll((first) => requestHarmOf(first) === 'errors', 0, atUs) > 0 && isRepair(action)
+      ? ' after this'
+      : ''
+  return hasTraffic ? `${NO_FAILURE}${since}${because}` : (reason ?? 'No client was affected')
 }
 
 /**

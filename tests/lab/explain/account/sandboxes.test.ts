@@ -103,7 +103,7 @@ describe('isolation', () => {
       '1000 c1 update key=a add=1; 1250 crash db; 2000 restart db; 4000 c1 begin; 4000 c1 delete key=a; 4500 crash c1; 4700 c2 delete key=a; 11000'
     expect(await run('isolation', { ...IDLE, synchronousCommit: false }, script)).toMatchInlineSnapshot(`
       [
-        "You ran UPDATE a += 1 as c1 → T101 wrote a=101, and c1 then sent COMMIT → T101 committed → At least one of its updates was later lost",
+        "You ran UPDATE a += 1 as c1 → T101 wrote a=101, and c1 then sent COMMIT → T101 committed → What it wrote was later lost",
         "You crashed db → 1 acknowledged commit was lost → No statement could run while db was down",
         "You restarted db → db had nothing to replay from its WAL. New transactions reuse the IDs from T101 on → No client was affected",
         "You ran BEGIN as c1 → T101 began",
@@ -261,7 +261,7 @@ test('gossip: a crash is detected, a cut link is bypassed, and a paused member i
       "You restarted n3 → n3 restarted with a fresh list, in which every member was alive → n3 rejoined with a higher incarnation number → All running members listed each other as alive again → c1 refreshed its list from n1 and used n3 again → No request failed: every member listed all the others as alive",
       "You cut the link between n1 and n2 → No request failed: indirect probes can bypass the cut → n2 reached n1 with an indirect probe through n3",
       "You paused n4 → n5 suspected n4 → n5 declared n4 dead → 1 false positive: a live member was declared dead → 1 request ended with an unknown outcome → Requests succeeded again → c1 refreshed its list from n1 and stopped using n4",
-      "You resumed n4 → n4 rejoined with a higher incarnation number → n4’s refutation reached n3, the last member that listed it as dead → c1 refreshed its list from n1 and used n4 again → No request failed: indirect probes can bypass the cut",
+      "You resumed n4 → n4 rejoined with a higher incarnation number → n4’s refutation reached n3, the last member that listed it as dead → c1 refreshed its list from n1 and used n4 again → No request failed after this: indirect probes can bypass the cut",
     ]
   `)
 })
