@@ -40,6 +40,7 @@ type View = AccountView<EventsSystem>
 
 /** A read model always lags a little. Lag up to this value is not reported. */
 const NORMAL_LAG_US = 400_000
+const BEHIND = `over ${NORMAL_LAG_US / 1000} ms behind the log`
 const RECENT_REPAIR_US = 1_000_000
 
 const ORDERS: Readonly<Record<string, (order: Order, node: NodeId) => string | null>> = {
@@ -279,21 +280,23 @@ function describeModel(view: View, model: NodeView<'projector'>, isBehind: boole
   if (!isBehind) return []
   if (isAtStop(disk))
     return [
-      stuck(
-        `stopped ${id}`,
-        `${id} [lags|lagged] behind the log, because it [is|was] stopped at event ${disk.offset}`,
-      ),
+      stuck(`stopped ${id}`, `${id} [is|was] ${BEHIND}, because it [is|was] stopped at event ${disk.offset}`),
     ]
   const writer = nodesRunning(view.nodes, 'writer')[0]!.id
   if (!canTalk(view, id, writer))
     return [
       stuck(
         `cut ${id}`,
-        `${id} [cannot|could not] fetch events from ${nameAbsentWriter(view, writer, [id])}`,
+        `${id} [is|was] ${BEHIND}: it [cannot|could not] fetch events from ${nameAbsentWriter(view, writer, [id])}`,
       ),
     ]
   if (hasStoppedFetching(view, id, disk.offset + 1))
-    return [stuck(`hung ${id}`, `${id} [waits|waited] for the reply to a lost fetch, which it never retries`)]
+    return [
+      stuck(
+        `hung ${id}`,
+        `${id} [is|was] ${BEHIND}: it [waits|waited] for the reply to a lost fetch, which it never retries`,
+      ),
+    ]
   // A read model that has just started, resumed or begun a rebuild is expected to lag.
   const isCatchingUp = isBacklog(view, id, disk.offset + 1)
   const isExpected =
@@ -306,7 +309,7 @@ function describeModel(view: View, model: NodeView<'projector'>, isBehind: boole
         {
           topic: `lag ${id}`,
           tone: 'event',
-          text: `${id} fell over ${NORMAL_LAG_US / 1000} ms behind the log${cause}`,
+          text: `${id} fell ${BEHIND}${cause}`,
         },
       ]
 }

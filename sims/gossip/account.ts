@@ -124,7 +124,7 @@ function describeRefresh(
   const added = instances.filter((id) => !previous.includes(id))
   if (previous.length === 0 || dropped.length + added.length === 0) return null
   const change = [
-    ...(added.length > 0 ? [`used ${listNodes(added)} again`] : []),
+    ...(added.length > 0 ? [`added ${listNodes(added)} back`] : []),
     ...(dropped.length > 0 ? [`stopped using ${listNodes(dropped)}`] : []),
   ].join(', but ')
   const reason = describeMistake(view, from, dropped)

@@ -19,8 +19,8 @@ import {
 } from '../../src/kit/index.ts'
 import {
   describeLastCopies,
+  describeMissingKeys,
   describeRewrites,
-  describeStrandedKeys,
   describeSurvivedWipes,
   explainHarm,
   resolveWrite,
@@ -91,7 +91,7 @@ export const account: AccountWords<HashingSystem> = {
       const end = view.broken?.settlesEarly
         ? 'was declared finished after only one node had confirmed'
         : 'finished'
-      return move && { ...move, ...describeStrandedKeys(view), text: `Rebalancing ${end}. ${move.text}` }
+      return move && { ...move, ...describeMissingKeys(view), text: `Rebalancing ${end}. ${move.text}` }
     },
     letsIn: ({ member }, _, view) =>
       isRejoining(view, member)
@@ -99,7 +99,11 @@ export const account: AccountWords<HashingSystem> = {
         : null,
     mends: ({ key, owner }, _, { truth }) =>
       hasReplicas(truth.layout)
-        ? { topic: `repair ${owner}`, text: `Read repair copied ${key} to ${owner}`, isMinor: true }
+        ? {
+            topic: `repair ${owner}`,
+            text: `Read repair sent ${key} to ${owner}, whose reply had been out of date`,
+            isMinor: true,
+          }
         : null,
     changesHands: (_, __, view) => (hasCaches(view) ? describeMove(view) : null),
     leavesHint: ({ owner }, node) => ({

@@ -18,12 +18,7 @@ import {
   slownessText,
   stuck,
 } from '../../src/kit/index.ts'
-import {
-  describeConcurrentOverwrite,
-  describeMaskedLoss,
-  explainHarm,
-  findOverwrite,
-} from './account/harms.ts'
+import { describeMaskedLoss, describeOverwrite, explainHarm, findOverwrite } from './account/harms.ts'
 import { effectiveSizes, failure, isAmongSlowest, reply, resolution } from './account/requests.ts'
 import { reflectsVersion } from './observer/visibility.ts'
 import { preferenceList } from './protocol/ring.ts'
@@ -57,8 +52,8 @@ export const account: AccountWords<QuorumSystem> = {
     }),
     stored({ key, value, why }, node, view) {
       const repair = why in REPAIRS ? `${REPAIRS[why]} stored ${key}=${value} on ${node}` : null
-      const overwrite = describeConcurrentOverwrite(key, node, view)
-      if (overwrite !== null) return { topic: 'overwritten', text: overwrite }
+      const overwrite = describeOverwrite(key, node, view)
+      if (overwrite !== null) return overwrite
       return repair === null
         ? describeCatchUp(key, node, why, view)
         : { topic: why, text: repair, isMinor: why !== 'handoff' }

@@ -57,15 +57,9 @@ export function explainUnavailability(
   const change = manager.memory?.change
   if (change) {
     const silent = [...new Set([...group.members, ...change.joining])].filter(
-      (id) =>
-        change.fenced[id] === undefined &&
-        (!canTalk(view, manager.id, id) || hasSlowLink(view, id, manager.id)),
+      (id) => change.fenced[id] === undefined,
     )
-    const isOnlySlow = silent.every((id) => canTalk(view, manager.id, id))
-    const wait =
-      silent.length === 0
-        ? ''
-        : `, with no answer from ${silent.join(' or ')}${isOnlySlow ? ' over a slow link' : ''}`
+    const wait = describeSilence(view, manager.id, silent, tense)
     const purpose = change.joining.length === 0 ? '' : ` to add ${change.joining.join(' and ')}`
     return `${manager.id} ${tense === 'past' ? 'had' : 'has'} fenced the group for ${change.why === 'byHand' ? 'the requested promotion' : `a reconfiguration${purpose}`}${wait}`
   }
@@ -105,4 +99,19 @@ function describeSync(before: readonly NodeId[], after: readonly NodeId[]): stri
   if (removed.length > 0) return `in a reconfiguration to remove ${listNodes(removed)}`
   const added = after.filter((id) => !before.includes(id))
   return added.length > 0 ? `in a reconfiguration to let ${listNodes(added)} rejoin` : 'in a reconfiguration'
+}
+
+/** Names every replica whose reply to the fence is held up by a fault, because any one of them may be the one awaited. */
+function describeSilence(
+  view: Pick<WorldView, 'faults'>,
+  manager: NodeId,
+  silent: readonly NodeId[],
+  tense: 'present' | 'past',
+): string {
+  const names = silent.flatMap((id) => {
+    if (!canTalk(view, manager, id)) return id
+    const slowness = describeSlowness(view, manager, id, tense) ?? describeSlowness(view, id, manager, tense)
+    return slowness === null ? [] : `${id} (${slowness})`
+  })
+  return names.length === 0 ? '' : `, with no answer from ${names.join(' or ')}`
 }

@@ -109,6 +109,7 @@ export {
   type EventRef,
   type Findings,
   harmfulDetail,
+  type Incident,
   type Incidents,
   incidentsAt,
   isWriteAcknowledged,

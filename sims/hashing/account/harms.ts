@@ -153,9 +153,9 @@ export function describeLastCopies(view: View): readonly Condition[] {
 }
 
 /** Reports the keys that a finished rebalancing could not copy, because only a removed node had them. */
-export function describeStrandedKeys({
+export function describeMissingKeys({
   nodes,
-  truth: { layout },
+  truth: { before, layout },
 }: View): { readonly mechanism: string } | null {
   if (layout === null) return null
   const stores = nodesRunning(nodes, 'store')
@@ -163,7 +163,14 @@ export function describeStrandedKeys({
   const keys = keysOf(layout).filter(
     (key) => holdersOf(key).length > 0 && !holdersOf(key).some((id) => isMember(layout, id)),
   )
-  if (keys.length === 0) return null
+  if (keys.length === 0) {
+    const gone = keysOf(layout).filter(
+      (key) => before && ownersOf(before, key)[0] !== ownersOf(layout, key)[0] && holdersOf(key).length === 0,
+    )
+    return gone.length === 0
+      ? null
+      : { mechanism: `For ${listNodes(gone)}, only the ownership changed: no node had a copy to move.` }
+  }
   const holders = listNodes([...new Set(keys.flatMap(holdersOf))])
   return {
     mechanism: `But no remaining member had a copy of ${listNodes(keys)}. That data was left behind on ${holders}, so reads no longer find it.`,

@@ -72,5 +72,5 @@ function explainLock(view: PictureView, holder: number, { id: request, key }: Op
     return `${lock}. A one-way cut drops the replies to its client, ${session}, whose messages keep the session alive`
   return canTalk(view, id, session)
     ? `${lock} and is still open`
-    : `${lock} until its session times out, because its client, ${session}, is ${unavailabilityReason(view, session)}`
+    : `${lock} and is still open. Its client, ${session}, is ${unavailabilityReason(view, session)}, so it can last until the session timeout`
 }

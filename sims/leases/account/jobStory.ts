@@ -44,7 +44,8 @@ const MAX_PHASES = 4
 const MIN_SHARE = 0.1
 /** Steps that every job takes are left out if the other phases account for this share of it. */
 const EXPLAINED_SHARE = 0.6
-const ROUTINE_STEP = /^\S+ (worked on the job|waited for the lock|held the lock for its own job)$/
+const ROUTINE_STEP =
+  /^(\S+ (worked on the job|waited for the grant|held the lock for its own job)|the lock was free .* arrived)$/
 /** The duration of such a phase includes the time that its steps normally take. */
 const SLOWED_STEPS = /^(?!.* while ).* was slow/
 const LOSS = 'the network was dropping messages'
@@ -207,9 +208,15 @@ function describeLockWait(moment: Moment, worker: NodeId): string {
   const closedFor = view.truth.closures.findLast(({ atUs }) => atUs <= us)?.closedFor
   if (closedFor === 'restart') return 'the lock server waited out the TTL after its crash'
   if (closedFor === 'delay') return 'the lock server waited out the lock-delay that follows an expired lease'
-  const asking = describeStep(moment, worker, lock, `${worker} waited for the lock`)
+  const asking = describeStep(moment, worker, lock, `${worker} waited for the grant`)
   const grant = view.truth.grants.findLast(({ atUs }) => atUs <= us)
-  if (grant === undefined || findSpan(moment, lock, 'given')?.token !== grant.token) return asking
+  if (grant === undefined || findSpan(moment, lock, 'given')?.token !== grant.token)
+    return describeStep(
+      moment,
+      worker,
+      lock,
+      `the lock was free until ${worker}’s next request for it arrived`,
+    )
   const isForgotten = faultsDuring(view, grant.atUs, us).faults.some(
     ({ command }) =>
       command.kind === 'crash' && command.node === lock && (command.loseDisk || view.broken?.forgetsLeases),

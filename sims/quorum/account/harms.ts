@@ -17,7 +17,6 @@ import {
   nodesRunning,
   type Operation,
   type Overwrite,
-  pluralize,
   type WrongOperation,
 } from '../../../src/kit/index.ts'
 import { isBefore, putOf, type WriteRecord } from '../observer/truth.ts'
@@ -94,51 +93,67 @@ export function losesTo(put: WriteRecord, other: WriteRecord, { settings }: View
   return !covers(other.version, put.version) && !isBefore(put, other) && !isBefore(other, put)
 }
 
-export function describeDefeat(loser: WriteRecord, winner: WriteRecord, { broken }: View): string {
-  const rank = broken?.trustsClock
-    ? 'a later timestamp from its coordinator’s clock'
+export function describeDefeat(loser: WriteRecord, winner: WriteRecord, view: View): string {
+  const skew = view.broken?.trustsClock && (describeSkew(loser, -1, view) ?? describeSkew(winner, 1, view))
+  const rank = view.broken?.trustsClock
+    ? `a later timestamp${skew ? `. ${skew}` : ' from its coordinator’s clock'}`
     : 'a higher version number'
   const reason =
     winner.version.stamp === loser.version.stamp ? 'has the same version and wins the tie' : `has ${rank}`
   return `${nameOf(loser)} loses under last write wins: the concurrent write ${nameOf(winner)} ${reason}`
 }
 
-/** Reports that `node` has just replaced the last copy of an acknowledged write with a concurrent write. */
-export function describeConcurrentOverwrite(key: string, node: NodeId, view: View): string | null {
+/** Reports that `node` has just replaced the last copy of an acknowledged write, if that does not count as a loss. */
+export function describeOverwrite(key: string, node: NodeId, view: View): AccountEvent | null {
   const replicas = nodesRunning(view.nodes, 'replica')
   const [version] = versionsAt(replicas.find(({ id }) => id === node)!.disk, key)
   const winner = version && putOf(view.truth, version)
   if (winner === undefined) return null
   const { puts } = view.truth
-  const loser = puts.findLast(
-    (put) => put.key === key && put.storedAt.includes(node) && losesTo(put, winner, view),
-  )
-  if (loser === undefined) return null
+  const { previousData = {} } = view.truth.replicas[view.nodes.findIndex(({ id }) => id === node)]!
+  const [replaced] = versionsAt({ data: previousData, hints: [] }, key)
+  const loser = replaced && putOf(view.truth, replaced)
+  if (!loser?.storedAt.includes(node)) return null
   const survivors = [
     ...replicas.flatMap(({ disk }) => versionsAt(disk, key)),
     ...puts.filter((put) => put !== loser && put.key === key).map((put) => put.version),
   ]
   if (survivors.some((each) => covers(each, loser.version))) return null
-  return `Although it was acknowledged, ${describeDefeat(loser, winner, view)}`
+  if (losesTo(loser, winner, view))
+    return {
+      topic: 'overwritten',
+      text: `Although it was acknowledged, ${describeDefeat(loser, winner, view)}`,
+    }
+  const mechanism = explainMaskedLoss(loser, view)
+  const text = `${node} replaced the last copy of the acknowledged ${nameOf(loser)} with the older ${nameOf(winner)}`
+  return mechanism === null || !isBefore(winner, loser) ? null : { topic: 'overwritten', text, mechanism }
 }
 
 /** Reports a newly acknowledged write that an older one outranks, if a concurrent write keeps it from counting as lost. */
 export function describeMaskedLoss(key: string, view: View): AccountEvent | null {
-  const { puts, wrong } = view.truth
-  const put = puts.findLast((each) => each.key === key && each.ackedRow === view.row)
-  if (put === undefined || put.storedAt.length > 0) return null
-  if (wrong.some(({ operation }) => operation === put.operation)) return null
-  const higher = puts.filter((each) => each.key === key && compareByStamp(each.version, put.version) > 0)
-  const older = higher.findLast((each) => isBefore(each, put))
-  const rival = higher.findLast((each) => losesTo(put, each, view))
-  if (older === undefined || rival === undefined) return null
+  const put = view.truth.puts.findLast((each) => each.key === key && each.ackedRow === view.row)
+  const mechanism = put?.storedAt.length === 0 && explainMaskedLoss(put, view)
+  if (!mechanism) return null
   return {
     topic: 'maskedLoss',
     text: `${nameOf(put)} was acknowledged, but no replica kept it`,
-    mechanism: `${explainInversion(put, older, view)} The concurrent write ${nameOf(rival)} also outranked it, so it does not count as a lost write.`,
+    mechanism,
     repeats: (count) =>
-      `Older writes outranked ${pluralize(count, 'more acknowledged write')} (${count > 1 ? 'including ' : ''}${nameOf(put)})`,
+      count === 1
+        ? `No replica kept ${nameOf(put)} either, for the same reason`
+        : `No replica kept ${count} more such writes, most recently ${nameOf(put)}`,
   }
+}
+
+function explainMaskedLoss(put: WriteRecord, view: View): string | null {
+  const { puts, wrong } = view.truth
+  if (wrong.some(({ operation }) => operation === put.operation)) return null
+  const higher = puts.filter((each) => each.key === put.key && compareByStamp(each.version, put.version) > 0)
+  const older = higher.findLast((each) => isBefore(each, put))
+  const rival = higher.findLast((each) => losesTo(put, each, view))
+  return older === undefined || rival === undefined
+    ? null
+    : `${explainInversion(put, older, view)} The concurrent write ${nameOf(rival)} also outranked it, so it does not count as a lost write.`
 }
 
 /** Finds the write that replaced one that a fault had confined to a single replica, which would otherwise look lost. */

@@ -3,6 +3,7 @@
 import {
   completionOf,
   type EventRef,
+  type Incident,
   type Incidents,
   incidentsAt,
   type NodeId,
@@ -60,7 +61,7 @@ export function auditRequests(
 ): Record<'lost' | 'duplicated' | 'abortedButApplied' | 'overwrites', Incidents> {
   const index = indexOf(view.truth.ledger.changes)
   const explanation = view.settings.recognises === 'check' ? UNCHECKED : null
-  const [lost, duplicated, aborted]: [EventRef[], EventRef[], EventRef[]] = [[], [], []]
+  const [lost, duplicated, aborted]: [Incident[], EventRef[], EventRef[]] = [[], [], []]
   // Keep only the last operation for each request id. If a client crashes before syncing its request counter, it reuses
   // the id of the unsent request.
   const operations = new Map(view.history.map((each) => [view.truth.ledger.requests[each.id]!.request, each]))
@@ -69,7 +70,8 @@ export function auditRequests(
     const effects = effectsOf(operation, index, view)
     const missing = effects.find(({ applied, isInDoubt }) => applied.length === 0 && !isInDoubt)
     const [first, second] = [nthApplication(effects, 0), nthApplication(effects, 1)]
-    if (operation.outcome === 'ok' && missing !== undefined) lost.push(lossOf(operation, missing))
+    if (operation.outcome === 'ok' && missing !== undefined)
+      lost.push({ ...lossOf(operation, missing), isPartial: first !== undefined })
     if (operation.outcome === 'fail' && first !== undefined) aborted.push(notBeforeAnswer(first, operation))
     if (second !== undefined) duplicated.push(second)
     for (const effect of effects) overwrites.push(...effect.overwrites)

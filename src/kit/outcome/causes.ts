@@ -13,6 +13,8 @@ export function summarizeCauses(causes: readonly string[], total: number): strin
   for (const cause of causes) counts.set(cause, (counts.get(cause) ?? 0) + 1)
   const ranked = [...counts].sort((a, b) => b[1] - a[1]).slice(0, MAX_CAUSES)
   return ranked.length > 1 && causes.length === total
-    ? ranked.map(([cause, count]) => `For ${formatThousands(count)} of them: ${cause}`).join(' ')
+    ? ranked
+        .map(([cause, count], i) => `For ${formatThousands(count)} ${i === 0 ? 'of them' : 'more'}: ${cause}`)
+        .join(' ')
     : ranked.map(([cause]) => cause).join(' Another cause: ')
 }

@@ -18,6 +18,8 @@ export interface Incident extends EventRef {
   readonly variant?: string
   /** The id of the operation that was harmed. */
   readonly operation?: number
+  /** Set if the operation made several updates, of which some survived. */
+  readonly isPartial?: boolean
 }
 
 /** How often one kind of harm occurred. The record is plain JSON, so an observer can store it in the observer state. */

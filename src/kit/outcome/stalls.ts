@@ -52,9 +52,8 @@ export function findStalls(
   )
 }
 
-/** Straight after failures, a long silence is part of their outage, however slow the system normally is. */
-export function prolongsOutage({ outageFromUs, fromUs, untilUs }: Silence): boolean {
-  return outageFromUs < fromUs && untilUs - fromUs >= STALL_MARGIN_US
+export function isLong({ fromUs, untilUs }: Silence): boolean {
+  return untilUs - fromUs >= STALL_MARGIN_US
 }
 
 /** Includes the failures that led into each stall. */
@@ -67,11 +66,9 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   const lengthUs = longestStallUs(stalls)
   const { outageFromUs, untilUs } = stalls.find((each) => each.untilUs - each.outageFromUs === lengthUs)!
   const length = `${stalls.length > 1 ? 'up to ' : ''}${milliseconds(lengthUs)} ms`
-  const period = `from ${milliseconds(outageFromUs)} to ${milliseconds(untilUs)} ms`
+  const period = `from ${milliseconds(outageFromUs)} to ${milliseconds(untilUs)} ms${stalls.length > 1 ? ' (the longest)' : ''}`
   const scope =
-    longestOutageUs > lengthUs
-      ? ' (longer gaps due to late or failed requests are not counted as stalls)'
-      : ''
+    longestOutageUs > lengthUs ? '. In the longest outage, requests timed out or failed instead' : ''
   return `${pluralize(stalls.length, 'stall')} of ${length}: ${period}, clients waited and no request succeeded${scope}`
 }
 

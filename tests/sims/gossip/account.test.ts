@@ -11,7 +11,7 @@ test('a false positive says why the member did not answer, and when the client s
   const text = await run('2000 pause n3; 8000 resume n3; 13000')
   expect(text).toContain('n3 was paused and could not answer probes')
   expect(text).toMatch(/c\d refreshed its list from n\d and stopped using n3/)
-  expect(text).toMatch(/c1 refreshed its list from n\d and used n3 again/)
+  expect(text).toMatch(/c1 refreshed its list from n\d and added n3 back/)
 })
 
 test('a long cache is reported as the reason why a dead instance is still used', async () => {

@@ -153,7 +153,7 @@ test('a write that clock skew discards is told even if a concurrent write masks 
   const writes = '2100 c2 write key=x value=4; 3000 c1 write key=x value=9; 3001 c2 write key=x value=6'
   const again = '4000 c1 write key=x value=11; 4001 c2 write key=x value=8'
   const text = await explained(play(session, `2000 skew n2 3000; ${writes}; ${again}; 5000`))
-  expect(text).toContain('Older writes outranked 1 more acknowledged write (x=11)')
+  expect(text).toContain('No replica kept x=11 either')
   expect(text).toContain('x=9 was acknowledged, but no replica kept it → x=9 ranked below the older x=4')
 })
 

@@ -15,6 +15,7 @@ import { lowerFirst } from './replyText.ts'
 
 const LINGERING: Partial<Record<CommandKind, string>> = {
   slowDisk: 'Any fsync that had already begun still ran at the slow speed',
+  slow: 'Any event that was already queued still ran at the slow speed',
   latency: 'Any message that was already in flight kept its delay',
 }
 

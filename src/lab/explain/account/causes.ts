@@ -64,7 +64,7 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     ...describeEnablers(subject, enablers),
     action !== null &&
       faults.length === 0 &&
-      'A rerun with the same requests and no fault has such harm too.',
+      'This action is not the root cause: a rerun with the same requests and no fault has such harm too.',
     isRedundant && `Even without this action, such harm would have come from ${nameFaults(subject, others)}.`,
   ]
     .filter(Boolean)

@@ -114,7 +114,7 @@ export class HarmAudit {
       const { row, atUs } = own ?? loss ?? this.now(nowUs)
       const isExact = own !== undefined || loss?.harmed === operation || later[0]?.row === row
       const text = isExact
-        ? `${own && operation.f !== 'write' ? 'What it wrote' : 'The write'} ${row === last.row ? 'was already' : 'was later'} lost`
+        ? `${describeExtent(operation, own)} ${row === last.row ? 'was already' : 'was later'} lost`
         : 'By then, the write had been lost'
       if (isLost) lines.push({ text, tone: 'harm', topic: 'loss', row, atUs })
       else if (last.topic === 'loss' || operation.f === 'write')
@@ -218,6 +218,11 @@ export class HarmAudit {
   private now(seenUs: number): EventRef & Pick<Finding, 'seenUs'> {
     return { row: this.world.row, atUs: this.world.nowUs, seenUs }
   }
+}
+
+function describeExtent({ f }: Operation, loss: Incident | undefined): string {
+  if (loss === undefined || f === 'write') return 'The write'
+  return loss.isPartial ? 'Part of what it wrote' : 'What it wrote'
 }
 
 function onlyOf<T>(items: readonly T[]): T | undefined {

@@ -72,7 +72,7 @@ export function describeRestarts(
 /** A restart looks like a full repair, but ends no fault on the node's links. */
 export function describeRemainingCuts({ blame, actions }: Subject, action: Action): readonly Consequence[] {
   const { do: command } = action.interventions[0]!
-  if (command.kind !== 'restart' && command.kind !== 'resume') return []
+  if ((command.kind !== 'restart' && command.kind !== 'resume') || action.ends.length === 0) return []
   const { node } = command
   const earlier = actions.slice(0, actions.indexOf(action)).flatMap(({ interventions }) => interventions)
   const view = { faults: earlier.reduce(faultsAfter, []) }

@@ -218,7 +218,10 @@ function listPartialRecoveries(
     if (ender === undefined && [...lines.values()].flat().some(({ line }) => line.row === row)) continue
     const hasRelapsed =
       !isLast && own.some(({ harms }) => harms.some((each) => row < each.row && each.row <= playheadRow))
-    const answer = isWrongAnswer(blame.log, first.success) ? 'a stale or wrong answer' : 'an answer again'
+    const answer =
+      first.success.f === 'read' && isWrongAnswer(blame.log, first.success)
+        ? 'a stale or wrong answer'
+        : 'an answer again'
     const line: Consequence = {
       text: `${first.client} got ${answer}${hasRelapsed ? `, but ${MORE_HARM}` : ''}`,
       tone: 'event',

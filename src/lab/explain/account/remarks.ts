@@ -1,12 +1,13 @@
 // Lines about the run as a whole, which no action caused. Each is listed under the latest action before it.
 
 import type { Sim } from '../../../kit/system/sim.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
 import type { Blame } from './blame.ts'
 import { nameBugs } from './causes.ts'
 import { type FindingLog, requestHarmOf, type Tick } from './findings.ts'
 import type { ActionAccount, Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
-import type { RuleComparison } from './ruleEffect.ts'
+import type { RuleComparison, RuleEffect } from './ruleEffect.ts'
 import { isFailing, SETTLE_US } from './verdict.ts'
 
 /** The comparison describes every event of two runs, which is slow. */
@@ -30,27 +31,32 @@ export function describeRuleEffect(
   ) {
     const { row, atUs } = log.tickAt(latest.atUs + SETTLE_US)!
     const text = `With these settings and actions, the run is so far the same with and without ${nameBugs(sim, broken)}`
-    const mechanism = explainUnusedRule(sim, spec)
-    return [{ text, mechanism, tone: 'event', topic: 'rule', isState: true, row, atUs }]
+    const mechanism = effect?.instead
+      ? `At ${milliseconds(effect.atUs)} ms, both took the same step for different reasons. ${contrast(effect)}`
+      : describeWaiver(sim, spec)
+    return [{ text, ...(mechanism && { mechanism }), tone: 'event', topic: 'rule', isState: true, row, atUs }]
   }
   if (effect?.instead === undefined || !comparison.hasDivergedBy(lastUs)) return []
   const { row, atUs } = effect
   const text = `Meanwhile, ${nameBugs(sim, broken)} changed what the protocol did`
-  const mechanism = {
-    correct: `${effect.text}. The correct protocol does not do this.`,
-    faulty: `The correct protocol would have taken this step: ${effect.instead}.`,
-    neither: `${effect.text}. In the correct protocol: ${effect.instead}.`,
-  }[effect.idle ?? 'neither']
-  return [{ text, mechanism, tone: 'event', topic: 'rule', row, atUs }]
+  return [{ text, mechanism: contrast(effect), tone: 'event', topic: 'rule', row, atUs }]
+}
+
+function contrast({ text, instead, idle }: RuleEffect): string {
+  return {
+    correct: `${text}. The correct protocol does not do this.`,
+    faulty: `The correct protocol would have taken this step: ${instead}.`,
+    neither: `${text}. In the correct protocol: ${instead}.`,
+  }[idle ?? 'neither']
 }
 
 /** Settings can waive the very guarantee that a rule protects, and then its typical harm occurs without the bug. */
-function explainUnusedRule({ rules, invariants }: Sim, { broken, settings }: Blame['spec']): string {
+function describeWaiver({ rules, invariants }: Sim, { broken, settings }: Blame['spec']): string | null {
   const breaks = broken.length === 1 && rules.find(({ id }) => id === broken[0])?.breaks
   const guarantee = invariants.find(({ id }) => id === breaks)
   return guarantee?.unless?.(settings)
     ? `The settings already give up the guarantee that this bug breaks (“${guarantee.title}”).`
-    : 'Nothing in this run has used the rule that it disables.'
+    : null
 }
 
 /** Lists what has blocked the system from before a repair until `now`, unless the repair's own lines say so. */

@@ -9,7 +9,7 @@ import type { Playhead } from '../../run/timeline/seek.ts'
 import { createInterventionLookup, narrate } from '../../run/words/narrate.ts'
 import type { AccountLine } from './picture.ts'
 
-interface RuleEffect extends AccountLine {
+export interface RuleEffect extends AccountLine {
   /** What the run with the rules enabled says about the same event, if that differs. */
   readonly instead?: string
   /** Set if the correct protocol, or the faulty one, does nothing worth noting at this event. */
