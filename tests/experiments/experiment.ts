@@ -20,7 +20,7 @@ The others start with a time in ms. A time alone moves the playhead there.
   set <setting> <value>                 heal [n]                end all faults, or those of the nth action
   do <node or -> <menu item> [a,b]      trigger <id>            incident <id>
 
---menu lists the nodes, menu items, options, rules and settings at the playhead.
+--history and --events replace the account. --menu lists the nodes, menu items, options, rules and settings at the playhead.
 Example: raft 'seed 7; 2000 crash n1; 2500 do Alice write; 5000 heal; 9000'`
 
 export async function runExperiment(system: string, script: string): Promise<Session> {

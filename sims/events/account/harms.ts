@@ -295,7 +295,9 @@ function explainRepeat(row: number, view: View): string | null {
 
 function explainAppend(row: number, { truth }: View, how: string): string | null {
   const event = truth.ledger.log.findLast((each) => each.row === row)?.event
-  return event === undefined ? null : `The writer appended ${event.client}’s ${eventText(event)} ${how}.`
+  if (event === undefined) return null
+  const what = event.kind === 'refused' ? `declined withdrawal of ${event.amount}` : eventText(event)
+  return `The writer appended ${event.client}’s ${what} ${how}.`
 }
 
 const REUSED_NUMBERS =

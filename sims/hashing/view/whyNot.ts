@@ -186,7 +186,7 @@ function explainTransit(view: PictureView, client: NodeId, task: Task): string {
   const has = (kind: string) => view.faults.some(({ command }) => command.kind === kind)
   if ((!isMoving || attempts > 0) && (has('loss') || view.settings.lossProbability > 0))
     return `The network dropped a message of this request, which costs ${client} a whole timeout`
-  if (isAbandoned(view, task)) return `The last attempt went unanswered, so ${client} waits for its timeout`
+  if (isAbandoned(view, task)) return `The attempt went unanswered, so ${client} waits for its timeout`
   if (!isMoving || !has('latency'))
     return attempts > 0
       ? `An earlier attempt timed out, and ${client} is retrying`

@@ -97,7 +97,7 @@ function findObstacle(
       : `${leader} no longer leads ${partition}`
   const [size, min] = [replica.state.isr.length, minIsrOf(replica.state, view.settings)]
   if (batch.acks === 'all' && size < min)
-    return `${leader} rejects writes, because ${partition} has ${kit.pluralize(size, 'in-sync replica')} and min.insync.replicas is ${min}`
+    return `${leader} rejects writes, because ${partition} has ${kit.pluralize(size, 'in-sync replica')} (${kit.listNodes(replica.state.isr)}) and min.insync.replicas is ${min}`
   if (batch.acks === 'all' && elected && elected !== leader)
     return `${client} still writes to the former leader ${leader}, which has not heard that ${elected} replaced it`
   const waiting = replica.waiting.find(({ offset }) => disk[partition][offset]!.id === batch.id)

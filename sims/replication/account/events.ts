@@ -78,7 +78,7 @@ export function describeLeaseWait(why: Reason, view: View): AccountEvent | null 
   if (why !== 'lease') return null
   const hasLease = (each: NodeId) =>
     (memory?.leaseUntilUs[each] ?? 0) > view.nowUs + view.settings.latencyMaxUs
-  const late = groupIn(view)?.members.find(
+  const late = Object.keys(memory?.leaseUntilUs ?? {}).find(
     (each) =>
       !memory?.change?.fenced[each] &&
       hasLease(each) &&
@@ -86,10 +86,16 @@ export function describeLeaseWait(why: Reason, view: View): AccountEvent | null 
       describeSlowness(view, each, id),
   )
   if (late === undefined) return null
-  return {
-    text: `${id} had to wait until ${late} answered or its lease had expired`,
-    mechanism: `${late} had not confirmed the fence yet: ${describeSlowness(view, late, id)}.`,
-  }
+  const text = `${id} had to wait until ${late} answered or its lease had expired`
+  const mechanism = `${late} had not confirmed the fence yet: ${describeSlowness(view, late, id)}.`
+  const joining = listNodes(memory?.change?.joining ?? [])
+  return joining
+    ? {
+        topic: `adding ${joining}`,
+        text: `Writes were blocked while ${joining} was added: ${text}`,
+        mechanism,
+      }
+    : { text, mechanism }
 }
 
 /** Describes a rejection by a primary that keeps its role while a replica is added to or removed from the group. */

@@ -68,7 +68,9 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   const length = `${stalls.length > 1 ? 'up to ' : ''}${milliseconds(lengthUs)} ms`
   const period = `from ${milliseconds(outageFromUs)} to ${milliseconds(untilUs)} ms${stalls.length > 1 ? ' (the longest)' : ''}`
   const scope =
-    longestOutageUs > lengthUs ? '. In the longest outage, requests timed out or failed instead' : ''
+    longestOutageUs > lengthUs
+      ? '. The longest outage is not a stall, because a request in it was late or failed'
+      : ''
   return `${pluralize(stalls.length, 'stall')} of ${length}: ${period}, clients waited and no request succeeded${scope}`
 }
 

@@ -97,6 +97,7 @@ function explainMissingReply(
   const isDetour = memory.level === 'strong' && view.settings.protocol !== 'chain' && server !== chief
   if (
     isDetour &&
+    configurationOf({ disk: asked.disk, memory: asked.memory })?.members[0] !== server &&
     scene.chief?.id === chief &&
     isDisconnected(view, client, chief) &&
     !isDisconnected(view, client, server)

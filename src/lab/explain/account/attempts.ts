@@ -5,6 +5,7 @@ import type { World } from '../../../engine/world.ts'
 import type { Flight } from './noteCollector.ts'
 
 const MAX_ATTEMPTS = 48
+const MAX_RELAYS = 64
 
 export interface Attempt {
   readonly message: number
@@ -28,6 +29,15 @@ interface Obstacle {
   readonly isPause?: true
 }
 
+/** A message between servers that a request triggered, directly or through other such messages. */
+export interface Relay {
+  readonly message: number
+  readonly from: string
+  readonly to: string
+  readonly row: number
+  obstacle?: Obstacle
+}
+
 const LOST_REQUEST: Readonly<Record<LossReason, string>> = {
   cut: 'unreachable',
   loss: 'request lost in the network',
@@ -43,9 +53,17 @@ const LOST_REPLY: Readonly<Record<LossReason, string>> = {
   dropped: 'reply dropped',
 }
 
+const LOST_RELAY: Readonly<Record<LossReason, string>> = {
+  ...LOST_REQUEST,
+  loss: 'lost in the network',
+  dropped: 'dropped',
+  crashed: 'its sender crashed first',
+}
+
 /** The attempts of one request, in the order in which they were sent. */
 export class Attempts {
   private all: Attempt[] = []
+  private relays: Relay[] = []
 
   send({ id, to }: Flight, { row, nowUs: sentUs }: World): void {
     if (this.all.length < MAX_ATTEMPTS) this.all.push({ message: id, server: to, row, sentUs })
@@ -64,6 +82,30 @@ export class Attempts {
     const label = (isRequest ? LOST_REQUEST : LOST_REPLY)[reason]
     const isLostInTransit = reason === 'loss' || reason === 'dropped' || (reason === 'cut' && !isRequest)
     attempt.obstacle ??= { row, label, fault, isLostInTransit }
+  }
+
+  /** Records the messages that a server sent on receiving message `cause`, if that belongs to this request. */
+  relay(cause: number, flights: readonly Flight[], row: number): void {
+    const isCause = ({ message }: Attempt | Relay) => message === cause
+    if (this.relays.length >= MAX_RELAYS || !(this.all.some(isCause) || this.relays.some(isCause))) return
+    for (const { id, from, to } of flights) this.relays.push({ message: id, from, to, row })
+  }
+
+  loseRelay({ id }: Flight, row: number, reason: LossReason, fault: string | null): void {
+    const relay = this.relays.find(({ message }) => message === id)
+    if (relay !== undefined) relay.obstacle = { row, label: LOST_RELAY[reason], fault }
+  }
+
+  /** The first relayed message that a fault had dropped by `row`, unless its attempt was answered all the same. */
+  findLostRelay(row: number): Relay | undefined {
+    return this.relays.find(
+      ({ obstacle, row: sentRow }) =>
+        obstacle?.fault &&
+        obstacle.row <= row &&
+        this.latestAt(sentRow).every(
+          ({ replyRow }) => replyRow === undefined || this.latestAt(replyRow)[0]!.row > sentRow,
+        ),
+    )
   }
 
   /** Marks the current attempts whose server is paused, or has crashed since it received them. */
@@ -100,6 +142,8 @@ export class Attempts {
 
   dropAfter(row: number): void {
     this.all = this.all.filter((each) => each.row <= row)
+    this.relays = this.relays.filter((each) => each.row <= row)
+    for (const relay of this.relays) if ((relay.obstacle?.row ?? row) > row) delete relay.obstacle
     for (const attempt of this.all) {
       if ((attempt.deliveredRow ?? row) > row) delete attempt.deliveredRow
       if ((attempt.replyRow ?? row) > row) delete attempt.replyRow

@@ -53,7 +53,7 @@ export class Blame {
   readonly effects = new Map<string, Map<string, Series>>()
   readonly system: System
   private subject: Subject
-  private suspects: readonly Action[] = []
+  suspects: readonly Action[] = []
   private replay: Replay | null = null
   private replayFromUs = 0
   private judgedUs = -1

@@ -14,6 +14,7 @@ import { isWithinExpected } from './oracle.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { SECOND_US } from './replay.ts'
+import { SLACK_US } from './requestCause.ts'
 import type { System } from './requestWatch.ts'
 import { detailOf, type Edit, MAX_RERUN_US } from './reruns.ts'
 import { recursWith, recursWithout } from './sameHarm.ts'
@@ -38,6 +39,8 @@ interface Needed {
   readonly ids: readonly string[]
   readonly left: number
   readonly failsMore?: boolean
+  /** Set if the rerun has the same kind of harm at that time through another mechanism. */
+  readonly hasOtherCause?: boolean
 }
 
 /**
@@ -101,7 +104,19 @@ function findRules(subject: Subject, findings: readonly Finding[]): Needed | nul
   const countWith = (restoredRules: readonly string[]) =>
     restoredRules.length === 0 ? null : countIfPrevented(subject, findings, { restoredRules })
   const ids = minimize(broken, (rules) => isAtMost(countWith(rules) ?? Number.POSITIVE_INFINITY, least))
-  return { ids, left: countWith(ids)! }
+  return {
+    ids,
+    left: countWith(ids)!,
+    hasOtherCause: hasOtherCause(subject, findings, { restoredRules: ids }),
+  }
+}
+
+function hasOtherCause({ blame }: Subject, findings: readonly Finding[], edit: Edit): boolean {
+  const [first, last] = [findings[0]!, findings.at(-1)!]
+  if (!isSafetyHarm(first) || isViolation(first)) return false
+  const rerun = blame.oracle.reruns.runEdited(edit, detailOf(last), last.seenUs + SLACK_US)
+  const isSameKind = ({ topic }: Finding) => topic.split(' ')[0] === first.topic.split(' ')[0]
+  return rerun.countAll(isSameKind, first.seenUs - SLACK_US, last.seenUs + SLACK_US) > 0
 }
 
 /**
@@ -172,8 +187,10 @@ function countIfPrevented(
   return persists(left) || isLucky() ? null : countWith(edit, fromUs)
 }
 
-function describeRules(sim: Sim, { ids, left }: Needed): string {
-  return `The protocol ran with ${nameBugs(sim, ids)}. Without ${ids.length === 1 ? 'it' : 'them'}, ${describeLeft(left)}.`
+function describeRules(sim: Sim, { ids, left, hasOtherCause }: Needed): string {
+  const result =
+    left === 0 && hasOtherCause ? 'such harm still occurs, but in another way' : describeLeft(left)
+  return `The protocol ran with ${nameBugs(sim, ids)}. Without ${ids.length === 1 ? 'it' : 'them'}, ${result}.`
 }
 
 export function nameBugs({ rules }: Sim, ids: readonly string[]): string {

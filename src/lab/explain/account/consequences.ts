@@ -182,8 +182,12 @@ function describeRecurrence(alike: readonly Finding[]): string | null {
   const times = [...new Set(later.map(({ atUs }) => milliseconds(atUs)))]
   const whom = alike.every((each) => each.subject === subject) ? '' : ` for ${listSubjects(later)}`
   const isComplete = later.length + new Set(alike.map((each) => each.subject)).size === alike.length
-  if (times.length > MAX_LISTED_TIMES || !isComplete)
-    return `This kept happening${whom}, at least until ${times.at(-1)} ms.`
+  if (times.length > MAX_LISTED_TIMES || !isComplete) {
+    const last = later.every((each) => each.subject === later[0]!.subject)
+      ? ''
+      : `for ${later.at(-1)!.subject} `
+    return `This kept happening${whom}, ${last}at least until ${times.at(-1)} ms.`
+  }
   if (later.every((each) => each.subject === later[0]!.subject))
     return `This happened again${whom} at ${listNodes(times.map((time) => `${time} ms`))}.`
   const subjectsAt = (time: string) => listSubjects(later.filter(({ atUs }) => milliseconds(atUs) === time))

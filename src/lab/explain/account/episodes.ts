@@ -64,6 +64,22 @@ export function isOfOtherKind(harms: readonly Finding[], { f }: Success): boolea
   return harms.every(({ wait }) => wait?.isRead === (f !== 'read'))
 }
 
+/** Lists the answers that can show a recovery. A read at another consistency level has other needs than the harmed ones. */
+export function listComparable(
+  log: FindingLog,
+  { client, harms }: Episode,
+  fromUs: number,
+  untilUs: number,
+): Success[] {
+  const levels = harms.flatMap(({ wait }) => (wait?.isRead ? [wait.level] : []))
+  const all = listSuccesses(log, client, fromUs, untilUs)
+  const isOtherLevel = ({ wait }: Success) =>
+    wait?.isRead && levels.length > 0 && !levels.includes(wait.level)
+  // If only reads at one particular level were harmed, a write says nothing about them either.
+  const omitsWrites = levels.length === harms.length && all.some(isOtherLevel)
+  return all.filter((each) => !isOtherLevel(each) && (each.f === 'read' || !omitsWrites))
+}
+
 /** True if the harmed requests were all answered in the end, and none of them by the server behind this success. */
 function usesOtherServer(harms: readonly Finding[], success: Success): boolean {
   const serverOf = (wait?: Wait) => wait?.attempts.latestAt(success.row)[0]?.server

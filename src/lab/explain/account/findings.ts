@@ -64,6 +64,7 @@ export interface Wait {
   readonly name: string
   readonly key: string
   readonly isRead: boolean
+  readonly level: Operation['level']
   /** See `AccountWords.sharesRequestNames`. */
   readonly isNameShared: boolean
   readonly attempts: Attempts

@@ -68,7 +68,7 @@ export interface LatencyChange {
  * slowdown is followed beyond that, because it may show only once another node has failed.
  */
 export function findLatencyChange(
-  { log, oracle, system }: Blame,
+  { log, oracle, system, suspects }: Blame,
   action: Action,
   next: Action | undefined,
   lastUs: number,
@@ -88,10 +88,11 @@ export function findLatencyChange(
       ? compareHistograms(period, histogram)
       : compareRequests(period, isLasting && knownUs < ends.at(-1)!)
     if (change === undefined) continue
+    const later = suspects.slice(suspects.indexOf(action) + 1).filter(({ atUs }) => atUs < change.atUs)
+    const times = [...new Set(later.map(({ atUs }) => `${milliseconds(atUs)} ms`))]
     const overlap =
-      next !== undefined &&
-      next.atUs < change.atUs &&
-      `Both runs include the action at ${milliseconds(next.atUs)} ms.`
+      later.length > 0 &&
+      `Both runs include the ${later.length > 1 ? 'actions' : 'action'} at ${joinWithAnd(times)}.`
     const mechanism = [change.mechanism, overlap].filter(Boolean).join(' ')
     const { isSlowdown = false, ...line } = change
     return {
@@ -156,7 +157,7 @@ function compareHistograms(
     alike.map(({ name, actual }) => `${name} was ${actual}`),
     alike.map((each) => each.other),
   ].map(joinWithAnd)
-  const text = `Successful requests ${describeDirection(alike[0]!.isWorse)}: in the first ${milliseconds(untilUs - action.atUs)} ms, ${actual}, against ${other} ${IN_RERUN}`
+  const text = `Successful requests ${describeDirection(alike[0]!.isWorse)}: in the ${milliseconds(untilUs - action.atUs)} ms after this action, ${actual}, against ${other} ${IN_RERUN}`
   const { row, atUs } = log.ticks.between(untilUs, untilUs)[0]!
   return { text, row, atUs, isSlowdown: alike[0]!.isWorse }
 }
@@ -200,7 +201,7 @@ function compareTypical(
   // Without the repair, only the requests that avoid the fault succeed, and those tend to be the fast ones.
   if (isAfterRepair && change.isWorse) return []
   const { row, atUs } = meant[0]!.at(-1)!
-  const text = `${noun} ${describeDirection(change.isWorse)}: their p50 in the first ${milliseconds(periodUs)} ms was ${overall.actual}, against ${overall.other} ${IN_RERUN}`
+  const text = `${noun} ${describeDirection(change.isWorse)}: the p50 of those that finished in the ${milliseconds(periodUs)} ms after this action was ${overall.actual}, against ${overall.other} ${IN_RERUN}`
   return [{ text, row, atUs, isSlowdown: change.isWorse }]
 }
 
@@ -211,7 +212,7 @@ function compareWorst(answered: Answers, periodUs: number): readonly Change[] {
     const { row, atUs, latencyUs } = slowest.find((each) => each.f === f)!
     const other = answered[1]!.filter((each) => each.f === f).map((each) => each.latencyUs)
     const change = compare([[latencyUs], other], 1, WORST_CHANGE)
-    const text = `The slowest ${nameKind(f)} that began and finished in the first ${milliseconds(periodUs)} ms took ${change?.actual}, against ${change?.other} ${IN_RERUN}`
+    const text = `The slowest ${nameKind(f)} that began and finished in the ${milliseconds(periodUs)} ms after this action took ${change?.actual}, against ${change?.other} ${IN_RERUN}`
     return change?.isWorse ? [{ text, row, atUs }] : []
   })
 }

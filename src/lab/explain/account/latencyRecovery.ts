@@ -1,5 +1,6 @@
 // Says when latency recovered from a fault that had raised it.
 
+import { joinWithAnd } from '../../../kit/explain/obstacles.ts'
 import { percentile } from '../../../kit/metrics/metric.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isDegradation } from './actions.ts'
@@ -30,8 +31,16 @@ interface Window {
 /** Finds the first window after the fault's end that is no slower than in a rerun without the fault. */
 export function findRecoveryAfter(blame: Blame, fault: Action, lastUs: number): Consequence | null {
   if (fault.untilUs - fault.atUs > MAX_FAULT_US) return null
-  for (const window of compareWindows(blame, fault, fault.untilUs, lastUs))
-    if (window.isNormal) return describeWindow(blame, fault, window, window.untilUs)
+  // A rerun that is still recovering from an overlapping fault is no standard for normal latency.
+  const faults = blame.suspects.filter(
+    ({ atUs, untilUs }) =>
+      atUs < untilUs &&
+      fault.atUs < untilUs &&
+      untilUs <= fault.untilUs &&
+      fault.untilUs - atUs <= MAX_FAULT_US,
+  )
+  for (const window of compareWindows(blame, faults, fault.untilUs, lastUs))
+    if (window.isNormal) return describeWindow(blame, faults, window, window.untilUs)
   return null
 }
 
@@ -48,16 +57,21 @@ export function findRecoveryDuring(
   if (!blame.system.isSampled || isDegradation(fault)) return null
   const startUs = fault.atUs - (fault.atUs % SECOND_US)
   let calm: Window[] | null = null
-  for (const window of compareWindows(blame, fault, startUs, Math.min(lastUs, fault.untilUs))) {
+  for (const window of compareWindows(blame, [fault], startUs, Math.min(lastUs, fault.untilUs))) {
     if (window.isNormal && !window.hasFailures) calm?.push(window)
     else calm = []
     if (calm !== null && calm.length >= 2 && window.untilUs > toldUs)
-      return describeWindow(blame, fault, calm[0]!, window.untilUs)
+      return describeWindow(blame, [fault], calm[0]!, window.untilUs)
   }
   return null
 }
 
-function* compareWindows(blame: Blame, fault: Action, startUs: number, lastUs: number): Generator<Window> {
+function* compareWindows(
+  blame: Blame,
+  removed: readonly Action[],
+  startUs: number,
+  lastUs: number,
+): Generator<Window> {
   const { log, oracle, system } = blame
   const windowUs = system.isSampled ? SECOND_US : SPARSE_WINDOW_US
   const endUs = Math.min(lastUs, startUs + MAX_WAIT_US)
@@ -67,7 +81,7 @@ function* compareWindows(blame: Blame, fault: Action, startUs: number, lastUs: n
     fromUs += SECOND_US
   ) {
     const untilUs = fromUs + windowUs
-    const rerun = oracle.reruns.runEdited({ removed: [fault] }, 'events', untilUs)
+    const rerun = oracle.reruns.runEdited({ removed }, 'events', untilUs)
     const [actualUs, otherUs] = [log, rerun].map((each) => measure(blame, each, fromUs, untilUs))
     if (!actualUs || !otherUs) continue
     const isNormal = PERCENTILES.every(
@@ -79,7 +93,7 @@ function* compareWindows(blame: Blame, fault: Action, startUs: number, lastUs: n
 
 function describeWindow(
   { log, system }: Blame,
-  fault: Action,
+  faults: readonly Action[],
   { fromUs, untilUs, actualUs, otherUs }: Window,
   knownUs: number,
 ): Consequence {
@@ -87,7 +101,8 @@ function describeWindow(
   const shown = PERCENTILES.slice(0, system.isSampled ? 2 : 1)
   const actual = shown.map(({ name }, i) => `${name} was ${milliseconds(actualUs[i]!)} ms`).join(' and ')
   const other = shown.map((_, i) => `${milliseconds(otherUs[i]!)} ms`).join(' and ')
-  const text = `Latency had recovered: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${actual}, against ${other} without the fault at ${milliseconds(fault.atUs)} ms`
+  const times = [...new Set(faults.map(({ atUs }) => `${milliseconds(atUs)} ms`))]
+  const text = `Latency had recovered${knownUs > untilUs ? ' earlier' : ''}: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${actual}, against ${other} without the ${faults.length > 1 ? 'faults' : 'fault'} at ${joinWithAnd(times)}`
   const { row, atUs } = log.ticks.between(knownUs, knownUs)[0] ?? log.tickAt(knownUs)!
   return { text, tone: 'event', topic: 'aftermath', isState: true, isPolled: true, row, atUs }
 }

@@ -13,6 +13,7 @@ import {
   isLate,
   isOfOtherKind,
   isStallOnly,
+  listComparable,
   listSuccesses,
   MIN_CALM_US,
   wasSpared,
@@ -243,7 +244,7 @@ function findFirstSuccess(
 ): (Episode & { readonly success: Success }) | undefined {
   const [first] = episodes
     .flatMap(({ cause, client, harms }) => {
-      const [success] = listSuccesses(log, client, harms[0]!.seenUs, lastUs)
+      const [success] = listComparable(log, { cause, client, harms }, harms[0]!.seenUs, lastUs)
       return success === undefined ? [] : [{ cause, client, harms: harms.slice(0, 1), success }]
     })
     .sort((a, b) => a.success.row - b.success.row)
@@ -280,7 +281,7 @@ function findRecovery(
   )
   const maxLatencyUs = wasServed && isStallOnly(episode) ? STALL_MARGIN_US : Number.POSITIVE_INFINITY
   const lateRow = wasServed ? harms.reduce((last, { wait }) => Math.max(last, wait?.endRow ?? -1), -1) : -1
-  const successes = listSuccesses(log, client, fromUs, lastUs)
+  const successes = listComparable(log, episode, fromUs, lastUs)
   const isNormal = ({ row, seenUs, latencyUs }: Success) =>
     row > lateRow && latencyUs < maxLatencyUs && !isBlocked(seenUs)
   return successes.find(

@@ -6,7 +6,7 @@ import { milliseconds } from '../../../kit/system/words.ts'
 import type { Action } from './actions.ts'
 import { isBlocked } from './attempts.ts'
 import type { Ranked } from './consequences.ts'
-import { type Episode, endsWithStall, isLate, isOfOtherKind, listSuccesses } from './episodes.ts'
+import { type Episode, endsWithStall, isLate, isOfOtherKind, listComparable } from './episodes.ts'
 import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, type Success } from './findings.ts'
 import { SECOND_US } from './replay.ts'
 
@@ -66,7 +66,7 @@ function findSampledEnd(log: FindingLog, { client, harms, success, owner }: Reco
 /** Distinguishes the end of an outage from the end of a period in which only some requests were harmed. */
 export function describeChange(log: FindingLog, episode: Episode, success: Success): string | null {
   const { client, harms } = episode
-  const answers = listSuccesses(log, client, harms[0]!.seenUs, success.seenUs - 1)
+  const answers = listComparable(log, episode, harms[0]!.seenUs, success.seenUs - 1)
   const earlier =
     client && answers.find((each) => !isOfOtherKind(harms, each) && isUnharmedSince(log, each, success))
   // Timely answers are no recovery if they were wrong, and the end of the wrong answers has its own line.

@@ -34,7 +34,7 @@ export function describeInterrupted(system: Wording, operation: Operation, world
   const request = nameRequest(system, operation)
   const own = outcome === 'ok' ? system.words.fate?.(operation, world) : null
   const clause = own ?? asClause(describeReply(system, operation, world).text, world.nodes)
-  return `Outcome of ${client}’s interrupted ${request}: ${clause}`
+  return `Outcome of ${client}’s pending ${request}: ${clause}`
 }
 
 export function describeLateAnswer({ client, invokedUs }: Operation, server: string, world: World): string {

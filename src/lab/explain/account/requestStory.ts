@@ -136,9 +136,14 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
       ? chooseDelays(notable, obscurity)
       : findEarlierCause(notable, sampled, verdict.reason)
   const reasons = [...delays.map(({ text }) => text), ...(verdict ? [verdict.reason] : [])]
+  const isVague = verdict === undefined && blocked.length === 0 && !delays.some(mentionsFault)
+  const relay = isVague ? attempts.findLostRelay(row) : undefined
   if (blocked.length + reasons.length === 0) return undefined
+  const loss =
+    relay &&
+    `For this request, ${relay.from} sent a message that never reached ${relay.to} (${relay.obstacle!.label}).`
   return {
-    text: [...formatStory(wait, blocked, verdict, delays), hasEnded && wait.answer?.text]
+    text: [...formatStory(wait, blocked, verdict, delays), loss, hasEnded && wait.answer?.text]
       .filter(Boolean)
       .join(' '),
     reasons,

@@ -73,6 +73,8 @@ export class RequestWatch implements MessageListener {
   private sender: string | undefined
   /** The messages of the current event. A client may send a request before it records the operation. */
   private readonly sent: Flight[] = []
+  /** The id of the message that the current event delivered. */
+  private delivered: number | undefined
 
   constructor(system: System, world: World, log: FindingLog) {
     this.system = system
@@ -105,8 +107,8 @@ export class RequestWatch implements MessageListener {
     this.sender = sender
     const { history } = this.world
     for (; this.seen < history.length; this.seen++) this.begin(history[this.seen]!, isIntervention)
-    if (this.sent.length > 0)
-      for (const flight of this.sent.splice(0)) this.attemptsOf(flight, flight.from)?.send(flight, this.world)
+    if (this.sent.length > 0) this.record(this.sent.splice(0))
+    this.delivered = undefined
     if (this.pending.length === 0) return
     let hasEnded = false
     for (const each of this.pending) hasEnded = this.check(each) || hasEnded
@@ -117,12 +119,25 @@ export class RequestWatch implements MessageListener {
     this.sent.push(flight)
   }
 
+  private record(flights: readonly Flight[]): void {
+    const { delivered, world, log } = this
+    for (const flight of flights) this.attemptsOf(flight, flight.from)?.send(flight, world)
+    if (delivered === undefined || this.system.isSampled) return
+    const relayed = flights.filter(({ from, to }) => !log.clients.has(from) && !log.clients.has(to))
+    for (const { operation } of this.pending)
+      log.waits.get(operation.id)?.attempts.relay(delivered, relayed, world.row)
+  }
+
   deliver(flight: Flight): void {
+    this.delivered = flight.id
     this.attemptsOf(flight, flight.from, flight.to)?.deliver(flight, this.world.row)
   }
 
   lose(flight: Flight, reason: LossReason, fault: string | null): void {
     this.attemptsOf(flight, flight.from, flight.to)?.lose(flight, this.world.row, reason, fault)
+    if (this.system.isSampled) return
+    for (const { operation } of this.pending)
+      this.log.waits.get(operation.id)?.attempts.loseRelay(flight, this.world.row, reason, fault)
   }
 
   /**
@@ -191,12 +206,12 @@ export class RequestWatch implements MessageListener {
   }
 
   private waitOf(operation: Operation): Wait {
-    const { id, client, key, invokedRow: startRow, invokedUs } = operation
+    const { id, client, key, level, invokedRow: startRow, invokedUs } = operation
     if (!this.log.waits.has(id)) {
       const name = nameRequest(this.system, operation)
       const request = { client, invokedUs }
       const isRead = operation.f === 'read'
-      const about = { name, key, isRead, isNameShared: this.system.words.sharesRequestNames === true }
+      const about = { name, key, level, isRead, isNameShared: this.system.words.sharesRequestNames === true }
       this.log.waits.set(id, { request, ...about, startRow, attempts: new Attempts(), delays: [] })
     }
     return this.log.waits.get(id)!

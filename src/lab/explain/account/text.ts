@@ -49,7 +49,7 @@ function formatLines(lines: readonly Consequence[], formatTime: (us: number) => 
 function formatEnd(line: Consequence, formatTime: (us: number) => string): string {
   const [, end] = formatPeriod(line, formatTime)
   if (line.topic === 'outage' || end === undefined) return ''
-  return ` (${line.topic === 'recovery' ? 'for the last client' : 'the last'} at ${end} ms)`
+  return ` (${line.tone === 'harm' ? 'the last at' : line.topic === 'recovery' ? 'for the last client at' : 'all by'} ${end} ms)`
 }
 
 /**

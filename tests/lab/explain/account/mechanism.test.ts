@@ -18,7 +18,7 @@ test.each([
   ],
   [
     'mid-write-fate-untold',
-    /Outcome of c1’s interrupted write x=4: the client retried, and n3 committed it in term 2/,
+    /Outcome of c1’s pending write x=4: the client retried, and n3 committed it in term 2/,
   ],
   ['local-read-redirected', /got no reply from n5 \(unreachable\)\.\n.*c1 retried at n1 and got x=5/],
   ['paxos-forgot-value', /forgotten ballot 3, but still had r2=30/],

@@ -209,7 +209,9 @@ test('a slowdown that affects only writes is reported', async () => {
   session.inject({ kind: 'slowDisk', node: 'n4', syncUs: 50_000 })
   expect((await explain(play(session, '9000')))('latency').at(-1)).toMatchObject({
     under: 'You slowed n4’s disk to 50 ms per fsync',
-    text: expect.stringMatching(/became slower: their p50 in the first 1,500 ms was 1\d\d ms/),
+    text: expect.stringMatching(
+      /became slower: the p50 of those that finished in the 1,500 ms after this action was 1\d\d ms/,
+    ),
   })
 })
 

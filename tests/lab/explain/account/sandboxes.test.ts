@@ -190,7 +190,7 @@ test('paxos: an adopted value, a minority and a majority of crashed acceptors', 
   expect(await run('paxos', IDLE, script)).toMatchInlineSnapshot(`
     [
       "You wrote x=1 as c1 → c1 had no result within the client timeout → c1 had retried at p2. Chosen: 3 of 3 acceptors accepted it",
-      "You crashed p1 → x=1 was chosen when a1 and a3 accepted it, but p1 was down and could not tell the client → p2 adopted x=1, which p1 had proposed → c1 timed out on p1 and retried at p2 → 1 request waited past the client timeout → Outcome of c1’s interrupted write x=1: it succeeded, and the value was chosen at 1,110 ms → Requests from c1 succeeded again",
+      "You crashed p1 → x=1 was chosen when a1 and a3 accepted it, but p1 was down and could not tell the client → p2 adopted x=1, which p1 had proposed → c1 timed out on p1 and retried at p2 → 1 request waited past the client timeout → Outcome of c1’s pending write x=1: it succeeded, and the value was chosen at 1,110 ms → Requests from c1 succeeded again",
       "You wrote x=2 as c2 → Declined: x=1 had been chosen",
       "You crashed a1 → No request failed: 2 of 3 acceptors still formed a majority",
       "You wrote y=3 as c2 → Chosen by a2 and a3, without a1",
