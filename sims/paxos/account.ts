@@ -228,8 +228,7 @@ function conditions(view: View): readonly Condition[] {
   const [proposers, acceptors] = [idsOf(view, 'proposer'), idsOf(view, 'acceptor')]
   const needed = quorumOf(view)
   const able = proposers.filter((id) => countReached(view, id) >= needed)
-  if (able.length === 0)
-    return [stuck('noMajority', `${describeOutage(view, needed)}, so no value [can|could] be chosen`)]
+  if (able.length === 0) return [stuck('noMajority', describeOutage(view, needed))]
   const stranded = strandedClients(view, able, 'a proposer with a majority')
   const reached = Math.min(...able.map((id) => countReached(view, id)))
   const others = proposers.filter((id) => !able.includes(id))
@@ -306,12 +305,18 @@ function describeOutage(view: View, needed: number): string {
   const proposers = idsOf(view, 'proposer').filter(isRunning)
   const isReached = (id: NodeId) => proposers.some((from) => canTalk(view, from, id))
   const hasUnreached = proposers.length > 0 && !acceptors.filter(isRunning).every(isReached)
-  if (running === 0) return 'No acceptor [is|was] available'
+  const result = 'so no value [can|could] be chosen'
+  if (running === 0) return `No acceptor [is|was] available, ${result}`
   if (running < needed && !hasUnreached)
-    return `Only ${running} of ${pluralize(acceptors.length, 'acceptor')} ${running > 1 ? '[are|were]' : '[is|was]'} available`
-  return proposers.length > 0
-    ? 'No proposer [can|could] reach a majority of the acceptors'
-    : 'No proposer [is|was] running'
+    return `Only ${running} of ${pluralize(acceptors.length, 'acceptor')} ${running > 1 ? '[are|were]' : '[is|was]'} available, ${result}`
+  if (proposers.length === 0) return `No proposer [is|was] running, ${result}`
+  // An acceptor whose replies are lost still accepts proposals, so a value can be chosen unnoticed.
+  const isHeard = proposers.some(
+    (from) => acceptors.filter((id) => isRunning(id) && !isCut(view, from, id)).length >= needed,
+  )
+  return isHeard
+    ? 'No proposer [can|could] hear from a majority of the acceptors, so none [can|could] finish a ballot'
+    : `No proposer [can|could] reach a majority of the acceptors, ${result}`
 }
 
 function findDuel({ nodes, settings }: View, able: readonly NodeId[]): readonly Condition[] {

@@ -112,8 +112,15 @@ export function describeDeath(
   if (isKnownCrash(view, node, member)) return null
   const alarms = view.truth.falseAlarms.filter((each) => each.member === member)
   const again = alarms.length > 1 && kit.haltedStatusOf(view, member) !== 'down' ? ' again' : ''
+  const claim = view.truth.members[node]?.sources[member]?.claim
+  const isRepeat =
+    alarms.length > 0 && alarms.at(-1)!.row < view.row && kit.haltedStatusOf(view, member) !== 'down'
+  const cause = isRepeat && claim && explainFailedProbe(claim, view)
   return {
     topic: `dead ${member}${again}`,
+    ...(cause && {
+      mechanism: `It did so because ${cause}. ${member} had been declared dead elsewhere, so this is not counted as another false positive.`,
+    }),
     begins: `death ${member}`,
     text: `${node} declared ${member} dead${again}${describeOutdated(view, node, member)}`,
   }

@@ -166,7 +166,10 @@ function checkPoll(check: Check, consumer: kit.NodeId, { lastPoll, generation }:
         truth.reprocessed,
         world,
         'Offsets are committed after processing, so delivery is at least once.',
-        { mechanism: explainRepeat(log.reader, { id: consumer, isDeposed }) },
+        {
+          mechanism:
+            explainRepeat(log.reader, { id: consumer, isDeposed }) + explainLostCommit(world, log.reader.id),
+        },
       )
       report.note('reprocessed', formatRecord(entry))
     } else {
@@ -211,6 +214,12 @@ function explainRepeat(first: TrueLog['reader'], second: TrueLog['reader']): str
   return deposed
     ? `${deposed.id} had missed a rebalance and kept reading, so it processed the same records as the new owner.`
     : `${second.id} took over at the last committed offset, but ${first.id} had already processed records beyond it.`
+}
+
+function explainLostCommit(world: Check['world'], reader: kit.NodeId): string {
+  const isCutOff =
+    kit.haltedStatusOf(world, reader) === null && kit.isCut(world, reader, controllerOf(world).id)
+  return isCutOff ? ` ${reader} was cut off, and could not commit its offset.` : ''
 }
 
 function checkOrder(check: Check, entry: Entry, log: TrueLog): void {

@@ -196,11 +196,16 @@ function explainLateReplies(operation: Operation, coordinator: NodeId, view: Pas
   const { home, absent, ...sizes } = quorumOf(operation, coordinator, view)
   const reached = home.filter((id) => !absent.includes(id)).sort()
   const distant = reached.filter((id) => id !== coordinator && hasLatencyBetween(view, coordinator, id))
-  // A slow disk delays only the phase that writes.
+  // A slow disk delays only the phase that writes, which for a read is the write-back.
   const slow = [...new Set([coordinator, ...reached])].filter((id) =>
     isSlow(view, id)
       ? isAmongSlowest(id, [coordinator, ...reached], view)
-      : operation.outcome === 'unknown' && slownessText(view, id) !== null,
+      : operation.outcome === 'unknown'
+        ? slownessText(view, id) !== null
+        : operation.f === 'read' &&
+          view.settings.writeBack &&
+          id !== coordinator &&
+          isDiskTooSlow(id, operation, view),
   )
   const causes = [
     ...slow.map((id) => (isSlow(view, id) ? `${id} was slow` : `${id} had a slow disk`)),

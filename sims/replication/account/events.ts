@@ -87,7 +87,7 @@ export function describeLeaseWait(why: Reason, view: View): AccountEvent | null 
   )
   if (late === undefined) return null
   const text = `${id} had to wait until ${late} answered or its lease had expired`
-  const mechanism = `${late} had not confirmed the fence yet: ${describeSlowness(view, late, id)}.`
+  const mechanism = `${id} had fenced the group to reconfigure it, and ${late} had not confirmed the fence yet: ${describeSlowness(view, late, id)}.`
   const joining = listNodes(memory?.change?.joining ?? [])
   return joining
     ? {
@@ -199,12 +199,16 @@ export function describeMembership(manager: NodeId, view: View): AccountEvent | 
 /** A member is removed if it stopped acknowledging writes, which has its own line, or did not answer the fence. */
 function explainRemoval(manager: NodeId, removed: readonly NodeId[], view: View): string | null {
   const { latest } = view.truth.groupChanges
-  if (removed.length === 1 && latest?.why === 'memberSilent')
+  if (removed.length === 1 && latest?.why === 'memberSilent' && latest.quietest === removed[0])
     return explainSuspicion(removed[0]!, view).mechanism ?? `${manager} had stopped hearing from it.`
   const silent = removed.filter((id) => !latest?.leaving.includes(id))
+  const start =
+    latest?.why === 'memberSilent' && !removed.includes(latest.quietest)
+      ? `${manager} had fenced the group because ${latest.quietest} was silent, but ${latest.quietest} answered in time. `
+      : ''
   return silent.length === 0
     ? null
-    : `${manager} had no answer from ${silent.join(' or ')} by the time it chose the new group.`
+    : `${start}${manager} had no answer from ${silent.join(' or ')} by the time it chose the new group.`
 }
 
 /** Reports the connected replicas that have stayed outside the group for longer than rejoining normally takes. */

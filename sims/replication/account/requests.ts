@@ -74,15 +74,20 @@ function explainDeposedPrimary({ id, client, invokedUs }: Operation, view: View)
 }
 
 /** Explains why neither another replica nor a failover helps a client that is cut off from a healthy primary. */
-function explainHiddenPrimary({ client, level, invokedUs }: Operation, view: View): string | null {
+function explainHiddenPrimary(
+  { id: operation, client, level, invokedUs }: Operation,
+  view: View,
+): string | null {
   const { chief, promotedUs } = view.truth
   if (level === 'eventual' || view.settings.protocol === 'chain' || promotedUs > invokedUs) return null
   const manager = nodesRunning(view.nodes, 'master')[0]!.id
   const throughout = faultsDuring(view, invokedUs, view.nowUs)
   const isHidden = [faultsDuring(view, invokedUs), view].every((then) => !canTalk(then, client, chief))
   const hasOthers = nodesRunning(view.nodes, 'replica').some(({ id }) => canTalk(throughout, client, id))
+  const isRejected = view.truth.clients.some((memo) => memo?.rejection?.operation === operation)
+  const rejection = isRejected ? `A replica that ${client} could reach rejected it. ` : ''
   return isHidden && hasOthers && canTalk(throughout, chief, manager)
-    ? `only the primary, ${chief}, could serve it, and ${chief} was cut off from ${client}. ${manager} still heard from ${chief}, and saw no reason to fail over`
+    ? `only the primary, ${chief}, could serve it, and ${chief} was cut off from ${client}. ${rejection}${manager} still heard from ${chief}, and saw no reason to fail over`
     : null
 }
 

@@ -15,6 +15,8 @@ export interface Trigger {
   readonly isChain: boolean
   /** The members that were reported as failing to acknowledge entries. */
   readonly leaving: readonly NodeId[]
+  /** The member that the failover manager had not heard from for longest. */
+  readonly quietest: NodeId
   /** The change ended in a forced promotion. */
   readonly isForced?: true
 }
@@ -46,7 +48,17 @@ export function watchMaster(changes: GroupChanges, { disk, memory }: Master, now
     changes.requested = { replica: memory.wanted, epoch: disk.epoch }
   if (memory?.change && trigger?.epoch !== disk.epoch) {
     const { why, leaving } = memory.change
-    changes.trigger = { epoch: disk.epoch, why, atUs: nowUs, members, isChain: shape === 'chain', leaving }
+    const heardUs = (id: NodeId) => memory.heardUs[id] ?? 0
+    const quietest = members.reduce((a, b) => (heardUs(b) < heardUs(a) ? b : a))
+    changes.trigger = {
+      epoch: disk.epoch,
+      why,
+      atUs: nowUs,
+      members,
+      isChain: shape === 'chain',
+      leaving,
+      quietest,
+    }
   } else if (trigger?.epoch === current.epoch) {
     for (const id of trigger.members) if (!members.includes(id)) changes.removals[id] = { ...trigger }
     const isForced = memory?.forcedEpoch === current.epoch

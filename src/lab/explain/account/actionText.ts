@@ -99,11 +99,16 @@ function describeTell({ order, node }: Extract<Command, { kind: 'tell' }>, conte
   return words.order?.(order, node) ?? describeOrder(order, isRequest ? null : node)
 }
 
+/** Matches the name of a cut that blocks everything to, or everything from, one node. */
+const ONE_WAY = /^(?:(\S+) hears nothing|(\S+) not heard)$/
+
 function describeCommand(command: Command, context: ActionContext): string {
   if (command.kind === 'cut') return describeCut(command, context)
   const healed =
     command.kind === 'heal' && command.fault !== undefined ? context.names.fault(command.fault) : null
   if (healed?.kind === 'cut' && nameLink(healed) !== null) return `restored ${nameLink(healed)}`
+  const [, deaf, mute] = (healed?.kind === 'cut' && ONE_WAY.exec(healed.name)) || []
+  if (deaf ?? mute) return `unblocked the messages ${deaf ? 'to' : 'from'} ${deaf ?? mute}`
   if (healed?.kind === 'cut')
     return `healed the partition${context.isOtherCutActive ? ` “${cutTitle(healed.name)}”` : ''}`
   if (healed?.kind === 'clock') return `corrected ${healed.node}’s clock`
@@ -122,7 +127,7 @@ function describeCut({ name, links }: Cut, context: ActionContext): string {
     const ids = side.split(/, | and /)
     return `cut off ${nameNodes(ids, context)}${ids.length > 1 ? ' from the rest' : ''}`
   }
-  const [, deaf, mute] = /^(?:(\S+) hears nothing|(\S+) not heard)$/.exec(name) ?? []
+  const [, deaf, mute] = ONE_WAY.exec(name) ?? []
   if (deaf ?? mute)
     return `blocked all messages ${deaf ? 'to' : 'from'} ${nameNodes([deaf ?? mute!], context)}`
   const link = nameLink({ links })

@@ -34,7 +34,10 @@ export function describeAftermath(
   return [
     ...ended.flatMap(({ fault, harm }) => {
       const continued = describeContinued(subject, repair, fault, harm)
-      return continued ? [continued, ...describeEndOfLosses(blame.log, harm, playheadUs)] : []
+      const wasRecurring =
+        harm.findings[0]!.row !== harm.findings.at(-1)!.row && harm.findings.at(-1)!.atUs < repair.atUs
+      const end = continued || wasRecurring ? describeEndOfLosses(blame.log, repair, harm, playheadUs) : []
+      return continued ? [continued, ...end] : end
     }),
     ...(stale && !system.isSampled ? describeFreshReads(blame.log, repair, stale) : []),
   ]
@@ -81,13 +84,14 @@ function describeContinued(
   return { ...line, tone: 'event', topic: 'aftermath', isState: true }
 }
 
-/** A repair that is followed by a lost write would otherwise seem not to have worked. */
+/** Without this, a repair would seem to have made no difference to a series of lost writes. */
 function describeEndOfLosses(
   log: FindingLog,
+  repair: Action,
   { line, findings }: PlacedHarm,
   playheadUs: number,
 ): readonly Consequence[] {
-  const fromUs = findings.at(-1)!.seenUs
+  const fromUs = Math.max(repair.atUs, findings.at(-1)!.seenUs)
   const untilUs = fromUs + TOLERANCE_US
   if (line.topic !== 'lostWrites' || untilUs + TICK_US > playheadUs) return []
   const isLoss = ({ topic }: Finding) => topic.startsWith('lostWrites')
@@ -96,7 +100,7 @@ function describeEndOfLosses(
     .some(({ f, isDeclined }) => f !== 'read' && !isDeclined)
   if (!hasWrites || log.countAll(isLoss, fromUs + 1, untilUs) > 0) return []
   const { row, atUs } = log.tickAt(untilUs + TICK_US)!
-  const text = `Writes succeeded, and no more were lost, in the ${milliseconds(Math.min(TOLERANCE_US, atUs - fromUs))} ms after the last loss`
+  const text = `Writes succeeded, and no more were lost, in the ${milliseconds(Math.min(TOLERANCE_US, atUs - fromUs))} ms after ${fromUs === repair.atUs ? 'this action' : 'the last loss'}`
   return [{ text, tone: 'event', topic: 'aftermath', isState: true, isPolled: true, row, atUs }]
 }
 

@@ -138,7 +138,11 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon): reado
   const { topic, tone, text } = first
   const length = lengthAtRow(series, Math.max(first.row, horizon.playheadRow))
   const alike = series.items.slice(0, Math.min(length, MAX_SUBJECTS)).filter((each) => each.text === text)
-  const mechanism = [first.mechanism, describeRecurrence(alike)].filter(Boolean).join(' ')
+  const latest = series.items[length - 1]!
+  const recurrence = describeRecurrence(
+    length > MAX_SUBJECTS && latest.text === text ? [...alike, latest] : alike,
+  )
+  const mechanism = [first.mechanism, recurrence].filter(Boolean).join(' ')
   const start = {
     tone,
     topic,
@@ -156,7 +160,8 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon): reado
     text: `${listSubjects(some)} ${text}`,
     row: some[0]!.row,
     atUs: some[0]!.atUs,
-    ...until(some[0]!, some.at(-1)!),
+    // An end time would deny the later cases.
+    ...(recurrence === null && until(some[0]!, some.at(-1)!)),
   })
   // One line for "n1 and n3 stepped down" would hide that n3 was elected in between.
   const beganLater = (each: Finding) => (findFirstStep(log, [], each)?.row ?? 0) > first.row

@@ -127,8 +127,8 @@ function groupByKind(harms: readonly Finding[]): Map<string, Finding[]> {
 }
 
 function describeLater(line: Consequence): Consequence {
-  const explanation = 'The fault had ended by then, so it left a backlog or only shifted the timing.'
-  return { ...line, text: `${line.text}, after the recovery`, explanation }
+  const explanation = 'The fault left a backlog, or only shifted the timing.'
+  return { ...line, text: `${line.text}, after the fault had ended`, explanation }
 }
 
 function describeTotal(kind: string, findings: readonly Finding[], count: number, isPart = false): string {

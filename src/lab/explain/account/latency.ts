@@ -92,7 +92,7 @@ export function findLatencyChange(
     const times = [...new Set(later.map(({ atUs }) => `${milliseconds(atUs)} ms`))]
     const overlap =
       later.length > 0 &&
-      `Both runs include the ${later.length > 1 ? 'actions' : 'action'} at ${joinWithAnd(times)}.`
+      `Both runs include the other ${later.length > 1 ? 'actions' : 'action'} at ${joinWithAnd(times)}.`
     const mechanism = [change.mechanism, overlap].filter(Boolean).join(' ')
     const { isSlowdown = false, ...line } = change
     return {

@@ -16,6 +16,7 @@ import type { Reruns } from './reruns.ts'
 
 /** Each tested fault costs one short rerun per harmed request. */
 const MAX_TESTED = 4
+const SETTLED_US = 1_000_000
 const COMMAND_EFFECT_US = 1_000_000
 /** Requests are tested only this soon after a fault. In a longer outage, they keep the cause that `Oracle` finds. */
 export const MAX_AGE_US = 20_000_000
@@ -106,10 +107,12 @@ export function isUnhindered(log: FindingLog, suspects: readonly Action[], findi
     (each) => each.client === request.client && each.seenUs <= request.invokedUs,
   )
   if (previous === undefined) return false
+  // Once every fault has been over for a while, the request cannot have met what blocked the client's previous ones.
+  const isSettled = suspects.every((each) => each.atUs > seenUs || isLongOver(each, request))
   return (
     active.every((each) => each.atUs < previous.atUs && !isMentioned(each)) &&
     log.ticks
-      .between(previous.atUs, seenUs)
+      .between(isSettled ? request.invokedUs : previous.atUs, seenUs)
       .every(({ blocking }) => blocking.every(({ isPartial }) => isPartial))
   )
 }
@@ -148,8 +151,13 @@ function lingerUs({ interventions }: Action): number {
   return Math.max(...interventions.map(({ do: each }) => (each.kind === 'slowDisk' ? each.syncUs : 0)))
 }
 
-/** True if the request began after its client had been served normally again since the end of `fault`. */
-export function isAfterRecovery(log: FindingLog, fault: Action, { wait, topic }: Finding): boolean {
+function isLongOver(fault: Action, { invokedUs }: Request): boolean {
+  return fault.untilUs + lingerUs(fault) + SETTLED_US <= invokedUs
+}
+
+/** True if the request began after `fault` had ended, and after the system was seen to work again. */
+export function isAfterRecovery(log: FindingLog, fault: Action, finding: Finding): boolean {
+  const { wait, topic } = finding
   if (wait !== undefined && log.tickAt(wait.request.invokedUs)?.blocking.length) return false
   if (
     wait === undefined ||
@@ -157,6 +165,8 @@ export function isAfterRecovery(log: FindingLog, fault: Action, { wait, topic }:
     wait.request.invokedUs <= fault.untilUs + lingerUs(fault)
   )
     return false
+  const isNewFailure = requestHarmOf(finding) === 'errors' && isLongOver(fault, wait.request)
+  if (isNewFailure && isUnhindered(log, [fault], finding)) return true
   const since = log.successes.between(fault.untilUs, wait.request.invokedUs)
   // Ordinary contention can make a request wait, so for a mere wait any answer well before it counts.
   const isLongAgo = (us: number) =>

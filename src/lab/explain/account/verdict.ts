@@ -141,7 +141,7 @@ function describeSafety(blame: Blame, action: Action, tick: Tick): string | null
   if (log.countAll(({ tone }) => tone === 'harm', atUs, tick.seenUs) > 0) return `${UNHARMED}${because}`
   const since =
     log.countAll((first) => requestHarmOf(first) === 'errors', 0, atUs) > 0 && isRepair(action)
-      ? ' after this'
+      ? ' since this action'
       : ''
   return hasTraffic ? `${NO_FAILURE}${since}${because}` : (reason ?? 'No client was affected')
 }

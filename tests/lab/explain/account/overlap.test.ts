@@ -153,7 +153,7 @@ test('a deadlock long after a restart is kept apart from the outage', async () =
   const about = await explain(play(session, '4000 restart BankB; 6500 c1 audit; 9000'))
   expect(about('errors').map(({ text }) => text)).toEqual([
     '2 requests failed',
-    '2 requests failed, after the recovery',
+    '2 requests failed, after the fault had ended',
   ])
   expect(about('recovery')).toMatchObject([
     { under: 'You restarted BankB', text: 'Requests succeeded again' },
