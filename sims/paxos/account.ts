@@ -329,12 +329,9 @@ function findDuel({ nodes, settings }: View, able: readonly NodeId[]): readonly 
     )
   const rivals = losing.filter(({ key }) => key === losing[0]!.key).map(({ id }) => id)
   if (rivals.length < 2) return []
-  return [
-    stuck(
-      'duel',
-      `${listNodes(rivals)} [keep|kept] preempting each other’s ballots for ${losing[0]!.key} (livelock)`,
-    ),
-  ]
+  const text = `${listNodes(rivals)} [keep|kept] preempting each other’s ballots for ${losing[0]!.key} (livelock)`
+  const mechanism = 'Backoff is off, so each rejected proposer at once began a higher ballot.'
+  return [{ ...stuck('duel', text), ...(settings.backoffUs === 0 && { mechanism }) }]
 }
 
 /** Explains an answer from a proposer that had no quorum at any point of the request, as a clause. */

@@ -259,7 +259,7 @@ export function describeGossip(
     return {
       topic: 'misled',
       subject: member,
-      text: 'ended up wrongly listed as dead by members that believed gossip',
+      text: 'still got marked dead by members that heard an earlier accusation through gossip',
     }
   // A member that could not send has refuted already, and only now is it heard.
   const isHeard =

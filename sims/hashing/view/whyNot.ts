@@ -5,6 +5,7 @@ import {
   describeCut,
   type Fact,
   haltText,
+  hasLatencyBetween,
   isDisconnected,
   isMessageInFlight,
   joinWithAnd,
@@ -149,7 +150,9 @@ function databaseFacts(view: PictureView, cache: NodeId): readonly Fact[] {
 /** Explains an attempt that its coordinator dropped at its deadline. Random loss has its own explanation. */
 function deadlineFacts(view: PictureView, client: NodeId, memory: ClientMemory, task: Task): readonly Fact[] {
   const has = (kind: string) => view.faults.some(({ command }) => command.kind === kind)
-  if (!isAbandoned(view, task) || has('loss') || view.settings.lossProbability > 0) return []
+  // A replica's late reply does not revive the attempt, so only the client's own messages count.
+  const inFlight = view.inFlight.filter(({ from, to }) => from === client || to === client)
+  if (!isAbandoned({ ...view, inFlight }, task) || has('loss') || view.settings.lossProbability > 0) return []
   const key = task.names[0]!
   const coordinator = targetOf(memory, key, task)
   const op = coordinator && nodeNamed(view, coordinator, 'store').memory?.timedOut?.[client]
@@ -191,7 +194,13 @@ function explainTransit(view: PictureView, client: NodeId, task: Task): string {
     return attempts > 0
       ? `An earlier attempt timed out, and ${client} is retrying`
       : 'The request or its reply is in flight'
-  return `The network is slow${f === 'write' ? ', and a write needs two round trips: one for the version and one for the value' : ''}`
+  const hop = view.inFlight.find(
+    ({ from, to, message }) => isAbout(message, names[0] ?? '') && hasLatencyBetween(view, from, to),
+  )
+  const delay = hop
+    ? `A message from ${hop.from} to ${hop.to} is crossing a slow link`
+    : 'The network is slow'
+  return `${delay}${f === 'write' ? ', and a write needs two round trips: one for the version and one for the value' : ''}`
 }
 
 function one(say: string, holds: boolean, rule: string | null): Answer {

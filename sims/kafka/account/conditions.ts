@@ -91,7 +91,9 @@ function describeCommits(view: View, replica: Replica): readonly kit.Condition[]
   const isAwaited = view.settings.acks === 'all'
   const min = minIsrOf(replica.state, view.settings)
   if (isr.length < min) {
-    const effect = isAwaited ? '[rejects|rejected] writes' : '[hides|hid] new records from consumers'
+    const effect = isAwaited
+      ? '[rejects|rejected] writes'
+      : '[cannot|could not] pass any new record on to consumers'
     const text = `${partition} ${effect}: it [has|had] ${kit.pluralize(isr.length, 'in-sync replica')}, and min.insync.replicas is ${min}`
     const missing = replicas.filter((id) => !isr.includes(id))
     const cause = {

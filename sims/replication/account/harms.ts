@@ -129,7 +129,7 @@ function describeDiscardedCopy(losses: readonly WrongOperation[], { nodes, truth
     if (!entry || id === truth.groupChanges.failover?.members[0]) continue
     const loss = losses.find(({ operation }) => operation === truth.writes[idOf(entry)]?.operation)
     if (loss !== undefined)
-      return ` ${id} had received ${loss.truth}, but rolled it back to match ${broken?.noFencing ? 'another' : 'the new'} primary.`
+      return ` ${id} had received ${losses.length > 1 ? `the log up to ${loss.truth}` : loss.truth}, but rolled it back to match ${broken?.noFencing ? 'another' : 'the new'} primary.`
   }
   return ''
 }

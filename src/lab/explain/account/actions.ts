@@ -102,7 +102,7 @@ export function isRepair({ interventions }: Pick<Action, 'interventions'>): bool
   return interventions.every(({ do: { kind } }) => kind === 'heal' || kind === 'restart' || kind === 'resume')
 }
 
-export function isOfKind({ interventions }: Action, kind: 'tell' | 'set'): boolean {
+export function isOfKind({ interventions }: Action, kind: 'tell' | 'set' | 'clock'): boolean {
   return interventions.every((each) => each.do.kind === kind)
 }
 

@@ -13,7 +13,8 @@ import { type Action, isEndedBy, isRepair, isSlight } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Subject } from './causes.ts'
 import type { Horizon } from './consequences.ts'
-import { type Finding, isSafetyHarm, requestHarmOf } from './findings.ts'
+import { listSuccesses } from './episodes.ts'
+import { type Finding, isSafetyHarm, requestHarmOf, type Success } from './findings.ts'
 import type { Consequence, ControlRun } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { RECOVERY } from './recoveryText.ts'
@@ -165,9 +166,12 @@ function describeReleased(
   const waits = listEndedHarms(actions, repair, harms).flatMap(({ wait }) =>
     wait !== undefined && wait.startRow < row ? wait : [],
   )
+  const untilUs = repair.atUs + SETTLE_US
+  const needsRepair = ({ client, atUs }: Success) =>
+    listSuccesses(blame.oracle.logWithout(repair, untilUs), client, atUs, atUs).length === 0
   const answers = blame.log.successes
-    .between(repair.atUs, repair.atUs + SETTLE_US)
-    .filter(({ wait }) => wait !== undefined && waits.includes(wait))
+    .between(repair.atUs, untilUs)
+    .filter((each) => each.wait !== undefined && waits.includes(each.wait) && needsRepair(each))
   const last = answers.at(-1)
   return last
     ? createVerdict(`${pluralize(answers.length, 'waiting request')} had been answered`, last)

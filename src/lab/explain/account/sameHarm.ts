@@ -29,8 +29,11 @@ export function recursWithout(reruns: Reruns, fault: Action, finding: Finding): 
   if (isViolation(finding)) return violationRecurs(reruns, fault, finding)
   const log = reruns.runEdited({ removed: [fault] }, detailOf(finding), seenUs + MAX_SHIFT_US)
   const period = [seenUs - MAX_SHIFT_US, seenUs + MAX_SHIFT_US] as const
-  // A system may give the same note another topic under other faults. If a repair changes the topic, that is its effect.
-  const hasSameNote = !isRepair(fault) && log.notes.between(...period).some((each) => each.note === note)
+  // A system may give the same note another topic under other faults. If a repair changes its text, that is its effect.
+  const isSameNote = (each: Finding) => note !== undefined && each.note === note && each.text === finding.text
+  const hasSameNote = isRepair(fault)
+    ? [...log.topics.values()].some((series) => series.between(seenUs, seenUs).some(isSameNote))
+    : log.notes.between(...period).some((each) => each.note === note)
   return hasSameNote || recursWith(reruns, { removed: [fault] }, finding)
 }
 

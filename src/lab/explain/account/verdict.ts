@@ -1,7 +1,7 @@
 // Builds the closing line for an action that caused no harm. The line either explains why the system kept working, or
 // says that the system was already stuck.
 
-import { type Action, isDegradation, isOfKind, isRepair } from './actions.ts'
+import { type Action, isDegradation, isEndedBy, isOfKind, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Horizon } from './consequences.ts'
 import { type FindingLog, isSafetyHarm, isViolation, requestHarmOf, type Tick } from './findings.ts'
@@ -136,7 +136,10 @@ function describeSafety(blame: Blame, action: Action, tick: Tick): string | null
   // A reason why the system works would mislead while it fails requests.
   if (log.countAll((first) => requestHarmOf(first) === 'errors', atUs, tick.seenUs) > 0) return null
   if (tick.isWaiting) return UNHARMED
-  const reason = findReason(log, action, tick)
+  // Who can reach whom says nothing about the repair of a clock.
+  const ended = blame.suspects.filter((each) => isEndedBy(each, action))
+  const isOfClock = ended.length > 0 && ended.every((each) => isOfKind(each, 'clock'))
+  const reason = isOfClock ? null : findReason(log, action, tick)
   const because = reason === null ? '' : `: ${lowerFirst(reason, blame.spec.nodes)}`
   if (log.countAll(({ tone }) => tone === 'harm', atUs, tick.seenUs) > 0) return `${UNHARMED}${because}`
   const since =
