@@ -252,6 +252,8 @@ export function describeGossip(
     return {
       topic: 'converged',
       text: 'All running members listed each other as alive again',
+      repeats: () => 'After further accusations, all running members listed each other as alive again',
+      isRepeatImportant: true,
       isRecovery: true,
     }
   if (kit.haltedStatusOf(view, member) !== null) return null

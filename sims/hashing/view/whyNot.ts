@@ -198,7 +198,7 @@ function explainTransit(view: PictureView, client: NodeId, task: Task): string {
     ({ from, to, message }) => isAbout(message, names[0] ?? '') && hasLatencyBetween(view, from, to),
   )
   const delay = hop
-    ? `A message from ${hop.from} to ${hop.to} is crossing a slow link`
+    ? `One of its messages is crossing the slow link from ${hop.from} to ${hop.to}`
     : 'The network is slow'
   return `${delay}${f === 'write' ? ', and a write needs two round trips: one for the version and one for the value' : ''}`
 }

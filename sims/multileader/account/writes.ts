@@ -116,7 +116,7 @@ function describeCausalGap(earlier: Write, later: Write, view: View): string {
     )
     .find((write) => stateAt(write) !== undefined && stateAt(write) !== 'paused')
   if (missed === undefined) return ''
-  return ` ${region} could not apply ${nameOf(earlier)} before the earlier ${nameOf(missed)}, which it missed while it was ${stateAt(missed)} and which nothing resends.`
+  return ` ${region} could not apply ${nameOf(earlier)} before ${regionOf(missed)}’s earlier ${nameOf(missed)}, which it missed while it was ${stateAt(missed)} and which nothing resends.`
 }
 
 /** Returns a sentence, with a leading space, about a clock offset that decided the winner. Empty if there was none. */

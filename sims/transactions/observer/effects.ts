@@ -53,6 +53,7 @@ interface Index {
 }
 
 const UNREPLICATED = 'Participants are not replicated, so they cannot recover what their disks lose.'
+const APPLIED_ANYWAY = 'Although it was reported as failed, at least one of its steps took effect'
 const UNCHECKED =
   'Checking for a duplicate before the work does not stop a retry that arrives while the first attempt is running.'
 
@@ -61,7 +62,7 @@ export function auditRequests(
 ): Record<'lost' | 'duplicated' | 'abortedButApplied' | 'overwrites', Incidents> {
   const index = indexOf(view.truth.ledger.changes)
   const explanation = view.settings.recognises === 'check' ? UNCHECKED : null
-  const [lost, duplicated, aborted]: [Incident[], EventRef[], EventRef[]] = [[], [], []]
+  const [lost, duplicated, aborted]: [Incident[], EventRef[], Incident[]] = [[], [], []]
   // Keep only the last operation for each request id. If a client crashes before syncing its request counter, it reuses
   // the id of the unsent request.
   const operations = new Map(view.history.map((each) => [view.truth.ledger.requests[each.id]!.request, each]))
@@ -72,7 +73,8 @@ export function auditRequests(
     const [first, second] = [nthApplication(effects, 0), nthApplication(effects, 1)]
     if (operation.outcome === 'ok' && missing !== undefined)
       lost.push({ ...lossOf(operation, missing), isPartial: first !== undefined })
-    if (operation.outcome === 'fail' && first !== undefined) aborted.push(notBeforeAnswer(first, operation))
+    if (operation.outcome === 'fail' && first !== undefined)
+      aborted.push({ ...notBeforeAnswer(first, operation), operation: operation.id, fate: APPLIED_ANYWAY })
     if (second !== undefined) duplicated.push(second)
     for (const effect of effects) overwrites.push(...effect.overwrites)
   }

@@ -18,6 +18,8 @@ export interface Incident extends EventRef {
   readonly variant?: string
   /** The id of the operation that was harmed. */
   readonly operation?: number
+  /** A sentence about that operation, which the account lists under it if the user sent it. */
+  readonly fate?: string
   /** Set if the operation made several updates, of which some survived. */
   readonly isPartial?: boolean
 }

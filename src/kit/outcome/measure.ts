@@ -79,7 +79,7 @@ function combine(traffic: Traffic, findings: Findings, stalls: readonly Silence[
 }
 
 function listHarms(
-  { errors, unknown = 0, overdue, slow }: Traffic,
+  { errors, unknown = 0, overdue, slow, longestOutageUs }: Traffic,
   findings: Findings,
   stalls: readonly Silence[],
   requests: number,
@@ -115,7 +115,7 @@ function listHarms(
       (n) => `${pluralize(n, 'request')} unanswered past the client timeout`,
     ),
     toHarm('slow', slow, (n) => `${pluralize(n, 'request')} delayed past the client timeout`),
-    toHarm('stalls', explain(stalled), () => describeStalls(stalls)),
+    toHarm('stalls', explain(stalled), () => describeStalls(stalls, longestOutageUs)),
   ].filter((harm) => harm !== null)
 }
 

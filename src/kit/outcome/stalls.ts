@@ -62,12 +62,16 @@ export function longestStallUs(stalls: readonly Silence[]): number {
 }
 
 /** Gives the times of the longest stall, so that it is not mistaken for an outage in which requests timed out. */
-export function describeStalls(stalls: readonly Silence[]): string {
+export function describeStalls(stalls: readonly Silence[], longestOutageUs: number): string {
   const lengthUs = longestStallUs(stalls)
   const { outageFromUs, untilUs } = stalls.find((each) => each.untilUs - each.outageFromUs === lengthUs)!
   const length = `${stalls.length > 1 ? 'up to ' : ''}${milliseconds(lengthUs)} ms`
   const period = `from ${milliseconds(outageFromUs)} to ${milliseconds(untilUs)} ms${stalls.length > 1 ? ' (the longest)' : ''}`
-  return `${pluralize(stalls.length, 'stall')} of ${length} within the client timeout: ${period}, clients waited and no request succeeded`
+  const scope =
+    longestOutageUs > lengthUs
+      ? ' (longer gaps due to late or failed requests are not counted as stalls)'
+      : ''
+  return `${pluralize(stalls.length, 'stall')} of ${length}: ${period}, clients waited and no request succeeded${scope}`
 }
 
 function longestUs(spans: readonly Span[]): number {

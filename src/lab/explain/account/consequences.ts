@@ -121,7 +121,7 @@ export function selectLines(
   ].slice(0, Math.max(responses + Math.min(MIN_BLOCKAGES, stuck.length), MAX_CONSEQUENCES - kept.length))
   // Within one event: what happened, the harm that it did, the harm's aftermath, and then the resulting state.
   const order = ({ isState, tone, topic, dueUs }: Consequence) =>
-    dueUs ? -1 : isState ? 3 : topic === 'fate' ? 2 : Number(tone === 'harm')
+    isState ? 3 : dueUs ? -1 : topic === 'fate' ? 2 : Number(tone === 'harm')
   return [...kept, ...chosen].sort((a, b) => a.row - b.row || order(a) - order(b))
 }
 
@@ -147,19 +147,16 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon): reado
     tone,
     topic,
     ...(mechanism && { mechanism }),
-    row: first.row,
-    atUs: first.atUs,
     ...(first.isCondition && { isState: true, isPolled: true }),
   }
   const rank = tone === 'stuck' ? 1 : first.isMinor ? 4 : MAJOR_RANK
   if (first.subject === undefined)
-    return [{ rank, line: { ...start, text } }, ...describeRepeats(series, horizon)]
+    return [{ rank, line: { ...start, text, ...placeOf(first) } }, ...describeRepeats(series, horizon)]
   const seen = new Set<string | undefined>()
   const named = alike.filter((each) => !seen.has(each.subject) && seen.add(each.subject))
   const lineOf = (some: readonly Finding[]) => ({
     text: `${listSubjects(some)} ${text}`,
-    row: some[0]!.row,
-    atUs: some[0]!.atUs,
+    ...placeOf(some[0]!),
     // An end time would deny the later cases.
     ...(recurrence === null && until(some[0]!, some.at(-1)!)),
   })
@@ -217,8 +214,12 @@ function describeRepeats(series: Series, horizon: Horizon): readonly Ranked[] {
   ]
 }
 
-export function until(first: Finding, { row, atUs, dueUs }: Finding): Pick<Consequence, 'until'> {
-  return row === first.row ? {} : { until: { row, atUs, ...(dueUs && { dueUs }) } }
+function placeOf({ row, atUs, dueUs }: Finding): Pick<Consequence, 'row' | 'atUs' | 'dueUs'> {
+  return { row, atUs, ...(dueUs && { dueUs }) }
+}
+
+export function until(first: Finding, last: Finding): Pick<Consequence, 'until'> {
+  return last.row === first.row ? {} : { until: placeOf(last) }
 }
 
 /** Orders node names naturally: n2 before n10. */

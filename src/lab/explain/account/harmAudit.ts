@@ -92,6 +92,7 @@ export class HarmAudit {
     }
     if (this.isExplained) this.followRequests(findings.lostWrites?.events ?? [], nowUs)
     if (this.isExplained) this.followOverwrites()
+    if (this.isExplained) this.followFates(harms)
     this.harms = byTopic(harms)
     this.row = this.world.row
     for (const { events } of this.running.values()) events.length = 0
@@ -120,6 +121,13 @@ export class HarmAudit {
       else if (last.topic === 'loss' || operation.f === 'write')
         lines.push({ text: 'The write reappeared', tone: 'event', topic: 'loss', isState: true, row, atUs })
     }
+  }
+
+  private followFates(harms: readonly Harm[]): void {
+    if (this.log.ordered.size === 0) return
+    for (const { operation = -1, fate: text, row, atUs } of harms.flatMap(({ events = [] }) => events))
+      if (text !== undefined && row > this.row)
+        this.log.ordered.get(operation)?.lines.push({ text, tone: 'harm', topic: 'effect', row, atUs })
   }
 
   private followOverwrites(): void {

@@ -65,7 +65,7 @@ export interface Consequence extends AccountLine {
   readonly isPolled?: boolean
   /** If the line summarizes several events, this is the last of those events up to the playhead. */
   readonly until?: { readonly row: number; readonly atUs: number; readonly dueUs?: number }
-  /** When a wait became too long, if that was between two events. It is shown instead of `atUs`. */
+  /** When a wait became too long or a check found the state, if that was between two events. It is shown instead of `atUs`. */
   readonly dueUs?: number
   /** Why the failure was possible, such as "Async replication does not protect against this." */
   readonly explanation?: string

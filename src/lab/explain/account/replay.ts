@@ -249,12 +249,15 @@ export class Replay {
   private tick(seenUs: number, isAction = false): void {
     const { world, log } = this
     const place = { row: world.row, atUs: world.nowUs, seenUs, count: 1 } as const
+    // A condition such as a lag can begin between two events, so it is dated by this check.
+    const due = seenUs > world.nowUs && { dueUs: seenUs }
     const hasBooted = seenUs > 0
     // An idle world's clock stays at its latest event, so override `nowUs` with the tick time.
     const view: World = Object.assign(this.view, world, { nowUs: seenUs })
     const conditions = (hasBooted && this.system.words.conditions?.(view)) || []
     for (const condition of conditions)
-      if (condition.tone !== 'safe') log.add(this.bySubject({ isCondition: true, ...condition, ...place }))
+      if (condition.tone !== 'safe')
+        log.add(this.bySubject({ isCondition: true, ...condition, ...place, ...due }))
     const textsOf = (tone: string) => conditions.filter((each) => each.tone === tone).map(({ text }) => text)
     if (this.plan.explainsWaits) this.requests.sample(view)
     const isWaiting = this.requests.longestWaitUs(seenUs) > LONG_WAIT_US
