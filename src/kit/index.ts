@@ -109,7 +109,6 @@ export {
   type EventRef,
   type Findings,
   harmfulDetail,
-  type Incident,
   type Incidents,
   incidentsAt,
   isWriteAcknowledged,

@@ -197,15 +197,13 @@ function explainLateReplies(operation: Operation, coordinator: NodeId, view: Pas
   const reached = home.filter((id) => !absent.includes(id)).sort()
   const distant = reached.filter((id) => id !== coordinator && hasLatencyBetween(view, coordinator, id))
   // A slow disk delays only the phase that writes, which for a read is the write-back.
+  const writesBack = operation.f === 'read' && view.settings.writeBack
+  const waitsForDisk = (id: NodeId) =>
+    operation.outcome === 'unknown'
+      ? slownessText(view, id) !== null
+      : writesBack && id !== coordinator && isDiskTooSlow(id, operation, view)
   const slow = [...new Set([coordinator, ...reached])].filter((id) =>
-    isSlow(view, id)
-      ? isAmongSlowest(id, [coordinator, ...reached], view)
-      : operation.outcome === 'unknown'
-        ? slownessText(view, id) !== null
-        : operation.f === 'read' &&
-          view.settings.writeBack &&
-          id !== coordinator &&
-          isDiskTooSlow(id, operation, view),
+    isSlow(view, id) ? isAmongSlowest(id, [coordinator, ...reached], view) : waitsForDisk(id),
   )
   const causes = [
     ...slow.map((id) => (isSlow(view, id) ? `${id} was slow` : `${id} had a slow disk`)),
@@ -222,11 +220,7 @@ function explainLateReplies(operation: Operation, coordinator: NodeId, view: Pas
       !distant.includes(id) && !slow.includes(id) && (id === coordinator || !isLossy(view, coordinator, id)),
   )
   const isWriteBack =
-    operation.f === 'read' &&
-    view.settings.writeBack &&
-    !slow.includes(coordinator) &&
-    sizes.r <= prompt.length &&
-    prompt.length < sizes.w
+    writesBack && !slow.includes(coordinator) && sizes.r <= prompt.length && prompt.length < sizes.w
   if (isWriteBack)
     return `${coordinator} had its read quorum, but could not write the value back to W = ${sizes.w} replicas while ${joinWithAnd(causes)}`
   return `${coordinator} got too few replies for a quorum${describeReadPhase(operation)} while ${joinWithAnd(causes)}`

@@ -3,7 +3,6 @@
 import {
   completionOf,
   type EventRef,
-  type Incident,
   type Incidents,
   incidentsAt,
   type NodeId,
@@ -62,7 +61,7 @@ export function auditRequests(
 ): Record<'lost' | 'duplicated' | 'abortedButApplied' | 'overwrites', Incidents> {
   const index = indexOf(view.truth.ledger.changes)
   const explanation = view.settings.recognises === 'check' ? UNCHECKED : null
-  const [lost, duplicated, aborted]: [Incident[], EventRef[], Incident[]] = [[], [], []]
+  const [lost, duplicated, aborted]: [EventRef[], EventRef[], EventRef[]] = [[], [], []]
   // Keep only the last operation for each request id. If a client crashes before syncing its request counter, it reuses
   // the id of the unsent request.
   const operations = new Map(view.history.map((each) => [view.truth.ledger.requests[each.id]!.request, each]))
@@ -72,9 +71,8 @@ export function auditRequests(
     const missing = effects.find(({ applied, isInDoubt }) => applied.length === 0 && !isInDoubt)
     const [first, second] = [nthApplication(effects, 0), nthApplication(effects, 1)]
     if (operation.outcome === 'ok' && missing !== undefined)
-      lost.push({ ...lossOf(operation, missing), isPartial: first !== undefined })
-    if (operation.outcome === 'fail' && first !== undefined)
-      aborted.push({ ...notBeforeAnswer(first, operation), operation: operation.id, fate: APPLIED_ANYWAY })
+      lost.push(lossOf(operation, missing, first !== undefined))
+    if (operation.outcome === 'fail' && first !== undefined) aborted.push(appliedAnyway(operation, first))
     if (second !== undefined) duplicated.push(second)
     for (const effect of effects) overwrites.push(...effect.overwrites)
   }
@@ -106,9 +104,22 @@ function nthApplication(effects: readonly Effect[], nth: number): EventRef | und
 function lossOf(
   operation: Operation,
   { last, abort }: Effect,
-): EventRef & { readonly operation: number; readonly explanation: string | null } {
+  isPartial: boolean,
+): EventRef & {
+  readonly operation: number
+  readonly isPartial: boolean
+  readonly explanation: string | null
+} {
   const { row, atUs } = notBeforeAnswer(abort ?? last?.erasedBy ?? last ?? completionOf(operation), operation)
-  return { row, atUs, operation: operation.id, explanation: last?.erasedBy ? UNREPLICATED : null }
+  return { row, atUs, operation: operation.id, isPartial, explanation: last?.erasedBy ? UNREPLICATED : null }
+}
+
+function appliedAnyway(
+  operation: Operation,
+  first: EventRef,
+): EventRef & { readonly operation: number; readonly fate: string } {
+  const { row, atUs } = notBeforeAnswer(first, operation)
+  return { row, atUs, operation: operation.id, fate: APPLIED_ANYWAY }
 }
 
 function notBeforeAnswer(event: EventRef, operation: Operation): EventRef {

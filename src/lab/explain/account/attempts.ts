@@ -99,12 +99,14 @@ export class Attempts {
   /** The first relayed message that a fault had dropped by `row`, unless its attempt was answered all the same. */
   findLostRelay(row: number): Relay | undefined {
     return this.relays.find(
-      ({ obstacle, row: sentRow }) =>
-        obstacle?.fault &&
-        obstacle.row <= row &&
-        this.latestAt(sentRow).every(
-          ({ replyRow }) => replyRow === undefined || this.latestAt(replyRow)[0]!.row > sentRow,
-        ),
+      ({ obstacle, row: sentRow }) => obstacle?.fault && obstacle.row <= row && !this.wasAnswered(sentRow),
+    )
+  }
+
+  /** True if an attempt that was current at `row` got its reply before the client retried. */
+  private wasAnswered(row: number): boolean {
+    return this.latestAt(row).some(
+      ({ replyRow }) => replyRow !== undefined && this.latestAt(replyRow)[0]!.row <= row,
     )
   }
 

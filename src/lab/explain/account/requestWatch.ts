@@ -122,7 +122,7 @@ export class RequestWatch implements MessageListener {
   private record(flights: readonly Flight[]): void {
     const { delivered, world, log } = this
     for (const flight of flights) this.attemptsOf(flight, flight.from)?.send(flight, world)
-    if (delivered === undefined || this.system.isSampled) return
+    if (delivered === undefined) return
     const relayed = flights.filter(({ from, to }) => !log.clients.has(from) && !log.clients.has(to))
     for (const { operation } of this.pending)
       log.waits.get(operation.id)?.attempts.relay(delivered, relayed, world.row)
@@ -135,7 +135,6 @@ export class RequestWatch implements MessageListener {
 
   lose(flight: Flight, reason: LossReason, fault: string | null): void {
     this.attemptsOf(flight, flight.from, flight.to)?.lose(flight, this.world.row, reason, fault)
-    if (this.system.isSampled) return
     for (const { operation } of this.pending)
       this.log.waits.get(operation.id)?.attempts.loseRelay(flight, this.world.row, reason, fault)
   }
