@@ -152,7 +152,7 @@ export function describeLastCopies(view: View): readonly Condition[] {
     })
 }
 
-/** Reports the keys that a finished rebalancing could not copy, because only a removed node had them. */
+/** Reports the keys that a finished rebalancing could not copy, because only a removed node had them, or none did. */
 export function describeMissingKeys({
   nodes,
   truth: { before, layout },

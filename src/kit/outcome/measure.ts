@@ -8,7 +8,7 @@ import { summarizeCauses } from './causes.ts'
 import { type Detail, type Findings, type Incidents, incidentsAt, type OutcomeView } from './findings.ts'
 import type { Harm, RunOutcome } from './outcome.ts'
 import { errorFraction } from './requests.ts'
-import { describeStalls, findStalls, isLong, longestStallUs, type Silence } from './stalls.ts'
+import { describeStalls, findStalls, isLongSilence, longestStallUs, type Silence } from './stalls.ts'
 import { measureTraffic, type Traffic } from './traffic.ts'
 
 /** The timeout for systems that have no `clientTimeoutUs` setting. */
@@ -50,7 +50,9 @@ function combine(traffic: Traffic, findings: Findings, stalls: readonly Silence[
   const finished = succeeded + declined + errors.count
   const requests = finished + pending
   // However slow the system normally is, the outage that is reported must not be shorter than a long silence.
-  const stalledUs = longestStallUs(traffic.longestOutageUs > 0 ? traffic.silences.filter(isLong) : stalls)
+  const stalledUs = longestStallUs(
+    traffic.longestOutageUs > 0 ? traffic.silences.filter(isLongSilence) : stalls,
+  )
   return {
     requests,
     succeeded,

@@ -52,7 +52,7 @@ export function findStalls(
   )
 }
 
-export function isLong({ fromUs, untilUs }: Silence): boolean {
+export function isLongSilence({ fromUs, untilUs }: Silence): boolean {
   return untilUs - fromUs >= STALL_MARGIN_US
 }
 

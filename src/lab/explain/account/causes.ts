@@ -39,7 +39,7 @@ interface Needed {
   readonly ids: readonly string[]
   readonly left: number
   readonly failsMore?: boolean
-  /** Set if the rerun has the same kind of harm at that time through another mechanism. */
+  /** Set if none is left, but the rerun has the same kind of harm at that time through another mechanism. */
   readonly hasOtherCause?: boolean
 }
 
@@ -104,11 +104,8 @@ function findRules(subject: Subject, findings: readonly Finding[]): Needed | nul
   const countWith = (restoredRules: readonly string[]) =>
     restoredRules.length === 0 ? null : countIfPrevented(subject, findings, { restoredRules })
   const ids = minimize(broken, (rules) => isAtMost(countWith(rules) ?? Number.POSITIVE_INFINITY, least))
-  return {
-    ids,
-    left: countWith(ids)!,
-    hasOtherCause: hasOtherCause(subject, findings, { restoredRules: ids }),
-  }
+  const left = countWith(ids)!
+  return { ids, left, hasOtherCause: left === 0 && hasOtherCause(subject, findings, { restoredRules: ids }) }
 }
 
 function hasOtherCause({ blame }: Subject, findings: readonly Finding[], edit: Edit): boolean {
@@ -188,8 +185,7 @@ function countIfPrevented(
 }
 
 function describeRules(sim: Sim, { ids, left, hasOtherCause }: Needed): string {
-  const result =
-    left === 0 && hasOtherCause ? 'such harm still occurs, but in another way' : describeLeft(left)
+  const result = hasOtherCause ? 'such harm still occurs, but in another way' : describeLeft(left)
   return `The protocol ran with ${nameBugs(sim, ids)}. Without ${ids.length === 1 ? 'it' : 'them'}, ${result}.`
 }
 

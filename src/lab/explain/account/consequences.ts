@@ -214,7 +214,7 @@ function describeRepeats(series: Series, horizon: Horizon): readonly Ranked[] {
   ]
 }
 
-function placeOf({ row, atUs, dueUs }: Finding): Pick<Consequence, 'row' | 'atUs' | 'dueUs'> {
+export function placeOf({ row, atUs, dueUs }: Finding): Pick<Consequence, 'row' | 'atUs' | 'dueUs'> {
   return { row, atUs, ...(dueUs && { dueUs }) }
 }
 

@@ -5,7 +5,7 @@ import type { Undoing } from '../../../kit/account/words.ts'
 import { summarizeCauses } from '../../../kit/outcome/causes.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import { formatThousands } from '../../../kit/util/result.ts'
-import { type Horizon, isVisible, until } from './consequences.ts'
+import { type Horizon, isVisible, placeOf, until } from './consequences.ts'
 import {
   type Finding,
   type FindingLog,
@@ -80,7 +80,6 @@ export class HarmTally {
   private summarize(kind: string, visible: readonly Finding[]): HarmLine {
     const topic = isViolation({ topic: kind }) ? VIOLATION : kind
     const findings = visible.filter(({ row }) => row <= Math.max(visible[0]!.row, this.horizon.playheadRow))
-    const { row, atUs, dueUs } = findings[0]!
     const explanation =
       findings[0]!.explanation &&
       summarizeCauses(
@@ -88,9 +87,7 @@ export class HarmTally {
         sumCounts(findings),
       )
     const place = {
-      row,
-      atUs,
-      ...(dueUs && { dueUs }),
+      ...placeOf(findings[0]!),
       ...(topic !== VIOLATION && until(findings[0]!, findings.at(-1)!)),
     }
     const words = { ...this.describe(topic, findings), ...(explanation && { explanation }) }

@@ -89,10 +89,9 @@ export function findLatencyChange(
       : compareRequests(period, isLasting && knownUs < ends.at(-1)!)
     if (change === undefined) continue
     const later = suspects.slice(suspects.indexOf(action) + 1).filter(({ atUs }) => atUs < change.atUs)
-    const times = [...new Set(later.map(({ atUs }) => `${milliseconds(atUs)} ms`))]
     const overlap =
       later.length > 0 &&
-      `Both runs include the other ${later.length > 1 ? 'actions' : 'action'} at ${joinWithAnd(times)}.`
+      `Both runs include the other ${later.length > 1 ? 'actions' : 'action'} at ${formatTimes(later)}.`
     const mechanism = [change.mechanism, overlap].filter(Boolean).join(' ')
     const { isSlowdown = false, ...line } = change
     return {
@@ -102,6 +101,10 @@ export function findLatencyChange(
     }
   }
   return { knownUs: ends.at(-1)!, line: null }
+}
+
+export function formatTimes(actions: readonly Action[]): string {
+  return joinWithAnd([...new Set(actions.map(({ atUs }) => `${milliseconds(atUs)} ms`))])
 }
 
 /** Positive if the action made more requests fail. A run's slowest requests are missing from its successes if they fail. */

@@ -1,12 +1,11 @@
 // Says when latency recovered from a fault that had raised it.
 
-import { joinWithAnd } from '../../../kit/explain/obstacles.ts'
 import { percentile } from '../../../kit/metrics/metric.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isDegradation } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { FindingLog } from './findings.ts'
-import { compareLatencies, countLatencies, PERCENTILES } from './latency.ts'
+import { compareLatencies, countLatencies, formatTimes, PERCENTILES } from './latency.ts'
 import type { Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
 import { isFailing } from './verdict.ts'
@@ -101,8 +100,7 @@ function describeWindow(
   const shown = PERCENTILES.slice(0, system.isSampled ? 2 : 1)
   const actual = shown.map(({ name }, i) => `${name} was ${milliseconds(actualUs[i]!)} ms`).join(' and ')
   const other = shown.map((_, i) => `${milliseconds(otherUs[i]!)} ms`).join(' and ')
-  const times = [...new Set(faults.map(({ atUs }) => `${milliseconds(atUs)} ms`))]
-  const text = `Latency had recovered${knownUs > untilUs ? ' earlier' : ''}: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${actual}, against ${other} without the ${faults.length > 1 ? 'faults' : 'fault'} at ${joinWithAnd(times)}`
+  const text = `Latency had recovered${knownUs > untilUs ? ' earlier' : ''}: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${actual}, against ${other} without the ${faults.length > 1 ? 'faults' : 'fault'} at ${formatTimes(faults)}`
   const { row, atUs } = log.ticks.between(knownUs, knownUs)[0] ?? log.tickAt(knownUs)!
   return { text, tone: 'event', topic: 'aftermath', isState: true, isPolled: true, row, atUs }
 }

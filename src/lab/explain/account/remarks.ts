@@ -32,17 +32,17 @@ export function describeRuleEffect(
     const { row, atUs } = log.tickAt(latest.atUs + SETTLE_US)!
     const text = `With these settings and actions, the run is so far the same with and without ${nameBugs(sim, broken)}`
     const mechanism = effect?.instead
-      ? `At ${milliseconds(effect.atUs)} ms, both took the same step for different reasons. ${contrast(effect)}`
+      ? `At ${milliseconds(effect.atUs)} ms, both took the same step for different reasons. ${describeDifference(effect)}`
       : describeWaiver(sim, spec)
     return [{ text, ...(mechanism && { mechanism }), tone: 'event', topic: 'rule', isState: true, row, atUs }]
   }
   if (effect?.instead === undefined || !comparison.hasDivergedBy(lastUs)) return []
   const { row, atUs } = effect
   const text = `Meanwhile, ${nameBugs(sim, broken)} changed what the protocol did`
-  return [{ text, mechanism: contrast(effect), tone: 'event', topic: 'rule', row, atUs }]
+  return [{ text, mechanism: describeDifference(effect), tone: 'event', topic: 'rule', row, atUs }]
 }
 
-function contrast({ text, instead, idle }: RuleEffect): string {
+function describeDifference({ text, instead, idle }: RuleEffect): string {
   return {
     correct: `${text}. The correct protocol does not do this.`,
     faulty: `The correct protocol would have taken this step: ${instead}.`,

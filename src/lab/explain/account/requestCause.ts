@@ -16,7 +16,8 @@ import type { Reruns } from './reruns.ts'
 
 /** Each tested fault costs one short rerun per harmed request. */
 const MAX_TESTED = 4
-const SETTLED_US = 1_000_000
+/** A request that starts this soon after a fault has ended can still meet its aftereffects. */
+const AFTEREFFECT_US = 1_000_000
 const COMMAND_EFFECT_US = 1_000_000
 /** Requests are tested only this soon after a fault. In a longer outage, they keep the cause that `Oracle` finds. */
 export const MAX_AGE_US = 20_000_000
@@ -152,7 +153,7 @@ function lingerUs({ interventions }: Action): number {
 }
 
 function isLongOver(fault: Action, { invokedUs }: Request): boolean {
-  return fault.untilUs + lingerUs(fault) + SETTLED_US <= invokedUs
+  return fault.untilUs + lingerUs(fault) + AFTEREFFECT_US <= invokedUs
 }
 
 /** True if the request began after `fault` had ended, and after the system was seen to work again. */
