@@ -17,7 +17,7 @@ export const notes = {
     '{node} rebuilds its state from disk: the snapshot at event {snapshot}, and {count:events} after it',
   'appends(offset, event, client)': '{node} validates {client}’s command and appends event {offset}: {event}',
   'refuses(offset, amount, client, balance)':
-    '{client} asks to withdraw {amount}, but the account has only {balance}, so {node} appends a rejection as event {offset}',
+    '{client} asks to withdraw {amount}, but {node} checks that against a balance of {balance}, so it appends a rejection as event {offset}',
   'repeated(client, offset)':
     '{node} finds the idempotency key of {client}’s command at event {offset}, so it only repeats the stored result',
   'oldCopy(client, request, latest)':

@@ -10,7 +10,7 @@ export const notes = {
   'announces(epoch, members, scheme)':
     '{node} publishes cluster map {epoch}: {members:nodes}, placement by {scheme:reason}. Now keys have to move',
   'settles(epoch, members, scheme)':
-    'Cluster map {epoch} is complete: {members:nodes}, placement by {scheme:reason}. All nodes have their keys',
+    'Cluster map {epoch} is complete: {members:nodes}, placement by {scheme:reason}. Only the owners in this map are used',
   'tellsAgain(count, epoch)':
     '{count:nodes} or clients have not confirmed cluster map {epoch}, so {node} sends it again',
   'letsIn(member)':
@@ -37,7 +37,7 @@ export const notes = {
   'adoptsMove(epoch, members, scheme)':
     '{node} uses cluster map {epoch}: {members:nodes}, placement by {scheme:reason}. Keys are still moving',
   'loaded(count)': '{node} starts with its {count:keys}',
-  'dropped(count)': 'All nodes have their keys, so {node} deletes {count:keys} that it no longer owns',
+  'dropped(count)': '{node} deletes {count:keys} that it no longer owns',
   'restarted(epoch, count)': '{node} recovers from its disk: cluster map {epoch}, {count:keys}',
   emptyDisk: '{node} starts with an empty disk',
   'wishes(wants)': '{node} asks the directory to let it {wants:reason}',
@@ -50,13 +50,13 @@ export const notes = {
 
   // Client requests
   'hasIt(key, value, client)': '{node} returns {key}={value} to {client}',
-  'wroteIt(key, value, client)': '{node} stores {key}={value} and acknowledges it to {client} after fsync',
+  'wroteIt(key, value, client)': '{node} stores {key}={value} and acknowledges it to {client}',
   'found(key, value, client)':
     'Enough replicas of {key} have answered, so {node} tells {client} the newest value: {value}',
   'foundNothing(key, client)':
     'Enough replicas have answered, and none has {key}, so {node} tells {client} that it does not exist',
   'wrote(key, value, client)':
-    'Enough replicas have {key}={value} on disk, so {node} acknowledges the write to {client}',
+    'Enough replicas have confirmed {key}={value}, so {node} acknowledges the write to {client}',
   'forwards(key, owner, oldEpoch, epoch)':
     '{key} belongs to {owner} in cluster map {epoch}, so {node} forwards the request',
   'wentRound(key, client)': '{client}’s request for {key} exceeded the hop limit, so {node} drops it',

@@ -26,7 +26,7 @@ export const notes = {
   'preVoteGranted(candidate, term)': '{node} grants {candidate} a non-binding pre-vote for term {term}',
   'preVoteRefused(candidate, why, term, ours)': '{node} would not vote for {candidate}: {why:reason}',
   asksAgain: '{node} resends its vote request to the servers that have not replied',
-  'elected(term, votes, needed)': '{node} has {votes} votes and needs {needed}, so it leads term {term}',
+  'elected(term, votes, needed)': '{node} has {votes:votes} and needs {needed}, so it leads term {term}',
   'noop(index, term)':
     '{node} starts term {term} with no-op entry {index}: older entries only commit together with one from the current term',
   'newTerm(term, ownTerm, from)':

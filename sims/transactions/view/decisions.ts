@@ -28,6 +28,7 @@ export const decisions: readonly (Code | `${Code}:${string}`)[] = [
   'takesForFailed',
   'takesForNever',
   'tombstone',
+  'skipsTombstone',
   'noAnswer',
   'endsCircle',
   'votesNo',

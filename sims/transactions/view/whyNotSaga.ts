@@ -110,7 +110,7 @@ function atSite(
       ? `${site} ${halt}`
       : wait !== undefined
         ? `${site} waits: ${wait.on} has locked ${wait.key}`
-        : `${what} ${slowness === '' ? 'is still running' : `has not been confirmed yet${slowness}`}`
+        : `${what} has not been confirmed yet${slowness}`
   return { say: text, facts: [{ holds: halt === null && wait === undefined, text }] }
 }
 

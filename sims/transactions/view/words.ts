@@ -47,8 +47,7 @@ export const notes = {
   'votesYes(tx)':
     '{node} votes yes on {tx}. It is in doubt now: it must keep its locks until it learns the outcome',
   'votesNo(tx, why, key)': '{node} votes no on {tx}: {why:reason}',
-  'validates(tx, rows)':
-    '{node} validates {tx}: {rows:rows} unchanged since it read them, and locked from now on',
+  'validates(tx, rows)': '{node} lets {tx} pass validation, and locks its {rows:rows} from now on',
   'rowChanged(tx, key, other)': '{node} votes no on {tx}: {other} has changed {key} since {tx} read it',
   'rowLocked(tx, key, other)':
     '{node} votes no on {tx}: {key} is locked by {other}, on which it has voted yes',
@@ -73,7 +72,7 @@ export const notes = {
     '{from} acknowledges the outcome of {tx}. Acknowledgments still missing: {left}',
   'heardPreAck(from, tx, left)':
     '{from} acknowledges the pre-commit of {tx}. Acknowledgments still missing: {left}',
-  'forgets(tx, outcome)': '{node} can forget {tx} now: no participant still needs its outcome',
+  'forgets(tx, outcome)': '{node} forgets {tx}: it expects no participant to need its outcome',
 
   // Decisions stored in a Raft cluster
   'proposesCommit(tx)':
@@ -131,7 +130,7 @@ export const notes = {
   'acceptedAlready(from, tx)': '{from} sends its vote on {tx} again, and {node} has already accepted it',
   'heardAccepted(from, tx, left)': '{from} has accepted the votes on {tx}. A majority needs {left} more',
   'isChosen(tx, outcome, ballot)':
-    'A majority has accepted every vote on {tx}, so {node} knows the outcome without a log record of its own: {outcome}',
+    '{node} counts a quorum for every vote on {tx}, so it knows the outcome without a log record of its own: {outcome}',
   'commitsItself(tx)':
     '{node} hears from a majority of acceptors that all voted yes on {tx}, and commits without waiting for the coordinator',
   'learnsByAck(from, tx)':
@@ -147,7 +146,7 @@ export const notes = {
   'proposesYes(tx, ballot, sites)':
     'A yes may have been chosen for every participant of {tx}, so {node} proposes yes in ballot {ballot}',
   'proposesNo(tx, ballot, sites)':
-    'For {sites:nodes} of {tx} no yes can have been chosen, so {node} proposes no for them in ballot {ballot}',
+    '{node} adopts no earlier yes vote for {sites:nodes} of {tx}, so it proposes no for them in ballot {ballot}',
   'accepts(tx, from, ballot)': '{node} accepts the proposal of {from} on {tx} in ballot {ballot}',
   'outbids(from, tx, ballot, promised)':
     '{node} rejects ballot {ballot} of {from} on {tx}: it has promised ballot {promised}',
@@ -173,6 +172,8 @@ export const notes = {
   'rowIsHeld(name, key, other)': '{node} cannot run step {name} now: {other} holds a semantic lock on {key}',
   'refusesStep(name, why)': '{node} cannot run step {name}: {why:reason}',
   'undoFails(name)': 'The compensation of {name} fails at {node} this time',
+  'skipsTombstone(name)':
+    '{node} has no record that step {name} ran, so it undoes nothing. It leaves no tombstone, so a late arrival can still run',
   'tombstone(name)':
     '{node} has no record that step {name} ran, so it undoes nothing. It leaves a tombstone to reject a late arrival',
   'stepRefused(tx, step, why)': 'Step {step} of {tx} was rejected: {why:reason}',
@@ -328,6 +329,7 @@ const rules: Partial<Record<CodeOf<keyof typeof notes>, string>> = {
   turnsBack: 'Garcia-Molina and Salem 1987',
   stepAgain: 'idempotence, Helland 2007',
   tombstone: 'Helland 2007',
+  skipsTombstone: 'Helland 2007',
   emits: 'outbox, Richardson, ch. 3',
   outcomeUnknown: 'unknown is not failed',
   keyKnown: 'idempotence, Helland 2007',

@@ -218,8 +218,9 @@ export function onUndo(state: State, from: NodeId, m: Undo | Event, ctx: SiteCtx
 /** Records a compensation for a step that has not run, so that the step has no effect if it arrives later. */
 function leaveTombstone(state: State, from: NodeId, m: Undo | Event, ctx: SiteCtx): void {
   const name = stepName(m.tx, m.step)
-  ctx.note('tombstone', name)
-  if (ctx.broken.noTombstone === true && m.type === 'Undo') return answerFor(state, from, m, '', [], ctx)
+  const isSkipped = ctx.broken.noTombstone === true && m.type === 'Undo'
+  ctx.note(isSkipped ? 'skipsTombstone' : 'tombstone', name)
+  if (isSkipped) return answerFor(state, from, m, '', [], ctx)
   const id = undoName(name)
   const pendingStep: PendingStep = {
     id,

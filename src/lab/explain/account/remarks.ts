@@ -36,7 +36,7 @@ export function describeRuleEffect(
       : describeWaiver(sim, spec)
     return [{ text, ...(mechanism && { mechanism }), tone: 'event', topic: 'rule', isState: true, row, atUs }]
   }
-  if (effect?.instead === undefined || !comparison.hasDivergedBy(lastUs)) return []
+  if (!(effect?.instead || effect?.idle) || !comparison.hasDivergedBy(lastUs)) return []
   const { row, atUs } = effect
   const text = `Meanwhile, ${nameBugs(sim, broken)} changed what the protocol did`
   return [{ text, mechanism: describeDifference(effect), tone: 'event', topic: 'rule', row, atUs }]

@@ -12,7 +12,7 @@ import type { AccountLine } from './picture.ts'
 export interface RuleEffect extends AccountLine {
   /** What the run with the rules enabled says about the same event, if that differs. */
   readonly instead?: string
-  /** Set if the correct protocol, or the faulty one, does nothing worth noting at this event. */
+  /** Set if the correct protocol, or the faulty one, has no counterpart to the other's step. */
   readonly idle?: 'correct' | 'faulty'
 }
 
@@ -57,11 +57,9 @@ export class RuleComparison {
     // Both runs can take the same step for different reasons. That matters only if they part ways later.
     this.hasDiverged = !isSameRun || (isTold && differs())
     if (!isTold && (this.effect !== null || !differs())) return
-    const idle = !isSameEvent
-      ? undefined
-      : restored.isIdleAt(row)
-        ? 'correct'
-        : broken.isIdleAt(row) && 'faulty'
+    const isExtra = instead === undefined || restored.isIdleAt(row)
+    const isOmitted = actual === undefined || broken.isIdleAt(row)
+    const idle = isTold && (isExtra ? 'correct' : isOmitted && 'faulty')
     this.effect = {
       text: actual ?? said[0]!,
       row,
