@@ -286,7 +286,9 @@ function findReason(view: View, running: readonly NodeId[]): string | null {
   const hasDetours = broken.every(([a, b]) =>
     running.some((id) => canTalk(view, a, id) && canTalk(view, id, b)),
   )
-  return hasDetours && view.settings.indirectProbes > 0 ? 'Indirect probes [can|could] bypass the cut' : null
+  return hasDetours && view.settings.indirectProbes > 0
+    ? 'Indirect probes [can|could] bypass the faulty link'
+    : null
 }
 
 function reply({ id, f, client, outcome, result }: Operation, view: View): string | null {

@@ -19,11 +19,11 @@ import {
   nodesRunning,
   type Operation,
   pluralize,
-  safe,
   stuck,
 } from '../../src/kit/index.ts'
 import { describeAvoidableDecline, describeDecline } from './account/declines.ts'
 import { explainHarm, explainReuse, findRegion, MIN_MISSED_US } from './account/harms.ts'
+import { describeRegions } from './account/regions.ts'
 import {
   describeMiss,
   findOverwrite,
@@ -32,7 +32,6 @@ import {
   nameWithRegion,
   writesIn,
 } from './account/writes.ts'
-import type { RegionRecord } from './observer/truth.ts'
 import { cellOf, isConflict, mergesOperations, replay } from './protocol/resolution.ts'
 import { formatMoney, formatTask, formatValue } from './protocol/text.ts'
 import { BALANCE, CART, countMissing, hasSeen, regionOf, type Value, type Write } from './protocol/writes.ts'
@@ -313,36 +312,6 @@ function isFromStuckRegion(change: string, view: View): boolean {
     const write = writesIn(view).findLast((each) => formatTask(each) === change)
     return write !== undefined && topic === `gap ${regionOf(write)}`
   })
-}
-
-function describeRegions(view: View): readonly Condition[] {
-  const { regions } = view.truth
-  const running = regions.filter(({ id }) => haltedStatusOf(view, id) === null)
-  const pairs = running.flatMap((a, i) => running.slice(i + 1).map((b) => [a, b] as const))
-  const apart = pairs.filter(([a, b]) => !canTalk(view, a.id, b.id))
-  const findRelay = ([a, b]: readonly [RegionRecord, RegionRecord]) =>
-    running.find(
-      ({ id }) => !view.broken?.noAntiEntropy && canTalk(view, a.id, id) && canTalk(view, id, b.id),
-    )
-  const split = apart.filter((pair) => findRelay(pair) === undefined)
-  const diverged = split.find(
-    ([a, b]) => countMissing(a.counts, b.counts) > 0 && countMissing(b.counts, a.counts) > 0,
-  )
-  const writes = view.settings.withdrawals === 'home' ? 'writes other than withdrawals' : 'writes'
-  const independent = safe(`Each region [can|could] accept ${writes} without waiting for the others`)
-  if (diverged !== undefined) {
-    const text = `${diverged[0].id} and ${diverged[1].id} diverged: each had writes that the other lacked`
-    return [{ topic: 'diverged', tone: 'event', text }, independent]
-  }
-  if (split.length > 0 || running.length < regions.length) return running.length > 0 ? [independent] : []
-  if (apart.length > 0)
-    return [safe(`Anti-entropy [can|could] relay writes through ${findRelay(apart[0]!)!.id}`)]
-  const isSkewed = view.faults.some(({ command }) => command.kind === 'clock')
-  if (isSkewed)
-    return view.settings.resolution === 'wallClock'
-      ? []
-      : [safe('Conflict resolution [does|did] not use wall clocks')]
-  return [safe('Every region [can|could] replicate to the others')]
 }
 
 function reply(operation: Operation, view: View): string | null {

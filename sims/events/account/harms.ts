@@ -30,7 +30,8 @@ const READ_CAUSES: Readonly<Record<ReadSource['cause'], string>> = {
   erased: 'its crash had erased that part from its read model',
   writerAway: 'it could not fetch from the writer',
   lag: 'it had not fetched and applied that part yet',
-  orphans: 'still held events that the writer had lost, and skipped any new event that reused their numbers',
+  orphans:
+    'still held events that the writer had lost, and would skip any new event that reused their numbers',
   skipped: 'It had skipped an event, which only a rebuild fetches again',
   repeated: 'It had applied an event twice',
   corrupt: 'Its balances did not match the events in the log',

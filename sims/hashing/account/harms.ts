@@ -198,7 +198,7 @@ export function resolveWrite(operation: Operation, view: View): string | null {
         each.key === key &&
         (each.outcome === 'ok' || stores.some(({ disk }) => disk.data[key]?.value === each.value)),
     )
-  if (isReplaced || stores.some(({ paused }) => paused)) return null
+  if (stores.some(({ paused }) => paused)) return null
   const waiting = [
     ...(view.inFlight?.() ?? []).map(({ message }) => message),
     ...stores.flatMap(({ disk, memory }) => [
@@ -207,7 +207,8 @@ export function resolveWrite(operation: Operation, view: View): string | null {
       ...[...(memory?.waiting ?? []), ...(memory?.parked ?? [])].map(({ message }) => message),
     ]),
   ]
-  return waiting.some((each) => 'key' in each && each.key === key)
-    ? null
+  if (waiting.some((each) => 'key' in each && each.key === key)) return null
+  return isReplaced
+    ? 'left no copy: the key holds a later write'
     : 'did not take effect: no node has the value'
 }

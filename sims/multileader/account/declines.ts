@@ -15,11 +15,12 @@ import { writesIn } from './writes.ts'
 
 type View = AccountView<System>
 
-/** The total of the deposits before `untilUs` that a fault kept from a region. */
+/** The total of the deposits that a region would have had by `untilUs`, but for a fault. */
 function sumMissedDeposits(region: NodeId, seen: Vector, untilUs: number, view: View): number {
   const missed = writesIn(view).filter((write) => {
     const { acceptedUs, unreachable } = view.truth.lineage[write.id]!
-    return write.op === 'deposit' && !hasSeen(seen, write) && acceptedUs < untilUs && region in unreachable
+    const wasDue = acceptedUs + view.settings.latencyMaxUs < untilUs
+    return write.op === 'deposit' && !hasSeen(seen, write) && wasDue && region in unreachable
   })
   return missed.reduce((total, { arg }) => total + Number(arg), 0)
 }

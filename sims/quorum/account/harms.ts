@@ -7,6 +7,7 @@ import {
   canTalk,
   faultsDuring,
   haltedStatusOf,
+  hasDiskWipe,
   hasFault,
   hasLatencyBetween,
   isLossy,
@@ -32,7 +33,8 @@ const LAST_ARRIVAL = 'Each replica keeps the value that arrives last, even if it
 export function explainHarm(topic: string, row: number, view: View): string | null {
   if (topic === 'conflictingReads') return explainSiblings(row, view)
   const isRead = topic === 'staleReads'
-  if (!isRead && topic !== 'lostWrites') return explainViolation(topic, view)
+  if (!isRead && topic !== 'lostWrites')
+    return explainViolation(topic, view) ?? explainErasedCopy(topic, view)
   const wrong = view.truth.wrong.find(
     ({ incident, word }) => incident.row === row && (word !== 'lost') === isRead,
   )
@@ -48,6 +50,13 @@ function explainSiblings(row: number, { truth, broken }: View): string | null {
     ? 'the writes did not record which versions they replaced'
     : `each was written without seeing the ${read.versions.length > 2 ? 'others' : 'other'}`
   return `${read.client} got ${values}, because ${reason}.`
+}
+
+function explainErasedCopy(id: string, view: View): string | null {
+  const wiped = view.nodes.flatMap((node) => (hasDiskWipe(view, node.id) ? node.id : []))
+  return id === 'onCopies' && wiped.length === 1
+    ? `${wiped[0]} had confirmed its copy, and lost its disk before the client got the acknowledgement.`
+    : null
 }
 
 /** Tells the step at which a disabled rule would have upheld the guarantee. */

@@ -59,7 +59,25 @@ export function failure(operation: Operation, view: View): string | null {
   const isRejected = view.nowUs - operation.invokedUs < view.settings.clientTimeoutUs
   return isRejected
     ? 'its retries ran out, because no replica that it asked was ready to serve as primary'
+    : explainMissedFailover(operation, view)
+}
+
+/** A redirect is no rejection, so a request can use up its retries on the former primary without getting one. */
+function explainMissedFailover(operation: Operation, view: View): string | null {
+  const { chief } = view.truth
+  const former = findFailedPrimary(operation, view)
+  return former !== null && canTalk(view, operation.client, chief)
+    ? `it ran out of retries. It was sent before ${chief} took over, while the replicas still named ${former} as the primary`
     : null
+}
+
+/** The primary that a request could not reach when it began, if that has since been replaced. */
+function findFailedPrimary({ client, level, invokedUs }: Operation, view: View): string | null {
+  const { promotedUs, groupChanges } = view.truth
+  const { failover } = groupChanges
+  if (failover === null || failover.isChain || level === 'eventual' || promotedUs < invokedUs) return null
+  const former = failover.members[0]!
+  return canTalk(faultsDuring(view, invokedUs), client, former) ? null : former
 }
 
 /** Explains a write that only a former primary has logged, while its client cannot reach the new one. */
@@ -119,12 +137,10 @@ export function delay(operation: Operation, view: View): string | null {
 }
 
 /** Explains a request that began while the former primary was unavailable, and that its successor answered. */
-function explainWaitForFailover({ client, level, invokedUs }: Operation, view: View): string | null {
-  const { chief, promotedUs, groupChanges } = view.truth
-  const { failover } = groupChanges
-  if (failover === null || failover.isChain || level === 'eventual' || promotedUs < invokedUs) return null
-  const server = nodesRunning(view.nodes, 'client').find(({ id }) => id === client)?.memory?.server
-  if (server !== chief || canTalk(faultsDuring(view, invokedUs), client, failover.members[0]!)) return null
+function explainWaitForFailover(operation: Operation, view: View): string | null {
+  const { chief } = view.truth
+  const server = nodesRunning(view.nodes, 'client').find(({ id }) => id === operation.client)?.memory?.server
+  if (server !== chief || findFailedPrimary(operation, view) === null) return null
   return `it was sent before ${chief} had taken over, and had to be retried`
 }
 

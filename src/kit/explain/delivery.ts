@@ -41,7 +41,7 @@ export function hasLinkBetween(links: Links, ...ends: readonly NodeId[]): boolea
 /** True if a fault acts on the directed link. A fault on the reverse link does not count. */
 export function hasLinkFault(
   { faults }: Faults,
-  kind: 'latency' | 'loss',
+  kind: 'latency' | 'loss' | 'reorder',
   from: NodeId,
   to: NodeId,
 ): boolean {

@@ -44,7 +44,7 @@ export function describeService({ errorRate, failed, p50Ms, p99Ms, longestOutage
     ...(errorRate === null ? [] : [`error rate ${metricText(share('', errorRate))}`]),
     ...time('p50', p50Ms),
     ...time('p99', p99Ms).map((text) => (failed > 0 ? `${text} (successes only)` : text)),
-    ...time('longest outage', longestOutageMs || null).map((text) => `${text} (no success for any client)`),
+    ...time('longest outage', longestOutageMs || null).map((text) => `${text} (no client was served)`),
   ].join(', ')
 }
 

@@ -29,12 +29,13 @@ interface Obstacle {
   readonly isPause?: true
 }
 
-/** A message between servers that a request triggered, directly or through other such messages. */
+/** A server's message that a request triggered, directly or through other such messages. */
 export interface Relay {
   readonly message: number
   readonly from: string
   readonly to: string
   readonly row: number
+  deliveredRow?: number
   obstacle?: Obstacle
 }
 
@@ -84,11 +85,24 @@ export class Attempts {
     attempt.obstacle ??= { row, label, fault, isLostInTransit }
   }
 
-  /** Records the messages that a server sent on receiving message `cause`, if that belongs to this request. */
-  relay(cause: number, flights: readonly Flight[], row: number): void {
-    const isCause = ({ message }: Attempt | Relay) => message === cause
-    if (this.relays.length >= MAX_RELAYS || !(this.all.some(isCause) || this.relays.some(isCause))) return
-    for (const { id, from, to } of flights) this.relays.push({ message: id, from, to, row })
+  /** Records those of the messages that a server sent on receiving one of this request's. */
+  relay(flights: readonly Flight[], row: number): void {
+    if (this.relays.length >= MAX_RELAYS) return
+    for (const { id, from, to, handlerRow = row } of flights) {
+      const isCause = ({ deliveredRow }: Attempt | Relay) => deliveredRow === handlerRow
+      if (this.all.some(isCause) || this.relays.some(isCause))
+        this.relays.push({ message: id, from, to, row })
+    }
+  }
+
+  deliverRelay({ id }: Flight, row: number): void {
+    const relay = this.relays.find(({ message }) => message === id)
+    if (relay !== undefined) relay.deliveredRow = row
+  }
+
+  /** True if the message is one of the attempts, or one that they triggered. */
+  includes(id: number): boolean {
+    return [...this.all, ...this.relays].some(({ message }) => message === id)
   }
 
   loseRelay({ id }: Flight, row: number, reason: LossReason, fault: string | null): void {
@@ -145,11 +159,10 @@ export class Attempts {
   dropAfter(row: number): void {
     this.all = this.all.filter((each) => each.row <= row)
     this.relays = this.relays.filter((each) => each.row <= row)
-    for (const relay of this.relays) if ((relay.obstacle?.row ?? row) > row) delete relay.obstacle
-    for (const attempt of this.all) {
-      if ((attempt.deliveredRow ?? row) > row) delete attempt.deliveredRow
-      if ((attempt.replyRow ?? row) > row) delete attempt.replyRow
-      if ((attempt.obstacle?.row ?? row) > row) delete attempt.obstacle
+    for (const attempt of this.all) if ((attempt.replyRow ?? row) > row) delete attempt.replyRow
+    for (const each of [...this.all, ...this.relays]) {
+      if ((each.deliveredRow ?? row) > row) delete each.deliveredRow
+      if ((each.obstacle?.row ?? row) > row) delete each.obstacle
     }
   }
 

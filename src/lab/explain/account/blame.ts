@@ -171,7 +171,7 @@ export class Blame {
     for (const length = series.lengthAt(untilUs); causes.length < length; ) {
       const finding = series.items[causes.length]!
       const own = this.blame(finding, series, causes.length) ?? findOutageCause(this, this.suspects, finding)
-      const cause = own && (this.causeOfFirstStep(finding) ?? own)
+      const cause = own && (this.causeOfFirstStep(finding, own) ?? own)
       causes.push(cause?.id ?? null)
       if (cause !== null && isAfterRecovery(this.log, cause, finding))
         this.effectsOf(cause.id, topic).add({ ...finding, isAfterRecovery: true })
@@ -181,12 +181,14 @@ export class Blame {
     }
   }
 
-  private causeOfFirstStep(step: Finding): Action | null {
+  private causeOfFirstStep(step: Finding, own: Action): Action | null {
     const first = step.fault === undefined ? findFirstStep(this.log, this.suspects, step) : undefined
     if (first === undefined) return null
     const series = this.log.topics.get(first.topic)!
     this.judge(first.topic, series, first.seenUs)
     const cause = this.causeOf(first.topic, series.items.lastIndexOf(first))
+    // An incident that a fault began may be able to finish only because of a later repair.
+    if (cause && isRepair(own) && cause.atUs < own.atUs) return null
     // A slight fault, or a scenario's own timer, may only have decided when the incident began.
     return cause && !isSlight(cause) && !cause.isPlanned ? cause : null
   }

@@ -187,8 +187,8 @@ function describeRecurrence(alike: readonly Finding[]): string | null {
   if (times.length > MAX_LISTED_TIMES || !isComplete) {
     const last = later.every((each) => each.subject === later[0]!.subject)
       ? ''
-      : `for ${later.at(-1)!.subject} `
-    return `This kept happening${whom}, ${last}at least until ${times.at(-1)} ms.`
+      : ` (for ${later.at(-1)!.subject})`
+    return `This kept happening${whom}, at least until ${times.at(-1)} ms${last}.`
   }
   if (later.every((each) => each.subject === later[0]!.subject))
     return `This happened again${whom} at ${listNodes(times.map((time) => `${time} ms`))}.`
@@ -201,8 +201,10 @@ function listSubjects(findings: readonly Finding[]): string {
 }
 
 function describeRepeats(series: Series, horizon: Horizon): readonly Ranked[] {
-  const second = series.items[1]
+  const [first, second] = series.items
   if (second?.repeats === undefined || !isVisible(second, horizon)) return []
+  // One event can note the same thing twice.
+  if (series.items.every(({ row, text }) => row === first!.row && text === first!.text)) return []
   const { topic, tone, row, atUs } = second
   const length = lengthAtRow(series, Math.max(row, horizon.playheadRow))
   const text = (series.items[length - 1]!.repeats ?? second.repeats)(length - 1)

@@ -10,6 +10,8 @@ const TERMS: Partial<Record<CommandKind, RegExp>> = {
   slow: /\bslow/,
   slowDisk: /\bslow/,
   latency: /\bslow/,
+  reorder: /reordering kept/,
+  hold: /held on the link/,
   loss: /network (dropped|was dropping)|lost in the network|messages were dropped|lossy|reply was lost/,
   degrade: /\b(unresponsive|faulty|returned errors|slower|disk (is|was) full|full disk|out of space)\b/,
   clock: /\bclocks?\b/,

@@ -117,7 +117,11 @@ export class HarmAudit {
       const text = isExact
         ? `${describeExtent(operation, own)} ${row === last.row ? 'was already' : 'was later'} lost`
         : 'By then, the write had been lost'
-      if (isLost) lines.push({ text, tone: 'harm', topic: 'loss', row, atUs })
+      // Several writes that are lost in one event can each have their own mechanism.
+      const [only, ...others] = later.filter((each) => each.row === row)
+      const mechanism = isExact && only?.count === 1 && others.length === 0 && only.mechanism
+      if (isLost)
+        lines.push({ text, ...(mechanism && { mechanism }), tone: 'harm', topic: 'loss', row, atUs })
       else if (last.topic === 'loss' || operation.f === 'write')
         lines.push({ text: 'The write reappeared', tone: 'event', topic: 'loss', isState: true, row, atUs })
     }

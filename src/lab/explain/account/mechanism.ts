@@ -37,15 +37,17 @@ export function describeMechanisms(
   }
   const [first, ...others] = groups.values()
   if (first === undefined) return undefined
-  const isPair = findings.length === 2 && first.waits.length > 0
+  const fitsAll = findings.length <= MAX_MECHANISMS && first.waits.length > 0
   const slowest = findSlowest(
     [...groups.values()].flatMap(({ waits }) => waits),
     row,
   )
+  // A line that counts both failures and unknown outcomes explains one of each.
+  const unlike = findings.find(({ isUnknown }) => isUnknown !== findings[0]!.isUnknown)?.wait
   const weigh = ({ nodes, waits }: Group) =>
-    slowest && waits.includes(slowest) ? findings.length : nodes.length
+    waits.some((wait) => wait === slowest || wait === unlike) ? findings.length : nodes.length
   const distinct = [first, ...others.sort((a, b) => weigh(b) - weigh(a))].filter(
-    (group, i, all) => isPair || isNews(group, all.slice(0, i)),
+    (group, i, all) => fitsAll || isNews(group, all.slice(0, i)),
   )
   const rest =
     distinct.length > MAX_MECHANISMS && isOfWrite(findings[0]!.topic)

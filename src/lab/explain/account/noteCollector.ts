@@ -8,6 +8,8 @@ export interface Flight {
   readonly from: string
   readonly to: string
   readonly message: Message
+  /** The event whose handler sent it. That is an earlier one if the message waited for an fsync. */
+  readonly handlerRow?: number
 }
 
 export interface MessageListener {
@@ -49,12 +51,12 @@ export class NoteCollector extends Trace {
     to: number,
     _nth: number,
     _row: number,
-    _by: number,
+    handlerRow: number,
     _dueUs: number,
     message: Message,
   ): void {
     if (this.flights === null) return
-    const flight = { id, from: this.nodeIds[from]!, to: this.nodeIds[to]!, message }
+    const flight = { id, from: this.nodeIds[from]!, to: this.nodeIds[to]!, message, handlerRow }
     this.flights.set(id, flight)
     this.listener!.send(flight)
   }

@@ -318,13 +318,10 @@ function isWorkedAround(log: FindingLog, { cause, harms }: Episode, lastUs: numb
   const fromUs = harms.at(-1)!.seenUs
   const untilUs = Math.min(lastUs, cause.untilUs)
   if (isRandomFault(cause) || untilUs - fromUs < MIN_CALM_US) return false
-  return (
-    log.countAll(
-      (first) => requestHarmOf(first) !== null,
-      untilUs - MIN_CALM_US,
-      Math.min(lastUs, untilUs + SECOND_US),
-    ) === 0
-  )
+  // A request that is sent after the repair can suffer from the repair itself, as when the replica rejoins.
+  return [...log.topics.values()]
+    .flatMap((series) => series.between(untilUs - MIN_CALM_US, Math.min(lastUs, untilUs + SECOND_US)))
+    .every((each) => requestHarmOf(each) === null || (each.wait?.request.invokedUs ?? 0) > untilUs)
 }
 
 /** The repair of another fault at which a slowdown or random loss stopped harming a client for good. */

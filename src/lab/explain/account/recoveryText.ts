@@ -36,7 +36,7 @@ export function describeRecovery(log: FindingLog, own: readonly Recovery[]): Ran
   const subject =
     clients.length > 0 && clients.length < log.clients.size ? `${noun} from ${listNodes(clients)}` : noun
   const first = own.find(({ success }) => success === successes[0])!
-  const mechanism = first.change === IN_TIME ? null : explainGap(first)
+  const mechanism = first.change === IN_TIME ? describeEarlierAnswer(log, first) : explainGap(first)
   const text = isTemporary
     ? `${listNodes(clients)} got an answer again, but ${MORE_HARM}`
     : `${subject} ${first.change}`
@@ -67,8 +67,7 @@ function findSampledEnd(log: FindingLog, { client, harms, success, owner }: Reco
 export function describeChange(log: FindingLog, episode: Episode, success: Success): string | null {
   const { client, harms } = episode
   const answers = listComparable(log, episode, harms[0]!.seenUs, success.seenUs - 1)
-  const earlier =
-    client && answers.find((each) => !isOfOtherKind(harms, each) && isUnharmedSince(log, each, success))
+  const earlier = client && findEarlierAnswer(log, episode, success)
   // Timely answers are no recovery if they were wrong, and the end of the wrong answers has its own line.
   if (earlier && answers.some((each) => isWrongAnswer(log, each))) return null
   if (earlier) return IN_TIME
@@ -83,6 +82,18 @@ export function describeChange(log: FindingLog, episode: Episode, success: Succe
   return endsWithStall(episode) && success.latencyUs < SECOND_US
     ? 'took less than 1 s again'
     : 'were answered within the timeout again'
+}
+
+function findEarlierAnswer(log: FindingLog, episode: Episode, success: Success): Success | undefined {
+  return listComparable(log, episode, episode.harms[0]!.seenUs, success.seenUs - 1).find(
+    (each) => !isOfOtherKind(episode.harms, each) && isUnharmedSince(log, each, success),
+  )
+}
+
+/** Without this, the client would seem to have been harmed until the line's time. */
+function describeEarlierAnswer(log: FindingLog, recovery: Recovery): string {
+  const { client, atUs } = findEarlierAnswer(log, recovery, recovery.success)!
+  return `${client} had been getting timely answers since ${milliseconds(atUs)} ms.`
 }
 
 /** An answer during a fault that harms only some requests is no recovery, but "again" would deny that answer. */

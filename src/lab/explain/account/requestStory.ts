@@ -2,17 +2,7 @@
 // wait is explained by the system's "Why not?" answers, which are sampled while the request is pending.
 
 import type { World } from '../../../engine/world.ts'
-import { faultsDuring } from '../../../kit/account/faultHistory.ts'
-import {
-  hasFault,
-  hasLatencyBetween,
-  isSlow,
-  meanLatencyUs,
-  meanRoundTripUs,
-} from '../../../kit/explain/delivery.ts'
-
 import { joinWithAnd } from '../../../kit/explain/obstacles.ts'
-import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
 import type { WhyNot } from '../../../kit/system/sim.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { pictureView } from '../../run/frame/clusterOf.ts'
@@ -24,7 +14,7 @@ import { lowerFirst } from './replyText.ts'
 
 /** A reason that holds for this many samples is more than an ordinary step of the protocol. */
 const MIN_PHASE_SAMPLES = 2
-const IN_TRANSIT = / (is|was) (on (the|its) way|in flight)( to \S+)?$/
+export const IN_TRANSIT = / (is|was) (on (the|its) way|in flight)( to \S+)?$/
 
 /** Rates how much other faults obscure, at a time, the mechanism of the action that is to blame. Lower is clearer. */
 export type Obscurity = (us: number) => number
@@ -73,33 +63,6 @@ export function agreesWithAttempts({ text }: Delay, { attempts }: Wait, { row, f
   return (
     lost.length === 0 || lost.length < latest.length || causes.some(({ command }) => isCited(command, text))
   )
-}
-
-/** "In flight" does not say what slows a message down, or that the reply cannot arrive in time. */
-export function withTransitFault(delay: Delay, { attempts, request: { client } }: Wait, world: World): Delay {
-  const [attempt, ...others] = attempts.latestAt(world.row)
-  if (delay.isBlocked || attempt === undefined || others.length > 0) return delay
-  const { server, sentUs } = attempt
-  const roundTripUs =
-    meanLatencyUs(faultsDuring(world, sentUs), client, server) + meanLatencyUs(world, server, client)
-  const timeoutUs = clientTimeoutUs(world.settings)
-  const text = `a round trip over the slow link to ${server} took ${milliseconds(roundTripUs)} ms, ${roundTripUs > timeoutUs ? 'more than' : 'which used up'} the ${milliseconds(timeoutUs)} ms client timeout`
-  if (roundTripUs >= timeoutUs) return { ...delay, text }
-  const fault = !mentionsFault(delay) && describeTransitFault(delay, attempt, client, world)
-  return fault ? { ...delay, text: `${delay.text}, and ${fault}` } : delay
-}
-
-function describeTransitFault(
-  { text }: Delay,
-  { server, sentUs }: Attempt,
-  client: string,
-  world: World,
-): string | null {
-  if (hasFault(world, 'pause', client)) return `${client} was paused`
-  const slow = IN_TRANSIT.test(text) && [client, server].find((id) => isSlow(world, id))
-  if (slow) return `${slow} was slow`
-  if (meanRoundTripUs(faultsDuring(world, sentUs), client, server) <= TICK_US) return null
-  return `the link between ${client} and ${server} ${hasLatencyBetween(world, client, server) ? 'was' : 'had been'} slow`
 }
 
 /** Consecutive or recurring samples that give the same reason. */

@@ -21,13 +21,8 @@ import {
 import type { Flight, MessageListener } from './noteCollector.ts'
 import type { Consequence } from './picture.ts'
 import { describeInterrupted, describeLateAnswer, describeReply, nameRequest } from './replyText.ts'
-import {
-  agreesWithAttempts,
-  mentionsFault,
-  sampleDelays,
-  tellRequest,
-  withTransitFault,
-} from './requestStory.ts'
+import { agreesWithAttempts, mentionsFault, sampleDelays, tellRequest } from './requestStory.ts'
+import { withTransitFault } from './transit.ts'
 
 /**
  * The reasons why a request is waiting are sampled once the request has been pending for this long, and at most
@@ -73,8 +68,6 @@ export class RequestWatch implements MessageListener {
   private sender: string | undefined
   /** The messages of the current event. A client may send a request before it records the operation. */
   private readonly sent: Flight[] = []
-  /** The id of the message that the current event delivered. */
-  private delivered: number | undefined
 
   constructor(system: System, world: World, log: FindingLog) {
     this.system = system
@@ -108,7 +101,6 @@ export class RequestWatch implements MessageListener {
     const { history } = this.world
     for (; this.seen < history.length; this.seen++) this.begin(history[this.seen]!, isIntervention)
     if (this.sent.length > 0) this.record(this.sent.splice(0))
-    this.delivered = undefined
     if (this.pending.length === 0) return
     let hasEnded = false
     for (const each of this.pending) hasEnded = this.check(each) || hasEnded
@@ -120,21 +112,21 @@ export class RequestWatch implements MessageListener {
   }
 
   private record(flights: readonly Flight[]): void {
-    const { delivered, world, log } = this
+    const { world, log } = this
     for (const flight of flights) this.attemptsOf(flight, flight.from)?.send(flight, world)
-    if (delivered === undefined) return
-    const relayed = flights.filter(({ from, to }) => !log.clients.has(from) && !log.clients.has(to))
-    for (const { operation } of this.pending)
-      log.waits.get(operation.id)?.attempts.relay(delivered, relayed, world.row)
+    const relayed = flights.filter(({ from }) => !log.clients.has(from))
+    for (const { operation } of this.pending) log.waits.get(operation.id)?.attempts.relay(relayed, world.row)
   }
 
   deliver(flight: Flight): void {
-    this.delivered = flight.id
+    for (const { operation } of this.pending)
+      this.log.waits.get(operation.id)?.attempts.deliverRelay(flight, this.world.row)
     this.attemptsOf(flight, flight.from, flight.to)?.deliver(flight, this.world.row)
   }
 
   lose(flight: Flight, reason: LossReason, fault: string | null): void {
     this.attemptsOf(flight, flight.from, flight.to)?.lose(flight, this.world.row, reason, fault)
+    if (this.log.clients.has(flight.to)) return
     for (const { operation } of this.pending)
       this.log.waits.get(operation.id)?.attempts.loseRelay(flight, this.world.row, reason, fault)
   }

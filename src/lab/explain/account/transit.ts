@@ -1,0 +1,84 @@
+// Adds what the network did to the reason for a wait. A system knows whom a request waits for, but not what delays the message.
+
+import type { World } from '../../../engine/world.ts'
+import { faultsDuring } from '../../../kit/account/faultHistory.ts'
+import {
+  hasFault,
+  hasLatencyBetween,
+  hasLinkFault,
+  isSlow,
+  meanLatencyUs,
+  meanRoundTripUs,
+} from '../../../kit/explain/delivery.ts'
+import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
+import type { Attempt } from './attempts.ts'
+import { type Delay, TICK_US, type Wait } from './findings.ts'
+import { IN_TRANSIT, mentionsFault } from './requestStory.ts'
+
+type Flight = ReturnType<World['inFlight']>[number]
+
+/** A message counts as delayed if it takes this much longer than its link's latency. */
+const MIN_EXTRA_US = 100_000
+
+export function withTransitFault(delay: Delay, wait: Wait, world: World): Delay {
+  const own = withClientLinkFault(delay, wait, world)
+  if (own !== delay || mentionsFault(delay)) return own
+  const [holdup] = listAwaited(delay, wait, world).flatMap((flight) => describeHoldup(flight, world) ?? [])
+  return holdup === undefined ? delay : { ...delay, text: `${delay.text}; ${holdup}` }
+}
+
+/** The messages in flight that a wait is about, slowest first: those between the nodes it names, or the request's own. */
+function listAwaited(
+  { text }: Delay,
+  { attempts, request: { client } }: Wait,
+  world: World,
+): readonly Flight[] {
+  const words = text.split(/[^\w-]+/)
+  const isNamed = (id: string) => id !== client && words.includes(id)
+  const isAwaited = ({ id, from, to }: Flight) =>
+    (isNamed(from) && isNamed(to)) ||
+    (attempts.includes(id) && [from, to].some((end) => end === client || isNamed(end)))
+  return world
+    .inFlight()
+    .filter(isAwaited)
+    .sort((a, b) => b.arrivesUs - b.sentUs - (a.arrivesUs - a.sentUs))
+}
+
+function describeHoldup({ from, to, sentUs, arrivesUs, isHeld, doom }: Flight, world: World): string | null {
+  if (isHeld) return `a message from ${from} to ${to} was held on the link`
+  const then = faultsDuring(world, sentUs)
+  const normalUs = meanLatencyUs(then, from, to) || Number(world.settings.latencyMaxUs)
+  return doom === null &&
+    hasLinkFault(then, 'reorder', from, to) &&
+    arrivesUs - sentUs >= normalUs + MIN_EXTRA_US
+    ? `reordering kept a message from ${from} to ${to} in transit for ${milliseconds(arrivesUs - sentUs)} ms`
+    : null
+}
+
+/** "In flight" does not say what slows a message down, or that the reply cannot arrive in time. */
+function withClientLinkFault(delay: Delay, { attempts, request: { client } }: Wait, world: World): Delay {
+  const [attempt, ...others] = attempts.latestAt(world.row)
+  if (delay.isBlocked || attempt === undefined || others.length > 0) return delay
+  const { server, sentUs } = attempt
+  const roundTripUs =
+    meanLatencyUs(faultsDuring(world, sentUs), client, server) + meanLatencyUs(world, server, client)
+  const timeoutUs = clientTimeoutUs(world.settings)
+  const text = `a round trip over the slow link to ${server} took ${milliseconds(roundTripUs)} ms, ${roundTripUs > timeoutUs ? 'more than' : 'which used up'} the ${milliseconds(timeoutUs)} ms client timeout`
+  if (roundTripUs >= timeoutUs) return { ...delay, text }
+  const fault = !mentionsFault(delay) && describeTransitFault(delay, attempt, client, world)
+  return fault ? { ...delay, text: `${delay.text}, and ${fault}` } : delay
+}
+
+function describeTransitFault(
+  { text }: Delay,
+  { server, sentUs }: Attempt,
+  client: string,
+  world: World,
+): string | null {
+  if (hasFault(world, 'pause', client)) return `${client} was paused`
+  const slow = IN_TRANSIT.test(text) && [client, server].find((id) => isSlow(world, id))
+  if (slow) return `${slow} was slow`
+  if (meanRoundTripUs(faultsDuring(world, sentUs), client, server) <= TICK_US) return null
+  return `the link between ${client} and ${server} ${hasLatencyBetween(world, client, server) ? 'was' : 'had been'} slow`
+}
