@@ -172,6 +172,7 @@ export const account: AccountWords<RaftSystem> = {
   resolution,
   explainHarm,
   undoing: (topic) => (topic === 'lostWrites' ? describeReturn : null),
+  redirectOf: (message) => ('leaderHint' in message ? message.leaderHint : null),
   contactOf: ({ client }, { nodes }) =>
     nodesRunning(nodes, 'client').find(({ id }) => id === client)?.memory?.server,
 }

@@ -162,6 +162,7 @@ export const account: AccountWords<ReplicationSystem> = {
   resolution,
   explainHarm,
   tolerance,
+  redirectOf: (message) => (message.type === 'Reply' ? message.hint : null),
   contactOf: ({ client }, { nodes }) =>
     nodesRunning(nodes, 'client').find(({ id }) => id === client)?.memory?.server,
 }

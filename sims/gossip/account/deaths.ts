@@ -36,12 +36,13 @@ function isFlapping({ member, row, atUs }: View['truth']['falseAlarms'][number],
 function explainFailedProbe(claim: Claim, view: View): string | null {
   const { periodUs, ackTimeoutUs } = view.settings
   const startUs = claim.atUs - periodUs
-  return (
+  const cause =
     findFault(claim, {
       settings: view.settings,
       ...kit.faultsDuring(view, startUs, startUs + ackTimeoutUs),
     }) ?? findFault(claim, { settings: view.settings, ...kit.faultsDuring(view, startUs, claim.atUs) })
-  )
+  const isRepaired = kit.faultsDuring(view, claim.atUs).faults.length === 0
+  return cause && isRepaired ? `${cause} just before the repair` : cause
 }
 
 function findFault({ by, member }: Claim, past: Pick<View, 'faults' | 'settings'>): string | null {

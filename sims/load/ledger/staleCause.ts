@@ -89,8 +89,7 @@ function explainReplica(world: WorldView, replica: Server, shard: ShardRecord): 
   const { id } = replica
   const primary = world.nodes[shard.leader]?.id
   if (primary === undefined || primary === id) return null
-  if (leaderTermOf(replica) > 0)
-    return `${id} still served reads as the primary after ${primary} had replaced it.`
+  if (leaderTermOf(replica) > 0) return explainFormerPrimary(world, id)
   const status = haltedStatusOf(world, primary)
   if (status !== null && !isCut(world, primary, id))
     return `The replicas lacked the last writes that ${primary} had acknowledged, and could not get them while it was ${status}.`
@@ -107,6 +106,12 @@ function explainReplica(world: WorldView, replica: Server, shard: ShardRecord): 
   if (slow === undefined)
     return `${id} served reads before it had caught up with the primary${describeAbsence(world, id, primary)}.`
   return `${id} fell behind the primary, because ${slow.command.kind === 'slow' ? 'it was running slowly' : 'its disk was slow'}.`
+}
+
+/** A former primary can serve replica reads, which need no lease. */
+function explainFormerPrimary(world: WorldView, id: string): string {
+  const isCutOff = world.nodes.some((other) => isCut(world, other.id, id) || isCut(world, id, other.id))
+  return `${id}, the former primary, had not rejoined the replica set${isCutOff ? ' while a link to it was cut' : ' yet'}. It got no new writes, but kept serving reads from its old copy.`
 }
 
 /** Names the recently ended fault that left a replica behind, as a suffix that may be empty. */

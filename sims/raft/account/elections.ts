@@ -236,7 +236,8 @@ function describeHopeless(node: NodeId, why: string, view: View): AccountEvent |
       text: `ran for leader, but could not ${isDeaf(node, view) ? 'hear the replies' : 'reach a majority'}`,
       isMinor: true,
     }
-  return why === 'noMajority' ? describeLateVotes(node, view) : null
+  // Faster replies would not help a candidate whose log is too far behind.
+  return why === 'noMajority' && describeOutdated(node, view) === null ? describeLateVotes(node, view) : null
 }
 
 function isDeaf(node: NodeId, view: View): boolean {

@@ -5,6 +5,7 @@ import {
   type Condition,
   canTalk,
   describeAbsent,
+  dropsOnlyReplies,
   faultsDuring,
   haltedStatusOf,
   listNodes,
@@ -66,6 +67,19 @@ function nameAbsent(view: View, asker: NodeId, id: NodeId): string {
   return `${id}, which [is|was] ${describeAbsence(view, asker, id)}`
 }
 
+/** A cut keeps nothing from a participant while only other votes are missing, or if the decision can still reach it. */
+function isKeptFromDecision(
+  view: View,
+  id: NodeId,
+  { coordinator, tx }: { readonly coordinator: NodeId; readonly tx: string },
+): boolean {
+  if (canTalk(view, id, coordinator)) return false
+  if (haltedStatusOf(view, coordinator) !== null) return true
+  const transaction = view.nodes.filter(isSite).find((each) => each.id === coordinator)?.memory?.deals[tx]
+  const hasVoted = transaction?.votes[id] !== undefined
+  return !hasVoted || (transaction.phase !== 'votes' && !dropsOnlyReplies(view, coordinator, id))
+}
+
 function findDoubts(view: View): readonly Condition[] {
   const doubts = nodesRunning(view.nodes, 'participant')
     .filter(({ id }) => haltedStatusOf(view, id) === null)
@@ -73,7 +87,7 @@ function findDoubts(view: View): readonly Condition[] {
     .filter(({ task }) => task.phase === 'prepared')
   const isOverdue = ({ task }: (typeof doubts)[number]) => view.nowUs - task.doubtUs >= NORMAL_DOUBT_US
   const stalled = doubts.filter(
-    ({ id, task }) => view.broken?.neverAsks || !canTalk(view, id, task.coordinator),
+    ({ id, task }) => view.broken?.neverAsks || isKeptFromDecision(view, id, task),
   )
   const blocked = stalled.find(isOverdue)
   if (blocked === undefined) return []

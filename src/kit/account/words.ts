@@ -67,6 +67,8 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
    * servers.
    */
   contactOf?(operation: Operation, view: AccountView<S>): NodeId | undefined
+  /** The server to which this reply redirects its client, if it does. */
+  redirectOf?(message: S['message']): NodeId | null
   /**
    * Returns a clause that describes how a request succeeded after a fault interrupted it. Return null to use the
    * request's reply text instead.

@@ -15,6 +15,8 @@ export interface Attempt {
   readonly sentUs: number
   deliveredRow?: number
   replyRow?: number
+  /** The server that the reply told the client to try. */
+  redirect?: string | null
   obstacle?: Obstacle
 }
 
@@ -70,10 +72,10 @@ export class Attempts {
     if (this.all.length < MAX_ATTEMPTS) this.all.push({ message: id, server: to, row, sentUs })
   }
 
-  deliver(flight: Flight, row: number): void {
+  deliver(flight: Flight, row: number, redirect: string | null = null): void {
     const attempt = this.find(flight)
     if (attempt?.message === flight.id) attempt.deliveredRow = row
-    else if (attempt !== undefined) attempt.replyRow ??= row
+    else if (attempt && attempt.replyRow === undefined) Object.assign(attempt, { replyRow: row, redirect })
   }
 
   lose(flight: Flight, row: number, reason: LossReason, fault: string | null): void {
@@ -145,6 +147,15 @@ export class Attempts {
   /** The attempts that a fault had left unanswered by `row`. */
   listBlocked(row: number): readonly Attempt[] {
     return this.all.filter((each) => isBlocked(each, row))
+  }
+
+  /** The first attempt whose reply sent the client to a server from which it then got none. */
+  findFutileRedirect(blocked: readonly Attempt[]): Attempt | undefined {
+    return this.all.find(({ replyRow, redirect }) =>
+      blocked.some(
+        ({ row, server, obstacle }) => row === replyRow && server === redirect && !obstacle!.isLostInTransit,
+      ),
+    )
   }
 
   /** True if the client had tried several servers by `row`, one at a time. */

@@ -26,8 +26,10 @@ export function addOtherHarms(
 ): Account {
   const hasFault = subject.actions.some(({ isRequest }) => !isRequest)
   const countsLate = hasFault || !subject.blame.system.excusesWaits
+  // Ordinary long waits are no news, unless a count of long waits under a fault would seem to have missed them.
+  const countsWaits = entries.some(({ consequences }) => consequences.some(({ topic }) => topic === 'stalls'))
   const isReported = ({ line: { topic } }: PlacedHarm) =>
-    topic !== 'stalls' && (countsLate || topic !== 'slow')
+    (countsWaits || topic !== 'stalls') && (countsLate || topic !== 'slow')
   // A reply that tells the anomaly has its own "Why?", so a second line beside it would only repeat both.
   const isTold = (id: string | undefined) =>
     entries.some(
@@ -38,7 +40,7 @@ export function addOtherHarms(
     (harms.get(key) ?? []).filter(isReported).map((harm) => {
       const line = addCauses(subject, null, harm)
       const provoker = findProvokingRequest(subject, harm)
-      const owner = findReplyOwner(entries, line) ?? (isTold(provoker) ? undefined : provoker)
+      const owner = findReplyOwner(entries, harm) ?? (isTold(provoker) ? undefined : provoker)
       const chance = key === NO_FAULT &&
         isAbsentWithoutFaults(subject, harm) && {
           mechanism: [line.mechanism, BY_CHANCE].filter(Boolean).join('\n'),
@@ -67,7 +69,13 @@ function isAbsentWithoutFaults({ actions, blame }: Subject, { findings }: Placed
 }
 
 /** The request whose reply is this single harm, unless the reply tells it. */
-function findReplyOwner(entries: readonly ActionAccount[], { row, until }: Consequence): string | undefined {
+function findReplyOwner(
+  entries: readonly ActionAccount[],
+  { line: { row, until }, findings }: PlacedHarm,
+): string | undefined {
+  const { wait } = findings[0]!
+  // A long wait is noticed at the next event, which can be the reply to another request.
+  if (wait !== undefined && wait.endRow !== row) return undefined
   const isIts = (each: Consequence) => each.topic === 'reply' && each.tone !== 'harm' && each.row === row
   return until === undefined ? entries.find(({ consequences }) => consequences.some(isIts))?.id : undefined
 }

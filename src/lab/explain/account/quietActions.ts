@@ -138,7 +138,7 @@ function summarizeControl(action: Action, control: ControlRun | null): string {
   const worse = control.totals.filter(({ count, without }) => count > without)
   if (control.totals.length === 0) return 'This kept the system from staying stuck'
   if (worse.length === 0) return `This led to fewer ${listNodes(control.totals.map(({ title }) => title))}`
-  return `This added to harm that is listed under another action: without it, there are fewer ${listNodes(worse.map(({ title }) => title))}`
+  return `This added to harm that is listed under another action: without this one, there are fewer ${listNodes(worse.map(({ title }) => title))}`
 }
 
 function createVerdict(text: string, { row, atUs }: EventRef): Consequence {

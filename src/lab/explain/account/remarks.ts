@@ -4,7 +4,7 @@ import type { Sim } from '../../../kit/system/sim.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { Blame } from './blame.ts'
 import { nameBugs } from './causes.ts'
-import { type FindingLog, requestHarmOf, type Tick } from './findings.ts'
+import { type FindingLog, requestHarmOf, TICK_US, type Tick } from './findings.ts'
 import type { ActionAccount, Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
 import type { RuleComparison, RuleEffect } from './ruleEffect.ts'
@@ -29,10 +29,12 @@ export function describeRuleEffect(
     latest !== undefined &&
     latest.atUs + SETTLE_US <= lastUs
   ) {
-    const { row, atUs } = log.tickAt(latest.atUs + SETTLE_US)!
+    const { row, atUs } = log.tickAt(
+      Math.max(latest.atUs + SETTLE_US, effect?.instead ? effect.atUs + TICK_US : 0),
+    )!
     const text = `With these settings and actions, the run is so far the same with and without ${nameBugs(sim, broken)}`
     const mechanism = effect?.instead
-      ? `At ${milliseconds(effect.atUs)} ms, both took the same step for different reasons. ${describeDifference(effect)}`
+      ? `At ${milliseconds(effect.atUs)} ms, both runs took the same step for different reasons. ${describeDifference(effect)}`
       : describeWaiver(sim, spec)
     return [{ text, ...(mechanism && { mechanism }), tone: 'event', topic: 'rule', isState: true, row, atUs }]
   }

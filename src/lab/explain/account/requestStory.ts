@@ -179,7 +179,9 @@ function formatStory(
         faults.some(({ id, command }) => id === obstacle!.fault && isCited(command, text)),
     )
   if (blocked.length === 0 || (isRetry && blocked.every(isTold))) return reasons
-  const silence = `got no reply from ${listServers(blocked)}.`
+  const futile = wait.attempts.findFutileRedirect(blocked)
+  const detour = futile ? ` ${futile.server} did reply, but redirected ${client} to ${futile.redirect}.` : ''
+  const silence = `got no reply from ${listServers(blocked)}.${detour}`
   return isRetry ? [...reasons, `${client} also ${silence}`] : [`${subject} ${silence}`, ...reasons]
 }
 

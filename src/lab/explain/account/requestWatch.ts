@@ -121,7 +121,8 @@ export class RequestWatch implements MessageListener {
   deliver(flight: Flight): void {
     for (const { operation } of this.pending)
       this.log.waits.get(operation.id)?.attempts.deliverRelay(flight, this.world.row)
-    this.attemptsOf(flight, flight.from, flight.to)?.deliver(flight, this.world.row)
+    const redirect = this.system.words.redirectOf?.(flight.message)
+    this.attemptsOf(flight, flight.from, flight.to)?.deliver(flight, this.world.row, redirect)
   }
 
   lose(flight: Flight, reason: LossReason, fault: string | null): void {

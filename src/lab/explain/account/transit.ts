@@ -28,13 +28,13 @@ export function withTransitFault(delay: Delay, wait: Wait, world: World): Delay 
   return holdup === undefined ? delay : { ...delay, text: `${delay.text}; ${holdup}` }
 }
 
-/** The messages in flight that a wait is about, slowest first: those between the nodes it names, or the request's own. */
+/** The messages in flight that a wait is about, slowest first: those between its server and the nodes it names, or the request's own. */
 function listAwaited(
   { text }: Delay,
   { attempts, request: { client } }: Wait,
   world: World,
 ): readonly Flight[] {
-  const words = text.split(/[^\w-]+/)
+  const words = [...text.split(/[^\w-]+/), ...attempts.latestAt(world.row).map(({ server }) => server)]
   const isNamed = (id: string) => id !== client && words.includes(id)
   const isAwaited = ({ id, from, to }: Flight) =>
     (isNamed(from) && isNamed(to)) ||
