@@ -32,7 +32,7 @@ export const account: kit.AccountWords<System> = {
       return {
         topic: `lags ${node} ${brokers}`,
         ...findFollowerFault(view, node, brokers.split(', ')),
-        text: `${kit.listNodes(brokers.split(', '))} lagged for over ${kit.formatSeconds(limitUs)}, so ${node} asked to shrink the ISR${isHeard ? '' : `, but the controller was ${kit.unavailabilityReason(view, id)}`}`,
+        text: `${kit.listNodes(brokers.split(', '))} lagged for over ${kit.formatSeconds(limitUs)}, so ${node} asked to shrink the ISR${hasOnePartition(view) ? '' : ` of its partition ${partition}`}${isHeard ? '' : `, but the controller was ${kit.unavailabilityReason(view, id)}`}`,
       }
     },
     leavesIsr: ({ partition, broker }, _, view) => ({
@@ -63,6 +63,14 @@ export const account: kit.AccountWords<System> = {
       isMinor: !broken?.truncatesToWatermark,
       text: `truncated ${partition} at offset ${offset}${broken?.truncatesToWatermark ? '' : ', dropping records that the leader did not have'}`,
     }),
+    // The periodic check can miss an ISR that is only briefly too small.
+    refuses: ({ record, error }, node) =>
+      error === 'NOT_ENOUGH_REPLICAS_AFTER_APPEND'
+        ? {
+            text: `${node} refused ${record} after appending it, because the ISR had shrunk below min.insync.replicas`,
+            mechanism: 'The record stays in the log, so it can still be committed.',
+          }
+        : null,
     deduplicates: ({ record }, node) => ({
       text: `${node} received ${record} again, recognized its sequence number, and did not append it twice`,
       repeats: (count) => `Sequence numbers caught ${kit.pluralize(count, 'more duplicate')}`,
@@ -100,6 +108,7 @@ export const account: kit.AccountWords<System> = {
       return {
         topic: `consumes ${partition} ${node}`,
         text: `Consumption of ${partition} resumed: ${node} read ${kit.pluralize(poll.entries.length, 'record')}`,
+        mechanism: describePause(view, partition, node),
         ...blameSlowFollower(view, partition, node),
       }
     },
@@ -185,6 +194,16 @@ export const account: kit.AccountWords<System> = {
     outOfOrder: (count) =>
       `Consumers processed a record out of order ${count === 1 ? 'once' : `${kit.formatThousands(count)} times`}`,
   },
+}
+
+function describePause(view: View, partition: string, consumer: kit.NodeId): string {
+  const { leader, poll } = view.truth.logs[partition]!
+  const past = kit.faultsDuring(view, (poll.previous.atUs + view.nowUs) / 2)
+  const cause =
+    kit.meanRoundTripUs(past, consumer, leader) > view.settings.clientTimeoutUs
+      ? ` A round trip between ${consumer} and the leader, ${leader}, had been taking longer than the fetch timeout.`
+      : ''
+  return `The group had processed no record of ${partition} since ${kit.milliseconds(poll.previous.atUs)} ms.${cause}`
 }
 
 /** A consumer that could read all along was waiting for commits, which a slow follower holds up again and again. */

@@ -8,6 +8,7 @@ import {
   canTalk,
   describeAbsent,
   faultsDuring,
+  findBlockingFault,
   formatThousands,
   haltedStatusOf,
   hasFault,
@@ -56,8 +57,9 @@ export const account: AccountWords<System> = {
       const target = isOneWay ? `${leader}, whose replies were blocked` : describeAbsent(view, [leader])
       return { text: `${node} forwarded a proposal to the leader, ${target}` }
     },
-    leaderTimedOut: (_, node, { settings }) => ({
-      text: `${node} timed out after waiting ${formatThousands(Math.round(settings.leaderTimeoutUs / 1000))} ms for the leader`,
+    leaderTimedOut: ({ leader }, node, view) => ({
+      ...findBlockingFault(view, node, leader, view.nowUs - view.settings.leaderTimeoutUs),
+      text: `${node} timed out after waiting ${formatThousands(Math.round(view.settings.leaderTimeoutUs / 1000))} ms for the leader`,
       repeats: (count) =>
         `${pluralize(count, 'more forwarded request')} timed out${count > 1 ? ', the last' : ''} at ${node}. Each timeout starts a higher ballot, which preempts the previous leader’s`,
       isRepeatImportant: true,

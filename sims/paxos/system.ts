@@ -85,6 +85,8 @@ export interface Attempt {
   rejections: number
   requestedUs: number
   dueUs: number
+  /** The leader at the time of forwarding. Another proposer may have become a candidate since. */
+  forwardedTo?: string
 }
 
 /** `ballot` is the highest ballot that the proposer has used. */

@@ -216,15 +216,25 @@ export function describeRefutation(
         !kit.isCut(view, id, node) &&
         membersIn(view).every((other) => other === id || kit.isCut(view, other, id)),
     )
-  const mechanism =
-    deaf &&
-    `${deaf.id} received no acks, so it suspected healthy members. It could not receive their refutations either.`
+  const mechanism = deaf
+    ? `${deaf.id} received no acks, so it suspected healthy members. It could not receive their refutations either.`
+    : describeSuspicion(node, view)
   return {
     ...own,
     continues: `suspicion ${node}`,
     text: 'refuted a suspicion',
     ...(mechanism && { mechanism }),
   }
+}
+
+/** The suspicion's own line is minor, and may be dropped or listed under another action. */
+function describeSuspicion(member: kit.NodeId, { truth }: View): string | undefined {
+  const [claim] = Object.values(truth.members)
+    .flatMap(({ entries, sources }) =>
+      entries[member]!.status === 'suspect' ? (sources[member]?.claim ?? []) : [],
+    )
+    .sort((a, b) => b.atUs - a.atUs)
+  return claim && `${claim.by} had suspected ${member} at ${kit.milliseconds(claim.atUs)} ms.`
 }
 
 /** Whether every other member has crashed or is behind a link that drops the messages from `node`. */

@@ -208,7 +208,5 @@ export function resolveWrite(operation: Operation, view: View): string | null {
     ]),
   ]
   if (waiting.some((each) => 'key' in each && each.key === key)) return null
-  return isReplaced
-    ? 'left no copy: the key holds a later write'
-    : 'did not take effect: no node has the value'
+  return isReplaced ? 'left no copy: no node has the value' : 'did not take effect: no node has the value'
 }

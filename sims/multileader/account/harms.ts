@@ -126,7 +126,7 @@ function explainPermanentGap(view: View): string | null {
     const { unreachable, acceptedUs } = lineage[missed.id]!
     if (id in unreachable)
       return `${id} was ${unreachable[id]} when ${regionOf(missed)} sent ${nameOf(missed)}.`
-    return truncatedUs > acceptedUs ? `${id} had lost entries from its own log.` : []
+    return truncatedUs > acceptedUs ? `${id} lacked entries that its crash had erased.` : []
   })
   return [
     ...causes,

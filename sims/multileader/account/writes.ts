@@ -109,14 +109,22 @@ function describeCausalGap(earlier: Write, later: Write, view: View): string {
   // A write that may still have been in flight was not blocked yet.
   if (timeBetween(earlier, later, view) <= view.settings.latencyMaxUs) return ''
   const region = regionOf(later)
-  const stateAt = ({ id }: Write) => view.truth.lineage[id]!.unreachable[region]
+  const { truncatedUs } = view.truth.regions.find(({ id }) => id === region)!
+  const describeGap = ({ id }: Write) => {
+    const {
+      unreachable: { [region]: state },
+      acceptedUs,
+    } = view.truth.lineage[id]!
+    if (state !== undefined && state !== 'paused') return `it missed while it was ${state}`
+    return truncatedUs > acceptedUs ? 'it lacked since its crash' : null
+  }
   const missed = writesIn(view)
     .filter(
       (write) => write.id !== earlier.id && hasSeen(earlier.vector, write) && !hasSeen(later.vector, write),
     )
-    .find((write) => stateAt(write) !== undefined && stateAt(write) !== 'paused')
+    .find((write) => describeGap(write) !== null)
   if (missed === undefined) return ''
-  return ` ${region} could not apply ${nameOf(earlier)} before ${regionOf(missed)}’s earlier ${nameOf(missed)}, which it missed while it was ${stateAt(missed)} and which nothing resends.`
+  return ` ${region} could not apply ${nameOf(earlier)} before ${regionOf(missed)}’s earlier ${nameOf(missed)}, which ${describeGap(missed)} and which nothing resends.`
 }
 
 /** Returns a sentence, with a leading space, about a clock offset that decided the winner. Empty if there was none. */

@@ -115,6 +115,7 @@ function start(memory: ProposerMemory, attempt: Attempt, ctx: ProposerCtx, mayFo
   const isCandidate = ALL_KEYS in memory.attempts
   if (leader !== ctx.id && mayForward && !isCandidate) {
     enter(attempt, 'forwarded', leaderTimeoutUs, ctx)
+    attempt.forwardedTo = leader
     ctx.note('forwards', leader, attempt.key, attempt.preferred)
     return ctx.sendAtOnce(leader, { type: 'Write', n: 0, key: attempt.key, value: attempt.preferred })
   }
@@ -233,7 +234,7 @@ function onTimeout(memory: ProposerMemory, attempt: Attempt, ctx: ProposerCtx): 
     delete memory.attempts[key]
     return ctx.note('abandons')
   }
-  if (phase === 'forwarded') ctx.note('leaderTimedOut', key)
+  if (phase === 'forwarded') ctx.note('leaderTimedOut', key, attempt.forwardedTo!)
   if (phase === 'forwarded' || phase === 'queued') return start(memory, attempt, ctx, false)
   attempt.dueUs = ctx.now() + ctx.settings.resendUs
   ctx.note('resends', attempt.ballot)

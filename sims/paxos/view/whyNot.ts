@@ -1,7 +1,7 @@
 // Explains why a client has not received a reply.
 
 import * as kit from '../../../src/kit/index.ts'
-import { leaderOf, quorumSize } from '../protocol/proposer.ts'
+import { quorumSize } from '../protocol/proposer.ts'
 import { ALL_KEYS, type Message, type PictureView } from '../system.ts'
 
 const progress = (text: string): kit.Fact => ({ text, holds: true })
@@ -135,8 +135,7 @@ function explainSlowAcceptors(
 }
 
 function explainForwarded(view: PictureView, id: kit.NodeId, key: string): kit.Fact {
-  const proposers = kit.nodesRunning(view.nodes, 'proposer').map((node) => node.id)
-  const leader = leaderOf(kit.nodeNamed(view, id, 'proposer').memory!, proposers)
+  const leader = kit.nodeNamed(view, id, 'proposer').memory!.attempts[key]!.forwardedTo!
   const isCandidate = kit.nodeNamed(view, leader, 'proposer').memory?.attempts[ALL_KEYS] !== undefined
   const start = `${id} forwarded the request to the ${isCandidate ? 'candidate for ' : ''}leader, ${leader}`
   const fault = kit.haltText(view, leader) ?? (kit.isDisconnected(view, id, leader) ? 'is unreachable' : null)

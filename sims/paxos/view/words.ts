@@ -34,7 +34,8 @@ export const notes = {
   'resends(ballot)': '{node} has no quorum for ballot {ballot} yet, so it resends its request',
   abandons: '{node} drops a request whose client has stopped waiting',
   'forwards(leader, key, value)': '{node} forwards {key}={value} to the leader, {leader}',
-  'leaderTimedOut(key)': '{node} has no reply about {key} from the leader, so it takes over the write',
+  'leaderTimedOut(key, leader)':
+    '{node} has no reply about {key} from the leader, so it takes over the write',
   'learnsFromLeader(leader, key, value)': '{node} learns from {leader} that {key}={value} is chosen',
   'joins(client, key)': '{node} is already working on {key}, so {client} waits for the result',
   'knows(key, value)': '{node} already knows that {key}={value} is chosen, so it replies at once',

@@ -18,7 +18,12 @@ import { isMember, isQuorum, isVoter, majorityOf } from '../protocol/configurati
 import { lastLogIndex, lastLogTerm } from '../protocol/log.ts'
 import type { RaftSystem, ServerView } from '../system.ts'
 import { configurationOf, latestConfiguration, serversIn } from '../view/members.ts'
-import { describeOwnDisk, describeSlowQuorum, explainMissedHeartbeats } from './slowness.ts'
+import {
+  describeOwnDisk,
+  describeSlowQuorum,
+  explainLateRequests,
+  explainMissedHeartbeats,
+} from './slowness.ts'
 
 type View = AccountView<RaftSystem>
 type Fields = RaftSystem['notes']['steppedDown']['fields']
@@ -292,7 +297,12 @@ function describeRivalry(node: NodeId, term: number, view: View): AccountEvent |
       id !== node && disk.currentTerm === term && disk.votedFor === id && canTalk(view, node, id),
   )
   if (rival === undefined) return null
-  return { topic: 'rivals', text: `${node} ran against ${rival.id} in term ${term}`, isMinor: true }
+  return {
+    topic: 'rivals',
+    text: `${node} ran against ${rival.id} in term ${term}`,
+    isMinor: true,
+    ...explainLateRequests([rival.id], view),
+  }
 }
 
 export function describeStepDown({ why, term }: Fields, node: NodeId, view: View): AccountEvent {
@@ -362,5 +372,5 @@ export function findSplitVote(view: View): readonly Condition[] {
   const areRivals = candidates.length > 1 && candidates.every((id) => canTalk(view, candidates[0]!, id))
   if (!areRivals || !candidates.some((id) => reachesQuorum(id, view)) || candidates.some(canWin)) return []
   const text = `Split vote: ${listNodes(candidates)} were candidates in term ${term}, and none had a majority`
-  return [{ topic: 'splitVote', tone: 'event', text }]
+  return [{ topic: 'splitVote', tone: 'event', text, ...explainLateRequests(candidates, view) }]
 }

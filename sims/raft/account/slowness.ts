@@ -50,6 +50,20 @@ export function describeOwnDisk(leader: kit.NodeId, view: View): string | null {
     : null
 }
 
+/** A candidate saves its own vote before it asks for others, so a slow disk lets further servers time out. */
+export function explainLateRequests(
+  candidates: readonly kit.NodeId[],
+  view: View,
+): Pick<kit.Condition, 'mechanism'> {
+  const { electionMinUs } = view.settings
+  const slow = candidates.find(
+    (id) => fsyncUs(kit.faultsDuring(view, view.nowUs - electionMinUs / 2), id) >= electionMinUs / 2,
+  )
+  return slow === undefined || view.broken?.answersBeforeSync
+    ? {}
+    : { mechanism: `${slow}’s vote requests could not leave until its slow disk had saved its own vote.` }
+}
+
 /** Describes a leader that was too slow to keep up with its followers' replies, if nothing else was slow. */
 function describeSlowLeader(
   view: View,

@@ -6,7 +6,7 @@ import { pluralize } from '../system/words.ts'
 import { formatThousands } from '../util/result.ts'
 import { summarizeCauses } from './causes.ts'
 import { type Detail, type Findings, type Incidents, incidentsAt, type OutcomeView } from './findings.ts'
-import type { Harm, RunOutcome } from './outcome.ts'
+import { DATA_HARMS, type Harm, type RunOutcome } from './outcome.ts'
 import { errorFraction } from './requests.ts'
 import { describeStalls, findStalls, isLongSilence, longestStallUs, type Silence } from './stalls.ts'
 import { measureTraffic, type Traffic } from './traffic.ts'
@@ -26,13 +26,29 @@ export function clientTimeoutUs(settings: World['settings']): number {
 
 export function measureOutcome(
   sim: Sim,
-  view: OutcomeView<unknown> & Pick<World, 'interventions'>,
+  view: OutcomeView<unknown> & Pick<World, 'interventions' | 'broken' | 'violations'>,
 ): MeasuredOutcome {
   const findings = sim.outcome?.(view) ?? {}
   const timeoutUs = findings.timeoutUs ?? clientTimeoutUs(view.settings)
   const traffic = findings.traffic ?? measureTraffic(view.history, view.nowUs, timeoutUs, sim.isAnswer)
   const stalls = findStalls(traffic.silences, view.interventions)
-  return { outcome: combine(traffic, findings, stalls), details: (findings.details ?? []).map(withoutEvents) }
+  const outcome = combine(traffic, findings, stalls)
+  const bugs = view.violations.length > 0 ? sim.rules.filter(({ id }) => view.broken[id]) : []
+  return {
+    outcome:
+      bugs.length === 0
+        ? outcome
+        : { ...outcome, harms: outcome.harms.map((harm) => mentionBugs(harm, bugs)) },
+    details: (findings.details ?? []).map(withoutEvents),
+  }
+}
+
+/** A system explains harm by its settings, which would make the effect of a disabled rule look normal. */
+function mentionBugs(harm: Harm, bugs: Sim['rules']): Harm {
+  if (!DATA_HARMS.some((kind) => kind === harm.kind)) return harm
+  const titles = bugs.map(({ title }) => `“${title}”`).join(', ')
+  const remark = `This run has ${bugs.length === 1 ? 'a deliberate bug' : 'deliberate bugs'} (${titles}), and broke a guarantee.`
+  return { ...harm, explanation: [harm.explanation, remark].filter(Boolean).join(' ') }
 }
 
 /**

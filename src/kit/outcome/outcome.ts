@@ -69,3 +69,5 @@ export interface HarmStep extends Pick<Harm, 'event' | 'atMs'> {
   readonly node: string
   readonly text: string
 }
+
+export const DATA_HARMS = ['lostWrites', 'duplicateWrites', 'staleReads', 'conflictingReads'] as const

@@ -4,7 +4,7 @@ import { count, duration, harm, type Metric, metricText, share } from '../metric
 import { milliseconds, pluralize } from '../system/words.ts'
 import { formatThousands } from '../util/result.ts'
 import type { MeasuredOutcome } from './measure.ts'
-import type { Harm, RunOutcome } from './outcome.ts'
+import { DATA_HARMS, type Harm, type RunOutcome } from './outcome.ts'
 
 /**
  * Formats a client-visible failure with its explanation, such as "1 acknowledged write lost. Async replication does not
@@ -48,7 +48,6 @@ export function describeService({ errorRate, failed, p50Ms, p99Ms, longestOutage
   ].join(', ')
 }
 
-export const DATA_HARMS = ['lostWrites', 'duplicateWrites', 'staleReads', 'conflictingReads'] as const
 export const SUCCEEDED_TITLE = 'requests succeeded'
 
 /** Formats the outcome as table rows. Omits anomaly counts, such as stale reads, that the system does not measure. */

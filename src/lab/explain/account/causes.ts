@@ -68,9 +68,7 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     action !== null &&
       faults.length === 0 &&
       'This action is not the root cause: a rerun with the same requests and no fault has such harm too.',
-    isRedundant
-      ? `Even without this action, such harm would have come from ${nameFaults(subject, others)}.`
-      : action && describeSufficient(subject, action, harm),
+    isRedundant && `Even without this action, such harm would have come from ${nameFaults(subject, others)}.`,
   ]
     .filter(Boolean)
     .join(' ')
@@ -80,22 +78,6 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     ...(settings && { settings: settings.ids }),
   }
   return { ...line, causes, ...(explanation && { explanation }) }
-}
-
-/** Naming another fault as necessary suggests that the harm took both, although that fault may have been enough. */
-function describeSufficient(
-  subject: Subject,
-  action: Action,
-  { findings, enablers }: PlacedHarm,
-): string | null {
-  const { wait } = findings[0]!
-  if (wait === undefined || enablers.length === 0) return null
-  const { seenUs } = findings.at(-1)!
-  const rerun = subject.blame.oracle.reruns.runEdited({ removed: [action] }, 'events', seenUs)
-  const left = countLike(rerun, findings, Math.max(action.atUs, wait.request.invokedUs), seenUs)
-  return left * 2 > findings.length
-    ? 'This action changed how the harm came about, but requests are harmed in that period without it too.'
-    : null
 }
 
 function describeEnablers(subject: Subject, enablers: readonly Enabler[]): readonly string[] {

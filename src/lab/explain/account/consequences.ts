@@ -167,9 +167,10 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon): reado
   )
   if (gap < 0) return [{ rank, line: { ...start, ...lineOf(named) } }]
   const { mechanism: _, ...bare } = start
+  const own = named[gap]!.mechanism
   return [
     { rank, line: { ...start, ...lineOf(named.slice(0, gap)) } },
-    { rank, line: { ...bare, ...lineOf(named.slice(gap)) } },
+    { rank, line: { ...bare, ...(own && { mechanism: own }), ...lineOf(named.slice(gap)) } },
   ]
 }
 

@@ -73,6 +73,8 @@ export interface Wait {
   verdict?: { readonly ending: string; readonly reason: string }
   readonly startRow: number
   endRow?: number
+  /** Why the client gave up although the fault had ended. */
+  missedRepair?: string | undefined
   /** Which server answered the request in the end, and after how long. */
   answer?: { readonly text: string; readonly latencyUs: number }
   /** How the request ended. Set only if a fault began while the request was in progress. */
@@ -282,6 +284,7 @@ export class FindingLog {
       delete wait.verdict
       delete wait.endRow
       delete wait.answer
+      delete wait.missedRepair
       delete wait.fate
     }
     for (const [id, atUs] of this.interruptedUs) if (atUs > us) this.interruptedUs.delete(id)

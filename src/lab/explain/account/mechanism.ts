@@ -26,18 +26,19 @@ export function describeMechanisms(
   row: number,
 ): string | undefined {
   const stride = Math.ceil(findings.length / MAX_COMPARED)
+  const fitsAll = findings.length <= MAX_MECHANISMS
   const groups = new Map<string, Group>()
   for (const finding of findings.filter((_, i) => i % stride === 0)) {
     const story = tellHarm(finding, row, obscurity)
     if (story === undefined) continue
-    const key = [...new Set(story.patterns)].sort().join()
+    // Harms that are no requests have no name to be listed by, so a few of them are each told in full.
+    const key = fitsAll && !finding.wait ? story.text : [...new Set(story.patterns)].sort().join()
     if (!groups.has(key)) groups.set(key, { story, nodes: [], waits: [] })
     groups.get(key)!.nodes.push(finding.node ?? '')
     if (finding.wait) groups.get(key)!.waits.push(finding.wait)
   }
   const [first, ...others] = groups.values()
   if (first === undefined) return undefined
-  const fitsAll = findings.length <= MAX_MECHANISMS && first.waits.length > 0
   const slowest = findSlowest(
     [...groups.values()].flatMap(({ waits }) => waits),
     row,

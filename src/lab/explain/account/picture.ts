@@ -162,6 +162,6 @@ export function listControlNotes({ totals, blockage }: ControlRun): readonly str
     .filter(({ isOffset }) => isOffset)
     .map(
       ({ title, count, without }) =>
-        `Without this action, other causes lead to ${count < without ? 'even more' : 'as many'} ${title}, though not necessarily the same ones.`,
+        `Without this action, other causes lead to ${count < without ? 'even more' : 'as many'} ${title}.`,
     )
 }

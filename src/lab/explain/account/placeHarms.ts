@@ -14,7 +14,7 @@ import { describeMechanisms, tellHarm } from './mechanism.ts'
 import { hasBlocked } from './requestCause.ts'
 import type { Story } from './requestStory.ts'
 import type { Reruns } from './reruns.ts'
-import { isBystander, recursWithout } from './sameHarm.ts'
+import { isBystander, occursWithout, recursWithout } from './sameHarm.ts'
 import { findTippingFault } from './tippingFault.ts'
 
 export interface PlacedHarm extends HarmLine {
@@ -187,7 +187,10 @@ function outranks(reruns: Reruns, other: Action, blamed: Action, finding: Findin
   const { wait, seenUs } = finding
   const hasOutlasted = blamed.untilUs + MIN_CALM_US < Math.min(other.untilUs, seenUs)
   const cameLast = blamed.atUs < other.atUs && other.atUs <= (wait?.request.invokedUs ?? 0)
-  const isLast = wait !== undefined && (hasOutlasted || (cameLast && !hasBlocked(blamed, finding)))
+  // If the earlier fault harms the client's next requests by itself, the later one completed nothing.
+  const hasCompleted = () =>
+    !hasBlocked(blamed, finding) && !occursWithout(reruns, [other], finding, wait!.request.invokedUs)
+  const isLast = wait !== undefined && (hasOutlasted || (cameLast && hasCompleted()))
   return (isLast && !recursWithout(reruns, other, finding)) || isBystander(reruns, blamed, other, finding)
 }
 

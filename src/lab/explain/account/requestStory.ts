@@ -106,7 +106,11 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
     relay &&
     `For this request, ${relay.from} sent a message that never reached ${relay.to} (${relay.obstacle!.label}).`
   return {
-    text: [...formatStory(wait, blocked, verdict, delays), loss, hasEnded && wait.answer?.text]
+    text: [
+      ...formatStory(wait, blocked, verdict, delays),
+      loss,
+      hasEnded && (wait.answer?.text ?? wait.missedRepair),
+    ]
       .filter(Boolean)
       .join(' '),
     reasons,
@@ -116,6 +120,7 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
       ...blocked.slice(0, 1).map(({ server, obstacle }) => `server ${server} ${obstacle!.label}`),
       ...blocked.map(({ obstacle }) => `fault ${obstacle!.fault}`),
       verdict?.ending ?? (hasEnded ? 'ended' : 'pending'),
+      ...(hasEnded && wait.missedRepair ? ['missed repair'] : []),
       ...reasons.map((text) => patternOf(text, [request.client, wait.key])),
     ],
   }

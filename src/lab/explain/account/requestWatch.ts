@@ -22,7 +22,7 @@ import type { Flight, MessageListener } from './noteCollector.ts'
 import type { Consequence } from './picture.ts'
 import { describeInterrupted, describeLateAnswer, describeReply, nameRequest } from './replyText.ts'
 import { agreesWithAttempts, mentionsFault, sampleDelays, tellRequest } from './requestStory.ts'
-import { withTransitFault } from './transit.ts'
+import { describeMissedRepair, withTransitFault } from './transit.ts'
 
 /**
  * The reasons why a request is waiting are sampled once the request has been pending for this long, and at most
@@ -266,6 +266,7 @@ export class RequestWatch implements MessageListener {
     }
     const isDelayed = wait !== undefined && !hasFailed && (isLate || isStalled)
     if (hasFailed || isDelayed) this.addVerdict(operation, hasFailed)
+    if (hasFailed && wait !== undefined) wait.missedRepair = describeMissedRepair(wait, world)
     if (isDelayed && this.sender !== undefined) {
       const takeover = !wait.verdict && system.words.takeover?.(operation, this.sender, world)
       const text = [describeLateAnswer(operation, this.sender, world), takeover].filter(Boolean).join(' ')

@@ -3,8 +3,9 @@
 import type { World } from '../../../engine/world.ts'
 import type { Findings } from '../../../kit/outcome/findings.ts'
 import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
+import { DATA_HARMS } from '../../../kit/outcome/outcome.ts'
 import { isUnknownWrite, requestStatus } from '../../../kit/outcome/requests.ts'
-import { DATA_HARMS, HARM_TITLES } from '../../../kit/outcome/text.ts'
+import { HARM_TITLES } from '../../../kit/outcome/text.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { type Total, VIOLATION } from './findings.ts'
 

@@ -12,7 +12,7 @@ import {
 } from '../../../kit/explain/delivery.ts'
 import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
-import type { Attempt } from './attempts.ts'
+import { type Attempt, isBlocked } from './attempts.ts'
 import { type Delay, TICK_US, type Wait } from './findings.ts'
 import { IN_TRANSIT, mentionsFault } from './requestStory.ts'
 
@@ -81,4 +81,17 @@ function describeTransitFault(
   if (slow) return `${slow} was slow`
   if (meanRoundTripUs(faultsDuring(world, sentUs), client, server) <= TICK_US) return null
   return `the link between ${client} and ${server} ${hasLatencyBetween(world, client, server) ? 'was' : 'had been'} slow`
+}
+
+/** A repair does not bring back a lost message, so a request can fail well after it. */
+export function describeMissedRepair(
+  { attempts, request }: Wait,
+  { row, faults }: World,
+): string | undefined {
+  const [last, ...others] = attempts.latestAt(row)
+  if (last === undefined || others.length > 0 || !isBlocked(last, row)) return undefined
+  const { fault, isPause } = last.obstacle!
+  return fault === null || isPause || faults.some(({ id }) => id === fault)
+    ? undefined
+    : `${request.client} sent its last attempt at ${milliseconds(last.sentUs)} ms, before the repair, and then waited out the timeout.`
 }

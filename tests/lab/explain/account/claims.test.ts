@@ -87,7 +87,7 @@ test.each([
     'gossip',
     '2000 sever n1,n3; 12000',
     { seed: '390', settings: { indirectProbes: 0 } },
-    /refuted a suspicion\nThis kept happening/,
+    /refuted a suspicion\n.*This kept happening/,
   ],
   [
     'a saga whose replies are blocked is not explained by a brief crash',
