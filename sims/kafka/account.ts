@@ -203,7 +203,7 @@ function describePause(view: View, partition: string, consumer: kit.NodeId): str
     kit.meanRoundTripUs(past, consumer, leader) > view.settings.clientTimeoutUs
       ? ` A round trip between ${consumer} and the leader, ${leader}, had been taking longer than the fetch timeout.`
       : ''
-  return `The group had processed no record of ${partition} since ${kit.milliseconds(poll.previous.atUs)} ms.${cause}`
+  return `The group had processed no record of ${partition} ${poll.previous.id ? `since ${kit.milliseconds(poll.previous.atUs)} ms` : 'before'}.${cause}`
 }
 
 /** A consumer that could read all along was waiting for commits, which a slow follower holds up again and again. */

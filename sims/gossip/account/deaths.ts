@@ -19,16 +19,25 @@ export function explainFalseAlarm(row: number, view: View): string | null {
     return `${member} flapped between dead and alive: after it had rejoined, ${cause}.`
   if (view.settings.suspicionUs === 0)
     return `${cause}. With suspicion off, one failed probe is enough to declare a member dead.`
+  if (
+    isDeaf(view, accuser, atUs) &&
+    claim &&
+    kit.canTalk(kit.faultsDuring(view, claim.atUs), claim.by, member)
+  )
+    return `${cause}. All messages to ${accuser} were then blocked, so it could not hear a refutation.`
   const hasRefuted = (view.truth.firstRefutationRows[member] ?? row) < row
   return view.broken?.keepsIncarnation && hasRefuted && !isMuted(view, member, atUs)
     ? `${cause}, and its refutation could not clear the suspicion without a higher incarnation number.`
     : `${cause}, and no refutation reached ${accuser} within the suspicion timeout.`
 }
 
-/** True if the member was wrongly declared dead before, and no fault has begun since. */
-function isFlapping({ member, row, atUs }: View['truth']['falseAlarms'][number], view: View): boolean {
+/** True if the member was wrongly declared dead before and has rejoined, and no fault has begun since. */
+function isFlapping(
+  { member, row, atUs, revivedRow }: View['truth']['falseAlarms'][number],
+  view: View,
+): boolean {
   const previous = view.truth.falseAlarms.findLast((each) => each.member === member && each.row < row)
-  if (previous === undefined) return false
+  if (previous === undefined || revivedRow < previous.row) return false
   return kit.faultsDuring(view, previous.atUs, atUs).faults.every(({ sinceUs }) => sinceUs < previous.atUs)
 }
 
@@ -112,7 +121,10 @@ export function describeDeath(
   }
   if (isKnownCrash(view, node, member)) return null
   const alarms = view.truth.falseAlarms.filter((each) => each.member === member)
-  const again = alarms.length > 1 && kit.haltedStatusOf(view, member) !== 'down' ? ' again' : ''
+  const again =
+    alarms.length > 1 && member in view.truth.revivedRows && kit.haltedStatusOf(view, member) !== 'down'
+      ? ' again'
+      : ''
   const claim = view.truth.members[node]?.sources[member]?.claim
   const isRepeat =
     alarms.length > 0 && alarms.at(-1)!.row < view.row && kit.haltedStatusOf(view, member) !== 'down'
@@ -171,7 +183,12 @@ export function describeSpread(
     : null
 }
 
-const REJOINED = { topic: 'rejoins', text: 'rejoined with a higher incarnation number', isPerSubject: true }
+const REJOINED = {
+  topic: 'rejoins',
+  text: 'rejoined with a higher incarnation number',
+  mechanism: 'Other members go on listing a member as dead until its refutation reaches them.',
+  isPerSubject: true,
+}
 
 export function describeRefutation(
   { status }: { readonly status: string },
@@ -214,7 +231,7 @@ export function describeRefutation(
       ({ id, memory }) =>
         memory?.members[node]?.status === 'suspect' &&
         !kit.isCut(view, id, node) &&
-        membersIn(view).every((other) => other === id || kit.isCut(view, other, id)),
+        isDeaf(view, id, view.nowUs),
     )
   const mechanism = deaf
     ? `${deaf.id} received no acks, so it suspected healthy members. It could not receive their refutations either.`
@@ -225,6 +242,11 @@ export function describeRefutation(
     text: 'refuted a suspicion',
     ...(mechanism && { mechanism }),
   }
+}
+
+function isDeaf(view: View, node: kit.NodeId, atUs: number): boolean {
+  const past = kit.faultsDuring(view, atUs)
+  return membersIn(view).every((other) => other === node || kit.isCut(past, other, node))
 }
 
 /** The suspicion's own line is minor, and may be dropped or listed under another action. */

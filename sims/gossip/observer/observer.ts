@@ -40,6 +40,8 @@ interface FalseAlarm extends kit.EventRef {
   readonly accuser: kit.NodeId
   readonly member: kit.NodeId
   readonly claim: Claim | null
+  /** The latest earlier event at which another member stopped listing it as dead, or -1. */
+  readonly revivedRow: number
 }
 
 export interface Truth {
@@ -183,7 +185,14 @@ function countDeath(
     world.broken?.keepsIncarnation ? NO_REFUTATION : NO_ACCURACY,
   )
   const claim = truth.members[observer]!.sources[member]?.claim ?? null
-  const alarm = Object.freeze({ row: world.row, atUs: world.nowUs, accuser: observer, member, claim })
+  const alarm = Object.freeze({
+    row: world.row,
+    atUs: world.nowUs,
+    accuser: observer,
+    member,
+    claim,
+    revivedRow: truth.revivedRows[member] ?? -1,
+  })
   truth.falseAlarms = [...truth.falseAlarms.slice(1 - MAX_MECHANISMS), alarm]
   report.note('falsePositive', observer, member)
 }

@@ -167,8 +167,7 @@ function checkPoll(check: Check, consumer: kit.NodeId, { lastPoll, generation }:
         world,
         'Offsets are committed after processing, so delivery is at least once.',
         {
-          mechanism:
-            explainRepeat(log.reader, { id: consumer, isDeposed }) + explainLostCommit(world, log.reader.id),
+          mechanism: explainRepeat(log.reader, { id: consumer, isDeposed }) + explainLostCommit(world, log),
         },
       )
       report.note('reprocessed', formatRecord(entry))
@@ -216,7 +215,12 @@ function explainRepeat(first: TrueLog['reader'], second: TrueLog['reader']): str
     : `${second.id} took over at the last committed offset, but ${first.id} had already processed records beyond it.`
 }
 
-function explainLostCommit(world: Check['world'], reader: kit.NodeId): string {
+function explainLostCommit(world: Check['world'], { reader: { id: reader }, poll }: TrueLog): string {
+  const { interventions = [], nextIntervention = 0, nowUs } = world
+  // A consumer processes a queued fetch at the very moment at which it resumes.
+  const past = kit.faultsDuring({ interventions, nextIntervention }, poll.previous.atUs - 1, nowUs)
+  if (kit.haltedStatusOf(past, reader) === 'paused')
+    return ` ${reader} had been paused, and did not commit its offset in time.`
   const isCutOff =
     kit.haltedStatusOf(world, reader) === null && kit.isCut(world, reader, controllerOf(world).id)
   return isCutOff ? ` ${reader} was cut off, and could not commit its offset.` : ''

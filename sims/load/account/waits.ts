@@ -247,11 +247,11 @@ function explainServer(
   if (hangs || isDegraded(midway, id, 'hangs')) return `${caller} waited for ${id}, which was unresponsive`
   if (memory !== null && 'tries' in memory && memory.tries.bootUs > sentUs)
     return `${caller} waited for ${id}, which was down`
-  const outage = explainOutage(view, id, midway)
-  if (outage !== null) return outage
-  // A queue is not the reason if even an idle server's reply could not have arrived by now.
-  const roundTripUs = meanRoundTripUs(midway, caller, id)
-  if (countQueued(server) >= LONG_QUEUE && sentUs + roundTripUs < view.nowUs) {
+  // An outage or a queue is not the reason if even an idle server's reply could not have arrived by now.
+  const isReplyDue = sentUs + meanRoundTripUs(midway, caller, id) < view.nowUs
+  const outage = isReplyDue && explainOutage(view, id, midway)
+  if (outage) return outage
+  if (countQueued(server) >= LONG_QUEUE && isReplyDue) {
     const isNextBusy = next && countQueued(next) >= LONG_QUEUE && explainBacklog(view, server) === OVERLOAD
     return explainLongQueue(view, isNextBusy ? next : server)
   }
@@ -259,7 +259,7 @@ function explainServer(
   if (hasFault(midway, 'slowDisk', id)) return `${caller} waited for ${id}, whose disk was slow`
   if (view.broken?.dropsSilently && !next && hasDiscarded(server) && !isHeld(server, request))
     return `${id}’s queue had filled up, and it dropped the excess without a reply`
-  return canTalk(view, caller, id) ? explainShard(view, id) : null
+  return isReplyDue && canTalk(view, caller, id) ? explainShard(view, id) : null
 }
 
 /** Names the service instead of the server if several of its servers are overloaded. */

@@ -210,14 +210,19 @@ function nameWithdrawals([first, ...others]: readonly Write[]): string {
 }
 
 /** Anti-entropy carries a write around a cut link, unless all the other regions are halted. */
-function describeHaltedRelays(ends: readonly NodeId[], atUs: number, view: View): string {
+function describeBlockedRelays(ends: readonly NodeId[], atUs: number, view: View): string {
   const then = faultsDuring(view, atUs)
   const relays = nodesRunning(view.nodes, 'leader')
     .map(({ id }) => id)
-    .filter((id) => !ends.includes(id) && !isCut(then, ends[0]!, id) && !isCut(then, id, ends[1]!))
-  const isHalted = relays.length > 0 && relays.every((id) => haltedStatusOf(then, id) !== null)
-  return isHalted && !view.broken?.noAntiEntropy
-    ? ` Nor could it be relayed through ${joinWithAnd(relays.map((id) => `${id} (${haltedStatusOf(then, id)})`))}.`
+    .filter((id) => !ends.includes(id))
+  // A partition that separates the two ends needs no remark on relays.
+  const others = { faults: then.faults.filter((each) => !isCut({ faults: [each] }, ends[0]!, ends[1]!)) }
+  const stateOf = (id: NodeId) =>
+    isCut(others, ends[0]!, id) || isCut(others, id, ends[1]!)
+      ? 'behind a second cut'
+      : !isCut(then, ends[0]!, id) && !isCut(then, id, ends[1]!) && haltedStatusOf(then, id)
+  return relays.length > 0 && relays.every(stateOf) && !view.broken?.noAntiEntropy
+    ? ` Nor could it be relayed through ${joinWithAnd(relays.map((id) => `${id} (${stateOf(id)})`))}.`
     : ''
 }
 
@@ -284,7 +289,7 @@ function explainStaleRead(
   // A region that lost log entries may have had the write before its crash.
   const lack = evidence.truncatedUs > acceptedUs ? 'without' : 'before it had'
   const answer = `${region} answered ${client} ${lack} ${nameWithRegion(missed)}`
-  const cut = `${answer}, because the link between them was cut.${describeHaltedRelays([source, region], incident.atUs, view)}`
+  const cut = `${answer}, because the link between them was cut.${describeBlockedRelays([source, region], incident.atUs, view)}`
   if (wasCut && unreachable[region]?.startsWith('cut')) return cut
   const ageUs = incident.atUs - view.history[missed.id]!.completedUs!
   const gap = explainGap(region, evidence, ageUs, view)

@@ -48,6 +48,12 @@ function explainCandidacy(
       topic: 'fullLeader',
       text: `${node} started an election at the request of ${transfer.from}, which had rejected a write for lack of disk space`,
     }
+  if (isTransfer && isTransferAbandoned(node, view))
+    return {
+      topic: 'lateTransfer',
+      text: `${node} started an election on a late TimeoutNow, from a transfer that the leader had abandoned`,
+      mechanism: 'A transfer skips PreVote, and its higher term forces the leader to step down.',
+    }
   const special =
     isTransfer || why === 'told'
       ? null
@@ -69,6 +75,11 @@ function explainCandidacy(
 }
 
 /** Describes a candidate that needs the vote of a server with a more up-to-date log (§5.4.1). */
+function isTransferAbandoned(node: NodeId, { nodes }: View): boolean {
+  const leaders = serversIn(nodes).filter(({ id, memory }) => id !== node && memory?.role === 'leader')
+  return leaders.length > 0 && leaders.every(({ memory }) => memory!.transfer === null)
+}
+
 function describeOutdated(node: NodeId, view: View): AccountEvent | null {
   if (view.broken?.ignoresUpToDate || !reachesQuorum(node, view)) return null
   const servers = serversIn(view.nodes)

@@ -253,7 +253,7 @@ export class AccountBuilder {
     const { blame, slowdownsUs } = this
     const findEarly = (fault: Action) => findRecoveryDuring(blame, fault, slowdownsUs.get(fault.id)!, lastUs)
     if (slowdownsUs.has(action.id)) return [findEarly(action) ?? []].flat()
-    if (!isRepair(action) || own.some(({ topic }) => topic === 'latency')) return []
+    if (!isRepair(action)) return []
     const fault = this.actions.findLast(
       (each) =>
         each.untilUs === action.atUs &&
@@ -262,7 +262,7 @@ export class AccountBuilder {
         !findEarly(each),
     )
     const line = fault && findRecoveryAfter(blame, fault, lastUs)
-    return line ? [line] : []
+    return line && !own.some(({ topic, row }) => topic === 'latency' && row <= line.row) ? [line] : []
   }
 
   /** Adds what a harmless fault did to the line that calls it harmless. */

@@ -92,7 +92,7 @@ export function wasSpared(log: FindingLog, { cause, client, harms }: Episode, su
   const fromUs = harms[0]!.seenUs
   const isOther = (each: Success) => isOfOtherKind(harms, each)
   if (listSuccesses(log, client, fromUs, success.seenUs - 1).some(isOther)) return true
-  if (success.atUs < cause.untilUs && usesOtherServer(harms, success)) return true
+  if (success.atUs < cause.untilUs && (isDegradation(cause) || usesOtherServer(harms, success))) return true
   const served = log.successes.between(Math.min(fromUs, cause.atUs + SECOND_US), harms.at(-1)!.seenUs)
   // After the repair, other clients' requests are evidence only if the fault singled out one kind for them too.
   const isOthersHarm = (first: Finding) => requestHarmOf(first) !== null && first.node !== client

@@ -93,7 +93,7 @@ function findEarlierAnswer(log: FindingLog, episode: Episode, success: Success):
 /** Without this, the client would seem to have been harmed until the line's time. */
 function describeEarlierAnswer(log: FindingLog, recovery: Recovery): string {
   const { client, atUs } = findEarlierAnswer(log, recovery, recovery.success)!
-  return `${client}’s requests had escaped harm since ${milliseconds(atUs)} ms.`
+  return `The requests that ${client} happened to send had been unharmed since ${milliseconds(atUs)} ms.`
 }
 
 /** An answer during a fault that harms only some requests is no recovery, but "again" would deny that answer. */

@@ -164,8 +164,11 @@ export class Replay {
     const intervention = world.interventions[next]!
     // A pause drops no message, so once it has ended, nothing shows why a request waited.
     const hasPause = faults.some(({ command }) => command.kind === 'pause')
-    if (this.plan.explainsWaits && hasPause && isRepair({ interventions: [intervention] }))
-      this.requests.sampleDelays(intervention.atUs)
+    const endsPause = hasPause && isRepair({ interventions: [intervention] })
+    // A crash erases what its node was waiting for under an earlier fault.
+    const erasesWait =
+      faults.some(({ sinceUs }) => sinceUs < intervention.atUs) && intervention.do.kind === 'crash'
+    if (this.plan.explainsWaits && (endsPause || erasesWait)) this.requests.sampleDelays(intervention.atUs)
     world.step()
     this.read()
     if (world.nextIntervention === next) return
