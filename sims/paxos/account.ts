@@ -8,7 +8,6 @@ import {
   canTalk,
   describeAbsent,
   faultsDuring,
-  findBlockingFault,
   formatThousands,
   haltedStatusOf,
   hasFault,
@@ -26,6 +25,7 @@ import {
   stuck,
   unavailabilityReason,
 } from '../../src/kit/index.ts'
+import { describePreemption, findForwardingFault } from './account/ballots.ts'
 import { describeUnnoticedChoice, explainHarm, fate, resolution } from './account/registers.ts'
 import { quorumSize } from './protocol/proposer.ts'
 import type { LogRecord, System } from './system.ts'
@@ -58,7 +58,7 @@ export const account: AccountWords<System> = {
       return { text: `${node} forwarded a proposal to the leader, ${target}` }
     },
     leaderTimedOut: ({ leader }, node, view) => ({
-      ...findBlockingFault(view, node, leader, view.nowUs - view.settings.leaderTimeoutUs),
+      ...findForwardingFault(view, node, leader),
       text: `${node} timed out after waiting ${formatThousands(Math.round(view.settings.leaderTimeoutUs / 1000))} ms for the leader`,
       repeats: (count) =>
         `${pluralize(count, 'more forwarded request')} timed out${count > 1 ? ', the last' : ''} at ${node}. Each timeout starts a higher ballot, which preempts the previous leader’s`,
@@ -73,16 +73,7 @@ export const account: AccountWords<System> = {
       isRepeatImportant: true,
       ...explainRivalry(view, node),
     }),
-    preempted: ({ ballot }, node, view) =>
-      view.settings.stableLeader
-        ? {
-            // Once the network is whole, giving up a ballot ends the rivalry.
-            topic: view.faults.length === 0 ? 'yielded' : 'preempted',
-            subject: node,
-            text: `gave up ballot ${ballot}: an acceptor had promised a higher one`,
-            isMinor: true,
-          }
-        : null,
+    preempted: describePreemption,
     // Report an adopted value only if its original proposer is unreachable. Adopting the value of a reachable
     // competitor, or one that a client has already seen, is routine.
     adopts({ key, value, earlier }, node, view) {

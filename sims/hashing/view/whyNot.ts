@@ -94,7 +94,9 @@ function routeFacts(view: PictureView, client: NodeId, memory: ClientMemory, tas
     const owners = ownersOf(layout, key)
     const needed = quorumSizeOf(task.step === 'put' ? layout.writes : layout.reads, owners.length)
     const from = canTalk(view, client, target) ? target : client
-    const absent = owners.filter((id) => !canTalk(view, from, id))
+    // A client talks only to the coordinator, so its links to the other replicas do not matter.
+    const isRelayed = from === client && owners.length > 1
+    const absent = owners.filter((id) => (isRelayed ? haltText(view, id) !== null : !canTalk(view, from, id)))
     if (owners.length - absent.length >= needed || (owners.length === 1 && !isMoving)) continue
     const unreachable = absent.filter((id) => haltText(view, id) === null)
     const states = absent.filter((id) => !unreachable.includes(id)).map((id) => `${id} ${haltText(view, id)}`)

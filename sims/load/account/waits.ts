@@ -32,6 +32,7 @@ import { isServer } from '../parts/roles.ts'
 import { explainBroker } from '../stream/outages.ts'
 import type { LoadSystem, NodeView } from '../system.ts'
 import { BURST_US, explainMisses, explainResends, hasDiscarded, isHeld } from './arrivals.ts'
+import { explainReadRouting } from './readRouting.ts'
 
 export type View = AccountView<LoadSystem>
 type Faults = Pick<View, 'faults'>
@@ -288,16 +289,8 @@ function explainNetwork(view: View, hop: Hop, sinceUs: number): string | null {
     return linksOf('latency').length > 0 ? 'the network dropped or delayed a call or its reply' : DROPPED
   const slow = linksOf('latency')
   if (slow.some((links) => links !== 'all' && hasLinkBetween(links, caller, server.id)))
-    return `${caller} waited for ${server.id} over a slow link${explainReadRouting(view, hop)}`
+    return `${caller} waited for ${server.id} over a slow link${hop.isParked ? '' : explainReadRouting(view, caller, server.id)}`
   return explainUnreachable(past, hop) ?? (slow.length > 0 ? 'slow links delayed calls along the way' : null)
-}
-
-/** A suffix that says why a replica outside the replica set still gets calls. Empty for any other server. */
-function explainReadRouting({ nodes }: View, { caller, server: { id }, isParked }: Hop): string {
-  const plan = listShards(nodes).find((shard) => shard.plan.members.includes(id))?.plan
-  return !isParked && plan?.settings.reads === 'anywhere' && listOutOfSync(nodes, plan).includes(id)
-    ? `. ${id} was out of the replica set, but ${caller} reads from any replica that answers its probes, however late`
-    : ''
 }
 
 /** True if the caller's messages reach a running server, whether or not its replies get back. */

@@ -66,8 +66,11 @@ export function failure(operation: Operation, view: View): string | null {
 function explainMissedFailover(operation: Operation, view: View): string | null {
   const { chief } = view.truth
   const former = findFailedPrimary(operation, view)
+  const manager = nodesRunning(view.nodes, 'master')[0]!.id
+  const halt = haltedStatusOf(faultsDuring(view, operation.invokedUs), manager)
+  const holdup = halt === null ? '' : `. No failover could begin while ${manager} was ${halt}`
   return former !== null && canTalk(view, operation.client, chief)
-    ? `it ran out of retries. It was sent before ${chief} took over, while the replicas still named ${former} as the primary`
+    ? `it ran out of retries. It was sent before ${chief} took over, while the replicas still named ${former} as the primary${holdup}`
     : null
 }
 

@@ -2,8 +2,6 @@
 
 import { faultsAfter } from '../../engine/faultsInForce.ts'
 import type { ActiveFault, Intervention } from '../../engine/intervention.ts'
-import type { NodeId } from '../../engine/process.ts'
-import { canTalk } from './reachability.ts'
 
 export interface FaultHistory {
   /** All interventions in time order. Those before `nextIntervention` have been applied. */
@@ -29,15 +27,4 @@ export function faultsDuring(
     active = next
   }
   return { faults: [...ended, ...active].sort((a, b) => a.sinceUs - b.sinceUs) }
-}
-
-/** Names the earliest fault that kept two nodes from talking at that time, as the `fault` of an account's event. */
-export function findBlockingFault(
-  history: FaultHistory,
-  a: NodeId,
-  b: NodeId,
-  atUs: number,
-): { readonly fault?: string } {
-  const fault = faultsDuring(history, atUs).faults.find((each) => !canTalk({ faults: [each] }, a, b))
-  return fault === undefined ? {} : { fault: fault.id }
 }

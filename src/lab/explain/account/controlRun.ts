@@ -58,7 +58,8 @@ export function compareWithControl(
     count < without &&
     served! <= servedWithout! &&
     !subject.blame.system.isSampled
-  const notable = compareTotals(comparison, control)
+  const all = compareTotals(comparison, control)
+  const notable = all
     .filter((each) => !isFlattering(each) && !(each.topic === VIOLATION && revealsViolation(subject, action)))
     .filter((each) => listedOf(each) > 0 || (isRelevant(action, each) && isClear(comparison, each)))
     .map(
@@ -66,14 +67,25 @@ export function compareWithControl(
         listedOf(each) > 0 && each.count <= each.without ? { ...each, isOffset: true } : each,
     )
   // Unknown outcomes are among the errors, so they matter only if an action changed nothing but the kind of error.
-  const totals = notable.filter(
+  const shown = notable.filter(
     ({ topic }) => topic !== 'unknown' || notable.every((each) => each.topic !== 'errors'),
   )
+  const totals = [...shown, ...findHiddenFailures(all, shown)]
   const blockage = findAvertedBlockage(comparison, control)
   if (blockage !== undefined) return { untilUs, totals, blockage }
   return totals.every((each) => isAbout(each.count - each.without, listedOf(each)))
     ? null
     : { untilUs, totals }
+}
+
+/** A late request that fails is no longer counted as late, so fewer delays alone can pass for an improvement. */
+function findHiddenFailures(
+  all: readonly ComparedTotal[],
+  shown: readonly ComparedTotal[],
+): readonly ComparedTotal[] {
+  const hasFewerDelays = shown.some(({ topic, count, without }) => topic === 'slow' && count < without)
+  if (!hasFewerDelays || shown.some(({ topic }) => topic === 'errors')) return []
+  return all.filter(({ topic, count, without }) => topic === 'errors' && count > without)
 }
 
 /** Some guarantees are checked only once a fault has ended. The repair does not break them. */

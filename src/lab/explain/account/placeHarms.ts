@@ -108,11 +108,13 @@ function explain(run: Run, source: string, harm: HarmLine): PlacedHarm {
     blamed !== undefined &&
     Boolean(faults?.length) &&
     (Boolean(harm.line.count) || harm.line.topic === 'stalls')
+  const enablers = mayHaveEnablers ? findEnablers(blame, actions, blamed, harm.findings) : []
   return {
     ...harm,
     line: { ...harm.line, ...(mechanism && { mechanism }) },
     faults,
-    enablers: mayHaveEnablers ? findEnablers(blame, actions, blamed, harm.findings) : [],
+    // Any shift in timing can push a wait just past the threshold of a stall.
+    enablers: enablers.filter(({ isCertain }) => isCertain || harm.line.topic !== 'stalls'),
   }
 }
 

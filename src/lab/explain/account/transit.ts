@@ -93,5 +93,5 @@ export function describeMissedRepair(
   const { fault, isPause } = last.obstacle!
   return fault === null || isPause || faults.some(({ id }) => id === fault)
     ? undefined
-    : `${request.client} sent its last attempt at ${milliseconds(last.sentUs)} ms, before the repair, and then waited out the timeout.`
+    : `${request.client} last sent it at ${milliseconds(last.sentUs)} ms, before the repair, and then waited out the timeout.`
 }

@@ -1,0 +1,18 @@
+// Explains why reads keep going to a replica that answers too late.
+
+import { type AccountView, haltedStatusOf, type NodeId } from '../../../src/kit/index.ts'
+import { listOutOfSync, listShards, managerOf } from '../database/status.ts'
+import type { LoadSystem } from '../system.ts'
+
+/** A suffix that says why a replica outside the replica set still gets calls. Empty for any other server. */
+export function explainReadRouting(view: AccountView<LoadSystem>, caller: NodeId, id: NodeId): string {
+  const { nodes } = view
+  const plan = listShards(nodes).find((shard) => shard.plan.members.includes(id))?.plan
+  if (plan?.settings.reads !== 'anywhere' || !listOutOfSync(nodes, plan).includes(id)) return ''
+  const primary = managerOf(nodes, plan)?.inSync?.[0]
+  const others = plan.members.filter((each) => each !== id && each !== primary)
+  const routing = `. ${id} was out of the replica set, but ${caller} reads from any replica that answers its probes, however late`
+  return others.length > 0 && others.every((each) => haltedStatusOf(view, each) !== null)
+    ? `${routing}. With ${primary} as the primary, ${id} was the only one left running`
+    : routing
+}

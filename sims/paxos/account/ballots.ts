@@ -1,0 +1,42 @@
+// Explains why a proposer started or gave up a ballot.
+
+import * as kit from '../../../src/kit/index.ts'
+import type { System } from '../system.ts'
+
+type View = kit.AccountView<System>
+
+const SLOWDOWNS: readonly string[] = ['latency', 'slow', 'slowDisk']
+
+/** Names the earliest fault that lay between a proposer and the leader when it forwarded the request that just timed out. */
+export function findForwardingFault(
+  view: View,
+  node: kit.NodeId,
+  leader: kit.NodeId,
+): Pick<kit.AccountEvent, 'fault'> {
+  const { faults } = kit.faultsDuring(view, view.nowUs - view.settings.leaderTimeoutUs)
+  const fault = faults.find((each) => !kit.canTalk({ faults: [each] }, node, leader))
+  return fault === undefined ? {} : { fault: fault.id }
+}
+
+/** Without a stable leader, preemption is routine unless a slowdown keeps ballots open for long. */
+export function describePreemption(
+  { ballot }: System['notes']['preempted']['fields'],
+  node: kit.NodeId,
+  { settings, faults }: View,
+): kit.AccountEvent | null {
+  if (settings.stableLeader)
+    return {
+      // Once the network is whole, giving up a ballot ends the rivalry.
+      topic: faults.length === 0 ? 'yielded' : 'preempted',
+      subject: node,
+      text: `gave up ballot ${ballot}: an acceptor had promised a higher one`,
+      isMinor: true,
+    }
+  if (!faults.some(({ command }) => SLOWDOWNS.includes(command.kind))) return null
+  return {
+    subject: node,
+    text: 'had to start over, preempted by a rival’s higher ballot for the same register',
+    mechanism:
+      'The longer a ballot takes, the more likely another proposer is to start one, for example for a client’s retry.',
+  }
+}
