@@ -125,7 +125,7 @@ export const account: AccountWords<HashingSystem> = {
   },
   conditions: (view) => [...describeSurvivedWipes(view), ...describeLastCopies(view), ...conditions(view)],
   operationIdOf: ({ type }) => (type === 'ViewSeen' ? null : undefined),
-  requestName: ({ f, key }) => (f === 'read' ? `read of ${key}` : null),
+  requestName: ({ f, key }) => (f === 'read' ? `read of ${key}` : f === 'query' ? f : null),
   explainHarm,
   undoing: describeRewrites,
   runningHarms: ({ truth: { keyLosses, firstKeyLoss } }) => ({

@@ -156,9 +156,14 @@ function deadlineFacts(view: PictureView, client: NodeId, memory: ClientMemory, 
   const inFlight = view.inFlight.filter(({ from, to }) => from === client || to === client)
   if (!isAbandoned({ ...view, inFlight }, task) || has('loss') || view.settings.lossProbability > 0) return []
   const key = task.names[0]!
-  const coordinator = targetOf(memory, key, task)
-  const op = coordinator && nodeNamed(view, coordinator, 'store').memory?.timedOut?.[client]
-  if (!op || op.request.n !== memory.n) return []
+  // The client's map may have changed since it chose the coordinator.
+  const sentUs = nodeNamed(view, client, 'client').timers.retry?.setUs ?? 0
+  const [expired] = nodesRunning(view.nodes, 'store').flatMap((store) => {
+    const op = store.memory?.timedOut?.[client]
+    return op?.request.n === memory.n && op.dueUs >= sentUs ? { coordinator: store.id, op } : []
+  })
+  if (expired === undefined) return []
+  const { coordinator, op } = expired
   const silent = allOwners(viewIn(view) ?? memory.view!, key).filter(
     (id) => id !== coordinator && !Object.hasOwn(op.heard, id),
   )

@@ -1,7 +1,7 @@
 // Evidence from a server's queue: which requests it holds, and where the oldest came from.
 
 import { boxPlan } from '../../../src/design/plan.ts'
-import { type AccountView, faultsDuring, haltedStatusOf } from '../../../src/kit/index.ts'
+import { type AccountView, faultsDuring, haltedStatusOf, hasLatencyBetween } from '../../../src/kit/index.ts'
 import { isServer } from '../parts/roles.ts'
 import { activeRequestCount } from '../protocol/components/service.ts'
 import type { LoadSystem, NodeView } from '../system.ts'
@@ -63,8 +63,10 @@ export function explainResends(view: View, node: NodeView): string | null {
   const resent = latest.filter(({ callee, cause }) => callee === box && cause === 'redirect')
   // Only the latest resends are recorded, so a straggler can hide a batch that is still visible in the queue.
   const isBatchQueued = batch.length === MIN_RESENT && batch.at(-1)!.atUs - oldest.atUs < BATCH_SPREAD_US
+  const previous = resent.at(-1)?.previous ?? box
+  const link = hasLatencyBetween(view, oldest.caller.id, previous) ? ' over its slow link' : ''
   return resent.length >= (isBatchQueued ? 1 : MIN_RESENT) && Math.abs(oldest.atUs - atUs) < RESEND_WAKE_US
-    ? `the calls that ${box} had left unanswered were resent all at once, with part of their timeout already used`
+    ? `the calls that ${previous} had left unanswered${link} were resent all at once, with part of their timeout already used`
     : null
 }
 

@@ -16,6 +16,8 @@ export interface Resend extends RequestId {
   readonly callee: string
   readonly cause: ResendCause
   readonly isWrite: boolean
+  /** For a redirect, the server that the call had gone to. */
+  readonly previous: string | null
 }
 
 /**
@@ -28,9 +30,10 @@ export function recordResend(
   callee: string,
   cause: ResendCause,
   ctx: Pick<Ctx<object>, 'now'>,
+  previous: string | null = null,
 ): void {
   if (n === 0 || about?.job !== undefined) return
   // Any later hop of a flow may write.
   const mayWrite = isWrite(about) || about?.tags?.flow !== undefined
-  addReceipt(resends, { kind: 'resent', n, size, callee, cause, isWrite: mayWrite }, ctx)
+  addReceipt(resends, { kind: 'resent', n, size, callee, cause, isWrite: mayWrite, previous }, ctx)
 }

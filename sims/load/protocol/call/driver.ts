@@ -141,9 +141,9 @@ export function resend(memory: CallerMemory, one: CallAttempt, server: number, c
   call.servers[one.server]!.active--
   const { to } = plansOf(ctx)[call.box]!
   ctx.note('resends', memory.jobs.list[one.job]!.n, to[server]!, to[one.server]!, Number(one.isParked))
+  recordResend(memory.tries.resends, memory.jobs.list[one.job]!, call.box, 'redirect', ctx, to[one.server]!)
   one.server = server
   one.isParked = false
-  recordResend(memory.tries.resends, memory.jobs.list[one.job]!, call.box, 'redirect', ctx)
   transmit(memory, one, ctx)
 }
 

@@ -61,7 +61,7 @@ export function endsWithStall({ harms }: Episode): boolean {
 
 /** True for a read if only writes were harmed, and the reverse. */
 export function isOfOtherKind(harms: readonly Finding[], { f }: Success): boolean {
-  return harms.every(({ wait }) => wait?.isRead === (f !== 'read'))
+  return harms.every(({ wait }) => wait !== undefined && (wait.f === 'read') !== (f === 'read'))
 }
 
 /** Lists the answers that can show a recovery. A read at another consistency level has other needs than the harmed ones. */
@@ -71,10 +71,10 @@ export function listComparable(
   fromUs: number,
   untilUs: number,
 ): Success[] {
-  const levels = harms.flatMap(({ wait }) => (wait?.isRead ? [wait.level] : []))
+  const levels = harms.flatMap(({ wait }) => (wait?.f === 'read' ? [wait.level] : []))
   const all = listSuccesses(log, client, fromUs, untilUs)
   const isOtherLevel = ({ wait }: Success) =>
-    wait?.isRead && levels.length > 0 && !levels.includes(wait.level)
+    wait?.f === 'read' && levels.length > 0 && !levels.includes(wait.level)
   // If only reads at one particular level were harmed, a write says nothing about them either.
   const omitsWrites = levels.length === harms.length && all.some(isOtherLevel)
   return all.filter((each) => !isOtherLevel(each) && (each.f === 'read' || !omitsWrites))

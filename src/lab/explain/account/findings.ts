@@ -63,7 +63,8 @@ export interface Wait {
   /** Such as "write x=3". */
   readonly name: string
   readonly key: string
-  readonly isRead: boolean
+  /** The kind of operation, such as "read". */
+  readonly f: string
   readonly level: Operation['level']
   /** See `AccountWords.sharesRequestNames`. */
   readonly isNameShared: boolean

@@ -121,7 +121,12 @@ export function describeQuiet(
   const settledUs = action.atUs + SETTLE_US
   const isHarmNear = lines.some(({ tone, atUs }) => tone === 'harm' && atUs <= settledUs + SETTLE_US)
   if (!isSilent || isHarmNear || settledUs > lastUs) return []
-  return [createVerdict(summarizeControl(action, control), log.tickAt(settledUs)!)]
+  return [
+    createVerdict(
+      summarizeControl(action, control, nameHarmful(subject, action, harms)),
+      log.tickAt(settledUs)!,
+    ),
+  ]
 }
 
 function describeNeedlessRepair({ interventions }: Action): string {
@@ -133,12 +138,21 @@ function describeNeedlessRepair({ interventions }: Action): string {
   return `${listNodes([...new Set(reasons)])}, so this changed nothing`
 }
 
-function summarizeControl(action: Action, control: ControlRun | null): string {
+function nameHarmful(
+  { actions, describe }: Subject,
+  action: Action,
+  harms: ReadonlyMap<string, readonly PlacedHarm[]>,
+): string {
+  const [only, ...others] = actions.filter((each) => each !== action && harms.has(each.id))
+  return only && others.length === 0 ? `“${describe(only)}”` : 'another action'
+}
+
+function summarizeControl(action: Action, control: ControlRun | null, harmful: string): string {
   if (control === null) return `No ${isRepair(action) ? 'change for' : 'harm to'} clients was traced to this`
   const worse = control.totals.filter(({ count, without }) => count > without)
   if (control.totals.length === 0) return 'This kept the system from staying stuck'
   if (worse.length === 0) return `This led to fewer ${listNodes(control.totals.map(({ title }) => title))}`
-  return `This added to harm that is listed under another action: without this one, there are fewer ${listNodes(worse.map(({ title }) => title))}`
+  return `This added to harm that is listed under ${harmful}: without this action, there are fewer ${listNodes(worse.map(({ title }) => title))}`
 }
 
 function createVerdict(text: string, { row, atUs }: EventRef): Consequence {

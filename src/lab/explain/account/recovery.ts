@@ -27,6 +27,7 @@ import {
   describeRecovery,
   isWrongAnswer,
   MORE_HARM,
+  nameRecovered,
   RECOVERY,
   type Recovery,
 } from './recoveryText.ts'
@@ -110,19 +111,6 @@ function findEarlierEnder(
     (blame.log.tickAt(cause.untilUs - 1)?.blocking.length ? repair : undefined) ??
     cause
   )
-}
-
-/** If the other kind of request was answered first, the recovery is that of reads or of writes alone. */
-function nameRecovered(log: FindingLog, { client, harms }: Episode, success: Success): string {
-  // An answer that took long marks the end of the timeouts, not of the long waits.
-  const ended =
-    success.latencyUs < STALL_MARGIN_US
-      ? undefined
-      : harms.findLast((each) => requestHarmOf(each) !== 'stalls')
-  const fromUs = (isLate(log, success) ? harms[0]! : (ended ?? harms.at(-1)!)).seenUs
-  const earlier = listSuccesses(log, client, fromUs, success.seenUs - 1)
-  if (isOfOtherKind(harms, success) || !earlier.some((each) => isOfOtherKind(harms, each))) return 'Requests'
-  return success.f === 'read' ? 'Reads' : 'Writes'
 }
 
 /** Under load, a lull is no recovery if a fault from before it goes on to fail requests. */

@@ -2,11 +2,19 @@
 
 import { listNodes } from '../../../kit/account/reachability.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
+import { STALL_MARGIN_US } from '../../../kit/outcome/stalls.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { Action } from './actions.ts'
 import { isBlocked } from './attempts.ts'
 import type { Ranked } from './consequences.ts'
-import { type Episode, endsWithStall, isLate, isOfOtherKind, listComparable } from './episodes.ts'
+import {
+  type Episode,
+  endsWithStall,
+  isLate,
+  isOfOtherKind,
+  listComparable,
+  listSuccesses,
+} from './episodes.ts'
 import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, type Success } from './findings.ts'
 import { SECOND_US } from './replay.ts'
 
@@ -56,6 +64,24 @@ export function describeRecovery(log: FindingLog, own: readonly Recovery[]): Ran
   }
 }
 
+/** If the other kind of request was answered first, the recovery is that of reads or of writes alone. */
+export function nameRecovered(log: FindingLog, { client, harms }: Episode, success: Success): string {
+  // An answer that took long marks the end of the timeouts, not of the long waits.
+  const ended =
+    success.latencyUs < STALL_MARGIN_US
+      ? undefined
+      : harms.findLast((each) => requestHarmOf(each) !== 'stalls')
+  const fromUs = (isLate(log, success) ? harms[0]! : (ended ?? harms.at(-1)!)).seenUs
+  const earlier = listSuccesses(log, client, fromUs, success.seenUs - 1)
+  const level = success.f === 'read' && success.wait?.level
+  if (level && earlier.some(({ f, wait }) => f === 'read' && wait?.level !== level))
+    return 'Reads at the affected consistency level'
+  if (isOfOtherKind(harms, success) || !earlier.some((each) => isOfOtherKind(harms, each))) return 'Requests'
+  if (success.f === 'read') return 'Reads'
+  // A query or an audit is neither a plain read nor a write.
+  return success.f === 'write' || harms.some(({ wait }) => wait?.f === success.f) ? 'Writes' : 'Requests'
+}
+
 /** Under load only a sample of the successes is recorded, so the last failure marks the recovery more precisely. */
 function findSampledEnd(log: FindingLog, { client, harms, success, owner }: Recovery): EventRef | undefined {
   const last = harms.at(-1)!
@@ -72,7 +98,7 @@ export function describeChange(log: FindingLog, episode: Episode, success: Succe
   if (earlier && answers.some((each) => isWrongAnswer(log, each))) return null
   if (earlier) return IN_TIME
   if (client !== undefined && isWrongAnswer(log, success))
-    return `were answered ${answers.length > 0 ? 'in time ' : ''}again, at first with a stale or wrong result`
+    return `were answered ${answers.length > 0 ? 'in time ' : ''}again, starting with a stale or wrong result`
   // Latency can stay high while a queue drains, so this does not claim that service is normal.
   if (client === undefined && requestHarmOf(harms.at(-1)!) === 'errors') return 'stopped failing'
   if (answers.length === 0 || isLate(log, success))
@@ -93,7 +119,7 @@ function findEarlierAnswer(log: FindingLog, episode: Episode, success: Success):
 /** Without this, the client would seem to have been harmed until the line's time. */
 function describeEarlierAnswer(log: FindingLog, recovery: Recovery): string {
   const { client, atUs } = findEarlierAnswer(log, recovery, recovery.success)!
-  return `The requests that ${client} happened to send had been unharmed since ${milliseconds(atUs)} ms.`
+  return `${client} had already got a timely answer at ${milliseconds(atUs)} ms, and its requests had been unharmed since.`
 }
 
 /** An answer during a fault that harms only some requests is no recovery, but "again" would deny that answer. */

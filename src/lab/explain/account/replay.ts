@@ -168,7 +168,8 @@ export class Replay {
     // A crash erases what its node was waiting for under an earlier fault.
     const erasesWait =
       faults.some(({ sinceUs }) => sinceUs < intervention.atUs) && intervention.do.kind === 'crash'
-    if (this.plan.explainsWaits && (endsPause || erasesWait)) this.requests.sampleDelays(intervention.atUs)
+    if (this.plan.explainsWaits && (endsPause || erasesWait))
+      this.requests.sampleDelays(intervention.atUs, erasesWait ? 0 : undefined)
     world.step()
     this.read()
     if (world.nextIntervention === next) return

@@ -169,11 +169,11 @@ export class RequestWatch implements MessageListener {
     return true
   }
 
-  /** For each request that has been pending for at least `NOTABLE_WAIT_US`, records why it has no reply yet. */
-  sampleDelays(seenUs: number): void {
+  /** For each request that has been pending for at least `minWaitUs`, records why it has no reply yet. */
+  sampleDelays(seenUs: number, minWaitUs = NOTABLE_WAIT_US): void {
     const { system, world } = this
     // With a short timeout, every request must be sampled at least once before its client gives up.
-    const notableUs = Math.min(NOTABLE_WAIT_US, clientTimeoutUs(world.settings) - TICK_US)
+    const notableUs = Math.min(minWaitUs, clientTimeoutUs(world.settings) - TICK_US)
     if (system.isSampled) return
     let delays: ReturnType<typeof sampleDelays> | undefined
     for (const { operation } of this.pending) {
@@ -183,7 +183,9 @@ export class RequestWatch implements MessageListener {
       if (!isDue || wait.delays.at(-1)?.seenUs === seenUs) continue
       delays ??= sampleDelays(system.whyNot, world, seenUs)
       const delay = delays.get(operation.id)
-      if (delay && agreesWithAttempts(delay, wait, world))
+      // A request that has only just begun is worth a sample only if a fault already blocks it.
+      const isEarly = minWaitUs < NOTABLE_WAIT_US && delay && !(delay.isBlocked && mentionsFault(delay))
+      if (delay && !isEarly && agreesWithAttempts(delay, wait, world))
         wait.delays = [...wait.delays, withTransitFault(delay, wait, world)]
     }
   }
@@ -198,12 +200,11 @@ export class RequestWatch implements MessageListener {
   }
 
   private waitOf(operation: Operation): Wait {
-    const { id, client, key, level, invokedRow: startRow, invokedUs } = operation
+    const { id, client, key, level, f, invokedRow: startRow, invokedUs } = operation
     if (!this.log.waits.has(id)) {
       const name = nameRequest(this.system, operation)
       const request = { client, invokedUs }
-      const isRead = operation.f === 'read'
-      const about = { name, key, level, isRead, isNameShared: this.system.words.sharesRequestNames === true }
+      const about = { name, key, level, f, isNameShared: this.system.words.sharesRequestNames === true }
       this.log.waits.set(id, { request, ...about, startRow, attempts: new Attempts(), delays: [] })
     }
     return this.log.waits.get(id)!
