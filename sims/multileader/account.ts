@@ -346,7 +346,9 @@ function resolution({ id, client, completedUs }: Operation, view: View): string 
   const isCarrier = (message: object) =>
     ('id' in message && message.id === id) || (write !== undefined && 'writes' in message)
   if (mayStillArrive(view, isCarrier)) return null
-  return write === undefined ? 'never took effect: no region accepted it' : 'left no copy in any region'
+  return write === undefined
+    ? 'never took effect: no region accepted it'
+    : `left no copy in any region: ${regionOf(write)} had accepted it, but every disk that held it lost it in a crash`
 }
 
 /** Describes a cart in words. `value` is a formatted cart, such as "jam+tea". */

@@ -61,7 +61,7 @@ export const account: AccountWords<System> = {
       ...findForwardingFault(view, node, leader),
       text: `${node} timed out after waiting ${formatThousands(Math.round(view.settings.leaderTimeoutUs / 1000))} ms for the leader`,
       repeats: (count) =>
-        `${pluralize(count, 'more forwarded request')} timed out${count > 1 ? ', the last' : ''} at ${node}. Each timeout starts a higher ballot, which preempts the previous leader’s`,
+        `Forwarding timed out ${pluralize(count, 'more time')}${count > 1 ? ', last' : ''} at ${node}. Unless it is already a candidate, the proposer then starts a higher ballot, which preempts the leader’s`,
       isRepeatImportant: true,
     }),
     elected: ({ ballot }, node, view) => ({

@@ -224,7 +224,11 @@ export function describeRefutation(
           : `Members kept being declared dead and rejoining, most recently ${node}`,
       isRepeatImportant: true,
     }
-  if (isDead) return { ...own, ...REJOINED }
+  // Answering another member's suspicion changes nothing for a lone member that lists it as dead.
+  const deadCount = Object.values(view.truth.members).filter(
+    ({ entries }) => entries[node]!.status === 'dead',
+  ).length
+  if (status === 'dead' || (isDead && deadCount > 1)) return { ...own, ...REJOINED }
   const deaf = kit
     .nodesRunning(view.nodes, 'member')
     .find(

@@ -68,7 +68,7 @@ export function quorumSize(acceptorCount: number, broken: ProposerCtx['broken'])
 }
 
 /** The leader is the proposer that owns the highest ballot seen so far. Initially the first proposer is the leader. */
-export function leaderOf({ highestSeen }: ProposerMemory, proposers: readonly NodeId[]): NodeId {
+function leaderOf({ highestSeen }: ProposerMemory, proposers: readonly NodeId[]): NodeId {
   return proposers[Math.max(0, highestSeen - 1) % proposers.length]!
 }
 

@@ -26,14 +26,14 @@ export function clientTimeoutUs(settings: World['settings']): number {
 
 export function measureOutcome(
   sim: Sim,
-  view: OutcomeView<unknown> & Pick<World, 'interventions' | 'broken' | 'violations'>,
+  view: OutcomeView<unknown> & Pick<World, 'interventions' | 'broken'>,
 ): MeasuredOutcome {
   const findings = sim.outcome?.(view) ?? {}
   const timeoutUs = findings.timeoutUs ?? clientTimeoutUs(view.settings)
   const traffic = findings.traffic ?? measureTraffic(view.history, view.nowUs, timeoutUs, sim.isAnswer)
   const stalls = findStalls(traffic.silences, view.interventions)
   const outcome = combine(traffic, findings, stalls)
-  const bugs = view.violations.length > 0 ? sim.rules.filter(({ id }) => view.broken[id]) : []
+  const bugs = sim.rules.filter(({ id }) => view.broken[id])
   return {
     outcome:
       bugs.length === 0
@@ -47,7 +47,7 @@ export function measureOutcome(
 function mentionBugs(harm: Harm, bugs: Sim['rules']): Harm {
   if (!DATA_HARMS.some((kind) => kind === harm.kind)) return harm
   const titles = bugs.map(({ title }) => `“${title}”`).join(', ')
-  const remark = `This run has ${bugs.length === 1 ? 'a deliberate bug' : 'deliberate bugs'} (${titles}), and broke a guarantee.`
+  const remark = `This run has ${bugs.length === 1 ? 'a deliberate bug' : 'deliberate bugs'} (${titles}).`
   return { ...harm, explanation: [harm.explanation, remark].filter(Boolean).join(' ') }
 }
 

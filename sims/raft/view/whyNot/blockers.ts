@@ -70,7 +70,7 @@ export function explainUnreachableLeader(
 ): string | null {
   if (leader === null || leader === server || server.memory?.leader !== leader.id) return null
   return isCut(view, client, leader.id) && canTalk(view, client, server.id)
-    ? `${server.id} can only redirect ${client} to the leader, ${leader.id}, which ${client} cannot reach`
+    ? `${server.id} is still a follower of ${leader.id}, which ${client} cannot reach`
     : null
 }
 
