@@ -2,7 +2,7 @@
 
 import * as kit from '../../src/kit/index.ts'
 import { conditions, findFollowerFault } from './account/conditions.ts'
-import { explainHarm, nameRecords, resolution } from './account/harms.ts'
+import { explainHarm, resolution } from './account/harms.ts'
 import { acksOf } from './observer/losses.ts'
 import { controllerOf } from './protocol/metadata.ts'
 import { partitionAt, type System } from './system.ts'
@@ -95,15 +95,9 @@ export const account: kit.AccountWords<System> = {
       return { topic: assignment, subject: 'A rebalance', text: `assigned ${shares.join(', and ')}` }
     },
     processes({ partition, offset }, node, view) {
-      const { isResumed, skipped } = view.truth.logs[partition]!.poll
+      const { isResumed } = view.truth.logs[partition]!.poll
       const poll = kit.nodeNamed(view, node, 'consumer').memory!.lastPoll!
       if (offset !== poll.offset) return null
-      if (skipped > 0)
-        return {
-          topic: `skips ${partition}`,
-          text: `${node} resumed reading ${partition} at offset ${offset}, and skipped ${kit.pluralize(skipped, 'new record')}`,
-          mechanism: `The log had lost records, so new ones reused offsets that the group had already passed: ${nameRecords(view.truth.logs[partition]!.ids.slice(offset - skipped, offset), view)}.`,
-        }
       if (!isResumed) return null
       return {
         topic: `consumes ${partition} ${node}`,
@@ -159,8 +153,10 @@ export const account: kit.AccountWords<System> = {
   reply({ id, client, outcome, result, invokedUs }, { truth, nowUs, settings }) {
     const occasion =
       nowUs - invokedUs < settings.deliveryTimeoutUs ? ' at the delivery timeout of an earlier record' : ''
+    if (outcome === 'fail') return `${client} gave up${occasion} without ever sending it`
+    const isUncommitted = Object.values(truth.logs).some(({ ids, committed }) => ids.indexOf(id) >= committed)
     if (outcome !== 'ok')
-      return `${client} gave up${occasion}${outcome === 'fail' ? ' without ever sending it' : ', so the outcome is unknown'}`
+      return `${client} gave up${occasion}, so the outcome is unknown${isUncommitted ? ': the leader had appended it, and could still commit it' : ''}`
     const acks = acksOf(truth, id)
     if (acks === 'none') return `Sent to ${result} without waiting`
     const copies = Object.values(truth.logs).flatMap(({ ids }) => ids.filter((each) => each === id)).length
@@ -191,6 +187,7 @@ export const account: kit.AccountWords<System> = {
     lostWrites: (count) => `${countRecords(count)} lost after the producer had reported success`,
     duplicateWrites: (count) => `${countRecords(count)} stored more than once`,
     reprocessed: (count) => `${countRecords(count)} processed again`,
+    skipped: (count) => `${countRecords(count)} skipped by the consumer group`,
     outOfOrder: (count) =>
       `Consumers processed a record out of order ${count === 1 ? 'once' : `${kit.formatThousands(count)} times`}`,
   },

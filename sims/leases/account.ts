@@ -192,6 +192,9 @@ function conditions(view: View): readonly Condition[] {
   return [
     ...explainClockJump(view),
     ...blocked(inPhase('asks'), lock.id, 'the lock server', ['Granted']),
+    ...(lock.memory?.closedFor === 'restart' && next.length > 0
+      ? [stuck('ttl', `${waitFor(next)} the restarted lock server to wait out the TTL`)]
+      : []),
     ...blocked(inPhase('reads', 'writes'), storage.id, 'the storage', ['Value', 'Written', 'Refused']),
     ...(view.broken?.noTtl && !isHolderGone ? findForgottenLock(view) : []),
     ...(isHolderGone ? [stuck('lease', `${waitFor(next)} ${describeHold(view, holder, lock.id)}`)] : []),

@@ -113,6 +113,11 @@ export const account: AccountWords<ReplicationSystem> = {
       topic: `defies ${node}`,
       text: `${node} ignored ${managerIn(view).id}’s order to stop acting as primary, because fencing is off`,
     }),
+    // Without this, a primary that ignores its lease would seem to compete with its successor until the repair.
+    outdated: ({ from, ownEpoch }, node, { broken }) =>
+      broken?.ignoresLease
+        ? { text: `${from} rejected ${node}’s message from epoch ${ownEpoch}, so ${node} stopped serving` }
+        : null,
     dropped: (_, node, view) => describeRollback(node, view),
     fallsBack: (_, node) => ({ text: `${node} fell back to async replication` }),
     answersAnyway: (_, node, view) => describeSilentFallback(node, view),

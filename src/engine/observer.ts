@@ -86,8 +86,8 @@ export interface WorldView<S extends SystemTypes = AnySystem> {
   readonly nextIntervention?: number
   /** One entry for each message on hold. Holding a single message is not listed in `faults`. */
   readonly held?: readonly unknown[]
-  /** For each log on the node's disk, the number of leading items that would survive a crash. */
-  unsynced(id: NodeId): { readonly syncedLengths: Readonly<Record<string, number>> }
+  /** The number of writes that a crash would lose and, for each log, the number of leading items that would survive. */
+  unsynced(id: NodeId): { readonly writes: number; readonly syncedLengths: Readonly<Record<string, number>> }
   inFlight?(): readonly {
     readonly from: NodeId
     readonly to: NodeId

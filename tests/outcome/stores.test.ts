@@ -28,10 +28,16 @@ function randomRun(id, seed, { settings = {}, broken = [], process, wipeAtUs = 1
     { id: `back-${node}`, atUs: wipeAtUs + 400_000, do: { kind: 'restart', node } },
   ])
   const world = createWorld({ ...spec, interventions: [...spec.interventions, ...wipes] })
-  while (world.step(END_US + CALM_US)) onStep?.(world)
+  const faulty = []
+  for (let before = world.faults; world.step(END_US + CALM_US); before = world.faults) {
+    if (before.length === 0 && world.faults.length > 0) faulty.push({ from: world.nowUs, until: Infinity })
+    if (before.length > 0 && world.faults.length === 0) faulty.at(-1).until = world.nowUs
+    onStep?.(world)
+  }
   const done = (f) => world.history.filter((each) => each.f === f && each.outcome === 'ok')
   return {
     world,
+    faulty,
     outcome: measureOutcome(sim, world).outcome,
     servers: world.nodes.filter((node) => node.process === process),
     writes: done('write'),
@@ -39,7 +45,7 @@ function randomRun(id, seed, { settings = {}, broken = [], process, wipeAtUs = 1
   }
 }
 
-function recountTraffic({ history, nowUs, settings }) {
+function recountTraffic({ history, nowUs, settings }, faulty) {
   const having = (...outcomes) => history.filter(({ outcome }) => outcomes.includes(outcome))
   const end = (each) => each.completedUs ?? each.abandonedUs ?? nowUs
   const took = having('ok')
@@ -65,6 +71,12 @@ function recountTraffic({ history, nowUs, settings }) {
       Math.max(edges[i], Math.min(...inside.map((each) => each.invokedUs)))
     )
   })
+  const waits = edges.slice(1).map((until, i) => {
+    const waiting = history.filter((each) => each.invokedUs < until && end(each) >= until)
+    const from = Math.max(edges[i], Math.min(...waiting.map((each) => each.invokedUs)))
+    const isFaulty = faulty.some((fault) => fault.from < until && from < fault.until)
+    return bad.length > 0 && isFaulty && until - from >= 100_000 ? until - from : 0
+  })
   return {
     requests: history.length,
     succeeded: took.length,
@@ -72,7 +84,7 @@ function recountTraffic({ history, nowUs, settings }) {
     pending: having('pending').length,
     p50Ms: took[Math.ceil(took.length / 2) - 1] ?? null,
     p99Ms: took[Math.ceil(took.length * 0.99) - 1] ?? null,
-    longestOutageMs: history.length === 0 ? null : Math.max(0, ...outages) / 1000,
+    longestOutageMs: history.length === 0 ? null : Math.max(0, ...outages, ...waits) / 1000,
   }
 }
 
@@ -241,8 +253,8 @@ describe.each([
   test('the outcome of random runs agrees with a recount', () => {
     const [confirmed, mismatches] = [new Set(), []]
     for (let seed = 1; seed <= tries(200); seed++) {
-      const [{ world, outcome }, harms] = RECOUNTS[id](seed)
-      for (const [field, expected] of Object.entries({ ...recountTraffic(world), ...harms })) {
+      const [{ world, faulty, outcome }, harms] = RECOUNTS[id](seed)
+      for (const [field, expected] of Object.entries({ ...recountTraffic(world, faulty), ...harms })) {
         if (outcome[field] !== expected)
           mismatches.push(`seed ${seed}: ${field} is ${outcome[field]}, recounted ${expected}`)
         if (expected > 0) confirmed.add(field)

@@ -150,7 +150,7 @@ function explainRead(read: ReadSource | undefined, view: View): string | null {
   const contrast =
     value === expected
       ? ', which was right only because the missed writes cancel out'
-      : ` instead of ${expected}`
+      : ` instead of ${expected}${missed === null ? '' : ' (as acknowledged before the read)'}`
   const latest = view.truth.ledger.log.findLast((each) => each.row <= read.row)?.event.n ?? 0
   // A read model that lags is compared with the part of the log that it has reached.
   const isBehind = missed === null && read.upTo < latest

@@ -232,14 +232,19 @@ function observeClient(
   truth.lookups += Math.max(0, lookupCount - seen.lookupCount)
   if (target === null || requestCount === seen.requestCount || target in truth.members) return
   kit.recordIncident(truth.misrouted, world, STALE_LIST)
-  recordMechanism(truth, world, explainMisrouting(truth, id, target))
+  recordMechanism(truth, world, explainMisrouting(truth, id, target, world.nowUs))
   report.note('misrouted', id, target)
 }
 
-function explainMisrouting({ members }: Truth, client: kit.NodeId, target: kit.NodeId): string {
+function explainMisrouting(
+  { members }: Truth,
+  client: kit.NodeId,
+  target: kit.NodeId,
+  nowUs: number,
+): string {
   const running = Object.values(members)
   const informed = running.filter(({ entries }) => entries[target]!.status === 'dead').length
-  const listed = `${target} was still on ${client}’s list`
+  const listed = `At ${kit.milliseconds(nowUs)} ms, ${target} was still on ${client}’s list`
   if (informed === 0) return `${listed}, because no running member listed it as dead yet.`
   return `${listed}, which came from a member that did not list it as dead at the time.`
 }

@@ -35,7 +35,7 @@ function explainNoReply(view: PictureView, { id, client, invokedUs }: kit.Operat
   const isLate = flight !== undefined && timer !== undefined && flight.arrivesUs > timer.dueUs
   if (isLate && kit.canTalk(view, client, member) && !kit.isSlow(view, member))
     return answerWith(
-      `The round trip to ${member} takes longer than ${client}’s ${kit.milliseconds(view.settings.clientTimeoutUs)} ms timeout`,
+      `The round trip ${kit.hasLatencyBetween(view, client, member) ? 'over the slow link ' : ''}to ${member} takes longer than ${client}’s ${kit.milliseconds(view.settings.clientTimeoutUs)} ms timeout`,
       false,
     )
   const lookup =

@@ -5,9 +5,11 @@ import {
   describeCut,
   type Fact,
   haltText,
+  hasFault,
   hasLatencyBetween,
   isDisconnected,
   isMessageInFlight,
+  isSlow,
   joinWithAnd,
   type Message,
   type NodeId,
@@ -167,8 +169,11 @@ function deadlineFacts(view: PictureView, client: NodeId, memory: ClientMemory, 
   const silent = allOwners(viewIn(view) ?? memory.view!, key).filter(
     (id) => id !== coordinator && !Object.hasOwn(op.heard, id),
   )
-  const detail = silent.length === 0 ? '' : ` (${coordinator} had no reply from ${joinWithAnd(silent)})`
-  const text = `${has('latency') ? 'The network is slow, so the' : 'The'} coordinator timed out before a quorum of replicas replied${detail}, and ${client} waits for its own timeout`
+  const detail =
+    silent.length === 0
+      ? ''
+      : ` (${coordinator} had no reply from ${joinWithAnd(silent)} by its deadline, which even ordinary latency can exceed)`
+  const text = `${has('latency') ? 'The network is slow, so the' : 'The'} coordinating node timed out before enough of the key’s owners replied${detail}, and ${client} waits for its own timeout`
   return [{ holds: false, text }]
 }
 
@@ -263,6 +268,11 @@ function nodeFact(view: PictureView, id: NodeId, { names, operation }: Task): Fa
     return {
       holds: false,
       text: `${waiting} messages are queued at ${id}${slowness === null ? '' : `, which ${slowness}`}`,
+    }
+  if (hasFault(view, 'slowDisk', id) && !isSlow(view, id))
+    return {
+      holds: false,
+      text: `${id}, which has ${holding}, has a slow disk, and holds every reply until its pending fsyncs finish`,
     }
   if (slowness !== null) return { holds: false, text: `${id}, which has ${holding}, ${slowness}` }
   return { holds: true, text: `${id} is up and can be reached` }

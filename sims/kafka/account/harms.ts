@@ -21,7 +21,7 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
   )
 }
 
-export function nameRecords(ids: readonly number[], { history }: View): string {
+function nameRecords(ids: readonly number[], { history }: View): string {
   return kit.listNodes(ids.map((id) => `${history[id]!.key}=${history[id]!.value}`))
 }
 

@@ -26,7 +26,7 @@ const emptyLog = (): TrueLog => ({
   committed: 0,
   consumed: 0,
   reader: { id: '', isDeposed: false },
-  poll: { atUs: 0, epoch: 1, isResumed: false, previous: { id: '', atUs: 0 }, skipped: 0 },
+  poll: { atUs: 0, epoch: 1, isResumed: false, previous: { id: '', atUs: 0 } },
   takeover: null,
   groupOffset: 0,
   checked: {},
@@ -46,6 +46,7 @@ export const observer: kit.Observer<Truth, System> = {
     duplicates: kit.noIncidents(),
     reprocessed: kit.noIncidents(),
     outOfOrder: kit.noIncidents(),
+    skipped: kit.noIncidents(),
     lastProcessed: {},
     processed: {},
     polls: {},
@@ -154,6 +155,8 @@ function checkPoll(check: Check, consumer: kit.NodeId, { lastPoll, generation }:
   ].slice(-MAX_PROCESSED)
   const log = truth.logs[lastPoll.partition]!
   recordPoll(world, log, lastPoll)
+  if (log.ids[lastPoll.offset] === lastPoll.entries[0]!.id)
+    recordSkipped(check, consumer, log, lastPoll.offset)
   const isDeposed =
     generation < controllerOf(world).disk.generation && findOwner(world, lastPoll.partition) !== consumer
   if (isDeposed) log.poll.isResumed = false
@@ -179,13 +182,22 @@ function checkPoll(check: Check, consumer: kit.NodeId, { lastPoll, generation }:
   }
 }
 
+function recordSkipped(check: Check, consumer: kit.NodeId, log: TrueLog, offset: number): void {
+  const { truth, world } = check
+  const ids = log.ids.slice(log.consumed, offset)
+  if (ids.length === 0) return
+  const cause = 'The log had lost records, so new ones reused offsets that the group had already passed.'
+  for (const _ of ids) kit.recordIncident(truth.skipped, world, cause)
+  const records = kit.listNodes(ids.map((id) => `${world.history[id]!.key}=${world.history[id]!.value}`))
+  recordMechanism(check, ['skipped'], `${consumer} resumed at offset ${offset}, and never read ${records}.`)
+}
+
 /** A gap between polls is an interruption only if a record waited, the leader changed, or the reader left the group. */
 function recordPoll(
   world: Check['world'],
   log: TrueLog,
   { entries, offset }: NonNullable<ConsumerMemory['lastPoll']>,
 ): void {
-  const first = entries[0]!
   const { nowUs, history } = world
   const reader = log.reader.id
   // A consumer that has been dropped from the group reads on while it can reach the leader.
@@ -202,7 +214,6 @@ function recordPoll(
     epoch: log.epoch,
     previous: { id: reader, atUs: log.poll.atUs },
     isResumed: isDisturbed && gapUs > MIN_GAP_US,
-    skipped: log.ids[offset] === first.id ? Math.max(0, offset - log.consumed) : 0,
   }
 }
 

@@ -33,7 +33,6 @@ export interface TrueLog {
     epoch: number
     isResumed: boolean
     previous: { id: kit.NodeId; atUs: number }
-    skipped: number
   }
   takeover: Takeover | null
   groupOffset: number
@@ -60,6 +59,8 @@ export interface Truth {
   duplicates: kit.Incidents
   reprocessed: kit.Incidents
   outOfOrder: kit.Incidents
+  /** Records in the log that the group has passed without processing them. */
+  skipped: kit.Incidents
   /** By producer and key, the latest operation that a consumer has processed. */
   lastProcessed: Record<string, number>
   /** By consumer, the records that it processed last. Their effects outlive its crash. */
@@ -68,7 +69,7 @@ export interface Truth {
 }
 
 export function outcome({ truth, nodes }: kit.OutcomeView<Truth>): kit.Findings {
-  const { wrong, duplicates, reprocessed, outOfOrder, logs } = truth
+  const { wrong, duplicates, reprocessed, outOfOrder, skipped, logs } = truth
   const lag = Object.values(logs).reduce(
     (sum, { committed, consumed }) => sum + Math.max(0, committed - consumed),
     0,
@@ -88,6 +89,12 @@ export function outcome({ truth, nodes }: kit.OutcomeView<Truth>): kit.Findings 
         'records out of order',
         outOfOrder,
         `${kit.pluralize(outOfOrder.count, 'case')} of a record processed out of order`,
+      ),
+      kit.harmfulDetail(
+        'skipped',
+        'records skipped',
+        skipped,
+        `${kit.pluralize(skipped.count, 'record')} skipped by the consumer group`,
       ),
       {
         id: 'consumerLag',

@@ -9,6 +9,8 @@ import {
   haltedStatusOf,
   hasFault,
   hasLatencyBetween,
+  isLossy,
+  isSlow,
   listNodes,
   meanRoundTripUs,
   milliseconds,
@@ -154,9 +156,13 @@ export function describeLeaseExpiry(node: NodeId, view: View): AccountEvent {
 export function explainRejection(view: View, previous: NodeId, server: NodeId, waitUs: number): string {
   const manager = boxPlan(findNode(view, previous)).shard?.manager
   if (!manager || previous !== server) return 'it could not serve as the leader at the time'
-  const isUnhindered = faultsDuring(view, view.nowUs - waitUs, view.nowUs).faults.every(
-    ({ command }) => 'node' in command && command.node !== server && command.node !== manager,
-  )
+  const then = faultsDuring(view, view.nowUs - waitUs, view.nowUs)
+  if (hasLatencyBetween(then, server, manager)) return `its lease renewals crossed a slow link to ${manager}`
+  const isUnhindered =
+    canTalk(then, server, manager) &&
+    !isSlow(then, server) &&
+    !isSlow(then, manager) &&
+    !isLossy({ ...then, settings: {} }, server, manager)
   const fence = `${manager} briefly fences the primary whenever it changes the replica set`
-  return isUnhindered ? fence : `it had no lease or was fenced: ${fence}`
+  return isUnhindered ? fence : `it had no lease, or ${manager} had fenced it`
 }

@@ -11,6 +11,7 @@ import {
   haltedStatusOf,
   hasLatencyBetween,
   listNodes,
+  meanRoundTripUs,
   type NodeId,
   safe,
   stuck,
@@ -28,6 +29,9 @@ import {
 } from './status.ts'
 
 type View = AccountView<LoadSystem>
+
+/** A round trip between two replicas that takes longer than this is worth reporting. */
+const SLOW_LINK_US = 50_000
 
 export function describeShards(view: View): readonly Condition[] {
   return listShards(view.nodes).flatMap((shard) => describeShard(view, shard) ?? [])
@@ -66,6 +70,13 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
     const awaited = members.filter((id) => !dropped.includes(id) && !canTalk(view, leader.id, id))
     if (awaited.length > 0)
       return stuck(topic, `Sync writes [wait|waited] for ${describeAbsent(view, awaited)}`)
+    const slow = members.filter(
+      (id) => !dropped.includes(id) && meanRoundTripUs(view, leader.id, id) > SLOW_LINK_US,
+    )
+    if (slow.length > 0) {
+      const text = `Sync writes [wait|waited] for ${listNodes(slow)} over a slow link, because they need every in-sync replica`
+      return { topic: `${topic} slow`, tone: 'event', text }
+    }
   }
   if (connected === members.length) return null
   if (protocol === 'replication')

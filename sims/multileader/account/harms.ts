@@ -32,9 +32,9 @@ import {
   describeDelay,
   describeIsolation,
   describeMiss,
+  describeRestart,
   describeScope,
   describeSkew,
-  describeStaleRestart,
   listMissing,
   nameOf,
   nameWithRegion,
@@ -392,5 +392,5 @@ function explainLoss({ operation, incident }: WrongOperation, view: View): strin
     stampOf(rival, view) > stampOf(lost, view)
       ? ` ${regionOf(rival)}’s write ${resolution === 'wallClock' && timeBetween(lost, rival, view) > 0 ? 'was later and ' : ''}had the higher ${resolution === 'wallClock' ? '' : 'Lamport '}timestamp.`
       : ` Their timestamps tied${view.broken?.noTieBreak || rival.actor <= lost.actor || regionOf(rival) === regionOf(lost) ? '' : `, and ${regionOf(rival)} won the tie-break by region name`}.`
-  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeMiss(lost, rival, view) || describeStaleRestart(rival, view)}${describeSkew(lost, rival, view) || verdict}${describeScope(lost, rival)}`
+  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeMiss(lost, rival, view) || describeRestart(lost, rival, view)}${describeSkew(lost, rival, view) || verdict}${describeScope(lost, rival)}`
 }

@@ -3,6 +3,7 @@
 import {
   type AccountView,
   faultsDuring,
+  hasFault,
   hasLinkFault,
   isLossy,
   isSlow,
@@ -183,8 +184,24 @@ function findReversal(own: Write, { truth, history }: View): Overwrite | undefin
   }
 }
 
-/** Says, with a leading space, that a write was accepted before its region had recovered from a crash. May be empty. */
-export function describeStaleRestart(write: Write, { truth }: View): string {
+/** Says, with a leading space, how a crash made two writes concurrent although both regions were up. May be empty. */
+export function describeRestart(lost: Write, rival: Write, view: View): string {
+  const [earlier, later] = timeBetween(lost, rival, view) >= 0 ? [lost, rival] : [rival, lost]
+  if (timeBetween(earlier, later, view) >= NORMAL_LAG_US) return describeCatchUp(later, view)
+  const acceptedUs = ({ id }: Write) => view.truth.lineage[id]!.acceptedUs
+  const delayed = [rival, lost].find((write) =>
+    hasFault(
+      faultsDuring(view, view.history[write.id]!.invokedUs, acceptedUs(write)),
+      'crash',
+      regionOf(write),
+    ),
+  )
+  return delayed
+    ? ` ${regionOf(delayed)}’s crash had delayed ${nameOf(delayed)} until ${milliseconds(acceptedUs(delayed))} ms, so the two writes were only ${milliseconds(timeBetween(earlier, later, view))} ms apart.`
+    : ''
+}
+
+function describeCatchUp(write: Write, { truth }: View): string {
   const region = regionOf(write)
   const isBehind = truth.lineage.some(
     (each) =>

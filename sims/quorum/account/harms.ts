@@ -293,13 +293,32 @@ function explainLoss(wrong: WrongOperation, view: View): string | null {
     return `Only hints held ${nameOf(lost)}, and they were deleted when sent, before any home replica confirmed them.`
   if (winner === undefined)
     return `${describeCopies(lost)}.${explainErasure(wrong.incident.atUs, lost, view)}`
-  const older = isBefore(winner, lost) ? winner : findOlderRival(lost, view)
-  if (older !== undefined) return explainInversion(lost, older, view)
+  return explainOverwrite(lost, findReplacement(lost, view) ?? winner, view)
+}
+
+function explainOverwrite(lost: WriteRecord, winner: WriteRecord, view: View): string | null {
+  if (isBefore(winner, lost)) return explainInversion(lost, winner, view)
   const tie =
-    winner.version.stamp === lost.version.stamp
-      ? ` Their versions were equal, and ${nameOf(winner)} won the tie.`
-      : ''
-  return `${describeCopies(lost)}.${explainMissingCopies(lost, view)} It was discarded, and ranks below ${nameOf(winner)}, whose writer had never seen ${nameOf(lost)}.${tie}`
+    winner.version.stamp === lost.version.stamp ? 'won the tie between their equal versions' : 'ranks higher'
+  const result = `It was discarded for ${nameOf(winner)}, which ${tie}, and whose writer had never seen ${nameOf(lost)}.`
+  const older = findOlderRival(lost, view)
+  return older === undefined
+    ? `${describeCopies(lost)}.${explainMissingCopies(lost, view)} ${result}`
+    : `${explainInversion(lost, older, view)} ${result}`
+}
+
+/** The write that a replica stored in place of this one. A later write may since have replaced that too. */
+function findReplacement(lost: WriteRecord, { truth }: View): WriteRecord | undefined {
+  const successors = truth.replicas.flatMap((memo) => {
+    const stored = (memo?.recent ?? [])
+      .flatMap((version) => putOf(truth, version) ?? [])
+      .filter(({ key }) => key === lost.key)
+    const index = stored.findLastIndex(({ operation }) => operation === lost.operation)
+    return (index >= 0 && stored[index + 1]) || []
+  })
+  return successors
+    .filter(({ version }) => compareByStamp(version, lost.version) > 0)
+    .sort((a, b) => compareByStamp(a.version, b.version))[0]
 }
 
 /** A write that ranks below an earlier one is lost from the start, whichever write replaces its last copy. */

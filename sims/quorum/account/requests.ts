@@ -5,6 +5,7 @@ import {
   canTalk,
   faultsDuring,
   haltedStatusOf,
+  hasFault,
   hasLatencyBetween,
   isCut,
   isLossy,
@@ -247,9 +248,13 @@ export function resolution({ id, key }: Operation, view: View): string | null {
     .flatMap(({ disk }) => versionsAt(disk, key))
     .find((version) => reflectsVersion([version], put.version, view.settings.conflicts))
   const newer = successor && `${key}=${valueText(successor.value)}`
+  const syncing = holders.filter(
+    (holder) => hasFault(view, 'slowDisk', holder) && view.unsynced(holder).writes > 0,
+  )
+  const remark = syncing.length === 0 ? '' : ` (${listNodes(syncing)} still waited for an fsync)`
   if (holders.length > 0)
     return newer === undefined
-      ? `was stored on ${listNodes(holders)} anyway, so later reads could return it`
+      ? `was stored on ${listNodes(holders)} anyway${remark}, so later reads could return it`
       : `was stored anyway. ${listNodes(holders)} still had it, but another replica already had ${newer}, which supersedes it`
   if (newer !== undefined && view.truth.replicas.some((memo) => has(memo?.recent ?? [])))
     return `was stored anyway, and then superseded by ${newer}`

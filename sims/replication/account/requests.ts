@@ -200,7 +200,9 @@ function explainFirstChoice(operation: Operation, view: View): string | null {
       ? `clients are not told when the chain changes, so ${client} still tried ${first} first`
       : null
   }
-  if (promotedUs < 0 || promotedUs > invokedUs || first === chief) return null
+  if (promotedUs > invokedUs || first === chief) return null
+  if (promotedUs < 0)
+    return `${client} tried ${first} first, although ${chief} was the primary: a client begins with the server that it tried last for such a request`
   return `clients are not told that ${chief} took over. Each remembers one server for reads and one for writes, and tries it first`
 }
 

@@ -113,11 +113,16 @@ function findDoubts(view: View): readonly Condition[] {
 }
 
 function findOpenSagas(view: View): readonly Condition[] {
-  const waiting = (tx: string, asker: NodeId, site: NodeId) =>
-    stuck(
+  const waiting = (tx: string, asker: NodeId, site: NodeId) => ({
+    ...stuck(
       `openSaga ${site}`,
       `Saga ${tx} [is|was] unfinished and [waits|waited] for ${nameAbsent(view, asker, site)}`,
-    )
+    ),
+    ...(Object.values(view.truth.sagas[tx]?.net ?? {}).some((runs) => runs > 0) && {
+      mechanism:
+        'The steps that it had already run stayed in effect meanwhile, because a saga has no isolation.',
+    }),
+  })
   return view.nodes.filter(isSite).flatMap(({ id, disk, memory }) => {
     if (haltedStatusOf(view, id) === null)
       return [

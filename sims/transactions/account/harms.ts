@@ -2,9 +2,11 @@
 
 import {
   type AccountView,
+  canTalk,
   faultsDuring,
   haltedStatusOf,
   hasFault,
+  hasLatencyBetween,
   joinWithAnd,
   listNodes,
   type NodeId,
@@ -330,14 +332,26 @@ function describeFalseAcknowledgment({ history, truth, settings }: View, row: nu
 }
 
 /** Explains a 3PC coordinator's commit of a transaction that a participant aborted on a timeout. */
-function explainLoneCommit({ truth }: View, isSubject: IsSubject): string | null {
-  for (const [site, { tx, coordinator, preCommitAt }] of Object.entries(truth.ledger.takeovers)) {
+function explainLoneCommit(view: View, isSubject: IsSubject): string | null {
+  const { truth } = view
+  for (const [site, { tx, coordinator, atUs, preCommitAt }] of Object.entries(truth.ledger.takeovers)) {
     if (!isSubject(tx)) continue
     const fate = truth.fates[tx]
     if (preCommitAt === undefined && fate?.coordinator === 'commit' && fate.ended[site] === 'abort')
-      return `${site} timed out without the pre-commit and aborted. ${coordinator} had sent the pre-commit, after which 3PC commits even if acknowledgments are missing.`
+      return `${site} timed out without the pre-commit and aborted${describeDelay(view, site, coordinator, atUs)}. ${coordinator} sent the pre-commit once it had every vote, and after that 3PC commits even if acknowledgments are missing.`
   }
   return null
+}
+
+/** Names the slowdown under which a participant's timeout expired, as a clause. May be empty. */
+function describeDelay(view: View, site: NodeId, coordinator: NodeId, atUs: number): string {
+  const then = faultsDuring(view, atUs)
+  const slowDisk = nodesRunning(view.nodes, 'participant').find(({ id }) =>
+    hasFault(then, 'slowDisk', id),
+  )?.id
+  if (!canTalk(then, site, coordinator)) return ''
+  if (slowDisk) return `: a yes vote leaves only after an fsync, and ${slowDisk}’s disk was slow`
+  return hasLatencyBetween(then, site, coordinator) ? `: its link to ${coordinator} was slow` : ''
 }
 
 /** Explains a step that a disabled rule left in effect although its saga was rolled back. */

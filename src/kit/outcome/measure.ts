@@ -8,7 +8,7 @@ import { summarizeCauses } from './causes.ts'
 import { type Detail, type Findings, type Incidents, incidentsAt, type OutcomeView } from './findings.ts'
 import { DATA_HARMS, type Harm, type RunOutcome } from './outcome.ts'
 import { errorFraction } from './requests.ts'
-import { describeStalls, findStalls, isLongSilence, longestStallUs, type Silence } from './stalls.ts'
+import { describeStalls, findLongestWait, findStalls, lengthUs, type Silence, type Span } from './stalls.ts'
 import { measureTraffic, type Traffic } from './traffic.ts'
 
 /** The timeout for systems that have no `clientTimeoutUs` setting. */
@@ -32,7 +32,7 @@ export function measureOutcome(
   const timeoutUs = findings.timeoutUs ?? clientTimeoutUs(view.settings)
   const traffic = findings.traffic ?? measureTraffic(view.history, view.nowUs, timeoutUs, sim.isAnswer)
   const stalls = findStalls(traffic.silences, view.interventions)
-  const outcome = combine(traffic, findings, stalls)
+  const outcome = combine(traffic, findings, stalls, findLongestWait(traffic, stalls, view.interventions))
   const bugs = sim.rules.filter(({ id }) => view.broken[id])
   return {
     outcome:
@@ -47,7 +47,7 @@ export function measureOutcome(
 function mentionBugs(harm: Harm, bugs: Sim['rules']): Harm {
   if (!DATA_HARMS.some((kind) => kind === harm.kind)) return harm
   const titles = bugs.map(({ title }) => `“${title}”`).join(', ')
-  const remark = `This run has ${bugs.length === 1 ? 'a deliberate bug' : 'deliberate bugs'} (${titles}).`
+  const remark = `This run also has ${bugs.length === 1 ? 'a deliberate bug' : 'deliberate bugs'} (${titles}), which may or may not be involved.`
   return { ...harm, explanation: [harm.explanation, remark].filter(Boolean).join(' ') }
 }
 
@@ -61,14 +61,12 @@ function withoutEvents(detail: Detail): Detail {
   return { ...detail, harm }
 }
 
-function combine(traffic: Traffic, findings: Findings, stalls: readonly Silence[]): RunOutcome {
+function combine(traffic: Traffic, findings: Findings, stalls: readonly Silence[], wait: Span): RunOutcome {
   const { succeeded, declined, pending, errors, overdue } = traffic
   const finished = succeeded + declined + errors.count
   const requests = finished + pending
-  // However slow the system normally is, the outage that is reported must not be shorter than a long silence.
-  const stalledUs = longestStallUs(
-    traffic.longestOutageUs > 0 ? traffic.silences.filter(isLongSilence) : stalls,
-  )
+  const outageUs = Math.max(traffic.longestOutageUs, lengthUs(wait))
+  const outageFromUs = outageUs > traffic.longestOutageUs ? wait.fromUs : traffic.outageFromUs
   return {
     requests,
     succeeded,
@@ -78,7 +76,8 @@ function combine(traffic: Traffic, findings: Findings, stalls: readonly Silence[
     ...(traffic.unknown !== undefined && { unknown: traffic.unknown }),
     availability: finished === 0 ? null : (succeeded + declined) / (finished + overdue.count),
     errorRate: errorFraction(succeeded + declined, errors.count),
-    longestOutageMs: requests === 0 ? null : toMs(Math.max(traffic.longestOutageUs, stalledUs)),
+    longestOutageMs: requests === 0 ? null : toMs(outageUs),
+    ...(outageUs > 0 && traffic.outageFromUs !== undefined && { longestOutageAtMs: outageFromUs! / 1000 }),
     p50Ms: toMs(traffic.p50Us),
     p99Ms: toMs(traffic.p99Us),
     lostWrites: findings.lostWrites?.count ?? null,

@@ -17,6 +17,8 @@ export interface RunOutcome {
   /** Errors as a fraction of the finished requests; null until a request has finished. */
   readonly errorRate: number | null
   readonly longestOutageMs: number | null
+  /** When the longest outage began. Omitted if there was none, and under load. */
+  readonly longestOutageAtMs?: number
   /** Latency percentiles cover successful requests only, so read them together with `errorRate`. */
   readonly p50Ms: number | null
   readonly p99Ms: number | null

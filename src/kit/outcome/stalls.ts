@@ -10,6 +10,8 @@ export interface Span {
   readonly untilUs: number
 }
 
+export const NO_SPAN: Span = { fromUs: 0, untilUs: 0 }
+
 /**
  * A silence is an interval in which no client received a reply, although a request was pending and had not timed out.
  */
@@ -20,6 +22,14 @@ export interface Silence extends Span {
   readonly outageFromUs: number
   /** Set if every request that waited long in it went on to be late or to fail, and so counts as that harm. */
   readonly isOtherHarm?: boolean
+}
+
+export interface Outages {
+  /** The longest time without an answer in which a request was late or failed. */
+  readonly longestOutageUs: number
+  /** When that outage began, if the traffic was measured from a complete history. */
+  readonly outageFromUs?: number
+  readonly silences: readonly Silence[]
 }
 
 /**
@@ -39,10 +49,10 @@ export function findStalls(
   silences: readonly Silence[],
   interventions: readonly Intervention[],
 ): readonly Silence[] {
-  if (longestUs(silences) <= STALL_MARGIN_US) return []
+  if (lengthUs(findLongest(silences)) <= STALL_MARGIN_US) return []
   const faults = faultSpans(interventions)
   if (faults.length === 0) return []
-  const normalUs = longestUs(silences.filter(({ untilUs }) => untilUs <= faults[0]!.fromUs))
+  const normalUs = lengthUs(findLongest(silences.filter(({ untilUs }) => untilUs <= faults[0]!.fromUs)))
   return silences.filter(
     ({ fromUs, untilUs }) =>
       untilUs - fromUs > normalUs + STALL_MARGIN_US &&
@@ -52,30 +62,49 @@ export function findStalls(
   )
 }
 
-export function isLongSilence({ fromUs, untilUs }: Silence): boolean {
-  return untilUs - fromUs >= STALL_MARGIN_US
+/**
+ * Once a request has been late or has failed, any wait of a second without an answer is an outage too. Given a complete
+ * history, so is a shorter one during a fault. In a run without such a request, only a stall is.
+ */
+export function findLongestWait(
+  { silences, longestOutageUs, outageFromUs }: Outages,
+  stalls: readonly Silence[],
+  interventions: readonly Intervention[],
+): Span {
+  if (longestOutageUs === 0) return findLongest(stalls.map(withFailures))
+  const faults = outageFromUs === undefined ? [] : faultSpans(interventions)
+  const isFaulty = ({ fromUs, untilUs }: Span) =>
+    faults.some((fault) => fault.fromUs < untilUs && fromUs < fault.untilUs)
+  return findLongest(
+    silences.flatMap((each) =>
+      lengthUs(each) >= STALL_MARGIN_US ? withFailures(each) : isFaulty(each) ? each : [],
+    ),
+  )
 }
 
-/** Includes the failures that led into each stall. */
-export function longestStallUs(stalls: readonly Silence[]): number {
-  return longestUs(stalls.map(({ outageFromUs, untilUs }) => ({ fromUs: outageFromUs, untilUs })))
+/** Includes the failures that led into a silence. */
+function withFailures({ outageFromUs, untilUs }: Silence): Span {
+  return { fromUs: outageFromUs, untilUs }
 }
 
 /** Gives the times of the longest stall, so that it is not mistaken for an outage in which requests timed out. */
 export function describeStalls(stalls: readonly Silence[], longestOutageUs: number): string {
-  const lengthUs = longestStallUs(stalls)
-  const { outageFromUs, untilUs } = stalls.find((each) => each.untilUs - each.outageFromUs === lengthUs)!
-  const length = `${stalls.length > 1 ? 'up to ' : ''}${milliseconds(lengthUs)} ms`
-  const period = `from ${milliseconds(outageFromUs)} to ${milliseconds(untilUs)} ms${stalls.length > 1 ? ' (the longest)' : ''}`
+  const longest = findLongest(stalls.map(withFailures))
+  const length = `${stalls.length > 1 ? 'up to ' : ''}${milliseconds(lengthUs(longest))} ms`
+  const period = `from ${milliseconds(longest.fromUs)} to ${milliseconds(longest.untilUs)} ms${stalls.length > 1 ? ' (the longest)' : ''}`
   const scope =
-    longestOutageUs > lengthUs
+    longestOutageUs > lengthUs(longest)
       ? ' (longer gaps due to late or failed requests are not counted as stalls)'
       : ''
   return `${pluralize(stalls.length, 'stall')} of ${length}: ${period}, clients waited and no request succeeded${scope}`
 }
 
-function longestUs(spans: readonly Span[]): number {
-  return spans.reduce((maxUs, { fromUs, untilUs }) => Math.max(maxUs, untilUs - fromUs), 0)
+export function lengthUs({ fromUs, untilUs }: Span): number {
+  return untilUs - fromUs
+}
+
+function findLongest(spans: readonly Span[]): Span {
+  return spans.reduce((longest, each) => (lengthUs(each) > lengthUs(longest) ? each : longest), NO_SPAN)
 }
 
 /** Returns the intervals during which any fault is active. `interventions` must be in time order. */

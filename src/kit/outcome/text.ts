@@ -5,6 +5,7 @@ import { milliseconds, pluralize } from '../system/words.ts'
 import { formatThousands } from '../util/result.ts'
 import type { MeasuredOutcome } from './measure.ts'
 import { DATA_HARMS, type Harm, type RunOutcome } from './outcome.ts'
+import { MIN_SILENCE_US } from './stalls.ts'
 
 /**
  * Formats a client-visible failure with its explanation, such as "1 acknowledged write lost. Async replication does not
@@ -37,14 +38,23 @@ export function describeRequests(outcome: RunOutcome): string {
  * Formats the error rate, latency and longest outage. Latency is always shown with the error rate, because the
  * percentiles exclude failed requests.
  */
-export function describeService({ errorRate, failed, p50Ms, p99Ms, longestOutageMs }: RunOutcome): string {
+export function describeService(outcome: RunOutcome): string {
+  const { errorRate, failed, p50Ms, p99Ms, longestOutageMs, longestOutageAtMs: fromMs } = outcome
+  // Under load, a few milliseconds can pass between any two answers.
+  const isNotable = fromMs !== undefined || (longestOutageMs ?? 0) * 1000 >= MIN_SILENCE_US
+  const period =
+    fromMs === undefined
+      ? ''
+      : ` from ${milliseconds(fromMs * 1000)} to ${milliseconds((fromMs + longestOutageMs!) * 1000)} ms`
   const time = (label: string, ms: number | null) =>
     ms === null ? [] : [`${label} ${milliseconds(ms * 1000)} ms`]
   return [
     ...(errorRate === null ? [] : [`error rate ${metricText(share('', errorRate))}`]),
     ...time('p50', p50Ms),
     ...time('p99', p99Ms).map((text) => (failed > 0 ? `${text} (successes only)` : text)),
-    ...time('longest outage', longestOutageMs || null).map((text) => `${text} (no client was served)`),
+    ...time('longest outage', isNotable ? longestOutageMs : null).map(
+      (text) => `${text} (no client was served${period})`,
+    ),
   ].join(', ')
 }
 

@@ -4,9 +4,9 @@ import type { Operation } from '../../engine/observer.ts'
 import { percentile } from '../metrics/metric.ts'
 import { type EventRef, type Incidents, incidentsAt } from './findings.ts'
 import { groupByStatus, type IsAnswer, isUnknownWrite } from './requests.ts'
-import { MIN_SILENCE_US, type Silence, type Span, STALL_MARGIN_US } from './stalls.ts'
+import { MIN_SILENCE_US, NO_SPAN, type Outages, type Silence, type Span, STALL_MARGIN_US } from './stalls.ts'
 
-export interface Traffic {
+export interface Traffic extends Outages {
   readonly succeeded: number
   readonly declined: number
   readonly pending: number
@@ -17,8 +17,6 @@ export interface Traffic {
   readonly overdue: Incidents
   /** Requests that were answered, but only after the client timeout. */
   readonly slow: Incidents
-  readonly longestOutageUs: number
-  readonly silences: readonly Silence[]
   readonly p50Us: number | null
   readonly p99Us: number | null
 }
@@ -38,6 +36,8 @@ export function measureTraffic(
   const harmed = [...errors, ...overdue, ...slow]
   const spanOf = (each: Operation) => ({ fromUs: each.invokedUs, untilUs: endUs(each) })
   const answersUs = [...new Float64Array(answered.map(endUs)).sort()]
+  const outage =
+    harmed.length === 0 ? NO_SPAN : findLongestOutage(harmed.map(spanOf), history.map(spanOf), answersUs)
   return {
     succeeded: latenciesUs.length,
     declined: answered.length - latenciesUs.length,
@@ -46,8 +46,8 @@ export function measureTraffic(
     unknown: errors.filter(isUnknownWrite).length,
     overdue: incidentsAt(overdue.map(({ invokedRow, invokedUs }) => ({ row: invokedRow, atUs: invokedUs }))),
     slow: incidentsAt(slow.map(completionOf)),
-    longestOutageUs:
-      harmed.length === 0 ? 0 : longestOutageUs(harmed.map(spanOf), history.map(spanOf), answersUs),
+    longestOutageUs: outage.untilUs - outage.fromUs,
+    outageFromUs: outage.fromUs,
     silences: findSilences(history, [...answersUs, nowUs], endUs, timeoutUs, new Set(harmed)),
     p50Us: percentile(latenciesUs, 0.5),
     p99Us: percentile(latenciesUs, 0.99),
@@ -59,13 +59,14 @@ export function completionOf({ completedRow, completedUs }: Operation): EventRef
 }
 
 /**
- * Returns the duration of the longest outage. An outage lies between two consecutive successful replies. It runs from
+ * Returns the longest outage. An outage lies between two consecutive successful replies. It runs from
  * the start of the first failed or late request to the end of the last such request, or of any request that was
  * waiting by then. Idle time before and after does not count. `all` must be ordered by start time.
  */
-function longestOutageUs(waits: Span[], all: readonly Span[], answersUs: readonly number[]): number {
+function findLongestOutage(waits: Span[], all: readonly Span[], answersUs: readonly number[]): Span {
   waits.sort((a, b) => a.fromUs - b.fromUs)
-  let [longestUs, previousUs, waitedUntilUs, next, busyUntilUs, started] = [0, 0, 0, 0, 0, 0]
+  let longest = NO_SPAN
+  let [previousUs, waitedUntilUs, next, busyUntilUs, started] = [0, 0, 0, 0, 0]
   for (const answerUs of [...answersUs, Number.MAX_SAFE_INTEGER]) {
     const fromUs = waitedUntilUs > previousUs ? previousUs : waits[next]?.fromUs
     if (fromUs === undefined) break
@@ -73,10 +74,11 @@ function longestOutageUs(waits: Span[], all: readonly Span[], answersUs: readonl
       waitedUntilUs = Math.max(waitedUntilUs, waits[next]!.untilUs)
     for (; started < all.length && all[started]!.fromUs < waitedUntilUs; started++)
       busyUntilUs = Math.max(busyUntilUs, all[started]!.untilUs)
-    longestUs = Math.max(longestUs, Math.min(Math.max(waitedUntilUs, busyUntilUs), answerUs) - fromUs)
+    const untilUs = Math.min(Math.max(waitedUntilUs, busyUntilUs), answerUs)
+    if (untilUs - fromUs > longest.untilUs - longest.fromUs) longest = { fromUs, untilUs }
     previousUs = answerUs
   }
-  return longestUs
+  return longest
 }
 
 /**

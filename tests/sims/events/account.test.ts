@@ -100,7 +100,7 @@ test('a read that misses a skipped event does not blame an erased one', async ()
   const setup = { seed: '5128', settings: { commit: 'before' } }
   const text = await accountText('events', '2454.5 crash r2; 3900 restart r2; 5000', setup)
   expect(text).toContain(
-    '120 instead of 90. It lacked event 3, because it had skipped that event after its crash',
+    '120 instead of 90 (as acknowledged before the read). It lacked event 3, because it had skipped that event after its crash',
   )
 })
 

@@ -48,7 +48,7 @@ test('a request to a crashed instance says why the client still listed it', asyn
 
 test('a reply that is slower than the timeout is not blamed on the lookup before it', async () => {
   const text = await run('2000 lag n3,c1 700; 8000')
-  expect(text).toContain('round trip to n3 took longer than c2’s 400 ms timeout')
+  expect(text).toContain('c2’s request got no reply from n3 (timed out on a slow link)')
   expect(text).not.toContain('first spent a round trip')
 })
 

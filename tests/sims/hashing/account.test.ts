@@ -38,7 +38,7 @@ test('a rebalance with replicas counts the new replicas as well as the primaries
 
 test('a coordinator that times out on a slow network is the reason for a wait', async () => {
   expect(await tell('2000 lag A,B 70; 2001 lag A,C 70; 8000', { settings: { copies: 3 } })).toContain(
-    'the coordinator timed out before a quorum of replicas replied',
+    'the coordinating node timed out before enough of the key’s owners replied',
   )
 })
 
@@ -91,7 +91,7 @@ test('a crashed node that was removed does not explain a later coordinator timeo
   const setup = { seed: '4422', settings: { copies: 2 } }
   const text = await accountText('hashing', '2270 wipe B; 5120 dir remove node=B; 13000', setup)
   expect(text).toContain('can also happen without any fault')
-  expect(text).toContain('the coordinator timed out before a quorum of replicas replied')
+  expect(text).toContain('the coordinating node timed out before enough of the key’s owners replied')
   expect(text).not.toContain('the last attempt went unanswered')
 })
 

@@ -27,7 +27,7 @@ test.each([
     { acks: 'leader' },
     'The write was later lost',
   ],
-  ['2000 wipe b1; 5000 heal; 9000', { replicationFactor: 1 }, /b1’s disk was wiped.*skipped 3 new records/s],
+  ['2000 wipe b1; 5000 heal; 9000', { replicationFactor: 1 }, /b1’s disk was wiped.*3 records were skipped/s],
   ['2000 crash b2,b3; 6000', { acks: 'leader' }, 'any new record on to consumers'],
   ['2000 pause b3; 6000', { idempotence: false }, /stored more than once.*Without a sequence number/s],
   [

@@ -18,6 +18,7 @@ import {
   isEndedBy,
   isPartition,
   isRepair,
+  isSameTarget,
 } from './actions.ts'
 import { describeAction } from './actionText.ts'
 import { describeAftermath, describeLingering } from './aftermath.ts'
@@ -33,25 +34,39 @@ import { VIOLATION } from './findings.ts'
 import { HarmTally } from './harmLines.ts'
 import { describeHeldUp } from './heldUp.ts'
 import { findLatencyChange, type LatencyChange } from './latency.ts'
-import { findRecoveryAfter, findRecoveryDuring } from './latencyRecovery.ts'
+import { findRecoveryAfter, findRecoveryAfterUndo, findRecoveryDuring } from './latencyRecovery.ts'
 import { addOtherHarms } from './otherHarms.ts'
 import { chooseTense } from './pastTense.ts'
 import type { Account, ActionAccount, Consequence, ControlRun } from './picture.ts'
 import { type PlacedHarm, placeHarms } from './placeHarms.ts'
-import { describeQuiet, describeRemainingCuts, describeRestarts, describeTrigger } from './quietActions.ts'
+import {
+  describeDeferral,
+  describeQuiet,
+  describeRemainingCuts,
+  describeRestarts,
+  describeTrigger,
+} from './quietActions.ts'
 import { listRecoveries } from './recovery.ts'
 import { RECOVERY } from './recoveryText.ts'
-import { describeRuleEffect, describeUnrepaired, withRemarks } from './remarks.ts'
+import {
+  describeIdleRule,
+  describeRuleEffect,
+  describeUnrepaired,
+  mentionsRule,
+  withRemarks,
+} from './remarks.ts'
 import { lowerFirst } from './replyText.ts'
 import { listRequestLines } from './requestLines.ts'
 import type { System } from './requestWatch.ts'
-import { RuleComparison } from './ruleEffect.ts'
+import { RuleComparison, type RuleEffect } from './ruleEffect.ts'
 import { StartPoints } from './startPoints.ts'
 import { findVerdict, isContradicted, isOutdated, qualifyVerdict, type Verdict } from './verdict.ts'
 
 /** How far the account looks ahead of the playhead. Under heavy load, `MAX_ROWS_AHEAD` ends the lookahead sooner. */
 const LOOKAHEAD_US = 3_000_000
 const MAX_ROWS_AHEAD = 8_000
+/** The search for a disabled rule's first step describes every event of two runs, which is slow. */
+const MAX_COMPARED_ROWS = 10_000
 
 export interface AccountedRun {
   readonly timeline: Pick<Timeline, 'spec' | 'marks' | 'trace'>
@@ -136,9 +151,15 @@ export class AccountBuilder {
     const isVisible = ({ row, atUs }: Pick<Consequence, 'row' | 'atUs'>) => row <= lastRow && atUs <= lastUs
     const { items: ticks } = this.blame.log.ticks
     const now = ticks[firstWhere(ticks.length, (i) => ticks[i]!.row > playhead.row) - 1]
-    const lasting = [...(now?.stuck ?? []), ...(now?.safe ? [now.safe] : [])].map((text) => text.slice(1))
+    const lasting = [...(now?.stuck ?? []), ...(now?.safe ? [now.safe] : [])].map((text) =>
+      text.toLowerCase(),
+    )
     const inTense = (line: Consequence) =>
-      setTense(line, this.spec, line.row > playhead.row || lasting.some((text) => line.text.endsWith(text)))
+      setTense(
+        line,
+        this.spec,
+        line.row > playhead.row || lasting.some((text) => line.text.toLowerCase().endsWith(text)),
+      )
     const requestLines = listRequestLines(this.actions, this.blame, this.system, playhead.row)
     const harms = placeHarms(this.blame, this.actions, new HarmTally(this.blame.log, horizon))
     const listEffects = this.prepareEffects(harms, playhead, horizon)
@@ -169,17 +190,24 @@ export class AccountBuilder {
       faults.findLast(({ row }) => row <= playhead.row),
       now,
     )
-    const remarks = [...unrepaired.map(inTense), ...this.listRuleEffects(faults.at(-1), lastUs)].filter(
-      isVisible,
-    )
-    return addOtherHarms(this, withRemarks(actions, faults, remarks), harms)
+    const effect = this.findRuleEffect(lastUs)
+    const changes = this.ruleComparison?.hasDivergedBy(lastUs) ? describeRuleEffect(this.blame, effect) : []
+    const remarks = [...unrepaired.map(inTense), ...changes].filter(isVisible)
+    const explain = (lines: readonly Consequence[]) =>
+      addOtherHarms(this, withRemarks(actions, faults, lines), harms)
+    const account = explain(remarks)
+    if (this.spec.broken.length === 0 || faults.length === 0 || mentionsRule(account)) return account
+    return explain([
+      ...remarks,
+      ...describeIdleRule(this.blame, effect, faults.at(-1)!, lastUs).filter(isVisible),
+    ])
   }
 
-  private listRuleEffects(latest: ActionAccount | undefined, lastUs: number): readonly Consequence[] {
+  private findRuleEffect(lastUs: number): RuleEffect | null {
     const { system, spec } = this
-    if (spec.broken.length === 0 || system.isSampled) return []
+    if (spec.broken.length === 0 || system.isSampled) return null
     this.ruleComparison ??= new RuleComparison(system.sim, spec)
-    return describeRuleEffect(this.blame, this.ruleComparison, latest, lastUs)
+    return this.ruleComparison.findUntil({ row: MAX_COMPARED_ROWS, us: lastUs })
   }
 
   /** Returns a function that lists all lines of an action that is not a request. */
@@ -235,6 +263,7 @@ export class AccountBuilder {
       harmUs === null ? own : own.flatMap((line) => qualifyVerdict(line, harmUs, this.actions) ?? [])
     const lines = [
       ...describeTrigger(this, action, this.run.timeline.trace),
+      ...describeDeferral(this, action),
       ...describeRestarts(this, action, own),
       ...describeRemainingCuts(this, action),
       ...describeLingering(this, action, harms),
@@ -253,6 +282,10 @@ export class AccountBuilder {
     const { blame, slowdownsUs } = this
     const findEarly = (fault: Action) => findRecoveryDuring(blame, fault, slowdownsUs.get(fault.id)!, lastUs)
     if (slowdownsUs.has(action.id)) return [findEarly(action) ?? []].flat()
+    const undone = this.actions.findLast(
+      (each) => each.atUs < action.atUs && slowdownsUs.has(each.id) && isSameTarget(each, action),
+    )
+    if (undone) return [findRecoveryAfterUndo(blame, undone, action, lastUs) ?? []].flat()
     if (!isRepair(action)) return []
     const fault = this.actions.findLast(
       (each) =>
@@ -268,18 +301,16 @@ export class AccountBuilder {
   /** Adds what a harmless fault did to the line that calls it harmless. */
   private addEffect(action: Action, line: Consequence, { playheadRow, playheadUs }: Horizon): Consequence {
     const { log } = this.blame
-    const latest =
-      line.topic === 'verdict' &&
-      findEffect(log, action, Math.max(line.row, playheadRow), Math.max(line.atUs, playheadUs))
-    if (!latest) return line
+    if (line.topic !== 'verdict') return line
+    const latest = findEffect(log, action, Math.max(line.row, playheadRow), Math.max(line.atUs, playheadUs))
     // What a crash left behind, such as an open transaction, changes later. The line is about its own moment.
     const isCrash = action.interventions[0]!.do.kind === 'crash'
-    const explanation = (isCrash && findEffect(log, action, line.row, line.atUs)) || latest
-    return {
-      ...line,
-      explanation:
-        line.tone === 'stuck' ? `That was already so before this action. ${explanation}` : explanation,
-    }
+    const effect = latest && ((isCrash && findEffect(log, action, line.row, line.atUs)) || latest)
+    const isOldTrouble = line.tone === 'stuck' && !isRepair(action)
+    const explanation = [isOldTrouble && 'That was already so before this action.', effect]
+      .filter(Boolean)
+      .join(' ')
+    return explanation ? { ...line, explanation } : line
   }
 
   private listHarms(action: Action, harms: readonly PlacedHarm[] = []): readonly Consequence[] {
@@ -374,7 +405,7 @@ export class AccountBuilder {
 function notBefore(given: Consequence, { row, atUs }: Pick<Consequence, 'row' | 'atUs'>): Consequence {
   const line = { ...given }
   if ((line.dueUs ?? atUs) < atUs) line.dueUs = atUs
-  if (line.atUs <= atUs) delete line.isPolled
+  if ((line.dueUs ?? line.atUs) <= atUs) delete line.isPolled
   if (line.row >= row) return line
   const { until, ...rest } = line
   return { ...rest, row, ...(until !== undefined && until.row > row && { until }) }

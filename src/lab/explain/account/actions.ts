@@ -175,3 +175,9 @@ export function countUserClients(actions: readonly Action[]): number {
     requests.flatMap(({ interventions }) => interventions.map(({ do: each }) => 'node' in each && each.node)),
   ).size
 }
+
+/** True for two actions that change the plan of the same node, such as its traffic. */
+export function isSameTarget(a: Action, b: Action): boolean {
+  const [first, second] = [a, b].map(({ interventions }) => interventions[0]!.do)
+  return first!.kind === 'degrade' && second!.kind === 'degrade' && first!.node === second!.node
+}

@@ -1,10 +1,10 @@
 // Says what a repair meant for the harm that its fault had been doing.
 
-import type { CommandKind } from '../../../engine/intervention.ts'
+import type { CommandKind, Intervention } from '../../../engine/intervention.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isEndedBy, isRepair } from './actions.ts'
 import type { Subject } from './causes.ts'
-import { until } from './consequences.ts'
+import { placeOfCheck, until } from './consequences.ts'
 import { listSuccesses } from './episodes.ts'
 import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, sumCounts, TICK_US } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
@@ -15,7 +15,6 @@ import { lowerFirst } from './replyText.ts'
 
 const LINGERING: Partial<Record<CommandKind, string>> = {
   slowDisk: 'Any fsync that had already begun still ran at the slow speed',
-  slow: 'Any event that was already queued still ran at the slow speed',
   latency: 'Any message that was already in flight kept its delay',
 }
 
@@ -49,12 +48,19 @@ export function describeLingering(
   repair: Action,
   harms: ReadonlyMap<string, readonly PlacedHarm[]>,
 ): readonly Consequence[] {
-  const { row, atUs } = blame.log.occurrences.get(repair.id)!
+  const { row, atUs, busyUntilUs } = blame.log.occurrences.get(repair.id)!
   const isLater = (harm: Finding) => harm.row > row && requestHarmOf(harm) !== null
+  const describe = ({ do: command }: Intervention) => {
+    if (command.kind !== 'slow') return LINGERING[command.kind] ?? []
+    const untilUs = busyUntilUs[blame.spec.nodes.findIndex(({ id }) => id === command.node)]!
+    return untilUs > atUs
+      ? `The messages and timers that were already queued at ${command.node} still ran at the slow speed, which takes until ${milliseconds(untilUs)} ms`
+      : []
+  }
   const texts = actions
     .filter((fault) => isRepair(repair) && isEndedBy(fault, repair))
     .filter(({ id }) => harms.get(id)?.some(({ findings }) => findings.some(isLater)))
-    .flatMap(({ interventions }) => interventions.flatMap((each) => LINGERING[each.do.kind] ?? []))
+    .flatMap(({ interventions }) => interventions.flatMap(describe))
   return [...new Set(texts)].map((text) => ({
     text,
     tone: 'event',
@@ -99,9 +105,8 @@ function describeEndOfLosses(
     .between(fromUs, untilUs)
     .some(({ f, isDeclined }) => f !== 'read' && !isDeclined)
   if (!hasWrites || log.countAll(isLoss, fromUs + 1, untilUs) > 0) return []
-  const { row, atUs } = log.tickAt(untilUs + TICK_US)!
-  const text = `Writes succeeded, and no more were lost, in the ${milliseconds(Math.min(TOLERANCE_US, atUs - fromUs))} ms after ${fromUs === repair.atUs ? 'this action' : 'the last loss'}`
-  return [{ text, tone: 'event', topic: 'aftermath', isState: true, isPolled: true, row, atUs }]
+  const text = `Writes succeeded, and no more were lost, in the ${milliseconds(TOLERANCE_US)} ms after ${fromUs === repair.atUs ? 'this action' : 'the last loss'}`
+  return [{ text, tone: 'event', topic: 'aftermath', ...placeOfCheck(log.tickAt(untilUs + TICK_US)!) }]
 }
 
 /** Reports the clients whose stale reads lasted until the repair, and whose next read of such a key after both was right. */

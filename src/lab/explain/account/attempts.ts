@@ -2,6 +2,9 @@
 
 import type { LossReason } from '../../../engine/trace.ts'
 import type { World } from '../../../engine/world.ts'
+import { faultsDuring } from '../../../kit/account/faultHistory.ts'
+import { canTalk } from '../../../kit/account/reachability.ts'
+import { isSlow, meanRoundTripUs } from '../../../kit/explain/delivery.ts'
 import type { Flight } from './noteCollector.ts'
 
 const MAX_ATTEMPTS = 48
@@ -17,7 +20,7 @@ export interface Attempt {
   replyRow?: number
   /** The server that the reply told the client to try. */
   redirect?: string | null
-  obstacle?: Obstacle
+  obstacle?: Obstacle | undefined
 }
 
 interface Obstacle {
@@ -28,7 +31,8 @@ interface Obstacle {
   readonly fault: string | null
   /** Set if the server could be reached, but this request or its reply was lost. */
   readonly isLostInTransit?: boolean
-  readonly isPause?: true
+  /** Set if the fault dropped nothing, so that a reply can still arrive. */
+  readonly isDelay?: true
 }
 
 /** A server's message that a request triggered, directly or through other such messages. */
@@ -68,7 +72,17 @@ export class Attempts {
   private all: Attempt[] = []
   private relays: Relay[] = []
 
-  send({ id, to }: Flight, { row, nowUs: sentUs }: World): void {
+  send({ id, from, to }: Flight, world: World): void {
+    const { row, nowUs: sentUs } = world
+    const [previous, ...parallel] = this.latestAt(row)
+    if (
+      previous &&
+      parallel.length === 0 &&
+      previous.row < row &&
+      previous.server !== to &&
+      !previous.replyRow
+    )
+      previous.obstacle ??= findSlowdown(previous, from, world)
     if (this.all.length < MAX_ATTEMPTS) this.all.push({ message: id, server: to, row, sentUs })
   }
 
@@ -132,7 +146,7 @@ export class Attempts {
       for (const { id: fault, command } of faults) {
         if (!('node' in command) || command.node !== attempt.server) continue
         const label = attempt.deliveredRow === undefined ? 'paused' : 'paused after it got the request'
-        if (command.kind === 'pause') attempt.obstacle ??= { row, label, fault, isPause: true }
+        if (command.kind === 'pause') attempt.obstacle ??= { row, label, fault, isDelay: true }
         if (command.kind === 'crash' && attempt.deliveredRow !== undefined)
           attempt.obstacle ??= { row, label: LOST_REQUEST.crashed, fault }
       }
@@ -187,4 +201,24 @@ export class Attempts {
 
 export function isBlocked({ obstacle, replyRow }: Attempt, row: number): boolean {
   return obstacle !== undefined && obstacle.row <= row && (replyRow === undefined || replyRow > row)
+}
+
+/** The fault that kept an attempt from being answered before its client turned to another server. */
+function findSlowdown(
+  { server, sentUs, deliveredRow }: Attempt,
+  client: string,
+  world: World,
+): Obstacle | undefined {
+  const { row, nowUs } = world
+  if (!canTalk(world, client, server)) return undefined
+  for (const fault of faultsDuring(world, sentUs, nowUs).faults) {
+    const alone = { faults: [fault] }
+    const roundTripUs = meanRoundTripUs(alone, client, server)
+    const found = { row, fault: fault.id, isDelay: true } as const
+    if (roundTripUs > 0 && roundTripUs >= nowUs - sentUs)
+      return { ...found, label: 'timed out on a slow link' }
+    if (isSlow(alone, server) && deliveredRow === undefined)
+      return { ...found, label: 'too slow to answer in time' }
+  }
+  return undefined
 }

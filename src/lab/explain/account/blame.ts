@@ -20,7 +20,7 @@ import {
 } from './requestCause.ts'
 import type { System } from './requestWatch.ts'
 import { detailOf, MAX_RERUN_US, type Subject } from './reruns.ts'
-import { findCloserAction, findNeededFault, recursWithout } from './sameHarm.ts'
+import { findCloserAction, findNeededFault, isInevitable, recursWithout } from './sameHarm.ts'
 import { findFirstStep } from './steps.ts'
 
 /**
@@ -245,6 +245,7 @@ export class Blame {
     const fault = isRepair(cause) ? (findFaultBehind(this, this.suspects, cause, finding) ?? cause) : cause
     const suspects = [...older, ...recent]
     if (this.system.isSampled || (finding.tone !== 'harm' && !isEvent)) return fault
+    if (isEvent && isInevitable(this.oracle.reruns, suspects, finding)) return null
     const owner = findCloserAction(this.oracle.reruns, suspects, fault, finding)
     // A cycle that began after a repair stays in one place.
     const previous = this.causeOf(topic, index - 1)

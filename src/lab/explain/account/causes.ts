@@ -55,7 +55,7 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
   const isRedundant =
     faults.length > 1 && findings.every((each) => action && recursWithout(reruns, action, each))
   const others = faults.filter((each) => each !== action)
-  const canRerun = findings.at(-1)!.seenUs <= (isSampled ? MAX_LOADED_RERUN_US : MAX_RERUN_US)
+  const canRerun = findings.at(-1)!.seenUs <= maxRestoredUs(subject.system)
   const rules = canRerun ? findRules(subject, findings) : null
   // A design's options are part of its text, not settings. Its harms name the option in their own explanation.
   const settings = canRerun && !isSampled && rules === null ? findSettings(subject, findings) : null
@@ -78,6 +78,11 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     ...(settings && { settings: settings.ids }),
   }
   return { ...line, causes, ...(explanation && { explanation }) }
+}
+
+/** Rules and settings are tested only in this much of a run. */
+export function maxRestoredUs({ isSampled }: System): number {
+  return isSampled ? MAX_LOADED_RERUN_US : MAX_RERUN_US
 }
 
 function describeEnablers(subject: Subject, enablers: readonly Enabler[]): readonly string[] {

@@ -3,7 +3,7 @@
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
-import { type Finding, type FindingLog, Series, TICK_US } from './findings.ts'
+import { type Finding, type FindingLog, Series, TICK_US, type Tick } from './findings.ts'
 import type { Consequence } from './picture.ts'
 import { findFirstStep } from './steps.ts'
 
@@ -139,9 +139,9 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon): reado
   const length = lengthAtRow(series, Math.max(first.row, horizon.playheadRow))
   const alike = series.items.slice(0, Math.min(length, MAX_SUBJECTS)).filter((each) => each.text === text)
   const latest = series.items[length - 1]!
-  const recurrence = describeRecurrence(
-    length > MAX_SUBJECTS && latest.text === text ? [...alike, latest] : alike,
-  )
+  const recurrence =
+    describeRecurrence(length > MAX_SUBJECTS && latest.text === text ? [...alike, latest] : alike) ??
+    describeSimilar(first, latest)
   const mechanism = [first.mechanism, recurrence].filter(Boolean).join(' ')
   const start = {
     tone,
@@ -157,8 +157,7 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon): reado
   const lineOf = (some: readonly Finding[]) => ({
     text: `${listSubjects(some)} ${text}`,
     ...placeOf(some[0]!),
-    // An end time would deny the later cases.
-    ...(recurrence === null && until(some[0]!, some.at(-1)!)),
+    ...until(some[0]!, some.at(-1)!),
   })
   // One line for "n1 and n3 stepped down" would hide that n3 was elected in between.
   const beganLater = (each: Finding) => (findFirstStep(log, [], each)?.row ?? 0) > first.row
@@ -197,6 +196,21 @@ function describeRecurrence(alike: readonly Finding[]): string | null {
   return `This happened again ${listNodes(times.map((time) => `for ${subjectsAt(time)} at ${time} ms`))}.`
 }
 
+/** Later events of a topic can have other wording, such as another term number. They get no line of their own. */
+function describeSimilar(first: Finding, latest: Finding): string | null {
+  const isTold = first.isCondition || first.repeats !== undefined || latest.text === first.text
+  return isTold || latest.atUs - first.atUs < RECURRENCE_US
+    ? null
+    : `Similar events followed, most recently at ${milliseconds(latest.atUs)} ms: ${lowerArticle(latest)}.`
+}
+
+function lowerArticle({ subject, text }: Finding): string {
+  return [subject, text]
+    .filter(Boolean)
+    .join(' ')
+    .replace(/^(The|An?)\b/, (word) => word.toLowerCase())
+}
+
 function listSubjects(findings: readonly Finding[]): string {
   return listNodes([...new Set(findings.map(({ subject }) => subject!))].sort(byName))
 }
@@ -219,6 +233,11 @@ function describeRepeats(series: Series, horizon: Horizon): readonly Ranked[] {
 
 export function placeOf({ row, atUs, dueUs }: Finding): Pick<Consequence, 'row' | 'atUs' | 'dueUs'> {
   return { row, atUs, ...(dueUs && { dueUs }) }
+}
+
+/** The place of a line that a periodic check found. The check can come long after the latest event. */
+export function placeOfCheck({ row, atUs, seenUs }: Tick): Omit<Consequence, 'text' | 'tone'> {
+  return { row, atUs, ...(seenUs > atUs && { dueUs: seenUs }), isState: true, isPolled: true }
 }
 
 export function until(first: Finding, last: Finding): Pick<Consequence, 'until'> {

@@ -38,13 +38,23 @@ export function describeFates(
   const resolved = waits
     .filter(({ resolution }) => isKnown(resolution))
     .sort((a, b) => a.resolution!.row - b.resolution!.row)
-  const clauses = [...new Set(resolved.map(({ resolution }) => resolution!.clause))].slice(0, MAX_FATES)
-  const groups = clauses.map((clause) => resolved.filter(({ resolution }) => resolution!.clause === clause))
+  const byClause = groupBy(resolved, ({ resolution }) => resolution!.clause)
+  // If there are too many clauses, only their verdict counts, such as "took effect".
+  const groups = byClause.length > MAX_FATES ? groupBy(resolved, verdictOf) : byClause
   // A request of the workload must not be mistaken for the user's own.
   const named = [...new Set([...waits, ...[...log.ordered.keys()].flatMap((id) => log.waits.get(id) ?? [])])]
-  return [...groups.map((alike) => describeResolved(alike, named, horizon)), ...answered]
-    .sort((a, b) => a.line.row - b.line.row)
-    .slice(0, MAX_FATES)
+  return [
+    ...groups.map((alike) => describeResolved(alike, named, horizon)),
+    ...answered.sort((a, b) => a.line.row - b.line.row).slice(0, Math.max(0, MAX_FATES - groups.length)),
+  ].sort((a, b) => a.line.row - b.line.row)
+}
+
+function groupBy(waits: readonly Wait[], keyOf: (wait: Wait) => string): readonly (readonly Wait[])[] {
+  return [...new Set(waits.map(keyOf))].map((key) => waits.filter((wait) => keyOf(wait) === key))
+}
+
+function verdictOf({ resolution }: Wait): string {
+  return resolution!.clause.split(/[:,]/)[0]!
 }
 
 /** Writes that ended in the same way share the line of the first. */
@@ -60,7 +70,9 @@ function describeResolved(
         (each) => each !== wait && each.request.client === wait.request.client && each.name === wait.name,
       ),
     )
-  const { clause, row, atUs } = first!.resolution!
+  const { row, atUs } = first!.resolution!
+  const isShared = others.every(({ resolution }) => resolution!.clause === first!.resolution!.clause)
+  const clause = isShared ? first!.resolution!.clause : verdictOf(first!)
   const alike = others.filter(({ resolution }) => resolution!.row <= playheadRow)
   const last = alike.at(-1)?.resolution
   const line = {

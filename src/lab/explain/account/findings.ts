@@ -157,6 +157,8 @@ export class Series<Item extends { readonly seenUs: number; readonly count: numb
 export interface Tick extends EventRef {
   readonly seenUs: number
   readonly count: 1
+  /** Part of the run's fingerprint, which tells whether a rerun has diverged. */
+  readonly hash: number
   readonly stuck: readonly string[]
   /** The part of `stuck` that holds up requests. */
   readonly blocking: readonly Condition[]
@@ -206,6 +208,8 @@ interface Retraction extends EventRef {
 export interface Occurrence extends EventRef {
   /** Each node's role just before the intervention, by node id. */
   readonly roles: ReadonlyMap<string, string>
+  /** Just before the intervention, when each node was due to finish the events in its queue. */
+  readonly busyUntilUs: readonly number[]
   /**
    * If the intervention is an instruction to a node (an `Order`), the reason why the node did not start on it
    * immediately. Otherwise null.

@@ -9,7 +9,7 @@ import { isLate } from './episodes.ts'
 import { isCited } from './faultTerms.ts'
 import type { Delay, FindingLog } from './findings.ts'
 import type { Consequence } from './picture.ts'
-import { tellRequest } from './requestStory.ts'
+import { identifyRequest } from './requestStory.ts'
 
 /** Null for fewer than two requests, because the latency comparison reports a single one. */
 export function describeHeldUp(
@@ -32,10 +32,10 @@ export function describeHeldUp(
   const [first, second, last] = [held[0]!, held[1]!, held.at(-1)!]
   const clients = listNodes([...new Set(held.map(({ client }) => client))].sort())
   const slowestUs = held.reduce((maxUs, { latencyUs }) => Math.max(maxUs, latencyUs), 0)
-  const mechanism = tellRequest(first.wait!, first.row)?.text
+  const { seenUs, text } = first.wait!.delays.find(isIts)!
   return {
     text: `At least ${pluralize(held.length, 'request')} from ${clients} were held up but answered in time, in up to ${milliseconds(slowestUs)} ms`,
-    ...(mechanism && { mechanism }),
+    mechanism: `At ${milliseconds(seenUs)} ms, ${identifyRequest(first.wait!)} was waiting: ${text}.`,
     tone: 'event',
     topic: 'latency',
     isState: true,

@@ -4,6 +4,7 @@ import { percentile } from '../../../kit/metrics/metric.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isDegradation } from './actions.ts'
 import type { Blame } from './blame.ts'
+import { placeOfCheck } from './consequences.ts'
 import type { FindingLog } from './findings.ts'
 import { compareLatencies, countLatencies, formatTimes, PERCENTILES } from './latency.ts'
 import type { Consequence } from './picture.ts'
@@ -38,8 +39,29 @@ export function findRecoveryAfter(blame: Blame, fault: Action, lastUs: number): 
       untilUs <= fault.untilUs &&
       fault.untilUs - atUs <= MAX_FAULT_US,
   )
-  for (const window of compareWindows(blame, faults, fault.untilUs, lastUs))
-    if (window.isNormal) return describeWindow(blame, faults, window, window.untilUs)
+  return findNormalWindow(blame, faults, fault.untilUs, lastUs)
+}
+
+/** A change of traffic is undone by another change, not by a repair. */
+export function findRecoveryAfterUndo(
+  blame: Blame,
+  undone: Action,
+  action: Action,
+  lastUs: number,
+): Consequence | null {
+  return action.atUs - undone.atUs > MAX_FAULT_US
+    ? null
+    : findNormalWindow(blame, [undone, action], action.atUs, lastUs)
+}
+
+function findNormalWindow(
+  blame: Blame,
+  removed: readonly Action[],
+  fromUs: number,
+  lastUs: number,
+): Consequence | null {
+  for (const window of compareWindows(blame, removed, fromUs, lastUs))
+    if (window.isNormal) return describeWindow(blame, removed, window, window.untilUs)
   return null
 }
 
@@ -101,8 +123,8 @@ function describeWindow(
   const actual = shown.map(({ name }, i) => `${name} was ${milliseconds(actualUs[i]!)} ms`).join(' and ')
   const other = shown.map((_, i) => `${milliseconds(otherUs[i]!)} ms`).join(' and ')
   const text = `Latency had recovered${knownUs > untilUs ? ' earlier' : ''}: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${actual}, against ${other} without the ${faults.length > 1 ? 'faults' : 'fault'} at ${formatTimes(faults)}`
-  const { row, atUs } = log.ticks.between(knownUs, knownUs)[0] ?? log.tickAt(knownUs)!
-  return { text, tone: 'event', topic: 'aftermath', isState: true, isPolled: true, row, atUs }
+  const tick = log.ticks.between(knownUs, knownUs)[0] ?? log.tickAt(knownUs)!
+  return { text, tone: 'event', topic: 'aftermath', ...placeOfCheck(tick) }
 }
 
 /** Returns each of `PERCENTILES`, or null if too few requests were answered. */

@@ -38,8 +38,8 @@ export function listOutages(
       nowUs - Math.max(start.atUs, first.harm.wait?.request.invokedUs ?? first.harm.seenUs) < LONG_OUTAGE_US
     )
       return []
-    const subject = client === undefined ? 'No request' : `No request from ${client}`
-    const text = `${subject} has succeeded in the ${Math.round((nowUs - start.atUs) / SECOND_US)} s since then`
+    const subject = client === undefined ? 'no request' : `no request from ${client}`
+    const text = `From here on, ${subject} succeeded (${Math.round((nowUs - start.atUs) / SECOND_US)} s so far)`
     const line = {
       text,
       tone: 'stuck',

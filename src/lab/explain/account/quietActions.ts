@@ -7,12 +7,12 @@ import { hasLatencyBetween } from '../../../kit/explain/delivery.ts'
 
 import { isDisconnected } from '../../../kit/explain/obstacles.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
-import { pluralize } from '../../../kit/system/words.ts'
 import { fireTrigger, parseTriggerId } from '../../run/document/trigger.ts'
 import { type Action, isEndedBy, isRepair, isSlight } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Subject } from './causes.ts'
-import type { Horizon } from './consequences.ts'
+import { listCitedFaults } from './citedFaults.ts'
+import { type Horizon, placeOfCheck } from './consequences.ts'
 import { listSuccesses } from './episodes.ts'
 import { type Finding, isSafetyHarm, requestHarmOf, type Success } from './findings.ts'
 import type { Consequence, ControlRun } from './picture.ts'
@@ -20,7 +20,7 @@ import type { PlacedHarm } from './placeHarms.ts'
 import { RECOVERY } from './recoveryText.ts'
 import { lowerFirst } from './replyText.ts'
 import { hasBlocked } from './requestCause.ts'
-import { identifyRequest } from './requestStory.ts'
+import { identifyRequest, tellRequest } from './requestStory.ts'
 import { SETTLE_US } from './verdict.ts'
 
 /** Names the trigger that chose the moment of an action. After a change such as another seed, it can miss its event. */
@@ -41,6 +41,15 @@ export function describeTrigger(
     ? `The run changed after you set the trigger ${title}, so this missed that moment`
     : `Your trigger chose this moment: ${title}`
   return [{ text, tone: 'event', topic: 'trigger', isState: true, row, atUs }]
+}
+
+/** A paused node carries out a command only once it resumes. */
+export function describeDeferral({ blame }: Subject, { id, interventions }: Action): readonly Consequence[] {
+  const { do: command } = interventions[0]!
+  const { row, atUs, obstacle } = blame.log.occurrences.get(id)!
+  if (command.kind !== 'tell' || obstacle !== 'paused') return []
+  const text = `${command.node} was paused, so the command had to wait until it resumed`
+  return [{ text, tone: 'stuck', topic: 'notSent', isState: true, row, atUs }]
 }
 
 /** Names the nodes that a heal restarted or resumed, unless the action's own lines mention them. */
@@ -121,12 +130,8 @@ export function describeQuiet(
   const settledUs = action.atUs + SETTLE_US
   const isHarmNear = lines.some(({ tone, atUs }) => tone === 'harm' && atUs <= settledUs + SETTLE_US)
   if (!isSilent || isHarmNear || settledUs > lastUs) return []
-  return [
-    createVerdict(
-      summarizeControl(action, control, nameHarmful(subject, action, harms)),
-      log.tickAt(settledUs)!,
-    ),
-  ]
+  const text = summarizeControl(action, control, nameHarmful(subject, action, harms))
+  return [{ text, tone: 'event', topic: 'verdict', ...placeOfCheck(log.tickAt(settledUs)!) }]
 }
 
 function describeNeedlessRepair({ interventions }: Action): string {
@@ -187,9 +192,10 @@ function describeReleased(
     .between(repair.atUs, untilUs)
     .filter((each) => each.wait !== undefined && waits.includes(each.wait) && needsRepair(each))
   const last = answers.at(-1)
-  return last
-    ? createVerdict(`${pluralize(answers.length, 'waiting request')} had been answered`, last)
-    : null
+  if (last === undefined) return null
+  const subject =
+    answers.length > 1 ? `${answers.length} waiting requests` : identifyRequest(last.wait!, true)
+  return createVerdict(`${subject} had been answered`, last)
 }
 
 /** Names what the system was stuck on, if a repair unblocked it at once. */
@@ -199,12 +205,8 @@ function describeUnblocked({ log, spec }: Blame, repair: Action, lastUs: number)
     .between(repair.atUs, Math.min(lastUs, repair.atUs + SETTLE_US))
     .filter(({ row }) => row >= log.occurrences.get(repair.id)!.row)
   if (!isRepair(repair) || before.length === 0 || after.some(({ stuck }) => stuck.length > 0)) return null
-  // What another fault blocks may show only at the next request.
-  const change =
-    after[0]?.effects && !after[0].safe
-      ? 'That removed an obstacle, although another fault was still in force'
-      : 'The system could make progress again'
-  return `${change}. Until then, ${lowerFirst(before[0]!, spec.nodes)}`
+  // The next obstacle may show only at the next request, so this does not claim that the system works.
+  return `That removed an obstacle. Until then, ${lowerFirst(before[0]!, spec.nodes)}`
 }
 
 /** Names a request that was pending at a repair and failed all the same, as a further sentence. May be empty. */
@@ -219,7 +221,7 @@ function describeFailureDespiteRepair(
   return wait ? `. Even so, ${identifyRequest(wait)} did not succeed` : ''
 }
 
-/** A fault without harm of its own is not harmless if it blocked attempts of requests that are listed elsewhere. */
+/** A fault without harm of its own is not harmless if it held up requests that are listed elsewhere. */
 function findBlocked(
   { actions, describe }: Subject,
   action: Action,
@@ -227,7 +229,13 @@ function findBlocked(
 ): Consequence | undefined {
   for (const other of harms.has(action.id) || isSlight(action) ? [] : actions) {
     const all = harms.get(other.id)?.flatMap(({ findings }) => findings) ?? []
-    const blocked = all.filter((each) => hasBlocked(action, each)).sort((a, b) => a.row - b.row)
+    const isCited = (each: Finding) => {
+      const story = each.wait && tellRequest(each.wait, each.wait.endRow ?? each.row)
+      return story && listCitedFaults([action], each, story).length > 0
+    }
+    const blocked = all
+      .filter((each) => hasBlocked(action, each) || isCited(each))
+      .sort((a, b) => a.row - b.row)
     if (blocked.length === 0) continue
     const { row, atUs, wait } = blocked[0]!
     const text = `This held up ${blocked.length === 1 ? `${wait!.request.client}’s ${wait!.name}, which is` : 'requests that are'} listed under “${describe(other)}”`

@@ -23,9 +23,9 @@ import { TOLERANCE_US } from './oracle.ts'
 import { listOutages } from './outages.ts'
 import type { Consequence } from './picture.ts'
 import {
+  describeAnswer,
   describeChange,
   describeRecovery,
-  isWrongAnswer,
   MORE_HARM,
   nameRecovered,
   RECOVERY,
@@ -207,12 +207,8 @@ function listPartialRecoveries(
     if (ender === undefined && [...lines.values()].flat().some(({ line }) => line.row === row)) continue
     const hasRelapsed =
       !isLast && own.some(({ harms }) => harms.some((each) => row < each.row && each.row <= playheadRow))
-    const answer =
-      first.success.f === 'read' && isWrongAnswer(blame.log, first.success)
-        ? 'a stale or wrong answer'
-        : 'an answer again'
     const line: Consequence = {
-      text: `${first.client} got ${answer}${hasRelapsed ? `, but ${MORE_HARM}` : ''}`,
+      text: `${first.client} got ${describeAnswer(blame.log, first, first.success)}${hasRelapsed ? `, but ${MORE_HARM}` : ''}`,
       tone: 'event',
       topic: RECOVERY,
       isState: true,

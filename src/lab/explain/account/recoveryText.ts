@@ -15,14 +15,22 @@ import {
   listComparable,
   listSuccesses,
 } from './episodes.ts'
-import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, type Success } from './findings.ts'
+import {
+  type Finding,
+  type FindingLog,
+  isSafetyHarm,
+  requestHarmOf,
+  type Success,
+  TICK_US,
+} from './findings.ts'
 import { SECOND_US } from './replay.ts'
 
 export const RECOVERY = 'recovery'
 export const MORE_HARM = 'some later requests were still slow or unsuccessful'
 /** A recovery that comes this long after its repair or the last harm is explained. */
 const NOTABLE_GAP_US = 800_000
-const IN_TIME = 'were being answered in time'
+const STOPPED = 'stopped failing'
+const UNINTERRUPTED = 'kept succeeding'
 
 export interface Recovery extends Episode {
   readonly success: Success
@@ -44,7 +52,10 @@ export function describeRecovery(log: FindingLog, own: readonly Recovery[]): Ran
   const subject =
     clients.length > 0 && clients.length < log.clients.size ? `${noun} from ${listNodes(clients)}` : noun
   const first = own.find(({ success }) => success === successes[0])!
-  const mechanism = first.change === IN_TIME ? describeEarlierAnswer(log, first) : explainGap(first)
+  const mechanism =
+    first.change === UNINTERRUPTED
+      ? describeEarlierAnswer(log, first)
+      : [explainGap(first), describeLastHarm(log, first), describeLull(first)].filter(Boolean).join(' ')
   const text = isTemporary
     ? `${listNodes(clients)} got an answer again, but ${MORE_HARM}`
     : `${subject} ${first.change}`
@@ -96,15 +107,15 @@ export function describeChange(log: FindingLog, episode: Episode, success: Succe
   const earlier = client && findEarlierAnswer(log, episode, success)
   // Timely answers are no recovery if they were wrong, and the end of the wrong answers has its own line.
   if (earlier && answers.some((each) => isWrongAnswer(log, each))) return null
-  if (earlier) return IN_TIME
+  if (earlier) return UNINTERRUPTED
   if (client !== undefined && isWrongAnswer(log, success))
     return `were answered ${answers.length > 0 ? 'in time ' : ''}again, starting with a stale or wrong result`
   // Latency can stay high while a queue drains, so this does not claim that service is normal.
-  if (client === undefined && requestHarmOf(harms.at(-1)!) === 'errors') return 'stopped failing'
+  if (client === undefined && requestHarmOf(harms.at(-1)!) === 'errors') return STOPPED
   if (answers.length === 0 || isLate(log, success))
     return success.isDeclined ? 'were answered again' : 'succeeded again'
   if (!endsWithStall(episode) && harms.every((each) => requestHarmOf(each) !== 'slow') && !success.isDeclined)
-    return 'stopped failing'
+    return STOPPED
   return endsWithStall(episode) && success.latencyUs < SECOND_US
     ? 'took less than 1 s again'
     : 'were answered within the timeout again'
@@ -119,13 +130,38 @@ function findEarlierAnswer(log: FindingLog, episode: Episode, success: Success):
 /** Without this, the client would seem to have been harmed until the line's time. */
 function describeEarlierAnswer(log: FindingLog, recovery: Recovery): string {
   const { client, atUs } = findEarlierAnswer(log, recovery, recovery.success)!
-  return `${client} had already got a timely answer at ${milliseconds(atUs)} ms, and its requests had been unharmed since.`
+  return `${client} had been getting timely answers again since ${milliseconds(atUs)} ms.`
+}
+
+/** If requests also succeeded between the failures, the next ones may only have avoided the fault. */
+function describeLull({ client, cause, owner, change, success }: Recovery): string | null {
+  const isLull = client !== undefined && change === STOPPED && owner === cause && success.atUs < cause.untilUs
+  return isLull ? 'That holds so far: the fault was still in force.' : null
+}
+
+/** The answer that confirms a recovery can come long after the harm, which must not seem to have lasted until then. */
+function describeLastHarm(log: FindingLog, { client, harms, success }: Recovery): string | null {
+  const last = harms.at(-1)!
+  const endUs = last.wait?.answer ? last.wait.request.invokedUs + last.wait.answer.latencyUs : last.atUs
+  const isOther = (first: Finding) => requestHarmOf(first) !== null && first.node === client
+  if (client === undefined || success.atUs - endUs < TICK_US) return null
+  if (log.countAll(isOther, endUs + 1, success.atUs) > 0) return null
+  const harm = requestHarmOf(last) === 'errors' ? 'unsuccessful' : 'slow'
+  return `${client}’s last ${harm} request had ended at ${milliseconds(endUs)} ms.`
 }
 
 /** An answer during a fault that harms only some requests is no recovery, but "again" would deny that answer. */
 function isUnharmedSince(log: FindingLog, { client, atUs, latencyUs }: Success, until: Success): boolean {
   const isItsHarm = (first: Finding) => requestHarmOf(first) !== null && first.node === client
   return log.countAll(isItsHarm, atUs - latencyUs + 1, until.atUs) === 0
+}
+
+/** A read says nothing about writes that were harmed, and the reverse. */
+export function describeAnswer(log: FindingLog, { harms }: Episode, success: Success): string {
+  const isRead = success.f === 'read'
+  if (isRead && isWrongAnswer(log, success)) return 'a stale or wrong answer'
+  if (!isOfOtherKind(harms, success)) return 'an answer again'
+  return `an answer to its ${success.wait?.name ?? success.f}`
 }
 
 /** True if the answer was itself an anomaly, such as a stale read. */

@@ -3,45 +3,67 @@
 import type { Sim } from '../../../kit/system/sim.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { Blame } from './blame.ts'
-import { nameBugs } from './causes.ts'
-import { type FindingLog, requestHarmOf, TICK_US, type Tick } from './findings.ts'
-import type { ActionAccount, Consequence } from './picture.ts'
+import { maxRestoredUs, nameBugs } from './causes.ts'
+import { placeOfCheck } from './consequences.ts'
+import { type FindingLog, requestHarmOf, TICK_US, type Tick, VIOLATION } from './findings.ts'
+import type { Account, ActionAccount, Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
-import type { RuleComparison, RuleEffect } from './ruleEffect.ts'
+import type { RuleEffect } from './ruleEffect.ts'
 import { isFailing, SETTLE_US } from './verdict.ts'
-
-/** The comparison describes every event of two runs, which is slow. */
-const MAX_COMPARED_ROWS = 10_000
 
 /** Shows where a disabled rule first changed the run, which may be long before any harm, or lead to none. */
 export function describeRuleEffect(
-  { system: { sim }, spec, log }: Blame,
-  comparison: RuleComparison,
-  latest: ActionAccount | undefined,
+  { system: { sim }, spec }: Blame,
+  effect: RuleEffect | null,
+): readonly Consequence[] {
+  if (!(effect?.instead || effect?.idle)) return []
+  const { row, atUs } = effect
+  const text = `Meanwhile, ${nameBugs(sim, spec.broken)} changed what the protocol did`
+  return [{ text, mechanism: describeDifference(effect), tone: 'event', topic: 'rule', row, atUs }]
+}
+
+/** Without this line, a disabled rule that the account does not otherwise mention would seem to have been ignored. */
+export function describeIdleRule(
+  blame: Blame,
+  effect: RuleEffect | null,
+  latest: ActionAccount,
   lastUs: number,
 ): readonly Consequence[] {
-  const { broken } = spec
-  const effect = comparison.findUntil({ row: MAX_COMPARED_ROWS, us: lastUs })
-  const isCompared = (log.tickAt(lastUs)?.row ?? 0) < MAX_COMPARED_ROWS
-  if (
-    isCompared &&
-    !comparison.hasDivergedBy(lastUs) &&
-    latest !== undefined &&
-    latest.atUs + SETTLE_US <= lastUs
-  ) {
-    const { row, atUs } = log.tickAt(
-      Math.max(latest.atUs + SETTLE_US, effect?.instead ? effect.atUs + TICK_US : 0),
-    )!
-    const text = `With these settings and actions, the run is so far the same with and without ${nameBugs(sim, broken)}`
-    const mechanism = effect?.instead
+  const { system, spec, log, oracle } = blame
+  const settledUs = latest.atUs + SETTLE_US
+  if (settledUs > lastUs) return []
+  const untilUs = Math.min(lastUs, maxRestoredUs(system))
+  const restored = oracle.reruns.runEdited({ restoredRules: spec.broken }, 'events', untilUs)
+  const diverged = log.ticks
+    .between(0, untilUs)
+    .find(
+      ({ hash, seenUs }) =>
+        seenUs % TICK_US === 0 && !restored.ticks.between(seenUs, seenUs).some((each) => each.hash === hash),
+    )
+  // Harm after the limit is not tested against the rules.
+  if (diverged && untilUs < lastUs) return []
+  const bugs = nameBugs(system.sim, spec.broken)
+  const period = untilUs < lastUs ? `for its first ${untilUs / SECOND_US} s` : 'so far'
+  const text = diverged
+    ? `No harm to clients has been traced to ${bugs}, which had begun to change the run by ${milliseconds(diverged.seenUs)} ms`
+    : `With these settings and actions, the run is ${period} the same with and without ${bugs}`
+  const mechanism =
+    !diverged && effect?.instead
       ? `At ${milliseconds(effect.atUs)} ms, both runs took the same step for different reasons. ${describeDifference(effect)}`
-      : describeWaiver(sim, spec)
-    return [{ text, ...(mechanism && { mechanism }), tone: 'event', topic: 'rule', isState: true, row, atUs }]
-  }
-  if (!(effect?.instead || effect?.idle) || !comparison.hasDivergedBy(lastUs)) return []
-  const { row, atUs } = effect
-  const text = `Meanwhile, ${nameBugs(sim, broken)} changed what the protocol did`
-  return [{ text, mechanism: describeDifference(effect), tone: 'event', topic: 'rule', row, atUs }]
+      : describeWaiver(system.sim, spec)
+  const place = placeOfCheck(
+    log.tickAt(
+      Math.max(settledUs, diverged?.seenUs ?? (effect ? Math.min(lastUs, effect.atUs + TICK_US) : 0)),
+    )!,
+  )
+  return [{ text, ...(mechanism && { mechanism }), tone: 'event', topic: 'rule', ...place }]
+}
+
+/** A violated guarantee counts too, because the rule's part in it may be beyond the reruns. */
+export function mentionsRule({ actions, otherHarms = [] }: Account): boolean {
+  return [...actions.flatMap(({ consequences }) => consequences), ...otherHarms].some(
+    ({ topic, causes }) => topic === 'rule' || topic === VIOLATION || causes?.rules,
+  )
 }
 
 function describeDifference({ text, instead, idle }: RuleEffect): string {
@@ -71,11 +93,10 @@ export function describeUnrepaired(
   const told = repair.consequences.filter(({ row }) => row <= now.row)
   if (told.some(({ topic, tone }) => topic === 'verdict' && tone === 'stuck')) return []
   const settled = log.tickAt(repair.atUs + SETTLE_US)!
-  const { row, atUs } = settled
   const lasting = now.stuck.find((text) =>
     [log.tickAt(repair.atUs - 1), settled].every((tick) => tick?.stuck.includes(text)),
   )
-  const line = { tone: 'stuck', topic: 'verdict', isState: true, row, atUs } as const
+  const line = { tone: 'stuck', topic: 'verdict', ...placeOfCheck(settled) } as const
   if (lasting !== undefined) return [{ ...line, text: lasting }]
   // Overload blocks nothing, but keeps failing requests.
   if (!system.isSampled || !isFailing(log, settled) || !isFailing(log, now)) return []
@@ -116,6 +137,10 @@ export function withRemarks(
   }
   return actions.map((action) => {
     const own = remarks.filter((remark) => findHost(remark) === action)
-    return { ...action, consequences: [...own, ...action.consequences].sort((a, b) => a.row - b.row) }
+    const [steps, states] = [own.filter(({ isState }) => !isState), own.filter(({ isState }) => isState)]
+    return {
+      ...action,
+      consequences: [...steps, ...action.consequences, ...states].sort((a, b) => a.row - b.row),
+    }
   })
 }

@@ -57,7 +57,7 @@ export function sampleDelays(whyNot: WhyNot, world: World, seenUs: number): Read
  */
 export function agreesWithAttempts({ text }: Delay, { attempts }: Wait, { row, faults }: World): boolean {
   const latest = attempts.latestAt(row)
-  const lost = latest.filter((each) => isBlocked(each, row) && !each.obstacle!.isPause)
+  const lost = latest.filter((each) => isBlocked(each, row) && !each.obstacle!.isDelay)
   const causes = lost.flatMap(({ obstacle }) => faults.find(({ id }) => id === obstacle!.fault) ?? [])
   if (causes.length < lost.length) return false
   return (

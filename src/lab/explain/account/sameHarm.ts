@@ -47,6 +47,15 @@ export function recursWith(reruns: Reruns, edit: Edit, finding: Finding): boolea
   )
 }
 
+/** True if an event that mentions no fault occurs at the same moment without any of them, however its rate differs. */
+export function isInevitable(reruns: Reruns, suspects: readonly Action[], event: Finding): boolean {
+  const { seenUs, note } = event
+  if (note === undefined || suspects.length === 0 || seenUs - suspects[0]!.atUs > MAX_AGE_US) return false
+  if (suspects.some((each) => mentions(event, each))) return false
+  const { notes } = reruns.runEdited({ removed: suspects }, 'events', seenUs)
+  return notes.between(seenUs, seenUs).some((each) => each.note === note)
+}
+
 /** A violation is reported once, so it is the same one if it is about the same nodes at about the same time. */
 function violationRecurs(reruns: Reruns, fault: Action, { topic, text, seenUs }: Finding): boolean {
   const withoutNumbers = (sentence: string) => sentence.replace(/\b\d[\d,.]*/g, '')

@@ -90,8 +90,8 @@ export function describeMissedRepair(
 ): string | undefined {
   const [last, ...others] = attempts.latestAt(row)
   if (last === undefined || others.length > 0 || !isBlocked(last, row)) return undefined
-  const { fault, isPause } = last.obstacle!
-  return fault === null || isPause || faults.some(({ id }) => id === fault)
+  const { fault, isDelay } = last.obstacle!
+  return fault === null || isDelay || faults.some(({ id }) => id === fault)
     ? undefined
-    : `${request.client} last sent it at ${milliseconds(last.sentUs)} ms, before the repair, and then waited out the timeout.`
+    : `${request.client} last sent it at ${milliseconds(last.sentUs)} ms, while the fault was still in force, and then waited out the timeout.`
 }

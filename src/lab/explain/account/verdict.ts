@@ -3,7 +3,7 @@
 
 import { type Action, isDegradation, isEndedBy, isOfKind, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
-import type { Horizon } from './consequences.ts'
+import { type Horizon, placeOfCheck } from './consequences.ts'
 import { type FindingLog, isSafetyHarm, isViolation, requestHarmOf, type Tick } from './findings.ts'
 import type { Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
@@ -59,15 +59,7 @@ export function findVerdict(
   // Trouble that began after the action is reported as an event, under its own cause.
   const isNew = tick.stuck.length > 0 && !isRepair(action) && !blame.log.tickAt(action.atUs - 1)?.stuck.length
   if (state.text === null || isNew) return null
-  const line = {
-    tone: state.tone,
-    text: state.text,
-    topic: 'verdict',
-    isState: true,
-    isPolled: true,
-    row: tick.row,
-    atUs: tick.atUs,
-  }
+  const line = { tone: state.tone, text: state.text, topic: 'verdict', ...placeOfCheck(tick) }
   return { line, isEarly: settled === undefined, knownUs }
 }
 
@@ -140,7 +132,9 @@ function describeSafety(blame: Blame, action: Action, tick: Tick): string | null
   const ended = blame.suspects.filter((each) => isEndedBy(each, action))
   const isOfClock = ended.length > 0 && ended.every((each) => isOfKind(each, 'clock'))
   const reason = isOfClock ? null : findReason(log, action, tick)
-  const because = reason === null ? '' : `: ${lowerFirst(reason, blame.spec.nodes)}`
+  // After a repair, the system's state is news, but no reason.
+  const because =
+    reason === null ? '' : `${isRepair(action) ? ', and' : ':'} ${lowerFirst(reason, blame.spec.nodes)}`
   if (log.countAll(({ tone }) => tone === 'harm', atUs, tick.seenUs) > 0) return `${UNHARMED}${because}`
   const since =
     log.countAll((first) => requestHarmOf(first) === 'errors', 0, atUs) > 0 && isRepair(action)

@@ -227,7 +227,7 @@ test('paxos: a restarted acceptor says what it recovered or forgot', async () =>
     [
       "You restarted a3 → a3 had no promises or accepted values to recover → Every proposer reaches every acceptor",
       "You restarted a3 → a3 recovered promises and accepted values from disk → Every proposer reaches every acceptor",
-      "You restarted a3 → a3 had lost all acceptor state and forgotten accepting x=1 → Every proposer reaches every acceptor",
+      "You restarted a3 → a3 had lost all acceptor state and forgotten accepting x=1 → Every proposer reaches every acceptor → No harm to clients has been traced to a deliberate bug (“Acceptors reply without fsync”), which had begun to change the run by 1,250 ms",
       "You restarted a3 → a3 had lost all acceptor state and forgotten accepting y=2 and 1 other value → Every proposer reaches every acceptor",
     ]
   `)

@@ -60,7 +60,7 @@ test('a heal after which a guarantee is violated is not called safe', async () =
 test('the length of a current outage leads its action', async () => {
   const { lines } = await explain('noMajority')
   expect(lines.find(({ under }) => under === 'You crashed n3')?.text).toBe(
-    'No request has succeeded in the 30 s since then',
+    'From here on, no request succeeded (30 s so far)',
   )
 })
 
