@@ -198,7 +198,7 @@ function describePause(view: View, partition: string, consumer: kit.NodeId): str
   const past = kit.faultsDuring(view, (poll.previous.atUs + view.nowUs) / 2)
   const cause =
     kit.meanRoundTripUs(past, consumer, leader) > view.settings.clientTimeoutUs
-      ? ` A round trip between ${consumer} and the leader, ${leader}, had been taking longer than the fetch timeout.`
+      ? ` The leader, ${leader}, was behind a slow link, which can delay both commits and ${consumer}’s fetches.`
       : ''
   return `The group had processed no record of ${partition} ${poll.previous.id ? `since ${kit.milliseconds(poll.previous.atUs)} ms` : 'before'}.${cause}`
 }

@@ -325,7 +325,12 @@ export class AccountBuilder {
     followUps: readonly Ranked[],
     horizon: Horizon,
   ): readonly Consequence[] {
-    const events = listEvents(this.blame.log, this.blame.effects.get(action.id) ?? new Map(), horizon)
+    const events = listEvents(
+      this.blame.log,
+      this.blame.effects.get(action.id) ?? new Map(),
+      horizon,
+      this.nextAfter(action)?.atUs ?? Number.POSITIVE_INFINITY,
+    )
     const isHarmless = harms.length === 0
     const verdict = isHarmless ? this.judge(this.verdicts, findVerdict, action, horizon.lastUs) : null
     // After an outage, the rerun without the repair has too few answers to compare.

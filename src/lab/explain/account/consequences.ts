@@ -46,11 +46,12 @@ export interface Ranked {
   readonly rank: number
 }
 
-/** Lists an action's harmless consequences. */
+/** Lists an action's harmless consequences. `nextUs` is the time of the next action that is not a request. */
 export function listEvents(
   log: FindingLog,
   effects: ReadonlyMap<string, Series>,
   horizon: Horizon,
+  nextUs: number,
 ): readonly Ranked[] {
   const visible = [...effects.values()]
     .map((series) => dropFleeting(log, series))
@@ -59,7 +60,7 @@ export function listEvents(
   const indexOf = ({ items }: Series) => items[0]!.noteIndex ?? 0
   return [...mergeGroups(events)]
     .sort((a, b) => indexOf(a) - indexOf(b))
-    .flatMap((series) => describeTopic(log, series, horizon))
+    .flatMap((series) => describeTopic(log, series, horizon, nextUs))
 }
 
 /**
@@ -133,7 +134,7 @@ function lengthAtRow({ items }: Series, row: number): number {
   return firstWhere(items.length, (i) => items[i]!.row > row)
 }
 
-function describeTopic(log: FindingLog, series: Series, horizon: Horizon): readonly Ranked[] {
+function describeTopic(log: FindingLog, series: Series, horizon: Horizon, nextUs: number): readonly Ranked[] {
   const first = series.items[0]!
   const { topic, tone, text } = first
   const length = lengthAtRow(series, Math.max(first.row, horizon.playheadRow))
@@ -141,7 +142,8 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon): reado
   const latest = series.items[length - 1]!
   const recurrence =
     describeRecurrence(length > MAX_SUBJECTS && latest.text === text ? [...alike, latest] : alike) ??
-    describeSimilar(first, latest)
+    // After another action, the cause of a later event is too uncertain to report it here.
+    (latest.atUs < nextUs ? describeSimilar(first, latest) : null)
   const mechanism = [first.mechanism, recurrence].filter(Boolean).join(' ')
   const start = {
     tone,
@@ -151,7 +153,7 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon): reado
   }
   const rank = tone === 'stuck' ? 1 : first.isMinor ? 4 : MAJOR_RANK
   if (first.subject === undefined)
-    return [{ rank, line: { ...start, text, ...placeOf(first) } }, ...describeRepeats(series, horizon)]
+    return [{ rank, line: { ...start, text, ...placeOf(first) } }, ...describeRepeats(log, series, horizon)]
   const seen = new Set<string | undefined>()
   const named = alike.filter((each) => !seen.has(each.subject) && seen.add(each.subject))
   const lineOf = (some: readonly Finding[]) => ({
@@ -215,18 +217,25 @@ function listSubjects(findings: readonly Finding[]): string {
   return listNodes([...new Set(findings.map(({ subject }) => subject!))].sort(byName))
 }
 
-function describeRepeats(series: Series, horizon: Horizon): readonly Ranked[] {
+function describeRepeats(log: FindingLog, series: Series, horizon: Horizon): readonly Ranked[] {
   const [first, second] = series.items
   if (second?.repeats === undefined || !isVisible(second, horizon)) return []
   // One event can note the same thing twice.
   if (series.items.every(({ row, text }) => row === first!.row && text === first!.text)) return []
   const { topic, tone, row, atUs } = second
   const length = lengthAtRow(series, Math.max(row, horizon.playheadRow))
-  const text = (series.items[length - 1]!.repeats ?? second.repeats)(length - 1)
+  const last = series.items[length - 1]!
+  const text = (last.repeats ?? second.repeats)(length - 1)
+  const isPart =
+    /\b\d+ more/.test(text) &&
+    log.countBetween(topic, first!.seenUs, Math.max(last.seenUs, horizon.playheadUs)) > length
+  const mechanism = isPart && {
+    mechanism: 'The run has more such events, which were not traced to this action.',
+  }
   return [
     {
       rank: second.isMinor ? 6 : second.isRepeatImportant ? MAJOR_RANK : 5,
-      line: { text, tone, topic, row, atUs, ...until(second, series.items[length - 1]!) },
+      line: { text, tone, topic, row, atUs, ...until(second, last), ...mechanism },
     },
   ]
 }

@@ -121,16 +121,16 @@ export function listDetails(lines: readonly Consequence[], index: number): reado
   const details = (mechanism?.split('\n') ?? [])
     .filter((text, i, own) => isNew(text, [...told, ...own.slice(0, i)]))
     .map((text) => abridge(text, above))
-  if (explanation && isNew(explanation, details.length > 0 ? details : told))
-    return [
-      ...details,
-      causes?.rules && told.includes(explanation)
-        ? explanation.replace(BUG_NAMES, 'Without the same deliberate bug$1')
-        : explanation,
-    ]
-  return details.length === 0 && count && mechanism
-    ? [referTo(mechanism.split('\n')[0]!, above) ?? mechanism]
-    : details
+  const isExplained = !!explanation && isNew(explanation, details.length > 0 ? details : told)
+  const isRepeated =
+    details.length === 0 && count && mechanism && !(isExplained && explanation.includes(mechanism))
+  const causeLines = isRepeated ? [referTo(mechanism.split('\n')[0]!, above) ?? mechanism] : details
+  if (!isExplained) return causeLines
+  const isAbridged = causes?.rules && told.includes(explanation)
+  return [
+    ...causeLines,
+    isAbridged ? explanation.replace(BUG_NAMES, 'Without the same deliberate bug$1') : explanation,
+  ]
 }
 
 /** Keeps only the first sentence, if the several that follow have been told. */

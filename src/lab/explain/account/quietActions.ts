@@ -3,7 +3,7 @@
 import { faultsAfter } from '../../../engine/faultsInForce.ts'
 import type { Trace } from '../../../engine/trace.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
-import { hasLatencyBetween } from '../../../kit/explain/delivery.ts'
+import { hasFault, hasLatencyBetween } from '../../../kit/explain/delivery.ts'
 
 import { isDisconnected } from '../../../kit/explain/obstacles.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
@@ -17,7 +17,7 @@ import { listSuccesses } from './episodes.ts'
 import { type Finding, isSafetyHarm, requestHarmOf, type Success } from './findings.ts'
 import type { Consequence, ControlRun } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
-import { RECOVERY } from './recoveryText.ts'
+import { RECOVERY, UNINTERRUPTED } from './recoveryText.ts'
 import { lowerFirst } from './replyText.ts'
 import { hasBlocked } from './requestCause.ts'
 import { identifyRequest, tellRequest } from './requestStory.ts'
@@ -108,15 +108,17 @@ export function describeQuiet(
   { lastUs, playheadRow }: Horizon,
   control: ControlRun | null,
 ): readonly Consequence[] {
-  if (isRepair(action) && action.ends.length === 0)
-    return [createVerdict(describeNeedlessRepair(action), subject.blame.log.occurrences.get(action.id)!)]
+  if (isRepair(action) ? action.ends.length === 0 : isRedundantHalt(action, subject.actions))
+    return [createVerdict(describeNeedless(action), subject.blame.log.occurrences.get(action.id)!)]
   const isSilent = lines.every(({ row, atUs }) => row > playheadRow && atUs > action.atUs + SETTLE_US)
   const part = findPart(subject, action, harms, isSilent) ?? findBlocked(subject, action, harms)
   const { log } = subject.blame
   const recovery = lines.find(({ topic, tone }) => topic === RECOVERY || tone === 'safe')
   const isRecoveryLate = recovery?.topic === RECOVERY && recovery.atUs > action.atUs + SETTLE_US
   const released = (isSilent && !recovery) || isRecoveryLate ? describeReleased(subject, action, harms) : null
-  const unblocked = recovery === undefined && describeUnblocked(subject.blame, action, lastUs)
+  // A client that was served all along shows nothing of what the repair changed.
+  const unblocked =
+    (recovery?.text.endsWith(UNINTERRUPTED) ?? true) && describeUnblocked(subject.blame, action, lastUs)
   const told = [
     part,
     released ??
@@ -134,12 +136,28 @@ export function describeQuiet(
   return [{ text, tone: 'event', topic: 'verdict', ...placeOfCheck(log.tickAt(settledUs)!) }]
 }
 
-function describeNeedlessRepair({ interventions }: Action): string {
-  const reasons = interventions.map(({ do: command }) =>
-    command.kind === 'restart' || command.kind === 'resume'
-      ? `${command.node} was not ${command.kind === 'restart' ? 'down' : 'paused'}`
-      : 'There was no fault to end',
+/** The engine starts no fault for a node that is already down or paused. */
+function isRedundantHalt({ id, interventions }: Action, actions: readonly Action[]): boolean {
+  const earlier = actions
+    .slice(
+      0,
+      actions.findIndex((each) => each.id === id),
+    )
+    .flatMap((each) => each.interventions)
+  const view = { faults: earlier.reduce(faultsAfter, []) }
+  return interventions.every(
+    ({ do: each }) =>
+      ((each.kind === 'crash' && !each.loseDisk) || each.kind === 'pause') &&
+      hasFault(view, each.kind, each.node),
   )
+}
+
+function describeNeedless({ interventions }: Action): string {
+  const reasons = interventions.map(({ do: command }) => {
+    if (!('node' in command)) return 'There was no fault to end'
+    const state = command.kind === 'restart' || command.kind === 'crash' ? 'down' : 'paused'
+    return `${command.node} was ${command.kind === 'restart' || command.kind === 'resume' ? 'not' : 'already'} ${state}`
+  })
   return `${listNodes([...new Set(reasons)])}, so this changed nothing`
 }
 

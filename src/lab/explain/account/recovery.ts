@@ -18,7 +18,14 @@ import {
   MIN_CALM_US,
   wasSpared,
 } from './episodes.ts'
-import { type Finding, type FindingLog, requestHarmOf, type Success, TICK_US } from './findings.ts'
+import {
+  type Finding,
+  type FindingLog,
+  isSameRequest,
+  requestHarmOf,
+  type Success,
+  TICK_US,
+} from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import { listOutages } from './outages.ts'
 import type { Consequence } from './picture.ts'
@@ -259,10 +266,12 @@ function findRecovery(
   const isBlocked = (us: number) =>
     (client === undefined || cause.untilUs === cause.atUs || log.tickAt(us)?.effects !== null) &&
     isStuckAfter(log, client, us)
-  // A late answer ends an outage. If the client was served in between, only a timely answer is news.
-  const wasServed = listSuccesses(log, client, harms[0]!.seenUs, lastHarmUs - 1).some(
-    (each) => !isOfOtherKind(harms, each),
-  )
+  // A late answer ends an outage. If the client was served in between, or only slowed down, only a timely answer is news.
+  const isSlowed = (each: Action) =>
+    isDegradation(each) && each.atUs <= lastHarmUs && lastHarmUs < each.untilUs
+  const wasServed =
+    (isStallOnly(episode) && actions.some(isSlowed)) ||
+    listSuccesses(log, client, harms[0]!.seenUs, lastHarmUs - 1).some((each) => !isOfOtherKind(harms, each))
   const maxLatencyUs = wasServed && isStallOnly(episode) ? STALL_MARGIN_US : Number.POSITIVE_INFINITY
   const lateRow = wasServed ? harms.reduce((last, { wait }) => Math.max(last, wait?.endRow ?? -1), -1) : -1
   const successes = listComparable(log, episode, fromUs, lastUs)
@@ -340,7 +349,7 @@ function findEnder(
   { oracle, log: actual }: Blame,
   actions: readonly Action[],
   episode: Episode,
-  { seenUs, latencyUs }: Success,
+  { seenUs, latencyUs, wait }: Success,
   isFinal: boolean,
 ): Action | undefined {
   const { cause, client, harms } = episode
@@ -349,7 +358,14 @@ function findEnder(
     const log = oracle.logWithout(action, untilUs)
     const isSentAfter = client === undefined || action.atUs <= seenUs - latencyUs
     const isItsHarm = (first: Finding) => requestHarmOf(first) !== null && first.node === client
+    const isSpared = (harms: FindingLog) =>
+      [...harms.topics.values()].every((series) =>
+        series
+          .between(seenUs - latencyUs, untilUs)
+          .every((each) => !wait || !isSameRequest(each.wait?.request, wait.request)),
+      )
     return (
+      (isFinal && isSpared(actual) && !isSpared(log)) ||
       listSuccesses(log, client, Math.max(action.atUs, harms.at(-1)!.seenUs), seenUs + SECOND_US).length ===
         0 ||
       (isFinal &&
