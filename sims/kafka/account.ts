@@ -69,6 +69,7 @@ export const account: kit.AccountWords<System> = {
         ? {
             text: `${node} refused ${record} after appending it, because the ISR had shrunk below min.insync.replicas`,
             mechanism: 'The record stays in the log, so it can still be committed.',
+            repeats: (count) => `The leader refused ${kit.pluralize(count, 'more append')} in the same way`,
           }
         : null,
     deduplicates: ({ record }, node) => ({

@@ -58,7 +58,8 @@ export const account: AccountWords<LeasesSystem> = {
       text: `${worker}’s lease expired${explainExpiry(view, worker, node)}`,
       repeats: (count) => `${count} more ${count === 1 ? 'lease' : 'leases'} expired`,
     }),
-    holds({ token }, node, { nodes, truth }) {
+    holds({ token }, node, view) {
+      const { nodes, truth } = view
       const other = nodesRunning(nodes, 'worker').find(({ id, memory }) => id !== node && memory?.held)
       const grantAt = (worker: NodeId, held: number) =>
         truth.grants.findLastIndex((grant) => grant.worker === worker && grant.token === held)
@@ -72,6 +73,9 @@ export const account: AccountWords<LeasesSystem> = {
           // A grant during a valid lease has a different cause than one after an expiry.
           topic: truth.inForce.some(({ worker }) => worker === other.id) ? 'secondLease' : 'takeover',
           text: `${node} got the lock with token ${token} while ${other.id} still had token ${other.memory!.held!.token}`,
+          ...(haltedStatusOf(view, other.id) === 'paused' && {
+            mechanism: `${other.id} had not noticed that its lease had ended. It goes on with its job only when it resumes.`,
+          }),
         }
       const previous = truth.grants.findLast((grant) => grant.token === token - 1)
       const isTakeover = previous?.end === 'ranOut' && previous.worker !== node

@@ -172,7 +172,7 @@ function deadlineFacts(view: PictureView, client: NodeId, memory: ClientMemory, 
   const detail =
     silent.length === 0
       ? ''
-      : ` (${coordinator} had no reply from ${joinWithAnd(silent)} by its deadline, which even ordinary latency can exceed)`
+      : ` (${coordinator} had no reply from ${joinWithAnd(silent)} by its deadline, which is only about one round trip)`
   const text = `${has('latency') ? 'The network is slow, so the' : 'The'} coordinating node timed out before enough of the key’s owners replied${detail}, and ${client} waits for its own timeout`
   return [{ holds: false, text }]
 }

@@ -17,6 +17,7 @@ import {
   type NodeId,
   nodesRunning,
   type Operation,
+  unavailabilityReason,
 } from '../../../src/kit/index.ts'
 import type { Grant, Span, SpanKind, Truth } from '../observer/truth.ts'
 import { workerOf } from '../protocol/client.ts'
@@ -189,7 +190,8 @@ function describeSilence(moment: Moment, { client, invokedUs }: Operation, worke
     (isSlow(past, worker) ? settings.clientTimeoutUs / 2 : 0)
   const hasTimedOut = untilUs >= invokedUs + settings.clientTimeoutUs && untilUs - fromUs > transitUs
   const loss = `${client} waited to time out, because the job or its reply had been lost`
-  if (hasTimedOut && !canTalk(past, client, worker)) return loss
+  if (hasTimedOut && !canTalk(past, client, worker))
+    return `${loss} while ${worker} was ${unavailabilityReason(past, worker)}`
   if (hasTimedOut && isLossy(past, client, worker)) return `${loss} in the network`
   return describeStep(moment, client, worker, `${client} waited to hear from ${worker}`)
 }

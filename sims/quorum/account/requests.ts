@@ -13,6 +13,7 @@ import {
   joinWithAnd,
   listNodes,
   mayStillArrive,
+  milliseconds,
   type NodeId,
   nodesRunning,
   type Operation,
@@ -224,7 +225,11 @@ function explainLateReplies(operation: Operation, coordinator: NodeId, view: Pas
     writesBack && !slow.includes(coordinator) && sizes.r <= prompt.length && prompt.length < sizes.w
   if (isWriteBack)
     return `${coordinator} had its read quorum, but could not write the value back to W = ${sizes.w} replicas while ${joinWithAnd(causes)}`
-  return `${coordinator} got too few replies for a quorum${describeReadPhase(operation)} while ${joinWithAnd(causes)}`
+  const { clientTimeoutUs, giveUpAfterUs } = view.settings
+  const hasGivenUp =
+    operation.outcome !== 'ok' && operation.completedUs! - operation.invokedUs < clientTimeoutUs
+  const limit = hasGivenUp ? `, and gave up at its ${milliseconds(giveUpAfterUs)} ms timeout` : ''
+  return `${coordinator} got too few replies for a quorum${describeReadPhase(operation)} while ${joinWithAnd(causes)}${limit}`
 }
 
 /** Explains a sloppy write that timed out because each of its two phases first waited for unreachable replicas. */

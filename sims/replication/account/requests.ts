@@ -161,7 +161,7 @@ function explainRetries(operation: Operation, view: View): string | null {
   const first = firstChoiceOf(id, view.truth.clients)
   if (rejection.attempt > 1)
     return first && !canTalk(then, client, first)
-      ? `it first waited for ${first}, and then had to be retried because ${rejection.firstOutage}`
+      ? `${client} first sent it to ${first}, the server that it had tried last for such a request, and timed out. Then it had to be retried because ${rejection.firstOutage}`
       : `it had to be retried because ${rejection.firstOutage}`
   return nodesRunning(view.nodes, 'replica').every((node) => canTalk(then, client, node.id))
     ? null

@@ -47,7 +47,7 @@ export function measureOutcome(
 function mentionBugs(harm: Harm, bugs: Sim['rules']): Harm {
   if (!DATA_HARMS.some((kind) => kind === harm.kind)) return harm
   const titles = bugs.map(({ title }) => `“${title}”`).join(', ')
-  const remark = `This run also has ${bugs.length === 1 ? 'a deliberate bug' : 'deliberate bugs'} (${titles}), whose part in this the outcome does not test.`
+  const remark = `This run also has ${bugs.length === 1 ? 'a deliberate bug' : 'deliberate bugs'} (${titles}).`
   return { ...harm, explanation: [harm.explanation, remark].filter(Boolean).join(' ') }
 }
 

@@ -44,17 +44,15 @@ export function describeService(outcome: RunOutcome): string {
   const isNotable = fromMs !== undefined || (longestOutageMs ?? 0) * 1000 >= MIN_SILENCE_US
   const period =
     fromMs === undefined
-      ? ''
-      : ` from ${milliseconds(fromMs * 1000)} to ${milliseconds((fromMs + longestOutageMs!) * 1000)} ms`
+      ? 'no client was served'
+      : `from ${milliseconds(fromMs * 1000)} to ${milliseconds((fromMs + longestOutageMs!) * 1000)} ms, requests waited or failed and none succeeded`
   const time = (label: string, ms: number | null) =>
     ms === null ? [] : [`${label} ${milliseconds(ms * 1000)} ms`]
   return [
     ...(errorRate === null ? [] : [`error rate ${metricText(share('', errorRate))}`]),
     ...time('p50', p50Ms),
     ...time('p99', p99Ms).map((text) => (failed > 0 ? `${text} (successes only)` : text)),
-    ...time('longest outage', isNotable ? longestOutageMs : null).map(
-      (text) => `${text} (no client was served${period})`,
-    ),
+    ...time('longest outage', isNotable ? longestOutageMs : null).map((text) => `${text} (${period})`),
   ].join(', ')
 }
 

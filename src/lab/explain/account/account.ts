@@ -30,7 +30,7 @@ import { defaultWords } from './defaultWords.ts'
 import { findEffect } from './directEffect.ts'
 import { listEpisodes } from './episodes.ts'
 import { describeFates } from './fates.ts'
-import { VIOLATION } from './findings.ts'
+import { type FindingLog, TICK_US, type Tick, VIOLATION } from './findings.ts'
 import { HarmTally } from './harmLines.ts'
 import { describeHeldUp } from './heldUp.ts'
 import { findLatencyChange, type LatencyChange } from './latency.ts'
@@ -151,14 +151,11 @@ export class AccountBuilder {
     const isVisible = ({ row, atUs }: Pick<Consequence, 'row' | 'atUs'>) => row <= lastRow && atUs <= lastUs
     const { items: ticks } = this.blame.log.ticks
     const now = ticks[firstWhere(ticks.length, (i) => ticks[i]!.row > playhead.row) - 1]
-    const lasting = [...(now?.stuck ?? []), ...(now?.safe ? [now.safe] : [])].map((text) =>
-      text.toLowerCase(),
-    )
     const inTense = (line: Consequence) =>
       setTense(
         line,
         this.spec,
-        line.row > playhead.row || lasting.some((text) => line.text.toLowerCase().endsWith(text)),
+        line.row > playhead.row || (now !== undefined && hasLasted(this.blame.log, line, now)),
       )
     const requestLines = listRequestLines(this.actions, this.blame, this.system, playhead.row)
     const harms = placeHarms(this.blame, this.actions, new HarmTally(this.blame.log, horizon))
@@ -414,6 +411,15 @@ function notBefore(given: Consequence, { row, atUs }: Pick<Consequence, 'row' | 
   if (line.row >= row) return line
   const { until, ...rest } = line
   return { ...rest, row, ...(until !== undefined && until.row > row && { until }) }
+}
+
+/** True if the condition that a line ends with holds `now`. A reason why the system works must have held throughout. */
+function hasLasted({ ticks }: FindingLog, line: Consequence, now: Tick): boolean {
+  const holdsAt = ({ stuck, safe }: Tick) =>
+    [...stuck, safe].some((text) => text && line.text.toLowerCase().endsWith(text.toLowerCase()))
+  return (
+    holdsAt(now) && (line.tone !== 'safe' || ticks.between(line.atUs + TICK_US, now.seenUs).every(holdsAt))
+  )
 }
 
 /** The present tense is used while the condition that the line describes still holds. */

@@ -59,13 +59,14 @@ export function compareWithControl(
     served! <= servedWithout! &&
     !subject.blame.system.isSampled
   const all = compareTotals(comparison, control)
+  // A late request that fails counts only as failed, so more failures can look like fewer delays.
+  const failsMore = all.some(({ topic, count, without }) => topic === 'errors' && count > without)
+  const isOffset = (each: ComparedTotal) =>
+    listedOf(each) > 0 && each.count <= each.without && !(each.topic === 'slow' && failsMore)
   const notable = all
     .filter((each) => !isFlattering(each) && !(each.topic === VIOLATION && revealsViolation(subject, action)))
     .filter((each) => listedOf(each) > 0 || (isRelevant(action, each) && isClear(comparison, each)))
-    .map(
-      (each): ComparedTotal =>
-        listedOf(each) > 0 && each.count <= each.without ? { ...each, isOffset: true } : each,
-    )
+    .map((each): ComparedTotal => (isOffset(each) ? { ...each, isOffset: true } : each))
   // Unknown outcomes are among the errors, so they matter only if an action changed nothing but the kind of error.
   const shown = notable.filter(
     ({ topic }) => topic !== 'unknown' || notable.every((each) => each.topic !== 'errors'),

@@ -2,7 +2,7 @@
 
 import type { Playhead } from '../../run/timeline/seek.ts'
 import { type Action, isDegradation, isRandomFault } from './actions.ts'
-import { type Finding, type FindingLog, requestHarmOf, type Success } from './findings.ts'
+import { type Finding, type FindingLog, requestHarmOf, type Success, type Wait } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import { SECOND_US } from './replay.ts'
 
@@ -80,6 +80,12 @@ export function listComparable(
   return all.filter((each) => !isOtherLevel(each) && (each.f === 'read' || !omitsWrites))
 }
 
+/** True if the harmed requests were all answered in the end, and none of them by the server behind this success. */
+function usesOtherServer(harms: readonly Finding[], success: Success): boolean {
+  const serverOf = (wait?: Wait) => wait?.attempts.latestAt(success.row)[0]?.server
+  return harms.every(({ wait }) => wait?.answer !== undefined && serverOf(wait) !== serverOf(success.wait))
+}
+
 /** True if only reads or only writes were harmed, and this success is of the other kind, which worked all along. */
 export function wasSpared(log: FindingLog, { cause, client, harms }: Episode, success: Success): boolean {
   if (!isOfOtherKind(harms, success)) return false
@@ -87,7 +93,9 @@ export function wasSpared(log: FindingLog, { cause, client, harms }: Episode, su
   const isOther = (each: Success) => isOfOtherKind(harms, each)
   if (listSuccesses(log, client, fromUs, success.seenUs - 1).some(isOther)) return true
   // While the fault lasts, only a request of the harmed kind, from any client, shows that the system works around it.
-  const isWorkedAround = !log.successes.between(harms.at(-1)!.seenUs, success.seenUs).every(isOther)
+  const isWorkedAround =
+    !log.successes.between(harms.at(-1)!.seenUs, success.seenUs).every(isOther) &&
+    !usesOtherServer(harms, success)
   if (success.atUs < cause.untilUs && (isDegradation(cause) || !isWorkedAround)) return true
   const served = log.successes.between(Math.min(fromUs, cause.atUs + SECOND_US), harms.at(-1)!.seenUs)
   // After the repair, other clients' requests are evidence only if the fault singled out one kind for them too.

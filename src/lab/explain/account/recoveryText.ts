@@ -181,7 +181,8 @@ function explainGap({ owner, cause, harms, success }: Recovery): string | null {
     return `That began with ${client}’s ${name}, which was sent at ${milliseconds(request.invokedUs)} ms and took ${milliseconds(latencyUs)} ms.`
   const retry = attempts.latestAt(success.row)[0]
   if (retry === undefined || retry.sentUs - sinceUs < (atUs - sinceUs) / 2) return null
-  return attempts.latestAt(retry.row - 1).every((each) => isBlocked(each, retry.row))
+  const previous = attempts.latestAt(retry.row - 1)
+  return previous.length > 0 && previous.every((each) => isBlocked(each, retry.row))
     ? `${client} was waiting out a timeout, and retried at ${retry.server} only at ${milliseconds(retry.sentUs)} ms.`
     : null
 }

@@ -2,6 +2,7 @@
 
 import type { World } from '../../../engine/world.ts'
 import { faultsDuring } from '../../../kit/account/faultHistory.ts'
+import { haltedStatusOf } from '../../../kit/account/reachability.ts'
 import {
   hasFault,
   hasLatencyBetween,
@@ -25,7 +26,16 @@ export function withTransitFault(delay: Delay, wait: Wait, world: World): Delay 
   const own = withClientLinkFault(delay, wait, world)
   if (own !== delay || mentionsFault(delay)) return own
   const [holdup] = listAwaited(delay, wait, world).flatMap((flight) => describeHoldup(flight, world) ?? [])
-  return holdup === undefined ? delay : { ...delay, text: `${delay.text}; ${holdup}` }
+  const cause = holdup ?? describeEndedHalt(delay, wait, world)
+  return cause === undefined ? delay : { ...delay, text: `${delay.text}; ${cause}` }
+}
+
+/** A system sees only the present, and so not that a node which it names was halted earlier in the same attempt. */
+function describeEndedHalt({ text }: Delay, { attempts }: Wait, world: World): string | undefined {
+  const [attempt] = attempts.latestAt(world.row)
+  const then = faultsDuring(world, attempt?.sentUs ?? world.nowUs)
+  const node = text.split(/[^\w-]+/).find((id) => haltedStatusOf(then, id) && !haltedStatusOf(world, id))
+  return node && `${node} had been ${haltedStatusOf(then, node)} when the attempt began`
 }
 
 /** The messages in flight that a wait is about, slowest first: those between its server and the nodes it names, or the request's own. */
