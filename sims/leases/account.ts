@@ -226,9 +226,10 @@ function findForgottenLock(view: View): readonly Condition[] {
   const { worker, atUs } = grant
   const { memory } = nodesRunning(view.nodes, 'worker').find(({ id }) => id === worker)!
   const isForgotten = memory?.held === null && hasFault(faultsDuring(view, atUs, view.nowUs), 'crash', worker)
-  return isForgotten
-    ? [stuck('forgotten', `${worker} had forgotten its lock in the crash, so nothing [releases|released] it`)]
-    : []
+  const cause = hasFault(faultsDuring(view, atUs), 'crash', worker)
+    ? `${worker} had crashed before the lock was granted to it, and never learned that it held it`
+    : `${worker} had forgotten its lock in the crash`
+  return isForgotten ? [stuck('forgotten', `${cause}, so nothing [releases|released] it`)] : []
 }
 
 /** A peer that still receives the requests is not called unreachable. */

@@ -206,12 +206,22 @@ function describeLockWait(moment: Moment, worker: NodeId): string {
   const { view, us } = moment
   const lock = nodesRunning(view.nodes, 'lock')[0]!.id
   const block = describeObstacle(moment, worker, lock)
-  if (block !== null) return block.replace(new RegExp(`\\b${lock}\\b`), 'the lock server')
   const closedFor = view.truth.closures.findLast(({ atUs }) => atUs <= us)?.closedFor
+  const grant = view.truth.grants.findLast(({ atUs }) => atUs <= us)
+  // A lease that is renewed later would have kept the worker waiting anyway.
+  if (
+    (block !== null || closedFor) &&
+    grant &&
+    grant.worker !== worker &&
+    grant.renewalsUs?.some((at) => at > us)
+  ) {
+    const file = nodesRunning(view.nodes, 'storage')[0]!.id
+    return `${grant.worker} kept the lock${during(describeObstacle(moment, grant.worker, file))}`
+  }
+  if (block !== null) return block.replace(new RegExp(`\\b${lock}\\b`), 'the lock server')
   if (closedFor === 'restart') return 'the lock server waited out the TTL after its crash'
   if (closedFor === 'delay') return 'the lock server waited out the lock-delay that follows an expired lease'
   const asking = describeStep(moment, worker, lock, `${worker} waited for the grant`)
-  const grant = view.truth.grants.findLast(({ atUs }) => atUs <= us)
   if (grant === undefined || findSpan(moment, lock, 'given')?.token !== grant.token)
     return describeStep(
       moment,

@@ -163,7 +163,7 @@ function explainHolder(
   const isReleased = view.truth.grants.findLast((grant) => grant.token === token)?.isLetGo
   if (isReleased) return `, and its release has not reached ${server}`
   const memory = nodeNamed(view, worker, 'worker').memory!
-  if (memory.held?.token !== token && memory.n !== n) return `, but ${worker} is no longer using that lease`
+  if (memory.held?.token !== token && memory.n !== n) return `, but ${worker} is not using that lease`
   if (memory.phase === 'asks') return `, but ${worker} has not received the grant`
   const file = idOf(view, 'storage')
   const waits = `, and ${worker} ${view.settings.renews ? 'renews it while it ' : ''}waits for ${file}`

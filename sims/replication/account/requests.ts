@@ -163,7 +163,9 @@ function explainRetries(operation: Operation, view: View): string | null {
     return first && !canTalk(then, client, first)
       ? `${client} first sent it to ${first}, the server that it had tried last for such a request, and timed out. Then it had to be retried because ${rejection.firstOutage}`
       : `it had to be retried because ${rejection.firstOutage}`
-  return nodesRunning(view.nodes, 'replica').every((node) => canTalk(then, client, node.id))
+  const isPrompt = ({ id: node }: { readonly id: string }) =>
+    describeRoundTripObstacle(then, client, node) === null
+  return nodesRunning(view.nodes, 'replica').every(isPrompt)
     ? null
     : describeDetour(operation, rejection.firstOutage)
 }

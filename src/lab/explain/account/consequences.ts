@@ -210,7 +210,7 @@ function lowerArticle({ subject, text }: Finding): string {
   return [subject, text]
     .filter(Boolean)
     .join(' ')
-    .replace(/^(The|An?)\b/, (word) => word.toLowerCase())
+    .replace(/^(The|Another|More)\b/, (word) => word.toLowerCase())
 }
 
 function listSubjects(findings: readonly Finding[]): string {

@@ -55,8 +55,17 @@ export function sampleDelays(whyNot: WhyNot, world: World, seenUs: number): Read
  * "Why not?" sees only the present. It cannot explain an attempt that was lost to a fault that has ended, and may name a
  * fault that the attempt never reached.
  */
-export function agreesWithAttempts({ text }: Delay, { attempts }: Wait, { row, faults }: World): boolean {
+export function agreesWithAttempts(
+  { text }: Delay,
+  { attempts, request }: Wait,
+  { row, faults }: World,
+): boolean {
   const latest = attempts.latestAt(row)
+  const words = text.split(/[^\w-]+/)
+  const wentElsewhere = ({ server, deliveredRow, replyRow }: Attempt) =>
+    deliveredRow !== undefined && replyRow === undefined && !words.includes(server)
+  if (text.includes(`${request.client} was cut off from`) && latest.length > 0 && latest.every(wentElsewhere))
+    return false
   const lost = latest.filter((each) => isBlocked(each, row) && !each.obstacle!.isDelay)
   const causes = lost.flatMap(({ obstacle }) => faults.find(({ id }) => id === obstacle!.fault) ?? [])
   if (causes.length < lost.length) return false
