@@ -95,7 +95,7 @@ function Region({ name, outline, label }: RegionView) {
   return (
     <g className="stage-region">
       <path d={pathOf(...outline)} />
-      <text x={label.x} y={centre(label).y} dy=".3em">
+      <text x={label.x} y={centre(label).y} dy=".35em">
         {name}
       </text>
     </g>
