@@ -68,7 +68,9 @@ function noAnswer(view: PictureView, { id, client }: Operation): Answer {
     ...route,
     ...nodeFacts(view, memory, task, (node) => !isReplicated || canTalk(view, client, node)),
   ]
-  const deadline = causes.every(({ holds }) => holds) ? deadlineFacts(view, client, memory, task) : []
+  const deadline = (isReplicated ? route : causes).every(({ holds }) => holds)
+    ? deadlineFacts(view, client, memory, task)
+    : []
   const facts = [...deadline, ...route, ...nodeFacts(view, memory, task), ...retryFact(view, client, task)]
   const blocked = [...deadline, ...causes].find(({ holds }) => !holds)
   const say = blocked?.text ?? explainTransit(view, client, task)
@@ -169,10 +171,13 @@ function deadlineFacts(view: PictureView, client: NodeId, memory: ClientMemory, 
   const silent = allOwners(viewIn(view) ?? memory.view!, key).filter(
     (id) => id !== coordinator && !Object.hasOwn(op.heard, id),
   )
+  const slow = silent
+    .map((id) => (slownessText(view, id) ? `; ${id} ${slownessText(view, id)}` : ''))
+    .join('')
   const detail =
     silent.length === 0
       ? ''
-      : ` (${coordinator} had no reply from ${joinWithAnd(silent)} by its deadline, which is only about one round trip)`
+      : ` (${coordinator} had no reply from ${joinWithAnd(silent)} by its deadline, which is only about one round trip${slow})`
   const text = `${has('latency') ? 'The network is slow, so the' : 'The'} coordinating node timed out before enough of the key’s owners replied${detail}, and ${client} waits for its own timeout`
   return [{ holds: false, text }]
 }

@@ -247,7 +247,7 @@ export function resolution({ id, key }: Operation, view: View): string | null {
   const has = (versions: readonly Version[]) => versions.some((version) => isSameWrite(version, put.version))
   const replicas = nodesRunning(view.nodes, 'replica')
   const holders = replicas.filter(({ disk }) => has(versionsAt(disk, key))).map((node) => node.id)
-  // The write may have been stored and read before a newer one replaced it. A late hint or message cannot undo that.
+  // The write may have been stored and read before a newer one replaced it. A late hint cannot undo that.
   const successor = replicas
     .filter((node) => !holders.includes(node.id))
     .flatMap(({ disk }) => versionsAt(disk, key))
@@ -263,7 +263,6 @@ export function resolution({ id, key }: Operation, view: View): string | null {
       : `was stored anyway. ${listNodes(holders)} still had it, but another replica already had ${newer}, which supersedes it`
   if (newer !== undefined && view.truth.replicas.some((memo) => has(memo?.recent ?? [])))
     return `was stored anyway, and then superseded by ${newer}`
-  if (newer !== undefined) return `was superseded by ${newer}, if any replica ever stored it`
   const isPending = replicas.some(
     ({ disk, memory }) =>
       disk.hints.some(({ versions }) => has(versions)) ||
@@ -272,5 +271,7 @@ export function resolution({ id, key }: Operation, view: View): string | null {
   const isCarrier = (message: object) =>
     ('version' in message && has([message.version as Version])) ||
     ('versions' in message && has(message.versions as Version[]))
-  return isPending || mayStillArrive(view, isCarrier) ? null : 'left no copy on any replica'
+  if (mayStillArrive(view, isCarrier)) return null
+  if (newer !== undefined) return `was superseded by ${newer}, if any replica ever stored it`
+  return isPending ? null : 'left no copy on any replica'
 }

@@ -85,7 +85,10 @@ function describeSlowLeader(
 }
 
 /** Explains a late or failed request, if the leader was reachable throughout and slowness alone accounts for it. */
-export function explainSlowRequest({ f, client, invokedUs }: kit.Operation, view: View): string | null {
+export function explainSlowRequest(
+  { f, client, invokedUs, outcome }: kit.Operation,
+  view: View,
+): string | null {
   const { truth, settings, nowUs } = view
   const leader = truth.leaders[`t${truth.ledTerm}`]
   const isLocal = f === 'read' && ['local', 'lease', 'follower'].includes(settings.reads)
@@ -106,7 +109,8 @@ export function explainSlowRequest({ f, client, invokedUs }: kit.Operation, view
   if (reasons.length === 0) return null
   const reason = reasons.join(', and ')
   if (truth.electedUs > invokedUs) return `it spanned an election, and ${reason}`
-  return truth.servers.some((each) => each?.leads)
+  // A leader can step down while its reply is in flight.
+  return outcome === 'ok' || truth.servers.some((each) => each?.leads)
     ? reason
     : `no new leader had been elected yet, and ${reason}`
 }

@@ -16,6 +16,7 @@ import {
   findRequestCause,
   hasBlocked,
   isAfterRecovery,
+  isStatedReason,
   isUnhindered,
 } from './requestCause.ts'
 import type { System } from './requestWatch.ts'
@@ -282,6 +283,7 @@ export class Blame {
     // A fault shifts the timing of everything after it, which can bring about an ordinary conflict or deadlock.
     const mayBeOrdinary =
       cause !== null &&
+      !isStatedReason(cause, finding) &&
       (isAfterRecovery(this.log, cause, finding) || isUnhindered(this.log, suspects, finding))
     return mayBeOrdinary && finding.seenUs <= MAX_RERUN_US && happensByChance(this, this.suspects, [finding])
       ? null

@@ -5,6 +5,7 @@ import { type Action, isSlight } from './actions.ts'
 import { isAftereffectCited, isCited } from './faultTerms.ts'
 import { type Finding, isSafetyHarm } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
+import { AFTEREFFECT_US, isStatedReason } from './requestCause.ts'
 import type { Story } from './requestStory.ts'
 
 /** Returns the faults that a story mentions and that can have acted on the finding, in time order. */
@@ -25,7 +26,8 @@ export function listCitedFaults(
   return actions.filter(
     (action) =>
       action.atUs <= finding.seenUs &&
-      (action.untilUs >= fromUs || action === lingering) &&
+      (action.untilUs >= fromUs - (isStatedReason(action, finding) ? AFTEREFFECT_US : 0) ||
+        action === lingering) &&
       !isSlight(action) &&
       action.interventions.some(
         (each) => faults.includes(each.id) || reasons.some((text) => isCited(each.do, text)),

@@ -203,7 +203,7 @@ function describeSimilar(first: Finding, latest: Finding): string | null {
   const isTold = first.isCondition || first.repeats !== undefined || latest.text === first.text
   return isTold || latest.atUs - first.atUs < RECURRENCE_US
     ? null
-    : `Similar events followed, most recently at ${milliseconds(latest.atUs)} ms: ${lowerArticle(latest)}.`
+    : `Similar events followed, for example at ${milliseconds(latest.atUs)} ms: ${lowerArticle(latest)}.`
 }
 
 function lowerArticle({ subject, text }: Finding): string {

@@ -17,7 +17,7 @@ import type { Reruns } from './reruns.ts'
 /** Each tested fault costs one short rerun per harmed request. */
 const MAX_TESTED = 4
 /** A request that starts this soon after a fault has ended can still meet its aftereffects. */
-const AFTEREFFECT_US = 1_000_000
+export const AFTEREFFECT_US = 1_000_000
 const COMMAND_EFFECT_US = 1_000_000
 /** Requests are tested only this soon after a fault. In a longer outage, they keep the cause that `Oracle` finds. */
 export const MAX_AGE_US = 20_000_000
@@ -87,6 +87,12 @@ export function findOutageCause(
 export function hasBlocked({ interventions }: Action, { wait, row }: Finding): boolean {
   const blocked = wait?.attempts.listBlocked(row) ?? []
   return interventions.some(({ id }) => blocked.some(({ obstacle }) => obstacle!.fault === id))
+}
+
+/** True if the system's own reason for the request's end names the fault, as for a lock that is held after a heal. */
+export function isStatedReason({ interventions }: Action, { wait, row }: Finding): boolean {
+  const reason = wait?.endRow === row ? wait.verdict?.reason : undefined
+  return reason !== undefined && interventions.some((each) => isCited(each.do, reason))
 }
 
 /** True for a request that no fault was seen to block or slow down, and that ran while the system worked. */
@@ -159,6 +165,7 @@ function isLongOver(fault: Action, { invokedUs }: Request): boolean {
 /** True if the request began after `fault` had ended, and after the system was seen to work again. */
 export function isAfterRecovery(log: FindingLog, fault: Action, finding: Finding): boolean {
   const { wait, topic } = finding
+  if (isStatedReason(fault, finding)) return false
   if (wait !== undefined && log.tickAt(wait.request.invokedUs)?.blocking.length) return false
   if (
     wait === undefined ||

@@ -35,7 +35,7 @@ function describeEndedHalt({ text }: Delay, { attempts }: Wait, world: World): s
   const [attempt] = attempts.latestAt(world.row)
   const then = faultsDuring(world, attempt?.sentUs ?? world.nowUs)
   const node = text.split(/[^\w-]+/).find((id) => haltedStatusOf(then, id) && !haltedStatusOf(world, id))
-  return node && `${node} had been ${haltedStatusOf(then, node)} when the attempt began`
+  return node && `${node} had been ${haltedStatusOf(then, node)} when the request was last sent`
 }
 
 /** The messages in flight that a wait is about, slowest first: those between its server and the nodes it names, or the request's own. */
