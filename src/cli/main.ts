@@ -13,11 +13,11 @@ import { COMMAND } from './command.ts'
 import { printErrorAndGetExitCode } from './exitCode.ts'
 import { textFrom } from './files.ts'
 import { allowLongRuns } from './heap.ts'
-import { tuneV8ForSearch } from './searchTuning.ts'
+import { tuneV8 } from './v8Tuning.ts'
 
 export async function main(args: readonly string[]): Promise<void> {
   allowLongRuns()
-  if (args[0] === 'break') tuneV8ForSearch()
+  tuneV8(args[0])
   process.stdout.on('error', exitOnBrokenPipe)
   process.exitCode = await runCommand(args)
 }

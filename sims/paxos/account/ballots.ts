@@ -35,6 +35,7 @@ export function describePreemption(
   if (!faults.some(({ command }) => SLOWDOWNS.includes(command.kind))) return null
   return {
     subject: node,
+    isOrdinary: true,
     text: 'had to start over, preempted by a rival’s higher ballot for the same register',
     mechanism:
       'The longer a ballot takes, the more likely another proposer is to start one, for example for a client’s retry.',

@@ -37,15 +37,17 @@ export function watchReplica(
   const updated = changed.filter((key) => !isSameJson(memo.data[key], disk.data[key]))
   if (updated.length > 0) {
     memo.previousData = memo.data
-    memo.recent = [...(memo.recent ?? []), ...updated.flatMap((key) => versionsAt(disk, key))].slice(
-      -MAX_RECENT_VERSIONS,
-    )
+    memo.recent = (memo.recent ?? [])
+      .concat(...updated.map((key) => versionsAt(disk, key)))
+      .slice(-MAX_RECENT_VERSIONS)
   }
   if (!view.up && (memo.isUp || memo.hints.length > disk.hints.length))
     memo.lostHints = Math.max(0, memo.hints.length - disk.hints.length)
-  Object.assign(memo, { isUp: view.up, data: { ...disk.data }, hints: disk.hints })
+  memo.isUp = view.up
+  memo.data = { ...disk.data }
+  memo.hints = disk.hints
   const keys = isCrash ? truth.live.map(({ key }) => key) : [...changed, ...unhinted]
-  for (const key of new Set(keys)) checkLost(truth, world, key, report)
+  for (const key of keys.length > 1 ? new Set(keys) : keys) checkLost(truth, world, key, report)
 }
 
 function keysThatChanged(before: Disk['data'], after: Disk['data']): readonly string[] {
@@ -101,8 +103,8 @@ function checkSiblings(
  */
 export function checkLost(truth: Truth, world: WorldView, key: string, report: Report): void {
   restoreVanished(truth, world, key)
+  const held = versionsHeld(world, key)
   for (const put of truth.live.filter((each) => each.key === key)) {
-    const held = versionsHeld(world, key)
     if (held.some((version) => covers(version, put.version))) continue
     truth.live = truth.live.filter((each) => each !== put)
     judgeLoss(truth, world, put, held, report)
@@ -126,14 +128,13 @@ function restoreVanished(truth: Truth, world: WorldView, key: string): void {
 
 /** All versions of the key on any disk, including hints. */
 function versionsHeld({ nodes }: WorldView, key: string): readonly Version[] {
-  return nodes.flatMap((node) => {
-    if (node.process !== 'replica') return []
-    const { disk } = node
-    return [
-      ...versionsAt(disk, key),
-      ...disk.hints.filter((hint) => hint.key === key).flatMap((hint) => hint.versions),
-    ]
-  })
+  const held: Version[] = []
+  for (const node of nodes) {
+    if (node.process !== 'replica') continue
+    held.push(...versionsAt(node.disk, key))
+    for (const hint of node.disk.hints) if (hint.key === key) held.push(...hint.versions)
+  }
+  return held
 }
 
 function judgeLoss(

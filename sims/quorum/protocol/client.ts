@@ -158,7 +158,7 @@ function begin(state: State, task: Task, ctx: ClientCtx): void {
   memory.serial++
   memory.asked = null
   memory.version = null
-  memory.operation = ctx.invoke({ f: op, key, value, ...(level === 'default' ? {} : { level }) })
+  memory.operation = ctx.invoke(level === 'default' ? { f: op, key, value } : { f: op, key, value, level })
   if (ctx.settings.anyCoordinator) drawCoordinator(state, ctx)
   ctx.note('invoked', op, key, valueText(value), memory.coordinator)
   ctx.setTimer('answer', ctx.settings.clientTimeoutUs)
@@ -333,10 +333,12 @@ function end(
 
 function onWorkloadTimer(state: State, ctx: ClientCtx): void {
   const { key, isRead } = drawOperation(ctx)
-  const task = { key, level: drawLevel(ctx), merges: null } as const
+  const level = drawLevel(ctx)
   if (state.memory.task !== null) ctx.note('stillBusy')
-  else if (isRead) startOrQueue(state, { ...task, op: 'read', value: null }, ctx)
-  else startOrQueue(state, { ...task, op: 'write', value: freshValue(state, ctx) }, ctx)
+  else {
+    const value = isRead ? null : freshValue(state, ctx)
+    startOrQueue(state, { op: isRead ? 'read' : 'write', key, value, level, merges: null }, ctx)
+  }
   scheduleNextOperation(ctx)
 }
 

@@ -34,12 +34,13 @@ export function onExchangeTimer(state: State, ctx: QuorumCtx): void {
 
 /** Returns this node's data for the keys that are replicated on both this node and `other`. */
 function dataSharedWith({ disk }: State, other: NodeId, ctx: QuorumCtx): Data {
-  return Object.fromEntries(
-    Object.entries(disk.data).filter(([key]) => {
-      const home = homeOf(ctx, key)
-      return home.includes(other) && home.includes(ctx.id)
-    }),
-  )
+  const isShared = (key: string) => {
+    const home = homeOf(ctx, key)
+    return home.includes(other) && home.includes(ctx.id)
+  }
+  // Usually every key is shared, and copying the data would be the costliest part of an exchange.
+  if (Object.keys(disk.data).every(isShared)) return disk.data
+  return Object.fromEntries(Object.entries(disk.data).filter(([key]) => isShared(key)))
 }
 
 function hashesOf(data: Data, path: string, ctx: QuorumCtx): readonly number[] {

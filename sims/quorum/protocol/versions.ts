@@ -152,6 +152,7 @@ export function valueText(value: Json): string {
 
 /** Formats the values of a version list: "7", "1 | 2", "nothing". */
 export function versionsText(versions: readonly Version[]): string {
+  if (versions.length === 1) return valueText(versions[0]!.value)
   return versions.length === 0 ? 'nothing' : versions.map(({ value }) => valueText(value)).join(' | ')
 }
 

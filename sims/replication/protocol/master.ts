@@ -234,7 +234,8 @@ function removeUnreachable(state: State, from: NodeId, leaving: readonly NodeId[
 function viewFor(state: State, current: Configuration, sentUs: number, ctx: MasterCtx): View {
   const isActive = state.disk.pending === null
   const spares = sparesOf(current.members, ctx).filter((id) => !isSilent(state, id, current, ctx))
-  return { type: 'View', ...current, isActive, spares, sentUs }
+  // Every heartbeat gets a view, and a spread in the middle of a literal is several times slower.
+  return Object.assign({ type: 'View' } as const, current, { isActive, spares, sentUs })
 }
 
 function activateConfiguration(state: State, pending: Configuration, ctx: MasterCtx): void {

@@ -172,6 +172,8 @@ export interface AccountEvent {
   readonly isMinor?: boolean
   /** Set if the event is reported only once the faults behind it have ended. It is listed under the latest repair. */
   readonly isRecovery?: boolean
+  /** Set if the same note also occurs without faults. It is not reported if it would have occurred at that moment anyway. */
+  readonly isOrdinary?: boolean
   /** The id of the fault that is known to have caused the event. Without it, reruns decide. */
   readonly fault?: string
   /** Names what this event begins, such as one node's election. */

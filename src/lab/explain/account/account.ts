@@ -30,13 +30,13 @@ import { defaultWords } from './defaultWords.ts'
 import { findEffect } from './directEffect.ts'
 import { listEpisodes } from './episodes.ts'
 import { describeFates } from './fates.ts'
-import { type FindingLog, TICK_US, type Tick, VIOLATION } from './findings.ts'
+import { VIOLATION } from './findings.ts'
 import { HarmTally } from './harmLines.ts'
 import { describeHeldUp } from './heldUp.ts'
 import { findLatencyChange, type LatencyChange } from './latency.ts'
 import { findRecoveryAfter, findRecoveryAfterUndo, findRecoveryDuring } from './latencyRecovery.ts'
+import { notBefore, setTense } from './lineTime.ts'
 import { addOtherHarms } from './otherHarms.ts'
-import { chooseTense } from './pastTense.ts'
 import type { Account, ActionAccount, Consequence, ControlRun } from './picture.ts'
 import { type PlacedHarm, placeHarms } from './placeHarms.ts'
 import {
@@ -55,7 +55,6 @@ import {
   mentionsRule,
   withRemarks,
 } from './remarks.ts'
-import { lowerFirst } from './replyText.ts'
 import { listRequestLines } from './requestLines.ts'
 import type { System } from './requestWatch.ts'
 import { RuleComparison, type RuleEffect } from './ruleEffect.ts'
@@ -151,12 +150,7 @@ export class AccountBuilder {
     const isVisible = ({ row, atUs }: Pick<Consequence, 'row' | 'atUs'>) => row <= lastRow && atUs <= lastUs
     const { items: ticks } = this.blame.log.ticks
     const now = ticks[firstWhere(ticks.length, (i) => ticks[i]!.row > playhead.row) - 1]
-    const inTense = (line: Consequence) =>
-      setTense(
-        line,
-        this.spec,
-        line.row > playhead.row || (now !== undefined && hasLasted(this.blame.log, line, now)),
-      )
+    const inTense = (line: Consequence) => setTense(this.blame, line, playhead, now)
     const requestLines = listRequestLines(this.actions, this.blame, this.system, playhead.row)
     const harms = placeHarms(this.blame, this.actions, new HarmTally(this.blame.log, horizon))
     const listEffects = this.prepareEffects(harms, playhead, horizon)
@@ -398,34 +392,4 @@ export class AccountBuilder {
     }
     return this.texts.get(action.id)!
   }
-}
-
-/**
- * Moves a consequence to `row` if the consequence would otherwise come earlier. An action is listed at the row of its
- * last intervention, but its first intervention may already have had consequences by then.
- */
-function notBefore(given: Consequence, { row, atUs }: Pick<Consequence, 'row' | 'atUs'>): Consequence {
-  const line = { ...given }
-  if ((line.dueUs ?? atUs) < atUs) line.dueUs = atUs
-  if ((line.dueUs ?? line.atUs) <= atUs) delete line.isPolled
-  if (line.row >= row) return line
-  const { until, ...rest } = line
-  return { ...rest, row, ...(until !== undefined && until.row > row && { until }) }
-}
-
-/** True if the condition that a line ends with holds `now`. A reason why the system works must have held throughout. */
-function hasLasted({ ticks }: FindingLog, line: Consequence, now: Tick): boolean {
-  const holdsAt = ({ stuck, safe }: Tick) =>
-    [...stuck, safe].some((text) => text && line.text.toLowerCase().endsWith(text.toLowerCase()))
-  return (
-    holdsAt(now) && (line.tone !== 'safe' || ticks.between(line.atUs + TICK_US, now.seenUs).every(holdsAt))
-  )
-}
-
-/** The present tense is used while the condition that the line describes still holds. */
-function setTense(line: Consequence, spec: WorldSpec, isPresent: boolean): Consequence {
-  const text = chooseTense(line.text, isPresent)
-  if (text === line.text) return line
-  const isOldTrouble = line.topic === 'verdict' && line.tone === 'stuck'
-  return { ...line, text: isOldTrouble ? `Still unresolved: ${lowerFirst(text, spec.nodes)}` : text }
 }

@@ -246,7 +246,7 @@ export class Blame {
     const fault = isRepair(cause) ? (findFaultBehind(this, this.suspects, cause, finding) ?? cause) : cause
     const suspects = [...older, ...recent]
     if (this.system.isSampled || (finding.tone !== 'harm' && !isEvent)) return fault
-    if (isEvent && isInevitable(this.oracle.reruns, suspects, finding)) return null
+    if (finding.isOrdinary && isInevitable(this.oracle.reruns, suspects, finding)) return null
     const owner = findCloserAction(this.oracle.reruns, suspects, fault, finding)
     // A cycle that began after a repair stays in one place.
     const previous = this.causeOf(topic, index - 1)

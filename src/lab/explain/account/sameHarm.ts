@@ -47,11 +47,10 @@ export function recursWith(reruns: Reruns, edit: Edit, finding: Finding): boolea
   )
 }
 
-/** True if an event that mentions no fault occurs at the same moment without any of them, however its rate differs. */
+/** True if an event occurs at the same moment without any of these actions, however its rate differs. */
 export function isInevitable(reruns: Reruns, suspects: readonly Action[], event: Finding): boolean {
   const { seenUs, note } = event
   if (note === undefined || suspects.length === 0 || seenUs - suspects[0]!.atUs > MAX_AGE_US) return false
-  if (suspects.some((each) => mentions(event, each))) return false
   const { notes } = reruns.runEdited({ removed: suspects }, 'events', seenUs)
   return notes.between(seenUs, seenUs).some((each) => each.note === note)
 }

@@ -35,7 +35,11 @@ export function copyTruncated(value: unknown): Json {
     return hidden > 0 ? [`… ${hidden} before`, ...shown] : shown
   }
   const copy = { ...value } as Record<string, Json>
-  for (const key in copy) copy[key] = copyTruncated(copy[key])
+  for (const key in copy) {
+    const field = copy[key]
+    // Most fields are scalars, which the spread has already copied.
+    if (typeof field === 'object' || field === undefined) copy[key] = copyTruncated(field)
+  }
   return copy
 }
 

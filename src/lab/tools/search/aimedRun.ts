@@ -238,13 +238,14 @@ export class AimedRun {
     const node =
       victim ??
       (isSameNode ? this.moves.findLast(({ victims }) => victims.length > 0)?.victims[0] : undefined)
-    const context = this.drawContext(origin.trigger !== null, node)
-    const drawn = MOVES[origin.shape]!.draw({ ...context, isDirected: victim !== undefined })
+    const drawn = MOVES[origin.shape]!.draw(
+      this.drawContext(origin.trigger !== null, node, victim !== undefined),
+    )
     if (drawn === null || this.isPointless(drawn, earliestUs)) return false
     const atUs = Math.max(earliestUs, this.moves.at(-1)?.atUs ?? 0)
     const range = hasDuration(drawn.command) ? tactic.durationUs : null
     const untilUs = range === null ? NEVER : atUs + drawLogUniform(this.dice, ...range)
-    const move = { ...drawn, atUs, untilUs, origin }
+    const move = { atUs, untilUs, origin, ...drawn }
     const moves = [...this.makeRoom(move, tactic.maxActive), move]
     if (this.limits !== null && isFault(move.command) && !isWithinLimits(moves, this.limits)) {
       if (countFaults(this.moves) >= this.limits.maxFaults) this.strikes = tactic.maxMoves
@@ -294,7 +295,7 @@ export class AimedRun {
     this.world.reschedule([...this.world.spec.interventions, ...toInterventions(moves)])
   }
 
-  private drawContext(isAimed: boolean, victim: NodeId | null = null): MoveContext {
+  private drawContext(isAimed: boolean, victim: NodeId | null = null, isDirected = false): MoveContext {
     const { world, dice, roster, hopUs } = this
     const { sim } = this.setup.place
     const message = this.drawRecentMessage()
@@ -316,6 +317,7 @@ export class AimedRun {
       peer: peer ?? node,
       message,
       filterActions: this.filterActions,
+      isDirected,
       ...roster,
     }
   }

@@ -18,7 +18,7 @@ describe('each system', () => {
       [
         "You crashed the leader, n1 → n3 started an election → n3 won with 3 of 5 votes → 2 requests waited past the client timeout → Requests succeeded again",
         "You wrote x=77 → Committed without n1",
-        "You restarted n1 → n1 recovered from disk → n1 caught up with the committed log → No request failed: the leader, n3, reaches every voter",
+        "You restarted n1 → n1 recovered from disk → n1 caught up with the committed log → No request failed, and the leader, n3, reaches every voter",
       ]
     `)
   })

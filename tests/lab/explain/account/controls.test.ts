@@ -212,6 +212,6 @@ test('a write that loses to one that it had seen is not called concurrent', asyn
 test('a rejected retry does not hide the attempt that timed out', async () => {
   const script = '2000 crash m; 3000 crash n1; 5000 restart m; 8000 restart n1; 11000'
   expect(await accountText('replication', script, { seed: '223', settings: { acks: 'one' } })).toMatch(
-    /x=5 .*it first waited for n1/,
+    /x=5 .*first sent it to n1/,
   )
 })
