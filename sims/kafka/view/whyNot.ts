@@ -58,13 +58,27 @@ function diagnose(view: PictureView, client: kit.NodeId, send: Send): kit.Fact {
     return { holds: true, text: `A refusal from ${broker} is in flight` }
   if (send.error === 'OUT_OF_ORDER_SEQUENCE_NUMBER')
     return blocked(
-      `${broker} refused the record as out of sequence, because an earlier one was missing, so ${client} retries`,
+      `${broker} refused the record as out of sequence, because ${explainSequence(view, broker, send)}, so ${client} retries`,
     )
   return blocked(
     send.error
       ? `${broker} last answered ${send.error}, so ${client} retries`
       : kit.explainSilence(view, client, broker),
   )
+}
+
+/** A sequence number is usually too new for the broker. It is too old once the broker has accepted a later one. */
+function explainSequence(view: PictureView, broker: kit.NodeId, { partition, batch }: Send): string {
+  const own = kit
+    .nodeNamed(view, broker, 'broker')
+    .disk[partition].filter(
+      ({ producerId, producerEpoch }) =>
+        producerId === batch.producerId && producerEpoch === batch.producerEpoch,
+    )
+  const gap = 'an earlier one was missing'
+  if (!own.some(({ sequence }) => sequence! > batch.sequence!)) return gap
+  if (!own.some(({ id }) => id === batch.id)) return 'it had already accepted a later one'
+  return view.broken?.forgetsSequences ? 'it did not recognize its own copy of the record' : gap
 }
 
 function findObstacle(

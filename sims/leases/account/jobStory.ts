@@ -227,7 +227,7 @@ function describeLockWait(moment: Moment, worker: NodeId): string {
       moment,
       worker,
       lock,
-      `the lock was free until ${worker}’s next request for it arrived`,
+      'the lock was free until a worker’s next request for it arrived',
     )
   const isForgotten = faultsDuring(view, grant.atUs, us).faults.some(
     ({ command }) =>

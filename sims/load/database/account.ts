@@ -127,6 +127,9 @@ export function describeMembers(
     return groupByFault(view, manager, removed).map(({ ids, ...cause }) => ({
       topic: `removed ${ids}`,
       text: `${manager} ${addition}removed ${listNodes(ids)} from the ${set}${reason}${effect}`,
+      ...(plan.settings.acks === 'all' && {
+        mechanism: `Until then, a write could not commit without ${listNodes(ids)}, because sync replication needs every in-sync replica.`,
+      }),
       ...cause,
     }))
   }

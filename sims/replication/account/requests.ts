@@ -144,7 +144,7 @@ function explainWaitForFailover(operation: Operation, view: View): string | null
   const { chief } = view.truth
   const server = nodesRunning(view.nodes, 'client').find(({ id }) => id === operation.client)?.memory?.server
   if (server !== chief || findFailedPrimary(operation, view) === null) return null
-  return `it was sent before ${chief} had taken over, and had to be retried`
+  return `it was sent before ${chief} was ready to serve as the new primary, and had to be retried`
 }
 
 /** The replica that a request which has just ended tried first. Unknown once its client has begun another. */

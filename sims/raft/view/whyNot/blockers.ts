@@ -63,15 +63,21 @@ export function explainBlockedLeader(scene: Scene, isRead: boolean): string | nu
 }
 
 /** A request that cannot reach the leader is not waiting for that leader's quorum. */
-export function explainUnreachableLeader(
-  { leader, view }: Scene,
-  server: Server,
-  client: NodeId,
-): string | null {
-  if (leader === null || leader === server || server.memory?.leader !== leader.id) return null
-  return isCut(view, client, leader.id) && canTalk(view, client, server.id)
-    ? `${server.id} is still a follower of ${leader.id}, which ${client} cannot reach`
+export function explainUnreachableLeader(scene: Scene, server: Server, client: NodeId): string | null {
+  const { leader, view } = scene
+  if (leader === null || !isCut(view, client, leader.id)) return null
+  if (server.memory?.leader === leader.id && canTalk(view, client, server.id))
+    return `${server.id} is still a follower of ${leader.id}, which ${client} cannot reach`
+  const isSuccessor = (each: Server) => canTalk(view, client, each.id) && canWin(scene, each)
+  return !canWin(scene, leader) && scene.servers.some(isSuccessor)
+    ? `${client} is cut off from the leader, ${leader.id}, and no other server has won an election yet`
     : null
+}
+
+function canWin(scene: Scene, server: Server): boolean {
+  return talliesOf(scene, server, (voter) => canTalk(scene.view, server.id, voter)).every(
+    ({ holds }) => holds,
+  )
 }
 
 /** Explains why a server that is not the leader cannot send the client to a working leader. Null if it can. */
@@ -80,11 +86,9 @@ export function explainRefusal(scene: Scene, server: Server, client: NodeId, isR
   const { id, memory } = server
   if (leader === null) {
     const { holds, of, needed } = limitingTally(talliesOf(scene, server, (each) => !haltText(view, each)))
-    const canWin = (each: Server) =>
-      talliesOf(scene, each, (voter) => canTalk(view, each.id, voter)).every((tally) => tally.holds)
     const halted = scene.servers.map((each) => each.id).filter((each) => haltText(view, each))
     const without = halted.length > 0 ? `with ${listNodes(halted)} not running, ` : ''
-    if (holds && !scene.servers.some(canWin))
+    if (holds && !scene.servers.some((each) => canWin(scene, each)))
       return `No leader can be elected: ${without}the partition leaves no server with ${needed} reachable voters`
     return holds
       ? `No server is the leader, so ${client}’s request cannot be served until one wins an election`

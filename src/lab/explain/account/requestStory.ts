@@ -249,10 +249,11 @@ function chooseDelays(phases: readonly Phase[], obscurity: Obscurity): readonly 
   const weigh = (phase: Phase) => phase.length + phase.filter((each) => each.isBlocked).length
   const longest = [...phases].sort((a, b) => weigh(b) - weigh(a))
   const main = clearest(longest.map(clearest))
-  const causeOf = ({ text }: Delay) => text.split(': ').at(-1)!
+  const causeOf = ({ text }: Delay) => text.split(/: |, but /).at(-1)!
   const other = longest.find(
     (phase) =>
       !phase.includes(main) &&
+      !(IN_TRANSIT.test(phase[0]!.text) && phase[0]!.seenUs > main.seenUs) &&
       !causeOf(main).startsWith(causeOf(phase[0]!)) &&
       (isLasting(phase) || phase === phases[0]),
   )
