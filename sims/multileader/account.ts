@@ -22,7 +22,8 @@ import {
   stuck,
 } from '../../src/kit/index.ts'
 import { describeAvoidableDecline, describeDecline } from './account/declines.ts'
-import { explainHarm, explainReuse, findRegion, MIN_MISSED_US } from './account/harms.ts'
+import { explainHarm, findRegion, MIN_MISSED_US } from './account/harms.ts'
+import { explainReuse } from './account/losses.ts'
 import { describeRegions } from './account/regions.ts'
 import {
   describeMiss,

@@ -14,6 +14,7 @@ import { latestLosses } from '../observer/lostKeys.ts'
 import type { KeyLoss } from '../observer/truth.ts'
 import { copiesIn, isMember, keysOf, ownersOf } from '../protocol/layout.ts'
 import type { HashingSystem } from '../system.ts'
+import { quorumOf } from '../view/availability.ts'
 
 type View = AccountView<HashingSystem>
 
@@ -186,7 +187,7 @@ export function resolveWrite(operation: Operation, view: View): string | null {
     .filter(({ disk }) => disk.data[key]?.value === value && disk.data[key].tag.startsWith(`${client}.`))
     .map((node) => node.id)
   if (holders.length > 0)
-    return ownersOf(layout, key).every((owner) => holders.includes(owner))
+    return ownersOf(layout, key).filter((owner) => holders.includes(owner)).length >= quorumOf(layout)
       ? `took effect: ${listNodes(holders)} stored it`
       : null
   // A later write may have replaced the value, and a paused node may still process the request.

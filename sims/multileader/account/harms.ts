@@ -2,10 +2,8 @@
 
 import {
   type AccountView,
-  ALL_COPIES_LOST,
   faultsDuring,
   haltedStatusOf,
-  hasDiskWipe,
   isCut,
   joinWithAnd,
   listNodes,
@@ -28,19 +26,8 @@ import {
   type Write,
 } from '../protocol/writes.ts'
 import type { System } from '../system.ts'
-import {
-  describeDelay,
-  describeIsolation,
-  describeMiss,
-  describeRestart,
-  describeScope,
-  describeSkew,
-  listMissing,
-  nameOf,
-  nameWithRegion,
-  timeBetween,
-  writesIn,
-} from './writes.ts'
+import { explainLosses, explainReuse, stampOf } from './losses.ts'
+import { describeDelay, describeMiss, listMissing, nameOf, nameWithRegion, writesIn } from './writes.ts'
 
 type View = AccountView<System>
 type EvidenceOf<Kind> = Extract<Evidence, { readonly kind: Kind }>
@@ -81,23 +68,6 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
     view.truth.regions.some(({ id, truncatedUs }) => id === regionOf(write) && truncatedUs >= 0),
   )
   return explainViolation(topic, view) ?? explainReuse(candidates, view)
-}
-
-/** Explains the first of `writes` that has the same sequence number as an earlier write of its region, if any. */
-export function explainReuse(writes: readonly Write[], view: View): string | null {
-  const all = writesIn(view)
-  for (const write of writes) {
-    const twin = all.find(
-      ({ id, actor, seq }) => id !== write.id && actor === write.actor && seq === write.seq,
-    )
-    if (
-      twin === undefined ||
-      view.truth.lineage[twin.id]!.acceptedUs > view.truth.lineage[write.id]!.acceptedUs
-    )
-      continue
-    return `${regionOf(write)} lost ${nameOf(twin)} in a crash and reused its sequence number for ${nameOf(write) === nameOf(twin) ? 'another ' : ''}${nameOf(write)}. Replication treats the two as the same write, so a region that has one never gets the other, and the regions can stay diverged.`
-  }
-  return null
 }
 
 /** Names the acknowledged writes that a crash has just erased from their own region, and who still has them. */
@@ -269,10 +239,6 @@ function describeOutrankedMiss({ missed, seen }: EvidenceOf<'stale'>, view: View
     : ''
 }
 
-function stampOf(write: Write, { settings }: View): number {
-  return settings.resolution === 'wallClock' ? write.wallUs : write.lamport
-}
-
 function explainStaleRead(
   { operation, incident }: WrongOperation,
   evidence: EvidenceOf<'stale'>,
@@ -333,64 +299,4 @@ function explainGap(
       : `. It was ${state} when ${regionOf(blocker)} sent that earlier write, ${nameOf(blocker)}, at ${milliseconds(view.truth.lineage[blocker.id]!.acceptedUs)} ms`
   const loss = truncatedUs >= 0 ? '. Its crash had erased entries from its log' : ''
   return `${region} applies writes in causal order, and was also missing an earlier one${miss}${loss}`
-}
-
-/** Explains the writes that were lost in one event. A cart or a balance also carries the writes that it was built on. */
-function explainLosses(losses: readonly WrongOperation[], view: View): string | null {
-  const [first, ...others] = losses
-  const text = first === undefined ? null : explainLoss(first, view)
-  if (text === null) return null
-  const survivors = describeSurvivingItems(losses, view)
-  if (others.length === 0) return `${text}${survivors}`
-  const names = others
-    .slice(0, 3)
-    .map(({ operation }) => nameWithRegion(view.truth.lineage[operation]!.write))
-  const rest = others.length > names.length ? [`${others.length - names.length} more`] : []
-  return `${text} Also lost: ${joinWithAnd([...names, ...rest])}.${survivors}`
-}
-
-/** Returns a sentence, with a leading space, about items that are in every cart although an “add” of them was lost. */
-function describeSurvivingItems(losses: readonly WrongOperation[], view: View): string {
-  const { truth } = view
-  const isInEveryCart = (item: Write['arg']) =>
-    truth.regions.every(({ held }) =>
-      held[CART]?.some(({ value }) => Array.isArray(value) && value.includes(item)),
-    )
-  // The view can be later than the loss.
-  const later = writesIn(view).filter(({ id }) => truth.lineage[id]!.acceptedUs > losses[0]!.incident.atUs)
-  const items = losses
-    .map(({ operation }) => truth.lineage[operation]!.write)
-    .filter(({ op, arg }) => op === 'add' && isInEveryCart(arg) && later.every((write) => write.arg !== arg))
-    .map(({ arg }) => String(arg))
-  if (items.length === 0) return ''
-  return ` The cart still contained ${joinWithAnd([...new Set(items)])}, from a separate “add”.`
-}
-
-function explainLoss({ operation, incident }: WrongOperation, view: View): string | null {
-  const lost = view.truth.lineage[operation]!.write
-  const { resolution } = view.settings
-  const accepted = `${regionOf(lost)} accepted ${nameOf(lost)}`
-  if (incident.explanation === ALL_COPIES_LOST)
-    return `${accepted} and lost it in a ${hasDiskWipe(faultsDuring(view, incident.atUs), regionOf(lost)) ? 'disk wipe' : 'crash'} before any other region kept a copy.${describeIsolation(lost, incident.atUs, view)}`
-  if (!isLastWriteWins(resolution))
-    return lost.key === BALANCE && !view.broken?.dropsSiblings
-      ? `${accepted}, but a later write continued from a concurrent balance that did not include it.`
-      : (explainReuse([lost], view) ?? `${accepted}, but a version that did not include it replaced it.`)
-  const rivals = writesIn(view).filter(
-    (write) =>
-      write.key === lost.key &&
-      view.history[write.id]!.invokedRow < incident.row &&
-      !hasSeen(write.vector, lost) &&
-      stampOf(write, view) >= stampOf(lost, view),
-  )
-  const older = rivals.findLast((write) => hasSeen(lost.vector, write))
-  if (older !== undefined)
-    return `${accepted} after ${nameOf(older)} from ${regionOf(older)}, but gave it ${stampOf(older, view) > stampOf(lost, view) ? 'a lower' : 'the same'} timestamp.${describeSkew(lost, older, view)}`
-  const rival = rivals.find((write) => stampOf(write, view) > stampOf(lost, view)) ?? rivals[0]
-  if (rival === undefined) return explainReuse([lost], view)
-  const verdict =
-    stampOf(rival, view) > stampOf(lost, view)
-      ? ` ${regionOf(rival)}’s write ${resolution === 'wallClock' && timeBetween(lost, rival, view) > 0 ? 'was later and ' : ''}had the higher ${resolution === 'wallClock' ? '' : 'Lamport '}timestamp.`
-      : ` Their timestamps tied${view.broken?.noTieBreak || rival.actor <= lost.actor || regionOf(rival) === regionOf(lost) ? '' : `, and ${regionOf(rival)} won the tie-break by region name`}.`
-  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeMiss(lost, rival, view) || describeRestart(lost, rival, view)}${describeSkew(lost, rival, view) || verdict}${describeScope(lost, rival)}`
 }

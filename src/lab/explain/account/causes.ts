@@ -67,7 +67,7 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     ...describeEnablers(subject, enablers),
     action !== null &&
       faults.length === 0 &&
-      'This action is not the root cause: a rerun with the same requests and no fault has such harm too.',
+      'Harm of this kind does not need a fault: it also occurs in a rerun with the same requests and no fault.',
     isRedundant && `Even without this action, such harm would have come from ${nameFaults(subject, others)}.`,
   ]
     .filter(Boolean)

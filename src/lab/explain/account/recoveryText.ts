@@ -55,7 +55,7 @@ export function describeRecovery(log: FindingLog, own: readonly Recovery[]): Ran
   const mechanism =
     first.change === UNINTERRUPTED
       ? describeEarlierAnswer(log, first)
-      : [explainGap(first), describeLastHarm(log, first), describeLull(first)].filter(Boolean).join(' ')
+      : [explainGap(first), describeLastHarm(log, first), describeLull(log, first)].filter(Boolean).join(' ')
   const text = isTemporary
     ? `${listNodes(clients)} got an answer again, but ${MORE_HARM}`
     : `${subject} ${first.change}`
@@ -133,9 +133,15 @@ function describeEarlierAnswer(log: FindingLog, recovery: Recovery): string {
   return `${client} had been getting timely answers again since ${milliseconds(atUs)} ms.`
 }
 
-/** If requests also succeeded between the failures, the next ones may only have avoided the fault. */
-function describeLull({ client, cause, owner, change, success }: Recovery): string | null {
-  const isLull = client !== undefined && change === STOPPED && owner === cause && success.atUs < cause.untilUs
+/** If requests also succeeded between the harms, the next ones may only have avoided the fault. */
+function describeLull(
+  log: FindingLog,
+  { client, cause, owner, change, success, harms }: Recovery,
+): string | null {
+  if (client === undefined || owner !== cause || success.atUs >= cause.untilUs) return null
+  // Each late request but the last is answered in this period too.
+  const answers = listSuccesses(log, client, harms[0]!.seenUs, harms.at(-1)!.seenUs)
+  const isLull = change === STOPPED || answers.length >= harms.length
   return isLull ? 'That holds so far: the fault was still in force.' : null
 }
 

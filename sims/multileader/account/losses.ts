@@ -1,0 +1,112 @@
+// Explains why an acknowledged write was lost.
+
+import {
+  type AccountView,
+  ALL_COPIES_LOST,
+  faultsDuring,
+  hasDiskWipe,
+  joinWithAnd,
+  type WrongOperation,
+} from '../../../src/kit/index.ts'
+import { isLastWriteWins } from '../protocol/resolution.ts'
+import { BALANCE, CART, hasSeen, regionOf, type Write } from '../protocol/writes.ts'
+import type { System } from '../system.ts'
+import {
+  describeIsolation,
+  describeMiss,
+  describeRestart,
+  describeScope,
+  describeSkew,
+  nameOf,
+  nameWithRegion,
+  timeBetween,
+  writesIn,
+} from './writes.ts'
+
+type View = AccountView<System>
+
+/** Explains the writes that were lost in one event. A cart or a balance also carries the writes that it was built on. */
+export function explainLosses(losses: readonly WrongOperation[], view: View): string | null {
+  const [first, ...others] = losses
+  const text = first === undefined ? null : explainLoss(first, view)
+  if (text === null) return null
+  const survivors = describeSurvivingItems(losses, view)
+  if (others.length === 0) return `${text}${survivors}`
+  const names = others
+    .slice(0, 3)
+    .map(({ operation }) => nameWithRegion(view.truth.lineage[operation]!.write))
+  const rest = others.length > names.length ? [`${others.length - names.length} more`] : []
+  return `${text} Also lost: ${joinWithAnd([...names, ...rest])}.${survivors}`
+}
+
+/** Returns a sentence, with a leading space, about items that are in every cart although an “add” of them was lost. */
+function describeSurvivingItems(losses: readonly WrongOperation[], view: View): string {
+  const { truth } = view
+  const isInEveryCart = (item: Write['arg']) =>
+    truth.regions.every(({ held }) =>
+      held[CART]?.some(({ value }) => Array.isArray(value) && value.includes(item)),
+    )
+  // The view can be later than the loss.
+  const later = writesIn(view).filter(({ id }) => truth.lineage[id]!.acceptedUs > losses[0]!.incident.atUs)
+  const items = losses
+    .map(({ operation }) => truth.lineage[operation]!.write)
+    .filter(({ op, arg }) => op === 'add' && isInEveryCart(arg) && later.every((write) => write.arg !== arg))
+    .map(({ arg }) => String(arg))
+  if (items.length === 0) return ''
+  return ` The cart still contained ${joinWithAnd([...new Set(items)])}, from a separate “add”.`
+}
+
+function explainLoss({ operation, incident }: WrongOperation, view: View): string | null {
+  const lost = view.truth.lineage[operation]!.write
+  const { resolution } = view.settings
+  const accepted = `${regionOf(lost)} accepted ${nameOf(lost)}`
+  if (incident.explanation === ALL_COPIES_LOST)
+    return `${accepted} and lost it in a ${hasDiskWipe(faultsDuring(view, incident.atUs), regionOf(lost)) ? 'disk wipe' : 'crash'} before any other region kept a copy.${describeIsolation(lost, incident.atUs, view)}`
+  if (!isLastWriteWins(resolution))
+    return lost.key === BALANCE && !view.broken?.dropsSiblings
+      ? `${accepted}, but a later write continued from a concurrent balance that did not include it.`
+      : (explainReuse([lost], view) ?? `${accepted}, but a version that did not include it replaced it.`)
+  const rivals = writesIn(view).filter(
+    (write) =>
+      write.key === lost.key &&
+      view.history[write.id]!.invokedRow < incident.row &&
+      !hasSeen(write.vector, lost) &&
+      stampOf(write, view) >= stampOf(lost, view),
+  )
+  const older = rivals.findLast((write) => hasSeen(lost.vector, write))
+  if (older !== undefined)
+    return `${accepted} after ${nameOf(older)} from ${regionOf(older)}, but gave it ${stampOf(older, view) > stampOf(lost, view) ? 'a lower' : 'the same'} timestamp.${describeSkew(lost, older, view)}`
+  // A write can displace another only in a region that has applied both.
+  const met = rivals.filter((write) =>
+    view.truth.regions.some(({ counts }) => hasSeen(counts, write) && hasSeen(counts, lost)),
+  )
+  const candidates = met.length > 0 ? met : rivals
+  const rival = candidates.find((write) => stampOf(write, view) > stampOf(lost, view)) ?? candidates[0]
+  if (rival === undefined) return explainReuse([lost], view)
+  const verdict =
+    stampOf(rival, view) > stampOf(lost, view)
+      ? ` ${regionOf(rival)}’s write ${resolution === 'wallClock' && timeBetween(lost, rival, view) > 0 ? 'was later and ' : ''}had the higher ${resolution === 'wallClock' ? '' : 'Lamport '}timestamp.`
+      : ` Their timestamps tied${view.broken?.noTieBreak || rival.actor <= lost.actor || regionOf(rival) === regionOf(lost) ? '' : `, and ${regionOf(rival)} won the tie-break by region name`}.`
+  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeMiss(lost, rival, view) || describeRestart(lost, rival, view)}${describeSkew(lost, rival, view) || verdict}${describeScope(lost, rival)}`
+}
+
+/** Explains the first of `writes` that has the same sequence number as an earlier write of its region, if any. */
+export function explainReuse(writes: readonly Write[], view: View): string | null {
+  const all = writesIn(view)
+  for (const write of writes) {
+    const twin = all.find(
+      ({ id, actor, seq }) => id !== write.id && actor === write.actor && seq === write.seq,
+    )
+    if (
+      twin === undefined ||
+      view.truth.lineage[twin.id]!.acceptedUs > view.truth.lineage[write.id]!.acceptedUs
+    )
+      continue
+    return `${regionOf(write)} lost ${nameOf(twin)} in a crash and reused its sequence number for ${nameOf(write) === nameOf(twin) ? 'another ' : ''}${nameOf(write)}. Replication treats the two as the same write, so a region that has one never gets the other, and the regions can stay diverged.`
+  }
+  return null
+}
+
+export function stampOf(write: Write, { settings }: View): number {
+  return settings.resolution === 'wallClock' ? write.wallUs : write.lamport
+}
