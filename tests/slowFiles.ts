@@ -83,6 +83,7 @@ export const SLOW_FILES: readonly string[] = [
 export const ISOLATED_FILES: readonly string[] = [
   'tests/lab/explain/account/attribution.test.ts',
   'tests/sims/code/exercises/solutions.test.ts',
+  'tests/experiments/accounts.test.ts',
   'tests/sims/load/data/verdicts.test.ts',
   'tests/sims/load/data/recount.test.ts',
   'tests/sims/load/challenges.test.ts',

@@ -118,6 +118,7 @@ test('an answer without a quorum is explained', async () => {
 })
 
 test('a forwarded write names the acceptors that the leader lacks', async () => {
-  const text = await run('2000 crash a1,a2; 7000', { stableLeader: true })
+  // With a shorter timeout the forwarding proposer takes over, and the write spends most of its wait there.
+  const text = await run('2000 crash a1,a2; 7000', { stableLeader: true, leaderTimeoutUs: 5_000_000 })
   expect(text).toContain('which had no quorum: a1 and a2 were down')
 })
