@@ -20,6 +20,7 @@ import {
   type Operation,
   pluralize,
   stuck,
+  unavailabilityReason,
 } from '../../src/kit/index.ts'
 import { describeAvoidableDecline, describeDecline } from './account/declines.ts'
 import { explainHarm, findRegion, MIN_MISSED_US } from './account/harms.ts'
@@ -241,7 +242,7 @@ function findWaitingClients(view: View): readonly Condition[] {
     memory!.task !== null && memory!.isForHome && !canTalk(view, memory!.region, home)
   const conditions = [...new Set(stranded.map(({ memory }) => memory!.region))].map((region) => {
     const ids = stranded.filter(({ memory }) => memory!.region === region).map(({ id }) => id)
-    const text = `${listNodes(ids)} ${ids.length === 1 ? '[is|was]' : '[are|were]'} pinned to ${describeAbsent(view, [region])}`
+    const text = `${listNodes(ids)} ${ids.length === 1 ? '[is|was]' : '[are|were]'} pinned to ${region}, which [is|was] ${unavailabilityReason(view, region, ids[0])}`
     return stuck(`stranded ${region}`, text)
   })
   if (!clients.some((client) => !stranded.includes(client) && isForwarding(client))) return conditions

@@ -368,6 +368,6 @@ function explainSilence(view: View, client: NodeId, proposer: NodeId): Partial<A
   const verb = view.faults.some(({ id }) => id === fault.id) ? 'was' : 'had been'
   return {
     fault: fault.id,
-    mechanism: `${proposer} ${verb} ${unavailabilityReason({ faults: [fault] }, proposer)}.`,
+    mechanism: `${proposer} ${verb} ${unavailabilityReason({ faults: [fault] }, proposer, client)}.`,
   }
 }

@@ -17,7 +17,7 @@ import {
   pluralize,
 } from '../../src/kit/index.ts'
 import { conditions, tolerance } from './account/conditions.ts'
-import { describeRepeatsOf, explainHarm, explainWipe } from './account/harms.ts'
+import { describeRepeatsOf, describeUndoing, explainHarm, explainWipe } from './account/harms.ts'
 import {
   because,
   describeBlocker,
@@ -161,11 +161,7 @@ export const account: AccountWords<TransactionsSystem> = {
   failure,
   resolution,
   explainHarm,
-  // One compensation of a step that ran twice leaves it applied once, which is still wrong.
-  undoing: (topic) =>
-    topic === 'duplicateWrites'
-      ? (count, total) => `one of the runs was later undone${count < total ? ` for ${count} of them` : ''}`
-      : null,
+  undoing: describeUndoing,
   harms: {
     inconsistentOutcomes: (n) =>
       `${pluralize(n, 'transaction')} committed at one participant and aborted at another`,

@@ -2,6 +2,7 @@
 
 import {
   type AccountView,
+  type Condition,
   canTalk,
   describeAbsent,
   haltedStatusOf,
@@ -19,6 +20,16 @@ import type { ReplicationSystem } from '../system.ts'
 import { managerIn, replicaNamed } from './events.ts'
 
 type View = AccountView<ReplicationSystem>
+
+/** A split brain does harm only once clients use both sides. */
+export function explainDefiance({ nodes }: View): Pick<Condition, 'mechanism'> {
+  const defiant = nodesRunning(nodes, 'replica').filter(({ memory }) => memory?.isDefiant)
+  if (defiant.length < 2) return {}
+  return {
+    mechanism:
+      'Each of them would answer requests even without a lease. Their data can diverge if clients write to more than one.',
+  }
+}
 
 export function describeBlockedFailover(view: View, group: Configuration | null): string | null {
   const manager = managerIn(view)

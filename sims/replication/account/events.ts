@@ -62,6 +62,9 @@ export function describeFence(
   // With fencing, the removal that follows gives this reason.
   if (why === 'memberSilent' && view.broken?.noFencing)
     return { topic, text: `${start} it had stopped hearing from ${replica}` }
+  // With fencing, the reconfiguration ends and has a line of its own.
+  if (why === 'joins' && view.broken?.noFencing)
+    return { topic, text: `${start} ${replica} had caught up and could be added to the group` }
   if (why === 'restarted')
     return { topic, text: `${start} ${replica} needs a new epoch to serve after a restart` }
   if (why === 'recovering')
@@ -274,7 +277,8 @@ export function describeExpiry(node: NodeId, view: View): AccountEvent {
   // A paused node's timer fires only when the node resumes.
   const wasPaused = haltedStatusOf(faultsDuring(view, view.nowUs - 1), node) === 'paused'
   const text = `${node}’s lease ${wasPaused ? 'had expired during its pause' : 'expired'}`
-  if (view.broken?.ignoresLease) return { text: `${text}, which it ignored` }
+  if (view.broken?.ignoresLease || replicaNamed(view, node).memory?.isDefiant)
+    return { text: `${text}, which it ignored` }
   const slowness = canTalk(view, id, node) && !memory?.change && describeSlowness(view, id, node)
   if (slowness)
     return {

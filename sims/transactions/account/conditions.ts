@@ -12,13 +12,14 @@ import {
   type NodeId,
   nodesRunning,
   stuck,
+  unavailabilityReason,
   waitFor,
 } from '../../../src/kit/index.ts'
 import { openSpans, requestOf } from '../observer/truth.ts'
 import { majorityOf } from '../protocol/paxosCommit/acceptorGroup.ts'
 import { isSite } from '../protocol/state.ts'
 import type { TransactionsSystem } from '../system.ts'
-import { describeAbsence, findSilentParticipant } from '../view/blockers.ts'
+import { findSilentParticipant } from '../view/blockers.ts'
 import { findSoleCoordinator } from './requests.ts'
 
 type View = AccountView<TransactionsSystem>
@@ -64,7 +65,7 @@ export function tolerance({ command, sinceUs }: ActiveFault, view: View): string
 }
 
 function nameAbsent(view: View, asker: NodeId, id: NodeId): string {
-  return `${id}, which [is|was] ${describeAbsence(view, asker, id)}`
+  return `${id}, which [is|was] ${unavailabilityReason(view, id, asker)}`
 }
 
 /** A cut keeps nothing from a participant while only other votes are missing, or if the decision can still reach it. */

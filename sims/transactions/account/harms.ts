@@ -24,6 +24,7 @@ import {
   describeDeltas,
   hasChanges,
   hasLostCommit,
+  isRewrite,
   listErased,
   listErasedVotes,
   listTransactions,
@@ -47,6 +48,19 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
   const audit = topic === 'partialResults' && view.history.find(({ completedRow }) => completedRow === row)
   if (!audit) return cause
   return `${audit.client}’s audit found $${audit.result} instead of $${sumInitial(view)}. ${cause ?? ''}`.trim()
+}
+
+/** "Only temporarily" would mislead: a step that ran twice stays applied once, and an overwritten update stays lost. */
+const UNDONE: Readonly<Record<string, string>> = {
+  duplicateWrites: 'one of the runs was later undone',
+  lostUpdates: 'the overwriting step was later undone',
+}
+
+export function describeUndoing(topic: string): ((count: number, total: number) => string) | null {
+  const text = UNDONE[topic]
+  return text === undefined
+    ? null
+    : (count, total) => `${text}${count < total ? ` for ${count} of them` : ''}`
 }
 
 function describeSettledCheck({ nodes, truth }: View): string {
@@ -290,6 +304,8 @@ function explainDuplicate(view: View, writes: readonly Write[], row: number): st
   const cause = canDuplicate
     ? `${site} got ${copy} of ${name}`
     : `No reply to ${name} was recorded in time, so the step was resent`
+  if (hasChanges(write) && isRewrite(write, writes.find((each) => each.step === step)!))
+    return `${cause}. ${site} ran it again and wrote the same value, which erased the changes in between (${describeDeltas([write])}).`
   return hasChanges(write)
     ? `${cause}. ${site} ran it again (${describeDeltas([write])}).`
     : `${cause}. ${site} ran it again, which wrote the same value and moved no money.`

@@ -9,6 +9,7 @@ import {
   type NodeId,
   nodesRunning,
   type Operation,
+  unavailabilityReason,
 } from '../../../src/kit/index.ts'
 import { listAppliedParts } from '../observer/effects.ts'
 import type { Setback } from '../observer/setbacks.ts'
@@ -16,7 +17,8 @@ import { openSpans, requestOf, type Span } from '../observer/truth.ts'
 import type { Part } from '../protocol/messages.ts'
 import { isSagaIn, isSite, type Memory, memoryOf } from '../protocol/state.ts'
 import type { SiteView, TransactionsSystem } from '../system.ts'
-import { describeAbsence, describeAbsentParty, describeSlowness, findAbsentParty } from '../view/blockers.ts'
+import { describeAbsentParty, describeSlowness, findAbsentParty } from '../view/blockers.ts'
+import { describeRepeatsOf } from './harms.ts'
 import { describeTooSlowLink } from './slowLinks.ts'
 import { describeState, explainTimeout, listAbsences } from './timeouts.ts'
 
@@ -106,7 +108,7 @@ function explainInterruption(operation: Operation, view: View): string | null {
       [atCrash!, atEnd!].every((then) => !canTalk(then, coordinator!, site)),
   )
   if (blocked !== undefined)
-    return `its saga needed ${blocked.site}, which was ${describeAbsence(atEnd!, coordinator!, blocked.site)}`
+    return `its saga needed ${blocked.site}, which was ${unavailabilityReason(atEnd!, blocked.site, coordinator!)}`
   return (outage.untilUs ?? view.nowUs) > retriedUs
     ? `${coordinator} crashed while the request was pending, and was still down when ${client} last retried`
     : null
@@ -169,7 +171,7 @@ function explainSilence(request: string, { site }: Part, view: View): string {
   const outages = past.faults
     .map((fault) => ({ faults: [fault] }))
     .filter((each) => !canTalk(each, orchestrator, site))
-  const states = new Set(outages.map((each) => describeAbsence(each, orchestrator, site)))
+  const states = new Set(outages.map((each) => unavailabilityReason(each, site, orchestrator)))
   // A step that was already slow may have run out of retries without the outage.
   return slowness !== '' && canTalk(faultsDuring(view, saga.sinceUs), orchestrator, site)
     ? ''
@@ -185,7 +187,7 @@ function describeBlockedHolder({ site, ops }: Part, view: View): string | null {
     const saga = memory?.sagas[holder]
     const awaited = saga?.parts[saga.step]?.site
     if (awaited !== undefined && awaited !== site && !canTalk(view, id, awaited))
-      return `saga ${holder} had locked the row and was waiting for ${awaited}, which was ${describeAbsence(view, id, awaited)}`
+      return `saga ${holder} had locked the row and was waiting for ${awaited}, which was ${unavailabilityReason(view, awaited, id)}`
   }
   return null
 }
@@ -354,6 +356,8 @@ export function resolution(operation: Operation, view: View): string | null {
   if (isWhole && view.truth.sagas[tx]?.isGoingBack)
     return `took effect: saga ${tx} failed, but its steps stayed applied`
   if (isWhole) return `took effect: saga ${tx} completed`
+  const repeats = applied.length > 0 && wasCompensated(tx, view) && describeRepeatsOf(tx, view)
+  if (repeats) return `took effect in part: saga ${tx} was compensated${repeats}`
   if (applied.length > 0)
     return `took effect only at ${joinWithAnd(applied)}, which left ${tx} partially applied`
   if (wasCompensated(tx, view)) return `left no effect: saga ${tx} was compensated`

@@ -7,10 +7,11 @@ import {
   hasFault,
   joinWithAnd,
   type NodeId,
+  unavailabilityReason,
 } from '../../../src/kit/index.ts'
 import type { Setback } from '../observer/setbacks.ts'
 import type { TransactionsSystem } from '../system.ts'
-import { describeAbsence, describeSlowness } from '../view/blockers.ts'
+import { describeSlowness } from '../view/blockers.ts'
 import { describeTooSlowLink } from './slowLinks.ts'
 
 type View = AccountView<TransactionsSystem>
@@ -48,7 +49,7 @@ export function listAbsences(
       if (first === undefined) return []
       const { sinceUs } = first
       const then = { faults: others.filter((each) => each.sinceUs <= Math.max(sinceUs, askedUs)) }
-      return { site, sinceUs, state: describeAbsence(then, coordinator, site) }
+      return { site, sinceUs, state: unavailabilityReason(then, site, coordinator) }
     })
     .sort((a, b) => a.sinceUs - b.sinceUs)
 }

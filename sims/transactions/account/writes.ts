@@ -70,6 +70,13 @@ function findValue(writes: readonly Write[], key: string): number | undefined {
     ?.effects.find(isIts)?.value
 }
 
+/** True if a repeated step set its rows to the values of its first run, instead of moving the same amounts again. */
+export function isRewrite({ effects, deltas }: Write, first: Write): boolean {
+  return effects.every(
+    ({ value }, i) => value === first.effects[i]?.value && deltas[i]!.value !== first.deltas[i]!.value,
+  )
+}
+
 export function sumDeltas(writes: readonly Write[], isCounted: (key: string) => boolean): number {
   return writes
     .flatMap(({ deltas }) => deltas)

@@ -2,7 +2,14 @@
 // explanations.
 
 import { findLatency } from '../../../src/kit/explain/delivery.ts'
-import { canTalk, haltedStatusOf, isCut, MS, milliseconds, type NodeId } from '../../../src/kit/index.ts'
+import {
+  canTalk,
+  isCut,
+  MS,
+  milliseconds,
+  type NodeId,
+  unavailabilityReason,
+} from '../../../src/kit/index.ts'
 import { isSite, type Transaction } from '../protocol/state.ts'
 import type { WorldView } from '../system.ts'
 
@@ -44,18 +51,12 @@ export function findSilentParticipant(
   return silent.find((id) => !canTalk(view, coordinator, id)) ?? null
 }
 
-/** The state of a node that `asker` cannot talk to. A one-way cut may block only its replies. */
-export function describeAbsence(view: Pick<View, 'faults'>, asker: NodeId, id: NodeId): string {
-  const isMuted = isCut(view, id, asker) && !isCut(view, asker, id)
-  return haltedStatusOf(view, id) ?? (isMuted ? 'unable to reply (one-way cut)' : 'unreachable')
-}
-
 /** Describes the node that keeps `tx` from releasing its locks at `site`: "k1, which was down". */
 export function describeAbsentParty(view: View, site: NodeId, tx: string, verb: 'is' | 'was'): string | null {
   const absent = findAbsentParty(view, site, tx)
   if (absent === null) return null
   const { coordinator } = view.nodes.filter(isSite).find(({ id }) => id === site)!.memory!.tasks[tx]!
-  return `${absent}, which ${verb} ${describeAbsence(view, absent === coordinator ? site : coordinator, absent)}`
+  return `${absent}, which ${verb} ${unavailabilityReason(view, absent, absent === coordinator ? site : coordinator)}`
 }
 
 /** A suffix that names the faults that slow an exchange between these nodes. Empty if there are none. */

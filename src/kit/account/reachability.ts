@@ -32,8 +32,10 @@ function isBlocked({ faults }: View, a: NodeId, b: NodeId): boolean {
   })
 }
 
-export function unavailabilityReason(view: View, id: NodeId): string {
-  return haltedStatusOf(view, id) ?? 'unreachable'
+/** A one-way cut may block only the replies, which takes `asker` to tell. */
+export function unavailabilityReason(view: View, id: NodeId, asker?: NodeId): string {
+  const isMuted = asker !== undefined && dropsOnlyReplies(view, asker, id)
+  return haltedStatusOf(view, id) ?? (isMuted ? 'unable to reply (one-way cut)' : 'unreachable')
 }
 
 /** Describes unavailable nodes, with alternatives for the present and past tense: "k1, which [is|was] down". */

@@ -1,8 +1,8 @@
 // The mechanisms that "What happened" gives for harm in the transactions sandbox.
 
 import { expect, test } from 'vitest'
-import { describeAbsence } from '../../../sims/transactions/view/blockers.ts'
 import type { ActiveFault } from '../../../src/engine/intervention.ts'
+import { unavailabilityReason } from '../../../src/kit/index.ts'
 import { open, play } from '../../lab/explain/account/runs.ts'
 import { accountText, explained } from '../accountText.ts'
 
@@ -161,8 +161,8 @@ test('a lost yes vote explains the lost write and the money that it created', as
 test('a node whose replies are dropped is not called unreachable', () => {
   const command: ActiveFault['command'] = { kind: 'cut', name: 'link', links: [['BankB', 'k1']] }
   const view = { faults: [{ command } as ActiveFault] }
-  expect(describeAbsence(view, 'k1', 'BankB')).toBe('unable to reply (one-way cut)')
-  expect(describeAbsence(view, 'BankB', 'k1')).toBe('unreachable')
+  expect(unavailabilityReason(view, 'BankB', 'k1')).toBe('unable to reply (one-way cut)')
+  expect(unavailabilityReason(view, 'k1', 'BankB')).toBe('unreachable')
 })
 
 test('a repeated step that writes the same value is not a lost update', async () => {

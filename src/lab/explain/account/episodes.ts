@@ -50,6 +50,16 @@ export function isLate(log: FindingLog, { wait, atUs, latencyUs }: Success): boo
   )
 }
 
+/** True if the fault's harm has paused before, and the calm since then is not clearly longer than those pauses. */
+export function isBetweenBursts({ cause, harms }: Episode, lastUs: number): boolean {
+  const pauseUs = harms.reduce(
+    (most, { seenUs }, i) => Math.max(most, seenUs - (harms[i - 1]?.seenUs ?? seenUs)),
+    0,
+  )
+  const calmUs = Math.min(lastUs, cause.untilUs) - harms.at(-1)!.seenUs
+  return pauseUs >= SECOND_US && calmUs < 2 * pauseUs
+}
+
 export function isStallOnly({ harms }: Episode): boolean {
   return harms.every((each) => requestHarmOf(each) === 'stalls')
 }

@@ -10,6 +10,7 @@ import type { Horizon, Ranked } from './consequences.ts'
 import {
   type Episode,
   isAlternating,
+  isBetweenBursts,
   isLate,
   isOfOtherKind,
   isStallOnly,
@@ -259,8 +260,7 @@ function findRecovery(
   const isFailing = () =>
     log.countAll((first) => requestHarmOf(first) === 'errors', lastHarmUs + 1, lastHarmUs + SECOND_US) > 0
   if (client === undefined && (lastUs - lastHarmUs < SECOND_US || isFailing())) return undefined
-  const fromUs =
-    client === undefined ? lastHarmUs : Math.max(lastHarmUs, findEndUs(blame, actions, episode, lastUs))
+  const fromUs = Math.max(lastHarmUs, findEndUs(blame, actions, episode, lastUs))
   if (fromUs > lastUs) return undefined
   // Damage that outlasts every fault, such as a corrupt read model, does not keep requests from succeeding.
   const isBlocked = (us: number) =>
@@ -290,6 +290,7 @@ function findEndUs(
   lastUs: number,
 ): number {
   const { cause, client, harms } = episode
+  if (client === undefined) return isBetweenBursts(episode, lastUs) ? cause.untilUs : 0
   if (isDegradation(cause))
     return (
       findRelief(actions, episode, lastUs)?.atUs ?? (isWorkedAround(log, episode, lastUs) ? 0 : cause.untilUs)

@@ -148,9 +148,13 @@ function describeLull(
 /** The answer that confirms a recovery can come long after the harm, which must not seem to have lasted until then. */
 function describeLastHarm(log: FindingLog, { client, harms, success }: Recovery): string | null {
   const last = harms.at(-1)!
+  if (client === undefined)
+    return requestHarmOf(last) === 'errors' && success.seenUs - last.seenUs >= SECOND_US
+      ? `The last failure had been at ${milliseconds(last.atUs)} ms.`
+      : null
   const endUs = last.wait?.answer ? last.wait.request.invokedUs + last.wait.answer.latencyUs : last.atUs
   const isOther = (first: Finding) => requestHarmOf(first) !== null && first.node === client
-  if (client === undefined || success.atUs - endUs < TICK_US) return null
+  if (success.atUs - endUs < TICK_US) return null
   if (log.countAll(isOther, endUs + 1, success.atUs) > 0) return null
   const harm = requestHarmOf(last) === 'errors' ? 'unsuccessful' : 'slow'
   return `${client}’s last ${harm} request had ended at ${milliseconds(endUs)} ms.`
