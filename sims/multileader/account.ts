@@ -255,20 +255,31 @@ function findWaitingClients(view: View): readonly Condition[] {
   ]
 }
 
-function describeMerge(
-  node: NodeId,
-  log: readonly Write[],
-  { settings, broken }: View,
-): { mechanism?: string } {
+function describeMerge(node: NodeId, log: readonly Write[], view: View): { mechanism?: string } {
+  const { settings, broken } = view
   const { key } = log.at(-1)!
   if (!mergesOperations(settings.resolution, key) || broken?.appliesDuplicates) return {}
   const value = formatValue(key, cellOf(replay(log, 'crdt', broken ?? {}), key).value)
   return {
     mechanism:
       key === CART
-        ? `The CRDT left ${node} with ${describeCart(value)}. A removal cancels only the additions that its region had seen.`
+        ? `The CRDT left ${node} with ${describeCart(value)}. A removal cancels only the additions that its region had seen.${describeLookalike(log, view)}`
         : `The CRDT added up the deposits and withdrawals of all regions, which left ${value} in ${node}.`,
   }
+}
+
+/** An item can be in the cart although an earlier addition of it was lost, which must not pass for a recovery. */
+function describeLookalike(log: readonly Write[], { truth }: View): string {
+  const isLost = (write: Write) => !truth.regions.some(({ counts }) => hasSeen(counts, write))
+  const lost = truth.lineage.flatMap((each) =>
+    each?.write.op === 'add' && isLost(each.write) ? each.write : [],
+  )
+  const other = log.findLast(
+    ({ op, arg, id }) => op === 'add' && lost.some((each) => each.arg === arg && each.id < id),
+  )
+  return other
+    ? ` The lost “add ${other.arg}” was not recovered: ${regionOf(other)} accepted another one later.`
+    : ''
 }
 
 /** A write that is still crossing a slow link is late, but has not been missed. */

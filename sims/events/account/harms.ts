@@ -158,7 +158,7 @@ function explainRead(read: ReadSource | undefined, view: View): string | null {
   const answer = `${server} gave ${client} a balance of ${value}${isBehind ? basis : contrast}`
   if (missed !== null) {
     const gap = read.cause === 'skipped' ? `event ${missed.n}` : `the log from event ${read.upTo + 1} onward`
-    return `${answer}. It lacked ${gap}, because ${cause}.`
+    return `${answer}. It lacked ${gap}, because ${cause}.${describeOwnWrites(read, view)}`
   }
   const stop = read.isStopped ? ` ${server} was also still stopped, so it fetched no new events.` : ''
   return `${answer}. ${cause}.${stop}`
@@ -181,6 +181,15 @@ export function listSlowdowns(
     if (links !== 'all' && !links.some((link) => link.every((id) => path.includes(id)))) return []
     return kind === 'loss' ? 'the network was dropping messages' : 'its link to the writer was slow'
   })
+}
+
+/** A stale read with read-your-writes consistency looks like a violation, unless it is clear whose write it missed. */
+function describeOwnWrites({ row, client, upTo }: ReadSource, { history, truth }: View): string {
+  if (history.findLast(({ completedRow }) => completedRow === row)?.level !== 'own') return ''
+  const missed = truth.ledger.log.slice(upTo).filter((each) => each.row <= row)
+  return missed.length === 0 || missed.some(({ event }) => event.client === client)
+    ? ''
+    : ` It had all of ${client}’s own writes, and read-your-writes does not cover those of other clients.`
 }
 
 function describeReadCause(read: ReadSource, view: View): string {

@@ -279,7 +279,8 @@ function nodeFact(view: PictureView, id: NodeId, { names, operation }: Task): Fa
       holds: false,
       text: `${id}, which has ${holding}, has a slow disk, and holds every reply until its pending fsyncs finish`,
     }
-  if (slowness !== null) return { holds: false, text: `${id}, which has ${holding}, ${slowness}` }
+  if (slowness !== null)
+    return { holds: false, text: `${id}, which ${isTransferring ? 'serves' : 'has'} ${holding}, ${slowness}` }
   return { holds: true, text: `${id} is up and can be reached` }
 }
 

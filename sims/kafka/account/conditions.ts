@@ -100,7 +100,10 @@ function describeCommits(view: View, replica: Replica): readonly kit.Condition[]
       mechanism: `${kit.listNodes(missing)} had left the ISR.`,
       ...findFollowerFault(view, leader!, missing),
     }
-    return [{ ...kit.stuck(`minimum ${partition}`, text), ...cause, sparesClients: !isAwaited }]
+    return [
+      { ...kit.stuck(`minimum ${partition}`, text), ...cause, sparesClients: !isAwaited },
+      ...missing.flatMap((id) => describeFencedFollower(view, replica, id)),
+    ]
   }
   const required = (view.broken?.shrinksIsrAlone && replica.proposedIsr) || listRequired(replica)
   const absent = required.filter((id) => !kit.canTalk(view, leader!, id))
@@ -117,6 +120,18 @@ function describeCommits(view: View, replica: Replica): readonly kit.Condition[]
     : `The high watermark of ${partition} [waits|waited]`
   const text = `${waits} for ${followers} but still in the ISR`
   return [{ ...kit.stuck(`follower ${partition} ${absent}`, text), sparesClients: !isAwaited }]
+}
+
+/** A follower can keep up with its leader while its heartbeats fail to reach the controller. */
+function describeFencedFollower(view: View, { state }: Replica, id: kit.NodeId): readonly kit.Condition[] {
+  const controller = controllerOf(view)
+  const { partition, leader } = state
+  const lengthAt = (broker: kit.NodeId) => kit.nodeNamed(view, broker, 'broker').disk[partition].length
+  const isCaughtUp =
+    kit.canTalk(view, leader!, id) && !kit.isSlow(view, id) && lengthAt(id) === lengthAt(leader!)
+  if (!isCaughtUp || !controller.disk.fenced.includes(id)) return []
+  const text = `${id} had all of ${leader}’s log, but ${controller.id} kept it out of the ISR: its session had expired, and no heartbeat had renewed it`
+  return [{ topic: `fenced ${id}`, tone: 'event', text }]
 }
 
 /** A slow follower holds up consumers whatever `acks` is, because they read only committed records. */

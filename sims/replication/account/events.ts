@@ -9,6 +9,7 @@ import {
   haltedStatusOf,
   hasFault,
   isCut,
+  joinWithAnd,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -59,9 +60,10 @@ export function describeFence(
       text: `${start} no acknowledgement from ${replica} had arrived in time`,
       ...explainSilence(replica, view),
     }
-  // With fencing, the removal that follows gives this reason.
-  if (why === 'memberSilent' && view.broken?.noFencing)
-    return { topic, text: `${start} it had stopped hearing from ${replica}` }
+  // The removal that follows gives this reason, unless fencing is off or the replica was only slow.
+  const suspicion = why === 'memberSilent' && explainSuspicion(replica, view)
+  if (suspicion && (view.broken?.noFencing || suspicion.mechanism))
+    return { topic, text: `${start} it had stopped hearing from ${replica}`, ...suspicion }
   // With fencing, the reconfiguration ends and has a line of its own.
   if (why === 'joins' && view.broken?.noFencing)
     return { topic, text: `${start} ${replica} had caught up and could be added to the group` }
@@ -81,16 +83,17 @@ export function describeLeaseWait(why: Reason, view: View): AccountEvent | null 
   if (why !== 'lease') return null
   const hasLease = (each: NodeId) =>
     (memory?.leaseUntilUs[each] ?? 0) > view.nowUs + view.settings.latencyMaxUs
-  const late = Object.keys(memory?.leaseUntilUs ?? {}).find(
+  const late = Object.keys(memory?.leaseUntilUs ?? {}).filter(
     (each) =>
       !memory?.change?.fenced[each] &&
       hasLease(each) &&
       canTalk(view, id, each) &&
       describeSlowness(view, each, id),
   )
-  if (late === undefined) return null
-  const text = `${id} had to wait until ${late} answered or its lease had expired`
-  const mechanism = `${id} had fenced the group to reconfigure it, and ${late} had not confirmed the fence yet: ${describeSlowness(view, late, id)}.`
+  if (late.length === 0) return null
+  const text = `${id} had to wait until ${listNodes(late)} answered or ${late.length === 1 ? 'its lease' : 'their leases'} had expired`
+  const reasons = joinWithAnd(late.map((each) => describeSlowness(view, each, id)!))
+  const mechanism = `${id} had fenced the group to reconfigure it, and ${listNodes(late)} had not confirmed the fence yet: ${reasons}.`
   const joining = listNodes(memory?.change?.joining ?? [])
   return joining
     ? {

@@ -1,5 +1,6 @@
 // Records the messages that a client sends for each request, and the fault that left each of them unanswered.
 
+import type { ActiveFault } from '../../../engine/intervention.ts'
 import type { LossReason } from '../../../engine/trace.ts'
 import type { World } from '../../../engine/world.ts'
 import { faultsDuring } from '../../../kit/account/faultHistory.ts'
@@ -211,11 +212,14 @@ function findSlowdown(
 ): Obstacle | undefined {
   const { row, nowUs } = world
   if (!canTalk(world, client, server)) return undefined
+  // A link that became slow after the request had arrived delays only a reply that the server has sent.
+  const wasOnLink = ({ sinceUs }: ActiveFault) =>
+    sinceUs <= sentUs || world.inFlight().some(({ from, to }) => from === server && to === client)
   for (const fault of faultsDuring(world, sentUs, nowUs).faults) {
     const alone = { faults: [fault] }
     const roundTripUs = meanRoundTripUs(alone, client, server)
     const found = { row, fault: fault.id, isDelay: true } as const
-    if (roundTripUs > 0 && roundTripUs >= nowUs - sentUs)
+    if (roundTripUs > 0 && roundTripUs >= nowUs - sentUs && wasOnLink(fault))
       return { ...found, label: 'timed out on a slow link' }
     if (isSlow(alone, server) && deliveredRow === undefined)
       return { ...found, label: 'too slow to answer in time' }

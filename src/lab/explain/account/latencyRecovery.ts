@@ -115,14 +115,16 @@ function* compareWindows(
 function describeWindow(
   { log, system }: Blame,
   faults: readonly Action[],
-  { fromUs, untilUs, actualUs, otherUs }: Window,
+  { fromUs, untilUs, actualUs, otherUs, hasFailures }: Window,
   knownUs: number,
 ): Consequence {
   // The p99 of a few requests says little.
   const shown = PERCENTILES.slice(0, system.isSampled ? 2 : 1)
   const actual = shown.map(({ name }, i) => `${name} was ${milliseconds(actualUs[i]!)} ms`).join(' and ')
   const other = shown.map((_, i) => `${milliseconds(otherUs[i]!)} ms`).join(' and ')
-  const text = `${knownUs > untilUs ? 'The slowdown was already over' : 'Latency had recovered'}: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${actual}, against ${other} without the ${faults.length > 1 ? 'faults' : 'fault'} at ${formatTimes(faults)}`
+  const recovered = knownUs > untilUs ? 'The slowdown was already over' : 'Latency had recovered'
+  // The rerun may be just as overloaded, for a reason of its own.
+  const text = `${hasFailures && system.isSampled ? 'Requests were still failing, at a latency close to a rerun’s' : recovered}: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${actual}, against ${other} without the ${faults.length > 1 ? 'faults' : 'fault'} at ${formatTimes(faults)}`
   const tick = log.ticks.between(knownUs, knownUs)[0] ?? log.tickAt(knownUs)!
   return { text, tone: 'event', topic: 'aftermath', ...placeOfCheck(tick) }
 }
