@@ -24,11 +24,17 @@ export function armTimer(world: World, node: Node, index: number, dueUs: number)
   timer.setUs = world.nowUs
   timer.cause = world.row
   timer.seq = world.seq++
-  if (!timer.isQueued || timer.slotUs >= dueUs) enqueue(world, node, index, timer)
+  if (!timer.isQueued || timer.slotUs >= dueUs) enqueue(world, node, index, dueUs, timer.seq)
 }
 
-function enqueue(world: World, node: Node, index: number, timer: Timer): void {
+/** Queues a waiting timer for now. If it was cleared or postponed meanwhile, `settleEarly` handles that. */
+export function requeueTimer(world: World, node: Node, index: number): void {
+  enqueue(world, node, index, world.nowUs, world.seq++)
+}
+
+function enqueue(world: World, node: Node, index: number, atUs: number, seq: number): void {
   const { queue } = world
+  const timer = node.timers[index]!
   if (timer.slot < 0 || timer.isQueued) {
     if (timer.isQueued) queue.kind[timer.slot] = VOID
     timer.slot = queue.allocate()
@@ -37,9 +43,9 @@ function enqueue(world: World, node: Node, index: number, timer: Timer): void {
     queue.ref[timer.slot] = index
   }
   timer.isQueued = true
-  timer.slotUs = timer.dueUs
+  timer.slotUs = atUs
   queue.flags[timer.slot] = 0
-  queue.push(timer.dueUs, timer.seq, timer.slot)
+  queue.push(atUs, seq, timer.slot)
 }
 
 /**
