@@ -248,11 +248,13 @@ function explainServer(
   if (hangs || isDegraded(midway, id, 'hangs')) return `${caller} waited for ${id}, which was unresponsive`
   if (memory !== null && 'tries' in memory && memory.tries.bootUs > sentUs)
     return `${caller} waited for ${id}, which was down`
-  // An outage or a queue is not the reason if even an idle server's reply could not have arrived by now.
-  const isReplyDue = sentUs + meanRoundTripUs(midway, caller, id) < view.nowUs
+  const roundTripUs = meanRoundTripUs(midway, caller, id)
+  // An outage is not the reason if even an idle server's reply could not have arrived by now.
+  const isReplyDue = sentUs + roundTripUs < view.nowUs
   const outage = isReplyDue && explainOutage(view, id, midway)
   if (outage) return outage
-  if (countQueued(server) >= LONG_QUEUE && isReplyDue) {
+  // Nor is a queue, if a slow link took most of the wait.
+  if (countQueued(server) >= LONG_QUEUE && sentUs + 2 * roundTripUs < view.nowUs) {
     const isNextBusy = next && countQueued(next) >= LONG_QUEUE && explainBacklog(view, server) === OVERLOAD
     return explainLongQueue(view, isNextBusy ? next : server)
   }

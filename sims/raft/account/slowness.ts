@@ -100,11 +100,9 @@ export function explainSlowRequest(
     return truth.reignUs <= invokedUs ? describeSlowLeader(view, all, leader, invokedUs) : null
   const past = kit.faultsDuring(view, (invokedUs + nowUs) / 2)
   const limitUs = settings.clientTimeoutUs / 2
-  const clientUs = kit.meanRoundTripUs(past, client, leader)
   const reasons = [
     describeSlowQuorum(view, past, leader, limitUs),
-    clientUs >= limitUs &&
-      `the slow link between ${client} and ${leader} added ${kit.milliseconds(clientUs)} ms`,
+    kit.meanRoundTripUs(past, client, leader) >= limitUs && describeSlowClient(view, past, client, leader),
   ].filter(Boolean)
   if (reasons.length === 0) return null
   const reason = reasons.join(', and ')
@@ -113,6 +111,23 @@ export function explainSlowRequest(
   return outcome === 'ok' || truth.servers.some((each) => each?.leads)
     ? reason
     : `no new leader had been elected yet, and ${reason}`
+}
+
+/** If the fault has ended, the reply may not have been delayed, so no total is known. */
+function describeSlowClient(
+  view: View,
+  past: Pick<View, 'faults'>,
+  client: kit.NodeId,
+  leader: kit.NodeId,
+): string {
+  const link = `between ${client} and ${leader}`
+  const roundTripUs = kit.meanRoundTripUs(past, client, leader)
+  if (kit.meanRoundTripUs(view, client, leader) === 0) return `the link ${link} was slow until the repair`
+  const excess =
+    roundTripUs > view.settings.clientTimeoutUs
+      ? ', so an attempt timed out before any reply could arrive'
+      : ''
+  return `the slow link ${link} added ${kit.milliseconds(roundTripUs)} ms${excess}`
 }
 
 /** Names an election that took up a good part of the wait. */

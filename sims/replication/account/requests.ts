@@ -50,7 +50,7 @@ export function failure(operation: Operation, view: View): string | null {
   if (hidden !== null) return hidden
   const cause = findOutage(operation, view)
   if (cause !== null && !hasTimedOutAfterOneRejection(operation, view))
-    return `it ran out of retries. When its first rejection arrived, ${cause}${operation.outcome === 'unknown' && operation.f !== 'read' && operation.result !== REFUSED ? '. At least one attempt got no reply in time' : ''}`
+    return `it ran out of retries. When its first rejection arrived, ${cause}${describeLastRejection(operation, view)}${operation.outcome === 'unknown' && operation.f !== 'read' && operation.result !== REFUSED ? '. At least one attempt got no reply in time' : ''}`
   const hasNewFault = view.faults.some(({ sinceUs }) => sinceUs > operation.invokedUs)
   if (cause !== null && (operation.result === REFUSED || !hasNewFault))
     return describeDetour(operation, cause)
@@ -128,6 +128,14 @@ function hasTimedOutAfterOneRejection(
 /** Gives the reason for a request's first rejection, which is closer to the root cause than that of its last. */
 function findOutage({ id }: Operation, { truth }: View): string | null {
   return truth.clients.find((memo) => memo?.rejection?.operation === id)?.rejection?.firstOutage ?? null
+}
+
+/** A further sentence, if the last attempt was rejected for another reason than the first. */
+function describeLastRejection({ id }: Operation, { truth }: View): string {
+  const rejection = truth.clients.find((memo) => memo?.rejection?.operation === id)?.rejection
+  return rejection?.outage && rejection.outage !== rejection.firstOutage
+    ? `. At the last one, ${rejection.outage}`
+    : ''
 }
 
 export function delay(operation: Operation, view: View): string | null {

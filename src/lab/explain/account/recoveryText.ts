@@ -30,7 +30,7 @@ export const MORE_HARM = 'some later requests were still slow or unsuccessful'
 /** A recovery that comes this long after its repair or the last harm is explained. */
 const NOTABLE_GAP_US = 800_000
 const STOPPED = 'stopped failing'
-export const UNINTERRUPTED = 'kept succeeding'
+export const UNINTERRUPTED = 'were still answered in time'
 
 export interface Recovery extends Episode {
   readonly success: Success
