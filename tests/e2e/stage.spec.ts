@@ -178,7 +178,9 @@ test.describe('the cards show the frame', () => {
 })
 
 /** Everything outside the drawer that tells where the user is. */
-function readWorkspace(page: Page) {
+async function readWorkspace(page: Page) {
+  // A busy lab shows “Updating…” in the side panel.
+  await settled(page)
   return page.evaluate(() => {
     const { frame, beat, run } = window.netsplit.lab.getState()
     const texts = (selector: string) =>
