@@ -1,7 +1,6 @@
 // Applies interventions to the world. Each intervention is an event with its own trace row and impact counters.
 
-import { listBacklog, rescheduleBacklog } from './backlog.ts'
-import { flushInbox, HELD } from './deferred.ts'
+import { flushInbox, HELD, SERVED } from './deferred.ts'
 import { copyDiskRecord, freshDisk, losePower } from './disk.ts'
 import { DELIVER, ORDER, TIMER } from './eventQueue.ts'
 import { countTimer, countUnsent, countWrites } from './faultImpact.ts'
@@ -97,7 +96,7 @@ function healAll(world: World, intervention: Intervention): void {
 function enforce(world: World, command: Command): void {
   switch (command.kind) {
     case 'slow':
-      return setServiceTime(world, nodeOf(world, command.node), command.serviceUs)
+      return setServiceTime(nodeOf(world, command.node), command.serviceUs)
     case 'slowDisk':
       nodeOf(world, command.node).syncUs = command.syncUs
       return
@@ -119,7 +118,7 @@ function enforce(world: World, command: Command): void {
 function lift(world: World, command: Command): void {
   if (!('node' in command)) return
   const node = nodeOf(world, command.node)
-  if (command.kind === 'slow') setServiceTime(world, node, 0)
+  if (command.kind === 'slow') setServiceTime(node, 0)
   if (command.kind === 'slowDisk') node.syncUs = -1
   if (command.kind === 'lyingDisk') node.isLying = false
   if (command.kind === 'clock') setClock(world, node, 0, 0)
@@ -170,7 +169,11 @@ function dropInbox(world: World, node: Node, id: string): void {
 /** When a node crashes, drops the messages that had already arrived and were queued for processing. */
 function dropServed(world: World, node: Node, id: string): void {
   const { queue } = world
-  const come = listBacklog(world, node).filter((slot) => queue.kind[slot] === DELIVER)
+  const come: number[] = []
+  queue.forEach((slot) => {
+    const isIts = queue.kind[slot] === DELIVER && queue.node[slot] === node.index
+    if (isIts && (queue.flags[slot]! & SERVED) !== 0) come.push(slot)
+  })
   for (const slot of come.sort((a, b) => queue.message[a]! - queue.message[b]!))
     lose(world, takeOut(world, slot), 'crashed', id)
 }
@@ -210,10 +213,10 @@ function notifyOfPlan(world: World, node: Node): void {
   world.observe(node)
 }
 
-function setServiceTime(world: World, node: Node, serviceUs: number): void {
-  const wasSlow = node.serviceUs > 0
+function setServiceTime(node: Node, serviceUs: number): void {
   node.serviceUs = serviceUs
-  if (wasSlow) rescheduleBacklog(world, node)
+  // If the process has no service time of its own, any backlog came from the slow-node fault, so clear it.
+  if (node.code.serviceUs === undefined) node.busyUntilUs = 0
   node.refreshPlain()
 }
 

@@ -24,17 +24,11 @@ export function armTimer(world: World, node: Node, index: number, dueUs: number)
   timer.setUs = world.nowUs
   timer.cause = world.row
   timer.seq = world.seq++
-  if (!timer.isQueued || timer.slotUs >= dueUs) enqueue(world, node, index, dueUs, timer.seq)
+  if (!timer.isQueued || timer.slotUs >= dueUs) enqueue(world, node, index, timer)
 }
 
-/** Queues a waiting timer for now. If it was cleared or postponed meanwhile, `settleEarly` handles that. */
-export function requeueTimer(world: World, node: Node, index: number): void {
-  enqueue(world, node, index, world.nowUs, world.seq++)
-}
-
-function enqueue(world: World, node: Node, index: number, atUs: number, seq: number): void {
+function enqueue(world: World, node: Node, index: number, timer: Timer): void {
   const { queue } = world
-  const timer = node.timers[index]!
   if (timer.slot < 0 || timer.isQueued) {
     if (timer.isQueued) queue.kind[timer.slot] = VOID
     timer.slot = queue.allocate()
@@ -43,9 +37,9 @@ function enqueue(world: World, node: Node, index: number, atUs: number, seq: num
     queue.ref[timer.slot] = index
   }
   timer.isQueued = true
-  timer.slotUs = atUs
+  timer.slotUs = timer.dueUs
   queue.flags[timer.slot] = 0
-  queue.push(atUs, seq, timer.slot)
+  queue.push(timer.dueUs, timer.seq, timer.slot)
 }
 
 /**

@@ -169,23 +169,6 @@ describe('a slow node', () => {
     expect(run.memory('n1').heard).toEqual([[2100, 'n2', 'a']])
   })
 
-  test('works off its backlog in order once healed, timers included', () => {
-    const run = play([
-      [500, { kind: 'slow', ...n1, serviceUs: 100_000 }],
-      [1000, does('n2', ['send', 'n1', 'a'])],
-      [1100, does('n2', ['send', 'n1', 'b'])],
-      [1200, does('n1', ['timer', 't', 1000])],
-      [5000, { kind: 'heal', fault: 'i0' }],
-      [5100, does('n2', ['send', 'n1', 'c'])],
-    ])
-    expect(run.memory('n1').heard).toEqual([
-      [5000, 'n2', 'a'],
-      [5000, 'n2', 'b'],
-      [6100, 'n2', 'c'],
-    ])
-    expect(run.memory('n1').fired).toEqual([[5000, 't']])
-  })
-
   test('a timer set anew while its firing waits is served once, at the new time', () => {
     const run = play([
       [500, { kind: 'slow', ...n1, serviceUs: 1000 }],

@@ -127,9 +127,10 @@ function describeFencedFollower(view: View, { state }: Replica, id: kit.NodeId):
   const controller = controllerOf(view)
   const { partition, leader } = state
   const lengthAt = (broker: kit.NodeId) => kit.nodeNamed(view, broker, 'broker').disk[partition].length
-  const isCaughtUp = kit.canTalk(view, leader!, id) && lengthAt(id) === lengthAt(leader!)
-  if (!isCaughtUp || !controller.disk.fenced.includes(id) || !kit.isCut(view, id, controller.id)) return []
-  const text = `${id} had all of ${leader}’s log, but ${controller.id} kept it out of the ISR: its heartbeats were blocked, so it had no session`
+  const isCaughtUp =
+    kit.canTalk(view, leader!, id) && !kit.isSlow(view, id) && lengthAt(id) === lengthAt(leader!)
+  if (!isCaughtUp || !controller.disk.fenced.includes(id)) return []
+  const text = `${id} had all of ${leader}’s log, but ${controller.id} kept it out of the ISR: its session had expired, and no heartbeat had renewed it`
   return [{ topic: `fenced ${id}`, tone: 'event', text }]
 }
 

@@ -1,6 +1,6 @@
 // Says what a repair meant for the harm that its fault had been doing.
 
-import type { CommandKind } from '../../../engine/intervention.ts'
+import type { CommandKind, Intervention } from '../../../engine/intervention.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isEndedBy, isRepair } from './actions.ts'
 import type { Subject } from './causes.ts'
@@ -11,6 +11,7 @@ import { TOLERANCE_US } from './oracle.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { isWrongAnswer } from './recoveryText.ts'
+import { SECOND_US } from './replay.ts'
 import { lowerFirst } from './replyText.ts'
 
 const LINGERING: Partial<Record<CommandKind, string>> = {
@@ -48,12 +49,21 @@ export function describeLingering(
   repair: Action,
   harms: ReadonlyMap<string, readonly PlacedHarm[]>,
 ): readonly Consequence[] {
-  const { row, atUs } = blame.log.occurrences.get(repair.id)!
+  const { row, atUs, busyUntilUs } = blame.log.occurrences.get(repair.id)!
   const isLater = (harm: Finding) => harm.row > row && requestHarmOf(harm) !== null
+  const describe = ({ do: command }: Intervention, hasLaterHarm: boolean) => {
+    if (command.kind !== 'slow') return (hasLaterHarm && LINGERING[command.kind]) || []
+    const untilUs = busyUntilUs[blame.spec.nodes.findIndex(({ id }) => id === command.node)]!
+    return untilUs > atUs + (hasLaterHarm ? 0 : SECOND_US)
+      ? `The messages and timers that were already queued at ${command.node} still ran at the slow speed, which takes until ${milliseconds(untilUs)} ms`
+      : []
+  }
   const texts = actions
     .filter((fault) => isRepair(repair) && isEndedBy(fault, repair))
-    .filter(({ id }) => harms.get(id)?.some(({ findings }) => findings.some(isLater)))
-    .flatMap(({ interventions }) => interventions.flatMap((each) => LINGERING[each.do.kind] ?? []))
+    .flatMap(({ id, interventions }) => {
+      const hasLaterHarm = harms.get(id)?.some(({ findings }) => findings.some(isLater)) ?? false
+      return interventions.flatMap((each) => describe(each, hasLaterHarm))
+    })
   return [...new Set(texts)].map((text) => ({
     text,
     tone: 'event',

@@ -208,6 +208,8 @@ interface Retraction extends EventRef {
 export interface Occurrence extends EventRef {
   /** Each node's role just before the intervention, by node id. */
   readonly roles: ReadonlyMap<string, string>
+  /** Just before the intervention, when each node was due to finish the events in its queue. */
+  readonly busyUntilUs: readonly number[]
   /**
    * If the intervention is an instruction to a node (an `Order`), the reason why the node did not start on it
    * immediately. Otherwise null.

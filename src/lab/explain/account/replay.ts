@@ -161,6 +161,7 @@ export class Replay {
     const next = world.nextIntervention
     const { faults } = world
     const roles = this.listRoles()
+    const busyUntilUs = world.nodes.map((node) => node.busyUntilUs)
     const intervention = world.interventions[next]!
     // A pause drops no message, so once it has ended, nothing shows why a request waited.
     const hasPause = faults.some(({ command }) => command.kind === 'pause')
@@ -176,7 +177,13 @@ export class Replay {
     const isSlowdown = ['slow', 'slowDisk', 'latency'].includes(intervention.do.kind)
     if (!isSlowdown && world.faults.some((fault) => !faults.includes(fault))) this.requests.interrupt()
     const obstacle = this.findObstacle(intervention)
-    this.log.occurrences.set(intervention.id, { row: world.row, atUs: world.nowUs, roles, obstacle })
+    this.log.occurrences.set(intervention.id, {
+      row: world.row,
+      atUs: world.nowUs,
+      roles,
+      busyUntilUs,
+      obstacle,
+    })
     const following = world.interventions[next + 1]
     const isLastOfGroup = following?.atUs !== intervention.atUs || following.after !== intervention.after
     if (isLastOfGroup) this.tick(world.nowUs, true)
