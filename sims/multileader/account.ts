@@ -263,13 +263,13 @@ function describeMerge(node: NodeId, log: readonly Write[], view: View): { mecha
   return {
     mechanism:
       key === CART
-        ? `The CRDT left ${node} with ${describeCart(value)}. A removal cancels only the additions that its region had seen.${describeLookalike(log, view)}`
+        ? `The CRDT left ${node} with ${describeCart(value)}. A removal cancels only the additions that its region had seen.${describeLostAddition(log, view)}`
         : `The CRDT added up the deposits and withdrawals of all regions, which left ${value} in ${node}.`,
   }
 }
 
 /** An item can be in the cart although an earlier addition of it was lost, which must not pass for a recovery. */
-function describeLookalike(log: readonly Write[], { truth }: View): string {
+function describeLostAddition(log: readonly Write[], { truth }: View): string {
   const isLost = (write: Write) => !truth.regions.some(({ counts }) => hasSeen(counts, write))
   const lost = truth.lineage.flatMap((each) =>
     each?.write.op === 'add' && isLost(each.write) ? each.write : [],

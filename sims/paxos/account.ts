@@ -7,6 +7,7 @@ import {
   type Condition,
   canTalk,
   describeAbsent,
+  dropsOnlyReplies,
   faultsDuring,
   formatThousands,
   haltedStatusOf,
@@ -52,8 +53,7 @@ export const account: AccountWords<System> = {
         : null,
     forwards({ leader }, node, view) {
       if (canTalk(view, node, leader)) return null
-      const isOneWay =
-        !haltedStatusOf(view, leader) && isCut(view, leader, node) && !isCut(view, node, leader)
+      const isOneWay = !haltedStatusOf(view, leader) && dropsOnlyReplies(view, node, leader)
       const target = isOneWay ? `${leader}, whose replies were blocked` : describeAbsent(view, [leader])
       return { text: `${node} forwarded a proposal to the leader, ${target}` }
     },

@@ -19,7 +19,7 @@ import {
   strandedClients,
   stuck,
 } from '../../src/kit/index.ts'
-import { describeBlockedFailover, explainDefiance } from './account/blockedFailover.ts'
+import { describeBlockedFailover, explainSplitBrain } from './account/blockedFailover.ts'
 import {
   describeExpiry,
   describeFence,
@@ -259,7 +259,7 @@ function describePassedOver(view: View): AccountEvent | null {
 function conditions(view: View): readonly Condition[] {
   const group = groupIn(view)
   const blocked = describeBlockedFailover(view, group)
-  if (blocked !== null) return [{ ...stuck('noFailover', blocked), ...explainDefiance(view) }]
+  if (blocked !== null) return [{ ...stuck('noFailover', blocked), ...explainSplitBrain(view) }]
   if (group === null) return []
   const primary = group.members[0]!
   const { memory } = replicaNamed(view, primary)

@@ -21,8 +21,8 @@ import { managerIn, replicaNamed } from './events.ts'
 
 type View = AccountView<ReplicationSystem>
 
-/** A split brain does harm only once clients use both sides. */
-export function explainDefiance({ nodes }: View): Pick<Condition, 'mechanism'> {
+/** A split brain need not have harmed anyone yet, so this says what it puts at risk. */
+export function explainSplitBrain({ nodes }: View): Pick<Condition, 'mechanism'> {
   const defiant = nodesRunning(nodes, 'replica').filter(({ memory }) => memory?.isDefiant)
   if (defiant.length < 2) return {}
   return {

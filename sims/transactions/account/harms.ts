@@ -1,5 +1,6 @@
 // Explains wrong totals, lost writes and split outcomes by replaying the participants' logs up to the anomaly.
 
+import type { Undoing } from '../../../src/kit/account/words.ts'
 import {
   type AccountView,
   canTalk,
@@ -56,7 +57,7 @@ const UNDONE: Readonly<Record<string, string>> = {
   lostUpdates: 'the overwriting step was later undone',
 }
 
-export function describeUndoing(topic: string): ((count: number, total: number) => string) | null {
+export function describeUndoing(topic: string): Undoing | null {
   const text = UNDONE[topic]
   return text === undefined
     ? null

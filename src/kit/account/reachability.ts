@@ -32,7 +32,7 @@ function isBlocked({ faults }: View, a: NodeId, b: NodeId): boolean {
   })
 }
 
-/** A one-way cut may block only the replies, which takes `asker` to tell. */
+/** Pass `asker` to distinguish a node that is unreachable from one whose replies alone are blocked. */
 export function unavailabilityReason(view: View, id: NodeId, asker?: NodeId): string {
   const isMuted = asker !== undefined && dropsOnlyReplies(view, asker, id)
   return haltedStatusOf(view, id) ?? (isMuted ? 'unable to reply (one-way cut)' : 'unreachable')

@@ -8,6 +8,8 @@ import { SECOND_US } from './replay.ts'
 
 /** Harm that resumes after this long without any is a new episode, which can have a new cause. */
 export const MIN_CALM_US = 2_000_000
+/** Harm that comes in bursts has ended only after a calm this many times its longest pause. */
+const MIN_CALM_TO_PAUSE_RATIO = 2
 
 /** The requests of one client that one action harmed. Under load, all users count as one client without a name. */
 export interface Episode {
@@ -57,7 +59,7 @@ export function isBetweenBursts({ cause, harms }: Episode, lastUs: number): bool
     0,
   )
   const calmUs = Math.min(lastUs, cause.untilUs) - harms.at(-1)!.seenUs
-  return pauseUs >= SECOND_US && calmUs < 2 * pauseUs
+  return pauseUs >= SECOND_US && calmUs < MIN_CALM_TO_PAUSE_RATIO * pauseUs
 }
 
 export function isStallOnly({ harms }: Episode): boolean {
