@@ -179,8 +179,9 @@ test.describe('the cards show the frame', () => {
 
 /** Everything outside the drawer that tells where the user is. */
 async function readWorkspace(page: Page) {
-  // A busy lab shows “Updating…” in the side panel.
   await settled(page)
+  // The side panel polls the lab, so its “Updating…” outlasts the work.
+  await expect(page.locator('.sandbox-updating')).toHaveCount(0)
   return page.evaluate(() => {
     const { frame, beat, run } = window.netsplit.lab.getState()
     const texts = (selector: string) =>
