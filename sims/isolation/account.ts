@@ -179,11 +179,11 @@ function findSlowHolders(view: View): readonly Condition[] {
     const [waiter, owner] = [xid, holder].map((each) => findTransaction(memory.store, each)?.session)
     if (findTransaction(memory.store, holder)?.isCommitting && slowDisk) {
       const text = `${waiter} waited for a row lock that ${owner}’s T${holder} held during the slow fsync of its COMMIT`
-      return [{ topic: 'slow commit', tone: 'event', text, fault: slowDisk.id }]
+      return [{ topic: 'slowCommit', tone: 'event', text, fault: slowDisk.id }]
     }
     if (!waiter || !owner || !canTalk(view, id, owner) || !hasLatencyBetween(view, id, owner)) return []
     const text = `${waiter} waited for a row lock that ${owner}’s T${holder} held across round trips on a slow link`
-    return [{ topic: `slow holder ${owner}`, tone: 'event', text }]
+    return [{ topic: `slowHolder ${owner}`, tone: 'event', text }]
   })
 }
 

@@ -149,7 +149,7 @@ function describeSlowFollowers(
     const text = `The high watermark of ${partition} waited for the slow ${id}, so consumers could not read new records yet`
     return [
       {
-        topic: `slow follower ${partition} ${id}`,
+        topic: `slowFollower ${partition} ${id}`,
         tone: 'event',
         text,
         ...findFollowerFault(view, leader!, [id]),

@@ -150,7 +150,7 @@ export interface AccountEvent {
   /**
    * Events with the same topic are treated as equivalent and share one line. An action is not blamed for an event if
    * the rerun without the action has an event with the same topic. The topic should omit random details, such as which
-   * node wins an election. Default: the note's code.
+   * node wins an election. Its first word must not be a kind of harm, such as `slow`. Default: the note's code.
    */
   readonly topic?: string
   readonly text: string

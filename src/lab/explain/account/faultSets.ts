@@ -51,12 +51,16 @@ export function findFaultSet(
   if ((others.length === 0 && !isDoubtful) || others.length + unchecked.length > MAX_CANDIDATES)
     return unchecked
   const count: Counter = (removed, fromUs) => {
-    if (removed.length === 0) return countLike(run.log, findings, fromUs, untilUs)
+    if (removed.length === 0) return countDue(run.log, findings, fromUs, untilUs)
     // A rerun logs nothing before it departs from the actual run.
     const forkUs = Math.min(...removed.map(({ atUs }) => atUs))
-    const rerun = run.oracle.reruns.runEdited({ removed }, detailOf(findings[0]!), untilUs)
+    const rerun = run.oracle.reruns.runEdited(
+      { removed },
+      detailOf(findings[0]!),
+      untilUs + noticeUs(findings),
+    )
     const startUs = Math.max(fromUs - 1, secondBefore(forkUs) || -1)
-    return countLike(run.log, findings, fromUs, startUs) + countLike(rerun, findings, startUs + 1, untilUs)
+    return countLike(run.log, findings, fromUs, startUs) + countDue(rerun, findings, startUs + 1, untilUs)
   }
   if (blamed !== null) return findWith(blamed, others, sumCounts(findings), count)
   // A request that a fault may have held up is not put down to chance.
@@ -67,6 +71,19 @@ export function findFaultSet(
     )
   if (count(others, 0) > 0 || (!findings.every(metFault) && happensByChance(run, others, findings))) return []
   return minimize(others, (kept) => count(kept, 0) === 0)
+}
+
+/** A request's timeout can pass between two events, and is then noticed up to about this much later. */
+function noticeUs([first]: readonly Finding[]): number {
+  return first!.wait && requestHarmOf(first!) === 'slow' ? SLACK_US : 0
+}
+
+/** Like `countLike`, but includes the requests that were late by `untilUs` and were noticed only afterwards. */
+function countDue(log: FindingLog, findings: readonly Finding[], fromUs: number, untilUs: number): number {
+  const unnoticed = [...log.topics.values()]
+    .flatMap((series) => series.between(untilUs + 1, untilUs + noticeUs(findings)))
+    .filter((each) => requestHarmOf(each) === 'slow' && (each.dueUs ?? each.seenUs) < untilUs)
+  return countLike(log, findings, fromUs, untilUs) + unnoticed.length
 }
 
 /** True if such harm occurs without these faults with this seed or another. One rerun can miss a rare harm. */

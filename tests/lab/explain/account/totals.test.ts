@@ -135,3 +135,11 @@ test('under load, requests that are still overdue are counted as late', async ()
 test('a reply that arrives exactly at the timeout is not late', async () => {
   expect((await checkRun('isolation', 63072)).contradictions).toEqual([])
 })
+
+test.each([
+  ['a slow follower is not counted as a late request', 'kafka', 140020],
+  ['a slow lock holder is not counted as a late request', 'isolation', 140060],
+  ['a timeout that passes between two events counts from then', 'hashing', 140082],
+])('%s', async (_, system, seed) => {
+  expect((await checkRun(system, seed)).wrongCauses).toEqual([])
+})
