@@ -358,6 +358,11 @@ function resolution({ id, client, completedUs }: Operation, view: View): string 
     return `took effect anyway: ${regionOf(write)} ${view.truth.lineage[id]!.acceptedUs > (completedUs ?? view.nowUs) ? `accepted it after ${client} had given up` : 'had accepted it'}${view.truth.references[id] === 0 ? '. It then lost to a conflicting write, and no region kept it' : ''}`
   const isCarrier = (message: object) =>
     ('id' in message && message.id === id) || (write !== undefined && 'writes' in message)
+  const decliner = nodesRunning(view.nodes, 'leader').find(
+    ({ disk }) => disk.executed[client]?.id === id && !disk.executed[client].isOk,
+  )
+  if (decliner)
+    return `never took effect: ${decliner.id} declined it for lack of funds, but that reply did not reach ${client} in time`
   if (mayStillArrive(view, isCarrier)) return null
   return write === undefined
     ? 'never took effect: no region accepted it'

@@ -92,6 +92,7 @@ export interface WorldView<S extends SystemTypes = AnySystem> {
     readonly from: NodeId
     readonly to: NodeId
     readonly message: Message
+    readonly sentUs: number
     readonly doom: object | null
   }[]
   /** The largest extra one-way delay caused by the distance between regions. Defaults to 0. */

@@ -45,7 +45,7 @@ function explainRemoval(fault: ActiveFault, view: View): string | null {
       dropped !== leader.id &&
       canTalk(view, leader.id, plan.manager!)
     )
-      return `${leader.id} could serve without ${dropped} once ${plan.manager} had removed it.`
+      return `Writes no longer needed ${dropped} once ${plan.manager} had removed it from the replica set.`
   }
   return null
 }

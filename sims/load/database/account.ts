@@ -81,7 +81,9 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
   if (connected === members.length) return null
   if (protocol === 'replication')
     return settings.acks === 'all' && !isVacant && managerOf(view.nodes, plan)?.inSync?.length === connected
-      ? safe(`Sync replication drops a node that stops answering, so writes [go|went] on with ${counts}`)
+      ? safe(
+          `The replica set [has|had] dropped every silent node, so sync writes [go|went] on with ${counts} and ${leader.id} as the primary`,
+        )
       : null
   return safe(`${counts} still [form|formed] a ${protocol === 'raft' ? 'majority' : 'quorum'}`)
 }

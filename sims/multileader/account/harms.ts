@@ -204,15 +204,18 @@ function preferVisibleMiss(
 ): EvidenceOf<'stale'> {
   const { client, result, invokedUs } = view.history[operation]!
   const region = findRegion(client, view)
-  if (region === undefined || describeHarmlessMiss(result, evidence.missed) === '') return evidence
-  const writes = writesIn(view).filter(({ key }) => key === CART)
+  if (region === undefined || evidence.missed.key !== CART) return evidence
+  const writes = writesIn(view).filter(
+    ({ id, key }) => key === CART && view.history[id]!.invokedUs < invokedUs,
+  )
   const latestPerItem = new Map(writes.map((write) => [write.arg, write]))
-  const missed = [...latestPerItem.values()].find((write) => {
+  const visible = [...latestPerItem.values()].filter((write) => {
     const { outcome, completedUs } = view.history[write.id]!
     const isDue = outcome === 'ok' && completedUs! < invokedUs && view.truth.references[write.id]! > 0
     return isDue && !hasSeen(evidence.seen, write) && describeHarmlessMiss(result, write) === ''
   })
-  if (missed === undefined) return evidence
+  const [missed] = visible
+  if (missed === undefined || visible.some(({ id }) => id === evidence.missed.id)) return evidence
   const wasCut = isCut(faultsDuring(view, incident.atUs), regionOf(missed), region)
   return { ...evidence, missed, wasCut }
 }

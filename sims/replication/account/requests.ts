@@ -50,7 +50,7 @@ export function failure(operation: Operation, view: View): string | null {
   if (hidden !== null) return hidden
   const cause = findOutage(operation, view)
   if (cause !== null && !hasTimedOutAfterOneRejection(operation, view))
-    return `it ran out of retries. When its first rejection arrived, ${cause}${describeLastRejection(operation, view)}${operation.outcome === 'unknown' && operation.f !== 'read' && operation.result !== REFUSED ? '. At least one attempt got no reply in time' : ''}`
+    return `it ran out of retries. At its first rejection, ${cause}${describeLastRejection(operation, view)}${operation.outcome === 'unknown' && operation.f !== 'read' && operation.result !== REFUSED ? '. At least one attempt got no reply in time' : ''}`
   const hasNewFault = view.faults.some(({ sinceUs }) => sinceUs > operation.invokedUs)
   if (cause !== null && (operation.result === REFUSED || !hasNewFault))
     return describeDetour(operation, cause)

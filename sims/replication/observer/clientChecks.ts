@@ -14,9 +14,9 @@ import type { ClientMemory } from '../protocol/client.ts'
 import { idOf } from '../protocol/log.ts'
 import { appendItem, displayValue } from '../protocol/machine.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { explainUnavailability } from '../unavailability.ts'
 import { explainExpiredPrimary, markDropped } from './durability.ts'
 import { markWriteLost } from './logChecks.ts'
+import { recordRejection } from './rejections.ts'
 import {
   addVersion,
   type ClientMemo,
@@ -32,8 +32,6 @@ import {
 } from './truth.ts'
 
 const MAX_STALE_READS = 16
-/** Rejections keep arriving for this long after the failover manager has activated a new group. */
-const SETTLING_US = 200_000
 
 export function watchClient(
   truth: Truth,
@@ -53,22 +51,6 @@ export function watchClient(
   if (memory.operation === memo.operation) return
   memo.operation = memory.operation
   if (memory.task !== null) onBegun(truth, world, view.id, memory, memo)
-}
-
-function recordRejection(
-  { groupChanges: { pendingUs } }: Truth,
-  world: WorldView,
-  { operation, attempts }: ClientMemory,
-  memo: ClientMemo,
-): void {
-  const earlier = memo.rejection?.operation === operation ? memo.rejection : null
-  if (earlier?.attempt === attempts) return
-  const isSettling = pendingUs !== undefined && world.nowUs - pendingUs < SETTLING_US
-  const outage =
-    explainUnavailability(world, world.history[operation]!, 'past') ??
-    earlier?.outage ??
-    (isSettling ? 'a reconfiguration was just finishing' : null)
-  memo.rejection = { operation, attempt: attempts, outage, firstOutage: earlier?.firstOutage ?? outage }
 }
 
 function onBegun(

@@ -89,6 +89,8 @@ export interface ClientMemo {
   stale: readonly StaleRead[]
   drop: Drop | null
   rejection: Rejection | null
+  /** A rejection that is still crossing a slow link. */
+  sentRejection: Pick<Rejection, 'operation' | 'outage'> | null
 }
 
 export interface StaleRead {
@@ -225,6 +227,7 @@ export function freshClientMemo(): ClientMemo {
     stale: [],
     drop: null,
     rejection: null,
+    sentRejection: null,
     side: null,
   }
 }

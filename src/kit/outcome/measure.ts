@@ -6,6 +6,7 @@ import { pluralize } from '../system/words.ts'
 import { formatThousands } from '../util/result.ts'
 import { summarizeCauses } from './causes.ts'
 import { type Detail, type Findings, type Incidents, incidentsAt, type OutcomeView } from './findings.ts'
+import { findOutageScope } from './outageScope.ts'
 import { DATA_HARMS, type Harm, type RunOutcome } from './outcome.ts'
 import { errorFraction } from './requests.ts'
 import { describeStalls, findLongestWait, findStalls, lengthUs, type Silence, type Span } from './stalls.ts'
@@ -32,7 +33,8 @@ export function measureOutcome(
   const timeoutUs = findings.timeoutUs ?? clientTimeoutUs(view.settings)
   const traffic = findings.traffic ?? measureTraffic(view.history, view.nowUs, timeoutUs, sim.isAnswer)
   const stalls = findStalls(traffic.silences, view.interventions)
-  const outcome = combine(traffic, findings, stalls, findLongestWait(traffic, stalls, view.interventions))
+  const totals = combine(traffic, findings, stalls, findLongestWait(traffic, stalls, view.interventions))
+  const outcome = { ...totals, ...findOutageScope(totals, view, timeoutUs, sim.isAnswer) }
   const bugs = sim.rules.filter(({ id }) => view.broken[id])
   return {
     outcome:

@@ -19,6 +19,8 @@ export interface RunOutcome {
   readonly longestOutageMs: number | null
   /** When the longest outage began. Omitted if there was none, and under load. */
   readonly longestOutageAtMs?: number
+  /** The clients that this outage held up, if the others were mostly idle. */
+  readonly longestOutageClients?: readonly string[]
   /** Latency percentiles cover successful requests only, so read them together with `errorRate`. */
   readonly p50Ms: number | null
   readonly p99Ms: number | null

@@ -1,5 +1,6 @@
 // Formats the outcome of a run as text. The page and the command line share these functions, so that they always agree.
 
+import { joinWithAnd } from '../explain/obstacles.ts'
 import { count, duration, harm, type Metric, metricText, share } from '../metrics/metric.ts'
 import { milliseconds, pluralize } from '../system/words.ts'
 import { formatThousands } from '../util/result.ts'
@@ -45,7 +46,7 @@ export function describeService(outcome: RunOutcome): string {
   const period =
     fromMs === undefined
       ? 'no client was served'
-      : `from ${milliseconds(fromMs * 1000)} to ${milliseconds((fromMs + longestOutageMs!) * 1000)} ms, requests waited or failed and none succeeded`
+      : `from ${milliseconds(fromMs * 1000)} to ${milliseconds((fromMs + longestOutageMs!) * 1000)} ms, ${describeOutageScope(outcome)}`
   const time = (label: string, ms: number | null) =>
     ms === null ? [] : [`${label} ${milliseconds(ms * 1000)} ms`]
   return [
@@ -54,6 +55,12 @@ export function describeService(outcome: RunOutcome): string {
     ...time('p99', p99Ms).map((text) => (failed > 0 ? `${text} (successes only)` : text)),
     ...time('longest outage', isNotable ? longestOutageMs : null).map((text) => `${text} (${period})`),
   ].join(', ')
+}
+
+function describeOutageScope({ longestOutageClients: clients }: RunOutcome): string {
+  return clients
+    ? `requests from ${joinWithAnd(clients)} waited or failed, and any other client was mostly idle`
+    : 'requests waited or failed and none succeeded'
 }
 
 export const SUCCEEDED_TITLE = 'requests succeeded'

@@ -294,9 +294,9 @@ export class AccountBuilder {
     const { log } = this.blame
     if (line.topic !== 'verdict') return line
     const latest = findEffect(log, action, Math.max(line.row, playheadRow), Math.max(line.atUs, playheadUs))
-    // What a crash left behind, such as an open transaction, changes later. The line is about its own moment.
-    const isCrash = action.interventions[0]!.do.kind === 'crash'
-    const effect = latest && ((isCrash && findEffect(log, action, line.row, line.atUs)) || latest)
+    // Roles and open transactions change later, but the line is about its own moment. Only a link's counts go on.
+    const isOnNode = 'node' in action.interventions[0]!.do
+    const effect = latest && ((isOnNode && findEffect(log, action, line.row, line.atUs)) || latest)
     const isOldTrouble = line.tone === 'stuck' && !isRepair(action)
     const explanation = [isOldTrouble && 'That was already so before this action.', effect]
       .filter(Boolean)

@@ -264,6 +264,13 @@ export class FindingLog {
     return count
   }
 
+  /** The harms to data, and the violations, that occurred in one event. */
+  listAnomaliesAt({ row, atUs }: EventRef): readonly Finding[] {
+    return [...this.topics.values()]
+      .flatMap((series) => series.between(atUs, atUs))
+      .filter((each) => each.row === row && isSafetyHarm(each))
+  }
+
   tickAt(us: number): Tick | undefined {
     return this.ticks.items[this.ticks.lengthAt(us) - 1]
   }

@@ -15,14 +15,7 @@ import {
   listComparable,
   listSuccesses,
 } from './episodes.ts'
-import {
-  type Finding,
-  type FindingLog,
-  isSafetyHarm,
-  requestHarmOf,
-  type Success,
-  TICK_US,
-} from './findings.ts'
+import { type Finding, type FindingLog, requestHarmOf, type Success, TICK_US } from './findings.ts'
 import { SECOND_US } from './replay.ts'
 
 export const RECOVERY = 'recovery'
@@ -109,7 +102,7 @@ export function describeChange(log: FindingLog, episode: Episode, success: Succe
   if (earlier && answers.some((each) => isWrongAnswer(log, each))) return null
   if (earlier) return UNINTERRUPTED
   if (client !== undefined && isWrongAnswer(log, success))
-    return `were answered ${answers.length > 0 ? 'in time ' : ''}again, starting with a stale or wrong result`
+    return `were answered ${answers.length > 0 ? 'in time ' : ''}again, starting with ${nameWrongAnswer(log, success)}`
   // Latency can stay high while a queue drains, so this does not claim that service is normal.
   if (client === undefined && requestHarmOf(harms.at(-1)!) === 'errors') return STOPPED
   if (answers.length === 0 || isLate(log, success))
@@ -152,12 +145,18 @@ function describeLastHarm(log: FindingLog, { client, harms, success }: Recovery)
     return requestHarmOf(last) === 'errors' && success.seenUs - last.seenUs >= SECOND_US
       ? `The last failure had been at ${milliseconds(last.atUs)} ms.`
       : null
-  const endUs = last.wait?.answer ? last.wait.request.invokedUs + last.wait.answer.latencyUs : last.atUs
+  // A client with several requests in flight can get their answers in any order.
+  const latest = harms.reduce((a, b) => (endOf(b) >= endOf(a) ? b : a))
+  const endUs = endOf(latest)
   const isOther = (first: Finding) => requestHarmOf(first) !== null && first.node === client
   if (success.atUs - endUs < TICK_US) return null
   if (log.countAll(isOther, endUs + 1, success.atUs) > 0) return null
-  const harm = requestHarmOf(last) === 'errors' ? 'unsuccessful' : 'slow'
+  const harm = requestHarmOf(latest) === 'errors' ? 'unsuccessful' : 'slow'
   return `${client}’s last ${harm} request had ended at ${milliseconds(endUs)} ms.`
+}
+
+function endOf({ wait, atUs }: Finding): number {
+  return wait?.answer ? wait.request.invokedUs + wait.answer.latencyUs : atUs
 }
 
 /** An answer during a fault that harms only some requests is no recovery, but "again" would deny that answer. */
@@ -169,16 +168,19 @@ function isUnharmedSince(log: FindingLog, { client, atUs, latencyUs }: Success, 
 /** A read says nothing about writes that were harmed, and the reverse. */
 export function describeAnswer(log: FindingLog, { harms }: Episode, success: Success): string {
   const isRead = success.f === 'read'
-  if (isRead && isWrongAnswer(log, success)) return 'a stale or wrong answer'
+  if (isRead && isWrongAnswer(log, success)) return nameWrongAnswer(log, success)
   if (!isOfOtherKind(harms, success)) return 'an answer again'
   return `an answer to its ${success.wait?.name ?? success.f}`
 }
 
 /** True if the answer was itself an anomaly, such as a stale read. */
-export function isWrongAnswer(log: FindingLog, { row, atUs }: Success): boolean {
-  return [...log.topics.values()].some((series) =>
-    series.between(atUs, atUs).some((each) => each.row === row && isSafetyHarm(each)),
-  )
+export function isWrongAnswer(log: FindingLog, success: Success): boolean {
+  return log.listAnomaliesAt(success).length > 0
+}
+
+function nameWrongAnswer(log: FindingLog, success: Success): string {
+  const isStale = log.listAnomaliesAt(success).some(({ topic }) => topic.startsWith('staleReads'))
+  return isStale ? 'a stale result' : 'an anomalous result'
 }
 
 /** A client notices a repair only at its next attempt, which makes a recovery look slower than it was. */

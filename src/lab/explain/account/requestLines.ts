@@ -3,7 +3,7 @@
 import type { Order } from '../../../kit/engineTypes.ts'
 import type { Action } from './actions.ts'
 import type { Blame } from './blame.ts'
-import { type FindingLog, isSafetyHarm, type OrderedOperation } from './findings.ts'
+import type { FindingLog, OrderedOperation } from './findings.ts'
 import { STILL_PENDING } from './mechanism.ts'
 import type { Consequence } from './picture.ts'
 import { describeRetried } from './replyText.ts'
@@ -128,9 +128,7 @@ function mergeRetries(order: Order, { operation, lines }: OrderedOperation): rea
 /** Explains a wrong reply with the mechanism of the anomaly that was found at the same event. */
 function addAnomaly(log: FindingLog, line: Consequence): Consequence {
   if (line.topic !== 'reply' || line.tone !== 'harm' || line.mechanism !== undefined) return line
-  const mechanism = [...log.topics.values()]
-    .flatMap((series) => series.between(line.atUs, line.atUs))
-    .find((each) => each.row === line.row && isSafetyHarm(each) && each.mechanism)?.mechanism
+  const mechanism = log.listAnomaliesAt(line).find((each) => each.mechanism)?.mechanism
   return mechanism === undefined ? line : { ...line, mechanism }
 }
 

@@ -38,7 +38,7 @@ test.each([
     'replication',
     '2000 crash m; 3000 crash n1; 5000',
     { seed: '263', settings: { acks: 'one' } },
-    /x=3 was not confirmed: .*rejection arrived, leases could not be renewed while m was down/,
+    /x=3 was not confirmed: .*first rejection, leases could not be renewed while m was down/,
   ],
   [
     'a withheld acknowledgement is reported',

@@ -1,0 +1,49 @@
+// Records why a request was rejected, because the cause may end before its client gives up.
+
+import { hasLinkFault, type NodeId } from '../../../src/kit/index.ts'
+import type { ClientMemory } from '../protocol/client.ts'
+import type { Reply } from '../protocol/messages.ts'
+import type { WorldView } from '../system.ts'
+import { explainUnavailability } from '../unavailability.ts'
+import type { ClientMemo, Truth } from './truth.ts'
+
+/** Rejections keep arriving for this long after the failover manager has activated a new group. */
+const SETTLING_US = 200_000
+
+/** The cause can change while a rejection crosses a slow link, so there it is read when the replica sends it. */
+export function watchSlowRejections({ clients }: Truth, world: WorldView, replica: NodeId): void {
+  if (!world.faults.some(({ command }) => command.kind === 'latency')) return
+  for (const [i, { id }] of world.nodes.entries()) {
+    const memo = clients[i]
+    if (!memo || memo.operation < 0 || !hasLinkFault(world, 'latency', replica, id)) continue
+    const hasRejected = world.inFlight?.().some(({ from, to, sentUs, message }) => {
+      const { status, hint } = message as Reply
+      return from === replica && to === id && sentUs === world.nowUs && status !== 'OK' && hint === null
+    })
+    const { operation } = memo
+    if (hasRejected)
+      memo.sentRejection = {
+        operation,
+        outage: explainUnavailability(world, world.history[operation]!, 'past'),
+      }
+  }
+}
+
+export function recordRejection(
+  { groupChanges: { pendingUs } }: Truth,
+  world: WorldView,
+  { operation, attempts }: ClientMemory,
+  memo: ClientMemo,
+): void {
+  const earlier = memo.rejection?.operation === operation ? memo.rejection : null
+  if (earlier?.attempt === attempts) return
+  const isSettling = pendingUs !== undefined && world.nowUs - pendingUs < SETTLING_US
+  const sent = memo.sentRejection?.operation === operation ? memo.sentRejection : null
+  memo.sentRejection = null
+  const outage =
+    sent?.outage ??
+    explainUnavailability(world, world.history[operation]!, 'past') ??
+    earlier?.outage ??
+    (isSettling ? 'a reconfiguration was just finishing' : null)
+  memo.rejection = { operation, attempt: attempts, outage, firstOutage: earlier?.firstOutage ?? outage }
+}
