@@ -73,7 +73,7 @@ export function explainJob(operation: Operation, view: View): string | null {
   )
   const isContention =
     unusual.length === 0 && restarts === '' && phases.some(([text]) => text.endsWith('own job'))
-  return `${isContention ? 'the workers competed for the lock. ' : ''}${clauses.join('; ')}${restarts}`
+  return `${isContention ? 'the workers competed for the lock; ' : ''}${clauses.join('; ')}${restarts}`
 }
 
 /** Returns the total time spent for each reason, in order of first occurrence. */

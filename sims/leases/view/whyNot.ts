@@ -7,6 +7,7 @@ import {
   isCut,
   isLossy,
   isMessageInFlight,
+  isSlow,
   type NodeId,
   noAnswerQuestions,
   nodeNamed,
@@ -176,7 +177,10 @@ function explainHolder(
 }
 
 function explainSlowness(view: PictureView, ids: readonly NodeId[]): string | null {
-  const slow = ids.find((id) => slownessText(view, id) !== null)
+  // A worker keeps nothing on its disk.
+  const hasDisk = (id: string) =>
+    view.nodes.find((node) => node.id === id)!.process !== 'worker'
+  const slow = ids.find((id) => (hasDisk(id) ? slownessText(view, id) !== null : isSlow(view, id)))
   return slow === undefined ? null : `, and ${slow} ${slownessText(view, slow)}`
 }
 

@@ -70,6 +70,15 @@ export function reply({ id, key, outcome }: Operation, view: View): string | nul
 }
 
 export function failure(operation: Operation, view: View): string | null {
+  const { client, f, outcome, result } = operation
+  const reason = explainFailure(operation, view)
+  // A write that times out normally has an unknown outcome.
+  return reason !== null && f === 'write' && outcome === 'fail' && result !== REFUSED
+    ? `${reason}. ${client} was still reading the current version and had not sent the value, so the write had no effect`
+    : reason
+}
+
+function explainFailure(operation: Operation, view: View): string | null {
   const { client, result, invokedUs } = operation
   const memory = nodesRunning(view.nodes, 'client').find(({ id }) => id === client)?.memory
   // A queued request may already have drawn another coordinator.

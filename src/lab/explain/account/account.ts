@@ -249,7 +249,8 @@ export class AccountBuilder {
     const quiet = describeQuiet(this, action, [...own, ...aftermath], harms, horizon, control)
     const isHarmful = control?.totals.some(({ count, without }) => count > without)
     const harmUs =
-      quiet.find(({ topic }) => topic === 'part')?.atUs ?? (isHarmful ? horizon.playheadUs : null)
+      quiet.find(({ topic, row }) => topic === 'part' && row <= horizon.playheadRow)?.atUs ??
+      (isHarmful ? horizon.playheadUs : null)
     const kept =
       harmUs === null ? own : own.flatMap((line) => qualifyVerdict(line, harmUs, this.actions) ?? [])
     const lines = [
@@ -298,7 +299,7 @@ export class AccountBuilder {
     const isOnNode = 'node' in action.interventions[0]!.do
     const effect = latest && ((isOnNode && findEffect(log, action, line.row, line.atUs)) || latest)
     const isOldTrouble = line.tone === 'stuck' && !isRepair(action)
-    const explanation = [isOldTrouble && 'That was already so before this action.', effect]
+    const explanation = [isOldTrouble && 'The system was already blocked before this action.', effect]
       .filter(Boolean)
       .join(' ')
     return explanation ? { ...line, explanation } : line

@@ -110,7 +110,8 @@ export function describeQuiet(
 ): readonly Consequence[] {
   if (isRepair(action) ? action.ends.length === 0 : isRedundantHalt(action, subject.actions))
     return [createVerdict(describeNeedless(action), subject.blame.log.occurrences.get(action.id)!)]
-  const isSilent = lines.every(({ row, atUs }) => row > playheadRow && atUs > action.atUs + SETTLE_US)
+  const isFarAhead = ({ row, atUs }: Consequence) => row > playheadRow && atUs > action.atUs + SETTLE_US
+  const isSilent = lines.every(isFarAhead)
   const part = findPart(subject, action, harms, isSilent) ?? findBlocked(subject, action, harms)
   const { log } = subject.blame
   const recovery = lines.find(({ topic, tone }) => topic === RECOVERY || tone === 'safe')
@@ -128,12 +129,30 @@ export function describeQuiet(
           log.occurrences.get(action.id)!,
         )),
   ].flatMap((line) => line || [])
-  if (told.length > 0) return told
   const settledUs = action.atUs + SETTLE_US
+  if (!told.every(isFarAhead)) return told
   const isHarmNear = lines.some(({ tone, atUs }) => tone === 'harm' && atUs <= settledUs + SETTLE_US)
-  if (!isSilent || isHarmNear || settledUs > lastUs) return []
-  const text = summarizeControl(action, control, nameHarmful(subject, action, harms))
-  return [{ text, tone: 'event', topic: 'verdict', ...placeOfCheck(log.tickAt(settledUs)!) }]
+  if (!isSilent || isHarmNear || settledUs > lastUs) return told
+  const text =
+    describeCalm(subject, action, harms, settledUs) ??
+    summarizeControl(action, control, nameHarmful(subject, action, harms))
+  return [...told, { text, tone: 'event', topic: 'verdict', ...placeOfCheck(log.tickAt(settledUs)!) }]
+}
+
+/** A recovery is reported only once a harmed client repeats its kind of request, which can take long. */
+function describeCalm(
+  { blame: { log }, actions }: Subject,
+  repair: Action,
+  harms: ReadonlyMap<string, readonly PlacedHarm[]>,
+  untilUs: number,
+): string | null {
+  const isCalm =
+    isRepair(repair) &&
+    listEndedHarms(actions, repair, harms).some((each) => requestHarmOf(each) !== null) &&
+    log.successes.countBetween(repair.atUs, untilUs) > 0 &&
+    log.countAll(({ tone }) => tone === 'harm', repair.atUs, untilUs) === 0 &&
+    !log.tickAt(untilUs)!.isWaiting
+  return isCalm ? 'Requests were being answered, and none had timed out or failed since this action' : null
 }
 
 /** The engine starts no fault for a node that is already down or paused. */
@@ -281,7 +300,7 @@ function findPart(
       if (!(isRevealed || isCause) || line.atUs < action.atUs) return []
       const part = isEnabler
         ? `${enabler?.isCertain === false ? 'With this seed, this' : 'This'} contributed to`
-        : 'This was one of several causes of'
+        : 'This could also have caused the kind of'
       const harm = lowerFirst(line.text.replace(/^Guarantee violated: /, ''), blame.spec.nodes)
       const text = `${isRevealed ? 'Harm that surfaced later' : `${part} harm that`} is listed under “${describe(other)}”: ${harm}`
       const { row, atUs, dueUs } = line

@@ -381,7 +381,7 @@ function findEnder(
   const later = actions
     .slice(actions.indexOf(cause) + 1)
     .filter((each) => !each.isRequest && each.atUs <= seenUs && (each.ends.length > 0 || canHelp(each)))
-  const repair = later.find(({ atUs }) => atUs === cause.untilUs)
+  const repair = later.find((each) => each.atUs === cause.untilUs && !isDegradation(each))
   if (repair && client !== undefined && isDegradation(cause) && !isWorkedAround(actual, episode, seenUs))
     return repair
   // An action that was followed by a success and then by more harm has not ended that harm, unless it ended the fault.

@@ -1,9 +1,10 @@
 // Matches each action that sends a client request to the resulting operation, and describes the operation's result.
 
 import type { Order } from '../../../kit/engineTypes.ts'
+import type { EventRef } from '../../../kit/outcome/findings.ts'
 import type { Action } from './actions.ts'
 import type { Blame } from './blame.ts'
-import type { FindingLog, OrderedOperation } from './findings.ts'
+import type { FindingLog, Occurrence, OrderedOperation } from './findings.ts'
 import { STILL_PENDING } from './mechanism.ts'
 import type { Consequence } from './picture.ts'
 import { describeRetried } from './replyText.ts'
@@ -11,6 +12,8 @@ import type { System } from './requestWatch.ts'
 
 /** A request's wait in the client's queue is reported only if it lasts longer than this. */
 const QUEUED_US = 100_000
+/** A request that the client sends first by itself, such as an implicit BEGIN, normally takes less than this. */
+const MAX_PRELUDE_US = 500_000
 const UNFINISHED = ['sent', 'obstacle', 'slow']
 
 /**
@@ -38,21 +41,13 @@ export function listRequestLines(
     )
       continue
     const { node: client, order } = command
-    const { row, atUs, obstacle } = occurrence
-    const atOnce = (text: string): Consequence => ({
-      text,
-      tone: 'stuck',
-      topic: 'notSent',
-      isState: true,
-      row,
-      atUs,
-    })
+    const { row, obstacle } = occurrence
     if (obstacle === 'down' || obstacle === 'unsupported') {
       const [noun, result] = action.isRequest
         ? ['request', 'nothing was sent']
         : ['command', 'the command had no effect']
       const reason = obstacle === 'down' ? 'was down' : `does not support this ${noun}`
-      lines.set(action.id, [atOnce(`${client} ${reason}, so ${result}`)])
+      lines.set(action.id, [createUnsentLine(`${client} ${reason}, so ${result}`, occurrence)])
       continue
     }
     if (!action.isRequest) continue
@@ -64,7 +59,8 @@ export function listRequestLines(
       )
       continue
     }
-    const crashRow = obstacle === null ? row : findCrashRow(actions, log, client, row)
+    const crash = findCrash(actions, log, client, row)
+    const crashRow = obstacle === null ? row : (crash?.row ?? Number.POSITIVE_INFINITY)
     const isIts = (each: OrderedOperation) =>
       each.operation.client === client &&
       (each.row === row || (each.row > row && each.row < crashRow && hasKeyOf(order, each)))
@@ -75,19 +71,8 @@ export function listRequestLines(
       : [...unpaired].find(isIts)
     if (operation !== undefined) unpaired.delete(operation)
     if (operation !== undefined) paired.set(action.id, operation)
-    const reason = obstacle === 'paused' ? 'was paused' : 'was still waiting for an earlier reply'
-    const isHeldUp = obstacle !== null && (operation === undefined || operation.atUs - atUs > QUEUED_US)
-    const queued = isHeldUp ? [atOnce(`${client} ${reason}, so the request was queued`)] : []
-    if (isHeldUp && operation !== undefined)
-      queued.push({
-        text: `${client} sent it`,
-        tone: 'event',
-        topic: 'sent',
-        row: operation.row,
-        atUs: operation.atUs,
-      })
     lines.set(action.id, [
-      ...queued,
+      ...describeQueueing(log, client, occurrence, operation, crash),
       ...(operation ? mergeRetries(order, operation).map((line) => addAnomaly(log, line)) : []),
     ])
   }
@@ -102,6 +87,40 @@ export function listRequestLines(
   }
   for (const id of paired.keys()) lines.set(id, markPending(lines.get(id)!, playheadRow))
   return lines
+}
+
+function createUnsentLine(text: string, { row, atUs }: EventRef): Consequence {
+  return { text, tone: 'stuck', topic: 'notSent', isState: true, row, atUs }
+}
+
+/** Tells why a request was not sent at once, and whether it was then sent or discarded. */
+function describeQueueing(
+  log: FindingLog,
+  client: string,
+  order: Occurrence,
+  sent: EventRef | undefined,
+  crash: EventRef | undefined,
+): readonly Consequence[] {
+  const reason = explainQueueing(log, client, order)
+  const minDelayUs = order.obstacle === null ? MAX_PRELUDE_US : QUEUED_US
+  if (reason === null || (sent && sent.atUs - order.atUs <= minDelayUs)) return []
+  const queued = createUnsentLine(`${client} ${reason}, so the request was queued`, order)
+  if (sent)
+    return [
+      queued,
+      { text: `${client} sent it`, tone: 'event', topic: 'sent', row: sent.row, atUs: sent.atUs },
+    ]
+  return crash
+    ? [queued, createUnsentLine(`${client} crashed, so the queued request was never sent`, crash)]
+    : [queued]
+}
+
+function explainQueueing(log: FindingLog, client: string, { row, obstacle }: Occurrence): string | null {
+  if (obstacle !== null)
+    return obstacle === 'paused' ? 'was paused' : 'was still waiting for an earlier reply'
+  const [prelude] = listBurst(log, client, row, false)
+  const name = prelude && log.waits.get(prelude.operation.id)?.name
+  return name ? `first needed a reply to its ${name}` : null
 }
 
 /** A line about a step on the way, such as a timeout before a retry, must not read as the end of the request. */
@@ -151,16 +170,17 @@ function listBurst(log: FindingLog, client: string, row: number, isPaused: boole
   return burst
 }
 
-/**
- * Returns the row of the client's next crash after `afterRow`, or Infinity. A crash discards the client's queued
- * requests.
- */
-function findCrashRow(actions: readonly Action[], log: FindingLog, client: string, afterRow: number): number {
-  for (const { interventions } of actions)
-    for (const { id, do: command } of interventions) {
-      const row =
-        command.kind === 'crash' && command.node === client ? log.occurrences.get(id)?.row : undefined
-      if (row !== undefined && row > afterRow) return row
-    }
-  return Number.POSITIVE_INFINITY
+/** Returns the client's next crash after `afterRow`, which discards its queued requests. */
+function findCrash(
+  actions: readonly Action[],
+  log: FindingLog,
+  client: string,
+  afterRow: number,
+): EventRef | undefined {
+  return actions
+    .flatMap(({ interventions }) => interventions)
+    .flatMap(
+      ({ id, do: each }) => (each.kind === 'crash' && each.node === client && log.occurrences.get(id)) || [],
+    )
+    .find(({ row }) => row > afterRow)
 }

@@ -92,13 +92,14 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
       (each) => blocked.length === 0 || !(IN_TRANSIT.test(each.text) || isAboutBlocked(wait, each, row)),
     ),
   )
-  // Once the faults are over, a brief wait of the successful retry is an ordinary step of the protocol.
+  const isOfLastAttempt = (delay: Delay) => attempts.latestAt(delay.row)[0] === attempts.latestAt(row)[0]
+  // A brief wait of the successful retry is an ordinary step of the protocol, unless it is a wait for a fault.
   const isRoutine = (phase: Phase) =>
     blocked.length > 0 &&
     hasEnded &&
     wait.answer !== undefined &&
     !isLasting(phase) &&
-    phase[0]!.faults.length === 0
+    (phase[0]!.faults.length === 0 || (isOfLastAttempt(phase[0]!) && !mentionsFault(phase[0]!)))
   const notable =
     isUnexplained && blocked.length === 0
       ? [...phases.filter(([first]) => !IN_TRANSIT.test(first!.text)), ...phases].slice(0, 1)
