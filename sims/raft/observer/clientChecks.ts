@@ -90,11 +90,31 @@ function checkFreshRead(
     state.told[key] = Math.max(indexForKey(state.told, key), earliest)
     return
   }
+  if (world.broken?.noDedup && fitsAnotherOrder(world.history, operation)) return
   const truth = toScalar(valueAt(state, newest))
   report.violate('freshReads', operation.id, key, toScalar(result), toScalar(valueAt(state, floor)))
   const explanation = STALE_BECAUSE[String(world.settings.reads)]
   markWrong(state, world, { operation: operation.id, word: 'stale', truth: `${key}=${truth}` }, explanation)
   recordStaleRead(state, world, server)
+}
+
+/**
+ * A write that is executed twice can count as taking effect the second time. Its value is stale only if clients saw
+ * it, and then another value, before the read began (Gibbons and Korach, "Testing Shared Memories").
+ */
+function fitsAnotherOrder(history: readonly Operation[], read: Operation): boolean {
+  const all = history.filter(({ key, f, outcome }) => key === read.key && (f !== 'read' || outcome === 'ok'))
+  if (all.some(({ f }) => f !== 'read' && f !== 'write')) return false
+  const shown = ({ f, value, result }: Operation) => (f === 'read' ? result : value)
+  const endRow = ({ outcome, completedRow }: Operation) =>
+    outcome === 'ok' ? completedRow! : Number.POSITIVE_INFINITY
+  const own = all.filter((each) => shown(each) === read.result)
+  if (own.filter(({ f }) => f === 'write').length !== 1) return false
+  const firstSeenRow = Math.min(...own.map(endRow))
+  const later = new Set(all.filter(({ invokedRow }) => invokedRow >= firstSeenRow).map(shown))
+  return !all.some(
+    (each) => shown(each) !== read.result && later.has(shown(each)) && endRow(each) <= read.invokedRow,
+  )
 }
 
 function recordStaleRead(state: Truth, world: WorldView, server: NodeId): void {
