@@ -95,7 +95,7 @@ export const account: AccountWords<HashingSystem> = {
     },
     letsIn: ({ member }, _, view) =>
       isRejoining(view, member)
-        ? { topic: `rejoined ${member}`, text: `${member} learned that it had been removed and rejoined` }
+        ? { topic: `rejoined ${member}`, text: `${member} rejoined after its removal` }
         : null,
     mends: ({ key, owner }, _, { truth }) =>
       hasReplicas(truth.layout)
@@ -181,7 +181,10 @@ function checkFaults(view: View): readonly Condition[] {
     const members = [...map.now.members, ...(copiesIn(map.was) === 1 ? map.was.members : [])]
     const absent = [...new Set(members.map(({ id }) => id))].filter((id) => !canTalk(view, directory.id, id))
     // With replicas, the others do not need a member that has already confirmed its keys.
-    const needed = absent.filter((id) => copiesIn(map.now) === 1 || directory.memory?.ready[id] !== map.epoch)
+    const needed = absent
+      .filter((id) => copiesIn(map.now) === 1 || directory.memory?.ready[id] !== map.epoch)
+      // A removed node hands its keys straight to their new owners, without the directory.
+      .filter((id) => isMember(map.now, id) || !map.now.members.every((each) => canTalk(view, each.id, id)))
     const isCutOff =
       members.length > 1 &&
       members.every(({ id }) => absent.includes(id) && haltedStatusOf(view, id) === null)

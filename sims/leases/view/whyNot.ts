@@ -178,8 +178,7 @@ function explainHolder(
 
 function explainSlowness(view: PictureView, ids: readonly NodeId[]): string | null {
   // A worker keeps nothing on its disk.
-  const hasDisk = (id: string) =>
-    view.nodes.find((node) => node.id === id)!.process !== 'worker'
+  const hasDisk = (id: string) => view.nodes.find((node) => node.id === id)!.process !== 'worker'
   const slow = ids.find((id) => (hasDisk(id) ? slownessText(view, id) !== null : isSlow(view, id)))
   return slow === undefined ? null : `, and ${slow} ${slownessText(view, slow)}`
 }

@@ -1,6 +1,6 @@
 // Explains why reads keep going to a replica that answers too late.
 
-import { type AccountView, haltedStatusOf, type NodeId } from '../../../src/kit/index.ts'
+import { type AccountView, canTalk, type NodeId } from '../../../src/kit/index.ts'
 import { listOutOfSync, listShards, managerOf } from '../database/status.ts'
 import type { LoadSystem } from '../system.ts'
 
@@ -12,7 +12,7 @@ export function explainReadRouting(view: AccountView<LoadSystem>, caller: NodeId
   const primary = managerOf(nodes, plan)?.inSync?.[0]
   const others = plan.members.filter((each) => each !== id && each !== primary)
   const routing = `. ${id} was out of the replica set, but ${caller} reads from any replica that answers its probes, however late`
-  return others.length > 0 && others.every((each) => haltedStatusOf(view, each) !== null)
-    ? `${routing}. With ${primary} as the primary, ${id} was the only one left running`
+  return others.length > 0 && others.every((each) => !canTalk(view, caller, each))
+    ? `${routing}. With ${primary} as the primary, ${id} was the only read replica that ${caller} could reach`
     : routing
 }

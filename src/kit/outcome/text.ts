@@ -59,7 +59,7 @@ export function describeService(outcome: RunOutcome): string {
 
 function describeOutageScope({ longestOutageClients: clients }: RunOutcome): string {
   return clients
-    ? `requests from ${joinWithAnd(clients)} waited or failed, and any other client was mostly idle`
+    ? `no client was served: requests from ${joinWithAnd(clients)} waited or failed, and any other client was mostly idle`
     : 'requests waited or failed and none succeeded'
 }
 

@@ -78,7 +78,7 @@ test('a rejoin is reported however long the node had to wait for the directory',
   session.injectAll(null, [{ kind: 'tell', node: 'dir', order: { name: 'remove', node: 'C' } }])
   const text = JSON.stringify(await play(session, '5000 heal; 6000').account())
   expect(text).toContain('C asked to rejoin, but had to wait for the directory')
-  expect(text).toContain('C learned that it had been removed and rejoined')
+  expect(text).toContain('C rejoined after its removal')
 })
 
 test('rebalancing does not wait for a node that crashed after every member had confirmed', async () => {

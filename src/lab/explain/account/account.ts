@@ -299,7 +299,7 @@ export class AccountBuilder {
     const isOnNode = 'node' in action.interventions[0]!.do
     const effect = latest && ((isOnNode && findEffect(log, action, line.row, line.atUs)) || latest)
     const isOldTrouble = line.tone === 'stuck' && !isRepair(action)
-    const explanation = [isOldTrouble && 'The system was already blocked before this action.', effect]
+    const explanation = [isOldTrouble && 'The problem began before this action.', effect]
       .filter(Boolean)
       .join(' ')
     return explanation ? { ...line, explanation } : line

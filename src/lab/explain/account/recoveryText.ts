@@ -15,13 +15,14 @@ import {
   listComparable,
   listSuccesses,
 } from './episodes.ts'
-import { type Finding, type FindingLog, requestHarmOf, type Success, TICK_US } from './findings.ts'
+import { type Finding, type FindingLog, requestHarmOf, type Success, TICK_US, type Wait } from './findings.ts'
 import { SECOND_US } from './replay.ts'
 
 export const RECOVERY = 'recovery'
 export const MORE_HARM = 'some later requests were still slow or unsuccessful'
 /** A recovery that comes this long after its repair or the last harm is explained. */
 const NOTABLE_GAP_US = 800_000
+const MIN_UNTESTED_US = 1_500_000
 const STOPPED = 'stopped failing'
 export const UNINTERRUPTED = 'were still answered in time'
 
@@ -48,7 +49,14 @@ export function describeRecovery(log: FindingLog, own: readonly Recovery[]): Ran
   const mechanism =
     first.change === UNINTERRUPTED
       ? describeEarlierAnswer(log, first)
-      : [explainGap(first), describeLastHarm(log, first), describeLull(log, first)].filter(Boolean).join(' ')
+      : [
+          explainGap(first),
+          describeLastHarm(log, first),
+          describeUntested(log, first),
+          describeLull(log, first),
+        ]
+          .filter(Boolean)
+          .join(' ')
   const text = isTemporary
     ? `${listNodes(clients)} got an answer again, but ${MORE_HARM}`
     : `${subject} ${first.change}`
@@ -135,7 +143,7 @@ function describeLull(
   // Each late request but the last is answered in this period too.
   const answers = listSuccesses(log, client, harms[0]!.seenUs, harms.at(-1)!.seenUs)
   const isLull = change === STOPPED || answers.length >= harms.length
-  return isLull ? 'That holds so far: the fault was still in force.' : null
+  return isLull ? 'The fault was still in force, so these requests may only have avoided it.' : null
 }
 
 /** The answer that confirms a recovery can come long after the harm, which must not seem to have lasted until then. */
@@ -153,6 +161,27 @@ function describeLastHarm(log: FindingLog, { client, harms, success }: Recovery)
   if (log.countAll(isOther, endUs + 1, success.atUs) > 0) return null
   const harm = requestHarmOf(latest) === 'errors' ? 'unsuccessful' : 'slow'
   return `${client}’s last ${harm} request had ended at ${milliseconds(endUs)} ms.`
+}
+
+/** A recovery is dated by a request, so a client that sends none makes it look late. */
+function describeUntested(
+  log: FindingLog,
+  { client, harms, success: { wait }, noun }: Recovery,
+): string | null {
+  if (client === undefined || wait === undefined) return null
+  const fromUs = Math.max(...harms.map(endOf))
+  const untilUs = wait.request.invokedUs
+  const isAlike = ({ request, f }: Wait) =>
+    request.client === client && (noun === 'Requests' || (f === 'read') === (wait.f === 'read'))
+  const isBetween = ({ request: { invokedUs } }: Wait) =>
+    harms.at(-1)!.wait!.request.invokedUs < invokedUs && invokedUs < untilUs
+  if (
+    untilUs - fromUs < MIN_UNTESTED_US ||
+    [...log.waits.values()].some((each) => isAlike(each) && isBetween(each))
+  )
+    return null
+  const kind = noun === 'Requests' ? 'request' : wait.f === 'read' ? 'read' : 'write'
+  return `${client} sent no further ${kind} until ${milliseconds(untilUs)} ms, so the system may have recovered sooner.`
 }
 
 function endOf({ wait, atUs }: Finding): number {

@@ -7,7 +7,7 @@ import { type Finding, type FindingLog, requestHarmOf } from './findings.ts'
 
 /** Each tested fault costs one rerun, which all harms share. */
 const MAX_TESTED = 2
-const MIN_FAILURE_RATIO = 5
+const MIN_FAILURE_RATIO = 3
 
 /** Returns the fault after `first` that has multiplied such failures so far. */
 export function findTippingFault(

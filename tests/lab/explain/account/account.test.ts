@@ -78,7 +78,7 @@ describe('each system', () => {
       [
         "You crashed n2 → 27 of 127 keys could not be read or written without n2",
         "You removed n2 → dir published a new cluster map, with a new owner for 27 of 127 keys → Rebalancing waited for n2, which was down: keys have no replicas, so only their old owner can hand them over → 27 of 127 keys were unavailable without n2 (a migrating key needs its old and new owners)",
-        "You restarted n2 → n2 learned that it had been removed and rejoined → dir published a new cluster map → Rebalancing finished. Every key ends up with its owner from before this rebalancing → No client was affected",
+        "You restarted n2 → n2 rejoined after its removal → dir published a new cluster map → Rebalancing finished. Every key ends up with its owner from before this rebalancing → No client was affected",
       ]
     `)
   })
