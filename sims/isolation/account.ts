@@ -47,9 +47,9 @@ export const account: AccountWords<System> = {
           }
         : null,
     retries: (_, node, view) => describeRetry(node, view),
-    // A client whose BEGIN failed has no transaction ID.
-    unknownTransaction: ({ xid, client }, node) =>
-      xid === 0
+    // A client whose BEGIN failed has no transaction ID, and a ROLLBACK after an error continues nothing.
+    unknownTransaction: ({ xid, client }, node, { history }) =>
+      xid === 0 || statementOf(history.findLast((each) => each.client === client)!).verb === 'rollback'
         ? null
         : {
             text: `${client} tried to continue its old T${xid}, which ${node} no longer had`,

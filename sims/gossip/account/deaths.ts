@@ -279,11 +279,7 @@ export function describeGossip(
 ): kit.AccountEvent | null {
   if (!isCalm(view))
     return view.truth.revivedRows[member] === view.row && !isListedDead(view, member)
-      ? {
-          topic: `cleared ${member}`,
-          continues: `death ${member}`,
-          text: `${member}’s refutation reached ${node}, the last member that listed it as dead`,
-        }
+      ? describeClearing(member, node, view)
       : null
   if (view.truth.convergedRow === view.row)
     return {
@@ -304,6 +300,23 @@ export function describeGossip(
   const isHeard =
     status === 'alive' && isListedDead(view, member) && isMuted(view, member, view.disturbedUs - 1)
   return isHeard ? { ...REJOINED, subject: member } : null
+}
+
+/** A member that has not heard the refutation yet can still act on its own suspicion. */
+function describeClearing(member: kit.NodeId, node: kit.NodeId, view: View): kit.AccountEvent {
+  const doubters = membersIn(view).filter(
+    (id) =>
+      view.truth.members[id]?.entries[member]?.status === 'suspect' && kit.haltedStatusOf(view, id) === null,
+  )
+  return {
+    topic: `cleared ${member}`,
+    continues: `death ${member}`,
+    text: `${member}’s refutation reached ${node}, the last member that listed it as dead`,
+    ...(doubters.length > 0 && {
+      mechanism: `${kit.listNodes(doubters)} still suspected ${member}, and could yet declare it dead.`,
+    }),
+    repeats: (count) => `${member} was listed as dead and cleared ${kit.pluralize(count, 'more time')}`,
+  }
 }
 
 function isListedDead({ truth }: View, member: kit.NodeId): boolean {

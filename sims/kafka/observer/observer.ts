@@ -132,6 +132,7 @@ function checkCommit(check: Check, partition: Partition, entry: Entry): void {
         truth.duplicates,
         world,
         sequence === null ? 'Only an idempotent producer, with acks=all, protects against this.' : null,
+        { operation: id, fate: 'A second copy of the record was committed' },
       )
     recordMechanism(
       check,

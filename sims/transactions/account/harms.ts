@@ -351,11 +351,13 @@ function describeFalseAcknowledgment({ history, truth, settings }: View, row: nu
 /** Explains a 3PC coordinator's commit of a transaction that a participant aborted on a timeout. */
 function explainLoneCommit(view: View, isSubject: IsSubject): string | null {
   const { truth } = view
+  // Only a participant's latest takeover is kept, and it may already be for another transaction.
   for (const [site, { tx, coordinator, atUs, preCommitAt }] of Object.entries(truth.ledger.takeovers)) {
-    if (!isSubject(tx)) continue
-    const fate = truth.fates[tx]
-    if (preCommitAt === undefined && fate?.coordinator === 'commit' && fate.ended[site] === 'abort')
-      return `${site} timed out without the pre-commit and aborted${describeDelay(view, site, coordinator, atUs)}. ${coordinator} sent the pre-commit once it had every vote, and after that 3PC commits even if acknowledgments are missing.`
+    const fate = Object.values(truth.fates).find(
+      (each) => isSubject(each.tx) && each.coordinator === 'commit' && each.ended[site] === 'abort',
+    )
+    if (fate !== undefined && (fate.tx === tx ? preCommitAt === undefined : fate.yes[site] === true))
+      return `${site} timed out without the pre-commit and aborted${fate.tx === tx ? describeDelay(view, site, coordinator, atUs) : ''}. ${coordinator} sent the pre-commit once it had every vote, and after that 3PC commits even if acknowledgments are missing.`
   }
   return null
 }

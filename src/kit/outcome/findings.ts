@@ -91,7 +91,7 @@ export function recordIncident(
   incidents: Incidents,
   { row, nowUs }: Pick<WorldView, 'row' | 'nowUs'>,
   explanation: string | null = null,
-  about?: Pick<Incident, 'mechanism'>,
+  about?: Pick<Incident, 'mechanism' | 'operation' | 'fate'>,
 ): void {
   incidents.count++
   incidents.events = [...(incidents.events ?? []).slice(1 - MAX_DATED), { row, atUs: nowUs, ...about }]

@@ -7,6 +7,7 @@ import {
   isRandomFault,
   isRepair,
   isSlight,
+  isWipe,
   lastsPast,
 } from './actions.ts'
 import { countLike, type Evidence, MAX_APART_US, MAX_CANDIDATES } from './faultSets.ts'
@@ -25,6 +26,9 @@ import { detailOf, type Edit } from './reruns.ts'
 const CONFIRMATIONS = 3
 /** Under load there is only one rerun, which can lack a rarer harm by chance. */
 const MIN_LOADED_COUNT = 3
+
+/** Replicas have normally caught up this long after a fault has ended. */
+const MAX_AFTERMATH_US = 3_000_000
 
 export interface Enabler {
   readonly action: Action
@@ -58,11 +62,14 @@ export function findEnablers(
   const harmed = [...new Set(findings.flatMap(({ wait }) => wait?.request.client ?? []))]
   const spares = (client: string) => (log: FindingLog) =>
     log.countAll(({ wait }) => wait?.request.client === client, blamed.atUs, untilUs) === 0
-  // A command has no end, so it is a candidate long after it ran. Reruns without it prove nothing about a rare harm.
+  // An action that is long over shifts the timing of all that follows, so reruns without it prove nothing about a rare harm.
+  const isLongOver = (action: Action) =>
+    isOfKind(action, 'tell')
+      ? !isSafetyHarm(findings[0]!)
+      : !isWipe(action) && !lastsPast(action, Math.min(blamed.atUs, findings[0]!.seenUs - MAX_AFTERMATH_US))
   const isCoincidence = (action: Action) =>
     action.atUs < blamed.atUs &&
-    isOfKind(action, 'tell') &&
-    !isSafetyHarm(findings[0]!) &&
+    isLongOver(action) &&
     salts.filter((salt) => isHarmless(rerun({ saltedAt: action, salt }))).length > 1
   return listCandidates(actions, blamed, findings[0]!, untilUs).flatMap((action): Enabler[] => {
     const edit = { removed: [action], ...(action.atUs < blamed.atUs && { rearmed: blamed }) }

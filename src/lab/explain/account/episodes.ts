@@ -79,7 +79,7 @@ export function isOfOtherKind(harms: readonly Finding[], { f }: Success): boolea
 /** Lists the answers that can show a recovery. A read at another consistency level has other needs than the harmed ones. */
 export function listComparable(
   log: FindingLog,
-  { client, harms }: Episode,
+  { cause, client, harms }: Episode,
   fromUs: number,
   untilUs: number,
 ): Success[] {
@@ -87,6 +87,11 @@ export function listComparable(
   const all = listSuccesses(log, client, fromUs, untilUs)
   const isOtherLevel = ({ wait }: Success) =>
     wait?.f === 'read' && levels.length > 0 && !levels.includes(wait.level)
+  // After the repair of an outage that hit writes too, any read counts, unless its level had been working all along.
+  const wasTotal =
+    levels.length < harms.length &&
+    !listSuccesses(log, client, harms[0]!.seenUs, harms.at(-1)!.seenUs).some(isOtherLevel)
+  if (wasTotal) return all.filter((each) => !isOtherLevel(each) || each.atUs > cause.untilUs)
   // If only reads at one particular level were harmed, a write says nothing about them either.
   const omitsWrites = levels.length === harms.length && all.some(isOtherLevel)
   return all.filter((each) => !isOtherLevel(each) && (each.f === 'read' || !omitsWrites))

@@ -7,9 +7,16 @@ import { type Action, isDegradation } from './actions.ts'
 import type { Horizon } from './consequences.ts'
 import { isLate } from './episodes.ts'
 import { isCited } from './faultTerms.ts'
-import type { Delay, FindingLog } from './findings.ts'
+import type { Delay, FindingLog, Wait } from './findings.ts'
 import type { Consequence } from './picture.ts'
 import { identifyRequest } from './requestStory.ts'
+
+/** The first sample in which the request was seen waiting for this action's fault. */
+export function findDelayBy({ interventions }: Action, wait: Wait | undefined): Delay | undefined {
+  return wait?.delays.find(({ text, faults }) =>
+    interventions.some((each) => faults.some(({ id }) => id === each.id) && isCited(each.do, text)),
+  )
+}
 
 /** Null for fewer than two requests, because the latency comparison reports a single one. */
 export function describeHeldUp(
@@ -18,13 +25,11 @@ export function describeHeldUp(
   { playheadRow, playheadUs }: Horizon,
 ): Consequence | null {
   if (!isDegradation(action)) return null
-  const isIts = ({ text, faults }: Delay) =>
-    action.interventions.some((each) => faults.some(({ id }) => id === each.id) && isCited(each.do, text))
   const held = log.successes
     .between(action.atUs, Math.min(playheadUs, action.untilUs + STALL_MARGIN_US))
     .filter(
       ({ row, wait, latencyUs }) =>
-        row <= playheadRow && latencyUs < STALL_MARGIN_US && wait?.delays.some(isIts),
+        row <= playheadRow && latencyUs < STALL_MARGIN_US && findDelayBy(action, wait),
     )
     .filter((each) => !isLate(log, each))
   if (held.length < 2) return null
@@ -32,7 +37,7 @@ export function describeHeldUp(
   const [first, second, last] = [held[0]!, held[1]!, held.at(-1)!]
   const clients = listNodes([...new Set(held.map(({ client }) => client))].sort())
   const slowestUs = held.reduce((maxUs, { latencyUs }) => Math.max(maxUs, latencyUs), 0)
-  const { seenUs, text } = first.wait!.delays.find(isIts)!
+  const { seenUs, text } = findDelayBy(action, first.wait)!
   return {
     text: `At least ${pluralize(held.length, 'request')} from ${clients} were held up but answered in time, in up to ${milliseconds(slowestUs)} ms`,
     mechanism: `At ${milliseconds(seenUs)} ms, ${identifyRequest(first.wait!)} was waiting: ${text}.`,

@@ -27,6 +27,7 @@ import {
   type Success,
   TICK_US,
 } from './findings.ts'
+import { findDelayBy } from './heldUp.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import { listOutages } from './outages.ts'
 import type { Consequence } from './picture.ts'
@@ -312,6 +313,8 @@ function isWorkedAround(log: FindingLog, { cause, harms }: Episode, lastUs: numb
   const fromUs = harms.at(-1)!.seenUs
   const untilUs = Math.min(lastUs, cause.untilUs)
   if (isRandomFault(cause) || untilUs - fromUs < MIN_CALM_US) return false
+  if (log.successes.between(untilUs - MIN_CALM_US, untilUs).some(({ wait }) => findDelayBy(cause, wait)))
+    return false
   // A request that is sent after the repair can suffer from the repair itself, as when the replica rejoins.
   return [...log.topics.values()]
     .flatMap((series) => series.between(untilUs - MIN_CALM_US, Math.min(lastUs, untilUs + SECOND_US)))

@@ -146,7 +146,13 @@ function findEarlierCause(
   const isTold = ({ faults }: Delay) => faults.some(({ command }) => isCited(command, reason))
   if (!sampled.some(isTold))
     return phases.find((each) => isLasting(each) && mentionsFault(each[0]!))?.slice(0, 1) ?? []
-  return first?.isBlocked && first.faults.length > 0 && !isTold(first) ? [first] : []
+  return first?.isBlocked && first.faults.length > 0 && !isTold(first) && !isRepeated(first, reason)
+    ? [first]
+    : []
+}
+
+function isRepeated({ text }: Delay, reason: string): boolean {
+  return reason.includes(text.split(';')[0]!.split(', because ').at(-1)!)
 }
 
 /**

@@ -9,6 +9,7 @@ import {
   isRandomFault,
   isRepair,
   isSlight,
+  lastsPast,
 } from './actions.ts'
 import { isCited } from './faultTerms.ts'
 import { type Finding, isViolation } from './findings.ts'
@@ -155,19 +156,19 @@ function findEnablingRepair(
   return !endsOlder || occursWithout(reruns, [last], event, last.atUs) ? undefined : last
 }
 
-/** Long after a repair, an event that needs a fault which is still in force is no part of the recovery. */
+/** Long after a repair or the end of a fault, an event that needs a fault which is still in force is no aftermath. */
 function findLastingFault(
   reruns: Reruns,
   suspects: readonly Action[],
-  repair: Action,
+  owner: Action,
   event: Finding,
 ): Action | undefined {
   const { seenUs } = event
-  if (!isRepair(repair) || seenUs - repair.atUs < 2 * NEAR_US) return undefined
+  if (lastsPast(owner, seenUs - 2 * NEAR_US) || seenUs - owner.untilUs < 2 * NEAR_US) return undefined
   return suspects
     .filter((each) => each.untilUs > seenUs && seenUs - each.atUs <= MAX_AGE_US && !isSlight(each))
     .slice(-MAX_TESTED)
-    .findLast((fault) => !occursWithout(reruns, [fault], event, repair.atUs))
+    .findLast((fault) => !occursWithout(reruns, [fault], event, owner.untilUs))
 }
 
 /**
