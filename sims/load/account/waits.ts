@@ -312,6 +312,12 @@ export function isDegraded({ faults }: Faults, id: NodeId, option: 'hangs' | 'er
   )
 }
 
+/** Faults are tested oldest first, so the server may have been halted by a later one. */
+function describeMinority(view: View, id: NodeId): string {
+  const status = haltedStatusOf(view, id)
+  return status === null ? `${id} could not reach` : `with ${id} ${status}, it also lacked`
+}
+
 /** Explains why these faults leave the database shard of this server unable to serve, or returns null if they do not. */
 function explainOutage(view: View, id: NodeId, faults: Faults): string | null {
   const shard = listShards(view.nodes).find(({ plan }) => plan.members.includes(id))
@@ -325,7 +331,7 @@ function explainOutage(view: View, id: NodeId, faults: Faults): string | null {
     return `${other} (it was ${status ?? 'cut off'})`
   }
   if (!absent.includes(id) && members.length - absent.length < needed)
-    return `${name} needed ${needed} of its ${members.length} nodes to commit a write or fail over, but ${id} could not reach ${listNodes(absent.map(withState))}`
+    return `${name} needed ${needed} of its ${members.length} nodes to commit a write or fail over, but ${describeMinority(view, id)} ${listNodes(absent.map(withState))}`
   if (manager === null) return null
   if (!members.some((member) => canTalk(faults, member, manager)))
     return `${name} had no primary, because no node could be promoted or get a lease without ${haltedStatusOf(faults, manager) ? withState(manager) : manager}`

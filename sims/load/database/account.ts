@@ -160,6 +160,11 @@ function describeBlockedFailover({ nodes }: View, topic: string, name: string, p
   const { inSync, change } = managerOf(nodes, plan)!
   const silent = (inSync ?? plan.members).filter((id) => change?.fenced[id] === undefined)
   const outside = inSync === null ? [] : listOutOfSync(nodes, plan)
+  if (change?.why === 'unreachable' && inSync !== null && silent.length > 0 && !silent.includes(inSync[0]!))
+    return stuck(
+      topic,
+      `${inSync[0]} [serves|served] neither reads nor writes: ${plan.manager} [has|had] fenced it to change the replica set, and [waits|waited] for ${listNodes(silent)}`,
+    )
   const text = `The failover of ${name} [waits|waited] for ${listNodes(silent) || 'a node'}, which may hold the only copy of a write`
   const mechanism = `${listNodes(outside)} had been removed earlier, and a removed replica may lack acknowledged writes.`
   return { ...stuck(topic, text), ...(outside.length > 0 && { mechanism }) }

@@ -5,8 +5,6 @@ import type { System } from '../system.ts'
 
 type View = kit.AccountView<System>
 
-const SLOWDOWNS: readonly string[] = ['latency', 'slow', 'slowDisk']
-
 /** Names the earliest fault that lay between a proposer and the leader when it forwarded the request that just timed out. */
 export function findForwardingFault(
   view: View,
@@ -22,8 +20,9 @@ export function findForwardingFault(
 export function describePreemption(
   { ballot }: System['notes']['preempted']['fields'],
   node: kit.NodeId,
-  { settings, faults }: View,
+  view: View,
 ): kit.AccountEvent | null {
+  const { settings, faults } = view
   if (settings.stableLeader)
     return {
       // Once the network is whole, giving up a ballot ends the rivalry.
@@ -32,7 +31,7 @@ export function describePreemption(
       text: `gave up ballot ${ballot}: an acceptor had promised a higher one`,
       isMinor: true,
     }
-  if (!faults.some(({ command }) => SLOWDOWNS.includes(command.kind))) return null
+  if (!areBallotsSlowed(view)) return null
   return {
     subject: node,
     isOrdinary: true,
@@ -40,4 +39,19 @@ export function describePreemption(
     mechanism:
       'The longer a ballot takes, the more likely another proposer is to start one, for example for a client’s retry.',
   }
+}
+
+/** A slow minority of the acceptors delays no ballot. */
+function areBallotsSlowed(view: View): boolean {
+  const acceptors = kit.nodesRunning(view.nodes, 'acceptor').map(({ id }) => id)
+  return kit.nodesRunning(view.nodes, 'proposer').some(({ id }) => {
+    const reachable = acceptors.filter((each) => kit.canTalk(view, id, each))
+    const prompt = reachable.filter(
+      (each) =>
+        !kit.slownessText(view, id) &&
+        !kit.slownessText(view, each) &&
+        !kit.hasLatencyBetween(view, id, each),
+    )
+    return prompt.length < Math.min(reachable.length, kit.majoritySize(acceptors.length))
+  })
 }

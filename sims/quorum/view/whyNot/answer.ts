@@ -122,23 +122,28 @@ function describeObstacle({ view }: Scene, id: string, request: Request, missing
   const reasonOf = (node: string) =>
     unreachableReason(view, id, node) ?? slownessText(view, node) ?? slowLinkText(view, id, node)
   const blocked = silent.filter((node) => reasonOf(node) !== null)
-  if (isSlow(view, id) && silent.filter((node) => node === id || !blocked.includes(node)).length >= missing)
-    return `: ${id} is slow to process replies`
+  // If the healthy replicas would suffice, the faulty ones are not the reason.
+  const healthy = silent.filter((node) => node === id || !blocked.includes(node))
+  if (isSlow(view, id) && healthy.length >= missing) return `: ${id} is slow to process replies`
+  const isOnItsWay = (node: string) =>
+    isMessageInFlight(view, id, node, isPartOf(request)) ||
+    isMessageInFlight(view, node, id, isPartOf(request))
+  const isSyncing = (node: string) => view.nodes.some((each) => each.id === node && each.unsyncedWrites > 0)
+  if (
+    hasFault(view, 'slowDisk', id) &&
+    isSyncing(id) &&
+    healthy.length >= missing &&
+    !healthy.some(isOnItsWay)
+  )
+    return `: its own disk is slow, and its outgoing messages wait behind each fsync`
   if (blocked.length > 1 && blocked.every((node) => reasonOf(node) === reasonOf(blocked[0]!)))
     return `: ${listNodes(blocked)} ${reasonOf(blocked[0]!)!.replace(/^is/, 'are').replace(/^has/, 'have')}`
   if (blocked.length > 0)
     return `: ${listNodes(blocked.slice(0, 2).map((node) => `${node} ${reasonOf(node)}`))}`
   if (silent.some((node) => isLossy(view, id, node))) return ': the network drops messages'
   if (silent.length === 0) return ''
-  const isOnItsWay = (node: string) =>
-    isMessageInFlight(view, id, node, isPartOf(request)) ||
-    isMessageInFlight(view, node, id, isPartOf(request))
   const distant = silent.filter(isOnItsWay)
-  if (distant.length === 0 && hasFault(view, 'slowDisk', id))
-    return `: its own disk is slow, and its outgoing messages wait behind each fsync`
-  const syncing = silent.filter((node) =>
-    view.nodes.some((each) => each.id === node && each.unsyncedWrites > 0),
-  )
+  const syncing = silent.filter(isSyncing)
   if (distant.length === 0 && syncing.length > 0)
     return `: ${listNodes(syncing)} ${syncing.length === 1 ? 'is' : 'are'} still waiting for an fsync`
   return distant.length > 0

@@ -106,11 +106,18 @@ function findRules(subject: Subject, findings: readonly Finding[]): Needed | nul
     !subject.system.isSampled && recursWith(subject.blame.oracle.reruns, { restoredRules: broken }, finding)
   const least = broken.length === 0 ? null : countIfPrevented(subject, findings, { restoredRules: broken })
   if (least === null || (least > 0 && findings.every(recurs))) return null
+  if (occursWhenHealthy(subject, findings)) return null
   const countWith = (restoredRules: readonly string[]) =>
     restoredRules.length === 0 ? null : countIfPrevented(subject, findings, { restoredRules })
   const ids = minimize(broken, (rules) => isAtMost(countWith(rules) ?? Number.POSITIVE_INFINITY, least))
   const left = countWith(ids)!
   return { ids, left, hasOtherCause: left === 0 && hasOtherCause(subject, findings, { restoredRules: ids }) }
+}
+
+/** Restoring a rule shifts the timing, which can avoid a harm that needs neither the bug nor any fault. */
+function occursWhenHealthy({ blame, system }: Subject, findings: readonly Finding[]): boolean {
+  const edit = { restoredRules: blame.spec.broken, removed: blame.suspects }
+  return !system.isSampled && findings.every((each) => recursWith(blame.oracle.reruns, edit, each))
 }
 
 function hasOtherCause({ blame }: Subject, findings: readonly Finding[], edit: Edit): boolean {

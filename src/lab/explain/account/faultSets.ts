@@ -51,7 +51,7 @@ export function findFaultSet(
   if ((others.length === 0 && !isDoubtful) || others.length + unchecked.length > MAX_CANDIDATES)
     return unchecked
   const count: Counter = (removed, fromUs) => {
-    if (removed.length === 0) return countDue(run.log, findings, fromUs, untilUs)
+    if (removed.length === 0) return Math.max(0, countDue(run.log, findings, fromUs, untilUs))
     // A rerun logs nothing before it departs from the actual run.
     const forkUs = Math.min(...removed.map(({ atUs }) => atUs))
     const rerun = run.oracle.reruns.runEdited(
@@ -60,7 +60,8 @@ export function findFaultSet(
       untilUs + noticeUs(findings),
     )
     const startUs = Math.max(fromUs - 1, secondBefore(forkUs) || -1)
-    return countLike(run.log, findings, fromUs, startUs) + countDue(rerun, findings, startUs + 1, untilUs)
+    const shared = countNet(run.log, findings, fromUs, startUs)
+    return Math.max(0, shared + countDue(rerun, findings, startUs + 1, untilUs))
   }
   if (blamed !== null) return findWith(blamed, others, sumCounts(findings), count)
   // A request that a fault may have held up is not put down to chance.
@@ -78,12 +79,12 @@ function noticeUs([first]: readonly Finding[]): number {
   return first!.wait && requestHarmOf(first!) === 'slow' ? SLACK_US : 0
 }
 
-/** Like `countLike`, but includes the requests that were late by `untilUs` and were noticed only afterwards. */
+/** Like `countNet`, but includes the requests that were late by `untilUs` and were noticed only afterwards. */
 function countDue(log: FindingLog, findings: readonly Finding[], fromUs: number, untilUs: number): number {
   const unnoticed = [...log.topics.values()]
     .flatMap((series) => series.between(untilUs + 1, untilUs + noticeUs(findings)))
     .filter((each) => requestHarmOf(each) === 'slow' && (each.dueUs ?? each.seenUs) < untilUs)
-  return countLike(log, findings, fromUs, untilUs) + unnoticed.length
+  return countNet(log, findings, fromUs, untilUs) + unnoticed.length
 }
 
 /** True if such harm occurs without these faults with this seed or another. One rerun can miss a rare harm. */
@@ -147,11 +148,16 @@ export function countLike(
   fromUs: number,
   untilUs: number,
 ): number {
+  return Math.max(0, countNet(log, findings, fromUs, untilUs))
+}
+
+/** Negative if more earlier harms were undone in the period than new ones occurred. */
+function countNet(log: FindingLog, findings: readonly Finding[], fromUs: number, untilUs: number): number {
   const kindOf = (finding: Pick<Finding, 'topic'>) => requestHarmOf(finding) ?? finding.topic
   const kinds = new Set(findings.map(kindOf))
   const isLike = (finding: Pick<Finding, 'topic'>) => kinds.has(kindOf(finding))
   const undone = sumCounts(log.retractions.between(fromUs, untilUs).filter(isLike))
-  return Math.max(0, log.countAll(isLike, fromUs, untilUs) - undone)
+  return log.countAll(isLike, fromUs, untilUs) - undone
 }
 
 export function isAtMost(count: number, limit: number): boolean {

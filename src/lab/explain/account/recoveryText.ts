@@ -143,7 +143,7 @@ function describeLull(
   // Each late request but the last is answered in this period too.
   const answers = listSuccesses(log, client, harms[0]!.seenUs, harms.at(-1)!.seenUs)
   const isLull = change === STOPPED || answers.length >= harms.length
-  return isLull ? 'The fault was still in force, so these requests may only have avoided it.' : null
+  return isLull ? 'The fault was still in force at that time.' : null
 }
 
 /** The answer that confirms a recovery can come long after the harm, which must not seem to have lasted until then. */
@@ -208,8 +208,12 @@ export function isWrongAnswer(log: FindingLog, success: Success): boolean {
 }
 
 function nameWrongAnswer(log: FindingLog, success: Success): string {
-  const isStale = log.listAnomaliesAt(success).some(({ topic }) => topic.startsWith('staleReads'))
-  return isStale ? 'a stale result' : 'an anomalous result'
+  const has = (kind: string) => log.listAnomaliesAt(success).some(({ topic }) => topic.startsWith(kind))
+  return has('staleReads')
+    ? 'a stale result'
+    : has('conflictingReads')
+      ? 'conflicting values'
+      : 'a wrong result'
 }
 
 /** A client notices a repair only at its next attempt, which makes a recovery look slower than it was. */

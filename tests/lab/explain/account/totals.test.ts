@@ -140,6 +140,7 @@ test.each([
   ['a slow follower is not counted as a late request', 'kafka', 140020],
   ['a slow lock holder is not counted as a late request', 'isolation', 140060],
   ['a timeout that passes between two events counts from then', 'hashing', 140082],
+  ['a harm from before a rerun can be undone in it', 'load', 150055],
 ])('%s', async (_, system, seed) => {
   expect((await checkRun(system, seed)).wrongCauses).toEqual([])
 })
