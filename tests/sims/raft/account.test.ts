@@ -135,7 +135,7 @@ test.each([
 ])('the violation under %s says how it came about', async (rule, settings, script, mechanism) => {
   const session = open('raft', { seed: '1' })
   session.setAtStart({ settings, broken: [rule] })
-  expect(await explained(play(session, script))).toContain(mechanism)
+  expect(JSON.stringify(await play(session, script).account())).toContain(mechanism)
 })
 
 test('a minority has no split vote', async () => {

@@ -10,7 +10,7 @@ import {
   isWipe,
   lastsPast,
 } from './actions.ts'
-import { countLike, type Evidence, MAX_APART_US, MAX_CANDIDATES } from './faultSets.ts'
+import { countLike, type Evidence, listAlike, MAX_APART_US, MAX_CANDIDATES } from './faultSets.ts'
 import {
   type Finding,
   type FindingLog,
@@ -117,11 +117,4 @@ function targetRoles({ occurrences }: FindingLog, { id, interventions }: Action)
     interventions.some(({ do: each }) => !('node' in each) || each.node === node)
   const roles = occurrences.get(id)?.roles
   return roles === undefined ? null : JSON.stringify([...roles].filter(([node]) => isTarget(node)))
-}
-
-/** An action that only changes the mechanism of a harm does not enable it, so every mechanism in a rerun counts. */
-function listAlike({ system }: Evidence, log: FindingLog, findings: readonly Finding[]): readonly Finding[] {
-  if (findings[0]!.counted === undefined || system.isSampled) return findings
-  const isSameKind = ({ topic }: Finding) => topic.split(' ')[0] === findings[0]!.topic.split(' ')[0]
-  return [...log.topics.values()].flatMap(({ items }) => items.slice(0, 1)).filter(isSameKind)
 }

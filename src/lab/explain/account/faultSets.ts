@@ -50,20 +50,15 @@ export function findFaultSet(
   )
   if ((others.length === 0 && !isDoubtful) || others.length + unchecked.length > MAX_CANDIDATES)
     return unchecked
-  const count: Counter = (removed, fromUs) => {
-    if (removed.length === 0) return Math.max(0, countDue(run.log, findings, fromUs, untilUs))
-    // A rerun logs nothing before it departs from the actual run.
-    const forkUs = Math.min(...removed.map(({ atUs }) => atUs))
-    const rerun = run.oracle.reruns.runEdited(
-      { removed },
-      detailOf(findings[0]!),
-      untilUs + noticeUs(findings),
-    )
-    const startUs = Math.max(fromUs - 1, secondBefore(forkUs) || -1)
-    const shared = countNet(run.log, findings, fromUs, startUs)
-    return Math.max(0, shared + countDue(rerun, findings, startUs + 1, untilUs))
+  const count = createCounter(run, findings, untilUs, () => findings)
+  if (blamed !== null) {
+    const own = sumCounts(findings)
+    const causes = findWith(blamed, others, own, count)
+    // A harm that comes back through another mechanism has not been prevented.
+    const countKind = createCounter(run, findings, untilUs, (log) => listAlike(run, log, findings))
+    const wider = countKind(causes, 0) < countKind([], 0) ? [] : findWith(blamed, others, own, countKind)
+    return causes.length > 0 && wider.length > 0 ? wider : causes
   }
-  if (blamed !== null) return findWith(blamed, others, sumCounts(findings), count)
   // A request that a fault may have held up is not put down to chance.
   const metFault = (each: Finding) =>
     !isUnhindered(run.log, others, each) &&
@@ -72,6 +67,38 @@ export function findFaultSet(
     )
   if (count(others, 0) > 0 || (!findings.every(metFault) && happensByChance(run, others, findings))) return []
   return minimize(others, (kept) => count(kept, 0) === 0)
+}
+
+/** `listCounted` returns findings with the topics to count in a log. */
+function createCounter(
+  { log, oracle }: Evidence,
+  findings: readonly Finding[],
+  untilUs: number,
+  listCounted: (log: FindingLog) => readonly Finding[],
+): Counter {
+  return (removed, fromUs) => {
+    if (removed.length === 0) return Math.max(0, countDue(log, listCounted(log), fromUs, untilUs))
+    // A rerun logs nothing before it departs from the actual run.
+    const forkUs = Math.min(...removed.map(({ atUs }) => atUs))
+    const rerun = oracle.reruns.runEdited({ removed }, detailOf(findings[0]!), untilUs + noticeUs(findings))
+    const startUs = Math.max(fromUs - 1, secondBefore(forkUs) || -1)
+    const counted = [...listCounted(log), ...listCounted(rerun)]
+    return Math.max(
+      0,
+      countNet(log, counted, fromUs, startUs) + countDue(rerun, counted, startUs + 1, untilUs),
+    )
+  }
+}
+
+/** Lists one finding for each mechanism that this kind of harm has in a log. */
+export function listAlike(
+  { system }: Evidence,
+  log: FindingLog,
+  findings: readonly Finding[],
+): readonly Finding[] {
+  if (findings[0]!.counted === undefined || system.isSampled) return findings
+  const isSameKind = ({ topic }: Finding) => topic.split(' ')[0] === findings[0]!.topic.split(' ')[0]
+  return [...log.topics.values()].flatMap(({ items }) => items.slice(0, 1)).filter(isSameKind)
 }
 
 /** A request's timeout can pass between two events, and is then noticed up to about this much later. */

@@ -2,7 +2,7 @@
 // mechanism mentions, or whose own event it is. Any other harm stays under the action that `Blame` chose, unless the
 // reruns of its whole line clear that action.
 
-import { type Action, isDegradation, isRepair } from './actions.ts'
+import { type Action, isDegradation, isRepair, lastsPast } from './actions.ts'
 import { type Blame, NO_FAULT, UNTRACED } from './blame.ts'
 import { listCitedFaults } from './citedFaults.ts'
 import { type Enabler, findEnablers } from './enablers.ts'
@@ -94,7 +94,10 @@ function findFaults(
   const blamed = actions.find(({ id }) => id === source) ?? null
   // The outcome does not count long waits or temporary harms, so there are no totals to compare between reruns.
   if (!line.count) return blamed === null ? [] : [blamed]
-  const isDoubtful = findings.every((each) => isConfirmed.get(each) === false)
+  // A fault that has ended, and that the mechanism does not mention, may only have shifted the timing.
+  const isUnrelated = (each: Finding) =>
+    blamed !== null && isSafetyHarm(each) && !isConfirmed.has(each) && !lastsPast(blamed, each.seenUs)
+  const isDoubtful = findings.every((each) => isConfirmed.get(each) === false || isUnrelated(each))
   return source === UNTRACED ? null : findFaultSet(blame, actions, blamed, findings, isDoubtful)
 }
 

@@ -141,6 +141,8 @@ test.each([
   ['a slow lock holder is not counted as a late request', 'isolation', 140060],
   ['a timeout that passes between two events counts from then', 'hashing', 140082],
   ['a harm from before a rerun can be undone in it', 'load', 150055],
+  ['a lone fault that has ended is checked too', 'isolation', 160052],
+  ['a harm that returns through another mechanism is not prevented', 'kafka', 160011],
 ])('%s', async (_, system, seed) => {
   expect((await checkRun(system, seed)).wrongCauses).toEqual([])
 })
