@@ -23,15 +23,14 @@ import {
   listShards,
   managerOf,
 } from '../database/status.ts'
-import { awaitedHopsOf } from '../ledger/design.ts'
 import { lengthOf } from '../parts/fifo.ts'
-import { hopsOfAllVisits } from '../parts/hops.ts'
 import { activeJobCount } from '../parts/jobs.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
 import { isServer } from '../parts/roles.ts'
 import { explainBroker } from '../stream/outages.ts'
 import type { LoadSystem, NodeView } from '../system.ts'
 import { BURST_US, explainMisses, explainResends, hasDiscarded, isHeld } from './arrivals.ts'
+import { describeSlowOnwardLink, findFirstHop, type Hop, listHops, MAX_HOPS } from './openCalls.ts'
 import { explainReadRouting } from './readRouting.ts'
 
 export type View = AccountView<LoadSystem>
@@ -43,23 +42,10 @@ export const OVERLOAD = 'requests arrived faster than it could serve them'
 const DROPPED = 'the network dropped a call or its reply'
 /** A queue may drain a little while its rejection travels to the user. */
 const NEARLY_FULL = 0.7
-/** A request that times out is among the oldest open calls, so the search for it stops early. */
-const MAX_SCANNED = 100
-const MAX_HOPS = 12
 /** A primary renews its lease within this time after its link has healed. */
 const RENEWAL_US = 200_000
 /** A healthy system answers nearly every request within this time. */
 const OVERDUE_US = 100_000
-
-interface Hop {
-  readonly caller: NodeId
-  readonly server: NodeView
-  readonly sentUs: number
-  readonly isParked: boolean
-  readonly request: number
-  /** Set if the call goes to the origin because the caller gave up on a cache. */
-  readonly isBypass?: boolean
-}
 
 export function findNode({ nodes }: View, id: NodeId): NodeView {
   return nodes.find((node) => node.id === id)!
@@ -98,7 +84,7 @@ export function explainTimeout(view: View, users: NodeView, request: number, wai
       own === undefined
         ? explainLastHop(view, hop, open)
         : explainUnreachable(keepOlder(view, midpointOf(view, hop)), hop)
-    if (clause !== null) return clause
+    if (clause !== null) return clause + describeSlowOnwardLink(view, server, request, flow)
     if (next.length === 0) return slowHop ?? explainNetwork(view, hop, sinceUs)
     hop = own ?? next[0]
   }
@@ -180,43 +166,6 @@ function explainLateBypass(open: readonly Hop[], request: number): string | null
 
 function describeSlow(caller: NodeId, server: NodeId): string {
   return `${caller} waited for ${server}, which was running slowly`
-}
-
-/** The users' call has just been closed, so this finds the server that holds the request or the users' oldest call. */
-function findFirstHop(
-  view: View,
-  users: NodeView,
-  request: number,
-  flow: number,
-  sentUs: number,
-): Hop | undefined {
-  const targets = awaitedHopsOf(users, flow).flatMap(({ to }) => to)
-  const servers = view.nodes.filter(({ id }) => targets.includes(id))
-  const holds = (node: NodeView) => listHops(view, node).some((each) => each.request === request)
-  const server =
-    servers.length === 1 ? servers[0] : (servers.find(holds) ?? listHops(view, users, flow)[0]?.server)
-  return server && { caller: users.id, server, sentUs, isParked: false, request }
-}
-
-/** Lists the node's oldest open calls on the connections that the flow waits for, oldest first. */
-function listHops({ nodes }: View, node: NodeView, flow = NO_FLOW): readonly Hop[] {
-  const { memory, id: caller } = node
-  if (memory === null || !('tries' in memory)) return []
-  const hops: Hop[] = []
-  const awaited = hopsOfAllVisits(node, flow).filter((hop) => hop.asyncMode === undefined)
-  for (const call of new Set(awaited.map((hop) => hop.call))) {
-    const { box, first } = memory.calls[call]!
-    const { to, onlyIfDown = 0 } = boxPlan(node).calls[box]!
-    const isBypass = onlyIfDown !== 0
-    const servers = to.map((id) => nodes.find((each) => each.id === id)!)
-    for (let at = first, count = 0; at >= 0 && count < MAX_SCANNED; count++) {
-      const { server, sentUs, isParked, job, after } = memory.tries.list[at]!
-      const request = memory.jobs.list[job]!.n
-      hops.push({ caller, server: servers[server]!, sentUs, isParked, request, isBypass })
-      at = after
-    }
-  }
-  return hops.sort((a, b) => a.sentUs - b.sentUs)
 }
 
 /** Returns how long the node's call for this request has waited, or 0 if it is not among the oldest. */

@@ -54,7 +54,7 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
       const text = explainStaleRead(read, miss, view)
       return (
         text &&
-        `${text}${describeHarmlessMiss(view.history[read.operation]!.result, miss.missed)}${describeOutrankedMiss(miss, view)}`
+        `${text}${describeHarmlessMiss(view.history[read.operation]!.result, miss.missed) || describeReversedMiss(miss, view)}${describeOutrankedMiss(miss, view)}`
       )
     }
     if (each.kind === 'conflict' && topic === 'conflictingReads') return explainConflict(each, view)
@@ -228,6 +228,16 @@ export function findRegion(client: NodeId, { nodes }: View): NodeId | undefined 
 function describeHarmlessMiss(cart: unknown, { key, op, arg }: Write): string {
   if (key !== CART || !Array.isArray(cart) || cart.includes(arg) !== (op === 'add')) return ''
   return ` The read counts as stale, although its cart ${op === 'add' ? 'already had' : 'had no'} ${arg}.`
+}
+
+/** Returns a sentence, with a leading space, if the region had a later, opposite update of the same item. */
+function describeReversedMiss({ missed, seen }: EvidenceOf<'stale'>, view: View): string {
+  const later = writesIn(view).findLast(
+    (write) => write.key === CART && write.arg === missed.arg && hasSeen(seen, write),
+  )
+  return later && later.op !== missed.op && later.id > missed.id
+    ? ` The read counts as stale because it missed an acknowledged write, although the later ${nameOf(later)} made that write irrelevant.`
+    : ''
 }
 
 /** Returns a sentence, with a leading space, if last write wins would have discarded the missed write anyway. */

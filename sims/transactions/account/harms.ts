@@ -16,9 +16,10 @@ import {
 import { initialMoney } from '../observer/liveness.ts'
 import { totalMoney } from '../observer/sagas.ts'
 import { hasSplitOutcome, requestOf } from '../observer/truth.ts'
-import { accountName, isAccount } from '../protocol/requests.ts'
+import { isAccount } from '../protocol/requests.ts'
 import { isSagaIn } from '../protocol/state.ts'
 import type { TransactionsSystem } from '../system.ts'
+import { explainAudit, sumInitial } from './audits.ts'
 import { explainPartial, explainRepeatedSteps } from './imbalance.ts'
 import { type IsSubject, matchSubjects } from './subjects.ts'
 import {
@@ -68,11 +69,6 @@ function describeSettledCheck({ nodes, truth }: View): string {
   const surplus = totalMoney(nodes) - initialMoney(truth)
   const error = `The $${Math.abs(surplus)} had been ${surplus > 0 ? 'created' : 'lost'} earlier`
   return `${error}: this check waits until the system is idle and has had time to recover. Unlike an audit, it also counts unused accounts and prepaid cards.`
-}
-
-function sumInitial({ truth, settings }: View): number {
-  const accounts = Array.from({ length: settings.workloadKeys }, (_, i) => accountName(i))
-  return accounts.reduce((sum, key) => sum + (truth.initial[key] ?? 0), 0)
 }
 
 function explainCause(topic: string, row: number, view: View, all: readonly Write[]): string | null {
@@ -216,36 +212,6 @@ function explainAbort(view: View, site: NodeId, tx: string, row: number): string
   return broken?.abortsAfterYes
     ? ` ${site} had timed out after its yes vote, and did not wait for the decision.`
     : ''
-}
-
-/** Explains a wrong total by the sagas that were partially applied while the audit ran. */
-function explainAudit(view: View, writes: readonly Write[], row: number): string | null {
-  const audit = view.history.find(({ f, completedRow }) => f === 'audit' && completedRow === row)
-  if (audit === undefined) return null
-  const error = Number(audit.result) - sumInitial(view)
-  const concurrent = writes.filter((write) => write.row > audit.invokedRow)
-  const others = listTransactions(concurrent)
-  const settled = writes.filter(({ tx }) => !others.includes(tx))
-  const lasting = explainPartial(settled, error)
-  if (lasting !== null) return lasting
-  const suspects = listTransactions(
-    concurrent.filter((write) => Math.abs(sumDeltas([write], isAccount)) === Math.abs(error)),
-  )
-  const repeated = explainRepeatedSteps(writes.filter((each) => others.includes(each.tx) && hasChanges(each)))
-  if (repeated === null && suspects.length === 1)
-    return `The audit read the accounts while ${suspects[0]} was moving $${Math.abs(error)}, and saw only one side of that transfer.`
-  const final = explainPartial(writes, error)
-  if (repeated !== null && final !== null) return final
-  const initial = explainPartial(
-    writes.filter((write) => write.row <= audit.invokedRow),
-    error,
-  )
-  if (initial !== null && repeated === null)
-    return `When the audit began, ${initial.replace(/^Step/, 'step')}`
-  const overlap = `The audit read the accounts at different times, while ${listNodes(others)} changed them${concurrent.some(({ step }) => step !== null) ? ': sagas have no isolation' : ''}.`
-  const share = explainRepeatedSteps(writes.filter(hasChanges)) ?? explainPartial(settled, null)
-  const rest = share === null ? '' : ` That was not the only cause. ${share}`
-  return final ?? (others.length === 0 ? null : overlap + rest)
 }
 
 /** A suffix for the result of a saga, if one of its steps changed a value more than once. */

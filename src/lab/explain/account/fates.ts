@@ -78,7 +78,7 @@ function describeResolved(
   const line = {
     text: `${nameOf(first!)} ${clause}`,
     ...(last && {
-      mechanism: `The same goes for ${listNodes(alike.map(nameOf))}${last.row > row ? `, by ${milliseconds(last.atUs)} ms` : ''}.`,
+      mechanism: `The same goes for ${listNodes(alike.map(nameOf))}${last.row > row ? ` (certain by ${milliseconds(last.atUs)} ms)` : ''}.`,
     }),
     tone: 'event',
     topic: 'fate',

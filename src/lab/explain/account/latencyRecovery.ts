@@ -124,7 +124,7 @@ function describeWindow(
   const other = shown.map((_, i) => `${milliseconds(otherUs[i]!)} ms`).join(' and ')
   const recovered = knownUs > untilUs ? 'The slowdown was already over' : 'Latency had recovered'
   // The rerun may be just as overloaded, for a reason of its own.
-  const text = `${hasFailures && system.isSampled ? 'Requests were still failing, at a latency close to a rerun’s' : recovered}: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${actual}, against ${other} without the ${faults.length > 1 ? 'faults' : 'fault'} at ${formatTimes(faults)}`
+  const text = `${hasFailures && system.isSampled ? 'Latency was close to a rerun’s, although some requests failed in this period' : recovered}: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${actual}, against ${other} without the ${faults.length > 1 ? 'faults' : 'fault'} at ${formatTimes(faults)}`
   const tick = log.ticks.between(knownUs, knownUs)[0] ?? log.tickAt(knownUs)!
   return { text, tone: 'event', topic: 'aftermath', ...placeOfCheck(tick) }
 }

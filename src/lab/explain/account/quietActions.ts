@@ -243,7 +243,7 @@ function describeUnblocked({ log, spec }: Blame, repair: Action, lastUs: number)
     .filter(({ row }) => row >= log.occurrences.get(repair.id)!.row)
   if (!isRepair(repair) || before.length === 0 || after.some(({ stuck }) => stuck.length > 0)) return null
   // The next obstacle may show only at the next request, so this does not claim that the system works.
-  return `Resolved: ${lowerFirst(before[0]!, spec.nodes)}`
+  return `This removed the cause of an earlier problem: ${lowerFirst(before[0]!, spec.nodes)}`
 }
 
 /** Names a request that was pending at a repair and failed all the same, as a further sentence. May be empty. */

@@ -266,8 +266,10 @@ export class Replay {
     // An idle world's clock stays at its latest event, so override `nowUs` with the tick time.
     const view: World = Object.assign(this.view, world, { nowUs: seenUs })
     const conditions = (hasBooted && this.system.words.conditions?.(view)) || []
+    // A state between two actions of the same instant delays nothing.
+    const isMomentary = isAction && world.interventionUs === seenUs
     for (const condition of conditions)
-      if (condition.tone !== 'safe')
+      if (condition.tone === 'stuck' || (condition.tone === 'event' && !isMomentary))
         log.add(this.bySubject({ isCondition: true, ...condition, ...place, ...due }))
     const textsOf = (tone: string) => conditions.filter((each) => each.tone === tone).map(({ text }) => text)
     if (this.plan.explainsWaits) this.requests.sample(view)

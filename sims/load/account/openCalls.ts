@@ -1,0 +1,75 @@
+// Follows a request through the calls that are still open.
+
+import { boxPlan } from '../../../src/design/plan.ts'
+import { type AccountView, meanRoundTripUs, type NodeId } from '../../../src/kit/index.ts'
+import { awaitedHopsOf } from '../ledger/design.ts'
+import { hopsOfAllVisits } from '../parts/hops.ts'
+import { NO_FLOW } from '../parts/requestMetadata.ts'
+import type { LoadSystem, NodeView } from '../system.ts'
+
+type View = AccountView<LoadSystem>
+
+/** A request that times out is among the oldest open calls, so the search for it stops early. */
+const MAX_SCANNED = 100
+export const MAX_HOPS = 12
+const MIN_SLOW_ROUND_TRIP_US = 100_000
+
+export interface Hop {
+  readonly caller: NodeId
+  readonly server: NodeView
+  readonly sentUs: number
+  readonly isParked: boolean
+  readonly request: number
+  /** Set if the call goes to the origin because the caller gave up on a cache. */
+  readonly isBypass?: boolean
+}
+
+/** The users' call has just been closed, so this finds the server that holds the request or the users' oldest call. */
+export function findFirstHop(
+  view: View,
+  users: NodeView,
+  request: number,
+  flow: number,
+  sentUs: number,
+): Hop | undefined {
+  const targets = awaitedHopsOf(users, flow).flatMap(({ to }) => to)
+  const servers = view.nodes.filter(({ id }) => targets.includes(id))
+  const holds = (node: NodeView) => listHops(view, node).some((each) => each.request === request)
+  const server =
+    servers.length === 1 ? servers[0] : (servers.find(holds) ?? listHops(view, users, flow)[0]?.server)
+  return server && { caller: users.id, server, sentUs, isParked: false, request }
+}
+
+/** Lists the node's oldest open calls on the connections that the flow waits for, oldest first. */
+export function listHops({ nodes }: View, node: NodeView, flow = NO_FLOW): readonly Hop[] {
+  const { memory, id: caller } = node
+  if (memory === null || !('tries' in memory)) return []
+  const hops: Hop[] = []
+  const awaited = hopsOfAllVisits(node, flow).filter((hop) => hop.asyncMode === undefined)
+  for (const call of new Set(awaited.map((hop) => hop.call))) {
+    const { box, first } = memory.calls[call]!
+    const { to, onlyIfDown = 0 } = boxPlan(node).calls[box]!
+    const isBypass = onlyIfDown !== 0
+    const servers = to.map((id) => nodes.find((each) => each.id === id)!)
+    for (let at = first, count = 0; at >= 0 && count < MAX_SCANNED; count++) {
+      const { server, sentUs, isParked, job, after } = memory.tries.list[at]!
+      const request = memory.jobs.list[job]!.n
+      hops.push({ caller, server: servers[server]!, sentUs, isParked, request, isBypass })
+      at = after
+    }
+  }
+  return hops.sort((a, b) => a.sentUs - b.sentUs)
+}
+
+/** A suffix for a request that `server` passed on late, and that was then held up by a slow link too. May be empty. */
+export function describeSlowOnwardLink(view: View, server: NodeView, request: number, flow: number): string {
+  if (!view.faults.some(({ command }) => command.kind === 'latency')) return ''
+  for (let node = server, depth = 0; depth < MAX_HOPS; depth++) {
+    const hop = listHops(view, node, flow).find((each) => each.request === request)
+    if (hop === undefined) break
+    if (!hop.isParked && meanRoundTripUs(view, node.id, hop.server.id) >= MIN_SLOW_ROUND_TRIP_US)
+      return `. The rest of the time ran out on the slow link between ${node.id} and ${hop.server.id}`
+    node = hop.server
+  }
+  return ''
+}
