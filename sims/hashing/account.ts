@@ -8,6 +8,7 @@ import {
   describeAbsent,
   formatThousands,
   haltedStatusOf,
+  isCut,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -68,7 +69,7 @@ export const account: AccountWords<HashingSystem> = {
       const change = hasAskedToLeave(view, node) ? 'leave' : isRejoining(view, node) ? 'rejoin' : 'join'
       return {
         topic: `wishes ${node}`,
-        text: `${node} asked to ${change}, but had to wait for the directory, which was ${unavailabilityReason(view, directory)}`,
+        text: `${node} asked to ${change}, but had to wait for the directory, which was ${unavailabilityReason(view, directory, node)}`,
       }
     },
     keepsIn({ member, copies }, node, view) {
@@ -191,6 +192,17 @@ function checkFaults(view: View): readonly Condition[] {
     const awaited = isCutOff || haltedStatusOf(view, directory.id) !== null ? [directory.id] : needed
     if (awaited.length === 0) return checkTransfers(view, map)
     if (haltedStatusOf(view, directory.id) === null && haveAllConfirmed(view, map)) return []
+    if (
+      isCutOff &&
+      members.every(({ id }) => isCut(view, directory.id, id)) &&
+      nodesRunning(view.nodes, 'store').every(({ disk }) => (disk.view?.epoch ?? 0) < map.epoch)
+    )
+      return [
+        stuck(
+          'rebalancing',
+          `Rebalancing [cannot|could not] start: ${directory.id} [is|was] cut off, and no node [has|had] received its new map`,
+        ),
+      ]
     const text = `Rebalancing [waits|waited] for ${describeAbsent(view, awaited)}: ${explainAwaited(map, awaited, directory.id)}`
     const detour = view.settings.meanwhile === 'forward' &&
       !hasCaches(view) && {

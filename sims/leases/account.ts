@@ -11,6 +11,7 @@ import {
   haltedStatusOf,
   hasFault,
   isCut,
+  meanLatencyUs,
   milliseconds,
   type NodeId,
   nodesRunning,
@@ -81,11 +82,14 @@ export const account: AccountWords<LeasesSystem> = {
       const isTakeover = previous?.end === 'ranOut' && previous.worker !== node
       return isTakeover ? { topic: 'takeover', text: `${node} took over the lock with token ${token}` } : null
     },
-    renews({ worker }, _, view) {
+    renews({ worker }, node, view) {
       const storage = nodesRunning(view.nodes, 'storage')[0]!.id
       if (haltedStatusOf(view, worker) !== null || canTalk(view, worker, storage)) return null
+      // A renewal that was already on its way owes nothing to the fault.
+      const sentUs = view.nowUs - (meanLatencyUs(view, worker, node) || view.settings.latencyMaxUs)
+      if (canTalk(faultsDuring(view, sentUs), worker, storage)) return null
       return {
-        text: `${worker} renewed its lease although it got no reply from the storage, so the lock stayed taken`,
+        text: `${worker} renewed its lease although it could not reach the storage, so the lock stayed taken`,
       }
     },
     stores: (_, __, view) => describeStaleWrite(view),

@@ -65,6 +65,8 @@ export const account: AccountWords<System> = {
       isRepeatImportant: true,
     }),
     elected: ({ ballot }, node, view) => ({
+      // A healthy run has the first election too, which must not hide a takeover.
+      topic: ballot === 1 ? 'firstElected' : 'elected',
       text: `${node} became the leader with ballot ${ballot}`,
       repeats: (count) =>
         count === 1

@@ -59,9 +59,14 @@ export function explainUnavailability(
     const silent = [...new Set([...group.members, ...change.joining])].filter(
       (id) => change.fenced[id] === undefined,
     )
-    const wait = describeSilence(view, manager.id, silent, tense)
+    // The manager also fences removed replicas, and waits out the lease of any that does not answer.
+    const removed = nodesRunning(view.nodes, 'replica').flatMap(({ id }) =>
+      change.fenced[id] === undefined ? id : [],
+    )
+    const wait = describeSilence(view, manager.id, silent.length > 0 ? silent : removed, tense)
+    const lease = wait && silent.length === 0 ? ', which might still hold a lease' : ''
     const purpose = change.joining.length === 0 ? '' : ` to add ${change.joining.join(' and ')}`
-    return `${manager.id} ${tense === 'past' ? 'had' : 'has'} fenced the group for ${change.why === 'byHand' ? 'the requested promotion' : `a reconfiguration${purpose}`}${wait}`
+    return `${manager.id} ${tense === 'past' ? 'had' : 'has'} fenced the group for ${change.why === 'byHand' ? 'the requested promotion' : `a reconfiguration${purpose}`}${wait}${lease}`
   }
   if (manager.disk.pending !== null) {
     const others = manager.disk.pending.members.filter((id) => id !== server)

@@ -31,8 +31,7 @@ export function explainAudit(view: View, writes: readonly Write[], row: number):
   if (repeated === null && suspects.length === 1)
     return `The audit read the accounts while ${suspects[0]} was moving $${Math.abs(error)}, and saw only one side of that transfer.`
   const seen = repeated === null && explainPartial(listSeen(view, audit.id, writes), error)
-  if (seen)
-    return `In the balances that the audit read, ${seen.replace(/^Step/, 'step')} Sagas have no isolation.`
+  if (seen) return `In the balances that the audit read, ${seen.replace(/^Step/, 'step')}`
   const final = explainPartial(writes, error)
   if (repeated !== null && final !== null) return final
   const initial = explainPartial(

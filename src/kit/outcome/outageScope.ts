@@ -3,6 +3,7 @@
 import type { Operation, WorldView } from '../../engine/observer.ts'
 import type { RunOutcome } from './outcome.ts'
 import { type IsAnswer, requestStatus } from './requests.ts'
+import { measureTraffic } from './traffic.ts'
 
 /** A request that succeeds in time counts as held up if it waits through this share of the outage. */
 const MIN_WAIT_SHARE = 1 / 3
@@ -24,5 +25,9 @@ export function findOutageScope(
   }
   const clients = [...new Set(history.filter(isHeldUp).map(({ client }) => client))].sort()
   const isPartial = clients.length > 0 && history.some(({ client }) => !clients.includes(client))
-  return isPartial ? { longestOutageClients: clients } : {}
+  const measure = (client: string) => {
+    const own = history.filter((each) => each.client === client)
+    return { client, longestOutageMs: measureTraffic(own, nowUs, timeoutUs, isAnswer).longestOutageUs / 1000 }
+  }
+  return isPartial ? { longestOutageClients: clients.map(measure) } : {}
 }

@@ -19,8 +19,8 @@ export interface RunOutcome {
   readonly longestOutageMs: number | null
   /** When the longest outage began. Omitted if there was none, and under load. */
   readonly longestOutageAtMs?: number
-  /** The clients that this outage held up, if the others were mostly idle. */
-  readonly longestOutageClients?: readonly string[]
+  /** The clients that this outage held up, if the others were mostly idle, each with its own longest outage. */
+  readonly longestOutageClients?: readonly { readonly client: string; readonly longestOutageMs: number }[]
   /** Latency percentiles cover successful requests only, so read them together with `errorRate`. */
   readonly p50Ms: number | null
   readonly p99Ms: number | null

@@ -57,10 +57,14 @@ export function describeService(outcome: RunOutcome): string {
   ].join(', ')
 }
 
-function describeOutageScope({ longestOutageClients: clients }: RunOutcome): string {
-  return clients
-    ? `no client was served: requests from ${joinWithAnd(clients)} waited or failed, and any other client was mostly idle`
-    : 'requests waited or failed and none succeeded'
+function describeOutageScope({ longestOutageClients: clients, longestOutageMs }: RunOutcome): string {
+  if (clients === undefined) return 'requests waited or failed and none succeeded'
+  const longer = clients
+    .filter((each) => each.longestOutageMs > longestOutageMs!)
+    .map(
+      (each) => `; ${each.client}’s own longest outage was ${milliseconds(each.longestOutageMs * 1000)} ms`,
+    )
+  return `requests from ${joinWithAnd(clients.map(({ client }) => client))} waited or failed, and any other client was mostly idle${longer.join('')}`
 }
 
 export const SUCCEEDED_TITLE = 'requests succeeded'

@@ -134,7 +134,7 @@ function describeFreshReads(
     return next && reads[0]!.atUs > repair.atUs && !isWrongAnswer(log, next) ? next : []
   })
   return fresh.map(({ client, row, atUs }) => {
-    const text = `${client} read up-to-date data again${atUs - repair.atUs > SECOND_US ? ' (it had not read that data since this action)' : ''}`
+    const text = `${client} read up-to-date data again`
     return { text, tone: 'event', topic: 'aftermath', isState: true, row, atUs }
   })
 }

@@ -4,7 +4,7 @@
 import type { Condition } from '../../../kit/account/words.ts'
 import { STALL_MARGIN_US } from '../../../kit/outcome/stalls.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
-import { type Action, isDegradation, isEndedBy, isRandomFault, isRepair } from './actions.ts'
+import { type Action, isDegradation, isEndedBy, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Horizon, Ranked } from './consequences.ts'
 import {
@@ -16,7 +16,6 @@ import {
   isStallOnly,
   listComparable,
   listSuccesses,
-  MIN_CALM_US,
   wasSpared,
 } from './episodes.ts'
 import {
@@ -27,8 +26,6 @@ import {
   type Success,
   TICK_US,
 } from './findings.ts'
-import { findDelayBy } from './heldUp.ts'
-import { TOLERANCE_US } from './oracle.ts'
 import { listOutages } from './outages.ts'
 import type { Consequence } from './picture.ts'
 import {
@@ -40,6 +37,7 @@ import {
   RECOVERY,
   type Recovery,
 } from './recoveryText.ts'
+import { findRelief, isWorkedAround } from './relief.ts'
 import { SECOND_US } from './replay.ts'
 
 /** A gap between two successful requests counts as a complete outage if it lasts at least this long. */
@@ -275,7 +273,11 @@ function findRecovery(
     listSuccesses(log, client, harms[0]!.seenUs, lastHarmUs - 1).some((each) => !isOfOtherKind(harms, each))
   const maxLatencyUs = wasServed && isStallOnly(episode) ? STALL_MARGIN_US : Number.POSITIVE_INFINITY
   const lateRow = wasServed ? harms.reduce((last, { wait }) => Math.max(last, wait?.endRow ?? -1), -1) : -1
-  const successes = listComparable(log, episode, fromUs, lastUs)
+  // A timely request that was sent before the relief may not have needed it.
+  const sinceUs = (wasServed && findRelief(actions, episode, lastUs)?.atUs) || 0
+  const successes = listComparable(log, episode, fromUs, lastUs).filter(
+    (each) => each.atUs - each.latencyUs >= sinceUs,
+  )
   const isNormal = ({ row, seenUs, latencyUs }: Success) =>
     row > lateRow && latencyUs < maxLatencyUs && !isBlocked(seenUs)
   return successes.find(
@@ -306,35 +308,6 @@ function findEndUs(
   const isAlike = (first: Finding) =>
     first.node === client && harms.some(({ topic }) => topic === first.topic)
   return oracle.logWithout(next, untilUs).countAll(isAlike, next.atUs, untilUs) > 0 ? next.atUs : 0
-}
-
-/** True if a steady slowdown stopped harming anyone well before its end, as when the slow replica is removed. */
-function isWorkedAround(log: FindingLog, { cause, harms }: Episode, lastUs: number): boolean {
-  const fromUs = harms.at(-1)!.seenUs
-  const untilUs = Math.min(lastUs, cause.untilUs)
-  if (isRandomFault(cause) || untilUs - fromUs < MIN_CALM_US) return false
-  if (log.successes.between(untilUs - MIN_CALM_US, untilUs).some(({ wait }) => findDelayBy(cause, wait)))
-    return false
-  // A request that is sent after the repair can suffer from the repair itself, as when the replica rejoins.
-  return [...log.topics.values()]
-    .flatMap((series) => series.between(untilUs - MIN_CALM_US, Math.min(lastUs, untilUs + SECOND_US)))
-    .every((each) => requestHarmOf(each) === null || (each.wait?.request.invokedUs ?? 0) > untilUs)
-}
-
-/** The repair of another fault at which a slowdown or random loss stopped harming a client for good. */
-function findRelief(
-  actions: readonly Action[],
-  { cause, client, harms }: Episode,
-  lastUs: number,
-): Action | undefined {
-  if (client === undefined || !isDegradation(cause)) return undefined
-  const { wait, seenUs } = harms.at(-1)!
-  const isAtLastHarm = ({ atUs }: Action) =>
-    (wait?.request.invokedUs ?? seenUs) <= atUs && atUs <= seenUs + TOLERANCE_US
-  const relief = actions.filter(isRepair).find(isAtLastHarm)
-  // Until the repair, the other fault may have hidden this one's harm.
-  const hasLasted = Math.min(lastUs, cause.untilUs) - Math.max(seenUs, relief?.atUs ?? 0) > TOLERANCE_US
-  return hasLasted ? relief : undefined
 }
 
 /** True if something still blocks requests after `us`, unless it concerns only other clients. */

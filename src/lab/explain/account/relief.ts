@@ -1,0 +1,37 @@
+// Finds out whether a slowdown or random loss stopped harming clients before it was repaired.
+
+import { type Action, isDegradation, isRandomFault, isRepair } from './actions.ts'
+import { type Episode, MIN_CALM_US } from './episodes.ts'
+import { type FindingLog, requestHarmOf } from './findings.ts'
+import { findDelayBy } from './heldUp.ts'
+import { TOLERANCE_US } from './oracle.ts'
+import { SECOND_US } from './replay.ts'
+
+/** True if a steady slowdown stopped harming anyone well before its end, as when the slow replica is removed. */
+export function isWorkedAround(log: FindingLog, { cause, harms }: Episode, lastUs: number): boolean {
+  const fromUs = harms.at(-1)!.seenUs
+  const untilUs = Math.min(lastUs, cause.untilUs)
+  if (isRandomFault(cause) || untilUs - fromUs < MIN_CALM_US) return false
+  if (log.successes.between(untilUs - MIN_CALM_US, untilUs).some(({ wait }) => findDelayBy(cause, wait)))
+    return false
+  // A request that is sent after the repair can suffer from the repair itself, as when the replica rejoins.
+  return [...log.topics.values()]
+    .flatMap((series) => series.between(untilUs - MIN_CALM_US, Math.min(lastUs, untilUs + SECOND_US)))
+    .every((each) => requestHarmOf(each) === null || (each.wait?.request.invokedUs ?? 0) > untilUs)
+}
+
+/** The repair of another fault at which a slowdown or random loss stopped harming a client for good. */
+export function findRelief(
+  actions: readonly Action[],
+  { cause, client, harms }: Episode,
+  lastUs: number,
+): Action | undefined {
+  if (client === undefined || !isDegradation(cause)) return undefined
+  const { wait, seenUs } = harms.at(-1)!
+  const isAtLastHarm = ({ atUs }: Action) =>
+    (wait?.request.invokedUs ?? seenUs) <= atUs && atUs <= seenUs + TOLERANCE_US
+  const relief = actions.filter(isRepair).find(isAtLastHarm)
+  // Until the repair, the other fault may have hidden this one's harm.
+  const hasLasted = Math.min(lastUs, cause.untilUs) - Math.max(seenUs, relief?.atUs ?? 0) > TOLERANCE_US
+  return hasLasted ? relief : undefined
+}
