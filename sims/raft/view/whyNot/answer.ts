@@ -250,7 +250,9 @@ function writeAt(scene: Scene, server: Server, { memory }: Request): Finding | n
   const index = compactedIndex(disk) + disk.log.findLastIndex(isMine) + 1
   if (index === compactedIndex(disk)) return null
   const entry = entryAt(disk, index)
-  const what = entry.op === 'register' ? 'registration' : 'write'
+  const firstIndex = compactedIndex(disk) + disk.log.findIndex(isMine) + 1
+  const isCopy = firstIndex < index && firstIndex <= server.memory.commitIndex
+  const what = entry.op === 'register' ? 'registration' : isCopy ? 'retry’s duplicate' : 'write'
   const other = scene.committed[index - 1]?.entry
   if (other !== undefined && !isSameEntry(entry, other))
     return makeFinding(
