@@ -5,7 +5,6 @@ import type { Command, CommandKind, Links } from '../../../engine/intervention.t
 import { hasLinkBetween } from '../../../kit/explain/delivery.ts'
 
 interface Mention {
-  readonly kind: CommandKind
   /** The nodes that the term describes. Empty if it refers to them indirectly, as in "which was down". */
   readonly subjects: readonly string[]
   /** Both ends of the link, if the term names them. */
@@ -41,8 +40,7 @@ const LINK_ENDS = /^(?:slow )?link (?:from|between) ([\w-]+) (?:to|and) ([\w-]+)
 const FAR_END = /^cut off from (?!the |both )([\w-]+)\b(?! and|,|-)/
 
 export function isCited(command: Command, sentence: string): boolean {
-  const mentions = listMentions(sentence)
-  const own = mentions.filter(({ kind }) => kind === command.kind)
+  const own = listMentions(command.kind, sentence)
   if (own.length === 0) return false
   const words = splitWords(sentence)
   if ('node' in command)
@@ -63,14 +61,13 @@ function isOnLinks({ subjects, ends }: Mention, links: Links, words: readonly st
   return candidates.some((link) => link.filter((id) => named.has(id)).length === (named.size === 1 ? 1 : 2))
 }
 
-function listMentions(sentence: string): readonly Mention[] {
-  return [...sentence.matchAll(ANY_TERM)].map(({ index, groups }) => {
-    const kind = KINDS.find((each) => groups![each] !== undefined)!
+function listMentions(kind: CommandKind, sentence: string): readonly Mention[] {
+  const terms = [...sentence.matchAll(ANY_TERM)].filter(({ groups }) => groups![kind] !== undefined)
+  return terms.map(({ index }) => {
     const subjects = findSubjects(sentence.slice(0, index))
     const rest = sentence.slice(index)
     const farEnd = subjects.length > 0 ? FAR_END.exec(rest)?.[1] : undefined
     return {
-      kind,
       subjects,
       ends: farEnd ? [subjects.at(-1)!, farEnd] : (LINK_ENDS.exec(rest)?.slice(1) ?? []),
     }

@@ -1,3 +1,5 @@
+// A sentence must cite the faults that it describes, and no other fault of the same nodes.
+
 import { expect, test } from 'vitest'
 import type { Command } from '../../../../src/engine/intervention.ts'
 import { between } from '../../../../src/kit/chaos/partitions.ts'

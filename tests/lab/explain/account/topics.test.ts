@@ -1,3 +1,5 @@
+// Harms, events and conditions share one namespace of topics.
+
 import { expect, test } from 'vitest'
 import { isViolation, requestHarmOf } from '../../../../src/lab/explain/account/findings.ts'
 import { layerOf, sources } from '../../../sourceFiles.ts'
