@@ -185,12 +185,10 @@ export const account: AccountWords<LoadSystem> = {
     ...findExcludedReplicas(view),
   ],
   tolerance: explainTolerance,
-  explainHarm: (topic, row, view) =>
-    topic === 'slow'
-      ? explainLateReplies(view)
-      : topic === 'lostWrites'
-        ? explainLostRecords(row, view)
-        : explainViolation(topic, view),
+  explainHarm(topic, row, view) {
+    if (topic.startsWith('slow')) return explainLateReplies(view, topic === 'slow')
+    return topic === 'lostWrites' ? explainLostRecords(row, view) : explainViolation(topic, view)
+  },
   runningHarms: ({ truth: { ledger } }) => ({
     staleReads: ledger.staleReads,
     slow: ledger.tally.slow,

@@ -24,7 +24,7 @@ import {
 } from '../../src/kit/index.ts'
 import { describeAvoidableDecline, describeDecline } from './account/declines.ts'
 import { explainHarm, findRegion, MIN_MISSED_US } from './account/harms.ts'
-import { explainReuse } from './account/losses.ts'
+import { explainDiscard, explainReuse } from './account/losses.ts'
 import { describeRegions } from './account/regions.ts'
 import {
   describeMiss,
@@ -156,6 +156,7 @@ export const account: AccountWords<System> = {
   failure: explainPinnedWait,
   delay: explainPinnedWait,
   resolution,
+  explainDiscard,
   findOverwrite,
   explainHarm,
   findHarmed,

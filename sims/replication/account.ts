@@ -44,8 +44,6 @@ import type { ReplicationSystem } from './system.ts'
 
 type View = AccountView<ReplicationSystem>
 
-/** A request that has waited for less than this is not reported as held up. */
-const MIN_HELD_UP_US = 400_000
 /** A request to a slow replica is reported once it has waited this long, which a healthy replica rarely needs. */
 const MIN_QUEUED_US = 100_000
 
@@ -144,7 +142,6 @@ export const account: AccountWords<ReplicationSystem> = {
   },
   conditions: (view) => [
     ...conditions(view),
-    ...describeRejoin(view),
     ...describeLaggingSpares(view),
     ...describeSlowAcks(view),
     ...describeSlowServers(view),
@@ -298,22 +295,6 @@ function conditions(view: View): readonly Condition[] {
         ? `Sync replication waits only for the replicas in the group, which no longer [includes|included] ${listNodes(away)}`
         : `Writes [need|needed] ${pluralize(group.acks, 'replica')} to confirm them, and ${primary} still [has|had] ${reached}`
   return [...stranded, safe(reason)]
-}
-
-/** Reports that a request is held up by the reconfiguration that adds a replica to the group. */
-function describeRejoin(view: View): readonly Condition[] {
-  const { base, pending } = managerIn(view).disk
-  if (base === null || pending === null) return []
-  const added = pending.members.filter((id) => !base.members.includes(id))
-  const isHeldUp = nodesRunning(view.nodes, 'client').some(
-    ({ memory }) =>
-      memory?.task &&
-      memory.level !== 'eventual' &&
-      view.nowUs - view.history[memory.operation]!.invokedUs > MIN_HELD_UP_US,
-  )
-  if (added.length === 0 || !isHeldUp) return []
-  const text = `Requests [wait|waited] while the group [is|was] reconfigured to add ${listNodes(added)}`
-  return [{ topic: 'rejoining', tone: 'event', text }]
 }
 
 function reply(request: Operation, view: View): string | null {

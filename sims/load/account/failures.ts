@@ -215,11 +215,11 @@ function describeCall(
   return boxes.length === 0 ? null : `${before} ${[...new Set(boxes)].join(' or ')} ${after}`
 }
 
-/** Explains how requests could succeed although they took longer than the client timeout. */
-export function explainLateReplies({ nodes }: View): string | null {
+/** Explains how requests could take longer than the client timeout without failing. */
+export function explainLateReplies({ nodes }: View, isAnswered: boolean): string | null {
   const users = nodes.filter(({ process }) => process === 'users')
   if (users.some(({ memory }) => memory?.calls.some(({ again }) => again > 0)))
-    return 'The first attempt failed or timed out, and only a retry succeeded.'
+    return `The first attempt failed or timed out, and ${isAnswered ? 'only a retry succeeded' : 'the request was being retried'}.`
   return users.every((node) => Object.values(boxPlan(node).calls).every(({ tries }) => tries === 1))
     ? 'The users were paused or slowed down, so they handled the replies late.'
     : null

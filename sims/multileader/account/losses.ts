@@ -6,6 +6,7 @@ import {
   faultsDuring,
   hasDiskWipe,
   joinWithAnd,
+  type Operation,
   type WrongOperation,
 } from '../../../src/kit/index.ts'
 import { isLastWriteWins } from '../protocol/resolution.ts'
@@ -56,7 +57,19 @@ function describeSurvivingItems(losses: readonly WrongOperation[], view: View): 
   return ` The cart still contained ${joinWithAnd([...new Set(items)])}, from a separate “add”.`
 }
 
-function explainLoss({ operation, incident }: WrongOperation, view: View): string | null {
+/** Explains how a conflict discarded a write that every region received, but whose client had given up. */
+export function explainDiscard({ id }: Operation, view: View): string | null {
+  const { truth, row, nowUs: atUs } = view
+  const write = truth.lineage[id]?.write
+  const isDiscarded =
+    write && truth.references[id] === 0 && truth.regions.every(({ counts }) => hasSeen(counts, write))
+  return isDiscarded ? explainLoss({ operation: id, incident: { row, atUs, explanation: null } }, view) : null
+}
+
+function explainLoss(
+  { operation, incident }: Pick<WrongOperation, 'operation' | 'incident'>,
+  view: View,
+): string | null {
   const lost = view.truth.lineage[operation]!.write
   const { resolution } = view.settings
   const accepted = `${regionOf(lost)} accepted ${nameOf(lost)}`

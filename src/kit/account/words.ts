@@ -97,6 +97,8 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
    * until it returns a clause.
    */
   resolution?(operation: Operation, view: AccountView<S>): string | null
+  /** Explains how a write that took effect without an acknowledgement was later discarded. Null unless it was. */
+  explainDiscard?(operation: Operation, view: AccountView<S>): string | null
   /** The acknowledged write that replaced or reversed a user's write, if that is worth reporting. */
   findOverwrite?(operation: Operation, view: AccountView<S>): Overwrite | undefined
   /**

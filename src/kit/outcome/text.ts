@@ -62,7 +62,8 @@ function describeOutageScope({ longestOutageClients: clients, longestOutageMs }:
   const longer = clients
     .filter((each) => each.longestOutageMs > longestOutageMs!)
     .map(
-      (each) => `; ${each.client}’s own longest outage was ${milliseconds(each.longestOutageMs * 1000)} ms`,
+      (each) =>
+        `; counting only ${each.client}’s requests, the longest outage was ${milliseconds(each.longestOutageMs * 1000)} ms`,
     )
   return `requests from ${joinWithAnd(clients.map(({ client }) => client))} waited or failed, and any other client was mostly idle${longer.join('')}`
 }

@@ -29,7 +29,7 @@ import { compareWithControl } from './controlRun.ts'
 import { defaultWords } from './defaultWords.ts'
 import { findEffect } from './directEffect.ts'
 import { listEpisodes } from './episodes.ts'
-import { describeFates } from './fates.ts'
+import { describeFates, isFateToldBy } from './fates.ts'
 import { VIOLATION } from './findings.ts'
 import { HarmTally } from './harmLines.ts'
 import { describeHeldUp } from './heldUp.ts'
@@ -113,7 +113,7 @@ export class AccountBuilder {
   private readonly texts = new Map<string, string>()
   private readonly verdicts = new Map<string, Verdict>()
   private readonly latencies = new Map<string, LatencyChange>()
-  /** When each reported slowdown became known. */
+  /** The time of the line that reports each slowdown. */
   private readonly slowdownsUs = new Map<string, number>()
   private ruleComparison: RuleComparison | null = null
 
@@ -153,12 +153,7 @@ export class AccountBuilder {
     const inTense = (line: Consequence) => setTense(this.blame, line, playhead, now)
     const requestLines = listRequestLines(this.actions, this.blame, this.system, playhead.row)
     const harms = placeHarms(this.blame, this.actions, new HarmTally(this.blame.log, horizon))
-    const listEffects = this.prepareEffects(harms, playhead, horizon)
-    const resolutions = [...requestLines.values()].flat().filter(({ topic }) => topic === 'resolution')
-    const isToldByRequest = ({ topic, row, text, mechanism }: Consequence) =>
-      topic === 'fate' &&
-      mechanism === undefined &&
-      resolutions.some((each) => each.row === row && text.endsWith(each.text.slice('It'.length)))
+    const listEffects = this.prepareEffects(harms, [...requestLines.values()].flat(), playhead, horizon)
     const actions = this.actions.flatMap((action): ActionAccount[] => {
       const { id, isPlanned, interventions, ends } = action
       const occurrence = this.blame.log.occurrences.get(interventions.at(-1)!.id)
@@ -166,9 +161,7 @@ export class AccountBuilder {
       const { row, atUs } = occurrence
       const replies = requestLines.get(id)
       const { lines, control } = replies ? { lines: replies, control: null } : listEffects(action)
-      const consequences = lines
-        .filter((line) => isVisible(line) && !isToldByRequest(line))
-        .map((line) => inTense(notBefore(line, occurrence)))
+      const consequences = lines.filter(isVisible).map((line) => inTense(notBefore(line, occurrence)))
       const ids = interventions.map((each) => each.id)
       const { kind } = interventions[0]!.do
       const entry = { id, ids, ends, kind, isPlanned, text: this.describe(action), row, atUs, consequences }
@@ -204,6 +197,7 @@ export class AccountBuilder {
   /** Returns a function that lists all lines of an action that is not a request. */
   private prepareEffects(
     harms: ReadonlyMap<string, readonly PlacedHarm[]>,
+    replies: readonly Consequence[],
     playhead: Playhead,
     horizon: Horizon,
   ): (action: Action) => Effects {
@@ -224,7 +218,8 @@ export class AccountBuilder {
     )
     return (action) => {
       const followUps = [...recoveries.get(action.id)!, ...fates.filter(({ owner }) => owner === action)]
-      const lines = this.listEffects(action, this.listHarms(action, harms.get(action.id)), followUps, horizon)
+      const all = this.listEffects(action, this.listHarms(action, harms.get(action.id)), followUps, horizon)
+      const lines = all.filter((line) => !isFateToldBy(replies, line))
       return this.run.isCounterexample
         ? { lines, control: null }
         : this.addContext(action, lines, harms, horizon)
@@ -333,7 +328,8 @@ export class AccountBuilder {
         : isHarmless && followUps.length === 0)
     const change = isComparable ? this.judge(this.latencies, findLatencyChange, action, horizon.lastUs) : null
     const heldUp = change?.isSlowdown ? null : describeHeldUp(this.blame.log, action, horizon)
-    if (change && (change.isSlowdown || heldUp)) this.slowdownsUs.set(action.id, change.knownUs)
+    if (change && (change.isSlowdown || heldUp))
+      this.slowdownsUs.set(action.id, change.line?.atUs ?? change.knownUs)
     else this.slowdownsUs.delete(action.id)
     const isSuperseded =
       verdict === null ||

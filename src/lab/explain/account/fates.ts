@@ -4,7 +4,7 @@ import { listNodes } from '../../../kit/account/reachability.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { Horizon, Ranked } from './consequences.ts'
 import { type Finding, type FindingLog, requestHarmOf, type Wait } from './findings.ts'
-import type { AccountLine } from './picture.ts'
+import type { AccountLine, Consequence } from './picture.ts'
 import { identifyRequest } from './requestStory.ts'
 
 /** How an interrupted request ended ranks just below the system's main events. An unknown outcome is always resolved. */
@@ -92,4 +92,14 @@ function describeResolved(
     hadNoEffect: clause.startsWith('never'),
     endRow: first!.endRow ?? row,
   }
+}
+
+/** True if the lines under the user's own request already give this fate. */
+export function isFateToldBy(
+  replies: readonly Consequence[],
+  { topic, row, text, mechanism }: Consequence,
+): boolean {
+  const isSame = (each: Consequence) =>
+    each.topic === 'resolution' && each.row === row && text.endsWith(each.text.slice('It'.length))
+  return topic === 'fate' && mechanism === undefined && replies.some(isSame)
 }

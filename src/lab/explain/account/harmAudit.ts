@@ -15,7 +15,7 @@ import { completionOf } from '../../../kit/outcome/traffic.ts'
 import { ALL_COPIES_LOST } from '../../../kit/outcome/wrongAnswers.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import { formatThousands } from '../../../kit/util/result.ts'
-import { type Finding, type FindingLog, requestHarmOf } from './findings.ts'
+import type { Finding, FindingLog } from './findings.ts'
 import type { System } from './requestWatch.ts'
 import { measureTotals } from './totals.ts'
 
@@ -26,6 +26,14 @@ interface Harm extends Incidents {
 
 /** Collecting this often keeps every incident, as long as an event causes at most four of one kind. */
 const COLLECT_EVERY_ROWS = MAX_DATED / 4
+
+const DISCARDED = {
+  text: 'By then, a conflicting write had replaced it everywhere',
+  explanation: 'It was never acknowledged, so it does not count as a lost write.',
+  tone: 'event',
+  topic: 'overwrite',
+  isState: true,
+} as const
 
 const were = (count: number) => (count === 1 ? 'was' : 'were')
 
@@ -92,6 +100,7 @@ export class HarmAudit {
     }
     if (this.isExplained) this.followRequests(findings.lostWrites?.events ?? [], nowUs)
     if (this.isExplained) this.followOverwrites()
+    if (this.isExplained) this.followDiscards()
     if (this.isExplained) this.followFates(harms)
     this.harms = byTopic(harms)
     this.row = this.world.row
@@ -150,6 +159,16 @@ export class HarmAudit {
     }
   }
 
+  private followDiscards(): void {
+    const { world, system } = this
+    for (const { operation, lines } of this.log.ordered.values()) {
+      const mechanism =
+        lines.at(-1)?.topic === 'resolution' &&
+        system.words.explainDiscard?.(world.history[operation.id]!, world)
+      if (mechanism) lines.push({ ...DISCARDED, mechanism, row: world.row, atUs: world.nowUs })
+    }
+  }
+
   private listHarms(findings: Findings): readonly Harm[] {
     const { words } = this.system
     const common = Object.entries(COMMON_HARMS).flatMap(([topic, counted]) => {
@@ -192,8 +211,7 @@ export class HarmAudit {
       const isOverall = incident.mechanism === undefined && (row === first?.row || harm.count === added)
       const explained = incident.explanation ?? (isOverall ? explanation : null)
       const mechanism =
-        incident.mechanism ??
-        (this.isExplained && this.system.words.explainHarm?.(requestHarmOf(harm) ?? topic, row, this.world))
+        incident.mechanism ?? (this.isExplained && this.system.words.explainHarm?.(topic, row, this.world))
       this.log.add({
         topic: [topic, incident.mechanism ?? incident.variant ?? []].flat().join(' '),
         ...(mechanism && { mechanism }),

@@ -45,6 +45,8 @@ const KINDS: readonly Kind[] = [
 /** The successful requests of the actual run, and those of the rerun. */
 type Answers = readonly (readonly Success[])[]
 
+type Histogram = NonNullable<AccountWords['histogram']>
+
 type Change = AccountLine & Pick<Consequence, 'mechanism'> & Pick<LatencyChange, 'isSlowdown'>
 
 interface Period {
@@ -85,7 +87,7 @@ export function findLatencyChange(
       : oracle.logWithout(action, knownUs)
     const period = { log, rerun, action, untilUs: knownUs }
     const change = histogram
-      ? compareHistograms(period, histogram)
+      ? compareUnderLoad(period, histogram)
       : compareRequests(period, isLasting && knownUs < ends.at(-1)!)
     if (change === undefined) continue
     const later = suspects.slice(suspects.indexOf(action) + 1).filter(({ atUs }) => atUs < change.atUs)
@@ -137,11 +139,35 @@ function compareRequests(period: Period, isEarly: boolean): Change | undefined {
   return mechanism ? { ...worst, mechanism } : worst
 }
 
+/** A brief slowdown is reported over the seconds that it lasted, or it would seem to have come after its own end. */
+function compareUnderLoad(period: Period, histogram: Histogram): Change | undefined {
+  const change = compareHistograms(period, histogram)
+  if (!change?.isSlowdown) return change
+  let untilUs = period.untilUs - (period.untilUs % SECOND_US)
+  while (untilUs - SECOND_US > period.action.atUs && isLastSecondNormal({ ...period, untilUs }, histogram))
+    untilUs -= SECOND_US
+  const trimmed = compareHistograms({ ...period, untilUs }, histogram)
+  return trimmed?.isSlowdown ? trimmed : change
+}
+
+function isLastSecondNormal({ log, rerun, untilUs }: Period, { percentileUs }: Histogram): boolean {
+  const [actual, other] = [log, rerun].map((each) =>
+    countLatencies(each.tickAt(untilUs - SECOND_US), each, untilUs),
+  )
+  const measure = (counts: readonly number[]) =>
+    PERCENTILES.map(({ fraction }) => percentileUs(counts, fraction)!)
+  return !!actual && !!other && isNoSlower(measure(actual), measure(other))
+}
+
+/** Compares the `PERCENTILES` of the actual run with those of a rerun. */
+export function isNoSlower(actualUs: readonly number[], otherUs: readonly number[]): boolean {
+  return PERCENTILES.every(
+    ({ threshold }, i) => !compareLatencies(actualUs[i]!, otherUs[i]!, threshold)?.isWorse,
+  )
+}
+
 /** Compares all successful requests up to the period's last whole second. */
-function compareHistograms(
-  period: Period,
-  { percentileUs }: NonNullable<AccountWords['histogram']>,
-): Change | undefined {
+function compareHistograms(period: Period, { percentileUs }: Histogram): Change | undefined {
   const { log, rerun, action } = period
   const untilUs = period.untilUs - (period.untilUs % SECOND_US)
   const counts = [log, rerun].map((each) => countLatencies(log.tickAt(action.atUs), each, untilUs))
@@ -247,7 +273,7 @@ function compare(
   return compareLatencies(percentile(actual, fraction)!, percentile(other, fraction)!, threshold)
 }
 
-export function compareLatencies(
+function compareLatencies(
   actualUs: number,
   otherUs: number,
   { factor, minUs }: typeof P50_CHANGE,

@@ -6,7 +6,7 @@ import { type Action, isDegradation } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { placeOfCheck } from './consequences.ts'
 import type { FindingLog } from './findings.ts'
-import { compareLatencies, countLatencies, formatTimes, PERCENTILES } from './latency.ts'
+import { countLatencies, formatTimes, isNoSlower, PERCENTILES } from './latency.ts'
 import type { Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
 import { isFailing } from './verdict.ts'
@@ -61,7 +61,7 @@ function findNormalWindow(
   lastUs: number,
 ): Consequence | null {
   for (const window of compareWindows(blame, removed, fromUs, lastUs))
-    if (window.isNormal) return describeWindow(blame, removed, window, window.untilUs)
+    if (window.isNormal) return describeWindow(blame, removed, window)
   return null
 }
 
@@ -79,10 +79,9 @@ export function findRecoveryDuring(
   const startUs = fault.atUs - (fault.atUs % SECOND_US)
   let calm: Window[] | null = null
   for (const window of compareWindows(blame, [fault], startUs, Math.min(lastUs, fault.untilUs))) {
-    if (window.isNormal && !window.hasFailures) calm?.push(window)
-    else calm = []
-    if (calm !== null && calm.length >= 2 && window.untilUs > toldUs)
-      return describeWindow(blame, [fault], calm[0]!, window.untilUs)
+    if (!window.isNormal || window.hasFailures) calm = []
+    else if (window.fromUs >= toldUs) calm?.push(window)
+    if (calm !== null && calm.length >= 2) return describeWindow(blame, [fault], calm[0]!)
   }
   return null
 }
@@ -105,9 +104,7 @@ function* compareWindows(
     const rerun = oracle.reruns.runEdited({ removed }, 'events', untilUs)
     const [actualUs, otherUs] = [log, rerun].map((each) => measure(blame, each, fromUs, untilUs))
     if (!actualUs || !otherUs) continue
-    const isNormal = PERCENTILES.every(
-      ({ threshold }, i) => !compareLatencies(actualUs[i]!, otherUs[i]!, threshold)?.isWorse,
-    )
+    const isNormal = isNoSlower(actualUs, otherUs)
     yield { fromUs, untilUs, actualUs, otherUs, isNormal, hasFailures: isFailing(log, log.tickAt(untilUs)!) }
   }
 }
@@ -116,16 +113,14 @@ function describeWindow(
   { log, system }: Blame,
   faults: readonly Action[],
   { fromUs, untilUs, actualUs, otherUs, hasFailures }: Window,
-  knownUs: number,
 ): Consequence {
   // The p99 of a few requests says little.
   const shown = PERCENTILES.slice(0, system.isSampled ? 2 : 1)
   const actual = shown.map(({ name }, i) => `${name} was ${milliseconds(actualUs[i]!)} ms`).join(' and ')
   const other = shown.map((_, i) => `${milliseconds(otherUs[i]!)} ms`).join(' and ')
-  const recovered = knownUs > untilUs ? 'The slowdown was already over' : 'Latency had recovered'
   // The rerun may be just as overloaded, for a reason of its own.
-  const text = `${hasFailures && system.isSampled ? 'Latency was close to a rerun’s, although some requests failed in this period' : recovered}: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${actual}, against ${other} without the ${faults.length > 1 ? 'faults' : 'fault'} at ${formatTimes(faults)}`
-  const tick = log.ticks.between(knownUs, knownUs)[0] ?? log.tickAt(knownUs)!
+  const text = `${hasFailures && system.isSampled ? 'Latency was close to a rerun’s, although some requests failed in this period' : 'Latency had recovered'}: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${actual}, against ${other} without the ${faults.length > 1 ? 'faults' : 'fault'} at ${formatTimes(faults)}`
+  const tick = log.ticks.between(untilUs, untilUs)[0] ?? log.tickAt(untilUs)!
   return { text, tone: 'event', topic: 'aftermath', ...placeOfCheck(tick) }
 }
 

@@ -132,6 +132,15 @@ test('under load, requests that are still overdue are counted as late', async ()
   expect((await checkRun('load', 9057)).contradictions).toEqual([])
 })
 
+test('under load, a request that is still overdue is not said to have succeeded', async () => {
+  const { session, interventions } = drawFaults('load', 180027)
+  session.setInterventions(interventions)
+  session.seek({ us: END_US })
+  const { actions } = withoutFuture(await session.account(), session.state.frame.row)
+  const late = actions.flatMap(({ consequences }) => consequences).find(({ topic }) => topic === 'slow')
+  expect(late?.mechanism).toMatch(/was being retried/)
+})
+
 test('a reply that arrives exactly at the timeout is not late', async () => {
   expect((await checkRun('isolation', 63072)).contradictions).toEqual([])
 })
