@@ -33,3 +33,14 @@ test('the history does not mark a job as lost once a later write has restored it
   const { ledger } = await (await runExperiment('leases', script)).judge()
   expect(ledger.filter(({ broken }) => broken)).toMatchObject([{ client: 'c1', outcome: 'unknown' }])
 })
+
+test('losing several writes to a key reports only the value that remains', async () => {
+  const script = 'seed 4333; option Replica reads; 1500 sever n1,n2; 5000 do n2 forcePromote; 5300'
+  const session = await runExperiment('replication', script)
+  const loss = session
+    .feed(0, session.state.frame.row + 1)
+    .find(({ also }) => also.join().includes('is lost'))
+  expect(loss?.also.filter((text) => text.includes('latest value'))).toEqual([
+    'x=2 has taken effect: it is now the latest value',
+  ])
+})

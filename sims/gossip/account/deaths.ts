@@ -134,6 +134,10 @@ export function describeDeath(
     ...(cause && {
       mechanism: `It did so because ${cause}. ${member} had been declared dead elsewhere, so this is not counted as another false positive.`,
     }),
+    ...(view.truth.falseAlarms.length > 0 &&
+      kit.haltedStatusOf(view, member) === 'down' && {
+        mechanism: `That was no false positive: ${member} had crashed.`,
+      }),
     begins: `death ${member}`,
     text: `${node} declared ${member} dead${again}${describeOutdated(view, node, member)}`,
   }

@@ -49,7 +49,7 @@ export function describeRetry(client: NodeId, view: View): AccountEvent | null {
       text: `${client} learned that T${xid} had been aborted, and retried it`,
       ...(mechanism && { mechanism }),
     }
-  const text = `T${xid} ${ABORTS[error!]}. ${client} retried it`
+  const text = `${client} learned that T${xid} ${ABORTS[error!]}. ${client} retried it`
   return {
     text,
     ...(mechanism && { mechanism }),

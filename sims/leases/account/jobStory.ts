@@ -326,9 +326,15 @@ function describeRestarts(view: View, worker: NodeId, sinceUs: number): string {
       ? [`the storage rejected ${view.settings.storage === 'tokens' ? tokens : 'its write'}`]
       : []),
   ]
+  const isReissued = ({ refused, token, atUs }: Grant) =>
+    refused > 0 && view.truth.grants.some((other) => other.atUs < atUs && other.token > token)
+  const origin =
+    view.settings.storage === 'tokens' && grants.some(isReissued)
+      ? '; the lock server was reissuing old tokens after its crash'
+      : ''
   return causes.length === 0
     ? ''
-    : `. ${worker} had to request the lock again, because ${joinWithAnd(causes)}${describeSlowGrant(view, lost[0])}`
+    : `. ${worker} had to request the lock again, because ${joinWithAnd(causes)}${origin}${describeSlowGrant(view, lost[0])}`
 }
 
 function describeSlowGrant(view: View, grant: Grant | undefined): string {

@@ -81,6 +81,7 @@ export function describePromotion(
   const mechanism = [
     reports[previous]?.epoch !== epoch && `${manager} got no answer from the old primary, ${previous}.`,
     `No candidate that answered had a more recent log than ${primary}.`,
+    members !== primary && `The replica set was now ${listNodes(members.split(' '))}.`,
     removed.length > 0 && `The new replica set also left out ${listNodes(removed)}.`,
   ]
   return {

@@ -13,6 +13,7 @@ import {
   isSlow,
   listNodes,
   meanRoundTripUs,
+  milliseconds,
   type NodeId,
 } from '../../../src/kit/index.ts'
 import {
@@ -240,8 +241,15 @@ function explainNetwork(view: View, hop: Hop, sinceUs: number): string | null {
     return linksOf('latency').length > 0 ? 'the network dropped or delayed a call or its reply' : DROPPED
   const slow = linksOf('latency')
   if (slow.some((links) => links !== 'all' && hasLinkBetween(links, caller, server.id)))
-    return `${caller} waited for ${server.id} over a slow link${hop.isParked ? '' : explainReadRouting(view, caller, server.id)}`
+    return `${caller} waited for ${server.id} over a slow link${describeMargin(meanRoundTripUs(past, caller, server.id), view.nowUs - sinceUs)}${hop.isParked ? '' : explainReadRouting(view, hop)}`
   return explainUnreachable(past, hop) ?? (slow.length > 0 ? 'slow links delayed calls along the way' : null)
+}
+
+/** A suffix for a round trip that would not have timed out by itself. */
+function describeMargin(roundTripUs: number, timeoutUs: number): string {
+  return roundTripUs > 0 && roundTripUs < timeoutUs
+    ? `. Its ${milliseconds(roundTripUs)} ms round trip left too little of the timeout for queueing, resends and other calls`
+    : ''
 }
 
 /** True if the caller's messages reach a running server, whether or not its replies get back. */

@@ -27,7 +27,16 @@ import {
 } from '../protocol/writes.ts'
 import type { System } from '../system.ts'
 import { explainLosses, explainReuse, stampOf } from './losses.ts'
-import { describeDelay, describeMiss, listMissing, nameOf, nameWithRegion, writesIn } from './writes.ts'
+import {
+  describeDelay,
+  describeMiss,
+  hadTimeToArrive,
+  listMissing,
+  nameOf,
+  nameWithRegion,
+  timeBetween,
+  writesIn,
+} from './writes.ts'
 
 type View = AccountView<System>
 type EvidenceOf<Kind> = Extract<Evidence, { readonly kind: Kind }>
@@ -130,7 +139,14 @@ function explainConflict({ read, seen }: EvidenceOf<'conflict'>, view: View): st
     (write) => !latest.some((other) => other !== write && hasSeen(other.vector, write)),
   )
   if (siblings.length < 2) return null
-  return `${client} read the results of ${joinWithAnd(siblings.map(nameWithRegion))}, which were concurrent.${describeMiss(siblings[0]!, siblings[1]!, view)}`
+  const [a, b] = [siblings[0]!, siblings[1]!]
+  return `${client} read the results of ${joinWithAnd(siblings.map(nameWithRegion))}, which were concurrent.${describeMiss(a, b, view) || describeRace(a, b, view)}`
+}
+
+/** Returns a sentence, with a leading space, about writes that even a healthy network leaves concurrent. May be empty. */
+function describeRace(a: Write, b: Write, view: View): string {
+  if (hadTimeToArrive(a, b, view) || hadTimeToArrive(b, a, view)) return ''
+  return ` ${regionOf(a)} and ${regionOf(b)} accepted them ${milliseconds(Math.abs(timeBetween(a, b, view)))} ms apart, too close for even a healthy network, and no later write had replaced them at this region.`
 }
 
 function explainResurrection(
@@ -138,7 +154,7 @@ function explainResurrection(
   row: number,
   view: View,
 ): string {
-  const start = `${region} had the removed ${item} again, because the cart that ${regionOf(write)} stored for ${nameOf(write)} still contained it.`
+  const start = `${region} had the removed ${item} again, because the cart that ${regionOf(write)} stored for ${nameOf(write)} (sent at ${milliseconds(view.history[write.id]!.invokedUs)} ms) still contained it.`
   const removal = writesIn(view).findLast(
     ({ id, op, arg }) => op === 'remove' && arg === item && view.history[id]!.invokedRow < row,
   )

@@ -176,12 +176,10 @@ function findReversal(own: Write, { truth, history }: View): Overwrite | undefin
   if (by === undefined) return undefined
   const { write } = truth.lineage[by.id]!
   const update = `${by.client} ${write.op === 'add' ? 'added' : 'removed'} ${write.arg}`
-  const undone =
-    truth.undoneRemovals[String(own.arg)] === own.id ? `. A merge had already undone this removal` : ''
   return {
     by,
     text: hasSeen(write.vector, own)
-      ? `Later, ${update} in ${regionOf(write)}${undone}`
+      ? `Later, ${update} in ${regionOf(write)}`
       : `${update} concurrently: ${regionOf(write)} accepted that without having seen this update`,
   }
 }

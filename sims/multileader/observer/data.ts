@@ -32,6 +32,7 @@ export function checkCart(scope: Scope, region: RegionRecord, data: Data): void 
       truth.resurrections,
       world,
       isLastWriteWins(world.settings.resolution) ? OVERWRITTEN : UNION,
+      { operation: removal, fate: `A merge undid it: ${item} returned to the cart in ${region.id}` },
     )
     const write = data[CART]!.versions.find(({ value }) => itemsOf(value).includes(item))
     if (write) recordEvidence(scope, { kind: 'resurrection', item: String(item), region: region.id, write })
@@ -54,7 +55,10 @@ export function debit(scope: Scope, write: Write): void {
   const { uncoordinated } = truth
   if (!isCoordinated) uncoordinated[write.actor] = Math.max(uncoordinated[write.actor] ?? 0, write.seq)
   if (truth.balance >= 0) return
-  recordIncident(truth.overdrafts, world, UNCOORDINATED)
+  recordIncident(truth.overdrafts, world, UNCOORDINATED, {
+    operation: write.id,
+    fate: `It overdrew the account: with every region’s withdrawals, the balance was ${formatMoney(truth.balance)}`,
+  })
   recordEvidence(scope, { kind: 'overdraft', write, balance: truth.balance })
   report.note('overdrawn', formatMoney(truth.balance))
   if (isCoordinated && countMissing(write.vector, uncoordinated) === 0)

@@ -6,6 +6,7 @@ import {
   hasFault,
   listNodes,
   majoritySize,
+  meanRoundTripUs,
   type Operation,
 } from '../../../src/kit/index.ts'
 import { containsEntry, type StaleRead } from '../observer/truth.ts'
@@ -177,7 +178,26 @@ function explainDuplicate(row: number, view: View): string | null {
   if (copy === undefined) return null
   if (view.truth.hasDiverged && !view.broken?.noDedup)
     return `The logs had diverged, and ${nameWrite(copy.entry, view)} was committed in both versions.`
-  return `A retry or a duplicated message put ${nameWrite(copy.entry, view)} (request ${copy.entry.sequenceNum}) in the log again, and the copy was applied too.`
+  return `${nameWrite(copy.entry, view)} (request ${copy.entry.sequenceNum}) entered the log more than once, and each copy was applied. ${explainCopies(copy.entry, view)}`
+}
+
+/** Says why a request arrived more than once. */
+function explainCopies(entry: Entry, view: View): string {
+  const request = view.history.findLast((operation) => isEntryOf(operation, entry))
+  const then = request && faultsDuring(view, request.invokedUs, request.completedUs ?? view.nowUs)
+  if (
+    !then ||
+    view.settings.duplicateProbability > 0 ||
+    then.faults.some(({ command }) => command.kind === 'duplicate')
+  )
+    return 'The network duplicated the request, or its client retried it.'
+  const { client, invokedUs } = request
+  const isTooFar = serversIn(view.nodes).every(
+    ({ id }) => meanRoundTripUs(faultsDuring(view, invokedUs), client, id) > view.settings.clientTimeoutUs,
+  )
+  return isTooFar
+    ? `${client} retried it after a timeout on a slow link.`
+    : `${client} retried it, because no attempt had been confirmed.`
 }
 
 function explainRead(row: number, view: View): string | null {

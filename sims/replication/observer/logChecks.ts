@@ -252,6 +252,7 @@ export function markWriteLost(
   chief: string,
   report: Report,
 ): void {
+  const reverted = Object.keys(truth.versions).filter((key) => latestVersion(truth, key)?.id === id)
   const known = updateWriteRecord(truth, id, { isLost: true, source: '' })
   recordLoss(truth, known.index, world.nowUs)
   const keys = Object.keys(truth.versions).filter((key) => versionNumber(truth, key, id) > 0)
@@ -269,7 +270,7 @@ export function markWriteLost(
     if (known.isSafe && whyNotDurable(settingsInEffect(truth, world)) === null)
       report.violate('noLostWrite', known.operation, text, chief)
   }
-  for (const key of keys) noteTrueValue(key, latestVersion(truth, key)?.value ?? null, report)
+  for (const key of reverted) noteTrueValue(key, latestVersion(truth, key)?.value ?? null, report)
 }
 
 /**

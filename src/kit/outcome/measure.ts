@@ -49,7 +49,7 @@ export function measureOutcome(
 function mentionBugs(harm: Harm, bugs: Sim['rules']): Harm {
   if (!DATA_HARMS.some((kind) => kind === harm.kind)) return harm
   const titles = bugs.map(({ title }) => `“${title}”`).join(', ')
-  const remark = `This run also has ${bugs.length === 1 ? 'a deliberate bug' : 'deliberate bugs'} (${titles}).`
+  const remark = `This run has ${bugs.length === 1 ? 'a deliberate bug' : 'deliberate bugs'} (${titles}).`
   return { ...harm, explanation: [harm.explanation, remark].filter(Boolean).join(' ') }
 }
 

@@ -171,7 +171,7 @@ describe('multileader', () => {
       [
         "You cut off EU and c1 from the rest → 1 withdrawal overdrew the account → EU and US diverged: each had writes that the other lacked",
         "You withdrew $60 as c1 → Approved while only EU knew of it. It left a balance of $40 in EU",
-        "You withdrew $60 as c2 → Approved while only US knew of it. It left a balance of $40 in US",
+        "You withdrew $60 as c2 → Approved while only US knew of it. It left a balance of $40 in US → It overdrew the account: with every region’s withdrawals, the balance was −$20",
       ]
     `)
     expect(await run('multileader', { ...crdt, withdrawals: 'home' }, script)).toMatchInlineSnapshot(`
