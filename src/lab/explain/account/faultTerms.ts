@@ -13,7 +13,7 @@ interface Mention {
 
 /** The vocabulary for each kind of fault. Where two terms overlap, the one that starts or is listed first applies. */
 const TERMS = {
-  crash: /crash(ed)?\b|(?<=\b(is|was|are|were|been|still) )down\b|wiped?\b|restarted empty/,
+  crash: /crash(ed)?\b|down\b|wiped?\b|restarted empty/,
   pause: /paused?\b/,
   cut: /(cut|blocked|partition|unreachable|(can)?not reach|not receive|replies were dropped)\b/,
   slowDisk: /slow (disk|fsync|to fsync)|disks? (is|was|are|were) slow/,
@@ -30,6 +30,8 @@ const TERMS = {
 const KINDS = Object.keys(TERMS) as readonly (keyof typeof TERMS)[]
 const ANY_TERM = new RegExp(`\\b(${KINDS.map((kind) => `(?<${kind}>${TERMS[kind].source})`).join('|')})`, 'g')
 
+/** Tells "was down" from "stepped down". The oldest supported Safari has no lookbehind. */
+const BEFORE_DOWN = /\b(is|was|are|were|been|still) $/
 /** Ends the text before a term: "n1 and n2 were ", "n1 had a " or "n1’s ". */
 const SUBJECTS =
   /((?:[\w-]+(?:, | and ))*[\w-]+)(?:’s| (?:itself )?(?:is|was|are|were|ha[sd])(?: a| too| been)?) $/
@@ -62,7 +64,9 @@ function isOnLinks({ subjects, ends }: Mention, links: Links, words: readonly st
 }
 
 function listMentions(kind: CommandKind, sentence: string): readonly Mention[] {
-  const terms = [...sentence.matchAll(ANY_TERM)].filter(({ groups }) => groups![kind] !== undefined)
+  const terms = [...sentence.matchAll(ANY_TERM)]
+    .filter(({ groups }) => groups![kind] !== undefined)
+    .filter(({ 0: term, index }) => term !== 'down' || BEFORE_DOWN.test(sentence.slice(0, index)))
   return terms.map(({ index }) => {
     const subjects = findSubjects(sentence.slice(0, index))
     const rest = sentence.slice(index)
