@@ -31,8 +31,8 @@ export const maglev: Scheme = {
  * weight gets more turns.
  */
 export function maglevTable(members: readonly Member[], { tableSize, salt }: PlacementOptions): Int32Array {
-  const skips = members.map(({ id }) => 1 + (murmur3(id, salt ^ 0x5bd1e995) % (tableSize - 1)))
-  const next = members.map(({ id }) => murmur3(id, salt ^ 0x2545f491) % tableSize)
+  const skips = Int32Array.from(members, ({ id }) => 1 + (murmur3(id, salt ^ 0x5bd1e995) % (tableSize - 1)))
+  const next = Int32Array.from(members, ({ id }) => murmur3(id, salt ^ 0x2545f491) % tableSize)
   const table = new Int32Array(tableSize).fill(-1)
   const heaviest = Math.max(...members.map(({ weight }) => weight))
   const credit = members.map(() => 0)
@@ -41,13 +41,18 @@ export function maglevTable(members: readonly Member[], { tableSize, salt }: Pla
       credit[i]! += members[i]!.weight / heaviest
       if (credit[i]! < 1) continue
       credit[i]! -= 1
-      let entry = next[i]!
-      while (table[entry] !== -1) entry = (entry + skips[i]!) % tableSize
-      table[entry] = i
-      next[i] = (entry + skips[i]!) % tableSize
+      next[i] = findFreeEntry(table, next[i]!, skips[i]!)
+      table[next[i]!] = i
       if (++filled === tableSize) return table
     }
   }
+}
+
+/** Wraps around by subtraction: `%` would take most of the time to build a table. */
+function findFreeEntry(table: Int32Array, from: number, skip: number): number {
+  let entry = from
+  while (table[entry] !== -1) entry += entry + skip < table.length ? skip : skip - table.length
+  return entry
 }
 
 function walkTable(table: Int32Array, from: number, members: number): readonly number[] {
