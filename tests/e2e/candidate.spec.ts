@@ -57,9 +57,6 @@ async function expectSame(pages: readonly Page[], where: string): Promise<void> 
 async function openAuthors(browser: Browser, link: string): Promise<Page[]> {
   const open = async (isEventful: boolean) => {
     const page = await visitor(browser, { viewport: VIEWPORT })
-    await page.addInitScript(() =>
-      Object.defineProperty(navigator, 'connection', { value: { saveData: true } }),
-    )
     await openLab(page, `${link}&t=0ms`)
     await page.evaluate(writeStory, isEventful)
     return page

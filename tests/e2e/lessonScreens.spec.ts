@@ -50,11 +50,14 @@ for (const [{ name, viewport }, colorScheme, stories] of [
       expect.soft(await findings(page)).toEqual([])
     })
 
-for (const id of someStories(CORE_LESSONS.slice(FIRST_LESSONS.length), 0))
-  test(`${id} is readable on ${PHONE.name}`, async ({ page }) => {
+for (const { title, lessons } of CHAPTERS.slice(1))
+  test(`the lessons of “${title}” are readable on ${PHONE.name}`, async ({ page }) => {
+    test.slow()
     await page.setViewportSize(PHONE.viewport)
-    await openLesson(page, id)
-    expect(await walkLesson(page, 'ArrowRight')).toEqual([])
+    for (const id of someStories(lessons, 0)) {
+      await openLesson(page, id)
+      expect.soft(await walkLesson(page, 'ArrowRight'), id).toEqual([])
+    }
   })
 
 for (const { system, stories } of SYSTEMS)

@@ -168,6 +168,8 @@ export async function visitor(
   options: Parameters<Browser['newContext']>[0] = {},
 ): Promise<Page> {
   const context = await browser.newContext(options)
+  // With a service worker, the test is about what the page prefetches.
+  if (options.serviceWorkers !== 'allow') await context.addInitScript(saveData)
   return context.newPage()
 }
 
