@@ -17,6 +17,14 @@ const JIT_FLAGS: Record<string, string[]> = {
 }
 const jitFlags = JIT_FLAGS[process.versions.node.split('.')[0]!] ?? []
 
+const HEAP_FLAGS = [
+  // Runs make many short-lived objects, and a larger heap is collected less often.
+  '--max-semi-space-size=64',
+  '--initial-old-space-size=1000',
+  // A later test file usually needs the same functions again.
+  '--no-flush-bytecode',
+]
+
 // Vite loads this file too, with arguments of its own.
 const skipped = process.env.VITEST ? skippedFiles(process.argv.slice(2), process.env) : []
 const isolated = IS_LONG ? [...ISOLATED_FILES] : []
@@ -59,8 +67,7 @@ export default defineConfig({
     maxWorkers: Math.max(2, availableParallelism() - 1),
     sequence: { sequencer: SlowFirst },
     setupFiles: ['tests/setup.ts'],
-    // Runs make many short-lived objects: a larger young generation is collected less often.
-    execArgv: ['--import', './dev/stripTypes.js', '--max-semi-space-size=64', ...jitFlags],
+    execArgv: ['--import', './dev/stripTypes.js', ...HEAP_FLAGS, ...jitFlags],
     server: {
       deps: { external: [/(?<!\/tests)\/(sims|src\/(engine|check|kit|design|document|lab))\/.*\.ts$/] },
     },

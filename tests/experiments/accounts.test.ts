@@ -11,8 +11,13 @@ function blockOf(text: string, title: string): string {
     .find((block) => block.split('\n')[0]!.includes(title))!
 }
 
+/** Several cases check different parts of one experiment. */
+const printed = new Map<string, string>()
+
 test.each(CASES)('$name', async ({ system, script, under, says, omits }) => {
-  const text = await formatExperiment(await runExperiment(system, script))
+  const key = `${system} ${script}`
+  const text = printed.get(key) ?? (await formatExperiment(await runExperiment(system, script)))
+  printed.set(key, text)
   const block = under ? blockOf(text, under) : text
   expect(block).toContain(says)
   if (omits) expect(block).not.toContain(omits)

@@ -24,7 +24,9 @@ The others start with a time in ms. A time alone moves the playhead there.
 Example: raft 'seed 7; 2000 crash n1; 2500 do Alice write; 5000 heal; 9000'`
 
 export async function runExperiment(system: string, script: string): Promise<Session> {
-  const session = open(sandboxOf(system))
+  // Opening with the seed saves a run on the default one.
+  const seed = /^seed (\w+)/.exec(script)?.[1]
+  const session = open(sandboxOf(system), seed ? { seed } : {})
   for (const step of script.split(';')) {
     const [first = '', ...words] = step.trim().split(/\s+/)
     await (/^\d/.test(first) ? act(session, first, words) : setUp(session, first, words))
@@ -51,6 +53,7 @@ async function setUp(session: Session, verb: string, words: readonly string[]): 
 async function act(session: Session, ms: string, words: readonly string[]): Promise<void> {
   const [verb, name = '', item = '', chosen] = words
   play(session, ms)
+  if (verb === undefined) return
   if (verb === 'trigger') return session.editSandbox({ kind: 'trigger', id: name })
   if (verb === 'incident') {
     const { title, faults } = choose((await session.sandbox()).incidents, name)
@@ -67,7 +70,7 @@ async function act(session: Session, ms: string, words: readonly string[]): Prom
       ids.map((fault) => ({ kind: 'heal', fault })),
     )
   }
-  if (verb !== 'do') return session.injectAll(null, verb ? parseCommands(session, words) : [])
+  if (verb !== 'do') return session.injectAll(null, parseCommands(session, words))
   if (name !== '-') choose(session.state.frame.nodes, name)
   const { command, choice } = choose(session.menu(name === '-' ? null : name), item)
   if (command.kind !== 'tell' || !choice || !chosen) return session.inject(command)

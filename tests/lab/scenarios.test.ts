@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { beforeAll, describe, expect, test } from 'vitest'
+import { afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { createWorld } from '../../src/engine/world.ts'
 import { startSettings, worldSpec } from '../../src/kit/system/worldSpec.ts'
@@ -12,6 +12,7 @@ import type { Session } from '../../src/lab/session/session.ts'
 import { someStories, tries } from '../effort.ts'
 import { isStory } from '../isStory.ts'
 
+const some = SIMS.flatMap(({ scenarios }) => someStories(scenarios.filter(isStory), 0))
 const all = SIMS.flatMap((sim) =>
   sim.scenarios.filter(isStory).map((scenario) => [scenario.id, { sim, scenario }] as const),
 )
@@ -20,7 +21,7 @@ const MOMENTS = 12
 /** Runs under load have many more, all of the same few kinds. */
 const MAX_TOLD = 5_000
 
-/** With the stock run, for tests that only seek and read. */
+/** Shared by the tests of one story, so that its stock run is recorded once. */
 let session: Session
 
 /** As it travels to the page: columns go as their bytes. */
@@ -39,6 +40,10 @@ describe.each(all)('%s', (_id, place) => {
 
   beforeAll(() => {
     session = createDefaultSession(SIMS, place)
+  })
+
+  afterEach(() => {
+    while (session.state.canUndo) session.undo()
   })
 
   test('seeks equal fresh runs to there', () => {
@@ -83,11 +88,10 @@ describe.each(all)('%s', (_id, place) => {
 
   test('the story can be told whatever of it is left out', () => {
     const ids = scenario.interventions.map(({ id }) => id)
-    const edited = createDefaultSession(SIMS, place)
     for (const without of [ids, ids.slice(0, ids.length / 2), ids.slice(ids.length / 2)]) {
-      edited.setInterventions([], without)
-      edited.seek({ to: 'end' })
-      expect(edited.state.trouble).toBeNull()
+      session.setInterventions([], without)
+      session.seek({ to: 'end' })
+      expect(session.state.trouble).toBeNull()
     }
   })
 
@@ -100,26 +104,21 @@ describe.each(all)('%s', (_id, place) => {
       assert.ok(sizeOf(frame) < 100_000, `${sizeOf(frame)}`)
     }
   })
-})
 
-const some = SIMS.flatMap((sim) =>
-  someStories(sim.scenarios.filter(isStory), 0).map((scenario) => [scenario.id, sim, scenario] as const),
-)
-
-test.each(some)('%s: a moment broken by hand comes back from its link', async (_id, sim, scenario) => {
-  const broken = createDefaultSession(SIMS, { sim, scenario })
-  broken.seek({ us: Math.floor(scenario.durationUs / 3) })
-  const items = [...(await broken.menu(null)), ...(await broken.menu(scenario.topology[0]!.id))]
-  const most = scenario.sim === 'load' ? 2 : 6
-  for (const { command } of items.slice(0, most)) broken.inject(command)
-  broken.seek({ us: Math.floor(scenario.durationUs / 2) })
-  const { frame, trouble } = broken.state
-  expect(trouble).toBeNull()
-  const other = createLocalLab(SIMS)
-  const restored = await other.open(await broken.link())
-  expect([restored.trouble, restored.frame.row, restored.frame.fingerprint]).toEqual([
-    null,
-    frame.row,
-    frame.fingerprint,
-  ])
+  test.runIf(some.includes(scenario))('a moment broken by hand comes back from its link', async () => {
+    session.seek({ us: Math.floor(scenario.durationUs / 3) })
+    const items = [...(await session.menu(null)), ...(await session.menu(scenario.topology[0]!.id))]
+    const most = scenario.sim === 'load' ? 2 : 6
+    for (const { command } of items.slice(0, most)) session.inject(command)
+    session.seek({ us: Math.floor(scenario.durationUs / 2) })
+    const { frame, trouble } = session.state
+    expect(trouble).toBeNull()
+    const other = createLocalLab(SIMS)
+    const restored = await other.open(await session.link())
+    expect([restored.trouble, restored.frame.row, restored.frame.fingerprint]).toEqual([
+      null,
+      frame.row,
+      frame.fingerprint,
+    ])
+  })
 })

@@ -2,9 +2,10 @@
 
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../../src/engine/intervention.ts'
+import type { Session } from '../../../../src/lab/session/session.ts'
 import { IS_LONG } from '../../../effort.ts'
-import type { Setup } from './runs.ts'
-import { askBlame, drawTrial, findSymptoms, SETUPS, type Symptom, type Trial } from './trials.ts'
+import { openDocument, type Setup } from './runs.ts'
+import { askBlame, drawTrial, findSymptoms, SETUPS, type Symptom } from './trials.ts'
 
 const FIRST_SEED = Number(process.env.FIRST_SEED ?? 1)
 const TIMEOUT_MS = 600_000
@@ -28,7 +29,12 @@ class Score {
   readonly misses = { account: [] as string[], why: [] as string[] }
 
   /** What a heal sets off belongs to its fault. "Why?" has to name the fault itself. */
-  async add({ name, session }: Trial, interventions: readonly Intervention[], symptoms: readonly Symptom[]) {
+  async add(
+    name: string,
+    session: Session,
+    interventions: readonly Intervention[],
+    symptoms: readonly Symptom[],
+  ) {
     const blamed = await askBlame(session, interventions, symptoms)
     for (const [i, { account, why }] of blamed.entries()) {
       const label = `${name}: ${symptoms[i]!.kind} at row ${symptoms[i]!.row}`
@@ -59,18 +65,20 @@ test.each(Object.keys(SETUPS))(
     const [single, double] = [new Score(), new Score()]
     // Paxos masks most single faults, so its short sample needs more runs.
     for (const seed of seeds(100, system === 'paxos' ? 10 : 5)) {
-      const trial = drawTrial(system, seed)
-      const { session, fault, nudge } = trial
-      const anyway = findSymptoms(session, [])
-      const caused = findSymptoms(session, fault).filter((each) => !has(anyway, each))
+      const { name, document, fault, nudge } = drawTrial(system, seed)
+      const symptoms = findSymptoms(document, fault)
+      if (symptoms.length === 0) continue
+      const anyway = findSymptoms(document, [])
+      const caused = symptoms.filter((each) => !has(anyway, each))
       if (caused.length === 0) continue
-      await single.add(trial, fault, caused)
+      const session = openDocument({ ...document, added: fault })
+      await single.add(name, session, fault, caused)
       // The second fault is harmless if it has no symptom of its own, alone or with the first.
-      const both = findSymptoms(session, [...fault, ...nudge]).filter((each) => !has(anyway, each))
+      const both = findSymptoms(document, [...fault, ...nudge]).filter((each) => !has(anyway, each))
       const isHarmless =
-        findSymptoms(session, nudge).every((each) => has(anyway, each)) &&
-        both.every((each) => has(caused, each))
-      if (isHarmless) await double.add(trial, [...fault, ...nudge], both)
+        both.every((each) => has(caused, each)) &&
+        findSymptoms(document, nudge).every((each) => has(anyway, each))
+      if (isHarmless) await double.add(name, session, [...fault, ...nudge], both)
     }
     single.check(`${system}, one fault`)
     double.check(`${system}, with a harmless one`)
@@ -79,10 +87,10 @@ test.each(Object.keys(SETUPS))(
 )
 
 test('a pause that ended just after the fault is not blamed as if it had lasted', async () => {
-  const { session, fault, nudge } = drawTrial('gossip', 51)
+  const { document, fault, nudge } = drawTrial('gossip', 51)
   const both = [...fault, ...nudge]
   const blamed = { account: ['fault'], why: 'fault' }
-  expect(await askBlame(session, both, findSymptoms(session, both))).toEqual([blamed, blamed])
+  expect(await askBlame(openDocument(document), both, findSymptoms(document, both))).toEqual([blamed, blamed])
 })
 
 /** Systems that harm their clients without any fault. */
@@ -106,10 +114,11 @@ describe('a harmless fault is not blamed for harm that occurs anyway', () => {
       let total = 0
       const blamed: string[] = []
       for (const seed of seeds(40, 2)) {
-        const { name, session, nudge } = drawTrial(system, seed, [HARMFUL[system]!])
-        const anyway = findSymptoms(session, [])
-        const symptoms = findSymptoms(session, nudge).filter((each) => has(anyway, each))
+        const { name, document, nudge } = drawTrial(system, seed, [HARMFUL[system]!])
+        const anyway = findSymptoms(document, [])
+        const symptoms = findSymptoms(document, nudge).filter((each) => has(anyway, each))
         total += symptoms.length
+        const session = openDocument({ ...document, added: nudge })
         for (const [i, { account, why }] of (await askBlame(session, nudge, symptoms)).entries())
           if (account.length > 0 || why !== null)
             blamed.push(`${name}: ${symptoms[i]!.kind} → ${account} ${why}`)

@@ -16,10 +16,10 @@ const NO_EFFECT = /^(never took effect|left no)/
 
 /** For each write that was first said to have had no effect, what is said about it at the end of the run. */
 async function followDismissed(system: string, seed: number) {
-  const { session, interventions } = drawFaults(system, seed)
-  const place = scenarioOf(SIMS, session.document)
+  const { document, interventions } = drawFaults(system, seed)
+  const place = scenarioOf(SIMS, document)
   const resolution = (await place.sim.account!()).resolution!
-  const world = createWorld(specOfRun(place, session.document, [...interventions, HEAL]))
+  const world = createWorld(specOfRun(place, document, [...interventions, HEAL]))
   const first = new Map()
   for (let us = 0; us <= END_US; us += STEP_US) {
     world.advanceTo(us)

@@ -1,12 +1,12 @@
 // Plays a sandbox session from a short script, as a user would: seek, then inject.
 
 import { SIMS } from '../../../../src/app/registry.ts'
+import { type RunDocument, stockDocument } from '../../../../src/document/document.ts'
 import type { Command } from '../../../../src/engine/intervention.ts'
 import { between } from '../../../../src/kit/chaos/partitions.ts'
 import type { Sim } from '../../../../src/kit/system/sim.ts'
 import { withoutFuture } from '../../../../src/lab/explain/account/picture.ts'
-import { createDefaultSession } from '../../../../src/lab/session/defaultSession.ts'
-import type { Session } from '../../../../src/lab/session/session.ts'
+import { Session } from '../../../../src/lab/session/session.ts'
 
 export interface Setup {
   readonly line?: string
@@ -19,11 +19,14 @@ export interface Setup {
 export function open(name: string, { line, seed, settings, sims = SIMS }: Setup = {}): Session {
   const sim = sims.find(({ id }) => id === name.split('/')[0])!
   const scenario = sim.scenarios.find(({ id }) => id === name || id === `${name}/own`)!
-  const session = createDefaultSession(sims, { sim, scenario })
+  const session = openDocument({ ...stockDocument({ sim, scenario }), seed: seed ?? scenario.seed }, sims)
   if (line !== undefined) session.setLine(line)
-  if (seed !== undefined) session.setSeed(seed)
   if (settings !== undefined) session.setAtStart({ settings })
   return checked(session)
+}
+
+export function openDocument(document: RunDocument, sims = SIMS): Session {
+  return new Session(sims, { document, problem: null }, '')
 }
 
 /** The id of a system's newest sandbox. */

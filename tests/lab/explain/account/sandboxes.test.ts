@@ -6,7 +6,7 @@ import { SIMS } from '../../../../src/app/registry.ts'
 import { scenarioOf, specOfRun } from '../../../../src/document/document.ts'
 import { createWorld } from '../../../../src/engine/world.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
-import { open, play, type Setup, told } from './runs.ts'
+import { open, openDocument, play, type Setup, told } from './runs.ts'
 import { drawTrial } from './trials.ts'
 
 const IDLE = { workloadEveryUs: 0 }
@@ -268,10 +268,10 @@ test('gossip: a crash is detected, a cut link is bypassed, and a paused member i
 
 test('a rare wrong answer that first occurred at startup is not blamed on a harmless fault', async () => {
   const line = 'k1 + stock + card + courier + c*3'
-  const { session, nudge } = drawTrial('transactions', 129, [
+  const { document, nudge } = drawTrial('transactions', 129, [
     { line, settings: { protocol: 'orchestrated', workloadEveryUs: 100_000 } },
   ])
-  session.setInterventions(nudge)
+  const session = openDocument({ ...document, added: nudge })
   expect(await told(play(session, '8000'))).toMatchInlineSnapshot(`
     [
       "You slowed c2’s disk to 3 ms per fsync → No harm to clients was traced to this",

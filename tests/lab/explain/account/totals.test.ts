@@ -11,6 +11,7 @@ import { clientTimeoutUs, measureOutcome } from '../../../../src/kit/outcome/mea
 import { type Consequence, withoutFuture } from '../../../../src/lab/explain/account/picture.ts'
 import type { Session } from '../../../../src/lab/session/session.ts'
 import { IS_LONG } from '../../../effort.ts'
+import { openDocument } from './runs.ts'
 import { drawFaults, SETUPS } from './trials.ts'
 
 const FIRST_SEED = Number(process.env.FIRST_SEED ?? 1)
@@ -82,7 +83,8 @@ function judgeCauses(
 }
 
 async function checkRun(system: string, seed: number) {
-  const { session, interventions } = drawFaults(system, seed)
+  const { document, interventions } = drawFaults(system, seed)
+  const session = openDocument(document)
   session.setInterventions(interventions)
   expect(session.state.trouble).toBeNull()
   session.seek({ us: END_US })
@@ -133,7 +135,8 @@ test('under load, requests that are still overdue are counted as late', async ()
 })
 
 test('under load, a request that is still overdue is not said to have succeeded', async () => {
-  const { session, interventions } = drawFaults('load', 180027)
+  const { document, interventions } = drawFaults('load', 180027)
+  const session = openDocument(document)
   session.setInterventions(interventions)
   session.seek({ us: END_US })
   const { actions } = withoutFuture(await session.account(), session.state.frame.row)

@@ -10,7 +10,7 @@ import { createWorld, type World } from '../../../../src/engine/world.ts'
 import { between } from '../../../../src/kit/chaos/partitions.ts'
 import { measureOutcome } from '../../../../src/kit/outcome/measure.ts'
 import type { Harm } from '../../../../src/kit/outcome/outcome.ts'
-import { Session } from '../../../../src/lab/session/session.ts'
+import type { Session } from '../../../../src/lab/session/session.ts'
 import { open, type Setup } from './runs.ts'
 
 const MS = 1000
@@ -139,9 +139,12 @@ export interface Symptom {
   readonly wording: RegExp
 }
 
-export function findSymptoms(session: Session, interventions: readonly Intervention[]): readonly Symptom[] {
-  const place = scenarioOf(SIMS, session.document)
-  const spec = specOfRun(place, session.document, interventions)
+export function findSymptoms(
+  document: RunDocument,
+  interventions: readonly Intervention[],
+): readonly Symptom[] {
+  const place = scenarioOf(SIMS, document)
+  const spec = specOfRun(place, document, interventions)
   const trace = new Trace(spec.nodes.map(({ id }) => id))
   const world = createWorld(spec, { trace })
   world.advanceTo(END_US)
@@ -171,7 +174,7 @@ function rowOfHarm({ kind, event }: Harm, { history }: World, trace: Trace): num
 
 export interface Trial {
   readonly name: string
-  readonly session: Session
+  readonly document: RunDocument
   /** A fault, and in half of the trials its heal. */
   readonly fault: readonly Intervention[]
   /** Something small that shifts the timing of the run, close to the fault. */
@@ -181,9 +184,9 @@ export interface Trial {
 const documents = new Map<Setup, RunDocument>()
 
 /** Each edit of a session reruns it, so a setup is applied once for all seeds. */
-function openSeed(system: string, setup: Setup, seed: number): Session {
+function documentOf(system: string, setup: Setup, seed: number): RunDocument {
   if (!documents.has(setup)) documents.set(setup, open(system, setup).document)
-  return new Session(SIMS, { document: { ...documents.get(setup)!, seed: String(seed) }, problem: null }, '')
+  return { ...documents.get(setup)!, seed: String(seed) }
 }
 
 function createDice(name: string) {
@@ -192,8 +195,8 @@ function createDice(name: string) {
   return { below, pick: <T>(items: readonly T[]) => items[below(items.length)]! }
 }
 
-function drawFault({ below, pick }: ReturnType<typeof createDice>, session: Session) {
-  const { sim, scenario } = scenarioOf(SIMS, session.document)
+function drawFault({ below, pick }: ReturnType<typeof createDice>, document: RunDocument) {
+  const { sim, scenario } = scenarioOf(SIMS, document)
   const ids = scenario.topology.map(({ id }) => id)
   const servers = scenario.topology.filter(({ process }) => sim.servers.includes(process)).map(({ id }) => id)
   const linksOf = (side: readonly string[]) =>
@@ -219,29 +222,29 @@ function drawFault({ below, pick }: ReturnType<typeof createDice>, session: Sess
   return { ids, node, command }
 }
 
-/** A session with two or three faults between 2 and 6 s. Each is healed in half of the runs. */
+/** A run with two or three faults between 2 and 6 s. Each is healed in half of the runs. */
 export function drawFaults(system: string, seed: number) {
   const dice = createDice(`${system} ${seed} faults`)
   const { below, pick } = dice
-  const session = openSeed(system, pick(SETUPS[system]!), seed)
+  const document = documentOf(system, pick(SETUPS[system]!), seed)
   const faults = Array.from({ length: 2 + below(2) }, (_, i): readonly Intervention[] => {
     const fault = {
       id: `fault${i}`,
       atUs: 2000 * MS + below(4000 * MS),
-      do: drawFault(dice, session).command,
+      do: drawFault(dice, document).command,
     }
     const atUs = fault.atUs + 500 * MS + below(3000 * MS)
     const heal: Intervention = { id: `${fault.id}-end`, atUs, do: { kind: 'heal', fault: fault.id } }
     return below(2) === 0 ? [fault, heal] : [fault]
   })
-  return { session, interventions: faults.flat() }
+  return { document, interventions: faults.flat() }
 }
 
 export function drawTrial(system: string, seed: number, setups = SETUPS[system]!): Trial {
   const dice = createDice(`${system} ${seed}`)
   const { below, pick } = dice
-  const session = openSeed(system, pick(setups), seed)
-  const { ids, node, command } = drawFault(dice, session)
+  const document = documentOf(system, pick(setups), seed)
+  const { ids, node, command } = drawFault(dice, document)
   const atUs = 3000 * MS + below(1000 * MS)
   const heal: Intervention = {
     id: 'fault-end',
@@ -265,7 +268,12 @@ export function drawTrial(system: string, seed: number, setups = SETUPS[system]!
     do: { kind: 'resume', node: other },
   }
   const nudge = [{ id: 'nudge', atUs: nudgeUs, do: small }, ...(small.kind === 'pause' ? [resume] : [])]
-  return { name: `${system} ${seed}: ${command.kind} ${node}, ${small.kind} ${other}`, session, fault, nudge }
+  return {
+    name: `${system} ${seed}: ${command.kind} ${node}, ${small.kind} ${other}`,
+    document,
+    fault,
+    nudge,
+  }
 }
 
 export interface Blamed {

@@ -1,5 +1,5 @@
 // A contrast is one edit like any other: it can be undone, survives in the link, and tells only what its run shows.
-import { beforeAll, describe, expect, test } from 'vitest'
+import { afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { SIMS } from '../../../../src/app/registry.ts'
 import type { Lab } from '../../../../src/lab/remote/lab.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
@@ -10,6 +10,9 @@ const bySystem = SIMS.map(({ scenarios }) =>
 )
 const contrasted = bySystem.flat()
 const some = bySystem.flatMap((stories) => someStories(stories, 2))
+
+/** Shared by the tests of one story, so that its two runs are recorded once. */
+let lab: Lab
 
 async function opened(id: string) {
   const lab = createLocalLab(SIMS)
@@ -30,11 +33,15 @@ test('what a story teaches is told of its own run alone', async () => {
   expect((await lab.setSeed('7')).run.learnt).toBeNull()
 })
 
-test.each(contrasted.map((scenario) => [scenario.id, scenario] as const))(
-  '%s tells its own run: what was changed, each thing that the change shows, and a measured difference',
-  async (id, scenario) => {
+describe.each(contrasted.map((scenario) => [scenario.id, scenario] as const))('%s', (id, scenario) => {
+  beforeAll(async () => {
+    lab = await opened(id)
+  })
+
+  afterEach(() => lab.contrast(false))
+
+  test('tells its own run: what was changed, each thing that the change shows, and a measured difference', async () => {
     const claims = (scenario.contrast?.claims ?? []).filter(({ text }) => text !== 'Every guarantee holds')
-    const lab = await opened(id)
     const { run, prediction } = await lab.contrast()
     const told = run.beats.map(({ say }) => say)
     expect(told[0]).toContain(`${scenario.contrast?.say}.`)
@@ -45,21 +52,9 @@ test.each(contrasted.map((scenario) => [scenario.id, scenario] as const))(
     const { title, rows } = (await lab.tradeoff())!
     expect(title).toBe(scenario.contrast?.tradeoff?.title)
     expect(rows.some(({ cells }) => cells[0]!.text !== cells[1]!.text)).toBe(true)
-  },
-)
-
-describe.each(some.map((scenario) => [scenario.id, scenario] as const))('%s', (id, scenario) => {
-  /** With the change in it. Tests only seek and read there. */
-  let changed: Lab
-
-  /** Tests leave it without the change. */
-  let lab: Lab
-
-  beforeAll(async () => {
-    lab = await opened(id)
-    changed = await opened(id)
-    await changed.contrast()
   })
+
+  if (!some.includes(scenario)) return
 
   test('opens at its beginning with the change in it, and undo gives back run and place', async () => {
     const before = await lab.seek({ to: 'end' })
@@ -75,13 +70,15 @@ describe.each(some.map((scenario) => [scenario.id, scenario] as const))('%s', (i
   })
 
   test('survives in the link, and can be taken out of it', async () => {
-    const { frame } = await changed.seek({ to: 'end' })
+    await lab.contrast()
+    const { frame } = await lab.seek({ to: 'end' })
     const there = createLocalLab(SIMS)
-    const arrived = await there.open(await changed.link())
+    const arrived = await there.open(await lab.link())
     expect(arrived).toMatchObject({ isContrast: true, trouble: null })
     expect(arrived.frame.fingerprint).toBe(frame.fingerprint)
     const stock = await there.contrast(false)
     expect(stock.isContrast).toBe(false)
+    await lab.contrast(false)
     const plain = await lab.seek({ row: stock.frame.row })
     expect(stock.frame.fingerprint).toBe(plain.frame.fingerprint)
   })

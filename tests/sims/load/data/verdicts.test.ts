@@ -30,9 +30,12 @@ async function listMisses(id, line, only) {
         : [],
     )
   }
+  // One miss is enough for a mistake. The later drills tend to be cheaper.
   return SEEDS.map((seed) =>
     only
-      ? trials.some((trial) => only.includes(trial.requirement.id) && missesOf(trial, seed).length > 0)
+      ? trials
+          .toReversed()
+          .some((trial) => only.includes(trial.requirement.id) && missesOf(trial, seed).length > 0)
       : trials.filter((trial) => trial.seed % 3 === seed % 3).flatMap((trial) => missesOf(trial, seed)),
   )
 }
