@@ -49,3 +49,16 @@ test('losing several writes to a key reports only the value that remains', async
     'x=2 has taken effect: it is now the latest value',
   ])
 })
+
+test('replicas that discard a write as older are not said to have it on disk', async () => {
+  const script = 'seed 4351; off trustsClock; 1500 skew n1 3000; 2000 do Alice write; 3000 do Bob write; 3500'
+  const session = await runExperiment('quorum', script)
+  const told = session
+    .feed(0, session.state.frame.row + 1)
+    .flatMap(({ text, also }) => [text, ...also])
+    .filter((text) => text.includes('x=107'))
+    .join('\n')
+  expect(told).toContain('which is the same or newer')
+  expect(told).toContain('2 home replicas have confirmed x=107')
+  expect(told).not.toMatch(/on disk|store/)
+})

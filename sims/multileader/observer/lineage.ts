@@ -81,7 +81,7 @@ export function reportLoss(scope: Scope, write: Write): void {
   const isLogged = truth.regions.some(({ counts }) => hasSeen(counts, write))
   const answer = { operation: write.id, word: 'lost', truth: 'no region kept it' }
   if (!truth.isReversed[write.id]) {
-    markWrong(scope, answer, isLogged ? explainDiscard(scope, write) : ALL_COPIES_LOST)
+    markWrong(scope, answer, isLogged ? explainConflictLoss(scope, write) : ALL_COPIES_LOST)
     report.note('writeLost', change, world.history[write.id]!.client)
   }
   if (isLogged && write.key !== BALANCE && !truth.isDroppable[write.id])
@@ -103,7 +103,7 @@ export function markReversed({ truth, world }: Scope, write: Write): void {
   }
 }
 
-function explainDiscard({ truth, world }: Scope, write: Write): string | null {
+function explainConflictLoss({ truth, world }: Scope, write: Write): string | null {
   if (!isLastWriteWins(world.settings.resolution)) return write.key === BALANCE ? UNMERGED : null
   // The older write that beat this one may itself have been replaced since.
   const wasOutranked =

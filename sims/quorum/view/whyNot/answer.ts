@@ -161,7 +161,7 @@ function isPartOf({ id }: Request): (message: Message) => boolean {
 
 function factOf({ view }: Scene, id: string, request: Request, node: string, what: string): Fact {
   const has = Object.hasOwn(request.stage === 'reading' ? request.heard : request.stored, node)
-  if (has) return { holds: true, text: `${node} has ${what === 'stored' ? 'it on disk' : 'answered'}` }
+  if (has) return { holds: true, text: `${node} has ${what === 'stored' ? 'confirmed it' : 'answered'}` }
   const between = isPartOf(request)
   if (isMessageInFlight(view, node, id, between))
     return { holds: true, text: `The reply from ${node} is in flight` }

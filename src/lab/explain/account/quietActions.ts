@@ -135,6 +135,7 @@ export function describeQuiet(
   if (!isSilent || isHarmNear || settledUs > lastUs) return told
   const text =
     describeCalm(subject, action, harms, settledUs) ??
+    (control === null ? describeEndOfHarm(subject, action, harms) : null) ??
     summarizeControl(action, control, nameHarmful(subject, action, harms))
   return [...told, { text, tone: 'event', topic: 'verdict', ...placeOfCheck(log.tickAt(settledUs)!) }]
 }
@@ -153,6 +154,18 @@ function describeCalm(
     log.countAll(({ tone }) => tone === 'harm', repair.atUs, untilUs) === 0 &&
     !log.tickAt(untilUs)!.isWaiting
   return isCalm ? 'Requests were being answered, and none had timed out or failed since this action' : null
+}
+
+/** Harm to data has no recovery line, because requests succeed throughout. */
+function describeEndOfHarm(
+  { actions }: Subject,
+  repair: Action,
+  harms: ReadonlyMap<string, readonly PlacedHarm[]>,
+): string | null {
+  const ended = isRepair(repair) ? listEndedHarms(actions, repair, harms) : []
+  return ended.some(isSafetyHarm) && ended.every(({ atUs }) => atUs < repair.atUs)
+    ? 'This ended a fault that had caused harm. No new harm was traced to that fault afterwards'
+    : null
 }
 
 /** The engine starts no fault for a node that is already down or paused. */
