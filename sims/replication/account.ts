@@ -307,9 +307,11 @@ function reply(request: Operation, view: View): string | null {
   // Match by client id and sequence number, because another write may have the same key and value.
   const isIt = (write: { readonly clientId: string; readonly sequenceNum: number }) =>
     write.clientId === sender.clientId && write.sequenceNum === sender.finishedNum
-  const holders = replicas
-    .filter(({ disk }) => disk.log.findLast(isIt) ?? disk.alone.some(isIt))
-    .map(({ id }) => id)
+  // What a deposed primary accepted from an earlier attempt is a second write, not a copy of the acknowledged one.
+  const epochs = replicas.map(
+    ({ disk }) => disk.log.findLast(isIt)?.epoch ?? (disk.alone.some(isIt) ? 0 : -1),
+  )
+  const holders = replicas.filter((_, i) => epochs[i] === Math.max(0, ...epochs)).map(({ id }) => id)
   if (holders.length === 0) return null
   if (holders.length === 1 && replicas.length > 1) return `Acknowledged while only ${holders[0]} had it`
   const lacking = replicas.map(({ id }) => id).filter((id) => !holders.includes(id))

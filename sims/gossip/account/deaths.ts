@@ -131,6 +131,7 @@ export function describeDeath(
   const cause = isRepeat && claim && explainFailedProbe(claim, view)
   return {
     topic: `dead ${member}${again}`,
+    ...(claim && blameFailedProbe(claim, view)),
     ...(cause && {
       mechanism: `It did so because ${cause}. ${member} had been declared dead elsewhere, so this is not counted as another false positive.`,
     }),
@@ -141,6 +142,17 @@ export function describeDeath(
     begins: `death ${member}`,
     text: `${node} declared ${member} dead${again}${describeOutdated(view, node, member)}`,
   }
+}
+
+/** Where several faults cause false positives, their rates cannot say which one failed a particular probe. */
+function blameFailedProbe(claim: Claim, view: View): Pick<kit.AccountEvent, 'fault'> {
+  const { settings } = view
+  const [only, ...others] = kit
+    .faultsDuring(view, claim.atUs - settings.periodUs, view.nowUs)
+    .faults.filter((fault) => findFault(claim, { settings, faults: [fault] }) !== null)
+  // An indirect probe can fail for yet another reason.
+  const isSoleCause = others.length === 0 && settings.indirectProbes === 0
+  return isSoleCause && view.faults.some(({ id }) => id === only?.id) ? { fault: only!.id } : {}
 }
 
 /** Whether a member that `node` can reach has already detected this crash. */

@@ -216,7 +216,9 @@ function describeLockWait(moment: Moment, worker: NodeId): string {
     grant.renewalsUs?.some((at) => at > us)
   ) {
     const file = nodesRunning(view.nodes, 'storage')[0]!.id
-    return `${grant.worker} kept the lock${during(describeObstacle(moment, grant.worker, file))}`
+    const obstacle = describeObstacle(moment, grant.worker, file)
+    // A holder that makes progress will release the lock, so the worker's own blockage matters more.
+    if (obstacle !== null || block === null) return `${grant.worker} kept the lock${during(obstacle)}`
   }
   if (block !== null) return block.replace(new RegExp(`\\b${lock}\\b`), 'the lock server')
   if (closedFor === 'restart') return 'the lock server waited out the TTL after its crash'

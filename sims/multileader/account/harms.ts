@@ -327,5 +327,5 @@ function explainGap(
       ? ''
       : `. It was ${state} when ${regionOf(blocker)} sent that earlier write, ${nameOf(blocker)}, at ${milliseconds(view.truth.lineage[blocker.id]!.acceptedUs)} ms`
   const loss = truncatedUs >= 0 ? '. Its crash had erased entries from its log' : ''
-  return `${region} applies writes in causal order, and was also missing an earlier one${miss}${loss}`
+  return `${region} applies writes in causal order, and could not apply that one while an earlier one was missing${miss}${loss}`
 }

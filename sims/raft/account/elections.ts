@@ -179,7 +179,7 @@ function explainWin(winner: ServerView, view: View): string | null {
   while (first > 1 && leaders[`t${first - 1}`] === undefined) first--
   if (first === last)
     return [
-      `That was a new election: the one of term ${last} had no winner.`,
+      `That was a new election: term ${last} had no winner.`,
       describeCrashedCandidate(last, view),
       describeSurvivor(winner, view),
     ]

@@ -86,7 +86,7 @@ export const notes = {
   'completed(status, key, value, server)': '{server} answers {node}: {status:reason}',
   'foundNothing(key, server)': '{server} answers {node}: there is no {key}',
   'redirectFollowed(server, leader)':
-    '{server} is not the leader, so {node} retries at {leader} with the same idempotency key',
+    '{server} redirected {node}, which retries at {leader} with the same idempotency key',
   'backsOff(server, waitUs, why?)': '{server} refused, so {node} waits {waitUs:ms} before it retries',
   'retries(other, server, why, attempts)':
     '{why:reason}, so {node} retries at {server} with the same idempotency key',

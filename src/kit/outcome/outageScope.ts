@@ -13,7 +13,7 @@ export function findOutageScope(
   { history, nowUs }: Pick<WorldView, 'history' | 'nowUs'>,
   timeoutUs: number,
   isAnswer?: IsAnswer,
-): Pick<RunOutcome, 'longestOutageClients'> {
+): Pick<RunOutcome, 'longestOutageClients' | 'recoveredAtMs'> {
   if (longestOutageAtMs === undefined) return {}
   const [fromUs, lengthUs] = [Math.round(longestOutageAtMs * 1000), Math.round(longestOutageMs! * 1000)]
   const isHeldUp = (operation: Operation) => {
@@ -29,5 +29,11 @@ export function findOutageScope(
     const own = history.filter((each) => each.client === client)
     return { client, longestOutageMs: measureTraffic(own, nowUs, timeoutUs, isAnswer).longestOutageUs / 1000 }
   }
-  return isPartial ? { longestOutageClients: clients.map(measure) } : {}
+  const answerUs = history
+    .filter((each) => requestStatus(each, isAnswer) === 'answered' && each.completedUs! > fromUs)
+    .reduce((first, each) => Math.min(first, each.completedUs!), Number.POSITIVE_INFINITY)
+  return {
+    recoveredAtMs: Number.isFinite(answerUs) ? answerUs / 1000 : null,
+    ...(isPartial && { longestOutageClients: clients.map(measure) }),
+  }
 }

@@ -19,6 +19,8 @@ export interface RunOutcome {
   readonly longestOutageMs: number | null
   /** When the longest outage began. Omitted if there was none, and under load. */
   readonly longestOutageAtMs?: number
+  /** When the first answer after that outage's start arrived; null if none has yet. */
+  readonly recoveredAtMs?: number | null
   /** The clients that this outage held up, if the others were mostly idle, each with its own longest outage. */
   readonly longestOutageClients?: readonly { readonly client: string; readonly longestOutageMs: number }[]
   /** Latency percentiles cover successful requests only, so read them together with `errorRate`. */

@@ -92,7 +92,8 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   const longest = findLongest(stalls.map(withFailures))
   const length = `${stalls.length > 1 ? 'up to ' : ''}${milliseconds(lengthUs(longest))} ms`
   const period = `from ${milliseconds(longest.fromUs)} to ${milliseconds(longest.untilUs)} ms${stalls.length > 1 ? ' (the longest)' : ''}`
-  const scope = longestOutageUs > 0 ? ' (gaps due to late or failed requests are not counted as stalls)' : ''
+  const scope =
+    longestOutageUs > 0 ? ' (a stall is an outage whose last request neither timed out nor failed)' : ''
   return `${pluralize(stalls.length, 'stall')} of ${length}: ${period}, clients waited and no request succeeded${scope}`
 }
 

@@ -24,7 +24,7 @@ export function describeRequests(outcome: RunOutcome): string {
   const counts = {
     failed: failed - declined - unknown,
     'with an unknown outcome': unknown,
-    declined,
+    'declined (a valid refusal, not an error)': declined,
     pending,
   }
   const others = Object.entries(counts).filter(([, n]) => n > 0)
@@ -40,32 +40,48 @@ export function describeRequests(outcome: RunOutcome): string {
  * percentiles exclude failed requests.
  */
 export function describeService(outcome: RunOutcome): string {
-  const { errorRate, failed, p50Ms, p99Ms, longestOutageMs, longestOutageAtMs: fromMs } = outcome
-  // Under load, a few milliseconds can pass between any two answers.
-  const isNotable = fromMs !== undefined || (longestOutageMs ?? 0) * 1000 >= MIN_SILENCE_US
-  const period =
-    fromMs === undefined
-      ? 'no client was served'
-      : `from ${milliseconds(fromMs * 1000)} to ${milliseconds((fromMs + longestOutageMs!) * 1000)} ms, ${describeOutageScope(outcome)}`
-  const time = (label: string, ms: number | null) =>
-    ms === null ? [] : [`${label} ${milliseconds(ms * 1000)} ms`]
+  const { errorRate, failed, p50Ms, p99Ms } = outcome
   return [
-    ...(errorRate === null ? [] : [`error rate ${metricText(share('', errorRate))}`]),
-    ...time('p50', p50Ms),
-    ...time('p99', p99Ms).map((text) => (failed > 0 ? `${text} (successes only)` : text)),
-    ...time('longest outage', isNotable ? longestOutageMs : null).map((text) => `${text} (${period})`),
-  ].join(', ')
+    errorRate !== null && `error rate ${metricText(share('', errorRate))}`,
+    p50Ms !== null && `p50 ${formatMs(p50Ms)}`,
+    p99Ms !== null && `p99 ${formatMs(p99Ms)}${failed > 0 ? ' (successes only)' : ''}`,
+    describeOutage(outcome),
+  ]
+    .filter(Boolean)
+    .join(', ')
 }
 
-function describeOutageScope({ longestOutageClients: clients, longestOutageMs }: RunOutcome): string {
-  if (clients === undefined) return 'requests waited or failed and none succeeded'
-  const longer = clients
-    .filter((each) => each.longestOutageMs > longestOutageMs!)
-    .map(
-      (each) =>
-        `; counting only ${each.client}’s requests, the longest outage was ${milliseconds(each.longestOutageMs * 1000)} ms`,
-    )
-  return `requests from ${joinWithAnd(clients.map(({ client }) => client))} waited or failed, and any other client was mostly idle${longer.join('')}`
+/** If the other clients were only idle, the gaps between their requests say nothing, so each affected client gets a figure. */
+function describeOutage(outcome: RunOutcome): string | null {
+  const {
+    longestOutageMs: ms,
+    longestOutageAtMs: fromMs,
+    longestOutageClients: clients,
+    recoveredAtMs = 0,
+  } = outcome
+  if (ms === null) return null
+  // Under load, a few milliseconds can pass between any two answers.
+  if (fromMs === undefined)
+    return ms * 1000 < MIN_SILENCE_US ? null : `longest outage ${formatMs(ms)} (no client was served)`
+  if (clients?.some((each) => each.longestOutageMs > ms)) {
+    const figures = clients
+      .filter((each) => each.longestOutageMs >= ms)
+      .map((each) => `${formatMs(each.longestOutageMs)} for ${each.client}`)
+    return `longest outage ${joinWithAnd(figures)}`
+  }
+  const requests = clients ? `requests from ${joinWithAnd(clients.map(({ client }) => client))}` : 'requests'
+  const harm = `${requests} waited or failed${clients ? ', and any other client was mostly idle' : ' and none succeeded'}`
+  if (recoveredAtMs === null)
+    return `longest outage at least ${formatMs(ms)} (no recovery yet; since ${formatMs(fromMs)}, ${harm})`
+  const period = `from ${milliseconds(fromMs * 1000)} to ${formatMs(fromMs + ms)}, ${harm}`
+  // The figure ends with the last failure, but the system may have stayed down while no request tested it.
+  return recoveredAtMs > fromMs + ms + MIN_SILENCE_US / 1000
+    ? `longest outage at least ${formatMs(ms)} (${period}; the next request was served at ${formatMs(recoveredAtMs)})`
+    : `longest outage ${formatMs(ms)} (${period})`
+}
+
+function formatMs(ms: number): string {
+  return `${milliseconds(ms * 1000)} ms`
 }
 
 export const SUCCEEDED_TITLE = 'requests succeeded'

@@ -131,7 +131,7 @@ function describeFreshReads(
       ({ wait, row, atUs, latencyUs }) =>
         (wait?.attempts.latestAt(row)[0]?.sentUs ?? atUs - latencyUs) >= repair.atUs,
     )
-    return next && reads[0]!.atUs > repair.atUs && !isWrongAnswer(log, next) ? next : []
+    return next && next === reads[0] && !isWrongAnswer(log, next) ? next : []
   })
   return fresh.map(({ client, row, atUs }) => {
     const text = `${client} read up-to-date data again`

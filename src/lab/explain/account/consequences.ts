@@ -123,7 +123,18 @@ export function selectLines(
   // Within one event: what happened, the harm that it did, the harm's aftermath, and then the resulting state.
   const order = ({ isState, tone, topic, dueUs }: Consequence) =>
     isState ? 3 : dueUs ? -1 : topic === 'fate' ? 2 : Number(tone === 'harm')
-  return [...kept, ...chosen].sort((a, b) => a.row - b.row || order(a) - order(b))
+  return [...kept, ...chosen, ...describeOmitted(ranked, chosen)].sort(
+    (a, b) => a.row - b.row || order(a) - order(b),
+  )
+}
+
+/** Without this, the last event that fits would pass for the final state. */
+function describeOmitted(ranked: readonly Ranked[], chosen: readonly Consequence[]): readonly Consequence[] {
+  const [first] = ranked
+    .filter(({ rank, line }) => rank === MAJOR_RANK && !chosen.includes(line))
+    .sort((a, b) => a.line.row - b.line.row)
+  const text = 'This action kept causing further events, too many to list here'
+  return first ? [{ text, tone: 'event', topic: 'omitted', isState: true, ...placeOf(first.line) }] : []
 }
 
 export function isVisible({ row, seenUs }: Finding, { lastRow, lastUs }: Horizon): boolean {
@@ -240,7 +251,11 @@ function describeRepeats(log: FindingLog, series: Series, horizon: Horizon): rea
   ]
 }
 
-export function placeOf({ row, atUs, dueUs }: Finding): Pick<Consequence, 'row' | 'atUs' | 'dueUs'> {
+export function placeOf({
+  row,
+  atUs,
+  dueUs,
+}: Finding | Consequence): Pick<Consequence, 'row' | 'atUs' | 'dueUs'> {
   return { row, atUs, ...(dueUs && { dueUs }) }
 }
 

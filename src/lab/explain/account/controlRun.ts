@@ -24,6 +24,8 @@ const SALTS = ['first', 'second']
 /** A repair stops these harms. It does not undo any other, even if it lets a later action do so. */
 const STOPPABLE_TOPICS = ['errors', 'slow', 'staleReads']
 
+type Counts = Pick<ComparedTotal, 'count' | 'without'>
+
 interface Subject {
   readonly blame: Blame
   readonly actions: readonly Action[]
@@ -71,12 +73,38 @@ export function compareWithControl(
   const shown = notable.filter(
     ({ topic }) => topic !== 'unknown' || notable.every((each) => each.topic !== 'errors'),
   )
-  const totals = [...shown, ...findHiddenFailures(all, shown)]
+  const totals = [...shown, ...findHiddenFailures(all, shown)].map((each) =>
+    addReversal(comparison, control, each),
+  )
   const blockage = findAvertedBlockage(comparison, control)
   if (blockage !== undefined) return { untilUs, totals, blockage }
   return totals.every((each) => isAbout(each.count - each.without, listedOf(each)))
     ? null
     : { untilUs, totals }
+}
+
+/** An action can hurt under one fault and help under the next, which the final totals hide. */
+function addReversal(
+  { blame, action, untilUs }: Comparison,
+  control: FindingLog,
+  total: ComparedTotal,
+): ComparedTotal {
+  const countAt = (log: FindingLog, us: number) => totalsAt(log, us)?.get(total.topic)?.count ?? 0
+  const agreement = ({ count, without }: Counts) => (count - without) * (total.count - total.without)
+  const [reversal] = blame.log.audits
+    .between(action.atUs, untilUs)
+    .map(({ seenUs }) => ({
+      atUs: seenUs,
+      count: countAt(blame.log, seenUs),
+      without: countAt(control, seenUs),
+    }))
+    .filter((each) => agreement(each) < 0 && isSignificant(each))
+    .sort((a, b) => agreement(a) - agreement(b))
+  return reversal ? { ...total, reversal } : total
+}
+
+function isSignificant({ count, without }: Counts): boolean {
+  return !isWithinExpected(Math.max(count, without), Math.max(1, Math.min(count, without)))
 }
 
 /** A late request that fails is no longer counted as late, so fewer delays alone can pass for an improvement. */
@@ -146,7 +174,7 @@ function isRelevant(action: Action, { topic, count, without }: ComparedTotal): b
 /** Any action shifts the timing of a run, which by itself changes small counts. */
 function isClear(comparison: Comparison, { topic, count, without }: ComparedTotal): boolean {
   const { blame, action, untilUs } = comparison
-  if (!isWithinExpected(Math.max(count, without), Math.max(1, Math.min(count, without)))) return true
+  if (isSignificant({ count, without })) return true
   if (blame.system.isSampled) return false
   const countWith = (edit: Edit) =>
     totalsAt(rerun(comparison, edit), untilUs)?.get(topic)?.count ?? Number.NaN

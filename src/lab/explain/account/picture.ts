@@ -1,6 +1,8 @@
 // "What happened": each action in a run, with the few important consequences that it caused.
 
 import type { CommandKind } from '../../../engine/intervention.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
+import { formatThousands } from '../../../kit/util/result.ts'
 
 export interface Account {
   readonly actions: readonly ActionAccount[]
@@ -49,6 +51,8 @@ export interface ComparedTotal {
   readonly without: number
   /** Set if such harm is listed under the action, although the rerun has at least as much of it. */
   readonly isOffset?: true
+  /** The totals at an earlier time, at which the difference was clearly the opposite. */
+  readonly reversal?: { readonly atUs: number; readonly count: number; readonly without: number }
 }
 
 export interface Consequence extends AccountLine {
@@ -158,10 +162,11 @@ export function createAccount(actions: Account['actions'], otherHarms: readonly 
 /** The sentences below a table of totals. An offset total would seem to contradict the harm listed under the action. */
 export function listControlNotes({ totals, blockage }: ControlRun): readonly string[] {
   if (blockage !== undefined) return [blockage]
-  return totals
-    .filter(({ isOffset }) => isOffset)
-    .map(
-      ({ title, count, without }) =>
-        `Without this action, other causes lead to ${count < without ? 'even more' : 'as many'} ${title}.`,
-    )
+  return totals.flatMap(({ title, count, without, isOffset, reversal }) => {
+    if (reversal)
+      return `At first it had the opposite effect: by ${milliseconds(reversal.atUs)} ms, there were ${formatThousands(reversal.count)} ${title} with it and ${formatThousands(reversal.without)} without.`
+    return isOffset
+      ? `Removing only this action would not lower the total: that rerun has ${count < without ? 'even more' : 'as many'} ${title}.`
+      : []
+  })
 }

@@ -7,6 +7,7 @@ import { hasFault, hasLatencyBetween } from '../../../kit/explain/delivery.ts'
 
 import { isDisconnected } from '../../../kit/explain/obstacles.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
 import { fireTrigger, parseTriggerId } from '../../run/document/trigger.ts'
 import { type Action, isEndedBy, isRepair, isSlight } from './actions.ts'
 import type { Blame } from './blame.ts'
@@ -206,8 +207,11 @@ function summarizeControl(action: Action, control: ControlRun | null, harmful: s
   if (control === null) return `No ${isRepair(action) ? 'change for' : 'harm to'} clients was traced to this`
   const worse = control.totals.filter(({ count, without }) => count > without)
   if (control.totals.length === 0) return 'This kept the system from staying stuck'
-  if (worse.length === 0) return `This led to fewer ${listNodes(control.totals.map(({ title }) => title))}`
-  return `This added to harm that is listed under ${harmful}: without this action, there are fewer ${listNodes(worse.map(({ title }) => title))}`
+  // The line is dated soon after its action, but the totals cover a longer time.
+  const period = `Over the run up to ${milliseconds(control.untilUs)} ms`
+  if (worse.length === 0)
+    return `${period}, this led to fewer ${listNodes(control.totals.map(({ title }) => title))}`
+  return `${period}, this added to harm that is listed under ${harmful}: without this action, there are fewer ${listNodes(worse.map(({ title }) => title))}`
 }
 
 function createVerdict(text: string, { row, atUs }: EventRef): Consequence {

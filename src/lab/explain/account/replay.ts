@@ -163,13 +163,12 @@ export class Replay {
     const roles = this.listRoles()
     const busyUntilUs = world.nodes.map((node) => node.busyUntilUs)
     const intervention = world.interventions[next]!
-    // A pause drops no message, so once it has ended, nothing shows why a request waited.
-    const hasPause = faults.some(({ command }) => command.kind === 'pause')
-    const endsPause = hasPause && isRepair({ interventions: [intervention] })
+    // "Why not?" sees only the present, so once a fault has ended, it cannot say why a request waited.
+    const endsFault = faults.length > 0 && isRepair({ interventions: [intervention] })
     // A crash erases what its node was waiting for under an earlier fault.
     const erasesWait =
       faults.some(({ sinceUs }) => sinceUs < intervention.atUs) && intervention.do.kind === 'crash'
-    if (this.plan.explainsWaits && (endsPause || erasesWait))
+    if (this.plan.explainsWaits && (endsFault || erasesWait))
       this.requests.sampleDelays(intervention.atUs, erasesWait ? 0 : undefined)
     world.step()
     this.read()

@@ -9,6 +9,7 @@ import { rearmTrigger } from './rearm.ts'
 import { Replay, type ReplayPlan, secondBefore } from './replay.ts'
 import type { System } from './requestWatch.ts'
 import type { StartPoints } from './startPoints.ts'
+import { withoutActions } from './withoutActions.ts'
 
 const MAX_CACHED_RERUNS = 64
 /** A harm is traced to older actions, rules and settings only if the rerun covers at most this much time. */
@@ -44,7 +45,7 @@ export interface Variant {
 
 /** The changes that a rerun makes to the actual run. Everything else stays the same. */
 export interface Edit {
-  /** Faults to remove. A repair is removed too if it ends only these faults. */
+  /** Faults to remove. A repair is removed too if it then ends nothing. */
   readonly removed?: readonly Action[]
   /** An action whose crashes are replayed without disk loss. */
   readonly keepsDisks?: Action
@@ -166,12 +167,9 @@ export class Reruns {
 
 function planEdit({ spec, starts, actions }: Subject, edit: Edit): Plan {
   const { removed = [], keepsDisks, restoredRules = [], settings, salt } = edit
-  const faultIds = removed.flatMap(({ interventions }) => interventions.map(({ id }) => id))
-  const isObsolete = (action: Action) =>
-    isRepair(action) && action.ends.length > 0 && action.ends.every((id) => faultIds.includes(id))
-  const interventions = actions
-    .filter((action) => !removed.includes(action) && !isObsolete(action))
-    .flatMap((action) => (action === keepsDisks ? action.interventions.map(keepDisk) : action.interventions))
+  const interventions = withoutActions(actions, removed).flatMap(({ id, interventions: own }) =>
+    id === keepsDisks?.id ? own.map(keepDisk) : own,
+  )
   const faults = removed.length > 0 ? removed : actions.filter(({ isRequest }) => !isRequest)
   const rerollUs = faults.length > 0 ? Math.min(...faults.map(({ atUs }) => atUs)) : 0
   if (salt !== undefined) interventions.push(rerollAt(edit.saltedAt?.atUs ?? rerollUs, salt))
