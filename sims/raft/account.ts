@@ -108,9 +108,9 @@ export const account: AccountWords<RaftSystem> = {
         : null,
     writeRejected(_, node, view) {
       const target = leadersIn(view).find(({ id }) => id === node)?.memory?.transfer?.target
-      if (target === undefined || canTalk(view, node, target)) return null
+      if (target === undefined) return null
       return {
-        text: `${node} rejected writes during the transfer and sent clients to ${describeAbsent(view, [target])}`,
+        text: `${node} rejected writes during the transfer and sent clients to ${canTalk(view, node, target) ? target : describeAbsent(view, [target])}`,
       }
     },
     barred: (_, node) => ({ text: `${node} could not rejoin: it lost its votes and log with its disk` }),
@@ -120,6 +120,10 @@ export const account: AccountWords<RaftSystem> = {
       isMinor: true,
     }),
     diskFull: (_, node) => ({ topic: `diskFull ${node}`, text: `${node} could not store new entries` }),
+    transferBegins: ({ target }, node) => ({
+      topic: `transfers ${target}`,
+      text: `${node} began to transfer its leadership to ${target}`,
+    }),
     transferAbandoned: ({ target }, node, view) => ({
       // A reachable target may have been told to start its election already, and may still win it.
       text: canTalk(view, node, target)

@@ -158,9 +158,9 @@ function checkPoll(check: Check, consumer: kit.NodeId, { lastPoll, generation }:
   recordPoll(world, log, lastPoll)
   if (log.ids[lastPoll.offset] === lastPoll.entries[0]!.id)
     recordSkipped(check, consumer, log, lastPoll.offset)
-  const isDeposed =
-    generation < controllerOf(world).disk.generation && findOwner(world, lastPoll.partition) !== consumer
-  if (isDeposed) log.poll.isResumed = false
+  const owner = findOwner(world, lastPoll.partition)
+  const isDeposed = generation < controllerOf(world).disk.generation && owner !== consumer
+  if (isDeposed && owner) log.poll.isResumed = false
   for (const [i, entry] of lastPoll.entries.entries()) {
     const offset = lastPoll.offset + i
     if (log.ids[offset] !== entry.id) {
@@ -219,6 +219,8 @@ function recordPoll(
 }
 
 function explainRepeat(first: TrueLog['reader'], second: TrueLog['reader']): string {
+  if (first.id === second.id && first.isDeposed)
+    return `${first.id} kept processing records after it had been removed from the group, so it could not commit their offsets. It then rejoined, and resumed at the last committed offset.`
   if (first.id === second.id)
     return `${first.id} rejoined the group and resumed at the last committed offset, although it had already processed records beyond it.`
   const deposed = [first, second].find(({ isDeposed }) => isDeposed)

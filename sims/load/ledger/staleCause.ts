@@ -53,7 +53,7 @@ function explainBypass(
   const { box } = boxPlan(cache)
   const isFilledLater = (entryOf(cache.memory!.entries, key)?.asOfUs ?? 0) > shard!.writtenUs[keyField(key)]!
   if (isFilledLater || !(box in boxPlan(nodes.find(({ id }) => id === write.from)!).calls)) return null
-  return `Writes had bypassed ${box}, so its entries were not invalidated and it kept serving the old values.`
+  return `Writes had bypassed ${box}, so they did not invalidate the entries that it had filled before they committed, and it kept serving the old values.`
 }
 
 /** Applies only if every caller of the origin invalidates the cache. Otherwise reads are stale without any fault. */

@@ -63,6 +63,11 @@ export function reply({ id, key, outcome }: Operation, view: View): string | nul
     put.copies,
   )
   const lacking = home.filter((node) => !put.storedAt.includes(node)).sort()
+  const slow = put.storedAt.filter(
+    (node) => hasFault(view, 'slowDisk', node) && view.unsynced(node).writes > 0,
+  )
+  if (slow.length > 0)
+    return `Acknowledged${lacking.length > 0 ? ` without ${listNodes(lacking)}, and` : ''} while ${listNodes(slow)} still had a slow fsync pending`
   if (lacking.length > 0) return `Acknowledged without ${listNodes(lacking)}`
   return stored.some((version) => isSameWrite(version, put.version))
     ? 'Acknowledged with a copy on every replica'

@@ -263,7 +263,7 @@ function isDeaf(node: NodeId, view: View): boolean {
 }
 
 function describeLateVotes(node: NodeId, view: View): AccountEvent | null {
-  const slowness = describeRecentSlowness(node, view)
+  const slowness = describeRecentSlowness(node, view) ?? describeOwnDisk(node, view, 'vote requests')
   return slowness
     ? {
         topic: 'slowVotes',

@@ -39,14 +39,14 @@ export function describeSlowQuorum(view: View, past: Past, hub: kit.NodeId, limi
     : `a round trip from ${hub} to a majority took about ${kit.milliseconds(linkUs)} ms over slow links`
 }
 
-/** Describes a leader's disk if one fsync outlasts the election timeout, whichever followers are running. */
-export function describeOwnDisk(leader: kit.NodeId, view: View): string | null {
+/** Describes a server's disk if one fsync outlasts the election timeout, whichever others are running. */
+export function describeOwnDisk(server: kit.NodeId, view: View, messages = 'heartbeats'): string | null {
   const { electionMinUs } = view.settings
-  const diskUs = fsyncUs(kit.faultsDuring(view, view.nowUs - electionMinUs), leader)
+  const diskUs = fsyncUs(kit.faultsDuring(view, view.nowUs - electionMinUs), server)
   const isConnected =
-    quorumUs(view, kit.faultsDuring(view, view.nowUs - electionMinUs, view.nowUs), leader, () => 0) === 0
+    quorumUs(view, kit.faultsDuring(view, view.nowUs - electionMinUs, view.nowUs), server, () => 0) === 0
   return diskUs >= electionMinUs && isConnected && !view.broken?.answersBeforeSync
-    ? `${leader}’s heartbeats waited behind its own ${kit.milliseconds(diskUs)} ms fsync`
+    ? `${server}’s ${messages} waited behind its own ${kit.milliseconds(diskUs)} ms fsync`
     : null
 }
 

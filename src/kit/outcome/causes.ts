@@ -3,18 +3,34 @@
 import { formatThousands } from '../util/result.ts'
 
 const MAX_CAUSES = 3
+/** Every checkpoint copies the counts, so further causes are counted as unknown. */
+const MAX_COUNTED = 16
+const UNKNOWN = ''
+
+export type CauseCounts = Readonly<Record<string, number>>
+
+export function countCause(counts: CauseCounts, cause: string | null): CauseCounts {
+  const key =
+    cause !== null && (cause in counts || Object.keys(counts).length < MAX_COUNTED) ? cause : UNKNOWN
+  return { ...counts, [key]: (counts[key] ?? 0) + 1 }
+}
 
 /**
- * Lists the distinct causes, most frequent first. `causes` has one entry for each incident whose cause is known, so it
- * gives their shares only if it covers the `total`. Returns an empty string if no cause is known.
+ * Lists the distinct causes, most frequent first. It gives their shares only if the counts cover the `total`.
+ * Returns an empty string if no cause is known.
  */
-export function summarizeCauses(causes: readonly string[], total: number): string {
-  const counts = new Map<string, number>()
-  for (const cause of causes) counts.set(cause, (counts.get(cause) ?? 0) + 1)
-  const ranked = [...counts].sort((a, b) => b[1] - a[1]).slice(0, MAX_CAUSES)
-  return ranked.length > 1 && causes.length === total
+export function summarizeCauses(counts: CauseCounts, total: number): string {
+  const ranked = Object.entries(counts)
+    .filter(([cause]) => cause !== UNKNOWN)
+    .sort((a, b) => b[1] - a[1])
+    .slice(0, MAX_CAUSES)
+  return ranked.length > 1 && sumCauses(counts) === total
     ? ranked
         .map(([cause, count], i) => `For ${formatThousands(count)} ${i === 0 ? 'of them' : 'more'}: ${cause}`)
         .join(' ')
     : ranked.map(([cause]) => cause).join(' Another cause: ')
+}
+
+export function sumCauses(counts: CauseCounts): number {
+  return Object.values(counts).reduce((sum, count) => sum + count, 0)
 }

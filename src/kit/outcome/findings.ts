@@ -3,6 +3,7 @@
 
 import type { WorldView } from '../../engine/observer.ts'
 import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
+import { type CauseCounts, countCause } from './causes.ts'
 import type { FlowOutcome, HarmStep } from './outcome.ts'
 import type { Traffic } from './traffic.ts'
 
@@ -32,6 +33,8 @@ export interface Incidents {
    * A sentence that explains why the first incident was possible: "Async replication does not protect against this."
    */
   explanation: string | null
+  /** How many incidents had each other explanation. */
+  otherCauses?: CauseCounts
   /**
    * The events at which the incidents occurred. The list may hold all such events or only the latest. The "What
    * happened" panel takes its timestamps from these events.
@@ -95,9 +98,9 @@ export function recordIncident(
 ): void {
   incidents.count++
   incidents.events = [...(incidents.events ?? []).slice(1 - MAX_DATED), { row, atUs: nowUs, ...about }]
-  if (incidents.first !== null) return
-  incidents.first = { row, atUs: nowUs }
-  incidents.explanation = explanation
+  if (incidents.first === null) Object.assign(incidents, { first: { row, atUs: nowUs }, explanation })
+  else if (explanation !== incidents.explanation)
+    incidents.otherCauses = countCause(incidents.otherCauses ?? {}, explanation)
 }
 
 /** Builds an `Incidents` record with one incident per event. The events may be in any order. */

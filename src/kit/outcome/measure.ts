@@ -4,7 +4,7 @@ import type { World } from '../../engine/world.ts'
 import type { Sim } from '../system/sim.ts'
 import { pluralize } from '../system/words.ts'
 import { formatThousands } from '../util/result.ts'
-import { summarizeCauses } from './causes.ts'
+import { countCause, sumCauses, summarizeCauses } from './causes.ts'
 import { type Detail, type Findings, type Incidents, incidentsAt, type OutcomeView } from './findings.ts'
 import { findOutageScope } from './outageScope.ts'
 import { DATA_HARMS, type Harm, type RunOutcome } from './outcome.ts'
@@ -161,12 +161,17 @@ function toHarm(
   }
 }
 
-function explainAll({ count, explanation, events = [] }: Incidents): string | null {
+function explainAll({ count, explanation, otherCauses, events = [] }: Incidents): string | null {
   if (!explanation) return explanation
+  if (otherCauses)
+    return summarizeCauses({ [explanation]: count - sumCauses(otherCauses), ...otherCauses }, count)
   const causes = events.flatMap((each) =>
     'explanation' in each && each.explanation ? String(each.explanation) : [],
   )
-  return summarizeCauses(causes.includes(explanation) ? causes : [explanation, ...causes], count)
+  return summarizeCauses(
+    (causes.includes(explanation) ? causes : [explanation, ...causes]).reduce(countCause, {}),
+    count,
+  )
 }
 
 function toMs(us: number | null): number | null {

@@ -1,19 +1,20 @@
 // Tells an outage of the whole service from a period in which some clients were stuck and the others had nothing to ask.
 
 import type { Operation, WorldView } from '../../engine/observer.ts'
-import type { RunOutcome } from './outcome.ts'
+import type { ClientOutage, RunOutcome } from './outcome.ts'
 import { type IsAnswer, requestStatus } from './requests.ts'
 import { measureTraffic } from './traffic.ts'
 
 /** A request that succeeds in time counts as held up if it waits through this share of the outage. */
 const MIN_WAIT_SHARE = 1 / 3
+const MUCH_LONGER = 1.5
 
 export function findOutageScope(
   { longestOutageAtMs, longestOutageMs }: RunOutcome,
   { history, nowUs }: Pick<WorldView, 'history' | 'nowUs'>,
   timeoutUs: number,
   isAnswer?: IsAnswer,
-): Pick<RunOutcome, 'longestOutageClients' | 'recoveredAtMs'> {
+): Pick<RunOutcome, 'longestOutageClients' | 'recoveredAtMs' | 'clientOutage'> {
   if (longestOutageAtMs === undefined) return {}
   const [fromUs, lengthUs] = [Math.round(longestOutageAtMs * 1000), Math.round(longestOutageMs! * 1000)]
   const isHeldUp = (operation: Operation) => {
@@ -25,15 +26,46 @@ export function findOutageScope(
   }
   const clients = [...new Set(history.filter(isHeldUp).map(({ client }) => client))].sort()
   const isPartial = clients.length > 0 && history.some(({ client }) => !clients.includes(client))
-  const measure = (client: string) => {
-    const own = history.filter((each) => each.client === client)
-    return { client, longestOutageMs: measureTraffic(own, nowUs, timeoutUs, isAnswer).longestOutageUs / 1000 }
-  }
-  const answerUs = history
-    .filter((each) => requestStatus(each, isAnswer) === 'answered' && each.completedUs! > fromUs)
-    .reduce((first, each) => Math.min(first, each.completedUs!), Number.POSITIVE_INFINITY)
+  const [worst] = [...new Set(history.map(({ client }) => client))]
+    .map((client) =>
+      measureClient(
+        history.filter((each) => each.client === client),
+        nowUs,
+        timeoutUs,
+        isAnswer,
+      ),
+    )
+    .sort((a, b) => b.durationMs - a.durationMs)
+  const isHidden = worst!.durationMs > longestOutageMs! * (isPartial ? 1 : MUCH_LONGER)
   return {
-    recoveredAtMs: Number.isFinite(answerUs) ? answerUs / 1000 : null,
-    ...(isPartial && { longestOutageClients: clients.map(measure) }),
+    recoveredAtMs: findNextAnswerMs(history, fromUs, isAnswer),
+    ...(isPartial && { longestOutageClients: clients }),
+    ...(isHidden && { clientOutage: worst! }),
   }
+}
+
+function measureClient(
+  own: readonly Operation[],
+  nowUs: number,
+  timeoutUs: number,
+  isAnswer?: IsAnswer,
+): ClientOutage {
+  const { longestOutageUs, outageFromUs = 0 } = measureTraffic(own, nowUs, timeoutUs, isAnswer)
+  return {
+    client: own[0]!.client,
+    atMs: outageFromUs / 1000,
+    durationMs: longestOutageUs / 1000,
+    recoveredAtMs: findNextAnswerMs(own, outageFromUs, isAnswer),
+  }
+}
+
+function findNextAnswerMs(
+  history: readonly Operation[],
+  afterUs: number,
+  isAnswer?: IsAnswer,
+): number | null {
+  const us = history
+    .filter((each) => requestStatus(each, isAnswer) === 'answered' && each.completedUs! > afterUs)
+    .reduce((first, each) => Math.min(first, each.completedUs!), Number.POSITIVE_INFINITY)
+  return Number.isFinite(us) ? us / 1000 : null
 }

@@ -21,8 +21,10 @@ export interface RunOutcome {
   readonly longestOutageAtMs?: number
   /** When the first answer after that outage's start arrived; null if none has yet. */
   readonly recoveredAtMs?: number | null
-  /** The clients that this outage held up, if the others were mostly idle, each with its own longest outage. */
-  readonly longestOutageClients?: readonly { readonly client: string; readonly longestOutageMs: number }[]
+  /** The clients that this outage held up, if the others were mostly idle. */
+  readonly longestOutageClients?: readonly string[]
+  /** The longest outage of any one client, if the other clients' answers hide much of it. */
+  readonly clientOutage?: ClientOutage
   /** Latency percentiles cover successful requests only, so read them together with `errorRate`. */
   readonly p50Ms: number | null
   readonly p99Ms: number | null
@@ -37,6 +39,13 @@ export interface RunOutcome {
   readonly harms: readonly Harm[]
   /** The results of each request flow, in the design's order. Omitted if the design has no flows. */
   readonly flows?: readonly FlowOutcome[]
+}
+
+export interface ClientOutage {
+  readonly client: string
+  readonly atMs: number
+  readonly durationMs: number
+  readonly recoveredAtMs: number | null
 }
 
 export interface FlowOutcome {

@@ -92,9 +92,10 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   const longest = findLongest(stalls.map(withFailures))
   const length = `${stalls.length > 1 ? 'up to ' : ''}${milliseconds(lengthUs(longest))} ms`
   const period = `from ${milliseconds(longest.fromUs)} to ${milliseconds(longest.untilUs)} ms${stalls.length > 1 ? ' (the longest)' : ''}`
-  const scope =
-    longestOutageUs > 0 ? ' (a stall is an outage whose last request neither timed out nor failed)' : ''
-  return `${pluralize(stalls.length, 'stall')} of ${length}: ${period}, clients waited and no request succeeded${scope}`
+  const count = `${pluralize(stalls.length, 'stall')} of ${length}`
+  // No stall is detected while any request is past its timeout.
+  const subject = longestOutageUs > 0 ? `Besides the late or failed requests, at least ${count}` : count
+  return `${subject}: ${period}, clients waited and no request succeeded`
 }
 
 export function lengthUs({ fromUs, untilUs }: Span): number {

@@ -5,7 +5,7 @@ import { count, duration, harm, type Metric, metricText, share } from '../metric
 import { milliseconds, pluralize } from '../system/words.ts'
 import { formatThousands } from '../util/result.ts'
 import type { MeasuredOutcome } from './measure.ts'
-import { DATA_HARMS, type Harm, type RunOutcome } from './outcome.ts'
+import { type ClientOutage, DATA_HARMS, type Harm, type RunOutcome } from './outcome.ts'
 import { MIN_SILENCE_US } from './stalls.ts'
 
 /**
@@ -51,33 +51,33 @@ export function describeService(outcome: RunOutcome): string {
     .join(', ')
 }
 
-/** If the other clients were only idle, the gaps between their requests say nothing, so each affected client gets a figure. */
 function describeOutage(outcome: RunOutcome): string | null {
-  const {
-    longestOutageMs: ms,
-    longestOutageAtMs: fromMs,
-    longestOutageClients: clients,
-    recoveredAtMs = 0,
-  } = outcome
-  if (ms === null) return null
+  const { longestOutageMs: durationMs, longestOutageAtMs: atMs, recoveredAtMs = 0 } = outcome
+  const { longestOutageClients: clients, clientOutage } = outcome
+  if (durationMs === null) return null
   // Under load, a few milliseconds can pass between any two answers.
-  if (fromMs === undefined)
-    return ms * 1000 < MIN_SILENCE_US ? null : `longest outage ${formatMs(ms)} (no client was served)`
-  if (clients?.some((each) => each.longestOutageMs > ms)) {
-    const figures = clients
-      .filter((each) => each.longestOutageMs >= ms)
-      .map((each) => `${formatMs(each.longestOutageMs)} for ${each.client}`)
-    return `longest outage ${joinWithAnd(figures)}`
-  }
-  const requests = clients ? `requests from ${joinWithAnd(clients.map(({ client }) => client))}` : 'requests'
-  const harm = `${requests} waited or failed${clients ? ', and any other client was mostly idle' : ' and none succeeded'}`
-  if (recoveredAtMs === null)
-    return `longest outage at least ${formatMs(ms)} (no recovery yet; since ${formatMs(fromMs)}, ${harm})`
-  const period = `from ${milliseconds(fromMs * 1000)} to ${formatMs(fromMs + ms)}, ${harm}`
+  if (atMs === undefined)
+    return durationMs * 1000 < MIN_SILENCE_US
+      ? null
+      : `longest outage ${formatMs(durationMs)} (no client was served)`
+  const own = clientOutage && formatOutage(clientOutage, ` for ${clientOutage.client}`)
+  // If the other clients were only idle, the gaps between their requests say nothing.
+  if (own && clients) return `longest outage ${own}`
+  const scope = clients ? ` for ${joinWithAnd(clients)}` : own ? ' for all clients at once' : ''
+  return `longest outage ${own ? `${own}, and ` : ''}${formatOutage({ atMs, durationMs, recoveredAtMs }, scope)}`
+}
+
+function formatOutage(
+  { atMs, durationMs, recoveredAtMs }: Omit<ClientOutage, 'client'>,
+  scope: string,
+): string {
+  const length = `${formatMs(durationMs)}${scope}`
+  if (recoveredAtMs === null) return `at least ${length} (from ${formatMs(atMs)}, with no recovery yet)`
+  const period = `from ${milliseconds(atMs * 1000)} to ${formatMs(atMs + durationMs)}`
   // The figure ends with the last failure, but the system may have stayed down while no request tested it.
-  return recoveredAtMs > fromMs + ms + MIN_SILENCE_US / 1000
-    ? `longest outage at least ${formatMs(ms)} (${period}; the next request was served at ${formatMs(recoveredAtMs)})`
-    : `longest outage ${formatMs(ms)} (${period})`
+  return recoveredAtMs > atMs + durationMs + MIN_SILENCE_US / 1000
+    ? `at least ${length} (${period}; the next request was served at ${formatMs(recoveredAtMs)})`
+    : `${length} (${period})`
 }
 
 function formatMs(ms: number): string {

@@ -97,8 +97,13 @@ function explainQuorumWait(
   const need = isReading ? readsNeeded(needs, view) : needs.w
   const what = isReading ? 'been told of' : 'stored'
   const due = timeUntilTimerText(view, id, 'patience')
+  const isForWrite = view.history.findLast(({ client }) => client === request.client)?.f === 'write'
   const subject =
-    request.kind === 'get' && !isReading ? `${id} writes the value back before answering the read. It` : id
+    request.kind === 'get' && !isReading
+      ? `${id} writes the value back before answering the read. It`
+      : isForWrite && isReading
+        ? `${id} reads the current version before writing. It`
+        : id
   const then = request.hasStandIns
     ? needs.isStrict
       ? 'refuses'
@@ -136,6 +141,9 @@ function describeObstacle({ view }: Scene, id: string, request: Request, missing
     !healthy.some(isOnItsWay)
   )
     return `: its own disk is slow, and its outgoing messages wait behind each fsync`
+  const arriving = healthy.filter(isOnItsWay)
+  if (blocked.length > 0 && missing > 0 && arriving.length >= missing)
+    return `: messages to or from ${listNodes(arriving)} are still in flight`
   if (blocked.length > 1 && blocked.every((node) => reasonOf(node) === reasonOf(blocked[0]!)))
     return `: ${listNodes(blocked)} ${reasonOf(blocked[0]!)!.replace(/^is/, 'are').replace(/^has/, 'have')}`
   if (blocked.length > 0)

@@ -234,9 +234,7 @@ export class AccountBuilder {
     horizon: Horizon,
   ): Effects {
     const isRecoveryTold = isRepair(action) && own.some(({ topic }) => topic === RECOVERY)
-    const control = isRecoveryTold
-      ? null
-      : compareWithControl(this, action, harms.get(action.id) ?? [], horizon.playheadUs)
+    const control = isRecoveryTold ? null : compareWithControl(this, action, harms, horizon.playheadUs)
     const aftermath = [
       ...describeAftermath(this, action, harms, horizon.playheadUs),
       ...this.listLatencyRecovery(action, own, horizon),
@@ -327,7 +325,7 @@ export class AccountBuilder {
         ? harms.every(({ topic }) => topic !== 'errors' && topic !== 'slow')
         : isHarmless && followUps.length === 0)
     const change = isComparable ? this.judge(this.latencies, findLatencyChange, action, horizon.lastUs) : null
-    const heldUp = change?.isSlowdown ? null : describeHeldUp(this.blame.log, action, horizon)
+    const heldUp = change?.isSlowdown ? null : describeHeldUp(this.blame, action, horizon)
     if (change && (change.isSlowdown || heldUp))
       this.slowdownsUs.set(action.id, change.line?.atUs ?? change.knownUs)
     else this.slowdownsUs.delete(action.id)

@@ -5,7 +5,7 @@ import { parseTriggerId } from '../../run/document/trigger.ts'
 import { type Action, isEndedBy, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { isAtMost } from './faultSets.ts'
-import { type FindingLog, isViolation, sumCounts, type Total, VIOLATION } from './findings.ts'
+import { type FindingLog, sumCounts, type Total, VIOLATION } from './findings.ts'
 import type { HarmLine } from './harmLines.ts'
 import { isWithinExpected } from './oracle.ts'
 import { chooseTense } from './pastTense.ts'
@@ -24,6 +24,7 @@ const SALTS = ['first', 'second']
 /** A repair stops these harms. It does not undo any other, even if it lets a later action do so. */
 const STOPPABLE_TOPICS = ['errors', 'slow', 'staleReads']
 
+type HarmsByAction = ReadonlyMap<string, readonly HarmLine[]>
 type Counts = Pick<ComparedTotal, 'count' | 'without'>
 
 interface Subject {
@@ -39,18 +40,18 @@ interface Comparison {
   readonly rearmed: Action | undefined
 }
 
-/** Returns null if the control run shows no more than the action's own `harms` do. */
+/** Returns null if the control run shows no more than the action's own harms do. */
 export function compareWithControl(
   subject: Subject,
   action: Action,
-  harms: readonly HarmLine[],
+  harms: HarmsByAction,
   playheadUs: number,
 ): ControlRun | null {
   const comparison = planComparison(subject, action, playheadUs)
   const control = comparison && rerun(comparison, { removed: [action] })
   if (comparison === null || control === null) return null
   const { untilUs } = comparison
-  const listedOf = ({ topic }: ComparedTotal) => countListed(harms, topic, untilUs)
+  const listedOf = ({ topic }: ComparedTotal) => countListed(harms.get(action.id) ?? [], topic, untilUs)
   // A fault that makes each request wait longer lowers the failure count without helping anyone.
   const [served, servedWithout] = [subject.blame.log, control].map(({ successes }) =>
     successes.countBetween(action.atUs, untilUs),
@@ -66,7 +67,10 @@ export function compareWithControl(
   const isOffset = (each: ComparedTotal) =>
     listedOf(each) > 0 && each.count <= each.without && !(each.topic === 'slow' && failsMore)
   const notable = all
-    .filter((each) => !isFlattering(each) && !(each.topic === VIOLATION && revealsViolation(subject, action)))
+    .filter(
+      (each) =>
+        !isFlattering(each) && !(each.topic === VIOLATION && revealsViolation(subject, action, harms)),
+    )
     .filter((each) => listedOf(each) > 0 || (isRelevant(action, each) && isClear(comparison, each)))
     .map((each): ComparedTotal => (isOffset(each) ? { ...each, isOffset: true } : each))
   // Unknown outcomes are among the errors, so they matter only if an action changed nothing but the kind of error.
@@ -118,9 +122,8 @@ function findHiddenFailures(
 }
 
 /** Some guarantees are checked only once a fault has ended. The repair does not break them. */
-function revealsViolation({ blame, actions }: Subject, repair: Action): boolean {
-  const isViolator = ({ id }: Action) =>
-    [...(blame.effects.get(id)?.values() ?? [])].some(({ items }) => items.some(isViolation))
+function revealsViolation({ actions }: Subject, repair: Action, harms: HarmsByAction): boolean {
+  const isViolator = ({ id }: Action) => harms.get(id)?.some(({ line }) => line.topic === VIOLATION)
   return isRepair(repair) && actions.some((fault) => isEndedBy(fault, repair) && isViolator(fault))
 }
 

@@ -2,7 +2,7 @@
 // was late and then failed counts only as failed. Failures that the outcome no longer counts get a line of their own.
 
 import type { Undoing } from '../../../kit/account/words.ts'
-import { summarizeCauses } from '../../../kit/outcome/causes.ts'
+import { countCause, summarizeCauses } from '../../../kit/outcome/causes.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import { formatThousands } from '../../../kit/util/result.ts'
 import { type Horizon, isVisible, placeOf, until } from './consequences.ts'
@@ -83,7 +83,7 @@ export class HarmTally {
     const explanation =
       findings[0]!.explanation &&
       summarizeCauses(
-        findings.flatMap((each) => each.explanation ?? []),
+        findings.flatMap((each) => each.explanation ?? []).reduce(countCause, {}),
         sumCounts(findings),
       )
     const place = {

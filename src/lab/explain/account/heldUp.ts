@@ -4,12 +4,18 @@ import { listNodes } from '../../../kit/account/reachability.ts'
 import { STALL_MARGIN_US } from '../../../kit/outcome/stalls.ts'
 import { milliseconds, pluralize } from '../../../kit/system/words.ts'
 import { type Action, isDegradation } from './actions.ts'
+import type { Blame } from './blame.ts'
 import type { Horizon } from './consequences.ts'
-import { isLate } from './episodes.ts'
+import { isLate, listSuccesses } from './episodes.ts'
 import { isCited } from './faultTerms.ts'
-import type { Delay, FindingLog, Wait } from './findings.ts'
+import type { Delay, Success, Wait } from './findings.ts'
 import type { Consequence } from './picture.ts'
 import { identifyRequest } from './requestStory.ts'
+
+/** Each tested request costs one short rerun. */
+const MAX_TESTED = 12
+/** A smaller difference is ordinary jitter. */
+const MIN_DELAY_US = 30_000
 
 /** The first sample in which the request was seen waiting for this action's fault. */
 export function findDelayBy({ interventions }: Action, wait: Wait | undefined): Delay | undefined {
@@ -18,20 +24,39 @@ export function findDelayBy({ interventions }: Action, wait: Wait | undefined): 
   )
 }
 
+/** The results of `isFasterWithout`, by action id. An edit of the run replaces the successes that it can change. */
+const tested = new WeakMap<Success, Map<string, boolean>>()
+
+/** A request can be seen waiting for a slow node and still be served in the usual time by another. */
+function isFasterWithout({ oracle }: Blame, fault: Action, success: Success): boolean {
+  const results = tested.get(success) ?? new Map<string, boolean>()
+  tested.set(success, results)
+  if (!results.has(fault.id)) {
+    const { client, atUs, wait } = success
+    const { invokedUs } = wait!.request
+    const rerun = oracle.reruns.runRequestWithout(fault, wait!.request, atUs)
+    results.set(fault.id, listSuccesses(rerun, client, invokedUs + 1, atUs - MIN_DELAY_US).length > 0)
+  }
+  return results.get(fault.id)!
+}
+
 /** Null for fewer than two requests, because the latency comparison reports a single one. */
 export function describeHeldUp(
-  log: FindingLog,
+  blame: Blame,
   action: Action,
   { playheadRow, playheadUs }: Horizon,
 ): Consequence | null {
   if (!isDegradation(action)) return null
-  const held = log.successes
+  const { log } = blame
+  const seen = log.successes
     .between(action.atUs, Math.min(playheadUs, action.untilUs + STALL_MARGIN_US))
     .filter(
       ({ row, wait, latencyUs }) =>
         row <= playheadRow && latencyUs < STALL_MARGIN_US && findDelayBy(action, wait),
     )
     .filter((each) => !isLate(log, each))
+  const held =
+    seen.length < 2 ? [] : seen.slice(0, MAX_TESTED).filter((each) => isFasterWithout(blame, action, each))
   if (held.length < 2) return null
   // The line must still exist after seeking to its row.
   const [first, second, last] = [held[0]!, held[1]!, held.at(-1)!]

@@ -106,7 +106,7 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
       : phases.filter((each) => isNotable(each) && !isRoutine(each))
   const delays =
     verdict === undefined
-      ? chooseDelays(notable, obscurity)
+      ? chooseDelays(notable, obscurity, attempts)
       : findEarlierCause(notable, sampled, verdict.reason)
   const reasons = [...delays.map(({ text }) => text), ...(verdict ? [verdict.reason] : [])]
   const isVague = verdict === undefined && blocked.length === 0 && !delays.some(mentionsFault)
@@ -249,7 +249,7 @@ export function mentionsFault({ faults, text }: Delay): boolean {
 }
 
 /** Chooses the longest of the clearest phases, and one more if it came first or lasted. Returns a sample of each. */
-function chooseDelays(phases: readonly Phase[], obscurity: Obscurity): readonly Delay[] {
+function chooseDelays(phases: readonly Phase[], obscurity: Obscurity, attempts: Attempts): readonly Delay[] {
   if (phases.length === 0) return []
   const clearest = (delays: readonly Delay[]) =>
     delays.reduce((best, each) => (obscurity(each.seenUs) < obscurity(best.seenUs) ? each : best))
@@ -257,12 +257,18 @@ function chooseDelays(phases: readonly Phase[], obscurity: Obscurity): readonly 
   const longest = [...phases].sort((a, b) => weigh(b) - weigh(a))
   const main = clearest(longest.map(clearest))
   const causeOf = ({ text }: Delay) => text.split(/: |, but /).at(-1)!
+  // A brief step that the same attempt got past, under the same faults, did not hold the request up.
+  const isPassed = ({ row, faults }: Delay) =>
+    faults.length === main.faults.length &&
+    faults.every(({ id }, i) => main.faults[i]!.id === id) &&
+    mentionsFault(main) &&
+    attempts.latestAt(row)[0] === attempts.latestAt(main.row)[0]
   const other = longest.find(
     (phase) =>
       !phase.includes(main) &&
-      !(IN_TRANSIT.test(phase[0]!.text) && phase[0]!.seenUs > main.seenUs) &&
+      !(IN_TRANSIT.test(phase[0]!.text) && (phase[0]!.seenUs > main.seenUs || mentionsFault(main))) &&
       !causeOf(main).startsWith(causeOf(phase[0]!)) &&
-      (isLasting(phase) || phase === phases[0]),
+      (isLasting(phase) || (phase === phases[0] && !isPassed(phase[0]!))),
   )
   return [main, other?.[0] ?? []]
     .flat()
