@@ -27,7 +27,9 @@ import {
   resolveWrite,
 } from './account/harms.ts'
 import { describeMove, describePlan, hasCaches, hasReplicas, listMembers } from './account/moves.ts'
+import { REPAIR_EVENTS } from './account/repairs.ts'
 import { checkBackoff, checkTransfers } from './account/transfers.ts'
+import { namedKeys } from './protocol/keys.ts'
 import {
   type View as ClusterMap,
   copiesIn,
@@ -98,21 +100,8 @@ export const account: AccountWords<HashingSystem> = {
       isRejoining(view, member)
         ? { topic: `rejoined ${member}`, text: `${member} rejoined after its removal` }
         : null,
-    mends: ({ key, owner }, _, { truth }) =>
-      hasReplicas(truth.layout)
-        ? {
-            topic: `repair ${owner}`,
-            text: `Read repair sent ${key} to ${owner}, whose reply had been out of date`,
-            isMinor: true,
-          }
-        : null,
+    ...REPAIR_EVENTS,
     changesHands: (_, __, view) => (hasCaches(view) ? describeMove(view) : null),
-    leavesHint: ({ owner }, node) => ({
-      topic: `hint for ${owner}`,
-      text: `${node} stored a hint for ${owner}, which had not confirmed a write`,
-      isMinor: true,
-    }),
-    hintHome: ({ owner }) => ({ text: `Hinted handoff delivered a missed write to ${owner}` }),
     emptyDisk(_, node, { nowUs, truth }) {
       if (truth.everMember[node] && truth.layout !== null && !isMember(truth.layout, node))
         return { subject: node, text: 'came back without any keys, but had already left the cluster' }
@@ -140,7 +129,7 @@ export const account: AccountWords<HashingSystem> = {
   reply({ f, outcome, client, result }, { nodes }) {
     if (f !== 'query' || outcome !== 'ok') return null
     const { shards } = nodesRunning(nodes, 'client').find(({ id }) => id === client)!.memory!
-    return `${client} queried ${pluralize(shards, 'node')} and counted ${pluralize(Number(result), 'matching post')}${result === 0 ? '. Keys that are not posts do not count' : ''}`
+    return `${client} queried ${pluralize(shards, 'node')} and counted ${pluralize(Number(result), 'matching post')}${nodes.some(({ plan }) => namedKeys(plan)) ? '. That is correct: this store has named keys instead of posts' : ''}`
   },
   role(node, { nodes }) {
     const { process } = nodes.find(({ id }) => id === node)!

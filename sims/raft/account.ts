@@ -6,7 +6,6 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
-  describeAbsent,
   faultsDuring,
   haltedStatusOf,
   hasFault,
@@ -35,13 +34,20 @@ import {
 } from './account/elections.ts'
 import { explainHarm, listRepeats } from './account/harms.ts'
 import { explainSlowRequest, explainTolerance, takeover } from './account/slowness.ts'
+import { describeNeedlessTransfer, TRANSFER_EVENTS } from './account/transfers.ts'
 import { describeEarlyCommit, findFirstCopy, isEntryOf, resolution } from './account/writes.ts'
 import { toScalar } from './protocol/apply.ts'
 import { isBarred, isQuorum, majorityOf } from './protocol/configuration.ts'
 import { compactedIndex, entryAt, lastLogIndex } from './protocol/log.ts'
-import { isRunning } from './protocol/state.ts'
 import type { RaftSystem, ServerView } from './system.ts'
-import { configurationOf, isDiskFull, latestConfiguration, latestLog, serversIn } from './view/members.ts'
+import {
+  configurationOf,
+  isDiskFull,
+  latestConfiguration,
+  latestLog,
+  leadersIn,
+  serversIn,
+} from './view/members.ts'
 import { operationReasons } from './view/operationWords.ts'
 
 type View = AccountView<RaftSystem>
@@ -106,13 +112,7 @@ export const account: AccountWords<RaftSystem> = {
       ownTerm === 0 && serversIn(nodes).find(({ id }) => id === node)!.disk.isReplacement
         ? { topic: 'wiped', subject: node, text: 'rejoined with an empty log and no record of past votes' }
         : null,
-    writeRejected(_, node, view) {
-      const target = leadersIn(view).find(({ id }) => id === node)?.memory?.transfer?.target
-      if (target === undefined) return null
-      return {
-        text: `${node} rejected writes during the transfer and sent clients to ${canTalk(view, node, target) ? target : describeAbsent(view, [target])}`,
-      }
-    },
+    ...TRANSFER_EVENTS,
     barred: (_, node) => ({ text: `${node} could not rejoin: it lost its votes and log with its disk` }),
     snapshotInstalled: (_, node) => ({ subject: node, text: 'installed a snapshot from the leader' }),
     compacted: ({ index }, node) => ({
@@ -120,21 +120,6 @@ export const account: AccountWords<RaftSystem> = {
       isMinor: true,
     }),
     diskFull: (_, node) => ({ topic: `diskFull ${node}`, text: `${node} could not store new entries` }),
-    transferBegins: ({ target }, node) => ({
-      topic: `transfers ${target}`,
-      text: `${node} began to transfer its leadership to ${target}`,
-    }),
-    transferAbandoned: ({ target }, node, view) => ({
-      // A reachable target may have been told to start its election already, and may still win it.
-      text: canTalk(view, node, target)
-        ? `The leadership transfer timed out: ${node} had not seen ${target} take over`
-        : `The leadership transfer failed: ${node} timed out waiting for ${describeAbsent(view, [target])}`,
-      repeats: () => 'An automatic retry of the transfer had blocked writes again, and now timed out too',
-      isRepeatImportant: true,
-      ...(serversIn(view.nodes).some((each) => each.id === target && isDiskFull(each)) && {
-        mechanism: `${target} had no disk space for the entries that it needed to catch up.`,
-      }),
-    }),
     operatorDone: ({ op, servers }, _, view) => {
       if (op === 'transfer') return describeNeedlessTransfer(servers, view)
       const { voters, learners, index } = latestConfiguration(serversIn(view.nodes))
@@ -187,16 +172,6 @@ function describeReturn(count: number, total: number): string {
   return `this was temporary${count < total ? ` for ${count}` : ''}: one leader lacked ${pronoun}, but a later leader did not`
 }
 
-function describeNeedlessTransfer(target: NodeId, view: View): AccountEvent | null {
-  const [leader] = leadersIn(view)
-  return leader?.id === target && !leader.memory?.isSuccessor
-    ? {
-        topic: 'needlessTransfer',
-        text: `The transfer request succeeded because ${target} had won an ordinary election`,
-      }
-    : null
-}
-
 function describeFailedChange(noun: string, status: string): string {
   return status === 'NO_ANSWER'
     ? `No leader confirmed the ${noun}`
@@ -216,12 +191,6 @@ function describeRestart(_: unknown, node: NodeId, { nodes, truth, broken }: Vie
         text: 'restarted without the log entries that were not yet durable',
       }
     : { subject: node, text: 'recovered from disk', isMinor: true }
-}
-
-/** The running servers that consider themselves the leader, highest term first. */
-function leadersIn({ nodes }: View): readonly ServerView[] {
-  const leaders = nodes.filter(isRunning).filter(({ memory }) => memory.role === 'leader')
-  return leaders.sort((a, b) => b.disk.currentTerm - a.disk.currentTerm)
 }
 
 function conditions(view: View): readonly Condition[] {

@@ -325,6 +325,6 @@ function reply(request: Operation, view: View): string | null {
   if (lacking.length > 0) return `Acknowledged without ${listNodes(lacking)}`
   const isRemoved = unsynced.every((id) => groupIn(view)?.members.includes(id) === false)
   return unsynced.length > 0
-    ? `Acknowledged before ${listNodes(unsynced)}${isRemoved ? ', no longer in the group,' : ''} had synced it to disk`
+    ? `Acknowledged before ${listNodes(unsynced)} had synced it to disk${isRemoved ? `. The group no longer included ${listNodes(unsynced)}` : ''}`
     : 'Acknowledged with a copy on every replica'
 }

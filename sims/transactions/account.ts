@@ -100,6 +100,10 @@ export const account: AccountWords<TransactionsSystem> = {
           },
     tellsInquirer: ({ from, tx, outcome }, node, view) => describeAnswer(view, node, from, tx, outcome),
     tellsPeer: ({ from, tx, outcome }, node, view) => describeAnswer(view, node, from, tx, outcome),
+    unsureToo: ({ from, tx }, node) => ({
+      text: `${from} asked ${node} for the outcome of ${tx}, but ${node} was in doubt too`,
+      mechanism: 'Cooperative termination needs a participant that knows the outcome or has not voted yet.',
+    }),
     abortsAlone: ({ tx }, node) => ({
       topic: `abortsAlone ${node}`,
       text: `${node} timed out and aborted ${tx} on its own, despite its yes vote`,

@@ -89,6 +89,9 @@ export async function formatExperiment(session: Session): Promise<string> {
     'What happened',
     ...formatAccount(withoutFuture(await session.account(), session.state.frame.row)),
     'Outcome',
+    ...session.state.frame.promises.flatMap(({ title, broken }) =>
+      broken ? `  Violated guarantee: “${title}”` : [],
+    ),
     ...[...outcome.harms.map(describeHarm), describeRequests(outcome), describeService(outcome)].map(
       (line) => `  ${line}`,
     ),

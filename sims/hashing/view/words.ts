@@ -70,7 +70,7 @@ export const notes = {
   'readCopy(key, value, from)': '{node} tells {from} its value of {key}: {value:reason}',
   'storedCopy(key, value, from)':
     '{node} stores {key}={value} for {from}, and confirms it when it is on disk',
-  'hasNewer(key, value, from)': '{node} already has a newer value than {key}={value} of {from}, and keeps it',
+  'hasNewer(key, value, from)': '{node} already has {key}={value} of {from} or a newer value, and keeps it',
   'mends(key, owner)':
     'A client’s read finds that {owner} lacks the newest {key}, so {node} copies it from another replica (read repair)',
   'counts(count, query, key)': '{node} counts {count} posts for the query {key}',

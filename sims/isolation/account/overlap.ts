@@ -37,9 +37,12 @@ interface Stage {
 export function explainOverlap(anomaly: View['truth']['wrong'][number], view: View): string | null {
   const minUs = MAX_ORDINARY_TRIPS * view.settings.latencyMaxUs
   const all = anomaly.xids.flatMap((xid) => listStages(xid, anomaly.row, view))
-  const stages = all
-    .filter((stage) => durationUs(stage) > minUs)
-    .sort((a, b) => durationUs(b) - durationUs(a))
+  // Once one transaction has committed, a delay of the other no longer makes them overlap.
+  const commitUs = Math.min(
+    ...all.flatMap(({ operation, isIdle, untilUs }) => (operation.f === 'commit' && !isIdle ? untilUs : [])),
+  )
+  const overlapUs = ({ fromUs, untilUs }: Stage) => Math.min(untilUs, commitUs) - fromUs
+  const stages = all.filter((stage) => durationUs(stage) > minUs).sort((a, b) => overlapUs(b) - overlapUs(a))
   for (const stage of stages) {
     const obstacle = findObstacle(stage, view)
     if (obstacle === null) continue

@@ -99,7 +99,7 @@ function explainProposer(view: PictureView, id: kit.NodeId, client: kit.NodeId, 
     return obstacle(
       quorumUs < SLOW_LINK_US
         ? preempted
-        : `${preempted}, and each phase needs an acceptor whose link is ${describeSlowLink(quorumUs)}`,
+        : `${preempted}, and its quorum needs an acceptor whose link is ${describeSlowLink(quorumUs)}`,
     )
   if (attempt.phase === 'queued') return progress(`${id} has to become the leader first`)
   const phase = attempt.phase === 'prepare' ? 1 : 2

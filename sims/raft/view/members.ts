@@ -13,6 +13,7 @@ import {
 } from '../protocol/configuration.ts'
 import { lastLogIndex, lastLogTerm } from '../protocol/log.ts'
 import type { Configuration, Disk, Members } from '../protocol/state.ts'
+import { isRunning } from '../protocol/state.ts'
 import type { NodeView, PictureView, ServerView } from '../system.ts'
 
 type Broken = PictureView['broken']
@@ -109,4 +110,10 @@ export function membersText(members: Members, broken: Broken): string {
 
 export function isDiskFull({ disk, plan }: ServerView): boolean {
   return typeof plan.logLimit === 'number' && disk.log.length >= plan.logLimit
+}
+
+/** The running servers that consider themselves the leader, highest term first. */
+export function leadersIn({ nodes }: { readonly nodes: readonly NodeView[] }): readonly ServerView[] {
+  const leaders = nodes.filter(isRunning).filter(({ memory }) => memory.role === 'leader')
+  return leaders.sort((a, b) => b.disk.currentTerm - a.disk.currentTerm)
 }

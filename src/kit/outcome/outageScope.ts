@@ -7,7 +7,8 @@ import { measureTraffic } from './traffic.ts'
 
 /** A request that succeeds in time counts as held up if it waits through this share of the outage. */
 const MIN_WAIT_SHARE = 1 / 3
-const MUCH_LONGER = 1.5
+/** Clients never send at the same moment, so their outages always differ a little from the shared one. */
+const MIN_EXTRA_MS = 500
 
 export function findOutageScope(
   { longestOutageAtMs, longestOutageMs }: RunOutcome,
@@ -36,7 +37,7 @@ export function findOutageScope(
       ),
     )
     .sort((a, b) => b.durationMs - a.durationMs)
-  const isHidden = worst!.durationMs > longestOutageMs! * (isPartial ? 1 : MUCH_LONGER)
+  const isHidden = worst!.durationMs > longestOutageMs! + (isPartial ? 0 : MIN_EXTRA_MS)
   return {
     recoveredAtMs: findNextAnswerMs(history, fromUs, isAnswer),
     ...(isPartial && { longestOutageClients: clients }),

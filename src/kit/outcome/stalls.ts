@@ -94,7 +94,8 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   const period = `from ${milliseconds(longest.fromUs)} to ${milliseconds(longest.untilUs)} ms${stalls.length > 1 ? ' (the longest)' : ''}`
   const count = `${pluralize(stalls.length, 'stall')} of ${length}`
   // No stall is detected while any request is past its timeout.
-  const subject = longestOutageUs > 0 ? `Besides the late or failed requests, at least ${count}` : count
+  const bound = longestOutageUs > lengthUs(longest) ? 'Besides a longer outage, at least' : 'At least'
+  const subject = longestOutageUs > 0 ? `${bound} ${count}` : count
   return `${subject}: ${period}, clients waited and no request succeeded`
 }
 

@@ -14,7 +14,7 @@ import { isWithinExpected } from './oracle.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { SECOND_US } from './replay.ts'
-import { SLACK_US } from './requestCause.ts'
+import { MAX_AGE_US, SLACK_US } from './requestCause.ts'
 import type { System } from './requestWatch.ts'
 import { detailOf, type Edit, MAX_RERUN_US } from './reruns.ts'
 import { recursWith, recursWithout } from './sameHarm.ts'
@@ -68,6 +68,7 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     action !== null &&
       faults.length === 0 &&
       'Harm of this kind does not need a fault: it also occurs in a rerun with the same requests and no fault.',
+    action !== null && faults.length > 0 && !isRedundant && describeUnavoidable(subject, action, findings),
     isRedundant && `Even without this action, such harm would have come from ${nameFaults(subject, others)}.`,
   ]
     .filter(Boolean)
@@ -78,6 +79,26 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     ...(settings && { settings: settings.ids }),
   }
   return { ...line, causes, ...(explanation && { explanation }) }
+}
+
+/** A fault can be part of the mechanism of an anomaly that an ordinary race would have caused at that very moment. */
+function describeUnavoidable(
+  { blame, system }: Subject,
+  action: Action,
+  findings: readonly Finding[],
+): string | null {
+  const tested = findings.filter(
+    (each) => isSafetyHarm(each) && !isViolation(each) && each.seenUs - action.atUs <= MAX_AGE_US,
+  )
+  const last = tested.at(-1)
+  if (last === undefined || system.isSampled) return null
+  const rerun = blame.oracle.reruns.runEdited({ removed: [action] }, detailOf(last), last.seenUs)
+  const isSameKind = ({ topic }: Finding) => topic.split(' ')[0] === last.topic.split(' ')[0]
+  const recurring = tested.filter(({ seenUs }) => rerun.countAll(isSameKind, seenUs, seenUs) > 0)
+  const times = [...new Set(recurring.map(({ atUs }) => `${milliseconds(atUs)} ms`))]
+  return times.length === 0
+    ? null
+    : `This action was not needed for the harm at ${listNodes(times)}, which also occurs in a rerun without it.`
 }
 
 /** Rules and settings are tested only in this much of a run. */

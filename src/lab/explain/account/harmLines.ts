@@ -124,7 +124,7 @@ function groupByKind(harms: readonly Finding[]): Map<string, Finding[]> {
 }
 
 function describeLater(line: Consequence): Consequence {
-  const explanation = 'The fault left a backlog, or only shifted the timing.'
+  const explanation = 'The fault may only have shifted the timing of later requests.'
   return { ...line, text: `${line.text}, after the fault had ended`, explanation }
 }
 

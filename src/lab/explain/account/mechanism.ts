@@ -50,8 +50,7 @@ export function describeMechanisms(
   const distinct = [first, ...others.sort((a, b) => weigh(b) - weigh(a))].filter(
     (group, i, all) => fitsAll || isNews(group, all.slice(0, i)),
   )
-  const rest =
-    distinct.length > MAX_MECHANISMS && isOfWrite(findings[0]!.topic) ? ' Not every case is listed here.' : ''
+  const rest = distinct.length > MAX_MECHANISMS ? ' Not every case is listed here.' : ''
   const describe = (group: Group) => describeGroup(group) + (stride > 1 ? '' : describeSlowest(group, row))
   return distinct.slice(0, MAX_MECHANISMS).map(describe).join('\n') + rest
 }

@@ -16,6 +16,7 @@ import { listCitedFaults } from './citedFaults.ts'
 import { type Horizon, placeOfCheck } from './consequences.ts'
 import { listSuccesses } from './episodes.ts'
 import { type Finding, isSafetyHarm, requestHarmOf, type Success } from './findings.ts'
+import { describeMechanisms } from './mechanism.ts'
 import type { Consequence, ControlRun } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { RECOVERY, UNINTERRUPTED } from './recoveryText.ts'
@@ -113,7 +114,7 @@ export function describeQuiet(
     return [createVerdict(describeNeedless(action), subject.blame.log.occurrences.get(action.id)!)]
   const isFarAhead = ({ row, atUs }: Consequence) => row > playheadRow && atUs > action.atUs + SETTLE_US
   const isSilent = lines.every(isFarAhead)
-  const part = findPart(subject, action, harms, isSilent) ?? findBlocked(subject, action, harms)
+  const part = findPart(subject, action, harms, isSilent) ?? findBlocked(subject, action, harms, playheadRow)
   const { log } = subject.blame
   const recovery = lines.find(({ topic, tone }) => topic === RECOVERY || tone === 'safe')
   const isRecoveryLate = recovery?.topic === RECOVERY && recovery.atUs > action.atUs + SETTLE_US
@@ -260,7 +261,8 @@ function describeUnblocked({ log, spec }: Blame, repair: Action, lastUs: number)
     .filter(({ row }) => row >= log.occurrences.get(repair.id)!.row)
   if (!isRepair(repair) || before.length === 0 || after.some(({ stuck }) => stuck.length > 0)) return null
   // The next obstacle may show only at the next request, so this does not claim that the system works.
-  return `This removed the cause of an earlier problem: ${lowerFirst(before[0]!, spec.nodes)}`
+  const [first, second] = before.map((text) => lowerFirst(text, spec.nodes))
+  return `This removed the cause of an earlier problem: ${first}${second ? `. It also ended another: ${second}` : ''}`
 }
 
 /** Names a request that was pending at a repair and failed all the same, as a further sentence. May be empty. */
@@ -280,6 +282,7 @@ function findBlocked(
   { actions, describe }: Subject,
   action: Action,
   harms: ReadonlyMap<string, readonly PlacedHarm[]>,
+  playheadRow: number,
 ): Consequence | undefined {
   for (const other of harms.has(action.id) || isSlight(action) ? [] : actions) {
     const all = harms.get(other.id)?.flatMap(({ findings }) => findings) ?? []
@@ -293,7 +296,9 @@ function findBlocked(
     if (blocked.length === 0) continue
     const { row, atUs, wait } = blocked[0]!
     const text = `This held up ${blocked.length === 1 ? `${wait!.request.client}’s ${wait!.name}, which is` : 'requests that are'} listed under “${describe(other)}”`
-    return { text, tone: 'event', topic: 'part', isState: true, row, atUs }
+    // The other action's line gives only a few mechanisms, and prefers its own.
+    const mechanism = describeMechanisms(blocked, (us) => Number(us < action.atUs), playheadRow)
+    return { text, ...(mechanism && { mechanism }), tone: 'event', topic: 'part', isState: true, row, atUs }
   }
   return undefined
 }

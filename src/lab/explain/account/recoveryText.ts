@@ -24,7 +24,7 @@ export const MORE_HARM = 'some later requests were still slow or unsuccessful'
 const NOTABLE_GAP_US = 800_000
 const MIN_UNTESTED_US = 1_500_000
 const STOPPED = 'stopped failing'
-export const UNINTERRUPTED = 'were still answered in time'
+export const UNINTERRUPTED = 'were answered in time'
 
 export interface Recovery extends Episode {
   readonly success: Success
@@ -131,7 +131,7 @@ function findEarlierAnswer(log: FindingLog, episode: Episode, success: Success):
 /** Without this, the client would seem to have been harmed until the line's time. */
 function describeEarlierAnswer(log: FindingLog, recovery: Recovery): string {
   const { client, atUs } = findEarlierAnswer(log, recovery, recovery.success)!
-  return `${client} had been getting timely answers again since ${milliseconds(atUs)} ms.`
+  return `${client}’s requests since ${milliseconds(atUs)} ms had been unharmed too, but they may only have avoided the fault.`
 }
 
 /** If requests also succeeded between the harms, the next ones may only have avoided the fault. */

@@ -140,7 +140,7 @@ test.each([
     'kafka',
     '2000 deafen b1; 8000 heal; 11000',
     { seed: '64' },
-    'y=12 got no reply from b1 (unreachable). In the end',
+    'heartbeats still reached the controller. In the end b1 answered, after 2,054 ms. The cause was similar for Alice’s write y=12',
   ],
   [
     'events',
