@@ -75,6 +75,7 @@ export const invariants = defineGuarantees([
   },
   {
     id: 'onceOnly',
+    prevents: ['duplicateWrites'],
     title: 'Each request appends one event',
     formal: 'Idempotence: at most one event in the log has a given idempotency key.',
     paper: 'Helland, CIDR 2007',

@@ -11,6 +11,7 @@ import {
   haltedStatusOf,
   isLossy,
   listNodes,
+  meanRoundTripUs,
   milliseconds,
   type NodeId,
   nodesRunning,
@@ -83,11 +84,22 @@ export const account: AccountWords<System> = {
   conditions,
   reply,
   explainHarm,
+  tolerance: describeLateAcks,
   harms: {
     misroutedRequests: (n) => `${pluralize(n, 'request')} went to a crashed instance`,
     falsePositives: (n) =>
       `${pluralize(n, 'false positive')}: ${n === 1 ? 'a live member was' : 'live members were'} declared dead`,
   },
+}
+
+function describeLateAcks({ command }: View['faults'][number], view: View): string | null {
+  if (command.kind !== 'latency' || command.latency.kind !== 'constant' || view.faults.length > 1) return null
+  const { ackTimeoutUs, periodUs } = view.settings
+  const members = membersIn(view)
+  const roundTripUs = Math.max(...members.flatMap((a) => members.map((b) => meanRoundTripUs(view, a, b))))
+  return ackTimeoutUs < roundTripUs && roundTripUs < periodUs
+    ? `A ${milliseconds(roundTripUs)} ms round trip misses the ${milliseconds(ackTimeoutUs)} ms ack timeout, but an ack still counts until the ${milliseconds(periodUs)} ms protocol period ends.`
+    : null
 }
 
 function explainHarm(topic: string, row: number, view: View): string | null {

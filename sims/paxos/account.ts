@@ -300,7 +300,8 @@ function describeOutage(view: View, needed: number): string {
   const proposers = idsOf(view, 'proposer').filter(isRunning)
   const isReached = (id: NodeId) => proposers.some((from) => canTalk(view, from, id))
   const hasUnreached = proposers.length > 0 && !acceptors.filter(isRunning).every(isReached)
-  const result = 'so no value [can|could] be chosen'
+  // A proposal that an acceptor accepted before its crash can still be chosen.
+  const result = 'so no new proposal [can|could] be chosen'
   if (running === 0) return `No acceptor [is|was] available, ${result}`
   if (running < needed && !hasUnreached)
     return `Only ${running} of ${pluralize(acceptors.length, 'acceptor')} ${running > 1 ? '[are|were]' : '[is|was]'} available, ${result}`

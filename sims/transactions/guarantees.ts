@@ -142,7 +142,7 @@ export const invariants = defineGuarantees([
   },
   {
     id: 'inReverse',
-    title: 'Compensations run in reverse order',
+    title: 'Later steps are fully undone first',
     formal: 'Compensations run in the reverse order of their steps: Cj before Cj-1.',
     paper: 'Garcia-Molina and Salem 1987',
     fields: ['tx', 'name', 'later'],
@@ -151,7 +151,7 @@ export const invariants = defineGuarantees([
   },
   {
     id: 'totalAtEnd',
-    title: 'No money disappears',
+    title: 'No money is lost or created',
     formal:
       'Conservation: when no transaction is running, the sum of all accounts, cards and the shop is unchanged.',
     paper: 'Helland 2007',

@@ -98,10 +98,11 @@ function explainFailure(operation: Operation, view: View): string | null {
       each.kind === 'set' && ['n', 'r', 'w'].includes(each.key) && invokedUs < atUs && atUs <= nowUs,
   )
   if (result === REFUSED && isResized) return null
+  const decisive = lacksWriteQuorum(operation, coordinator, until(invokedUs)) ? until(invokedUs) : early
   if (result === REFUSED)
     return (
-      explainRejection(operation, coordinator, early) ??
-      explainLateReplies(operation, coordinator, early) ??
+      explainRejection(operation, coordinator, decisive) ??
+      explainLateReplies(operation, coordinator, decisive) ??
       explainRejection(operation, coordinator, until(nowUs))
     )
   const start = faultsDuring(view, invokedUs)
@@ -163,6 +164,13 @@ function quorumOf({ key, level }: Operation, coordinator: NodeId, view: Past): Q
   const faults = view.faults.filter(({ command }) => !('node' in command) || command.node !== coordinator)
   const absent = home.filter((id) => !canTalk({ faults }, coordinator, id)).sort()
   return { home, absent, reached: home.length - absent.length, ...sizes }
+}
+
+/** If this holds when a write begins, a fault that comes later is not why it failed. */
+function lacksWriteQuorum(operation: Operation, coordinator: NodeId, view: Past): boolean {
+  const { home, absent, w } = quorumOf(operation, coordinator, view)
+  const able = home.filter((id) => !absent.includes(id) && !isDiskTooSlow(id, operation, view))
+  return operation.outcome === 'unknown' && able.length < w
 }
 
 function explainRejection(operation: Operation, coordinator: NodeId, view: Past): string | null {

@@ -40,14 +40,17 @@ export function measureOutcome(
     outcome:
       bugs.length === 0
         ? outcome
-        : { ...outcome, harms: outcome.harms.map((harm) => mentionBugs(harm, bugs)) },
+        : { ...outcome, harms: outcome.harms.map((harm) => mentionBugs(harm, bugs, sim)) },
     details: (findings.details ?? []).map(withoutEvents),
   }
 }
 
 /** A system explains harm by its settings, which would make the effect of a disabled rule look normal. */
-function mentionBugs(harm: Harm, bugs: Sim['rules']): Harm {
-  if (!DATA_HARMS.some((kind) => kind === harm.kind)) return harm
+function mentionBugs(harm: Harm, disabled: Sim['rules'], { invariants }: Sim): Harm {
+  const bugs = disabled.filter(
+    ({ breaks }) => invariants.find(({ id }) => id === breaks)?.prevents?.includes(harm.kind) ?? true,
+  )
+  if (bugs.length === 0 || !DATA_HARMS.some((kind) => kind === harm.kind)) return harm
   const titles = bugs.map(({ title }) => `“${title}”`).join(', ')
   const remark = `This run has ${bugs.length === 1 ? 'a deliberate bug' : 'deliberate bugs'} (${titles}).`
   return { ...harm, explanation: [harm.explanation, remark].filter(Boolean).join(' ') }

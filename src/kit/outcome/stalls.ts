@@ -96,7 +96,7 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   // No stall is detected while any request is past its timeout.
   const bound = longestOutageUs > lengthUs(longest) ? 'Besides a longer outage, at least' : 'At least'
   const subject = longestOutageUs > 0 ? `${bound} ${count}` : count
-  return `${subject}: ${period}, clients waited and no request succeeded`
+  return `${subject}: ${period}, one or more clients waited and no request succeeded`
 }
 
 export function lengthUs({ fromUs, untilUs }: Span): number {

@@ -75,7 +75,7 @@ export interface InvariantSpec<Values = Settings> {
    * guarantee always applies.
    */
   readonly unless?: (settings: Values) => string | null
-  /** If set, giving up the guarantee is blamed only for these harms, named by outcome field or detail id. */
+  /** If set, giving up or breaking the guarantee explains only these harms, named by outcome field or detail id. */
   readonly prevents?: readonly string[]
 }
 

@@ -194,7 +194,7 @@ test('paxos: an adopted value, a minority and a majority of crashed acceptors', 
       "You wrote x=2 as c2 → Declined: x=1 had been chosen",
       "You crashed a1 → No request failed: 2 of 3 acceptors still formed a majority",
       "You wrote y=3 as c2 → Chosen by a2 and a3, without a1",
-      "You crashed a2 → Only 1 of 3 acceptors is available, so no value can be chosen",
+      "You crashed a2 → Only 1 of 3 acceptors is available, so no new proposal can be chosen",
     ]
   `)
 })
