@@ -8,8 +8,8 @@ import {
   type NodeId,
   pluralize,
 } from '../../../src/kit/index.ts'
-import { copiesIn } from '../protocol/layout.ts'
 import type { HashingSystem } from '../system.ts'
+import { hasReplicas } from './moves.ts'
 
 type View = AccountView<HashingSystem>
 
@@ -18,7 +18,7 @@ const HANDOFF_US = 2_000_000
 
 export const REPAIR_EVENTS: AccountWords<HashingSystem>['events'] = {
   mends: ({ key, owner }, _, view) =>
-    view.truth.layout !== null && copiesIn(view.truth.layout) > 1
+    hasReplicas(view.truth.layout)
       ? {
           topic: `repair ${owner}`,
           text: `Read repair sent ${key} to ${owner}, whose reply had been out of date`,
@@ -49,8 +49,9 @@ function blameWipe(view: View, node: NodeId, key: string): Pick<AccountEvent, 'f
   const wipe = faultsDuring(view, 0, view.nowUs).faults.findLast(
     ({ command }) => command.kind === 'crash' && command.node === node && command.loseDisk,
   )
+  if (wipe === undefined) return {}
   const isRewritten = view.history.some(
-    (each) => each.f === 'write' && each.key === key && (each.completedUs ?? 0) > (wipe?.sinceUs ?? 0),
+    (each) => each.f === 'write' && each.key === key && (each.completedUs ?? 0) > wipe.sinceUs,
   )
-  return wipe && !isRewritten ? { fault: wipe.id } : {}
+  return isRewritten ? {} : { fault: wipe.id }
 }

@@ -95,21 +95,22 @@ function explainLoss(
   )
   const candidates = met.length > 0 ? met : rivals
   // A write lives on in the one that was made from it, so its rival has to beat that one too.
-  const heir = findHeir(lost, incident.atUs, view)
+  const successor = findSuccessor(lost, incident.atUs, view)
   const findWinner = (loser: Write) => candidates.find((write) => stampOf(write, view) > stampOf(loser, view))
-  const rival = findWinner(heir) ?? findWinner(lost) ?? candidates[0]
+  const rival = findWinner(successor) ?? findWinner(lost) ?? candidates[0]
   if (rival === undefined) return explainReuse([lost], view)
   const verdict =
     stampOf(rival, view) > stampOf(lost, view)
       ? ` ${regionOf(rival)}’s write ${resolution === 'wallClock' && timeBetween(lost, rival, view) > 0 ? 'was later and ' : ''}had the higher ${resolution === 'wallClock' ? '' : 'Lamport '}timestamp.`
       : ` Their timestamps tied${view.broken?.noTieBreak || rival.actor <= lost.actor || regionOf(rival) === regionOf(lost) ? '' : `, and ${regionOf(rival)} won the tie-break by region name`}.`
-  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeMiss(lost, rival, view) || describeRestart(lost, rival, view)}${describeSkew(lost, rival, view) || verdict}${describeScope(lost, rival)}${heir === lost ? '' : ` ${regionOf(heir)} had followed ${nameOf(lost)} with ${nameOf(heir)}, which was discarded too.`}`
+  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeMiss(lost, rival, view) || describeRestart(lost, rival, view)}${describeSkew(lost, rival, view) || verdict}${describeScope(lost, rival)}${successor === lost ? '' : ` ${regionOf(successor)} had followed ${nameOf(lost)} with ${nameOf(successor)}, which was discarded too.`}`
 }
 
-/** The last of the writes that had been made from `write` by `us`, one from the other; otherwise `write` itself. */
-function findHeir(write: Write, us: number, { truth }: View): Write {
+/** Follows the chain of writes derived from `write` up to `us`, and returns its end, which may be `write` itself. */
+function findSuccessor(write: Write, us: number, { truth }: View): Write {
   return truth.lineage.reduce(
-    (heir, each) => (each && each.acceptedUs <= us && each.parents.includes(heir.id) ? each.write : heir),
+    (successor, each) =>
+      each && each.acceptedUs <= us && each.parents.includes(successor.id) ? each.write : successor,
     write,
   )
 }

@@ -12,8 +12,7 @@ import {
   majorityOf,
 } from '../protocol/configuration.ts'
 import { lastLogIndex, lastLogTerm } from '../protocol/log.ts'
-import type { Configuration, Disk, Members } from '../protocol/state.ts'
-import { isRunning } from '../protocol/state.ts'
+import { type Configuration, type Disk, isRunning, type Members } from '../protocol/state.ts'
 import type { NodeView, PictureView, ServerView } from '../system.ts'
 
 type Broken = PictureView['broken']

@@ -97,11 +97,10 @@ function explainQuorumWait(
   const need = isReading ? readsNeeded(needs, view) : needs.w
   const what = isReading ? 'been told of' : 'stored'
   const due = timeUntilTimerText(view, id, 'patience')
-  const isForWrite = view.history.findLast(({ client }) => client === request.client)?.f === 'write'
   const subject =
     request.kind === 'get' && !isReading
       ? `${id} writes the value back before answering the read. It`
-      : isForWrite && isReading
+      : request.isAsk && isReading
         ? `${id} reads the current version before writing. It`
         : id
   const then = request.hasStandIns
