@@ -1,8 +1,13 @@
 // What an account must and must not say. Each script also runs with `npm run experiment`.
 
+import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { formatExperiment, runExperiment } from './experiment.ts'
-import CASES from './testdata/accounts.json' with { type: 'json' }
+
+const TESTDATA = new URL('testdata/', import.meta.url)
+const CASES = readdirSync(TESTDATA).flatMap((file) =>
+  JSON.parse(readFileSync(new URL(file, TESTDATA), 'utf8')),
+)
 
 /** The printed block of the first action whose title contains `title`. */
 function blockOf(text: string, title: string): string {
@@ -14,14 +19,17 @@ function blockOf(text: string, title: string): string {
 /** Several cases check different parts of one experiment. */
 const printed = new Map<string, string>()
 
-test.each(CASES)('$name', async ({ system, script, under, says, omits }) => {
-  const key = `${system} ${script}`
-  const text = printed.get(key) ?? (await formatExperiment(await runExperiment(system, script)))
-  printed.set(key, text)
-  const block = under ? blockOf(text, under) : text
-  expect(block).toContain(says)
-  if (omits) expect(block).not.toContain(omits)
-})
+test.each(CASES.map((each) => [each.system, each.name, each]))(
+  '%s: %s',
+  async (_system, _name, { system, script, under, says, omits }) => {
+    const key = `${system} ${script}`
+    const text = printed.get(key) ?? (await formatExperiment(await runExperiment(system, script)))
+    printed.set(key, text)
+    const block = under ? blockOf(text, under) : text
+    expect(block).toContain(says)
+    if (omits) expect(block).not.toContain(omits)
+  },
+)
 
 test('one undo takes back an action and the trigger’s new time', async () => {
   const session = await runExperiment('paxos', 'seed 604; 2000 trigger afterPromises; 2100')
