@@ -3,6 +3,7 @@
 import type { Operation, WorldView } from '../../engine/observer.ts'
 import type { ClientOutage, RunOutcome } from './outcome.ts'
 import { type IsAnswer, requestStatus } from './requests.ts'
+import { findLongest } from './stalls.ts'
 import { measureTraffic } from './traffic.ts'
 
 /** A request that succeeds in time counts as held up if it waits through this share of the outage. */
@@ -31,6 +32,7 @@ export function findOutageScope(
     .map((client) =>
       measureClient(
         history.filter((each) => each.client === client),
+        isPartial ? fromUs + lengthUs : null,
         nowUs,
         timeoutUs,
         isAnswer,
@@ -45,18 +47,26 @@ export function findOutageScope(
   }
 }
 
+/** Another client's answer at `sharedEndUs` ends the shared outage, but not this client's wait. */
 function measureClient(
   own: readonly Operation[],
+  sharedEndUs: number | null,
   nowUs: number,
   timeoutUs: number,
   isAnswer?: IsAnswer,
 ): ClientOutage {
-  const { longestOutageUs, outageFromUs = 0 } = measureTraffic(own, nowUs, timeoutUs, isAnswer)
+  const { longestOutageUs, outageFromUs = 0, silences } = measureTraffic(own, nowUs, timeoutUs, isAnswer)
+  const { fromUs, untilUs } = findLongest([
+    { fromUs: outageFromUs, untilUs: outageFromUs + longestOutageUs },
+    ...silences.filter(
+      (each) => sharedEndUs !== null && each.fromUs < sharedEndUs && sharedEndUs <= each.untilUs,
+    ),
+  ])
   return {
     client: own[0]!.client,
-    atMs: outageFromUs / 1000,
-    durationMs: longestOutageUs / 1000,
-    recoveredAtMs: findNextAnswerMs(own, outageFromUs, isAnswer),
+    atMs: fromUs / 1000,
+    durationMs: (untilUs - fromUs) / 1000,
+    recoveredAtMs: findNextAnswerMs(own, fromUs, isAnswer),
   }
 }
 

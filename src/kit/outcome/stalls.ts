@@ -103,7 +103,7 @@ export function lengthUs({ fromUs, untilUs }: Span): number {
   return untilUs - fromUs
 }
 
-function findLongest(spans: readonly Span[]): Span {
+export function findLongest(spans: readonly Span[]): Span {
   return spans.reduce((longest, each) => (lengthUs(each) > lengthUs(longest) ? each : longest), NO_SPAN)
 }
 

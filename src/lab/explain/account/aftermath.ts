@@ -106,7 +106,7 @@ function describeEndOfLosses(
   const isLoss = ({ topic }: Finding) => topic.startsWith('lostWrites')
   const hasWrites = log.successes
     .between(fromUs, untilUs)
-    .some(({ f, isDeclined }) => f !== 'read' && !isDeclined)
+    .some(({ f, isDeclined, atUs, latencyUs }) => f !== 'read' && !isDeclined && atUs - latencyUs >= fromUs)
   if (!hasWrites || log.countAll(isLoss, fromUs + 1, untilUs) > 0) return []
   const text = `Writes succeeded, and no more were lost, in the ${milliseconds(TOLERANCE_US)} ms after ${fromUs === repair.atUs ? 'this action' : 'the last loss'}`
   return [{ text, tone: 'event', topic: 'aftermath', ...placeOfCheck(log.tickAt(untilUs + TICK_US)!) }]

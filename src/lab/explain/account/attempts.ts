@@ -159,6 +159,11 @@ export class Attempts {
     return this.all.filter((each) => each.row === last?.row)
   }
 
+  /** The client's attempt, if it has made exactly one. */
+  findOnly(): Attempt | undefined {
+    return this.all.length === 1 ? this.all[0] : undefined
+  }
+
   /** The attempts that a fault had left unanswered by `row`. */
   listBlocked(row: number): readonly Attempt[] {
     return this.all.filter((each) => isBlocked(each, row))

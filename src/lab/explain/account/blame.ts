@@ -172,7 +172,7 @@ export class Blame {
     for (const length = series.lengthAt(untilUs); causes.length < length; ) {
       const finding = series.items[causes.length]!
       const own = this.blame(finding, series, causes.length) ?? findOutageCause(this, this.suspects, finding)
-      const cause = own && (this.causeOfFirstStep(finding, own) ?? own)
+      const cause = own && (this.causeOfAnomaly(finding, own) ?? this.causeOfFirstStep(finding, own) ?? own)
       causes.push(cause?.id ?? null)
       if (cause !== null && isAfterRecovery(this.log, cause, finding))
         this.effectsOf(cause.id, topic).add({ ...finding, isAfterRecovery: true })
@@ -182,12 +182,24 @@ export class Blame {
     }
   }
 
+  private judgeNow(finding: Finding): Action | null {
+    const series = this.log.topics.get(finding.topic)!
+    this.judge(finding.topic, series, finding.seenUs)
+    return this.causeOf(finding.topic, series.items.lastIndexOf(finding))
+  }
+
+  /** An event that is itself a harm, such as a wrongful declaration of death, has the cause of that harm. */
+  private causeOfAnomaly(event: Finding, own: Action): Action | null {
+    if (!event.note || event.fault !== undefined || own.untilUs === own.atUs || event.atUs === own.atUs)
+      return null
+    const [harm] = this.log.listAnomaliesAt(event)
+    return harm === undefined ? null : this.judgeNow(harm)
+  }
+
   private causeOfFirstStep(step: Finding, own: Action): Action | null {
     const first = step.fault === undefined ? findFirstStep(this.log, this.suspects, step) : undefined
     if (first === undefined) return null
-    const series = this.log.topics.get(first.topic)!
-    this.judge(first.topic, series, first.seenUs)
-    const cause = this.causeOf(first.topic, series.items.lastIndexOf(first))
+    const cause = this.judgeNow(first)
     // An incident that a fault began may be able to finish only because of a later repair.
     if (cause && isRepair(own) && cause.atUs < own.atUs) return null
     // A slight fault, or a scenario's own timer, may only have decided when the incident began.
@@ -249,7 +261,7 @@ export class Blame {
     if (finding.isOrdinary && isInevitable(this.oracle.reruns, suspects, finding)) return null
     const owner = findCloserAction(this.oracle.reruns, suspects, fault, finding)
     // A cycle that began after a repair stays in one place.
-    const previous = this.causeOf(topic, index - 1)
+    const previous = series.items[index - 1]?.subject === finding.subject && this.causeOf(topic, index - 1)
     if (owner !== undefined)
       return isEvent && previous && isRepair(previous) && previous.atUs > owner.atUs ? previous : owner
     const refined = requestHarmOf(finding) === null ? fault : this.refine(fault, suspects, finding)

@@ -9,12 +9,20 @@ import { type Action, endBeforeNext } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Enabler } from './enablers.ts'
 import { countLike, isAtMost, minimize } from './faultSets.ts'
-import { type Finding, type FindingLog, isSafetyHarm, isViolation, requestHarmOf } from './findings.ts'
+import {
+  type Finding,
+  type FindingLog,
+  isSafetyHarm,
+  isSameRequest,
+  isViolation,
+  requestHarmOf,
+} from './findings.ts'
 import { isWithinExpected } from './oracle.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { SECOND_US } from './replay.ts'
 import { MAX_AGE_US, SLACK_US } from './requestCause.ts'
+import { identifyRequest } from './requestStory.ts'
 import type { System } from './requestWatch.ts'
 import { detailOf, type Edit, MAX_RERUN_US } from './reruns.ts'
 import { recursWith, recursWithout } from './sameHarm.ts'
@@ -39,6 +47,8 @@ interface Needed {
   readonly ids: readonly string[]
   readonly left: number
   readonly failsMore?: boolean
+  /** One of several settings that prevents this harm by itself, although the guarantee needs them all. */
+  readonly sufficient?: string | undefined
   /** Set if none is left, but the rerun has the same kind of harm at that time through another mechanism. */
   readonly hasOtherCause?: boolean
 }
@@ -65,9 +75,7 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     rules === null ? line.explanation : describeRules(sim, rules),
     settings && describeSettings(subject, settings),
     ...describeEnablers(subject, enablers),
-    action !== null &&
-      faults.length === 0 &&
-      'Harm of this kind does not need a fault: it also occurs in a rerun with the same requests and no fault.',
+    action !== null && faults.length === 0 && describeFaultless(subject, findings),
     action !== null && faults.length > 0 && !isRedundant && describeUnavoidable(subject, action, findings),
     isRedundant && `Even without this action, such harm would have come from ${nameFaults(subject, others)}.`,
   ]
@@ -79,6 +87,20 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     ...(settings && { settings: settings.ids }),
   }
   return { ...line, causes, ...(explanation && { explanation }) }
+}
+
+/** A fault can even shorten a wait, as a crash does if it ends a transaction that would have stayed open. */
+function describeFaultless({ blame }: Subject, [first]: readonly Finding[]): string {
+  const text =
+    'Harm of this kind does not need a fault: it also occurs in a rerun with the same requests and no fault.'
+  const { wait, topic } = first!
+  if (wait?.answer === undefined) return text
+  const { request } = wait
+  const untilUs = request.invokedUs + wait.answer.latencyUs + SECOND_US
+  const rerun = blame.oracle.reruns.runEdited({ removed: blame.suspects }, 'events', untilUs)
+  const same = rerun.topics.get(topic)?.items.find((each) => isSameRequest(each.wait?.request, request))?.wait
+  const isPending = same && (same.endRow ?? Number.POSITIVE_INFINITY) > rerun.tickAt(untilUs)!.row
+  return isPending ? `${text} There, ${identifyRequest(wait)} waits even longer.` : text
 }
 
 /** A fault can be part of the mechanism of an anomaly that an ordinary race would have caused at that very moment. */
@@ -171,7 +193,13 @@ function findSettings(subject: Subject, findings: readonly Finding[]): Needed | 
     const ids = minimize(changed, holdsWith)
     const edit = { settings: defaultsOf(sim, ids) }
     const left = countIfPrevented(subject, findings, edit)
-    if (left !== null) return { ids, left, failsMore: failsMore(subject, findings.at(-1)!, edit) }
+    if (left === null) continue
+    const suffices = (id: string) => {
+      const alone = { settings: defaultsOf(sim, [id]) }
+      return countIfPrevented(subject, findings, alone) === 0 && !hasOtherCause(subject, findings, alone)
+    }
+    const sufficient = ids.length > 1 ? ids.find(suffices) : undefined
+    return { ids, left, sufficient, failsMore: failsMore(subject, findings.at(-1)!, edit) }
   }
   return null
 }
@@ -227,10 +255,16 @@ export function nameBugs({ rules }: Sim, ids: readonly string[]): string {
   return `${ids.length === 1 ? 'a deliberate bug' : 'deliberate bugs'} (${titles})`
 }
 
+function describeSettings(subject: Subject, { ids, left, failsMore, sufficient }: Needed): string {
+  const cost = failsMore ? ', but more requests fail or time out' : ''
+  const least = sufficient ? ` In this run, ${nameDefaults(subject, [sufficient])} is enough.` : ''
+  return `With ${nameDefaults(subject, ids)}, ${describeLeft(left)}${cost}.${least}`
+}
+
 /** Names each setting as its sandbox control does, if it has one. */
-function describeSettings(
+function nameDefaults(
   { system: { sim, sandbox }, blame: { spec } }: Subject,
-  { ids, left, failsMore }: Needed,
+  ids: readonly string[],
 ): string {
   const nodes = spec.nodes.map(({ id, process }) => ({ id, process: process.name }))
   const buttons = (sandbox.controls?.(spec.settings, nodes) ?? []).flatMap(({ title, options }) =>
@@ -245,7 +279,7 @@ function describeSettings(
     .filter(({ key }) => ids.includes(key) && chosen.every(({ settings }) => settings[key] !== restored[key]))
     .map((setting) => ({ title: setting.title, label: settingText(setting, setting.default) }))
   const changes = [...chosen, ...others].map(({ title, label }) => `“${title}” set to “${label}”`)
-  return `With ${listNodes(changes)}, ${describeLeft(left)}${failsMore ? ', but more requests fail or time out' : ''}.`
+  return listNodes(changes)
 }
 
 function describeLeft(count: number): string {

@@ -52,14 +52,14 @@ export function compareWithControl(
   if (comparison === null || control === null) return null
   const { untilUs } = comparison
   const listedOf = ({ topic }: ComparedTotal) => countListed(harms.get(action.id) ?? [], topic, untilUs)
-  // A fault that makes each request wait longer lowers the failure count without helping anyone.
+  // A fault that stops a client, or makes each request wait longer, lowers the failure count without helping anyone.
   const [served, servedWithout] = [subject.blame.log, control].map(({ successes }) =>
     successes.countBetween(action.atUs, untilUs),
   )
   const isFlattering = ({ topic, count, without }: ComparedTotal) =>
     ['errors', 'unknown'].includes(topic) &&
     count < without &&
-    served! <= servedWithout! &&
+    (served! <= servedWithout! || (action.isOnClient && action.untilUs > action.atUs)) &&
     !subject.blame.system.isSampled
   const all = compareTotals(comparison, control)
   // A late request that fails counts only as failed, so more failures can look like fewer delays.

@@ -64,7 +64,7 @@ export function describeHeldUp(
   const slowestUs = held.reduce((maxUs, { latencyUs }) => Math.max(maxUs, latencyUs), 0)
   const { seenUs, text } = findDelayBy(action, first.wait)!
   return {
-    text: `At least ${pluralize(held.length, 'request')} from ${clients} were held up but answered in time, in up to ${milliseconds(slowestUs)} ms`,
+    text: `At least ${pluralize(held.length, 'request')} from ${clients} were held up but answered in time. The slowest of those ${held.length} took ${milliseconds(slowestUs)} ms`,
     mechanism: `At ${milliseconds(seenUs)} ms, ${identifyRequest(first.wait!)} was waiting: ${text}.`,
     tone: 'event',
     topic: 'latency',

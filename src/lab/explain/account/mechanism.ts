@@ -100,7 +100,7 @@ function describeSlowest({ waits }: Group, row: number): string {
   const slowest = findSlowest(waits, row)
   const [firstUs, slowestUs] = [latencyUs(waits[0], row), latencyUs(slowest, row)]
   if (!slowest || firstUs === 0 || slowestUs < MUCH_SLOWER * firstUs) return ''
-  return ` The slowest such request, ${slowest.request.client}’s ${slowest.name}, took ${milliseconds(slowestUs)} ms.`
+  return ` The slowest such request, ${identifyRequest(slowest, identifyRequest(slowest) === identifyRequest(waits[0]!))}, took ${milliseconds(slowestUs)} ms.`
 }
 
 function findSlowest(waits: readonly Wait[], row: number): Wait | undefined {

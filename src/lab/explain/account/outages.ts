@@ -17,7 +17,7 @@ export function listOutages(
   row: number,
   nowUs: number,
 ): ReadonlyMap<Action, readonly Ranked[]> {
-  const findOutage = (client: string | undefined) => {
+  const findStart = (client: string | undefined) => {
     const last = log.successes.items.findLast(
       (each) => each.row <= row && (client ?? each.client) === each.client,
     )
@@ -27,7 +27,11 @@ export function listOutages(
         harms.filter((harm) => harm.row > (last?.row ?? -1)).map((harm) => ({ cause, harm })),
       )
       .sort((a, b) => a.harm.row - b.harm.row)
-    if (first === undefined || first.harm.row > row) return []
+    return { last, first: first && first.harm.row <= row ? first : undefined }
+  }
+  const findOutage = (client: string | undefined) => {
+    const { last, first } = findStart(client)
+    if (first === undefined) return []
     const caused = log.occurrences.get(first.cause.id)!
     const start = last !== undefined && last.row > caused.row ? last : caused
     const isIdle = !episodes.some(
@@ -51,9 +55,11 @@ export function listOutages(
     } as const
     return [{ cause: first.cause, line, rank: 0 }]
   }
-  const total = findOutage(undefined)
-  const outages =
-    total.length > 0 ? total : [...new Set(episodes.map(({ client }) => client))].flatMap(findOutage)
+  const clients = [...new Set(episodes.map(({ client }) => client))]
+  // If different faults stopped different clients, none of them caused a complete outage.
+  const causes = new Set(clients.flatMap((client) => findStart(client).first?.cause ?? []))
+  const total = causes.size === 1 ? findOutage(undefined) : []
+  const outages = total.length > 0 ? total : clients.flatMap(findOutage)
   return new Map(outages.map(({ cause }) => [cause, outages.filter((each) => each.cause === cause)]))
 }
 

@@ -114,7 +114,9 @@ export function describeQuiet(
     return [createVerdict(describeNeedless(action), subject.blame.log.occurrences.get(action.id)!)]
   const isFarAhead = ({ row, atUs }: Consequence) => row > playheadRow && atUs > action.atUs + SETTLE_US
   const isSilent = lines.every(isFarAhead)
-  const part = findPart(subject, action, harms, isSilent) ?? findBlocked(subject, action, harms, playheadRow)
+  const part =
+    findPart(subject, action, harms, isSilent, playheadRow) ??
+    findBlocked(subject, action, harms, playheadRow)
   const { log } = subject.blame
   const recovery = lines.find(({ topic, tone }) => topic === RECOVERY || tone === 'safe')
   const isRecoveryLate = recovery?.topic === RECOVERY && recovery.atUs > action.atUs + SETTLE_US
@@ -309,6 +311,7 @@ function findPart(
   action: Action,
   harms: ReadonlyMap<string, readonly PlacedHarm[]>,
   isSilent: boolean,
+  playheadRow: number,
 ): Consequence | undefined {
   const parts = actions.flatMap((other) =>
     (other === action ? [] : (harms.get(other.id) ?? [])).flatMap(({ line, findings, faults, enablers }) => {
@@ -326,12 +329,12 @@ function findPart(
       const harm = lowerFirst(line.text.replace(/^Guarantee violated: /, ''), blame.spec.nodes)
       const text = `${isRevealed ? 'Harm that surfaced later' : `${part} harm that`} is listed under “${describe(other)}”: ${harm}`
       const { row, atUs, dueUs } = line
-      return [
-        { text, tone: 'event', topic: 'part', isState: true, row, atUs, ...(dueUs && { dueUs }) } as const,
-      ]
+      return [{ isMinor: line.topic === 'stalls', place: { text, row, atUs, ...(dueUs && { dueUs }) } }]
     }),
   )
-  return parts.sort((a, b) => a.row - b.row)[0]
+  const rank = ({ isMinor, place }: (typeof parts)[number]) => (place.row > playheadRow ? 2 : Number(isMinor))
+  const [part] = parts.sort((a, b) => rank(a) - rank(b) || a.place.row - b.place.row)
+  return part && { ...part.place, tone: 'event', topic: 'part', isState: true }
 }
 
 /** Losing a replicated write this way takes more faults than `findEnablers` tests. */

@@ -37,7 +37,7 @@ import {
   RECOVERY,
   type Recovery,
 } from './recoveryText.ts'
-import { findRelief, isWorkedAround } from './relief.ts'
+import { findLastingUs, findRelief, isWorkedAround } from './relief.ts'
 import { SECOND_US } from './replay.ts'
 
 /** A gap between two successful requests counts as a complete outage if it lasts at least this long. */
@@ -296,7 +296,8 @@ function findEndUs(
   if (client === undefined) return isBetweenBursts(episode, lastUs) ? cause.untilUs : 0
   if (isDegradation(cause))
     return (
-      findRelief(actions, episode, lastUs)?.atUs ?? (isWorkedAround(log, episode, lastUs) ? 0 : cause.untilUs)
+      findRelief(actions, episode, lastUs)?.atUs ??
+      (isWorkedAround(log, episode, lastUs) ? 0 : findLastingUs(actions, cause))
     )
   const isIntermittent =
     listSuccesses(log, client, harms[0]!.seenUs, harms.at(-1)!.seenUs).length > harms.length

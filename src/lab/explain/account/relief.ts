@@ -1,11 +1,19 @@
 // Finds out whether a slowdown or random loss stopped harming clients before it was repaired.
 
-import { type Action, isDegradation, isRandomFault, isRepair } from './actions.ts'
+import { type Action, isDegradation, isEndedBy, isRandomFault, isRepair } from './actions.ts'
 import { type Episode, MIN_CALM_US } from './episodes.ts'
 import { type FindingLog, requestHarmOf } from './findings.ts'
 import { findDelayBy } from './heldUp.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import { SECOND_US } from './replay.ts'
+
+/** A new rate of loss replaces the old fault, but messages go on being lost. */
+export function findLastingUs(actions: readonly Action[], fault: Action): number {
+  const isLossy = ({ interventions }: Action) =>
+    interventions.some(({ do: each }) => each.kind === 'loss' && each.probability > 0)
+  const successor = actions.find((each) => each.atUs > fault.atUs && isEndedBy(fault, each) && isLossy(each))
+  return successor === undefined ? fault.untilUs : findLastingUs(actions, successor)
+}
 
 /** True if a steady slowdown stopped harming anyone well before its end, as when the slow replica is removed. */
 export function isWorkedAround(log: FindingLog, { cause, harms }: Episode, lastUs: number): boolean {

@@ -22,12 +22,23 @@ type Flight = ReturnType<World['inFlight']>[number]
 /** A message counts as delayed if it takes this much longer than its link's latency. */
 const MIN_EXTRA_US = 100_000
 
-export function withTransitFault(delay: Delay, wait: Wait, world: World): Delay {
+export function withTransitFault(sampled: Delay, wait: Wait, world: World): Delay {
+  const delay = withSlowAttempt(sampled, wait, world)
   const own = withClientLinkFault(delay, wait, world)
   if (own !== delay || mentionsFault(delay)) return own
   const [holdup] = listAwaited(delay, wait, world).flatMap((flight) => describeHoldup(flight, world) ?? [])
   const cause = holdup ?? describeEndedHalt(delay, wait, world)
   return cause === undefined ? delay : { ...delay, text: `${delay.text}; ${cause}` }
+}
+
+/** Whatever is wrong at the server, it does not hold up a request that has yet to get there. */
+function withSlowAttempt(delay: Delay, { attempts }: Wait, world: World): Delay {
+  const attempt = attempts.findOnly()
+  const flight = delay.isBlocked && attempt && world.inFlight().find(({ id }) => id === attempt.message)
+  if (!flight || flight.doom !== null || flight.isHeld || flight.arrivesUs <= delay.seenUs) return delay
+  return flight.arrivesUs - flight.sentUs < TICK_US
+    ? delay
+    : { ...delay, text: `the request was on its way to ${flight.to}`, isBlocked: false }
 }
 
 /** A system sees only the present, and so not that a node which it names was halted earlier in the same attempt. */

@@ -9,13 +9,18 @@ import { type Action, isRepair } from './actions.ts'
  * What a repair ends depends on the run. Wiping a crashed node starts no fault, but without the crash it does, and the
  * crash's restart must then stay to end it.
  */
-export function withoutActions(actions: readonly Action[], removed: readonly Action[]): readonly Action[] {
-  const gone = removed.flatMap(({ interventions }) => interventions)
+export function withoutActions(
+  actions: readonly Action[],
+  removed: readonly Action[],
+  isLiteral = false,
+): readonly Action[] {
+  const gone = isLiteral ? [] : removed.flatMap(({ interventions }) => interventions)
   let faults: readonly ActiveFault[] = []
   return actions.flatMap((action) => {
     if (removed.includes(action)) return []
     const before = faults
-    const interventions = action.interventions.map((each) => retargetHeal(each, gone, before))
+    const ended = gone.filter(({ id }) => action.ends.includes(id))
+    const interventions = action.interventions.map((each) => retargetHeal(each, ended, before))
     faults = interventions.reduce(faultsAfter, before)
     const isObsolete = isRepair(action) && action.ends.length > 0 && faults === before
     return isObsolete ? [] : { ...action, interventions }

@@ -155,6 +155,8 @@ test.each([
   ['a harm from before a rerun can be undone in it', 'load', 150055],
   ['a lone fault that has ended is checked too', 'isolation', 160052],
   ['a harm that returns through another mechanism is not prevented', 'kafka', 160011],
+  ['the heal of a removed pause does not end a later crash', 'replication', 210037],
+  ['a second crash of a node is a cause too', 'isolation', 210051],
 ])('%s', async (_, system, seed) => {
   expect((await checkRun(system, seed)).wrongCauses).toEqual([])
 })
