@@ -9,7 +9,9 @@ import {
   faultsDuring,
   haltedStatusOf,
   hasFault,
+  hasLatencyBetween,
   isCut,
+  isSlow,
   listNodes,
   majoritySize,
   milliseconds,
@@ -83,7 +85,7 @@ export const account: AccountWords<RaftSystem> = {
     voteRefused: describeRefusedVote,
     elected: describeWin,
     steppedDown: describeStepDown,
-    appended({ index, count }, node, view) {
+    appended({ index, count, leader }, node, view) {
       const { committed, hasDiverged } = view.truth
       const isAtEnd = !hasDiverged && index <= committed.length && index + count > committed.length
       if (isAtEnd && haltedStatusOf(faultsDuring(view, view.nowUs - 1), node) === 'paused')
@@ -93,7 +95,10 @@ export const account: AccountWords<RaftSystem> = {
           text: 'processed the queued messages and caught up with the committed log',
           isMinor: true,
         }
-      const hasCaughtUp = isAtEnd && index < committed.length
+      // Receiving only the latest entry after its commit is routine, unless a fault had kept it away.
+      const hasCaughtUp =
+        isAtEnd &&
+        (index < committed.length || !canTalk(faultsDuring(view, committed.at(-1)!.atUs), leader, node))
       return hasCaughtUp ? { subject: node, text: 'caught up with the committed log', isMinor: true } : null
     },
     sessionLost: (_, node) => ({ text: `${node}’s session had expired, so the leader rejected its write` }),
@@ -119,7 +124,14 @@ export const account: AccountWords<RaftSystem> = {
       text: `${node} compacted its log up to entry ${index}`,
       isMinor: true,
     }),
-    diskFull: (_, node) => ({ topic: `diskFull ${node}`, text: `${node} could not store new entries` }),
+    diskFull: (_, node, { settings }) => ({
+      topic: `diskFull ${node}`,
+      text: `${node} could not store new entries`,
+      ...(settings.snapshotAfter > 0 && {
+        mechanism:
+          'Each snapshot frees the space of the entries that it replaces, but only until the log fills up again.',
+      }),
+    }),
     operatorDone: ({ op, servers }, _, view) => {
       if (op === 'transfer') return describeNeedlessTransfer(servers, view)
       const { voters, learners, index } = latestConfiguration(serversIn(view.nodes))
@@ -356,8 +368,11 @@ function reply(operation: Operation, view: View): string | null {
       index > compactedIndex(each.disk) &&
       (!isIt(each, index) || isUnsynced(each)),
   )
+  const isDelayed = ({ id }: ServerView) => isSlow(view, id) || hasLatencyBetween(view, source.id, id)
   const absent = lacking
-    .filter((each) => isDiskFull(each) || isUnsynced(each) || !canTalk(view, source.id, each.id))
+    .filter(
+      (each) => isDiskFull(each) || isUnsynced(each) || isDelayed(each) || !canTalk(view, source.id, each.id),
+    )
     .map(({ id }) => id)
   if (absent.length > 0) return `Committed without ${listNodes(absent)}`
   return `Committed on ${voters.length - lacking.length} of ${pluralize(voters.length, 'node')}`

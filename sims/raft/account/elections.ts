@@ -74,12 +74,12 @@ function explainCandidacy(
   )
 }
 
-/** Describes a candidate that needs the vote of a server with a more up-to-date log (§5.4.1). */
 function isTransferAbandoned(node: NodeId, { nodes }: View): boolean {
   const leaders = serversIn(nodes).filter(({ id, memory }) => id !== node && memory?.role === 'leader')
   return leaders.length > 0 && leaders.every(({ memory }) => memory!.transfer === null)
 }
 
+/** Describes a candidate that needs the vote of a server with a more up-to-date log (§5.4.1). */
 function describeOutdated(node: NodeId, view: View): AccountEvent | null {
   if (view.broken?.ignoresUpToDate || !reachesQuorum(node, view)) return null
   const servers = serversIn(view.nodes)

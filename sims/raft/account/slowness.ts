@@ -14,6 +14,16 @@ function fsyncUs({ faults }: Past, id: kit.NodeId): number {
   return own.findLast((command) => command.kind === 'slowDisk')?.syncUs ?? 0
 }
 
+function serviceUs({ faults }: Past, id: kit.NodeId): number {
+  const fault = faults.findLast((each) => kit.isSlow({ faults: [each] }, id))?.command
+  return fault?.kind === 'slow' ? fault.serviceUs : 0
+}
+
+/** True if a slow node falls behind. In each heartbeat interval, the leader handles a reply from every follower. */
+function isOverloaded(view: View, past: Past, id: kit.NodeId, leader: kit.NodeId): boolean {
+  return serviceUs(past, id) * (id === leader ? serversIn(view.nodes).length : 2) >= view.settings.heartbeatUs
+}
+
 /** How long the fastest quorum that `hub` reaches takes to reply. Infinite if it reaches none. */
 function quorumUs(view: View, past: Past, hub: kit.NodeId, delayOf: (id: kit.NodeId) => number): number {
   const servers = serversIn(view.nodes)
@@ -23,20 +33,34 @@ function quorumUs(view: View, past: Past, hub: kit.NodeId, delayOf: (id: kit.Nod
   return Math.min(...servers.map(({ id }) => delayOf(id)).filter(suffices))
 }
 
-/** Describes the slow disks or links that keep every quorum from answering `hub` within `limitUs`, as a clause. */
+/** Describes the slow disks, links or nodes that keep every quorum from answering `hub` within `limitUs`, as a clause. */
 export function describeSlowQuorum(view: View, past: Past, hub: kit.NodeId, limitUs: number): string | null {
   const diskUs = quorumUs(view, past, hub, (id) => fsyncUs(past, id))
   if (diskUs === Infinity) return null
-  if (diskUs >= limitUs && !view.broken?.answersBeforeSync) {
+  const linkUs = quorumUs(view, past, hub, (id) => kit.meanRoundTripUs(past, hub, id))
+  if (diskUs >= Math.max(limitUs, linkUs) && !view.broken?.answersBeforeSync) {
     const slow = serversIn(view.nodes)
       .map(({ id }) => id)
       .filter((id) => kit.canTalk(past, hub, id) && fsyncUs(past, id) >= diskUs)
     return `every majority needed ${slow.join(' or ')}, whose slow disk held up replies for ${kit.milliseconds(diskUs)} ms per fsync`
   }
-  const linkUs = quorumUs(view, past, hub, (id) => kit.meanRoundTripUs(past, hub, id))
   return linkUs < limitUs
-    ? null
+    ? describeMixedQuorum(view, past, hub, limitUs)
     : `a round trip from ${hub} to a majority took about ${kit.milliseconds(linkUs)} ms over slow links`
+}
+
+/** A majority may be able to avoid the slow disks, or the slow links, but not every kind of slowness at once. */
+function describeMixedQuorum(view: View, past: Past, hub: kit.NodeId, limitUs: number): string | null {
+  const causeOf = (id: kit.NodeId): string | null => {
+    if (kit.meanRoundTripUs(past, hub, id) >= limitUs) return 'had a slow link'
+    if (fsyncUs(past, id) >= limitUs && !view.broken?.answersBeforeSync) return 'had a slow disk'
+    return serviceUs(past, id) >= limitUs ? 'was slow' : null
+  }
+  if (quorumUs(view, past, hub, (id) => Number(causeOf(id) !== null)) === 0) return null
+  const slow = latestConfiguration(serversIn(view.nodes)).voters.filter(
+    (id) => kit.canTalk(past, hub, id) && causeOf(id),
+  )
+  return `every majority needed a delayed server (${slow.map((id) => `${id} ${causeOf(id)}`).join('; ')})`
 }
 
 /** Describes a server's disk if one fsync outlasts the election timeout, whichever others are running. */
@@ -64,31 +88,29 @@ export function explainLateRequests(
     : { mechanism: `${slow}’s vote requests could not leave until its slow disk had saved its own vote.` }
 }
 
-/** Describes a leader that was too slow to keep up with its followers' replies, if nothing else was slow. */
+/** Describes a leader that held up a request by itself, if nothing else was slow. */
 function describeSlowLeader(
   view: View,
-  { faults }: Past,
+  past: Past,
   leader: kit.NodeId,
-  invokedUs: number,
+  { f, invokedUs }: kit.Operation,
 ): string | null {
-  const [fault, other] = faults.filter(({ command }) =>
+  const [fault, other] = past.faults.filter(({ command }) =>
     ['slow', 'slowDisk', 'latency'].includes(command.kind),
   )
-  if (other !== undefined || fault?.command.kind !== 'slow' || fault.sinceUs > invokedUs) return null
-  const { node, serviceUs } = fault.command
-  const servers = serversIn(view.nodes)
-  const isLeader =
-    node === leader && servers.some(({ id, memory }) => id === node && memory?.role === 'leader')
-  return isLeader && serviceUs * servers.length >= view.settings.heartbeatUs
-    ? `the leader, ${leader}, was slow, so requests and acknowledgements waited in its queue`
+  const isLeader = serversIn(view.nodes).some(({ id, memory }) => id === leader && memory?.role === 'leader')
+  if (!isLeader || !fault || other || Math.max(fault.sinceUs, view.truth.reignUs) > invokedUs) return null
+  if (isOverloaded(view, past, leader, leader))
+    return `the leader, ${leader}, was slow, so requests and acknowledgements waited in its queue`
+  const isOnlyDisk = past.faults.length === 1 && fsyncUs(past, leader) > 0 && !view.broken?.answersBeforeSync
+  return f === 'read' && isOnlyDisk
+    ? `the leader, ${leader}, had a slow disk, and its messages waited behind the fsync of a write`
     : null
 }
 
 /** Explains a late or failed request, if the leader was reachable throughout and slowness alone accounts for it. */
-export function explainSlowRequest(
-  { f, client, invokedUs, outcome }: kit.Operation,
-  view: View,
-): string | null {
+export function explainSlowRequest(operation: kit.Operation, view: View): string | null {
+  const { f, client, invokedUs, outcome } = operation
   const { truth, settings, nowUs } = view
   const leader = truth.leaders[`t${truth.ledTerm}`]
   const isLocal = f === 'read' && ['local', 'lease', 'follower'].includes(settings.reads)
@@ -96,15 +118,15 @@ export function explainSlowRequest(
   const all = kit.faultsDuring(view, invokedUs, nowUs)
   if (!kit.canTalk(all, client, leader) || quorumUs(view, all, leader, () => 0) > 0) return null
   if (all.faults.some(({ command }) => ['degrade', 'loss'].includes(command.kind))) return null
-  if (all.faults.some(({ command }) => command.kind === 'slow'))
-    return truth.reignUs <= invokedUs ? describeSlowLeader(view, all, leader, invokedUs) : null
+  if (view.nodes.some(({ id }) => isOverloaded(view, all, id, leader)))
+    return describeSlowLeader(view, all, leader, operation)
   const past = kit.faultsDuring(view, (invokedUs + nowUs) / 2)
   const limitUs = settings.clientTimeoutUs / 2
   const reasons = [
     describeSlowQuorum(view, past, leader, limitUs),
     kit.meanRoundTripUs(past, client, leader) >= limitUs && describeSlowClient(view, past, client, leader),
   ].filter(Boolean)
-  if (reasons.length === 0) return null
+  if (reasons.length === 0) return describeSlowLeader(view, all, leader, operation)
   const reason = reasons.join(', and ')
   if (truth.electedUs > invokedUs) return `it spanned an election, and ${reason}`
   // A leader can step down while its reply is in flight.
@@ -149,16 +171,20 @@ export function explainMissedHeartbeats(node: kit.NodeId, view: View): string | 
   if (leader?.memory?.role !== 'leader') return null
   const { id } = leader
   const past = { settings, ...kit.faultsDuring(view, nowUs - settings.electionMinUs, nowUs) }
-  const wasCut = kit.isCut(kit.faultsDuring(view, nowUs - settings.electionMinUs / 2), id, node)
+  const then = kit.faultsDuring(view, nowUs - settings.electionMinUs / 2)
+  const isHeld = then.faults.some(
+    ({ command }) => command.kind === 'hold' && kit.hasLinkBetween(command.links, id, node),
+  )
+  const wasCut = isHeld || kit.isCut(then, id, node)
   if (wasCut && quorumUs(view, past, id, () => 0) === 0)
-    return `${node}’s election timeout expired because ${id}’s heartbeats could not reach it.`
+    return `${node}’s election timeout expired because ${id}’s heartbeats ${isHeld ? 'were held on the link' : 'could not reach it'}.`
   if (!kit.canTalk(past, node, id)) return null
   const causes = [
     settings.heartbeatUs >= settings.electionMinUs &&
       `${id} sent a heartbeat only every ${kit.milliseconds(settings.heartbeatUs)} ms`,
-    kit.isSlow(past, id) && `${id} was slow and sent its heartbeats late`,
+    isOverloaded(view, past, id, id) && `${id} was slow and sent its heartbeats late`,
     fsyncUs(past, id) >= settings.electionMinUs / 2 && `${id}’s heartbeats waited behind its slow fsync`,
-    kit.isSlow(past, node) && `it was too slow to process ${id}’s heartbeats`,
+    isOverloaded(view, past, node, id) && `it was too slow to process ${id}’s heartbeats`,
     kit.isLossy(past, node, id) && `the network was dropping ${id}’s heartbeats`,
     kit.meanRoundTripUs(past, node, id) >= settings.electionMinUs &&
       `the slow link delayed ${id}’s heartbeats`,

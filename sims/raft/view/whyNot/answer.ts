@@ -26,6 +26,7 @@ import { compactedIndex, entryAt } from '../../protocol/log.ts'
 import type { ClientQuery, ClientReply, ClientRequest } from '../../protocol/messages.ts'
 import {
   describeShortfall,
+  describeSlowLinks,
   explainBlockedLeader,
   explainRefusal,
   explainUnreachableLeader,
@@ -210,7 +211,7 @@ function explainPendingRequest(scene: Scene, server: Server, request: Request): 
   const refusal = isSearching ? explainRefusal(scene, server, client, isRead) : null
   const search =
     isSearching && scene.leader !== null && scene.leader.id !== server.id
-      ? `${client} ${isDisconnected(scene.view, client, scene.leader.id) ? `is cut off from the leader, ${scene.leader.id}, and is trying ${server.id}` : `is retrying at ${server.id}, but the leader is ${scene.leader.id}`}`
+      ? `${client} ${isDisconnected(scene.view, client, scene.leader.id) ? `${isCut(scene.view, client, scene.leader.id) ? 'is cut off' : 'does not receive replies'} from the leader, ${scene.leader.id}, and is trying ${server.id}` : `is retrying at ${server.id}, but the leader is ${scene.leader.id}`}`
       : null
   return (
     refusal ??
@@ -293,9 +294,10 @@ function writeAt(scene: Scene, server: Server, { memory }: Request): Finding | n
       `${id} has not committed the ${what} yet: it is waiting for a slow fsync on ${syncing.join(' or ')}`,
       '§5.3',
     )
+  const links = describeSlowLinks(scene, server, (each) => (matchIndex[each] ?? 0) >= index)
   const lack = copies.holds ? `but ${id} is still waiting for acknowledgements` : `and ${neededText(copies)}`
   return makeFinding(
-    `${id} has not committed the ${what} yet: it is stored on ${copies.of}, ${lack}`,
+    `${id} has not committed the ${what} yet: ${links ?? `it is stored on ${copies.of}, ${lack}`}`,
     '§5.3, §8',
   )
 }
@@ -323,6 +325,8 @@ function readAt(scene: Scene, server: Server, { client, memory }: Request): Find
       `${id} batches reads: this one waits for the next heartbeat round, which starts when the current one ends`,
       'dissertation §6.4',
     )
+  const links = describeSlowLinks(scene, server, hasAcknowledged)
+  if (links !== null) return makeFinding(`${id} has not confirmed its leadership yet: ${links}`, '§8')
   const { ids, needed, age } = limitingTally(
     talliesOf(scene, server, (each) => each === id || hasAcknowledged(each)),
   )

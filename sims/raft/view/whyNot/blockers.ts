@@ -1,6 +1,13 @@
 // Explains which faults keep a leader from reaching a majority, or keep a client from finding the leader.
 
-import { canTalk, haltText, isCut, isSlow, listNodes, type NodeId } from '../../../../src/kit/index.ts'
+import {
+  canTalk,
+  haltText,
+  isCut,
+  listNodes,
+  meanRoundTripUs,
+  type NodeId,
+} from '../../../../src/kit/index.ts'
 import { limitingTally, type Scene, type Server, serverOf, talliesOf } from './scene.ts'
 
 /** Longer lists of faults are summarized, so that the answer stays one short sentence. */
@@ -16,7 +23,14 @@ function obstacleOf(scene: Scene, leader: NodeId, id: NodeId, needsSpace: boolea
   if (isCut(scene.view, id, leader)) return 'is unable to reach it'
   if (standing === 'barred') return 'is barred from voting'
   if (needsSpace && isFull) return 'is out of space'
-  return isSlow(scene.view, id) ? 'is slow' : null
+  // A delay below the normal network latency holds up no quorum.
+  const { faults, settings } = scene.view
+  return faults.some(
+    ({ command }) =>
+      command.kind === 'slow' && command.node === id && command.serviceUs >= settings.latencyMinUs,
+  )
+    ? 'is slow'
+    : null
 }
 
 /**
@@ -48,6 +62,24 @@ export function describeShortfall(
   const reason =
     details.split(' ').length > MAX_DETAIL_WORDS ? `${listNodes(absent)} are ${states.join(' or ')}` : details
   return `it needs ${needed} of ${voters.length} ${age}voters, but ${reason}`
+}
+
+/** Null if the voters on normal links are enough to complete the leader's majority. */
+export function describeSlowLinks(
+  scene: Scene,
+  leader: Server,
+  hasAcknowledged: (id: NodeId) => boolean,
+): string | null {
+  const { view } = scene
+  const isFar = (id: NodeId) => meanRoundTripUs(view, leader.id, id) > 2 * view.settings.latencyMaxUs
+  const { holds, voters, ids } = limitingTally(
+    talliesOf(scene, leader, (id) => hasAcknowledged(id) || (canTalk(view, leader.id, id) && !isFar(id))),
+  )
+  const far = voters.filter((id) => !ids.includes(id) && canTalk(view, leader.id, id))
+  if (holds || far.length === 0) return null
+  return far.length === 1
+    ? `its majority needs a reply over the slow link between ${leader.id} and ${far[0]}`
+    : 'its majority needs a reply over a slow link'
 }
 
 /** Explains why a running leader could not serve a request, whichever server the client asks. Null if it could. */
