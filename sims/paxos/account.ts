@@ -26,7 +26,7 @@ import {
   stuck,
   unavailabilityReason,
 } from '../../src/kit/index.ts'
-import { describePreemption, findForwardingFault } from './account/ballots.ts'
+import { describePreemption, explainLeaderTimeout } from './account/ballots.ts'
 import { describeUnnoticedChoice, explainHarm, fate, resolution } from './account/registers.ts'
 import { quorumSize } from './protocol/proposer.ts'
 import type { LogRecord, System } from './system.ts'
@@ -58,7 +58,7 @@ export const account: AccountWords<System> = {
       return { text: `${node} forwarded a proposal to the leader, ${target}` }
     },
     leaderTimedOut: ({ leader }, node, view) => ({
-      ...findForwardingFault(view, node, leader),
+      ...explainLeaderTimeout(view, node, leader),
       text: `${node} timed out after waiting ${formatThousands(Math.round(view.settings.leaderTimeoutUs / 1000))} ms for the leader`,
       repeats: (count) =>
         `Forwarding timed out ${pluralize(count, 'more time')}${count > 1 ? ', last' : ''} at ${node}. Unless it is already a candidate, the proposer then starts a higher ballot, which preempts the leader’s`,

@@ -2,18 +2,35 @@
 
 import * as kit from '../../../src/kit/index.ts'
 import type { System } from '../system.ts'
+import { listQuorumDelays, queueUs } from '../view/delays.ts'
 
 type View = kit.AccountView<System>
 
-/** Names the earliest fault that lay between a proposer and the leader when it forwarded the request that just timed out. */
-export function findForwardingFault(
+/** Names the earliest fault that blocked the forwarded request that just timed out, or else its longest delay. */
+export function explainLeaderTimeout(
   view: View,
   node: kit.NodeId,
   leader: kit.NodeId,
-): Pick<kit.AccountEvent, 'fault'> {
-  const { faults } = kit.faultsDuring(view, view.nowUs - view.settings.leaderTimeoutUs)
+): Pick<kit.AccountEvent, 'fault' | 'mechanism'> {
+  const { leaderTimeoutUs } = view.settings
+  const { faults } = kit.faultsDuring(view, view.nowUs - leaderTimeoutUs)
   const fault = faults.find((each) => !kit.canTalk({ faults: [each] }, node, leader))
-  return fault === undefined ? {} : { fault: fault.id }
+  if (fault !== undefined) return { fault: fault.id }
+  const then = { faults, nodes: view.nodes, broken: view.broken ?? {}, inFlight: view.inFlight?.() ?? [] }
+  const [delay] = listQuorumDelays(then, leader)
+  const linkUs = kit.meanRoundTripUs(then, node, leader)
+  const longestUs = Math.max(linkUs, delay?.us ?? 0, queueUs(then, leader))
+  if (longestUs < leaderTimeoutUs / 2) return {}
+  const time = `${kit.milliseconds(longestUs)} ms${longestUs > leaderTimeoutUs ? ', longer than the leader timeout' : ''}`
+  if (longestUs === linkUs)
+    return { mechanism: `A round trip over the slow link between ${node} and ${leader} alone took ${time}.` }
+  if (longestUs !== delay?.us) return { mechanism: `The leader, ${leader}, was slow.` }
+  const cause = {
+    reply: 'was slow to reply',
+    fsync: `had a slow disk: one fsync took ${time}`,
+    link: `had a slow link: a round trip took ${time}`,
+  }[delay.cause]
+  return { mechanism: `${leader}’s fastest quorum included ${delay.node}, which ${cause}.` }
 }
 
 /** Without a stable leader, preemption is routine unless a slowdown keeps ballots open for long. */

@@ -3,6 +3,7 @@
 import * as kit from '../../../src/kit/index.ts'
 import { quorumSize } from '../protocol/proposer.ts'
 import { ALL_KEYS, type Message, type PictureView } from '../system.ts'
+import { type Delay, fsyncUs, listQuorumDelays, queueUs } from './delays.ts'
 
 const progress = (text: string): kit.Fact => ({ text, holds: true })
 const obstacle = (text: string): kit.Fact => ({ text, holds: false })
@@ -41,13 +42,14 @@ function explain(view: PictureView, { id, client, key }: kit.Operation): kit.Fac
 /** Names the slow proposer or links that stretch each step of a request that is making progress. */
 function explainSlowPath(view: PictureView, { client, f }: kit.Operation): kit.Fact | null {
   const { proposer } = kit.nodeNamed(view, client, 'client').memory!
-  const node = kit.nodeNamed(view, proposer, 'proposer')
-  if (kit.isSlow(view, proposer))
-    return obstacle(`${proposer} is slow, so the request and every acceptor’s reply wait in its queue`)
-  if (isSyncingSlowly(view, node))
-    return obstacle(`${proposer} has a slow disk, and must fsync its ballot before phase 2`)
   const quorumUs = quorumLatencyUs(view, proposer)
   const clientUs = kit.meanLatencyUs(view, client, proposer)
+  const diskUs = pendingFsyncUs(view, proposer)
+  // A request passes through the proposer's queue at least three times.
+  if (3 * queueUs(view, proposer) > Math.max(diskUs, quorumUs, clientUs))
+    return obstacle(`${proposer} is slow, so the request and every acceptor’s reply wait in its queue`)
+  if (diskUs > Math.max(quorumUs, clientUs))
+    return obstacle(`${proposer} has a slow disk, and must fsync its ballot before phase 2`)
   if (clientUs >= SLOW_LINK_US && clientUs > quorumUs)
     return obstacle(`The link from ${client} to ${proposer} is ${describeSlowLink(clientUs)}`)
   if (quorumUs < SLOW_LINK_US) return null
@@ -73,8 +75,8 @@ function quorumLatencyUs(view: PictureView, proposer: kit.NodeId): number {
   return latenciesUs.sort((a, b) => a - b)[quorumSize(acceptors.length, view.broken) - 1] ?? 0
 }
 
-function isSyncingSlowly(view: PictureView, { id, unsyncedWrites }: PictureView['nodes'][number]): boolean {
-  return unsyncedWrites > 0 && !view.broken.skipsFsync && kit.slownessText(view, id) !== null
+function pendingFsyncUs(view: PictureView, proposer: kit.NodeId): number {
+  return kit.nodeNamed(view, proposer, 'proposer').unsyncedWrites > 0 ? fsyncUs(view, proposer) : 0
 }
 
 function explainProposer(view: PictureView, id: kit.NodeId, client: kit.NodeId, key: string): kit.Fact {
@@ -89,10 +91,15 @@ function explainProposer(view: PictureView, id: kit.NodeId, client: kit.NodeId, 
       `${id} needs ${quorum} of ${acceptors.length} acceptors, but ${describeMissing(view, id)}`,
     )
   if (attempt === undefined) return explainRead(view, id, client, key, quorum)
-  const isAsking = attempt.phase === 'prepare' || attempt.phase === 'accept'
-  const slowness = isAsking ? explainSlowAcceptors(view, id, attempt.replies, reachable) : null
+  const { phase: step, replies } = (attempt.phase === 'queued' && memory.attempts[ALL_KEYS]) || attempt
+  const delays = listQuorumDelays(view, id, replies)
+  const isSlowed =
+    step !== 'backoff' &&
+    delays.some(({ cause }) => cause !== 'link') &&
+    delays[0]!.us >= Math.max(queueUs(view, id), pendingFsyncUs(view, id))
   // One rejection is routine and needs no fsync, so it explains less of the wait than a slow quorum does.
-  if (slowness !== null && attempt.rejections <= 1) return slowness
+  if (isSlowed && attempt.rejections <= 1 && !isExchangeOver(view, id, key))
+    return obstacle(`${id} needs ${quorum} acceptors, and ${describeDelays(delays)}`)
   const preempted = `A higher ballot has preempted ${id}, so it had to start over (attempt ${attempt.rejections + 1})`
   const quorumUs = quorumLatencyUs(view, id)
   if (attempt.rejections > 0)
@@ -104,7 +111,8 @@ function explainProposer(view: PictureView, id: kit.NodeId, client: kit.NodeId, 
   if (attempt.phase === 'queued') return progress(`${id} has to become the leader first`)
   const phase = attempt.phase === 'prepare' ? 1 : 2
   const tally = `${id} has ${attempt.replies.length} of the ${quorum} replies that it needs in phase ${phase}`
-  if (!isExchangeOver(view, id, key)) return progress(tally)
+  if (!isExchangeOver(view, id, key))
+    return progress(kit.isLossy(view, id) && delays.length === 0 ? `${tally}, over a lossy network` : tally)
   if (reachable === acceptors.length)
     return obstacle(`${tally}; the other messages were dropped, so it has to retransmit`)
   const silent = acceptors
@@ -115,23 +123,14 @@ function explainProposer(view: PictureView, id: kit.NodeId, client: kit.NodeId, 
   )
 }
 
-/** Names the slow acceptors that have yet to reply, if there is no quorum without them. */
-function explainSlowAcceptors(
-  view: PictureView,
-  id: kit.NodeId,
-  replies: readonly kit.NodeId[],
-  reachable: number,
-): kit.Fact | null {
-  const acceptors = kit.nodesRunning(view.nodes, 'acceptor')
-  const quorum = quorumSize(acceptors.length, view.broken)
-  const slow = acceptors
-    .filter((node) => kit.isSlow(view, node.id) || isSyncingSlowly(view, node))
-    .map((node) => node.id)
-    .filter((each) => kit.canTalk(view, id, each) && !replies.includes(each))
-  if (slow.length <= reachable - quorum) return null
-  return obstacle(
-    `${id} needs ${quorum} acceptors, and ${kit.listNodes(slow)} ${slow.length === 1 ? 'is' : 'are'} slow to ${slow.some((each) => kit.isSlow(view, each)) ? 'reply' : 'fsync'}`,
-  )
+/** Groups acceptors by what delays them: "a1 is slow to fsync and a2 has a slow link". */
+function describeDelays(delays: readonly Delay[]): string {
+  const clauses = [...new Set(delays.map(({ cause }) => cause))].map((cause) => {
+    const ids = delays.flatMap((each) => (each.cause === cause ? each.node : [])).sort()
+    const [is, has] = ids.length === 1 ? ['is', 'has'] : ['are', 'have']
+    return `${kit.listNodes(ids)} ${cause === 'link' ? `${has} a slow link` : `${is} slow to ${cause}`}`
+  })
+  return kit.joinWithAnd(clauses.sort())
 }
 
 function explainForwarded(view: PictureView, id: kit.NodeId, key: string): kit.Fact {
@@ -139,17 +138,22 @@ function explainForwarded(view: PictureView, id: kit.NodeId, key: string): kit.F
   const isCandidate = kit.nodeNamed(view, leader, 'proposer').memory?.attempts[ALL_KEYS] !== undefined
   const start = `${id} forwarded the request to the ${isCandidate ? 'candidate for ' : ''}leader, ${leader}`
   const fault = kit.haltText(view, leader) ?? (kit.isDisconnected(view, id, leader) ? 'is unreachable' : null)
-  if (fault !== null) return obstacle(`${start}, which ${fault}; ${id} takes over only after a timeout`)
+  if (fault !== null) return obstacle(`${start}, which ${fault}; ${id} can take over only after a timeout`)
   const acceptors = kit.nodesRunning(view.nodes, 'acceptor')
   const reached = acceptors.filter((node) => obstacleBetween(view, leader, node.id) === null)
   if (reached.length < quorumSize(acceptors.length, view.broken))
     return obstacle(`${start}, which has no quorum: ${describeMissing(view, leader)}`)
   const isAtLeader = key in kit.nodeNamed(view, leader, 'proposer').memory!.attempts
-  return !isAtLeader && isExchangeOver(view, id, key)
-    ? obstacle(`${start}, but no reply is coming; ${id} takes over only after a timeout`)
-    : progress(
-        `${id} is waiting for the leader, ${leader}${kit.isSlow(view, leader) ? ', which is slow' : ''}`,
-      )
+  if (!isAtLeader && isExchangeOver(view, id, key))
+    return obstacle(`${start}, but no reply is coming; ${id} can take over only after a timeout`)
+  const wait = `${id} is waiting for the leader, ${leader}`
+  const delays = listQuorumDelays(view, leader)
+  const [linkUs, leaderUs] = [kit.meanRoundTripUs(view, id, leader), queueUs(view, leader)]
+  if ((delays[0]?.us ?? 0) > Math.max(linkUs, leaderUs))
+    return progress(`${wait}, and ${describeDelays(delays)}`)
+  return progress(
+    linkUs > leaderUs ? `${wait}, over a slow link` : leaderUs > 0 ? `${wait}, which is slow` : wait,
+  )
 }
 
 /** Explains a request for which the proposer runs no ballot: a read, or a request that the proposer does not have. */
@@ -172,7 +176,7 @@ function explainRead(
     )
   return isExchangeOver(view, id, key)
     ? obstacle(
-        `${id}’s query for ${key} has only ${read.replies.length} of the ${quorum} replies that it needs, and is never resent`,
+        `${id}’s query for ${key} has ${read.replies.length} of the ${quorum} replies that it needs, and is never resent`,
       )
     : progress(`${id} is asking the acceptors about ${key}`)
 }
