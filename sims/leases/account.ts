@@ -20,8 +20,9 @@ import {
   stuck,
   waitFor,
 } from '../../src/kit/index.ts'
+import { explainExpiry } from './account/faults.ts'
 import { describeProgress, describeStaleWrite, explainHarm, resolveJob } from './account/harms.ts'
-import { explainExpiry, explainJob } from './account/jobStory.ts'
+import { explainJob } from './account/jobStory.ts'
 import { isInTransit } from './account/transit.ts'
 import { workerOf } from './protocol/client.ts'
 import type { Phase } from './protocol/worker.ts'
@@ -89,7 +90,7 @@ export const account: AccountWords<LeasesSystem> = {
       const sentUs = view.nowUs - (meanLatencyUs(view, worker, node) || view.settings.latencyMaxUs)
       if (canTalk(faultsDuring(view, sentUs), worker, storage)) return null
       return {
-        text: `${worker} renewed its lease although it could not reach the storage, so the lock stayed taken`,
+        text: `${worker} renewed its lease although it could get no reply from the storage, so the lock stayed taken`,
       }
     },
     stores: (_, __, view) => describeStaleWrite(view),
@@ -135,10 +136,16 @@ export const account: AccountWords<LeasesSystem> = {
     const reason = explainJob(operation, view)
     return reason && reason + describeProgress(operation, view)
   },
-  tolerance: ({ command }, { settings }) =>
-    command.kind === 'clock' && command.driftPpm === 0 && settings.clock === 'wall'
-      ? 'Leases are timed by the wall clock, but a jump changes only a lease that is running at that moment.'
-      : null,
+  tolerance({ command, sinceUs }, { settings, truth }) {
+    if (command.kind !== 'clock' || command.driftPpm !== 0 || settings.clock !== 'wall') return null
+    const wasRunning = [...truth.past, ...truth.open].some(
+      ({ node, token, fromUs, untilUs }) =>
+        node === command.node && token > 0 && fromUs <= sinceUs && (untilUs < 0 || sinceUs < untilUs),
+    )
+    return wasRunning
+      ? `Leases are timed by the wall clock, so the jump changed when ${command.node} expected the running lease to expire.`
+      : 'Leases are timed by the wall clock, but a jump changes only a lease that is running at that moment.'
+  },
   sharesRequestNames: true,
   requestName: () => 'job',
   resolution: resolveJob,

@@ -26,13 +26,13 @@ export function outcome(view: OutcomeView<Truth, LeasesSystem>): Findings {
       const job = jobName(operation.client, ledger.jobNumbers[operation.id]!)
       const increments = new Set(kept.get(job)?.map(({ entry }) => entry.k))
       if (increments.size >= Number(operation.value)) return []
+      const lost = written.get(job)?.find(({ entry }) => !increments.has(entry.k))
       return [
-        lossOf(
-          operation,
-          written.get(job)?.find(({ entry }) => !increments.has(entry.k)),
-          lineage,
-          ledger,
-        ),
+        {
+          ...lossOf(operation, lost, lineage, ledger),
+          operation: operation.id,
+          isPartial: increments.size > 0,
+        },
       ]
     })
   return {
@@ -92,7 +92,12 @@ function lossOf(
   const crash = truncations.find(({ row, length }) => row > lost.row && length < lost.position)
   const cause = crash ?? overwrite ?? acknowledged
   const { row, atUs } = cause.row > acknowledged.row ? cause : acknowledged
-  return { row, atUs, explanation: crash ? UNREPLICATED : overwrite ? UNFENCED : null }
+  return {
+    row,
+    atUs,
+
+    explanation: crash ? UNREPLICATED : overwrite ? UNFENCED : null,
+  }
 }
 
 /**

@@ -3,10 +3,10 @@
 import {
   type AccountView,
   canTalk,
+  dropsOnlyReplies,
   faultsDuring,
   haltedStatusOf,
   hasFault,
-  hasLinkBetween,
   isCut,
   isLossy,
   isSlow,
@@ -22,6 +22,7 @@ import {
 import type { Grant, Span, SpanKind, Truth } from '../observer/truth.ts'
 import { workerOf } from '../protocol/client.ts'
 import type { LeasesSystem } from '../system.ts'
+import { describeBlock, describeSlowness } from './faults.ts'
 import { isInTransit } from './transit.ts'
 
 type View = AccountView<LeasesSystem>
@@ -49,7 +50,6 @@ const ROUTINE_STEP =
   /^(\S+ (worked on the job|waited for the grant|held the lock for its own job)|the lock was free .* arrived)$/
 /** The duration of such a phase includes the time that its steps normally take. */
 const SLOWED_STEPS = /^(?!.* while ).* was slow/
-const LOSS = 'the network was dropping messages'
 
 export function explainJob(operation: Operation, view: View): string | null {
   const { invokedUs } = operation
@@ -61,11 +61,7 @@ export function explainJob(operation: Operation, view: View): string | null {
   if (longest.length === 0) return null
   const clauses = phases
     .filter((phase) => longest.includes(phase))
-    .map(([text, { us, periods }]) =>
-      longest.length === 1
-        ? text
-        : `${text} (${SLOWED_STEPS.test(text) ? 'the slowed steps took ' : 'for '}${milliseconds(us)} ms${periods > 1 ? ` over ${periods} periods` : ''})`,
-    )
+    .map(([text, phase]) => (longest.length === 1 ? text : addDuration(text, phase)))
   const restarts = describeRestarts(
     view,
     workerOf(view.nodes, operation.client),
@@ -74,6 +70,15 @@ export function explainJob(operation: Operation, view: View): string | null {
   const isContention =
     unusual.length === 0 && restarts === '' && phases.some(([text]) => text.endsWith('own job'))
   return `${isContention ? 'the workers competed for the lock; ' : ''}${clauses.join('; ')}${restarts}`
+}
+
+/** The duration goes before the reason, so that it does not read as the length of the fault. */
+function addDuration(text: string, { us, periods }: Phase): string {
+  const duration = `${milliseconds(us)} ms${periods > 1 ? ` over ${periods} periods` : ''}`
+  return text.replace(
+    /, because |$/,
+    ` (${SLOWED_STEPS.test(text) ? 'the slowed steps took' : 'for'} ${duration})$&`,
+  )
 }
 
 /** Returns the total time spent for each reason, in order of first occurrence. */
@@ -196,10 +201,10 @@ function describeSilence(moment: Moment, { client, invokedUs }: Operation, worke
   return describeStep(moment, client, worker, `${client} waited to hear from ${worker}`)
 }
 
-/** Steps that the same fault slows down share one phase. Message loss may have missed a step, so it never replaces it. */
+/** Steps that the same fault slows down share one phase. A random fault may have missed a step, so it never replaces it. */
 function describeStep(moment: Moment, from: NodeId, to: NodeId, step: string): string {
   const cause = describeSlowness(moment, from, to)
-  return cause === LOSS ? step + during(cause) : (cause ?? step)
+  return cause?.includes('was slow') ? cause : step + during(cause)
 }
 
 function describeLockWait(moment: Moment, worker: NodeId): string {
@@ -226,7 +231,7 @@ function describeLockWait(moment: Moment, worker: NodeId): string {
   const asking = describeStep(moment, worker, lock, `${worker} waited for the grant`)
   if (grant === undefined || findSpan(moment, lock, 'given')?.token !== grant.token)
     return describeStep(
-      moment,
+      withPendingFsync(moment, lock),
       worker,
       lock,
       'the lock was free until a worker’s next request for it arrived',
@@ -238,12 +243,25 @@ function describeLockWait(moment: Moment, worker: NodeId): string {
   return isForgotten ? asking : (describeLease(moment, grant, worker, lock) ?? asking)
 }
 
+/** A grant is recorded only after its fsync, which a repair does not speed up. */
+function withPendingFsync(moment: Moment, lock: NodeId): Moment {
+  const { view, us } = moment
+  const grantUs = view.truth.grants.find(({ atUs }) => atUs > us)?.atUs ?? view.nowUs
+  const previousUs = view.truth.grants.findLast(({ atUs }) => atUs <= us)?.atUs ?? 0
+  const wasSlowAt = (startUs: number) =>
+    startUs >= previousUs && hasFault(faultsDuring(view, startUs), 'slowDisk', lock)
+  const ended = faultsDuring(view, previousUs, us).faults.filter(
+    ({ command }) => command.kind === 'slowDisk' && wasSlowAt(grantUs - command.syncUs),
+  )
+  return { ...moment, faults: [...moment.faults, ...ended] }
+}
+
 /** Says why a lease keeps the worker waiting. Null if it is the worker's own, and the grant is on its way. */
 function describeLease(moment: Moment, grant: Grant, worker: NodeId, lock: NodeId): string | null {
   const { view, us } = moment
   const holder = grant.worker
   const since = faultsDuring(view, grant.atUs, us)
-  const expiry = `${holder}’s ${holder === worker ? 'earlier ' : ''}lease ${view.broken?.noTtl ? 'never expired' : 'had to expire'}`
+  const expiry = `${holder}’s ${holder === worker ? 'earlier ' : ''}lease ${view.broken?.noTtl ? 'stayed in force without a TTL' : 'had to expire'}`
   if (hasFault(since, 'crash', holder)) return `${expiry} after ${holder} crashed`
   const isHeld = findSpan(moment, holder, 'holds') !== undefined
   const wasHeld = view.truth.past.some(
@@ -254,16 +272,25 @@ function describeLease(moment: Moment, grant: Grant, worker: NodeId, lock: NodeI
     return `${expiry}, because its release was lost or late${during(describeBlock(since, holder, lock))}`
   if (holder === worker) return null
   const file = nodesRunning(view.nodes, 'storage')[0]!.id
+  const canRenew = canTalk(moment, holder, lock) || dropsOnlyReplies(moment, holder, lock)
+  const isRenewed = canRenew && wasRenewedDuring(moment, grant)
   const obstacle =
-    describeBlock(moment, holder, lock) ??
+    (isRenewed ? null : describeBlock(moment, holder, lock)) ??
     describeObstacle(moment, holder, file) ??
+    describeResend(moment, holder, file) ??
     describeSlowness(moment, holder, file) ??
     describeSlowness(moment, holder, lock)
-  const isRenewed = canTalk(moment, holder, lock) && wasRenewedDuring(moment, grant)
   if (obstacle === null) return `${holder} held the lock for its own job`
   if (!isHeld && !wasHeld && isCut(moment, lock, holder))
     return `the lock was granted to ${holder}, but the grant could not reach it`
-  return `${holder} held ${isRenewed ? 'and renewed ' : ''}the lock while ${obstacle.startsWith(`${holder} `) ? obstacle.replace(holder, 'it') : obstacle}`
+  const verb = isReacquired(view, grant) ? 'repeatedly acquired' : isRenewed ? 'held and renewed' : 'held'
+  return `${holder} ${verb} the lock while ${obstacle.startsWith(`${holder} `) ? obstacle.replace(holder, 'it') : obstacle}`
+}
+
+/** True if the grant is one of several in a row that a worker needed for one job. */
+function isReacquired({ truth: { grants } }: View, grant: Grant): boolean {
+  const at = grants.indexOf(grant)
+  return [at - 1, at].some((i) => grants[i]?.isAborted && grants[i].worker === grants[i + 1]?.worker)
 }
 
 /** True if the lease was renewed while all faults of this moment were in force. */
@@ -282,30 +309,6 @@ function during(cause: string | null): string {
 function describeObstacle(moment: Moment, worker: NodeId, server: NodeId): string | null {
   const block = describeBlock(moment, worker, server)
   return block !== null && isInTransit(moment.view, worker, server, moment.us) ? null : block
-}
-
-/** Says what stops `from` from getting a reply from `to`. */
-function describeBlock(at: Faults, from: NodeId, to: NodeId): string | null {
-  if (canTalk(at, from, to)) return null
-  const halted = [from, to].find((id) => haltedStatusOf(at, id) !== null)
-  if (halted !== undefined) return `${halted} was ${haltedStatusOf(at, halted)}`
-  return isCut(at, to, from) && !isCut(at, from, to)
-    ? `${to}’s replies could not reach ${from}`
-    : `${from} could not reach ${to}`
-}
-
-/** Lists what slows an exchange between two nodes. Only `to` uses its disk. */
-function describeSlowness({ faults }: Faults, from: NodeId, to: NodeId): string | null {
-  const causes = faults.flatMap(({ command }) => {
-    if (command.kind === 'slow' && [from, to].includes(command.node)) return `${command.node} was slow`
-    if (command.kind === 'slowDisk' && command.node === to) return `${to}’s disk was slow`
-    if (command.kind !== 'latency' && command.kind !== 'loss') return []
-    const { kind, links } = command
-    if (!hasLinkBetween(links, from, to)) return []
-    if (kind === 'loss') return LOSS
-    return links === 'all' ? 'the network was slow' : `the link between ${from} and ${to} was slow`
-  })
-  return causes.length === 0 ? null : joinWithAnd([...new Set(causes)])
 }
 
 /** Says why the worker had to acquire the lock more than once, as a sentence to append. */
@@ -361,32 +364,4 @@ function describeLeaseLoss({ settings }: View, grants: readonly Grant[]): string
   return grants.every(({ end }) => end === 'letGo')
     ? `it considered ${lease} expired`
     : `${lease} ended before the job was done`
-}
-
-/** Says why the worker's lease has just expired, as a suffix that may be empty. */
-export function explainExpiry(view: View, worker: NodeId, lock: NodeId): string {
-  const { nowUs, settings, truth } = view
-  const grant = truth.grants.findLast((each) => each.worker === worker)
-  const startUs = Math.max(nowUs - settings.ttlUs, grant?.atUs ?? 0)
-  const term = faultsDuring(view, startUs, nowUs)
-  const hasJumped = term.faults.some(
-    ({ command, sinceUs }) =>
-      command.kind === 'clock' && command.node === lock && command.offsetUs > 0 && sinceUs > startUs,
-  )
-  if (hasJumped && settings.clock === 'wall')
-    return ` after ${lock}’s clock jumped ahead${grant?.isLetGo ? `. ${worker} had already sent its release` : ''}`
-  if (haltedStatusOf(faultsDuring(view, nowUs - 1), lock) === 'paused')
-    return `: ${lock} had been paused, and could process no renewal or release`
-  if (grant?.isLetGo && grant.token === truth.expiredToken)
-    return ', because its release had not reached the lock server'
-  if (hasFault(term, 'crash', worker) && haltedStatusOf(view, worker) !== 'down')
-    return `: ${worker} had forgotten it in the crash, and so neither renewed nor released it`
-  if (!settings.renews) return ' (renewals are turned off)'
-  // A fault that began late in the term is not the one that stopped the first renewal.
-  const early = faultsDuring(view, startUs, (startUs + nowUs) / 2)
-  const cause =
-    describeBlock(early, worker, lock) ??
-    describeBlock(term, worker, lock) ??
-    describeSlowness(term, worker, lock)
-  return cause === null ? '' : `: ${cause}, and no renewal came in time`
 }

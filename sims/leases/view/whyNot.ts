@@ -202,6 +202,13 @@ function clientAnswer(view: PictureView, client: NodeId): Answer {
   if (own !== null) return singleFactAnswer(`${client} ${own}, so it cannot read a reply`)
   const id = workerOf(view.nodes, client)
   const halt = haltText(view, id)
+  const isInFlight = view.inFlight.some(({ from, to }) => from === client || to === client)
+  const transit = singleFactAnswer(
+    `The request or its response is in flight${explainDelay(view, client, id)}`,
+    true,
+  )
+  // The worker may be back before a slow link delivers the job.
+  if (halt === 'has crashed' && isInFlight && hasLatencyBetween(view, client, id)) return transit
   if (halt !== null) return singleFactAnswer(`${client}’s worker, ${id}, ${halt}`)
   const memory = nodeNamed(view, id, 'worker').memory!
   if (isCut(view, id, client) && !isCut(view, client, id))
@@ -211,11 +218,7 @@ function clientAnswer(view: PictureView, client: NodeId): Answer {
   if (memory.job?.client !== client) {
     if (memory.queue.some((job) => job.client === client))
       return singleFactAnswer(`${id} has another job to do first`, true)
-    if (view.inFlight.some(({ from, to }) => from === client || to === client))
-      return singleFactAnswer(
-        `The request or its response is in flight${explainDelay(view, client, id)}`,
-        true,
-      )
+    if (isInFlight) return transit
     const cause = isLossy(view, client, id) ? 'in the network' : 'in an earlier fault'
     return singleFactAnswer(`The job or its response was lost ${cause}, so ${client} waits for its timeout`)
   }
