@@ -28,6 +28,7 @@ import {
   describeLaggingSpares,
   describeLeaseWait,
   describeMembership,
+  describeRebuild,
   describeRollback,
   describeSilentFallback,
   explainPromotion,
@@ -103,6 +104,7 @@ export const account: AccountWords<ReplicationSystem> = {
     },
     keeps: (_, node, view) => describePassedOver(view) ?? describeMembership(node, view),
     restarted: ({ length }, node, view) => describeUnsyncedLoss(node, length, view),
+    appended: ({ index, from }, node, view) => (index === 1 ? describeRebuild(node, from, view) : null),
     leaseOut: (_, node, view) => describeExpiry(node, view),
     mayNotAnswer: ({ client }, node) => ({
       text: `${node} committed ${client}’s write, but could not acknowledge it without a lease`,
@@ -313,8 +315,13 @@ function reply(request: Operation, view: View): string | null {
   )
   const holders = replicas.filter((_, i) => epochs[i] === Math.max(0, ...epochs)).map(({ id }) => id)
   if (holders.length === 0) return null
-  if (holders.length === 1 && replicas.length > 1) return `Acknowledged while only ${holders[0]} had it`
   const lacking = replicas.map(({ id }) => id).filter((id) => !holders.includes(id))
+  if (lacking.length > 0) {
+    const copies = holders.length === 1 ? `while only ${holders[0]} had it` : `without ${listNodes(lacking)}`
+    const waitsForAll = view.settings.acks === 'all' || view.settings.protocol === 'chain'
+    // A write that was accepted without a lease has epoch 0, and ignores the group.
+    return `Acknowledged ${copies}${waitsForAll && Math.max(...epochs) > 0 ? describeRemoved(lacking, view) : ''}`
+  }
   const unsynced = replicas
     .filter(
       ({ id, disk }) =>
@@ -322,9 +329,12 @@ function reply(request: Operation, view: View): string | null {
         disk.log.findLastIndex(isIt) >= view.unsynced(id).syncedLengths.log!,
     )
     .map(({ id }) => id)
-  if (lacking.length > 0) return `Acknowledged without ${listNodes(lacking)}`
-  const isRemoved = unsynced.every((id) => groupIn(view)?.members.includes(id) === false)
   return unsynced.length > 0
-    ? `Acknowledged before ${listNodes(unsynced)} had synced it to disk${isRemoved ? `. The group no longer included ${listNodes(unsynced)}` : ''}`
+    ? `Acknowledged before ${listNodes(unsynced)} had synced it to disk${describeRemoved(unsynced, view)}`
     : 'Acknowledged with a copy on every replica'
+}
+
+function describeRemoved(replicas: readonly NodeId[], view: View): string {
+  const removed = replicas.filter((id) => managerIn(view).disk.base?.members.includes(id) === false)
+  return removed.length > 0 ? `. The group no longer included ${listNodes(removed)}` : ''
 }

@@ -9,12 +9,10 @@ import {
   type NodeId,
   nodesRunning,
   type Operation,
-  slownessText,
 } from '../../src/kit/index.ts'
-import { describeSlowness } from './obstacles.ts'
+import { describeSlowness, findMajorDelays } from './obstacles.ts'
 import { currentOf } from './protocol/master.ts'
 import { readerOf } from './protocol/state.ts'
-import { hasSlowLink } from './replicas.ts'
 import type { WorldView } from './system.ts'
 
 /** Returns a clause in the given tense, or null if the group appears able to serve the request. */
@@ -70,31 +68,31 @@ export function explainUnavailability(
   }
   if (manager.disk.pending !== null) {
     const others = manager.disk.pending.members.filter((id) => id !== server)
-    const absent = others.find((id) => !canTalk(view, server, id))
-    const distant = others.find((id) => hasSlowLink(view, server, id) || hasSlowLink(view, id, server))
-    const slow = others.find((id) => slownessText({ faults: view.faults, settings: {} }, id) !== null)
-    const obstacle =
-      (absent && `That ${cannot} finish while ${server} ${cannot} reach ${absent}`) ??
-      (distant && `${server}’s link to ${distant} ${is} slow`) ??
-      (slow && `${slow}${isSlow(view, slow) ? '' : '’s disk'} ${is} slow`)
-    const prompt = others.filter(
-      (id) =>
-        canTalk(view, server, id) && !hasSlowLink(view, id, server) && !describeSlowness(view, server, id),
+    const absent = others.filter((id) => !canTalk(view, server, id))
+    const delays = others.flatMap((id) =>
+      absent.includes(id)
+        ? []
+        : (describeSlowness(view, server, id, tense) ?? describeSlowness(view, id, server, tense) ?? []),
     )
-    const isHindered = group.shape === 'chain' || prompt.length < group.acks
+    const obstacle =
+      absent.length > 0
+        ? `. That ${cannot} finish while ${server} ${cannot} reach ${absent.join(' or ')}`
+        : delays.length > 0 && `, and ${delays[0]}`
+    const isHindered = group.shape === 'chain' || others.length - absent.length - delays.length < group.acks
     const before = manager.disk.base?.members ?? group.members
     // A rejection that arrives now may have been sent in the fencing phase, so the wording covers both phases.
     const state =
       before[0] === group.members[0]
         ? `${name} ${is} still ${describeSync(before, group.members)}`
         : `the failover from ${before[0]} to ${group.members[0]} ${is} not complete`
-    return `${state}${obstacle && isHindered ? `. ${obstacle}` : ''}`
+    return `${state}${obstacle && isHindered ? obstacle : ''}`
   }
   const leaseUntilUs = nodesRunning(view.nodes, 'replica').find(({ id }) => id === server)?.memory
     ?.leaseUntilUs
   const hasExpired = leaseUntilUs !== undefined && leaseUntilUs <= view.nowUs
   if (!hasExpired) return null
-  if (isSlow(view, server)) return `${name} ${is} too slow to renew its lease`
+  if (isSlow({ faults: findMajorDelays(view, manager.id, server) }, server))
+    return `${name} ${is} too slow to renew its lease`
   const slowness = describeSlowness(view, manager.id, server, tense)
   return slowness && `${name} ${cannot} renew its lease in time: ${slowness}`
 }

@@ -7,14 +7,17 @@ import {
   canTalk,
   faultsDuring,
   haltedStatusOf,
+  hasDiskWipe,
   hasFault,
   isCut,
   joinWithAnd,
   listNodes,
   type NodeId,
   nodesRunning,
+  pluralize,
 } from '../../../src/kit/index.ts'
-import { describeBlock, describeRoundTripObstacle, describeSlowness } from '../obstacles.ts'
+import { describeBlock, describeRoundTripObstacle, describeSlowness, findMajorDelays } from '../obstacles.ts'
+import { MAX_ENTRIES } from '../protocol/hops.ts'
 import { type Entry, idOf } from '../protocol/log.ts'
 import { currentOf } from '../protocol/master.ts'
 import type { Configuration } from '../protocol/messages.ts'
@@ -135,7 +138,9 @@ function explainSuspicion(replica: NodeId, view: View): Mechanism {
   const { id } = managerIn(view)
   const then = faultsDuring(view, view.nowUs - view.settings.leaseUs, view.nowUs)
   const slowness = describeBlock(then, replica, id) === null && describeSlowness(then, replica, id)
-  const wait = hasFault(then, 'slowDisk', replica) ? ' A replica’s messages wait for its pending fsync.' : ''
+  const wait = hasFault({ faults: findMajorDelays(then, replica, id) }, 'slowDisk', replica)
+    ? ' A replica’s messages wait for its pending fsync.'
+    : ''
   return slowness
     ? { mechanism: `${replica} was running, but its heartbeats did not arrive in time: ${slowness}.${wait}` }
     : {}
@@ -183,7 +188,7 @@ function explainChoice(former: NodeId | undefined, members: readonly NodeId[], v
 export function describeMembership(manager: NodeId, view: View): AccountEvent | null {
   const { members: after, shape } = groupIn(view)!
   const { latest } = view.truth.groupChanges
-  const before = managerIn(view).disk.base?.members ?? after
+  const before = latest?.members ?? after
   const removed = before.filter((id) => !after.includes(id))
   const added = after.filter((id) => !before.includes(id))
   const kept =
@@ -210,7 +215,7 @@ function explainRemoval(manager: NodeId, removed: readonly NodeId[], view: View)
   const silent = removed.filter((id) => !latest?.leaving.includes(id))
   const start =
     latest?.why === 'memberSilent' && !removed.includes(latest.quietest)
-      ? `${manager} had fenced the group because ${latest.quietest} was silent, but ${latest.quietest} answered in time. `
+      ? `${manager} had fenced the group because ${latest.quietest} was silent, but ${latest.quietest} then answered. `
       : ''
   return silent.length === 0
     ? null
@@ -234,6 +239,15 @@ export function describeLaggingSpares(view: View): readonly Condition[] {
     const text = `${id} had still not rejoined the group: it first had to catch up, and ${slowness}`
     return [{ topic: `spare ${id}`, tone: 'event', text }]
   })
+}
+
+/** Reports the first entries that a replica receives after a wipe. It may stay in the group, and so never "rejoin". */
+export function describeRebuild(node: NodeId, source: NodeId, view: View): AccountEvent | null {
+  if (!hasDiskWipe(faultsDuring(view, 0, view.nowUs), node)) return null
+  const { length } = replicaNamed(view, node).disk.log
+  const verb = length < MAX_ENTRIES ? 'rebuilt' : 'began to rebuild'
+  const text = `${node} ${verb} its empty log by copying ${pluralize(length, 'write')} from ${source}`
+  return { topic: `rebuilt ${node}`, text }
 }
 
 function nameOf({ op, key, value }: Entry): string {

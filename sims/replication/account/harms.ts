@@ -107,9 +107,15 @@ function explainLoss(losses: readonly WrongOperation[], view: View): string | nu
       : `No replica had ${lost} any longer.`
   }
   const { chief, promotedUs } = view.truth
+  const { invokedUs, completedRow } = view.history[operation]!
+  const [primary, tookOverUs] =
+    promotedUs > incident.atUs ? [view.truth.groupChanges.failover?.members[0], -1] : [chief, promotedUs]
+  const isDown = primary && hasFault(faultsDuring(view, incident.atUs), 'crash', primary)
+  if (completedRow === incident.row && isDown && findWrite(view.truth, operation)!.sinceUs > tookOverUs)
+    return `${primary} crashed and lost its copy of ${lost} while the acknowledgement was in flight.`
   if (promotedUs < 0 || promotedUs > incident.atUs) return null
-  if (view.history[operation]!.completedRow === incident.row)
-    return view.history[operation]!.invokedUs > promotedUs
+  if (completedRow === incident.row)
+    return invokedUs > promotedUs
       ? `A former primary accepted and acknowledged ${lost} after ${chief} had taken over, and ${chief} did not have that write.`
       : `${chief} had already taken over when a former primary’s acknowledgement of ${lost} arrived, and did not have that write.`
   const holders = new Set(

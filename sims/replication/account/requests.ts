@@ -13,7 +13,13 @@ import {
   pluralize,
   unavailabilityReason,
 } from '../../../src/kit/index.ts'
-import { type Truth, versionNumber, versionsOf, type WriteRecord } from '../observer/truth.ts'
+import {
+  type ClientMemo,
+  type Truth,
+  versionNumber,
+  versionsOf,
+  type WriteRecord,
+} from '../observer/truth.ts'
 import { describeRoundTripObstacle } from '../obstacles.ts'
 import { REFUSED } from '../protocol/client.ts'
 import { idOf } from '../protocol/log.ts'
@@ -50,16 +56,31 @@ export function failure(operation: Operation, view: View): string | null {
   if (hidden !== null) return hidden
   const cause = findOutage(operation, view)
   if (cause !== null && !hasTimedOutAfterOneRejection(operation, view))
-    return `it ran out of retries. At its first rejection, ${cause}${describeLastRejection(operation, view)}${operation.outcome === 'unknown' && operation.f !== 'read' && operation.result !== REFUSED ? '. At least one attempt got no reply in time' : ''}`
+    return `it ran out of retries. At its first rejection, ${cause}${describeLastRejection(operation, view)}${describeDoubt(operation, view)}`
   const hasNewFault = view.faults.some(({ sinceUs }) => sinceUs > operation.invokedUs)
   if (cause !== null && (operation.result === REFUSED || !hasNewFault))
     return describeDetour(operation, cause)
-  if (operation.result === REFUSED) return 'a replica without a lease rejected it, and no retry succeeded'
-  // A request that ends within one client timeout was rejected on every attempt.
-  const isRejected = view.nowUs - operation.invokedUs < view.settings.clientTimeoutUs
-  return isRejected
-    ? 'its retries ran out, because no replica that it asked was ready to serve as primary'
+  if (operation.result === REFUSED)
+    return `a replica without a lease rejected it, and no retry succeeded${describeDoubt(operation, view)}`
+  return wasAlwaysRejected(operation, view)
+    ? `its retries ran out, because no replica that it asked was ready to serve it${describeDoubt(operation, view)}`
     : explainMissedFailover(operation, view)
+}
+
+function findRejection({ id }: Operation, { truth }: View): ClientMemo['rejection'] {
+  return truth.clients.find((memo) => memo?.rejection?.operation === id)?.rejection ?? null
+}
+
+function wasAlwaysRejected(operation: Operation, view: View): boolean {
+  return (findRejection(operation, view)?.count ?? 0) > view.settings.clientRetries
+}
+
+/** A further sentence on why a rejected write has an unknown outcome, instead of having failed. */
+function describeDoubt(operation: Operation, view: View): string {
+  if (operation.outcome !== 'unknown') return ''
+  if (wasAlwaysRejected(operation, view))
+    return '. Every attempt was rejected, but the outcome counts as unknown: a client cannot rule out that a duplicate of its request is applied later'
+  return operation.result === REFUSED ? '' : '. At least one attempt got no reply in time'
 }
 
 /** A redirect is no rejection, so a request can use up its retries on the former primary without getting one. */
@@ -95,18 +116,15 @@ function explainDeposedPrimary({ id, client, invokedUs }: Operation, view: View)
 }
 
 /** Explains why neither another replica nor a failover helps a client that is cut off from a healthy primary. */
-function explainHiddenPrimary(
-  { id: operation, client, level, invokedUs }: Operation,
-  view: View,
-): string | null {
+function explainHiddenPrimary(operation: Operation, view: View): string | null {
+  const { client, level, invokedUs } = operation
   const { chief, promotedUs } = view.truth
   if (level === 'eventual' || view.settings.protocol === 'chain' || promotedUs > invokedUs) return null
   const manager = nodesRunning(view.nodes, 'master')[0]!.id
   const throughout = faultsDuring(view, invokedUs, view.nowUs)
   const isHidden = [faultsDuring(view, invokedUs), view].every((then) => !canTalk(then, client, chief))
   const hasOthers = nodesRunning(view.nodes, 'replica').some(({ id }) => canTalk(throughout, client, id))
-  const isRejected = view.truth.clients.some((memo) => memo?.rejection?.operation === operation)
-  const rejection = isRejected ? `A replica that ${client} could reach rejected it. ` : ''
+  const rejection = findRejection(operation, view) ? `A replica that ${client} could reach rejected it. ` : ''
   return isHidden && hasOthers && canTalk(throughout, chief, manager)
     ? `only the primary, ${chief}, could serve it, and ${chief} was cut off from ${client}. ${rejection}${manager} still heard from ${chief}, and saw no reason to fail over`
     : null
@@ -117,22 +135,18 @@ function describeDetour({ client }: Operation, cause: string): string {
 }
 
 /** If only the first attempt was rejected, the request failed because its retries went unanswered. */
-function hasTimedOutAfterOneRejection(
-  { id, invokedUs }: Operation,
-  { truth, nowUs, settings }: View,
-): boolean {
-  const rejection = truth.clients.find((memo) => memo?.rejection?.operation === id)?.rejection
-  return rejection?.attempt === 1 && nowUs - invokedUs >= settings.clientTimeoutUs
+function hasTimedOutAfterOneRejection(operation: Operation, view: View): boolean {
+  return findRejection(operation, view)?.attempt === 1 && !wasAlwaysRejected(operation, view)
 }
 
 /** Gives the reason for a request's first rejection, which is closer to the root cause than that of its last. */
-function findOutage({ id }: Operation, { truth }: View): string | null {
-  return truth.clients.find((memo) => memo?.rejection?.operation === id)?.rejection?.firstOutage ?? null
+function findOutage(operation: Operation, view: View): string | null {
+  return findRejection(operation, view)?.firstOutage ?? null
 }
 
 /** A further sentence, if the last attempt was rejected for another reason than the first. */
-function describeLastRejection({ id }: Operation, { truth }: View): string {
-  const rejection = truth.clients.find((memo) => memo?.rejection?.operation === id)?.rejection
+function describeLastRejection(operation: Operation, view: View): string {
+  const rejection = findRejection(operation, view)
   return rejection?.outage && rejection.outage !== rejection.firstOutage
     ? `. At the last one, ${rejection.outage}`
     : ''
@@ -163,7 +177,7 @@ function firstChoiceOf(id: number, clients: View['truth']['clients']): string | 
 /** A single rejection costs little time, unless it sends the client on to a replica that cannot answer. */
 function explainRetries(operation: Operation, view: View): string | null {
   const { id, client, invokedUs } = operation
-  const rejection = view.truth.clients.find((memo) => memo?.rejection?.operation === id)?.rejection
+  const rejection = findRejection(operation, view)
   if (!rejection?.firstOutage) return null
   const then = faultsDuring(view, invokedUs)
   const first = firstChoiceOf(id, view.truth.clients)

@@ -30,7 +30,7 @@ export function watchSlowRejections({ clients }: Truth, world: WorldView, replic
 }
 
 export function recordRejection(
-  { groupChanges: { pendingUs } }: Truth,
+  { groupChanges: { pendingUs, failover, latest } }: Truth,
   world: WorldView,
   { operation, attempts }: ClientMemory,
   memo: ClientMemo,
@@ -38,12 +38,23 @@ export function recordRejection(
   const earlier = memo.rejection?.operation === operation ? memo.rejection : null
   if (earlier?.attempt === attempts) return
   const isSettling = pendingUs !== undefined && world.nowUs - pendingUs < SETTLING_US
+  const change =
+    failover && failover.epoch === latest?.epoch
+      ? `the failover from ${failover.members[0]}`
+      : 'a reconfiguration'
   const sent = memo.sentRejection?.operation === operation ? memo.sentRejection : null
   memo.sentRejection = null
   const outage =
     sent?.outage ??
     explainUnavailability(world, world.history[operation]!, 'past') ??
     earlier?.outage ??
-    (isSettling ? 'a reconfiguration was just finishing' : null)
-  memo.rejection = { operation, attempt: attempts, outage, firstOutage: earlier?.firstOutage ?? outage }
+    (isSettling ? `${change} was just finishing` : null)
+  const count = (earlier?.count ?? 0) + 1
+  memo.rejection = {
+    operation,
+    attempt: attempts,
+    count,
+    outage,
+    firstOutage: earlier?.firstOutage ?? outage,
+  }
 }

@@ -112,6 +112,8 @@ export interface StaleRead {
 interface Rejection {
   readonly operation: number
   readonly attempt: number
+  /** How many of the operation's attempts have been rejected. */
+  readonly count: number
   /** Why the group could not serve the operation, as of the latest rejection at which a reason was known. */
   readonly outage: string | null
   readonly firstOutage: string | null

@@ -3,17 +3,18 @@
 // received it, has learned that it is committed, and has waited out the apply delay.
 
 import {
+  canTalk,
   type Fact,
   haltText,
   isDisconnected,
   isLossy,
   joinWithAnd,
   slowDiskSuffix,
-  slownessText,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
+import { findMajorDelays } from '../../obstacles.ts'
 import { configurationOf, membersAfter } from '../../protocol/state.ts'
-import { hasSlowLink, type LiveReplica, lagOf } from '../../replicas.ts'
+import { type LiveReplica, lagOf } from '../../replicas.ts'
 import { entryText } from '../logTable.ts'
 import type { Scene } from './scene.ts'
 
@@ -64,22 +65,23 @@ export function explainPendingEntry(
   const needed = configuration.acks - (backups.length - awaited.length)
   if (needed <= 0) return [ownSync]
   const names = awaited.join(needed < awaited.length ? ' or ' : ' and ')
-  const slowness = slownessText(scene.view, id)
-  const own = slowness === null ? [] : [`${id} itself ${slowness}`]
-  const obstacles = [...awaited.flatMap((to) => describeObstacle(scene, id, to)), ...own]
+  const obstacles = awaited.flatMap((to) => describeObstacle(scene, id, to))
   return [`${id} waits for ${names} to confirm the write${but(obstacles)}`, 'Alsberg and Day 1976']
 }
 
-/** Describes the fault that delays replication between two replicas. The list is empty if there is none. */
+/** Describes the faults that delay replication between two replicas. */
 function describeObstacle({ view }: Scene, from: string, to: string): readonly string[] {
-  const state =
-    haltText(view, to) ??
-    (isDisconnected(view, from, to) ? `is cut off from ${from}` : slownessText(view, to))
+  const state = haltText(view, to) ?? (isDisconnected(view, from, to) ? `is cut off from ${from}` : null)
   if (state !== null) return [`${to} ${state}`]
-  if (hasSlowLink(view, from, to) || hasSlowLink(view, to, from)) return [`the link to ${to} is slow`]
-  if (view.faults.some(({ command }) => command.kind === 'latency' && command.links === 'all'))
-    return ['every link is slow']
-  return isLossy(view, from, to) ? ['the network drops messages'] : []
+  if (haltText(view, from) === null && !canTalk(view, from, to)) return [`${to} is unreachable`]
+  const delays = [...findMajorDelays(view, from, to), ...findMajorDelays(view, to, from)]
+  if (delays.length === 0 && isLossy(view, from, to)) return ['the network drops messages']
+  return delays.map(({ command }) => {
+    if ('node' in command)
+      return `${command.node}${command.node === from ? ' itself' : ''} ${command.kind === 'slow' ? 'is slow' : 'has a slow disk'}`
+    if (command.kind !== 'latency') return 'the network drops messages'
+    return command.links === 'all' ? 'every link is slow' : `the link to ${to} is slow`
+  })
 }
 
 function but(obstacles: readonly string[]): string {
