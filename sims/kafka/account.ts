@@ -1,8 +1,9 @@
 // Kafka's wording for "What happened".
 
 import * as kit from '../../src/kit/index.ts'
-import { conditions, findFollowerFault } from './account/conditions.ts'
+import { conditions, findFollowerFault, NOTABLE_WAIT_US } from './account/conditions.ts'
 import { explainHarm, resolution } from './account/harms.ts'
+import { describeDelays, listDelays } from './delays.ts'
 import { acksOf } from './observer/losses.ts'
 import { controllerOf } from './protocol/metadata.ts'
 import { partitionAt, type System } from './system.ts'
@@ -15,7 +16,9 @@ export const account: kit.AccountWords<System> = {
   events: {
     fences: ({ broker, limitUs }, _, view) => describeExpiry(view, broker, 'broker', limitUs),
     evicts: ({ consumer, limitUs }, _, view) => describeExpiry(view, consumer, 'consumer', limitUs),
-    elects: ({ partition, broker, epoch }) => ({
+    elects: ({ partition, broker, epoch }, _, view) => ({
+      ...(view.truth.logs[partition]!.leader !== broker &&
+        explainEmptyDisk(view, view.truth.logs[partition]!.leader)),
       topic: `elects ${partition} ${broker}`,
       text: `The controller elected ${broker} from the ISR to lead ${partition} in epoch ${epoch}`,
       repeats: () => `The controller elected ${broker} to lead ${partition} again`,
@@ -29,34 +32,26 @@ export const account: kit.AccountWords<System> = {
       const { id, disk } = controllerOf(view)
       if ((disk.states[partition]!.leader ?? node) !== node) return null
       const isHeard = !kit.haltedStatusOf(view, id) && !kit.isCut(view, node, id)
+      const followers = brokers.split(', ')
+      const own = listDelays(view, node, followers).filter((delay) => delay.node === node)
       return {
+        ...(own.length > 0 &&
+          followers.every((each) => kit.canTalk(view, node, each)) && {
+            mechanism: `The leader answered fetches late, because ${describeDelays(own, 'past')}.`,
+          }),
         topic: `lags ${node} ${brokers}`,
-        ...findFollowerFault(view, node, brokers.split(', ')),
-        text: `${kit.listNodes(brokers.split(', '))} lagged for over ${kit.formatSeconds(limitUs)}, so ${node} asked to shrink the ISR${hasOnePartition(view) ? '' : ` of its partition ${partition}`}${isHeard ? '' : `, but the controller was ${kit.unavailabilityReason(view, id)}`}`,
+        ...findFollowerFault(view, node, followers),
+        text: `${kit.listNodes(followers)} lagged for over ${kit.formatSeconds(limitUs)}, so ${node} asked to shrink the ISR${hasOnePartition(view) ? '' : ` of its partition ${partition}`}${isHeard ? '' : `, but the controller was ${kit.unavailabilityReason(view, id)}`}`,
       }
     },
     leavesIsr: ({ partition, broker }, _, view) => ({
       topic: `leaves ${broker}`,
+      ...explainEmptyDisk(view, broker),
       ...(hasOnePartition(view)
         ? { subject: broker, text: `left the ISR of ${partition}` }
         : { subject: partition, text: `dropped ${broker} from the ISR` }),
     }),
-    joinsIsr: ({ partition, broker }, _, view) =>
-      kit.isCut(view, controllerOf(view).disk.states[partition]!.leader!, broker)
-        ? {
-            topic: `joins unheard ${broker}`,
-            text: `${broker} rejoined the ISR of ${partition} although it could not hear the leader, because it had every committed record`,
-          }
-        : {
-            topic: `joins ${broker}`,
-            ...(kit.slownessText(view, broker) && {
-              mechanism:
-                'Reaching the high watermark is enough to rejoin, but lag is measured against the end of the log.',
-            }),
-            ...(hasOnePartition(view)
-              ? { subject: broker, text: `caught up and rejoined the ISR of ${partition}` }
-              : { subject: partition, text: `took ${broker} back into the ISR` }),
-          },
+    joinsIsr: ({ partition, broker }, _, view) => describeRejoin(view, partition, broker),
     truncates: ({ partition, offset }, node, { broken }) => ({
       topic: `truncates ${partition}`,
       subject: node,
@@ -194,24 +189,72 @@ export const account: kit.AccountWords<System> = {
   },
 }
 
+function describeRejoin(view: View, partition: string, broker: kit.NodeId): kit.AccountEvent {
+  const leader = controllerOf(view).disk.states[partition]!.leader!
+  const repeats = (count: number) =>
+    count === 1
+      ? `${broker} rejoined the ISR after leaving it again`
+      : `${broker} was flapping: it left and rejoined the ISR ${count} more times`
+  const flapping = hasOnePartition(view) && { repeats, isRepeatImportant: true }
+  if (kit.isCut(view, leader, broker)) {
+    const text = `${broker} rejoined the ISR of ${partition} although it could not hear the leader, because it had every committed record`
+    return { topic: `joins unheard ${broker}`, text, ...flapping }
+  }
+  return {
+    topic: `joins ${broker}`,
+    ...(listDelays(view, leader, [broker]).length > 0 && {
+      mechanism:
+        'Reaching the high watermark is enough to rejoin, but lag is measured against the end of the log, so the ISR can flap.',
+    }),
+    ...(flapping
+      ? { text: `${broker} caught up and rejoined the ISR of ${partition}`, ...flapping }
+      : { subject: partition, text: `took ${broker} back into the ISR` }),
+  }
+}
+
+/** A wiped broker that restarts within its session is removed without any timeout, so no other line gives the reason. */
+function explainEmptyDisk(view: View, broker: kit.NodeId): Pick<kit.AccountEvent, 'mechanism'> {
+  const isNew = kit.nodesRunning(view.nodes, 'broker').some(({ id, disk }) => id === broker && disk.isNew)
+  return isNew && controllerOf(view).memory!.heardUs[broker] === view.nowUs
+    ? { mechanism: `${broker} had reported an empty disk, so it was no longer in sync.` }
+    : {}
+}
+
 function describePause(view: View, partition: string, consumer: kit.NodeId): string {
   const { leader, poll } = view.truth.logs[partition]!
-  const past = kit.faultsDuring(view, (poll.previous.atUs + view.nowUs) / 2)
+  const { faults } = kit.faultsDuring(view, (poll.previous.atUs + view.nowUs) / 2)
+  const then = { faults, nodes: view.nodes, settings: view.settings }
+  const { isr, replicas } = controllerOf(view).disk.states[partition]!
+  const findDelays = (ids: readonly kit.NodeId[]) =>
+    listDelays(then, leader, [consumer, ...ids.filter((id) => id !== leader)]).filter(
+      ({ us }) => us > NOTABLE_WAIT_US,
+    )
+  // Followers count only if the consumer was waiting for commits. The slow one may have just left the ISR.
+  const followers = findDelays(isr).length > 0 || kit.isLossy(then, leader) ? isr : replicas
+  const delays = findDelays(wasConnected(view, partition, consumer) ? followers : [])
   const cause =
-    kit.meanRoundTripUs(past, consumer, leader) > view.settings.clientTimeoutUs
-      ? ` The leader, ${leader}, was behind a slow link, which can delay both commits and ${consumer}’s fetches.`
+    delays.length > 0
+      ? ` A record must be committed and then fetched, and ${describeDelays(delays, 'past')}.`
       : ''
   return `The group had processed no record of ${partition} ${poll.previous.id ? `since ${kit.milliseconds(poll.previous.atUs)} ms` : 'before'}.${cause}`
 }
 
-/** A consumer that could read all along was waiting for commits, which a slow follower holds up again and again. */
-function blameSlowFollower(view: View, partition: string, consumer: kit.NodeId): Partial<kit.AccountEvent> {
+/** True if this consumer made the previous poll too, and it and every replica could reach the leader since. */
+function wasConnected(view: View, partition: string, consumer: kit.NodeId): boolean {
   const { leader, poll } = view.truth.logs[partition]!
   const past = kit.faultsDuring(view, poll.previous.atUs, view.nowUs)
   const { replicas } = controllerOf(view).disk.states[partition]!
-  const slow = replicas.filter((id) => id !== leader && kit.slownessText(view, id) !== null)
-  const isConnected = [consumer, ...replicas].every((id) => kit.canTalk(past, leader, id))
-  if (slow.length === 0 || poll.previous.id !== consumer || !isConnected) return {}
+  return poll.previous.id === consumer && [consumer, ...replicas].every((id) => kit.canTalk(past, leader, id))
+}
+
+/** A consumer that could read all along was waiting for commits, which a slow follower holds up again and again. */
+function blameSlowFollower(view: View, partition: string, consumer: kit.NodeId): Partial<kit.AccountEvent> {
+  const { leader } = view.truth.logs[partition]!
+  const { replicas } = controllerOf(view).disk.states[partition]!
+  const slow = replicas.filter(
+    (id) => id !== leader && listDelays(view, leader, [id]).some(({ node }) => node === id),
+  )
+  if (slow.length === 0 || !wasConnected(view, partition, consumer)) return {}
   return {
     topic: `consumes late ${partition}`,
     ...findFollowerFault(view, leader, slow),

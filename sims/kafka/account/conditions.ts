@@ -1,13 +1,14 @@
 // What keeps a partition from being written or read. A broker acts on its own metadata, which can lag the controller's.
 
 import * as kit from '../../../src/kit/index.ts'
+import { listDelays } from '../delays.ts'
 import { listRequired } from '../protocol/leader.ts'
 import { controllerOf, findLedReplica, findOwner, minIsrOf } from '../protocol/metadata.ts'
 import type { Partition, PartitionState, Replica, System } from '../system.ts'
 
 type View = kit.AccountView<System>
 
-const NOTABLE_WAIT_US = 500 * kit.MS
+export const NOTABLE_WAIT_US = 500 * kit.MS
 
 export function conditions(view: View): readonly kit.Condition[] {
   const { id, disk } = controllerOf(view)
@@ -76,14 +77,12 @@ export function findFollowerFault(
   leader: kit.NodeId,
   followers: readonly kit.NodeId[],
 ): Pick<kit.Condition, 'fault'> {
-  const faults = followers.map((id) =>
-    view.faults.filter((fault) => {
-      const alone = { faults: [fault], settings: view.settings }
-      return !kit.canTalk(alone, leader, id) || kit.slownessText(alone, id) !== null
-    }),
-  )
+  const faults = followers.map((id) => [
+    ...view.faults.flatMap((fault) => (kit.canTalk({ faults: [fault] }, leader, id) ? [] : fault.id)),
+    ...listDelays(view, leader, [id]).map(({ fault }) => fault),
+  ])
   const fault = faults[0]?.[0]
-  return fault && faults.every((own) => own.length === 1 && own[0] === fault) ? { fault: fault.id } : {}
+  return fault && faults.every((own) => own.length === 1 && own[0] === fault) ? { fault } : {}
 }
 
 function describeCommits(view: View, replica: Replica): readonly kit.Condition[] {
@@ -145,7 +144,7 @@ function describeSlowFollowers(
   if (oldest === undefined || view.nowUs - view.history[oldest.id]!.invokedUs < NOTABLE_WAIT_US) return []
   return required.flatMap((id): kit.Condition[] => {
     const isBehind = id !== leader && (replica.followers[id]?.endOffset ?? 0) <= replica.highWatermark
-    if (!isBehind || kit.slownessText(view, id) === null) return []
+    if (!isBehind || !listDelays(view, leader!, [id]).some(({ node }) => node === id)) return []
     const text = `The high watermark of ${partition} waited for the slow ${id}, so consumers could not read new records yet`
     return [
       {

@@ -11,7 +11,7 @@ import {
   type Replica,
   type System,
 } from '../system.ts'
-import { type Check, checkAcknowledgments, recordLoss } from './losses.ts'
+import { acksOf, type Check, checkAcknowledgments, recordLoss } from './losses.ts'
 import type { TrueLog, Truth } from './truth.ts'
 
 const MAX_PROCESSED = 3
@@ -131,7 +131,9 @@ function checkCommit(check: Check, partition: Partition, entry: Entry): void {
       kit.recordIncident(
         truth.duplicates,
         world,
-        sequence === null ? 'Only an idempotent producer, with acks=all, protects against this.' : null,
+        sequence === null
+          ? `Only an idempotent producer${acksOf(truth, id) === 'all' ? '' : ', with acks=all,'} protects against this.`
+          : null,
         { operation: id, fate: 'A second copy of the record was committed' },
       )
     recordMechanism(
@@ -261,7 +263,7 @@ function checkOrder(check: Check, entry: Entry, log: TrueLog): void {
     )
   const unsequenced =
     entry.sequence === null
-      ? 'Without idempotence, which also needs acks=all, a record can overtake an earlier one that is delayed or retried.'
+      ? `Without idempotence${acksOf(truth, entry.id) === 'all' ? '' : ', which also needs acks=all'}, a record can overtake an earlier one that is delayed or retried.`
       : null
   kit.recordIncident(
     truth.outOfOrder,

@@ -1,6 +1,7 @@
 // Explains why a producer has no acknowledgment yet.
 
 import * as kit from '../../../src/kit/index.ts'
+import { describeDelays, listDelays } from '../delays.ts'
 import { controllerOf, findLedReplica, minIsrOf } from '../protocol/metadata.ts'
 import type { PictureView, Replica, Send } from '../system.ts'
 import { listAwaited } from './picture.ts'
@@ -113,12 +114,12 @@ function findObstacle(
   if (batch.acks === 'all' && size < min)
     return `${leader} rejects writes, because ${partition} has ${kit.pluralize(size, 'in-sync replica')} (${kit.listNodes(replica.state.isr)}) and min.insync.replicas is ${min}`
   if (batch.acks === 'all' && elected && elected !== leader)
-    return `${client} still writes to the former leader ${leader}, which has not heard that ${elected} replaced it`
+    return `${client} still sends records to the former leader ${leader}, which has not heard that ${elected} replaced it`
   const waiting = replica.waiting.find(({ offset }) => disk[partition][offset]!.id === batch.id)
   const awaited = waiting ? listAwaited(replica, waiting.offset) : []
   if (
     unsyncedWrites > 0 &&
-    kit.slownessText(view, leader) &&
+    listDelays(view, leader, awaited).some(({ node }) => node === leader) &&
     awaited.every((id) => kit.canTalk(view, leader, id))
   )
     return `${leader} ${kit.slownessText(view, leader)}`
@@ -140,11 +141,9 @@ function explainReplication(
   const need = `${waits}, because acks=all needs ${view.broken?.commitsOnMajority ? 'a majority of the ISR' : 'every in-sync replica'}`
   const states = [...new Set(absent.map((id) => kit.unavailabilityReason(view, id)))].join(' or ')
   if (absent.length > 0) return `${need}, and ${absent.length > 1 ? 'they are' : `${absent[0]} is`} ${states}`
-  const slow = [leader, ...awaited].find((id) => kit.slownessText(view, id))
-  if (slow) return `${need}, and ${slow} ${kit.slownessText(view, slow)}`
-  if (awaited.some((id) => isSlowLink(view, leader, id)))
-    return `${need}, and replication crosses a slow link`
-  if (awaited.some((id) => kit.isLossy(view, leader, id))) return `${need}, and the network is lossy`
+  const delays = describeDelays(listDelays(view, leader, awaited), 'present')
+  const loss = awaited.some((id) => kit.isLossy(view, leader, id)) && 'the network is lossy'
+  if (delays || loss) return `${need}, and ${[delays, loss].filter(Boolean).join(' and ')}`
   const idle = awaited.find(
     (id) => !view.inFlight.some(({ from, to }) => [from, to].includes(id) && [from, to].includes(leader)),
   )

@@ -1,0 +1,67 @@
+// Names the faults that slow down fetches from a partition's leader.
+
+import * as kit from '../../src/kit/index.ts'
+import type { System } from './system.ts'
+
+type Network = Pick<kit.WorldView<System>, 'faults' | 'settings' | 'nodes'>
+
+/** Roughly how many events a node handles per fetch, including its timers and heartbeats. */
+const EVENTS_PER_FETCH = 4
+/** A delay this many times smaller than another is not worth naming. */
+const MINOR_DELAY_RATIO = 3
+
+export interface Delay {
+  readonly fault: string
+  readonly us: number
+  /** The slow node, or null for a slow link. */
+  readonly node: kit.NodeId | null
+  readonly present: string
+  readonly past: string
+}
+
+/** Omits the delays that are within the normal latency, or that a larger one dwarfs. */
+export function listDelays(
+  view: Network,
+  leader: kit.NodeId,
+  fetchers: readonly kit.NodeId[],
+): readonly Delay[] {
+  const delays = view.faults.flatMap((fault) => measureDelay(view, fault, leader, fetchers) ?? [])
+  const minUs = Math.max(2 * view.settings.latencyMaxUs, ...delays.map(({ us }) => us / MINOR_DELAY_RATIO))
+  return delays.filter(({ us }) => us > minUs)
+}
+
+export function describeDelays(delays: readonly Delay[], tense: 'present' | 'past'): string {
+  return kit.joinWithAnd([...new Set(delays.map((delay) => delay[tense]))])
+}
+
+function measureDelay(
+  view: Network,
+  fault: Network['faults'][number],
+  leader: kit.NodeId,
+  fetchers: readonly kit.NodeId[],
+): Delay | null {
+  const [{ id, command }, only] = [fault, { faults: [fault] }]
+  const describe = (name: string, state: string) => ({
+    fault: id,
+    present: `${name} is ${state}`,
+    past: `${name} was ${state}`,
+  })
+  const far = fetchers.find((each) => kit.hasLatencyBetween(only, leader, each))
+  if (far && command.kind === 'latency') {
+    const isOwn = command.links !== 'all' && command.links.every((link) => link.includes(far))
+    const us = kit.meanRoundTripUs(only, leader, far)
+    return { ...describe(isOwn ? far : leader, 'behind a slow link'), node: null, us }
+  }
+  if (!('node' in command) || ![leader, ...fetchers].includes(command.node)) return null
+  const { node } = command
+  if (command.kind === 'slow')
+    return { ...describe(node, 'slow'), node, us: EVENTS_PER_FETCH * command.serviceUs }
+  if (command.kind !== 'slowDisk' || kit.nodeNamed(view, node).process !== 'broker') return null
+  return {
+    fault: id,
+    node,
+    us: command.syncUs,
+    present: `${node} has a slow disk`,
+    past: `${node} had a slow disk`,
+  }
+}
