@@ -9,7 +9,6 @@ import {
   describeAbsent,
   haltedStatusOf,
   hasDiskWipe,
-  hasLatencyBetween,
   listNodes,
   milliseconds,
   nodesRunning,
@@ -22,7 +21,7 @@ import {
   waitFor,
 } from '../../src/kit/index.ts'
 import { ABORTS, explainHarm, failure, findRemark, resolution } from './account/requests.ts'
-import { describeRetry, tolerance } from './account/tolerance.ts'
+import { describeRetry, hasSlowLink, tolerance } from './account/tolerance.ts'
 import { parseOrder } from './orders.ts'
 import { outcome, replyOf } from './outcome.ts'
 import { statementOf } from './protocol/client.ts'
@@ -111,7 +110,9 @@ function describeReplay(redone: number, discarded: number, view: View): string {
     return `${id} ${isEmpty ? 'came back with an empty table' : 'had nothing to replay from its WAL'}`
   const verb = view.broken?.replaysUncommitted ? 'also replayed' : 'discarded'
   const none = view.broken?.replaysUncommitted ? ', which held no uncommitted writes on disk' : ''
-  const rest = discarded === 0 ? none : ` and ${verb} ${discarded} without a commit record`
+  const isOld = view.truth.interrupted.length + view.truth.lost.length === 0
+  const state = isOld ? 'that had been rolled back before the crash' : 'without a commit record'
+  const rest = discarded === 0 ? none : ` and ${verb} ${discarded} ${state}`
   return `${id} replayed ${pluralize(redone, 'transaction')} from its WAL${rest}`
 }
 
@@ -181,7 +182,9 @@ function findSlowHolders(view: View): readonly Condition[] {
       const text = `${waiter} waited for a row lock that ${owner}’s T${holder} held during the slow fsync of its COMMIT`
       return [{ topic: 'slowCommit', tone: 'event', text, fault: slowDisk.id }]
     }
-    if (!waiter || !owner || !canTalk(view, id, owner) || !hasLatencyBetween(view, id, owner)) return []
+    if (!waiter || !owner || !canTalk(view, id, owner) || !hasSlowLink(view, id, owner)) return []
+    // An idle transaction holds its locks however fast the link is.
+    if (view.history.findLast(({ client }) => client === owner)?.outcome !== 'pending') return []
     const text = `${waiter} waited for a row lock that ${owner}’s T${holder} held across round trips on a slow link`
     return [{ topic: `slowHolder ${owner}`, tone: 'event', text }]
   })

@@ -5,8 +5,8 @@ import {
   canTalk,
   faultsDuring,
   hasFault,
-  hasLatencyBetween,
   isLossy,
+  meanRoundTripUs,
   milliseconds,
   type NodeId,
   nodesRunning,
@@ -99,9 +99,10 @@ function findObstacle(
   if (paused) return `while ${paused} was paused`
   if (isIdle) return null
   if (!canTalk(past, client, id)) return `while messages between ${client} and ${id} were blocked`
+  const isMostlyTransit = 2 * meanRoundTripUs(past, client, id) >= untilUs - fromUs
+  if (isMostlyTransit) return `over the slow link to ${id}`
   if (f === 'commit' && hasFault(past, 'slowDisk', id))
     return `on ${id}’s slow disk, and writes become visible only after that fsync`
-  if (hasLatencyBetween(past, client, id)) return `over the slow link to ${id}`
   const slow = involved.find((node) => hasFault(past, 'slow', node))
   if (slow) return `while ${slow} was slow`
   return isLossy({ ...past, settings: {} }, client, id) ? 'on a lossy network' : null

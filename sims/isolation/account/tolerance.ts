@@ -5,7 +5,9 @@ import {
   type AccountView,
   canTalk,
   faultsDuring,
+  joinWithAnd,
   listNodes,
+  meanLatencyUs,
   milliseconds,
   type NodeId,
   nodesRunning,
@@ -18,15 +20,24 @@ import { ABORTS, findRemark } from './requests.ts'
 type View = AccountView<System>
 type ActiveFault = View['faults'][number]
 
-/** The faults that keep transactions open for longer, so that more of them overlap. */
-const DELAYS: readonly string[] = ['latency', 'slow', 'slowDisk', 'loss', 'pause', 'cut']
+/** Like a slow disk or link, these faults keep transactions open for longer, so that more of them overlap. */
+const DELAYS: readonly string[] = ['slow', 'loss', 'pause', 'cut']
 
 function waitsForFsync({ settings, broken }: View): boolean {
   return settings.synchronousCommit && !broken?.commitsBeforeFlush
 }
 
-function canDelay(command: ActiveFault['command'], view: View): boolean {
-  return DELAYS.includes(command.kind) && (command.kind !== 'slowDisk' || waitsForFsync(view))
+function canDelay(fault: ActiveFault, view: View): boolean {
+  const { command } = fault
+  const { id } = nodesRunning(view.nodes, 'database')[0]!
+  if (command.kind === 'slowDisk') return command.node === id && waitsForFsync(view)
+  if (command.kind !== 'latency') return DELAYS.includes(command.kind)
+  return view.nodes.some((node) => hasSlowLink({ faults: [fault], settings: view.settings }, id, node.id))
+}
+
+/** A latency fault can also make a link faster. */
+export function hasSlowLink(view: Pick<View, 'faults' | 'settings'>, a: NodeId, b: NodeId): boolean {
+  return Math.max(meanLatencyUs(view, a, b), meanLatencyUs(view, b, a)) > view.settings.latencyMaxUs
 }
 
 /** Reports the conflict abort that a client is retrying, if a fault may have prolonged the transaction. */
@@ -38,7 +49,8 @@ export function describeRetry(client: NodeId, view: View): AccountEvent | null {
   )
   if (begin === undefined) return null
   const { faults } = faultsDuring(view, begin.invokedUs, view.nowUs)
-  if (!faults.some(({ command }) => canDelay(command, view))) return null
+  // Without a workload, reruns send the same statements, so they can tell whether the abort needed a fault.
+  if (view.settings.workloadEveryUs > 0 && !faults.some((fault) => canDelay(fault, view))) return null
   const { xid, error } = replyOf(failed)!
   const mechanism = findRemark(failed, view)
   const database = nodesRunning(view.nodes, 'database')[0]!.id
@@ -81,12 +93,18 @@ function explainTolerance({ command }: ActiveFault, view: View): string | null {
     : `${command.node}’s open T${xid} had locked ${listNodes(keys)}, but no other session was waiting for such a lock yet. Row locks do not block plain reads.`
 }
 
-function describeAborts({ sinceUs, command }: ActiveFault, view: View): string | null {
-  if (!canDelay(command, view)) return null
-  const { length } = listAborts(view.history).filter(
-    (each) => each.completedUs! >= sinceUs && replyOf(each)!.isRetried,
+function describeAborts(fault: ActiveFault, view: View): string | null {
+  if (!canDelay(fault, view)) return null
+  const aborts = listAborts(view.history).filter(
+    (each) => each.completedUs! >= fault.sinceUs && replyOf(each)!.isRetried,
   )
-  return length === 0
+  const kinds = aborts.map((each) =>
+    replyOf(each)!.error === 'deadlock' ? 'deadlock' : 'serialization failure',
+  )
+  const counts = [...new Set(kinds)].map((kind) =>
+    pluralize(kinds.filter((each) => each === kind).length, kind),
+  )
+  return aborts.length === 0
     ? null
-    : `Conflicts aborted ${pluralize(length, 'transaction')} in all by ${milliseconds(view.nowUs)} ms, which clients retried. Such aborts count as declined, not failed.`
+    : `Conflicts aborted ${pluralize(aborts.length, 'transaction')} by ${milliseconds(view.nowUs)} ms (${joinWithAnd(counts)}), which clients retried. Such aborts count as declined, not failed.`
 }

@@ -67,7 +67,7 @@ function explainLock(view: PictureView, holder: number, { id: request, key }: Op
     return `${lock} until its commit record is on disk${slowDiskSuffix(view, id)}`
   const owner = nodesRunning(view.nodes, 'client').find((node) => node.id === session)
   if (owner?.memory?.transaction === null)
-    return `${lock} until its session ends, although its client, ${session}, has abandoned that transaction`
+    return `${lock}, because ${id} does not know that its client, ${session}, has abandoned that transaction`
   if (haltText(view, session) === null && isCut(view, id, session) && !isCut(view, session, id))
     return `${lock}. A one-way cut drops the replies to its client, ${session}, whose messages keep the session alive`
   return canTalk(view, id, session)
