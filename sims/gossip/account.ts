@@ -10,6 +10,7 @@ import {
   faultsDuring,
   haltedStatusOf,
   isLossy,
+  isSlow,
   listNodes,
   meanRoundTripUs,
   milliseconds,
@@ -146,8 +147,11 @@ function describeRefresh(
   const crash = view.faults.find(
     ({ command, sinceUs }) => command.kind === 'crash' && command.node === dropped[0] && sinceUs < claimUs,
   )
+  // A slow member can also rejoin without a repair, so reruns would credit the fault with its return.
+  const wasSlow = view.faults.length === 0 && isSlow(faultsDuring(view, view.disturbedUs - 1), member!)
   return {
     topic: change,
+    ...(wasSlow && dropped.length === 0 && { isRecovery: true }),
     ...(others.length === 0 && crash && { fault: crash.id }),
     ...(others.length === 0 && { continues: `death ${member}` }),
     subject: client,

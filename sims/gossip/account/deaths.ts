@@ -6,6 +6,9 @@ import type { System } from '../system.ts'
 
 type View = kit.AccountView<System>
 
+/** About how many events a busy member handles per protocol period. A slow member that manages them keeps up. */
+const EVENTS_PER_PERIOD = 10
+
 export function membersIn({ nodes }: View): readonly kit.NodeId[] {
   return kit.nodesRunning(nodes, 'member').map(({ id }) => id)
 }
@@ -19,16 +22,39 @@ export function explainFalseAlarm(row: number, view: View): string | null {
     return `${member} flapped between dead and alive: after it had rejoined, ${cause}.`
   if (view.settings.suspicionUs === 0)
     return `${cause}. With suspicion off, one failed probe is enough to declare a member dead.`
-  if (
-    isDeaf(view, accuser, atUs) &&
-    claim &&
-    kit.canTalk(kit.faultsDuring(view, claim.atUs), claim.by, member)
-  )
-    return `${cause}. All messages to ${accuser} were then blocked, so it could not hear a refutation.`
+  const obstacle = claim && explainBlockedRefutation(accuser, claim, atUs, view)
+  if (obstacle) return `${cause}. ${obstacle}.`
   const hasRefuted = (view.truth.firstRefutationRows[member] ?? row) < row
   return view.broken?.keepsIncarnation && hasRefuted && !isMuted(view, member, atUs)
     ? `${cause}, and its refutation could not clear the suspicion without a higher incarnation number.`
     : `${cause}, and no refutation reached ${accuser} within the suspicion timeout.`
+}
+
+/** Names a second fault, which blocked the refutation for at least a round trip before the declaration. */
+function explainBlockedRefutation(
+  accuser: kit.NodeId,
+  claim: Claim,
+  untilUs: number,
+  view: View,
+): string | null {
+  const { member } = claim
+  const sentUs = claim.atUs - view.settings.periodUs
+  if (kit.faultsDuring(view, sentUs, untilUs).faults.length < 2) return null
+  const describeAt = (us: number): string | null => {
+    if (kit.haltedStatusOf(kit.faultsDuring(view, us), member) === 'paused')
+      return `Then ${member} was paused, so it could not refute`
+    if (isMuted(view, member, us))
+      return `All messages from ${member} were then blocked, so it could not spread a refutation`
+    const deaf = [accuser, member].find((id) => isDeaf(view, id, us))
+    return deaf
+      ? `All messages to ${deaf} were then blocked, so it could not hear ${deaf === member ? 'the accusation' : 'a refutation'}`
+      : null
+  }
+  const obstacle = describeAt(untilUs)
+  const isLasting = obstacle === describeAt(untilUs - view.settings.ackTimeoutUs)
+  const isUnnamed =
+    obstacle !== describeAt(sentUs) || kit.canTalk(kit.faultsDuring(view, claim.atUs), claim.by, member)
+  return isLasting && isUnnamed ? obstacle : null
 }
 
 /** True if the member was wrongly declared dead before and has rejoined, and no fault has begun since. */
@@ -45,48 +71,53 @@ function isFlapping(
 function explainFailedProbe(claim: Claim, view: View): string | null {
   const { periodUs, ackTimeoutUs } = view.settings
   const startUs = claim.atUs - periodUs
-  const cause =
-    findFault(claim, {
-      settings: view.settings,
-      ...kit.faultsDuring(view, startUs, startUs + ackTimeoutUs),
-    }) ?? findFault(claim, { settings: view.settings, ...kit.faultsDuring(view, startUs, claim.atUs) })
+  const findUntil = (us: number) => findFault(claim, kit.faultsDuring(view, startUs, us), view)
+  const cause = findUntil(startUs + ackTimeoutUs) ?? findUntil(claim.atUs)
   const isRepaired = kit.faultsDuring(view, claim.atUs).faults.length === 0
   return cause && isRepaired ? `${cause} just before the repair` : cause
 }
 
-function findFault({ by, member }: Claim, past: Pick<View, 'faults' | 'settings'>): string | null {
+/** Names a fault that fails the probe by itself, or else all those that can have contributed. */
+function findFault({ by, member }: Claim, { faults }: Pick<View, 'faults'>, view: View): string | null {
+  const { settings } = view
+  const past = { faults, settings }
+  const isDirect = settings.indirectProbes === 0
   const halted = kit.haltedStatusOf(past, member)
-  if (halted !== null) return `${member} was ${halted} and could not answer probes`
-  if (kit.isDisconnected(past, by, member)) {
-    const dropsProbes = kit.isCut(past, by, member)
-    const cut = dropsProbes && kit.isCut(past, member, by) ? 'cut link' : 'one-way cut'
-    const messages = dropsProbes ? `${by}’s probes of ${member}` : `${member}’s acks to ${by}`
-    return `a ${cut} blocked ${messages}${past.settings.indirectProbes === 0 ? ' (indirect probes were off)' : ''}`
-  }
+  if (halted !== null && !(isDirect && isCutFirst(past, by, member)))
+    return `${member} was ${halted} and could not answer probes`
+  const blockage = describeBlockage(past, by, member)
+  const hasDetour = membersIn(view).some((id) =>
+    [by, member].every((end) => !describeBlockage(past, id, end)),
+  )
+  if (blockage)
+    return `${blockage}${isDirect ? ' (indirect probes were off)' : hasDetour ? ' (no indirect probe succeeded either)' : ''}`
   if (kit.haltedStatusOf(past, by) === 'paused') return `${by} was paused during its own probe`
+  const link = `link between ${by} and ${member}`
+  const roundTripUs = kit.meanRoundTripUs(past, by, member)
+  if (roundTripUs >= settings.periodUs) return `a probe timed out on the slow ${link}`
+  const slow = faults.flatMap(({ command }) =>
+    command.kind === 'slow' && command.serviceUs * EVENTS_PER_PERIOD >= settings.periodUs ? command.node : [],
+  )
   const causes = [
-    kit.isSlow(past, member) && `probes timed out while ${member} was slow`,
-    kit.isSlow(past, by) && `${by} was too slow to process the ack to its own probe in time`,
-    kit.isLossy(past, by, member) && 'a probe failed while the network was dropping messages',
-    isTooSlow(past, by, member) && `a probe timed out on the slow link between ${by} and ${member}`,
+    slow.includes(member) && `${member} was slow`,
+    slow.includes(by) && `${by} itself was slow`,
+    2 * roundTripUs >= settings.periodUs && `the ${link} was slow`,
+    kit.isLossy(past, by, member) && 'the network was dropping messages',
+    kit.hasLinkFault(past, 'reorder', by, member) && 'reordering was delaying messages',
   ].filter((cause) => cause !== false)
-  // With several candidate faults, there is no telling which one acted.
-  return causes.length === 1 ? causes[0]! : null
+  const failure = slow.includes(member) ? 'probes timed out' : 'a probe failed'
+  return causes.length === 0 ? null : `${failure} while ${kit.joinWithAnd(causes)}`
 }
 
-/** Whether a latency fault can make a round trip outlast the protocol period, after which an ack no longer counts. */
-function isTooSlow(
-  { faults, settings }: Pick<View, 'faults' | 'settings'>,
-  a: kit.NodeId,
-  b: kit.NodeId,
-): boolean {
-  return faults.some(({ command }) => {
-    if (command.kind !== 'latency') return false
-    const { links, latency } = command
-    if (latency.kind === 'constant' && 2 * latency.us < settings.periodUs) return false
-    if (latency.kind === 'uniform' && 2 * latency.maxUs < settings.periodUs) return false
-    return kit.hasLinkBetween(links, a, b)
-  })
+function describeBlockage(past: Pick<View, 'faults'>, by: kit.NodeId, member: kit.NodeId): string | null {
+  const [dropsProbes, dropsAcks] = [kit.isCut(past, by, member), kit.isCut(past, member, by)]
+  if (dropsProbes) return `a ${dropsAcks ? 'cut link' : 'one-way cut'} blocked ${by}’s probes of ${member}`
+  if (dropsAcks) return `a one-way cut blocked ${member}’s acks to ${by}`
+  return past.faults.some(
+    ({ command }) => command.kind === 'hold' && kit.hasLinkBetween(command.links, by, member),
+  )
+    ? `messages were held on the link between ${by} and ${member}`
+    : null
 }
 
 /** Whether a partition separates the two members, and did so before any crash or pause of `accused`. */
@@ -149,7 +180,7 @@ function blameFailedProbe(claim: Claim, view: View): Pick<kit.AccountEvent, 'fau
   const { settings } = view
   const [only, ...others] = kit
     .faultsDuring(view, claim.atUs - settings.periodUs, view.nowUs)
-    .faults.filter((fault) => findFault(claim, { settings, faults: [fault] }) !== null)
+    .faults.filter((fault) => findFault(claim, { faults: [fault] }, view) !== null)
   // An indirect probe can fail for yet another reason.
   const isSoleCause = others.length === 0 && settings.indirectProbes === 0
   return isSoleCause && view.faults.some(({ id }) => id === only?.id) ? { fault: only!.id } : {}

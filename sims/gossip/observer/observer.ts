@@ -232,7 +232,7 @@ function observeClient(
   truth.lookups += Math.max(0, lookupCount - seen.lookupCount)
   if (target === null || requestCount === seen.requestCount || target in truth.members) return
   kit.recordIncident(truth.misrouted, world, STALE_LIST)
-  recordMechanism(truth, world, explainMisrouting(truth, id, target, world.nowUs))
+  recordMechanism(truth, world, explainMisrouting(truth, id, target, memory!.fetchedUs!, world.nowUs))
   report.note('misrouted', id, target)
 }
 
@@ -240,13 +240,14 @@ function explainMisrouting(
   { members }: Truth,
   client: kit.NodeId,
   target: kit.NodeId,
+  fetchedUs: number,
   nowUs: number,
 ): string {
   const running = Object.values(members)
   const informed = running.filter(({ entries }) => entries[target]!.status === 'dead').length
   const listed = `At ${kit.milliseconds(nowUs)} ms, ${target} was still on ${client}’s list`
   if (informed === 0) return `${listed}, because no running member listed it as dead yet.`
-  return `${listed}, which came from a member that did not list it as dead at the time.`
+  return `${listed}, which ${client} had fetched at ${kit.milliseconds(fetchedUs)} ms from a member that did not yet list ${target} as dead.`
 }
 
 /** The average number of membership messages that a member sends per protocol period. */
