@@ -6,14 +6,10 @@ import {
   ALL_COPIES_LOST,
   canTalk,
   faultsDuring,
-  haltedStatusOf,
   hasDiskWipe,
   hasFault,
   hasLatencyBetween,
-  isLossy,
-  joinWithAnd,
   listNodes,
-  milliseconds,
   type NodeId,
   nodesRunning,
   type Operation,
@@ -21,10 +17,17 @@ import {
   type WrongOperation,
 } from '../../../src/kit/index.ts'
 import { isBefore, putOf, type WriteRecord } from '../observer/truth.ts'
-import { preferenceList } from '../protocol/ring.ts'
 import { versionsAt } from '../protocol/state.ts'
 import { compareByStamp, covers, valueText } from '../protocol/versions.ts'
 import type { QuorumSystem } from '../system.ts'
+import {
+  describeCopies,
+  describeSkews,
+  explainErasure,
+  explainMissingCopies,
+  explainUnseen,
+  nameOf,
+} from './writes.ts'
 
 type View = AccountView<QuorumSystem>
 
@@ -83,19 +86,6 @@ function explainViolation(id: string, { broken }: View): string | null {
   return null
 }
 
-export function describeStates(ids: readonly NodeId[], view: Pick<View, 'faults'>): string {
-  const stateOf = (id: NodeId) => haltedStatusOf(view, id) ?? 'unreachable'
-  const clauses = [...new Set(ids.map(stateOf))].map((state) => {
-    const group = ids.filter((id) => stateOf(id) === state)
-    return `${listNodes(group)} ${group.length === 1 ? 'was' : 'were'} ${state}`
-  })
-  return joinWithAnd(clauses)
-}
-
-function nameOf({ key, version }: WriteRecord): string {
-  return `${key}=${valueText(version.value)}`
-}
-
 /** Whether last write wins drops `put` in favor of `other`, although neither write preceded the other. */
 export function losesTo(put: WriteRecord, other: WriteRecord, { settings }: View): boolean {
   if (settings.conflicts !== 'lww' || compareByStamp(other.version, put.version) <= 0) return false
@@ -103,7 +93,7 @@ export function losesTo(put: WriteRecord, other: WriteRecord, { settings }: View
 }
 
 export function describeDefeat(loser: WriteRecord, winner: WriteRecord, view: View): string {
-  const skew = view.broken?.trustsClock && (describeSkew(loser, -1, view) ?? describeSkew(winner, 1, view))
+  const skew = describeSkews(loser, winner, view)
   const rank = view.broken?.trustsClock
     ? `a later timestamp${skew ? `. ${skew}` : ' from its coordinator’s clock'}`
     : 'a higher version number'
@@ -128,14 +118,26 @@ export function describeOverwrite(key: string, node: NodeId, view: View): Accoun
     ...puts.filter((put) => put !== loser && put.key === key).map((put) => put.version),
   ]
   if (survivors.some((each) => covers(each, loser.version))) return null
-  if (losesTo(loser, winner, view))
-    return {
-      topic: 'overwritten',
-      text: `Although it was acknowledged, ${describeDefeat(loser, winner, view)}`,
-    }
+  if (losesTo(loser, winner, view)) return describeConflict(loser, winner, view)
   const mechanism = explainMaskedLoss(loser, view)
   const text = `${node} replaced the last copy of the acknowledged ${nameOf(loser)} with the older ${nameOf(winner)}`
   return mechanism === null || !isBefore(winner, loser) ? null : { topic: 'overwritten', text, mechanism }
+}
+
+/** Concurrent writes are routine, so their conflict is news only if a fault kept them apart or decided it. */
+function describeConflict(loser: WriteRecord, winner: WriteRecord, view: View): AccountEvent | null {
+  const isCounted = view.truth.wrong.some(({ operation }) => operation === loser.operation)
+  const then = faultsDuring(view, view.history[loser.operation]!.invokedUs, loser.ackedUs)
+  const isApart =
+    !canTalk(then, loser.coordinator, winner.coordinator) ||
+    hasLatencyBetween(then, loser.coordinator, winner.coordinator)
+  if (isCounted || !(isApart || describeSkews(loser, winner, view))) return null
+  return {
+    topic: 'overwritten',
+    text: `Although it was acknowledged, ${describeDefeat(loser, winner, view)}`,
+    mechanism:
+      'Neither write was acknowledged before the other began, so either order is valid and this does not count as a lost write.',
+  }
 }
 
 /** Reports a newly acknowledged write that an older one outranks, if a concurrent write keeps it from counting as lost. */
@@ -183,44 +185,6 @@ export function findOverwrite({ id }: Operation, view: View): Overwrite | undefi
     : undefined
 }
 
-function describeCopies(put: WriteRecord): string {
-  const only = put.storedAt.length < put.copies ? 'only ' : ''
-  const where = put.storedAt.length === 0 ? 'no replica had it' : `${only}${listNodes(put.storedAt)} had it`
-  return `${nameOf(put)} was acknowledged while ${where}`
-}
-
-/** Says what kept a write from its other home replicas, as a further sentence. Empty if no fault did. */
-function explainMissingCopies(
-  { key, copies, storedAt, coordinator, ackedUs }: WriteRecord,
-  view: View,
-): string {
-  const ring = nodesRunning(view.nodes, 'replica').map(({ id }) => id)
-  const lacking = preferenceList(ring, key, copies)
-    .filter((id) => id !== coordinator && !storedAt.includes(id))
-    .sort()
-  const then = { ...faultsDuring(view, ackedUs), settings: view.settings }
-  if (haltedStatusOf(then, coordinator) !== null) return ''
-  const absent = lacking.filter((id) => !canTalk(then, coordinator, id))
-  if (absent.length > 0) return ` At that time, ${describeStates(absent, then)}.`
-  const distant = lacking.filter((id) => hasLatencyBetween(then, coordinator, id))
-  if (distant.length > 0) return ` The network from ${coordinator} to ${listNodes(distant)} was slow.`
-  return lacking.some((id) => isLossy(then, coordinator, id)) ? ' The network was dropping messages.' : ''
-}
-
-/** Names the replicas that confirmed a write and later lost data in a crash, as a further sentence. May be empty. */
-function explainErasure(untilUs: number, { storedAt, ackedUs }: WriteRecord, view: View): string {
-  const liars = faultsDuring(view, ackedUs).faults.flatMap(({ command }) =>
-    command.kind === 'lyingDisk' ? command.node : [],
-  )
-  const losses = faultsDuring(view, ackedUs, untilUs).faults.flatMap(({ command }) => {
-    if (command.kind !== 'crash' || !storedAt.includes(command.node)) return []
-    if (command.loseDisk) return `${command.node} was wiped`
-    if (liars.includes(command.node)) return `${command.node} crashed after ignoring fsync`
-    return view.broken?.answersBeforeSync ? `${command.node} crashed after confirming it without fsync` : []
-  })
-  return losses.length === 0 ? '' : ` Then ${joinWithAnd([...new Set(losses)])}.`
-}
-
 function explainStaleRead(wrong: WrongOperation, view: View): string | null {
   const { truth, history, settings } = view
   const { client, invokedRow, invokedUs } = history[wrong.operation]!
@@ -246,7 +210,7 @@ function explainStaleRead(wrong: WrongOperation, view: View): string | null {
       return inversion && `${result} after ${nameOf(missed)} was acknowledged. ${inversion}`
     }
     if (!isBefore(returned, missed) && !covers(missed.version, version))
-      return `${result} from ${shown?.r === 1 ? 'a replica' : 'replicas'} that did not have ${nameOf(missed)}. Last write wins ranks ${nameOf(missed)} higher although it was concurrent, so this read counts as stale. ${explainRank(missed, returned, view)}`
+      return `${result} from ${shown?.r === 1 ? 'a replica' : 'replicas'} that did not have ${nameOf(missed)}.${explainUnseen(missed, shown, view)} Last write wins ranks ${nameOf(missed)} higher although it was concurrent, so this read counts as stale. ${explainRank(missed, returned, view)}`
   }
   const read = `The replicas that answered ${client}’s read`
   const { quorumsMiss, countsStandIns, lastArrivalWins } = view.broken ?? {}
@@ -267,7 +231,7 @@ function explainStaleRead(wrong: WrongOperation, view: View): string | null {
   const sources =
     shown?.r === 1 ? 'a single replica, which' : quorumsMiss ? 'a reduced quorum, which' : 'replicas that'
   const answer = shown ? `${shown.coordinator} answered ${client} after reading ${sources}` : read
-  return `${describeCopies(missed)}.${explainMissingCopies(missed, view)}${erasure} ${answer} did not have it.`
+  return `${describeCopies(missed)}.${explainMissingCopies(missed, view, shown)}${erasure} ${answer} did not have it.`
 }
 
 function explainRank(winner: WriteRecord, loser: WriteRecord, view: View): string {
@@ -303,7 +267,7 @@ function explainOverwrite(lost: WriteRecord, winner: WriteRecord, view: View): s
   const result = `It was discarded for ${nameOf(winner)}, which ${tie}, and whose writer had never seen ${nameOf(lost)}.`
   const older = findOlderRival(lost, view)
   return older === undefined
-    ? `${describeCopies(lost)}.${explainMissingCopies(lost, view)} ${result}`
+    ? `${describeCopies(lost)}.${explainMissingCopies(lost, view, winner)} ${result}`
     : `${explainInversion(lost, older, view)} ${result}`
 }
 
@@ -365,24 +329,14 @@ function explainInversion(loser: WriteRecord, winner: WriteRecord, view: View): 
   if (!isBefore(winner, loser)) return null
   const result = `${nameOf(loser)} ranked below the older ${nameOf(winner)}`
   if (broken?.trustsClock) {
-    const [behind, ahead] = [describeSkew(loser, -1, view), describeSkew(winner, 1, view)]
+    const skews = describeSkews(loser, winner, view)
     const isCorrected = !hasFault(faultsDuring(view, loser.ackedUs), 'clock', winner.coordinator)
     const rest =
-      !behind && ahead && isCorrected
+      skews.endsWith('ahead') && isCorrected
         ? ' Correcting the clock did not change that timestamp, which wins until the clocks pass it.'
         : ''
-    return `${result}, because ${behind ?? ahead ?? 'the coordinators’ clocks disagreed'}.${rest}`
+    return `${result}, because ${skews || 'the coordinators’ clocks disagreed'}.${rest}`
   }
   const { client } = history[loser.operation]!
-  return `${result}: ${client} took its version number from replicas that did not have ${nameOf(winner)}.`
-}
-
-/** Describes the offset of the clock that stamped a write, if it had the given sign. */
-function describeSkew(put: WriteRecord, sign: number, view: View): string | null {
-  const { faults } = faultsDuring(view, view.history[put.operation]!.invokedUs, put.ackedUs)
-  const skew = faults.findLast(
-    ({ command }) => command.kind === 'clock' && command.node === put.coordinator,
-  )?.command
-  if (skew?.kind !== 'clock' || skew.driftPpm !== 0 || Math.sign(skew.offsetUs) !== sign) return null
-  return `${put.coordinator} stamped ${nameOf(put)} with a clock that was ${milliseconds(Math.abs(skew.offsetUs))} ms ${sign < 0 ? 'behind' : 'ahead'}`
+  return `${result}: ${client} took its version number from replicas that did not have ${nameOf(winner)}.${explainUnseen(winner, loser, view)}`
 }

@@ -20,6 +20,7 @@ import {
   slownessText,
   unavailabilityReason,
 } from '../../../src/kit/index.ts'
+import { estimateDelayUs } from '../delays.ts'
 import { reflectsVersion } from '../observer/visibility.ts'
 import { REFUSED } from '../protocol/client.ts'
 import { LEVELS } from '../protocol/messages.ts'
@@ -28,7 +29,8 @@ import { type QuorumSizes, quorumSizesOf, versionsAt } from '../protocol/state.t
 import { readsNeeded } from '../protocol/tally.ts'
 import { isSameWrite, type Version, valueText } from '../protocol/versions.ts'
 import type { QuorumSystem } from '../system.ts'
-import { describeDefeat, describeStates, losesTo } from './harms.ts'
+import { describeDefeat, losesTo } from './harms.ts'
+import { describeStates } from './writes.ts'
 
 type View = AccountView<QuorumSystem>
 /** The cluster, with the faults of an earlier period. */
@@ -37,6 +39,8 @@ type Past = Pick<View, 'nodes' | 'settings' | 'broken' | 'faults'>
 /** A healthy request ends within this time, so a fault that begins later is not what first held it up. */
 const NORMAL_REQUEST_US = 300_000
 const MAX_SLOWDOWN_RATIO = 4
+/** A delay of up to this share of a timeout is not why a request failed. */
+const SLIGHT_SHARE = 0.25
 const DELAYING_FAULTS: readonly string[] = ['slow', 'slowDisk', 'latency', 'loss', 'reorder']
 
 export function reply({ id, key, outcome }: Operation, view: View): string | null {
@@ -90,7 +94,15 @@ function explainFailure(operation: Operation, view: View): string | null {
   if (!memory || (view.settings.anyCoordinator && memory.task !== null)) return null
   const { coordinator } = memory
   const { nodes, settings, broken = {}, nowUs } = view
-  const until = (us: number): Past => ({ nodes, settings, broken, ...faultsDuring(view, invokedUs, us) })
+  const until = (us: number): Past => ({
+    nodes,
+    settings,
+    broken,
+    faults: faultsDuring(view, invokedUs, us).faults.filter(
+      (fault) =>
+        estimateDelayUs(fault) > SLIGHT_SHARE * Math.min(settings.giveUpAfterUs, settings.clientTimeoutUs),
+    ),
+  })
   const early = until(invokedUs + NORMAL_REQUEST_US)
   // The current quorum sizes need not be those that the request began with.
   const isResized = view.interventions.some(

@@ -22,6 +22,7 @@ import {
   timeUntilTimerText,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
+import { estimateDelayUs } from '../../delays.ts'
 import type { ClientMemory } from '../../protocol/client.ts'
 import type { QuorumMessage, ReadReply } from '../../protocol/messages.ts'
 import { quorumSizesOf, type Request } from '../../protocol/state.ts'
@@ -123,8 +124,7 @@ function explainQuorumWait(
 function describeObstacle({ view }: Scene, id: string, request: Request, missing: number): string {
   const { asked, stage, heard, stored } = request
   const silent = asked.filter((node) => !Object.hasOwn(stage === 'reading' ? heard : stored, node)).sort()
-  const reasonOf = (node: string) =>
-    unreachableReason(view, id, node) ?? slownessText(view, node) ?? slowLinkText(view, id, node)
+  const reasonOf = (node: string) => unreachableReason(view, id, node) ?? describeLongestDelay(view, id, node)
   const blocked = silent.filter((node) => reasonOf(node) !== null)
   // If the healthy replicas would suffice, the faulty ones are not the reason.
   const healthy = silent.filter((node) => node === id || !blocked.includes(node))
@@ -158,8 +158,18 @@ function describeObstacle({ view }: Scene, id: string, request: Request, missing
     : `: ${listNodes(silent)} ${silent.length === 1 ? 'has' : 'have'} not replied, and ${id} does not resend lost messages`
 }
 
-function slowLinkText(view: Scene['view'], from: string, to: string): string | null {
-  return hasLatencyBetween(view, from, to) && from !== to ? 'is behind a slow link' : null
+function describeLongestDelay({ faults, settings }: Scene['view'], from: string, to: string): string | null {
+  const reasons = faults
+    .filter((fault) => estimateDelayUs(fault) > settings.latencyMaxUs)
+    .sort((a, b) => estimateDelayUs(b) - estimateDelayUs(a))
+    .flatMap((fault) => {
+      const alone = { faults: [fault], settings }
+      return (
+        slownessText(alone, to) ??
+        (from !== to && hasLatencyBetween(alone, from, to) ? 'is behind a slow link' : [])
+      )
+    })
+  return reasons[0] ?? null
 }
 
 function isPartOf({ id }: Request): (message: Message) => boolean {
