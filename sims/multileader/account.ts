@@ -124,7 +124,7 @@ export const account: AccountWords<System> = {
       return {
         topic: 'caughtUp',
         text: `Every region had caught up with the writes of the others${isExact ? '' : `, except some from the last ${milliseconds(MIN_MISSED_US)} ms`}`,
-        ...describeMerge(node, log, view),
+        ...describeMerges(node, log, view),
       }
     },
     accepts(_, node, view) {
@@ -256,17 +256,24 @@ function findWaitingClients(view: View): readonly Condition[] {
   ]
 }
 
-function describeMerge(node: NodeId, log: readonly Write[], view: View): { mechanism?: string } {
-  const { settings, broken } = view
-  const { key } = log.at(-1)!
-  if (!mergesOperations(settings.resolution, key) || broken?.appliesDuplicates) return {}
-  const value = formatValue(key, cellOf(replay(log, 'crdt', broken ?? {}), key).value)
-  return {
-    mechanism:
-      key === CART
-        ? `The CRDT left ${node} with ${describeCart(value)}. A removal cancels only the additions that its region had seen.${describeLostAddition(log, view)}`
-        : `The CRDT added up the deposits and withdrawals of all regions, which left ${value} in ${node}.`,
-  }
+/** Gives the merged value of the latest write’s key, and of any other whose writes a fault kept from a region. */
+function describeMerges(node: NodeId, log: readonly Write[], view: View): { mechanism?: string } {
+  const missed = log.filter(({ id }) => Object.keys(view.truth.lineage[id]!.unreachable).length > 0)
+  const mechanism = [...new Set([...missed, log.at(-1)!].map(({ key }) => key))]
+    .filter((key) => mergesOperations(view.settings.resolution, key) && !view.broken?.appliesDuplicates)
+    .map((key) => describeMerge(node, key, view))
+    .join(' ')
+  return mechanism ? { mechanism } : {}
+}
+
+function describeMerge(node: NodeId, key: string, view: View): string {
+  const valueIn = (id: NodeId) =>
+    formatValue(key, cellOf(replay(logOf(id, view), 'crdt', view.broken ?? {}), key).value)
+  const value = valueIn(node)
+  const place = view.truth.regions.every(({ id }) => valueIn(id) === value) ? 'every region' : node
+  return key === CART
+    ? `The CRDT left ${place} with ${describeCart(value)}. A removal cancels only the additions that its region had seen.${describeLostAddition(logOf(node, view), view)}`
+    : `The CRDT added up the deposits and withdrawals of all regions, which left ${value} in ${place}.`
 }
 
 /** An item can be in the cart although an earlier addition of it was lost, which must not pass for a recovery. */

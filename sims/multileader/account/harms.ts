@@ -70,7 +70,7 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
     if (each.kind === 'overdraft' && (topic === 'overdrafts' || topic === 'noOverdraft'))
       return explainOverdraft(each, row, view)
   }
-  if (topic === 'eventualDelivery') return explainPermanentGap(view)
+  if (topic === 'eventualDelivery') return explainPermanentGap(view) ?? explainViolation(topic, view)
   if (topic === 'durability') return explainErasure(view)
   if (topic !== 'convergence') return explainViolation(topic, view)
   const candidates = writesIn(view).filter((write) =>
@@ -116,6 +116,8 @@ function explainPermanentGap(view: View): string | null {
 function explainViolation(id: string, { broken, settings }: View): string | null {
   if (id === 'causalOrder' && broken?.ignoresCausalOrder)
     return 'The region applied the write on arrival, instead of waiting for the earlier write that it depends on.'
+  if (id === 'eventualDelivery' && broken?.ignoresCausalOrder)
+    return 'Applying a write out of order moves the version vector past the skipped write, so anti-entropy never resends it.'
   if (id === 'clockCondition' && broken?.lamportIgnoresPeers)
     return 'The region did not advance its Lamport clock when it received the earlier write.'
   if (id === 'keepsSiblings' && broken?.dropsSiblings)
@@ -172,18 +174,22 @@ function explainOverdraft({ write, balance }: EvidenceOf<'overdraft'>, row: numb
   )
   const local = formatMoney(Number(write.value) - deltaOf(write))
   const seen = writesIn(view).filter((other) => other.key === BALANCE && hasSeen(write.vector, other))
-  const excess = isLastWriteWins(view.settings.resolution)
-    ? Number(write.value) - OPENING_BALANCE - sumDeltas(seen)
-    : 0
+  const excess = Number(write.value) - OPENING_BALANCE - sumDeltas(seen)
   const inflated =
     excess > 0
-      ? ` ${regionOf(write)}’s balance was ${formatMoney(excess)} too high, because last write wins had discarded earlier updates.`
+      ? ` ${regionOf(write)}’s balance was ${formatMoney(excess)} too high${explainExcess(view)}.`
       : ''
   // The unseen withdrawals are no cause if the region would have approved it with them too.
   const [first] = excess > 0 && Number(write.value) + sumDeltas(unseen) >= 0 ? [] : unseen
   const gap = first === undefined ? '' : `, without having seen ${nameWithdrawals(unseen)}`
   const miss = first === undefined ? '' : describeMiss(first, write, view)
   return `${regionOf(write)} approved ${view.history[write.id]!.client}’s ${nameOf(write)} from its own balance of ${local}${gap}.${miss}${inflated} Counting the deposits and withdrawals of all regions, the true balance was ${formatMoney(balance)}.`
+}
+
+function explainExcess({ settings: { resolution }, broken }: View): string {
+  if (resolution === 'crdt')
+    return broken?.appliesDuplicates ? ', because it had applied a deposit more than once' : ''
+  return `, because ${isLastWriteWins(resolution) ? 'last write wins' : 'choosing between concurrent balances'} had discarded earlier updates`
 }
 
 function sumDeltas(writes: readonly Write[]): number {
@@ -326,6 +332,9 @@ function explainGap(
     state === undefined
       ? ''
       : `. It was ${state} when ${regionOf(blocker)} sent that earlier write, ${nameOf(blocker)}, at ${milliseconds(view.truth.lineage[blocker.id]!.acceptedUs)} ms`
-  const loss = truncatedUs >= 0 ? '. Its crash had erased entries from its log' : ''
+  const loss =
+    truncatedUs > view.truth.lineage[blocker.id]!.acceptedUs
+      ? '. Its crash had erased entries from its log'
+      : ''
   return `${region} applies writes in causal order, and could not apply that one while an earlier one was missing${miss}${loss}`
 }

@@ -88,7 +88,7 @@ function explainLoss(
   )
   const older = rivals.findLast((write) => hasSeen(lost.vector, write))
   if (older !== undefined)
-    return `${accepted} after ${nameOf(older)} from ${regionOf(older)}, but gave it ${stampOf(older, view) > stampOf(lost, view) ? 'a lower' : 'the same'} timestamp.${describeSkew(lost, older, view)}`
+    return `${accepted} after ${nameOf(older)} from ${regionOf(older)}, but gave it ${stampOf(older, view) > stampOf(lost, view) ? 'a lower' : 'the same'} timestamp${resolution !== 'wallClock' && view.broken?.lamportIgnoresPeers ? ', because it had not advanced its Lamport clock on receipt' : ''}.${describeSkew(lost, older, view)}`
   // A write can displace another only in a region that has applied both.
   const met = rivals.filter((write) =>
     view.truth.regions.some(({ counts }) => hasSeen(counts, write) && hasSeen(counts, lost)),

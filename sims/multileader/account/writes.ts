@@ -6,13 +6,12 @@ import {
   hasFault,
   hasLinkFault,
   isLossy,
-  isSlow,
   joinWithAnd,
+  meanLatencyUs,
   milliseconds,
   type NodeId,
   type Operation,
   type Overwrite,
-  slownessText,
 } from '../../../src/kit/index.ts'
 import { formatTask } from '../protocol/text.ts'
 import { hasSeen, regionOf, type Vector, type Write } from '../protocol/writes.ts'
@@ -22,6 +21,8 @@ type View = AccountView<System>
 
 /** A write that a region lacks for no longer than this needs no fault to explain it. */
 const NORMAL_LAG_US = 100_000
+/** A delay can act on the write, on the digest and the repair that resend it, and on the reply to a read. */
+const MAX_HOPS = 4
 
 export function nameOf(write: Write): string {
   return write.op === 'write' ? formatTask(write) : `“${formatTask(write)}”`
@@ -53,20 +54,44 @@ export function hadTimeToArrive(first: Write, second: Write, view: View): boolea
   return timeBetween(first, second, view) > view.settings.latencyMinUs
 }
 
-/** Names a fault that delayed a write which `region` still lacked at `untilUs`, as the start of a sentence. */
+/** Names the fault that most delayed a write which `region` still lacked at `untilUs`, as the start of a sentence. */
 export function describeDelay(write: Write, region: NodeId, untilUs: number, view: View): string | null {
   const { acceptedUs } = view.truth.lineage[write.id]!
-  if (untilUs - acceptedUs < NORMAL_LAG_US) return null
   const source = regionOf(write)
   const then = { ...faultsDuring(view, acceptedUs), settings: view.settings }
-  if (hasLinkFault(then, 'latency', source, region)) return `The link from ${source} to ${region} was slow`
-  if (isSlow(then, region)) return `${region} was slow`
   // A region sends a write only after it has synced it, which is normally when it acknowledges it.
   const isUnsent =
     view.broken?.acksBeforeSync || untilUs < (view.history[write.id]!.completedUs ?? Number.POSITIVE_INFINITY)
-  if (isUnsent && slownessText(then, source) !== null)
-    return isSlow(then, source) ? `${source} was slow` : `${source}’s disk was slow`
-  return isLossy(then, source, region) ? 'The network was dropping messages' : null
+  const [longest] = then.faults
+    .flatMap((fault) => estimateDelay(fault, source, region, isUnsent) ?? [])
+    .sort((a, b) => b.us - a.us)
+  if (untilUs - acceptedUs < NORMAL_LAG_US && longest?.us !== Number.POSITIVE_INFINITY) return null
+  const isEnough = longest !== undefined && MAX_HOPS * longest.us >= untilUs - acceptedUs
+  return !isEnough && isLossy(then, source, region)
+    ? 'The network was dropping messages'
+    : (longest?.text ?? null)
+}
+
+/** How long a fault delays one message from `source` to `region`. Null if it does not act on that message. */
+function estimateDelay(
+  { command }: View['faults'][number],
+  source: NodeId,
+  region: NodeId,
+  isUnsent: boolean,
+): { readonly us: number; readonly text: string } | null {
+  const alone = { faults: [{ command }] }
+  const link = `link from ${source} to ${region}`
+  if (hasLinkFault(alone, 'latency', source, region))
+    return { us: meanLatencyUs(alone, source, region), text: `The ${link} was slow` }
+  if (command.kind === 'hold' && command.links.some(([from, to]) => from === source && to === region))
+    return { us: Number.POSITIVE_INFINITY, text: `Messages were held on the ${link}` }
+  if (command.kind === 'reorder' && hasLinkFault(alone, 'reorder', source, region))
+    return { us: command.probability * command.extraUs, text: 'Reordering was delaying messages' }
+  if (command.kind === 'slow' && (command.node === region || (isUnsent && command.node === source)))
+    return { us: command.serviceUs, text: `${command.node} was slow` }
+  return command.kind === 'slowDisk' && isUnsent && command.node === source
+    ? { us: command.syncUs, text: `${source}’s disk was slow` }
+    : null
 }
 
 /** Returns sentences, with a leading space, about the faults that kept a write from the other regions. */
@@ -143,11 +168,17 @@ export function describeSkew(lost: Write, winner: Write, view: View): string {
       if (command.kind !== 'clock' || command.node !== regionOf(write) || command.driftPpm !== 0) return []
       const { offsetUs } = command
       if (write === lost ? offsetUs >= 0 : offsetUs <= 0) return []
-      return `${command.node}’s clock was ${milliseconds(Math.abs(offsetUs))} ms ${offsetUs < 0 ? 'behind' : 'ahead'}`
+      return command
     }),
   )
   if (skews.length === 0) return ''
-  return ` ${joinWithAnd(skews)}, and ${nameOf(lost)} lost with a timestamp of ${stamps}.`
+  // If no single offset was needed, then each was enough.
+  const needed = skews.filter(({ offsetUs }) => Math.abs(offsetUs) >= winner.wallUs - lost.wallUs)
+  const clauses = (needed.length > 0 ? needed : skews).map(
+    ({ node, offsetUs }) =>
+      `${node}’s clock was ${milliseconds(Math.abs(offsetUs))} ms ${offsetUs < 0 ? 'behind' : 'ahead'}`,
+  )
+  return ` ${joinWithAnd(clauses)}, and ${nameOf(lost)} lost with a timestamp of ${stamps}.`
 }
 
 /** A write that a fault kept from some region invites the question of whether it won the conflict. */
