@@ -10,6 +10,7 @@ import {
   dropsOnlyReplies,
   faultsDuring,
   haltedStatusOf,
+  hasFault,
   isCut,
   joinWithAnd,
   listNodes,
@@ -246,12 +247,18 @@ function resolution(operation: Operation, view: View): string | null {
   const writer = nodesRunning(view.nodes, 'writer')[0]!
   const events = findEvents(operation, view, 'log')
   const applied = events.filter(({ kind }) => kind !== 'refused')
+  // A crash can still erase an event that is waiting for its fsync.
+  const isUnsynced = applied.length > 0 && applied[0]!.n > (view.unsynced(writer.id).syncedLengths.log ?? 0)
+  if (isUnsynced && !hasFault(view, 'lyingDisk', writer.id)) return null
   if (applied.length > 0)
     return `took effect: the writer appended it ${nameEvents(applied)}${describeReversal(events)}`
   if (events.length > 0) return 'never took effect: the writer declined it, because the balance was too low'
   const isInFlight = view
     .inFlight?.()
-    .some(({ message }) => 'n' in message && message.n === request && message.type === 'Command')
+    .some(
+      ({ from, message }) =>
+        from === operation.client && message.type === 'Command' && 'n' in message && message.n === request,
+    )
   if (writer.paused || isInFlight) return null
   const dropped = findEvents(operation, view, 'dropped')
   if (dropped.length === 0) return 'never took effect: the writer never appended it'

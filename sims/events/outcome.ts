@@ -11,7 +11,7 @@ import {
   pluralize,
 } from '../../src/kit/index.ts'
 import { duplicateCommands, lostCommands, overdrafts } from './observer/commands.ts'
-import type { Flaw } from './observer/ledger.ts'
+import type { Flaw, ReadSource } from './observer/ledger.ts'
 import { logIn } from './observer/modelChecks.ts'
 import type { Truth } from './observer/truth.ts'
 import { lagOf } from './view/lag.ts'
@@ -24,13 +24,19 @@ const AT_MOST_ONCE =
 const AT_LEAST_ONCE =
   'Committing the offset last is at-least-once delivery, and the read model does not deduplicate.'
 
+const DEFECTS: Partial<Record<ReadSource['cause'], string>> = {
+  skipped: 'A skipped event leaves a read model wrong until it is rebuilt.',
+  repeated: 'An event that is applied twice leaves a read model wrong until it is rebuilt.',
+  orphans: 'A read model keeps events that the log has lost until it is rebuilt.',
+}
+
 export function outcome(view: View): Findings {
   const { ledger } = view.truth
-  const [wrong, overdrawn] = [badReads(view, 'wrong', null), overdrafts(ledger)]
+  const [wrong, overdrawn] = [badReads(view, 'wrong'), overdrafts(ledger)]
   return {
     lostWrites: lostCommands(ledger, view.history),
     duplicateWrites: duplicateCommands(ledger),
-    staleReads: badReads(view, 'stale', ASYNC),
+    staleReads: badReads(view, 'stale'),
     details: [
       ...modelFlaws(view.truth),
       harmfulDetail(
@@ -50,9 +56,14 @@ export function outcome(view: View): Findings {
   }
 }
 
-function badReads({ truth, history }: View, kind: 'stale' | 'wrong', explanation: string | null): Incidents {
+function badReads({ truth, history }: View, kind: 'stale' | 'wrong'): Incidents {
   const reads = truth.wrong.filter(({ word }) => word === kind)
-  return incidentsAt(reads.map(({ operation }) => ({ ...completionOf(history[operation]!), explanation })))
+  const defects = new Map(truth.ledger.badReads.map(({ row, cause }) => [row, DEFECTS[cause]]))
+  return incidentsAt(
+    reads
+      .map(({ operation }) => completionOf(history[operation]!))
+      .map((read) => ({ ...read, explanation: kind === 'stale' ? ASYNC : (defects.get(read.row) ?? null) })),
+  )
 }
 
 /**
@@ -82,13 +93,13 @@ function modelFlaws({ models, ledger }: Truth): readonly Detail[] {
   return [
     harmfulDetail(
       'eventsSkipped',
-      'events lost by read models',
+      'skipped events not yet repaired',
       skipped,
       `${pluralize(skipped.count, 'event')} lost by read models`,
     ),
     harmfulDetail(
       'eventsAppliedTwice',
-      'events applied twice',
+      'duplicate events not yet repaired',
       repeated,
       `${pluralize(repeated.count, 'event')} applied twice by read models`,
     ),

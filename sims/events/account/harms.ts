@@ -21,6 +21,7 @@ import { areBalancesEqual, type Event, effectOf, eventText } from '../protocol/l
 import { countApplications } from '../protocol/readModel.ts'
 import { isAtStop } from '../protocol/state.ts'
 import type { EventsSystem, NodeView } from '../system.ts'
+import { nameSlowdowns } from '../view/slowdowns.ts'
 
 type View = AccountView<EventsSystem>
 
@@ -114,7 +115,9 @@ function describeObstacle(view: View, { id, disk }: NodeView<'projector'>, n: nu
   if (isAtStop(disk)) return 'had been stopped'
   if (!canTalk(view, id, writer)) return 'could not fetch from the writer'
   if (hasStoppedFetching(view, id, n)) return 'never retried an unanswered fetch'
-  return disk.isRebuilding ? 'had not finished rebuilding' : 'had not applied it yet'
+  if (disk.isRebuilding) return 'had not finished rebuilding'
+  const cause = joinWithAnd(nameSlowdowns(view, id, writer)).replace('its link', 'the link')
+  return `had not applied it yet${cause && ` (${cause})`}`
 }
 
 /** Explains a read that failed although there was more than one read model to try. */
@@ -136,6 +139,8 @@ export function failure({ id, client, f, level, invokedUs }: Operation, view: Vi
   })
   const needed = waits.find((wait) => wait.needed !== undefined)?.needed
   if (waits.length < 2 || needed === undefined) return null
+  if (needed > view.truth.ledger.log.length)
+    return `it had to include event ${needed}, which the log had lost when ${nodesRunning(view.nodes, 'writer')[0]!.id} crashed`
   const clauses = [...new Set(waits.map(({ obstacle }) => obstacle))].map(
     (text) =>
       `${listNodes(waits.filter(({ obstacle }) => obstacle === text).map((wait) => wait.id))} ${text}`,
@@ -149,7 +154,7 @@ function explainRead(read: ReadSource | undefined, view: View): string | null {
   const cause = describeReadCause(read, view)
   const contrast =
     value === expected
-      ? ', which was right only because the missed writes cancel out'
+      ? ' (the missed writes that were acknowledged before the read happen to cancel out)'
       : ` instead of ${expected}${missed === null ? '' : ' (as acknowledged before the read)'}`
   const latest = view.truth.ledger.log.findLast((each) => each.row <= read.row)?.event.n ?? 0
   // A read model that lags is compared with the part of the log that it has reached.
@@ -171,16 +176,7 @@ export function listSlowdowns(
   fromUs: number,
   untilUs: number,
 ): readonly string[] {
-  const path = [server, nodesRunning(view.nodes, 'writer')[0]!.id]
-  const { faults } = faultsDuring(view, fromUs, untilUs)
-  return faults.flatMap(({ command }) => {
-    if (command.kind === 'slow' && path.includes(command.node)) return `${command.node} was slow`
-    if (command.kind === 'slowDisk' && path.includes(command.node)) return `${command.node}’s disk was slow`
-    if (command.kind !== 'latency' && command.kind !== 'loss') return []
-    const { kind, links } = command
-    if (links !== 'all' && !links.some((link) => link.every((id) => path.includes(id)))) return []
-    return kind === 'loss' ? 'the network was dropping messages' : 'its link to the writer was slow'
-  })
+  return nameSlowdowns(faultsDuring(view, fromUs, untilUs), server, nodesRunning(view.nodes, 'writer')[0]!.id)
 }
 
 /** A stale read with read-your-writes consistency looks like a violation, unless it is clear whose write it missed. */

@@ -5,10 +5,10 @@ import {
   describeCut,
   type Fact,
   haltText,
-  hasLinkBetween,
   isCut,
   isDisconnected,
   isMessageInFlight,
+  joinWithAnd,
   type Message,
   noAnswerQuestions,
   nodeNamed,
@@ -24,6 +24,7 @@ import { countApplications } from '../protocol/readModel.ts'
 import { isAtStop, servedModelOf } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { durableLog, type Projector, projectorsIn } from './lag.ts'
+import { findPathFaults, nameSlowdowns } from './slowdowns.ts'
 
 type Answer = WhyNotQuestion['answer']
 type Finding = readonly [say: string, rule?: string]
@@ -72,7 +73,7 @@ function whyUnanswered(view: PictureView, client: string, { server, n }: ClientM
   const parked = projector?.memory?.reads.find((read) => read.client === client && read.n === n)
   if (projector !== undefined && parked !== undefined)
     return [
-      `${client} must see event ${parked.after}, and ${server} is only at event ${servedModelOf(projector.disk).upTo}${explainStandstill(view, projector)}`,
+      `${client} must see event ${parked.after}, and ${server} is only at event ${servedModelOf(projector.disk).upTo}${explainStandstill(view, projector, parked.after)}`,
       'Terry et al. 1994',
     ]
   if (isCut(view, server, client) && !isCut(view, client, server))
@@ -90,26 +91,26 @@ function whyUnanswered(view: PictureView, client: string, { server, n }: ClientM
 }
 
 /** Says why messages between a client and its server take long, if a fault slows them. */
-function explainSlowness({ faults }: PictureView, client: string, server: string): string | null {
-  for (const { command } of faults) {
-    if (command.kind === 'slow' && [client, server].includes(command.node))
-      return `${command.node} is slow, so messages queue up there`
+function explainSlowness(view: PictureView, client: string, server: string): string | null {
+  for (const command of findPathFaults(view, client, server)) {
+    if (command.kind === 'slow') return `${command.node} is slow, so messages wait in its queue`
     if (command.kind !== 'latency') continue
     if (command.links === 'all') return 'The slow network delays both the request and its response'
-    if (hasLinkBetween(command.links, client, server))
-      return `The link between ${client} and ${server} is slow`
+    return `The link between ${client} and ${server} is slow`
   }
   return null
 }
 
-/** A suffix that says why a read model does not advance. Empty if nothing blocks it. */
-function explainStandstill(view: PictureView, { id, disk }: Projector): string {
+/** A suffix that says why a read model does not reach event `n`. Empty if nothing hinders it. */
+function explainStandstill(view: PictureView, { id, disk }: Projector, n: number): string {
   if (isAtStop(disk)) return ', where it was told to stop'
   const writer = view.nodes.find((node) => node.process === 'writer')!.id
+  if (n > view.truth.length) return `: the log lost event ${n} when ${writer} crashed`
   const halt = haltText(view, writer)
   if (halt !== null) return `, because ${writer} ${halt}`
   if (isDisconnected(view, id, writer)) return `, because it is cut off from ${writer}`
-  return disk.isRebuilding ? ', because it is rebuilding' : ''
+  const cause = disk.isRebuilding ? 'it is rebuilding' : joinWithAnd(nameSlowdowns(view, id, writer))
+  return cause && `, because ${cause.replaceAll(' was ', ' is ')}`
 }
 
 // Events missing from a read model.
