@@ -28,7 +28,7 @@ import {
   resolution,
   wasCompensated,
 } from './account/requests.ts'
-import { hasLostCommit, listErasedVotes } from './account/writes.ts'
+import { hasLostCommit, listCommittedRuns, listErasedVotes } from './account/writes.ts'
 import { requestOf } from './observer/truth.ts'
 import { isSagaIn, isSite, memoryOf } from './protocol/state.ts'
 import type { TransactionsSystem } from './system.ts'
@@ -339,14 +339,12 @@ function describeFailure({ f, result }: Operation, name: string, view: View): st
 }
 
 /** A client is told only that its request committed, even if it ran twice or a participant aborted it. */
-function describeCommit(tx: string, { truth: { fates } }: View): string {
-  const { writers = [], ended = {} } = fates[tx] ?? {}
+function describeCommit(tx: string, view: View): string {
+  const { writers = [], ended = {} } = view.truth.fates[tx] ?? {}
   const aborters = writers.filter((site) => ended[site] === 'abort')
   if (aborters.length > 0)
     return `Transaction ${tx} was reported as committed, although ${listNodes(aborters)} had already aborted it`
-  const runs = Object.keys(fates).filter(
-    (each) => requestOf(each) === requestOf(tx) && fates[each]!.coordinator === 'commit',
-  )
+  const runs = listCommittedRuns(view, requestOf(tx))
   return runs.length > 1
     ? `The request committed ${runs.length} times instead of once, as transactions ${listNodes(runs)}`
     : `Transaction ${tx} committed`
@@ -359,9 +357,12 @@ function reply(operation: Operation, view: View): string | null {
   const name = nameAttempt(view, request)
   if (outcome === 'unknown') return `${client} gave up: request ${request} may or may not have taken effect`
   if (hasTimedOut(operation)) return 'The audit got no reply'
-  if (outcome === 'fail') return describeFailure(operation, name, view)
+  const epoch = /@\d+/.exec(name)?.[0]
+  const origin = epoch
+    ? ` (request ${request}; “${epoch}” is the coordinator’s epoch, which each restart increments)`
+    : ''
+  if (outcome === 'fail') return describeFailure(operation, name, view) + origin
   if (outcome !== 'ok') return null
   if (result !== null) return `The accounts added up to ${result}`
-  const origin = name.includes('@') ? ` (request ${request}, run after a coordinator restart)` : ''
   return `${isSagaIn(view.settings) ? `Saga ${name} completed${describeRepeatsOf(name, view)}` : describeCommit(name, view)}${origin}`
 }

@@ -23,7 +23,7 @@ export const invariants = defineGuarantees([
     formal: 'AC1: All processes that reach a decision reach the same one.',
     paper: AC,
     fields: ['tx', 'site', 'outcome', 'other'],
-    broken: '{tx} has two outcomes: {outcome} at {site}, and the opposite at {other}',
+    broken: '{tx} has two outcomes, commit and abort: {site} decided to {outcome} it, but {other} did not',
     unless: onlyTwoPhase,
   },
   {
@@ -156,7 +156,8 @@ export const invariants = defineGuarantees([
       'Conservation: when no transaction is running, the sum of all accounts, cards and the shop is unchanged.',
     paper: 'Helland 2007',
     fields: ['total', 'expected'],
-    broken: 'After the system has settled, all balances add up to {total} instead of {expected}',
+    broken:
+      'After the system has settled, all balances, including those that no audit reads, add up to {total} instead of {expected}',
   },
   {
     id: 'chargedOnce',

@@ -132,7 +132,7 @@ function partialResults(
     'partialResults',
     'wrong audit totals',
     audits,
-    `${pluralize(audits.count, 'read')} saw a wrong total`,
+    `${pluralize(audits.count, 'audit')} saw a wrong total`,
   )
 }
 

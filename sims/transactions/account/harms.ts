@@ -7,7 +7,6 @@ import {
   faultsDuring,
   haltedStatusOf,
   hasFault,
-  hasLatencyBetween,
   joinWithAnd,
   listNodes,
   type NodeId,
@@ -19,6 +18,7 @@ import { hasSplitOutcome, requestOf } from '../observer/truth.ts'
 import { isAccount } from '../protocol/requests.ts'
 import { isSagaIn } from '../protocol/state.ts'
 import type { TransactionsSystem } from '../system.ts'
+import { describeSlowness } from '../view/blockers.ts'
 import { explainAudit, sumInitial } from './audits.ts'
 import { explainPartial, explainRepeatedSteps } from './imbalance.ts'
 import { type IsSubject, matchSubjects } from './subjects.ts'
@@ -65,10 +65,11 @@ export function describeUndoing(topic: string): Undoing | null {
     : (count, total) => `${text}${count < total ? ` for ${count} of them` : ''}`
 }
 
-function describeSettledCheck({ nodes, truth }: View): string {
+function describeSettledCheck(view: View): string {
+  const { nodes, truth } = view
   const surplus = totalMoney(nodes) - initialMoney(truth)
   const error = `The $${Math.abs(surplus)} had been ${surplus > 0 ? 'created' : 'lost'} earlier`
-  return `${error}: this check waits until the system is idle and has had time to recover. Unlike an audit, it also counts unused accounts and prepaid cards.`
+  return `${error}: this check waits until the system is idle and has had time to recover. Unlike an audit, it also counts unused accounts and prepaid cards, which began with $${initialMoney(truth) - sumInitial(view)}.`
 }
 
 function explainCause(topic: string, row: number, view: View, all: readonly Write[]): string | null {
@@ -92,7 +93,9 @@ function explainCause(topic: string, row: number, view: View, all: readonly Writ
         explainWipe(view, row, topic === 'lostWrites' ? writes : []) ??
         explainErasure(view, writes, row) ??
         explainSplit(view, row, isSubject) ??
-        (topic === 'lostWrites' ? explainMissingPart(view, row, isSubject) : null) ??
+        (topic === 'lostWrites'
+          ? (explainMissingPart(view, row, isSubject) ?? explainLoneCommit(view, isSubject))
+          : null) ??
         explainWeakIsolation(view) ??
         explainPartial(writes, null) ??
         (topic === 'wholeOrUndone' ? explainRepeatedSteps(writes) : null)
@@ -183,14 +186,22 @@ function explainSplit(view: View, row: number, isSubject: IsSubject): string | n
   const { truth } = view
   const { changes } = truth.ledger
   const isSplit = (tx: string) => isSubject(tx) && tx in truth.fates && hasSplitOutcome(truth.fates[tx]!)
-  const tx = changes.findLast((each) => each.row <= row && each.record && isSplit(each.record.tx))?.record?.tx
+  const splits = changes.flatMap((each) =>
+    each.row <= row && each.record && isSplit(each.record.tx) ? each.record.tx : [],
+  )
+  const tx = splits.at(-1)
   if (tx === undefined) return null
   const { writers, ended } = truth.fates[tx]!
   const [committer, aborter] = ['commit', 'abort'].map(
     (each) => writers.find((site) => ended[site] === each)!,
   )
   const cause = explainAbort(view, aborter!, tx, row)
-  return `${committer} committed its part of ${tx}, but ${aborter} aborted the other part.${cause}${describeImbalance(listWrites(view, row).filter((write) => write.tx === tx && write.site !== aborter))}`
+  const kept = listWrites(view, row).filter(
+    (write) => splits.includes(write.tx) && truth.fates[write.tx]!.ended[write.site] !== 'abort',
+  )
+  const others = listTransactions(kept).filter((each) => each !== tx)
+  const also = others.length === 0 ? '' : ` ${listNodes(others)} had also committed only in part.`
+  return `${committer} committed its part of ${tx}, but ${aborter} aborted the other part.${cause}${also}${describeImbalance(kept)}`
 }
 
 /** A suffix that says why a participant aborted a transaction that committed elsewhere. Empty if it is unknown. */
@@ -318,25 +329,25 @@ function describeFalseAcknowledgment({ history, truth, settings }: View, row: nu
 function explainLoneCommit(view: View, isSubject: IsSubject): string | null {
   const { truth } = view
   // Only a participant's latest takeover is kept, and it may already be for another transaction.
-  for (const [site, { tx, coordinator, atUs, preCommitAt }] of Object.entries(truth.ledger.takeovers)) {
+  for (const [site, { tx, coordinator, preCommitAt }] of Object.entries(truth.ledger.takeovers)) {
     const fate = Object.values(truth.fates).find(
       (each) => isSubject(each.tx) && each.coordinator === 'commit' && each.ended[site] === 'abort',
     )
     if (fate !== undefined && (fate.tx === tx ? preCommitAt === undefined : fate.yes[site] === true))
-      return `${site} timed out without the pre-commit and aborted${fate.tx === tx ? describeDelay(view, site, coordinator, atUs) : ''}. ${coordinator} sent the pre-commit once it had every vote, and after that 3PC commits even if acknowledgments are missing.`
+      return `${site} timed out without the pre-commit and aborted${fate.tx === tx ? describeDelay(view, site) : ''}. ${coordinator} sent the pre-commit once it had every vote, and after that 3PC commits even if acknowledgments are missing.`
   }
   return null
 }
 
 /** Names the slowdown under which a participant's timeout expired, as a clause. May be empty. */
-function describeDelay(view: View, site: NodeId, coordinator: NodeId, atUs: number): string {
+function describeDelay(view: View, site: NodeId): string {
+  const { tx, coordinator, atUs } = view.truth.ledger.takeovers[site]!
   const then = faultsDuring(view, atUs)
-  const slowDisk = nodesRunning(view.nodes, 'participant').find(({ id }) =>
-    hasFault(then, 'slowDisk', id),
-  )?.id
   if (!canTalk(then, site, coordinator)) return ''
-  if (slowDisk) return `: a yes vote leaves only after an fsync, and ${slowDisk}’s disk was slow`
-  return hasLatencyBetween(then, site, coordinator) ? `: its link to ${coordinator} was slow` : ''
+  const writers = view.truth.fates[tx]!.writers
+  const slowness = describeSlowness(then, [coordinator, ...writers])
+  const slowDisk = !slowness.includes(';') && writers.find((id) => slowness.includes(`disk at ${id}`))
+  return slowDisk ? `: a yes vote leaves only after an fsync, and ${slowDisk}’s disk was slow` : slowness
 }
 
 /** Explains a step that a disabled rule left in effect although its saga was rolled back. */

@@ -21,6 +21,7 @@ import { describeAbsentParty, describeSlowness, findAbsentParty } from '../view/
 import { describeRepeatsOf } from './harms.ts'
 import { describeTooSlowLink } from './slowLinks.ts'
 import { describeState, explainTimeout, listAbsences } from './timeouts.ts'
+import { listCommittedRuns } from './writes.ts'
 
 type View = AccountView<TransactionsSystem>
 
@@ -35,7 +36,7 @@ const ABORT_REASONS: Readonly<Record<string, string>> = {
   noStep: 'a step got no response',
   unheard: 'the outcome of the charge was unknown',
   restarted: 'the coordinator had restarted',
-  unknownHere: 'a participant no longer had its work and voted no',
+  unknownHere: 'a participant had rolled back or lost its changes, so it voted no',
   changed: 'a row that it read had changed',
   locked: 'another transaction had locked a row',
   held: 'another saga had reserved a row',
@@ -43,6 +44,7 @@ const ABORT_REASONS: Readonly<Record<string, string>> = {
 
 /** The aborts that need no wait, so that there is no "Why not?" answer to explain them. */
 const IMMEDIATE_ABORTS: Readonly<Record<string, string>> = {
+  unknownHere: ABORT_REASONS.unknownHere!,
   restarted: 'its coordinator had restarted before deciding, and aborted it',
   deadlock: 'it was aborted to break a deadlock',
   changed: 'validation found that another transaction had changed a row that it read',
@@ -122,28 +124,25 @@ export function failure(operation: Operation, view: View): string | null {
   if (isSagaIn(view.settings) && (result === 'noStep' || result === 'lockTimeout' || result === 'held'))
     return explainFailedStep(name, result, view)
   if (result === 'lockTimeout') return explainDeadlock(name, view) ?? explainLockWait(name, view)
-  if (result === 'unknownHere') return explainLostWork(operation, view)
+  const setback = view.truth.ledger.setbacks.latest.findLast(({ request }) => request === name)
+  if (result === 'unknownHere' && setback !== undefined) return explainLostWork(setback, view)
   if (result !== 'tooSlow' && result !== 'noVote') return IMMEDIATE_ABORTS[String(result)] ?? null
   if (result === 'noVote' && view.broken?.impatient)
     return 'its coordinator aborted after the first vote, without waiting for the others'
-  const setback = view.truth.ledger.setbacks.latest.findLast(({ request }) => request === name)
   return setback === undefined ? null : explainTimeout(setback, view)
 }
 
-function explainLostWork({ invokedUs }: Operation, view: View): string {
-  const crashed = nodesRunning(view.nodes, 'participant').find(({ id }) =>
-    wasDown(id, invokedUs, view.nowUs, view),
+function explainLostWork({ coordinator, silent, sentUs, atUs }: Setback, view: View): string {
+  const { outages } = view.truth.ledger.setbacks
+  // A participant that is still down cannot have voted.
+  const crashed = silent.find(
+    (id) => outages[id]?.untilUs && outages[id].fromUs >= sentUs && outages[id].untilUs <= atUs,
   )
-  const coordinator = findSoleCoordinator(view)
-  if (
-    crashed === undefined &&
-    coordinator &&
-    hasFault(faultsDuring(view, invokedUs, view.nowUs), 'pause', coordinator)
-  )
-    return `${coordinator} had been paused. When its prepare request arrived, a participant had already timed out and rolled back, so it voted no`
-  return crashed === undefined
-    ? 'a participant had already timed out and rolled back when the prepare request arrived, so it voted no'
-    : `${crashed.id} had crashed and lost its uncommitted work, so it voted no`
+  if (crashed !== undefined) return `${crashed} had crashed and lost its uncommitted work, so it voted no`
+  const rollback = 'a participant had already timed out and rolled back'
+  return hasFault(faultsDuring(view, sentUs + view.settings.idleUs), 'pause', coordinator)
+    ? `${coordinator} had been paused. When its prepare request arrived, ${rollback}, so it voted no`
+    : `${rollback} when the prepare request arrived${describeSlowness(faultsDuring(view, sentUs, atUs), [coordinator, ...silent])}, so it voted no`
 }
 
 function explainFailedStep(request: string, why: 'noStep' | 'lockTimeout' | 'held', view: View): string {
@@ -314,13 +313,13 @@ function describeSlowHolder(holder: string, { node: site, fromUs, untilUs }: Spa
       : ['slow', 'slowDisk', 'latency'].includes(command.kind),
   )
   if (coordinator === null || !isOnlySlow) return ''
-  const slowness = spans.map(({ node }) => describeSlowness(past, [coordinator, node])).find(Boolean)
-  return slowness === undefined ? '' : ` for too long${slowness}`
+  const slowness = describeSlowness(past, [coordinator, ...spans.map(({ node }) => node)])
+  return slowness && ` for too long${slowness}`
 }
 
 /** The latest start of an outage that explains a lock wait. A slowed holder may have overrun without a later one. */
-function findOutageCutoff({ fromUs, untilUs }: Span, view: View): number {
-  const sites = view.nodes.filter(isSite).map(({ id }) => id)
+function findOutageCutoff({ node, fromUs, untilUs }: Span, view: View): number {
+  const sites = [findSoleCoordinator(view) ?? node, ...view.nodes.filter(isSite).map(({ id }) => id)]
   return describeSlowness(faultsDuring(view, fromUs), sites) === '' ? untilUs : fromUs
 }
 
@@ -337,12 +336,6 @@ function describeAwaited(holder: string, wait: Span, view: View): string | null 
   return `${first.site}, which ${isOver ? `had been ${first.state}` : describeState(first)}`
 }
 
-/** Whether the site's latest outage overlaps the interval. */
-function wasDown(site: NodeId, fromUs: number, untilUs: number, { truth }: View): boolean {
-  const outage = truth.ledger.setbacks.outages[site]
-  return outage !== undefined && outage.fromUs < untilUs && (outage.untilUs ?? untilUs) > fromUs
-}
-
 export function resolution(operation: Operation, view: View): string | null {
   const request = view.truth.ledger.requests[operation.id]?.request
   if (request === undefined || operation.f === 'audit') return null
@@ -351,11 +344,13 @@ export function resolution(operation: Operation, view: View): string | null {
   const isWhole = parts.every(({ isApplied }) => isApplied)
   const isSaga = isSagaIn(view.settings)
   const tx = nameAttempt(view, request)
+  const runs = isWhole && !isSaga ? listCommittedRuns(view, request) : []
+  if (runs.length > 1) return `took effect ${runs.length} times, as transactions ${joinWithAnd(runs)}`
   if (isWhole && !isSaga) return `took effect: ${joinWithAnd(applied)} committed ${tx}`
   if (isInProgress(request, view)) return null
   if (isWhole && view.truth.sagas[tx]?.isGoingBack)
     return `took effect: saga ${tx} failed, but its steps stayed applied`
-  if (isWhole) return `took effect: saga ${tx} completed`
+  if (isWhole) return `took effect: saga ${tx} completed${describeRepeatsOf(tx, view)}`
   const repeats = applied.length > 0 && wasCompensated(tx, view) && describeRepeatsOf(tx, view)
   if (repeats) return `took effect in part: saga ${tx} was compensated${repeats}`
   if (applied.length > 0)

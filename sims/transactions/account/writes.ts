@@ -1,6 +1,7 @@
 // Replays the participants' logs to find what each write changed, and which writes a crash erased.
 
 import type { AccountView, NodeId } from '../../../src/kit/index.ts'
+import { requestOf } from '../observer/truth.ts'
 import { type Effect, isSite, type LogRecord } from '../protocol/state.ts'
 import type { TransactionsSystem } from '../system.ts'
 import { deltaText, rowName } from '../view/names.ts'
@@ -128,6 +129,11 @@ export function hasLostCommit({ nodes, truth }: View, node: NodeId, tx: string):
     truth.logged.some((record) => record.node === node && isCommit(record)) &&
     !nodes.filter(isSite).some(({ id, disk }) => id === node && disk.log.some(isCommit))
   )
+}
+
+/** The transactions that committed for a request. There are several if a retry was not recognized. */
+export function listCommittedRuns({ truth: { fates } }: View, request: string): readonly string[] {
+  return Object.keys(fates).filter((tx) => requestOf(tx) === request && fates[tx]!.coordinator === 'commit')
 }
 
 export function hasChanges({ deltas }: Write): boolean {

@@ -18,6 +18,8 @@ type ActiveFault = View['faults'][number]
 
 /** A shorter delay is too small a part of any timeout to explain it. */
 const SLOW_US = 100 * MS
+/** A slow node delays a transaction several times, and queues it behind others. */
+const SLOW_NODE_US = SLOW_US / 5
 
 /**
  * The unreachable node that keeps `tx` from releasing its locks at `site`: the transaction's coordinator, or a
@@ -59,7 +61,7 @@ export function describeAbsentParty(view: View, site: NodeId, tx: string, verb: 
   return `${absent}, which ${verb} ${unavailabilityReason(view, absent, absent === coordinator ? site : coordinator)}`
 }
 
-/** A suffix that names the faults that slow an exchange between these nodes. Empty if there are none. */
+/** A suffix that names the faults that slow the first node's exchanges with the others. Empty if there are none. */
 export function describeSlowness({ faults }: Pick<View, 'faults'>, ids: readonly NodeId[]): string {
   const causes = new Set(faults.flatMap((fault) => nameSlowness(fault, ids) ?? []))
   return causes.size === 0 ? '' : ` (${[...causes].join('; ')})`
@@ -67,14 +69,14 @@ export function describeSlowness({ faults }: Pick<View, 'faults'>, ids: readonly
 
 function nameSlowness({ command }: ActiveFault, ids: readonly NodeId[]): string | null {
   if ('node' in command && !ids.includes(command.node)) return null
-  if (command.kind === 'slow')
+  if (command.kind === 'slow' && command.serviceUs >= SLOW_NODE_US)
     return `slow node ${command.node}: ${milliseconds(command.serviceUs)} ms per event`
   if (command.kind === 'slowDisk' && command.syncUs >= SLOW_US)
     return `slow disk at ${command.node}: ${milliseconds(command.syncUs)} ms per fsync`
   if (command.kind !== 'latency' || !Object.values(command.latency).some((us) => Number(us) >= SLOW_US))
     return null
   if (command.links === 'all') return 'slow network'
-  const link = command.links.find((each) => each.every((id) => ids.includes(id)))
+  const link = command.links.find((each) => each.includes(ids[0]!) && each.every((id) => ids.includes(id)))
   return link === undefined ? null : `slow link between ${link.join(' and ')}`
 }
 

@@ -12,6 +12,7 @@ import {
   nodesRunning,
   type Operation,
   timeUntilTimerText,
+  unavailabilityReason,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
 import { listSilent } from '../observer/setbacks.ts'
@@ -28,6 +29,11 @@ import { doubtUnderPaxos, openAtLeader } from './whyNotPaxos.ts'
 import { sagaAnswer } from './whyNotSaga.ts'
 
 type Answer = WhyNotQuestion['answer']
+
+const SERVER_ROLES: Readonly<Record<string, string>> = {
+  orchestrated: 'orchestrator',
+  choreographed: 'first service',
+}
 
 /** Returns the "Why not?" questions in order of importance: in-doubt participants first, then waiting clients. */
 export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
@@ -94,7 +100,10 @@ function noAnswer(view: PictureView, { id, client }: Operation): Answer {
   if (haltText(view, client) !== null)
     return singleFactAnswer(`${client} is paused and cannot process a reply`)
   const halt = haltText(view, coordinator)
-  if (halt !== null) return singleFactAnswer(`The coordinator, ${coordinator}, ${halt}`)
+  if (halt !== null)
+    return singleFactAnswer(
+      `The ${SERVER_ROLES[view.settings.protocol] ?? 'coordinator'}, ${coordinator}, ${halt}`,
+    )
   if (isDisconnected(view, client, coordinator))
     return singleFactAnswer(
       isCut(view, client, coordinator)
@@ -132,7 +141,26 @@ function messageAnswer(view: PictureView, client: NodeId, coordinator: NodeId, r
       `${coordinator} sends its responses only after its disk sync${describeSlowness(view, [coordinator])}`,
       true,
     )
-  return singleFactAnswer(`The request to ${coordinator} or its response was dropped, ${timeout}`)
+  return singleFactAnswer(
+    hasFinishedWithoutClient(view, coordinator, request, sentUs)
+      ? `${coordinator} has finished ${request}, but after its crash it does not know which client to answer. Only a later retry can fetch the result`
+      : `The request to ${coordinator} or its response was dropped, ${timeout}`,
+  )
+}
+
+/** The log does not name the client, so a recovered transaction that ends after the latest retry sends no reply. */
+function hasFinishedWithoutClient(
+  view: PictureView,
+  coordinator: NodeId,
+  request: string,
+  sentUs: number,
+): boolean {
+  const { logged, ledger } = view.truth
+  const tx = memoryOf(view, coordinator)!.requests[request]?.tx
+  const records = logged.filter((each) => each.node === coordinator && each.tx === tx)
+  const end = records.find(({ kind }) => ['commit', 'abort', 'ended'].includes(kind))
+  const crashUs = ledger.setbacks.outages[coordinator]?.fromUs ?? -1
+  return end !== undefined && end.atUs > sentUs && records[0]!.atUs <= crashUs
 }
 
 function transactionAnswer(view: PictureView, coordinator: NodeId, transaction: Transaction): Answer {
@@ -143,11 +171,7 @@ function transactionAnswer(view: PictureView, coordinator: NodeId, transaction: 
       `${coordinator} has decided, and answers when its disk has it${describeSlowness(view, [coordinator])}`,
       true,
     )
-  if (transaction.phase === 'precommits')
-    return singleFactAnswer(
-      `${coordinator} waits for ${listSilent(transaction).join(' and ')} to acknowledge the pre-commit`,
-      true,
-    )
+  if (transaction.phase === 'precommits') return preCommitAnswer(view, coordinator, transaction)
   if (transaction.phase === 'asks')
     return singleFactAnswer(`${coordinator} was down, and asks the participants for the outcome`, true)
   const { council } = transaction
@@ -159,12 +183,25 @@ function transactionAnswer(view: PictureView, coordinator: NodeId, transaction: 
   const blocked =
     facts.find(({ holds }, i) => !holds && !canTalk(view, coordinator, silent[i]!)) ??
     facts.find(({ holds }) => !holds)
-  const what = transaction.phase === 'works' ? 'has not finished its part' : 'has not voted'
+  const what = transaction.phase === 'works' ? 'reply' : 'vote'
   return {
-    say: blocked?.text ?? `${silent[0]} ${what} yet${describeSlowness(view, [coordinator, ...silent])}`,
+    say:
+      blocked?.text ??
+      `${coordinator} has no ${what} from ${silent.join(' or ')} yet${describeSlowness(view, [coordinator, ...silent])}`,
     facts,
     rule: null,
   }
+}
+
+function preCommitAnswer(view: PictureView, coordinator: NodeId, transaction: Transaction): Answer {
+  const silent = listSilent(transaction)
+  const wait = `${coordinator} waits for ${silent.join(' and ')} to acknowledge the pre-commit`
+  const absent = silent.find((id) => !canTalk(view, coordinator, id))
+  if (absent)
+    return singleFactAnswer(`${wait}, but ${absent} is ${unavailabilityReason(view, absent, coordinator)}`)
+  const aborter = silent.find((id) => memoryOf(view, id)?.decided[transaction.tx] === 'abort')
+  if (aborter) return singleFactAnswer(`${wait}, but ${aborter} has already aborted`)
+  return singleFactAnswer(wait + describeSlowness(view, [coordinator, ...silent]), true)
 }
 
 /** Whether the leader is no longer waiting for votes, in which case any delay is caused by the acceptors. */
@@ -190,7 +227,10 @@ function silentFact(view: PictureView, coordinator: NodeId, site: NodeId, transa
       text: `${tx} and ${wait.on} are in a deadlock: each waits for the other’s lock, at ${site} and ${other.id}`,
     }
   const cause = explainHolder(view, site, wait.on) || explainSlowHolder(view, coordinator, wait.on)
-  return { holds: false, text: `${site} waits: ${wait.on} has locked ${nameLocked(wait.key)}${cause}` }
+  return {
+    holds: false,
+    text: `${tx} needs a lock at ${site}, where ${wait.on} has locked ${nameLocked(wait.key)}${cause}`,
+  }
 }
 
 function explainSlowHolder(view: PictureView, coordinator: NodeId, tx: string): string {
