@@ -5,11 +5,6 @@ import type { System } from './system.ts'
 
 type Network = Pick<kit.WorldView<System>, 'faults' | 'settings' | 'nodes'>
 
-/** Roughly how many events a node handles per fetch, including its timers and heartbeats. */
-const EVENTS_PER_FETCH = 4
-/** A delay this many times smaller than another is not worth naming. */
-const MINOR_DELAY_RATIO = 3
-
 export interface Delay {
   readonly fault: string
   readonly us: number
@@ -26,8 +21,7 @@ export function listDelays(
   fetchers: readonly kit.NodeId[],
 ): readonly Delay[] {
   const delays = view.faults.flatMap((fault) => measureDelay(view, fault, leader, fetchers) ?? [])
-  const minUs = Math.max(2 * view.settings.latencyMaxUs, ...delays.map(({ us }) => us / MINOR_DELAY_RATIO))
-  return delays.filter(({ us }) => us > minUs)
+  return kit.dropMinorDelays(delays, ({ us }) => us).filter(({ us }) => us > 2 * view.settings.latencyMaxUs)
 }
 
 export function describeDelays(delays: readonly Delay[], tense: 'present' | 'past'): string {
@@ -54,8 +48,7 @@ function measureDelay(
   }
   if (!('node' in command) || ![leader, ...fetchers].includes(command.node)) return null
   const { node } = command
-  if (command.kind === 'slow')
-    return { ...describe(node, 'slow'), node, us: EVENTS_PER_FETCH * command.serviceUs }
+  if (command.kind === 'slow') return { ...describe(node, 'slow'), node, us: kit.estimateDelayUs(command)! }
   if (command.kind !== 'slowDisk' || kit.nodeNamed(view, node).process !== 'broker') return null
   return {
     fault: id,

@@ -89,7 +89,9 @@ export const account: AccountWords<LeasesSystem> = {
       // A renewal that was already on its way owes nothing to the fault.
       const sentUs = view.nowUs - (meanLatencyUs(view, worker, node) || view.settings.latencyMaxUs)
       if (canTalk(faultsDuring(view, sentUs), worker, storage)) return null
+      const fault = view.faults.find((each) => !canTalk({ faults: [each] }, worker, storage))?.id
       return {
+        ...(fault && { fault }),
         text: `${worker} renewed its lease although it could get no reply from the storage, so the lock stayed taken`,
       }
     },

@@ -92,12 +92,7 @@ function lossOf(
   const crash = truncations.find(({ row, length }) => row > lost.row && length < lost.position)
   const cause = crash ?? overwrite ?? acknowledged
   const { row, atUs } = cause.row > acknowledged.row ? cause : acknowledged
-  return {
-    row,
-    atUs,
-
-    explanation: crash ? UNREPLICATED : overwrite ? UNFENCED : null,
-  }
+  return { row, atUs, explanation: crash ? UNREPLICATED : overwrite ? UNFENCED : null }
 }
 
 /**

@@ -1,12 +1,13 @@
 // Names the fault that kept one node's messages from another, or that delayed them.
 
 import {
+  dropMinorDelays,
+  estimateDelayUs,
   haltedStatusOf,
   hasLinkFault,
   isCut,
   isLossy,
   joinWithAnd,
-  meanLatencyUs,
   type NodeId,
 } from '../../src/kit/index.ts'
 import type { WorldView } from './system.ts'
@@ -14,11 +15,8 @@ import type { WorldView } from './system.ts'
 type Faults = Pick<WorldView, 'faults'>
 type Fault = Faults['faults'][number]
 
-/** Rough costs that make faults of different kinds comparable. */
-const EVENTS_PER_EXCHANGE = 4
+/** The rough cost of a resend, which makes loss comparable with a slowdown. */
 const LOST_MESSAGE_US = 1_000_000
-/** A delay this many times smaller than another is not worth naming. */
-const MINOR_DELAY_RATIO = 3
 
 /** Returns a clause in the past tense, or null if no fault blocked the messages. */
 export function describeBlock(then: Faults, from: NodeId, to: NodeId): string | null {
@@ -34,20 +32,19 @@ export function describeBlock(then: Faults, from: NodeId, to: NodeId): string | 
   return null
 }
 
-/** Null if the fault does not delay these messages. */
-function estimateDelayUs(fault: Fault, from: NodeId, to: NodeId): number | null {
+function delaysMessages(fault: Fault, from: NodeId, to: NodeId): boolean {
   const [{ command }, only] = [fault, { faults: [fault], settings: {} }]
-  if ('node' in command && command.node !== from && command.node !== to) return null
-  if (command.kind === 'slow') return EVENTS_PER_EXCHANGE * command.serviceUs
-  if (command.kind === 'slowDisk') return command.syncUs
-  if (command.kind === 'loss' && isLossy(only, from, to)) return command.probability * LOST_MESSAGE_US
-  return hasLinkFault(only, 'latency', from, to) ? 2 * meanLatencyUs(only, from, to) : null
+  if (command.kind === 'slow' || command.kind === 'slowDisk') return [from, to].includes(command.node)
+  return isLossy(only, from, to) || hasLinkFault(only, 'latency', from, to)
 }
 
 /** The faults that delay messages from one node to another, without those that a larger delay dwarfs. */
 export function findMajorDelays({ faults }: Faults, from: NodeId, to: NodeId): readonly Fault[] {
-  const delaysUs = faults.map((fault) => estimateDelayUs(fault, from, to) ?? -1)
-  return faults.filter((_, i) => MINOR_DELAY_RATIO * delaysUs[i]! >= Math.max(0, ...delaysUs))
+  return dropMinorDelays(
+    faults.filter((fault) => delaysMessages(fault, from, to)),
+    ({ command }) =>
+      command.kind === 'loss' ? command.probability * LOST_MESSAGE_US : estimateDelayUs(command),
+  )
 }
 
 /** Returns a clause in the given tense, or null if no fault delayed the messages. */

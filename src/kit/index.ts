@@ -67,6 +67,7 @@ export {
   recordHeartbeat,
   skipInitialDelay,
 } from './consumers/group.ts'
+export { dropMinorDelays, estimateDelayUs, slowFsyncUs, slowServiceUs } from './explain/delays.ts'
 export {
   explainSilence,
   explainTransit,

@@ -1,24 +1,10 @@
 // Names the faults that slow the exchange between two nodes, for "Why not?" and "What happened".
 
-import { meanRoundTripUs } from '../../../src/kit/explain/delivery.ts'
-import { hasLinkBetween, type NodeId } from '../../../src/kit/index.ts'
+import { dropMinorDelays, estimateDelayUs, hasLinkBetween, type NodeId } from '../../../src/kit/index.ts'
 import type { WorldView } from '../system.ts'
 
 type Faults = Pick<WorldView, 'faults'>
 type Command = Faults['faults'][number]['command']
-
-/** A fault that adds less than this share of the largest delay does not explain a wait. */
-const MIN_SHARE = 0.2
-/** A slow node also queues the message behind others. */
-const QUEUED_EVENTS = 3
-
-function estimateDelayUs(command: Command, a: NodeId, b: NodeId): number {
-  if (command.kind === 'slow') return command.serviceUs * QUEUED_EVENTS
-  if (command.kind === 'slowDisk') return command.syncUs
-  return command.kind === 'reorder'
-    ? command.extraUs * command.probability
-    : meanRoundTripUs({ faults: [{ command }] }, a, b)
-}
 
 /** The faults on two nodes and their link, except delays that another one dwarfs. */
 export function findPathFaults({ faults }: Faults, a: NodeId, b: NodeId): readonly Command[] {
@@ -27,8 +13,7 @@ export function findPathFaults({ faults }: Faults, a: NodeId, b: NodeId): readon
     .filter((each) =>
       'links' in each ? hasLinkBetween(each.links, a, b) : 'node' in each && [a, b].includes(each.node),
     )
-  const delays = commands.map((each) => estimateDelayUs(each, a, b))
-  return commands.filter((_, i) => delays[i] === 0 || delays[i]! >= MIN_SHARE * Math.max(...delays))
+  return dropMinorDelays(commands, estimateDelayUs)
 }
 
 /** Lists what slows an event's way from the writer to a read model, as clauses about that read model. */

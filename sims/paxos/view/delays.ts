@@ -16,21 +16,15 @@ export interface Delay {
 }
 
 /** The time that a slow node needs for the messages that are addressed to it. */
-export function queueUs({ faults, inFlight }: View, node: kit.NodeId): number {
-  const fault = faults.findLast((each) => kit.isSlow({ faults: [each] }, node))?.command
-  return fault?.kind === 'slow' ? fault.serviceUs * (1 + inFlight.filter(({ to }) => to === node).length) : 0
-}
-
-export function fsyncUs(view: View, node: kit.NodeId): number {
-  const fault = view.faults.findLast((each) => kit.hasFault({ faults: [each] }, 'slowDisk', node))?.command
-  return fault?.kind === 'slowDisk' && !kit.hasFault(view, 'lyingDisk', node) ? fault.syncUs : 0
+export function queueUs(view: View, node: kit.NodeId): number {
+  return kit.slowServiceUs(view, node) * (1 + view.inFlight.filter(({ to }) => to === node).length)
 }
 
 function findLongestDelay(view: View, proposer: kit.NodeId, node: kit.NodeId): Delay {
   const delays: Delay[] = [
     { node, cause: 'link', us: kit.meanRoundTripUs(view, proposer, node) },
     { node, cause: 'reply', us: queueUs(view, node) },
-    { node, cause: 'fsync', us: view.broken.skipsFsync ? 0 : fsyncUs(view, node) },
+    { node, cause: 'fsync', us: view.broken.skipsFsync ? 0 : kit.slowFsyncUs(view, node) },
   ]
   return delays.sort((a, b) => b.us - a.us)[0]!
 }

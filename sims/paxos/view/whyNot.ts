@@ -3,7 +3,7 @@
 import * as kit from '../../../src/kit/index.ts'
 import { quorumSize } from '../protocol/proposer.ts'
 import { ALL_KEYS, type Message, type PictureView } from '../system.ts'
-import { type Delay, fsyncUs, listQuorumDelays, queueUs } from './delays.ts'
+import { type Delay, listQuorumDelays, queueUs } from './delays.ts'
 
 const progress = (text: string): kit.Fact => ({ text, holds: true })
 const obstacle = (text: string): kit.Fact => ({ text, holds: false })
@@ -76,7 +76,7 @@ function quorumLatencyUs(view: PictureView, proposer: kit.NodeId): number {
 }
 
 function pendingFsyncUs(view: PictureView, proposer: kit.NodeId): number {
-  return kit.nodeNamed(view, proposer, 'proposer').unsyncedWrites > 0 ? fsyncUs(view, proposer) : 0
+  return kit.nodeNamed(view, proposer, 'proposer').unsyncedWrites > 0 ? kit.slowFsyncUs(view, proposer) : 0
 }
 
 function explainProposer(view: PictureView, id: kit.NodeId, client: kit.NodeId, key: string): kit.Fact {

@@ -3,6 +3,7 @@
 import {
   type AccountView,
   canTalk,
+  estimateDelayUs,
   faultsDuring,
   haltedStatusOf,
   hasFault,
@@ -20,7 +21,6 @@ import {
   slownessText,
   unavailabilityReason,
 } from '../../../src/kit/index.ts'
-import { estimateDelayUs } from '../delays.ts'
 import { reflectsVersion } from '../observer/visibility.ts'
 import { REFUSED } from '../protocol/client.ts'
 import { LEVELS } from '../protocol/messages.ts'
@@ -100,7 +100,8 @@ function explainFailure(operation: Operation, view: View): string | null {
     broken,
     faults: faultsDuring(view, invokedUs, us).faults.filter(
       (fault) =>
-        estimateDelayUs(fault) > SLIGHT_SHARE * Math.min(settings.giveUpAfterUs, settings.clientTimeoutUs),
+        (estimateDelayUs(fault.command) ?? Number.POSITIVE_INFINITY) >
+        SLIGHT_SHARE * Math.min(settings.giveUpAfterUs, settings.clientTimeoutUs),
     ),
   })
   const early = until(invokedUs + NORMAL_REQUEST_US)

@@ -8,20 +8,12 @@ import { latestConfiguration, serversIn } from '../view/members.ts'
 type View = kit.AccountView<RaftSystem>
 type Past = Pick<View, 'faults'>
 
-function fsyncUs({ faults }: Past, id: kit.NodeId): number {
-  const own = faults.flatMap(({ command }) => ('node' in command && command.node === id ? command : []))
-  if (own.some(({ kind }) => kind === 'lyingDisk')) return 0
-  return own.findLast((command) => command.kind === 'slowDisk')?.syncUs ?? 0
-}
-
-function serviceUs({ faults }: Past, id: kit.NodeId): number {
-  const fault = faults.findLast((each) => kit.isSlow({ faults: [each] }, id))?.command
-  return fault?.kind === 'slow' ? fault.serviceUs : 0
-}
-
 /** True if a slow node falls behind. In each heartbeat interval, the leader handles a reply from every follower. */
 function isOverloaded(view: View, past: Past, id: kit.NodeId, leader: kit.NodeId): boolean {
-  return serviceUs(past, id) * (id === leader ? serversIn(view.nodes).length : 2) >= view.settings.heartbeatUs
+  return (
+    kit.slowServiceUs(past, id) * (id === leader ? serversIn(view.nodes).length : 2) >=
+    view.settings.heartbeatUs
+  )
 }
 
 /** How long the fastest quorum that `hub` reaches takes to reply. Infinite if it reaches none. */
@@ -35,13 +27,13 @@ function quorumUs(view: View, past: Past, hub: kit.NodeId, delayOf: (id: kit.Nod
 
 /** Describes the slow disks, links or nodes that keep every quorum from answering `hub` within `limitUs`, as a clause. */
 export function describeSlowQuorum(view: View, past: Past, hub: kit.NodeId, limitUs: number): string | null {
-  const diskUs = quorumUs(view, past, hub, (id) => fsyncUs(past, id))
+  const diskUs = quorumUs(view, past, hub, (id) => kit.slowFsyncUs(past, id))
   if (diskUs === Infinity) return null
   const linkUs = quorumUs(view, past, hub, (id) => kit.meanRoundTripUs(past, hub, id))
   if (diskUs >= Math.max(limitUs, linkUs) && !view.broken?.answersBeforeSync) {
     const slow = serversIn(view.nodes)
       .map(({ id }) => id)
-      .filter((id) => kit.canTalk(past, hub, id) && fsyncUs(past, id) >= diskUs)
+      .filter((id) => kit.canTalk(past, hub, id) && kit.slowFsyncUs(past, id) >= diskUs)
     return `every majority needed ${slow.join(' or ')}, whose slow disk held up replies for ${kit.milliseconds(diskUs)} ms per fsync`
   }
   return linkUs < limitUs
@@ -53,8 +45,8 @@ export function describeSlowQuorum(view: View, past: Past, hub: kit.NodeId, limi
 function describeMixedQuorum(view: View, past: Past, hub: kit.NodeId, limitUs: number): string | null {
   const causeOf = (id: kit.NodeId): string | null => {
     if (kit.meanRoundTripUs(past, hub, id) >= limitUs) return 'had a slow link'
-    if (fsyncUs(past, id) >= limitUs && !view.broken?.answersBeforeSync) return 'had a slow disk'
-    return serviceUs(past, id) >= limitUs ? 'was slow' : null
+    if (kit.slowFsyncUs(past, id) >= limitUs && !view.broken?.answersBeforeSync) return 'had a slow disk'
+    return kit.slowServiceUs(past, id) >= limitUs ? 'was slow' : null
   }
   if (quorumUs(view, past, hub, (id) => Number(causeOf(id) !== null)) === 0) return null
   const slow = latestConfiguration(serversIn(view.nodes)).voters.filter(
@@ -66,7 +58,7 @@ function describeMixedQuorum(view: View, past: Past, hub: kit.NodeId, limitUs: n
 /** Describes a server's disk if one fsync outlasts the election timeout, whichever others are running. */
 export function describeOwnDisk(server: kit.NodeId, view: View, messages = 'heartbeats'): string | null {
   const { electionMinUs } = view.settings
-  const diskUs = fsyncUs(kit.faultsDuring(view, view.nowUs - electionMinUs), server)
+  const diskUs = kit.slowFsyncUs(kit.faultsDuring(view, view.nowUs - electionMinUs), server)
   const isConnected =
     quorumUs(view, kit.faultsDuring(view, view.nowUs - electionMinUs, view.nowUs), server, () => 0) === 0
   return diskUs >= electionMinUs && isConnected && !view.broken?.answersBeforeSync
@@ -81,7 +73,7 @@ export function explainLateRequests(
 ): Pick<kit.Condition, 'mechanism'> {
   const { electionMinUs } = view.settings
   const slow = candidates.find(
-    (id) => fsyncUs(kit.faultsDuring(view, view.nowUs - electionMinUs / 2), id) >= electionMinUs / 2,
+    (id) => kit.slowFsyncUs(kit.faultsDuring(view, view.nowUs - electionMinUs / 2), id) >= electionMinUs / 2,
   )
   return slow === undefined || view.broken?.answersBeforeSync
     ? {}
@@ -102,7 +94,8 @@ function describeSlowLeader(
   if (!isLeader || !fault || other || Math.max(fault.sinceUs, view.truth.reignUs) > invokedUs) return null
   if (isOverloaded(view, past, leader, leader))
     return `the leader, ${leader}, was slow, so requests and acknowledgements waited in its queue`
-  const isOnlyDisk = past.faults.length === 1 && fsyncUs(past, leader) > 0 && !view.broken?.answersBeforeSync
+  const isOnlyDisk =
+    past.faults.length === 1 && kit.slowFsyncUs(past, leader) > 0 && !view.broken?.answersBeforeSync
   return f === 'read' && isOnlyDisk
     ? `the leader, ${leader}, had a slow disk, and its messages waited behind the fsync of a write`
     : null
@@ -183,7 +176,8 @@ export function explainMissedHeartbeats(node: kit.NodeId, view: View): string | 
     settings.heartbeatUs >= settings.electionMinUs &&
       `${id} sent a heartbeat only every ${kit.milliseconds(settings.heartbeatUs)} ms`,
     isOverloaded(view, past, id, id) && `${id} was slow and sent its heartbeats late`,
-    fsyncUs(past, id) >= settings.electionMinUs / 2 && `${id}’s heartbeats waited behind its slow fsync`,
+    kit.slowFsyncUs(past, id) >= settings.electionMinUs / 2 &&
+      `${id}’s heartbeats waited behind its slow fsync`,
     isOverloaded(view, past, node, id) && `it was too slow to process ${id}’s heartbeats`,
     kit.isLossy(past, node, id) && `the network was dropping ${id}’s heartbeats`,
     kit.meanRoundTripUs(past, node, id) >= settings.electionMinUs &&
@@ -208,7 +202,7 @@ export function explainTolerance({ command, sinceUs }: Past['faults'][number], v
   const leader = truth.leaders[`t${truth.ledTerm}`]
   if (leader === undefined || truth.reignUs > sinceUs) return null
   const isSlowed = (past: Past, id: kit.NodeId): boolean =>
-    kit.isSlow(past, id) || fsyncUs(past, id) + kit.meanRoundTripUs(past, leader, id) > 0
+    kit.isSlow(past, id) || kit.slowFsyncUs(past, id) + kit.meanRoundTripUs(past, leader, id) > 0
   const own = { faults: view.faults.filter((each) => each.command === command) }
   const slowed = latestConfiguration(serversIn(view.nodes)).voters.filter((id) => isSlowed(own, id))
   const all = kit.faultsDuring(view, sinceUs, view.nowUs)

@@ -1,7 +1,7 @@
 // Explains why a message has not been handled although both nodes are running and connected, and finds the
 // faults that act on a node or a link.
 
-import type { Distribution } from '../../engine/distribution.ts'
+import { type Distribution, sample } from '../../engine/distribution.ts'
 import type { ActiveFault, CommandKind, Links } from '../../engine/intervention.ts'
 import type { WorldView } from '../../engine/observer.ts'
 import type { Message, NodeId } from '../../engine/process.ts'
@@ -15,7 +15,9 @@ interface Disks {
   readonly nodes: readonly { readonly id: NodeId; readonly unsyncedWrites: number }[]
 }
 
-type Faults = Pick<Network, 'faults'>
+const MEAN_QUANTILES = 100
+
+export type Faults = Pick<Network, 'faults'>
 
 export function hasFault({ faults }: Faults, kind: CommandKind, id: NodeId): boolean {
   return faults.some(({ command }) => command.kind === kind && 'node' in command && command.node === id)
@@ -60,11 +62,20 @@ export function findLatency({ faults }: Faults, from: NodeId, to: NodeId): Distr
     .findLast(({ links }) => hasDirectedLink(links, from, to))?.latency
 }
 
-/** The mean of the constant or uniform latency that a fault sets on the directed link. Otherwise 0. */
+/** The mean latency that a fault sets on the directed link, or 0 if there is none. */
 export function meanLatencyUs(view: Faults, from: NodeId, to: NodeId): number {
   const latency = findLatency(view, from, to)
-  if (latency?.kind === 'uniform') return (latency.minUs + latency.maxUs) / 2
-  return latency?.kind === 'constant' ? latency.us : 0
+  return latency === undefined ? 0 : meanUs(latency)
+}
+
+/** Averaging quantiles keeps the result finite for a heavy tail. */
+export function meanUs(latency: Distribution): number {
+  if (latency.kind === 'constant') return latency.us
+  if (latency.kind === 'uniform') return (latency.minUs + latency.maxUs) / 2
+  if (latency.kind === 'exponential') return latency.meanUs
+  let sumUs = 0
+  for (let i = 0; i < MEAN_QUANTILES; i++) sumUs += sample(latency, (i + 0.5) / MEAN_QUANTILES)
+  return sumUs / MEAN_QUANTILES
 }
 
 /** The mean round-trip time that latency faults set, or 0 if there are none. */

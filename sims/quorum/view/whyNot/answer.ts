@@ -4,6 +4,7 @@
 
 import {
   describeCut,
+  estimateDelayUs,
   explainSilence,
   type Fact,
   haltText,
@@ -22,7 +23,6 @@ import {
   timeUntilTimerText,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
-import { estimateDelayUs } from '../../delays.ts'
 import type { ClientMemory } from '../../protocol/client.ts'
 import type { QuorumMessage, ReadReply } from '../../protocol/messages.ts'
 import { quorumSizesOf, type Request } from '../../protocol/state.ts'
@@ -160,8 +160,8 @@ function describeObstacle({ view }: Scene, id: string, request: Request, missing
 
 function describeLongestDelay({ faults, settings }: Scene['view'], from: string, to: string): string | null {
   const reasons = faults
-    .filter((fault) => estimateDelayUs(fault) > settings.latencyMaxUs)
-    .sort((a, b) => estimateDelayUs(b) - estimateDelayUs(a))
+    .filter((fault) => (estimateDelayUs(fault.command) ?? 0) > settings.latencyMaxUs)
+    .sort((a, b) => estimateDelayUs(b.command)! - estimateDelayUs(a.command)!)
     .flatMap((fault) => {
       const alone = { faults: [fault], settings }
       return (

@@ -213,7 +213,11 @@ export class AccountBuilder {
             (fate.isAnswered ? recoveries.get(each.id)!.length > 0 : fate.line.row > fate.endRow)) ||
             fate.endRow < (this.blame.log.occurrences.get(each.id)?.row ?? -1)) &&
           (fate.isAnswered ? each.atUs < fate.line.atUs : each.atUs <= fate.line.atUs)
-        return { ...fate, owner: (!fate.hadNoEffect && this.actions.findLast(isBetween)) || cause }
+        const decider = this.actions.find(
+          (each) =>
+            each.untilUs > each.atUs && this.blame.log.occurrences.get(each.id)?.row === fate.line.row,
+        )
+        return { ...fate, owner: decider || (!fate.hadNoEffect && this.actions.findLast(isBetween)) || cause }
       }),
     )
     return (action) => {

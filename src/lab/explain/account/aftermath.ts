@@ -53,9 +53,12 @@ export function describeLingering(
   const isLater = (harm: Finding) => harm.row > row && requestHarmOf(harm) !== null
   const describe = ({ do: command }: Intervention, hasLaterHarm: boolean) => {
     if (command.kind !== 'slow') return (hasLaterHarm && LINGERING[command.kind]) || []
-    const untilUs = busyUntilUs[blame.spec.nodes.findIndex(({ id }) => id === command.node)]!
+    const index = blame.spec.nodes.findIndex(({ id }) => id === command.node)
+    const untilUs = busyUntilUs[index]!
+    const bypass =
+      blame.spec.nodes[index]!.process.serviceUs === undefined ? '. New ones did not wait for them' : ''
     return untilUs > atUs + (hasLaterHarm ? 0 : SECOND_US)
-      ? `The messages and timers that were already queued at ${command.node} still ran at the slow speed, which takes until ${milliseconds(untilUs)} ms`
+      ? `The messages and timers that were already queued at ${command.node} still ran at the slow speed, which takes until ${milliseconds(untilUs)} ms${bypass}`
       : []
   }
   const texts = actions

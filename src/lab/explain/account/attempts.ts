@@ -18,6 +18,8 @@ export interface Attempt {
   readonly row: number
   readonly sentUs: number
   deliveredRow?: number
+  /** When the reply left the server. */
+  answeredRow?: number
   replyRow?: number
   /** The server that the reply told the client to try. */
   redirect?: string | null
@@ -87,6 +89,11 @@ export class Attempts {
     if (this.all.length < MAX_ATTEMPTS) this.all.push({ message: id, server: to, row, sentUs })
   }
 
+  answer(flight: Flight, row: number): void {
+    const attempt = this.find(flight)
+    if (attempt !== undefined) attempt.answeredRow ??= row
+  }
+
   deliver(flight: Flight, row: number, redirect: string | null = null): void {
     const attempt = this.find(flight)
     if (attempt?.message === flight.id) attempt.deliveredRow = row
@@ -141,11 +148,11 @@ export class Attempts {
     )
   }
 
-  /** Marks the current attempts whose server is paused, or has crashed since it received them. */
+  /** Marks the current attempts whose server is paused, or has crashed since it received them, and has not replied. */
   checkServers({ faults, row }: World): void {
     for (const attempt of this.latestAt(row))
       for (const { id: fault, command } of faults) {
-        if (!('node' in command) || command.node !== attempt.server) continue
+        if (!('node' in command) || command.node !== attempt.server || attempt.answeredRow) continue
         const label = attempt.deliveredRow === undefined ? 'paused' : 'paused after it got the request'
         if (command.kind === 'pause') attempt.obstacle ??= { row, label, fault, isDelay: true }
         if (command.kind === 'crash' && attempt.deliveredRow !== undefined)
@@ -190,7 +197,9 @@ export class Attempts {
   dropAfter(row: number): void {
     this.all = this.all.filter((each) => each.row <= row)
     this.relays = this.relays.filter((each) => each.row <= row)
-    for (const attempt of this.all) if ((attempt.replyRow ?? row) > row) delete attempt.replyRow
+    for (const attempt of this.all)
+      for (const key of ['answeredRow', 'replyRow'] as const)
+        if ((attempt[key] ?? row) > row) delete attempt[key]
     for (const each of [...this.all, ...this.relays]) {
       if ((each.deliveredRow ?? row) > row) delete each.deliveredRow
       if ((each.obstacle?.row ?? row) > row) delete each.obstacle

@@ -2,11 +2,11 @@
 // noise. This module checks a whole line against reruns that omit exactly the named actions.
 
 import { type Action, isRepair } from './actions.ts'
-import { type Finding, type FindingLog, requestHarmOf, sumCounts } from './findings.ts'
+import { type Finding, type FindingLog, isViolation, requestHarmOf, sumCounts } from './findings.ts'
 import { isWithinExpected, type Oracle } from './oracle.ts'
 import { secondBefore } from './replay.ts'
 import { isUnhindered, SLACK_US } from './requestCause.ts'
-import { detailOf } from './reruns.ts'
+import { detailOf, type Edit } from './reruns.ts'
 
 /** With more faults than this around a harm, only the blamed action is named, because each subset costs a rerun. */
 export const MAX_CANDIDATES = 4
@@ -65,7 +65,11 @@ export function findFaultSet(
     others.some(
       ({ atUs, untilUs }) => each.wait && atUs <= each.seenUs && each.wait.request.invokedUs <= untilUs,
     )
-  if (count(others, 0) > 0 || (!findings.every(metFault) && happensByChance(run, others, findings))) return []
+  const isChance = () =>
+    !findings.every(metFault) &&
+    happensByChance(run, others, findings) &&
+    !isReproducible(run, others, findings, untilUs)
+  if (count(others, 0) > 0 || isChance()) return []
   return minimize(others, (kept) => count(kept, 0) === 0)
 }
 
@@ -132,6 +136,20 @@ export function happensByChance(
   return (
     oracle.rareSalts.length > 0 && (occursWith({}) || oracle.rareSalts.some((salt) => occursWith({ salt })))
   )
+}
+
+/** A guarantee that would have been violated later anyway is still violated by a fault that does so with every seed. */
+function isReproducible(
+  { oracle }: Evidence,
+  faults: readonly Action[],
+  findings: readonly Finding[],
+  untilUs: number,
+): boolean {
+  const [saltedAt] = faults
+  if (saltedAt === undefined || !isViolation(findings[0]!)) return false
+  const occurs = (edit: Edit) =>
+    countLike(oracle.reruns.runEdited(edit, 'events', untilUs), findings, 0, untilUs) > 0
+  return oracle.rareSalts.every((salt) => occurs({ saltedAt, salt }) && !occurs({ removed: faults, salt }))
 }
 
 /** Adds other faults to `blamed` until their removal prevents the harm, and then drops those that make no difference. */

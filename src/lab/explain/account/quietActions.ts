@@ -66,7 +66,9 @@ export function describeRestarts(
     !action.interventions.every(({ do: each }) => each.kind === 'heal' && !each.fault)
   )
     return []
-  const told = lines.filter(({ atUs }) => atUs === action.atUs).flatMap(({ text }) => text.split(/[^\w-]+/))
+  const told = lines
+    .filter(({ atUs, topic }) => atUs === action.atUs && topic !== 'fate')
+    .flatMap(({ text }) => text.split(/[^\w-]+/))
   // A long list of nodes ends in "and 2 others".
   const isTold = (node: string) => told.includes(node) || told.includes('others')
   const { row, atUs } = occurrence

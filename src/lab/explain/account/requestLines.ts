@@ -4,7 +4,7 @@ import type { Order } from '../../../kit/engineTypes.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
 import type { Action } from './actions.ts'
 import type { Blame } from './blame.ts'
-import type { FindingLog, Occurrence, OrderedOperation } from './findings.ts'
+import { type FindingLog, isViolation, type Occurrence, type OrderedOperation } from './findings.ts'
 import { STILL_PENDING } from './mechanism.ts'
 import type { Consequence } from './picture.ts'
 import { describeRetried } from './replyText.ts'
@@ -147,7 +147,9 @@ function mergeRetries(order: Order, { operation, lines }: OrderedOperation): rea
 /** Explains a wrong reply with the mechanism of the anomaly that was found at the same event. */
 function addAnomaly(log: FindingLog, line: Consequence): Consequence {
   if (line.topic !== 'reply' || line.tone !== 'harm' || line.mechanism !== undefined) return line
-  const mechanism = log.listAnomaliesAt(line).find((each) => each.mechanism)?.mechanism
+  const explained = log.listAnomaliesAt(line).filter((each) => each.mechanism)
+  // A violation may be explained only in general terms.
+  const mechanism = (explained.find((each) => !isViolation(each)) ?? explained[0])?.mechanism
   return mechanism === undefined ? line : { ...line, mechanism }
 }
 

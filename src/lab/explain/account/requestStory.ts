@@ -196,8 +196,11 @@ function formatStory(
   const isTold = ({ server, obstacle }: Attempt) =>
     delays.some(
       ({ text, faults }) =>
-        [client, server].every((id) => text.includes(id)) &&
-        faults.some(({ id, command }) => id === obstacle!.fault && isCited(command, text)),
+        text.includes(server) &&
+        faults.some(
+          ({ id, command }) =>
+            id === obstacle!.fault && isCited(command, text) && ('node' in command || text.includes(client)),
+        ),
     )
   if (blocked.length === 0 || (isRetry && blocked.every(isTold))) return reasons
   const futile = wait.attempts.findFutileRedirect(blocked)

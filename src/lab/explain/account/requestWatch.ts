@@ -115,6 +115,7 @@ export class RequestWatch implements MessageListener {
     const { world, log } = this
     for (const flight of flights) this.attemptsOf(flight, flight.from)?.send(flight, world)
     const relayed = flights.filter(({ from }) => !log.clients.has(from))
+    for (const flight of relayed) this.attemptsOf(flight, flight.to)?.answer(flight, world.row)
     for (const { operation } of this.pending) log.waits.get(operation.id)?.attempts.relay(relayed, world.row)
   }
 

@@ -4,6 +4,7 @@ import type { World } from '../../../engine/world.ts'
 import { faultsDuring } from '../../../kit/account/faultHistory.ts'
 import { haltedStatusOf } from '../../../kit/account/reachability.ts'
 import {
+  findLatency,
   hasFault,
   hasLatencyBetween,
   hasLinkFault,
@@ -42,10 +43,14 @@ function withSlowAttempt(delay: Delay, { attempts }: Wait, world: World): Delay 
 }
 
 /** A system sees only the present, and so not that a node which it names was halted earlier in the same attempt. */
-function describeEndedHalt({ text }: Delay, { attempts }: Wait, world: World): string | undefined {
+function describeEndedHalt({ text }: Delay, { attempts, request }: Wait, world: World): string | undefined {
   const [attempt] = attempts.latestAt(world.row)
   const then = faultsDuring(world, attempt?.sentUs ?? world.nowUs)
-  const node = text.split(/[^\w-]+/).find((id) => haltedStatusOf(then, id) && !haltedStatusOf(world, id))
+  const isOtherClient = (id: string) =>
+    id !== request.client && world.history.some(({ client }) => client === id)
+  const node = text
+    .split(/[^\w-]+/)
+    .find((id) => haltedStatusOf(then, id) && !haltedStatusOf(world, id) && !isOtherClient(id))
   return node && `${node} had been ${haltedStatusOf(then, node)} when the request was last sent`
 }
 
@@ -60,9 +65,17 @@ function listAwaited(
   const isAwaited = ({ id, from, to }: Flight) =>
     (isNamed(from) && isNamed(to)) ||
     (attempts.includes(id) && [from, to].some((end) => end === client || isNamed(end)))
-  return world
-    .inFlight()
-    .filter(isAwaited)
+  // While the request or its reply is in flight, no message between servers holds it up.
+  const isOwn = ({ id, from, to }: Flight) =>
+    attempts
+      .latestAt(world.row)
+      .some(
+        ({ message, server, answeredRow }) =>
+          id === message || (answeredRow && from === server && to === client),
+      )
+  const flights = world.inFlight()
+  return flights
+    .filter(flights.some(isOwn) ? isOwn : isAwaited)
     .sort((a, b) => b.arrivesUs - b.sentUs - (a.arrivesUs - a.sentUs))
 }
 
@@ -85,7 +98,8 @@ function withClientLinkFault(delay: Delay, { attempts, request: { client } }: Wa
   const roundTripUs =
     meanLatencyUs(faultsDuring(world, sentUs), client, server) + meanLatencyUs(world, server, client)
   const timeoutUs = clientTimeoutUs(world.settings)
-  const text = `a round trip over the slow link to ${server} took ${milliseconds(roundTripUs)} ms, ${roundTripUs > timeoutUs ? 'more than' : 'which used up'} the ${milliseconds(timeoutUs)} ms client timeout`
+  const isConstant = (findLatency(world, server, client)?.kind ?? 'constant') === 'constant'
+  const text = `${isConstant ? 'a' : 'an average'} round trip over the slow link to ${server} took ${milliseconds(roundTripUs)} ms, ${roundTripUs > timeoutUs ? 'more than' : 'which used up'} the ${milliseconds(timeoutUs)} ms client timeout`
   if (roundTripUs >= timeoutUs) return { ...delay, text }
   const fault = !mentionsFault(delay) && describeTransitFault(delay, attempt, client, world)
   return fault ? { ...delay, text: `${delay.text}, and ${fault}` } : delay

@@ -90,9 +90,9 @@ describe('each system', () => {
     )
     expect(await told(play(session, '8000 restart k1; 12000'))).toMatchInlineSnapshot(`
       [
-        "You placed an order → c1 had no result within the client timeout → Transaction c1.1@2 committed (request c1.1, run after a coordinator restart)",
+        "You placed an order → c1 had no result within the client timeout → Transaction c1.1@2 committed (request c1.1; “@2” is the coordinator’s epoch, which each restart increments)",
         "You crashed the coordinator, k1 → stock, card and courier held their locks and waited for k1’s decision → 1 request waited past the client timeout",
-        "You restarted the coordinator, k1 → k1 had no record of transaction c1.1, so it presumed abort → card, stock and courier learned that c1.1 had aborted and released the locks → k1 received request c1.1 again and ran it as a new transaction, c1.1@2 → Outcome of c1’s pending order: transaction c1.1@2 committed (request c1.1, run after a coordinator restart) → Requests succeeded again",
+        "You restarted the coordinator, k1 → k1 had no record of transaction c1.1, so it presumed abort → card, stock and courier learned that c1.1 had aborted and released the locks → k1 received request c1.1 again and ran it as a new transaction, c1.1@2 → Outcome of c1’s pending order: transaction c1.1@2 committed (request c1.1; “@2” is the coordinator’s epoch, which each restart increments) → Requests succeeded again",
       ]
     `)
   })
