@@ -9,16 +9,15 @@ import {
   haltedStatusOf,
   hasFault,
   hasLatencyBetween,
-  isLossy,
-  isSlow,
   listNodes,
   meanRoundTripUs,
   milliseconds,
   type NodeId,
   pluralize,
 } from '../../../src/kit/index.ts'
-import { listOutOfSync, listShards, managerOf } from '../database/status.ts'
-import { findNode, isDegraded, type View } from './waits.ts'
+import { listOutOfSync, listShards, managerOf, memberSetTitle } from '../database/status.ts'
+import { SLOW_ROUND_TRIP_US } from './network.ts'
+import { explainOutage, findNode, isDegraded, nameLeaseObstacle, type View } from './waits.ts'
 
 interface Fence {
   readonly why: string
@@ -33,7 +32,6 @@ interface Promotion {
   readonly members: string
 }
 
-const MIN_REPORTED_ROUND_TRIP_US = 100_000
 /** A healthy replica has rejoined this long after a repair. */
 const REJOIN_US = 2_000_000
 /** A failover would have begun this long after a fault. */
@@ -81,8 +79,8 @@ export function describePromotion(
   const mechanism = [
     reports[previous]?.epoch !== epoch && `${manager} got no answer from the old primary, ${previous}.`,
     `No candidate that answered had a more recent log than ${primary}.`,
-    members !== primary && `The replica set was now ${listNodes(members.split(' '))}.`,
-    removed.length > 0 && `The new replica set also left out ${listNodes(removed)}.`,
+    members !== primary && `The ${memberSetTitle(plan)} was now ${listNodes(members.split(' '))}.`,
+    removed.length > 0 && `The new ${memberSetTitle(plan)} also left out ${listNodes(removed)}.`,
   ]
   return {
     text: `${primary} was promoted${isAlone ? ' with no replica left, so sync writes needed only one copy' : ''}`,
@@ -141,7 +139,7 @@ export function findExcludedReplicas(view: View): readonly Condition[] {
 export function describeLeaseExpiry(node: NodeId, view: View): AccountEvent {
   const manager = boxPlan(findNode(view, node)).shard!.manager!
   const roundTripUs = meanRoundTripUs(view, node, manager)
-  const isLate = roundTripUs >= MIN_REPORTED_ROUND_TRIP_US && canTalk(view, node, manager)
+  const isLate = roundTripUs >= SLOW_ROUND_TRIP_US && canTalk(view, node, manager)
   return {
     topic: `leaseOut ${node}`,
     text: `${node} stopped serving as the primary, because its lease had expired`,
@@ -155,15 +153,15 @@ export function describeLeaseExpiry(node: NodeId, view: View): AccountEvent {
 
 /** Says why `previous` rejected a call that is now resent to `server`, as a clause. */
 export function explainRejection(view: View, previous: NodeId, server: NodeId, waitUs: number): string {
-  const manager = boxPlan(findNode(view, previous)).shard?.manager
-  if (!manager || previous !== server) return 'it could not serve as the leader at the time'
+  const plan = boxPlan(findNode(view, previous)).shard
+  const manager = plan?.manager
+  if (!manager || previous !== server)
+    return `it could not serve as the ${manager ? 'primary' : 'leader'} at the time`
   const then = faultsDuring(view, view.nowUs - waitUs, view.nowUs)
-  if (hasLatencyBetween(then, server, manager)) return `its lease renewals crossed a slow link to ${manager}`
-  const isUnhindered =
-    canTalk(then, server, manager) &&
-    !isSlow(then, server) &&
-    !isSlow(then, manager) &&
-    !isLossy({ ...then, settings: {} }, server, manager)
-  const fence = `${manager} briefly fences the primary whenever it changes the replica set`
-  return isUnhindered ? fence : `it had no lease, or ${manager} had fenced it`
+  if (meanRoundTripUs(then, server, manager) >= SLOW_ROUND_TRIP_US)
+    return `its lease renewals crossed a slow link to ${manager}`
+  const obstacle = nameLeaseObstacle(view, then, server, manager) ?? explainOutage(view, server, then)
+  return obstacle === null && canTalk(then, server, manager)
+    ? `${manager} briefly fences the primary whenever it changes the ${memberSetTitle(plan)}`
+    : `it had no lease, or ${manager} had fenced it`
 }

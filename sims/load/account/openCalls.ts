@@ -1,7 +1,7 @@
 // Follows a request through the calls that are still open.
 
 import { boxPlan } from '../../../src/design/plan.ts'
-import { type AccountView, meanRoundTripUs, type NodeId } from '../../../src/kit/index.ts'
+import type { AccountView, NodeId } from '../../../src/kit/index.ts'
 import { awaitedHopsOf } from '../ledger/design.ts'
 import { hopsOfAllVisits } from '../parts/hops.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
@@ -12,7 +12,6 @@ type View = AccountView<LoadSystem>
 /** A request that times out is among the oldest open calls, so the search for it stops early. */
 const MAX_SCANNED = 100
 export const MAX_HOPS = 12
-const MIN_SLOW_ROUND_TRIP_US = 100_000
 
 export interface Hop {
   readonly caller: NodeId
@@ -20,8 +19,8 @@ export interface Hop {
   readonly sentUs: number
   readonly isParked: boolean
   readonly request: number
-  /** Set if the call goes to the origin because the caller gave up on a cache. */
-  readonly isBypass?: boolean
+  /** If the call bypasses a cache, how long the caller had already held the request. */
+  readonly bypassedAfterUs?: number
 }
 
 /** The users' call has just been closed, so this finds the server that holds the request or the users' oldest call. */
@@ -49,27 +48,25 @@ export function listHops({ nodes }: View, node: NodeView, flow = NO_FLOW): reado
   for (const call of new Set(awaited.map((hop) => hop.call))) {
     const { box, first } = memory.calls[call]!
     const { to, onlyIfDown = 0 } = boxPlan(node).calls[box]!
-    const isBypass = onlyIfDown !== 0
     const servers = to.map((id) => nodes.find((each) => each.id === id)!)
     for (let at = first, count = 0; at >= 0 && count < MAX_SCANNED; count++) {
       const { server, sentUs, isParked, job, after } = memory.tries.list[at]!
-      const request = memory.jobs.list[job]!.n
-      hops.push({ caller, server: servers[server]!, sentUs, isParked, request, isBypass })
+      const { n: request, atUs } = memory.jobs.list[job]!
+      const bypassedAfterUs = onlyIfDown === 0 ? 0 : sentUs - atUs
+      hops.push({ caller, server: servers[server]!, sentUs, isParked, request, bypassedAfterUs })
       at = after
     }
   }
   return hops.sort((a, b) => a.sentUs - b.sentUs)
 }
 
-/** A suffix for a request that `server` passed on late, and that was then held up by a slow link too. May be empty. */
-export function describeSlowOnwardLink(view: View, server: NodeView, request: number, flow: number): string {
-  if (!view.faults.some(({ command }) => command.kind === 'latency')) return ''
-  for (let node = server, depth = 0; depth < MAX_HOPS; depth++) {
-    const hop = listHops(view, node, flow).find((each) => each.request === request)
+/** Lists the open calls of the request from `node` onward. */
+export function followRequest(view: View, node: NodeView, request: number, flow: number): readonly Hop[] {
+  const path: Hop[] = []
+  while (path.length < MAX_HOPS) {
+    const hop = listHops(view, path.at(-1)?.server ?? node, flow).find((each) => each.request === request)
     if (hop === undefined) break
-    if (!hop.isParked && meanRoundTripUs(view, node.id, hop.server.id) >= MIN_SLOW_ROUND_TRIP_US)
-      return `. The rest of the time ran out on the slow link between ${node.id} and ${hop.server.id}`
-    node = hop.server
+    path.push(hop)
   }
-  return ''
+  return path
 }

@@ -1,7 +1,7 @@
 // Explains why reads keep going to a replica that answers too late.
 
 import { type AccountView, canTalk, faultsDuring } from '../../../src/kit/index.ts'
-import { listOutOfSync, listShards, managerOf } from '../database/status.ts'
+import { listOutOfSync, listShards, managerOf, memberSetTitle } from '../database/status.ts'
 import type { LoadSystem } from '../system.ts'
 import type { Hop } from './openCalls.ts'
 
@@ -15,7 +15,7 @@ export function explainReadRouting(
   if (plan?.settings.reads !== 'anywhere' || !listOutOfSync(nodes, plan).includes(id)) return ''
   const primary = managerOf(nodes, plan)?.inSync?.[0]
   const others = plan.members.filter((each) => each !== id && each !== primary)
-  const routing = `. ${id} was out of the replica set, but ${caller} reads from any replica that answers its probes, however late`
+  const routing = `. ${id} was out of the ${memberSetTitle(plan)}, but ${caller} reads from any replica that answers its probes, however late`
   return others.length > 0 && others.every((each) => !canTalk(faultsDuring(view, sentUs), caller, each))
     ? `${routing}. With ${primary} as the primary, ${id} was the only read replica that ${caller} could reach`
     : routing

@@ -1,12 +1,12 @@
 // Explains why a fault harmed no request.
 
-import { boxPlan } from '../../../src/design/plan.ts'
+import { boxPlan, type ShardPlan } from '../../../src/design/plan.ts'
 import type { ActiveFault } from '../../../src/engine/intervention.ts'
-import { canTalk } from '../../../src/kit/index.ts'
+import { canTalk, type NodeId } from '../../../src/kit/index.ts'
 import { listOutOfSync, listShards } from '../database/status.ts'
 import { isKafka } from '../parts/roles.ts'
 import type { NodeView } from '../system.ts'
-import { findNode, type View } from './waits.ts'
+import { findNode, isDiskless, type View } from './waits.ts'
 
 export function explainTolerance(fault: ActiveFault, view: View): string | null {
   const { command } = fault
@@ -18,10 +18,11 @@ export function explainTolerance(fault: ActiveFault, view: View): string | null 
       ? `No request was sent to ${id}, and this fault affects only requests, not replication or heartbeats.`
       : null
   }
-  if (command.kind === 'slowDisk' || command.kind === 'lyingDisk') {
-    const { id, process } = findNode(view, command.node)
-    if (['balancer', 'service', 'cache'].includes(process)) return `${id} stores nothing on its disk.`
-  }
+  if (
+    (command.kind === 'slowDisk' || command.kind === 'lyingDisk') &&
+    isDiskless(findNode(view, command.node))
+  )
+    return `${command.node} stores nothing on its disk.`
   return command.kind === 'clock' || command.kind === 'lyingDisk' ? null : explainRemoval(fault, view)
 }
 
@@ -45,7 +46,15 @@ function explainRemoval(fault: ActiveFault, view: View): string | null {
       dropped !== leader.id &&
       canTalk(view, leader.id, plan.manager!)
     )
-      return `Writes no longer needed ${dropped} once ${plan.manager} had removed it from the replica set.`
+      return describeIndependence(view, plan, leader.id, dropped)
   }
   return null
+}
+
+function describeIndependence(view: View, plan: ShardPlan, primary: NodeId, dropped: NodeId): string {
+  const { acks } = plan.settings
+  const isAlone = listOutOfSync(view.nodes, plan).length === plan.members.length - 1
+  return acks === 'all' || (acks === 'one' && isAlone)
+    ? `Writes no longer needed ${dropped} once ${plan.manager} had removed it from the in-sync set.`
+    : `With ${primary} as the primary, writes did not need ${dropped}: a commit waits for ${acks === 'none' ? 'no' : 'only one'} replica.`
 }

@@ -7,13 +7,11 @@ import {
   faultsDuring,
   haltedStatusOf,
   hasFault,
-  hasLatencyBetween,
-  hasLinkBetween,
   hasLinkFault,
+  isLossy,
   isSlow,
   listNodes,
   meanRoundTripUs,
-  milliseconds,
   type NodeId,
 } from '../../../src/kit/index.ts'
 import {
@@ -23,6 +21,7 @@ import {
   listOutOfSync,
   listShards,
   managerOf,
+  memberSetTitle,
 } from '../database/status.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { activeJobCount } from '../parts/jobs.ts'
@@ -31,8 +30,15 @@ import { isServer } from '../parts/roles.ts'
 import { explainBroker } from '../stream/outages.ts'
 import type { LoadSystem, NodeView } from '../system.ts'
 import { BURST_US, explainMisses, explainResends, hasDiscarded, isHeld } from './arrivals.ts'
-import { describeSlowOnwardLink, findFirstHop, type Hop, listHops, MAX_HOPS } from './openCalls.ts'
-import { explainReadRouting } from './readRouting.ts'
+import {
+  DROPPED,
+  describeSlowOnwardLink,
+  explainNetwork,
+  explainSlowPath,
+  hasFaultBetween,
+  SLOW_ROUND_TRIP_US,
+} from './network.ts'
+import { findFirstHop, followRequest, type Hop, listHops, MAX_HOPS } from './openCalls.ts'
 
 export type View = AccountView<LoadSystem>
 type Faults = Pick<View, 'faults'>
@@ -40,7 +46,6 @@ type Faults = Pick<View, 'faults'>
 /** A queue is reported once it reaches this length. Shorter queues are normal in a healthy system. */
 export const LONG_QUEUE = 10
 export const OVERLOAD = 'requests arrived faster than it could serve them'
-const DROPPED = 'the network dropped a call or its reply'
 /** A queue may drain a little while its rejection travels to the user. */
 const NEARLY_FULL = 0.7
 /** A primary renews its lease within this time after its link has healed. */
@@ -72,21 +77,34 @@ export function explainTimeout(view: View, users: NodeView, request: number, wai
   const sinceUs = view.nowUs - waitUs
   const flow = flowOfFailure(users, request)
   let hop = findFirstHop(view, users, request, flow, sinceUs)
+  if (hop === undefined) return null
+  // Following every request twice is costly in an overload, where no link is slow.
+  const hasLatency = view.faults.some(({ command }) => command.kind === 'latency')
+  const path = hasLatency ? [hop, ...followRequest(view, hop.server, request, flow)] : []
+  const slowPath = hasLatency && explainSlowPath(view, path, waitUs)
+  if (slowPath) return slowPath
+  const followed: Hop[] = []
   // A slow server may forward the request so late that nothing further down the chain explains the timeout.
   let slowHop: string | null = null
   for (let depth = 0; hop !== undefined && depth < MAX_HOPS; depth++) {
     const { caller, server, sentUs } = hop
+    followed.push(hop)
     if (isSlow(faultsDuring(view, sentUs, view.nowUs), server.id)) slowHop ??= describeSlow(caller, server.id)
     // A call that took less than half of the wait is not the reason for the timeout.
     const open = listHops(view, server, flow)
-    const next = open.filter((each) => 2 * each.sentUs <= view.nowUs + sentUs)
-    const own = next.find((each) => each.request === request)
+    const next: readonly Hop[] = open.filter((each) => 2 * each.sentUs <= view.nowUs + sentUs)
+    const own: Hop | undefined = next.find((each) => each.request === request)
     const clause: string | null =
       own === undefined
         ? explainLastHop(view, hop, open)
         : explainUnreachable(keepOlder(view, midpointOf(view, hop)), hop)
-    if (clause !== null) return clause + describeSlowOnwardLink(view, server, request, flow)
-    if (next.length === 0) return slowHop ?? explainNetwork(view, hop, sinceUs)
+    if (clause !== null) return clause + describeSlowOnwardLink(view, path.slice(depth + 1))
+    if (next.length === 0)
+      return (
+        slowHop ??
+        explainNetwork(view, [...followed, ...followRequest(view, server, request, flow)], waitUs) ??
+        explainUnreachable(faultsDuring(view, sinceUs, view.nowUs), hop)
+      )
     hop = own ?? next[0]
   }
   return slowHop
@@ -123,7 +141,7 @@ function explainLastHop(view: View, hop: Hop, open: readonly Hop[]): string | nu
     explainUnreachable(midway, hop) ??
     explainDrop(view, hop) ??
     explainServer(view, hop, midway, forwarded?.server) ??
-    explainLateBypass(open, request) ??
+    explainLateBypass(forwarded) ??
     explainUnreachable(view, hop)
   )
 }
@@ -138,7 +156,11 @@ function explainEarlierOutage(view: View, id: NodeId, { faults }: Faults): strin
 function explainDrop(view: View, { caller, server, sentUs, request }: Hop): string | null {
   const past = faultsDuring(view, sentUs, view.nowUs)
   if (!hasLinkFault(faultsDuring(view, sentUs), 'loss', caller, server.id)) return null
-  const isDelayed = past.faults.some(({ command }) => ['latency', 'slow', 'slowDisk'].includes(command.kind))
+  const isDelayed =
+    meanRoundTripUs(past, caller, server.id) >= SLOW_ROUND_TRIP_US ||
+    hasFaultBetween(past, 'reorder', caller, server.id) ||
+    isSlow(past, server.id) ||
+    hasSlowDisk(past, server)
   if (isDelayed || !canTalk(past, caller, server.id) || !isServer(server)) return null
   return isHeld(server, request) || (view.broken?.dropsSilently && hasDiscarded(server)) ? null : DROPPED
 }
@@ -158,11 +180,18 @@ function explainStallBeforeCrash(view: View, { caller, server, sentUs, request }
     : `the call had stalled at ${server.id} while it could not reach ${listNodes(absent)}`
 }
 
-function explainLateBypass(open: readonly Hop[], request: number): string | null {
-  const hop = open.find((each) => each.request === request && each.isBypass)
-  return hop === undefined
+function explainLateBypass(hop: Hop | undefined): string | null {
+  return hop === undefined || (hop.bypassedAfterUs ?? 0) < OVERDUE_US
     ? null
     : `${hop.caller} waited for the cache before bypassing it, and ${hop.server.id} did not answer in the time that was left`
+}
+
+export function isDiskless({ process }: NodeView): boolean {
+  return ['balancer', 'service', 'cache'].includes(process)
+}
+
+function hasSlowDisk(faults: Faults, node: NodeView): boolean {
+  return hasFault(faults, 'slowDisk', node.id) && !isDiskless(node)
 }
 
 function describeSlow(caller: NodeId, server: NodeId): string {
@@ -181,6 +210,10 @@ function explainUnreachable(faults: Faults, { caller, server: { id } }: Hop): st
   if (status !== null) return `${caller} waited for ${id}, which was ${status}`
   const own = haltedStatusOf(faults, caller)
   if (own !== null) return `${caller} was ${own}`
+  if (!hasFaultBetween(faults, 'cut', caller, id))
+    return hasFaultBetween(faults, 'hold', caller, id)
+      ? `messages were held on the link between ${caller} and ${id}`
+      : DROPPED
   return canSend(faults, caller, id)
     ? `the replies from ${id} to ${caller} were blocked`
     : `the network between ${caller} and ${id} was cut`
@@ -209,7 +242,7 @@ function explainServer(
     return explainLongQueue(view, isNextBusy ? next : server)
   }
   if (slower > 1 || isSlow(midway, id)) return describeSlow(caller, id)
-  if (hasFault(midway, 'slowDisk', id)) return `${caller} waited for ${id}, whose disk was slow`
+  if (hasSlowDisk(midway, server)) return `${caller} waited for ${id}, whose disk was slow`
   if (view.broken?.dropsSilently && !next && hasDiscarded(server) && !isHeld(server, request))
     return `${id}’s queue had filled up, and it dropped the excess without a reply`
   return isReplyDue && canTalk(view, caller, id) ? explainShard(view, id) : null
@@ -230,26 +263,6 @@ function explainLongQueue(view: View, server: NodeView): string {
   return reason === OVERLOAD && view.nodes.some(isOverloadedPeer)
     ? `${box} was overloaded, and long queues built up at its servers`
     : `a long queue built up at ${server.id}, because ${reason}`
-}
-
-function explainNetwork(view: View, hop: Hop, sinceUs: number): string | null {
-  const { caller, server } = hop
-  const past = faultsDuring(view, sinceUs, view.nowUs)
-  const linksOf = (kind: string) =>
-    past.faults.flatMap(({ command }) => (command.kind === kind && 'links' in command ? [command.links] : []))
-  if (linksOf('loss').length > 0 || view.truth.lossUs >= sinceUs || view.settings.lossProbability > 0)
-    return linksOf('latency').length > 0 ? 'the network dropped or delayed a call or its reply' : DROPPED
-  const slow = linksOf('latency')
-  if (slow.some((links) => links !== 'all' && hasLinkBetween(links, caller, server.id)))
-    return `${caller} waited for ${server.id} over a slow link${describeMargin(meanRoundTripUs(past, caller, server.id), view.nowUs - sinceUs)}${hop.isParked ? '' : explainReadRouting(view, hop)}`
-  return explainUnreachable(past, hop) ?? (slow.length > 0 ? 'slow links delayed calls along the way' : null)
-}
-
-/** A suffix for a round trip that would not have timed out by itself. */
-function describeMargin(roundTripUs: number, timeoutUs: number): string {
-  return roundTripUs > 0 && roundTripUs < timeoutUs
-    ? `. Its ${milliseconds(roundTripUs)} ms round trip left too little of the timeout for queueing, resends and other calls`
-    : ''
 }
 
 /** True if the caller's messages reach a running server, whether or not its replies get back. */
@@ -276,7 +289,7 @@ function describeMinority(view: View, id: NodeId): string {
 }
 
 /** Explains why these faults leave the database shard of this server unable to serve, or returns null if they do not. */
-function explainOutage(view: View, id: NodeId, faults: Faults): string | null {
+export function explainOutage(view: View, id: NodeId, faults: Faults): string | null {
   const shard = listShards(view.nodes).find(({ plan }) => plan.members.includes(id))
   if (shard === undefined) return null
   const { name, plan } = shard
@@ -295,12 +308,25 @@ function explainOutage(view: View, id: NodeId, faults: Faults): string | null {
   const { inSync, leaseUs } = managerOf(view.nodes, plan)!
   const roundTripUs = meanRoundTripUs(faults, id, manager)
   return inSync?.[0] === id && roundTripUs >= leaseUs && canTalk(faults, id, manager)
-    ? describeLateRenewal(id, manager)
+    ? `${id} could not renew its lease in time over the slow link to ${manager}`
     : null
 }
 
-function describeLateRenewal(primary: NodeId, manager: NodeId): string {
-  return `${primary} could not renew its lease in time over the slow link to ${manager}`
+/** Names what delays the primary's lease renewals, as an adverbial phrase. */
+export function nameLeaseObstacle(
+  { settings }: View,
+  { faults }: Faults,
+  id: NodeId,
+  manager: NodeId,
+): string | null {
+  const network = { faults, settings }
+  if (meanRoundTripUs(network, id, manager) >= SLOW_ROUND_TRIP_US) return `over the slow link to ${manager}`
+  if (hasFault(network, 'slowDisk', id)) return 'while its disk was slow'
+  const slow = [id, manager].find((each) => isSlow(network, each))
+  if (slow) return `while ${slow === id ? 'it' : slow} was running slowly`
+  if (isLossy(network, id, manager)) return `over the lossy link to ${manager}`
+  if (hasFaultBetween(network, 'reorder', id, manager)) return 'while reordering kept messages in transit'
+  return settings.latencyMaxUs >= SLOW_ROUND_TRIP_US ? 'at this network latency' : null
 }
 
 /** Explains why the database shard of this server cannot serve requests now, or returns null if it can. */
@@ -313,15 +339,16 @@ export function explainShard(view: View, id: NodeId): string | null {
   if (plan.protocol === 'quorum') return null
   const why = managerOf(view.nodes, plan)?.change?.why
   if (leader === null && why !== undefined && why !== 'primarySilent')
-    return `${name} had no primary while ${plan.manager} was changing its replica set`
+    return `${name} had no primary while ${plan.manager} was changing its ${memberSetTitle(plan)}`
+  if (leader === null && plan.manager !== null && isSlow(view, plan.manager))
+    return `${name} had no working primary while ${plan.manager} was running slowly`
   if (leader === null || leader.paused) return `${name} had no working ${leaderTitle(plan)}`
   const recent = faultsDuring(view, view.nowUs - RENEWAL_US, view.nowUs)
-  if (
+  const obstacle =
     plan.manager !== null &&
     !hasLease(leader, view.nowUs) &&
-    hasLatencyBetween(recent, leader.id, plan.manager)
-  )
-    return describeLateRenewal(leader.id, plan.manager)
+    nameLeaseObstacle(view, recent, leader.id, plan.manager)
+  if (obstacle) return `${leader.id} could not renew its lease in time ${obstacle}`
   const awaited = absent.filter((other) => !listOutOfSync(view.nodes, plan).includes(other))
   return plan.settings.acks === 'all' && leader.id === id && awaited.length > 0
     ? `sync writes on ${id} waited for ${listNodes(awaited)}`

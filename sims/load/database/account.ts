@@ -24,6 +24,7 @@ import {
   listOutOfSync,
   listShards,
   managerOf,
+  memberSetTitle,
   type Server,
   type ShardStatus,
 } from './status.ts'
@@ -82,7 +83,7 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
   if (protocol === 'replication')
     return settings.acks === 'all' && !isVacant && managerOf(view.nodes, plan)?.inSync?.length === connected
       ? safe(
-          `The replica set [has|had] dropped every silent node, so sync writes [go|went] on with ${counts} and ${leader.id} as the primary`,
+          `The in-sync set [has|had] dropped every silent node, so sync writes [go|went] on with ${counts} and ${leader.id} as the primary`,
         )
       : null
   return safe(`${counts} still [form|formed] a ${protocol === 'raft' ? 'majority' : 'quorum'}`)
@@ -115,7 +116,7 @@ export function describeMembers(
   const outside = listOutOfSync(view.nodes, plan)
   const added = members.filter((id) => outside.includes(id))
   const removed = plan.members.filter((id) => !members.includes(id) && !outside.includes(id))
-  const set = plan.settings.acks === 'none' ? 'replica set' : 'in-sync set'
+  const set = memberSetTitle(plan)
   if (removed.length > 0) {
     const { reports } = managerOf(view.nodes, plan)!
     const isSilent = removed.every((id) => reports[id]?.epoch !== epoch)
@@ -163,7 +164,7 @@ function describeBlockedFailover({ nodes }: View, topic: string, name: string, p
   if (change?.why === 'unreachable' && inSync !== null && silent.length > 0 && !silent.includes(inSync[0]!))
     return stuck(
       topic,
-      `${inSync[0]} [serves|served] neither reads nor writes: ${plan.manager} [has|had] fenced it to change the replica set, and [waits|waited] for ${listNodes(silent)}`,
+      `${inSync[0]} [serves|served] neither reads nor writes: ${plan.manager} [has|had] fenced it to change the ${memberSetTitle(plan)}, and [waits|waited] for ${listNodes(silent)}`,
     )
   const text = `The failover of ${name} [waits|waited] for ${listNodes(silent) || 'a node'}, which may hold the only copy of a write`
   const mechanism = `${listNodes(outside)} had been removed earlier, and a removed replica may lack acknowledged writes.`

@@ -110,6 +110,11 @@ export function leaderTitle({ protocol }: ShardPlan): string {
   return protocol === 'raft' ? 'leader' : 'primary'
 }
 
+/** Names the nodes that the failover manager may promote. Async replicas are not necessarily in sync. */
+export function memberSetTitle({ settings }: ShardPlan): string {
+  return settings.acks === 'none' ? 'replica set' : 'in-sync set'
+}
+
 export function modeTitle({ protocol, settings, hasSyncStandby }: ShardPlan): string {
   if (hasSyncStandby) return 'sync'
   if (protocol !== 'replication') return protocol === 'raft' ? 'Raft' : `R=${settings.r}, W=${settings.w}`

@@ -111,7 +111,7 @@ function explainReplica(world: WorldView, replica: Server, shard: ShardRecord): 
 /** A former primary can serve replica reads, which need no lease. */
 function explainFormerPrimary(world: WorldView, id: string): string {
   const isCutOff = world.nodes.some((other) => isCut(world, other.id, id) || isCut(world, id, other.id))
-  return `${id}, the former primary, had not rejoined the replica set${isCutOff ? ' while a link to it was cut' : ' yet'}. It got no new writes, but kept serving reads from its old copy.`
+  return `${id}, the former primary, had not rejoined${isCutOff ? ' while a link to it was cut' : ' yet'}. It got no new writes, but kept serving reads from its old copy.`
 }
 
 /** Names the recently ended fault that left a replica behind, as a suffix that may be empty. */

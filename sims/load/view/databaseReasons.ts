@@ -3,7 +3,14 @@
 import { canTalk, haltedStatusOf, listNodes, type NodeId } from '../../../src/kit/index.ts'
 import { recordOf } from '../database/findings.ts'
 import { PROTOCOLS } from '../database/protocols.ts'
-import { countNeeded, listOutOfSync, listShards, managerOf, type ShardStatus } from '../database/status.ts'
+import {
+  countNeeded,
+  listOutOfSync,
+  listShards,
+  managerOf,
+  memberSetTitle,
+  type ShardStatus,
+} from '../database/status.ts'
 import type { PictureView } from '../system.ts'
 
 export type Reason = readonly [node: NodeId, text: string]
@@ -103,7 +110,7 @@ function explainDropped(view: PictureView, shard: ShardStatus): Reason[] {
   if (dropped.length === 0) return []
   const back = dropped.filter((id) => canTalk(view, id, plan.manager!))
   const isServing = leader !== null && !leader.paused
-  const set = plan.settings.acks === 'none' ? 'replica set' : 'in-sync set'
+  const set = memberSetTitle(plan)
   if (!isServing)
     return back.length === 0
       ? []
