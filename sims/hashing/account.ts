@@ -318,9 +318,16 @@ function checkKeys(view: View, layout: Layout): readonly Condition[] {
   const what = unreadable === unwritable ? 'read or written' : unreadable > unwritable ? 'read' : 'written'
   const absent = members.filter((id) => !entries.includes(id))
   const keys = `${formatThousands(Math.max(unreadable, unwritable))} of ${pluralize(reached.length, 'key')}`
-  const reason = absent.length > 0 ? `without ${listNodes(absent)}` : 'across the partition'
+  const isSplit = copies > 1 && entries.some((id) => countReached(view, id, entries) < entries.length)
+  const reason =
+    absent.length > 0
+      ? `without ${listNodes(absent)}${isSplit ? ' and with the other members partitioned' : ''}`
+      : 'across the partition'
   const quorum = copies === 1 ? '' : ` (each needs ${quorumOf(layout)} of ${copies} replicas)`
-  // A second absent node makes more keys unavailable, so it gets a line of its own.
-  const topic = absent.length > 1 ? `keysUnavailable ${Math.max(unreadable, unwritable)}` : 'keysUnavailable'
+  // A second obstacle makes more keys unavailable, so it gets a line of its own.
+  const topic =
+    absent.length + Number(isSplit) > 1
+      ? `keysUnavailable ${Math.max(unreadable, unwritable)}`
+      : 'keysUnavailable'
   return [{ ...stuck(topic, `${keys} [cannot|could not] be ${what} ${reason}${quorum}`), isPartial: true }]
 }

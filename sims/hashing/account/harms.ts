@@ -85,6 +85,8 @@ function explainPlacement(topic: string, { broken }: View): string | null {
 function explainStaleRead(view: View, read: Operation, latest: string): string {
   const { client, key, result } = read
   const { keyLosses, wrong } = view.truth
+  if (read.completedUs === read.invokedUs)
+    return `${client} served ${key}=${result} from its own cache, which writes do not invalidate.`
   if (result === null && keyLosses.some((loss) => loss.key === key && loss.row < read.completedRow!))
     return `${client} found no ${key}, because every copy had been lost.`
   const got = result === null ? `found no ${key}` : `read ${key}=${result}`

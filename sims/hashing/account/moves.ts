@@ -77,9 +77,10 @@ function explainIdleWeight(before: Layout, { scheme, tokens, members }: Layout):
   )
   if (changed === undefined) return ''
   if (scheme === 'modulo') return ': hash mod N ignores weights'
-  return scheme === 'ring' && tokens * changed.weight < 1
+  if (scheme !== 'ring') return ''
+  return tokens * changed.weight < 1
     ? ': a node keeps at least one position on the ring'
-    : ''
+    : ': no key hashes to a range that was reassigned'
 }
 
 function describeReshuffle(before: Layout, after: Layout, moved: readonly string[]): string {

@@ -1,20 +1,21 @@
 // Describes how replicas get the writes that they missed: hinted handoff and read repair.
 
+import type { ActiveFault } from '../../../src/engine/intervention.ts'
 import {
   type AccountEvent,
   type AccountView,
   type AccountWords,
+  canTalk,
   faultsDuring,
+  hasLinkBetween,
   type NodeId,
+  nodesRunning,
   pluralize,
 } from '../../../src/kit/index.ts'
-import type { HashingSystem } from '../system.ts'
+import type { HashingSystem, NodeView } from '../system.ts'
 import { hasReplicas } from './moves.ts'
 
 type View = AccountView<HashingSystem>
-
-/** The hints from a fault have normally been delivered this long after its end. */
-const HANDOFF_US = 2_000_000
 
 export const REPAIR_EVENTS: AccountWords<HashingSystem>['events'] = {
   mends: ({ key, owner }, _, view) =>
@@ -27,21 +28,60 @@ export const REPAIR_EVENTS: AccountWords<HashingSystem>['events'] = {
           ...blameWipe(view, owner, key),
         }
       : null,
-  leavesHint: ({ owner }, node, view) =>
-    isCalm(view)
-      ? null
-      : {
-          topic: `hint for ${owner}`,
-          text: `${node} stored a hint for ${owner}, which had not confirmed a write in time`,
+  leavesHint({ owner, key }, node, view) {
+    const hint = findStore(view, node).disk.hints.findLast((each) => each.to === owner && each.key === key)
+    const value = hint?.rec.value
+    const hasArrived = findStore(view, owner).disk.data[key]?.value === value
+    // A fault that has ended did not cause the hint if the write got through.
+    const faults = listObstacles(view, node, owner, key, value).filter(
+      ({ id }) => !hasArrived || view.faults.some((each) => each.id === id),
+    )
+    if (faults.length === 0) return null
+    return {
+      topic: `hint for ${owner}`,
+      text: `The coordinator of a write stored a hint for ${owner}, which had not confirmed it in time`,
+      isMinor: true,
+      ...(faults.length === 1 && !canTalk({ faults }, node, owner) && { fault: faults[0]!.id }),
+    }
+  },
+  storedCopy: (_, node, view) =>
+    findStore(view, node).memory?.wasHinted
+      ? { topic: `handoff ${node}`, text: `Hinted handoff delivered a missed write to ${node}` }
+      : null,
+  hasNewer: ({ key, value, from }, node, view) =>
+    findStore(view, node).memory?.wasHinted && listObstacles(view, from, node, key, value).length > 0
+      ? {
+          topic: `redundant handoff ${node}`,
+          text: `Hinted handoff resent a write to ${node}, which already had it or a newer value`,
           isMinor: true,
-        },
-  hintHome: ({ owner }, _, view) =>
-    isCalm(view) ? null : { text: `Hinted handoff delivered a missed write to ${owner}` },
+        }
+      : null,
 }
 
-/** Without a fault, a hint means only that an acknowledgement just missed its deadline. */
-function isCalm(view: View): boolean {
-  return faultsDuring(view, view.nowUs - HANDOFF_US, view.nowUs).faults.length === 0
+function findStore({ nodes }: View, id: NodeId): NodeView<'store'> {
+  return nodesRunning(nodes, 'store').find((node) => node.id === id)!
+}
+
+/** The faults between two replicas during a write. Without one, a hint means only that a reply just missed its deadline. */
+function listObstacles(
+  view: View,
+  from: NodeId,
+  to: NodeId,
+  key: string,
+  value: unknown,
+): readonly ActiveFault[] {
+  // A salted key has a suffix that the history lacks.
+  const write = view.history.findLast(
+    (each) => each.f === 'write' && key.startsWith(each.key) && each.value === value,
+  )
+  if (write === undefined) return []
+  return faultsDuring(view, write.invokedUs, write.completedUs ?? view.nowUs).faults.filter(({ command }) =>
+    'links' in command
+      ? command.kind !== 'duplicate' && hasLinkBetween(command.links, from, to)
+      : 'node' in command &&
+        [from, to].includes(command.node) &&
+        !['clock', 'lyingDisk'].includes(command.kind),
+  )
 }
 
 /** A wiped node gets each key back only when it is read, which can be after any later action. */

@@ -84,6 +84,8 @@ export interface Memory {
   ops: Op[]
   /** For each client, its latest request that reached the deadline without a quorum. Only explanations read it. */
   timedOut?: Readonly<Record<NodeId, Op>>
+  /** Whether the latest write from another node was a hint. Only explanations read it. */
+  wasHinted?: boolean
   /** The last operation id. It is initialized from the clock, so that new ids exceed all those used before a crash. */
   lastOp: number
   pull: Pull | null

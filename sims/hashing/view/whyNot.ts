@@ -6,7 +6,6 @@ import {
   type Fact,
   haltText,
   hasFault,
-  hasLatencyBetween,
   isDisconnected,
   isMessageInFlight,
   isSlow,
@@ -15,26 +14,25 @@ import {
   type NodeId,
   noAnswerQuestions,
   nodeNamed,
-  nodesRunning,
   type Operation,
   slownessText,
   timeUntilTimerText,
+  unavailabilityReason,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
 import type { ClientMemory, Task } from '../protocol/clientState.ts'
-import {
-  allOwners,
-  copiesIn,
-  isMember,
-  type Layout,
-  ownersOf,
-  quorumSizeOf,
-  type View,
-} from '../protocol/layout.ts'
-import type { StoreMessage } from '../protocol/messages.ts'
+import { copiesIn, isMember, type Layout, ownersOf, quorumSizeOf, type View } from '../protocol/layout.ts'
 import { targetOf } from '../protocol/routing.ts'
 import { maxSilentSources } from '../protocol/transfer.ts'
 import type { PictureView } from '../system.ts'
+import {
+  deadlineFacts,
+  explainTransit,
+  isAbandoned,
+  isAbout,
+  listNeeded,
+  replicasForTask,
+} from './attempt.ts'
 import { isDataNode, viewIn } from './picture.ts'
 
 type Answer = WhyNotQuestion['answer']
@@ -62,18 +60,24 @@ function noAnswer(view: PictureView, { id, client }: Operation): Answer {
   if (memory.view === null)
     return one(`${client} has no cluster map yet, so it does not know which node to ask`, false, null)
   const route = routeFacts(view, client, memory, task)
+  const needed = listNeeded(view, memory, task)
   // An unreachable replica delays a request only if it is the coordinator or the quorum needs it, which `route` covers.
   const isReplicated = task.step !== 'scan' && copiesIn(memory.view.now) > 1
   const causes = [
     ...route,
-    ...nodeFacts(view, memory, task, (node) => !isReplicated || canTalk(view, client, node)),
+    ...nodeFacts(
+      view,
+      memory,
+      task,
+      (node) => !isReplicated || (needed.includes(node) && canTalk(view, client, node)),
+    ),
   ]
   const deadline = (isReplicated ? route : causes).every(({ holds }) => holds)
     ? deadlineFacts(view, client, memory, task)
     : []
   const facts = [...deadline, ...route, ...nodeFacts(view, memory, task), ...retryFact(view, client, task)]
   const blocked = [...deadline, ...causes].find(({ holds }) => !holds)
-  const say = blocked?.text ?? explainTransit(view, client, task)
+  const say = blocked?.text ?? explainTransit(view, client, task, needed)
   return { say, facts, rule: task.step === 'scan' ? 'a query waits for its slowest shard' : 'r + w > n' }
 }
 
@@ -121,7 +125,7 @@ function routeFacts(view: PictureView, client: NodeId, memory: ClientMemory, tas
   }
   if (copiesIn(now) > 1 && task.step !== 'scan' && !canTalk(view, client, target))
     return blocked(
-      `${client} chose ${target} to coordinate the request for ${key}, but ${target} ${haltText(view, target) ?? 'is unreachable'}`,
+      `${client} chose ${target} to coordinate the request for ${key}, but ${target} ${haltText(view, target) ?? `is ${unavailabilityReason(view, target, client)}`}`,
     )
   const isHeld = nodeNamed(view, target, 'store').memory?.waiting.some(
     ({ message }) => message.client === client,
@@ -153,73 +157,6 @@ function databaseFacts(view: PictureView, cache: NodeId): readonly Fact[] {
   ]
 }
 
-/** Explains an attempt that its coordinator dropped at its deadline. Random loss has its own explanation. */
-function deadlineFacts(view: PictureView, client: NodeId, memory: ClientMemory, task: Task): readonly Fact[] {
-  const has = (kind: string) => view.faults.some(({ command }) => command.kind === kind)
-  // A replica's late reply does not revive the attempt, so only the client's own messages count.
-  const inFlight = view.inFlight.filter(({ from, to }) => from === client || to === client)
-  if (!isAbandoned({ ...view, inFlight }, task) || has('loss') || view.settings.lossProbability > 0) return []
-  const key = task.names[0]!
-  // The client's map may have changed since it chose the coordinator.
-  const sentUs = nodeNamed(view, client, 'client').timers.retry?.setUs ?? 0
-  const [expired] = nodesRunning(view.nodes, 'store').flatMap((store) => {
-    const op = store.memory?.timedOut?.[client]
-    return op?.request.n === memory.n && op.dueUs >= sentUs ? { coordinator: store.id, op } : []
-  })
-  if (expired === undefined) return []
-  const { coordinator, op } = expired
-  const silent = allOwners(viewIn(view) ?? memory.view!, key).filter(
-    (id) => id !== coordinator && !Object.hasOwn(op.heard, id),
-  )
-  const slow = silent
-    .map((id) => (slownessText(view, id) ? `; ${id} ${slownessText(view, id)}` : ''))
-    .join('')
-  const detail =
-    silent.length === 0
-      ? ''
-      : ` (${coordinator} had no reply from ${joinWithAnd(silent)} by its deadline, which is only about one round trip${slow})`
-  const text = `${has('latency') ? 'The network is slow, so the' : 'The'} coordinating node timed out before enough of the key’s owners replied${detail}, and ${client} waits for its own timeout`
-  return [{ holds: false, text }]
-}
-
-/** True if no message of a single-key request is in flight, and no store is working on the request. */
-function isAbandoned(view: PictureView, { step, names }: Task): boolean {
-  const stores = nodesRunning(view.nodes, 'store')
-  if (step === 'scan' || names.length !== 1 || stores.length === 0) return false
-  // A reply that waits for a slow fsync is not in flight yet.
-  if (view.faults.some(({ command }) => command.kind === 'slowDisk')) return false
-  if (view.inFlight.some(({ message }) => isAbout(message, names[0]!))) return false
-  return stores
-    .flatMap(({ memory }) => [
-      ...(memory?.ops ?? []).map(({ request }) => request),
-      ...[...(memory?.waiting ?? []), ...(memory?.parked ?? [])].map(({ message }) => message),
-    ])
-    .every((request) => !isAbout(request, names[0]!))
-}
-
-/** Explains a wait during which every node that the request needs is up and reachable. */
-function explainTransit(view: PictureView, client: NodeId, task: Task): string {
-  const { f, names, attempts } = task
-  const isMoving = view.inFlight.some(
-    ({ message }) => isAbout(message, names[0] ?? '') || message.type === 'Scan',
-  )
-  const has = (kind: string) => view.faults.some(({ command }) => command.kind === kind)
-  if ((!isMoving || attempts > 0) && (has('loss') || view.settings.lossProbability > 0))
-    return `The network dropped a message of this request, which costs ${client} a whole timeout`
-  if (isAbandoned(view, task)) return `The attempt went unanswered, so ${client} waits for its timeout`
-  if (!isMoving || !has('latency'))
-    return attempts > 0
-      ? `An earlier attempt timed out, and ${client} is retrying`
-      : 'The request or its reply is in flight'
-  const hop = view.inFlight.find(
-    ({ from, to, message }) => isAbout(message, names[0] ?? '') && hasLatencyBetween(view, from, to),
-  )
-  const delay = hop
-    ? `One of its messages is crossing the slow link from ${hop.from} to ${hop.to}`
-    : 'The network is slow'
-  return `${delay}${f === 'write' ? ', and a write needs two round trips: one for the version and one for the value' : ''}`
-}
-
 function one(say: string, holds: boolean, rule: string | null): Answer {
   return { say, facts: [{ holds, text: say }], rule }
 }
@@ -248,14 +185,6 @@ function nodeFacts(
     : facts
 }
 
-function replicasForTask(latest: View, { names }: Task): readonly NodeId[] {
-  const key = names[0]!
-  // A client's copy of a directory layout lacks the partition table, so the owners are unknown.
-  return latest.now.scheme === 'directory' && latest.now.deal?.owners.length === 0
-    ? []
-    : allOwners(latest, key)
-}
-
 function nodeFact(view: PictureView, id: NodeId, { names, operation }: Task): Fact {
   const client = view.history[operation]!.client
   const halt = haltText(view, id)
@@ -277,16 +206,11 @@ function nodeFact(view: PictureView, id: NodeId, { names, operation }: Task): Fa
   if (hasFault(view, 'slowDisk', id) && !isSlow(view, id))
     return {
       holds: false,
-      text: `${id}, which has ${holding}, has a slow disk, and holds every reply until its pending fsyncs finish`,
+      text: `${id}, which has ${holding}, has a slow disk, and holds every reply until its pending fsyncs are done`,
     }
   if (slowness !== null)
     return { holds: false, text: `${id}, which ${isTransferring ? 'serves' : 'has'} ${holding}, ${slowness}` }
   return { holds: true, text: `${id} is up and can be reached` }
-}
-
-function isAbout(message: Message, key: string): boolean {
-  const m = message as StoreMessage
-  return m.type === 'Scanned' || ('key' in m && m.key === key)
 }
 
 function retryFact(view: PictureView, client: NodeId, { attempts }: Task): readonly Fact[] {
