@@ -104,7 +104,7 @@ export const account: AccountWords<HashingSystem> = {
     changesHands: (_, __, view) => (hasCaches(view) ? describeMove(view) : null),
     emptyDisk(_, node, { nowUs, truth }) {
       if (truth.everMember[node] && truth.layout !== null && !isMember(truth.layout, node))
-        return { subject: node, text: 'came back without any keys, but had already left the cluster' }
+        return { subject: node, text: 'came back without any keys, but was no longer a member' }
       const repair = hasReplicas(truth.layout) ? ', and this store has no anti-entropy to restore them' : ''
       return nowUs > 0 && truth.everMember[node]
         ? { subject: node, text: `came back without any keys${repair}` }

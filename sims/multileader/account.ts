@@ -55,7 +55,7 @@ export const account: AccountWords<System> = {
         return {
           topic: 'discards after a fault',
           text,
-          repeats: () => 'Regions discarded further writes in the same way',
+          repeats: () => 'Further writes were discarded in the same way',
         }
       return faults.length === 0 && disturbedUs <= 0 ? { text, isMinor: true } : null
     },

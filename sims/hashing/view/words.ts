@@ -76,7 +76,7 @@ export const notes = {
   'counts(count, query, key)': '{node} counts {count} posts for the query {key}',
 
   // Rebalancing
-  'listsKeys(count, to)': '{node} tells {to} that it has {count:keys} that belong to {to} now',
+  'listsKeys(count, to)': '{node} tells {to} that it has {count:keys} that {to} now owns',
   'heardList(from, count, left)': '{from} has {count:keys} for {node}, which lacks {left} of them',
   'sendsKeys(count, to)': '{node} sends {count:keys} to {to}',
   'tookKeys(count, from, left)':

@@ -61,8 +61,12 @@ function describeSurvivingItems(losses: readonly WrongOperation[], view: View): 
 export function explainDiscard({ id }: Operation, view: View): string | null {
   const { truth, row, nowUs: atUs } = view
   const write = truth.lineage[id]?.write
+  // A version vector also covers a write that a crash erased, once its sequence number has been reused.
   const isDiscarded =
-    write && truth.references[id] === 0 && truth.regions.every(({ counts }) => hasSeen(counts, write))
+    write &&
+    truth.references[id] === 0 &&
+    truth.regions.every(({ counts }) => hasSeen(counts, write)) &&
+    !findTwin(write, writesIn(view))
   return isDiscarded ? explainLoss({ operation: id, incident: { row, atUs, explanation: null } }, view) : null
 }
 
@@ -115,13 +119,15 @@ function findSuccessor(write: Write, us: number, { truth }: View): Write {
   )
 }
 
+function findTwin(write: Write, all: readonly Write[]): Write | undefined {
+  return all.find(({ id, actor, seq }) => id !== write.id && actor === write.actor && seq === write.seq)
+}
+
 /** Explains the first of `writes` that has the same sequence number as an earlier write of its region, if any. */
 export function explainReuse(writes: readonly Write[], view: View): string | null {
   const all = writesIn(view)
   for (const write of writes) {
-    const twin = all.find(
-      ({ id, actor, seq }) => id !== write.id && actor === write.actor && seq === write.seq,
-    )
+    const twin = findTwin(write, all)
     if (
       twin === undefined ||
       view.truth.lineage[twin.id]!.acceptedUs > view.truth.lineage[write.id]!.acceptedUs

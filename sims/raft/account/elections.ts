@@ -52,7 +52,7 @@ function explainCandidacy(
     return {
       topic: 'lateTransfer',
       text: `${node} started an election on a late TimeoutNow, from a transfer that the leader had abandoned`,
-      mechanism: 'A transfer skips PreVote, and its higher term forces the leader to step down.',
+      mechanism: explainLateTransfer(node, term, view),
     }
   const special =
     isTransfer || why === 'told'
@@ -72,6 +72,15 @@ function explainCandidacy(
       ...(mechanism ? { mechanism } : { isMinor: true }),
     }
   )
+}
+
+function explainLateTransfer(node: NodeId, term: number, { nodes }: View): string {
+  const latest = Math.max(
+    ...serversIn(nodes).flatMap(({ id, disk }) => (id === node ? [] : disk.currentTerm)),
+  )
+  return latest < term
+    ? 'A transfer skips PreVote, and its higher term forces a leader that hears of it to step down.'
+    : `It ran for term ${term}, but the cluster was already in term ${latest}.`
 }
 
 function isTransferAbandoned(node: NodeId, { nodes }: View): boolean {

@@ -264,7 +264,7 @@ export function describeRollback(node: NodeId, view: View): AccountEvent {
   const isKept = entry && log.some((each) => idOf(each) === idOf(entry))
   return {
     ...(isKept && {
-      mechanism: `Of the entries rolled back, ${nameOf(entry)} was not lost: ${primary} has it too, whether from replication or from a retry.`,
+      mechanism: `A rollback need not lose a write. For example, ${nameOf(entry)} was not lost: ${primary} has it too, whether from replication or from a retry.`,
     }),
     text: `${node} rolled back the end of its log${entry ? `, including ${nameOf(entry)},` : ''} to match ${hasRival ? 'one of the competing primaries' : 'the primary'}`,
   }

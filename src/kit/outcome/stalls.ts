@@ -94,9 +94,12 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   const period = `from ${milliseconds(longest.fromUs)} to ${milliseconds(longest.untilUs)} ms${stalls.length > 1 ? ' (the longest)' : ''}`
   const count = `${pluralize(stalls.length, 'stall')} of ${length}`
   // No stall is detected while any request is past its timeout.
-  const bound = longestOutageUs > lengthUs(longest) ? 'Besides a longer outage, at least' : 'At least'
-  const subject = longestOutageUs > 0 ? `${bound} ${count}` : count
-  return `${subject}: ${period}, one or more clients waited and no request succeeded`
+  const subject = longestOutageUs > 0 ? `At least ${count}` : count
+  const other =
+    longestOutageUs > lengthUs(longest)
+      ? '. That excludes a longer outage, in which a request was late or failed'
+      : ''
+  return `${subject}: ${period}, one or more clients waited and no request succeeded${other}`
 }
 
 export function lengthUs({ fromUs, untilUs }: Span): number {

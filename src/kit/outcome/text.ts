@@ -60,20 +60,24 @@ function describeOutage(outcome: RunOutcome): string | null {
     return durationMs * 1000 < MIN_SILENCE_US
       ? null
       : `longest outage ${formatMs(durationMs)} (no client was served)`
-  const own = clientOutage && formatOutage(clientOutage, ` for ${clientOutage.client}`)
+  const own = clientOutage && formatOutage(clientOutage, ` for ${clientOutage.client}`, outcome)
   // If the other clients were only idle, the gaps between their requests say nothing.
   if (own && clients) return `longest outage ${own}`
   const scope = clients ? ` for ${joinWithAnd(clients)}` : own ? ' for all clients at once' : ''
-  return `longest outage ${own ? `${own}, and ` : ''}${formatOutage({ atMs, durationMs, recoveredAtMs }, scope)}`
+  return `longest outage ${own ? `${own}, and ` : ''}${formatOutage({ atMs, durationMs, recoveredAtMs }, scope, outcome)}`
 }
 
 function formatOutage(
   { atMs, durationMs, recoveredAtMs }: Omit<ClientOutage, 'client'>,
   scope: string,
+  { pending }: RunOutcome,
 ): string {
   const length = `${formatMs(durationMs)}${scope}`
-  if (recoveredAtMs === null) return `at least ${length} (from ${formatMs(atMs)}, with no recovery yet)`
+  if (recoveredAtMs === null && pending > 0)
+    return `at least ${length} (from ${formatMs(atMs)}, with no recovery yet)`
   const period = `from ${milliseconds(atMs * 1000)} to ${formatMs(atMs + durationMs)}`
+  if (recoveredAtMs === null)
+    return `at least ${length} (${period}; no later request has tested whether it is over)`
   // The figure ends with the last failure, but the system may have stayed down while no request tested it.
   return recoveredAtMs > atMs + durationMs + MIN_SILENCE_US / 1000
     ? `at least ${length} (${period}; the next request was served at ${formatMs(recoveredAtMs)})`

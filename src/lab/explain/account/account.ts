@@ -294,7 +294,10 @@ export class AccountBuilder {
     const latest = findEffect(log, action, Math.max(line.row, playheadRow), Math.max(line.atUs, playheadUs))
     // Roles and open transactions change later, but the line is about its own moment. Only a link's counts go on.
     const isOnNode = 'node' in action.interventions[0]!.do
-    const effect = latest && ((isOnNode && findEffect(log, action, line.row, line.atUs)) || latest)
+    const effect =
+      latest &&
+      ((isOnNode && findEffect(log, action, line.row, line.atUs)) ||
+        (!(isOnNode && line.tone === 'stuck') && latest))
     const isOldTrouble = line.tone === 'stuck' && !isRepair(action)
     const explanation = [isOldTrouble && 'The problem began before this action.', effect]
       .filter(Boolean)

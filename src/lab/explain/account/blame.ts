@@ -9,7 +9,7 @@ import { measureBaseRate, wasHarmfulBefore } from './baseline.ts'
 import { happensByChance } from './faultSets.ts'
 import { type Finding, FindingLog, requestHarmOf, Series, TICK_US } from './findings.ts'
 import { Oracle, type Question, TOLERANCE_US } from './oracle.ts'
-import { findFaultBehind } from './repairCause.ts'
+import { findFaultBehind, isLongAfterRepair } from './repairCause.ts'
 import { Replay, SECOND_US, secondBefore } from './replay.ts'
 import {
   findOutageCause,
@@ -243,7 +243,11 @@ export class Blame {
       startUs,
       harmed: [...older, ...recent].some(({ isOnClient }) => isOnClient) ? undefined : finding.harmed,
       detail: detailOf(finding),
-      isStuck: requestHarmOf(finding) !== null && Boolean(this.log.tickAt(seenUs)?.stuck.length),
+      // Under load, a failure has its own mechanism, which need not be what blocks another part of the system.
+      isStuck:
+        requestHarmOf(finding) !== null &&
+        !(this.system.isSampled && finding.mechanism) &&
+        Boolean(this.log.tickAt(seenUs)?.stuck.length),
       countSince: (fromUs) =>
         series.total(index + 1) - series.total(Math.min(index, series.lengthAt(fromUs - 1))),
       baseRate: (action) => this.baseRate(finding, series, action),
@@ -388,11 +392,4 @@ function isAuditDue(actions: readonly Action[], us: number): boolean {
   const isNear = ({ atUs, untilUs }: Action) =>
     secondBefore(atUs) <= us && us <= untilUs + 2 * SUSPECT_WINDOW_US
   return us <= 6 * SUSPECT_WINDOW_US || us % SUSPECT_WINDOW_US === 0 || actions.some(isNear)
-}
-
-/** Near saturation, queues come and go by chance, so one rerun cannot tie a later one to a repair. */
-function isLongAfterRepair({ isCondition, node, seenUs }: Finding, action: Action): boolean {
-  return (
-    isCondition === true && node !== undefined && isRepair(action) && seenUs - action.atUs > 2 * SECOND_US
-  )
 }

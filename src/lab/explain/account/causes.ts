@@ -206,9 +206,10 @@ function findSettings(subject: Subject, findings: readonly Finding[]): Needed | 
 
 /** A safer setting often prevents a wrong answer by giving none. */
 function failsMore({ blame }: Subject, last: Finding, edit: Edit): boolean {
-  const count = (log: FindingLog) =>
-    log.countAll((first) => requestHarmOf(first) === 'errors', 0, last.seenUs)
-  return count(blame.oracle.reruns.runEdited(edit, detailOf(last), last.seenUs)) > count(blame.log) + 1
+  const rerun = blame.oracle.reruns.runEdited(edit, detailOf(last), last.seenUs)
+  const count = (log: FindingLog, kind: string) =>
+    log.countAll((first) => requestHarmOf(first) === kind, 0, last.seenUs)
+  return ['errors', 'slow'].some((kind) => count(rerun, kind) > count(blame.log, kind) + 1)
 }
 
 function defaultsOf({ settings }: Sim, keys: readonly string[]): Settings {
@@ -257,7 +258,9 @@ export function nameBugs({ rules }: Sim, ids: readonly string[]): string {
 
 function describeSettings(subject: Subject, { ids, left, failsMore, sufficient }: Needed): string {
   const cost = failsMore ? ', but more requests fail or time out' : ''
-  const least = sufficient ? ` In this run, ${nameDefaults(subject, [sufficient])} is enough.` : ''
+  const least = sufficient
+    ? ` In this run, ${nameDefaults(subject, [sufficient])} is enough, but it does not restore the guarantee by itself.`
+    : ''
   return `With ${nameDefaults(subject, ids)}, ${describeLeft(left)}${cost}.${least}`
 }
 

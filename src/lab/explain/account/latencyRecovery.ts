@@ -119,7 +119,7 @@ function describeWindow(
   const actual = shown.map(({ name }, i) => `${name} was ${milliseconds(actualUs[i]!)} ms`).join(' and ')
   const other = shown.map((_, i) => `${milliseconds(otherUs[i]!)} ms`).join(' and ')
   // The rerun may be just as overloaded, for a reason of its own.
-  const text = `${hasFailures && system.isSampled ? 'Latency was close to a rerun’s, although some requests failed in this period' : 'Latency had recovered'}: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${actual}, against ${other} without the ${faults.length > 1 ? 'faults' : 'fault'} at ${formatTimes(faults)}`
+  const text = `${hasFailures && system.isSampled ? 'Requests were still failing. For those that succeeded' : 'Latency had recovered'}: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${actual}, against ${other} without the ${faults.length > 1 ? 'faults' : 'fault'} at ${formatTimes(faults)}`
   const tick = log.ticks.between(untilUs, untilUs)[0] ?? log.tickAt(untilUs)!
   return { text, tone: 'event', topic: 'aftermath', ...placeOfCheck(tick) }
 }

@@ -51,7 +51,9 @@ export function describeMechanisms(
     (group, i, all) => fitsAll || isNews(group, all.slice(0, i)),
   )
   const rest = distinct.length > MAX_MECHANISMS ? ' Not every case is listed here.' : ''
-  const describe = (group: Group) => describeGroup(group) + (stride > 1 ? '' : describeSlowest(group, row))
+  const describe = (group: Group, i: number) =>
+    distinguish(describeGroup(group), group, distinct.slice(0, i)) +
+    (stride > 1 ? '' : describeSlowest(group, row))
   return distinct.slice(0, MAX_MECHANISMS).map(describe).join('\n') + rest
 }
 
@@ -93,6 +95,14 @@ function describeGroup({ story, nodes, waits: [, ...later] }: Group): string {
   const isListed = later.length > 0 && later.length <= MAX_NAMED
   const others = isListed ? later.map((wait) => identifyRequest(wait, true)) : clients
   return story.text + (others.length === 0 ? '' : ` The cause was similar for ${listNodes(others)}.`)
+}
+
+/** Dates a request that has the same name as one above it. */
+function distinguish(text: string, { waits: [wait] }: Group, earlier: readonly Group[]): string {
+  if (wait === undefined) return text
+  const name = identifyRequest(wait)
+  const isTaken = earlier.some(({ waits: [other] }) => other && identifyRequest(other) === name)
+  return isTaken ? text.replace(name, () => identifyRequest(wait, true)) : text
 }
 
 /** The first request's latency must not stand for one that took much longer. */

@@ -35,7 +35,7 @@ export function listOutages(
     const caused = log.occurrences.get(first.cause.id)!
     const start = last !== undefined && last.row > caused.row ? last : caused
     const isIdle = !episodes.some(
-      (each) => (client ?? each.client) === each.client && isTrying(each, row, nowUs),
+      (each) => (client ?? each.client) === each.client && isTrying(log, each, row, nowUs),
     )
     if (
       isIdle ||
@@ -63,7 +63,11 @@ export function listOutages(
   return new Map(outages.map(({ cause }) => [cause, outages.filter((each) => each.cause === cause)]))
 }
 
-/** True if a harmed request is still pending, or was harmed recently. */
-function isTrying({ harms }: Episode, row: number, nowUs: number): boolean {
-  return harms.some(({ wait, seenUs }) => (wait?.endRow ?? row + 1) > row || nowUs - seenUs < TOLERANCE_US)
+/** True if a harmed request is still pending, or was harmed recently in a system that is still impaired. */
+function isTrying(log: FindingLog, { harms }: Episode, row: number, nowUs: number): boolean {
+  const now = log.tickAt(nowUs)
+  const isImpaired = now?.effects !== null || now.stuck.length > 0
+  return harms.some(
+    ({ wait, seenUs }) => (wait?.endRow ?? row + 1) > row || (isImpaired && nowUs - seenUs < TOLERANCE_US),
+  )
 }

@@ -75,9 +75,10 @@ function findLastNeeded({ blame, actions }: Run, source: string, { findings }: H
   const isBetween = ({ atUs }: Action) =>
     blamed.atUs < atUs && atUs <= Math.min(invokedUs + TICK_US, firstHarmUs)
   if (!actions.some(isBetween)) return undefined
-  return findEnablers(blame, actions, blamed, findings).findLast(
-    ({ action, isCertain, clients }) => isCertain && !clients && isBetween(action),
-  )?.action
+  const needed = findEnablers(blame, actions, blamed, findings).flatMap(({ action, isCertain, clients }) =>
+    isCertain && !clients ? action : [],
+  )
+  return needed.some(isBetween) ? needed.findLast(({ atUs }) => atUs <= invokedUs + TICK_US) : undefined
 }
 
 /** Harms to data that a system tells apart by mechanism can have different causes, although they share a line. */

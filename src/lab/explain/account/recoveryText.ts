@@ -132,7 +132,7 @@ function findEarlierAnswer(log: FindingLog, episode: Episode, success: Success):
 /** Without this, the client would seem to have been harmed until the line's time. */
 function describeEarlierAnswer(log: FindingLog, recovery: Recovery): string {
   const { client, atUs } = findEarlierAnswer(log, recovery, recovery.success)!
-  return `${client}’s requests since ${milliseconds(atUs)} ms had been unharmed too, but they may only have avoided the fault.`
+  return `No request from ${client} had been late or failed since ${milliseconds(atUs)} ms either.`
 }
 
 /** If requests also succeeded between the harms, the next ones may only have avoided the fault. */

@@ -362,7 +362,8 @@ function onLinks(links: Links): string {
   const [from, to] = [0, 1].map((end) => [...new Set(links.map((link) => link[end]!))])
   if (from!.length === 1 || to!.length === 1) return `from ${listNodes(from!)} to ${listNodes(to!)}`
   const hub = nodes.find((node) => links.every((link) => link.includes(node)))
-  return hub === undefined ? `on ${links.length} links` : `on ${hub}’s links`
+  if (hub === undefined) return `on ${links.length} links`
+  return hub.endsWith('s') ? `on the links of ${hub}` : `on ${hub}’s links`
 }
 
 function percent(share: number): string {

@@ -159,7 +159,7 @@ test.each([
     'hashing',
     '2000 wipe B; 4000 dir remove node=B; 6000 heal; 7000',
     { settings: { copies: 2 } },
-    'had already left the cluster',
+    'was no longer a member',
   ],
   ['hashing', '2000 D join; 2100 crash D; 4000', {}, 'extra round trips'],
   ['multileader', '2000 sever EU,US; 2000 crash Asia; 8000', {}, 'relayed through Asia (down)'],
