@@ -76,6 +76,7 @@ export const invariants = defineGuarantees([
   {
     id: 'freshReads',
     title: 'No stale reads',
+    dependsOn: 'reads',
     formal:
       'Linearizable reads: a read returns nothing older than any answer that a client got before the read began.',
     paper: '§8',

@@ -218,6 +218,30 @@ test('by keyboard: partition two nodes, step through the account, and heal', asy
   await expect.poll(() => faults(page)).toEqual([])
 })
 
+test('“Why?” opens under a line that the account lacks at that line’s own time', async ({ page }) => {
+  await openLab(page, paused('leases'))
+  await page.evaluate(async () => {
+    await window.netsplit.lab.editSandbox({ kind: 'trigger', id: 'beforeWrite' })
+    await window.netsplit.seek(12_000)
+  })
+  await expect(account(page)).toContainText('unknown outcome')
+  const line = account(page).locator('li[data-tone]', { hasText: 'waited at least 1 s' }).first()
+  const text = await line.locator('.sandbox-line').textContent()
+  await line.getByRole('button', { name: 'Why?' }).press('Enter')
+  await settled(page)
+  await expect(line.getByRole('region', { name: 'What led to this' })).toContainText('pause')
+  await expect(line.locator('.sandbox-line')).toHaveText(text!)
+  await expect(account(page)).toContainText('unknown outcome')
+})
+
+test('on a phone, a database names its crashed node instead of giving that node’s lag', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await openLab(page, paused('load'))
+  await page.evaluate(() => window.netsplit.inject({ kind: 'crash', node: 'db-3' }))
+  await page.evaluate(() => window.netsplit.seek(4_000))
+  await expect(page.locator('.flow-group', { hasText: 'async' })).toContainText('db-3 crashed')
+})
+
 test('a menu offers only what applies, and a running sandbox continues after it', async ({ page }) => {
   await openLab(page, stockLink('quorum/sandbox'))
   await node(page, 'n3').click()

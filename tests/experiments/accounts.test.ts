@@ -2,6 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { open, play } from '../lab/explain/account/runs.ts'
 import { formatExperiment, runExperiment } from './experiment.ts'
 
 const TESTDATA = new URL('testdata/', import.meta.url)
@@ -69,4 +70,24 @@ test('replicas that discard a write as older are not said to have it on disk', a
   expect(told).toContain('which is the same or newer')
   expect(told).toContain('2 home replicas have confirmed x=107')
   expect(told).not.toMatch(/on disk|store/)
+})
+
+test('“Why?” on a long wait lists that request’s events, not whatever happened next', async () => {
+  const session = await runExperiment('transactions', 'seed 1; 2000 crash k1; 2010 do c2 audit; 3700')
+  const lines = (await session.account()).actions.flatMap(({ consequences }) => consequences)
+  const { row, dueUs } = lines.find(({ topic }) => topic === 'stalls')!
+  expect((await session.why({ row, dueUs })).lines.map(({ text }) => text)).toMatchInlineSnapshot(`
+    [
+      "Order from c1 to k1 is lost: k1 is down",
+      "c1 asks k1 for c1.2: a transfer",
+      "You crash k1",
+    ]
+  `)
+})
+
+test('a coordinator’s card omits the transactions that another coordinator aborted', () => {
+  const { nodes } = play(open('transactions/sandbox'), '2000 crash p1; 6000').state.frame.cluster
+  const card = JSON.stringify(nodes.find(({ id }) => id === 'k2'))
+  expect(card).toContain('"c2.')
+  expect(card).not.toContain('"c1.')
 })

@@ -84,9 +84,10 @@ function describeSaga(site: Site, { direction, step, parts, attempts }: Saga): s
  * Lists the transactions that stay on display (`pinned`) but that the coordinator has no record of. Under 2PC, a
  * participant that inquires about such a transaction gets the presumed outcome.
  */
-function listForgotten({ settings, pinned = [], state, recent }: Site): RowPicture[] {
+function listForgotten({ node, settings, pinned = [], setbacks = [], state, recent }: Site): RowPicture[] {
   if (settings.protocol !== 'twoPhase' || settings.place === 'replicated') return []
   return [...new Set(pinned)]
+    .filter((tx) => setbacks.every((each) => each.tx !== tx || each.coordinator === node.id))
     .filter((tx) => !(tx in state.deals) && state.requests[requestOf(tx)]?.tx !== tx)
     .filter((tx) => recent.every(({ record }) => record.tx !== tx))
     .map((key) => ({ key, text: 'no record' }))

@@ -77,6 +77,8 @@ export interface InvariantSpec<Values = Settings> {
   readonly unless?: (settings: Values) => string | null
   /** If set, giving up or breaking the guarantee explains only these harms, named by outcome field or detail id. */
   readonly prevents?: readonly string[]
+  /** A setting whose other values can break the guarantee, which is checked all the same. Its default keeps it. */
+  readonly dependsOn?: string
 }
 
 /** An action that the user can trigger on a node. */

@@ -6,7 +6,7 @@ import type { OwnStory } from '../../document/ownStory.ts'
 import { STORY_LIMITS } from '../../document/storyLimits.ts'
 import { PERSISTENT } from '../../engine/intervention.ts'
 import { AccountBuilder, loadSystem, lookAheadOf } from '../explain/account/account.ts'
-import { explainEvent } from '../explain/account/attribute.ts'
+import { explainEvent, explainWait } from '../explain/account/attribute.ts'
 import type { Account, AccountLine } from '../explain/account/picture.ts'
 import type { System } from '../explain/account/requestWatch.ts'
 import { listSteps } from '../explain/account/text.ts'
@@ -47,10 +47,12 @@ export class Explainer {
     const run = { ...recording.causal(), ...causalWords(this.system) }
     const explain = (row: number) => {
       const atUs = timeline.trace.atUs(row)
-      if (timeline.spec.interventions.every((each) => each.atUs > atUs)) return chainOf(run, row)
+      const dueUs = 'row' in asked ? asked.dueUs : undefined
+      if (dueUs === undefined && timeline.spec.interventions.every((each) => each.atUs > atUs))
+        return chainOf(run, row)
       const { blame } = this.builderFor(recording)
       blame.advanceTo(atUs)
-      return explainEvent(run, blame, row)
+      return (dueUs !== undefined && explainWait(run, blame, row, dueUs)) || explainEvent(run, blame, row)
     }
     return whyOf(recording.narrated(), run, timeline, asked, playhead.row, explain)
   }

@@ -28,6 +28,32 @@ export function explainEvent(run: CausalRun, blame: Blame, row: number): readonl
   return times.size === 1 && isRepair(action) ? [...linked, ended[0]!] : linked
 }
 
+/**
+ * A wait becomes too long between two events, and the next one may be unrelated. This returns the request's own events
+ * instead, and the faults that held it up, latest first. Null if no such wait was noticed at `row`.
+ */
+export function explainWait(
+  run: CausalRun,
+  blame: Blame,
+  row: number,
+  dueUs: number,
+): readonly number[] | null {
+  for (const [topic, { items }] of blame.log.topics) {
+    const index = items.findLastIndex((each) => each.row === row && each.dueUs === dueUs)
+    const wait = items[index]?.wait
+    if (wait === undefined) continue
+    const blocking = wait.attempts.listBlocked(row).flatMap(({ obstacle }) => obstacle!.fault ?? [])
+    const faults = [...blocking, blame.causeOf(topic, index)?.id ?? []]
+      .flat()
+      .flatMap((id) => run.rowOfIntervention(id) ?? [])
+    const latest = wait.attempts.latestAt(row).map(({ message }) => run.trace.endRow(message))
+    return [...new Set([wait.startRow, ...latest, ...faults])]
+      .filter((each) => 0 <= each && each <= row)
+      .sort((a, b) => b - a)
+  }
+  return null
+}
+
 function findBlamed(run: CausalRun, blame: Blame, chain: readonly number[]) {
   for (const [index, row] of chain.entries()) {
     const action = blameFinding(run, blame, row)

@@ -10,9 +10,9 @@ import type { Timeline } from '../../run/timeline/timeline.ts'
 import { type NarrationContext, narrate } from '../../run/words/narrate.ts'
 import { type Field, lastChange } from './lastChange.ts'
 
-/** The subject of a "why?" query. An empty path means the node as a whole. */
+/** The subject of a "why?" query. An empty path means the node as a whole. `dueUs` asks about the wait that was noticed at `row`. */
 export type WhyQuery =
-  | { readonly row: number }
+  | { readonly row: number; readonly dueUs?: number | undefined }
   | { readonly message: number }
   | { readonly node: string; readonly path: readonly (string | number)[] }
 
@@ -36,7 +36,7 @@ export function whyOf(
 ): Chain {
   const row = rowOf(narrated.sim, timeline, asked, now)
   if (row === null) return EMPTY_CHAIN
-  const evidence = listEvidence(causal, row)
+  const evidence = 'row' in asked && asked.dueUs !== undefined ? [] : listEvidence(causal, row)
   const rows = evidence.length === 0 ? explain(row) : mergeEvidence(causal, explain(row), evidence)
   return {
     lines: rows.map((each) => ({

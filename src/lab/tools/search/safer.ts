@@ -142,6 +142,10 @@ function* listCandidates(
   }
   const fingerprintOf = (change: RankedChange) =>
     runToHorizon(toCandidate(change), fullHorizonOf(run), meter).fingerprint()
+  const dependency = place.sim.invariants.find(({ id }) => id === run.failure.id)?.dependsOn
+  for (const { key, default: value } of place.sim.settings)
+    if (key === dependency && settings[key] !== value)
+      yield toCandidate({ changes: { [key]: value }, gains: [], givesUp: [] })
   for (const change of rankChanges(place.sim, settings)) {
     // A guarantee violation means that the faults exceeded what the protocol tolerates. Skip settings that add no
     // guarantee, because they would only shift the timing.

@@ -33,12 +33,15 @@ export function LessonWhy() {
   )
 }
 
-function Causes() {
+export function Causes({ dueUs }: { readonly dueUs?: number }) {
   const withLabels = useNodeLabels()
-  const chain = useChain().lines.filter(({ kind }, i) => i === 0 || kind !== 'boot')
+  const chain = useChain(dueUs).lines.filter(({ kind }, i) => i === 0 || kind !== 'boot')
   // Omit the middle of a long causal chain, but keep the root cause: the fault or request that started the chain.
   const causes = chain
-    .filter(({ isEvidence }, i) => isEvidence || i < MAX_CAUSES - 1 || i === chain.length - 1)
+    .filter(
+      ({ isEvidence }, i) =>
+        isEvidence || dueUs !== undefined || i < MAX_CAUSES - 1 || i === chain.length - 1,
+    )
     .reverse()
   return (
     <section className="lesson-causes" aria-labelledby="why-title">

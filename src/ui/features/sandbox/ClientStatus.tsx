@@ -25,7 +25,7 @@ export function ClientStatus({ figures }: { readonly figures: readonly OutcomeFi
     <section className="client-status" aria-labelledby="client-status">
       <h2 id="client-status">What clients see</h2>
       <p className="client-headline" data-harmed={isHarmed || undefined} translate="no">
-        {text}
+        {text.replace(/(\d) (m?s)\b/g, '$1\u00a0$2')}
       </p>
       <div className="client-timelines">
         {Array.from({ length: count }, (_, i) => (

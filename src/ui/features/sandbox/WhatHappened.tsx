@@ -2,7 +2,7 @@
 // to its event.
 
 import { CircleX, Maximize2, Minimize2, Undo2 } from 'lucide-react'
-import { memo, useEffect, useRef, useState } from 'react'
+import { memo, useEffect, useRef } from 'react'
 import {
   type Account,
   type AccountLine,
@@ -22,13 +22,12 @@ import { useFurthestSeenUs } from '../../state/hooks/useFurthestSeenUs.ts'
 import { findGradedDrill } from '../../state/hooks/useGradedDrill.ts'
 import { useIsLabBusy } from '../../state/hooks/useIsLabBusy.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
-import { usePlaying } from '../../state/player.ts'
 import { useLabPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
-import { LessonWhy } from '../lesson/LessonWhy.tsx'
 import { listInvariants } from './invariants.ts'
 import { armTrigger } from './Toolbar.tsx'
 import { TotalsTable } from './TotalsTable.tsx'
 import { PENDING_ACCOUNT } from './useSandbox.ts'
+import { useWhyState, Why, WhyContext } from './Why.tsx'
 
 function listLines({ actions, otherHarms = [], miss }: Account): AccountLine[] {
   const lines = actions.flatMap((each) => [each, ...each.consequences])
@@ -65,10 +64,15 @@ interface Props extends Expansion {
  */
 export function WhatHappened(props: Props) {
   const seenUs = useFurthestSeenUs()
-  const lines = listLines(props.account)
+  const why = useWhyState(props.account)
+  const lines = listLines(why.account)
   const seenRow = lines.findLast(({ atUs }) => atUs <= seenUs)?.row ?? -1
   const reachedRow = useLabPart(({ frame }) => lines.findLast(({ row }) => row <= frame.row)?.row ?? -1)
-  return <Actions {...props} seenRow={seenRow} reachedRow={reachedRow} />
+  return (
+    <WhyContext value={why}>
+      <Actions {...props} account={why.account} seenRow={seenRow} reachedRow={reachedRow} />
+    </WhyContext>
+  )
 }
 
 interface Rows {
@@ -252,13 +256,13 @@ function Consequences({ lines, formatTime, seenRow, reachedRow }: ConsequencesPr
         .filter(({ row }) => row <= seenRow)
         .map((line, i, all) => (
           // The React key must not depend on the line's text. That text counts requests up to the playhead, so it
-          // changes when "Why?" moves the playhead.
+          // changes when a click on the line moves the playhead.
           <li key={`${line.row} ${i - all.findIndex(({ row }) => row === line.row)}`} data-tone={line.tone}>
             <Line line={line} time={formatPeriod(line, formatTime).join('\nto ')} reachedRow={reachedRow} />
             {listDetails(all, i).map((text) => (
               <Detail key={text} text={text} />
             ))}
-            {!line.isState && <Why {...line} />}
+            {!line.isState && <Why line={line} />}
           </li>
         ))}
     </ol>
@@ -295,44 +299,4 @@ function Line({ line, time, reachedRow }: { line: AccountLine; time: string; rea
       <span>{withLabels(line.text)}</span> <time>{time}</time>
     </button>
   )
-}
-
-/**
- * The "Why?" button, which explains a consequence. The button is always shown on lines that report a failure. On any
- * other line, it appears only while playback is paused at that line's event.
- */
-function Why({ row, tone }: Consequence) {
-  const { player } = useWorkspace()
-  const { isPlaying } = usePlaying(player)
-  const isHere = useLabPart(({ frame }) => frame.row === row) && !isPlaying
-  const [isAsked, setAsked] = useState(false)
-  const isOpen = isAsked && isHere
-  const toggle = () => {
-    setAsked(!isOpen)
-    player.pause()
-    player.seek({ row })
-  }
-  if (!isHere && tone !== 'harm') return null
-  return (
-    <div className="sandbox-why" ref={isOpen ? showAtTop : undefined}>
-      <button type="button" className="lesson-why" aria-expanded={isOpen} onClick={toggle}>
-        Why?
-      </button>
-      {isOpen && <LessonWhy />}
-    </div>
-  )
-}
-
-/** Scrolls the line to the top of the list, because the line's explanation loads later and grows downward. */
-function showAtTop(element: HTMLElement | null): (() => void) | undefined {
-  if (element === null) return
-  const observer = new ResizeObserver(() => element.parentElement?.scrollIntoView({ block: 'start' }))
-  observer.observe(element)
-  // This attribute makes the section taller. It is used instead of CSS :has(), which Firefox 115 lacks.
-  const section = element.closest('.sandbox-account')
-  section?.toggleAttribute('data-is-why-open', true)
-  return () => {
-    observer.disconnect()
-    section?.toggleAttribute('data-is-why-open', false)
-  }
 }

@@ -31,12 +31,18 @@ export function Replicas({ component, children }: Props & { readonly children: R
   const isModeOnLinks = links.length === 1 || links.length === 2
   const views = component.servers.flatMap(({ id }) => servers.get(id) ?? [])
   const regions = listRegions(component)
+  // A stopped replica falls behind too, but that would read as the lag of those that still replicate.
+  const stopped = replicas.filter(({ node }) => (servers.get(node)?.box.status ?? 'up') !== 'up')
   const lag = replicas.find((replica) => replica.lag !== null)?.lag
+  const outage =
+    stopped.length > 1
+      ? `${stopped.length} nodes stopped`
+      : stopped.map(({ node }) => `${node} ${servers.get(node)!.box.status}`)[0]
   const load = database.summary ?? listGroupLines(component, views)[0]
   const statement = views.map(({ box }) => box.table?.statement).find(Boolean)
   const lines =
     form === 'shards'
-      ? [[mode, regions.length > 1 && regions.join(' + '), lag], [statement ?? load]]
+      ? [[mode, regions.length > 1 && regions.join(' + '), outage ?? lag], [statement ?? load]]
       : warning === null
         ? [isModeOnLinks ? [] : [mode, load]]
         : []

@@ -15,7 +15,8 @@ export interface ShownChain {
   readonly asked: RequestedChain | null
 }
 
-export function useChain(): ShownChain {
+/** With `dueUs`, the chain is that of the wait that became too long then, just before the current event. */
+export function useChain(dueUs?: number): ShownChain {
   const { lab, player } = useWorkspace()
   const asked = useRequestedChain()
   const { isPlaying } = usePlaying(player)
@@ -26,14 +27,15 @@ export function useChain(): ShownChain {
   useEffect(() => {
     if (now === null || isPlaying) return
     let isStale = false
-    void lab.why({ row: now.row }).then(({ lines }) => {
+    void lab.why({ row: now.row, dueUs }).then(({ lines }) => {
       if (!isStale) setChain(lines)
     })
     return () => {
       isStale = true
     }
-  }, [lab, now?.row, fingerprint, isPlaying])
+  }, [lab, now?.row, dueUs, fingerprint, isPlaying])
 
+  if (dueUs !== undefined) return { lines: chain, asked: null }
   if (asked !== null) return { lines: asked.lines, asked }
   if (now === null) return { lines: [], asked: null }
   return { lines: chain[0]?.row === now.row ? [now, ...chain.slice(1)] : [now], asked: null }

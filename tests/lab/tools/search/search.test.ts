@@ -163,3 +163,8 @@ test('the safer setting has no change that is not needed', async () => {
   const { safer } = await find({ subject: { document }, target: 'anomaly' })
   expect(safer!.settings).toMatchObject([{ key: 'resolution', value: 'crdt' }])
 })
+
+test('ReadIndex is the safer setting for Raft’s local reads', async () => {
+  const { safer } = await find({ subject: { document: documentOf('raft/own', { reads: 'local' }) } })
+  expect(safer!.settings).toMatchObject([{ key: 'reads', value: 'readIndex' }])
+})
