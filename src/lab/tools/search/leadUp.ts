@@ -17,7 +17,7 @@ export function listLeadUp({ event }: Failure, { actions }: Account, log: Findin
   return [...log.topics.values()]
     .flatMap(({ items }) => items.findLast(({ row }) => row < event) ?? [])
     .filter(({ tone, isCondition, row }) => tone === 'event' && !isCondition && row > actionRow)
-    .filter(({ topic }) => told.every((line) => line.topic !== topic))
+    .filter(({ topic, group = topic }) => told.every((line) => line.topic !== group))
     .sort((a, b) => a.row - b.row)
     .slice(-MAX_LINES)
     .map(({ subject, text, row, atUs }) => ({ text: subject ? `${subject} ${text}` : text, row, atUs }))

@@ -8,6 +8,7 @@ import { settingText } from '../../../kit/system/settingText.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import { AccountBuilder, loadSystem, lookAheadOf } from '../../explain/account/account.ts'
+import { type FindingLog, isSafetyHarm } from '../../explain/account/findings.ts'
 import { type Account, type AccountLine, withoutFuture } from '../../explain/account/picture.ts'
 import { RuleComparison } from '../../explain/account/ruleEffect.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
@@ -47,7 +48,7 @@ export async function reportFailure(
       run,
       document,
       account,
-      { ...createFailureScript(run), ruleEffect },
+      { ...createFailureScript(run), ruleEffect, mechanism: findMechanism(run, log) },
       leadUp,
     ),
     interventions: run.moves.length,
@@ -62,6 +63,13 @@ export async function reportFailure(
     tried: describeEffort(space, tried),
     document,
   }
+}
+
+function findMechanism({ place, failure }: FailingRun, { topics }: FindingLog): string | undefined {
+  const harm = [...topics.values()]
+    .flatMap(({ items }) => items)
+    .find((each) => each.row === failure.event - 1 && each.mechanism && isSafetyHarm(each))
+  return harm && applyLabels(place, { text: harm.mechanism! }).text
 }
 
 function hasAddedWorkload({ trafficEveryUs }: SearchSpace, { place, document }: Candidate): boolean {

@@ -30,6 +30,8 @@ export interface Script {
    * The event at which a disabled rule would have taken effect. The walkthrough always includes a step for this event.
    */
   readonly ruleEffect?: AccountLine | null
+  /** How the failure came about. The last step includes it if there is room. */
+  readonly mechanism?: string | undefined
   /** Overrides an action's caption from the "What happened" summary. */
   readonly reword?: (action: Account['actions'][number]) => string
 }
@@ -47,7 +49,7 @@ export async function writeWalkthrough(
   candidate: Candidate,
   document: RunDocument,
   account: Account,
-  { title, opening, closing, verdict, focusUs, ruleEffect, reword }: Script,
+  { title, opening, closing, verdict, focusUs, ruleEffect, mechanism, reword }: Script,
   leadUp: readonly AccountLine[] = [],
 ): Promise<string> {
   const timeline = new Timeline(toSpec(candidate))
@@ -72,7 +74,7 @@ export async function writeWalkthrough(
     .slice((ruleEffect ? 3 : 2) - STORY_LIMITS.steps)
   const isClosed = middle.some(({ row, text }) => row === end.row && text.includes(closing ?? ''))
   const closed = [...middle, ...(isClosed ? [] : [{ ...end, text: closing ?? `${verdict}.` }])]
-  const body = ruleEffect ? withRuleStep(closed, ruleEffect) : closed
+  const body = withMechanism(ruleEffect ? withRuleStep(closed, ruleEffect) : closed, mechanism)
   const firstRow = Math.min(trace.rowAt(0), body[0]!.row - 1)
   const steps = [{ row: firstRow, atUs: 0, text: opening }, ...body].map(({ row, atUs, text }) => ({
     at: momentAt(trace, { row, us: atUs }),
@@ -92,6 +94,16 @@ function withRuleStep(steps: readonly AccountLine[], effect: AccountLine): Accou
   const shared = steps.findLast(({ row }) => row === effect.row)
   const step = { ...effect, text: shared ? `${shared.text} ${effect.text}.` : `${effect.text}.` }
   return [...steps.filter((each) => each !== shared), step].sort((a, b) => a.row - b.row)
+}
+
+function withMechanism(steps: readonly AccountLine[], mechanism = ''): readonly AccountLine[] {
+  const last = steps.at(-1)!
+  const text = `${mechanism} ${last.text}`
+  const captions = steps.flatMap((step) => (step.row === last.row ? step.text : []))
+  const isAdded =
+    captions.every((each) => !each.includes(mechanism)) &&
+    [text, ...captions.slice(0, -1)].join(' ').length <= STORY_LIMITS.sentence
+  return isAdded ? [...steps.slice(0, -1), { ...last, text }] : steps
 }
 
 /** True for interventions that only apply the user's configuration. */

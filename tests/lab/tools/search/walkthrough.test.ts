@@ -61,6 +61,7 @@ test('a failure that takes no fault still has steps that lead to it', async () =
   expect(captions[0]).toBe('This run fails without any fault.')
   expect(captions.filter((caption) => / accepts /.test(caption))).toHaveLength(2)
   expect(last.lostWrites).toBe(1)
+  expect(captions.at(-1)).toContain('each without seeing the other write')
 })
 
 test.runIf(IS_LONG)('a failure long after its fault ends the steps, with its cause', async () => {
@@ -95,4 +96,10 @@ test.each(SIMS)('$id: no fault of a chaos sweep is the user’s', (sim) => {
   )
   const find = createInterventionLookup(faults, [])
   expect(new Set(faults.map(({ id }) => find(id)!.doer))).toEqual(new Set(['sweep']))
+})
+
+test('an event that is attributed per node is told once', async () => {
+  const document = documentOf('kafka/sandbox', { acks: 'leader' })
+  const { captions } = await play((await find({ subject: { document } })).walkthrough)
+  expect(captions.join().match(/hit the broker session timeout/g)).toHaveLength(1)
 })
