@@ -227,11 +227,16 @@ test('“Why?” opens under a line that the account lacks at that line’s own 
   await expect(account(page)).toContainText('unknown outcome')
   const line = account(page).locator('li[data-tone]', { hasText: 'waited at least 1 s' }).first()
   const text = await line.locator('.sandbox-line').textContent()
+  await line.locator('.sandbox-line').press('Enter')
+  await settled(page)
   await line.getByRole('button', { name: 'Why?' }).press('Enter')
   await settled(page)
-  await expect(line.getByRole('region', { name: 'What led to this' })).toContainText('pause')
+  await expect(line.getByRole('region', { name: 'What led to this' })).toContainText('You pause')
   await expect(line.locator('.sandbox-line')).toHaveText(text!)
   await expect(account(page)).toContainText('unknown outcome')
+  await button(page, /^Heal: /).press('Enter')
+  await expect(account(page)).toContainText('You resumed')
+  await expect(account(page).locator('.sandbox-line').first()).toBeFocused()
 })
 
 test('on a phone, a database names its crashed node instead of giving that node’s lag', async ({ page }) => {

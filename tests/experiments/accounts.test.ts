@@ -75,8 +75,8 @@ test('replicas that discard a write as older are not said to have it on disk', a
 test('“Why?” on a long wait lists that request’s events, not whatever happened next', async () => {
   const session = await runExperiment('transactions', 'seed 1; 2000 crash k1; 2010 do c2 audit; 3700')
   const lines = (await session.account()).actions.flatMap(({ consequences }) => consequences)
-  const { row, dueUs } = lines.find(({ topic }) => topic === 'stalls')!
-  expect((await session.why({ row, dueUs })).lines.map(({ text }) => text)).toMatchInlineSnapshot(`
+  const wait = lines.find(({ topic }) => topic === 'stalls')!
+  expect((await session.why({ row: wait.row, wait })).lines.map(({ text }) => text)).toMatchInlineSnapshot(`
     [
       "Order from c1 to k1 is lost: k1 is down",
       "c1 asks k1 for c1.2: a transfer",

@@ -47,12 +47,12 @@ export class Explainer {
     const run = { ...recording.causal(), ...causalWords(this.system) }
     const explain = (row: number) => {
       const atUs = timeline.trace.atUs(row)
-      const dueUs = 'row' in asked ? asked.dueUs : undefined
-      if (dueUs === undefined && timeline.spec.interventions.every((each) => each.atUs > atUs))
+      const wait = 'row' in asked ? asked.wait : undefined
+      if (wait === undefined && timeline.spec.interventions.every((each) => each.atUs > atUs))
         return chainOf(run, row)
       const { blame } = this.builderFor(recording)
       blame.advanceTo(atUs)
-      return (dueUs !== undefined && explainWait(run, blame, row, dueUs)) || explainEvent(run, blame, row)
+      return (wait && explainWait(run, blame, row, wait)) || explainEvent(run, blame, row)
     }
     return whyOf(recording.narrated(), run, timeline, asked, playhead.row, explain)
   }

@@ -2,6 +2,7 @@
 // immediate trigger. Showing that a fault caused a timeout or a full queue requires a rerun without the fault.
 
 import { type CausalRun, chainOf } from '../../run/timeline/causes.ts'
+import type { AskedWait } from '../why/why.ts'
 import { type Action, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { type Finding, requestHarmOf, TICK_US } from './findings.ts'
@@ -36,22 +37,18 @@ export function explainWait(
   run: CausalRun,
   blame: Blame,
   row: number,
-  dueUs: number,
+  { dueUs, causes }: AskedWait,
 ): readonly number[] | null {
-  for (const [topic, { items }] of blame.log.topics) {
-    const index = items.findLastIndex((each) => each.row === row && each.dueUs === dueUs)
-    const wait = items[index]?.wait
-    if (wait === undefined) continue
-    const blocking = wait.attempts.listBlocked(row).flatMap(({ obstacle }) => obstacle!.fault ?? [])
-    const faults = [...blocking, blame.causeOf(topic, index)?.id ?? []]
-      .flat()
-      .flatMap((id) => run.rowOfIntervention(id) ?? [])
-    const latest = wait.attempts.latestAt(row).map(({ message }) => run.trace.endRow(message))
-    return [...new Set([wait.startRow, ...latest, ...faults])]
-      .filter((each) => 0 <= each && each <= row)
-      .sort((a, b) => b - a)
-  }
-  return null
+  const wait = [...blame.log.topics.values()]
+    .flatMap(({ items }) => items)
+    .find((each) => each.row === row && each.dueUs === dueUs)?.wait
+  if (wait === undefined) return null
+  const blocking = wait.attempts.listBlocked(row).flatMap(({ obstacle }) => obstacle!.fault ?? [])
+  const faults = [...blocking, ...(causes?.actions ?? [])].flatMap((id) => run.rowOfIntervention(id) ?? [])
+  const latest = wait.attempts.latestAt(row).map(({ message }) => run.trace.endRow(message))
+  return [...new Set([wait.startRow, ...latest, ...faults])]
+    .filter((each) => 0 <= each && each <= row)
+    .sort((a, b) => b - a)
 }
 
 function findBlamed(run: CausalRun, blame: Blame, chain: readonly number[]) {

@@ -8,11 +8,15 @@ import type { FeedLine } from '../../run/frame.ts'
 import { type CausalRun, effectOf, listEvidence } from '../../run/timeline/causes.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
 import { type NarrationContext, narrate } from '../../run/words/narrate.ts'
+import type { Consequence } from '../account/picture.ts'
 import { type Field, lastChange } from './lastChange.ts'
 
-/** The subject of a "why?" query. An empty path means the node as a whole. `dueUs` asks about the wait that was noticed at `row`. */
+/** A line of the account about a wait, which was noticed at the queried row. */
+export type AskedWait = Pick<Consequence, 'dueUs' | 'causes'>
+
+/** The subject of a "why?" query. An empty path means the node as a whole. */
 export type WhyQuery =
-  | { readonly row: number; readonly dueUs?: number | undefined }
+  | { readonly row: number; readonly wait?: AskedWait | undefined }
   | { readonly message: number }
   | { readonly node: string; readonly path: readonly (string | number)[] }
 
@@ -36,7 +40,7 @@ export function whyOf(
 ): Chain {
   const row = rowOf(narrated.sim, timeline, asked, now)
   if (row === null) return EMPTY_CHAIN
-  const evidence = 'row' in asked && asked.dueUs !== undefined ? [] : listEvidence(causal, row)
+  const evidence = 'row' in asked && asked.wait !== undefined ? [] : listEvidence(causal, row)
   const rows = evidence.length === 0 ? explain(row) : mergeEvidence(causal, explain(row), evidence)
   return {
     lines: rows.map((each) => ({

@@ -1,6 +1,7 @@
 // The answer to "Why?": the step's written reason and, on request, the events that led to the step.
 
 import { useState } from 'react'
+import type { AskedWait } from '../../../lab/explain/why/why.ts'
 import { useChain } from '../../state/hooks/useChain.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
 import { useStep } from '../../state/hooks/useStep.ts'
@@ -33,14 +34,13 @@ export function LessonWhy() {
   )
 }
 
-export function Causes({ dueUs }: { readonly dueUs?: number }) {
+export function Causes({ wait }: { readonly wait?: AskedWait }) {
   const withLabels = useNodeLabels()
-  const chain = useChain(dueUs).lines.filter(({ kind }, i) => i === 0 || kind !== 'boot')
+  const chain = useChain(wait).lines.filter(({ kind }, i) => i === 0 || kind !== 'boot')
   // Omit the middle of a long causal chain, but keep the root cause: the fault or request that started the chain.
   const causes = chain
     .filter(
-      ({ isEvidence }, i) =>
-        isEvidence || dueUs !== undefined || i < MAX_CAUSES - 1 || i === chain.length - 1,
+      ({ isEvidence }, i) => isEvidence || wait !== undefined || i < MAX_CAUSES - 1 || i === chain.length - 1,
     )
     .reverse()
   return (

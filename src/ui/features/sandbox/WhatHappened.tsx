@@ -2,7 +2,7 @@
 // to its event.
 
 import { CircleX, Maximize2, Minimize2, Undo2 } from 'lucide-react'
-import { memo, useEffect, useRef } from 'react'
+import { type MouseEvent, memo, use, useEffect, useRef } from 'react'
 import {
   type Account,
   type AccountLine,
@@ -191,7 +191,9 @@ function ActionEntry({ action, ...rows }: Rows & { readonly action: ActionAccoun
   const { ids = [action.id] } = action
   const listActive = ({ frame }: LabState) => frame.faults.filter(({ id }) => ids.includes(id))
   const isActive = useLabPart((state) => listActive(state).length > 0)
-  const heal = () => {
+  const heal = ({ currentTarget }: MouseEvent) => {
+    // The button is about to disappear, and would take the keyboard focus with it.
+    currentTarget.parentElement!.querySelector('button')!.focus()
     const { lab } = workspace
     const commands = listActive(lab.getState()).map(({ id }) => ({ kind: 'heal', fault: id }) as const)
     changeRun(workspace, () => lab.injectAll('Heal', commands))
@@ -256,7 +258,7 @@ function Consequences({ lines, formatTime, seenRow, reachedRow }: ConsequencesPr
         .filter(({ row }) => row <= seenRow)
         .map((line, i, all) => (
           // The React key must not depend on the line's text. That text counts requests up to the playhead, so it
-          // changes when a click on the line moves the playhead.
+          // changes during playback.
           <li key={`${line.row} ${i - all.findIndex(({ row }) => row === line.row)}`} data-tone={line.tone}>
             <Line line={line} time={formatPeriod(line, formatTime).join('\nto ')} reachedRow={reachedRow} />
             {listDetails(all, i).map((text) => (
@@ -282,12 +284,9 @@ function Miss({ line, reachedRow }: { line: Consequence; reachedRow: number }) {
 }
 
 function Line({ line, time, reachedRow }: { line: AccountLine; time: string; reachedRow: number }) {
-  const { player } = useWorkspace()
+  const { select } = use(WhyContext)!
   const withLabels = useNodeLabels()
-  const seek = () => {
-    player.pause()
-    player.seek({ row: line.row })
-  }
+  const seek = () => select(line, false)
   return (
     <button
       type="button"

@@ -1,44 +1,49 @@
-// The "Why?" button of a line in "What happened", and the account that stays on screen while it is answered.
+// The "Why?" button of a line in "What happened", and the account that stays on screen while a line is selected.
 
 import { createContext, use, useMemo, useState } from 'react'
-import type { Account, Consequence } from '../../../lab/explain/account/picture.ts'
+import type { Account, AccountLine, Consequence } from '../../../lab/explain/account/picture.ts'
 import type { LabState } from '../../../lab/session/state.ts'
 import { usePlaying } from '../../state/player.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { Causes, LessonWhy } from '../lesson/LessonWhy.tsx'
 
-interface Question {
+interface Selection {
   readonly account: Account
   readonly tree: LabState['tree']
-  readonly line: Consequence
-  readonly isOpen: boolean
+  /** The line's row, and the row that is shown until the seek has finished. */
+  readonly rows: readonly number[]
+  readonly openLine: AccountLine | null
 }
 
-interface WhyState {
-  readonly account: Account
-  readonly openLine: Consequence | null
-  readonly toggle: (line: Consequence) => void
+interface WhyState extends Pick<Selection, 'account' | 'openLine'> {
+  readonly select: (line: AccountLine, isWhyOpen: boolean) => void
 }
 
 export const WhyContext = createContext<WhyState | null>(null)
 
-/** "Why?" rewinds to a line's first event, where the account can lack that line. So the account is held until the user moves on. */
+/** Selecting a line rewinds to its first event, where the account can lack that line. So it is held until the user moves on. */
 export function useWhyState(latest: Account): WhyState {
   const { lab, player } = useWorkspace()
   const { isPlaying } = usePlaying(player)
-  const [question, setQuestion] = useState<Question | null>(null)
-  const isAtLine = useLabPart(({ frame, tree }) => tree === question?.tree && frame.row === question.line.row)
-  const held = isAtLine && !isPlaying ? question : null
-  const account = held?.account ?? latest
-  const openLine = held?.isOpen ? held.line : null
+  const [selection, setSelection] = useState<Selection | null>(null)
+  const isAtLine = useLabPart(
+    ({ frame, tree }) => tree === selection?.tree && selection.rows.includes(frame.row),
+  )
+  const { account, openLine } =
+    selection && isAtLine && !isPlaying ? selection : { account: latest, openLine: null }
   return useMemo(() => {
-    const toggle = (line: Consequence) => {
-      setQuestion({ account, tree: lab.getState().tree, line, isOpen: line !== openLine })
+    const select = (line: AccountLine, isWhyOpen: boolean) => {
+      const { tree, frame } = lab.getState()
+      // An account from before a line's event would leave out what has happened by then.
+      const isHeld = isWhyOpen || line.row <= frame.row || account !== latest
+      setSelection(
+        isHeld ? { account, tree, rows: [line.row, frame.row], openLine: isWhyOpen ? line : null } : null,
+      )
       player.pause()
       player.seek({ row: line.row })
     }
-    return { account, openLine, toggle }
-  }, [account, openLine, lab, player])
+    return { account, openLine, select }
+  }, [account, latest, openLine, lab, player])
 }
 
 /**
@@ -50,15 +55,20 @@ export function Why({ line }: { readonly line: Consequence }) {
   const { player } = useWorkspace()
   const { isPlaying } = usePlaying(player)
   const isHere = useLabPart(({ frame }) => frame.row === row) && !isPlaying
-  const { openLine, toggle } = use(WhyContext)!
-  const isOpen = line === openLine
+  const { openLine, select } = use(WhyContext)!
+  const isOpen = isHere && line === openLine
   if (!isHere && tone !== 'harm') return null
   return (
     <div className="sandbox-why" ref={isOpen ? showAtTop : undefined}>
-      <button type="button" className="lesson-why" aria-expanded={isOpen} onClick={() => toggle(line)}>
+      <button
+        type="button"
+        className="lesson-why"
+        aria-expanded={isOpen}
+        onClick={() => select(line, !isOpen)}
+      >
         Why?
       </button>
-      {isOpen && (dueUs === undefined ? <LessonWhy /> : <Causes dueUs={dueUs} />)}
+      {isOpen && (dueUs === undefined ? <LessonWhy /> : <Causes wait={line} />)}
     </div>
   )
 }

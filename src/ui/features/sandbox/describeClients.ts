@@ -53,7 +53,7 @@ function describeOutage(stuck: readonly ClientStatus[], clients: number): string
   const what = stuck.some(({ outage }) => outage!.hasErrors) ? 'successful reply' : 'reply'
   if (stuck.length === 1)
     return `${stuck[0]!.name} ${isPlural(stuck[0]!) ? 'have' : 'has'} had no ${what} for ${duration}`
-  if (stuck.length === clients) return `All clients have waited ${duration} for a ${what}`
+  if (stuck.length === clients) return `No client has had a ${what} for ${duration}`
   const names = stuck.length === 2 ? stuck.map(({ name }) => name).join(' and ') : `${stuck.length} clients`
   return `${names} have had no ${what} for ${duration}`
 }

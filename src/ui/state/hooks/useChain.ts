@@ -3,6 +3,7 @@
 // only caches the result.
 
 import { useEffect, useState } from 'react'
+import type { AskedWait } from '../../../lab/explain/why/why.ts'
 import type { FeedLine } from '../../../lab/run/frame.ts'
 import type { LabState } from '../../../lab/session/state.ts'
 import { usePlaying } from '../player.ts'
@@ -15,8 +16,8 @@ export interface ShownChain {
   readonly asked: RequestedChain | null
 }
 
-/** With `dueUs`, the chain is that of the wait that became too long then, just before the current event. */
-export function useChain(dueUs?: number): ShownChain {
+/** With `wait`, the chain is that of a wait that became too long just before the current event. */
+export function useChain(wait?: AskedWait): ShownChain {
   const { lab, player } = useWorkspace()
   const asked = useRequestedChain()
   const { isPlaying } = usePlaying(player)
@@ -27,15 +28,15 @@ export function useChain(dueUs?: number): ShownChain {
   useEffect(() => {
     if (now === null || isPlaying) return
     let isStale = false
-    void lab.why({ row: now.row, dueUs }).then(({ lines }) => {
+    void lab.why({ row: now.row, wait }).then(({ lines }) => {
       if (!isStale) setChain(lines)
     })
     return () => {
       isStale = true
     }
-  }, [lab, now?.row, dueUs, fingerprint, isPlaying])
+  }, [lab, now?.row, wait, fingerprint, isPlaying])
 
-  if (dueUs !== undefined) return { lines: chain, asked: null }
+  if (wait !== undefined) return { lines: chain, asked: null }
   if (asked !== null) return { lines: asked.lines, asked }
   if (now === null) return { lines: [], asked: null }
   return { lines: chain[0]?.row === now.row ? [now, ...chain.slice(1)] : [now], asked: null }
