@@ -16,7 +16,12 @@ const STORAGE: SettingControl = {
       settings: { storage: 'tokens' },
       chooseWhen: 'The storage can track the newest token.',
     },
-    { name: 'No fencing', label: 'Off', settings: { storage: 'nothing' } },
+    {
+      name: 'No fencing',
+      label: 'Off',
+      settings: { storage: 'nothing' },
+      chooseWhen: 'The lock only avoids duplicate work, and two holders do no damage.',
+    },
   ],
 }
 

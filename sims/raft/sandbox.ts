@@ -55,7 +55,7 @@ const ELECTIONS: SettingControl = {
 export const sandbox: Sandbox<RaftSystem> = {
   guarantee: ({ reads }) =>
     reads === 'local'
-      ? 'Acknowledged writes are never lost. Local reads can be stale.'
+      ? 'Acknowledged writes are never lost. Local reads can be stale, which shows as a violation.'
       : 'Acknowledged writes are never lost and reads are never stale. Progress needs a majority.',
   controls: () => [READS, ELECTIONS],
   triggers: [

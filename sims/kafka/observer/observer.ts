@@ -25,6 +25,7 @@ const emptyLog = (): TrueLog => ({
   ids: [],
   committed: 0,
   consumed: 0,
+  reached: {},
   reader: { id: '', isDeposed: false },
   poll: { atUs: 0, epoch: 1, isResumed: false, previous: { id: '', atUs: 0 } },
   takeover: null,
@@ -172,9 +173,7 @@ function checkPoll(check: Check, consumer: kit.NodeId, { lastPoll, generation }:
         truth.reprocessed,
         world,
         'Offsets are committed after processing, so delivery is at least once.',
-        {
-          mechanism: explainRepeat(log.reader, { id: consumer, isDeposed }) + explainLostCommit(world, log),
-        },
+        { mechanism: explainReprocessing(world, log, { id: consumer, isDeposed }, offset) },
       )
       report.note('reprocessed', formatRecord(entry))
     } else {
@@ -183,6 +182,7 @@ function checkPoll(check: Check, consumer: kit.NodeId, { lastPoll, generation }:
       checkOrder(check, entry, log)
     }
   }
+  log.reached[consumer] = Math.max(log.reached[consumer] ?? 0, lastPoll.offset + lastPoll.entries.length)
 }
 
 function recordSkipped(check: Check, consumer: kit.NodeId, log: TrueLog, offset: number): void {
@@ -218,6 +218,19 @@ function recordPoll(
     previous: { id: reader, atUs: log.poll.atUs },
     isResumed: isDisturbed && gapUs > MIN_GAP_US,
   }
+}
+
+/** A consumer can go back over its own records, even if another one was the first to process them. */
+function explainReprocessing(
+  world: Check['world'],
+  log: TrueLog,
+  reader: TrueLog['reader'],
+  offset: number,
+): string {
+  const isRewind = reader.id !== log.reader.id && offset < (log.reached[reader.id] ?? 0)
+  return isRewind
+    ? explainRepeat({ id: reader.id, isDeposed: false }, reader)
+    : explainRepeat(log.reader, reader) + explainLostCommit(world, log)
 }
 
 function explainRepeat(first: TrueLog['reader'], second: TrueLog['reader']): string {

@@ -27,6 +27,8 @@ export interface TrueLog {
   consumed: number
   /** The consumer that processed that record, and whether another one owned the partition by then. */
   reader: { id: kit.NodeId; isDeposed: boolean }
+  /** For each consumer, the offset after the furthest record that it has processed. */
+  reached: Record<kit.NodeId, number>
   /** The latest poll: whether it ended an interruption, the poll before it, and how many unread records it jumped over. */
   poll: {
     atUs: number

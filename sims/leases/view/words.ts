@@ -51,7 +51,7 @@ export const notes = {
 
   // Notes emitted by workers
   workerStarts: '{node} restarts, and has forgotten its jobs and its lock',
-  'takesJob(client, count)': '{node} gets a job of {client}: add {count} to the file, under the lock',
+  'takesJob(client, count)': '{node} gets a job from {client}: add {count} to the file, under the lock',
   'jobDone(client, job)':
     '{node} has already finished {client}’s job {job}, so it does not run the duplicate',
   'jobKnown(client, job)': '{node} already has {client}’s job {job}, so it ignores the duplicate',

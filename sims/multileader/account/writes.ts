@@ -198,8 +198,15 @@ export function findOverwrite({ id, f }: Operation, view: View): Overwrite | und
 
 /** Another client's opposite update to the cart must not be taken for the effect of a merge. */
 function findReversal(own: Write, { truth, history }: View): Overwrite | undefined {
+  // An update that never met this one in its own region has not undone it.
+  const hasMet = (other: Write) =>
+    truth.regions.some(({ id, counts }) => id === regionOf(own) && hasSeen(counts, other))
   const isOpposite = (other: Write) =>
-    other.key === own.key && other.arg === own.arg && other.op !== own.op && !hasSeen(own.vector, other)
+    other.key === own.key &&
+    hasMet(other) &&
+    other.arg === own.arg &&
+    other.op !== own.op &&
+    !hasSeen(own.vector, other)
   const [by] = truth.lineage
     .flatMap((each) => (each && isOpposite(each.write) ? history[each.write.id]! : []))
     .filter(({ outcome }) => outcome === 'ok')

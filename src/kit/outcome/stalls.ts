@@ -95,10 +95,7 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   const count = `${pluralize(stalls.length, 'stall')} of ${length}`
   // No stall is detected while any request is past its timeout.
   const subject = longestOutageUs > 0 ? `At least ${count}` : count
-  const other =
-    longestOutageUs > lengthUs(longest)
-      ? '. That excludes a longer outage, in which a request was late or failed'
-      : ''
+  const other = longestOutageUs > lengthUs(longest) ? '. There was also a longer outage' : ''
   return `${subject}: ${period}, one or more clients waited and no request succeeded${other}`
 }
 

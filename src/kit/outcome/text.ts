@@ -63,8 +63,10 @@ function describeOutage(outcome: RunOutcome): string | null {
   const own = clientOutage && formatOutage(clientOutage, ` for ${clientOutage.client}`, outcome)
   // If the other clients were only idle, the gaps between their requests say nothing.
   if (own && clients) return `longest outage ${own}`
-  const scope = clients ? ` for ${joinWithAnd(clients)}` : own ? ' for all clients at once' : ''
-  return `longest outage ${own ? `${own}, and ` : ''}${formatOutage({ atMs, durationMs, recoveredAtMs }, scope, outcome)}`
+  if (own)
+    return `longest outage ${own}, and no request succeeded for ${formatMs(durationMs)} (from ${milliseconds(atMs * 1000)} to ${formatMs(atMs + durationMs)})`
+  const scope = clients ? ` for ${joinWithAnd(clients)}` : ''
+  return `longest outage ${formatOutage({ atMs, durationMs, recoveredAtMs }, scope, outcome)}`
 }
 
 function formatOutage(

@@ -65,6 +65,7 @@ const LOST_REPLY: Readonly<Record<LossReason, string>> = {
 
 const LOST_RELAY: Readonly<Record<LossReason, string>> = {
   ...LOST_REQUEST,
+  cut: 'lost on a cut link',
   loss: 'lost in the network',
   dropped: 'dropped',
   crashed: 'its sender crashed first',

@@ -23,6 +23,7 @@ import type { System } from './requestWatch.ts'
 import { detailOf, MAX_RERUN_US, type Subject } from './reruns.ts'
 import { findCloserAction, findNeededFault, isInevitable, recursWithout } from './sameHarm.ts'
 import { findFirstStep } from './steps.ts'
+import { SETTLE_US } from './verdict.ts'
 
 /**
  * The length of the time window in which to look for candidate causes (suspects). The suspects are the actions in the
@@ -273,18 +274,18 @@ export class Blame {
   }
 
   /**
-   * Under load, reruns enter and leave a state such as panic mode at different times. An unbroken condition therefore
-   * keeps its cause while that fault lasts.
+   * Under load, reruns enter and leave a state such as panic mode at different times. An unbroken condition or
+   * series of events therefore keeps its cause while that fault lasts.
    */
   private ongoingCause(
     { topic, tone, seenUs, isCondition }: Finding,
     series: Series,
     index: number,
   ): Action | null {
-    if (!this.system.isSampled || !isCondition || tone !== 'event') return null
+    if (!this.system.isSampled || tone !== 'event') return null
     const cause = this.causeOf(topic, index - 1)
     if (cause === null || !lastsPast(cause, seenUs)) return null
-    return seenUs - series.items[index - 1]!.seenUs <= TICK_US ? cause : null
+    return seenUs - series.items[index - 1]!.seenUs <= (isCondition ? TICK_US : SETTLE_US) ? cause : null
   }
 
   /** Checks the cause that the rates suggest against reruns of this particular request. */

@@ -4,7 +4,7 @@ import type { AccountWords } from '../../../kit/account/words.ts'
 import { joinWithAnd } from '../../../kit/explain/obstacles.ts'
 import { percentile } from '../../../kit/metrics/metric.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
-import { type Action, isDegradation, isRepair } from './actions.ts'
+import { type Action, isDegradation, isOfKind, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { type FindingLog, requestHarmOf, type Success, TICK_US, type Tick } from './findings.ts'
 import type { AccountLine, Consequence } from './picture.ts'
@@ -126,6 +126,9 @@ function compareRequests(period: Period, isEarly: boolean): Change | undefined {
   const [typical] = kinds.flatMap((kind) =>
     compareTypical(answered, kind, isRepair(action), untilUs - action.atUs),
   )
+  // A command, such as a leadership transfer, delays a request or two. That is no change in the typical latency.
+  const isBlip = isOfKind(action, 'tell') && typical?.isSlowdown && answered[0]!.length < MIN_FASTER_SAMPLES
+  if (isBlip) return undefined
   if (typical || isEarly || isRepair(action) || countExtraFailures(period) < 0) return typical
   // The slowest request of the rerun may not have finished.
   const slowest = rerun.tickAt(untilUs)?.isWaiting ? [] : compareWorst(answered, untilUs - action.atUs)

@@ -17,21 +17,19 @@ export function listOutages(
   row: number,
   nowUs: number,
 ): ReadonlyMap<Action, readonly Ranked[]> {
-  const findStart = (client: string | undefined) => {
+  const findOutage = (client: string | undefined) => {
     const last = log.successes.items.findLast(
       (each) => each.row <= row && (client ?? each.client) === each.client,
     )
-    const [first] = episodes
+    const [first, ...later] = episodes
       .filter((each) => (client ?? each.client) === each.client)
       .flatMap(({ cause, harms }) =>
         harms.filter((harm) => harm.row > (last?.row ?? -1)).map((harm) => ({ cause, harm })),
       )
       .sort((a, b) => a.harm.row - b.harm.row)
-    return { last, first: first && first.harm.row <= row ? first : undefined }
-  }
-  const findOutage = (client: string | undefined) => {
-    const { last, first } = findStart(client)
-    if (first === undefined) return []
+    if (first === undefined || first.harm.row > row) return []
+    // If a later fault has harmed some of these requests, the whole outage is not this one's doing.
+    if (later.some(({ cause, harm }) => cause.atUs > first.cause.atUs && harm.row <= row)) return []
     const caused = log.occurrences.get(first.cause.id)!
     const start = last !== undefined && last.row > caused.row ? last : caused
     const isIdle = !episodes.some(
@@ -56,9 +54,7 @@ export function listOutages(
     return [{ cause: first.cause, line, rank: 0 }]
   }
   const clients = [...new Set(episodes.map(({ client }) => client))]
-  // If different faults stopped different clients, none of them caused a complete outage.
-  const causes = new Set(clients.flatMap((client) => findStart(client).first?.cause ?? []))
-  const total = causes.size === 1 ? findOutage(undefined) : []
+  const total = findOutage(undefined)
   const outages = total.length > 0 ? total : clients.flatMap(findOutage)
   return new Map(outages.map(({ cause }) => [cause, outages.filter((each) => each.cause === cause)]))
 }

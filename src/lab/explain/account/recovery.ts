@@ -61,7 +61,7 @@ export function listRecoveries(
     if (success !== undefined && !episodes.some((other) => resumesFailing(other, success, playhead)))
       bySuccess.set(success, episode)
   }
-  const all = [...bySuccess].map(([success, episode]) => {
+  const judged = [...bySuccess].map(([success, episode]) => {
     const owner =
       findRelief(actions, episode, lastUs) ??
       findEnder(blame, actions, episode, success, true) ??
@@ -76,6 +76,7 @@ export function listRecoveries(
       noun: nameRecovered(blame.log, episode, success),
     }
   })
+  const all = judged.map((each) => joinRepair(each, judged))
   const recoveries = all.filter(
     (each) => !all.some((other) => supersedes(other, each, playhead) || preempts(other, each)),
   )
@@ -100,6 +101,15 @@ export function listRecoveries(
       return [action.id, [...first, ...later, ...(outages.get(action) ?? [])]]
     }),
   )
+}
+
+/** If one client needed a fault's repair, another that recovered after it may have escaped in the rerun only by luck. */
+function joinRepair(recovery: Recovery, all: readonly Recovery[]): Recovery {
+  const { cause, owner, success } = recovery
+  const peer = all.find((each) => each.cause === cause && isEndedBy(cause, each.owner))
+  return peer && owner === cause && peer.owner.atUs <= success.atUs
+    ? { ...recovery, owner: peer.owner }
+    : recovery
 }
 
 /** A recovery is not listed above the repair of its fault, or above the action that ended its outage. */

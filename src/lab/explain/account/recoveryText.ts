@@ -54,7 +54,6 @@ export function describeRecovery(log: FindingLog, own: readonly Recovery[]): Ran
           describeLastHarm(log, first),
           describeUntested(log, first),
           describeLull(log, first),
-          describeUnneededRepair(first),
         ]
           .filter(Boolean)
           .join(' ')
@@ -145,14 +144,6 @@ function describeLull(
   const answers = listSuccesses(log, client, harms[0]!.seenUs, harms.at(-1)!.seenUs)
   const isLull = change === STOPPED || answers.length >= harms.length
   return isLull ? 'The fault was still in force at that time.' : null
-}
-
-/** Without this, a recovery that follows a repair would seem to be misplaced under the fault. */
-function describeUnneededRepair({ client, cause, owner, success }: Recovery): string | null {
-  const hasEnded = cause.atUs < cause.untilUs && cause.untilUs < success.atUs
-  return client !== undefined && owner === cause && hasEnded
-    ? `The fault had ended at ${milliseconds(cause.untilUs)} ms, but ${client} is also served in a rerun where it lasts.`
-    : null
 }
 
 /** The answer that confirms a recovery can come long after the harm, which must not seem to have lasted until then. */

@@ -51,7 +51,7 @@ function describeEndedHalt({ text }: Delay, { attempts, request }: Wait, world: 
   const node = text
     .split(/[^\w-]+/)
     .find((id) => haltedStatusOf(then, id) && !haltedStatusOf(world, id) && !isOtherClient(id))
-  return node && `${node} had been ${haltedStatusOf(then, node)} when the request was last sent`
+  return node && `${node} had been ${haltedStatusOf(then, node)} when that attempt was sent`
 }
 
 /** The messages in flight that a wait is about, slowest first: those between its server and the nodes it names, or the request's own. */
