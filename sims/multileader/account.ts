@@ -34,6 +34,7 @@ import {
   nameWithRegion,
   writesIn,
 } from './account/writes.ts'
+import { describeResurrections } from './observer/data.ts'
 import { cellOf, isConflict, mergesOperations, replay } from './protocol/resolution.ts'
 import { formatMoney, formatTask, formatValue } from './protocol/text.ts'
 import { BALANCE, CART, countMissing, hasSeen, regionOf, type Value, type Write } from './protocol/writes.ts'
@@ -162,7 +163,7 @@ export const account: AccountWords<System> = {
   findHarmed,
   tolerance,
   harms: {
-    resurrectedItems: (n) => `${pluralize(n, 'removed item')} returned to the cart`,
+    resurrectedItems: describeResurrections,
     overdrafts: (n) => `${pluralize(n, 'withdrawal')} overdrew the account`,
   },
 }

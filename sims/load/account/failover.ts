@@ -76,11 +76,15 @@ export function describePromotion(
   const unchanged = [previous, ...members.split(' '), ...listOutOfSync(view.nodes, plan)]
   const removed = plan.members.filter((id) => !unchanged.includes(id))
   const isAlone = plan.settings.acks === 'all' && members === primary
+  const readers = members.split(' ').filter((id) => id !== primary)
   const mechanism = [
     reports[previous]?.epoch !== epoch && `${manager} got no answer from the old primary, ${previous}.`,
     `No candidate that answered had a more recent log than ${primary}.`,
     members !== primary && `The ${memberSetTitle(plan)} was now ${listNodes(members.split(' '))}.`,
     removed.length > 0 && `The new ${memberSetTitle(plan)} also left out ${listNodes(removed)}.`,
+    plan.settings.reads === 'anywhere' &&
+      readers.length === 1 &&
+      `That left ${readers[0]} as its only read replica, because replica reads avoid the primary.`,
   ]
   return {
     text: `${primary} was promoted${isAlone ? ' with no replica left, so sync writes needed only one copy' : ''}`,

@@ -55,7 +55,7 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
   // One merge can bring back several items.
   const resurrections = evidence.filter((each) => each.kind === 'resurrection')
   if (topic === 'resurrectedItems' && resurrections.length > 0)
-    return resurrections.map((each) => explainResurrection(each, row, view)).join(' ')
+    return resurrections.map((each) => explainResurrection(each, view)).join(' ')
   for (const each of evidence) {
     const read = wrong.find(({ word }) => word === 'stale')
     if (each.kind === 'stale' && topic === 'staleReads' && read) {
@@ -152,14 +152,11 @@ function describeRace(a: Write, b: Write, view: View): string {
 }
 
 function explainResurrection(
-  { region, item, write }: EvidenceOf<'resurrection'>,
-  row: number,
+  { region, item, write, removal: removalId }: EvidenceOf<'resurrection'>,
   view: View,
 ): string {
   const start = `${region} had the removed ${item} again, because the cart that ${regionOf(write)} stored for ${nameOf(write)} (sent at ${milliseconds(view.history[write.id]!.invokedUs)} ms) still contained it.`
-  const removal = writesIn(view).findLast(
-    ({ id, op, arg }) => op === 'remove' && arg === item && view.history[id]!.invokedRow < row,
-  )
+  const removal = view.truth.lineage[removalId]?.write
   if (removal === undefined || hasSeen(write.vector, removal) || hasSeen(removal.vector, write)) return start
   return `${start} That write was concurrent with ${nameWithRegion(removal)}.${describeMiss(removal, write, view)}`
 }

@@ -11,6 +11,11 @@ const UNION = 'A union of carts cannot tell a removed item from one that was nev
 const OVERWRITTEN = 'Last write wins kept a version of the cart that did not include the removal.'
 const UNCOORDINATED = 'A region approved a withdrawal from a balance that was missing another withdrawal.'
 
+/** One item can undo several removals. */
+export function describeResurrections(count: number): string {
+  return count === 1 ? '1 removed item returned to the cart' : `${count} removals from the cart were undone`
+}
+
 /**
  * Checks for resurrected items. An item is resurrected if it is in the cart even though every add of that item was
  * observed by a remove. A resurrected item is not counted again while any region still shows it, unless it has been
@@ -35,7 +40,8 @@ export function checkCart(scope: Scope, region: RegionRecord, data: Data): void 
       { operation: removal, fate: `A merge undid it: ${item} returned to the cart in ${region.id}` },
     )
     const write = data[CART]!.versions.find(({ value }) => itemsOf(value).includes(item))
-    if (write) recordEvidence(scope, { kind: 'resurrection', item: String(item), region: region.id, write })
+    if (write)
+      recordEvidence(scope, { kind: 'resurrection', item: String(item), region: region.id, write, removal })
     report.note('resurrected', String(item), region.id)
   }
   region.resurrected = items

@@ -4,6 +4,7 @@ import * as kit from '../../../src/kit/index.ts'
 import { formatMoney } from '../protocol/text.ts'
 import type { System } from '../system.ts'
 import { observeClient } from './clients.ts'
+import { describeResurrections } from './data.ts'
 import { observeRegion } from './regions.ts'
 import { startTruth, type Truth } from './truth.ts'
 
@@ -18,7 +19,7 @@ export const observer: kit.Observer<Truth, System> = {
 
 export function outcome(view: kit.OutcomeView<Truth, System>): kit.Findings {
   const { conflictingReads, duplicateWrites, resurrections, overdrafts, lowestBalance } = view.truth
-  const returned = `${kit.pluralize(resurrections.count, 'removed item')} returned to the cart`
+  const returned = describeResurrections(resurrections.count)
   const howOften = overdrafts.count > 1 ? `${overdrafts.count} times, by up to` : 'by'
   const overdrawn = `Account overdrawn ${howOften} ${formatMoney(-lowestBalance)}`
   return {

@@ -63,6 +63,7 @@ export type Evidence =
   | { readonly kind: 'overdraft'; readonly write: Write; readonly balance: number }
   | {
       readonly kind: 'resurrection'
+      readonly removal: number
       readonly item: string
       readonly region: kit.NodeId
       readonly write: Write

@@ -172,7 +172,7 @@ function explainRead(
     .find((node) => kit.slownessText(view, node.id) && !read.replies.includes(node.id))
   if (slow && !isExchangeOver(view, id, key))
     return progress(
-      `${id}’s query for ${key} lacks a quorum and is never resent, and ${slow.id} ${kit.slownessText(view, slow.id)}`,
+      `${id}’s query for ${key} lacks a quorum, and ${slow.id} ${kit.slownessText(view, slow.id)}`,
     )
   return isExchangeOver(view, id, key)
     ? obstacle(

@@ -168,7 +168,7 @@ function transactionAnswer(view: PictureView, coordinator: NodeId, transaction: 
     return singleFactAnswer(`${coordinator} waits until the Raft cluster has decided`, true)
   if (transaction.phase === 'decides')
     return singleFactAnswer(
-      `${coordinator} has decided, and answers when its disk has it${describeSlowness(view, [coordinator])}`,
+      `${coordinator} has decided, but each of its messages waits until all earlier log records are on disk${describeSlowness(view, [coordinator])}`,
       true,
     )
   if (transaction.phase === 'precommits') return preCommitAnswer(view, coordinator, transaction)

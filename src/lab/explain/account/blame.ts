@@ -6,6 +6,7 @@ import type { World } from '../../../engine/world.ts'
 import { firstChangeUs } from '../../run/timeline/timeline.ts'
 import { type Action, isClientCommand, isEndedBy, isRepair, isSlight, lastsPast } from './actions.ts'
 import { measureBaseRate, wasHarmfulBefore } from './baseline.ts'
+import { preferCited } from './citedFaults.ts'
 import { happensByChance } from './faultSets.ts'
 import { type Finding, FindingLog, requestHarmOf, Series, TICK_US } from './findings.ts'
 import { Oracle, type Question, TOLERANCE_US } from './oracle.ts'
@@ -194,7 +195,7 @@ export class Blame {
     if (!event.note || event.fault !== undefined || own.untilUs === own.atUs || event.atUs === own.atUs)
       return null
     const [harm] = this.log.listAnomaliesAt(event)
-    return harm === undefined ? null : this.judgeNow(harm)
+    return harm === undefined ? null : preferCited(this.suspects, this.judgeNow(harm), harm)
   }
 
   private causeOfFirstStep(step: Finding, own: Action): Action | null {

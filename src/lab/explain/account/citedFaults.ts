@@ -12,7 +12,7 @@ import type { Story } from './requestStory.ts'
 export function listCitedFaults(
   actions: readonly Action[],
   finding: Finding,
-  { faults, reasons }: Story,
+  { faults, reasons }: Pick<Story, 'faults' | 'reasons'>,
 ): readonly Action[] {
   // Damage to data outlasts its fault, but a request is harmed only by faults in force while it waits, or by a recovery.
   const fromUs = isSafetyHarm(finding)
@@ -33,4 +33,10 @@ export function listCitedFaults(
         (each) => faults.includes(each.id) || reasons.some((text) => isCited(each.do, text)),
       ),
   )
+}
+
+/** Returns `blamed`, unless the harm's own mechanism mentions only other faults. */
+export function preferCited(actions: readonly Action[], blamed: Action | null, harm: Finding): Action | null {
+  const cited = listCitedFaults(actions, harm, { faults: [], reasons: [harm.mechanism ?? ''] })
+  return cited.find((each) => each === blamed) ?? cited.at(-1) ?? blamed
 }

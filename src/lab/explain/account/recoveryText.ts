@@ -131,7 +131,8 @@ function findEarlierAnswer(log: FindingLog, episode: Episode, success: Success):
 /** Without this, the client would seem to have been harmed until the line's time. */
 function describeEarlierAnswer(log: FindingLog, recovery: Recovery): string {
   const { client, atUs } = findEarlierAnswer(log, recovery, recovery.success)!
-  return `No request from ${client} had been late or failed since ${milliseconds(atUs)} ms either.`
+  const answer = `${client} also got a timely answer at ${milliseconds(atUs)} ms, but that request may have avoided the fault.`
+  return [describeLastHarm(log, recovery), answer].filter(Boolean).join(' ')
 }
 
 /** If requests also succeeded between the harms, the next ones may only have avoided the fault. */
@@ -181,7 +182,7 @@ function describeUntested(
   )
     return null
   const kind = noun === 'Requests' ? 'request' : wait.f === 'read' ? 'read' : 'write'
-  return `${client} sent no further ${kind} until ${milliseconds(untilUs)} ms, so the system may have recovered sooner.`
+  return `${client} sent no further ${kind} until ${milliseconds(untilUs)} ms.`
 }
 
 function endOf({ wait, atUs }: Finding): number {
