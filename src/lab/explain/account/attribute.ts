@@ -2,10 +2,10 @@
 // immediate trigger. Showing that a fault caused a timeout or a full queue requires a rerun without the fault.
 
 import { type CausalRun, chainOf } from '../../run/timeline/causes.ts'
-import type { AskedWait } from '../why/why.ts'
 import { type Action, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { type Finding, requestHarmOf, TICK_US } from './findings.ts'
+import type { AskedWait } from './picture.ts'
 import { noteTopic } from './replay.ts'
 
 /** At most this many events at the head of a chain are tested with a rerun. */

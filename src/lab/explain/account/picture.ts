@@ -80,6 +80,9 @@ export interface Consequence extends AccountLine {
   readonly causes?: Causes
 }
 
+/** What "Why?" needs to know of a line about a wait. */
+export type AskedWait = Pick<Consequence, 'dueUs' | 'causes'>
+
 /** The causes of a failure. Reruns showed that removing them prevents it. */
 interface Causes {
   /**

@@ -8,11 +8,8 @@ import type { FeedLine } from '../../run/frame.ts'
 import { type CausalRun, effectOf, listEvidence } from '../../run/timeline/causes.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
 import { type NarrationContext, narrate } from '../../run/words/narrate.ts'
-import type { Consequence } from '../account/picture.ts'
+import type { AskedWait } from '../account/picture.ts'
 import { type Field, lastChange } from './lastChange.ts'
-
-/** A line of the account about a wait, which was noticed at the queried row. */
-export type AskedWait = Pick<Consequence, 'dueUs' | 'causes'>
 
 /** The subject of a "why?" query. An empty path means the node as a whole. */
 export type WhyQuery =

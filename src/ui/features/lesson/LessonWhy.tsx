@@ -1,7 +1,7 @@
 // The answer to "Why?": the step's written reason and, on request, the events that led to the step.
 
 import { useState } from 'react'
-import type { AskedWait } from '../../../lab/explain/why/why.ts'
+import type { AskedWait } from '../../../lab/explain/account/picture.ts'
 import { useChain } from '../../state/hooks/useChain.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
 import { useStep } from '../../state/hooks/useStep.ts'

@@ -3,7 +3,7 @@
 // only caches the result.
 
 import { useEffect, useState } from 'react'
-import type { AskedWait } from '../../../lab/explain/why/why.ts'
+import type { AskedWait } from '../../../lab/explain/account/picture.ts'
 import type { FeedLine } from '../../../lab/run/frame.ts'
 import type { LabState } from '../../../lab/session/state.ts'
 import { usePlaying } from '../player.ts'
