@@ -1,6 +1,5 @@
 // Describes how replicas get the writes that they missed: hinted handoff and read repair.
 
-import type { ActiveFault } from '../../../src/engine/intervention.ts'
 import {
   type AccountEvent,
   type AccountView,
@@ -63,13 +62,7 @@ function findStore({ nodes }: View, id: NodeId): NodeView<'store'> {
 }
 
 /** The faults between two replicas during a write. Without one, a hint means only that a reply just missed its deadline. */
-function listObstacles(
-  view: View,
-  from: NodeId,
-  to: NodeId,
-  key: string,
-  value: unknown,
-): readonly ActiveFault[] {
+function listObstacles(view: View, from: NodeId, to: NodeId, key: string, value: unknown): View['faults'] {
   // A salted key has a suffix that the history lacks.
   const write = view.history.findLast(
     (each) => each.f === 'write' && key.startsWith(each.key) && each.value === value,
