@@ -19,7 +19,7 @@ export interface Attempt {
   readonly sentUs: number
   deliveredRow?: number
   /** When the reply left the server. */
-  answeredRow?: number
+  replySentRow?: number
   replyRow?: number
   /** The server that the reply told the client to try. */
   redirect?: string | null
@@ -92,7 +92,7 @@ export class Attempts {
 
   answer(flight: Flight, row: number): void {
     const attempt = this.find(flight)
-    if (attempt !== undefined) attempt.answeredRow ??= row
+    if (attempt !== undefined) attempt.replySentRow ??= row
   }
 
   deliver(flight: Flight, row: number, redirect: string | null = null): void {
@@ -153,7 +153,7 @@ export class Attempts {
   checkServers({ faults, row }: World): void {
     for (const attempt of this.latestAt(row))
       for (const { id: fault, command } of faults) {
-        if (!('node' in command) || command.node !== attempt.server || attempt.answeredRow) continue
+        if (!('node' in command) || command.node !== attempt.server || attempt.replySentRow) continue
         const label = attempt.deliveredRow === undefined ? 'paused' : 'paused after it got the request'
         if (command.kind === 'pause') attempt.obstacle ??= { row, label, fault, isDelay: true }
         if (command.kind === 'crash' && attempt.deliveredRow !== undefined)
@@ -199,7 +199,7 @@ export class Attempts {
     this.all = this.all.filter((each) => each.row <= row)
     this.relays = this.relays.filter((each) => each.row <= row)
     for (const attempt of this.all)
-      for (const key of ['answeredRow', 'replyRow'] as const)
+      for (const key of ['replySentRow', 'replyRow'] as const)
         if ((attempt[key] ?? row) > row) delete attempt[key]
     for (const each of [...this.all, ...this.relays]) {
       if ((each.deliveredRow ?? row) > row) delete each.deliveredRow

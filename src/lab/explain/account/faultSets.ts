@@ -84,7 +84,7 @@ function createCounter(
     if (removed.length === 0) return Math.max(0, countDue(log, listCounted(log), fromUs, untilUs))
     // A rerun logs nothing before it departs from the actual run.
     const forkUs = Math.min(...removed.map(({ atUs }) => atUs))
-    const edit = { removed, isLiteral: true }
+    const edit = { removed, keepsHealTargets: true }
     const rerun = oracle.reruns.runEdited(edit, detailOf(findings[0]!), untilUs + noticeUs(findings))
     const startUs = Math.max(fromUs - 1, secondBefore(forkUs) || -1)
     const counted = [...listCounted(log), ...listCounted(rerun)]

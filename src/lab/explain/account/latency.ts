@@ -15,7 +15,7 @@ import { tellRequest } from './requestStory.ts'
 const PERIODS_US = [1_500_000, 3_000_000, 5_000_000]
 const MIN_SAMPLES = 3
 /** A repair shifts which requests are sent, so a few fast ones prove little. */
-const MIN_FASTER_SAMPLES = 6
+const MIN_RELIABLE_SAMPLES = 6
 /** A latency change is reported only if it reaches both the factor and the minimum difference. */
 const P50_CHANGE = { factor: 1.25, minUs: 15_000 }
 /** One client has few requests, so its median is noisy. */
@@ -127,8 +127,9 @@ function compareRequests(period: Period, isEarly: boolean): Change | undefined {
     compareTypical(answered, kind, isRepair(action), untilUs - action.atUs),
   )
   // A command, such as a leadership transfer, delays a request or two. That is no change in the typical latency.
-  const isBlip = isOfKind(action, 'tell') && typical?.isSlowdown && answered[0]!.length < MIN_FASTER_SAMPLES
-  if (isBlip) return undefined
+  const isBrief =
+    isOfKind(action, 'tell') && typical?.isSlowdown && answered[0]!.length < MIN_RELIABLE_SAMPLES
+  if (isBrief) return undefined
   if (typical || isEarly || isRepair(action) || countExtraFailures(period) < 0) return typical
   // The slowest request of the rerun may not have finished.
   const slowest = rerun.tickAt(untilUs)?.isWaiting ? [] : compareWorst(answered, untilUs - action.atUs)
@@ -221,7 +222,7 @@ function compareTypical(
   )
   const pairs = pairLatencies(meant)
   const change = compare(pairs, 0.5, client ? CLIENT_CHANGE : P50_CHANGE)
-  if (change === null || pairs[0].length < (change.isWorse || client ? MIN_SAMPLES : MIN_FASTER_SAMPLES))
+  if (change === null || pairs[0].length < (change.isWorse || client ? MIN_SAMPLES : MIN_RELIABLE_SAMPLES))
     return []
   // Among a few fast reads and slow writes, a single request can move the median.
   const moved = QUARTILES.filter((fraction) => compare(pairs, fraction, P50_CHANGE) !== null)

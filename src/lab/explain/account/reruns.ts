@@ -48,7 +48,7 @@ export interface Edit {
   /** Faults to remove. A repair is removed too if it then ends nothing. */
   readonly removed?: readonly Action[]
   /** Leaves each heal pointed at its own fault, as removing the actions from the run by hand would. */
-  readonly isLiteral?: boolean
+  readonly keepsHealTargets?: boolean
   /** An action whose crashes are replayed without disk loss. */
   readonly keepsDisks?: Action
   /** An action after the removed ones, whose trigger picks its moment again. */
@@ -107,7 +107,7 @@ export class Reruns {
     const name = JSON.stringify([
       detail,
       removed.map(({ id }) => id),
-      edit.isLiteral,
+      edit.keepsHealTargets,
       keepsDisks?.id,
       rearmed?.id,
       restoredRules,
@@ -170,7 +170,7 @@ export class Reruns {
 
 function planEdit({ spec, starts, actions }: Subject, edit: Edit): Plan {
   const { removed = [], keepsDisks, restoredRules = [], settings, salt } = edit
-  const interventions = withoutActions(actions, removed, edit.isLiteral).flatMap(
+  const interventions = withoutActions(actions, removed, edit.keepsHealTargets).flatMap(
     ({ id, interventions: own }) => (id === keepsDisks?.id ? own.map(keepDisk) : own),
   )
   const faults = removed.length > 0 ? removed : actions.filter(({ isRequest }) => !isRequest)

@@ -70,8 +70,8 @@ function listAwaited(
     attempts
       .latestAt(world.row)
       .some(
-        ({ message, server, answeredRow }) =>
-          id === message || (answeredRow && from === server && to === client),
+        ({ message, server, replySentRow }) =>
+          id === message || (replySentRow && from === server && to === client),
       )
   const flights = world.inFlight()
   return flights

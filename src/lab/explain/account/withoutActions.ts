@@ -12,9 +12,9 @@ import { type Action, isRepair } from './actions.ts'
 export function withoutActions(
   actions: readonly Action[],
   removed: readonly Action[],
-  isLiteral = false,
+  keepsHealTargets = false,
 ): readonly Action[] {
-  const gone = isLiteral ? [] : removed.flatMap(({ interventions }) => interventions)
+  const gone = keepsHealTargets ? [] : removed.flatMap(({ interventions }) => interventions)
   let faults: readonly ActiveFault[] = []
   return actions.flatMap((action) => {
     if (removed.includes(action)) return []
