@@ -26,8 +26,9 @@ const DELIVERY: SettingControl = {
   title: 'Commit offset',
   keyFigures: ['eventsSkipped', 'eventsAppliedTwice'],
   // The order in which the offset and the read model are written matters only if the projector crashes between the two
-  // writes.
-  relevance: (action) => (action.kind === 'crash' && isAimedAt(action, 'projector') ? 2 : 0),
+  // writes. A crash by hand almost never hits that moment.
+  relevance: (action) =>
+    action.isTriggered ? 2 : Number(action.kind === 'crash' && isAimedAt(action, 'projector')),
   options: [
     { name: 'Atomic commit', label: 'Atomically', settings: { commit: 'together' } },
     { name: 'At-most-once', label: 'Before', settings: { commit: 'before' } },

@@ -1,6 +1,13 @@
 // The gossip sandbox, with controls for the suspicion timeout, indirect probes and the client cache TTL.
 
-import { disruptsNetwork, MS, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import {
+  countTargets,
+  disruptsNetwork,
+  isAimedAt,
+  MS,
+  type Sandbox,
+  type SettingControl,
+} from '../../src/kit/index.ts'
 import type { System } from './system.ts'
 
 function durationControl(title: string, key: string, choicesMs: readonly number[]): SettingControl {
@@ -14,6 +21,9 @@ function durationControl(title: string, key: string, choicesMs: readonly number[
 const SUSPICION: SettingControl = {
   ...durationControl('Suspicion', 'suspicionUs', [0, 1_500, 5_000]),
   keyFigures: ['falsePositives', 'detectionMs'],
+  relevance: (action) => Number(isAimedAt(action, 'member')),
+  // A short timeout detects a crash sooner. A long one spares a member that is only slow or unreachable.
+  contrast: (all) => (all.some(({ kind }) => kind === 'crash') ? 'Suspicion off' : 'Suspicion 5 s'),
 }
 
 const CLIENT_CACHE: SettingControl = {
@@ -24,8 +34,8 @@ const CLIENT_CACHE: SettingControl = {
 const INDIRECT: SettingControl = {
   title: 'Indirect probes',
   keyFigures: ['falsePositives'],
-  // This control matters for network faults, where an indirect probe can reach a live member by another path.
-  relevance: (action) => (disruptsNetwork(action) ? 2 : 0),
+  // An indirect probe needs another path, which a fault on all of one member's links does not leave.
+  relevance: (action) => (disruptsNetwork(action) && countTargets([action], 'member') > 1 ? 2 : 0),
   options: [
     { name: 'Indirect probes', label: 'On', settings: { indirectProbes: 3 } },
     { name: 'Direct pings only', label: 'Off', settings: { indirectProbes: 0 } },

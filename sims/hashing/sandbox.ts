@@ -19,6 +19,8 @@ function ratePlacement(action: SandboxAction): number {
 const REPLICAS: SettingControl = {
   ...countControl('Replicas', 'Replicas', 'copies', 3),
   keyFigures: ['errorRate', 'keysLost'],
+  relevance: (action) =>
+    Number(action.kind === 'request' || action.kind === 'tell' || isAimedAt(action, 'store')),
 }
 
 const PLACEMENT: SettingControl = {

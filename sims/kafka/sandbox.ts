@@ -1,12 +1,22 @@
 // The Kafka sandbox, with controls for the three settings that trade durability for availability.
 
-import { countControl, crashIf, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import {
+  countControl,
+  countTargets,
+  crashIf,
+  isAimedAt,
+  type Sandbox,
+  type SettingControl,
+} from '../../src/kit/index.ts'
 import type { KafkaSettings } from './settings.ts'
 import type { System } from './system.ts'
 
 const ACKS: SettingControl = {
   title: 'acks',
   keyFigures: ['lostWrites', 'p50Ms'],
+  relevance: (action) => (isAimedAt(action, 'broker') || isAimedAt(action, 'client') ? 2 : 0),
+  // Only acks=0 hides a fault between the producer and the leader.
+  contrast: (all) => (countTargets(all, 'broker') > 0 ? 'acks=1' : 'acks=0'),
   options: [
     {
       name: 'acks=0',
@@ -34,6 +44,8 @@ const ACKS: SettingControl = {
 const ELECTION: SettingControl = {
   title: 'Election',
   keyFigures: ['lostWrites'],
+  // An unclean election needs a replica that fell behind, and the loss of the leader.
+  relevance: (_, all) => Number(countTargets(all, 'broker') > 1),
   options: [
     {
       name: 'Clean election',
@@ -51,6 +63,15 @@ const ELECTION: SettingControl = {
   ],
 }
 
+function createMinIsrControl(replicas: number): SettingControl {
+  return {
+    ...countControl('Min ISR', 'min.insync.replicas', 'minInsyncReplicas', replicas),
+    keyFigures: ['errorRate'],
+    relevance: (action) => Number(isAimedAt(action, 'broker')),
+    contrast: (all) => `min.insync.replicas = ${countTargets(all, 'broker') > 1 ? 1 : replicas}`,
+  }
+}
+
 function describeGuarantee({ acks, uncleanElection }: KafkaSettings): string {
   if (acks === 'none') return 'Producers wait for nothing and never retry, so any fault can lose records.'
   if (uncleanElection) return 'Any live replica may lead, so even committed records can be lost.'
@@ -63,7 +84,7 @@ export const sandbox: Sandbox<System> = {
   guarantee: describeGuarantee,
   controls({ replicationFactor }, nodes) {
     const replicas = Math.min(replicationFactor, nodes.filter(({ process }) => process === 'broker').length)
-    return [ACKS, countControl('Min ISR', 'min.insync.replicas', 'minInsyncReplicas', replicas), ELECTION]
+    return [ACKS, createMinIsrControl(replicas), ELECTION]
   },
   requests: [{ action: 'write', title: 'Produce', icon: 'write' }],
   figures: [

@@ -8,7 +8,7 @@ const STORAGE: SettingControl = {
   keyFigures: ['lostWrites'],
   // Fencing protects against a holder that keeps running after its lease expires. A crashed worker stops running, so
   // fencing makes no difference.
-  relevance: (action) => (action.kind === 'crash' && isAimedAt(action, 'worker') ? 0 : 2),
+  relevance: (action) => (isAimedAt(action, 'worker') ? (action.kind === 'crash' ? 0 : 3) : 1),
   options: [
     {
       name: 'Fencing tokens',
@@ -28,6 +28,7 @@ const STORAGE: SettingControl = {
 const LEASE: SettingControl = {
   title: 'Lease',
   keyFigures: ['doubleHoldersMs', 'longestOutageMs'],
+  relevance: () => 2,
   options: [500, 1_500, 5_000].map((ms) => ({
     name: `${ms / 1000} s lease`,
     label: `${ms / 1000} s`,

@@ -93,6 +93,7 @@ function listControls(json: string): readonly SettingControl[] {
     title,
     keyFigures: KEY_FIGURES[key]!,
     relevance: (action) => rateOption(key, name, action),
+    contrast: () => (current[key] === 'async' ? 'Semi-sync' : undefined),
     options: choices.map(({ value, ...option }) => ({ ...option, settings: { design: edit(key, value) } })),
   })
   if (current.replication === 'quorum')

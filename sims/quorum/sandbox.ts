@@ -1,6 +1,6 @@
 // The sandbox for leaderless replication, with controls for N, R and W.
 
-import { countControl, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import { countControl, countTargets, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import type { QuorumSettings } from './settings.ts'
 import type { QuorumSystem } from './system.ts'
 
@@ -21,6 +21,17 @@ function withWriteBack(control: SettingControl): SettingControl {
   }
 }
 
+/** One faulty replica matters to a quorum of all replicas. Several matter to any quorum but the smallest. */
+function createQuorumControl(operation: string, symbol: string, copies: number): SettingControl {
+  return {
+    ...countControl(`${operation} quorum (${symbol})`, symbol, symbol.toLowerCase(), copies),
+    contrast: (all) =>
+      countTargets(all, 'replica') === 1 && countTargets(all, 'client') === 0
+        ? `${symbol} = ${copies}`
+        : undefined,
+  }
+}
+
 function guarantee(settings: QuorumSettings): string {
   const { n, r, w, whenCutOff } = settings
   if (whenCutOff === 'answer')
@@ -37,8 +48,8 @@ export const sandbox: Sandbox<QuorumSystem> = {
     const replicas = Math.min(MAX_COPIES, nodes.filter(({ process }) => process === 'replica').length)
     const copies = Math.min(replicas, Number(settings.n))
     return [
-      withWriteBack(countControl('Read quorum (R)', 'R', 'r', copies)),
-      countControl('Write quorum (W)', 'W', 'w', copies),
+      withWriteBack(createQuorumControl('Read', 'R', copies)),
+      createQuorumControl('Write', 'W', copies),
       countControl('Replicas (N)', 'N', 'n', replicas),
     ].map((control) => ({ ...control, keyFigures: ['staleReads', 'errorRate'] }))
   },

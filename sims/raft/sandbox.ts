@@ -1,6 +1,7 @@
 // The Raft sandbox, with controls for the read mode and for crashes during a write.
 
 import {
+  countTargets,
   crashIf,
   disruptsNetwork,
   isAimedAt,
@@ -20,8 +21,7 @@ const READS: SettingControl = {
     if (action.kind === 'request') return 1
     if (!isAimedAt(action, 'server')) return 0
     if (action.kind === 'cut' && isAimedAt(action, 'client')) return 3
-    const servers = all.flatMap(({ nodes }) => nodes.filter(({ process }) => process === 'server'))
-    return action.isOnLeader || new Set(servers).size > 1 ? 1 : 0
+    return action.isOnLeader || countTargets(all, 'server') > 1 ? 1 : 0
   },
   options: [
     {

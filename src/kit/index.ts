@@ -163,6 +163,7 @@ export type { CellPicture, TablePicture, TableRowPicture } from './pictures/tabl
 export type { HoldPicture } from './pictures/transactionsPicture.ts'
 export {
   countControl,
+  countTargets,
   crashIf,
   disruptsNetwork,
   isAimedAt,

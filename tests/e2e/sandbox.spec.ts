@@ -91,11 +91,11 @@ test('isolate a Raft leader and see a new one elected', { tag: '@main' }, async 
   expect(await presses()).toBeLessThanOrEqual(MAX_ACTIONS)
 })
 
-test('lose an acknowledged write, then see sync replication keep it', async ({ page }) => {
+test('lose an acknowledged write, then see semi-sync replication keep it', async ({ page }) => {
   const presses = await startAtHome(page, 'Primary and replicas')
   await button(page, 'Crash the primary after its next acknowledgement').click()
   await expect(figure(page, 'Lost writes')).toHaveText(/^[1-9]/, PLAYING)
-  await button(page, 'Replay my faults with Sync').click()
+  await button(page, 'Replay my faults with Semi-sync').click()
   const cells = page.getByRole('row', { name: /Acknowledged writes lost/ }).getByRole('cell')
   await expect(cells).toHaveText([/worse [1-9]/, /better 0/], PLAYING)
   expect(await presses()).toBeLessThanOrEqual(MAX_ACTIONS)

@@ -11,7 +11,7 @@ export interface Sandbox<S extends SystemTypes = AnySystem> {
   readonly guarantee?: string | ((settings: SettingsOf<S>, nodes: readonly ScenarioNode[]) => string)
   /**
    * The two or three controls that define the system's trade-off. For a comparison, the user's faults are replayed with
-   * the most relevant control switched to its opposite extreme. A design is exposed as the setting `design`, in
+   * the most relevant control switched to a contrasting option. A design is exposed as the setting `design`, in
    * JSON, so a control's option can replace it too.
    */
   controls?(
@@ -58,6 +58,8 @@ export interface SandboxAction {
   readonly nodes: readonly ScenarioNode[]
   /** True if one of the target nodes was the leader just before the action. */
   readonly isOnLeader: boolean
+  /** True if a trigger picked the action's moment. */
+  readonly isTriggered: boolean
 }
 
 const DISRUPTIONS: readonly SandboxAction['kind'][] = ['cut', 'hold', 'loss', 'latency', 'reorder', 'message']
@@ -69,6 +71,11 @@ export function disruptsNetwork({ kind }: SandboxAction): boolean {
 
 export function isAimedAt({ nodes }: SandboxAction, process: string): boolean {
   return nodes.some((node) => node.process === process)
+}
+
+/** Counts the distinct nodes of one kind that the actions target. */
+export function countTargets(actions: readonly SandboxAction[], process: string): number {
+  return new Set(actions.flatMap(({ nodes }) => nodes.filter((node) => node.process === process))).size
 }
 
 type BySettings<S extends SystemTypes, T> = T | ((settings: SettingsOf<S>) => T)
@@ -91,6 +98,8 @@ export interface SettingControl {
    * is suggested first, and a control that scores 0 for every action is not suggested. Default: 1.
    */
   relevance?(action: SandboxAction, all: readonly SandboxAction[]): number
+  /** The name of the option that best shows the trade-off under these actions. Default: the opposite extreme. */
+  contrast?(all: readonly SandboxAction[]): string | undefined
 }
 
 export interface SettingOption extends TradeoffSide {

@@ -6,6 +6,7 @@ import { PERSISTENT } from '../../../engine/intervention.ts'
 import type { Command, Intervention } from '../../../kit/engineTypes.ts'
 import type { SandboxAction } from '../../../kit/sandbox/sandbox.ts'
 import { SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
+import { parseTriggerId } from '../../run/document/trigger.ts'
 import type { Recording } from '../../run/recording/recording.ts'
 import { findLeaderPeriods, leaderAt } from '../../run/timeline/leaderPeriods.ts'
 
@@ -31,7 +32,7 @@ export function isClientRequest({ sim, scenario }: Place, command: Command): boo
 export function describeActions({ place, document, chronicle, timeline }: Recording): SandboxAction[] {
   const { sim, scenario } = place
   const periods = findLeaderPeriods(sim, chronicle, interventionsOf(document, scenario), timeline.end.nodes)
-  return listActions(place, document).map(({ atUs, do: command }) => {
+  return listActions(place, document).map(({ id: actionId, atUs, do: command }) => {
     const ids = findTargets(command)
     const nodes = scenario.topology.filter(({ id }) => ids?.includes(id) ?? true)
     const leader = leaderAt(periods ?? [], atUs - 1)
@@ -39,6 +40,7 @@ export function describeActions({ place, document, chronicle, timeline }: Record
       kind: isClientRequest(place, command) ? 'request' : command.kind,
       nodes,
       isOnLeader: nodes.some(({ id }) => id === leader),
+      isTriggered: parseTriggerId(actionId) !== null,
     }
   })
 }

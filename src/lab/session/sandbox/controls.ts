@@ -105,7 +105,7 @@ export interface Comparison {
  * Lists the pairs of options to compare, in this order:
  * 1. Each selected option against the option that prevents its anomaly (`fixedBy`).
  * 2. The user's changes against the defaults.
- * 3. Each control's selected option against its first option, or against its last if the first is selected.
+ * 3. Each control's selected option against a contrasting one.
  * Only the controls that are relevant to `actions` count, unless the user changed none of those.
  */
 export function listComparisons(
@@ -128,22 +128,37 @@ export function listComparisons(
   }
   const relevantChanges = controls.filter((each) => relevant.includes(each)).flatMap(restore)
   const changed = relevantChanges.length > 0 ? relevantChanges : controls.flatMap(restore)
-  const flipped = relevant.flatMap((control) => {
-    const { options } = control
-    const current = chosenIn(control, settings) ?? { name: 'Current settings', settings: {} }
-    return options.length < 2 ? [] : [pair(control, current, options.at(current === options[0] ? -1 : 0)!)]
-  })
+  const flipped = relevant
+    .filter(({ options }) => options.length > 1)
+    .map((control) => {
+      const current = chosenIn(control, settings) ?? { name: 'Current settings', settings: {} }
+      return pair(control, current, chooseContrast(control, current, actions))
+    })
   const fixes = relevant.flatMap((control) => {
     const current = chosenIn(control, settings)
     const fix = control.options.find(({ name }) => name === current?.fixedBy)
     return current && fix ? [pair(control, current, fix)] : []
   })
-  if (changed.length === 0) return [...fixes, ...flipped]
-  const restored: Comparison = {
-    sides: [merge(changed.map(({ sides }) => sides[0])), merge(changed.map(({ sides }) => sides[1]))],
-    keyFigures: changed.flatMap(({ keyFigures }) => keyFigures),
+  const all = [...fixes, ...(changed.length > 0 ? [combine(changed)] : []), ...flipped]
+  return all.filter(({ sides }, i) => all.findIndex((each) => each.sides[1].name === sides[1].name) === i)
+}
+
+function chooseContrast(
+  { options, contrast }: SettingControl,
+  current: SettingOption,
+  actions: readonly SandboxAction[],
+): SettingOption {
+  const name = contrast?.(actions)
+  const preferred = options.find((each) => each.name === name && each !== current)
+  return preferred ?? options.at(current === options[0] ? -1 : 0)!
+}
+
+function combine(comparisons: readonly Comparison[]): Comparison {
+  const mergeSide = (i: 0 | 1) => merge(comparisons.map(({ sides }) => sides[i]))
+  return {
+    sides: [mergeSide(0), mergeSide(1)],
+    keyFigures: comparisons.flatMap(({ keyFigures }) => keyFigures),
   }
-  return [...fixes, restored, ...flipped.filter(({ sides }) => sides[1].name !== restored.sides[1].name)]
 }
 
 /** Sorts the setting controls by their relevance to the sandbox actions taken, and drops irrelevant controls. */

@@ -69,11 +69,11 @@ test.each([
   ['raft', 'cut n1,c1', ['Local reads', 'PreVote and CheckQuorum']],
   ['raft', 'crash n1', ['Local reads']],
   ['raft', 'crash n5', []],
-  ['replication', 'crash n1', ['Sync', 'Replica reads']],
+  ['replication', 'crash n1', ['Semi-sync', 'Replica reads']],
   ['replication', 'cut n3', ['Replica reads', 'Sync', 'Keep answering (AP)']],
   ['hashing', 'crash A', ['Replicas = 3']],
   ['load', 'crash cache', ['Replica reads']],
-  ['load', 'crash db-1', ['Sync', 'Replica reads']],
+  ['load', 'crash db-1', ['Semi-sync', 'Replica reads']],
 ])('%s, %s suggests %j', async (system, fault, expected) => {
   const lab = await open(`${system}/sandbox`)
   const { frame } = await lab.seek({ us: 2_000_000 })
@@ -86,4 +86,28 @@ test('a replay restores only the changed settings that bear on the fault', async
   const script = 'option Serializable; option Asynchronous commit; 2000 crash db; 2100'
   const { alternatives } = await (await runExperiment('isolation', script)).sandbox()
   expect(alternatives[0]).toBe('Synchronous commit')
+})
+
+test.each([
+  ['quorum', '2000 crash n3', 'R = 3', 'error rate'],
+  ['gossip', '2000 cut n2; 6000 heal', 'Suspicion 5 s', 'false positives'],
+  ['kafka', '2000 cut b1,Alice', 'acks=1', 'acknowledged writes lost'],
+  ['kafka', '2000 cut Alice; 6000 heal', 'acks=0', 'acknowledged writes lost'],
+  ['leases', '2000 crash lock; 6000 heal', '0.5 s lease', 'longest outage'],
+  ['events', '2000 crash r1; 6000 heal', 'Writer', 'longest outage'],
+])('%s, %s suggests %s, which changes the %s', async (system, script, option, figure) => {
+  const session = await runExperiment(system, `${script}; 7000`)
+  expect((await session.sandbox()).alternatives[0]).toBe(option)
+  const { rows } = (await session.tradeoff(0))!
+  expect(rows.find(({ title }) => title.startsWith(figure))?.note).toMatch(/^Holds on/)
+})
+
+test.each([
+  ['kafka', '2000 crash w1', []],
+  ['hashing', '2000 crash dir', []],
+  ['events', '2000 trigger midBatch', ['At-least-once', 'Writer']],
+  ['kafka', 'option acks=1; 2000 crash b1', ['acks=all', 'acks=0', 'min.insync.replicas = 3']],
+])('%s, %s offers each relevant option once', async (system, script, expected) => {
+  const session = await runExperiment(system, `${script}; 4000`)
+  expect((await session.sandbox()).alternatives).toEqual(expected)
 })

@@ -101,12 +101,12 @@ describe.each(SIMS.map((sim) => [sim.id, sim] as const))('%s', (id, sim) => {
 })
 
 test.each(['1', '2', '3', '4', '5'])(
-  'async loses the acknowledged write and sync keeps it, seed %s',
+  'async loses the acknowledged write and semi-sync keeps it, seed %s',
   async (seed) => {
     const lab = await open(`#/replication/sandbox?seed=${seed}&dice=2`)
     const asyncUs = (await lab.editSandbox({ kind: 'trigger', id: 'afterAck' })).frame.atUs
     const table = await lab.tradeoff()
-    expect(table?.title).toBe('Async vs Sync')
+    expect(table?.title).toBe('Async vs Semi-sync')
     const lost = table?.rows.find(({ title }) => title === 'acknowledged writes lost')
     expect(lost?.cells.map(({ verdict }) => verdict)).toEqual(['worse', 'better'])
     expect(lost?.cells[1]?.text).toBe('0')

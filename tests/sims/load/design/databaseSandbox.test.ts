@@ -47,11 +47,11 @@ test('a replica that is cut off from its primary is blamed for stale reads', asy
   expect(text).toMatch(/\d+ reads returned stale data/)
 })
 
-test('the trigger loses a write under async replication, and the comparison shows that sync does not', async () => {
+test('the trigger loses a write under async replication, and the comparison shows that semi-sync does not', async () => {
   const lab = await sandboxOf('users (20 rps, 100% writes) -> db (primary + 2 replicas)')
   await lab.editSandbox({ kind: 'trigger', id: 'afterAck' })
   const table = await lab.tradeoff()
-  expect(table?.title).toBe('Async vs Sync')
+  expect(table?.title).toBe('Async vs Semi-sync')
   const lost = table?.rows.find(({ title }) => title === 'acknowledged writes lost')
   expect([lost?.cells[0]?.verdict, lost?.cells[1]?.text]).toEqual(['worse', '0'])
 })
