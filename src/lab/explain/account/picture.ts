@@ -116,28 +116,41 @@ export function withoutFuture({ actions, otherHarms = [] }: Account, row: number
 /** A repeated explanation omits the names of the bugs, but still says how much difference they make. */
 const BUG_NAMES = /^The protocol ran with (?:a )?deliberate bug(s?) .*?\. Without (?:it|them)/
 
+export interface Details {
+  readonly mechanisms: readonly string[]
+  readonly explanation?: string
+}
+
 /**
  * Returns the mechanisms and the explanation of a line, without those that an earlier line of the list has given. A new
  * mechanism repeats its explanation, which would otherwise seem not to apply to it.
  */
-export function listDetails(lines: readonly Consequence[], index: number): readonly string[] {
+export function selectDetails(lines: readonly Consequence[], index: number): Details {
   const { mechanism, explanation, count, causes } = lines[index]!
   const above = lines.slice(0, index)
   const told = above.flatMap((line) => [line.mechanism ?? [], line.explanation ?? []].flat())
   const isNew = (text: string, earlier: readonly string[]) => earlier.every((each) => !each.includes(text))
   const details = (mechanism?.split('\n') ?? [])
     .filter((text, i, own) => isNew(text, [...told, ...own.slice(0, i)]))
-    .map((text) => abridge(text, above))
+    .map((text) => abridge(count ? text : dropOpening(text, told), above))
   const isExplained = !!explanation && isNew(explanation, details.length > 0 ? details : told)
   const isRepeated =
     details.length === 0 && count && mechanism && !(isExplained && explanation.includes(mechanism))
-  const causeLines = isRepeated ? [referTo(mechanism.split('\n')[0]!, above) ?? mechanism] : details
-  if (!isExplained) return causeLines
+  const mechanisms = isRepeated ? [referTo(mechanism.split('\n')[0]!, above) ?? mechanism] : details
+  if (!isExplained) return { mechanisms }
   const isAbridged = causes?.rules && told.includes(explanation)
-  return [
-    ...causeLines,
-    isAbridged ? explanation.replace(BUG_NAMES, 'Without the same deliberate bug$1') : explanation,
-  ]
+  return {
+    mechanisms,
+    explanation: isAbridged
+      ? explanation.replace(BUG_NAMES, 'Without the same deliberate bug$1')
+      : explanation,
+  }
+}
+
+/** A request's story grows from one line to the next, so only its continuation is new. */
+function dropOpening(text: string, told: readonly string[]): string {
+  const previous = told.at(-1)
+  return previous && text.startsWith(`${previous} `) ? text.slice(previous.length + 1) : text
 }
 
 /** Keeps only the first sentence, if the several that follow have been told. */

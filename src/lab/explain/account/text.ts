@@ -7,9 +7,10 @@ import {
   type AccountLine,
   type Consequence,
   type ControlRun,
+  type Details,
   formatPeriod,
   listControlNotes,
-  listDetails,
+  selectDetails,
 } from './picture.ts'
 
 const TIME_WIDTH = 12
@@ -42,8 +43,12 @@ function formatColumn(time: string): string {
 function formatLines(lines: readonly Consequence[], formatTime: (us: number) => string): readonly string[] {
   return lines.flatMap((line, i) => [
     `${formatColumn(formatPeriod(line, formatTime)[0]!)}    ${line.text}${formatEnd(line, formatTime)}`,
-    ...listDetails(lines, i).map((detail) => `${' '.repeat(TIME_WIDTH)}      ${detail}`),
+    ...formatDetails(selectDetails(lines, i)),
   ])
+}
+
+function formatDetails({ mechanisms, explanation }: Details): readonly string[] {
+  return [mechanisms, explanation ?? []].flat().map((text) => `${' '.repeat(TIME_WIDTH)}      ${text}`)
 }
 
 function formatEnd(line: Consequence, formatTime: (us: number) => string): string {

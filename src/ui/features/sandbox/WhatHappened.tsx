@@ -10,7 +10,7 @@ import {
   type Consequence,
   formatPeriod,
   listControlNotes,
-  listDetails,
+  selectDetails,
 } from '../../../lab/explain/account/picture.ts'
 import type { SandboxPicture } from '../../../lab/session/sandbox/picture.ts'
 import type { LabState } from '../../../lab/session/state.ts'
@@ -24,6 +24,7 @@ import { useIsLabBusy } from '../../state/hooks/useIsLabBusy.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
 import { useLabPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { listInvariants } from './invariants.ts'
+import { Detail, LineDetails } from './LineDetails.tsx'
 import { armTrigger } from './Toolbar.tsx'
 import { TotalsTable } from './TotalsTable.tsx'
 import { PENDING_ACCOUNT } from './useSandbox.ts'
@@ -170,6 +171,11 @@ function Undo() {
 function Empty({ trigger }: { readonly trigger: SandboxPicture['triggers'][number] | undefined }) {
   const workspace = useWorkspace()
   const broken = useLabPart(({ frame }) => listInvariants(frame)[0]?.harm?.explanation)
+  const arm = ({ currentTarget }: MouseEvent) => {
+    // The button is about to disappear, and would take the keyboard focus with it.
+    currentTarget.closest<HTMLElement>('.lab-side')?.focus({ preventScroll: true })
+    armTrigger(workspace, trigger!.id)
+  }
   return (
     <li className="sandbox-empty">
       {broken ? (
@@ -178,7 +184,7 @@ function Empty({ trigger }: { readonly trigger: SandboxPicture['triggers'][numbe
         <p className="soft">Break something to see what it causes.</p>
       )}
       {trigger && (
-        <button type="button" className="btn framed" onClick={() => armTrigger(workspace, trigger.id)}>
+        <button type="button" className="btn framed" onClick={arm}>
           {trigger.title}
         </button>
       )}
@@ -226,11 +232,6 @@ function ActionEntry({ action, ...rows }: Rows & { readonly action: ActionAccoun
   )
 }
 
-function Detail({ text }: { readonly text: string }) {
-  const withLabels = useNodeLabels()
-  return <p className="soft sandbox-explanation">{withLabels(text)}</p>
-}
-
 /** Lists the failures that are not attributed to any action. */
 function OtherHarms({
   lines,
@@ -261,9 +262,7 @@ function Consequences({ lines, formatTime, seenRow, reachedRow }: ConsequencesPr
           // changes during playback.
           <li key={`${line.row} ${i - all.findIndex(({ row }) => row === line.row)}`} data-tone={line.tone}>
             <Line line={line} time={formatPeriod(line, formatTime).join('\nto ')} reachedRow={reachedRow} />
-            {listDetails(all, i).map((text) => (
-              <Detail key={text} text={text} />
-            ))}
+            <LineDetails {...selectDetails(all, i)} />
             {!line.isState && <Why line={line} />}
           </li>
         ))}

@@ -1,0 +1,28 @@
+// The "What happened" panel by keyboard.
+
+import { stockLink } from '../../src/document/links/stockLink.ts'
+import { findings } from './axe.ts'
+import { expect, openLab, test } from './page.ts'
+
+test('a harm shows its first case, and the others on request', async ({ page }) => {
+  await openLab(page, `${stockLink('quorum/sandbox')}&t=2000ms`)
+  await page.evaluate(async () => {
+    await window.netsplit.inject({ kind: 'crash', node: 'n1' })
+    await window.netsplit.seek(10_000)
+  })
+  const line = page.locator('li[data-tone="harm"]').first()
+  await expect(line).toContainText('requests failed')
+  await expect(line.getByText(/^Why c1’s/)).toHaveCount(1)
+  await line.getByRole('button', { name: 'Show 2 more' }).press('Enter')
+  await expect(line.getByText(/^Why c1’s/)).toHaveCount(3)
+  await expect(line.getByRole('button', { name: 'Show less' })).toBeFocused()
+  expect(await findings(page)).toEqual([])
+})
+
+test('the suggested trigger leaves the focus in the side panel', async ({ page }) => {
+  await openLab(page, `${stockLink('replication/sandbox')}&t=2000ms`)
+  const trigger = page.getByRole('button', { name: /^Crash the primary after/ })
+  await trigger.press('Enter')
+  await expect(trigger).toBeHidden()
+  await expect(page.getByRole('region', { name: 'Side panel' })).toBeFocused()
+})
