@@ -35,7 +35,7 @@ export function outcome(view: View): Findings {
   const [wrong, overdrawn] = [badReads(view, 'wrong'), overdrafts(ledger)]
   return {
     lostWrites: lostCommands(ledger, view.history),
-    duplicateWrites: duplicateCommands(ledger),
+    duplicateWrites: duplicateCommands(ledger, view.history),
     staleReads: badReads(view, 'stale'),
     details: [
       ...modelFlaws(view.truth),

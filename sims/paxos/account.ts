@@ -30,6 +30,7 @@ import { describePreemption, explainLeaderTimeout } from './account/ballots.ts'
 import { describeUnnoticedChoice, explainHarm, fate, resolution } from './account/registers.ts'
 import { quorumSize } from './protocol/proposer.ts'
 import type { LogRecord, System } from './system.ts'
+import { describeLeaderRole } from './view/whyNot.ts'
 
 type View = AccountView<System>
 
@@ -55,7 +56,7 @@ export const account: AccountWords<System> = {
       if (canTalk(view, node, leader)) return null
       const isOneWay = !haltedStatusOf(view, leader) && dropsOnlyReplies(view, node, leader)
       const target = isOneWay ? `${leader}, whose replies were blocked` : describeAbsent(view, [leader])
-      return { text: `${node} forwarded a proposal to the leader, ${target}` }
+      return { text: `${node} forwarded a proposal to ${describeLeaderRole(view, leader)}, ${target}` }
     },
     leaderTimedOut: ({ leader }, node, view) => ({
       ...explainLeaderTimeout(view, node, leader),

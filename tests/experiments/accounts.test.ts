@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { open, play } from '../lab/explain/account/runs.ts'
-import { formatExperiment, runExperiment } from './experiment.ts'
+import { formatExperiment, RAW_TEXT, runExperiment } from './experiment.ts'
 
 const TESTDATA = new URL('testdata/', import.meta.url)
 const CASES = readdirSync(TESTDATA).flatMap((file) =>
@@ -26,6 +26,7 @@ test.each(CASES.map((each) => [each.system, each.name, each]))(
     const key = `${system} ${script}`
     const text = printed.get(key) ?? (await formatExperiment(await runExperiment(system, script)))
     printed.set(key, text)
+    expect(text).not.toMatch(RAW_TEXT)
     const block = under ? blockOf(text, under) : text
     expect(block).toContain(says)
     if (omits) expect(block).not.toContain(omits)

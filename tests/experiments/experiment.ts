@@ -23,6 +23,9 @@ The others start with a time in ms. A time alone moves the playhead there.
 --history and --events replace the account. --menu lists the nodes, menu items, options, rules and settings at the playhead.
 Example: raft 'seed 7; 2000 crash n1; 2500 do Alice write; 5000 heal; 9000'`
 
+/** Template syntax, or a value that was missing when a sentence was built. */
+export const RAW_TEXT = /\[[^\]]*\||\{\w+\}|undefined|NaN|Infinity|\[object/
+
 export async function runExperiment(system: string, script: string): Promise<Session> {
   // Opening with the seed saves a run on the default one.
   const seed = /^seed (\w+)/.exec(script)?.[1]

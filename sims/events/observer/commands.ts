@@ -30,9 +30,19 @@ export function lostCommands(
   )
 }
 
-export function duplicateCommands({ log }: Ledger): Incidents {
+export function duplicateCommands({ log, requestNumbers }: Ledger, history: readonly Operation[]): Incidents {
   const counts = new Map<string, number>()
-  return incidentsAt(log.filter((each) => isApplied(each) && addTo(counts, commandOf(each), 1) === 2))
+  const repeats = log.filter((each) => isApplied(each) && addTo(counts, commandOf(each), 1) === 2)
+  return incidentsAt(
+    repeats.map(({ row, atUs, event }) => ({
+      row,
+      atUs,
+      operation: history.findLastIndex(
+        ({ id, client }) => client === event.client && requestNumbers[id] === event.request,
+      ),
+      fate: 'The writer appended it a second time',
+    })),
+  )
 }
 
 export function overdrafts({ log }: Ledger): Incidents {

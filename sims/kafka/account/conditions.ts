@@ -220,11 +220,12 @@ function describeReads(view: View, partition: Partition, leader: kit.NodeId): re
   if (owner && kit.haltedStatusOf(view, owner))
     return stuck(`unread ${owner}`, `it [is|was] still assigned to ${kit.describeAbsent(view, [owner])}`)
   const reader = readers.find(({ id }) => id === (owner ?? id))?.id
-  if (reader) return stuck(`unreachable ${reader}`, `${reader} [is|was] cut off from the leader, ${leader}`)
+  const isEmpty = members.length === 0 && !consumers.some(({ id }) => kit.canTalk(view, id, controller))
+  if (reader && (!isEmpty || kit.haltedStatusOf(view, controller)))
+    return stuck(`unreachable ${reader}`, `${reader} [is|was] cut off from the leader, ${leader}`)
   if (kit.haltedStatusOf(view, controller))
     return stuck('uncoordinated', `a rebalance [needs|needed] ${kit.describeAbsent(view, [controller])}`)
-  if (members.length === 0 && !consumers.some(({ id }) => kit.canTalk(view, id, controller)))
-    return stuck('empty', 'the group [has|had] no members left')
+  if (isEmpty) return stuck('empty', 'the group [has|had] no members left')
   const awaited = members
     .filter(({ id, hasJoined }) => (memory!.group.untilUs > 0 ? !hasJoined : id === owner))
     .flatMap(({ id }) => (kit.canTalk(view, id, controller) ? [] : id))

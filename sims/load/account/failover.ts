@@ -76,7 +76,11 @@ export function describePromotion(
   const unchanged = [previous, ...members.split(' '), ...listOutOfSync(view.nodes, plan)]
   const removed = plan.members.filter((id) => !unchanged.includes(id))
   const isAlone = plan.settings.acks === 'all' && members === primary
-  const readers = members.split(' ').filter((id) => id !== primary)
+  // Callers also read from a replica that is out of sync.
+  const readers = plan.members.filter(
+    (id) =>
+      id !== primary && (members.split(' ').includes(id) || (id !== previous && canTalk(view, primary, id))),
+  )
   const mechanism = [
     reports[previous]?.epoch !== epoch && `${manager} got no answer from the old primary, ${previous}.`,
     `No candidate that answered had a more recent log than ${primary}.`,

@@ -180,7 +180,12 @@ function explainOverdraft({ write, balance }: EvidenceOf<'overdraft'>, row: numb
   const [first] = excess > 0 && Number(write.value) + sumDeltas(unseen) >= 0 ? [] : unseen
   const gap = first === undefined ? '' : `, without having seen ${nameWithdrawals(unseen)}`
   const miss = first === undefined ? '' : describeMiss(first, write, view)
-  return `${regionOf(write)} approved ${view.history[write.id]!.client}’s ${nameOf(write)} from its own balance of ${local}${gap}.${miss}${inflated} Counting the deposits and withdrawals of all regions, the true balance was ${formatMoney(balance)}.`
+  const depositsUnseen = balance - (Number(write.value) + sumDeltas(unseen))
+  const offset =
+    excess === 0 && depositsUnseen > 0
+      ? `, including ${formatMoney(depositsUnseen)} in deposits that ${regionOf(write)} had not seen`
+      : ''
+  return `${regionOf(write)} approved ${view.history[write.id]!.client}’s ${nameOf(write)} from its own balance of ${local}${gap}.${miss}${inflated} Counting the deposits and withdrawals of all regions${offset}, the true balance was ${formatMoney(balance)}.`
 }
 
 function explainExcess({ settings: { resolution }, broken }: View): string {

@@ -2,7 +2,7 @@
 
 import * as kit from '../../../src/kit/index.ts'
 import { quorumSize } from '../protocol/proposer.ts'
-import { ALL_KEYS, type Message, type PictureView } from '../system.ts'
+import { ALL_KEYS, type Message, type PictureView, type System } from '../system.ts'
 import { type Delay, listQuorumDelays, queueUs } from './delays.ts'
 
 const progress = (text: string): kit.Fact => ({ text, holds: true })
@@ -99,7 +99,9 @@ function explainProposer(view: PictureView, id: kit.NodeId, client: kit.NodeId, 
     delays[0]!.us >= Math.max(queueUs(view, id), pendingFsyncUs(view, id))
   // One rejection is routine and needs no fsync, so it explains less of the wait than a slow quorum does.
   if (isSlowed && attempt.rejections <= 1 && !isExchangeOver(view, id, key))
-    return obstacle(`${id} needs ${quorum} acceptors, and ${describeDelays(delays)}`)
+    return obstacle(
+      `${id} needs ${quorum} acceptors, and ${describeDelays(delays)}${describePreemptionRisk(view, id, delays[0]!.us)}`,
+    )
   const preempted = `A higher ballot has preempted ${id}, so it had to start over (attempt ${attempt.rejections + 1})`
   const quorumUs = quorumLatencyUs(view, id)
   if (attempt.rejections > 0)
@@ -133,10 +135,28 @@ function describeDelays(delays: readonly Delay[]): string {
   return kit.joinWithAnd(clauses.sort())
 }
 
+export function describeLeaderRole(view: Pick<kit.AccountView<System>, 'nodes'>, id: kit.NodeId): string {
+  return isCandidate(view, id) ? 'the candidate for leader' : 'the leader'
+}
+
+function isCandidate(view: Pick<kit.AccountView<System>, 'nodes'>, id: kit.NodeId): boolean {
+  return kit.nodeNamed(view, id, 'proposer').memory?.attempts[ALL_KEYS] !== undefined
+}
+
+/** A suffix for a candidate that is too slow to finish a write before a rival's forwarding times out. */
+function describePreemptionRisk(view: PictureView, id: kit.NodeId, phaseUs: number): string {
+  const { leaderTimeoutUs } = view.settings
+  const hasRival = kit
+    .nodesRunning(view.nodes, 'proposer')
+    .some((each) => each.id !== id && Object.keys(each.memory?.attempts ?? {}).length > 0)
+  return hasRival && isCandidate(view, id) && 2 * phaseUs > leaderTimeoutUs
+    ? `; getting elected and then writing takes longer than the ${kit.milliseconds(leaderTimeoutUs)} ms leader timeout, so the proposers can keep preempting each other`
+    : ''
+}
+
 function explainForwarded(view: PictureView, id: kit.NodeId, key: string): kit.Fact {
   const leader = kit.nodeNamed(view, id, 'proposer').memory!.attempts[key]!.forwardedTo!
-  const isCandidate = kit.nodeNamed(view, leader, 'proposer').memory?.attempts[ALL_KEYS] !== undefined
-  const start = `${id} forwarded the request to the ${isCandidate ? 'candidate for ' : ''}leader, ${leader}`
+  const start = `${id} forwarded the request to ${describeLeaderRole(view, leader)}, ${leader}`
   const fault = kit.haltText(view, leader) ?? (kit.isDisconnected(view, id, leader) ? 'is unreachable' : null)
   if (fault !== null) return obstacle(`${start}, which ${fault}; ${id} can take over only after a timeout`)
   const acceptors = kit.nodesRunning(view.nodes, 'acceptor')

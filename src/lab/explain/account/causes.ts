@@ -2,7 +2,6 @@
 
 import type { Settings } from '../../../engine/process.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
-import { settingText } from '../../../kit/system/settingText.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, endBeforeNext } from './actions.ts'
@@ -26,6 +25,7 @@ import { identifyRequest } from './requestStory.ts'
 import type { System } from './requestWatch.ts'
 import { detailOf, type Edit, MAX_RERUN_US } from './reruns.ts'
 import { recursWith, recursWithout } from './sameHarm.ts'
+import { nameChanges } from './settingNames.ts'
 
 /** A rule or setting is blamed only if restoring it also prevents the harm under these other random numbers. */
 const LUCK_SALTS = ['first', 'second', 'third']
@@ -259,30 +259,13 @@ export function nameBugs({ rules }: Sim, ids: readonly string[]): string {
 function describeSettings(subject: Subject, { ids, left, failsMore, sufficient }: Needed): string {
   const cost = failsMore ? ', but more requests fail or time out' : ''
   const least = sufficient
-    ? ` In this run, ${nameDefaults(subject, [sufficient])} is enough, but it does not restore the guarantee by itself.`
+    ? ` In this run, ${nameDefaults(subject, [sufficient])} is enough; other faults can need ${ids.length === 2 ? 'both' : 'all of these'} settings.`
     : ''
   return `With ${nameDefaults(subject, ids)}, ${describeLeft(left)}${cost}.${least}`
 }
 
-/** Names each setting as its sandbox control does, if it has one. */
-function nameDefaults(
-  { system: { sim, sandbox }, blame: { spec } }: Subject,
-  ids: readonly string[],
-): string {
-  const nodes = spec.nodes.map(({ id, process }) => ({ id, process: process.name }))
-  const buttons = (sandbox.controls?.(spec.settings, nodes) ?? []).flatMap(({ title, options }) =>
-    options.map(({ name, label = name, settings }) => ({ title, label, settings })),
-  )
-  const restored = { ...spec.settings, ...defaultsOf(sim, ids) }
-  const chosen = buttons.filter(({ settings }) => {
-    const [key] = Object.keys(settings)
-    return ids.includes(key!) && settings[key!] === restored[key!]
-  })
-  const others = sim.settings
-    .filter(({ key }) => ids.includes(key) && chosen.every(({ settings }) => settings[key] !== restored[key]))
-    .map((setting) => ({ title: setting.title, label: settingText(setting, setting.default) }))
-  const changes = [...chosen, ...others].map(({ title, label }) => `“${title}” set to “${label}”`)
-  return listNodes(changes)
+function nameDefaults({ system, blame }: Subject, ids: readonly string[]): string {
+  return nameChanges(system, blame.spec, defaultsOf(system.sim, ids))
 }
 
 function describeLeft(count: number): string {

@@ -54,6 +54,8 @@ export function findFaultSet(
   if (blamed !== null) {
     const own = sumCounts(findings)
     const causes = findWith(blamed, others, own, count)
+    if (run.system.isSampled && requestHarmOf(findings[0]!) === 'slow' && causes.includes(blamed))
+      return dropSpare(addConcurrent(run, causes, others, findings), count)
     // A harm that comes back through another mechanism has not been prevented.
     const countKind = createCounter(run, findings, untilUs, (log) => listAlike(run, log, findings))
     const wider = countKind(causes, 0) < countKind([], 0) ? [] : findWith(blamed, others, own, countKind)
@@ -71,6 +73,28 @@ export function findFaultSet(
     !isReproducible(run, others, findings, untilUs)
   if (count(others, 0) > 0 || isChance()) return []
   return minimize(others, (kept) => count(kept, 0) === 0)
+}
+
+/**
+ * Under load, overdue requests are counted only at whole seconds, so a small drop proves nothing. This adds the faults
+ * that make requests late in the same period.
+ */
+function addConcurrent(
+  { oracle }: Evidence,
+  causes: readonly Action[],
+  others: readonly Action[],
+  findings: readonly Finding[],
+): readonly Action[] {
+  const [fromUs, untilUs] = [findings[0]!.seenUs, findings.at(-1)!.seenUs + SLACK_US]
+  const isTimely = (removed: readonly Action[]) =>
+    oracle.reruns
+      .runEdited({ removed, keepsHealTargets: true }, 'outcome', untilUs)
+      .countAll((first) => requestHarmOf(first) === 'slow', fromUs, untilUs) === 0
+  const sets = listSubsets(others.filter((each) => !causes.includes(each))).map((more) => [
+    ...causes,
+    ...more,
+  ])
+  return sets.find(isTimely) ?? causes
 }
 
 /** `listCounted` returns findings with the topics to count in a log. */

@@ -91,6 +91,8 @@ export interface Delay {
   readonly text: string
   readonly isBlocked: boolean
   readonly faults: readonly ActiveFault[]
+  /** Set if `text` predicts a timeout, which a repair can still prevent. `otherwise` holds in either case. */
+  readonly forecast?: { readonly timeoutUs: number; readonly otherwise: string }
 }
 
 export type RequestHarm = 'errors' | 'slow' | 'stalls'

@@ -10,7 +10,7 @@ import { isLate, listSuccesses } from './episodes.ts'
 import { isCited } from './faultTerms.ts'
 import type { Delay, Success, Wait } from './findings.ts'
 import type { Consequence } from './picture.ts'
-import { identifyRequest } from './requestStory.ts'
+import { identifyRequest, listFinalDelays } from './requestStory.ts'
 
 /** Each tested request costs one short rerun. */
 const MAX_TESTED = 12
@@ -19,8 +19,11 @@ const MIN_DELAY_US = 30_000
 
 /** The first sample in which the request was seen waiting for this action's fault. */
 export function findDelayBy({ interventions }: Action, wait: Wait | undefined): Delay | undefined {
-  return wait?.delays.find(({ text, faults }) =>
-    interventions.some((each) => faults.some(({ id }) => id === each.id) && isCited(each.do, text)),
+  return (
+    wait &&
+    listFinalDelays(wait).find(({ text, faults }) =>
+      interventions.some((each) => faults.some(({ id }) => id === each.id) && isCited(each.do, text)),
+    )
   )
 }
 

@@ -86,6 +86,25 @@ export function findRecoveryDuring(
   return null
 }
 
+/** Under load, the end of the failures would pass for a full recovery. Null unless latency is still high by `lastUs`. */
+export function describeResidualLatency(blame: Blame, recoveredUs: number, lastUs: number): string | null {
+  const floor = (us: number) => us - (us % SECOND_US)
+  const nextUs = blame.suspects.find(({ atUs }) => atUs > recoveredUs)?.atUs ?? lastUs
+  const untilUs = floor(Math.min(lastUs, nextUs, recoveredUs + MAX_WAIT_US))
+  const fromUs = untilUs - SECOND_US
+  if (!blame.system.isSampled || fromUs < recoveredUs) return null
+  const actualUs = measure(blame, blame.log, fromUs, untilUs)
+  const healthyUs = measure(blame, blame.log, 0, floor(blame.suspects[0]!.atUs))
+  if (!actualUs || !healthyUs || isNoSlower(actualUs, healthyUs)) return null
+  return `Requests were still slower than before the first fault: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${formatPercentiles(actualUs, healthyUs)}.`
+}
+
+function formatPercentiles(actualUs: readonly number[], otherUs: readonly number[]): string {
+  const actual = actualUs.map((us, i) => `${PERCENTILES[i]!.name} was ${milliseconds(us)} ms`)
+  const other = actualUs.map((_, i) => `${milliseconds(otherUs[i]!)} ms`)
+  return `${actual.join(' and ')}, against ${other.join(' and ')}`
+}
+
 function* compareWindows(
   blame: Blame,
   removed: readonly Action[],
@@ -115,11 +134,9 @@ function describeWindow(
   { fromUs, untilUs, actualUs, otherUs, hasFailures }: Window,
 ): Consequence {
   // The p99 of a few requests says little.
-  const shown = PERCENTILES.slice(0, system.isSampled ? 2 : 1)
-  const actual = shown.map(({ name }, i) => `${name} was ${milliseconds(actualUs[i]!)} ms`).join(' and ')
-  const other = shown.map((_, i) => `${milliseconds(otherUs[i]!)} ms`).join(' and ')
+  const figures = formatPercentiles(actualUs.slice(0, system.isSampled ? 2 : 1), otherUs)
   // The rerun may be just as overloaded, for a reason of its own.
-  const text = `${hasFailures && system.isSampled ? 'Requests were still failing. For those that succeeded' : 'Latency had recovered'}: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${actual}, against ${other} without the ${faults.length > 1 ? 'faults' : 'fault'} at ${formatTimes(faults)}`
+  const text = `${hasFailures && system.isSampled ? 'Requests were still failing. For those that succeeded' : 'Latency had recovered'}: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${figures} without the ${faults.length > 1 ? 'faults' : 'fault'} at ${formatTimes(faults)}`
   const tick = log.ticks.between(untilUs, untilUs)[0] ?? log.tickAt(untilUs)!
   return { text, tone: 'event', topic: 'aftermath', ...placeOfCheck(tick) }
 }

@@ -23,10 +23,12 @@ export function notBefore(given: Consequence, { row, atUs }: Pick<Consequence, '
 /** The present tense is used while the condition that the line describes still holds. `now` is the latest check. */
 export function setTense(
   { log, spec }: Blame,
-  line: Consequence,
+  given: Consequence,
   playhead: Playhead,
   now: Tick | undefined,
 ): Consequence {
+  // A mechanism can quote other events, which are over.
+  const line = given.mechanism ? { ...given, mechanism: chooseTense(given.mechanism, false) } : given
   const text = chooseTense(
     line.text,
     line.row > playhead.row || (now !== undefined && hasLasted(log, line, now)),

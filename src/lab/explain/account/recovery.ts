@@ -93,7 +93,7 @@ export function listRecoveries(
       const recovered = splitAtPlayhead(own, playhead)
         .flatMap(splitByWording)
         .flatMap(splitAtLastHarm)
-        .map((some) => describeRecovery(blame.log, some))
+        .map((some) => describeRecovery(blame, some, playhead.us))
       const first = partial.get(action) ?? []
       const later = recovered.filter(
         ({ line }) => ![line, first[0]?.line].every((each) => each?.text.endsWith(MORE_HARM)),

@@ -6,16 +6,19 @@ import { STALL_MARGIN_US } from '../../../kit/outcome/stalls.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { Action } from './actions.ts'
 import { isBlocked } from './attempts.ts'
+import type { Blame } from './blame.ts'
 import type { Ranked } from './consequences.ts'
 import {
   type Episode,
   endsWithStall,
+  isBetweenBursts,
   isLate,
   isOfOtherKind,
   listComparable,
   listSuccesses,
 } from './episodes.ts'
 import { type Finding, type FindingLog, requestHarmOf, type Success, TICK_US, type Wait } from './findings.ts'
+import { describeResidualLatency } from './latencyRecovery.ts'
 import { SECOND_US } from './replay.ts'
 
 export const RECOVERY = 'recovery'
@@ -37,7 +40,8 @@ export interface Recovery extends Episode {
   readonly isTemporary: boolean
 }
 
-export function describeRecovery(log: FindingLog, own: readonly Recovery[]): Ranked {
+export function describeRecovery(blame: Blame, own: readonly Recovery[], playheadUs: number): Ranked {
+  const { log } = blame
   const successes = own.map(({ success }) => success).sort((a, b) => a.row - b.row)
   const { row, atUs } = findSampledEnd(log, own.at(-1)!) ?? successes[0]!
   const last = successes.at(-1)!
@@ -54,6 +58,7 @@ export function describeRecovery(log: FindingLog, own: readonly Recovery[]): Ran
           describeLastHarm(log, first),
           describeUntested(log, first),
           describeLull(log, first),
+          first.owner === first.cause && describeResidualLatency(blame, atUs, playheadUs),
         ]
           .filter(Boolean)
           .join(' ')
@@ -140,7 +145,11 @@ function describeLull(
   log: FindingLog,
   { client, cause, owner, change, success, harms }: Recovery,
 ): string | null {
-  if (client === undefined || owner !== cause || success.atUs >= cause.untilUs) return null
+  if (owner !== cause || success.atUs >= cause.untilUs) return null
+  if (client === undefined)
+    return isBetweenBursts({ client, cause, harms }, success.atUs)
+      ? 'The harm had come in bursts, and the fault was still in force.'
+      : null
   // Each late request but the last is answered in this period too.
   const answers = listSuccesses(log, client, harms[0]!.seenUs, harms.at(-1)!.seenUs)
   const isLull = change === STOPPED || answers.length >= harms.length

@@ -74,6 +74,15 @@ export function agreesWithAttempts(
   )
 }
 
+/** The samples of a request that has ended, without predictions that turned out wrong. */
+export function listFinalDelays({ delays, answer }: Wait): readonly Delay[] {
+  return delays.map((each) =>
+    each.forecast && answer && answer.latencyUs < each.forecast.timeoutUs
+      ? { ...each, text: each.forecast.otherwise }
+      : each,
+  )
+}
+
 /** Consecutive or recurring samples that give the same reason. */
 type Phase = readonly Delay[]
 
@@ -82,7 +91,7 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
   const { attempts, request } = wait
   const hasEnded = wait.endRow !== undefined && wait.endRow <= row
   const verdict = hasEnded ? wait.verdict : undefined
-  const sampled = wait.delays.filter((each) => each.row <= row)
+  const sampled = (hasEnded ? listFinalDelays(wait) : wait.delays).filter((each) => each.row <= row)
   const isUnexplained = verdict === undefined && !listPhases(wait, sampled).some(isNotable)
   const blocked =
     isUnexplained || needsAttempts(attempts, row, verdict ? null : sampled) ? attempts.listBlocked(row) : []

@@ -100,7 +100,8 @@ function withClientLinkFault(delay: Delay, { attempts, request: { client } }: Wa
   const timeoutUs = clientTimeoutUs(world.settings)
   const isConstant = (findLatency(world, server, client)?.kind ?? 'constant') === 'constant'
   const text = `${isConstant ? 'a' : 'an average'} round trip over the slow link to ${server} took ${milliseconds(roundTripUs)} ms, ${roundTripUs > timeoutUs ? 'more than' : 'which used up'} the ${milliseconds(timeoutUs)} ms client timeout`
-  if (roundTripUs >= timeoutUs) return { ...delay, text }
+  const otherwise = `it had been sent over the slow link to ${server}`
+  if (roundTripUs >= timeoutUs) return { ...delay, text, forecast: { timeoutUs, otherwise } }
   const fault = !mentionsFault(delay) && describeTransitFault(delay, attempt, client, world)
   return fault ? { ...delay, text: `${delay.text}, and ${fault}` } : delay
 }

@@ -11,6 +11,7 @@ import { AccountBuilder, loadSystem, lookAheadOf } from '../../explain/account/a
 import { type FindingLog, isSafetyHarm } from '../../explain/account/findings.ts'
 import { type Account, type AccountLine, withoutFuture } from '../../explain/account/picture.ts'
 import { RuleComparison } from '../../explain/account/ruleEffect.ts'
+import { nameChanges } from '../../explain/account/settingNames.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
 import { applyLabels } from '../../run/words/labels.ts'
@@ -127,7 +128,7 @@ export async function reportSafer(safer: SaferCandidate, run: FailingRun): Promi
   const settings = safer.designChange ? [safer.designChange] : describeSettings(sim, safer.changes)
   const document = withPlayhead(safer, endUs)
   const rules = restoredRules.length === 1 ? 'the rule restored' : 'the rules restored'
-  const title = `With ${settings.length === 0 ? rules : settings.map(({ text }) => text).join(' and ')}`
+  const title = `With ${settings.length === 0 ? rules : await nameSaferSettings(safer)}`
   const givesUp = sim.invariants.filter(({ id }) => safer.givesUp.includes(id)).map(({ title }) => title)
   // A safer configuration often has higher latency, so let its walkthrough cover more simulated time.
   const told = withPlayhead(safer, Math.floor(SAFER_TIME_FACTOR * endUs))
@@ -142,6 +143,12 @@ export async function reportSafer(safer: SaferCandidate, run: FailingRun): Promi
     outcome,
     document,
   }
+}
+
+async function nameSaferSettings(safer: SaferCandidate): Promise<string> {
+  if (safer.designChange) return safer.designChange.text
+  const spec = toSpec(safer)
+  return nameChanges(await loadSystem(safer.place.sim, spec), spec, safer.changes)
 }
 
 function describeSettings(sim: Sim, settings: Settings): SettingChange[] {

@@ -9,8 +9,10 @@ import type { Intervention } from '../../../../src/engine/intervention.ts'
 import { createWorld } from '../../../../src/engine/world.ts'
 import { clientTimeoutUs, measureOutcome } from '../../../../src/kit/outcome/measure.ts'
 import { type Consequence, withoutFuture } from '../../../../src/lab/explain/account/picture.ts'
+import { formatAccount } from '../../../../src/lab/explain/account/text.ts'
 import type { Session } from '../../../../src/lab/session/session.ts'
 import { IS_LONG } from '../../../effort.ts'
+import { RAW_TEXT } from '../../../experiments/experiment.ts'
 import { openDocument } from './runs.ts'
 import { drawFaults, SETUPS } from './trials.ts'
 
@@ -98,7 +100,8 @@ async function checkRun(system: string, seed: number) {
     return problem === null ? [] : [label(`“${line.text}” under [${line.causes?.actions}] ${problem}`)]
   })
   const reassurances = lines.filter(({ tone }) => tone === 'safe' && actual.violation! > 0)
-  const contradictions = [...findWrongTotals(lines, actual), ...reassurances.map(({ text }) => text)]
+  const raw = formatAccount({ actions, otherHarms }).filter((text) => RAW_TEXT.test(text))
+  const contradictions = [...raw, ...findWrongTotals(lines, actual), ...reassurances.map(({ text }) => text)]
   return { harms: harms.length, contradictions: contradictions.map(label), wrongCauses }
 }
 
@@ -157,6 +160,7 @@ test.each([
   ['a harm that returns through another mechanism is not prevented', 'kafka', 160011],
   ['the heal of a removed pause does not end a later crash', 'replication', 210037],
   ['a second crash of a node is a cause too', 'isolation', 210051],
+  ['late requests that another fault replaces are not prevented', 'load', 220081],
 ])('%s', async (_, system, seed) => {
   expect((await checkRun(system, seed)).wrongCauses).toEqual([])
 })
