@@ -79,6 +79,10 @@ export interface FlowStats {
   readonly p99Us: number | null
 }
 
+export function hasNoResponses({ p99Us, errorRate }: FlowStats): boolean {
+  return p99Us === null && errorRate === 0
+}
+
 export interface FlowDatabase {
   /** The component's name, as in `BoxPicture.box`. */
   readonly box: string

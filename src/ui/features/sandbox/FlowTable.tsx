@@ -1,6 +1,6 @@
 // The current rate, p99 latency and error rate of each request flow of a design.
 
-import type { FlowStats } from '../../../kit/pictures/flowPicture.ts'
+import { type FlowStats, hasNoResponses } from '../../../kit/pictures/flowPicture.ts'
 import { flowColor } from '../../base/flowColor.ts'
 import { formatDuration, formatGroupedInteger } from '../../base/format.ts'
 import { useLabPart } from '../../state/workspace.ts'
@@ -32,9 +32,7 @@ function FlowRow({ index }: { readonly index: number }) {
   const name = useFlowText(index, (flow) => flow.name)
   const rate = useFlowText(index, ({ perS }) => formatGroupedInteger(Math.round(perS)))
   const p99 = useFlowText(index, ({ p99Us }) => (p99Us === null ? '–' : formatDuration(p99Us)))
-  const errors = useFlowText(index, ({ errorRate }) =>
-    errorRate > 0 && errorRate < 0.01 ? '<1%' : `${Math.round(errorRate * 100)}%`,
-  )
+  const errors = useFlowText(index, formatErrors)
   const dropped = useFlowText(index, ({ droppedPerS }) =>
     droppedPerS > 0 ? `, ${Math.ceil(droppedPerS)}/s dropped` : '',
   )
@@ -46,9 +44,14 @@ function FlowRow({ index }: { readonly index: number }) {
       </th>
       <td>{rate}</td>
       <td>{p99}</td>
-      <td data-harmed={errors + dropped !== '0%' || undefined}>{errors + dropped}</td>
+      <td data-harmed={!['0%', '–'].includes(errors + dropped) || undefined}>{errors + dropped}</td>
     </tr>
   )
+}
+
+function formatErrors(flow: FlowStats): string {
+  if (hasNoResponses(flow)) return '–'
+  return flow.errorRate > 0 && flow.errorRate < 0.01 ? '<1%' : `${Math.round(flow.errorRate * 100)}%`
 }
 
 /** Selects text rather than the statistics, so that a row renders only when it visibly changes. */

@@ -1,10 +1,13 @@
 // Summarizes in one sentence how clients are currently being served.
 
+import { type FlowStats, hasNoResponses } from '../../../kit/pictures/flowPicture.ts'
 import type { ClientStatus, Frame } from '../../../lab/run/frame.ts'
 import { formatSeconds } from '../../base/format.ts'
 
 /** A client group counts as idle after sending nothing for this many consecutive time slots. */
 const GROUP_IDLE_SLOTS = 6
+/** A flow with fewer requests often has no reply in a second, even when it is healthy. */
+const MIN_BUSY_PER_S = 3
 
 export function describeClients({
   clientStatus: clients,
@@ -21,15 +24,25 @@ export function describeClients({
   const wrong = clients.find(({ wrongAnswer }) => wrongAnswer !== null)
   if (wrong) return harmed(describeWrongAnswer(wrong))
   const failed = clients.find(({ failure }) => failure !== null)
-  if (failed) return harmed(`${failed.name}: ${failed.failure}`)
+  const flows = flow?.flows ?? []
+  if (failed)
+    return harmed(`${failed.name}: ${failed.failure}${clients.length === 1 ? nameFailingFlow(flows) : ''}`)
   if (ring?.keys.some(({ fault }) => fault === 'unavailable')) return harmed('Some keys are unavailable')
   if (measured?.outcome.harms.some(({ steps }) => steps)) return harmed('An invariant has been broken')
   if (flow?.hasStaleReads) return harmed('Requests succeed, but some reads are stale')
   if (clients.length === 0) return { text: 'This cluster has no clients', isHarmed: false }
+  const silent = flows.find((each) => each.perS >= MIN_BUSY_PER_S && hasNoResponses(each))
+  if (silent) return { text: `Recent “${silent.name}” requests have no reply yet`, isHarmed: false }
   const isIdle = clients.every(({ slots, isGroup }) =>
     slots.slice(isGroup ? -GROUP_IDLE_SLOTS : 0).every((slot) => slot === 'idle'),
   )
   return { text: isIdle ? 'No recent requests' : 'Requests are succeeding', isHarmed: false }
+}
+
+/** A small flow can be down while the overall error rate stays low. */
+function nameFailingFlow(flows: readonly FlowStats[]): string {
+  const [down, ...others] = flows.filter(({ errorRate }) => errorRate === 1)
+  return down && others.length === 0 && flows.length > 1 ? `, including all of “${down.name}”` : ''
 }
 
 /** A stale read can return the right value by chance, and a lost write was acknowledged correctly. */

@@ -25,7 +25,7 @@ export function SandboxPanel({ sandbox, account, drill, onCompare }: Props) {
   const hasBrokenInvariant = drill?.requirement.steps !== undefined
   const canCompare = !hasBrokenInvariant && sandbox.alternatives.length > 0 && account.actions.length > 0
   const isMine = account.actions.every(({ id }) => findActor(id) === 'you')
-  const actions = account.actions.every(({ kind }) => kind === 'tell') ? 'requests' : 'faults'
+  const actions = account.actions.every(({ kind }) => kind === 'tell') ? 'actions' : 'faults'
   return (
     <>
       {!isExpanded && (

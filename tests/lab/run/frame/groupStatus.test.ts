@@ -89,3 +89,16 @@ test('the headline mentions stale reads only while they happen', async () => {
   await lab.seek({ us: 3_500_000 })
   expect(lab.getState().frame.flow!.hasStaleReads).toBeUndefined()
 })
+
+test.each([
+  [0, 7, null, 'Recent “Book” requests have no reply yet'],
+  [0, 1, null, 'Requests are succeeding'],
+  [1, 7, '3% of requests are failing', 'users: 3% of requests are failing, including all of “Book”'],
+])('a small flow without successes, with error rate %i at %i req/s', (errorRate, perS, failure, text) => {
+  const clientStatus = [{ name: 'users', slots: ['ok'], outage: null, wrongAnswer: null, failure }]
+  const flows = [
+    { name: 'Search', perS: 100, errorRate: 0, p99Us: 50_000 },
+    { name: 'Book', perS, errorRate, p99Us: null },
+  ]
+  expect(describeClients({ clientStatus, flow: { flows } } as never).text).toBe(text)
+})

@@ -4,7 +4,7 @@ import type { CSSProperties } from 'react'
 import { type Design, type Flow, findComponent } from '../../../../design/design.ts'
 import type { DesignModel } from '../../../../design/model.ts'
 import { FLOW_DEFAULTS } from '../../../../design/options/flows.ts'
-import type { FlowStats } from '../../../../kit/pictures/flowPicture.ts'
+import { type FlowStats, hasNoResponses } from '../../../../kit/pictures/flowPicture.ts'
 import type { Frame } from '../../../../lab/run/frame.ts'
 import { flowColor } from '../../../base/flowColor.ts'
 import { formatDuration, formatGroupedInteger } from '../../../base/format.ts'
@@ -61,8 +61,9 @@ function formatRate(design: Design, { from, options }: Flow): string {
   return `${perS < 100 ? Number(perS.toPrecision(3)) : formatGroupedInteger(Math.round(perS))}/s`
 }
 
-function FlowResult({ stats: { p99Us, errorRate, droppedPerS } }: { readonly stats: FlowStats }) {
-  if (p99Us === null && errorRate === 0) return <small>No responses in the last second</small>
+function FlowResult({ stats }: { readonly stats: FlowStats }) {
+  const { p99Us, errorRate, droppedPerS } = stats
+  if (hasNoResponses(stats)) return <small>No responses in the last second</small>
   const parts = [
     p99Us !== null && `p99 ${formatDuration(p99Us)}`,
     errorRate === 0 ? 'no errors' : `${errorRate < 0.01 ? '<1' : Math.round(errorRate * 100)}% errors`,
