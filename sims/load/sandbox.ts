@@ -112,6 +112,28 @@ function listControls(json: string): readonly SettingControl[] {
   ]
 }
 
+/** Retries hide a brief fault and prolong an overload. The control has no buttons, because "off" forgets the counts. */
+function listRetryControls(json: string): readonly SettingControl[] {
+  const design: Design = JSON.parse(json)
+  if (!design.connections.some(({ options }) => options.retries)) return []
+  const connections = design.connections.map((call) =>
+    call.options.retries ? { ...call, options: { ...call.options, retries: 0 } } : call,
+  )
+  const options = [
+    {
+      name: 'Retries',
+      settings: { design: json },
+      chooseWhen: 'Faults are brief, and the servers have capacity to spare.',
+    },
+    {
+      name: 'No retries',
+      settings: { design: JSON.stringify({ ...design, connections }) },
+      chooseWhen: 'The callee may be overloaded, or a write must not be repeated.',
+    },
+  ]
+  return [{ title: 'Retries', isReplayOnly: true, keyFigures: ['errorRate', 'p99Ms'], options }]
+}
+
 function crashAfterWrite(id: string, process: ProcessName, role: string): Trigger<LoadSystem> {
   return {
     id,
@@ -127,7 +149,8 @@ function crashAfterWrite(id: string, process: ProcessName, role: string): Trigge
 
 export const sandbox: Sandbox<LoadSystem> = {
   guarantee: (_, nodes) => describeGuarantee(nodes),
-  controls: ({ design }) => (design === undefined ? [] : listControls(String(design))),
+  controls: ({ design }) =>
+    design === undefined ? [] : [...listControls(String(design)), ...listRetryControls(String(design))],
   requests: [
     { action: 'more', title: '10× load', icon: 'more' },
     { action: 'fewer', title: 'Shed load', icon: 'less' },

@@ -13,6 +13,7 @@ export function addLatency(counts: number[], us: number): void {
 /** The nearest-rank percentile, or null if the histogram is empty. */
 export function latencyAtUs(counts: readonly number[], share: number): number | null {
   let rank = Math.ceil(share * counts.reduce((sum, count) => sum + count, 0))
+  if (rank === 0) return null
   for (const [bucket, count] of counts.entries()) {
     rank -= count
     if (rank <= 0) return midpointUs(bucket)

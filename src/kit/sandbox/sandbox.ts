@@ -88,6 +88,8 @@ export interface SettingControl {
    * unchanged.
    */
   readonly isWorkload?: true
+  /** Set if the control is offered for a comparison, but has no buttons. */
+  readonly isReplayOnly?: true
   /**
    * Ids of the metrics that this setting is meant to affect. A comparison for this setting shows these metrics even if
    * the two runs have equal values.

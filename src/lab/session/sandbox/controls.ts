@@ -34,7 +34,7 @@ export function describeSandbox(
   actions: readonly SandboxAction[],
 ): SandboxPicture {
   const settings = withDesign(values, place)
-  const controls = sandbox.controls?.(settings, place.scenario.topology) ?? []
+  const controls = listButtons(sandbox, settings, place)
   const { requests = defaultRequests(place.sim), figures = DEFAULT_FIGURES, guarantee = null } = sandbox
   const hasClients = place.scenario.topology.some(({ process }) => !place.sim.servers.includes(process))
   return {
@@ -53,6 +53,10 @@ export function describeSandbox(
   }
 }
 
+function listButtons(sandbox: Sandbox, settings: Settings, { scenario }: Place): readonly SettingControl[] {
+  return (sandbox.controls?.(settings, scenario.topology) ?? []).filter(({ isReplayOnly }) => !isReplayOnly)
+}
+
 /** True if the cluster or design differs from the scenario's by more than the sandbox's own controls can change. */
 function isTopologyEdited(sandbox: Sandbox, place: Place, stock: Place, values: Settings): boolean {
   if (place.scenario.line === stock.scenario.line) return false
@@ -64,7 +68,7 @@ function isTopologyEdited(sandbox: Sandbox, place: Place, stock: Place, values: 
 function normalizeDesign(sandbox: Sandbox, place: Place, values: Settings): unknown {
   let settings = withDesign(values, place)
   if (settings.design === undefined) return null
-  const listControls = () => sandbox.controls?.(settings, place.scenario.topology) ?? []
+  const listControls = () => listButtons(sandbox, settings, place)
   for (const [i, { options }] of listControls().entries())
     for (const j of options.keys()) settings = { ...settings, ...listControls()[i]?.options[j]?.settings }
   return JSON.parse(String(settings.design))

@@ -30,16 +30,26 @@ export function buildRows(trials: readonly Trial[], keyIds: readonly string[]): 
       trials.map((trial) => compareGuarantee(trial, title)),
     ),
   )
-  const figures = left.figures.flatMap(({ id, title }) => {
+  const figures = left.figures.flatMap(({ id, title, amount }) => {
     const bySeed = trials.map((trial) => compareFigure(trial, id))
     const isKey = keyIds.includes(id)
-    const isShown = bySeed[0] !== null && (isKey || findWinner(bySeed[0]!) !== null)
+    // Without this row, an outage on both sides would not show at all.
+    const hasErrors = id === 'errorRate' && Boolean(amount)
+    const isShown = bySeed[0] !== null && (isKey || hasErrors || findWinner(bySeed[0]!) !== null)
     return isShown ? [{ row: judgeRow(title, bySeed), isKey }] : []
   })
   const rank = ({ row, isKey }: (typeof figures)[number]) =>
     isKey ? 0 : findWinner(row.cells) === null ? 2 : 1
   const chosen = [...figures].sort((a, b) => rank(a) - rank(b)).slice(0, MAX_DEFAULT_ROWS)
   return [...guarantees, ...figures.filter((each) => chosen.includes(each)).map(({ row }) => row)]
+}
+
+/** True if one side wins a key figure on the user's seed and loses it on none. Rare data loss is no tie. */
+export function hasLeaning(trials: readonly Trial[], keyIds: readonly string[]): boolean {
+  return keyIds.some((id) => {
+    const [own, ...others] = trials.map((trial) => findWinner(compareFigure(trial, id)))
+    return own !== null && others.every((side) => side === null || side === own)
+  })
 }
 
 function compareGuarantee(trial: Trial, title: string): Cells {

@@ -6,7 +6,7 @@ import type { Command } from '../../../../src/kit/engineTypes.ts'
 import { count } from '../../../../src/kit/metrics/metric.ts'
 import type { TradeoffPicture } from '../../../../src/lab/explain/tradeoff.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
-import { buildRows, type Trial } from '../../../../src/lab/session/sandbox/seedTable.ts'
+import { buildRows, hasLeaning, type Trial } from '../../../../src/lab/session/sandbox/seedTable.ts'
 import { runExperiment } from '../../../experiments/experiment.ts'
 
 const SIMS = await SYSTEMS.all()
@@ -53,6 +53,7 @@ test.each([
   const side = (amount?: string) => ({ figures: [{ id: 'x', ...count('x', Number(amount)) }], broken: [] })
   const trials = counts.split(' ').map((pair): Trial => [side(pair[0]), side(pair[2])])
   expect(buildRows(trials, ['x'])).toMatchObject([{ note, cells: [{ verdict }, {}] }])
+  expect(hasLeaning(trials, ['x'])).toBe(/^(Holds|Differs on only)/.test(note))
 })
 
 /** `fault` is "crash a" or "cut a,b". */
@@ -110,4 +111,28 @@ test.each([
 ])('%s, %s offers each relevant option once', async (system, script, expected) => {
   const session = await runExperiment(system, `${script}; 4000`)
   expect((await session.sandbox()).alternatives).toEqual(expected)
+})
+
+test('a design with retries can be replayed without them, which ends a retry storm', async () => {
+  const design = `design 3
+users: users [rate=100/s]
+api: service
+stock: service
+db: database
+users -> api [timeout=1s, retries=2]
+api -> stock [timeout=300ms, retries=2, backoff=10ms]
+stock -> db`
+  const session = await runExperiment('load', `${design}; 1000 do stock slower; 5000 heal; 5100`)
+  expect(await session.sandbox()).toMatchObject({ controls: [], alternatives: ['No retries'] })
+  const { cells } = findRow((await session.tradeoff(0, 1))!, 'error rate')!
+  expect(Number.parseFloat(cells[1]!.text)).toBeLessThan(Number.parseFloat(cells[0]!.text) - 10)
+})
+
+test('an outage on both sides shows its errors, and no latency', async () => {
+  const design =
+    'design 3\nusers: users [rate=5/s]\ndb: postgres [replicas=1, replication=async]\nusers -> db'
+  const session = await runExperiment('load', `${design}; 2000 crash db-1,db-2; 2100`)
+  const table = (await session.tradeoff(0, 1))!
+  expect(findRow(table, 'p50 of successes')?.cells[0]?.text).toBe('no successes')
+  expect(findRow(table, 'error rate')?.cells[0]?.text).toMatch(/^100/)
 })

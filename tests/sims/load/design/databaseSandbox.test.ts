@@ -58,8 +58,8 @@ test('the trigger loses a write under async replication, and the comparison show
 
 test.each([
   ['users -> db (sync)', ['Async', 'Replica reads']],
-  ['users -[2 retries]-> db (raft)', ['Idempotency keys']],
-  ['users -[2 retries]-> api (idempotency keys) -> db (raft)', ['No idempotency keys']],
+  ['users -[2 retries]-> db (raft)', ['Idempotency keys', 'No retries']],
+  ['users -[2 retries]-> api (idempotency keys) -> db (raft)', ['No idempotency keys', 'No retries']],
   ['users -> db (quorum)', ['R = 1', 'W = 1']],
   ['users -> db', []],
 ])('%s can be compared with %j, and every option can be chosen', async (line, alternatives) => {
