@@ -8,6 +8,7 @@ import {
   canTalk,
   faultsDuring,
   formatSeconds,
+  formatThousands,
   haltedStatusOf,
   hasLinkBetween,
   milliseconds,
@@ -189,6 +190,11 @@ export const account: AccountWords<LoadSystem> = {
     if (topic.startsWith('slow')) return explainLateReplies(view, topic === 'slow')
     return topic === 'lostWrites' ? explainLostRecords(row, view) : explainViolation(topic, view)
   },
+  undoing: (topic, { nowUs }) =>
+    topic === 'backlog'
+      ? (count, total) =>
+          `${count === total ? 'that backlog was gone' : `${formatThousands(count)} had left the backlog`} by ${milliseconds(nowUs)} ms`
+      : null,
   runningHarms: ({ truth: { ledger } }) => ({
     staleReads: ledger.staleReads,
     slow: ledger.tally.slow,

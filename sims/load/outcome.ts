@@ -1,7 +1,14 @@
 // Computes the outcome for a design's users over the whole run, from the observer's ledger.
 
-import { boxPlan, usersPlan } from '../../src/design/plan.ts'
-import { type Detail, type Findings, incidentsAt, type OutcomeView, pluralize } from '../../src/kit/index.ts'
+import { boxPlan, queuePlan, usersPlan } from '../../src/design/plan.ts'
+import {
+  type Detail,
+  type Findings,
+  formatSeconds,
+  incidentsAt,
+  type OutcomeView,
+  pluralize,
+} from '../../src/kit/index.ts'
 import { databaseDetails, explainOutage } from './database/findings.ts'
 import { checkInvariants } from './invariants/index.ts'
 import type { Audit, QueuedJob } from './ledger/audit.ts'
@@ -91,9 +98,22 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
     harm: {
       ...stalled,
       text: `${pluralize(stalled.count, 'accepted job')} still unprocessed after more than ${STALLED_US / 1_000_000} s`,
-      explanation: 'A queue accepts jobs whether or not its consumers keep up.',
+      explanation:
+        nodes.flatMap((node) => explainUnacknowledged(node, nowUs) ?? [])[0] ??
+        'A queue accepts jobs whether or not its consumers keep up.',
     },
   }
+}
+
+/** Idle consumers do not help with jobs that are hidden from them. Null unless those outnumber the visible jobs. */
+function explainUnacknowledged(node: NodeView, nowUs: number): string | null {
+  if (node.process !== 'queue' || node.memory === null) return null
+  const { visibleUs } = queuePlan(node)
+  const { list, waiting, inFlight } = node.memory.cells
+  const oldest = inFlight > waiting && list.find((cell) => cell !== null)
+  return oldest && oldest.dueUs > nowUs
+    ? `Consumers received jobs but did not acknowledge them. The queue redelivers a job only after its visibility timeout of ${formatSeconds(visibleUs)}.`
+    : null
 }
 
 function stalledAfterUs(queue: NodeView, nodes: readonly NodeView[]): number {

@@ -10,6 +10,7 @@ export const USAGE = `npm run -s experiment -- <system> ['<step>; <step>; …'] 
 
 Steps without a time set up the run:
   seed 7    option <name>    set <setting> <value>    off <rule>
+  design 3 <text>    in load, your own design, with one statement per line
 The others start with a time in ms. A time alone moves the playhead there.
   crash|restart|pause|resume <node>     wipe <node>             crash it and lose its disk
   cut <a,b>      from all other nodes   sever <a,b>             cut one link, both ways
@@ -32,7 +33,8 @@ export async function runExperiment(system: string, script: string): Promise<Ses
   const session = open(sandboxOf(system), seed ? { seed } : {})
   for (const step of script.split(';')) {
     const [first = '', ...words] = step.trim().split(/\s+/)
-    await (/^\d/.test(first) ? act(session, first, words) : setUp(session, first, words))
+    if (first === 'design') await session.setLine(step.trim())
+    else await (/^\d/.test(first) ? act(session, first, words) : setUp(session, first, words))
     checked(session)
   }
   return session
@@ -44,7 +46,7 @@ async function setUp(session: Session, verb: string, words: readonly string[]): 
   if (verb === 'off') return session.setAtStart({ broken: words })
   if (verb === 'set') return session.setAtStart({ settings: { [name]: parseValue(value) } })
   if (verb !== 'option')
-    throw new Error(`Unknown step "${verb}". Start it with a time, seed, option, set or off.`)
+    throw new Error(`Unknown step "${verb}". Start it with a time, seed, design, option, set or off.`)
   const options = (await session.sandbox()).controls.flatMap((control) => control.options)
   const { id, settings } = choose(
     options.map((each) => ({ ...each, id: each.name })),

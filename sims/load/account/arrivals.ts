@@ -17,6 +17,8 @@ const BATCH_SPREAD_US = 2000
 /** A cache counts as cold for this long after a restart. */
 const COLD_US = 3_000_000
 const SAMPLE_SIZE = 30
+const RETRY_SAMPLE_SIZE = 100
+const MIN_RETRY_SHARE = 0.25
 
 export function isHeld(node: NodeView, request: number): boolean {
   if (!isServer(node) || node.memory === null) return false
@@ -51,6 +53,15 @@ export function nameBurst(view: View, node: NodeView): string | null {
   return haltedStatusOf(faultsDuring(view, oldest.atUs - BURST_US), id) === 'paused'
     ? `the requests that had piled up while ${id} was paused`
     : null
+}
+
+/** A suffix for an overload that retries feed, which can outlast the fault that began it. Empty for any other. */
+export function describeRetryLoad(node: NodeView): string {
+  if (!isServer(node) || node.memory === null) return ''
+  const { items, head } = node.memory.queue
+  const queued = items.slice(head, head + RETRY_SAMPLE_SIZE)
+  const retries = queued.filter((item) => item?.ask.type === 'Ask' && item.ask.try > 1)
+  return retries.length > MIN_RETRY_SHARE * queued.length ? ' (retries made up much of the load)' : ''
 }
 
 export function explainResends(view: View, node: NodeView): string | null {

@@ -11,7 +11,7 @@ import type { Call } from '../protocol/call/callState.ts'
 import { explainBroker } from '../stream/outages.ts'
 import type { NodeView } from '../system.ts'
 import { REASONS } from '../view/words.ts'
-import { nameBurst } from './arrivals.ts'
+import { describeRetryLoad, nameBurst } from './arrivals.ts'
 import {
   countQueued,
   explainBacklog,
@@ -21,8 +21,8 @@ import {
   flowOfFailure,
   isDegraded,
   isNearlyFull,
+  isOverloaded,
   LONG_QUEUE,
-  OVERLOAD,
   type View,
 } from './waits.ts'
 
@@ -153,10 +153,10 @@ function explainFull(view: View, servers: readonly NodeView[], waitUs: number): 
   const { box } = boxPlan(first)
   const isPool =
     first.process === 'service' && view.nodes.some((node) => node !== first && boxPlan(node).box === box)
-  if (isPool && full.every((node) => boxPlan(node).box === box && explainBacklog(view, node) === OVERLOAD)) {
+  if (isPool && full.every((node) => boxPlan(node).box === box && isOverloaded(view, node))) {
     const burst = nameBurst(view, first)
     return burst === null
-      ? `${box} was overloaded, and rejected the requests that did not fit in a server’s queue`
+      ? `${box} was overloaded, and rejected the requests that did not fit in a server’s queue${describeRetryLoad(first)}`
       : `${box} was overloaded by ${burst}`
   }
   if (full.length === 1) return `${first.id}’s queue was full, because ${reason}`
@@ -164,9 +164,9 @@ function explainFull(view: View, servers: readonly NodeView[], waitUs: number): 
   const isMixed = full.some((node) => boxPlan(node).box !== box)
   const names = full.map((node) => (isMixed && node.process === 'service' ? boxPlan(node).box : node.id))
   const ids = listNodes([...new Set(names)])
-  const impaired = full.findLast((node) => explainBacklog(view, node) !== OVERLOAD)
+  const impaired = full.findLast((node) => !isOverloaded(view, node))
   return impaired === undefined
-    ? `the queues of ${ids} were full, because requests arrived faster than they were served`
+    ? `the queues of ${ids} were full, because requests arrived faster than they were served${describeRetryLoad(first)}`
     : `the queues of ${ids} were full. ${impaired.id} fell behind because ${explainBacklog(view, impaired)}`
 }
 

@@ -29,7 +29,14 @@ import { NO_FLOW } from '../parts/requestMetadata.ts'
 import { isServer } from '../parts/roles.ts'
 import { explainBroker } from '../stream/outages.ts'
 import type { LoadSystem, NodeView } from '../system.ts'
-import { BURST_US, explainMisses, explainResends, hasDiscarded, isHeld } from './arrivals.ts'
+import {
+  BURST_US,
+  describeRetryLoad,
+  explainMisses,
+  explainResends,
+  hasDiscarded,
+  isHeld,
+} from './arrivals.ts'
 import {
   DROPPED,
   describeSlowOnwardLink,
@@ -45,7 +52,7 @@ type Faults = Pick<View, 'faults'>
 
 /** A queue is reported once it reaches this length. Shorter queues are normal in a healthy system. */
 export const LONG_QUEUE = 10
-export const OVERLOAD = 'requests arrived faster than it could serve them'
+const OVERLOAD = 'requests arrived faster than it could serve them'
 /** A queue may drain a little while its rejection travels to the user. */
 const NEARLY_FULL = 0.7
 /** A primary renews its lease within this time after its link has healed. */
@@ -238,7 +245,7 @@ function explainServer(
   if (outage) return outage
   // Nor is a queue, if a slow link took most of the wait.
   if (countQueued(server) >= LONG_QUEUE && sentUs + 2 * roundTripUs < view.nowUs) {
-    const isNextBusy = next && countQueued(next) >= LONG_QUEUE && explainBacklog(view, server) === OVERLOAD
+    const isNextBusy = next && countQueued(next) >= LONG_QUEUE && isOverloaded(view, server)
     return explainLongQueue(view, isNextBusy ? next : server)
   }
   if (slower > 1 || isSlow(midway, id)) return describeSlow(caller, id)
@@ -259,9 +266,9 @@ function explainLongQueue(view: View, server: NodeView): string {
     node.process === 'service' &&
     boxPlan(node).box === box &&
     countQueued(node) >= LONG_QUEUE &&
-    explainBacklog(view, node) === OVERLOAD
-  return reason === OVERLOAD && view.nodes.some(isOverloadedPeer)
-    ? `${box} was overloaded, and long queues built up at its servers`
+    isOverloaded(view, node)
+  return isOverloaded(view, server) && view.nodes.some(isOverloadedPeer)
+    ? `${box} was overloaded, and long queues built up at its servers${describeRetryLoad(server)}`
     : `a long queue built up at ${server.id}, because ${reason}`
 }
 
@@ -364,7 +371,17 @@ export function explainBacklog(view: View, node: NodeView): string {
   const isPoolFull = isServer(node) && threads > 0 && activeJobCount(node.memory!.jobs) >= threads
   const awaited = isPoolFull && node.memory!.workers.idle.length > 0 ? listHops(view, node)[0] : undefined
   if (awaited !== undefined) return `its threads were tied up in calls to ${awaited.server.id}`
-  return explainPileUp(view, node) ?? explainMisses(view, node) ?? explainResends(view, node) ?? OVERLOAD
+  return (
+    explainPileUp(view, node) ??
+    explainMisses(view, node) ??
+    explainResends(view, node) ??
+    OVERLOAD + describeRetryLoad(node)
+  )
+}
+
+/** True if nothing but the amount of traffic explains a server's queue. */
+export function isOverloaded(view: View, node: NodeView): boolean {
+  return explainBacklog(view, node).startsWith(OVERLOAD)
 }
 
 /** Explains a queue whose oldest request was held up by a fault that has since ended. */

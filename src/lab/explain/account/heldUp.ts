@@ -18,10 +18,14 @@ const MAX_TESTED = 12
 const MIN_DELAY_US = 30_000
 
 /** The first sample in which the request was seen waiting for this action's fault. */
-export function findDelayBy({ interventions }: Action, wait: Wait | undefined): Delay | undefined {
+export function findDelayBy(
+  { interventions }: Action,
+  wait: Wait | undefined,
+  latencyUs?: number,
+): Delay | undefined {
   return (
     wait &&
-    listFinalDelays(wait).find(({ text, faults }) =>
+    listFinalDelays(wait, latencyUs).find(({ text, faults }) =>
       interventions.some((each) => faults.some(({ id }) => id === each.id) && isCited(each.do, text)),
     )
   )
@@ -55,7 +59,7 @@ export function describeHeldUp(
     .between(action.atUs, Math.min(playheadUs, action.untilUs + STALL_MARGIN_US))
     .filter(
       ({ row, wait, latencyUs }) =>
-        row <= playheadRow && latencyUs < STALL_MARGIN_US && findDelayBy(action, wait),
+        row <= playheadRow && latencyUs < STALL_MARGIN_US && findDelayBy(action, wait, latencyUs),
     )
     .filter((each) => !isLate(log, each))
   const held =
@@ -65,7 +69,7 @@ export function describeHeldUp(
   const [first, second, last] = [held[0]!, held[1]!, held.at(-1)!]
   const clients = listNodes([...new Set(held.map(({ client }) => client))].sort())
   const slowestUs = held.reduce((maxUs, { latencyUs }) => Math.max(maxUs, latencyUs), 0)
-  const { seenUs, text } = findDelayBy(action, first.wait)!
+  const { seenUs, text } = findDelayBy(action, first.wait, first.latencyUs)!
   return {
     text: `At least ${pluralize(held.length, 'request')} from ${clients} were held up but answered in time. The slowest of those ${held.length} took ${milliseconds(slowestUs)} ms`,
     mechanism: `At ${milliseconds(seenUs)} ms, ${identifyRequest(first.wait!)} was waiting: ${text}.`,

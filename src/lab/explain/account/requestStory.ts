@@ -74,12 +74,10 @@ export function agreesWithAttempts(
   )
 }
 
-/** The samples of a request that has ended, without predictions that turned out wrong. */
-export function listFinalDelays({ delays, answer }: Wait): readonly Delay[] {
+/** A request's samples, without the predictions that an answer after `latencyUs` has proved wrong. */
+export function listFinalDelays({ delays }: Wait, latencyUs = Number.POSITIVE_INFINITY): readonly Delay[] {
   return delays.map((each) =>
-    each.forecast && answer && answer.latencyUs < each.forecast.timeoutUs
-      ? { ...each, text: each.forecast.otherwise }
-      : each,
+    each.forecast && latencyUs < each.forecast.timeoutUs ? { ...each, text: each.forecast.otherwise } : each,
   )
 }
 
@@ -91,7 +89,9 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
   const { attempts, request } = wait
   const hasEnded = wait.endRow !== undefined && wait.endRow <= row
   const verdict = hasEnded ? wait.verdict : undefined
-  const sampled = (hasEnded ? listFinalDelays(wait) : wait.delays).filter((each) => each.row <= row)
+  const sampled = listFinalDelays(wait, hasEnded ? wait.answer?.latencyUs : undefined).filter(
+    (each) => each.row <= row,
+  )
   const isUnexplained = verdict === undefined && !listPhases(wait, sampled).some(isNotable)
   const blocked =
     isUnexplained || needsAttempts(attempts, row, verdict ? null : sampled) ? attempts.listBlocked(row) : []
