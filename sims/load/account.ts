@@ -40,8 +40,8 @@ import { isKafka, isQueue, isReplicated, isServer } from './parts/roles.ts'
 import { describeKafkaRole, describeStreams, explainLostRecords, kafkaEvents } from './stream/account.ts'
 import type { LoadSystem, NodeView } from './system.ts'
 
-/** A restart is reported by the first check of the conditions that follows it. */
-const RESTART_SHOWN_US = 250_000
+/** An event is reported by the first check of the conditions that follows it. */
+const CHECK_INTERVAL_US = 250_000
 /** A database call in a healthy system can take nearly this long. */
 const MIN_REPORTED_WAIT_US = 100_000
 
@@ -180,6 +180,7 @@ export const account: AccountWords<LoadSystem> = {
     ...describeStreams(view),
     ...view.nodes.flatMap(findQueue),
     ...findColdCaches(view),
+    ...view.nodes.flatMap((node) => findSkippedCalls(view, node)),
     ...view.nodes.flatMap(findPanic),
     ...view.nodes.flatMap((node) => findUndetected(view, node)),
     ...findMissedFailovers(view),
@@ -262,9 +263,25 @@ function findProviderOutage({ id, up, plan }: NodeView): readonly Condition[] {
   return [{ topic: `provider ${id}`, tone: 'event', text }]
 }
 
+/** A response without an optional part counts as a success, so no harm reports it. */
+function findSkippedCalls({ nowUs }: View, node: NodeView): readonly Condition[] {
+  const { box: caller, calls } = boxPlan(node)
+  return (node.memory?.calls ?? [])
+    .filter(
+      ({ box, missed, missedUs }) =>
+        missed > 0 && nowUs - missedUs < CHECK_INTERVAL_US && !calls[box]!.counts,
+    )
+    .map(({ box }) => ({
+      topic: `skipped ${caller} ${box}`,
+      tone: 'event',
+      text: `${caller} went on without ${box} when that optional call failed`,
+      mechanism: 'Such degraded responses count as successes.',
+    }))
+}
+
 function findColdCaches({ nodes, nowUs }: View): readonly Condition[] {
   return nodes.flatMap(({ id, process, memory }) =>
-    process === 'cache' && memory !== null && memory.sinceUs > 0 && nowUs - memory.sinceUs < RESTART_SHOWN_US
+    process === 'cache' && memory !== null && memory.sinceUs > 0 && nowUs - memory.sinceUs < CHECK_INTERVAL_US
       ? [{ topic: 'cold', tone: 'event', subject: id, text: 'restarted empty' }]
       : [],
   )

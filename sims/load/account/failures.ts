@@ -2,7 +2,14 @@
 // inferred from the state in which the reply arrives.
 
 import { boxPlan } from '../../../src/design/plan.ts'
-import { type AccountEvent, faultsDuring, listNodes, type NodeId } from '../../../src/kit/index.ts'
+import {
+  type AccountEvent,
+  canTalk,
+  faultsDuring,
+  listNodes,
+  milliseconds,
+  type NodeId,
+} from '../../../src/kit/index.ts'
 import { listAwaited } from '../ledger/design.ts'
 import type { FailureReason } from '../parts/messages.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
@@ -12,6 +19,7 @@ import { explainBroker } from '../stream/outages.ts'
 import type { NodeView } from '../system.ts'
 import { REASONS } from '../view/words.ts'
 import { describeRetryLoad, nameBurst } from './arrivals.ts'
+import { findFirstHop, findTimedOutCall, followRequest, type Hop } from './openCalls.ts'
 import {
   countQueued,
   explainBacklog,
@@ -40,7 +48,36 @@ export function explainFailure(view: View, id: NodeId, { request, why, waitUs }:
       explainError(view, findPath(view, users, request), why, waitUs) ??
       REASONS[why]!.replace(' is ', ' was ').replace(' has ', ' had ')
     )
-  return explainTimeout(view, users, request, waitUs) ?? 'no reply arrived within the timeout'
+  const flow = flowOfFailure(users, request)
+  const path = findPath(view, users, request).filter(
+    (node) => node.process !== 'users' && node.process !== 'worker',
+  )
+  const call = findTimedOutCall(view, [users, ...path], request)
+  const first = findFirstHop(view, users, request, flow, view.nowUs - waitUs)
+  return (
+    (call && call.caller !== id ? explainTimeout(view, call, flow) : null) ??
+    (first && explainTimeout(view, first, flow)) ??
+    (call ? describeTimedOutCall(view, call, flow) : 'no reply arrived within the timeout')
+  )
+}
+
+/** Names components instead of servers, so that the failures of a whole service share one sentence. */
+function describeTimedOutCall(
+  view: View,
+  { caller, server, request, timeoutUs }: Hop & { readonly timeoutUs: number },
+  flow: number,
+): string {
+  const awaited = followRequest(view, server, request, flow).at(-1)
+  const wait = awaited ? `, with a call to ${boxPlan(awaited.server).box} still open` : ''
+  return `the call from ${boxPlan(findNode(view, caller)).box} to ${boxPlan(server).box} exceeded its ${milliseconds(timeoutUs)} ms timeout${wait}`
+}
+
+/** A node that no caller can reach has sent no error. */
+function keepAnswering(view: View, servers: readonly NodeView[]): readonly NodeView[] {
+  const answering = servers.filter((server) =>
+    view.nodes.some((node) => boxPlan(node).calls[boxPlan(server).box] && canTalk(view, node.id, server.id)),
+  )
+  return answering.length > 0 ? answering : servers
 }
 
 export function nameFailedFlow(view: View, id: NodeId, request: number): Pick<AccountEvent, 'flow'> {
@@ -123,8 +160,7 @@ function explainError(
     case 'noLeader':
     case 'noQuorum':
       return (
-        servers
-          .filter(isReplicated)
+        keepAnswering(view, servers.filter(isReplicated))
           .map(({ id }) => explainShard(view, id))
           .find(Boolean) ??
         path.map(({ id }) => explainBroker(view, id)).find(Boolean) ??

@@ -12,6 +12,8 @@ type View = AccountView<LoadSystem>
 /** A request that times out is among the oldest open calls, so the search for it stops early. */
 const MAX_SCANNED = 100
 export const MAX_HOPS = 12
+/** An error reaches the users within this time, unless a link is slow. */
+const MAX_ERROR_TRANSIT_US = 200_000
 
 export interface Hop {
   readonly caller: NodeId
@@ -37,6 +39,30 @@ export function findFirstHop(
   const server =
     servers.length === 1 ? servers[0] : (servers.find(holds) ?? listHops(view, users, flow)[0]?.server)
   return server && { caller: users.id, server, sentUs, isParked: false, request }
+}
+
+/** Finds the call whose timeout has just failed the request. It can be the users' own, or one deep in the path. */
+export function findTimedOutCall(
+  { nodes, nowUs }: View,
+  path: readonly NodeView[],
+  request: number,
+): (Hop & { readonly timeoutUs: number }) | undefined {
+  const [latest] = path
+    .flatMap(({ id: caller, memory }) => {
+      const call =
+        memory !== null &&
+        'tries' in memory &&
+        memory.tries.timeouts.findLast((each) => each.request === request)
+      return call && nowUs - call.dueUs < MAX_ERROR_TRANSIT_US ? { ...call, caller } : []
+    })
+    .sort((a, b) => b.dueUs - a.dueUs)
+  return (
+    latest && {
+      ...latest,
+      server: nodes.find(({ id }) => id === latest.server)!,
+      timeoutUs: latest.dueUs - latest.sentUs,
+    }
+  )
 }
 
 /** Lists the node's oldest open calls on the connections that the flow waits for, oldest first. */

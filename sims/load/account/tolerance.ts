@@ -23,6 +23,11 @@ export function explainTolerance(fault: ActiveFault, view: View): string | null 
     isDiskless(findNode(view, command.node))
   )
     return `${command.node} stores nothing on its disk.`
+  if (
+    (command.kind === 'crash' || command.kind === 'pause') &&
+    findNode(view, command.node).process === 'worker'
+  )
+    return `${command.node} processed no jobs meanwhile, which can add to the backlog. A request is answered once its job is enqueued.`
   return command.kind === 'clock' || command.kind === 'lyingDisk' ? null : explainRemoval(fault, view)
 }
 

@@ -45,7 +45,7 @@ import {
   hasFaultBetween,
   SLOW_ROUND_TRIP_US,
 } from './network.ts'
-import { findFirstHop, followRequest, type Hop, listHops, MAX_HOPS } from './openCalls.ts'
+import { followRequest, type Hop, listHops, MAX_HOPS } from './openCalls.ts'
 
 export type View = AccountView<LoadSystem>
 type Faults = Pick<View, 'faults'>
@@ -79,12 +79,11 @@ export function isNearlyFull(node: NodeView): boolean {
   return countQueued(node) >= NEARLY_FULL * boxPlan(node).places
 }
 
-/** Explains a timeout as a clause, such as "lb waited for api1, which was down". */
-export function explainTimeout(view: View, users: NodeView, request: number, waitUs: number): string | null {
-  const sinceUs = view.nowUs - waitUs
-  const flow = flowOfFailure(users, request)
-  let hop = findFirstHop(view, users, request, flow, sinceUs)
-  if (hop === undefined) return null
+/** Explains a call's timeout as a clause, such as "lb waited for api1, which was down". */
+export function explainTimeout(view: View, first: Hop, flow: number): string | null {
+  const { request, sentUs: sinceUs } = first
+  const waitUs = view.nowUs - sinceUs
+  let hop: Hop | undefined = first
   // Following every request twice is costly in an overload, where no link is slow.
   const hasLatency = view.faults.some(({ command }) => command.kind === 'latency')
   const path = hasLatency ? [hop, ...followRequest(view, hop.server, request, flow)] : []
@@ -305,10 +304,10 @@ export function explainOutage(view: View, id: NodeId, faults: Faults): string | 
   const needed = countNeeded(plan)
   const withState = (other: NodeId) => {
     const status = haltedStatusOf(faults, other)
-    return `${other} (it was ${status ?? 'cut off'})`
+    return `${other} (${status ? `it was ${status}` : 'the link was cut'})`
   }
   if (!absent.includes(id) && members.length - absent.length < needed)
-    return `${name} needed ${needed} of its ${members.length} nodes to commit a write or fail over, but ${describeMinority(view, id)} ${listNodes(absent.map(withState))}`
+    return `${name} needed ${needed} of its ${members.length} nodes ${plan.protocol === 'quorum' ? 'for a quorum' : 'to commit a write or fail over'}, but ${describeMinority(view, id)} ${listNodes(absent.map(withState))}`
   if (manager === null) return null
   if (!members.some((member) => canTalk(faults, member, manager)))
     return `${name} had no primary, because no node could be promoted or get a lease without ${haltedStatusOf(faults, manager) ? withState(manager) : manager}`

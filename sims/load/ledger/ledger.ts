@@ -18,6 +18,7 @@ import { isDatabase, isKafka, isQueue, isReplicated, isWriteBack } from '../part
 import { keyField } from '../protocol/components/store.ts'
 import type { Takeover } from '../stream/state.ts'
 import type { NodeView, WorldView } from '../system.ts'
+import { explainDeadLetter } from './deadLetterCause.ts'
 import { backingStores, countComponents, countGroups, downstreamOf, groupsFor, homeOf } from './design.ts'
 import { type Disasters, recordWipe, surveyTables, watchTable } from './disasters.ts'
 import { addEntry, type Entries, type Fact, noEntries } from './entries.ts'
@@ -119,7 +120,9 @@ export function updateLedger(ledger: Ledger, world: WorldView, index: number): v
   if (ledger.dropsSeen[index] !== null) recordDrops(ledger, world.nodes[index]!, index)
   if (process === 'queue') {
     for (let i = ledger.deadLettersSeen[index]!; i < disk.dead.length; i++)
-      recordIncident(ledger.deadLetters, world)
+      recordIncident(ledger.deadLetters, world, null, {
+        mechanism: explainDeadLetter(world, world.nodes[index]!, disk.jobs[disk.dead[i]!]!.size),
+      })
     ledger.deadLettersSeen[index] = disk.dead.length
   }
   const home = ledger.homes[index]!

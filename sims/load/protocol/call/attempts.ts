@@ -39,6 +39,24 @@ export interface CallAttempts {
   /** The node's boot time. Call numbers start over after a crash. */
   readonly bootUs: number
   readonly resends: Receipts<Resend>
+  /** The latest calls whose timeout failed their request. An error reply does not say where it began. */
+  readonly timeouts: CallTimeout[]
+}
+
+export interface CallTimeout extends Pick<CallAttempt, 'sentUs' | 'dueUs' | 'isParked'> {
+  readonly request: number
+  readonly server: string
+}
+
+const MAX_TIMEOUTS = 16
+
+export function recordTimeout(
+  { timeouts }: CallAttempts,
+  { sentUs, dueUs, isParked }: CallAttempt,
+  request: number,
+  server: string,
+): void {
+  if (timeouts.push({ request, server, sentUs, dueUs, isParked }) > MAX_TIMEOUTS) timeouts.shift()
 }
 
 /** The head and tail slots of a linked list, both -1 if it is empty. */
@@ -51,7 +69,7 @@ export interface ListEnds {
 export const MAX_OPEN = 65_536
 
 export function emptyAttempts(bootUs: number): CallAttempts {
-  return { list: [], free: [], bootUs, resends: noReceipts() }
+  return { list: [], free: [], bootUs, resends: noReceipts(), timeouts: [] }
 }
 
 export function isFull({ list, free }: CallAttempts): boolean {

@@ -14,7 +14,7 @@ import type { Answer, FailureReason, LoadMessage } from '../../parts/messages.ts
 import { foundVersionOf } from '../../parts/requestMetadata.ts'
 import { recordResend } from '../../parts/resends.ts'
 import type { Timer } from '../../system.ts'
-import { type CallAttempt, findAttempt } from './attempts.ts'
+import { type CallAttempt, findAttempt, recordTimeout } from './attempts.ts'
 import { onCacheEnd, updateCaches } from './caching.ts'
 import { recordCallOutcome } from './callOutcome.ts'
 import {
@@ -179,6 +179,8 @@ function endAttempt<Memory extends CallerMemory>(
   if (result !== why) recordResend(memory.tries.resends, job, call.box, 'fallback', ctx)
   if (failure)
     reportFailure(memory, job, plan, { ...failure, next: afterLastAttempt(plan, result === '') }, ctx)
+  if (result === 'timeout' && one.dueUs <= nowUs && !plan.optional && !job.isDetached)
+    recordTimeout(memory.tries, one, job.n, plan.to[one.server]!)
   settle(memory, one.job, result, plan, ctx, done)
 }
 
@@ -238,7 +240,10 @@ function settle<Memory extends CallerMemory>(
   const job = memory.jobs.list[at]!
   if (job.isDetached) return endDetachedJob(memory, at, hop, why, ctx)
   const { optional, counts } = hop
-  if (optional && why !== '') memory.calls[hop.call]!.missed++
+  if (optional && why !== '') {
+    memory.calls[hop.call]!.missed++
+    memory.calls[hop.call]!.missedUs = ctx.now()
+  }
   const isDecided = counts && (why === 'limit' || why === '')
   if (counts && optional && !isDecided) ctx.note('uncounted', job.n, why)
   if ((!optional || isDecided) && job.why === '') job.why = why

@@ -88,15 +88,22 @@ export function findRecoveryDuring(
 
 /** Under load, the end of the failures would pass for a full recovery. Null unless latency is still high by `lastUs`. */
 export function describeResidualLatency(blame: Blame, recoveredUs: number, lastUs: number): string | null {
-  const floor = (us: number) => us - (us % SECOND_US)
   const nextUs = blame.suspects.find(({ atUs }) => atUs > recoveredUs)?.atUs ?? lastUs
-  const untilUs = floor(Math.min(lastUs, nextUs, recoveredUs + MAX_WAIT_US))
+  const untilUs = floorToSecond(Math.min(lastUs, nextUs, recoveredUs + MAX_WAIT_US))
   const fromUs = untilUs - SECOND_US
   if (!blame.system.isSampled || fromUs < recoveredUs) return null
   const actualUs = measure(blame, blame.log, fromUs, untilUs)
-  const healthyUs = measure(blame, blame.log, 0, floor(blame.suspects[0]!.atUs))
+  const healthyUs = measureHealthy(blame)
   if (!actualUs || !healthyUs || isNoSlower(actualUs, healthyUs)) return null
   return `Requests were still slower than before the first fault: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${formatPercentiles(actualUs, healthyUs)}.`
+}
+
+function measureHealthy(blame: Blame): readonly number[] | null {
+  return measure(blame, blame.log, 0, floorToSecond(blame.suspects[0]!.atUs))
+}
+
+function floorToSecond(us: number): number {
+  return us - (us % SECOND_US)
 }
 
 function formatPercentiles(actualUs: readonly number[], otherUs: readonly number[]): string {
@@ -129,14 +136,22 @@ function* compareWindows(
 }
 
 function describeWindow(
-  { log, system }: Blame,
+  blame: Blame,
   faults: readonly Action[],
   { fromUs, untilUs, actualUs, otherUs, hasFailures }: Window,
 ): Consequence {
+  const { log, system } = blame
   // The p99 of a few requests says little.
   const figures = formatPercentiles(actualUs.slice(0, system.isSampled ? 2 : 1), otherUs)
   // The rerun may be just as overloaded, for a reason of its own.
-  const text = `${hasFailures && system.isSampled ? 'Requests were still failing. For those that succeeded' : 'Latency had recovered'}: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${figures} without the ${faults.length > 1 ? 'faults' : 'fault'} at ${formatTimes(faults)}`
+  const healthyUs = system.isSampled && measureHealthy(blame)
+  const recovered =
+    healthyUs && !isNoSlower(otherUs, healthyUs) && !isNoSlower(actualUs, healthyUs)
+      ? 'Latency was still raised, but for another reason'
+      : 'Latency had recovered'
+  const verdict =
+    hasFailures && system.isSampled ? 'Requests were still failing. For those that succeeded' : recovered
+  const text = `${verdict}: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${figures} without the ${faults.length > 1 ? 'faults' : 'fault'} at ${formatTimes(faults)}`
   const tick = log.ticks.between(untilUs, untilUs)[0] ?? log.tickAt(untilUs)!
   return { text, tone: 'event', topic: 'aftermath', ...placeOfCheck(tick) }
 }

@@ -2,7 +2,7 @@
 
 import type { Sim } from '../../../kit/system/sim.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
-import type { Blame } from './blame.ts'
+import { type Blame, NO_FAULT } from './blame.ts'
 import { maxRestoredUs, nameBugs } from './causes.ts'
 import { placeOfCheck } from './consequences.ts'
 import { type FindingLog, requestHarmOf, TICK_US, type Tick, VIOLATION } from './findings.ts'
@@ -85,10 +85,11 @@ function describeWaiver({ rules, invariants }: Sim, { broken, settings }: Blame[
 
 /** Lists what has blocked the system from before a repair until `now`, unless the repair's own lines say so. */
 export function describeUnrepaired(
-  { log, system }: Blame,
+  blame: Blame,
   repair: ActionAccount | undefined,
   now: Tick | undefined,
 ): readonly Consequence[] {
+  const { log, system } = blame
   if (!repair?.ends?.length || now === undefined || now.seenUs < repair.atUs + SETTLE_US) return []
   const told = repair.consequences.filter(({ row }) => row <= now.row)
   if (told.some(({ topic, tone }) => topic === 'verdict' && tone === 'stuck')) return []
@@ -100,9 +101,32 @@ export function describeUnrepaired(
   if (lasting !== undefined) return [{ ...line, text: lasting }]
   // Overload blocks nothing, but keeps failing requests.
   if (!system.isSampled || !isFailing(log, settled) || !isFailing(log, now)) return []
+  if (hasOnlyUsualFailures(blame, settled, now))
+    return [
+      {
+        ...line,
+        tone: 'event',
+        topic: 'aftermath',
+        text: 'The remaining failures were of a kind that also occurred before any fault',
+      },
+    ]
   const isConstant = log.ticks.between(settled.seenUs, now.seenUs).every((tick) => isFailing(log, tick))
   const text = `Requests were still failing, and have ${isConstant ? 'not recovered' : 'failed intermittently'} since`
   return [{ ...line, text, ...explainLatestFailures(log, now) }]
+}
+
+/** A design that fails some requests even when it is healthy would never seem to recover. */
+function hasOnlyUsualFailures({ log, effects, suspects }: Blame, from: Tick, until: Tick): boolean {
+  const usual = [...(effects.get(NO_FAULT) ?? [])]
+    .filter(
+      ([topic, { items }]) =>
+        requestHarmOf({ topic }) === 'errors' && items.some(({ seenUs }) => seenUs < suspects[0]!.atUs),
+    )
+    .reduce((sum, [, series]) => sum + series.countBetween(from.seenUs, until.seenUs), 0)
+  return (
+    usual > 0 &&
+    usual === log.countAll((first) => requestHarmOf(first) === 'errors', from.seenUs, until.seenUs)
+  )
 }
 
 /** Without the current reason, the repaired fault would seem to be the one that still fails requests. */

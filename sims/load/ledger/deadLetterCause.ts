@@ -1,0 +1,31 @@
+// Explains why a job was dead-lettered. The account attributes each of these mechanisms separately.
+
+import { queuePlan } from '../../../src/design/plan.ts'
+import { faultsDuring, haltedStatusOf } from '../../../src/kit/index.ts'
+import { POISON_SIZE } from '../protocol/queue/messages.ts'
+import type { NodeView, WorldView } from '../system.ts'
+import { downstreamOf } from './design.ts'
+
+export function explainDeadLetter(world: WorldView, queue: NodeView, size: number): string {
+  if (size === POISON_SIZE) return 'A poison message failed in its consumer on every delivery.'
+  const { mostReceives, visibleUs } = queuePlan(queue)
+  const { interventions = [], nextIntervention = 0, nowUs } = world
+  // The last delivery was one visibility timeout ago.
+  const past = faultsDuring(
+    { interventions, nextIntervention },
+    nowUs - mostReceives * visibleUs,
+    nowUs - visibleUs,
+  )
+  const [fault] = downstreamOf(queue, world.nodes).flatMap(({ id }) => describeFault(past, id) ?? [])
+  return `Jobs used up their delivery attempts ${fault ? `while ${fault}` : 'without being acknowledged in time'}.`
+}
+
+function describeFault(past: Pick<WorldView, 'faults'>, id: string): string | null {
+  const status = haltedStatusOf(past, id)
+  if (status !== null) return `${id} was ${status}`
+  const plans = past.faults.flatMap(({ command }) =>
+    command.kind === 'degrade' && command.node === id ? [command.plan] : [],
+  )
+  if (plans.some(({ hangs }) => hangs)) return `${id} was unresponsive`
+  return plans.some(({ errors }) => errors) ? `${id} was returning errors` : null
+}
