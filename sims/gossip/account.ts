@@ -15,6 +15,7 @@ import {
   meanRoundTripUs,
   milliseconds,
   type NodeId,
+  nodeNamed,
   nodesRunning,
   type Operation,
   pluralize,
@@ -86,6 +87,12 @@ export const account: AccountWords<System> = {
   reply,
   explainHarm,
   tolerance: describeLateAcks,
+  resolution({ client, f, invokedUs, completedRow }, view) {
+    if (f !== 'request' || completedRow !== view.row) return null
+    const { fetchedUs } = nodeNamed(view, client, 'client').memory!
+    const hadList = fetchedUs !== null && invokedUs - fetchedUs < view.settings.cacheTtlUs
+    return hadList ? null : 'was never sent to an instance, because its lookup timed out'
+  },
   harms: {
     misroutedRequests: (n) => `${pluralize(n, 'request')} went to a crashed instance`,
     falsePositives: (n) =>

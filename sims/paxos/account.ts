@@ -26,7 +26,7 @@ import {
   stuck,
   unavailabilityReason,
 } from '../../src/kit/index.ts'
-import { describePreemption, explainLeaderTimeout } from './account/ballots.ts'
+import { describeCandidacy, describePreemption, explainLeaderTimeout } from './account/ballots.ts'
 import { describeUnnoticedChoice, explainHarm, fate, resolution } from './account/registers.ts'
 import { quorumSize } from './protocol/proposer.ts'
 import type { LogRecord, System } from './system.ts'
@@ -60,9 +60,11 @@ export const account: AccountWords<System> = {
     },
     leaderTimedOut: ({ leader }, node, view) => ({
       ...explainLeaderTimeout(view, node, leader),
-      text: `${node} timed out after waiting ${formatThousands(Math.round(view.settings.leaderTimeoutUs / 1000))} ms for the leader`,
+      text: `${node} timed out after waiting ${formatThousands(Math.round(view.settings.leaderTimeoutUs / 1000))} ms for the leader${describeCandidacy(view, node)}`,
       repeats: (count) =>
-        `Forwarding timed out ${pluralize(count, 'more time')}${count > 1 ? ', last' : ''} at ${node}. Unless it is already a candidate, the proposer then starts a higher ballot, which preempts the leader’s`,
+        count === 1
+          ? `Later, ${node} timed out on a write that it had forwarded to ${leader}${describeCandidacy(view, node)}`
+          : `Forwarded writes timed out ${count} more times, last at ${node}. Unless it is already a candidate, the proposer then starts a higher ballot, which preempts the leader’s`,
       isRepeatImportant: true,
     }),
     elected: ({ ballot }, node, view) => ({

@@ -34,7 +34,7 @@ export function checkTransfers(view: AccountView<HashingSystem>, map: ClusterMap
     : [stuck('transfer', `Rebalancing [cannot|could not] finish: ${waits[0]}`)]
 }
 
-/** After an outage of their source, nodes do not ask it again until their retry timers fire. */
+/** After an outage, nodes do not ask for their keys or confirm them again until their retry timers fire. */
 export function checkBackoff(view: AccountView<HashingSystem>, { epoch }: ClusterMap): readonly Condition[] {
   if (view.nowUs - view.disturbedUs < MIN_NOTABLE_WAIT_US) return []
   const waiting = nodesRunning(view.nodes, 'store').flatMap(({ id, memory }) => {
@@ -43,5 +43,16 @@ export function checkBackoff(view: AccountView<HashingSystem>, { epoch }: Cluste
     return Object.keys(pull.sources).every((source) => canTalk(view, id, source)) ? id : []
   })
   const text = `Rebalancing waited for ${listNodes(waiting)} to ask for keys again, with exponential backoff after unanswered requests`
-  return waiting.length === 0 ? [] : [{ topic: 'backoff', tone: 'event', text }]
+  return waiting.length === 0 ? checkConfirmations(view, epoch) : [{ topic: 'backoff', tone: 'event', text }]
+}
+
+function checkConfirmations(view: AccountView<HashingSystem>, epoch: number): readonly Condition[] {
+  const directory = nodesRunning(view.nodes, 'directory')[0]!
+  const unheard = nodesRunning(view.nodes, 'store').flatMap(({ id, memory }) => {
+    const pull = memory?.pull
+    const isBackingOff = pull?.epoch === epoch && pull.isReady && pull.silences >= MIN_NOTABLE_RETRIES
+    return isBackingOff && directory.memory?.ready[id] !== epoch && canTalk(view, id, directory.id) ? id : []
+  })
+  const text = `Rebalancing waited for ${listNodes(unheard)} to confirm the keys again, with exponential backoff after unanswered confirmations`
+  return unheard.length === 0 ? [] : [{ topic: 'backoff', tone: 'event', text }]
 }

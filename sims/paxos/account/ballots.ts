@@ -1,7 +1,7 @@
 // Explains why a proposer started or gave up a ballot.
 
 import * as kit from '../../../src/kit/index.ts'
-import type { System } from '../system.ts'
+import { ALL_KEYS, type System } from '../system.ts'
 import { listQuorumDelays, queueUs } from '../view/delays.ts'
 
 type View = kit.AccountView<System>
@@ -33,19 +33,32 @@ export function explainLeaderTimeout(
   return { mechanism: `${leader}’s fastest quorum included ${delay.node}, which ${cause}.` }
 }
 
+/** A suffix for a proposer that is in phase 1 of an election. Empty for any other. */
+export function describeCandidacy(view: View, node: kit.NodeId): string {
+  const election = kit.nodeNamed(view, node, 'proposer').memory?.attempts[ALL_KEYS]
+  return election ? `, and was then a candidate with ballot ${election.ballot}` : ''
+}
+
 /** Without a stable leader, preemption is routine unless a slowdown keeps ballots open for long. */
 export function describePreemption(
-  { ballot }: System['notes']['preempted']['fields'],
+  { ballot, promised }: System['notes']['preempted']['fields'],
   node: kit.NodeId,
   view: View,
 ): kit.AccountEvent | null {
   const { settings, faults } = view
+  // A late rejection of a ballot that the proposer has itself replaced is no news.
+  if (
+    settings.stableLeader &&
+    kit.nodeNamed(view, node, 'proposer').disk.ballot >= promised &&
+    promised > ballot
+  )
+    return null
   if (settings.stableLeader)
     return {
       // Once the network is whole, giving up a ballot ends the rivalry.
       topic: faults.length === 0 ? 'yielded' : 'preempted',
       subject: node,
-      text: `gave up ballot ${ballot}: an acceptor had promised a higher one`,
+      text: `gave up ballot ${ballot}: an acceptor had promised ballot ${promised}`,
       isMinor: true,
     }
   if (!areBallotsSlowed(view)) return null

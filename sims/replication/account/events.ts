@@ -63,9 +63,10 @@ export function describeFence(
       text: `${start} no acknowledgement from ${replica} had arrived in time`,
       ...explainSilence(replica, view),
     }
-  // The removal that follows gives this reason, unless fencing is off or the replica was only slow.
+  // The removal that follows gives this reason, unless fencing is off, the replica was only slow, or another fault
+  // can delay the removal.
   const suspicion = why === 'memberSilent' && explainSuspicion(replica, view)
-  if (suspicion && (view.broken?.noFencing || suspicion.mechanism))
+  if (suspicion && (view.broken?.noFencing || suspicion.mechanism || view.faults.length > 1))
     return { topic, text: `${start} it had stopped hearing from ${replica}`, ...suspicion }
   // With fencing, the reconfiguration ends and has a line of its own.
   if (why === 'joins' && view.broken?.noFencing)
@@ -95,7 +96,11 @@ export function describeLeaseWait(why: Reason, view: View): AccountEvent | null 
   )
   if (late.length === 0) return null
   const text = `${id} had to wait until ${listNodes(late)} answered or ${late.length === 1 ? 'its lease' : 'their leases'} had expired`
-  const reasons = joinWithAnd(late.map((each) => describeSlowness(view, each, id)!))
+  const reasons = joinWithAnd(
+    late.map((each) =>
+      describeSlowness(view, each, id)!.replace(`from ${each} to ${id}`, `between ${id} and ${each}`),
+    ),
+  )
   const mechanism = `${id} had fenced the group to reconfigure it, and ${listNodes(late)} had not confirmed the fence yet: ${reasons}.`
   const joining = listNodes(memory?.change?.joining ?? [])
   return joining
