@@ -189,6 +189,7 @@ export const account: AccountWords<LoadSystem> = {
   tolerance: explainTolerance,
   explainHarm(topic, row, view) {
     if (topic.startsWith('slow')) return explainLateReplies(view, topic === 'slow')
+    if (topic === 'backlog') return describeHaltedWorkers(view)
     return topic === 'lostWrites' ? explainLostRecords(row, view) : explainViolation(topic, view)
   },
   undoing: (topic, { nowUs }) =>
@@ -220,6 +221,14 @@ export const account: AccountWords<LoadSystem> = {
   },
   arrivalTimers: ['next', 'think'],
   requestFields: { note: 'request', message: 'n' },
+}
+
+function describeHaltedWorkers(view: View): string | null {
+  const halted = view.nodes.filter(({ id, process }) => process === 'worker' && haltedStatusOf(view, id))
+  return (
+    halted.map(({ id }) => `${id} consumed nothing while it was ${haltedStatusOf(view, id)}.`).join(' ') ||
+    null
+  )
 }
 
 function isPoisonWithoutWorker({ nodes, interventions }: View, sentUs: number): boolean {

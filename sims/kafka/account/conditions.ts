@@ -185,6 +185,15 @@ function describeIdleLeader(
   return [{ topic: `idle ${partition}`, tone: 'event', text }]
 }
 
+/** A suffix that says why no other consumer takes over. Empty if the reader's session will expire. */
+function describeKeptSession(view: View, reader: kit.NodeId, owner: kit.NodeId | null | undefined): string {
+  const { id } = controllerOf(view)
+  const isHeard = kit.canTalk(view, reader, id) || kit.dropsOnlyReplies(view, reader, id)
+  return reader === owner && isHeard && !kit.haltedStatusOf(view, id)
+    ? `. Its heartbeats still [reach|reached] ${id}, so it [keeps|kept] the partition`
+    : ''
+}
+
 function describeReads(view: View, partition: Partition, leader: kit.NodeId): readonly kit.Condition[] {
   const consumers = kit.nodesRunning(view.nodes, 'consumer')
   if (consumers.length === 0 || kit.haltedStatusOf(view, leader)) return []
@@ -222,7 +231,10 @@ function describeReads(view: View, partition: Partition, leader: kit.NodeId): re
   const reader = readers.find(({ id }) => id === (owner ?? id))?.id
   const isEmpty = members.length === 0 && !consumers.some(({ id }) => kit.canTalk(view, id, controller))
   if (reader && (!isEmpty || kit.haltedStatusOf(view, controller)))
-    return stuck(`unreachable ${reader}`, `${reader} [is|was] cut off from the leader, ${leader}`)
+    return stuck(
+      `unreachable ${reader}`,
+      `${reader} [is|was] cut off from the leader, ${leader}${describeKeptSession(view, reader, owner)}`,
+    )
   if (kit.haltedStatusOf(view, controller))
     return stuck('uncoordinated', `a rebalance [needs|needed] ${kit.describeAbsent(view, [controller])}`)
   if (isEmpty) return stuck('empty', 'the group [has|had] no members left')

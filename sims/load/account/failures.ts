@@ -9,6 +9,7 @@ import {
   listNodes,
   milliseconds,
   type NodeId,
+  nodesRunning,
 } from '../../../src/kit/index.ts'
 import { listAwaited } from '../ledger/design.ts'
 import type { FailureReason } from '../parts/messages.ts'
@@ -23,6 +24,7 @@ import { findFirstHop, findTimedOutCall, followRequest, type Hop } from './openC
 import {
   countQueued,
   explainBacklog,
+  explainOutage,
   explainShard,
   explainTimeout,
   findNode,
@@ -72,8 +74,19 @@ function describeTimedOutCall(
   return `the call from ${boxPlan(findNode(view, caller)).box} to ${boxPlan(server).box} exceeded its ${milliseconds(timeoutUs)} ms timeout${wait}`
 }
 
+/** A request that began during an outage can fail after the repair. */
+function explainEndedOutage(view: View, servers: readonly NodeView[], waitUs: number): string | undefined {
+  const then = { nodes: view.nodes, ...faultsDuring(view, view.nowUs - waitUs) }
+  return keepAnswering(then, servers.filter(isReplicated)).flatMap(
+    ({ id }) => explainOutage(view, id, then) ?? [],
+  )[0]
+}
+
 /** A node that no caller can reach has sent no error. */
-function keepAnswering(view: View, servers: readonly NodeView[]): readonly NodeView[] {
+function keepAnswering(
+  view: Pick<View, 'nodes' | 'faults'>,
+  servers: readonly NodeView[],
+): readonly NodeView[] {
   const answering = servers.filter((server) =>
     view.nodes.some((node) => boxPlan(node).calls[boxPlan(server).box] && canTalk(view, node.id, server.id)),
   )
@@ -83,7 +96,9 @@ function keepAnswering(view: View, servers: readonly NodeView[]): readonly NodeV
 export function nameFailedFlow(view: View, id: NodeId, request: number): Pick<AccountEvent, 'flow'> {
   const { flows } = view.truth.ledger.tally
   const name = flows[flowOfFailure(findNode(view, id), request)]?.name
-  if (name === undefined) return {}
+  // Without flows, each group of users counts as one.
+  if (name === undefined)
+    return { flow: { name: id, among: nodesRunning(view.nodes, 'users').map((node) => node.id) } }
   return { flow: { name, among: flows.filter(({ requests }) => requests > 0).map((flow) => flow.name) } }
 }
 
@@ -164,6 +179,7 @@ function explainError(
           .map(({ id }) => explainShard(view, id))
           .find(Boolean) ??
         path.map(({ id }) => explainBroker(view, id)).find(Boolean) ??
+        explainEndedOutage(view, servers, waitUs) ??
         null
       )
     default:

@@ -11,6 +11,7 @@ import {
   type NodeId,
   pluralize,
 } from '../../../src/kit/index.ts'
+import { downstreamOf } from '../ledger/design.ts'
 import { nameOrigin } from '../parts/origin.ts'
 import { isServer } from '../parts/roles.ts'
 import type { NodeView } from '../system.ts'
@@ -81,11 +82,8 @@ export function describeBypass(view: View, caller: NodeId, box: string): Account
   const isRelaying = (id: NodeId) =>
     canTalk(view, caller, id) &&
     !view.faults.some(({ command }) => 'node' in command && command.node === id) &&
-    Object.values(boxPlan(findNode(view, id)).calls).some(({ to }) =>
-      to.some((each) => {
-        const server = findNode(view, each)
-        return isDegraded(view, each, 'errors') && isServer(server) && server.memory?.failed
-      }),
+    downstreamOf(findNode(view, id), view.nodes).some(
+      (server) => isDegraded(view, server.id, 'errors') && isServer(server) && server.memory?.failed,
     )
   return {
     topic: `bypasses ${box}`,

@@ -44,12 +44,16 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
   const connected = Math.max(
     ...members.map((id) => members.filter((other) => canTalk(view, id, other)).length),
   )
-  const counts = `${connected} of ${members.length} ${name} nodes`
+  const counts = `${connected} of ${members.length} ${name.includes(' ') ? `nodes in ${name}` : `${name} nodes`}`
   const needed = countNeeded(plan)
   if (connected === 0) return null
   if (connected < needed) {
     const goal =
-      protocol === 'raft' ? 'a majority' : protocol === 'quorum' ? 'a quorum' : 'a semi-sync primary'
+      protocol === 'raft'
+        ? 'a majority'
+        : protocol === 'quorum'
+          ? 'a quorum'
+          : `a ${plan.hasSyncStandby ? 'sync' : 'semi-sync'} primary`
     const purpose =
       protocol === 'replication'
         ? ` to commit a write, so no replica [can|could] be promoted either${plan.settings.reads === 'primary' ? '. Reads from the primary stop too once it is fenced or down' : ''}`

@@ -58,7 +58,7 @@ export function describeDecline({ client, value, invokedUs }: Operation, view: V
   const isExact = balance < Number(value) && !broken?.appliesDuplicates
   const missed = sumMissedDeposits(id, seen, invokedUs, view)
   const gap =
-    missed === 0 || balance + missed < Number(value)
+    missed === 0 || Math.min(balance + missed, view.truth.balance) < Number(value)
       ? ''
       : `. It had missed ${formatMoney(missed)} of deposits that other regions could not deliver`
   return `Declined: the balance in ${id} was ${isExact ? formatMoney(balance) : 'too low'}${gap}`

@@ -118,14 +118,23 @@ function explainLoss(losses: readonly WrongOperation[], view: View): string | nu
     return invokedUs > promotedUs
       ? `A former primary accepted and acknowledged ${lost} after ${chief} had taken over, and ${chief} did not have that write.`
       : `${chief} had already taken over when a former primary’s acknowledgement of ${lost} arrived, and did not have that write.`
-  const holders = new Set(
-    losses.flatMap((each) => findHolders(view, findWrite(view.truth, each.operation)!.id)),
-  )
-  holders.delete(chief)
   const rollback = describeDiscardedCopy(losses, view)
-  const where =
-    holders.size === 0 || rollback !== '' ? '' : `, which only ${listNodes([...holders].sort())} had`
+  const where = rollback === '' ? describeHolders(losses, view) : ''
   return `${chief} took over without ${lost}${where}.${explainMissedWrite(losses[0]!, view)}${rollback}`
+}
+
+/** A suffix that names the replicas with the lost writes. A lagging one can have only some of them. */
+function describeHolders(losses: readonly WrongOperation[], view: View): string {
+  const lists = losses.map(({ operation }) => findHolders(view, findWrite(view.truth, operation)!.id))
+  const holders = [...new Set(lists.flat())].filter((id) => id !== view.truth.chief).sort()
+  const heldBy = (id: string) => losses.filter((_, i) => lists[i]!.includes(id)).map(({ truth }) => truth)
+  const partial = holders
+    .filter((id) => heldBy(id).length < losses.length)
+    .map((id) => `${id} had just ${listWrites(heldBy(id))}`)
+  if (holders.length === 0) return ''
+  return partial.length === 0
+    ? `, which only ${listNodes(holders)} had`
+    : `. The only copies were on ${listNodes(holders)}, and ${partial.join(', and ')}`
 }
 
 /** Names a backup that had received one of the lost writes, in a sentence with a leading space. May be empty. */

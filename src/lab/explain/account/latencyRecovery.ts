@@ -60,9 +60,15 @@ function findNormalWindow(
   fromUs: number,
   lastUs: number,
 ): Consequence | null {
-  for (const window of compareWindows(blame, removed, fromUs, lastUs))
-    if (window.isNormal) return describeWindow(blame, removed, window)
-  return null
+  // The first normal window can still contain the fault's last failures, and then the next one is the recovery.
+  let first: Window | undefined
+  for (const window of compareWindows(blame, removed, fromUs, lastUs)) {
+    const isClean = window.isNormal && !(window.hasFailures && blame.system.isSampled)
+    if (isClean) return describeWindow(blame, removed, window)
+    if (first) break
+    if (window.isNormal) first = window
+  }
+  return first ? describeWindow(blame, removed, first) : null
 }
 
 /**

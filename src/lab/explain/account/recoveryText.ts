@@ -120,8 +120,11 @@ export function describeChange(log: FindingLog, episode: Episode, success: Succe
   if (client === undefined && requestHarmOf(harms.at(-1)!) === 'errors') return STOPPED
   if (answers.length === 0 || isLate(log, success))
     return success.isDeclined ? 'were answered again' : 'succeeded again'
-  if (!endsWithStall(episode) && harms.every((each) => requestHarmOf(each) !== 'slow') && !success.isDeclined)
-    return STOPPED
+  // A late answer, whichever fault delayed it, has already ended the failures.
+  const wasLate =
+    harms.some((each) => requestHarmOf(each) === 'slow') ||
+    answers.some((each) => each.atUs > harms.at(-1)!.seenUs && isLate(log, each))
+  if (!endsWithStall(episode) && !wasLate && !success.isDeclined) return STOPPED
   return endsWithStall(episode) && success.latencyUs < SECOND_US
     ? 'took less than 1 s again'
     : 'were answered within the timeout again'
