@@ -43,7 +43,7 @@ export interface CallAttempts {
   readonly timeouts: CallTimeout[]
 }
 
-export interface CallTimeout extends Pick<CallAttempt, 'sentUs' | 'dueUs' | 'isParked'> {
+interface CallTimeout extends Pick<CallAttempt, 'sentUs' | 'dueUs' | 'isParked'> {
   readonly request: number
   readonly server: string
 }
