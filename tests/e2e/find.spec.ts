@@ -42,7 +42,7 @@ test('by keyboard: async replication loses a write, the safer setting keeps it, 
   expect(await findings(page)).toEqual([])
   await page.keyboard.press('Enter')
   expect(await stepToEnd(page, 'Safer setting')).toMatch(
-    /one other replica.*promoted.*write x=2: acknowledged/,
+    /“Replication” set to “Semi-sync”.*promoted.*write x=2: acknowledged/,
   )
   await expect(page.locator('.lesson-results')).toHaveText('No lost write')
   await expect(page.locator('.stage')).not.toContainText('lost')
