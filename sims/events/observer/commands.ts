@@ -33,13 +33,13 @@ export function lostCommands(
 export function duplicateCommands({ log, requestNumbers }: Ledger, history: readonly Operation[]): Incidents {
   const counts = new Map<string, number>()
   const repeats = log.filter((each) => isApplied(each) && addTo(counts, commandOf(each), 1) === 2)
+  if (repeats.length === 0) return incidentsAt([])
+  const operations = new Map(history.map(({ id, client }) => [`${client}.${requestNumbers[id]}`, id]))
   return incidentsAt(
-    repeats.map(({ row, atUs, event }) => ({
-      row,
-      atUs,
-      operation: history.findLastIndex(
-        ({ id, client }) => client === event.client && requestNumbers[id] === event.request,
-      ),
+    repeats.map((each) => ({
+      row: each.row,
+      atUs: each.atUs,
+      operation: operations.get(commandOf(each)) ?? -1,
       fate: 'The writer appended it a second time',
     })),
   )
