@@ -79,7 +79,7 @@ function rateOption(key: string, database: string, action: SandboxAction): numbe
  * The controls for the first replicated database. The controls never add or remove nodes, so that the faults that the
  * user injected still apply.
  */
-function listControls(json: string): readonly SettingControl[] {
+function listDatabaseControls(json: string): readonly SettingControl[] {
   const design: Design = JSON.parse(json)
   const name = design.components.find(isReplicated)?.name
   if (name === undefined) return []
@@ -150,7 +150,9 @@ function crashAfterWrite(id: string, process: ProcessName, role: string): Trigge
 export const sandbox: Sandbox<LoadSystem> = {
   guarantee: (_, nodes) => describeGuarantee(nodes),
   controls: ({ design }) =>
-    design === undefined ? [] : [...listControls(String(design)), ...listRetryControls(String(design))],
+    design === undefined
+      ? []
+      : [...listDatabaseControls(String(design)), ...listRetryControls(String(design))],
   requests: [
     { action: 'more', title: '10× load', icon: 'more' },
     { action: 'fewer', title: 'Shed load', icon: 'less' },

@@ -77,13 +77,13 @@ function describeTimedOutCall(
 /** A request that began during an outage can fail after the repair. */
 function explainEndedOutage(view: View, servers: readonly NodeView[], waitUs: number): string | undefined {
   const then = { nodes: view.nodes, ...faultsDuring(view, view.nowUs - waitUs) }
-  return keepAnswering(then, servers.filter(isReplicated)).flatMap(
+  return filterReachedByCallers(then, servers.filter(isReplicated)).flatMap(
     ({ id }) => explainOutage(view, id, then) ?? [],
   )[0]
 }
 
 /** A node that no caller can reach has sent no error. */
-function keepAnswering(
+function filterReachedByCallers(
   view: Pick<View, 'nodes' | 'faults'>,
   servers: readonly NodeView[],
 ): readonly NodeView[] {
@@ -175,7 +175,7 @@ function explainError(
     case 'noLeader':
     case 'noQuorum':
       return (
-        keepAnswering(view, servers.filter(isReplicated))
+        filterReachedByCallers(view, servers.filter(isReplicated))
           .map(({ id }) => explainShard(view, id))
           .find(Boolean) ??
         path.map(({ id }) => explainBroker(view, id)).find(Boolean) ??

@@ -105,6 +105,10 @@ export function findLatencyChange(
   return { knownUs: ends.at(-1)!, line: null }
 }
 
+export function floorToSecond(us: number): number {
+  return us - (us % SECOND_US)
+}
+
 export function formatTimes(actions: readonly Action[]): string {
   return joinWithAnd([...new Set(actions.map(({ atUs }) => `${milliseconds(atUs)} ms`))])
 }
@@ -147,7 +151,7 @@ function compareRequests(period: Period, isEarly: boolean): Change | undefined {
 function compareUnderLoad(period: Period, histogram: Histogram): Change | undefined {
   const change = compareHistograms(period, histogram)
   if (!change?.isSlowdown) return change
-  let untilUs = period.untilUs - (period.untilUs % SECOND_US)
+  let untilUs = floorToSecond(period.untilUs)
   while (untilUs - SECOND_US > period.action.atUs && isLastSecondNormal({ ...period, untilUs }, histogram))
     untilUs -= SECOND_US
   const trimmed = compareHistograms({ ...period, untilUs }, histogram)
@@ -173,7 +177,7 @@ export function isNoSlower(actualUs: readonly number[], otherUs: readonly number
 /** Compares all successful requests up to the period's last whole second. */
 function compareHistograms(period: Period, { percentileUs }: Histogram): Change | undefined {
   const { log, rerun, action } = period
-  const untilUs = period.untilUs - (period.untilUs % SECOND_US)
+  const untilUs = floorToSecond(period.untilUs)
   const counts = [log, rerun].map((each) => countLatencies(log.tickAt(action.atUs), each, untilUs))
   if (counts.includes(null)) return undefined
   const changes = PERCENTILES.flatMap(({ name, fraction, threshold }) => {

@@ -6,7 +6,7 @@ import { type Action, isDegradation } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { placeOfCheck } from './consequences.ts'
 import type { FindingLog } from './findings.ts'
-import { countLatencies, formatTimes, isNoSlower, PERCENTILES } from './latency.ts'
+import { countLatencies, floorToSecond, formatTimes, isNoSlower, PERCENTILES } from './latency.ts'
 import type { Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
 import { isFailing } from './verdict.ts'
@@ -82,7 +82,7 @@ export function findRecoveryDuring(
   lastUs: number,
 ): Consequence | null {
   if (!blame.system.isSampled || isDegradation(fault)) return null
-  const startUs = fault.atUs - (fault.atUs % SECOND_US)
+  const startUs = floorToSecond(fault.atUs)
   let calm: Window[] | null = null
   for (const window of compareWindows(blame, [fault], startUs, Math.min(lastUs, fault.untilUs))) {
     if (!window.isNormal || window.hasFailures) calm = []
@@ -106,10 +106,6 @@ export function describeResidualLatency(blame: Blame, recoveredUs: number, lastU
 
 function measureHealthy(blame: Blame): readonly number[] | null {
   return measure(blame, blame.log, 0, floorToSecond(blame.suspects[0]!.atUs))
-}
-
-function floorToSecond(us: number): number {
-  return us - (us % SECOND_US)
 }
 
 function formatPercentiles(actualUs: readonly number[], otherUs: readonly number[]): string {

@@ -32,6 +32,7 @@ export function describeMechanisms(
     const story = tellHarm(finding, row, obscurity)
     if (story === undefined) continue
     // Harms that are no requests have no name to be listed by, so a few of them are each told in full.
+    // The order of a request's reasons matters: the first one began the wait.
     const key = fitsAll && !finding.wait ? story.text : [...new Set(story.patterns)].join()
     if (!groups.has(key)) groups.set(key, { story, nodes: [], waits: [] })
     groups.get(key)!.nodes.push(finding.node ?? '')

@@ -34,7 +34,7 @@ export function describeSandbox(
   actions: readonly SandboxAction[],
 ): SandboxPicture {
   const settings = withDesign(values, place)
-  const controls = listButtons(sandbox, settings, place)
+  const controls = listVisibleControls(sandbox, settings, place)
   const { requests = defaultRequests(place.sim), figures = DEFAULT_FIGURES, guarantee = null } = sandbox
   const hasClients = place.scenario.topology.some(({ process }) => !place.sim.servers.includes(process))
   return {
@@ -53,7 +53,11 @@ export function describeSandbox(
   }
 }
 
-function listButtons(sandbox: Sandbox, settings: Settings, { scenario }: Place): readonly SettingControl[] {
+function listVisibleControls(
+  sandbox: Sandbox,
+  settings: Settings,
+  { scenario }: Place,
+): readonly SettingControl[] {
   return (sandbox.controls?.(settings, scenario.topology) ?? []).filter(({ isReplayOnly }) => !isReplayOnly)
 }
 
@@ -68,7 +72,7 @@ function isTopologyEdited(sandbox: Sandbox, place: Place, stock: Place, values: 
 function normalizeDesign(sandbox: Sandbox, place: Place, values: Settings): unknown {
   let settings = withDesign(values, place)
   if (settings.design === undefined) return null
-  const listControls = () => listButtons(sandbox, settings, place)
+  const listControls = () => listVisibleControls(sandbox, settings, place)
   for (const [i, { options }] of listControls().entries())
     for (const j of options.keys()) settings = { ...settings, ...listControls()[i]?.options[j]?.settings }
   return JSON.parse(String(settings.design))

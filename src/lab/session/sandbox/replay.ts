@@ -12,7 +12,7 @@ import { Timeline } from '../../run/timeline/timeline.ts'
 import { describeActions, isClientRequest, listActions } from './actions.ts'
 import { type Comparison, listComparisons, loadSandbox } from './controls.ts'
 import { withSettings } from './edits.ts'
-import { buildRows, describeMarks, hasLeaning, SEED_COUNT, type Trial } from './seedTable.ts'
+import { buildRows, describeMarks, favorsOneSide, SEED_COUNT, type Trial } from './seedTable.ts'
 import { retimeTriggers } from './triggers.ts'
 import { measureWindow } from './window.ts'
 
@@ -74,7 +74,7 @@ function describeReplay({ runs, sides, trials }: Replay, { keyFigures }: Compari
   const isTie =
     !isPartial &&
     rows.every(({ cells }) => cells.every(({ verdict }) => verdict === null)) &&
-    !hasLeaning(trials, keyFigures)
+    !favorsOneSide(trials, keyFigures)
   return {
     title: `${sides[0]!.name} vs ${sides[1]!.name}${isTie ? ': no consistent difference' : ''}`,
     method: `Values are from this run’s seed, measured from ${describeStart(runs)}. ${describeMarks(trials.length)}`,

@@ -45,7 +45,7 @@ export function buildRows(trials: readonly Trial[], keyIds: readonly string[]): 
 }
 
 /** True if one side wins a key figure on the user's seed and loses it on none. Rare data loss is no tie. */
-export function hasLeaning(trials: readonly Trial[], keyIds: readonly string[]): boolean {
+export function favorsOneSide(trials: readonly Trial[], keyIds: readonly string[]): boolean {
   return keyIds.some((id) => {
     const [own, ...others] = trials.map((trial) => findWinner(compareFigure(trial, id)))
     return own !== null && others.every((side) => side === null || side === own)

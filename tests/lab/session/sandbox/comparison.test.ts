@@ -6,7 +6,7 @@ import type { Command } from '../../../../src/kit/engineTypes.ts'
 import { count } from '../../../../src/kit/metrics/metric.ts'
 import type { TradeoffPicture } from '../../../../src/lab/explain/tradeoff.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
-import { buildRows, hasLeaning, type Trial } from '../../../../src/lab/session/sandbox/seedTable.ts'
+import { buildRows, favorsOneSide, type Trial } from '../../../../src/lab/session/sandbox/seedTable.ts'
 import { runExperiment } from '../../../experiments/experiment.ts'
 
 const SIMS = await SYSTEMS.all()
@@ -53,7 +53,7 @@ test.each([
   const side = (amount?: string) => ({ figures: [{ id: 'x', ...count('x', Number(amount)) }], broken: [] })
   const trials = counts.split(' ').map((pair): Trial => [side(pair[0]), side(pair[2])])
   expect(buildRows(trials, ['x'])).toMatchObject([{ note, cells: [{ verdict }, {}] }])
-  expect(hasLeaning(trials, ['x'])).toBe(/^(Holds|Differs on only)/.test(note))
+  expect(favorsOneSide(trials, ['x'])).toBe(/^(Holds|Differs on only)/.test(note))
 })
 
 /** `fault` is "crash a" or "cut a,b". */
