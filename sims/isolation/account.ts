@@ -111,7 +111,9 @@ function describeReplay(redone: number, discarded: number, view: View): string {
   const verb = view.broken?.replaysUncommitted ? 'also replayed' : 'discarded'
   const none = view.broken?.replaysUncommitted ? ', which held no uncommitted writes on disk' : ''
   const isOld = view.truth.interrupted.length + view.truth.lost.length === 0
-  const state = isOld ? 'that had been rolled back before the crash' : 'without a commit record'
+  const state = isOld
+    ? 'that had been rolled back before the crash'
+    : 'whose writes were on disk without a commit record (which includes earlier rollbacks)'
   const rest = discarded === 0 ? none : ` and ${verb} ${discarded} ${state}`
   return `${id} replayed ${pluralize(redone, 'transaction')} from its WAL${rest}`
 }

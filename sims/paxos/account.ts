@@ -359,11 +359,19 @@ function reply(operation: Operation, view: View): string | null {
     .filter(({ disk }) => !disk.log.findLast((record) => record.key === key && record.value === result))
     .map(({ id }) => id)
   if (outcome !== 'ok')
-    return `Declined: ${key}=${result} had been chosen${lacking.length === acceptors.length ? ', which the proposer remembered although no acceptor did' : ''}`
+    return `Declined: ${key}=${result} had been chosen${describeMemory(operation, lacking, view)}`
   const absent = lacking.filter((id) => !idsOf(view, 'proposer').some((from) => canTalk(view, from, id)))
   if (absent.length > 0)
     return `Chosen by ${listNodes(idsOf(view, 'acceptor').filter((id) => !lacking.includes(id)))}, without ${listNodes(absent)}`
   return `Chosen: ${acceptors.length - lacking.length} of ${pluralize(acceptors.length, 'acceptor')} accepted it`
+}
+
+/** A suffix for a value that no acceptor can have reported while the request was open. Empty if one can have. */
+function describeMemory({ invokedUs }: Operation, lacking: readonly NodeId[], view: View): string {
+  const holders = idsOf(view, 'acceptor').filter((id) => !lacking.includes(id))
+  const lasting = { faults: view.faults.filter(({ sinceUs }) => sinceUs <= invokedUs) }
+  if (holders.some((id) => idsOf(view, 'proposer').some((from) => canTalk(lasting, from, id)))) return ''
+  return `, which the proposer remembered although no ${holders.length > 0 ? 'reachable ' : ''}acceptor did`
 }
 
 /** The fault that cost a client its reply may have ended before the timeout. */

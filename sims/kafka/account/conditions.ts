@@ -213,7 +213,8 @@ function describeReads(view: View, partition: Partition, leader: kit.NodeId): re
     const [{ id }, source] = [connected[0]!, sources[0]!]
     if (!sources.includes(leader) && !kit.canTalk(view, id, source)) {
       const text = `${id} still [sends|sent] its fetches for ${partition} to the former leader ${source}`
-      const mechanism = 'A consumer asks for new metadata only after a fetch has timed out.'
+      const mechanism =
+        'A consumer asks for new metadata only after a fetch has timed out, and then switches to the new leader.'
       return [{ topic: `outdated ${partition} ${source}`, tone: 'event', text, mechanism }]
     }
     return !sources.includes(leader) && findLedReplica(view, source, partition)

@@ -119,6 +119,8 @@ function explainFailure(operation: Operation, view: View): string | null {
       explainRejection(operation, coordinator, until(nowUs))
     )
   const start = faultsDuring(view, invokedUs)
+  const shortfall = explainEarlyShortfall(operation, coordinator, view, early)
+  if (shortfall !== null) return shortfall
   const halt = haltedStatusOf(faultsDuring(view, (invokedUs + nowUs) / 2), coordinator)
   const isInterrupted = halt !== null && haltedStatusOf(view, coordinator) === halt
   if (
@@ -138,6 +140,22 @@ function explainFailure(operation: Operation, view: View): string | null {
     ? (explainSloppyTimeout(operation, coordinator, early) ??
         explainSlowTimeout(operation, coordinator, early))
     : `its coordinator, ${coordinator}, was ${isCut(early, client, coordinator) ? 'unreachable' : unavailabilityReason(early, coordinator)}, and clients do not retry elsewhere`
+}
+
+/** Losing the coordinator is not why a request failed, if the coordinator had already asked too few live replicas. */
+function explainEarlyShortfall(
+  operation: Operation,
+  coordinator: NodeId,
+  view: View,
+  early: Past,
+): string | null {
+  const { client, invokedUs } = operation
+  const { faults } = faultsDuring(view, invokedUs + 2 * view.settings.latencyMaxUs)
+  if (canTalk(early, client, coordinator) || !canTalk(faultsDuring(view, invokedUs), client, coordinator))
+    return null
+  const lasting = { ...early, faults: faults.filter(({ sinceUs }) => sinceUs <= invokedUs) }
+  const reason = canTalk({ faults }, client, coordinator) && explainRejection(operation, coordinator, lasting)
+  return reason ? `${reason}. Then ${client} lost contact with ${coordinator}, and timed out` : null
 }
 
 function explainSlowTimeout(operation: Operation, coordinator: NodeId, view: Past): string | null {

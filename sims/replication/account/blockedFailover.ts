@@ -76,7 +76,7 @@ function describeExpiredLeases(view: View, running: readonly NodeId[]): string |
   if (hasLease || view.settings.whenCutOff === 'answer') return null
   const { id } = managerIn(view)
   return haltedStatusOf(view, id) === null
-    ? `${listNodes(running)} [cannot|could not] reach the failover manager to renew an expired lease`
+    ? `No running replica [has|had] a lease: ${listNodes(running)} [cannot|could not] reach the failover manager to renew an expired lease`
     : `Every lease [has|had] expired, and the failover manager [is|was] ${unavailabilityReason(view, id)}`
 }
 

@@ -95,7 +95,10 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   const count = `${pluralize(stalls.length, 'stall')} of ${length}`
   // No stall is detected while any request is past its timeout.
   const subject = longestOutageUs > 0 ? `At least ${count}` : count
-  const other = longestOutageUs > lengthUs(longest) ? '. There was also a longer outage' : ''
+  const other =
+    longestOutageUs > lengthUs(longest)
+      ? '. There was also a longer outage, which is counted by its late or failed requests instead'
+      : ''
   return `${subject}: ${period}, one or more clients waited and no request succeeded${other}`
 }
 
