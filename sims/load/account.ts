@@ -3,6 +3,7 @@
 import { boxPlan } from '../../src/design/plan.ts'
 import { failedRequest } from '../../src/kit/account/words.ts'
 import {
+  type AccountEvent,
   type AccountWords,
   type Condition,
   canTalk,
@@ -16,6 +17,12 @@ import {
   safe,
   stuck,
 } from '../../src/kit/index.ts'
+import {
+  explainOldJobs,
+  findBlockedFlushes,
+  findStalledPartitions,
+  measureBacklogs,
+} from './account/backlogs.ts'
 import { backupEvents, describeBackupOrder } from './account/backups.ts'
 import {
   describeLeaseExpiry,
@@ -28,15 +35,15 @@ import {
 import { explainFailure, explainLateReplies, isRoutedTo, nameFailedFlow } from './account/failures.ts'
 import { describeBypass, describeUnhealthy, findPanic, findUndetected } from './account/rotation.ts'
 import { explainTolerance } from './account/tolerance.ts'
-import { canSend, findNode, LONG_QUEUE, measureWait, type View } from './account/waits.ts'
+import { canSend, countQueued, findNode, LONG_QUEUE, measureWait, type View } from './account/waits.ts'
 import { describeMembers, describeRole, describeShards } from './database/account.ts'
 import { hasLease } from './database/status.ts'
 import { rules } from './guarantees.ts'
 import { describeIncident } from './incidents.ts'
 import { INVARIANTS } from './invariants/index.ts'
 import { latencyAtUs } from './ledger/histogram.ts'
-import { lengthOf } from './parts/fifo.ts'
-import { isKafka, isQueue, isReplicated, isServer } from './parts/roles.ts'
+import { isKafka, isQueue, isReplicated } from './parts/roles.ts'
+import { SWEEP_US } from './protocol/call/callState.ts'
 import { describeKafkaRole, describeStreams, explainLostRecords, kafkaEvents } from './stream/account.ts'
 import type { LoadSystem, NodeView } from './system.ts'
 
@@ -60,11 +67,15 @@ export const account: AccountWords<LoadSystem> = {
         `Requests ${failure.why === 'timeout' ? 'timed out' : 'failed'}: ${explainFailure(view, node, failure)}.`,
       ),
       ...nameFailedFlow(view, node, failure.request),
+      waitUs: failure.waitUs,
     }),
     drops: ({ box }, node) => ({
       topic: `drops ${box}`,
       subject: node,
       text: `dropped asynchronous calls to ${box}`,
+      tally: (count) => `dropped ${pluralize(count, 'asynchronous call')} to ${box}`,
+      mechanism:
+        'Nothing stores a fire-and-forget call that has failed, and the request that made it gets no error.',
     }),
     changesWait: ({ box }, node) => ({
       topic: `changesWait ${box}`,
@@ -74,9 +85,7 @@ export const account: AccountWords<LoadSystem> = {
     orderedSucceeds: ({ waitUs }, _, view) => ({
       topic: `request at ${view.nowUs - waitUs}`,
       sentUs: view.nowUs - waitUs,
-      ...(isPoisonWithoutWorker(view, view.nowUs - waitUs) && {
-        mechanism: 'A poison message fails only in a worker that consumes a queue, and this design has none.',
-      }),
+      ...explainPoison(view, view.nowUs - waitUs),
       text: `The request succeeded in ${milliseconds(waitUs)} ms`,
     }),
     orderedFails: (failure, node, view) => ({
@@ -94,7 +103,11 @@ export const account: AccountWords<LoadSystem> = {
       subject: node,
       text: REJECTIONS[why] ?? 'rejected requests',
     }),
-    expired: (_, node) => ({ subject: node, text: 'dropped requests that were past their deadline' }),
+    expired: (_, node) => ({
+      subject: node,
+      text: 'dropped requests that were past their deadline',
+      isMinor: true,
+    }),
     bypasses: ({ box }, node, view) => describeBypass(view, node, box),
     noBudget: (_, node) => ({ subject: node, text: 'ran out of retry budget' }),
     uncounted: (_, node) => ({
@@ -113,6 +126,7 @@ export const account: AccountWords<LoadSystem> = {
       topic: `ejected ${server}`,
       subject: node,
       text: `ejected ${server} for at least ${formatSeconds(ejectUs)} after ${errors === 1 ? 'a failure' : 'consecutive failures'}`,
+      mechanism: `As in Envoy, a server returns only at the next check for expired ejections, which runs every ${formatSeconds(SWEEP_US)}.`,
     }),
     takenOut: ({ server }, node, view) => describeUnhealthy(view, node, server),
     takenBack: ({ server }, node, view) =>
@@ -123,7 +137,12 @@ export const account: AccountWords<LoadSystem> = {
             text: `used ${server} again once it passed health checks`,
           }
         : { subject: server, text: 'passed health checks and rejoined the rotation' },
-    visibleAgain: (_, node) => ({ subject: node, text: 'requeued jobs after their visibility timeout' }),
+    visibleAgain: (_, node) => ({
+      subject: node,
+      text: 'requeued jobs after their visibility timeout',
+      tally: (count) =>
+        `requeued ${count === 1 ? 'a job' : `jobs ${formatThousands(count)} times`} after the visibility timeout`,
+    }),
     sessionOver: ({ worker, box }) => ({ subject: worker, text: `dropped out of the consumer group ${box}` }),
     assigns: ({ partitions, consumers }, node) => ({
       text: `${node} rebalanced ${pluralize(partitions, 'partition')} across ${pluralize(consumers, 'consumer')}`,
@@ -165,13 +184,9 @@ export const account: AccountWords<LoadSystem> = {
     losesLease: (_, node) => ({ subject: node, text: 'lost the lease' }),
     fenced: (_, node) => ({ subject: node, text: 'rejected writes with an outdated fencing token' }),
     knownKey: (_, node) => ({ subject: node, text: 'ignored duplicates by their idempotency keys' }),
-    scalesUp: ({ before, servers }, node) => ({
-      text: `${node} scaled up from ${before} to ${servers} servers`,
-      repeats: (count) => `It scaled up ${pluralize(count, 'more time')}`,
-    }),
-    scalesDown: ({ before, servers }, node) => ({
-      text: `${node} scaled down from ${before} to ${pluralize(servers, 'server')}`,
-    }),
+    scalesUp: ({ before, servers }, node) => describeScaling(node, 'up', before, servers),
+    scalesDown: ({ before, servers }, node) => describeScaling(node, 'down', before, servers),
+    started: (_, node) => ({ subject: node, text: 'finished starting up and became ready for traffic' }),
   },
   conditions: (view) => [
     ...view.nodes.flatMap(findProviderOutage),
@@ -179,17 +194,20 @@ export const account: AccountWords<LoadSystem> = {
     ...describeShards(view),
     ...describeStreams(view),
     ...view.nodes.flatMap(findQueue),
+    ...findStalledPartitions(view),
     ...findColdCaches(view),
+    ...findBlockedFlushes(view),
     ...view.nodes.flatMap((node) => findSkippedCalls(view, node)),
     ...view.nodes.flatMap(findPanic),
     ...view.nodes.flatMap((node) => findUndetected(view, node)),
     ...findMissedFailovers(view),
     ...findExcludedReplicas(view),
   ],
+  backlogs: measureBacklogs,
   tolerance: explainTolerance,
   explainHarm(topic, row, view) {
     if (topic.startsWith('slow')) return explainLateReplies(view, topic === 'slow')
-    if (topic === 'backlog') return describeHaltedWorkers(view)
+    if (topic === 'backlog') return explainOldJobs(view)
     return topic === 'lostWrites' ? explainLostRecords(row, view) : explainViolation(topic, view)
   },
   undoing: (topic, { nowUs }) =>
@@ -223,21 +241,23 @@ export const account: AccountWords<LoadSystem> = {
   requestFields: { note: 'request', message: 'n' },
 }
 
-function describeHaltedWorkers(view: View): string | null {
-  const halted = view.nodes.filter(({ id, process }) => process === 'worker' && haltedStatusOf(view, id))
-  return (
-    halted.map(({ id }) => `${id} consumed nothing while it was ${haltedStatusOf(view, id)}.`).join(' ') ||
-    null
-  )
+function describeScaling(node: string, direction: string, before: number, servers: number): AccountEvent {
+  return {
+    topic: `scales ${direction} ${node} ${servers}`,
+    text: `${node} scaled ${direction} from ${before} to ${pluralize(servers, 'server')}`,
+  }
 }
 
-function isPoisonWithoutWorker({ nodes, interventions }: View, sentUs: number): boolean {
-  return (
-    nodes.every(({ process }) => process !== 'worker') &&
-    interventions.some(
-      ({ atUs, do: command }) => atUs === sentUs && command.kind === 'tell' && command.order.isBroken,
-    )
+function explainPoison({ nodes, interventions }: View, sentUs: number): Pick<AccountEvent, 'mechanism'> {
+  const isPoison = interventions.some(
+    ({ atUs, do: command }) => atUs === sentUs && command.kind === 'tell' && command.order.isBroken,
   )
+  const remark = nodes.some(({ process }) => process === 'worker')
+    ? 'and the request does not wait for that'
+    : 'and this design has none'
+  return isPoison
+    ? { mechanism: `A poison message fails only in a worker that consumes a queue, ${remark}.` }
+    : {}
 }
 
 /** Describes the disabled rules that protect this guarantee. */
@@ -297,11 +317,7 @@ function findColdCaches({ nodes, nowUs }: View): readonly Condition[] {
 }
 
 function findQueue(node: NodeView): readonly Condition[] {
-  const waiting =
-    node.process === 'queue'
-      ? node.memory?.cells.waiting
-      : isServer(node) && node.memory && lengthOf(node.memory.queue)
-  if (!waiting || waiting < LONG_QUEUE) return []
+  if (countQueued(node) < LONG_QUEUE) return []
   const { box, hangs } = boxPlan(node)
   if (hangs)
     return [
@@ -313,7 +329,7 @@ function findQueue(node: NodeView): readonly Condition[] {
         node: node.id,
       },
     ]
-  const text = isQueue(node) ? 'built up a backlog' : 'had a long queue of requests'
+  const text = 'had a long queue of requests'
   return [{ topic: `queue ${box}`, tone: 'event', subject: node.id, text, node: node.id }]
 }
 

@@ -1,18 +1,13 @@
 // Computes the outcome for a design's users over the whole run, from the observer's ledger.
 
-import { boxPlan, queuePlan, usersPlan } from '../../src/design/plan.ts'
-import {
-  type Detail,
-  type Findings,
-  formatSeconds,
-  incidentsAt,
-  type OutcomeView,
-  pluralize,
-} from '../../src/kit/index.ts'
+import { boxPlan, usersPlan } from '../../src/design/plan.ts'
+import { type Detail, type Findings, incidentsAt, type OutcomeView, pluralize } from '../../src/kit/index.ts'
+import { listStalls, listSubscriptions } from './backlog/stalls.ts'
 import { databaseDetails, explainOutage } from './database/findings.ts'
 import { checkInvariants } from './invariants/index.ts'
 import type { Audit, QueuedJob } from './ledger/audit.ts'
 import { downstreamOf } from './ledger/design.ts'
+import type { LedgerEntry } from './ledger/entries.ts'
 import { classifyJobs, dirtyCopies } from './ledger/losses.ts'
 import { auditLedger, findLosses } from './ledger/partitions.ts'
 import { recoveryDetails } from './ledger/restores.ts'
@@ -21,6 +16,7 @@ import type { Truth } from './observer/observer.ts'
 import { countUndelivered, hasAsyncCall } from './parts/asyncCalls.ts'
 import { lengthOf } from './parts/fifo.ts'
 import { isDatabase, isQueue, isReplicated, isServer, isWriteBack } from './parts/roles.ts'
+import { inTense } from './stream/outages.ts'
 import type { LoadSystem, NodeView } from './system.ts'
 
 type View = OutcomeView<Truth, LoadSystem>
@@ -88,9 +84,10 @@ function measuresReads({ nodes, truth }: View): boolean {
 
 function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail {
   const limitsUs = nodes.map((node) => (isQueue(node) ? stalledAfterUs(node, nodes) : 0))
-  const stalled = incidentsAt(
-    waiting.map(({ accepted }) => accepted).filter(({ node, atUs }) => nowUs - atUs > limitsUs[node]!),
-  )
+  const old = waiting
+    .map(({ accepted }) => accepted)
+    .filter(({ node, atUs }) => nowUs - atUs > limitsUs[node]!)
+  const stalled = incidentsAt(old)
   return {
     id: 'backlog',
     title: 'job backlog',
@@ -98,22 +95,16 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
     harm: {
       ...stalled,
       text: `${pluralize(stalled.count, 'accepted job')} still unprocessed after more than ${STALLED_US / 1_000_000} s`,
-      explanation:
-        nodes.flatMap((node) => explainUnacknowledged(node, nowUs) ?? [])[0] ??
-        'A queue accepts jobs whether or not its consumers keep up.',
+      explanation: explainStalledJobs(nodes, old),
     },
   }
 }
 
-/** Idle consumers do not help with jobs that are hidden from them. Null unless those outnumber the visible jobs. */
-function explainUnacknowledged(node: NodeView, nowUs: number): string | null {
-  if (node.process !== 'queue' || node.memory === null) return null
-  const { visibleUs } = queuePlan(node)
-  const { list, waiting, inFlight } = node.memory.cells
-  const oldest = inFlight > waiting && list.find((cell) => cell !== null)
-  return oldest && oldest.dueUs > nowUs
-    ? `Consumers received jobs but did not acknowledge them. The queue redelivers a job only after its visibility timeout of ${formatSeconds(visibleUs)}.`
-    : null
+function explainStalledJobs(nodes: readonly NodeView[], [oldest]: readonly LedgerEntry[]): string {
+  const [stall] = listSubscriptions(nodes)
+    .filter(({ source }) => oldest && boxPlan(source).box === boxPlan(nodes[oldest.node]!).box)
+    .flatMap((each) => listStalls({ nodes }, each))
+  return stall ? `${inTense(stall, 'past')}.` : 'A queue accepts jobs whether or not its consumers keep up.'
 }
 
 function stalledAfterUs(queue: NodeView, nodes: readonly NodeView[]): number {

@@ -21,7 +21,8 @@ The others start with a time in ms. A time alone moves the playhead there.
   set <setting> <value>                 heal [n]                end all faults, or those of the nth action
   do <node or -> <menu item> [a,b]      trigger <id>            incident <id>
 
---history and --events replace the account. --menu lists the nodes, menu items, options, rules and settings at the playhead.
+--history and --events replace the account. In load, the history is only a sample.
+--menu lists the nodes, menu items, options, rules and settings at the playhead.
 Example: raft 'seed 7; 2000 crash n1; 2500 do Alice write; 5000 heal; 9000'`
 
 /** Template syntax, or a value that was missing when a sentence was built. */

@@ -19,6 +19,16 @@ import { canSend, countQueued, findNode, isDegraded, LONG_QUEUE, type View } fro
 
 const LEFT = 'failed health checks and left the rotation'
 
+function describeRehash(caller: NodeView, cache: NodeView): string {
+  const { box } = boxPlan(cache)
+  const hasOther = caller.memory?.calls
+    .find((call) => call.box === box)
+    ?.servers.some(({ isDown }) => !isDown)
+  return hasOther && boxPlan(caller).calls[box]!.choose === 'key'
+    ? ` Its keys then moved to the rest of ${box}, which had to fetch them first.`
+    : ''
+}
+
 export function describeUnhealthy(view: View, caller: NodeId, server: NodeId): AccountEvent {
   const [from, to] = [findNode(view, caller), findNode(view, server)]
   if (to.process === 'cache')
@@ -33,7 +43,7 @@ export function describeUnhealthy(view: View, caller: NodeId, server: NodeId): A
           subject: caller,
           text: `stopped using ${server} after failed health checks`,
           ...((haltedStatusOf(view, server) !== null || boxPlan(to).hangs) && {
-            mechanism: `Until then, requests that needed ${server} waited for it without a reply.`,
+            mechanism: `Until then, requests that needed ${server} waited for it without a reply.${describeRehash(from, to)}`,
           }),
         }
   if (haltedStatusOf(view, server) !== null || boxPlan(to).hangs) return { subject: server, text: LEFT }

@@ -142,7 +142,6 @@ function explainLastHop(view: View, hop: Hop, open: readonly Hop[]): string | nu
   const forwarded = open.find((each) => each.request === request)
   return (
     explainEarlierOutage(view, server.id, midway) ??
-    explainStallBeforeCrash(view, hop) ??
     (forwarded ? null : explainUnreachable({ faults: losses }, hop)) ??
     explainUnreachable(midway, hop) ??
     explainDrop(view, hop) ??
@@ -169,21 +168,6 @@ function explainDrop(view: View, { caller, server, sentUs, request }: Hop): stri
     hasSlowDisk(past, server)
   if (isDelayed || !canTalk(past, caller, server.id) || !isServer(server)) return null
   return isHeld(server, request) || (view.broken?.dropsSilently && hasDiscarded(server)) ? null : DROPPED
-}
-
-/** A crashed server has forgotten its calls, but one that was already overdue had been held up by something else. */
-function explainStallBeforeCrash(view: View, { caller, server, sentUs, request }: Hop): string | null {
-  if (server.memory !== null && !('tries' in server.memory && server.memory.tries.bootUs > sentUs))
-    return null
-  const early = faultsDuring(view, sentUs, sentUs + OVERDUE_US)
-  if (!canTalk(early, caller, server.id)) return null
-  const targets = Object.values(boxPlan(server).calls).flatMap(({ to }) => to)
-  const holder = targets.map((id) => findNode(view, id)).find((node) => isHeld(node, request))
-  if (holder && countQueued(holder) >= LONG_QUEUE) return explainLongQueue(view, holder)
-  const absent = targets.filter((id) => !canTalk(early, server.id, id))
-  return absent.length === 0 || server.process !== 'balancer'
-    ? null
-    : `the call had stalled at ${server.id} while it could not reach ${listNodes(absent)}`
 }
 
 function explainLateBypass(hop: Hop | undefined): string | null {

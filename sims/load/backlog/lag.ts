@@ -13,6 +13,8 @@ export interface GroupLag {
   readonly box: string
   readonly byPart: readonly number[]
   readonly all: number
+  /** All of the group's records so far, processed or not. */
+  readonly produced: number
 }
 
 export function groupLagsOf(
@@ -26,19 +28,25 @@ export function groupLagsOf(
     for (const [part, offset] of consumerOffsetsOf(log.id, box, nodes))
       next[part] = Math.max(next[part]!, offset)
     const byPart = partsFor(memory!, group).map((records, part) => records.length - next[part]!)
-    return { box, byPart, all: byPart.reduce((sum, count) => sum + count, 0) }
+    return sumLags(box, byPart, next)
   })
 }
 
 function clusterLagsOf(controller: NodeView, nodes: readonly NodeView[]): GroupLag[] {
   const cluster = clusterOf(controller, nodes)
   return Object.keys(boxPlan(controller).calls).map((box, group) => {
-    const byPart = listPositions(cluster, box, nodes).map((next, part) => {
+    const positions = listPositions(cluster, box, nodes)
+    const byPart = positions.map((next, part) => {
       const log = leaderLogOf(cluster, part)
       return Math.max(0, offsetAfter(log, log.length, group) - next)
     })
-    return { box, byPart, all: byPart.reduce((sum, count) => sum + count, 0) }
+    return sumLags(box, byPart, positions)
   })
+}
+
+function sumLags(box: string, byPart: readonly number[], positions: readonly number[]): GroupLag {
+  const all = byPart.reduce((sum, count) => sum + count, 0)
+  return { box, byPart, all, produced: positions.reduce((sum, count) => sum + count, all) }
 }
 
 function consumerOffsetsOf(

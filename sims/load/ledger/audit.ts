@@ -15,7 +15,7 @@ import { idOf } from '../protocol/queue/ids.ts'
 import type { PartitionSurvey } from '../stream/state.ts'
 import type { analyze } from './analysis.ts'
 import { callerOf, countGroups } from './design.ts'
-import { explainDuplicate, type RecordedResend } from './duplicateCause.ts'
+import { explainDuplicate, explainRedelivery, type RecordedResend } from './duplicateCause.ts'
 import { type Fact, type LedgerEntry, termField } from './entries.ts'
 import { isInLog } from './streams.ts'
 
@@ -44,6 +44,8 @@ export interface Copy {
   /** The job or dirty cache entry that delivered this copy and could redeliver it. */
   readonly source: Copy | null
   isPassedOn: boolean
+  /** For a job, the row at which a consumer first finished it, or 0. */
+  finishedRow: number
   destroyed: LedgerEntry | null
 }
 
@@ -67,7 +69,6 @@ interface Dirty {
   isSent: boolean
 }
 
-const REDELIVERED = 'Queues deliver at least once, and nothing deduplicates this job.'
 const RECAPTURED = 'Change data capture delivers at least once, and nothing deduplicates this change.'
 
 /** A queue reuses job ids after it loses its disk, so the key includes the request as well as the job id. */
@@ -96,6 +97,8 @@ export class Audit {
   private readonly design: ReturnType<typeof analyze>
   /** The newest survey of each Kafka partition. */
   private readonly surveys = new Map<string, { entry: LedgerEntry; survey: PartitionSurvey }>()
+  /** By node, the row of its latest survey. A queue is surveyed when it crashes. */
+  private readonly surveyRows = new Map<number, number>()
   private readonly routes = new Map<string, Route>()
 
   constructor(design: ReturnType<typeof analyze>) {
@@ -192,7 +195,10 @@ export class Audit {
   private finishJob(entry: LedgerEntry, fact: Delivery): void {
     const job = this.jobs.get(jobKey(fact))!
     this.unprocessed.delete(job)
-    for (const copy of job.copies) copy.isPassedOn = true
+    for (const copy of job.copies) {
+      copy.isPassedOn = true
+      copy.finishedRow ||= entry.row
+    }
     if (!this.design.passesJobsOn(entry.node)(flowIn(fact))(legIn(fact)))
       this.countDuplicates(this.accept(entry, fact), fact)
   }
@@ -224,6 +230,7 @@ export class Audit {
     entry: LedgerEntry,
     { versions, jobs, isFailover, writeIds, isRewrite }: Of<'surveyed'>,
   ): void {
+    this.surveyRows.set(entry.node, entry.row)
     const ids = writeIds && new Set(writeIds)
     const { shard } = boxPlan(this.design.nodes[entry.node]!)
     const isHeld = ({ fact: { key, version, job, epoch } }: Stored) =>
@@ -297,7 +304,16 @@ export class Audit {
       const known = route.copies.get(write)
       // Allocate exactly one element, because most lists hold one copy and `push` would reserve room for many.
       const siblings = known ?? new Array<Copy>(1)
-      const copy = { write, route, siblings, accepted: entry, source, isPassedOn: false, destroyed: null }
+      const copy = {
+        write,
+        route,
+        siblings,
+        accepted: entry,
+        source,
+        isPassedOn: false,
+        finishedRow: 0,
+        destroyed: null,
+      }
       siblings[known?.length ?? 0] = copy
       route.copies.set(write, siblings)
       if (source !== null) source.isPassedOn = true
@@ -329,8 +345,9 @@ export class Audit {
     if (survivors.length <= (flowIn(fact) === NO_FLOW ? this.design.sender(from).paths : 1)) return
     copy.write.isDuplicated = true
     const { row, atUs } = copy.accepted
-    // An explanation is stored only for the first duplicate.
-    const explanation = this.duplicates.length === 0 ? this.explain(survivors[0]!, copy, fact) : null
+    // Tracing retries is slow, so of the duplicates that they cause, only the first is explained.
+    const isExplained = this.duplicates.length === 0 || !this.resends.has(requestKey(fact))
+    const explanation = isExplained ? this.explain(survivors[0]!, copy, fact) : null
     this.duplicates.push({ row, atUs, explanation })
   }
 
@@ -339,11 +356,22 @@ export class Audit {
    * received the request twice.
    */
   private explain(first: Copy, second: Copy, fact: Delivery): string {
-    if (first.source !== null && second.source !== null)
-      return first.source === second.source ? REDELIVERED : this.explain(first.source, second.source, fact)
     const { nodes } = this.design
+    const [resends, receiver] = [this.resends.get(requestKey(fact)) ?? [], nodes[second.accepted.node]!]
+    if (first.source !== null && second.source !== null) {
+      if (first.source !== second.source) return this.explain(first.source, second.source, fact)
+      const { accepted, finishedRow } = first.source
+      const redelivery = {
+        queue: nodes[accepted.node]!,
+        ageUs: second.accepted.atUs - accepted.atUs,
+        gapUs: second.accepted.atUs - first.accepted.atUs,
+        wasFinished: finishedRow > 0 && finishedRow < second.accepted.row,
+        hasQueueCrashed: (this.surveyRows.get(accepted.node) ?? 0) > accepted.row,
+      }
+      return explainRedelivery(redelivery, resends, receiver, nodes)
+    }
     if (isCaptured(branchOf(second.accepted.fact as Delivery))) return RECAPTURED
-    return explainDuplicate(this.resends.get(requestKey(fact)) ?? [], nodes[second.accepted.node]!, nodes)
+    return explainDuplicate(resends, receiver, nodes)
   }
 
   /** An asynchronous branch is a write of its own, because the reply to the user does not acknowledge it. */

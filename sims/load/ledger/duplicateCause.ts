@@ -1,7 +1,7 @@
 // Explains a duplicate write in terms of the retries, hedged requests and fallbacks that callers recorded for the same
-// request.
+// request, or of the queue that delivered its job again.
 
-import { boxPlan } from '../../../src/design/plan.ts'
+import { boxPlan, queuePlan } from '../../../src/design/plan.ts'
 import type { Resend, ResendCause } from '../parts/resends.ts'
 import type { NodeView } from '../system.ts'
 import { downstreamOf } from './design.ts'
@@ -10,6 +10,18 @@ export interface RecordedResend extends Pick<Resend, 'callee' | 'cause'> {
   readonly caller: NodeView
 }
 
+/** A job that took effect twice. */
+interface Redelivery {
+  readonly queue: NodeView
+  /** The times to the second effect, from the job's arrival and from the first effect. */
+  readonly ageUs: number
+  readonly gapUs: number
+  readonly wasFinished: boolean
+  readonly hasQueueCrashed: boolean
+}
+
+/** Two effects that are closer than this may be copies of one message. */
+const MIN_REDELIVERY_GAP_US = 100_000
 const MAX_CAUSES = 2
 const ACTIONS: Readonly<Record<ResendCause, (callee: string) => string>> = {
   timeout: (callee) => `retried the call to ${callee} after a timeout`,
@@ -35,6 +47,43 @@ export function explainDuplicate(
   )
   const cause = [...new Set(causes)].slice(-MAX_CAUSES).join(', and ') || 'The network duplicated the request'
   return `${cause}. ${box} did not deduplicate it.`
+}
+
+export function explainRedelivery(
+  redelivery: Redelivery,
+  resends: readonly RecordedResend[],
+  receiver: NodeView,
+  nodes: readonly NodeView[],
+): string {
+  const { queue, wasFinished } = redelivery
+  const reason = findRedeliveryReason(redelivery)
+  const own = resends.filter(
+    (resend) =>
+      downstreamOf(queue, nodes).includes(resend.caller) && leadsTo(resend, boxPlan(receiver).box, nodes),
+  )
+  if (own.length > 0 && (reason === null || (queue.process !== 'queue' && !wasFinished)))
+    return explainDuplicate(own, receiver, nodes)
+  return `${reason ? `${reason}. ` : ''}Delivery is at least once, and nothing deduplicates it.`
+}
+
+function findRedeliveryReason({
+  queue,
+  ageUs,
+  gapUs,
+  wasFinished,
+  hasQueueCrashed,
+}: Redelivery): string | null {
+  if (queue.process === 'queue') {
+    if (hasQueueCrashed)
+      return `${queue.id} had no record of the job’s acknowledgment, so it delivered the job again`
+    return ageUs < queuePlan(queue).visibleUs
+      ? null
+      : 'The job was not acknowledged within its visibility timeout, so the queue redelivered it, and both deliveries were processed'
+  }
+  if (gapUs < MIN_REDELIVERY_GAP_US) return null
+  return wasFinished
+    ? 'A rebalance resumes a partition from its last committed offset, so a record that its previous owner processes without committing is processed twice'
+    : 'The record’s write took effect, but its consumer did not finish the record, so it was processed again'
 }
 
 function leadsTo({ caller, callee }: RecordedResend, box: string, nodes: readonly NodeView[]): boolean {

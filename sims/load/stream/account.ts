@@ -57,7 +57,7 @@ export function describeStreams(view: View): Condition[] {
     }
     if (problems.length > 0 || states.every(({ isr, replicas }) => isr.length === replicas.length))
       return problems
-    return [safe(`Every partition of ${box} still had a leader and enough in-sync replicas`)]
+    return [safe(`By then, every partition of ${box} had a leader and enough in-sync replicas`)]
   })
 }
 

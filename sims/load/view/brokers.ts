@@ -2,11 +2,11 @@
 
 import { counterPart, type DrawnNode, type NodePart, pluralize, tablePart } from '../../../src/kit/index.ts'
 import type { FlowDatabase, ReplicaPicture } from '../../../src/kit/pictures/flowPicture.ts'
+import { groupLagsOf } from '../backlog/lag.ts'
 import { auditLedger, findLosses } from '../ledger/partitions.ts'
 import type { kafka } from '../stream/kafka.ts'
 import { type Cluster, clusterOf, listClusters, listLed } from '../stream/status.ts'
 import type { NodeView, PictureView } from '../system.ts'
-import { groupLagsOf } from './lag.ts'
 
 const TABLE_LINES = 4
 

@@ -3,6 +3,7 @@
 
 import { boxPlan, scalerPlan } from '../../../src/design/plan.ts'
 import type { Plan } from '../../../src/kit/index.ts'
+import { groupLagsOf } from '../backlog/lag.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { noLatencies } from '../parts/latency.ts'
 import { isServer } from '../parts/roles.ts'
@@ -14,7 +15,6 @@ import type { UsersMemory } from '../protocol/components/users.ts'
 import { clusterOf } from '../stream/status.ts'
 import type { NodeView } from '../system.ts'
 import { addFlowGauges } from './flowStats.ts'
-import { groupLagsOf } from './lag.ts'
 
 const LATENCY_BUCKETS = noLatencies().length
 const USERS = { wanted: 0, inTime: 1, failed: 2, latencies: 3 } as const

@@ -2,8 +2,8 @@
 
 import { pluralize } from '../../../src/kit/index.ts'
 import type { BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'
+import { groupLagsOf } from '../backlog/lag.ts'
 import type { NodeView } from '../system.ts'
-import { groupLagsOf } from './lag.ts'
 import { sampleLine } from './occupancy.ts'
 
 export function logBox(

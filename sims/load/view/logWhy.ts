@@ -1,11 +1,12 @@
-// Explains why consumers lag: a rebalance is in progress, or each partition is limited to one record at a time.
+// Explains why consumers lag: a stalled partition, an outage, a rebalance, or the limit of one record at a time.
 
 import type { Fact, WhyNotQuestion } from '../../../src/kit/index.ts'
 import { pluralize } from '../../../src/kit/index.ts'
+import { groupLagsOf } from '../backlog/lag.ts'
+import { listStalls, listSubscriptions } from '../backlog/stalls.ts'
 import { inTense, listOutages } from '../stream/outages.ts'
 import { clusterOf } from '../stream/status.ts'
 import type { PictureNode, PictureView } from '../system.ts'
-import { groupLagsOf } from './lag.ts'
 
 export function whyBehind(
   log: PictureNode<'log' | 'controller'>,
@@ -25,6 +26,10 @@ export function whyBehind(
       },
       { holds: false, text: `The largest partition lag is ${pluralize(Math.max(...byPart), 'record')}` },
     ]
+    const subscription = listSubscriptions(view.nodes).find(
+      ({ source, group }) => source === log && group === box,
+    )!
+    const obstacle = listStalls(view, subscription)[0] ?? outage
     const say = isRebalancing
       ? 'A rebalance is in progress: partitions are assigned once all members have rejoined'
       : `Each partition is processed in order, one record at a time`
@@ -33,7 +38,7 @@ export function whyBehind(
         id: `behind ${box}`,
         ask: `Why is ${box} ${pluralize(all, 'record')} behind?`,
         about: { node: log.id },
-        answer: { say: outage ? inTense(outage, 'present') : say, facts, rule: null },
+        answer: { say: obstacle ? inTense(obstacle, 'present') : say, facts, rule: null },
       },
     ]
   })

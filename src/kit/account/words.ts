@@ -29,6 +29,8 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
    * second.
    */
   conditions?(view: AccountView<S>): readonly Condition[]
+  /** Measures the work that waits for consumers, as often as `conditions`. */
+  backlogs?(view: AccountView<S>): readonly Backlog[]
   /** The node's role, such as "the leader" in "You crashed the leader, n1". */
   role?(node: NodeId, view: AccountView<S>): string | null
   /** Describes an order as a verb phrase with no subject, such as "added n5". Return null for the default wording. */
@@ -163,6 +165,8 @@ export interface AccountEvent {
   readonly subject?: string
   /** Set if different faults can cause the event for different subjects. Each subject is then attributed separately. */
   readonly isPerSubject?: boolean
+  /** Replaces `text` with a count of the events: "dropped 12 calls". It needs a `subject`. */
+  readonly tally?: (count: number) => string
   /** Formats a follow-up line for later events with the same topic, such as "3 more elections followed". */
   readonly repeats?: (count: number) => string
   /**
@@ -184,6 +188,8 @@ export interface AccountEvent {
   readonly continues?: string
   /** For a failed request, its flow and all flows that have traffic. */
   readonly flow?: { readonly name: string; readonly among: readonly string[] }
+  /** For a failed request, how long it had waited. */
+  readonly waitUs?: number
   /** If the event ends a user's request that the history does not record, the time at which the request was sent. */
   readonly sentUs?: number
   /** How the event came about, in a full sentence. */
@@ -219,6 +225,17 @@ export interface Condition {
    * condition's cause.
    */
   readonly node?: NodeId
+}
+
+/** While it is long, a backlog is reported as a condition. The lab adds its peak, and says when it had drained. */
+export interface Backlog extends Pick<Condition, 'topic' | 'text' | 'node'> {
+  /** Begins a sentence: "The backlog in q". */
+  readonly name: string
+  readonly size: number
+  readonly unit: string
+  readonly isLong: boolean
+  /** Says why it is long, in full sentences. Called at once, and never in a rerun. */
+  explain(): string
 }
 
 /**

@@ -24,11 +24,13 @@ export function summarizeCauses(counts: CauseCounts, total: number): string {
     .filter(([cause]) => cause !== UNKNOWN)
     .sort((a, b) => b[1] - a[1])
     .slice(0, MAX_CAUSES)
-  return ranked.length > 1 && sumCauses(counts) === total
-    ? ranked
-        .map(([cause, count], i) => `For ${formatThousands(count)} ${i === 0 ? 'of them' : 'more'}: ${cause}`)
-        .join(' ')
-    : ranked.map(([cause]) => cause).join(' Another cause: ')
+  if (ranked.length < 2 || sumCauses(counts) !== total)
+    return ranked.map(([cause]) => cause).join(' Another cause: ')
+  const shares = ranked.map(
+    ([cause, count], i) => `For ${formatThousands(count)} ${i === 0 ? 'of them' : 'more'}: ${cause}`,
+  )
+  const rest = total - sumCauses(Object.fromEntries(ranked))
+  return shares.join(' ') + (rest > 0 ? ` No cause is listed for the other ${formatThousands(rest)}.` : '')
 }
 
 export function sumCauses(counts: CauseCounts): number {

@@ -1,10 +1,10 @@
 // Harm that random designs report long after their faults, recounted from the nodes' own state.
 
 import { expect, test } from 'vitest'
+import { groupLagsOf } from '../../../sims/load/backlog/lag.ts'
 import type { UsersMemory } from '../../../sims/load/protocol/components/users.ts'
 import { sim } from '../../../sims/load/sim.ts'
 import type { NodeView } from '../../../sims/load/system.ts'
-import { groupLagsOf } from '../../../sims/load/view/lag.ts'
 import { nodeNamed, nodesRunning } from '../../../src/kit/index.ts'
 import { measureOutcome } from '../../../src/kit/outcome/measure.ts'
 import { startDesign } from './designAudit.ts'

@@ -1,10 +1,10 @@
 // A log with partitions: who of a group gets which, what happens when one of them is gone, and who waits for a broken record.
 
 import { describe, expect, test } from 'vitest'
+import { groupLagsOf } from '../../../sims/load/backlog/lag.ts'
 import type { LogDisk, LogMemory } from '../../../sims/load/protocol/components/log.ts'
 import { committedOffsetOf } from '../../../sims/load/protocol/queue/coordinator.ts'
 import type { NodeView } from '../../../sims/load/system.ts'
-import { groupLagsOf } from '../../../sims/load/view/lag.ts'
 import type { Command } from '../../../src/engine/intervention.ts'
 import type { World } from '../../../src/engine/world.ts'
 import {

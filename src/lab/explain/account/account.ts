@@ -22,6 +22,7 @@ import {
 } from './actions.ts'
 import { describeAction } from './actionText.ts'
 import { describeAftermath, describeLingering } from './aftermath.ts'
+import { followBacklogs } from './backlogs.ts'
 import { Blame } from './blame.ts'
 import { addCauses } from './causes.ts'
 import { type Horizon, listEvents, type Ranked, selectLines } from './consequences.ts'
@@ -223,7 +224,9 @@ export class AccountBuilder {
     return (action) => {
       const followUps = [...recoveries.get(action.id)!, ...fates.filter(({ owner }) => owner === action)]
       const all = this.listEffects(action, this.listHarms(action, harms.get(action.id)), followUps, horizon)
-      const lines = all.filter((line) => !isFateToldBy(replies, line))
+      const lines = followBacklogs(this.blame, action, all, horizon).filter(
+        (line) => !isFateToldBy(replies, line),
+      )
       return this.run.isCounterexample
         ? { lines, control: null }
         : this.addContext(action, lines, harms, horizon)

@@ -24,7 +24,7 @@ import type { System } from './requestWatch.ts'
 import { detailOf, MAX_RERUN_US, type Subject } from './reruns.ts'
 import { findCloserAction, findNeededFault, isInevitable, recursWithout } from './sameHarm.ts'
 import { findFirstStep } from './steps.ts'
-import { SETTLE_US } from './verdict.ts'
+import { continuesSeries, findBacklogCause } from './underLoad.ts'
 
 /**
  * The length of the time window in which to look for candidate causes (suspects). The suspects are the actions in the
@@ -236,8 +236,10 @@ export class Blame {
     const isBetweenTicks = finding.isCondition && seenUs % TICK_US !== 0
     if (isBetweenTicks && seenUs - (series.items[index - 1]?.seenUs ?? -TICK_US) < TICK_US)
       return this.causeOf(topic, index - 1)
-    const ongoing = this.ongoingCause(finding, series, index)
-    if (ongoing !== null) return ongoing
+    const isOngoing = this.system.isSampled && continuesSeries(finding, series.items[index - 1])
+    const ongoing = isOngoing ? this.causeOf(topic, index - 1) : null
+    if (finding.size !== undefined) return this.blameBacklog(finding, series.items[index - 1], ongoing)
+    if (ongoing !== null && lastsPast(ongoing, seenUs)) return ongoing
     const { recent, older, startUs } = this.suspectsFor(finding)
     const question: Question = {
       topic,
@@ -260,6 +262,8 @@ export class Blame {
       (question.harmed ? null : this.continuedCause(question, series, index)) ??
       this.oracle.findCause(question, older) ??
       this.findPastCause(finding, question)
+    // A series never passes to a fault that has ended.
+    if (ongoing && cause && cause.atUs < cause.untilUs && cause.untilUs < seenUs) return ongoing
     if (cause === null || (this.system.isSampled && isLongAfterRepair(finding, cause))) return null
     const fault = isRepair(cause) ? (findFaultBehind(this, this.suspects, cause, finding) ?? cause) : cause
     const suspects = [...older, ...recent]
@@ -274,19 +278,15 @@ export class Blame {
     return refined && findNeededFault(this.oracle.reruns, suspects, refined, finding)
   }
 
-  /**
-   * Under load, reruns enter and leave a state such as panic mode at different times. An unbroken condition or
-   * series of events therefore keeps its cause while that fault lasts.
-   */
-  private ongoingCause(
-    { topic, tone, seenUs, isCondition }: Finding,
-    series: Series,
-    index: number,
+  /** A backlog that goes on passes only to a later action, and only while it grows. */
+  private blameBacklog(
+    finding: Finding,
+    previous: Finding | undefined,
+    ongoing: Action | null,
   ): Action | null {
-    if (!this.system.isSampled || tone !== 'event') return null
-    const cause = this.causeOf(topic, index - 1)
-    if (cause === null || !lastsPast(cause, seenUs)) return null
-    return seenUs - series.items[index - 1]!.seenUs <= (isCondition ? TICK_US : SETTLE_US) ? cause : null
+    if (ongoing !== null && finding.size! <= previous!.size!) return ongoing
+    const later = this.suspectsFor(finding).recent.filter(({ atUs }) => atUs > (ongoing?.atUs ?? -1))
+    return findBacklogCause(this.oracle, later, finding) ?? ongoing
   }
 
   /** Checks the cause that the rates suggest against reruns of this particular request. */

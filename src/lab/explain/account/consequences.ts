@@ -26,6 +26,7 @@ const RECURRENCE_US = 700_000
 const MAX_MERGED_GAP_US = 1_200_000
 const MAX_MERGED_PER_SUBJECT = 8
 const MAX_LISTED_TIMES = 3
+const MORE_EVENTS = 'The run has more such events, which were not traced to this action.'
 /** A message that was sent before a fault has normally arrived this long after it. */
 const IN_FLIGHT_US = 100_000
 
@@ -58,7 +59,7 @@ export function listEvents(
     .filter(({ items: [first] }) => first && isVisible(first, horizon))
   const events = visible.filter(({ items }) => items[0]!.tone !== 'harm')
   const indexOf = ({ items }: Series) => items[0]!.noteIndex ?? 0
-  return [...mergeGroups(events)]
+  return [...mergeGroups(events, horizon)]
     .sort((a, b) => indexOf(a) - indexOf(b))
     .flatMap((series) => describeTopic(log, series, horizon, nextUs))
 }
@@ -80,18 +81,25 @@ function dropFleeting(log: FindingLog, series: Series): Series {
   return lasting
 }
 
-/** Replaces the series of a group with one that holds the earliest findings of each. */
-function mergeGroups(all: readonly Series[]): readonly Series[] {
+/** Replaces the series of a group with one that holds a sample of each. */
+function mergeGroups(all: readonly Series[], { playheadRow }: Horizon): readonly Series[] {
   const groups = new Map<string, Series>()
-  const earliest = all.flatMap(({ items }) =>
-    items.slice(0, items[0]!.isCondition ? 1 : MAX_MERGED_PER_SUBJECT),
-  )
-  for (const each of earliest.sort((a, b) => a.row - b.row)) {
-    if (each.group === undefined) continue
-    if (!groups.has(each.group)) groups.set(each.group, new Series())
-    groups.get(each.group)!.add({ ...each, topic: each.group })
+  const samples = all.flatMap((series) => (series.items[0]!.group ? sample(series, playheadRow) : []))
+  for (const each of samples.sort((a, b) => a.row - b.row)) {
+    const topic = each.group!
+    if (!groups.has(topic)) groups.set(topic, new Series())
+    groups.get(topic)!.add({ ...each, topic })
   }
   return [...all.filter(({ items }) => items[0]!.group === undefined), ...groups.values()]
+}
+
+/** Keeps the earliest findings, and the latest one up to `row`, whose count includes those in between. */
+function sample(series: Series, row: number): readonly Finding[] {
+  const { items } = series
+  if (items[0]!.isCondition) return items.slice(0, 1)
+  const length = lengthAtRow(series, row)
+  const count = length - MAX_MERGED_PER_SUBJECT
+  return [...items.slice(0, MAX_MERGED_PER_SUBJECT), ...(count > 0 ? [{ ...items[length - 1]!, count }] : [])]
 }
 
 /** Selects the consequences to show, in time order: all harmful ones, plus the most important of the rest. */
@@ -147,43 +155,68 @@ function lengthAtRow({ items }: Series, row: number): number {
 
 function describeTopic(log: FindingLog, series: Series, horizon: Horizon, nextUs: number): readonly Ranked[] {
   const first = series.items[0]!
-  const { topic, tone, text } = first
+  const { topic, tone, text, tally } = first
   const length = lengthAtRow(series, Math.max(first.row, horizon.playheadRow))
-  const alike = series.items.slice(0, Math.min(length, MAX_SUBJECTS)).filter((each) => each.text === text)
   const latest = series.items[length - 1]!
-  const recurrence =
-    describeRecurrence(length > MAX_SUBJECTS && latest.text === text ? [...alike, latest] : alike) ??
-    // After another action, the cause of a later event is too uncertain to report it here.
-    (latest.atUs < nextUs ? describeSimilar(first, latest) : null)
-  const mechanism = [first.mechanism, recurrence].filter(Boolean).join(' ')
-  const start = {
-    tone,
-    topic,
-    ...(mechanism && { mechanism }),
-    ...(first.isCondition && { isState: true, isPolled: true }),
-  }
+  const alike = [...series.items.slice(0, Math.min(length - 1, MAX_SUBJECTS)), latest].filter(
+    (each) => each.text === text,
+  )
   const rank = tone === 'stuck' ? 1 : first.isMinor ? 4 : MAJOR_RANK
+  const lineOf = (
+    start: Finding,
+    words: Pick<Consequence, 'text' | 'until'>,
+    remark: string | null,
+  ): Ranked => {
+    const mechanism = [start.mechanism, remark].filter(Boolean).join(' ')
+    const state = first.isCondition && { isState: true, isPolled: true }
+    return {
+      rank,
+      line: { tone, topic, ...(mechanism && { mechanism }), ...state, ...placeOf(start), ...words },
+    }
+  }
+  if (tally) {
+    const count = series.total(length)
+    const isPart = log.countAll(({ group }) => group === topic, first.seenUs, horizon.playheadUs) > count
+    const words = { text: `${listSubjects(alike)} ${tally(count)}`, ...until(first, latest) }
+    return [lineOf(first, words, isPart ? MORE_EVENTS : null)]
+  }
+  // After another action, the cause of a later event is too uncertain to report it here.
+  const similar = latest.atUs < nextUs ? describeSimilar(first, latest) : null
   if (first.subject === undefined)
-    return [{ rank, line: { ...start, text, ...placeOf(first) } }, ...describeRepeats(log, series, horizon)]
+    return [
+      lineOf(first, { text }, describeRecurrence(alike) ?? similar),
+      ...describeRepeats(log, series, horizon),
+    ]
+  return splitSubjects(log, alike).map((named, i) => {
+    const own = alike.filter(({ subject }) => named.some((each) => each.subject === subject))
+    const recurrence = describeRecurrence(own)
+    const last = named.at(-1)!
+    const onset =
+      last.atUs - named[0]!.atUs > IN_FLIGHT_US
+        ? `For ${last.subject}, the first time was at ${milliseconds(last.atUs)} ms. `
+        : ''
+    // An end time would contradict the remark that the event went on.
+    const period = named.length > 1 && !recurrence && until(named[0]!, last.isCondition ? last : own.at(-1)!)
+    return lineOf(
+      named[0]!,
+      { text: `${listSubjects(named)} ${text}`, ...period },
+      recurrence ? onset + recurrence : i === 0 ? similar : null,
+    )
+  })
+}
+
+/**
+ * Returns each subject's first finding, in one list or two: a single line for "n1 and n3 stepped down" would hide that
+ * n3 was elected in between.
+ */
+function splitSubjects(log: FindingLog, alike: readonly Finding[]): readonly (readonly Finding[])[] {
   const seen = new Set<string | undefined>()
   const named = alike.filter((each) => !seen.has(each.subject) && seen.add(each.subject))
-  const lineOf = (some: readonly Finding[]) => ({
-    text: `${listSubjects(some)} ${text}`,
-    ...placeOf(some[0]!),
-    ...until(some[0]!, some.at(-1)!),
-  })
-  // One line for "n1 and n3 stepped down" would hide that n3 was elected in between.
-  const beganLater = (each: Finding) => (findFirstStep(log, [], each)?.row ?? 0) > first.row
+  const beganLater = (each: Finding) => (findFirstStep(log, [], each)?.row ?? 0) > named[0]!.row
   const gap = named.findIndex(
     (each, i) => i > 0 && (each.atUs - named[i - 1]!.atUs >= MAX_MERGED_GAP_US || beganLater(each)),
   )
-  if (gap < 0) return [{ rank, line: { ...start, ...lineOf(named) } }]
-  const { mechanism: _, ...bare } = start
-  const own = named[gap]!.mechanism
-  return [
-    { rank, line: { ...start, ...lineOf(named.slice(0, gap)) } },
-    { rank, line: { ...bare, ...(own && { mechanism: own }), ...lineOf(named.slice(gap)) } },
-  ]
+  return gap < 0 ? [named] : [named.slice(0, gap), named.slice(gap)]
 }
 
 /** Without this, a cycle such as "left the ISR, rejoined it" would seem to happen once. */
@@ -240,9 +273,7 @@ function describeRepeats(log: FindingLog, series: Series, horizon: Horizon): rea
   const isPart =
     /\b\d+ more/.test(text) &&
     log.countBetween(topic, first!.seenUs, Math.max(last.seenUs, horizon.playheadUs)) > length
-  const mechanism = isPart && {
-    mechanism: 'The run has more such events, which were not traced to this action.',
-  }
+  const mechanism = isPart && { mechanism: MORE_EVENTS }
   return [
     {
       rank: second.isMinor ? 6 : second.isRepeatImportant ? MAJOR_RANK : 5,

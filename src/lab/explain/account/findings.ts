@@ -2,7 +2,7 @@
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { ActiveFault } from '../../../engine/intervention.ts'
-import type { AccountEvent, Condition, Undoing } from '../../../kit/account/words.ts'
+import type { AccountEvent, Backlog, Condition, Undoing } from '../../../kit/account/words.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
 import type { Attempts } from './attempts.ts'
@@ -37,6 +37,8 @@ export interface Finding extends EventRef, AccountEvent {
   /** The position of that note among those of its event. */
   readonly noteIndex?: number
   readonly isCondition?: boolean
+  /** Set for a backlog. */
+  readonly size?: number
   /** Findings of several topics share one line if they have the same group. */
   readonly group?: string
   /** Formats the harm for a given count. `text` describes this finding alone, and may be empty. */
@@ -165,6 +167,7 @@ export interface Tick extends EventRef {
   /** The part of `stuck` that holds up requests. */
   readonly blocking: readonly Condition[]
   readonly safe: string | null
+  readonly backlogs: readonly Omit<Backlog, 'explain'>[]
   /** True if a request has been pending for so long that it is at risk of failing. */
   readonly isWaiting: boolean
   /** What each active fault has done so far, by its id. Reruns do not record it. */

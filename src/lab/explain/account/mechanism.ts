@@ -2,7 +2,7 @@
 
 import { listNodes } from '../../../kit/account/reachability.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
-import type { Finding, Wait } from './findings.ts'
+import { type Finding, requestHarmOf, type Wait } from './findings.ts'
 import { identifyRequest, type Obscurity, patternOf, type Story, tellRequest } from './requestStory.ts'
 
 export const STILL_PENDING = 'The request is still pending.'
@@ -11,12 +11,15 @@ const MAX_MECHANISMS = 3
 const MAX_COMPARED = 200
 const MAX_NAMED = 2
 const MUCH_SLOWER = 1.5
+const NUMBERED_NAME = /\b[a-z][\w-]*\d\b/gi
 
 /** Harms that came about in the same way. */
 interface Group {
   readonly story: Story
   readonly nodes: string[]
   readonly waits: Wait[]
+  /** The mechanisms of failures under load, which differ only in their servers and figures. */
+  readonly variants: Set<string>
 }
 
 /** Explains a line's harms with what is known at `row`: the first mechanism, and the most frequent other ones. */
@@ -34,11 +37,15 @@ export function describeMechanisms(
     // Harms that are no requests have no name to be listed by, so a few of them are each told in full.
     // The order of a request's reasons matters: the first one began the wait.
     const key = fitsAll && !finding.wait ? story.text : [...new Set(story.patterns)].join()
-    if (!groups.has(key)) groups.set(key, { story, nodes: [], waits: [] })
+    if (!groups.has(key)) groups.set(key, { story, nodes: [], waits: [], variants: new Set() })
     groups.get(key)!.nodes.push(finding.node ?? '')
     if (finding.wait) groups.get(key)!.waits.push(finding.wait)
+    else if (requestHarmOf(finding) === 'errors') groups.get(key)!.variants.add(story.text)
   }
-  const [first, ...others] = groups.values()
+  // Under load, the first failure matters less than the most common one.
+  const [first, ...others] = [...groups.values()].sort((a, b) =>
+    a.variants.size > 0 ? b.nodes.length - a.nodes.length : 0,
+  )
   if (first === undefined) return undefined
   const slowest = findSlowest(
     [...groups.values()].flatMap(({ waits }) => waits),
@@ -53,7 +60,7 @@ export function describeMechanisms(
   )
   const rest = distinct.length > MAX_MECHANISMS ? ' Not every case is listed here.' : ''
   const describe = (group: Group, i: number) =>
-    distinguish(describeGroup(group), group, distinct.slice(0, i)) +
+    distinguish(describeGroup(group) + nameOtherServers(group), group, distinct.slice(0, i)) +
     (stride > 1 ? '' : describeSlowest(group, row))
   return distinct.slice(0, MAX_MECHANISMS).map(describe).join('\n') + rest
 }
@@ -96,6 +103,14 @@ function describeGroup({ story, nodes, waits: [, ...later] }: Group): string {
   const isListed = later.length > 0 && later.length <= MAX_NAMED
   const others = isListed ? later.map((wait) => identifyRequest(wait, true)) : clients
   return story.text + (others.length === 0 ? '' : ` The cause was similar for ${listNodes(others)}.`)
+}
+
+/** A sentence about api1 must not stand for the failures at api2. */
+function nameOtherServers({ story, variants }: Group): string {
+  const named: readonly string[] = story.text.match(NUMBERED_NAME) ?? []
+  const all = new Set([...variants].flatMap((text) => text.match(NUMBERED_NAME) ?? []))
+  const others = [...all].filter((name) => !named.includes(name))
+  return others.length === 0 ? '' : ` Similar cases involved ${listNodes(others.sort())}.`
 }
 
 /** Dates a request that has the same name as one above it. */

@@ -16,6 +16,7 @@ import type { Story } from './requestStory.ts'
 import type { Reruns } from './reruns.ts'
 import { isBystander, occursWithout, recursWithout } from './sameHarm.ts'
 import { findTippingFault } from './tippingFault.ts'
+import { findEarlierFailure } from './underLoad.ts'
 
 export interface PlacedHarm extends HarmLine {
   /** A minimal set of actions whose removal prevents the harm; null if the harm could not be traced. */
@@ -140,10 +141,11 @@ function groupByDirectCause({ blame, actions, tally, isConfirmed }: Run): Groups
       const obscurity = (us: number) => rateObscurity(blamed, actions, us)
       const story = tellHarm(twin || finding, tally.horizon.playheadRow, obscurity)
       const direct = findDirectCause(blame, actions, blamed, finding, story)
-      const home = (
+      const cause =
         findTippingFault(blame, actions, direct ?? blamed, finding, tally.horizon.playheadUs) ?? direct
-      )?.id
-      const moved = move(groups, finding, source, home ?? source)
+      const earlier = cause && findEarlierFailure(blame.oracle, actions, cause, finding)
+      const home = (earlier?.fault ?? cause)?.id
+      const moved = move(groups, earlier?.finding ?? finding, source, home ?? source)
       if (home !== undefined) isConfirmed.set(moved, home === source)
     }
   }

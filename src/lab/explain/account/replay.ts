@@ -7,7 +7,7 @@ import type { TraceNote } from '../../../engine/trace.ts'
 import { createWorld, World } from '../../../engine/world.ts'
 import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import { haltedStatusOf } from '../../../kit/account/reachability.ts'
-import type { AccountEvent } from '../../../kit/account/words.ts'
+import type { AccountEvent, Backlog, Condition } from '../../../kit/account/words.ts'
 import type { Intervention } from '../../../kit/engineTypes.ts'
 import { nameFields } from '../../../kit/system/notes.ts'
 import { fill } from '../../../kit/system/words.ts'
@@ -256,6 +256,17 @@ export class Replay {
       : finding
   }
 
+  private reportBacklog({ topic, text, node, size, explain }: Backlog): Condition & Pick<Finding, 'size'> {
+    return {
+      size,
+      topic,
+      text,
+      tone: 'event',
+      ...(node && { node }),
+      ...(this.plan.explainsWaits && { mechanism: explain() }),
+    }
+  }
+
   private tick(seenUs: number, isAction = false): void {
     const { world, log } = this
     const place = { row: world.row, atUs: world.nowUs, seenUs, count: 1 } as const
@@ -264,7 +275,11 @@ export class Replay {
     const hasBooted = seenUs > 0
     // An idle world's clock stays at its latest event, so override `nowUs` with the tick time.
     const view: World = Object.assign(this.view, world, { nowUs: seenUs })
-    const conditions = (hasBooted && this.system.words.conditions?.(view)) || []
+    const backlogs = (hasBooted && this.system.words.backlogs?.(view)) || []
+    const conditions = [
+      ...((hasBooted && this.system.words.conditions?.(view)) || []),
+      ...backlogs.filter(({ isLong }) => isLong).map((each) => this.reportBacklog(each)),
+    ]
     // A state between two actions of the same instant delays nothing.
     const isMomentary = isAction && world.interventionUs === seenUs
     for (const condition of conditions)
@@ -280,6 +295,7 @@ export class Replay {
       hash: world.print.a,
       stuck: textsOf('stuck'),
       blocking,
+      backlogs: backlogs.map(({ explain: _, ...reading }) => reading),
       safe: textsOf('safe')[0] ?? null,
       isWaiting,
       effects,

@@ -87,7 +87,7 @@ test.each([
     'gossip',
     '2000 sever n1,n3; 12000',
     { seed: '390', settings: { indirectProbes: 0 } },
-    /refuted a suspicion\n.*This kept happening/,
+    /refuted a suspicion\n.*This happened again at 5,468 ms, 7,581 ms and 11,467 ms/,
   ],
   [
     'a saga whose replies are blocked is not explained by a brief crash',

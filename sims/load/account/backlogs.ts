@@ -1,0 +1,172 @@
+// Measures the work that waits in queues, logs and change feeds, and explains why its consumers are behind.
+
+import { boxPlan } from '../../../src/design/plan.ts'
+import type { Backlog } from '../../../src/kit/account/words.ts'
+import { type Condition, canTalk, haltedStatusOf, isSlow, listNodes } from '../../../src/kit/index.ts'
+import { type GroupLag, groupLagsOf } from '../backlog/lag.ts'
+import {
+  countInProgress,
+  describeAbsence,
+  listStalls,
+  listSubscriptions,
+  type Subscription,
+} from '../backlog/stalls.ts'
+import { listAwaited } from '../ledger/design.ts'
+import { countUndelivered } from '../parts/asyncCalls.ts'
+import { NO_FLOW } from '../parts/requestMetadata.ts'
+import { isServer, isWriteBack } from '../parts/roles.ts'
+import { inTense, listOutages } from '../stream/outages.ts'
+import { clusterOf } from '../stream/status.ts'
+import type { NodeView } from '../system.ts'
+import { type Hop, listHops } from './openCalls.ts'
+import { explainTimeout, LONG_QUEUE, type View } from './waits.ts'
+
+/** A healthy consumer can be this far behind, so at a high rate a long queue is normal. */
+const NORMAL_LAG_US = 250_000
+const MIN_SLOW_CALL_US = 100_000
+const HOT_PARTITION_SHARE = 0.7
+
+export function measureBacklogs(view: View): readonly Backlog[] {
+  return [
+    ...listSubscriptions(view.nodes).flatMap((each) => measure(view, each) ?? []),
+    ...measureFeeds(view),
+  ]
+}
+
+/** Null while a log without brokers is down. */
+function measure(view: View, subscription: Subscription): Backlog | null {
+  const { source, group, workers } = subscription
+  const level = (size: number, total: number) => ({
+    topic: `queue ${source.id} ${group}`,
+    size,
+    isLong: size - countInProgress(workers) >= Math.max(LONG_QUEUE, (total * NORMAL_LAG_US) / view.nowUs),
+    explain: () => explainLag(view, subscription) ?? describeShortage(view, subscription),
+  })
+  if (source.process === 'queue') {
+    const { jobs, done, dead } = source.disk
+    return {
+      ...level(jobs.length - done.length - dead.length, jobs.length),
+      text: `${source.id} built up a backlog`,
+      name: `The backlog in ${source.id}`,
+      unit: 'job',
+      node: source.id,
+    }
+  }
+  const lag = findLag(view, subscription)
+  if (lag === undefined) return null
+  return {
+    ...level(lag.all, lag.produced),
+    text: `${group} built up consumer lag on ${boxPlan(source).box}`,
+    name: `The consumer lag of ${group}`,
+    unit: 'record',
+  }
+}
+
+function measureFeeds({ nodes }: View): readonly Backlog[] {
+  const sizes = new Map<string, number>()
+  for (const node of nodes) {
+    const [count, { box }] = [countUndelivered(node), boxPlan(node)]
+    if (count !== null) sizes.set(box, (sizes.get(box) ?? 0) + count)
+  }
+  return [...sizes].map(([box, size]) => ({
+    topic: `feed ${box}`,
+    text: `The change feed of ${box} built up a backlog`,
+    name: `The backlog in the change feed of ${box}`,
+    unit: 'change',
+    size,
+    isLong: size >= LONG_QUEUE,
+    explain: () => 'Change data capture keeps each change until its target acknowledges it.',
+  }))
+}
+
+function findLag({ nodes }: View, { source, group }: Subscription): GroupLag | undefined {
+  return source.process === 'queue' ? undefined : groupLagsOf(source, nodes).find(({ box }) => box === group)
+}
+
+/** A stalled partition matters even while few records wait in it. */
+export function findStalledPartitions(view: View): readonly Condition[] {
+  return listSubscriptions(view.nodes)
+    .filter(({ source }) => source.process !== 'queue')
+    .flatMap((each) =>
+      listStalls(view, each).map((stall) => ({
+        topic: stall.topic,
+        tone: 'event',
+        text: `${stall.subject} stalled for ${each.group}`,
+        mechanism: `${inTense(stall, 'past')}.`,
+      })),
+    )
+}
+
+export function findBlockedFlushes(view: View): readonly Condition[] {
+  // A flush is the cache's own call, so it has no request number.
+  const isBlocked = ({ request, caller, server }: Hop) => request === 0 && !canTalk(view, caller, server.id)
+  return view.nodes
+    .filter((node) => isWriteBack(node) && !node.paused && listHops(view, node).some(isBlocked))
+    .map(({ id }) => ({
+      topic: 'unflushed',
+      tone: 'event',
+      subject: id,
+      text: 'could not flush buffered writes',
+      mechanism: 'Until a flush succeeds, acknowledged writes may exist only in the cache’s memory.',
+    }))
+}
+
+/** Explains the largest backlog. Null if nothing holds it up any longer. */
+export function explainOldJobs(view: View): string | null {
+  const sizeOf = (each: Subscription) => measure(view, each)?.size ?? 0
+  const [largest] = [...listSubscriptions(view.nodes)].sort((a, b) => sizeOf(b) - sizeOf(a))
+  return largest ? explainLag(view, largest) : null
+}
+
+function explainLag(view: View, subscription: Subscription): string | null {
+  const { source, workers } = subscription
+  const status = source.process !== 'controller' && haltedStatusOf(view, source.id)
+  if (status) return `${source.id} delivered nothing while it was ${status}.`
+  const [stall] = listStalls(view, subscription).map((each) => `${inTense(each, 'past')}.`)
+  const [outage] = source.process === 'controller' ? listOutages(view, clusterOf(source, view.nodes)) : []
+  const dependency = explainDependency(view, workers)
+  // A queue's jobs are hidden because they failed, so the reason for that comes first.
+  if (stall) return source.process === 'queue' && dependency ? `${dependency} ${stall}` : stall
+  return outage ? `${inTense(outage, 'past')}.` : (dependency ?? explainConsumers(view, subscription))
+}
+
+function explainDependency(view: View, workers: readonly NodeView[]): string | null {
+  for (const worker of workers.filter(({ up, paused }) => up && !paused)) {
+    const [oldest] = listHops(view, worker)
+    const wait =
+      oldest && view.nowUs - oldest.sentUs >= MIN_SLOW_CALL_US && explainTimeout(view, oldest, NO_FLOW)
+    if (wait) return `Jobs were held up: ${wait}.`
+    const faulty =
+      hasFailed(worker) &&
+      listAwaited(worker, view.nodes, NO_FLOW).find((node) => boxPlan(node).errors > 0 && hasFailed(node))
+    if (faulty) return `Jobs failed, because ${faulty.id} returned errors.`
+  }
+  return null
+}
+
+function hasFailed(node: NodeView): boolean {
+  return isServer(node) && (node.memory?.failed ?? 0) > 0
+}
+
+function explainConsumers(view: View, { source, group, workers }: Subscription): string | null {
+  if (
+    source.process !== 'queue' &&
+    source.memory?.groups.some(({ box, untilUs }) => box === group && untilUs > 0)
+  )
+    return `The consumer group ${group} was rebalancing.`
+  const states = workers.flatMap((worker) => {
+    const isSlowed = boxPlan(worker).slower > 1 || isSlow(view, worker.id)
+    const status = describeAbsence(view, source, worker) ?? (isSlowed && 'running slowly')
+    return status ? `${worker.id} was ${status}` : []
+  })
+  return states.length === 0 ? null : `${group} lacked capacity while ${listNodes(states)}.`
+}
+
+function describeShortage(view: View, subscription: Subscription): string {
+  const { group } = subscription
+  const lag = findLag(view, subscription)
+  if (lag === undefined)
+    return group ? `Jobs arrived faster than ${group} finished them.` : 'It has no consumer.'
+  const hottest = lag.byPart.findIndex((count) => count >= HOT_PARTITION_SHARE * lag.all)
+  return `${hottest < 0 ? `Records arrived faster than ${group} finished them` : `Most of the lag began in partition ${hottest}`}. A partition is processed one record at a time.`
+}

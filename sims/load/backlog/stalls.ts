@@ -1,0 +1,104 @@
+// Finds jobs that cannot be processed however much capacity their consumers have. The sentences hold both tenses, as in
+// "[is|was]", because the account, the outcome and "Why not?" share them.
+
+import { boxPlan, queuePlan } from '../../../src/design/plan.ts'
+import { streamPlan } from '../../../src/design/stream.ts'
+import { canTalk, formatSeconds, nodesRunning, pluralize } from '../../../src/kit/index.ts'
+import { activeJobCount } from '../parts/jobs.ts'
+import { POISON_SIZE } from '../protocol/queue/messages.ts'
+import type { NodeView, WorldView } from '../system.ts'
+
+type View = Pick<WorldView, 'nodes'> & Partial<Pick<WorldView, 'faults'>>
+type Log = NodeView<'log' | 'controller'>
+type Worker = NodeView<'worker'>
+
+/** A queue with all of its consumers, or a log with one consumer group. */
+export interface Subscription {
+  readonly source: NodeView<'queue'> | Log
+  readonly group: string
+  readonly workers: readonly Worker[]
+}
+
+export interface Stall {
+  readonly topic: string
+  /** What has stalled, such as "2 partitions of events". */
+  readonly subject: string
+  readonly text: string
+}
+
+export function listSubscriptions(nodes: readonly NodeView[]): readonly Subscription[] {
+  return nodes.flatMap((source) => {
+    if (source.process !== 'queue' && source.process !== 'log' && source.process !== 'controller') return []
+    const boxes = Object.keys(boxPlan(source).calls)
+    return (source.process === 'queue' ? [boxes] : boxes.map((box) => [box])).map((some) => ({
+      source,
+      group: some.join(' and '),
+      workers: nodesRunning(nodes, 'worker').filter((node) => some.includes(boxPlan(node).box)),
+    }))
+  })
+}
+
+export function listStalls(view: View, { source, group, workers }: Subscription): readonly Stall[] {
+  if (source.process === 'queue') return findHiddenJobs(source, workers)
+  return [
+    ...workers.flatMap((worker) => findPoisonedPartitions(source, worker)),
+    ...workers.flatMap((worker) => findAbandonedPartitions(view, source, group, worker)),
+  ]
+}
+
+/** Says why a consumer takes nothing from its source, as a predicate such as "paused". Null if it can consume. */
+export function describeAbsence({ faults = [] }: View, source: NodeView, worker: Worker): string | null {
+  if (!worker.up) return 'down'
+  if (worker.paused) return 'paused'
+  if (boxPlan(worker).hangs) return 'unresponsive'
+  const brokers = source.process === 'controller' ? streamPlan(source).brokers : []
+  const network = { faults: faults.filter(({ command }) => 'links' in command) }
+  const isConnected = [source.id, ...brokers].some((id) => canTalk(network, worker.id, id))
+  return isConnected ? null : `cut off from ${boxPlan(source).box}`
+}
+
+export function countInProgress(workers: readonly Worker[]): number {
+  return workers.reduce(
+    (sum, { memory, paused }) => sum + (memory && !paused ? activeJobCount(memory.jobs) : 0),
+    0,
+  )
+}
+
+/** Reported only if the jobs that no consumer is working on outnumber the visible ones. */
+function findHiddenJobs(queue: NodeView<'queue'>, workers: readonly Worker[]): readonly Stall[] {
+  const { waiting = 0, inFlight = 0 } = queue.memory?.cells ?? {}
+  const active = countInProgress(workers)
+  if (queue.paused || inFlight - active <= waiting) return []
+  const text = `Consumers received jobs but did not acknowledge them. The queue redelivers a job only after its visibility timeout of ${formatSeconds(queuePlan(queue).visibleUs)}`
+  return [{ topic: `hidden ${queue.id}`, subject: `Jobs in ${queue.id}`, text }]
+}
+
+function findPoisonedPartitions(log: Log, worker: Worker): readonly Stall[] {
+  const lanes = worker.memory?.consumers.find((each) => each.log === log.id)?.lanes ?? []
+  const [box, group] = [log, worker].map((node) => boxPlan(node).box)
+  return lanes
+    .filter(({ at, records }) => (at ?? records[0])?.size === POISON_SIZE)
+    .map(({ part }) => ({
+      topic: `poisoned ${box} ${part}`,
+      subject: `Partition ${part} of ${box}`,
+      text: `A poison message [blocks|blocked] partition ${part}: ${group} [keeps|kept] failing on it and retrying, and records are processed in order (head-of-line blocking)`,
+    }))
+}
+
+function findAbandonedPartitions(view: View, log: Log, group: string, worker: Worker): readonly Stall[] {
+  const status = describeAbsence(view, log, worker)
+  const members = log.memory?.groups.find(({ box }) => box === group)?.members
+  const owned = members?.find(({ id }) => id === worker.id)?.owned.length
+  if (status === null || !owned) return []
+  const reason =
+    status === 'unresponsive'
+      ? 'because it still [sends|sent] heartbeats'
+      : `because the group waits for the session timeout of ${formatSeconds(queuePlan(log).sessionUs)}`
+  return [
+    {
+      topic: `abandoned ${log.id} ${worker.id}`,
+      subject: `${pluralize(owned, 'partition')} of ${boxPlan(log).box}`,
+      text: `${worker.id} [is|was] ${status} but [keeps|kept] its ${owned === 1 ? 'partition' : 'partitions'}, ${reason}`,
+    },
+  ]
+}

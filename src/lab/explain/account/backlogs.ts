@@ -1,0 +1,110 @@
+// Follows a backlog that an action caused: how large it grew, and when it had drained.
+
+import type { Backlog } from '../../../kit/account/words.ts'
+import { milliseconds, pluralize } from '../../../kit/system/words.ts'
+import { type Action, isRepair } from './actions.ts'
+import type { Blame } from './blame.ts'
+import { type Horizon, placeOfCheck } from './consequences.ts'
+import { type Series, TICK_US, type Tick } from './findings.ts'
+import type { Consequence } from './picture.ts'
+
+/** A backlog near its threshold comes and goes, so it has drained only after this many checks without it. */
+const CALM_CHECKS = 4
+const MAX_COMPARED_US = 15_000_000
+
+interface Reading {
+  readonly tick: Tick
+  readonly backlog: Omit<Backlog, 'explain'>
+}
+
+interface Episode {
+  readonly cause: Action
+  /** From the first check that found the backlog to the last, or to the playhead. */
+  readonly readings: readonly Reading[]
+  readonly end: Reading | undefined
+}
+
+/** Adds each backlog's size to the line that reports it, and a line for each one that drained after this action. */
+export function followBacklogs(
+  blame: Blame,
+  action: Action,
+  lines: readonly Consequence[],
+  horizon: Horizon,
+): readonly Consequence[] {
+  if (blame.system.words.backlogs === undefined) return lines
+  const episodes = blame.suspects.flatMap((cause) =>
+    [...(blame.effects.get(cause.id)?.values() ?? [])].flatMap(
+      (series) => findEpisode(blame, cause, series, horizon) ?? [],
+    ),
+  )
+  const sized = lines.map((line) => {
+    const own = episodes.find(
+      ({ cause, readings }) => cause === action && readings[0]!.backlog.topic === line.topic,
+    )
+    return own
+      ? { ...line, text: describeOnset(blame, own) + describeSize(own), ...compareWithRerun(blame, own) }
+      : line
+  })
+  // Several faults can feed one backlog, which drains only once.
+  const drained = new Map(episodes.flatMap((each) => (each.end ? [[each.end.backlog, each]] : [])))
+  const ends = [...drained.values()].filter((each) => findRelief(blame, each) === action)
+  return [...sized, ...ends.map(({ end }) => describeEnd(end!))].sort((a, b) => a.row - b.row)
+}
+
+function findEpisode({ log }: Blame, cause: Action, series: Series, horizon: Horizon): Episode | null {
+  const [first] = series.items
+  if (first?.size === undefined || first.row > horizon.playheadRow) return null
+  const all = log.ticks.between(first.seenUs, horizon.playheadUs).flatMap((tick) => {
+    const backlog = tick.backlogs.find(({ topic }) => topic === first.topic)
+    return backlog ? { tick, backlog } : []
+  })
+  if (all.length === 0) return null
+  const lastUs = series.items[series.lengthAt(horizon.playheadUs) - 1]!.seenUs
+  const isCalmFrom = (i: number) =>
+    all.slice(i, i + CALM_CHECKS).filter(({ backlog }) => !backlog.isLong).length === CALM_CHECKS
+  const end = all.findIndex(({ tick }, i) => tick.seenUs > lastUs && isCalmFrom(i))
+  if (end < 0) return { cause, readings: all, end: undefined }
+  const [lowest] = all.slice(end, end + CALM_CHECKS).sort((a, b) => a.backlog.size - b.backlog.size)
+  return { cause, readings: all.slice(0, end), end: lowest }
+}
+
+/** The latest repair while the backlog lasted. Without one, the system caught up despite the fault. */
+function findRelief({ suspects }: Blame, { cause, readings, end }: Episode): Action {
+  const isDuring = ({ atUs }: Action) =>
+    Math.min(cause.untilUs, readings[0]!.tick.seenUs) <= atUs && atUs < end!.tick.seenUs
+  return suspects.findLast((each) => isRepair(each) && isDuring(each)) ?? cause
+}
+
+function describeOnset({ log }: Blame, { cause, readings }: Episode): string {
+  const { tick, backlog } = readings[0]!
+  const existed = log.countBetween(backlog.topic, cause.atUs - TICK_US, tick.seenUs - 1) > 0
+  return existed ? `${backlog.name} grew, and` : `${backlog.text}, which`
+}
+
+function describeSize({ readings, end }: Episode): string {
+  const peak = readings.reduce((a, b) => (b.backlog.size >= a.backlog.size ? b : a))
+  const format = ({ tick, backlog: { size, unit } }: Reading) =>
+    `${pluralize(size, unit)} at ${milliseconds(tick.seenUs)} ms`
+  const latest = readings.at(-1)!
+  return ` reached ${format(peak)}${end || latest === peak ? '' : ` and was ${format(latest)}`}`
+}
+
+/** Consumers that are near their capacity fall behind anyway, so a backlog may outlast its cause. */
+function compareWithRerun({ oracle }: Blame, { cause, readings }: Episode): Pick<Consequence, 'explanation'> {
+  const latest = readings.findLast(({ tick }) => tick.seenUs <= cause.atUs + MAX_COMPARED_US)
+  if (latest === undefined) return {}
+  const { seenUs } = latest.tick
+  const other = oracle
+    .logWithout(cause, seenUs)
+    .tickAt(seenUs)
+    ?.backlogs.find(({ topic }) => topic === latest.backlog.topic)
+  if (!other?.isLong) return {}
+  return {
+    explanation: `A rerun without this action or later faults also fell behind, by ${pluralize(other.size, other.unit)} at ${milliseconds(seenUs)} ms.`,
+  }
+}
+
+function describeEnd({ tick, backlog: { name, size, unit } }: Reading): Consequence {
+  const text = `${name} was ${size === 0 ? 'gone' : `back down to ${pluralize(size, unit)}`}`
+  return { text, tone: 'event', topic: 'drained', ...placeOfCheck(tick) }
+}

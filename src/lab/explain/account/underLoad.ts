@@ -1,0 +1,60 @@
+// Attribution under load, for findings whose rates would mislead: lasting states, backlogs, and requests that were
+// already bound to fail when a fault began.
+
+import { type Action, lastsPast } from './actions.ts'
+import { listCitedFaults } from './citedFaults.ts'
+import { type Finding, requestHarmOf, TICK_US } from './findings.ts'
+import type { Oracle } from './oracle.ts'
+
+/** Events of one topic that are at most this far apart form a series. */
+const MAX_SERIES_GAP_US = 1_500_000
+/** An action is blamed for a backlog if it accounts for this share of it. */
+const MIN_BACKLOG_SHARE = 1 / 3
+/** A healthy system answers nearly every request within this time. */
+const OVERDUE_US = 100_000
+
+/** Reruns enter and leave a state such as panic mode at different times, so an unbroken series keeps its cause. */
+export function continuesSeries(
+  { tone, seenUs, isCondition }: Finding,
+  previous: Finding | undefined,
+): boolean {
+  const maxGapUs = isCondition ? TICK_US : MAX_SERIES_GAP_US
+  return tone === 'event' && previous !== undefined && seenUs - previous.seenUs <= maxGapUs
+}
+
+/** Removes the suspects one by one, latest first, and returns the first that accounts for much of the backlog. */
+export function findBacklogCause(
+  oracle: Oracle,
+  suspects: readonly Action[],
+  { topic, seenUs, size = 0 }: Finding,
+): Action | undefined {
+  let remaining = size
+  for (const suspect of [...suspects].reverse()) {
+    const { backlogs } = oracle.logWithout(suspect, seenUs).tickAt(seenUs)!
+    const without = backlogs.find((each) => each.topic === topic)?.size ?? remaining
+    if (remaining - without >= MIN_BACKLOG_SHARE * size) return suspect
+    remaining = Math.min(remaining, without)
+  }
+  return undefined
+}
+
+/**
+ * A crash erases what its node was waiting for. If a request that was already overdue fails at the same instant without
+ * `blamed`, that rerun shows what held it up.
+ */
+export function findEarlierFailure(
+  oracle: Oracle,
+  actions: readonly Action[],
+  blamed: Action,
+  finding: Finding,
+): { readonly fault: Action; readonly finding: Finding } | undefined {
+  const { atUs, waitUs = 0, row } = finding
+  if (atUs - waitUs > blamed.atUs - OVERDUE_US || waitUs === 0) return undefined
+  const earlier = actions.filter((each) => each.atUs < blamed.atUs && lastsPast(each, atUs - waitUs))
+  if (earlier.length === 0) return undefined
+  const same = [...oracle.logWithout(blamed, atUs).topics.values()]
+    .flatMap((series) => series.between(atUs, atUs))
+    .find((each) => requestHarmOf(each) === 'errors' && each.waitUs === waitUs)
+  const fault = same && listCitedFaults(earlier, same, { faults: [], reasons: [same.mechanism ?? ''] }).at(-1)
+  return fault && { fault, finding: { ...same, row } }
+}
