@@ -197,6 +197,20 @@ const checkCache: Rule = ({ component, label, incoming, outgoing, estimates, wir
   ]
 }
 
+/** A cached value keeps its age when it is copied, as with HTTP's Age header (RFC 9111, section 4.2.3). */
+const checkLayeredTtl: Rule = ({ component, label, outgoing, estimates, wired: { wires } }) => {
+  if (!isCacheKind(component.kind)) return []
+  const ttlUs = estimates.number(component, 'ttlUs')
+  const origins = outgoing.flatMap(({ targets }) => targets)
+  const inner = [...origins, ...downstreamOf(wires.filter(isAwaited), origins)].find(
+    (each) => isCacheKind(each.kind) && estimates.number(each, 'ttlUs') > ttlUs,
+  )
+  return [
+    inner !== undefined &&
+      `A value from ${labelOf(inner)} keeps its age, so ${label} cannot cache one that is older than its TTL of ${formatTime(ttlUs)}. Give ${label} the longer TTL.`,
+  ]
+}
+
 const checkOptions: Rule = ({
   component: { kind, options, placement, count },
   label,
@@ -287,6 +301,7 @@ export function findWarnings(wired: Wired, estimates: Estimates): Notice[] {
     checkSlowTail,
     checkRegions,
     checkCache,
+    checkLayeredTtl,
     checkOptions,
     checkReplication,
     checkIdleOptions,
@@ -294,7 +309,7 @@ export function findWarnings(wired: Wired, estimates: Estimates): Notice[] {
     checkCapture,
   ]
   if (!hasFlows(wired.design)) return applyRules(rules, warning, wired, estimates)
-  const pathRules = [checkReach, checkTimeouts, checkSlowTail, checkCapture]
+  const pathRules = [checkReach, checkTimeouts, checkSlowTail, checkLayeredTtl, checkCapture]
   const sharedRules = rules.filter((rule) => !pathRules.includes(rule))
   return [...findFlowWarnings(pathRules, estimates), ...applyRules(sharedRules, warning, wired, estimates)]
 }

@@ -92,6 +92,7 @@ test.each([
   ['users (5/s) -> api -[timeout 100ms]-> db (300ms)', /^api waits 100ms for db, which takes 300ms/],
   ['users -[timeout 500ms]-> api -[timeout 2s]-> db', /but api waits 2s for db. users gives up first/],
   ['users -> api (in eu) -[timeout 50ms]-> db (in us)', /takes 90ms/],
+  ['users -> cdn (ttl 2s) -> api -> cache (ttl 30s) -> db', /^A value from cache keeps its age, so cdn/],
   ['users -> api -> queue', /^queue has no consumer/],
   ['users -> jobs -> worker -> jobs', /lead back into it/],
   ['users -> api -> cache', /^cache has no origin/],
