@@ -92,3 +92,11 @@ test('a coordinator’s card omits the transactions that another coordinator abo
   expect(card).toContain('"c2.')
   expect(card).not.toContain('"c1.')
 })
+
+test('a queue shows the failed jobs that wait for their visibility timeout', async () => {
+  const design = 'design 3\nweb: users [rate=40/s]\nq: queue\nw: service\ndb: database\nweb -> q -> w -> db'
+  const pictureAt = async (steps: string) =>
+    JSON.stringify((await runExperiment('load', `${design}; ${steps}`)).state.frame)
+  expect(await pictureAt('1000 crash db; 3000')).toMatch(/"[34]\d to redeliver"/)
+  expect(await pictureAt('3000')).not.toContain('to redeliver')
+})

@@ -1,27 +1,50 @@
 // The picture of a job queue: the waiting jobs with their attempt numbers, and the counts of in-flight and
 // dead-lettered jobs.
 
+import { queuePlan } from '../../../src/design/plan.ts'
+import { nodesRunning } from '../../../src/kit/index.ts'
 import type { BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'
-import type { NodeView } from '../system.ts'
+import type { NodeView, PictureNode } from '../system.ts'
 import { sampleLine } from './occupancy.ts'
 
+/** A job that was delivered more recently, or its acknowledgment, may still be in transit. */
+const MAX_TRANSIT_US = 500_000
+/** Fewer jobs may be long ones that have just been finished. */
+const MIN_REDELIVERIES = 5
+
+/** Counts the jobs in flight that no worker has any longer. They wait for their visibility timeout. */
+function countAwaitingRedelivery(queue: PictureNode<'queue'>, nodes: readonly NodeView[]): number {
+  const held = new Set(
+    nodesRunning(nodes, 'worker').flatMap(({ memory }) => memory?.jobs.list.map((job) => job?.n) ?? []),
+  )
+  const latestDueUs = queue.clock.monotonicUs - MAX_TRANSIT_US + queuePlan(queue).visibleUs
+  const { length } = queue.memory!.cells.list.filter(
+    (cell) => cell && cell.dueUs > 0 && cell.dueUs < latestDueUs && !held.has(queue.disk.jobs[cell.at]!.n),
+  )
+  return length < MIN_REDELIVERIES ? 0 : length
+}
+
 export function queueBox(
-  { disk, memory }: NodeView<'queue'>,
+  queue: PictureNode<'queue'>,
+  nodes: readonly NodeView[],
   mostCells: number,
 ): Pick<BoxPicture, 'waiting' | 'queued' | 'says'> {
-  const { cells } = memory!
-  const { dead } = disk
+  const { cells } = queue.memory!
+  const { dead } = queue.disk
+  const dropped = countAwaitingRedelivery(queue, nodes)
   const ready = cells.list.filter((cell) => cell?.dueUs === 0)
   const next = ready.slice(0, mostCells)
   const says = [
-    [cells.waiting, 'waiting'],
+    cells.waiting === 0 && dropped > 0
+      ? ([dropped, 'to redeliver'] as const)
+      : ([cells.waiting, 'waiting'] as const),
     [cells.inFlight, 'in flight'],
     [dead.length, 'dead letters'],
   ] as const
   return {
     waiting: { count: cells.waiting, of: null, tries: next.map((cell) => cell!.receives + 1) },
     queued: sampleLine(
-      ready.map((cell) => (cell!.receives > 0 ? 'retry' : 'request')),
+      [...ready.map((cell) => (cell!.receives > 0 ? 'retry' : 'request')), ...Array(dropped).fill('retry')],
       null,
     ),
     says: says
