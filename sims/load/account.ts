@@ -5,7 +5,6 @@ import { failedRequest } from '../../src/kit/account/words.ts'
 import {
   type AccountEvent,
   type AccountWords,
-  type Condition,
   canTalk,
   faultsDuring,
   formatSeconds,
@@ -14,41 +13,31 @@ import {
   hasLinkBetween,
   milliseconds,
   pluralize,
-  safe,
-  stuck,
 } from '../../src/kit/index.ts'
-import {
-  explainOldJobs,
-  findBlockedFlushes,
-  findStalledPartitions,
-  measureBacklogs,
-} from './account/backlogs.ts'
+import { explainOldJobs, measureBacklogs } from './account/backlogs.ts'
 import { backupEvents, describeBackupOrder } from './account/backups.ts'
+import { listConditions } from './account/conditions.ts'
 import {
   describeLeaseExpiry,
   describePromotion,
   describeSuspicion,
   explainRejection,
-  findExcludedReplicas,
-  findMissedFailovers,
 } from './account/failover.ts'
-import { explainFailure, explainLateReplies, isRoutedTo, nameFailedFlow } from './account/failures.ts'
-import { describeBypass, describeUnhealthy, findPanic, findUndetected } from './account/rotation.ts'
+import { explainFailure, explainLateReplies, nameFailedFlow } from './account/failures.ts'
+import { describeBypass, describeUnhealthy } from './account/rotation.ts'
 import { explainTolerance } from './account/tolerance.ts'
-import { canSend, countQueued, findNode, LONG_QUEUE, measureWait, type View } from './account/waits.ts'
-import { describeMembers, describeRole, describeShards } from './database/account.ts'
+import { countQueued, findNode, LONG_QUEUE, measureWait, type View } from './account/waits.ts'
+import { describeMembers, describeRole } from './database/account.ts'
 import { hasLease } from './database/status.ts'
 import { rules } from './guarantees.ts'
 import { describeIncident } from './incidents.ts'
 import { INVARIANTS } from './invariants/index.ts'
 import { latencyAtUs } from './ledger/histogram.ts'
-import { isKafka, isQueue, isReplicated } from './parts/roles.ts'
+import { isKafka, isReplicated } from './parts/roles.ts'
 import { SWEEP_US } from './protocol/call/callState.ts'
-import { describeKafkaRole, describeStreams, explainLostRecords, kafkaEvents } from './stream/account.ts'
-import type { LoadSystem, NodeView } from './system.ts'
+import { describeKafkaRole, explainLostRecords, kafkaEvents } from './stream/account.ts'
+import type { LoadSystem } from './system.ts'
 
-/** An event is reported by the first check of the conditions that follows it. */
-const CHECK_INTERVAL_US = 250_000
 /** A database call in a healthy system can take nearly this long. */
 const MIN_REPORTED_WAIT_US = 100_000
 
@@ -180,29 +169,18 @@ export const account: AccountWords<LoadSystem> = {
           : `That call had gone to ${previous}, and no reply had arrived.`,
       }
     },
-    acquires: (_, node) => ({ text: `${node} took over the lease` }),
-    losesLease: (_, node) => ({ subject: node, text: 'lost the lease' }),
+    acquires: (_, node) => ({
+      text: `${node} took over the lease`,
+      mechanism: 'A standby must wait until the previous holder’s lease has expired.',
+    }),
+    losesLease: (_, node) => ({ subject: node, text: 'noticed that the lease was lost' }),
     fenced: (_, node) => ({ subject: node, text: 'rejected writes with an outdated fencing token' }),
     knownKey: (_, node) => ({ subject: node, text: 'ignored duplicates by their idempotency keys' }),
     scalesUp: ({ before, servers }, node) => describeScaling(node, 'up', before, servers),
     scalesDown: ({ before, servers }, node) => describeScaling(node, 'down', before, servers),
     started: (_, node) => ({ subject: node, text: 'finished starting up and became ready for traffic' }),
   },
-  conditions: (view) => [
-    ...view.nodes.flatMap(findProviderOutage),
-    ...findOutages(view),
-    ...describeShards(view),
-    ...describeStreams(view),
-    ...view.nodes.flatMap(findQueue),
-    ...findStalledPartitions(view),
-    ...findColdCaches(view),
-    ...findBlockedFlushes(view),
-    ...view.nodes.flatMap((node) => findSkippedCalls(view, node)),
-    ...view.nodes.flatMap(findPanic),
-    ...view.nodes.flatMap((node) => findUndetected(view, node)),
-    ...findMissedFailovers(view),
-    ...findExcludedReplicas(view),
-  ],
+  conditions: listConditions,
   backlogs: measureBacklogs,
   tolerance: explainTolerance,
   explainHarm(topic, row, view) {
@@ -213,7 +191,7 @@ export const account: AccountWords<LoadSystem> = {
   undoing: (topic, { nowUs }) =>
     topic === 'backlog'
       ? (count, total) =>
-          `${count === total ? 'that backlog was gone' : `${formatThousands(count)} had left the backlog`} by ${milliseconds(nowUs)} ms`
+          `${count === total ? 'all' : formatThousands(count)} of those had left the backlog by ${milliseconds(nowUs)} ms`
       : null,
   runningHarms: ({ truth: { ledger } }) => ({
     staleReads: ledger.staleReads,
@@ -283,107 +261,5 @@ function isAtFault(view: View, caller: string, server: string): boolean {
   const node = findNode(view, server)
   const { calls, hangs } = boxPlan(node)
   if (isReplicated(node)) return hangs
-  return hangs || Object.values(calls).every((each) => each.asyncMode) || findQueue(node).length > 0
-}
-
-function findProviderOutage({ id, up, plan }: NodeView): readonly Condition[] {
-  if (up || !plan.managed) return []
-  const text = `${id} is a managed service, so this was a provider outage, not the loss of one server`
-  return [{ topic: `provider ${id}`, tone: 'event', text }]
-}
-
-/** A response without an optional part counts as a success, so no harm reports it. */
-function findSkippedCalls({ nowUs }: View, node: NodeView): readonly Condition[] {
-  const { box: caller, calls } = boxPlan(node)
-  return (node.memory?.calls ?? [])
-    .filter(
-      ({ box, missed, missedUs }) =>
-        missed > 0 && nowUs - missedUs < CHECK_INTERVAL_US && !calls[box]!.counts,
-    )
-    .map(({ box }) => ({
-      topic: `skipped ${caller} ${box}`,
-      tone: 'event',
-      text: `${caller} went on without ${box} when that optional call failed`,
-      mechanism: 'Such degraded responses count as successes.',
-    }))
-}
-
-function findColdCaches({ nodes, nowUs }: View): readonly Condition[] {
-  return nodes.flatMap(({ id, process, memory }) =>
-    process === 'cache' && memory !== null && memory.sinceUs > 0 && nowUs - memory.sinceUs < CHECK_INTERVAL_US
-      ? [{ topic: 'cold', tone: 'event', subject: id, text: 'restarted empty' }]
-      : [],
-  )
-}
-
-function findQueue(node: NodeView): readonly Condition[] {
-  if (countQueued(node) < LONG_QUEUE) return []
-  const { box, hangs } = boxPlan(node)
-  if (hangs)
-    return [
-      {
-        topic: `hung ${box}`,
-        tone: 'event',
-        subject: node.id,
-        text: 'queued requests without serving them',
-        node: node.id,
-      },
-    ]
-  const text = 'had a long queue of requests'
-  return [{ topic: `queue ${box}`, tone: 'event', subject: node.id, text, node: node.id }]
-}
-
-function isCacheDown(caller: NodeView): boolean {
-  return (caller.memory?.calls ?? []).some(
-    ({ box, servers }) => boxPlan(caller).calls[box]!.cache && servers.some(({ isDown }) => isDown),
-  )
-}
-
-function findOutages(view: View): readonly Condition[] {
-  if (view.faults.length === 0) return []
-  const callers = view.nodes.filter(
-    ({ id, process }) => process !== 'scaler' && haltedStatusOf(view, id) === null,
-  )
-  const found = new Map<string, Condition>()
-  for (const caller of callers)
-    for (const [box, { to, cache, groups, streams, asyncMode, lease, onlyIfDown }] of Object.entries(
-      boxPlan(caller).calls,
-    )) {
-      const reached = to.filter((id) => canTalk(view, caller.id, id)).length
-      if (reached === to.length || found.get(box)?.tone === 'stuck') continue
-      if (
-        boxPlan(caller)
-          .hops?.flat()
-          .every((hop) => hop.box !== box) &&
-        !lease
-      )
-        continue
-      if (reached === 0 && asyncMode === 'forget') {
-        found.set(box, safe(`Calls to ${box} are asynchronous, so no request [waits|waited] for them`))
-        continue
-      }
-      // Callers bypass a cache that is down.
-      if (reached === 0 && cache !== undefined) continue
-      // While the cache works, no request uses the connection that bypasses it.
-      if (onlyIfDown && !isCacheDown(caller)) continue
-      // In a replicated group, availability depends on which servers are reachable rather than how many, so do not
-      // report that only some are reachable.
-      if (reached > 0 && (groups ?? streams) !== undefined) continue
-      // A single Kafka node that is cut off does not stop the consumers.
-      if (isKafka(caller) && to.some((id) => !haltedStatusOf(view, id) && !canTalk(view, caller.id, id)))
-        continue
-      // A server that has left the rotation no longer holds up any request.
-      if (caller.process === 'service' && !isRoutedTo(view, caller)) continue
-      const verb = to.some((id) => canSend(view, caller.id, id)) ? 'get a reply from' : 'reach'
-      const outage = isQueue(caller)
-        ? `No ${box} server [can|could] consume from ${isKafka(caller) ? boxPlan(caller).box : caller.id}`
-        : `${to.every((id) => haltedStatusOf(view, id) !== null) ? boxPlan(caller).box : caller.id} [cannot|could not] ${verb} ${to.length === 1 ? to[0] : `any ${box} server`}`
-      found.set(
-        box,
-        reached === 0
-          ? stuck(`outage ${box}`, outage)
-          : safe(`${reached} of ${to.length} ${box} servers stayed reachable`),
-      )
-    }
-  return [...found.values()]
+  return hangs || Object.values(calls).every((each) => each.asyncMode) || countQueued(node) >= LONG_QUEUE
 }

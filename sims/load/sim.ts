@@ -158,6 +158,8 @@ export const sim = defineSim<LoadSystem>({
   narration: {
     words,
     landmarks: { gaveUp: 'client error', leads: 'election' },
+    describeOrder: ({ name, isBroken }) =>
+      name === 'ask' ? `send ${isBroken ? 'a poison message' : 'a request'}` : null,
     account: () => import('./account.ts').then(({ account }) => account),
     whyNot: () => import('./view/whyNot.ts').then(({ whyNot }) => whyNot),
     waits: [],

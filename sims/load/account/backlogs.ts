@@ -36,9 +36,11 @@ export function measureBacklogs(view: View): readonly Backlog[] {
 /** Null while a log without brokers is down. */
 function measure(view: View, subscription: Subscription): Backlog | null {
   const { source, group, workers } = subscription
+  const isLost = source.process !== 'controller' && !source.up && source.disk.jobs.length === 0
   const level = (size: number, total: number) => ({
     topic: `queue ${source.id} ${group}`,
     size,
+    isLost,
     isLong: size - countInProgress(workers) >= Math.max(LONG_QUEUE, (total * NORMAL_LAG_US) / view.nowUs),
     explain: () => explainLag(view, subscription) ?? describeShortage(view, subscription),
   })
@@ -52,7 +54,7 @@ function measure(view: View, subscription: Subscription): Backlog | null {
       node: source.id,
     }
   }
-  const lag = findLag(view, subscription)
+  const lag = isLost ? { all: 0, produced: 0 } : findLag(view, subscription)
   if (lag === undefined) return null
   return {
     ...level(lag.all, lag.produced),
@@ -159,7 +161,8 @@ function explainConsumers(view: View, { source, group, workers }: Subscription):
     const status = describeAbsence(view, source, worker) ?? (isSlowed && 'running slowly')
     return status ? `${worker.id} was ${status}` : []
   })
-  return states.length === 0 ? null : `${group} lacked capacity while ${listNodes(states)}.`
+  if (states.length === 0) return null
+  return `${workers.length > 1 ? `${group} lacked capacity` : 'Work piled up'} while ${listNodes(states)}.`
 }
 
 function describeShortage(view: View, subscription: Subscription): string {

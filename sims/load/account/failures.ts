@@ -6,6 +6,7 @@ import {
   type AccountEvent,
   canTalk,
   faultsDuring,
+  haltedStatusOf,
   listNodes,
   milliseconds,
   type NodeId,
@@ -66,10 +67,15 @@ export function explainFailure(view: View, id: NodeId, { request, why, waitUs }:
 /** Names components instead of servers, so that the failures of a whole service share one sentence. */
 function describeTimedOutCall(
   view: View,
-  { caller, server, request, timeoutUs }: Hop & { readonly timeoutUs: number },
+  { caller, server, request, sentUs, timeoutUs }: Hop & { readonly timeoutUs: number },
   flow: number,
 ): string {
+  const then = faultsDuring(view, sentUs)
+  const outage = explainOutage(view, server.id, then)
+  if (outage !== null) return outage
   const awaited = followRequest(view, server, request, flow).at(-1)
+  const status = awaited && haltedStatusOf(then, awaited.server.id)
+  if (status) return `${awaited.caller} waited for ${awaited.server.id}, which was ${status}`
   const wait = awaited ? `, with a call to ${boxPlan(awaited.server).box} still open` : ''
   return `the call from ${boxPlan(findNode(view, caller)).box} to ${boxPlan(server).box} exceeded its ${milliseconds(timeoutUs)} ms timeout${wait}`
 }

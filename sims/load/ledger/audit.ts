@@ -345,10 +345,7 @@ export class Audit {
     if (survivors.length <= (flowIn(fact) === NO_FLOW ? this.design.sender(from).paths : 1)) return
     copy.write.isDuplicated = true
     const { row, atUs } = copy.accepted
-    // Tracing retries is slow, so of the duplicates that they cause, only the first is explained.
-    const isExplained = this.duplicates.length === 0 || !this.resends.has(requestKey(fact))
-    const explanation = isExplained ? this.explain(survivors[0]!, copy, fact) : null
-    this.duplicates.push({ row, atUs, explanation })
+    this.duplicates.push({ row, atUs, explanation: this.explain(survivors[0]!, copy, fact) })
   }
 
   /**
@@ -368,10 +365,10 @@ export class Audit {
         wasFinished: finishedRow > 0 && finishedRow < second.accepted.row,
         hasQueueCrashed: (this.surveyRows.get(accepted.node) ?? 0) > accepted.row,
       }
-      return explainRedelivery(redelivery, resends, receiver, nodes)
+      return explainRedelivery(redelivery, resends, receiver, this.design)
     }
     if (isCaptured(branchOf(second.accepted.fact as Delivery))) return RECAPTURED
-    return explainDuplicate(resends, receiver, nodes)
+    return explainDuplicate(resends, receiver, this.design)
   }
 
   /** An asynchronous branch is a write of its own, because the reply to the user does not acknowledge it. */

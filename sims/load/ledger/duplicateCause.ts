@@ -4,7 +4,9 @@
 import { boxPlan, queuePlan } from '../../../src/design/plan.ts'
 import type { Resend, ResendCause } from '../parts/resends.ts'
 import type { NodeView } from '../system.ts'
-import { downstreamOf } from './design.ts'
+import type { analyze } from './analysis.ts'
+
+type Design = ReturnType<typeof analyze>
 
 export interface RecordedResend extends Pick<Resend, 'callee' | 'cause'> {
   readonly caller: NodeView
@@ -35,15 +37,16 @@ const ACTIONS: Readonly<Record<ResendCause, (callee: string) => string>> = {
 export function explainDuplicate(
   resends: readonly RecordedResend[],
   receiver: NodeView,
-  nodes: readonly NodeView[],
+  design: Design,
 ): string {
   const { box } = boxPlan(receiver)
-  const onPath = resends.filter((resend) => leadsTo(resend, box, nodes))
+  const onPath = resends.filter((resend) => leadsTo(resend, box, design))
   // An attempt that got an error or a redirect usually had no effect, so the retry that followed it is blamed for the
   // duplicate only as a last resort.
   const uncertain = onPath.filter(({ cause }) => cause !== 'error' && cause !== 'redirect')
+  // One explanation stands for many duplicates, so it names the component and not the server.
   const causes = (uncertain.length > 0 ? uncertain : onPath).map(
-    ({ caller, callee, cause }) => `${caller.id} ${ACTIONS[cause](callee)}`,
+    ({ caller, callee, cause }) => `${boxPlan(caller).box} ${ACTIONS[cause](callee)}`,
   )
   const cause = [...new Set(causes)].slice(-MAX_CAUSES).join(', and ') || 'The network duplicated the request'
   return `${cause}. ${box} did not deduplicate it.`
@@ -53,16 +56,17 @@ export function explainRedelivery(
   redelivery: Redelivery,
   resends: readonly RecordedResend[],
   receiver: NodeView,
-  nodes: readonly NodeView[],
+  design: Design,
 ): string {
   const { queue, wasFinished } = redelivery
   const reason = findRedeliveryReason(redelivery)
   const own = resends.filter(
     (resend) =>
-      downstreamOf(queue, nodes).includes(resend.caller) && leadsTo(resend, boxPlan(receiver).box, nodes),
+      design.downstream(design.nodes.indexOf(queue)).includes(resend.caller) &&
+      leadsTo(resend, boxPlan(receiver).box, design),
   )
   if (own.length > 0 && (reason === null || (queue.process !== 'queue' && !wasFinished)))
-    return explainDuplicate(own, receiver, nodes)
+    return explainDuplicate(own, receiver, design)
   return `${reason ? `${reason}. ` : ''}Delivery is at least once, and nothing deduplicates it.`
 }
 
@@ -78,7 +82,7 @@ function findRedeliveryReason({
       return `${queue.id} had no record of the job’s acknowledgment, so it delivered the job again`
     return ageUs < queuePlan(queue).visibleUs
       ? null
-      : 'The job was not acknowledged within its visibility timeout, so the queue redelivered it, and both deliveries were processed'
+      : 'The job was not acknowledged within its visibility timeout, so the queue redelivered it, although a delivery that fails or finishes late can still take effect'
   }
   if (gapUs < MIN_REDELIVERY_GAP_US) return null
   return wasFinished
@@ -86,9 +90,11 @@ function findRedeliveryReason({
     : 'The record’s write took effect, but its consumer did not finish the record, so it was processed again'
 }
 
-function leadsTo({ caller, callee }: RecordedResend, box: string, nodes: readonly NodeView[]): boolean {
+function leadsTo({ caller, callee }: RecordedResend, box: string, design: Design): boolean {
   const targets = boxPlan(caller).calls[callee]?.to ?? []
-  return nodes
-    .filter(({ id }) => targets.includes(id))
-    .some((target) => [target, ...downstreamOf(target, nodes)].some((node) => boxPlan(node).box === box))
+  return design.nodes.some(
+    (target, i) =>
+      targets.includes(target.id) &&
+      [target, ...design.downstream(i)].some((node) => boxPlan(node).box === box),
+  )
 }

@@ -34,12 +34,20 @@ export function explainStaleRead(
     )
   if (node.process === 'raftNode')
     return 'A deposed leader served the read, because its clock said that its lease was still valid.'
-  if (node.process === 'quorumNode')
-    return 'The replicas that answered the read did not include one that had the write.'
+  if (node.process === 'quorumNode') return explainQuorum(node)
   return (
     explainReplica(world, node as Server, shard!) ??
     'A replica serves reads from its own copy, which lags behind the primary.'
   )
+}
+
+function explainQuorum(node: NodeView): string {
+  const { n, r, w } = boxPlan(node).shard!.settings
+  const gap =
+    Number(r) + Number(w) <= Number(n)
+      ? ` With N=${n}, R=${r} and W=${w}, read and write quorums need not overlap.`
+      : ''
+  return `The replicas that answered the read did not include one that had the write.${gap}`
 }
 
 function explainBypass(

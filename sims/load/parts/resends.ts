@@ -20,10 +20,7 @@ export interface Resend extends RequestId {
   readonly previous: string | null
 }
 
-/**
- * Records a resend. Cache flushes and queue jobs are skipped, because the audit attributes their duplicate writes to
- * redelivery.
- */
+/** Cache flushes are skipped, because repeating one is harmless. */
 export function recordResend(
   resends: Receipts<Resend>,
   { n, size, about }: Job,
@@ -32,7 +29,7 @@ export function recordResend(
   ctx: Pick<Ctx<object>, 'now'>,
   previous: string | null = null,
 ): void {
-  if (n === 0 || about?.job !== undefined) return
+  if (n === 0) return
   // Any later hop of a flow may write.
   const mayWrite = isWrite(about) || about?.tags?.flow !== undefined
   addReceipt(resends, { kind: 'resent', n, size, callee, cause, isWrite: mayWrite, previous }, ctx)

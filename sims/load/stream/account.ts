@@ -32,13 +32,15 @@ export const kafkaEvents: AccountWords<LoadSystem>['events'] = {
     topic: `unclean ${broker}`,
     text: `With no in-sync replica left, the controller elected ${broker} in an unclean election`,
   }),
-  'kafka leavesIsr': ({ broker }) => ({
+  'kafka leavesIsr': ({ partition, broker }) => ({
     topic: `leaves ${broker}`,
-    text: `${broker} left the in-sync replicas (ISR)`,
+    subject: partition,
+    text: `dropped ${broker} from the in-sync replicas (ISR)`,
   }),
-  'kafka joinsIsr': ({ broker }) => ({
+  'kafka joinsIsr': ({ partition, broker }) => ({
     topic: `joins ${broker}`,
-    text: `${broker} caught up and rejoined the ISR`,
+    subject: partition,
+    text: `added ${broker} back to the ISR once it had caught up`,
   }),
   'kafka truncates': (_, node) => ({
     subject: node,

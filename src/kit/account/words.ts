@@ -234,6 +234,8 @@ export interface Backlog extends Pick<Condition, 'topic' | 'text' | 'node'> {
   readonly size: number
   readonly unit: string
   readonly isLong: boolean
+  /** Set while it is empty because its disk was lost. */
+  readonly isLost?: boolean
   /** Says why it is long, in full sentences. Called at once, and never in a rerun. */
   explain(): string
 }

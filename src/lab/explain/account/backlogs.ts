@@ -48,7 +48,7 @@ export function followBacklogs(
   // Several faults can feed one backlog, which drains only once.
   const drained = new Map(episodes.flatMap((each) => (each.end ? [[each.end.backlog, each]] : [])))
   const ends = [...drained.values()].filter((each) => findRelief(blame, each) === action)
-  return [...sized, ...ends.map(({ end }) => describeEnd(end!))].sort((a, b) => a.row - b.row)
+  return [...sized, ...ends.map(describeEnd)].sort((a, b) => a.row - b.row)
 }
 
 function findEpisode({ log }: Blame, cause: Action, series: Series, horizon: Horizon): Episode | null {
@@ -56,13 +56,15 @@ function findEpisode({ log }: Blame, cause: Action, series: Series, horizon: Hor
   if (first?.size === undefined || first.row > horizon.playheadRow) return null
   const all = log.ticks.between(first.seenUs, horizon.playheadUs).flatMap((tick) => {
     const backlog = tick.backlogs.find(({ topic }) => topic === first.topic)
-    return backlog ? { tick, backlog } : []
+    return backlog && tick.row >= first.row ? { tick, backlog } : []
   })
-  if (all.length === 0) return null
+  if (!all[0]?.backlog.isLong) return null
   const lastUs = series.items[series.lengthAt(horizon.playheadUs) - 1]!.seenUs
   const isCalmFrom = (i: number) =>
     all.slice(i, i + CALM_CHECKS).filter(({ backlog }) => !backlog.isLong).length === CALM_CHECKS
-  const end = all.findIndex(({ tick }, i) => tick.seenUs > lastUs && isCalmFrom(i))
+  const end = all.findIndex(
+    ({ tick, backlog }, i) => backlog.isLost || (tick.seenUs > lastUs && isCalmFrom(i)),
+  )
   if (end < 0) return { cause, readings: all, end: undefined }
   const [lowest] = all.slice(end, end + CALM_CHECKS).sort((a, b) => a.backlog.size - b.backlog.size)
   return { cause, readings: all.slice(0, end), end: lowest }
@@ -70,6 +72,7 @@ function findEpisode({ log }: Blame, cause: Action, series: Series, horizon: Hor
 
 /** The latest repair while the backlog lasted. Without one, the system caught up despite the fault. */
 function findRelief({ suspects }: Blame, { cause, readings, end }: Episode): Action {
+  if (end!.backlog.isLost) return suspects.findLast(({ atUs }) => atUs <= end!.tick.seenUs)!
   const isDuring = ({ atUs }: Action) =>
     Math.min(cause.untilUs, readings[0]!.tick.seenUs) <= atUs && atUs < end!.tick.seenUs
   return suspects.findLast((each) => isRepair(each) && isDuring(each)) ?? cause
@@ -104,7 +107,13 @@ function compareWithRerun({ oracle }: Blame, { cause, readings }: Episode): Pick
   }
 }
 
-function describeEnd({ tick, backlog: { name, size, unit } }: Reading): Consequence {
-  const text = `${name} was ${size === 0 ? 'gone' : `back down to ${pluralize(size, unit)}`}`
+function describeEnd({ readings, end }: Episode): Consequence {
+  const {
+    tick,
+    backlog: { name, size, unit, isLost },
+  } = end!
+  const text = isLost
+    ? `${name}, about ${pluralize(readings.at(-1)!.backlog.size, unit)}, was lost with the disk`
+    : `${name} was ${size === 0 ? 'gone' : `back down to ${pluralize(size, unit)}`}`
   return { text, tone: 'event', topic: 'drained', ...placeOfCheck(tick) }
 }

@@ -1,0 +1,139 @@
+// The states of a design that the account reports, such as outages, long queues and cold caches.
+
+import { boxPlan } from '../../../src/design/plan.ts'
+import { type Condition, canTalk, haltedStatusOf, safe, stuck } from '../../../src/kit/index.ts'
+import { describeShards } from '../database/account.ts'
+import { isKafka, isQueue } from '../parts/roles.ts'
+import { describeStreams } from '../stream/account.ts'
+import type { NodeView } from '../system.ts'
+import { findBlockedFlushes, findStalledPartitions } from './backlogs.ts'
+import { findExcludedReplicas, findMissedFailovers } from './failover.ts'
+import { isRoutedTo } from './failures.ts'
+import { findPanic, findUndetected } from './rotation.ts'
+import { canSend, countQueued, explainBacklog, isOverloaded, LONG_QUEUE, type View } from './waits.ts'
+
+/** An event is reported by the first check of the conditions that follows it. */
+const CHECK_INTERVAL_US = 250_000
+
+export function listConditions(view: View): readonly Condition[] {
+  return [
+    ...view.nodes.flatMap(findProviderOutage),
+    ...findOutages(view),
+    ...describeShards(view),
+    ...describeStreams(view),
+    ...view.nodes.flatMap((node) => findQueue(view, node)),
+    ...findStalledPartitions(view),
+    ...findColdCaches(view),
+    ...findBlockedFlushes(view),
+    ...view.nodes.flatMap((node) => findSkippedCalls(view, node)),
+    ...view.nodes.flatMap(findPanic),
+    ...view.nodes.flatMap((node) => findUndetected(view, node)),
+    ...findMissedFailovers(view),
+    ...findExcludedReplicas(view),
+  ]
+}
+
+function findProviderOutage({ id, up, plan }: NodeView): readonly Condition[] {
+  if (up || !plan.managed) return []
+  const text = `${id} is a managed service, so this was a provider outage, not the loss of one server`
+  return [{ topic: `provider ${id}`, tone: 'event', text }]
+}
+
+/** A response without an optional part counts as a success, so no harm reports it. */
+function findSkippedCalls({ nowUs }: View, node: NodeView): readonly Condition[] {
+  const { box: caller, calls } = boxPlan(node)
+  return (node.memory?.calls ?? [])
+    .filter(
+      ({ box, missed, missedUs }) =>
+        missed > 0 && nowUs - missedUs < CHECK_INTERVAL_US && !calls[box]!.counts,
+    )
+    .map(({ box }) => ({
+      topic: `skipped ${caller} ${box}`,
+      tone: 'event',
+      text: `${caller} went on without ${box} when that optional call failed`,
+      mechanism: 'Such degraded responses count as successes.',
+    }))
+}
+
+function findColdCaches({ nodes, nowUs }: View): readonly Condition[] {
+  return nodes.flatMap(({ id, process, memory }) =>
+    process === 'cache' && memory !== null && memory.sinceUs > 0 && nowUs - memory.sinceUs < CHECK_INTERVAL_US
+      ? [{ topic: 'cold', tone: 'event', subject: id, text: 'restarted empty' }]
+      : [],
+  )
+}
+
+function findQueue(view: View, node: NodeView): readonly Condition[] {
+  if (countQueued(node) < LONG_QUEUE) return []
+  const { box, hangs } = boxPlan(node)
+  if (hangs)
+    return [
+      {
+        topic: `hung ${box}`,
+        tone: 'event',
+        subject: node.id,
+        text: 'queued requests without serving them',
+        node: node.id,
+      },
+    ]
+  const text = 'had a long queue of requests'
+  const reason = !isOverloaded(view, node) && {
+    mechanism: `${node.id} fell behind because ${explainBacklog(view, node)}.`,
+  }
+  return [{ topic: `queue ${box}`, tone: 'event', subject: node.id, text, node: node.id, ...reason }]
+}
+
+function isCacheDown(caller: NodeView): boolean {
+  return (caller.memory?.calls ?? []).some(
+    ({ box, servers }) => boxPlan(caller).calls[box]!.cache && servers.some(({ isDown }) => isDown),
+  )
+}
+
+function findOutages(view: View): readonly Condition[] {
+  if (view.faults.length === 0) return []
+  const callers = view.nodes.filter(
+    ({ id, process }) => process !== 'scaler' && haltedStatusOf(view, id) === null,
+  )
+  const found = new Map<string, Condition>()
+  for (const caller of callers)
+    for (const [box, { to, cache, groups, streams, asyncMode, lease, onlyIfDown }] of Object.entries(
+      boxPlan(caller).calls,
+    )) {
+      const reached = to.filter((id) => canTalk(view, caller.id, id)).length
+      if (reached === to.length || found.get(box)?.tone === 'stuck') continue
+      if (
+        boxPlan(caller)
+          .hops?.flat()
+          .every((hop) => hop.box !== box) &&
+        !lease
+      )
+        continue
+      if (reached === 0 && asyncMode === 'forget') {
+        found.set(box, safe(`Calls to ${box} are asynchronous, so no request [waits|waited] for them`))
+        continue
+      }
+      // Callers bypass a cache that is down.
+      if (reached === 0 && cache !== undefined) continue
+      // While the cache works, no request uses the connection that bypasses it.
+      if (onlyIfDown && !isCacheDown(caller)) continue
+      // In a replicated group, availability depends on which servers are reachable rather than how many, so do not
+      // report that only some are reachable.
+      if (reached > 0 && (groups ?? streams) !== undefined) continue
+      // A single Kafka node that is cut off does not stop the consumers.
+      if (isKafka(caller) && to.some((id) => !haltedStatusOf(view, id) && !canTalk(view, caller.id, id)))
+        continue
+      // A server that has left the rotation no longer holds up any request.
+      if (caller.process === 'service' && !isRoutedTo(view, caller)) continue
+      const verb = to.some((id) => canSend(view, caller.id, id)) ? 'get a reply from' : 'reach'
+      const outage = isQueue(caller)
+        ? `No ${box} server [can|could] consume from ${isKafka(caller) ? boxPlan(caller).box : caller.id}`
+        : `${to.every((id) => haltedStatusOf(view, id) !== null) ? boxPlan(caller).box : caller.id} [cannot|could not] ${verb} ${to.length === 1 ? to[0] : `any ${box} server`}`
+      found.set(
+        box,
+        reached === 0
+          ? stuck(`outage ${box}`, outage)
+          : safe(`${reached} of ${to.length} ${box} servers stayed reachable`),
+      )
+    }
+  return [...found.values()]
+}
