@@ -9,6 +9,7 @@
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import { acksFor } from '../settings.ts'
 import type { Ctx, Process, Reason } from '../system.ts'
+import { advanceCatchUp, isSteady } from './catchUp.ts'
 import {
   type Choice,
   canKeepPrimary,
@@ -48,6 +49,7 @@ export const master: Process<MasterDisk, MasterMemory> = {
       heardUs: Object.fromEntries(replicas.map((id) => [id, nowUs])),
       leaseUntilUs: Object.fromEntries(replicas.map((id) => [id, nowUs + withDriftMargin(leaseUs)])),
       reports: {},
+      catchUps: {},
       pendingSinceUs: nowUs,
       readyTimeouts: 0,
       timedOutSize: 0,
@@ -173,12 +175,15 @@ function shapeOf(ctx: MasterCtx): Configuration['shape'] {
 /** The live non-members that have caught up in this epoch, judging by the log length that the primary reported. */
 function caughtUpSpares(state: State, current: Configuration, ctx: MasterCtx): readonly NodeId[] {
   const { members, epoch } = current
-  const { reports } = state.memory
+  const { reports, catchUps } = state.memory
+  const maxLagUs = ctx.settings.shipDelayUs + 2 * ctx.settings.heartbeatUs
   const length = reports[members[0]!]?.length ?? 0
   return sparesOf(members, ctx).filter((id) => {
     if (isSilent(state, id, current, ctx)) return false
     const report = reports[id]
-    return report !== undefined && report.epoch === epoch && report.matched >= length
+    if (report?.epoch !== epoch) return false
+    catchUps[id] = advanceCatchUp(catchUps[id], { epoch, length, atUs: ctx.now() }, report.matched, maxLagUs)
+    return report.matched >= length || isSteady(catchUps[id])
   })
 }
 

@@ -1,6 +1,7 @@
 // The failover manager's durable and volatile state.
 
 import type { NodeId } from '../../../src/kit/index.ts'
+import type { CatchUp } from './catchUp.ts'
 import type { FencedLog } from './failover.ts'
 import type { Configuration, Report } from './messages.ts'
 
@@ -34,6 +35,8 @@ export interface Change {
 }
 
 export interface MasterMemory {
+  /** By spare, its progress toward rejoining. */
+  catchUps: Record<NodeId, CatchUp>
   change: Change | null
   /**
    * For each replica, when its last report arrived (`heardUs`) and when its lease expires (`leaseUntilUs`), on the
