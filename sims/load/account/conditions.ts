@@ -3,9 +3,10 @@
 import { boxPlan } from '../../../src/design/plan.ts'
 import { type Condition, canTalk, haltedStatusOf, safe, stuck } from '../../../src/kit/index.ts'
 import { describeShards } from '../database/account.ts'
-import { isKafka, isQueue } from '../parts/roles.ts'
+import { isKafka, isQueue, isServer } from '../parts/roles.ts'
 import { describeStreams } from '../stream/account.ts'
 import type { NodeView } from '../system.ts'
+import { classifyJob, indexCallers } from '../view/occupancy.ts'
 import { findBlockedFlushes, findStalledPartitions } from './backlogs.ts'
 import { findExcludedReplicas, findMissedFailovers } from './failover.ts'
 import { isRoutedTo } from './failures.ts'
@@ -23,6 +24,7 @@ export function listConditions(view: View): readonly Condition[] {
     ...describeStreams(view),
     ...view.nodes.flatMap((node) => findQueue(view, node)),
     ...findStalledPartitions(view),
+    ...view.nodes.flatMap((node) => findWastedWork(view, node)),
     ...findColdCaches(view),
     ...findBlockedFlushes(view),
     ...view.nodes.flatMap((node) => findSkippedCalls(view, node)),
@@ -81,6 +83,20 @@ function findQueue(view: View, node: NodeView): readonly Condition[] {
     mechanism: `${node.id} fell behind because ${explainBacklog(view, node)}.`,
   }
   return [{ topic: `queue ${box}`, tone: 'event', subject: node.id, text, node: node.id, ...reason }]
+}
+
+/** With deadlines, a server drops most such requests instead. */
+function findWastedWork(view: View, node: NodeView): readonly Condition[] {
+  if (!isServer(node) || node.paused || countQueued(node) < LONG_QUEUE) return []
+  const { workers, jobs } = node.memory!
+  const callers = indexCallers(view)
+  const active = workers.jobs.flatMap((at) => jobs.list[at] ?? [])
+  if (active.length === 0 || active.some((job) => job.dueUs > 0 || classifyJob(callers, job) !== 'abandoned'))
+    return []
+  const text = 'worked only on requests that their callers had given up on'
+  const mechanism =
+    'Without deadline propagation, that wasted work delays new requests until they time out too. With retries, this can outlast the fault (a metastable failure).'
+  return [{ topic: 'wasted', tone: 'event', subject: node.id, text, mechanism }]
 }
 
 function isCacheDown(caller: NodeView): boolean {

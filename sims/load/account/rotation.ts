@@ -25,25 +25,28 @@ function describeRehash(caller: NodeView, cache: NodeView): string {
     .find((call) => call.box === box)
     ?.servers.some(({ isDown }) => !isDown)
   return hasOther && boxPlan(caller).calls[box]!.choose === 'key'
-    ? ` Its keys then moved to the rest of ${box}, which had to fetch them first.`
+    ? `Its keys then moved to the rest of ${box}, which had to fetch them first.`
     : ''
 }
 
 export function describeUnhealthy(view: View, caller: NodeId, server: NodeId): AccountEvent {
   const [from, to] = [findNode(view, caller), findNode(view, server)]
+  const rehash = to.process === 'cache' ? describeRehash(from, to) : ''
   if (to.process === 'cache')
     return haltedStatusOf(view, server) === null && !canSend(view, caller, server)
       ? {
           topic: `unreachable ${server}`,
           subject: caller,
           text: `could not reach ${server} and stopped routing to it`,
+          ...(rehash && { mechanism: rehash }),
         }
       : {
           topic: `takenOut ${server}`,
           subject: caller,
           text: `stopped using ${server} after failed health checks`,
           ...((haltedStatusOf(view, server) !== null || boxPlan(to).hangs) && {
-            mechanism: `Until then, requests that needed ${server} waited for it without a reply.${describeRehash(from, to)}`,
+            mechanism:
+              `Until then, requests that needed ${server} waited for it without a reply. ${rehash}`.trim(),
           }),
         }
   if (haltedStatusOf(view, server) !== null || boxPlan(to).hangs) return { subject: server, text: LEFT }

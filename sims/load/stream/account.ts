@@ -1,6 +1,7 @@
 // "What happened" text for Kafka clusters. A fault affects many partitions alike, so they are reported together.
 
 import { boxPlan } from '../../../src/design/plan.ts'
+import { streamPlan } from '../../../src/design/stream.ts'
 import {
   type AccountView,
   type AccountWords,
@@ -42,9 +43,13 @@ export const kafkaEvents: AccountWords<LoadSystem>['events'] = {
     subject: partition,
     text: `added ${broker} back to the ISR once it had caught up`,
   }),
-  'kafka truncates': (_, node) => ({
+  'kafka truncates': (_, node, { nodes }) => ({
     subject: node,
     text: 'discarded records that the new leader did not have',
+    ...(streamPlan(nodes.find(({ id }) => id === node)!).acks !== 'all' && {
+      mechanism:
+        'With acks=1, their producers may already have had an acknowledgment, and then do not resend them.',
+    }),
   }),
 }
 

@@ -8,7 +8,7 @@ import { timerOf } from '../parts/work.ts'
 import { findAttempt } from '../protocol/call/attempts.ts'
 import type { CallerMemory } from '../protocol/call/transmit.ts'
 import type { Waiting } from '../protocol/components/service.ts'
-import type { PictureNode, PictureView, ServerName } from '../system.ts'
+import type { PictureNode, ServerName, WorldView } from '../system.ts'
 
 export type Callers = ReadonlyMap<string, CallerMemory | null>
 
@@ -22,7 +22,7 @@ export function roundSampleRatio(ratio: number): number {
 }
 
 /** The state of each node that makes calls, or null if the node is down. */
-export function indexCallers({ nodes }: PictureView): Callers {
+export function indexCallers({ nodes }: Pick<WorldView, 'nodes'>): Callers {
   const callers = new Map<string, CallerMemory | null>()
   for (const { id, process, memory } of nodes)
     if (
@@ -47,7 +47,7 @@ function isAbandoned(callers: Callers, from: string | null, call: number, epoch:
   return !!job && isAbandoned(callers, job.from, job.c, job.callEpoch)
 }
 
-function classifyJob(callers: Callers, job: Job): RequestKind {
+export function classifyJob(callers: Callers, job: Job): RequestKind {
   if (isAbandoned(callers, job.from, job.c, job.callEpoch)) return 'abandoned'
   return job.try > 1 ? 'retry' : 'request'
 }

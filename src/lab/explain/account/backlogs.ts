@@ -103,7 +103,7 @@ function compareWithRerun({ oracle }: Blame, { cause, readings }: Episode): Pick
     ?.backlogs.find(({ topic }) => topic === latest.backlog.topic)
   if (!other?.isLong) return {}
   return {
-    explanation: `A rerun without this action or later faults also fell behind, by ${pluralize(other.size, other.unit)} at ${milliseconds(seenUs)} ms.`,
+    explanation: `A rerun without this action or later faults also fell behind, by ${pluralize(other.size, other.unit)} at ${milliseconds(seenUs)} ms, so this action explains only part of it.`,
   }
 }
 

@@ -285,7 +285,9 @@ export class Blame {
     ongoing: Action | null,
   ): Action | null {
     if (ongoing !== null && finding.size! <= previous!.size!) return ongoing
-    const later = this.suspectsFor(finding).recent.filter(({ atUs }) => atUs > (ongoing?.atUs ?? -1))
+    const later = this.suspectsFor(finding).recent.filter(
+      (each) => !isRepair(each) && each.atUs > (ongoing?.atUs ?? -1),
+    )
     return findBacklogCause(this.oracle, later, finding) ?? ongoing
   }
 
