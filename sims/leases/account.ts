@@ -81,7 +81,13 @@ export const account: AccountWords<LeasesSystem> = {
         }
       const previous = truth.grants.findLast((grant) => grant.token === token - 1)
       const isTakeover = previous?.end === 'ranOut' && previous.worker !== node
-      return isTakeover ? { topic: 'takeover', text: `${node} took over the lock with token ${token}` } : null
+      return isTakeover
+        ? {
+            topic: 'takeover',
+            continues: `grant ${token}`,
+            text: `${node} took over the lock with token ${token}`,
+          }
+        : null
     },
     renews({ worker }, node, view) {
       const storage = nodesRunning(view.nodes, 'storage')[0]!.id
@@ -118,6 +124,10 @@ export const account: AccountWords<LeasesSystem> = {
     }),
     waitsOut: ({ ttlUs }) => ({
       text: `The lock server could not know whether a lease was still valid, so it began to wait out the ${milliseconds(ttlUs)} ms TTL`,
+    }),
+    opens: (_, __, { truth }) => ({
+      begins: `grant ${(truth.grants.findLast((grant) => grant.end === 'ranOut')?.token ?? 0) + 1}`,
+      text: 'The lock server had waited out the previous lease, and could grant the lock again',
     }),
     knowsAgain: ({ worker, token }) => ({
       text: `${worker} presented token ${token}, so the lock server recognized it as the holder again`,

@@ -119,7 +119,11 @@ export const account: AccountWords<RaftSystem> = {
         : null,
     ...TRANSFER_EVENTS,
     barred: (_, node) => ({ text: `${node} could not rejoin: it lost its votes and log with its disk` }),
-    snapshotInstalled: (_, node) => ({ subject: node, text: 'installed a snapshot from the leader' }),
+    snapshotInstalled: (_, node) => ({
+      subject: node,
+      text: 'installed a snapshot from the leader',
+      isPerSubject: true,
+    }),
     compacted: ({ index }, node) => ({
       text: `${node} compacted its log up to entry ${index}`,
       isMinor: true,

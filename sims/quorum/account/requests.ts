@@ -100,8 +100,9 @@ function explainFailure(operation: Operation, view: View): string | null {
     broken,
     faults: faultsDuring(view, invokedUs, us).faults.filter(
       (fault) =>
+        !endedBeforeWrite(fault, operation, view) &&
         (estimateDelayUs(fault.command) ?? Number.POSITIVE_INFINITY) >
-        SLIGHT_SHARE * Math.min(settings.giveUpAfterUs, settings.clientTimeoutUs),
+          SLIGHT_SHARE * Math.min(settings.giveUpAfterUs, settings.clientTimeoutUs),
     ),
   })
   const early = until(invokedUs + NORMAL_REQUEST_US)
@@ -140,6 +141,13 @@ function explainFailure(operation: Operation, view: View): string | null {
     ? (explainSloppyTimeout(operation, coordinator, early) ??
         explainSlowTimeout(operation, coordinator, early))
     : `its coordinator, ${coordinator}, was ${isCut(early, client, coordinator) ? 'unreachable' : unavailabilityReason(early, coordinator)}, and clients do not retry elsewhere`
+}
+
+/** A fault that ended before a rejected write was sent affected only the read before it. */
+function endedBeforeWrite(fault: Past['faults'][number], { id, result }: Operation, view: View): boolean {
+  const put = view.truth.puts.findLast(({ operation }) => operation === id)
+  if (put === undefined || result !== REFUSED || DELAYING_FAULTS.includes(fault.command.kind)) return false
+  return faultsDuring(view, put.sentUs, view.nowUs).faults.every((each) => each.id !== fault.id)
 }
 
 /** Losing the coordinator is not why a request failed, if the coordinator had already asked too few live replicas. */

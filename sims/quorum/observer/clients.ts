@@ -96,6 +96,7 @@ function createWriteRecord(
     copies: byLevel.copies,
     ackedRow: -1,
     ackedUs: -1,
+    sentUs: world.nowUs,
     w: 0,
     heldAt: [],
     storedAt: [],

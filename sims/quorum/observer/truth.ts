@@ -24,6 +24,8 @@ export interface WriteRecord {
    */
   readonly r: number
   readonly copies: number
+  /** When the client sent the new version. */
+  readonly sentUs: number
   /** The row at which the client received the acknowledgement; -1 until then. */
   readonly ackedRow: number
   readonly ackedUs: number

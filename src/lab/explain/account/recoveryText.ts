@@ -139,7 +139,7 @@ function findEarlierAnswer(log: FindingLog, episode: Episode, success: Success):
 /** Without this, the client would seem to have been harmed until the line's time. */
 function describeEarlierAnswer(log: FindingLog, recovery: Recovery): string {
   const { client, atUs } = findEarlierAnswer(log, recovery, recovery.success)!
-  const answer = `${client} also got a timely answer at ${milliseconds(atUs)} ms, but that request may have avoided the fault.`
+  const answer = `${client} also got a timely answer at ${milliseconds(atUs)} ms, which alone did not show a recovery.`
   return [describeLastHarm(log, recovery), answer].filter(Boolean).join(' ')
 }
 
