@@ -159,7 +159,7 @@ export const sim = defineSim<LoadSystem>({
     words,
     landmarks: { gaveUp: 'client error', leads: 'election' },
     describeOrder: ({ name, isBroken }) =>
-      name === 'ask' ? `send ${isBroken ? 'a poison message' : 'a request'}` : null,
+      name === 'ask' ? `send ${isBroken ? 'a poison message' : 'one request'}` : null,
     account: () => import('./account.ts').then(({ account }) => account),
     whyNot: () => import('./view/whyNot.ts').then(({ whyNot }) => whyNot),
     waits: [],

@@ -55,6 +55,7 @@ export const sim = defineSim<ReplicationSystem>({
       'Primary-backup replication: a write is acknowledged after none, one, k or all other replicas have it; semi-sync that falls back',
       'Chain replication: writes at the head, answers and reads at the tail, repair at head, tail and in the middle',
       'A failover manager with epochs, fencing and leases; failover to the replica with the most entries, to the first that answers, or by hand',
+      'A removed replica rejoins once it has the primary’s log, or has stayed within the shipping delay plus two heartbeats of it for 2 s',
       'Reads at the primary or at any replica, session tokens, replicas that apply writes late',
       'Replicas that are cut off: they refuse, or accept writes alone and hand them over after the partition, where conflicts are resolved',
       'Logs on disk, with syncs that take time; a network that delays, loses, duplicates and reorders messages; clocks that drift',

@@ -207,7 +207,7 @@ test('the queue of a resumed server is explained by the pause', async () => {
 
 test('calls that had stalled before the load balancer crashed are not put down to the crash', async () => {
   expect(await tell('500 sever lb,api2; 1000 crash lb; 2200', { line })).toContain(
-    'stalled at lb while it could not reach api2',
+    '9 requests failed Requests timed out: the network between lb and api2 was cut',
   )
 })
 
