@@ -37,7 +37,7 @@ test('the account names the flows that a fault hurt and spared', async () => {
 })
 
 test('the account tells dropped calls from delayed changes', async () => {
-  expect(await tell(LOGGED, '1000 crash logs; 3000')).toContain('api dropped asynchronous calls to logs')
+  expect(await tell(LOGGED, '1000 crash logs; 3000')).toContain('api dropped 47 asynchronous calls to logs')
   expect(await tell(CAPTURED, '1000 crash index; 3000')).toContain(
     'kept the changes that index did not acknowledge',
   )
