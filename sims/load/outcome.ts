@@ -100,9 +100,9 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
   }
 }
 
-function explainStalledJobs(nodes: readonly NodeView[], [oldest]: readonly LedgerEntry[]): string {
+function explainStalledJobs(nodes: readonly NodeView[], [job]: readonly LedgerEntry[]): string {
   const [stall] = listSubscriptions(nodes)
-    .filter(({ source }) => oldest && boxPlan(source).box === boxPlan(nodes[oldest.node]!).box)
+    .filter(({ source }) => job && boxPlan(source).box === boxPlan(nodes[job.node]!).box)
     .flatMap((each) => listStalls({ nodes }, each))
   return stall ? `${inTense(stall, 'past')}.` : 'A queue accepts jobs whether or not its consumers keep up.'
 }

@@ -19,11 +19,10 @@ import { inTense, listOutages } from '../stream/outages.ts'
 import { clusterOf } from '../stream/status.ts'
 import type { NodeView } from '../system.ts'
 import { type Hop, listHops } from './openCalls.ts'
-import { explainTimeout, LONG_QUEUE, type View } from './waits.ts'
+import { explainTimeout, LONG_QUEUE, OVERDUE_US, type View } from './waits.ts'
 
 /** A healthy consumer can be this far behind, so at a high rate a long queue is normal. */
 const NORMAL_LAG_US = 250_000
-const MIN_SLOW_CALL_US = 100_000
 const HOT_PARTITION_SHARE = 0.7
 
 export function measureBacklogs(view: View): readonly Backlog[] {
@@ -135,8 +134,7 @@ function explainLag(view: View, subscription: Subscription): string | null {
 function explainDependency(view: View, workers: readonly NodeView[]): string | null {
   for (const worker of workers.filter(({ up, paused }) => up && !paused)) {
     const [oldest] = listHops(view, worker)
-    const wait =
-      oldest && view.nowUs - oldest.sentUs >= MIN_SLOW_CALL_US && explainTimeout(view, oldest, NO_FLOW)
+    const wait = oldest && view.nowUs - oldest.sentUs >= OVERDUE_US && explainTimeout(view, oldest, NO_FLOW)
     if (wait) return `Jobs were held up: ${wait}.`
     const faulty =
       hasFailed(worker) &&

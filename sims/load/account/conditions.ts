@@ -11,7 +11,7 @@ import { findBlockedFlushes, findStalledPartitions } from './backlogs.ts'
 import { findExcludedReplicas, findMissedFailovers } from './failover.ts'
 import { isRoutedTo } from './failures.ts'
 import { findPanic, findUndetected } from './rotation.ts'
-import { canSend, countQueued, explainBacklog, isOverloaded, LONG_QUEUE, type View } from './waits.ts'
+import { canSend, countQueued, explainQueueGrowth, isOverloaded, LONG_QUEUE, type View } from './waits.ts'
 
 /** An event is reported by the first check of the conditions that follows it. */
 const CHECK_INTERVAL_US = 250_000
@@ -80,7 +80,7 @@ function findQueue(view: View, node: NodeView): readonly Condition[] {
     ]
   const text = 'had a long queue of requests'
   const reason = !isOverloaded(view, node) && {
-    mechanism: `${node.id} fell behind because ${explainBacklog(view, node)}.`,
+    mechanism: `${node.id} fell behind because ${explainQueueGrowth(view, node)}.`,
   }
   return [{ topic: `queue ${box}`, tone: 'event', subject: node.id, text, node: node.id, ...reason }]
 }

@@ -24,8 +24,8 @@ import { describeRetryLoad, nameBurst } from './arrivals.ts'
 import { findFirstHop, findTimedOutCall, followRequest, type Hop } from './openCalls.ts'
 import {
   countQueued,
-  explainBacklog,
   explainOutage,
+  explainQueueGrowth,
   explainShard,
   explainTimeout,
   findNode,
@@ -136,7 +136,7 @@ function explainError(
     case 'expired': {
       const late = servers.filter((node) => node.memory!.expired > 0 && countQueued(node) >= LONG_QUEUE)
       return late.length === 1
-        ? `the deadline passed in ${late[0]!.id}’s queue, because ${explainBacklog(view, late[0]!)}`
+        ? `the deadline passed in ${late[0]!.id}’s queue, because ${explainQueueGrowth(view, late[0]!)}`
         : 'the deadline passed before a server could do the work'
     }
     case 'error': {
@@ -206,7 +206,7 @@ function explainFull(view: View, servers: readonly NodeView[], waitUs: number): 
     const hung = servers.find(({ id }) => isDegraded(past, id, 'hangs'))
     return hung === undefined ? null : `${hung.id}’s queue was full, because it was unresponsive`
   }
-  const reason = explainBacklog(view, first)
+  const reason = explainQueueGrowth(view, first)
   // The queues of an overloaded service fill one after another. One sentence covers them all, so it is not repeated.
   const { box } = boxPlan(first)
   const isPool =
@@ -225,7 +225,7 @@ function explainFull(view: View, servers: readonly NodeView[], waitUs: number): 
   const impaired = full.findLast((node) => !isOverloaded(view, node))
   return impaired === undefined
     ? `the queues of ${ids} were full, because requests arrived faster than they were served${describeRetryLoad(first)}`
-    : `the queues of ${ids} were full. ${impaired.id} fell behind because ${explainBacklog(view, impaired)}`
+    : `the queues of ${ids} were full. ${impaired.id} fell behind because ${explainQueueGrowth(view, impaired)}`
 }
 
 /** Drops the servers that a request cannot have reached in `waitUs`, past a longer queue or a failing server. */

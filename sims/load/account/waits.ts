@@ -58,7 +58,7 @@ const NEARLY_FULL = 0.7
 /** A primary renews its lease within this time after its link has healed. */
 const RENEWAL_US = 200_000
 /** A healthy system answers nearly every request within this time. */
-const OVERDUE_US = 100_000
+export const OVERDUE_US = 100_000
 
 export function findNode({ nodes }: View, id: NodeId): NodeView {
   return nodes.find((node) => node.id === id)!
@@ -241,7 +241,7 @@ function explainServer(
 /** Names the service instead of the server if several of its servers are overloaded. */
 function explainLongQueue(view: View, server: NodeView): string {
   const { box } = boxPlan(server)
-  const reason = explainBacklog(view, server)
+  const reason = explainQueueGrowth(view, server)
   if (view.broken?.dropsSilently && isNearlyFull(server))
     return `${server.id}’s queue filled up because ${reason}, and it dropped the excess without a reply`
   const isOverloadedPeer = (node: NodeView) =>
@@ -346,7 +346,7 @@ export function explainShard(view: View, id: NodeId): string | null {
 }
 
 /** Explains why a server's queue grows, as a clause in which "it" is the server. */
-export function explainBacklog(view: View, node: NodeView): string {
+export function explainQueueGrowth(view: View, node: NodeView): string {
   const { hangs, slower, threads } = boxPlan(node)
   if (hangs) return 'it was unresponsive'
   const pace = slower > 1 ? `${slower} times slower` : isSlow(view, node.id) && 'slowly'
@@ -364,7 +364,7 @@ export function explainBacklog(view: View, node: NodeView): string {
 
 /** True if nothing but the amount of traffic explains a server's queue. */
 export function isOverloaded(view: View, node: NodeView): boolean {
-  return explainBacklog(view, node).startsWith(OVERLOAD)
+  return explainQueueGrowth(view, node).startsWith(OVERLOAD)
 }
 
 /** Explains a queue whose oldest request was held up by a fault that has since ended. */

@@ -31,12 +31,12 @@ export function queueBox(
 ): Pick<BoxPicture, 'waiting' | 'queued' | 'says'> {
   const { cells } = queue.memory!
   const { dead } = queue.disk
-  const dropped = countAwaitingRedelivery(queue, nodes)
+  const redeliveries = countAwaitingRedelivery(queue, nodes)
   const ready = cells.list.filter((cell) => cell?.dueUs === 0)
   const next = ready.slice(0, mostCells)
   const says = [
-    cells.waiting === 0 && dropped > 0
-      ? ([dropped, 'to redeliver'] as const)
+    cells.waiting === 0 && redeliveries > 0
+      ? ([redeliveries, 'to redeliver'] as const)
       : ([cells.waiting, 'waiting'] as const),
     [cells.inFlight, 'in flight'],
     [dead.length, 'dead letters'],
@@ -44,7 +44,10 @@ export function queueBox(
   return {
     waiting: { count: cells.waiting, of: null, tries: next.map((cell) => cell!.receives + 1) },
     queued: sampleLine(
-      [...ready.map((cell) => (cell!.receives > 0 ? 'retry' : 'request')), ...Array(dropped).fill('retry')],
+      [
+        ...ready.map((cell) => (cell!.receives > 0 ? 'retry' : 'request')),
+        ...Array(redeliveries).fill('retry'),
+      ],
       null,
     ),
     says: says

@@ -17,7 +17,7 @@ interface Reading {
   readonly backlog: Omit<Backlog, 'explain'>
 }
 
-interface Episode {
+interface Buildup {
   readonly cause: Action
   /** From the first check that found the backlog to the last, or to the playhead. */
   readonly readings: readonly Reading[]
@@ -32,13 +32,13 @@ export function followBacklogs(
   horizon: Horizon,
 ): readonly Consequence[] {
   if (blame.system.words.backlogs === undefined) return lines
-  const episodes = blame.suspects.flatMap((cause) =>
+  const buildups = blame.suspects.flatMap((cause) =>
     [...(blame.effects.get(cause.id)?.values() ?? [])].flatMap(
-      (series) => findEpisode(blame, cause, series, horizon) ?? [],
+      (series) => findBuildup(blame, cause, series, horizon) ?? [],
     ),
   )
   const sized = lines.map((line) => {
-    const own = episodes.find(
+    const own = buildups.find(
       ({ cause, readings }) => cause === action && readings[0]!.backlog.topic === line.topic,
     )
     return own
@@ -46,12 +46,12 @@ export function followBacklogs(
       : line
   })
   // Several faults can feed one backlog, which drains only once.
-  const drained = new Map(episodes.flatMap((each) => (each.end ? [[each.end.backlog, each]] : [])))
+  const drained = new Map(buildups.flatMap((each) => (each.end ? [[each.end.backlog, each]] : [])))
   const ends = [...drained.values()].filter((each) => findRelief(blame, each) === action)
   return [...sized, ...ends.map(describeEnd)].sort((a, b) => a.row - b.row)
 }
 
-function findEpisode({ log }: Blame, cause: Action, series: Series, horizon: Horizon): Episode | null {
+function findBuildup({ log }: Blame, cause: Action, series: Series, horizon: Horizon): Buildup | null {
   const [first] = series.items
   if (first?.size === undefined || first.row > horizon.playheadRow) return null
   const all = log.ticks.between(first.seenUs, horizon.playheadUs).flatMap((tick) => {
@@ -71,20 +71,20 @@ function findEpisode({ log }: Blame, cause: Action, series: Series, horizon: Hor
 }
 
 /** The latest repair while the backlog lasted. Without one, the system caught up despite the fault. */
-function findRelief({ suspects }: Blame, { cause, readings, end }: Episode): Action {
+function findRelief({ suspects }: Blame, { cause, readings, end }: Buildup): Action {
   if (end!.backlog.isLost) return suspects.findLast(({ atUs }) => atUs <= end!.tick.seenUs)!
   const isDuring = ({ atUs }: Action) =>
     Math.min(cause.untilUs, readings[0]!.tick.seenUs) <= atUs && atUs < end!.tick.seenUs
   return suspects.findLast((each) => isRepair(each) && isDuring(each)) ?? cause
 }
 
-function describeOnset({ log }: Blame, { cause, readings }: Episode): string {
+function describeOnset({ log }: Blame, { cause, readings }: Buildup): string {
   const { tick, backlog } = readings[0]!
   const existed = log.countBetween(backlog.topic, cause.atUs - TICK_US, tick.seenUs - 1) > 0
   return existed ? `${backlog.name} grew, and` : `${backlog.text}, which`
 }
 
-function describeSize({ readings, end }: Episode): string {
+function describeSize({ readings, end }: Buildup): string {
   const peak = readings.reduce((a, b) => (b.backlog.size >= a.backlog.size ? b : a))
   const format = ({ tick, backlog: { size, unit } }: Reading) =>
     `${pluralize(size, unit)} at ${milliseconds(tick.seenUs)} ms`
@@ -93,7 +93,7 @@ function describeSize({ readings, end }: Episode): string {
 }
 
 /** Consumers that are near their capacity fall behind anyway, so a backlog may outlast its cause. */
-function compareWithRerun({ oracle }: Blame, { cause, readings }: Episode): Pick<Consequence, 'explanation'> {
+function compareWithRerun({ oracle }: Blame, { cause, readings }: Buildup): Pick<Consequence, 'explanation'> {
   const latest = readings.findLast(({ tick }) => tick.seenUs <= cause.atUs + MAX_COMPARED_US)
   if (latest === undefined) return {}
   const { seenUs } = latest.tick
@@ -107,7 +107,7 @@ function compareWithRerun({ oracle }: Blame, { cause, readings }: Episode): Pick
   }
 }
 
-function describeEnd({ readings, end }: Episode): Consequence {
+function describeEnd({ readings, end }: Buildup): Consequence {
   const {
     tick,
     backlog: { name, size, unit, isLost },
