@@ -100,3 +100,13 @@ test('a queue shows the failed jobs that wait for their visibility timeout', asy
   expect(await pictureAt('1000 crash db; 3000')).toMatch(/"[34]\d to redeliver"/)
   expect(await pictureAt('3000')).not.toContain('to redeliver')
 })
+
+test('a log shows the lag of each partition, and marks those of a crashed consumer', async () => {
+  const design =
+    'design 3\nweb: users [rate=40/s]\nevents: log [partitions=4]\nw: service * 2\nweb -> events -> w'
+  const { flow } = (await runExperiment('load', `${design}; 2000 crash w1; 6000`)).state.frame
+  const { partitions, queued, warning } = flow!.boxes.find(({ node }) => node === 'events')!
+  expect(warning).toBe('2 of 4 stalled')
+  expect(partitions!.map(({ isStalled }) => isStalled)).toEqual(partitions!.map(({ lag }) => lag > 10))
+  expect(partitions!.reduce((sum, { lag }) => sum + lag, 0)).toBe(queued!.count)
+})

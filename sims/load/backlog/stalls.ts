@@ -24,6 +24,7 @@ export interface Stall {
   /** What has stalled, such as "2 partitions of events". */
   readonly subject: string
   readonly text: string
+  readonly partitions: readonly number[]
 }
 
 export function listSubscriptions(nodes: readonly NodeView[]): readonly Subscription[] {
@@ -44,6 +45,12 @@ export function listStalls(view: View, { source, group, workers }: Subscription)
     ...workers.flatMap((worker) => findPoisonedPartitions(source, worker)),
     ...workers.flatMap((worker) => findAbandonedPartitions(view, source, group, worker)),
   ]
+}
+
+/** The partitions of a log that one of its groups cannot consume. */
+export function listStalledPartitions(view: View, { id }: Log): ReadonlySet<number> {
+  const own = listSubscriptions(view.nodes).filter(({ source }) => source.id === id)
+  return new Set(own.flatMap((each) => listStalls(view, each)).flatMap(({ partitions }) => partitions))
 }
 
 /** Says why a consumer takes nothing from its source, as a predicate such as "paused". Null if it can consume. */
@@ -70,7 +77,7 @@ function findHiddenJobs(queue: NodeView<'queue'>, workers: readonly Worker[]): r
   const active = countInProgress(workers)
   if (queue.paused || inFlight - active <= waiting) return []
   const text = `Consumers received jobs but did not acknowledge them. The queue redelivers a job only after its visibility timeout of ${formatSeconds(queuePlan(queue).visibleUs)}`
-  return [{ topic: `hidden ${queue.id}`, subject: `Jobs in ${queue.id}`, text }]
+  return [{ topic: `hidden ${queue.id}`, subject: `Jobs in ${queue.id}`, text, partitions: [] }]
 }
 
 function findPoisonedPartitions(log: Log, worker: Worker): readonly Stall[] {
@@ -79,7 +86,8 @@ function findPoisonedPartitions(log: Log, worker: Worker): readonly Stall[] {
   return lanes
     .filter(({ at, records }) => (at ?? records[0])?.size === POISON_SIZE)
     .map(({ part }) => ({
-      topic: `poisoned ${box} ${part}`,
+      topic: `poisoned ${box} ${group} ${part}`,
+      partitions: [part],
       subject: `Partition ${part} of ${box}`,
       text: `A poison message [blocks|blocked] partition ${part}: ${group} [keeps|kept] failing on it and retrying, and records are processed in order (head-of-line blocking)`,
     }))
@@ -88,8 +96,8 @@ function findPoisonedPartitions(log: Log, worker: Worker): readonly Stall[] {
 function findAbandonedPartitions(view: View, log: Log, group: string, worker: Worker): readonly Stall[] {
   const status = describeAbsence(view, log, worker)
   const members = log.memory?.groups.find(({ box }) => box === group)?.members
-  const owned = members?.find(({ id }) => id === worker.id)?.owned.length
-  if (status === null || !owned) return []
+  const partitions = members?.find(({ id }) => id === worker.id)?.owned ?? []
+  if (status === null || partitions.length === 0) return []
   const reason =
     status === 'unresponsive'
       ? 'because it still [sends|sent] heartbeats'
@@ -97,8 +105,9 @@ function findAbandonedPartitions(view: View, log: Log, group: string, worker: Wo
   return [
     {
       topic: `abandoned ${log.id} ${worker.id}`,
-      subject: `${pluralize(owned, 'partition')} of ${boxPlan(log).box}`,
-      text: `${worker.id} [is|was] ${status} but [keeps|kept] its ${owned === 1 ? 'partition' : 'partitions'}, ${reason}`,
+      partitions,
+      subject: `${pluralize(partitions.length, 'partition')} of ${boxPlan(log).box}`,
+      text: `${worker.id} [is|was] ${status} but [keeps|kept] its ${partitions.length === 1 ? 'partition' : 'partitions'}, ${reason}`,
     },
   ]
 }

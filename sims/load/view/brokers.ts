@@ -3,6 +3,7 @@
 import { counterPart, type DrawnNode, type NodePart, pluralize, tablePart } from '../../../src/kit/index.ts'
 import type { FlowDatabase, ReplicaPicture } from '../../../src/kit/pictures/flowPicture.ts'
 import { groupLagsOf } from '../backlog/lag.ts'
+import { listStalledPartitions } from '../backlog/stalls.ts'
 import { auditLedger, findLosses } from '../ledger/partitions.ts'
 import type { kafka } from '../stream/kafka.ts'
 import { type Cluster, clusterOf, listClusters, listLed } from '../stream/status.ts'
@@ -32,7 +33,8 @@ function describeBroker(cluster: Cluster, { id }: NodeView): ReplicaPicture {
   return { node: id, role: 'broker', kind: 'follower', lag: null, duty }
 }
 
-function findWarning({ nodes, truth }: PictureView, { plan, brokers, states }: Cluster): string | null {
+function findWarning(view: PictureView, { plan, brokers, states, controller }: Cluster): string | null {
+  const { nodes, truth } = view
   const describe = (text: string, applies: (state: kafka.PartitionState) => boolean) => {
     const count = states.filter(applies).length
     return count === 0 ? null : `${pluralize(count, 'partition')} ${text}`
@@ -44,6 +46,8 @@ function findWarning({ nodes, truth }: PictureView, { plan, brokers, states }: C
   const { byNode } = findLosses(auditLedger(truth.ledger.entries, nodes), nodes)
   const lost = nodes.reduce((sum, { id }, i) => sum + (plan.brokers.includes(id) ? byNode[i]! : 0), 0)
   if (lost > 0) return `${pluralize(lost, 'acknowledged write')} lost`
+  const stalled = listStalledPartitions(view, controller).size
+  if (stalled > 0) return `${pluralize(stalled, 'partition')} stalled`
   return describe('under-replicated', ({ isr, replicas }) => isr.length < replicas.length)
 }
 

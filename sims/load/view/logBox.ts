@@ -3,23 +3,35 @@
 import { pluralize } from '../../../src/kit/index.ts'
 import type { BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'
 import { groupLagsOf } from '../backlog/lag.ts'
-import type { NodeView } from '../system.ts'
+import { listStalledPartitions } from '../backlog/stalls.ts'
+import type { NodeView, PictureView } from '../system.ts'
 import { sampleLine } from './occupancy.ts'
+
+const MAX_BARS = 48
 
 export function logBox(
   log: NodeView<'log'>,
-  nodes: readonly NodeView[],
-): Pick<BoxPicture, 'waiting' | 'queued' | 'says'> {
+  view: PictureView,
+): Pick<BoxPicture, 'waiting' | 'queued' | 'says' | 'partitions' | 'warning'> {
   const { groups, parts } = log.memory!
-  const behind = groupLagsOf(log, nodes)
+  const behind = groupLagsOf(log, view.nodes)
   const most = Math.max(0, ...behind.map(({ all }) => all))
   const isRebalancing = groups.some(({ untilUs, members }) => untilUs > 0 && members.length > 0)
+  const stalled = listStalledPartitions(view, log)
+  const state =
+    stalled.size > 0
+      ? `${pluralize(stalled.size, 'partition')} stalled`
+      : pluralize(parts.length, 'partition')
+  const lags = behind.find(({ all }) => all === most)?.byPart ?? []
   return {
+    ...(stalled.size > 0 && { warning: `${stalled.size} of ${parts.length} stalled` }),
+    ...(1 < lags.length &&
+      lags.length <= MAX_BARS && { partitions: lags.map((lag, i) => ({ lag, isStalled: stalled.has(i) })) }),
     waiting: { count: most, of: null, tries: [] },
     queued: sampleLine(new Array(most).fill('request'), null),
     says: [
       `lag ${most}`,
-      isRebalancing ? 'rebalancing' : pluralize(parts.length, 'partition'),
+      isRebalancing ? 'rebalancing' : state,
       ...(groups.length > 1 ? behind.map(({ box, all }) => `${box}: ${all}`) : []),
     ],
   }

@@ -219,7 +219,7 @@ function boxOf(
     return { ...common, ...(node.process !== 'users' && crashedServerParts(plan, view)), says: ['crashed'] }
   if (node.process === 'users') return { ...common, ...describeUsers(at, lately), ...countSent(node) }
   if (node.process === 'queue') return { ...common, ...queueBox(node, view.nodes, MAX_CELLS) }
-  if (node.process === 'log') return { ...common, ...logBox(node, view.nodes) }
+  if (node.process === 'log') return { ...common, ...logBox(node, view) }
   if (node.process === 'scaler') return { ...common, ...scalerBox(node) }
   if (node.process === 'failoverManager' || isKafka(node)) return { ...common, says: [] }
   const { memory } = node

@@ -28,20 +28,20 @@ export function queueBox(
   queue: PictureNode<'queue'>,
   nodes: readonly NodeView[],
   mostCells: number,
-): Pick<BoxPicture, 'waiting' | 'queued' | 'says'> {
+): Pick<BoxPicture, 'waiting' | 'queued' | 'says' | 'warning'> {
   const { cells } = queue.memory!
   const { dead } = queue.disk
   const redeliveries = countAwaitingRedelivery(queue, nodes)
   const ready = cells.list.filter((cell) => cell?.dueUs === 0)
   const next = ready.slice(0, mostCells)
   const says = [
-    cells.waiting === 0 && redeliveries > 0
-      ? ([redeliveries, 'to redeliver'] as const)
-      : ([cells.waiting, 'waiting'] as const),
-    [cells.inFlight, 'in flight'],
+    [cells.waiting, 'waiting'],
+    [redeliveries, 'to redeliver'],
+    [cells.inFlight - redeliveries, 'in flight'],
     [dead.length, 'dead letters'],
   ] as const
   return {
+    ...(redeliveries > cells.waiting && { warning: `${redeliveries} to redeliver` }),
     waiting: { count: cells.waiting, of: null, tries: next.map((cell) => cell!.receives + 1) },
     queued: sampleLine(
       [
@@ -51,7 +51,7 @@ export function queueBox(
       null,
     ),
     says: says
-      .filter(([count], i) => i === 0 || count > 0)
+      .filter(([count], i) => count > 0 || (i === 0 && redeliveries === 0))
       .map(([count, what]) => `${count} ${count === 1 && what === 'dead letters' ? 'dead letter' : what}`),
   }
 }

@@ -22,6 +22,12 @@ export interface RequestLine {
   readonly oldestSinceUs: number | null
 }
 
+/** The lag of the consumer group that is furthest behind, and whether any group cannot consume the partition. */
+export interface PartitionLag {
+  readonly lag: number
+  readonly isStalled: boolean
+}
+
 /** A message. An `abandoned` mark is a timeout if it is from the caller, and otherwise a reply that came too late. */
 export interface WireMark {
   readonly kind: RequestKind | 'reply' | 'failure'
@@ -147,6 +153,10 @@ export interface BoxPicture {
   /** The card's sections. They depend only on the node's options, so a crash does not change the layout. */
   readonly sections: readonly BoxSection[]
   readonly queued?: RequestLine
+  /** Drawn instead of `queued`, for a log with several partitions. */
+  readonly partitions?: readonly PartitionLag[]
+  /** What a queue or log cannot deliver, short enough for a compact card: "2 of 8 stalled". */
+  readonly warning?: string
   /** The request that each worker is processing, or null if it is idle. A large pool lists only its first workers. */
   readonly slots?: readonly ({
     readonly kind: RequestKind

@@ -6,6 +6,7 @@ import type { Size } from '../shared/geometry.ts'
 import { Dots } from './Dots.tsx'
 import { MAX_VACANCIES, placeQueue } from './dotLayout.ts'
 import { describeLine, formatSpan, listQueueNotes } from './labels.ts'
+import { PartitionBars } from './PartitionBars.tsx'
 import { Lines, Meter } from './Server.tsx'
 import { MotionContext, useScene } from './scene.ts'
 import { WIDE_CARD_PX } from './shapes.ts'
@@ -62,12 +63,13 @@ function LineCaption({ line, isWide }: { readonly line: RequestLine; readonly is
 }
 
 function Queue({
-  box: { queued, slots = [] },
+  box: { queued, slots = [], partitions },
   capacity,
   width,
   height,
 }: Props & { readonly capacity: number | null }) {
   const { atUs, slideUs } = use(MotionContext)
+  if (partitions) return <PartitionBars {...{ partitions, width, height }} />
   // The line moves up when a worker takes a request. That is only worth showing if it ends before the work does.
   const slot = slots.length === 1 ? slots[0] : null
   const isSliding = slot && slideUs > 0 && slot.untilUs - slot.fromUs > slideUs

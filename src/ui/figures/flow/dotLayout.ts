@@ -89,8 +89,9 @@ function insetShare(
   return (hiddenPx + marginPx + share * (visiblePx - 2 * marginPx)) / lengthOf(way)
 }
 
-function isUnderLabel({ x, y }: Point, { labelAt }: Route): boolean {
-  return Math.abs(x - labelAt.x) < 22 && Math.abs(y - labelAt.y) < 12
+function isUnderLabel({ x, y }: Point, { labelAt, role }: Route): boolean {
+  // The word "fallback" precedes that route's rate.
+  return Math.abs(x - labelAt.x) < (role === 'fallback' ? 50 : 22) && Math.abs(y - labelAt.y) < 12
 }
 
 function isLaterOnWire(other: WireMark, { from, to, arrivesUs }: WireMark): boolean {

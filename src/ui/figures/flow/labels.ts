@@ -25,7 +25,8 @@ export function describeSample({ oneIn }: RequestLine): string[] {
   return oneIn > 1 ? [`${withCommas(oneIn)} per dot`] : []
 }
 
-export function listQueueNotes({ queued, waiting }: BoxPicture): string[] {
+export function listQueueNotes({ queued, waiting, partitions }: BoxPicture): string[] {
+  if (partitions) return ['lag by partition']
   if (!queued?.count) return []
   return [
     ...(queued.count === waiting?.of ? ['queue full'] : []),
@@ -115,6 +116,7 @@ export function describeComponent(views: readonly ServerView[], database: FlowDa
       ),
     ) ||
     (!database?.isRoutine && database?.warning) ||
+    boxes[0]?.warning ||
     boxes.find(({ table }) => table?.warning)?.table?.warning ||
     (boxes.some(({ isOverloaded }) => isOverloaded) && `${withCommas(waiting)} waiting`)
   if (alarm) return { text: alarm, isAlarming: true }
