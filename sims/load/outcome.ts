@@ -5,7 +5,8 @@ import { type Detail, type Findings, incidentsAt, type OutcomeView, pluralize } 
 import { listStalls, listSubscriptions } from './backlog/stalls.ts'
 import { databaseDetails, explainOutage } from './database/findings.ts'
 import { checkInvariants } from './invariants/index.ts'
-import type { Audit, QueuedJob } from './ledger/audit.ts'
+import type { Audit } from './ledger/audit.ts'
+import type { QueuedJob } from './ledger/copies.ts'
 import { downstreamOf } from './ledger/design.ts'
 import type { LedgerEntry } from './ledger/entries.ts'
 import { classifyJobs, dirtyCopies } from './ledger/losses.ts'
@@ -53,6 +54,7 @@ export function outcome(view: View): Findings {
       ...databaseDetails(view),
       ...recoveryDetails(view),
       ...droppedCalls(view),
+      ...appliedFailures(audited.appliedFailures),
       ...undeliveredChanges(nodes),
       p99OverGoal(view, traffic.p99Us),
     ],
@@ -142,6 +144,12 @@ function droppedCalls({ nodes, truth }: View): Detail[] {
   if (!nodes.some((node) => hasAsyncCall(node, 'forget'))) return []
   const value = Object.values(truth.ledger.tally.dropped).reduce((a, b) => a + b, 0)
   return [{ id: 'droppedCalls', title: 'asynchronous calls dropped', value }]
+}
+
+function appliedFailures(value: number): Detail[] {
+  return value === 0
+    ? []
+    : [{ id: 'appliedFailures', title: 'failed requests that wrote data', value, isNeutral: true }]
 }
 
 function undeliveredChanges(nodes: readonly NodeView[]): Detail[] {

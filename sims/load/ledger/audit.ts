@@ -14,49 +14,13 @@ import { keyField } from '../protocol/components/store.ts'
 import { idOf } from '../protocol/queue/ids.ts'
 import type { PartitionSurvey } from '../stream/state.ts'
 import type { analyze } from './analysis.ts'
-import { callerOf, countGroups } from './design.ts'
+import type { Copy, QueuedJob, Route, Write } from './copies.ts'
+import { callerOf, countGroups, homeOf } from './design.ts'
 import { explainDuplicate, explainRedelivery, type RecordedResend } from './duplicateCause.ts'
 import { type Fact, type LedgerEntry, termField } from './entries.ts'
 import { isInLog } from './streams.ts'
 
 type Of<Kind> = Extract<Fact, { kind: Kind }>
-
-export interface Write {
-  acknowledged: EventRef | null
-  isDuplicated: boolean
-}
-
-/**
- * A path through the design. Retries of the same delivery share a route, but each job of a fan-out has a separate
- * route.
- */
-interface Route {
-  readonly copies: Map<Write, Copy[]>
-  readonly next: Map<string, Route>
-}
-
-export interface Copy {
-  readonly write: Write
-  readonly route: Route
-  /** All copies of the same write on the same route, including this one. */
-  readonly siblings: Copy[]
-  readonly accepted: LedgerEntry
-  /** The job or dirty cache entry that delivered this copy and could redeliver it. */
-  readonly source: Copy | null
-  isPassedOn: boolean
-  /** For a job, the row at which a consumer first finished it, or 0. */
-  finishedRow: number
-  destroyed: LedgerEntry | null
-}
-
-export interface QueuedJob {
-  readonly key: string
-  readonly at: number
-  readonly group: number
-  readonly accepted: LedgerEntry
-  readonly copies: readonly Copy[]
-  isDestroyed: boolean
-}
 
 interface Stored {
   readonly fact: Of<'stored'>
@@ -85,6 +49,8 @@ export interface Visible {
 /** The audit of one partition of the ledger. */
 export class Audit {
   readonly duplicates: (EventRef & { readonly explanation: string | null })[] = []
+  /** The number of requests that failed, but wrote data anyway. */
+  appliedFailures = 0
   readonly destroyed = new Set<Copy>()
   readonly unprocessed = new Set<QueuedJob>()
   /** For each key, the writes whose flush has not been confirmed. */
@@ -109,7 +75,8 @@ export class Audit {
   apply(entry: LedgerEntry): void {
     const { fact } = entry
     if (fact.kind === 'acknowledged') this.writeOf(fact, 0).acknowledged = entry
-    else if (fact.kind === 'published') this.writeOf(fact, fact.branch).acknowledged ??= entry
+    else if (fact.kind === 'published') this.publish(entry, fact)
+    else if (fact.kind === 'failed') this.mark(this.writeOf(fact, 0), 'hasFailed')
     else if (fact.kind === 'stored') this.store(entry, fact)
     // If the store skips a job as a duplicate but has no copy of the job's write, the job is lost.
     else if (fact.kind === 'deduplicated') this.skip(entry, fact)
@@ -154,6 +121,19 @@ export class Audit {
       for (const route of next.values()) routes.push(route)
     }
     return newest
+  }
+
+  /** A request can fail before or after its write is accepted. */
+  private mark(write: Write, flag: 'hasFailed' | 'isAccepted'): void {
+    if (write[flag]) return
+    write[flag] = true
+    if (write.hasFailed && write.isAccepted) this.appliedFailures++
+  }
+
+  private publish(entry: LedgerEntry, fact: Of<'published'>): void {
+    const { nodes } = this.design
+    this.writeOf(fact, fact.branch).acknowledged ??= entry
+    this.writeOf(fact, 0).publisher = homeOf(nodes[entry.node]!, nodes)
   }
 
   private store(entry: LedgerEntry, fact: Of<'stored'>): void {
@@ -298,6 +278,7 @@ export class Audit {
     const hop = `${via}>${box}#${part}`
     return this.sourcesOf(entry, fact).map((source) => {
       const write = source?.write ?? this.writeOf(fact, branchOf(fact))
+      this.mark(write, 'isAccepted')
       const routes = source?.route.next ?? this.routes
       if (!routes.has(hop)) routes.set(hop, { copies: new Map(), next: new Map() })
       const route = routes.get(hop)!
@@ -374,7 +355,14 @@ export class Audit {
   /** An asynchronous branch is a write of its own, because the reply to the user does not acknowledge it. */
   private writeOf(request: RequestId, branch: number): Write {
     const key = branch === 0 ? requestKey(request) : `${requestKey(request)}~${branch}`
-    if (!this.writes.has(key)) this.writes.set(key, { acknowledged: null, isDuplicated: false })
+    if (!this.writes.has(key))
+      this.writes.set(key, {
+        acknowledged: null,
+        isDuplicated: false,
+        isAccepted: false,
+        hasFailed: false,
+        publisher: -1,
+      })
     return this.writes.get(key)!
   }
 }

@@ -12,6 +12,7 @@ export type Fact =
   | Exclude<DataReceipt, { kind: 'hit' }>
   | Resend
   | (RequestId & { readonly kind: 'acknowledged' })
+  | (RequestId & { readonly kind: 'failed' })
   /**
    * A survey, which records the data that survived a crash or failover: the versions that a database still has, or the
    * number of jobs on a queue's disk.

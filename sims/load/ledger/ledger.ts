@@ -174,6 +174,8 @@ function recordReceipt(
       return startRequest(ledger.tally, world, node, receipt.slot, receipt.flow)
     case 'failed':
       endRequest(ledger.tally, world, node, receipt.slot, 'failed')
+      if (receipt.isWrite || ledger.feedsQueue[node])
+        append(ledger, world, node, { kind: 'failed', n: receipt.n, size: receipt.size })
       return
     case 'succeeded': {
       const { slot, n, size, isWrite } = receipt

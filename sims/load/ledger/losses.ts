@@ -8,11 +8,15 @@ import { legOf } from '../parts/requestMetadata.ts'
 import { partitionOf } from '../protocol/components/log.ts'
 import { committedOffsetOf } from '../protocol/queue/coordinator.ts'
 import type { NodeView } from '../system.ts'
-import { type Audit, type Copy, jobKey, type QueuedJob, type Write } from './audit.ts'
+import { type Audit, jobKey } from './audit.ts'
+import type { Copy, QueuedJob, Write } from './copies.ts'
 import { createSkipTest } from './streams.ts'
 
 type Status = 'waiting' | 'dead' | 'gone'
 export type UnprocessedJobs = Readonly<Record<Status, QueuedJob[]>>
+
+const PUBLISHED =
+  ' Change data capture had already published lost writes, so its consumers get changes that the database no longer has.'
 
 export function classifyJobs(audits: readonly Audit[], nodes: readonly NodeView[]): UnprocessedJobs {
   const jobs: UnprocessedJobs = { waiting: [], dead: [], gone: [] }
@@ -116,7 +120,11 @@ export function findLostWrites(audits: readonly Audit[], { waiting, dead, gone }
     const event = destroyed ?? accepted
     const { row, atUs } = event.row > write.acknowledged.row ? event : write.acknowledged
     if (lost.has(write)) continue
-    lost.set(write, { row, atUs, explanation: explainLoss(copy) })
+    lost.set(write, {
+      row,
+      atUs,
+      explanation: explainLoss(copy) + (write.publisher === accepted.node ? PUBLISHED : ''),
+    })
     byNode[accepted.node] = (byNode[accepted.node] ?? 0) + 1
   }
   return { incidents: incidentsAt([...lost.values()]), byNode }

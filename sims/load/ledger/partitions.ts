@@ -94,6 +94,7 @@ function summarize(entries: Entries, partition: Partition, nodes: Nodes): Summar
 
 export interface Audited {
   readonly duplicates: Incidents
+  readonly appliedFailures: number
   /** The lost writes of partitions whose audit is final. Losses in the `open` audits are not included. */
   readonly lost: readonly Losses[]
   readonly open: readonly Audit[]
@@ -106,6 +107,7 @@ export function auditLedger(entries: Entries, nodes: Nodes): Audited {
   )
   return {
     duplicates: sumIncidents(parts.map(({ audit }) => incidentsAt(audit.duplicates))),
+    appliedFailures: parts.reduce((sum, { audit }) => sum + audit.appliedFailures, 0),
     lost: parts.flatMap(({ lost }) => lost ?? []),
     open: parts.flatMap(({ lost, audit }) => (lost === null ? audit : [])),
   }

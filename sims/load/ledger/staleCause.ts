@@ -2,7 +2,14 @@
 // sentence names a server only if the reason is specific to that server.
 
 import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
-import { canTalk, faultsDuring, haltedStatusOf, hasLinkFault, isCut } from '../../../src/kit/index.ts'
+import {
+  canTalk,
+  faultsDuring,
+  formatSeconds,
+  haltedStatusOf,
+  hasLinkFault,
+  isCut,
+} from '../../../src/kit/index.ts'
 import { PROTOCOLS } from '../database/protocols.ts'
 import { leaderTermOf, type Server } from '../database/status.ts'
 import { indexOf, termOf } from '../database/versions.ts'
@@ -30,6 +37,7 @@ export function explainStaleRead(
       explainBypass(world, node, shard, read) ??
       explainCache(node, shard, read) ??
       explainLostInvalidation(world, node) ??
+      explainLateInvalidation(world, node) ??
       'A cache that does not see a write serves the old value until its TTL expires.'
     )
   if (node.process === 'raftNode')
@@ -61,7 +69,7 @@ function explainBypass(
   const { box } = boxPlan(cache)
   const isFilledLater = (entryOf(cache.memory!.entries, key)?.asOfUs ?? 0) > shard!.writtenUs[keyField(key)]!
   if (isFilledLater || !(box in boxPlan(nodes.find(({ id }) => id === write.from)!).calls)) return null
-  return `Writes had bypassed ${box}, so they did not invalidate the entries that it had filled before they committed, and it kept serving the old values.`
+  return `Writes had bypassed ${box}, so they did not invalidate the entries that it had filled before they committed, and it kept serving the old values. An entry stays stale until its key is written again or its TTL of ${formatSeconds(cachePlan(cache).ttlUs)} expires.`
 }
 
 /** Applies only if every caller of the origin invalidates the cache. Otherwise reads are stale without any fault. */
@@ -74,6 +82,17 @@ function explainLostInvalidation(world: WorldView, cache: NodeView<'cache'>): st
   const lossy = writers.some(({ id }) => hasLinkFault(world, 'loss', id, cache.id))
   return lossy && writers.every((node) => box in boxPlan(node).calls)
     ? `A write reached the database, but its invalidation did not reach ${box} over the lossy link, so ${box} kept the old value.`
+    : null
+}
+
+function explainLateInvalidation({ nodes }: WorldView, cache: NodeView<'cache'>): string | null {
+  const { box } = boxPlan(cache)
+  const writers = nodes.filter(
+    (node) => box in boxPlan(node).calls && boxPlan(node).calls[box]!.only !== 'reads',
+  )
+  const [consumer] = writers
+  return consumer && writers.every(({ process }) => process === 'worker')
+    ? `${box} learns of writes asynchronously through ${boxPlan(consumer).box}, and serves the old value until then.`
     : null
 }
 

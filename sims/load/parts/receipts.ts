@@ -39,7 +39,13 @@ export function pathOf(about: RequestMetadata | null): Path | null {
 export type LogPlace = readonly [part: number, epoch: number, position: number]
 
 export type UserReceipt =
-  | { readonly kind: 'started' | 'failed'; readonly slot: number; readonly n: number; readonly flow: number }
+  | { readonly kind: 'started'; readonly slot: number; readonly n: number; readonly flow: number }
+  | (RequestId & {
+      readonly kind: 'failed'
+      readonly slot: number
+      readonly flow: number
+      readonly isWrite: boolean
+    })
   | (RequestId & {
       readonly kind: 'succeeded'
       readonly slot: number

@@ -18,6 +18,22 @@ export function describeHarm({ text, explanation }: Harm): string {
 
 /** Formats the request counts: "40 requests: 36 succeeded, 3 failed, 1 pending". */
 export function describeRequests(outcome: RunOutcome): string {
+  const { appliedFailures } = outcome.details
+  return [
+    formatCounts(outcome),
+    appliedFailures && `${pluralize(appliedFailures, 'failed request')} wrote data anyway`,
+    describeDroppedCalls(outcome),
+  ]
+    .filter(Boolean)
+    .join('; ')
+}
+
+/** The requests that made these calls succeeded, so no other figure shows them. */
+export function describeDroppedCalls({ details: { droppedCalls } }: RunOutcome): string | null {
+  return droppedCalls ? `${pluralize(droppedCalls, 'asynchronous call')} dropped` : null
+}
+
+function formatCounts(outcome: RunOutcome): string {
   const { requests, succeeded, failed, declined, pending, unknown = 0 } = outcome
   if (requests === 0) return 'No client requests'
   if (succeeded === requests) return `${pluralize(requests, 'request')} succeeded`

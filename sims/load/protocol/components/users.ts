@@ -221,8 +221,9 @@ function countResult(counters: FlowCounters, isOk: boolean, waitedUs: number): v
 
 function receiptFor({ n, size, why, about, found }: Job, slot: number, ctx: LoadCtx): UserReceipt {
   const flow = flowOf(about)
-  if (why !== '') return { kind: 'failed', slot, n, flow }
   const hasWriteHop = usersPlan(ctx).flows?.[flow]?.hasWriteHop === true
+  const isWrite = hasWriteHop || about?.writes === true
+  if (why !== '') return { kind: 'failed', slot, n, size, flow, isWrite }
   // The version that a request wrote says nothing about what it read before.
   const version = hasWriteHop ? 0 : (found?.version ?? 0)
   return {
@@ -230,7 +231,7 @@ function receiptFor({ n, size, why, about, found }: Job, slot: number, ctx: Load
     slot,
     n,
     size,
-    isWrite: hasWriteHop || about?.writes === true,
+    isWrite,
     isDeclined: about?.tags?.data?.verdict === 'declined',
     version,
   }

@@ -2,6 +2,7 @@
 // that those metrics do not cover.
 
 import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
+import { describeDroppedCalls } from '../../../kit/outcome/text.ts'
 import type { OutcomeFigure } from '../../../kit/sandbox/sandbox.ts'
 import type { LabState } from '../../../lab/session/state.ts'
 import { formatDuration, formatGroupedInteger } from '../../base/format.ts'
@@ -111,5 +112,6 @@ function findOtherHarm({ frame }: LabState, figures: readonly OutcomeFigure[]): 
   const shown = ['errors', 'slow', 'overdue', 'stalls', ...figures.map(({ id }) => id)]
   const harm = frame.clients?.outcome.harms.find(({ kind, steps }) => !steps && !shown.includes(kind))
   const violated = frame.promises.find(({ broken }) => broken !== null)
-  return violated ? `Guarantee violated: “${violated.title}”` : (harm?.text ?? null)
+  if (violated) return `Guarantee violated: “${violated.title}”`
+  return harm?.text ?? (frame.clients && describeDroppedCalls(frame.clients.outcome))
 }

@@ -1,0 +1,47 @@
+// What the audit knows about a write, and about each copy of it that a component holds.
+
+import type { EventRef } from '../../../src/kit/index.ts'
+import type { LedgerEntry } from './entries.ts'
+
+export interface Write {
+  acknowledged: EventRef | null
+  isDuplicated: boolean
+  /** True once any component has stored or enqueued it. */
+  isAccepted: boolean
+  /** True if the user was told that the request had failed. */
+  hasFailed: boolean
+  /** The store whose change feed has published it, or -1. */
+  publisher: number
+}
+
+/**
+ * A path through the design. Retries of the same delivery share a route, but each job of a fan-out has a separate
+ * route.
+ */
+export interface Route {
+  readonly copies: Map<Write, Copy[]>
+  readonly next: Map<string, Route>
+}
+
+export interface Copy {
+  readonly write: Write
+  readonly route: Route
+  /** All copies of the same write on the same route, including this one. */
+  readonly siblings: Copy[]
+  readonly accepted: LedgerEntry
+  /** The job or dirty cache entry that delivered this copy and could redeliver it. */
+  readonly source: Copy | null
+  isPassedOn: boolean
+  /** For a job, the row at which a consumer first finished it, or 0. */
+  finishedRow: number
+  destroyed: LedgerEntry | null
+}
+
+export interface QueuedJob {
+  readonly key: string
+  readonly at: number
+  readonly group: number
+  readonly accepted: LedgerEntry
+  readonly copies: readonly Copy[]
+  isDestroyed: boolean
+}
