@@ -24,7 +24,9 @@ import {
   explainRejection,
 } from './account/failover.ts'
 import { explainFailure, explainLateReplies, nameFailedFlow } from './account/failures.ts'
+import { describeLoadShift } from './account/loadShift.ts'
 import { describeBypass, describeUnhealthy } from './account/rotation.ts'
+import { describeScaling, describeStartup } from './account/scaling.ts'
 import { explainTolerance } from './account/tolerance.ts'
 import { countQueued, findNode, LONG_QUEUE, measureWait, type View } from './account/waits.ts'
 import { describeMembers, describeRole } from './database/account.ts'
@@ -47,6 +49,12 @@ const REJECTIONS: Readonly<Record<string, string>> = {
   off: 'rejected requests while stopped',
 }
 
+const BREAKER_STEPS: Readonly<Record<string, string>> = {
+  open: 'opened the',
+  half: 'let probes through the half-open',
+  closed: 'closed the',
+}
+
 export const account: AccountWords<LoadSystem> = {
   events: {
     ...backupEvents,
@@ -65,6 +73,14 @@ export const account: AccountWords<LoadSystem> = {
       tally: (count) => `dropped ${pluralize(count, 'asynchronous call')} to ${box}`,
       mechanism:
         'Nothing stores a fire-and-forget call that has failed, and the request that made it gets no error.',
+    }),
+    skips: ({ box }, node) => ({
+      topic: `skips ${box}`,
+      subject: node,
+      text: `went on without ${box}`,
+      tally: (count) =>
+        `went on without ${box} ${count === 1 ? 'once' : `${formatThousands(count)} times`}, because that optional call failed`,
+      mechanism: 'Such degraded responses count as successes.',
     }),
     changesWait: ({ box }, node) => ({
       topic: `changesWait ${box}`,
@@ -103,14 +119,15 @@ export const account: AccountWords<LoadSystem> = {
       subject: node,
       text: 'failed open and admitted requests without counting them',
     }),
-    breaker: ({ box, state }, node) =>
-      state === 'half'
-        ? null
-        : {
-            topic: `breaker ${box} ${state}`,
-            subject: node,
-            text: `${state === 'open' ? 'opened' : 'closed'} the circuit breaker for ${box}`,
-          },
+    breaker: ({ box, state }, node) => ({
+      topic: `breaker ${box} ${state}`,
+      subject: node,
+      text: `${BREAKER_STEPS[state]} circuit breaker for ${box}`,
+      ...(state === 'half' && {
+        mechanism:
+          'A probe is a user’s request, which waits for the call. If the probes fail, the breaker reopens.',
+      }),
+    }),
     ejected: ({ server, errors, ejectUs }, node) => ({
       topic: `ejected ${server}`,
       subject: node,
@@ -130,11 +147,14 @@ export const account: AccountWords<LoadSystem> = {
       subject: node,
       text: 'requeued jobs after their visibility timeout',
       tally: (count) =>
-        `requeued ${count === 1 ? 'a job' : `jobs ${formatThousands(count)} times`} after the visibility timeout`,
+        `took back ${count === 1 ? 'a job' : `jobs ${formatThousands(count)} times`} after the visibility timeout`,
     }),
     sessionOver: ({ worker, box }) => ({ subject: worker, text: `dropped out of the consumer group ${box}` }),
     assigns: ({ partitions, consumers }, node) => ({
-      text: `${node} rebalanced ${pluralize(partitions, 'partition')} across ${pluralize(consumers, 'consumer')}`,
+      text:
+        consumers === 0
+          ? `${node} had no consumer left to assign its partitions to`
+          : `${node} rebalanced ${pluralize(partitions, 'partition')} across ${pluralize(consumers, 'consumer')}`,
     }),
     leads: (_, node, { nodes }) =>
       nodes.some(({ id, process }) => id === node && process === 'raftNode')
@@ -176,12 +196,13 @@ export const account: AccountWords<LoadSystem> = {
     losesLease: (_, node) => ({ subject: node, text: 'noticed that the lease was lost' }),
     fenced: (_, node) => ({ subject: node, text: 'rejected writes with an outdated fencing token' }),
     knownKey: (_, node) => ({ subject: node, text: 'ignored duplicates by their idempotency keys' }),
-    scalesUp: ({ before, servers }, node) => describeScaling(node, 'up', before, servers),
-    scalesDown: ({ before, servers }, node) => describeScaling(node, 'down', before, servers),
-    started: (_, node) => ({ subject: node, text: 'finished starting up and became ready for traffic' }),
+    scalesUp: describeScaling,
+    scalesDown: describeScaling,
+    started: (_, node, view) => describeStartup(view, node),
   },
   conditions: listConditions,
   backlogs: measureBacklogs,
+  loadShift: describeLoadShift,
   tolerance: explainTolerance,
   explainHarm(topic, row, view) {
     if (topic.startsWith('slow')) return explainLateReplies(view, topic === 'slow')
@@ -217,13 +238,6 @@ export const account: AccountWords<LoadSystem> = {
   },
   arrivalTimers: ['next', 'think'],
   requestFields: { note: 'request', message: 'n' },
-}
-
-function describeScaling(node: string, direction: string, before: number, servers: number): AccountEvent {
-  return {
-    topic: `scales ${direction} ${node} ${servers}`,
-    text: `${node} scaled ${direction} from ${before} to ${pluralize(servers, 'server')}`,
-  }
 }
 
 function explainPoison({ nodes, interventions }: View, sentUs: number): Pick<AccountEvent, 'mechanism'> {

@@ -207,7 +207,7 @@ export const rules = defineRules([
   {
     id: 'noWindow',
     title: 'Scales down without a stabilization window',
-    help: 'A brief lull makes the autoscaler stop servers that are needed again moments later.',
+    help: 'The autoscaler stops servers as soon as the load drops, so they are missing if it comes back.',
     breaks: 'steady',
     paper: HPA,
   },

@@ -1,5 +1,7 @@
 // Plays an experiment in a system's sandbox, with the controls that the page offers, and prints what the page would show.
 
+import { SIMS } from '../../src/app/registry.ts'
+import { designsOf } from '../../src/design/support.ts'
 import { describeHarm, describeRequests, describeService } from '../../src/kit/outcome/text.ts'
 import { withoutFuture } from '../../src/lab/explain/account/picture.ts'
 import { formatAccount } from '../../src/lab/explain/account/text.ts'
@@ -89,9 +91,18 @@ function choose<T extends { readonly id: string }>(items: readonly T[], id: stri
   throw new Error(`"${id}" is not offered here. Choose from: ${items.map((each) => each.id).join(', ')}.`)
 }
 
+/** The design editor shows these beside a design. */
+function listWarnings({ document: { design } }: Session): readonly string[] {
+  const nodes = design && designsOf(SIMS.find(({ id }) => id === 'load')!)!.nodesOf(design)
+  return ((nodes?.ok && nodes.notices) || []).flatMap(({ severity, text }) =>
+    severity === 'warning' ? `Design warning: ${text}` : [],
+  )
+}
+
 export async function formatExperiment(session: Session): Promise<string> {
   const outcome = session.outcome()
   return [
+    ...listWarnings(session),
     'What happened',
     ...formatAccount(withoutFuture(await session.account(), session.state.frame.row)),
     'Outcome',

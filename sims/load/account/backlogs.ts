@@ -154,13 +154,16 @@ function explainConsumers(view: View, { source, group, workers }: Subscription):
     source.memory?.groups.some(({ box, untilUs }) => box === group && untilUs > 0)
   )
     return `The consumer group ${group} was rebalancing.`
-  const states = workers.flatMap((worker) => {
+  const states = workers.map((worker) => {
     const isSlowed = boxPlan(worker).slower > 1 || isSlow(view, worker.id)
-    const status = describeAbsence(view, source, worker) ?? (isSlowed && 'running slowly')
-    return status ? `${worker.id} was ${status}` : []
+    return describeAbsence(view, source, worker) ?? (isSlowed && 'running slowly')
   })
-  if (states.length === 0) return null
-  return `${workers.length > 1 ? `${group} lacked capacity` : 'Work piled up'} while ${listNodes(states)}.`
+  const clauses = [...new Set(states.filter(Boolean))].map((state) => {
+    const ids = workers.filter((_, i) => states[i] === state).map(({ id }) => id)
+    return `${listNodes(ids)} ${ids.length > 1 ? 'were' : 'was'} ${state}`
+  })
+  if (clauses.length === 0) return null
+  return `${states.every(Boolean) ? 'Work piled up' : `${group} lacked capacity`} while ${listNodes(clauses)}.`
 }
 
 function describeShortage(view: View, subscription: Subscription): string {

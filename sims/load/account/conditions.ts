@@ -8,13 +8,12 @@ import { describeStreams } from '../stream/account.ts'
 import type { NodeView } from '../system.ts'
 import { classifyJob, indexCallers } from '../view/occupancy.ts'
 import { findBlockedFlushes, findStalledPartitions } from './backlogs.ts'
+import { listCacheStates } from './caches.ts'
 import { findExcludedReplicas, findMissedFailovers } from './failover.ts'
 import { isRoutedTo } from './failures.ts'
 import { findPanic, findUndetected } from './rotation.ts'
+import { findScalingObstacles } from './scaling.ts'
 import { canSend, countQueued, explainQueueGrowth, isOverloaded, LONG_QUEUE, type View } from './waits.ts'
-
-/** An event is reported by the first check of the conditions that follows it. */
-const CHECK_INTERVAL_US = 250_000
 
 export function listConditions(view: View): readonly Condition[] {
   return [
@@ -25,9 +24,9 @@ export function listConditions(view: View): readonly Condition[] {
     ...view.nodes.flatMap((node) => findQueue(view, node)),
     ...findStalledPartitions(view),
     ...view.nodes.flatMap((node) => findWastedWork(view, node)),
-    ...findColdCaches(view),
+    ...listCacheStates(view),
     ...findBlockedFlushes(view),
-    ...view.nodes.flatMap((node) => findSkippedCalls(view, node)),
+    ...findScalingObstacles(view),
     ...view.nodes.flatMap(findPanic),
     ...view.nodes.flatMap((node) => findUndetected(view, node)),
     ...findMissedFailovers(view),
@@ -39,30 +38,6 @@ function findProviderOutage({ id, up, plan }: NodeView): readonly Condition[] {
   if (up || !plan.managed) return []
   const text = `${id} is a managed service, so this was a provider outage, not the loss of one server`
   return [{ topic: `provider ${id}`, tone: 'event', text }]
-}
-
-/** A response without an optional part counts as a success, so no harm reports it. */
-function findSkippedCalls({ nowUs }: View, node: NodeView): readonly Condition[] {
-  const { box: caller, calls } = boxPlan(node)
-  return (node.memory?.calls ?? [])
-    .filter(
-      ({ box, missed, missedUs }) =>
-        missed > 0 && nowUs - missedUs < CHECK_INTERVAL_US && !calls[box]!.counts,
-    )
-    .map(({ box }) => ({
-      topic: `skipped ${caller} ${box}`,
-      tone: 'event',
-      text: `${caller} went on without ${box} when that optional call failed`,
-      mechanism: 'Such degraded responses count as successes.',
-    }))
-}
-
-function findColdCaches({ nodes, nowUs }: View): readonly Condition[] {
-  return nodes.flatMap(({ id, process, memory }) =>
-    process === 'cache' && memory !== null && memory.sinceUs > 0 && nowUs - memory.sinceUs < CHECK_INTERVAL_US
-      ? [{ topic: 'cold', tone: 'event', subject: id, text: 'restarted empty' }]
-      : [],
-  )
 }
 
 function findQueue(view: View, node: NodeView): readonly Condition[] {

@@ -60,7 +60,7 @@ const RENEWAL_US = 200_000
 /** A healthy system answers nearly every request within this time. */
 export const OVERDUE_US = 100_000
 
-export function findNode({ nodes }: View, id: NodeId): NodeView {
+export function findNode({ nodes }: Pick<View, 'nodes'>, id: NodeId): NodeView {
   return nodes.find((node) => node.id === id)!
 }
 

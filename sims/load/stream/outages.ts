@@ -41,6 +41,15 @@ function findOutage(
       `${harm} partitions with ${pluralize(isr.length, 'in-sync replica')}, because min.insync.replicas is ${plan.minInsyncReplicas}`,
     )
   const absent = isr.filter((id) => !canTalk(view, leader, id))
+  const isIsolated =
+    absent.length > 1 &&
+    absent.length === isr.length - 1 &&
+    absent.every((id) => canTalk(view, id, absent[0]!))
+  if (isIsolated)
+    return outage(
+      'follower',
+      `[cannot|could not] commit records in the partitions that [list|listed] ${leader} as in sync, because ${leader} [is|was] cut off from ${listNodes(absent)}`,
+    )
   return absent.length === 0
     ? null
     : outage(

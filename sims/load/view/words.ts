@@ -30,6 +30,7 @@ export const notes = {
   ...kafkaNotes,
   'refused(request, why)': '{node} rejects request {request}: {why:reason}',
   'delayed(request, waitUs)': '{node} admits request {request} but delays it by {waitUs:ms}',
+  'skips(request, box)': '{node} goes on with request {request} without its optional call to {box}',
   'uncounted(request, why)':
     '{node} fails open and admits request {request} without counting it: {why:reason}',
   'hit(request, key, version)': 'Cache hit: {node} serves key {key} for request {request}',

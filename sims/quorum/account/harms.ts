@@ -231,7 +231,15 @@ function explainStaleRead(wrong: WrongOperation, view: View): string | null {
   const sources =
     shown?.r === 1 ? 'a single replica, which' : quorumsMiss ? 'a reduced quorum, which' : 'replicas that'
   const answer = shown ? `${shown.coordinator} answered ${client} after reading ${sources}` : read
-  return `${describeCopies(missed)}.${explainMissingCopies(missed, view, shown)}${erasure} ${answer} did not have it.`
+  return `${describeCopies(missed)}.${explainMissingCopies(missed, view, shown)}${erasure} ${answer} did not have it.${describeOutranking(missed, returned, view)}`
+}
+
+/** Without this, the write would seem to have been missed only because it did not arrive. */
+function describeOutranking(missed: WriteRecord, returned: WriteRecord | undefined, view: View): string {
+  const isOutranked =
+    returned && view.settings.conflicts === 'lww' && compareByStamp(returned.version, missed.version) > 0
+  const inversion = isOutranked && explainInversion(missed, returned, view)
+  return inversion ? ` Receiving it would not have helped, as ${inversion}` : ''
 }
 
 function explainRank(winner: WriteRecord, loser: WriteRecord, view: View): string {

@@ -31,6 +31,8 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
   conditions?(view: AccountView<S>): readonly Condition[]
   /** Measures the work that waits for consumers, as often as `conditions`. */
   backlogs?(view: AccountView<S>): readonly Backlog[]
+  /** Describes how an action moved the load, most important sentence first. It needs the system's `gauges`. */
+  loadShift?(comparison: GaugeComparison): readonly string[]
   /** The node's role, such as "the leader" in "You crashed the leader, n1". */
   role?(node: NodeId, view: AccountView<S>): string | null
   /** Describes an order as a verb phrase with no subject, such as "added n5". Return null for the default wording. */
@@ -139,6 +141,20 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
    * through timers that are shared by many requests.
    */
   readonly requestFields?: { readonly note: string; readonly message: string }
+}
+
+/** The system's gauges at both ends of a period. */
+export interface GaugePeriod {
+  readonly before: readonly number[]
+  readonly after: readonly number[]
+}
+
+/** One period in the actual run, and in a rerun without an action. */
+export interface GaugeComparison {
+  readonly nodes: readonly Pick<WorldView['nodes'][number], 'id' | 'process' | 'plan'>[]
+  readonly seconds: number
+  readonly actual: GaugePeriod
+  readonly control: GaugePeriod
 }
 
 export interface Overwrite {

@@ -242,7 +242,7 @@ function settle<Memory extends CallerMemory>(
   const { optional, counts } = hop
   if (optional && why !== '') {
     memory.calls[hop.call]!.missed++
-    memory.calls[hop.call]!.missedUs = ctx.now()
+    if (!counts) ctx.note('skips', job.n, memory.calls[hop.call]!.box)
   }
   const isDecided = counts && (why === 'limit' || why === '')
   if (counts && optional && !isDecided) ctx.note('uncounted', job.n, why)

@@ -57,8 +57,6 @@ export interface Call extends ListEnds {
   bad: number
   /** The optional calls that ended without a result, including those that failed fast. */
   missed: number
-  /** When the latest of those ended. */
-  missedUs: number
 }
 
 interface DetachedCalls {
@@ -121,7 +119,6 @@ function freshCall(box: string, plan: CallPlan): Call {
     good: 0,
     bad: 0,
     missed: 0,
-    missedUs: 0,
   }
 }
 

@@ -22,13 +22,12 @@ import {
 } from './actions.ts'
 import { describeAction } from './actionText.ts'
 import { describeAftermath, describeLingering } from './aftermath.ts'
-import { followBacklogs } from './backlogs.ts'
+import { followBacklogs, listBuildups } from './backlogs.ts'
 import { Blame } from './blame.ts'
 import { addCauses } from './causes.ts'
 import { type Horizon, listEvents, type Ranked, selectLines } from './consequences.ts'
 import { compareWithControl } from './controlRun.ts'
 import { defaultWords } from './defaultWords.ts'
-import { findEffect } from './directEffect.ts'
 import { listEpisodes } from './episodes.ts'
 import { describeFates, isFateToldBy } from './fates.ts'
 import { VIOLATION } from './findings.ts'
@@ -37,6 +36,7 @@ import { describeHeldUp } from './heldUp.ts'
 import { findLatencyChange, type LatencyChange } from './latency.ts'
 import { findRecoveryAfter, findRecoveryAfterUndo, findRecoveryDuring } from './latencyRecovery.ts'
 import { notBefore, setTense } from './lineTime.ts'
+import { findLoadShift, type LoadShift } from './loadShift.ts'
 import { addOtherHarms } from './otherHarms.ts'
 import type { Account, ActionAccount, Consequence, ControlRun } from './picture.ts'
 import { type PlacedHarm, placeHarms } from './placeHarms.ts'
@@ -60,7 +60,14 @@ import { listRequestLines } from './requestLines.ts'
 import type { System } from './requestWatch.ts'
 import { RuleComparison, type RuleEffect } from './ruleEffect.ts'
 import { StartPoints } from './startPoints.ts'
-import { findVerdict, isContradicted, isOutdated, qualifyVerdict, type Verdict } from './verdict.ts'
+import {
+  addEffect,
+  findVerdict,
+  isContradicted,
+  isOutdated,
+  qualifyVerdict,
+  type Verdict,
+} from './verdict.ts'
 
 /** How far the account looks ahead of the playhead. Under heavy load, `MAX_ROWS_AHEAD` ends the lookahead sooner. */
 const LOOKAHEAD_US = 3_000_000
@@ -114,6 +121,7 @@ export class AccountBuilder {
   private readonly texts = new Map<string, string>()
   private readonly verdicts = new Map<string, Verdict>()
   private readonly latencies = new Map<string, LatencyChange>()
+  private readonly loadShifts = new Map<string, LoadShift>()
   /** The time of the line that reports each slowdown. */
   private readonly slowdownsUs = new Map<string, number>()
   private ruleComparison: RuleComparison | null = null
@@ -139,7 +147,7 @@ export class AccountBuilder {
     this.spec = spec
     this.starts.checkpoints = marks
     const staleUs = this.blame.setSubject({ spec, starts: this.starts, actions: this.actions })
-    for (const cache of [this.verdicts, this.latencies])
+    for (const cache of [this.verdicts, this.latencies, this.loadShifts])
       for (const [id, { knownUs }] of cache) if (knownUs > staleUs) cache.delete(id)
   }
 
@@ -184,7 +192,7 @@ export class AccountBuilder {
     if (this.spec.broken.length === 0 || faults.length === 0 || mentionsRule(account)) return account
     return explain([
       ...remarks,
-      ...describeIdleRule(this.blame, effect, faults.at(-1)!, lastUs).filter(isVisible),
+      ...describeIdleRule(this.blame, effect, faults.at(-1)!, horizon).filter(isVisible),
     ])
   }
 
@@ -221,10 +229,11 @@ export class AccountBuilder {
         return { ...fate, owner: decider || (!fate.hadNoEffect && this.actions.findLast(isBetween)) || cause }
       }),
     )
+    const buildups = listBuildups(this.blame, horizon)
     return (action) => {
       const followUps = [...recoveries.get(action.id)!, ...fates.filter(({ owner }) => owner === action)]
       const all = this.listEffects(action, this.listHarms(action, harms.get(action.id)), followUps, horizon)
-      const lines = followBacklogs(this.blame, action, all, horizon).filter(
+      const lines = followBacklogs(this.blame, action, all, buildups).filter(
         (line) => !isFateToldBy(replies, line),
       )
       return this.run.isCounterexample
@@ -259,8 +268,9 @@ export class AccountBuilder {
       ...describeRestarts(this, action, own),
       ...describeRemainingCuts(this, action),
       ...describeLingering(this, action, harms),
-      ...[...kept, ...quiet].map((line) => this.addEffect(action, line, horizon)),
+      ...[...kept, ...quiet].map((line) => addEffect(this.blame.log, action, line, horizon)),
       ...aftermath,
+      ...[this.judge(this.loadShifts, findLoadShift, action, horizon.lastUs)?.line ?? []].flat(),
     ]
     return { lines: lines.sort((a, b) => a.row - b.row), control }
   }
@@ -288,24 +298,6 @@ export class AccountBuilder {
     )
     const line = fault && findRecoveryAfter(blame, fault, lastUs)
     return line && !own.some(({ topic, row }) => topic === 'latency' && row <= line.row) ? [line] : []
-  }
-
-  /** Adds what a harmless fault did to the line that calls it harmless. */
-  private addEffect(action: Action, line: Consequence, { playheadRow, playheadUs }: Horizon): Consequence {
-    const { log } = this.blame
-    if (line.topic !== 'verdict') return line
-    const latest = findEffect(log, action, Math.max(line.row, playheadRow), Math.max(line.atUs, playheadUs))
-    // Roles and open transactions change later, but the line is about its own moment. Only a link's counts go on.
-    const isOnNode = 'node' in action.interventions[0]!.do
-    const effect =
-      latest &&
-      ((isOnNode && findEffect(log, action, line.row, line.atUs)) ||
-        (!(isOnNode && line.tone === 'stuck') && latest))
-    const isOldTrouble = line.tone === 'stuck' && !isRepair(action)
-    const explanation = [isOldTrouble && 'The problem began before this action.', effect]
-      .filter(Boolean)
-      .join(' ')
-    return explanation ? { ...line, explanation } : line
   }
 
   private listHarms(action: Action, harms: readonly PlacedHarm[] = []): readonly Consequence[] {

@@ -2,14 +2,16 @@
 
 import type { Backlog } from '../../../kit/account/words.ts'
 import { milliseconds, pluralize } from '../../../kit/system/words.ts'
-import { type Action, isRepair } from './actions.ts'
+import { type Action, isRepair, isSameTarget } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { type Horizon, placeOfCheck } from './consequences.ts'
-import { type Series, TICK_US, type Tick } from './findings.ts'
+import { type Finding, type Series, TICK_US, type Tick } from './findings.ts'
 import type { Consequence } from './picture.ts'
 
 /** A backlog near its threshold comes and goes, so it has drained only after this many checks without it. */
 const CALM_CHECKS = 4
+const MAX_REASONS = 2
+const MIN_GROWTH_SHARE = 0.2
 const MAX_COMPARED_US = 15_000_000
 
 interface Reading {
@@ -19,9 +21,18 @@ interface Reading {
 
 interface Buildup {
   readonly cause: Action
+  readonly findings: readonly Finding[]
   /** From the first check that found the backlog to the last, or to the playhead. */
   readonly readings: readonly Reading[]
   readonly end: Reading | undefined
+}
+
+export function listBuildups(blame: Blame, horizon: Horizon): readonly Buildup[] {
+  return blame.suspects.flatMap((cause) =>
+    [...(blame.effects.get(cause.id)?.values() ?? [])].flatMap(
+      (series) => findBuildup(blame, cause, series, horizon) ?? [],
+    ),
+  )
 }
 
 /** Adds each backlog's size to the line that reports it, and a line for each one that drained after this action. */
@@ -29,20 +40,20 @@ export function followBacklogs(
   blame: Blame,
   action: Action,
   lines: readonly Consequence[],
-  horizon: Horizon,
+  buildups: readonly Buildup[],
 ): readonly Consequence[] {
-  if (blame.system.words.backlogs === undefined) return lines
-  const buildups = blame.suspects.flatMap((cause) =>
-    [...(blame.effects.get(cause.id)?.values() ?? [])].flatMap(
-      (series) => findBuildup(blame, cause, series, horizon) ?? [],
-    ),
-  )
+  if (buildups.length === 0) return lines
   const sized = lines.map((line) => {
     const own = buildups.find(
       ({ cause, readings }) => cause === action && readings[0]!.backlog.topic === line.topic,
     )
     return own
-      ? { ...line, text: describeOnset(blame, own) + describeSize(own), ...compareWithRerun(blame, own) }
+      ? {
+          ...line,
+          text: describeOnset(blame, own) + describeSize(own),
+          ...explainGrowth(own),
+          ...compareWithRerun(blame, own),
+        }
       : line
   })
   // Several faults can feed one backlog, which drains only once.
@@ -59,23 +70,45 @@ function findBuildup({ log }: Blame, cause: Action, series: Series, horizon: Hor
     return backlog && tick.row >= first.row ? { tick, backlog } : []
   })
   if (!all[0]?.backlog.isLong) return null
-  const lastUs = series.items[series.lengthAt(horizon.playheadUs) - 1]!.seenUs
+  const findings = series.between(0, horizon.playheadUs)
+  const lastUs = findings.at(-1)!.seenUs
   const isCalmFrom = (i: number) =>
     all.slice(i, i + CALM_CHECKS).filter(({ backlog }) => !backlog.isLong).length === CALM_CHECKS
   const end = all.findIndex(
     ({ tick, backlog }, i) => backlog.isLost || (tick.seenUs > lastUs && isCalmFrom(i)),
   )
-  if (end < 0) return { cause, readings: all, end: undefined }
+  if (end < 0) return { cause, findings, readings: all, end: undefined }
   const [lowest] = all.slice(end, end + CALM_CHECKS).sort((a, b) => a.backlog.size - b.backlog.size)
-  return { cause, readings: all.slice(0, end), end: lowest }
+  return { cause, findings, readings: all.slice(0, end), end: lowest }
 }
 
-/** The latest repair while the backlog lasted. Without one, the system caught up despite the fault. */
-function findRelief({ suspects }: Blame, { cause, readings, end }: Buildup): Action {
+/** The latest repair while the backlog lasted, or a change such as less traffic that it needed. Without one, the system caught up despite the fault. */
+function findRelief({ suspects, oracle }: Blame, { cause, readings, end }: Buildup): Action {
   if (end!.backlog.isLost) return suspects.findLast(({ atUs }) => atUs <= end!.tick.seenUs)!
   const isDuring = ({ atUs }: Action) =>
     Math.min(cause.untilUs, readings[0]!.tick.seenUs) <= atUs && atUs < end!.tick.seenUs
-  return suspects.findLast((each) => isRepair(each) && isDuring(each)) ?? cause
+  const { seenUs } = end!.tick
+  const isNeeded = (action: Action) =>
+    cause.atUs < action.atUs &&
+    seenUs - action.atUs <= MAX_COMPARED_US &&
+    (isSameTarget(cause, action) || action.untilUs === action.atUs) &&
+    oracle.logWithout(action, seenUs).countBetween(end!.backlog.topic, seenUs, seenUs) > 0
+  return suspects.findLast((each) => isDuring(each) && (isRepair(each) || isNeeded(each))) ?? cause
+}
+
+/** Gives the reasons under which the backlog grew most, in time order. The first one may have held for only a moment. */
+function explainGrowth({ findings }: Buildup): Pick<Consequence, 'mechanism'> {
+  const growth = new Map<string, number>()
+  let peak = 0
+  for (const { mechanism = '', size = 0 } of findings) {
+    growth.set(mechanism, (growth.get(mechanism) ?? 0) + Math.max(0, size - peak))
+    peak = Math.max(peak, size)
+  }
+  const main = [...growth]
+    .sort((a, b) => b[1] - a[1])
+    .filter(([, size], i) => i === 0 || (i < MAX_REASONS && size >= MIN_GROWTH_SHARE * peak))
+    .map(([reason]) => reason)
+  return { mechanism: [...growth.keys()].filter((reason) => main.includes(reason)).join('\n') }
 }
 
 function describeOnset({ log }: Blame, { cause, readings }: Buildup): string {

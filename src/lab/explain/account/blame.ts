@@ -5,6 +5,7 @@ import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { World } from '../../../engine/world.ts'
 import { firstChangeUs } from '../../run/timeline/timeline.ts'
 import { type Action, isClientCommand, isEndedBy, isRepair, isSlight, lastsPast } from './actions.ts'
+import { isAuditDue, SUSPECT_WINDOW_US } from './auditSchedule.ts'
 import { measureBaseRate, wasHarmfulBefore } from './baseline.ts'
 import { preferCited } from './citedFaults.ts'
 import { happensByChance } from './faultSets.ts'
@@ -26,11 +27,6 @@ import { findCloserAction, findNeededFault, isInevitable, recursWithout } from '
 import { findFirstStep } from './steps.ts'
 import { continuesSeries, findBacklogCause } from './underLoad.ts'
 
-/**
- * The length of the time window in which to look for candidate causes (suspects). The suspects are the actions in the
- * current and previous windows, plus older faults that are still active. Testing each suspect costs one rerun.
- */
-const SUSPECT_WINDOW_US = 10 * SECOND_US
 const MAX_RECENT_SUSPECTS = 12
 const MAX_OLDER_SUSPECTS = 6
 /**
@@ -173,7 +169,7 @@ export class Blame {
     const causes = this.causes.get(topic)!
     for (const length = series.lengthAt(untilUs); causes.length < length; ) {
       const finding = series.items[causes.length]!
-      const own = this.blame(finding, series, causes.length) ?? findOutageCause(this, this.suspects, finding)
+      const own = this.blame(finding, series, causes.length) ?? this.causeOfOutage(finding)
       const cause = own && (this.causeOfAnomaly(finding, own) ?? this.causeOfFirstStep(finding, own) ?? own)
       causes.push(cause?.id ?? null)
       if (cause !== null && isAfterRecovery(this.log, cause, finding))
@@ -182,6 +178,11 @@ export class Blame {
       else if (finding.tone === 'harm')
         this.effectsOf(this.isUntraced(finding) ? UNTRACED : NO_FAULT, topic).add(finding)
     }
+  }
+
+  private causeOfOutage(finding: Finding): Action | null {
+    const cause = findOutageCause(this, this.suspects, finding)
+    return cause && recursWithout(this.oracle.reruns, cause, finding) ? null : cause
   }
 
   private judgeNow(finding: Finding): Action | null {
@@ -293,11 +294,8 @@ export class Blame {
 
   /** Checks the cause that the rates suggest against reruns of this particular request. */
   private refine(blamed: Action, suspects: readonly Action[], finding: Finding): Action | null {
-    if (
-      suspects.length === 1 &&
-      !hasBlocked(blamed, finding) &&
-      recursWithout(this.oracle.reruns, blamed, finding)
-    )
+    const isOnlyFault = suspects.every((each) => each === blamed || (isRepair(each) && !isRepair(blamed)))
+    if (isOnlyFault && !hasBlocked(blamed, finding) && recursWithout(this.oracle.reruns, blamed, finding))
       return null
     const cause = findRequestCause(this.log, this.oracle.reruns, suspects, blamed, finding)
     // A fault shifts the timing of everything after it, which can bring about an ordinary conflict or deadlock.
@@ -340,7 +338,8 @@ export class Blame {
     const cause = this.causeOf(topic, index - 1)
     if (cause === null || cause.atUs >= startUs) return null
     const gapUs = seenUs - series.items[index - 1]!.seenUs
-    return gapUs <= (cause.untilUs >= seenUs ? SUSPECT_WINDOW_US : TOLERANCE_US) ? cause : null
+    const isLasting = cause.untilUs >= seenUs || (this.system.isSampled && topic.startsWith('staleReads '))
+    return gapUs <= (isLasting ? SUSPECT_WINDOW_US : TOLERANCE_US) ? cause : null
   }
 
   /**
@@ -386,14 +385,4 @@ export class Blame {
     if (!topics.has(topic)) topics.set(topic, new Series())
     return topics.get(topic)!
   }
-}
-
-/**
- * The run's outcome is checked for new failures every second at first, around an action and while a fault is active, and
- * otherwise once per `SUSPECT_WINDOW_US`.
- */
-function isAuditDue(actions: readonly Action[], us: number): boolean {
-  const isNear = ({ atUs, untilUs }: Action) =>
-    secondBefore(atUs) <= us && us <= untilUs + 2 * SUSPECT_WINDOW_US
-  return us <= 6 * SUSPECT_WINDOW_US || us % SUSPECT_WINDOW_US === 0 || actions.some(isNear)
 }

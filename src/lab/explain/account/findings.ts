@@ -2,7 +2,13 @@
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { ActiveFault } from '../../../engine/intervention.ts'
-import type { AccountEvent, Backlog, Condition, Undoing } from '../../../kit/account/words.ts'
+import type {
+  AccountEvent,
+  Backlog,
+  Condition,
+  GaugeComparison,
+  Undoing,
+} from '../../../kit/account/words.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
 import type { Attempts } from './attempts.ts'
@@ -174,6 +180,8 @@ export interface Tick extends EventRef {
   readonly effects: ReadonlyMap<string, string> | null
   /** The system's latency histogram, at actions and whole seconds. */
   readonly latencies: readonly number[] | undefined
+  /** Recorded at whole seconds, for a system that describes load shifts. */
+  readonly gauges: (Pick<GaugeComparison, 'nodes'> & { readonly values: readonly number[] }) | undefined
 }
 
 /** A request that got an answer, which may be a correct "no". */

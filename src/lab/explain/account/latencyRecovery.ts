@@ -101,6 +101,11 @@ export function describeResidualLatency(blame: Blame, recoveredUs: number, lastU
   const actualUs = measure(blame, blame.log, fromUs, untilUs)
   const healthyUs = measureHealthy(blame)
   if (!actualUs || !healthyUs || isNoSlower(actualUs, healthyUs)) return null
+  // A later spike, such as a circuit breaker's probes, is no leftover of the outage.
+  for (let us = floorToSecond(recoveredUs) + SECOND_US; us < fromUs; us += SECOND_US) {
+    const earlierUs = measure(blame, blame.log, us, us + SECOND_US)
+    if (earlierUs && isNoSlower(earlierUs, healthyUs)) return null
+  }
   return `Requests were still slower than before the first fault: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${formatPercentiles(actualUs, healthyUs)}.`
 }
 
@@ -153,7 +158,7 @@ function describeWindow(
       : 'Latency had recovered'
   const verdict =
     hasFailures && system.isSampled ? 'Requests were still failing. For those that succeeded' : recovered
-  const text = `${verdict}: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${figures} without the ${faults.length > 1 ? 'faults' : 'fault'} at ${formatTimes(faults)}`
+  const text = `${verdict}: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${figures} without the ${faults.length > 1 ? 'actions' : 'fault'} at ${formatTimes(faults)}`
   const tick = log.ticks.between(untilUs, untilUs)[0] ?? log.tickAt(untilUs)!
   return { text, tone: 'event', topic: 'aftermath', ...placeOfCheck(tick) }
 }

@@ -102,7 +102,11 @@ export function nameRecovered(log: FindingLog, { client, harms }: Episode, succe
 /** Under load only a sample of the successes is recorded, so the last failure marks the recovery more precisely. */
 function findSampledEnd(log: FindingLog, { client, harms, success, owner }: Recovery): EventRef | undefined {
   const last = harms.at(-1)!
-  if (client !== undefined || success.seenUs - last.seenUs >= SECOND_US) return undefined
+  const isUnblocked =
+    owner.atUs < last.atUs &&
+    requestHarmOf(last) === 'errors' &&
+    !log.tickAt(last.seenUs + TICK_US)?.blocking.length
+  if (client !== undefined || (success.seenUs - last.seenUs >= SECOND_US && !isUnblocked)) return undefined
   return last.atUs > owner.atUs ? last : log.occurrences.get(owner.id)
 }
 
@@ -160,10 +164,11 @@ function describeLull(
 }
 
 /** The answer that confirms a recovery can come long after the harm, which must not seem to have lasted until then. */
-function describeLastHarm(log: FindingLog, { client, harms, success }: Recovery): string | null {
+function describeLastHarm(log: FindingLog, recovery: Recovery): string | null {
+  const { client, harms, success } = recovery
   const last = harms.at(-1)!
   if (client === undefined)
-    return requestHarmOf(last) === 'errors' && success.seenUs - last.seenUs >= SECOND_US
+    return requestHarmOf(last) === 'errors' && findSampledEnd(log, recovery) === undefined
       ? `The last failure had been at ${milliseconds(last.atUs)} ms.`
       : null
   // A client with several requests in flight can get their answers in any order.

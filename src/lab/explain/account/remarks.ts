@@ -1,15 +1,16 @@
 // Lines about the run as a whole, which no action caused. Each is listed under the latest action before it.
 
 import type { Sim } from '../../../kit/system/sim.ts'
-import { milliseconds } from '../../../kit/system/words.ts'
+import { milliseconds, pluralize } from '../../../kit/system/words.ts'
+import { formatThousands } from '../../../kit/util/result.ts'
 import { type Blame, NO_FAULT } from './blame.ts'
 import { maxRestoredUs, nameBugs } from './causes.ts'
-import { placeOfCheck } from './consequences.ts'
+import { type Horizon, placeOfCheck } from './consequences.ts'
 import { type FindingLog, requestHarmOf, TICK_US, type Tick, VIOLATION } from './findings.ts'
 import type { Account, ActionAccount, Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
 import type { RuleEffect } from './ruleEffect.ts'
-import { isFailing, SETTLE_US } from './verdict.ts'
+import { explainLatestFailures, isFailing, SETTLE_US } from './verdict.ts'
 
 /** Shows where a disabled rule first changed the run, which may be long before any harm, or lead to none. */
 export function describeRuleEffect(
@@ -27,7 +28,7 @@ export function describeIdleRule(
   blame: Blame,
   effect: RuleEffect | null,
   latest: ActionAccount,
-  lastUs: number,
+  { lastUs, playheadUs }: Horizon,
 ): readonly Consequence[] {
   const { system, spec, log, oracle } = blame
   const settledUs = latest.atUs + SETTLE_US
@@ -43,10 +44,13 @@ export function describeIdleRule(
   // Harm after the limit is not tested against the rules.
   if (diverged && untilUs < lastUs) return []
   const bugs = nameBugs(system.sim, spec.broken)
-  const period = untilUs < lastUs ? `for its first ${untilUs / SECOND_US} s` : 'so far'
+  const period = untilUs < lastUs ? ` for the first ${untilUs / SECOND_US} s` : ' so far'
+  const verdict =
+    (system.isSampled && compareFailures(log, restored, Math.min(untilUs, playheadUs))) ||
+    'No harm to clients has been traced to'
   const text = diverged
-    ? `No harm to clients has been traced to ${bugs}, which had begun to change the run by ${milliseconds(diverged.seenUs)} ms`
-    : `With these settings and actions, the run is ${period} the same with and without ${bugs}`
+    ? `${verdict} ${bugs}, which had begun to change the run by ${milliseconds(diverged.seenUs)} ms`
+    : `With these settings and actions, the run is the same with and without ${bugs}${period}`
   const mechanism =
     !diverged && effect?.instead
       ? `At ${milliseconds(effect.atUs)} ms, both runs took the same step for different reasons. ${describeDifference(effect)}`
@@ -57,6 +61,14 @@ export function describeIdleRule(
     )!,
   )
   return [{ text, ...(mechanism && { mechanism }), tone: 'event', topic: 'rule', ...place }]
+}
+
+/** Begins a sentence about a bug that may have made an overload worse. Null unless fewer requests fail without it. */
+function compareFailures(actual: FindingLog, restored: FindingLog, untilUs: number): string | null {
+  const count = (log: FindingLog) => log.countAll((first) => requestHarmOf(first) === 'errors', 0, untilUs)
+  return count(actual) > count(restored)
+    ? `By ${milliseconds(untilUs)} ms, ${pluralize(count(actual), 'request')} had failed, against ${formatThousands(count(restored))} without`
+    : null
 }
 
 /** A violated guarantee counts too, because the rule's part in it may be beyond the reruns. */
@@ -127,18 +139,6 @@ function hasOnlyUsualFailures({ log, effects, suspects }: Blame, from: Tick, unt
     usual > 0 &&
     usual === log.countAll((first) => requestHarmOf(first) === 'errors', from.seenUs, until.seenUs)
   )
-}
-
-/** Without the current reason, the repaired fault would seem to be the one that still fails requests. */
-function explainLatestFailures({ topics }: FindingLog, { seenUs }: Tick): Pick<Consequence, 'mechanism'> {
-  const [commonest] = [...topics]
-    .filter(([topic]) => requestHarmOf({ topic }) === 'errors')
-    .map(([, series]) => series.between(seenUs - SECOND_US, seenUs))
-    .sort((a, b) => b.length - a.length)
-  const reason = commonest?.at(-1)?.mechanism
-  return reason === undefined
-    ? {}
-    : { mechanism: `${reason} That was the most common reason in the latest second.` }
 }
 
 export function withRemarks(

@@ -20,6 +20,7 @@ import {
   type Occurrence,
   type Request,
   TICK_US,
+  type Tick,
   VIOLATION,
 } from './findings.ts'
 import { HarmAudit } from './harmAudit.ts'
@@ -300,7 +301,17 @@ export class Replay {
       isWaiting,
       effects,
       latencies: isAction || seenUs % SECOND_US === 0 ? this.system.words.histogram?.copy(view) : undefined,
+      gauges: seenUs % SECOND_US === 0 ? this.readGauges(view) : undefined,
       ...place,
     })
+  }
+
+  private readGauges({ nodes, nowUs }: World): Tick['gauges'] {
+    const { sim, words } = this.system
+    if (words.loadShift === undefined) return undefined
+    return {
+      nodes: nodes.map(({ id, process, plan }) => ({ id, process, plan })),
+      values: sim.gauges!(nodes, nowUs),
+    }
   }
 }

@@ -1,9 +1,11 @@
 // Builds the closing line for an action that caused no harm. The line either explains why the system kept working, or
 // says that the system was already stuck.
 
+import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isDegradation, isEndedBy, isOfKind, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { type Horizon, placeOfCheck } from './consequences.ts'
+import { findEffect } from './directEffect.ts'
 import { type FindingLog, isSafetyHarm, isViolation, requestHarmOf, type Tick } from './findings.ts'
 import type { Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
@@ -59,7 +61,7 @@ export function findVerdict(
   // Trouble that began after the action is reported as an event, under its own cause.
   const isNew = tick.stuck.length > 0 && !isRepair(action) && !blame.log.tickAt(action.atUs - 1)?.stuck.length
   if (state.text === null || isNew) return null
-  const line = { tone: state.tone, text: state.text, topic: 'verdict', ...placeOfCheck(tick) }
+  const line = { ...state, text: state.text, topic: 'verdict', ...placeOfCheck(tick) }
   return { line, isEarly: settled === undefined, knownUs }
 }
 
@@ -114,10 +116,11 @@ function describeTrouble(
   { log }: Blame,
   action: Action,
   tick: Tick,
-): Pick<Consequence, 'text' | 'tone'> | null {
+): Pick<Consequence, 'text' | 'tone' | 'mechanism'> | null {
   if (tick.stuck.length > 0) return { tone: 'stuck', text: tick.stuck[0]! }
   if (!isRepair(action) || tick.seenUs - action.atUs < MAX_SETTLE_US) return null
-  if (isFailing(log, tick)) return { tone: 'stuck', text: 'Requests were still failing' }
+  if (isFailing(log, tick))
+    return { tone: 'stuck', text: 'Requests were still failing', ...explainLatestFailures(log, tick) }
   return tick.isWaiting ? { tone: 'stuck', text: 'A request was still waiting for a reply' } : null
 }
 
@@ -158,4 +161,43 @@ function findReason(log: FindingLog, action: Action, { safe }: Tick): string | n
   // A setting explains nothing if the system was already working without it.
   if (isSetting && before?.safe && before.stuck.length === 0) return null
   return isOfEarlierFault || safe === before?.safe ? null : safe
+}
+
+/** Adds what a harmless fault did to the line that calls it harmless. */
+export function addEffect(
+  log: FindingLog,
+  action: Action,
+  line: Consequence,
+  { playheadRow, playheadUs }: Horizon,
+): Consequence {
+  if (line.topic !== 'verdict') return line
+  const latest = findEffect(log, action, Math.max(line.row, playheadRow), Math.max(line.atUs, playheadUs))
+  // Roles and open transactions change later, but the line is about its own moment. Only a link's counts go on.
+  const isOnNode = 'node' in action.interventions[0]!.do
+  const effect =
+    latest &&
+    ((isOnNode && findEffect(log, action, line.row, line.atUs)) ||
+      (!(isOnNode && line.tone === 'stuck') && latest))
+  const isOldTrouble = line.tone === 'stuck' && !isRepair(action)
+  const explanation = [isOldTrouble && 'The problem began before this action.', effect]
+    .filter(Boolean)
+    .join(' ')
+  return explanation ? { ...line, explanation } : line
+}
+
+/** Without the current reason, the repaired fault would seem to be the one that still fails requests. */
+export function explainLatestFailures(
+  { topics }: FindingLog,
+  { seenUs }: Tick,
+): Pick<Consequence, 'mechanism'> {
+  const [commonest] = [...topics]
+    .filter(([topic]) => requestHarmOf({ topic }) === 'errors')
+    .map(([, series]) => series.between(seenUs - SECOND_US, seenUs))
+    .sort((a, b) => b.length - a.length)
+  const reason = commonest?.at(-1)?.mechanism
+  return reason === undefined
+    ? {}
+    : {
+        mechanism: `${reason} That was the most common reason in the second up to ${milliseconds(seenUs)} ms.`,
+      }
 }

@@ -1,0 +1,66 @@
+// The states of a cache that the account reports: a cold start, and an origin that cannot refill it.
+
+import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
+import { type Condition, canTalk, formatSeconds, nodesRunning } from '../../../src/kit/index.ts'
+import { isValid } from '../parts/entries.ts'
+import type { NodeView } from '../system.ts'
+import { findNode, type View } from './waits.ts'
+
+type Network = Pick<View, 'nodes' | 'faults'>
+
+/** An event is reported by the first check of the conditions that follows it. */
+const CHECK_INTERVAL_US = 250_000
+/** An outage this short, such as a failover, does not drain a cache. */
+const MIN_OUTAGE_US = 1_000_000
+
+export function listCacheStates(view: View): readonly Condition[] {
+  return nodesRunning(view.nodes, 'cache').flatMap((cache): readonly Condition[] => {
+    if (cache.memory === null || cache.paused) return []
+    const { sinceUs } = cache.memory
+    return sinceUs > 0 && view.nowUs - sinceUs < CHECK_INTERVAL_US
+      ? [{ topic: 'cold', tone: 'event', subject: cache.id, text: 'restarted empty' }]
+      : findLostOrigin(view, cache)
+  })
+}
+
+function findLostOrigin(view: View, cache: NodeView<'cache'>): readonly Condition[] {
+  const faults = view.faults.filter(({ sinceUs }) => view.nowUs - sinceUs >= MIN_OUTAGE_US)
+  const { entries, hits, receipts } = cache.memory!
+  if (faults.length === 0 || hits === 0 || !hasLostOrigin({ nodes: view.nodes, faults }, cache)) return []
+  const { ttlUs } = cachePlan(cache)
+  const state = { tone: 'event', subject: cache.id } as const
+  if (!entries.list.some((entry) => entry && isValid(entry, ttlUs, view.nowUs))) {
+    const mechanism = `Entries expire after their TTL of ${formatSeconds(ttlUs)}, and none could be refilled.`
+    return [
+      { ...state, topic: 'exhausted', text: 'had no valid entry left, so every read missed', mechanism },
+    ]
+  }
+  if (view.nowUs - receipts.atUs > CHECK_INTERVAL_US) return []
+  const text = 'kept serving cache hits while the origin was unavailable'
+  const mechanism = `Only misses need the origin. An entry lasts for at most its TTL of ${formatSeconds(ttlUs)}.`
+  return [{ ...state, topic: 'hitsOnly', text, mechanism }]
+}
+
+/** A cache-aside cache is filled by its callers, so only the state of its origin's servers is known. */
+function hasLostOrigin(view: Network, cache: NodeView<'cache'>): boolean {
+  const { origins = [] } = cachePlan(cache)
+  return origins.length > 0
+    ? origins.every((id) => !canTalk(view, id, id) || boxPlan(findNode(view, id)).hangs)
+    : lacksDependency(view, cache, new Map())
+}
+
+/** True if the node makes calls, and none of them can be answered. */
+function lacksDependency(view: Network, node: NodeView, known: Map<NodeView, boolean>): boolean {
+  if (known.has(node)) return known.get(node)!
+  // Flows can form a cycle of calls.
+  known.set(node, false)
+  const callees = Object.values(boxPlan(node).calls).flatMap(({ to, asyncMode, optional }) =>
+    asyncMode || optional ? [] : to,
+  )
+  const isUnavailable = (callee: NodeView) =>
+    !canTalk(view, node.id, callee.id) ||
+    boxPlan(callee).hangs ||
+    (['balancer', 'service'].includes(callee.process) && lacksDependency(view, callee, known))
+  known.set(node, callees.length > 0 && callees.every((id) => isUnavailable(findNode(view, id))))
+  return known.get(node)!
+}

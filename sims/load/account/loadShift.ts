@@ -1,0 +1,137 @@
+// Describes how an action changed the load on the servers and the hit rate of the caches.
+
+import { boxPlan } from '../../../src/design/plan.ts'
+import type { GaugeComparison, GaugePeriod } from '../../../src/kit/account/words.ts'
+import { formatThousands, listNodes, percent } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
+import { boxBetween, cacheBetween, gaugeOffsetsOf, wireBetween } from '../view/gauges.ts'
+
+const MIN_LOAD_RATIO = 1.3
+const MIN_REQUESTS = 30
+const MIN_STANDARD_DEVIATIONS = 4
+const MIN_HIT_RATE_DROP = 0.25
+const MIN_RETRY_SHARE = 0.2
+const NOTABLE_UTILIZATION = 0.5
+const MAX_COMPONENTS = 2
+const MAX_NAMED_SERVERS = 3
+
+type Nodes = GaugeComparison['nodes']
+
+/** What one server received during a period. */
+interface Load {
+  readonly node: Nodes[number]
+  readonly requests: number
+  readonly retries: number
+  readonly failures: number
+  readonly busyUs: number
+}
+
+/** The servers of one component that got more requests than in the rerun. */
+interface Increase {
+  readonly servers: readonly Load[]
+  readonly controlRequests: number
+  readonly utilization: number
+}
+
+/** Returns sentences without a final period, starting with the busiest component. */
+export function describeLoadShift(comparison: GaugeComparison): readonly string[] {
+  const busiest = listIncreases(comparison)
+    .sort((a, b) => b.utilization - a.utilization)
+    .filter(({ utilization }, i) => i === 0 || (i < MAX_COMPONENTS && utilization >= NOTABLE_UTILIZATION))
+  return [
+    ...busiest.flatMap((each) => [describeIncrease(each, comparison), ...explainRouting(each, comparison)]),
+    ...describeHitRates(comparison),
+  ]
+}
+
+function listIncreases({ nodes, actual, control, seconds }: GaugeComparison): Increase[] {
+  const usual = new Map(measureLoads(nodes, control).map(({ node, requests }) => [node, requests]))
+  const raised = measureLoads(nodes, actual).filter(({ node, requests }) =>
+    isHigher(requests, usual.get(node)!),
+  )
+  return [...new Set(raised.map(({ node }) => boxPlan(node).box))].map((box) => {
+    const servers = raised.filter(({ node }) => boxPlan(node).box === box)
+    return {
+      servers,
+      controlRequests: meanOf(servers, ({ node }) => usual.get(node)!),
+      utilization: meanOf(servers, ({ node, busyUs }) => busyUs / (seconds * S * boxPlan(node).workers)),
+    }
+  })
+}
+
+/** A server that would have been idle has taken over or started up, which has a line of its own. */
+function isHigher(count: number, usual: number): boolean {
+  const margin = Math.max(MIN_REQUESTS, MIN_STANDARD_DEVIATIONS * Math.sqrt(usual))
+  return usual > 0 && count >= Math.max(MIN_LOAD_RATIO * usual, usual + margin)
+}
+
+/** Consumers fetch their work, so their backlog measures their load instead. */
+function measureLoads(nodes: Nodes, { before, after }: GaugePeriod): readonly Load[] {
+  const { boxes, wires } = gaugeOffsetsOf(nodes)
+  return boxes.flatMap(({ node: index, at }) => {
+    const node = nodes[index]!
+    if (node.process === 'worker' || !boxPlan(node).workers) return []
+    const incoming = wires
+      .filter((wire) => boxPlan(nodes[wire.node]!).calls[wire.box]!.to[wire.server] === node.id)
+      .map((wire) => wireBetween(before, after, wire.at))
+    const sum = (field: 'asked' | 'again' | 'bad') => incoming.reduce((total, each) => total + each[field], 0)
+    const { busyUs } = boxBetween(before, after, at)
+    return { node, requests: sum('asked'), retries: sum('again'), failures: sum('bad'), busyUs }
+  })
+}
+
+function describeIncrease(
+  { servers, controlRequests, utilization }: Increase,
+  { seconds }: GaugeComparison,
+): string {
+  const rate = (count: number) => formatThousands(Math.round(count / seconds))
+  const requests = meanOf(servers, (each) => each.requests)
+  const retryShare = meanOf(servers, (each) => each.retries) / requests
+  const names =
+    servers.length > MAX_NAMED_SERVERS
+      ? `${servers.length} ${boxPlan(servers[0]!.node).box} servers`
+      : listNodes(servers.map(({ node }) => node.id))
+  const details = [
+    retryShare >= MIN_RETRY_SHARE && `${percent(retryShare)}% retries`,
+    utilization >= 0.01 && `${percent(Math.min(1, utilization))}% utilization`,
+  ].filter(Boolean)
+  const text = `The ${servers.length > 1 ? 'mean ' : ''}load on ${names} was ${rate(requests)} req/s instead of ${rate(controlRequests)}`
+  return details.length === 0 ? text : `${text} (${details.join(', ')})`
+}
+
+function explainRouting({ servers }: Increase, { nodes }: GaugeComparison): readonly string[] {
+  const { box } = boxPlan(servers[0]!.node)
+  const failsFast = servers.every(
+    ({ node, requests, failures }) => boxPlan(node).errors > 0 && 2 * failures > requests,
+  )
+  const uneven = nodes
+    .flatMap((node) => boxPlan(node).calls[box] ?? [])
+    .filter(({ to }) => to.length > servers.length)
+  if (servers.length === 1 && uneven.some(({ ownsKeys, groups }) => ownsKeys && groups?.length !== 1))
+    return ['Each key belongs to one shard, so the other shards cannot take that load']
+  return failsFast && uneven.some(({ choose }) => choose === 'least')
+    ? ['A server that fails fast has the fewest open calls, so least connections sends it more traffic']
+    : []
+}
+
+function describeHitRates({ nodes, actual, control }: GaugeComparison): readonly string[] {
+  const { caches } = gaugeOffsetsOf(nodes)
+  const boxOf = ({ node }: (typeof caches)[number]) => boxPlan(nodes[node]!).box
+  return [...new Set(caches.map(boxOf))].flatMap((box) => {
+    const offsets = caches.filter((each) => boxOf(each) === box).map(({ at }) => at)
+    const [rate, usual] = [measureHitRate(offsets, actual), measureHitRate(offsets, control)]
+    return rate !== null && usual !== null && usual - rate >= MIN_HIT_RATE_DROP
+      ? `The hit rate of ${box} was ${percent(rate)}% instead of ${percent(usual)}%`
+      : []
+  })
+}
+
+function measureHitRate(offsets: readonly number[], { before, after }: GaugePeriod): number | null {
+  const counts = offsets.map((at) => cacheBetween(before, after, at))
+  const reads = counts.reduce((sum, { hits, misses }) => sum + hits + misses, 0)
+  return reads < MIN_REQUESTS ? null : counts.reduce((sum, { hits }) => sum + hits, 0) / reads
+}
+
+function meanOf(loads: readonly Load[], read: (load: Load) => number): number {
+  return loads.reduce((sum, each) => sum + read(each), 0) / loads.length
+}

@@ -1,0 +1,62 @@
+// Reports where the load went after an action, by comparing the system's gauges with those of a rerun without it.
+
+import type { GaugePeriod } from '../../../kit/account/words.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
+import { type Action, isRepair, isSlight } from './actions.ts'
+import type { Blame } from './blame.ts'
+import { placeOfCheck } from './consequences.ts'
+import type { FindingLog } from './findings.ts'
+import { floorToSecond } from './latency.ts'
+import type { Consequence } from './picture.ts'
+import { SECOND_US } from './replay.ts'
+
+/** By then, health checks and failovers have usually moved the traffic. */
+const SETTLED_US = 5 * SECOND_US
+const WINDOW_US = 2 * SECOND_US
+
+export interface LoadShift {
+  readonly line: Consequence | null
+  readonly knownUs: number
+}
+
+/** Null if it is too early to tell. `next` is the next action that is not a request. */
+export function findLoadShift(
+  { system, log, oracle }: Blame,
+  action: Action,
+  next: Action | undefined,
+  lastUs: number,
+): LoadShift | null {
+  const knownUs = Math.min(action.atUs + SETTLED_US, next?.atUs ?? Number.POSITIVE_INFINITY)
+  if (!system.words.loadShift || isRepair(action) || isSlight(action) || knownUs > lastUs) return null
+  // The gauges at the time of the next action would include it, and a crash resets them.
+  const untilUs = floorToSecond(knownUs - Number(knownUs === next?.atUs))
+  const fromUs = Math.max(untilUs - WINDOW_US, floorToSecond(action.atUs + SECOND_US - 1))
+  if (fromUs >= untilUs) return { line: null, knownUs }
+  const [actual, control] = [log, oracle.logWithout(action, untilUs)].map((each) =>
+    readPeriod(each, fromUs, untilUs),
+  )
+  if (!actual || !control) return { line: null, knownUs }
+  const { nodes } = log.tickAt(untilUs)!.gauges!
+  const [first, ...others] = system.words.loadShift({
+    nodes,
+    seconds: (untilUs - fromUs) / SECOND_US,
+    actual,
+    control,
+  })
+  if (first === undefined) return { line: null, knownUs }
+  const method = `Measured from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, against a rerun without this action.`
+  const mechanism = [...others.map((each) => `${each}.`), method].join(' ')
+  const line: Consequence = {
+    text: first,
+    mechanism,
+    tone: 'event',
+    topic: 'loadShift',
+    ...placeOfCheck(log.tickAt(untilUs)!),
+  }
+  return { line, knownUs }
+}
+
+function readPeriod({ ticks }: FindingLog, fromUs: number, untilUs: number): GaugePeriod | undefined {
+  const [before, after] = [fromUs, untilUs].map((us) => ticks.between(us, us).at(-1)?.gauges?.values)
+  return before && after && { before, after }
+}
