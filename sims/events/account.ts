@@ -42,6 +42,7 @@ type View = AccountView<EventsSystem>
 /** A read model always lags a little. Lag up to this value is not reported. */
 const NORMAL_LAG_US = 400_000
 const BEHIND = `over ${NORMAL_LAG_US / 1000} ms behind the log`
+const IN_FLIGHT_US = 100_000
 const RECENT_REPAIR_US = 1_000_000
 
 const ORDERS: Readonly<Record<string, (order: Order, node: NodeId) => string | null>> = {
@@ -154,11 +155,16 @@ function describeCatchUp(view: View, node: NodeId): AccountEvent | null {
   const { disk, memory } = nodesRunning(nodes, 'projector').find(({ id }) => id === node)!
   const { log } = truth.ledger
   const oldest = log[(memory?.pending[0]?.n ?? 0) - 1]
-  if (disk.isRebuilding || disk.model.upTo !== log.length || oldest === undefined) return null
+  if (disk.isRebuilding || oldest === undefined) return null
   if (nowUs - oldest.atUs <= NORMAL_LAG_US) return null
   const outage = truth.ledger.outages[node]
   const behind =
     outage && isBacklog(view, node, oldest.event.n) ? Math.max(outage.behind, memory!.pending.length) : 0
+  if (disk.model.upTo !== log.length) {
+    const isNearEnd = nowUs - (log[disk.model.upTo]?.atUs ?? 0) < IN_FLIGHT_US
+    const text = `${node} had caught up with the log, except for what was appended during its last fetch`
+    return behind > 0 && isNearEnd && !isDefective(view, node) ? { topic: `caught up ${node}`, text } : null
+  }
   // A model that is slowed down falls behind again with the next event.
   if (behind === 0 && listSlowdowns(view, node, nowUs, nowUs).length > 0) return null
   const lag = behind > 0 ? `, after falling ${pluralize(behind, 'event')} behind` : ''

@@ -24,6 +24,14 @@ export const account: kit.AccountWords<System> = {
       repeats: () => `The controller elected ${broker} to lead ${partition} again`,
       isRepeatImportant: true,
     }),
+    storesOffset({ consumer, partition, offset, previous }, _, { violations }) {
+      const [rewound, before] =
+        violations.find(({ invariant }) => invariant === 'offsetsAdvance')?.params ?? []
+      const text = `${consumer} committed offset ${offset} in ${partition}, which undid the rewind of the group’s offset`
+      return rewound === partition && previous < Number(before) && offset >= Number(before)
+        ? { topic: 'offsetRestored', text }
+        : null
+    },
     electsUnclean: ({ partition, broker }) => ({
       topic: `unclean ${partition} ${broker}`,
       text: `With no in-sync replica left, the controller elected ${broker} to lead ${partition}`,

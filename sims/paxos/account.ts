@@ -26,7 +26,12 @@ import {
   stuck,
   unavailabilityReason,
 } from '../../src/kit/index.ts'
-import { describeCandidacy, describePreemption, explainLeaderTimeout } from './account/ballots.ts'
+import {
+  describeCandidacy,
+  describePreemption,
+  describeRescue,
+  explainLeaderTimeout,
+} from './account/ballots.ts'
 import { describeUnnoticedChoice, explainHarm, fate, resolution } from './account/registers.ts'
 import { quorumSize } from './protocol/proposer.ts'
 import type { LogRecord, System } from './system.ts'
@@ -82,6 +87,8 @@ export const account: AccountWords<System> = {
     // Report an adopted value only if its original proposer is unreachable. Adopting the value of a reachable
     // competitor, or one that a client has already seen, is routine.
     adopts({ key, value, earlier }, node, view) {
+      const rescue = describeRescue(view, node, key, value)
+      if (rescue !== null) return rescue
       const proposers = idsOf(view, 'proposer')
       const owner = proposers[(earlier - 1) % proposers.length]!
       if (canTalk(view, node, owner) || view.broken?.sharesBallots) return null

@@ -54,8 +54,11 @@ export const account: AccountWords<QuorumSystem> = {
       const repair = why in REPAIRS ? `${REPAIRS[why]} stored ${key}=${value} on ${node}` : null
       const overwrite = describeOverwrite(key, node, view)
       if (overwrite !== null) return overwrite
-      return repair === null
-        ? describeCatchUp(key, node, why, view)
+      const catchUp = describeCatchUp(key, node, why, view)
+      if (repair === null) return catchUp
+      // Each wiped replica gets its own line.
+      return catchUp && !catchUp.isMinor
+        ? { ...catchUp, text: repair }
         : { topic: why, text: repair, isMinor: why !== 'handoff' }
     },
     restarted: (_, node, view) =>

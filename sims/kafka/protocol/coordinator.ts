@@ -61,10 +61,11 @@ function storeOffsets(
   ctx: ControllerCtx,
 ): void {
   for (const [partition, offset] of Object.entries(offsets)) {
-    if (offset === (disk.offsets[partition] ?? 0)) continue
+    const previous = disk.offsets[partition] ?? 0
+    if (offset === previous) continue
     ctx.put('offsets', partition, offset)
     ctx.sync()
-    ctx.note('storesOffset', consumer, partition, offset)
+    ctx.note('storesOffset', consumer, partition, offset, previous)
   }
 }
 

@@ -43,7 +43,7 @@ export const notes = {
   'resumes(partition, offset)': '{node} starts reading {partition} at the committed offset {offset}',
   'processes(record, partition, offset)': '{node} processes {record} from offset {offset} of {partition}',
   'resets(partition, offset)': '{node} is past the end of {partition}, and moves back to offset {offset}',
-  'storesOffset(consumer, partition, offset)':
+  'storesOffset(consumer, partition, offset, previous)':
     '{node} stores offset {offset} of {partition}, committed by {consumer}',
   'rejectsCommit(consumer, generation)':
     '{node} rejects a commit, because the membership of {consumer} in generation {generation} has ended',

@@ -22,7 +22,6 @@ interface Load {
   readonly node: Nodes[number]
   readonly requests: number
   readonly retries: number
-  readonly failures: number
   readonly busyUs: number
 }
 
@@ -39,7 +38,7 @@ export function describeLoadShift(comparison: GaugeComparison): readonly string[
     .sort((a, b) => b.utilization - a.utilization)
     .filter(({ utilization }, i) => i === 0 || (i < MAX_COMPONENTS && utilization >= NOTABLE_UTILIZATION))
   return [
-    ...busiest.flatMap((each) => [describeIncrease(each, comparison), ...explainRouting(each, comparison)]),
+    ...busiest.flatMap((each) => [describeIncrease(each, comparison), ...explainHotShard(each, comparison)]),
     ...describeHitRates(comparison),
   ]
 }
@@ -74,9 +73,9 @@ function measureLoads(nodes: Nodes, { before, after }: GaugePeriod): readonly Lo
     const incoming = wires
       .filter((wire) => boxPlan(nodes[wire.node]!).calls[wire.box]!.to[wire.server] === node.id)
       .map((wire) => wireBetween(before, after, wire.at))
-    const sum = (field: 'asked' | 'again' | 'bad') => incoming.reduce((total, each) => total + each[field], 0)
+    const sum = (field: 'asked' | 'again') => incoming.reduce((total, each) => total + each[field], 0)
     const { busyUs } = boxBetween(before, after, at)
-    return { node, requests: sum('asked'), retries: sum('again'), failures: sum('bad'), busyUs }
+    return { node, requests: sum('asked'), retries: sum('again'), busyUs }
   })
 }
 
@@ -99,18 +98,12 @@ function describeIncrease(
   return details.length === 0 ? text : `${text} (${details.join(', ')})`
 }
 
-function explainRouting({ servers }: Increase, { nodes }: GaugeComparison): readonly string[] {
-  const { box } = boxPlan(servers[0]!.node)
-  const failsFast = servers.every(
-    ({ node, requests, failures }) => boxPlan(node).errors > 0 && 2 * failures > requests,
-  )
-  const uneven = nodes
-    .flatMap((node) => boxPlan(node).calls[box] ?? [])
-    .filter(({ to }) => to.length > servers.length)
-  if (servers.length === 1 && uneven.some(({ ownsKeys, groups }) => ownsKeys && groups?.length !== 1))
-    return ['Each key belongs to one shard, so the other shards cannot take that load']
-  return failsFast && uneven.some(({ choose }) => choose === 'least')
-    ? ['A server that fails fast has the fewest open calls, so least connections sends it more traffic']
+function explainHotShard({ servers }: Increase, { nodes }: GaugeComparison): readonly string[] {
+  const isSharded = nodes
+    .flatMap((node) => boxPlan(node).calls[boxPlan(servers[0]!.node).box] ?? [])
+    .some(({ to, ownsKeys, groups }) => ownsKeys && (groups ?? to).length > 1)
+  return isSharded && servers.length === 1
+    ? ['Each key belongs to one shard, so the other shards cannot take that load']
     : []
 }
 

@@ -123,6 +123,13 @@ export function findPanic(node: NodeView): readonly Condition[] {
   })
 }
 
+const FAVORED: Condition = {
+  topic: 'favored',
+  tone: 'event',
+  text: 'returned errors, and least connections favors a server that fails fast',
+  mechanism: 'Such a server has few open calls, so it gets more traffic.',
+}
+
 /** Reports the broken servers that a load balancer's health checks cannot detect. */
 export function findUndetected(view: View, node: NodeView): readonly Condition[] {
   if (node.process !== 'balancer' || node.memory === null || node.paused) return []
@@ -135,22 +142,19 @@ export function findUndetected(view: View, node: NodeView): readonly Condition[]
       const subject = to[i]!
       const isSilent = !canTalk(view, node.id, subject) || isDegraded(view, subject, 'hangs')
       const isFaulty = isDegraded(view, subject, 'errors')
+      const favored = choose === 'least' && isFaulty && !isSilent ? [{ ...FAVORED, subject }] : []
       if (checkUs === 0) {
         const text = isSilent
           ? `stayed in the rotation, because ${node.id} ran no health checks`
           : 'stayed in the rotation: health checks were off, and would not have seen the errors anyway'
         return ejectAfter === 0 && (isSilent || isFaulty)
-          ? [{ topic: 'unchecked', tone: 'event', subject, text }]
+          ? [{ topic: 'unchecked', tone: 'event', subject, text }, ...favored]
           : []
       }
       if (!isFaulty || isSilent || servers[i]!.against > 0) return []
       if (!isDegraded(faultsDuring(view, view.nowUs - checkUs), subject, 'errors')) return []
       const text = 'stayed in the rotation by passing health checks, which do not run a real request'
-      const undetected: Condition = { topic: 'undetected', tone: 'event', subject, text }
-      if (choose !== 'least') return [undetected]
-      const favored = 'returned errors, and least connections favors a server that fails fast'
-      const mechanism = 'Such a server has few open calls, so it gets more traffic.'
-      return [undetected, { topic: 'favored', tone: 'event', subject, text: favored, mechanism }]
+      return [{ topic: 'undetected', tone: 'event', subject, text }, ...favored]
     })
   })
 }

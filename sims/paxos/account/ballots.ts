@@ -85,3 +85,23 @@ function areBallotsSlowed(view: View): boolean {
     return prompt.length < Math.min(reachable.length, kit.majoritySize(acceptors.length))
   })
 }
+
+/** Reports that a proposer found a chosen value which another quorum would have missed, because of lost records. */
+export function describeRescue(
+  view: View,
+  node: kit.NodeId,
+  key: string,
+  value: kit.Scalar,
+): kit.AccountEvent | null {
+  if (view.truth.registers[key]?.chosen[0] !== value) return null
+  const acceptors = kit.nodesRunning(view.nodes, 'acceptor')
+  const lacking = acceptors.filter(
+    ({ disk }) => !disk.log.some((record) => record.key === key && record.value === value),
+  )
+  if (lacking.length < kit.majoritySize(acceptors.length)) return null
+  return {
+    topic: `rescued ${key}`,
+    text: `${node}’s quorum happened to include an acceptor that reported ${key}=${value}, so ${node} proposed that value again`,
+    mechanism: `A quorum of ${kit.listNodes(lacking.map(({ id }) => id))} would have missed it.`,
+  }
+}

@@ -6,6 +6,7 @@ import {
   canTalk,
   describeAbsent,
   haltedStatusOf,
+  hasDiskWipe,
   listNodes,
   milliseconds,
   type NodeId,
@@ -13,7 +14,7 @@ import {
   unavailabilityReason,
 } from '../../../src/kit/index.ts'
 import { explainBlockedFailover } from '../diskLoss.ts'
-import { fenceRepliesNeeded } from '../protocol/failover.ts'
+import { countFenceReplies, fenceRepliesNeeded } from '../protocol/failover.ts'
 import { isForcing } from '../protocol/master.ts'
 import type { Configuration } from '../protocol/messages.ts'
 import type { ReplicationSystem } from '../system.ts'
@@ -63,6 +64,15 @@ export function describeBlockedFailover(view: View, group: Configuration | null)
     return `Failover [is|was] blocked: fencing is off, so ${listNodes(defiant)} ignored ${manager.id}’s order to stop`
   if (silent.length > 0 && !silent.includes(group.members[0]!))
     return `${group.members[0]} [has|had] no lease: ${manager.id} began a reconfiguration at ${milliseconds(change.sinceUs)} ms, which still [waits|waited] for ${silent.join(' or ')}`
+  const wiped = silent.filter((id) => hasDiskWipe(view, id))
+  const intact = silent.filter((id) => !wiped.includes(id) && group.members.includes(id))
+  if (
+    !isForced &&
+    wiped.length > 0 &&
+    intact.length > 0 &&
+    countFenceReplies(group, change.fenced) < fenceRepliesNeeded(group)
+  )
+    return `Failover [waits|waited] for ${intact.join(' or ')}, which [may hold|may have held] the only copy of a write after the wipe of ${listNodes(wiped)}`
   if (view.settings.acks !== 'all' && group.acks > 0 && silent.length === replicas.length - 1)
     return `${isForced ? 'Even a forced promotion' : 'Failover'} [is|was] waiting for ${silent.join(' or ')}, because semi-sync cannot continue with a single replica`
   return silent.length === 0

@@ -11,7 +11,7 @@ import { preferCited } from './citedFaults.ts'
 import { happensByChance } from './faultSets.ts'
 import { type Finding, FindingLog, requestHarmOf, Series, TICK_US } from './findings.ts'
 import { Oracle, type Question, TOLERANCE_US } from './oracle.ts'
-import { findFaultBehind, isLongAfterRepair } from './repairCause.ts'
+import { findFaultBehind } from './repairCause.ts'
 import { Replay, SECOND_US, secondBefore } from './replay.ts'
 import {
   findOutageCause,
@@ -25,7 +25,7 @@ import type { System } from './requestWatch.ts'
 import { detailOf, MAX_RERUN_US, type Subject } from './reruns.ts'
 import { findCloserAction, findNeededFault, isInevitable, recursWithout } from './sameHarm.ts'
 import { findFirstStep } from './steps.ts'
-import { continuesSeries, findBacklogCause } from './underLoad.ts'
+import { continuesSeries, findBacklogCause, isUsual } from './underLoad.ts'
 
 const MAX_RECENT_SUSPECTS = 12
 const MAX_OLDER_SUSPECTS = 6
@@ -265,7 +265,11 @@ export class Blame {
       this.findPastCause(finding, question)
     // A series never passes to a fault that has ended.
     if (ongoing && cause && cause.atUs < cause.untilUs && cause.untilUs < seenUs) return ongoing
-    if (cause === null || (this.system.isSampled && isLongAfterRepair(finding, cause))) return null
+    if (
+      cause === null ||
+      (this.system.isSampled && isUsual(this.oracle, this.suspects, cause, finding, question))
+    )
+      return null
     const fault = isRepair(cause) ? (findFaultBehind(this, this.suspects, cause, finding) ?? cause) : cause
     const suspects = [...older, ...recent]
     if (this.system.isSampled || (finding.tone !== 'harm' && !isEvent)) return fault

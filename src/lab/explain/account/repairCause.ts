@@ -2,10 +2,9 @@
 
 import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
-import { type Action, isEndedBy, isRepair, isWipe } from './actions.ts'
+import { type Action, isEndedBy, isWipe } from './actions.ts'
 import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf } from './findings.ts'
 import type { Oracle } from './oracle.ts'
-import { SECOND_US } from './replay.ts'
 import { detailOf, type Edit, MAX_RERUN_US } from './reruns.ts'
 
 const MAX_TESTED = 6
@@ -62,11 +61,4 @@ function isHarmedAnyway({ oracle }: Run, repair: Action, { wait, node, seenUs }:
   const untilUs = seenUs + oracle.aheadUs
   const isIts = (first: Finding) => requestHarmOf(first) !== null && first.node === node
   return oracle.logWithout(repair, untilUs).countAll(isIts, wait.request.invokedUs, untilUs) > 0
-}
-
-/** Near saturation, queues come and go by chance, so one rerun cannot tie a later one to a repair. */
-export function isLongAfterRepair({ isCondition, node, seenUs }: Finding, action: Action): boolean {
-  return (
-    isCondition === true && node !== undefined && isRepair(action) && seenUs - action.atUs > 2 * SECOND_US
-  )
 }

@@ -52,8 +52,12 @@ export function recursWith(reruns: Reruns, edit: Edit, finding: Finding): boolea
 export function isInevitable(reruns: Reruns, suspects: readonly Action[], event: Finding): boolean {
   const { seenUs, note } = event
   if (note === undefined || suspects.length === 0 || seenUs - suspects[0]!.atUs > MAX_AGE_US) return false
-  const { notes } = reruns.runEdited({ removed: suspects }, 'events', seenUs)
-  return notes.between(seenUs, seenUs).some((each) => each.note === note)
+  const { notes } = reruns.runEdited({ removed: suspects }, 'events', seenUs + MAX_SHIFT_US)
+  // Only the node and the code must match, because another peer's reply may come first.
+  const prefix = `${note.split(',', 2).join()},`
+  return notes
+    .between(seenUs - MAX_SHIFT_US, seenUs + MAX_SHIFT_US)
+    .some((each) => each.note.startsWith(prefix))
 }
 
 /** A violation is reported once, so it is the same one if it is about the same nodes at about the same time. */

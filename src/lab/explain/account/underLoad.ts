@@ -1,15 +1,19 @@
 // Attribution under load, for findings whose rates would mislead: lasting states, backlogs, and requests that were
 // already bound to fail when a fault began.
 
-import { type Action, lastsPast } from './actions.ts'
+import { type Action, isRepair, lastsPast } from './actions.ts'
 import { listCitedFaults } from './citedFaults.ts'
 import { type Finding, requestHarmOf, TICK_US } from './findings.ts'
-import type { Oracle } from './oracle.ts'
+import { isWithinExpected, type Oracle, type Question, TOLERANCE_US } from './oracle.ts'
 
 /** Events of one topic that are at most this far apart form a series. */
 const MAX_SERIES_GAP_US = 1_500_000
 /** An action is blamed for a backlog if it accounts for this share of it. */
 const MIN_BACKLOG_SHARE = 1 / 3
+const MAX_DIRECT_EFFECT_US = 2_000_000
+const MAX_USUAL_RERUN_US = 30_000_000
+/** A queue that more checks have found is no ordinary burst. */
+const MAX_BRIEF_CHECKS = 3
 /** A healthy system answers nearly every request within this time. */
 const OVERDUE_US = 100_000
 
@@ -20,6 +24,35 @@ export function continuesSeries(
 ): boolean {
   const maxGapUs = isCondition ? TICK_US : MAX_SERIES_GAP_US
   return tone === 'event' && previous !== undefined && seenUs - previous.seenUs <= maxGapUs
+}
+
+/**
+ * An earlier fault can suppress something ordinary, such as replica lag or a brief queue. The action that brings it back
+ * is not its cause, so this compares with a rerun that has no action at all.
+ */
+export function isUsual(
+  oracle: Oracle,
+  actions: readonly Action[],
+  blamed: Action,
+  finding: Finding,
+  question: Question,
+): boolean {
+  const { topic, seenUs, detail } = question
+  const first = actions[0]!
+  const isQueue = finding.isCondition === true && finding.node !== undefined
+  const isLate = seenUs - blamed.atUs > MAX_DIRECT_EFFECT_US
+  // Near saturation, queues come and go by chance, so one rerun cannot tie a later one to a repair.
+  if (isQueue && isLate && isRepair(blamed)) return true
+  if (!isLate || blamed === first || seenUs - first.atUs > MAX_USUAL_RERUN_US) return false
+  if (
+    isQueue ? question.countSince(seenUs - TOLERANCE_US) > MAX_BRIEF_CHECKS : question.baseRate(first) === 0
+  )
+    return false
+  const untilUs = seenUs + oracle.aheadUs
+  const usual = oracle.reruns
+    .runEdited({ removed: actions }, detail, untilUs)
+    .countBetween(topic, seenUs - TOLERANCE_US, untilUs)
+  return isWithinExpected(question.countSince(seenUs - TOLERANCE_US), usual)
 }
 
 /** Removes the suspects one by one, latest first, and returns the first that accounts for much of the backlog. */
