@@ -147,7 +147,7 @@ export const account: AccountWords<LoadSystem> = {
       subject: node,
       text: 'requeued jobs after their visibility timeout',
       tally: (count) =>
-        `took back ${count === 1 ? 'a job' : `jobs ${formatThousands(count)} times`} after the visibility timeout`,
+        `got no acknowledgment for ${count === 1 ? 'a delivery' : `${formatThousands(count)} deliveries`} within the visibility timeout`,
     }),
     sessionOver: ({ worker, box }) => ({ subject: worker, text: `dropped out of the consumer group ${box}` }),
     assigns: ({ partitions, consumers }, node) => ({

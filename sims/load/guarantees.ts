@@ -193,7 +193,7 @@ export const rules = defineRules([
   {
     id: 'deletesFirst',
     title: 'Deletes jobs before processing them',
-    help: 'A worker deletes a job on receipt. If it then crashes, the job is lost.',
+    help: 'A worker deletes a job on receipt. If the job then fails or the worker crashes, the job is lost.',
     breaks: 'noJobLost',
     paper: SQS,
   },

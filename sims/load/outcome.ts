@@ -96,6 +96,7 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
     value: nodes.some(isQueue) ? waiting.length : null,
     harm: {
       ...stalled,
+      title: `jobs waiting for over ${STALLED_US / 1_000_000} s`,
       text: `${pluralize(stalled.count, 'accepted job')} still unprocessed after more than ${STALLED_US / 1_000_000} s`,
       explanation: explainStalledJobs(nodes, old),
     },

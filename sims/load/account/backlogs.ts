@@ -162,8 +162,15 @@ function explainConsumers(view: View, { source, group, workers }: Subscription):
     const ids = workers.filter((_, i) => states[i] === state).map(({ id }) => id)
     return `${listNodes(ids)} ${ids.length > 1 ? 'were' : 'was'} ${state}`
   })
-  if (clauses.length === 0) return null
+  if (clauses.length === 0)
+    return workers.some((each) => isBackingOff(view, each))
+      ? `${group} was waiting to retry failed records, and later ones waited behind them.`
+      : null
   return `${states.every(Boolean) ? 'Work piled up' : `${group} lacked capacity`} while ${listNodes(clauses)}.`
+}
+
+function isBackingOff({ nowUs }: View, { memory }: NodeView<'worker'>): boolean {
+  return memory!.consumers.some(({ lanes }) => lanes.some(({ againUs }) => againUs > nowUs))
 }
 
 function describeShortage(view: View, subscription: Subscription): string {

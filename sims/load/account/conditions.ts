@@ -66,11 +66,15 @@ function findWastedWork(view: View, node: NodeView): readonly Condition[] {
   const { workers, jobs } = node.memory!
   const callers = indexCallers(view)
   const active = workers.jobs.flatMap((at) => jobs.list[at] ?? [])
-  if (active.length === 0 || active.some((job) => job.dueUs > 0 || classifyJob(callers, job) !== 'abandoned'))
+  const checksDeadline = !view.broken?.servesExpired
+  if (
+    active.length === 0 ||
+    active.some((job) => (checksDeadline && job.dueUs > 0) || classifyJob(callers, job) !== 'abandoned')
+  )
     return []
   const text = 'worked only on requests that their callers had given up on'
   const mechanism =
-    'Without deadline propagation, that wasted work delays new requests until they time out too. With retries, this can outlast the fault (a metastable failure).'
+    'Unless a deadline stops it, that wasted work delays new requests until they time out too. With retries, this can outlast the fault (a metastable failure).'
   return [{ topic: 'wasted', tone: 'event', subject: node.id, text, mechanism }]
 }
 

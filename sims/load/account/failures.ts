@@ -76,6 +76,9 @@ function describeTimedOutCall(
   const awaited = followRequest(view, server, request, flow).at(-1)
   const status = awaited && haltedStatusOf(then, awaited.server.id)
   if (status) return `${awaited.caller} waited for ${awaited.server.id}, which was ${status}`
+  // Each attempt is too short to explain the timeout, but together they do.
+  const retried = awaited?.isRetry && explainTimeout(view, awaited, flow)
+  if (retried) return retried
   const wait = awaited ? `, with a call to ${boxPlan(awaited.server).box} still open` : ''
   return `the call from ${boxPlan(findNode(view, caller)).box} to ${boxPlan(server).box} exceeded its ${milliseconds(timeoutUs)} ms timeout${wait}`
 }

@@ -2,7 +2,7 @@
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { GaugeComparison, GaugePeriod } from '../../../src/kit/account/words.ts'
-import { formatThousands, listNodes, percent } from '../../../src/kit/index.ts'
+import { formatThousands, listNodes, milliseconds, percent } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { boxBetween, cacheBetween, gaugeOffsetsOf, wireBetween } from '../view/gauges.ts'
 
@@ -38,7 +38,11 @@ export function describeLoadShift(comparison: GaugeComparison): readonly string[
     .sort((a, b) => b.utilization - a.utilization)
     .filter(({ utilization }, i) => i === 0 || (i < MAX_COMPONENTS && utilization >= NOTABLE_UTILIZATION))
   return [
-    ...busiest.flatMap((each) => [describeIncrease(each, comparison), ...explainHotShard(each, comparison)]),
+    ...busiest.flatMap((each) => [
+      describeIncrease(each, comparison),
+      ...explainHotShard(each, comparison),
+      ...describeDistance(each, comparison),
+    ]),
     ...describeHitRates(comparison),
   ]
 }
@@ -74,8 +78,9 @@ function measureLoads(nodes: Nodes, { before, after }: GaugePeriod): readonly Lo
       .filter((wire) => boxPlan(nodes[wire.node]!).calls[wire.box]!.to[wire.server] === node.id)
       .map((wire) => wireBetween(before, after, wire.at))
     const sum = (field: 'asked' | 'again') => incoming.reduce((total, each) => total + each[field], 0)
-    const { busyUs } = boxBetween(before, after, at)
-    return { node, requests: sum('asked'), retries: sum('again'), busyUs }
+    const { came, busyUs } = boxBetween(before, after, at)
+    // Calls to a server that is down or cut off put no load on it.
+    return { node, requests: came === 0 ? 0 : sum('asked'), retries: sum('again'), busyUs }
   })
 }
 
@@ -105,6 +110,27 @@ function explainHotShard({ servers }: Increase, { nodes }: GaugeComparison): rea
   return isSharded && servers.length === 1
     ? ['Each key belongs to one shard, so the other shards cannot take that load']
     : []
+}
+
+/** If the load has moved to another region, distance matters more than utilization. */
+function describeDistance({ servers }: Increase, { nodes }: GaugeComparison): readonly string[] {
+  const { region, distancesUs = {}, plan } = servers[0]!.node
+  const { box, calls } = boxPlan({ plan })
+  const isElsewhere = (node: Nodes[number]) => node.region !== undefined && node.region !== region
+  const remote = nodes.filter(isElsewhere)
+  if (servers.some(({ node }) => isElsewhere(node)) || !remote.some((node) => boxPlan(node).box === box))
+    return []
+  const trips = remote.flatMap((node) => {
+    const other = boxPlan(node)
+    const isOnlyRemote = calls[other.box]?.to.every((id) => remote.some((each) => each.id === id))
+    const direction = box in other.calls ? 'from' : isOnlyRemote && 'to'
+    return direction
+      ? `${milliseconds(2 * distancesUs[node.region!]!)} ms ${direction} ${other.box} in ${node.region}`
+      : []
+  })
+  return trips.length === 0
+    ? []
+    : [`Serving a request in ${region} takes a round trip of ${listNodes([...new Set(trips)])}`]
 }
 
 function describeHitRates({ nodes, actual, control }: GaugeComparison): readonly string[] {

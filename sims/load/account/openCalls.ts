@@ -21,6 +21,7 @@ export interface Hop {
   readonly sentUs: number
   readonly isParked: boolean
   readonly request: number
+  readonly isRetry?: boolean
   /** If the call bypasses a cache, how long the caller had already held the request. */
   readonly bypassedAfterUs?: number
 }
@@ -76,10 +77,18 @@ export function listHops({ nodes }: View, node: NodeView, flow = NO_FLOW): reado
     const { to, onlyIfDown = 0 } = boxPlan(node).calls[box]!
     const servers = to.map((id) => nodes.find((each) => each.id === id)!)
     for (let at = first, count = 0; at >= 0 && count < MAX_SCANNED; count++) {
-      const { server, sentUs, isParked, job, after } = memory.tries.list[at]!
+      const { server, sentUs, isParked, job, after, number: attempt } = memory.tries.list[at]!
       const { n: request, atUs } = memory.jobs.list[job]!
       const bypassedAfterUs = onlyIfDown === 0 ? 0 : sentUs - atUs
-      hops.push({ caller, server: servers[server]!, sentUs, isParked, request, bypassedAfterUs })
+      hops.push({
+        caller,
+        server: servers[server]!,
+        sentUs,
+        isParked,
+        request,
+        bypassedAfterUs,
+        isRetry: attempt > 1,
+      })
       at = after
     }
   }

@@ -48,7 +48,10 @@ function findObstacle(scaler: NodeView<'scaler'>, box: string): readonly Conditi
     ({ topic: `${kind} ${box}`, tone: 'event', text: `${scaler.id} ${text}` }) as const
   if (servers === to.length && wishes.at(-1)!.servers > servers)
     return [
-      state('maxServers', `had reached its maximum of ${pluralize(servers, 'server')}, but needed more`),
+      state(
+        'maxServers',
+        `had reached its maximum of ${pluralize(servers, 'server')}, although its utilization target called for ${wishes.at(-1)!.servers}`,
+      ),
     ]
   if (round === 0)
     return [state('unmeasured', `had not measured ${box} yet, which it does every ${formatSeconds(lookUs)}`)]

@@ -70,9 +70,11 @@ const ifReached =
 export const checkCapture: Rule = ({ component, label, outgoing, estimates, wired: { design, wires } }) => {
   const feeds = outgoing.filter((wire) => asyncModeOf(wire) === 'changes')
   if (feeds.length === 0 || estimates.demandOf(component).writes > 0) return []
-  // A job writes even if its request was a read.
-  const queues = design.components.filter(({ kind }) => isQueueKind(kind))
-  if (downstreamOf(wires, queues).includes(component)) return []
+  // A job writes even if its request was a read, and the estimates omit a write-back cache's flushes.
+  const writers = design.components.filter(
+    ({ kind, options }) => isQueueKind(kind) || options.writePolicy === 'back',
+  )
+  if (downstreamOf(wires, writers).includes(component)) return []
   return feeds.map(
     (wire) =>
       `${label} gets no writes, so change data capture sends nothing to ${joinWithAnd(namesOf([wire]))}.`,

@@ -85,6 +85,8 @@ function findRedeliveryReason({
       : 'The job was not acknowledged within its visibility timeout, so the queue redelivered it, although a delivery that fails or finishes late can still take effect'
   }
   if (gapUs < MIN_REDELIVERY_GAP_US) return null
+  if (hasQueueCrashed && wasFinished && queue.process === 'log')
+    return `Consumers could not commit their offsets while ${queue.id} was down, and rejoined at the last committed ones`
   return wasFinished
     ? 'A rebalance resumes a partition from its last committed offset, so a record that its previous owner processes without committing is processed twice'
     : 'The record’s write took effect, but its consumer did not finish the record, so it was processed again'

@@ -38,6 +38,7 @@ export function explainStaleRead(
       explainCache(node, shard, read) ??
       explainLostInvalidation(world, node) ??
       explainLateInvalidation(world, node) ??
+      explainOtherServer(world, node, read) ??
       'A cache that does not see a write serves the old value until its TTL expires.'
     )
   if (node.process === 'raftNode')
@@ -93,6 +94,23 @@ function explainLateInvalidation({ nodes }: WorldView, cache: NodeView<'cache'>)
   const [consumer] = writers
   return consumer && writers.every(({ process }) => process === 'worker')
     ? `${box} learns of writes asynchronously through ${boxPlan(consumer).box}, and serves the old value until then.`
+    : null
+}
+
+function explainOtherServer(
+  { nodes }: WorldView,
+  cache: NodeView<'cache'>,
+  { key, version }: Read,
+): string | null {
+  const { box } = boxPlan(cache)
+  const tookWrite = (node: NodeView) =>
+    node.process === 'cache' &&
+    boxPlan(node).box === box &&
+    node.memory !== null &&
+    floorOf(node.memory.entries, key) > version
+  const isRoutedByKey = nodes.some((node) => boxPlan(node).calls[box]?.choose === 'key')
+  return isRoutedByKey && nodes.some(tookWrite)
+    ? `The key had moved between the servers of ${box}. One of them took the write, and the other kept a value that it had fetched before the write was stored.`
     : null
 }
 

@@ -1,6 +1,7 @@
 // The text that a system contributes to "What happened". The system only describes events and states; the lab
 // determines which action caused them. Every field is optional. Sentences are short and have no final period.
 
+import type { Located } from '../../engine/distance.ts'
 import type { ActiveFault } from '../../engine/intervention.ts'
 import type { Operation, Violation, WorldView } from '../../engine/observer.ts'
 import type { NodeId, Order } from '../../engine/process.ts'
@@ -151,7 +152,7 @@ export interface GaugePeriod {
 
 /** One period in the actual run, and in a rerun without an action. */
 export interface GaugeComparison {
-  readonly nodes: readonly Pick<WorldView['nodes'][number], 'id' | 'process' | 'plan'>[]
+  readonly nodes: readonly (Located & Pick<WorldView['nodes'][number], 'id' | 'process' | 'plan'>)[]
   readonly seconds: number
   readonly actual: GaugePeriod
   readonly control: GaugePeriod

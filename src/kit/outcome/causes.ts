@@ -30,7 +30,8 @@ export function summarizeCauses(counts: CauseCounts, total: number): string {
     ([cause, count], i) => `For ${formatThousands(count)} ${i === 0 ? 'of them' : 'more'}: ${cause}`,
   )
   const rest = total - sumCauses(Object.fromEntries(ranked))
-  return shares.join(' ') + (rest > 0 ? ` No cause is listed for the other ${formatThousands(rest)}.` : '')
+  const causes = counts[UNKNOWN] ? 'other or unknown causes' : 'other causes'
+  return shares.join(' ') + (rest > 0 ? ` The remaining ${formatThousands(rest)} had ${causes}.` : '')
 }
 
 export function sumCauses(counts: CauseCounts): number {

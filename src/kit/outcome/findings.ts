@@ -72,7 +72,11 @@ export interface Detail {
   /**
    * Set if this metric counts a kind of client-visible failure. The failure is reported once its count is above zero.
    */
-  readonly harm?: Incidents & { readonly text: string }
+  readonly harm?: Incidents & {
+    readonly text: string
+    /** Set if the harm counts only part of `value`. */
+    readonly title?: string
+  }
 }
 
 export type OutcomeView<Truth, S extends SystemTypes = AnySystem> = Pick<

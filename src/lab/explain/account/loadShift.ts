@@ -21,7 +21,7 @@ export interface LoadShift {
 
 /** Null if it is too early to tell. `next` is the next action that is not a request. */
 export function findLoadShift(
-  { system, log, oracle }: Blame,
+  { system, spec, log, oracle }: Blame,
   action: Action,
   next: Action | undefined,
   lastUs: number,
@@ -36,7 +36,7 @@ export function findLoadShift(
     readPeriod(each, fromUs, untilUs),
   )
   if (!actual || !control) return { line: null, knownUs }
-  const { nodes } = log.tickAt(untilUs)!.gauges!
+  const nodes = log.tickAt(untilUs)!.gauges!.nodes.map((node, i) => ({ ...spec.nodes[i], ...node }))
   const [first, ...others] = system.words.loadShift({
     nodes,
     seconds: (untilUs - fromUs) / SECOND_US,

@@ -17,7 +17,7 @@ export function measureTotals(sim: Sim, world: World, findings: Findings): Reado
   for (const kind of DATA_HARMS)
     totals.set(kind, { title: HARM_TITLES[kind]!, count: findings[kind]?.count ?? 0 })
   for (const { id, title, harm } of findings.details ?? [])
-    if (harm) totals.set(id, { title, count: harm.count })
+    if (harm) totals.set(id, { title: harm.title ?? title, count: harm.count })
   return totals
     .set('errors', { title: 'unsuccessful requests', count: errors })
     .set('unknown', { title: 'unknown outcomes', count: unknown })

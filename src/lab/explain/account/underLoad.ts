@@ -10,10 +10,11 @@ import { isWithinExpected, type Oracle, type Question, TOLERANCE_US } from './or
 const MAX_SERIES_GAP_US = 1_500_000
 /** An action is blamed for a backlog if it accounts for this share of it. */
 const MIN_BACKLOG_SHARE = 1 / 3
+/** Work that a fault held up reaches the next queue within this time after its end. */
+const MAX_BACKLOG_DELAY_US = 5_000_000
+const MAX_BURST_SHIFT_US = 2_000_000
 const MAX_DIRECT_EFFECT_US = 2_000_000
 const MAX_USUAL_RERUN_US = 30_000_000
-/** A queue that more checks have found is no ordinary burst. */
-const MAX_BRIEF_CHECKS = 3
 /** A healthy system answers nearly every request within this time. */
 const OVERDUE_US = 100_000
 
@@ -41,11 +42,16 @@ export function isUsual(
   const first = actions[0]!
   const isQueue = finding.isCondition === true && finding.node !== undefined
   const isLate = seenUs - blamed.atUs > MAX_DIRECT_EFFECT_US
-  // Near saturation, queues come and go by chance, so one rerun cannot tie a later one to a repair.
-  if (isQueue && isLate && isRepair(blamed)) return true
-  if (!isLate || blamed === first || seenUs - first.atUs > MAX_USUAL_RERUN_US) return false
+  // Near saturation, queues come and go by chance, so a late one counts only if it lasts, and never under a repair.
+  if (isQueue)
+    return (
+      isLate && (isRepair(blamed) || (blamed !== first && question.countSince(seenUs - TOLERANCE_US) === 1))
+    )
   if (
-    isQueue ? question.countSince(seenUs - TOLERANCE_US) > MAX_BRIEF_CHECKS : question.baseRate(first) === 0
+    !isLate ||
+    blamed === first ||
+    seenUs - first.atUs > MAX_USUAL_RERUN_US ||
+    question.baseRate(first) === 0
   )
     return false
   const untilUs = seenUs + oracle.aheadUs
@@ -62,9 +68,13 @@ export function findBacklogCause(
   { topic, seenUs, size = 0 }: Finding,
 ): Action | undefined {
   let remaining = size
-  for (const suspect of [...suspects].reverse()) {
-    const { backlogs } = oracle.logWithout(suspect, seenUs).tickAt(seenUs)!
-    const without = backlogs.find((each) => each.topic === topic)?.size ?? remaining
+  for (const suspect of suspects.filter((each) => lastsPast(each, seenUs - MAX_BACKLOG_DELAY_US)).reverse()) {
+    // An action that only postpones a burst, such as a cache's flush, has not caused it.
+    const sizes = oracle
+      .logWithout(suspect, seenUs)
+      .ticks.between(Math.max(suspect.atUs - TICK_US, seenUs - MAX_BURST_SHIFT_US), seenUs)
+      .flatMap(({ backlogs }) => backlogs.find((each) => each.topic === topic)?.size ?? [])
+    const without = sizes.length === 0 ? remaining : Math.max(...sizes)
     if (remaining - without >= MIN_BACKLOG_SHARE * size) return suspect
     remaining = Math.min(remaining, without)
   }
