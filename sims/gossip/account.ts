@@ -241,6 +241,7 @@ function findStaleCaches(view: View): readonly Condition[] {
       .map(
         (each): Condition => ({
           topic: `cached ${each}`,
+          caveat: `${each} was still in ${id}’s cached list, so more requests could fail until the next refresh.`,
           tone: 'event',
           text: `${id} still [has|had] ${each} in its cached list, although its registry, ${memory.registry}, [lists|listed] ${each} as dead (the cache lasts ${milliseconds(view.settings.cacheTtlUs)} ms)`,
         }),

@@ -69,7 +69,7 @@ test('replicas that discard a write as older are not said to have it on disk', a
     .filter((text) => text.includes('x=107'))
     .join('\n')
   expect(told).toContain('which is the same or newer')
-  expect(told).toContain('2 home replicas have confirmed x=107')
+  expect(told).toContain('2 of the home replicas confirmed x=107')
   expect(told).not.toMatch(/on disk|store/)
 })
 

@@ -29,7 +29,9 @@ export function describePlan(view: View, epoch: number): string {
   const keys = keysOf(now)
   const { length } = keys.filter((key) => ownersOf(was, key)[0] !== ownersOf(now, key)[0])
   const share = `${formatThousands(length)} of ${pluralize(keys.length, 'key')}`
-  return length === 0 ? '' : `, with a new ${hasReplicas(now) ? 'primary' : 'owner'} for ${share}`
+  const isRehashed = now.scheme === 'modulo' && was.members.length !== now.members.length
+  const reason = isRehashed ? ' (hash mod N can also move keys between the other nodes)' : ''
+  return length === 0 ? '' : `, with a new ${hasReplicas(now) ? 'primary' : 'owner'} for ${share}${reason}`
 }
 
 /**

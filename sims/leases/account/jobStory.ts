@@ -283,21 +283,30 @@ function describeLease(moment: Moment, grant: Grant, worker: NodeId, lock: NodeI
   if (obstacle === null) return `${holder} held the lock for its own job`
   if (!isHeld && !wasHeld && isCut(moment, lock, holder))
     return `the lock was granted to ${holder}, but the grant could not reach it`
-  const verb = isReacquired(view, grant) ? 'repeatedly acquired' : isRenewed ? 'held and renewed' : 'held'
+  const verb = isReacquired(moment, grant) ? 'repeatedly acquired' : isRenewed ? 'held and renewed' : 'held'
   return `${holder} ${verb} the lock while ${obstacle.startsWith(`${holder} `) ? obstacle.replace(holder, 'it') : obstacle}`
 }
 
-/** True if the grant is one of several in a row that a worker needed for one job. */
-function isReacquired({ truth: { grants } }: View, grant: Grant): boolean {
+/** True if the grant is one of several in a row that a worker needed for one job, under this moment's faults. */
+function isReacquired(moment: Moment, grant: Grant): boolean {
+  const { grants } = moment.view.truth
   const at = grants.indexOf(grant)
-  return [at - 1, at].some((i) => grants[i]?.isAborted && grants[i].worker === grants[i + 1]?.worker)
+  return [at - 1, at].some(
+    (i) =>
+      grants[i]?.isAborted &&
+      grants[i].worker === grants[i + 1]?.worker &&
+      hasSameFaultsAt(moment, grants[i + 1]!.atUs),
+  )
 }
 
 /** True if the lease was renewed while all faults of this moment were in force. */
-function wasRenewedDuring({ view, faults }: Moment, { renewalsUs = [] }: Grant): boolean {
-  const renewedUs = renewalsUs.find((us) => faults.every(({ sinceUs }) => sinceUs < us))
-  if (renewedUs === undefined) return false
-  const then = faultsDuring(view, renewedUs).faults
+function wasRenewedDuring(moment: Moment, { renewalsUs = [] }: Grant): boolean {
+  const renewedUs = renewalsUs.find((us) => moment.faults.every(({ sinceUs }) => sinceUs < us))
+  return renewedUs !== undefined && hasSameFaultsAt(moment, renewedUs)
+}
+
+function hasSameFaultsAt({ view, faults }: Moment, us: number): boolean {
+  const then = faultsDuring(view, us).faults
   return faults.every(({ id }) => then.some((each) => each.id === id))
 }
 

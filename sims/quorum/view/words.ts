@@ -9,7 +9,7 @@ export const notes = {
   'coordinatesGet(client, key, need, asked)':
     '{client} reads {key}: {node} asks {asked} home replicas and waits for {need} of them',
   'coordinatesPut(client, key, need, value)':
-    '{client} writes {key}={value}: {node} sends it to the home replicas of {key} and waits until {need} have confirmed it',
+    '{client} writes {key}={value}: {node} sends it to the home replicas of {key} and waits for {need} of them to confirm it',
   'writesBack(key, client, count, need)':
     'Only {count} of {need} required replicas have the latest {key}, so {node} writes it back before replying to {client}',
   'answers(client, key, value)':
@@ -18,7 +18,7 @@ export const notes = {
     'Too few home replicas of {key} have responded, but fallback nodes count as well: {node} tells {client} that {key} is {value}',
   // A replica also confirms a write that it discards as older, or that a faulty disk has not stored.
   'takes(client, key, value, need)':
-    '{need} home replicas have confirmed {key}={value}, so {node} acknowledges the write to {client}',
+    '{need} of the home replicas confirmed {key}={value}, so {node} acknowledges the write to {client}',
   'takesSloppily(client, key, value, need)':
     'Too few home replicas have {value}, but fallback nodes hold it for them: {node} acknowledges the write to {client}',
   'refuses(client, key, count, need)':

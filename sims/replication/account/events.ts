@@ -201,11 +201,17 @@ export function describeMembership(manager: NodeId, view: View): AccountEvent | 
     `${manager} heard from ${after[0]} and kept it as ${shape === 'chain' ? 'head' : 'primary'}`
   const rejoined = added.length > 0 && `${listNodes(added)} rejoined the group`
   if (removed.length > 0) {
+    const mayServe = view.settings.reads === 'anywhere' && removed.some((id) => replicaNamed(view, id).up)
     const rest = after.length === 1 ? `, which left only ${after[0]}` : ''
     return {
       topic: `removed ${removed}`,
       text: `${manager} removed ${listNodes(removed)} from the group${rest}`,
-      ...toMechanism(kept && `${kept}.`, explainRemoval(manager, removed, view), rejoined && `${rejoined}.`),
+      ...toMechanism(
+        kept && `${kept}.`,
+        explainRemoval(manager, removed, view),
+        rejoined && `${rejoined}.`,
+        mayServe && 'Clients can still read from a removed replica that they can reach.',
+      ),
     }
   }
   if (rejoined) return { topic: `added ${added}`, text: rejoined, ...toMechanism(kept && `${kept}.`) }

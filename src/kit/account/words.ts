@@ -235,6 +235,8 @@ export interface Condition {
   readonly isPartial?: boolean
   /** The clients that are held up. Default: those that the text names, or else all. */
   readonly clients?: readonly NodeId[]
+  /** A full sentence that qualifies any recovery during this state, because requests may still fail. */
+  readonly caveat?: string
   /** How the state came about, in a full sentence. */
   readonly mechanism?: string
   /**

@@ -97,7 +97,7 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   const subject = longestOutageUs > 0 ? `At least ${count}` : count
   const other =
     longestOutageUs > lengthUs(longest)
-      ? '. There was also a longer outage, which is counted by its late or failed requests instead'
+      ? '. There was also a longer outage, in which requests failed or were late'
       : ''
   return `${subject}: ${period}, one or more clients waited and no request succeeded${other}`
 }

@@ -45,6 +45,7 @@ export interface Finding extends EventRef, AccountEvent {
   readonly isCondition?: boolean
   /** Set for a backlog. */
   readonly size?: number
+  readonly caveat?: Condition['caveat']
   /** Findings of several topics share one line if they have the same group. */
   readonly group?: string
   /** Formats the harm for a given count. `text` describes this finding alone, and may be empty. */

@@ -57,7 +57,7 @@ export function describeRecovery(blame: Blame, own: readonly Recovery[], playhea
           explainGap(first),
           describeLastHarm(log, first),
           describeUntested(log, first),
-          describeLull(log, first),
+          findCaveat(log, atUs) ?? describeLull(log, first),
           first.owner === first.cause && describeResidualLatency(blame, atUs, playheadUs),
         ]
           .filter(Boolean)
@@ -145,6 +145,13 @@ function describeEarlierAnswer(log: FindingLog, recovery: Recovery): string {
   const { client, atUs } = findEarlierAnswer(log, recovery, recovery.success)!
   const answer = `${client} also got a timely answer at ${milliseconds(atUs)} ms, which alone did not show a recovery.`
   return [describeLastHarm(log, recovery), answer].filter(Boolean).join(' ')
+}
+
+function findCaveat(log: FindingLog, atUs: number): string | undefined {
+  const { seenUs, row } = log.tickAt(atUs)!
+  return [...log.topics.values()]
+    .flatMap((series) => series.between(seenUs, seenUs))
+    .find((each) => each.row === row && each.caveat)?.caveat
 }
 
 /** If requests also succeeded between the harms, the next ones may only have avoided the fault. */
