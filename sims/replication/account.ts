@@ -26,6 +26,7 @@ import {
   describeHandover,
   describeInterruption,
   describeLaggingSpares,
+  describeLateActivation,
   describeLeaseWait,
   describeMembership,
   describeRebuild,
@@ -74,6 +75,7 @@ const RESOLUTIONS = {
 export const account: AccountWords<ReplicationSystem> = {
   events: {
     fences: ({ why, replica }, node, view) => describeFence(why, replica, node, view),
+    activated: (_, node, view) => describeLateActivation(node, view),
     waits: ({ why }, _, view) => describeLeaseWait(why, view),
     asksForPromotion(_, node, view) {
       const { id } = managerIn(view)

@@ -190,7 +190,7 @@ export function resolveWrite(operation: Operation, view: View): string | null {
     .map((node) => node.id)
   if (holders.length > 0)
     return ownersOf(layout, key).filter((owner) => holders.includes(owner)).length >= quorumOf(layout)
-      ? `took effect: ${listNodes(holders)} stored it`
+      ? `took effect: ${listNodes(holders)} ${holders.length > 1 ? 'had stored it by then, which made a quorum' : 'stored it'}`
       : null
   // A later write may have replaced the value, and a paused node may still process the request.
   const isReplaced = view.history

@@ -83,8 +83,11 @@ function blameWipe(view: View, node: NodeId, key: string): Pick<AccountEvent, 'f
     ({ command }) => command.kind === 'crash' && command.node === node && command.loseDisk,
   )
   if (wipe === undefined) return {}
+  // A write that ended while the node was still down is missing because of the same crash.
+  const isAfterRestart = (us: number) =>
+    us > wipe.sinceUs && faultsDuring(view, us).faults.every(({ id }) => id !== wipe.id)
   const isRewritten = view.history.some(
-    (each) => each.f === 'write' && each.key === key && (each.completedUs ?? 0) > wipe.sinceUs,
+    (each) => each.f === 'write' && each.key === key && isAfterRestart(each.completedUs ?? 0),
   )
   return isRewritten ? {} : { fault: wipe.id }
 }

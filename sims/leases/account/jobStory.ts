@@ -295,7 +295,9 @@ function isReacquired(moment: Moment, grant: Grant): boolean {
     (i) =>
       grants[i]?.isAborted &&
       grants[i].worker === grants[i + 1]?.worker &&
-      hasSameFaultsAt(moment, grants[i + 1]!.atUs),
+      grants
+        .slice(i, i + 3)
+        .filter(({ worker, atUs }) => worker === grant.worker && hasSameFaultsAt(moment, atUs)).length > 1,
   )
 }
 

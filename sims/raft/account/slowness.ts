@@ -2,6 +2,7 @@
 
 import * as kit from '../../../src/kit/index.ts'
 import { isQuorum } from '../protocol/configuration.ts'
+import { lastIndexThatFits, lastLogIndex } from '../protocol/log.ts'
 import type { RaftSystem } from '../system.ts'
 import { latestConfiguration, serversIn } from '../view/members.ts'
 
@@ -26,8 +27,14 @@ function quorumUs(view: View, past: Past, hub: kit.NodeId, delayOf: (id: kit.Nod
 }
 
 /** Describes the slow disks, links or nodes that keep every quorum from answering `hub` within `limitUs`, as a clause. */
-export function describeSlowQuorum(view: View, past: Past, hub: kit.NodeId, limitUs: number): string | null {
-  const diskUs = quorumUs(view, past, hub, (id) => kit.slowFsyncUs(past, id))
+export function describeSlowQuorum(
+  view: View,
+  past: Past,
+  hub: kit.NodeId,
+  limitUs: number,
+  full: readonly kit.NodeId[] = [],
+): string | null {
+  const diskUs = quorumUs(view, past, hub, (id) => (full.includes(id) ? Infinity : kit.slowFsyncUs(past, id)))
   if (diskUs === Infinity) return null
   const linkUs = quorumUs(view, past, hub, (id) => kit.meanRoundTripUs(past, hub, id))
   if (diskUs >= Math.max(limitUs, linkUs) && !view.broken?.answersBeforeSync) {
@@ -146,15 +153,27 @@ function describeSlowClient(
 }
 
 /** Names an election that took up a good part of the wait. */
-export function takeover(
-  { invokedUs }: kit.Operation,
-  server: kit.NodeId,
-  { truth, nowUs }: View,
-): string | null {
-  return truth.leaders[`t${truth.ledTerm}`] === server &&
-    truth.electedUs - invokedUs > (nowUs - invokedUs) / 3
-    ? `The wait spanned an election, which ${server} won at ${kit.milliseconds(truth.electedUs)} ms.`
-    : null
+export function takeover({ invokedUs }: kit.Operation, server: kit.NodeId, view: View): string | null {
+  const { truth, nowUs, settings } = view
+  const isLong = (us: number) => us > (nowUs - invokedUs) / 3
+  if (truth.leaders[`t${truth.ledTerm}`] !== server || !isLong(truth.electedUs - invokedUs)) return null
+  const delay =
+    isLong(nowUs - truth.electedUs) &&
+    describeSlowQuorum(
+      view,
+      kit.faultsDuring(view, truth.electedUs),
+      server,
+      settings.clientTimeoutUs / 2,
+      listFullDisks(view),
+    )
+  return `The wait spanned an election, which ${server} won at ${kit.milliseconds(truth.electedUs)} ms.${delay ? ` After that, ${delay}.` : ''}`
+}
+
+/** A server with a full disk can vote, but acknowledges no new entry. */
+function listFullDisks({ nodes }: View): readonly kit.NodeId[] {
+  return serversIn(nodes)
+    .filter((node) => lastLogIndex(node.disk) >= lastIndexThatFits(node.disk, node))
+    .map(({ id }) => id)
 }
 
 /** Explains why a follower heard nothing from a leader that was running and connected to it. */

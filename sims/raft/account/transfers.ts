@@ -14,11 +14,11 @@ import { isDiskFull, leadersIn, serversIn } from '../view/members.ts'
 type View = AccountView<RaftSystem>
 
 export const TRANSFER_EVENTS: AccountWords<RaftSystem>['events'] = {
-  writeRejected(_, node, view) {
+  writeRejected({ why }, node, view) {
     const target = leadersIn(view).find(({ id }) => id === node)?.memory?.transfer?.target
     if (target === undefined) return null
     return {
-      text: `${node} rejected writes during the transfer and sent clients to ${canTalk(view, node, target) ? target : describeAbsent(view, [target])}`,
+      text: `${node} rejected writes ${why === 'noRoom' ? 'because its disk was full,' : 'during the transfer'} and sent clients to ${canTalk(view, node, target) ? target : describeAbsent(view, [target])}`,
     }
   },
   transferBegins: ({ target }, node) => ({

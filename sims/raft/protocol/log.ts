@@ -54,6 +54,6 @@ export function discardThrough(disk: Log, index: number, term: number, ctx: Raft
  * The highest index that the disk has room for. A server's `logLimit` option is the maximum number of entries that it
  * stores.
  */
-export function lastIndexThatFits(disk: Log, { plan: { logLimit } }: RaftCtx): number {
+export function lastIndexThatFits(disk: Log, { plan: { logLimit } }: Pick<RaftCtx, 'plan'>): number {
   return typeof logLimit === 'number' ? compactedIndex(disk) + logLimit : Number.MAX_SAFE_INTEGER
 }

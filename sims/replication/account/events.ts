@@ -5,6 +5,7 @@ import {
   type AccountView,
   type Condition,
   canTalk,
+  estimateDelayUs,
   faultsDuring,
   haltedStatusOf,
   hasDiskWipe,
@@ -12,6 +13,7 @@ import {
   isCut,
   joinWithAnd,
   listNodes,
+  milliseconds,
   type NodeId,
   nodesRunning,
   pluralize,
@@ -29,6 +31,7 @@ type Mechanism = Pick<AccountEvent, 'mechanism'>
 
 /** A healthy replica rejoins the group within this time. */
 const MAX_REJOIN_US = 1_500_000
+const NOTABLE_DELAY_US = 200_000
 
 export function managerIn({ nodes }: View): NodeView<'master'> {
   return nodesRunning(nodes, 'master')[0]!
@@ -110,6 +113,24 @@ export function describeLeaseWait(why: Reason, view: View): AccountEvent | null 
         mechanism,
       }
     : { text, mechanism }
+}
+
+/** A promotion would pass for the end of the failover, although the new primary must first bring its group in sync. */
+export function describeLateActivation(node: NodeId, view: View): AccountEvent | null {
+  const [primary, ...others] = groupIn(view)?.members ?? []
+  const { latest } = view.truth.groupChanges
+  if (primary !== node || latest === undefined || latest.members[0] === node) return null
+  const slow = others.find((id) =>
+    findMajorDelays(view, id, node).some(
+      ({ command }) => (estimateDelayUs(command) ?? 0) >= NOTABLE_DELAY_US,
+    ),
+  )
+  if (slow === undefined || view.nowUs - latest.atUs < 2 * NOTABLE_DELAY_US || view.settings.acks === 'none')
+    return null
+  return {
+    text: `${node} could accept writes, ${milliseconds(view.nowUs - latest.atUs)} ms after the failover began`,
+    mechanism: `A new primary first waits for its group to confirm its log, and ${describeSlowness(view, slow, node)}.`,
+  }
 }
 
 /** Describes a rejection by a primary that keeps its role while a replica is added to or removed from the group. */

@@ -11,7 +11,7 @@ import {
   unavailabilityReason,
 } from '../../../src/kit/index.ts'
 import { isSite, type Transaction } from '../protocol/state.ts'
-import type { WorldView } from '../system.ts'
+import type { PictureView, WorldView } from '../system.ts'
 
 type View = Pick<WorldView, 'nodes' | 'faults'>
 type ActiveFault = View['faults'][number]
@@ -65,6 +65,14 @@ export function describeAbsentParty(view: View, site: NodeId, tx: string, verb: 
 export function describeSlowness({ faults }: Pick<View, 'faults'>, ids: readonly NodeId[]): string {
   const causes = new Set(faults.flatMap((fault) => nameSlowness(fault, ids) ?? []))
   return causes.size === 0 ? '' : ` (${[...causes].join('; ')})`
+}
+
+/** A suffix for a slow fsync that outlasts its fault. Empty if there is none. */
+export function describePendingSync({ nodes, truth, nowUs }: PictureView, id: NodeId): string {
+  const loggedUs = truth.logged.findLast(({ node }) => node === id)?.atUs ?? nowUs
+  return nowUs - loggedUs >= SLOW_US && nodes.find((node) => node.id === id)!.unsyncedWrites > 0
+    ? ` (a slow fsync at ${id} is still in progress, and its later messages are queued behind that)`
+    : ''
 }
 
 function nameSlowness({ command }: ActiveFault, ids: readonly NodeId[]): string | null {

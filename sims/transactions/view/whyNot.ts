@@ -22,7 +22,13 @@ import { isAccount } from '../protocol/requests.ts'
 import { waitsIn } from '../protocol/site/locks.ts'
 import { isSite, memoryOf, type Task, type Transaction } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
-import { describeAbsentParty, describeCut, describeSlowness, isFreshCut } from './blockers.ts'
+import {
+  describeAbsentParty,
+  describeCut,
+  describePendingSync,
+  describeSlowness,
+  isFreshCut,
+} from './blockers.ts'
 import { isExchangeInFlight, isRequestLost } from './lostRequests.ts'
 import { rowName } from './names.ts'
 import { doubtUnderPaxos, openAtLeader } from './whyNotPaxos.ts'
@@ -187,7 +193,7 @@ function transactionAnswer(view: PictureView, coordinator: NodeId, transaction: 
   return {
     say:
       blocked?.text ??
-      `${coordinator} has no ${what} from ${silent.join(' or ')} yet${describeSlowness(view, [coordinator, ...silent])}`,
+      `${coordinator} has no ${what} from ${silent.join(' or ')} yet${describeSlowness(view, [coordinator, ...silent]) || describePendingSync(view, coordinator)}`,
     facts,
     rule: null,
   }
