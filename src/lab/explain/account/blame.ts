@@ -298,8 +298,11 @@ export class Blame {
 
   /** Checks the cause that the rates suggest against reruns of this particular request. */
   private refine(blamed: Action, suspects: readonly Action[], finding: Finding): Action | null {
-    const isOnlyFault = suspects.every((each) => each === blamed || (isRepair(each) && !isRepair(blamed)))
-    if (isOnlyFault && !hasBlocked(blamed, finding) && recursWithout(this.oracle.reruns, blamed, finding))
+    if (
+      suspects.length === 1 &&
+      !hasBlocked(blamed, finding) &&
+      recursWithout(this.oracle.reruns, blamed, finding)
+    )
       return null
     const cause = findRequestCause(this.log, this.oracle.reruns, suspects, blamed, finding)
     // A fault shifts the timing of everything after it, which can bring about an ordinary conflict or deadlock.
