@@ -126,7 +126,7 @@ const HARMS: Readonly<Record<string, RegExp>> = {
   writeSkews: /write skew/,
   phantomReads: /phantom read/,
   nonRepeatableReads: /non-repeatable read/,
-  resurrectedItems: /returned to the cart/,
+  resurrectedItems: /from the cart w\w+ undone/,
   falsePositives: /false positive/,
 }
 
