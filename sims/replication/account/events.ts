@@ -117,19 +117,24 @@ export function describeLeaseWait(why: Reason, view: View): AccountEvent | null 
 
 /** A promotion would pass for the end of the failover, although the new primary must first bring its group in sync. */
 export function describeLateActivation(node: NodeId, view: View): AccountEvent | null {
-  const [primary, ...others] = groupIn(view)?.members ?? []
+  const { members = [], acks = 0 } = groupIn(view) ?? {}
+  const [primary, ...others] = members
   const { latest } = view.truth.groupChanges
   if (primary !== node || latest === undefined || latest.members[0] === node) return null
-  const slow = others.find((id) =>
+  const slow = others.filter((id) =>
     findMajorDelays(view, id, node).some(
       ({ command }) => (estimateDelayUs(command) ?? 0) >= NOTABLE_DELAY_US,
     ),
   )
-  if (slow === undefined || view.nowUs - latest.atUs < 2 * NOTABLE_DELAY_US || view.settings.acks === 'none')
+  if (
+    slow.length === 0 ||
+    others.length - slow.length >= acks ||
+    view.nowUs - latest.atUs < 2 * NOTABLE_DELAY_US
+  )
     return null
   return {
     text: `${node} could accept writes, ${milliseconds(view.nowUs - latest.atUs)} ms after the failover began`,
-    mechanism: `A new primary first waits for its group to confirm its log, and ${describeSlowness(view, slow, node)}.`,
+    mechanism: `A new primary first waits for its group to confirm its log, and ${describeSlowness(view, slow[0]!, node)}.`,
   }
 }
 

@@ -126,7 +126,7 @@ const HARMS: Readonly<Record<string, RegExp>> = {
   writeSkews: /write skew/,
   phantomReads: /phantom read/,
   nonRepeatableReads: /non-repeatable read/,
-  resurrectedItems: /from the cart w\w+ undone/,
+  resurrectedItems: /returned to the cart|from the cart were undone/,
   falsePositives: /false positive/,
 }
 
