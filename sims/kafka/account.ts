@@ -4,6 +4,7 @@ import * as kit from '../../src/kit/index.ts'
 import { conditions, findFollowerFault, NOTABLE_WAIT_US } from './account/conditions.ts'
 import { explainHarm, resolution } from './account/harms.ts'
 import { describeDelays, listDelays } from './delays.ts'
+import { invariants } from './guarantees.ts'
 import { acksOf } from './observer/losses.ts'
 import { controllerOf } from './protocol/metadata.ts'
 import { partitionAt, type System } from './system.ts'
@@ -25,8 +26,9 @@ export const account: kit.AccountWords<System> = {
       isRepeatImportant: true,
     }),
     storesOffset({ consumer, partition, offset, previous }, _, { violations }) {
-      const [rewound, before] =
-        violations.find(({ invariant }) => invariant === 'offsetsAdvance')?.params ?? []
+      const violation = violations.find(({ invariant }) => invariant === 'offsetsAdvance')
+      if (violation === undefined) return null
+      const { partition: rewound, before } = kit.readViolation(invariants, violation)
       const text = `${consumer} committed offset ${offset} in ${partition}, which undid the rewind of the group’s offset`
       return rewound === partition && previous < Number(before) && offset >= Number(before)
         ? { topic: 'offsetRestored', text }

@@ -1,7 +1,7 @@
 // Finds the transactions that an anomaly is about, so that it is not explained with another one that ran at the time.
 
 import type { AccountView } from '../../../src/kit/index.ts'
-import { readViolation } from '../../../src/kit/system/notes.ts'
+import { readViolation } from '../../../src/kit/index.ts'
 import { invariants } from '../guarantees.ts'
 import { requestOf } from '../observer/truth.ts'
 import type { TransactionsSystem } from '../system.ts'
