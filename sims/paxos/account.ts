@@ -29,7 +29,7 @@ import {
 import {
   describeCandidacy,
   describePreemption,
-  describeRescue,
+  describeSurvivingValue,
   explainLeaderTimeout,
 } from './account/ballots.ts'
 import { describeUnnoticedChoice, explainHarm, fate, resolution } from './account/registers.ts'
@@ -87,7 +87,7 @@ export const account: AccountWords<System> = {
     // Report an adopted value only if its original proposer is unreachable. Adopting the value of a reachable
     // competitor, or one that a client has already seen, is routine.
     adopts({ key, value, earlier }, node, view) {
-      const rescue = describeRescue(view, node, key, value)
+      const rescue = describeSurvivingValue(view, node, key, value)
       if (rescue !== null) return rescue
       const proposers = idsOf(view, 'proposer')
       const owner = proposers[(earlier - 1) % proposers.length]!

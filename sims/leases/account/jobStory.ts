@@ -297,17 +297,17 @@ function isReacquired(moment: Moment, grant: Grant): boolean {
       grants[i].worker === grants[i + 1]?.worker &&
       grants
         .slice(i, i + 3)
-        .filter(({ worker, atUs }) => worker === grant.worker && hasSameFaultsAt(moment, atUs)).length > 1,
+        .filter(({ worker, atUs }) => worker === grant.worker && areFaultsActiveAt(moment, atUs)).length > 1,
   )
 }
 
 /** True if the lease was renewed while all faults of this moment were in force. */
 function wasRenewedDuring(moment: Moment, { renewalsUs = [] }: Grant): boolean {
   const renewedUs = renewalsUs.find((us) => moment.faults.every(({ sinceUs }) => sinceUs < us))
-  return renewedUs !== undefined && hasSameFaultsAt(moment, renewedUs)
+  return renewedUs !== undefined && areFaultsActiveAt(moment, renewedUs)
 }
 
-function hasSameFaultsAt({ view, faults }: Moment, us: number): boolean {
+function areFaultsActiveAt({ view, faults }: Moment, us: number): boolean {
   const then = faultsDuring(view, us).faults
   return faults.every(({ id }) => then.some((each) => each.id === id))
 }

@@ -87,7 +87,7 @@ function areBallotsSlowed(view: View): boolean {
 }
 
 /** Reports that a proposer found a chosen value which another quorum would have missed, because of lost records. */
-export function describeRescue(
+export function describeSurvivingValue(
   view: View,
   node: kit.NodeId,
   key: string,

@@ -32,9 +32,11 @@ export function describeSlowQuorum(
   past: Past,
   hub: kit.NodeId,
   limitUs: number,
-  full: readonly kit.NodeId[] = [],
+  fullDisks: readonly kit.NodeId[] = [],
 ): string | null {
-  const diskUs = quorumUs(view, past, hub, (id) => (full.includes(id) ? Infinity : kit.slowFsyncUs(past, id)))
+  const diskUs = quorumUs(view, past, hub, (id) =>
+    fullDisks.includes(id) ? Infinity : kit.slowFsyncUs(past, id),
+  )
   if (diskUs === Infinity) return null
   const linkUs = quorumUs(view, past, hub, (id) => kit.meanRoundTripUs(past, hub, id))
   if (diskUs >= Math.max(limitUs, linkUs) && !view.broken?.answersBeforeSync) {

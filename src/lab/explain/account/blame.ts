@@ -25,7 +25,7 @@ import type { System } from './requestWatch.ts'
 import { detailOf, MAX_RERUN_US, type Subject } from './reruns.ts'
 import { findCloserAction, findNeededFault, isInevitable, recursWithout } from './sameHarm.ts'
 import { findFirstStep } from './steps.ts'
-import { continuesSeries, findBacklogCause, isUsual } from './underLoad.ts'
+import { continuesSeries, findBacklogCause, isBackgroundNoise } from './underLoad.ts'
 
 const MAX_RECENT_SUSPECTS = 12
 const MAX_OLDER_SUSPECTS = 6
@@ -267,7 +267,7 @@ export class Blame {
     if (ongoing && cause && cause.atUs < cause.untilUs && cause.untilUs < seenUs) return ongoing
     if (
       cause === null ||
-      (this.system.isSampled && isUsual(this.oracle, this.suspects, cause, finding, question))
+      (this.system.isSampled && isBackgroundNoise(this.oracle, this.suspects, cause, finding, question))
     )
       return null
     const fault = isRepair(cause) ? (findFaultBehind(this, this.suspects, cause, finding) ?? cause) : cause
@@ -345,6 +345,7 @@ export class Blame {
     const cause = this.causeOf(topic, index - 1)
     if (cause === null || cause.atUs >= startUs) return null
     const gapUs = seenUs - series.items[index - 1]!.seenUs
+    // A stale cache entry outlasts its fault, and a rare key is read only every few seconds.
     const isLasting = cause.untilUs >= seenUs || (this.system.isSampled && topic.startsWith('staleReads '))
     return gapUs <= (isLasting ? SUSPECT_WINDOW_US : TOLERANCE_US) ? cause : null
   }

@@ -14,7 +14,7 @@ const MIN_BACKLOG_SHARE = 1 / 3
 const MAX_BACKLOG_DELAY_US = 5_000_000
 const MAX_BURST_SHIFT_US = 2_000_000
 const MAX_DIRECT_EFFECT_US = 2_000_000
-const MAX_USUAL_RERUN_US = 30_000_000
+const MAX_BASELINE_RERUN_US = 30_000_000
 /** A healthy system answers nearly every request within this time. */
 const OVERDUE_US = 100_000
 
@@ -28,10 +28,10 @@ export function continuesSeries(
 }
 
 /**
- * An earlier fault can suppress something ordinary, such as replica lag or a brief queue. The action that brings it back
+ * An earlier fault can suppress something ordinary, such as replica lag. The action that brings it back
  * is not its cause, so this compares with a rerun that has no action at all.
  */
-export function isUsual(
+export function isBackgroundNoise(
   oracle: Oracle,
   actions: readonly Action[],
   blamed: Action,
@@ -50,7 +50,7 @@ export function isUsual(
   if (
     !isLate ||
     blamed === first ||
-    seenUs - first.atUs > MAX_USUAL_RERUN_US ||
+    seenUs - first.atUs > MAX_BASELINE_RERUN_US ||
     question.baseRate(first) === 0
   )
     return false
