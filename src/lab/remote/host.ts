@@ -38,7 +38,7 @@ interface HostVerbs {
 }
 
 /** The calls that the page can make by name: the current session's methods plus the host's own. */
-export type Verbs = Omit<Session, 'document' | 'state' | 'curtain' | 'open'> & HostVerbs
+export type Verbs = Omit<Session, 'document' | 'state' | 'curtain' | 'trouble' | 'open'> & HostVerbs
 export type Verb = keyof Verbs
 export type VerbResult<V extends Verb> = Awaited<ReturnType<Verbs[V]>>
 export type Call = { [V in Verb]: { readonly verb: V; readonly args: Parameters<Verbs[V]> } }[Verb]

@@ -64,7 +64,7 @@ export class SessionQueries {
   protected playhead: Playhead = { row: -1, us: 0 }
   protected prediction = UNANSWERED
   protected comparison: Comparison | null = null
-  protected trouble: InputProblem | null = null
+  trouble: InputProblem | null = null
   /** The selected node's local view, or null for the global view. */
   protected localView: LocalView | null = null
   protected isBrief = false

@@ -110,7 +110,7 @@ function blameNotes({ trace }: CausalRun, blame: Blame, row: number): Action | n
     const question = {
       topic: noteTopic(code),
       seenUs: atUs,
-      detail: 'notes' as const,
+      logsEveryNote: true,
       countSince,
     }
     const action = blame.findCause(question, row)

@@ -22,7 +22,7 @@ import {
   isUnhindered,
 } from './requestCause.ts'
 import type { System } from './requestWatch.ts'
-import { detailOf, MAX_RERUN_US, type Subject } from './reruns.ts'
+import { MAX_RERUN_US, type Subject } from './reruns.ts'
 import { findCloserAction, findNeededFault, isInevitable, recursWithout } from './sameHarm.ts'
 import { findFirstStep } from './steps.ts'
 import { continuesSeries, findBacklogCause, isBackgroundNoise } from './underLoad.ts'
@@ -136,7 +136,10 @@ export class Blame {
   }
 
   /** Finds the action that caused an event that is not tracked as a `Finding`, such as an arbitrary note. */
-  findCause(about: Pick<Question, 'topic' | 'seenUs' | 'detail' | 'countSince'>, row: number): Action | null {
+  findCause(
+    about: Pick<Question, 'topic' | 'seenUs' | 'logsEveryNote' | 'countSince'>,
+    row: number,
+  ): Action | null {
     const { recent, older, startUs } = this.suspectsAt(row, about.seenUs)
     const question = { ...about, startUs, isStuck: false, baseRate: () => 0, wasHarmful: () => false }
     return this.oracle.findCause(question, [...older, ...recent])
@@ -247,7 +250,6 @@ export class Blame {
       seenUs,
       startUs,
       harmed: [...older, ...recent].some(({ isOnClient }) => isOnClient) ? undefined : finding.harmed,
-      detail: detailOf(finding),
       // Under load, a failure has its own mechanism, which need not be what blocks another part of the system.
       isStuck:
         requestHarmOf(finding) !== null &&

@@ -23,7 +23,7 @@ import { SECOND_US } from './replay.ts'
 import { MAX_AGE_US, SLACK_US } from './requestCause.ts'
 import { identifyRequest } from './requestStory.ts'
 import type { System } from './requestWatch.ts'
-import { detailOf, type Edit, MAX_RERUN_US } from './reruns.ts'
+import { type Edit, MAX_RERUN_US } from './reruns.ts'
 import { recursWith, recursWithout } from './sameHarm.ts'
 import { nameChanges } from './settingNames.ts'
 
@@ -97,7 +97,7 @@ function describeFaultless({ blame }: Subject, [first]: readonly Finding[]): str
   if (wait?.answer === undefined) return text
   const { request } = wait
   const untilUs = request.invokedUs + wait.answer.latencyUs + SECOND_US
-  const rerun = blame.oracle.reruns.runEdited({ removed: blame.suspects }, 'events', untilUs)
+  const rerun = blame.oracle.reruns.runEdited({ removed: blame.suspects }, untilUs)
   const same = rerun.topics.get(topic)?.items.find((each) => isSameRequest(each.wait?.request, request))?.wait
   const isPending = same && (same.endRow ?? Number.POSITIVE_INFINITY) > rerun.tickAt(untilUs)!.row
   return isPending ? `${text} There, ${identifyRequest(wait)} waits even longer.` : text
@@ -114,7 +114,7 @@ function describeUnavoidable(
   )
   const last = tested.at(-1)
   if (last === undefined || system.isSampled) return null
-  const rerun = blame.oracle.reruns.runEdited({ removed: [action] }, detailOf(last), last.seenUs)
+  const rerun = blame.oracle.reruns.runEdited({ removed: [action] }, last.seenUs)
   const isSameKind = ({ topic }: Finding) => topic.split(' ')[0] === last.topic.split(' ')[0]
   const recurring = tested.filter(({ seenUs }) => rerun.countAll(isSameKind, seenUs, seenUs) > 0)
   const times = [...new Set(recurring.map(({ atUs }) => `${milliseconds(atUs)} ms`))]
@@ -166,7 +166,7 @@ function occursWhenHealthy({ blame, system }: Subject, findings: readonly Findin
 function hasOtherCause({ blame }: Subject, findings: readonly Finding[], edit: Edit): boolean {
   const [first, last] = [findings[0]!, findings.at(-1)!]
   if (!isSafetyHarm(first) || isViolation(first)) return false
-  const rerun = blame.oracle.reruns.runEdited(edit, detailOf(last), last.seenUs + SLACK_US)
+  const rerun = blame.oracle.reruns.runEdited(edit, last.seenUs + SLACK_US)
   const isSameKind = ({ topic }: Finding) => topic.split(' ')[0] === first.topic.split(' ')[0]
   return rerun.countAll(isSameKind, first.seenUs - SLACK_US, last.seenUs + SLACK_US) > 0
 }
@@ -206,7 +206,7 @@ function findSettings(subject: Subject, findings: readonly Finding[]): Needed | 
 
 /** A safer setting often prevents a wrong answer by giving none. */
 function failsMore({ blame }: Subject, last: Finding, edit: Edit): boolean {
-  const rerun = blame.oracle.reruns.runEdited(edit, detailOf(last), last.seenUs)
+  const rerun = blame.oracle.reruns.runEdited(edit, last.seenUs)
   const count = (log: FindingLog, kind: string) =>
     log.countAll((first) => requestHarmOf(first) === kind, 0, last.seenUs)
   return ['errors', 'slow'].some((kind) => count(rerun, kind) > count(blame.log, kind) + 1)
@@ -230,7 +230,7 @@ function countIfPrevented(
   const last = findings.at(-1)!
   const untilUs = endBeforeNext(actions, findings[0]!.seenUs, last.seenUs, blame.oracle.aheadUs)
   const countWith = (change: Edit, fromUs = 0) =>
-    countLike(blame.oracle.reruns.runEdited(change, detailOf(last), untilUs), findings, fromUs, untilUs)
+    countLike(blame.oracle.reruns.runEdited(change, untilUs), findings, fromUs, untilUs)
   const left = countWith(edit)
   const actual = countLike(blame.log, findings, 0, last.seenUs)
   // Once a disabled rule has broken a guarantee, any drop that other seeds confirm is due to that rule, however few the cases.

@@ -141,7 +141,7 @@ function planComparison({ blame, actions }: Subject, action: Action, playheadUs:
 
 /** Returns null if the trigger did not fire in time. */
 function rerun({ blame, untilUs, rearmed }: Comparison, edit: Edit): FindingLog | null {
-  const log = blame.oracle.reruns.runEdited({ ...edit, ...(rearmed && { rearmed }) }, 'outcome', untilUs)
+  const log = blame.oracle.reruns.runEdited({ ...edit, ...(rearmed && { rearmed }) }, untilUs)
   const firedUs = rearmed === undefined ? 0 : log.occurrences.get(rearmed.id)?.atUs
   return firedUs !== undefined && firedUs <= untilUs ? log : null
 }

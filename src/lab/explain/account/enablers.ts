@@ -20,7 +20,7 @@ import {
   sumCounts,
 } from './findings.ts'
 import { SLACK_US } from './requestCause.ts'
-import { detailOf, type Edit } from './reruns.ts'
+import type { Edit } from './reruns.ts'
 
 /** The number of reruns with other seeds that must agree. */
 const CONFIRMATIONS = 3
@@ -48,7 +48,7 @@ export function findEnablers(
   if (run.system.isSampled && !isViolation(findings[0]!) && sumCounts(findings) < MIN_LOADED_COUNT) return []
   const { seenUs } = findings.at(-1)!
   const untilUs = endBeforeNext(actions, seenUs, seenUs + SLACK_US, aheadUs - SLACK_US)
-  const rerun = (edit: Edit) => reruns.runEdited(edit, detailOf(findings[0]!), untilUs)
+  const rerun = (edit: Edit) => reruns.runEdited(edit, untilUs)
   const isHarmless = (log: FindingLog, sinceUs = 0) => {
     const fromUs = Math.max(sinceUs, log.occurrences.get(blamed.id)?.atUs ?? blamed.atUs)
     // Under load, late requests that then fail are subtracted, which can cancel out those that stayed late.

@@ -6,7 +6,7 @@ import { type Finding, type FindingLog, isViolation, requestHarmOf, sumCounts } 
 import { isWithinExpected, type Oracle } from './oracle.ts'
 import { secondBefore } from './replay.ts'
 import { isUnhindered, SLACK_US } from './requestCause.ts'
-import { detailOf, type Edit } from './reruns.ts'
+import type { Edit } from './reruns.ts'
 
 /** With more faults than this around a harm, only the blamed action is named, because each subset costs a rerun. */
 export const MAX_CANDIDATES = 4
@@ -88,7 +88,7 @@ function addConcurrent(
   const [fromUs, untilUs] = [findings[0]!.seenUs, findings.at(-1)!.seenUs + SLACK_US]
   const isTimely = (removed: readonly Action[]) =>
     oracle.reruns
-      .runEdited({ removed, keepsHealTargets: true }, 'outcome', untilUs)
+      .runEdited({ removed, keepsHealTargets: true }, untilUs)
       .countAll((first) => requestHarmOf(first) === 'slow', fromUs, untilUs) === 0
   const sets = listSubsets(others.filter((each) => !causes.includes(each))).map((more) => [
     ...causes,
@@ -109,7 +109,7 @@ function createCounter(
     // A rerun logs nothing before it departs from the actual run.
     const forkUs = Math.min(...removed.map(({ atUs }) => atUs))
     const edit = { removed, keepsHealTargets: true }
-    const rerun = oracle.reruns.runEdited(edit, detailOf(findings[0]!), untilUs + noticeUs(findings))
+    const rerun = oracle.reruns.runEdited(edit, untilUs + noticeUs(findings))
     const startUs = Math.max(fromUs - 1, secondBefore(forkUs) || -1)
     const counted = [...listCounted(log), ...listCounted(rerun)]
     return Math.max(
@@ -151,12 +151,7 @@ export function happensByChance(
 ): boolean {
   const untilUs = findings.at(-1)!.seenUs + RARE_HARM_SEARCH_US
   const occursWith = (seed: { readonly salt?: string }) =>
-    countLike(
-      oracle.reruns.runEdited({ removed, ...seed }, detailOf(findings[0]!), untilUs),
-      findings,
-      0,
-      untilUs,
-    ) > 0
+    countLike(oracle.reruns.runEdited({ removed, ...seed }, untilUs), findings, 0, untilUs) > 0
   return (
     oracle.rareSalts.length > 0 && (occursWith({}) || oracle.rareSalts.some((salt) => occursWith({ salt })))
   )
@@ -171,8 +166,7 @@ function isReproducible(
 ): boolean {
   const [saltedAt] = faults
   if (saltedAt === undefined || !isViolation(findings[0]!)) return false
-  const occurs = (edit: Edit) =>
-    countLike(oracle.reruns.runEdited(edit, 'events', untilUs), findings, 0, untilUs) > 0
+  const occurs = (edit: Edit) => countLike(oracle.reruns.runEdited(edit, untilUs), findings, 0, untilUs) > 0
   return oracle.rareSalts.every((salt) => occurs({ saltedAt, salt }) && !occurs({ removed: faults, salt }))
 }
 

@@ -83,7 +83,7 @@ export function findLatencyChange(
     if (knownUs > lastUs) return null
     if (log.successes.countBetween(action.atUs, knownUs) === 0) continue
     const rerun = isLasting
-      ? oracle.reruns.runEdited({ removed: [action] }, 'events', knownUs)
+      ? oracle.reruns.runEdited({ removed: [action] }, knownUs)
       : oracle.logWithout(action, knownUs)
     const period = { log, rerun, action, untilUs: knownUs }
     const change = histogram

@@ -134,7 +134,7 @@ function* compareWindows(
     fromUs += SECOND_US
   ) {
     const untilUs = fromUs + windowUs
-    const rerun = oracle.reruns.runEdited({ removed }, 'events', untilUs)
+    const rerun = oracle.reruns.runEdited({ removed }, untilUs)
     const [actualUs, otherUs] = [log, rerun].map((each) => measure(blame, each, fromUs, untilUs))
     if (!actualUs || !otherUs) continue
     const isNormal = isNoSlower(actualUs, otherUs)

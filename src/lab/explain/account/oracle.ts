@@ -7,7 +7,7 @@ import { type Action, isEndedBy, isRandomFault, isRepair } from './actions.ts'
 import { type FindingLog, isSameRequest, type Request } from './findings.ts'
 import { SECOND_US } from './replay.ts'
 import type { System } from './requestWatch.ts'
-import { type Detail, Reruns, type Subject } from './reruns.ts'
+import { Reruns, type Subject } from './reruns.ts'
 
 /** Any change shifts latencies, so the same event may occur this much earlier or later in a rerun. */
 export const TOLERANCE_US = 3 * SECOND_US
@@ -19,7 +19,7 @@ const SALTS = ['first', 'second']
 export interface Question {
   readonly topic: string
   readonly seenUs: number
-  readonly detail: Detail
+  readonly logsEveryNote?: boolean
   /** Actions before this time are too old to remove from a rerun. Their faults are healed at this time instead. */
   readonly startUs: number
   /**
@@ -92,16 +92,16 @@ export class Oracle {
    * earlier faults.
    */
   logWithout(suspect: Action, untilUs: number): FindingLog {
-    return this.reruns.run({ suspect, excused: [], startUs: 0, salt: null, detail: 'events' }, untilUs)
+    return this.reruns.run({ suspect, excused: [], startUs: 0, salt: null }, untilUs)
   }
 
   private isBlocking(
-    { isStuck, seenUs, startUs, detail }: Question,
+    { isStuck, seenUs, startUs, logsEveryNote }: Question,
     suspect: Action,
     excused: readonly Action[],
   ): boolean {
     if (!isStuck) return false
-    const variant = { suspect, excused, startUs, salt: null, detail }
+    const variant = { suspect, excused, startUs, salt: null, logsEveryNote }
     const untilUs = seenUs + this.aheadUs
     const ticks = this.reruns
       .run(variant, untilUs)
@@ -110,10 +110,10 @@ export class Oracle {
   }
 
   private happensWithout(question: Question, suspect: Action, excused: readonly Action[]): boolean {
-    const { topic, seenUs, startUs, detail, harmed } = question
+    const { topic, seenUs, startUs, logsEveryNote, harmed } = question
     if (harmed !== undefined) {
       const untilUs = seenUs + this.aheadUs
-      const { topics } = this.reruns.run({ suspect, excused, startUs, salt: null, detail }, untilUs)
+      const { topics } = this.reruns.run({ suspect, excused, startUs, salt: null, logsEveryNote }, untilUs)
       const harms = topics.get(topic)?.between(harmed.invokedUs, untilUs) ?? []
       return harms.some((each) => isSameRequest(each.harmed, harmed))
     }
@@ -163,14 +163,14 @@ export class Oracle {
   }
 
   private count(
-    { topic, seenUs, startUs, detail }: Question,
+    { topic, seenUs, startUs, logsEveryNote }: Question,
     suspect: Action,
     excused: readonly Action[],
     salt: string | null,
     fromUs: number,
     untilUs: number,
   ): number {
-    const variant = { suspect, excused, startUs, salt, detail }
+    const variant = { suspect, excused, startUs, salt, logsEveryNote }
     const log = this.reruns.run(variant, untilUs)
     const count = log.countBetween(topic, fromUs, untilUs)
     const repair = this.actions.find((each) => isRepair(each) && seenUs < each.atUs && each.atUs < untilUs)

@@ -8,7 +8,7 @@ import { TOLERANCE_US } from './oracle.ts'
 import { type Account, type ActionAccount, type Consequence, createAccount } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { SLACK_US } from './requestCause.ts'
-import { detailOf, MAX_RERUN_US } from './reruns.ts'
+import { MAX_RERUN_US } from './reruns.ts'
 import { occursWithout } from './sameHarm.ts'
 
 const REASONS: Readonly<Record<string, string>> = {
@@ -64,7 +64,7 @@ function isAbsentWithoutFaults({ actions, blame }: Subject, { findings }: Placed
   const removed = actions.filter(({ isRequest, atUs }) => !isRequest && atUs <= seenUs)
   if (removed.length === 0 || blame.system.isSampled || untilUs > MAX_RERUN_US) return false
   if (countLike(blame.log, findings, 0, removed[0]!.atUs) > 0) return false
-  const rerun = blame.oracle.reruns.runEdited({ removed }, detailOf(findings[0]!), untilUs)
+  const rerun = blame.oracle.reruns.runEdited({ removed }, untilUs)
   return countLike(rerun, findings, 0, untilUs) === 0
 }
 

@@ -34,7 +34,7 @@ export function describeIdleRule(
   const settledUs = latest.atUs + SETTLE_US
   if (settledUs > lastUs) return []
   const untilUs = Math.min(lastUs, maxRestoredUs(system))
-  const restored = oracle.reruns.runEdited({ restoredRules: spec.broken }, 'events', untilUs)
+  const restored = oracle.reruns.runEdited({ restoredRules: spec.broken }, untilUs)
   const diverged = log.ticks
     .between(0, untilUs)
     .find(

@@ -5,7 +5,7 @@ import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
 import { type Action, isEndedBy, isWipe } from './actions.ts'
 import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf } from './findings.ts'
 import type { Oracle } from './oracle.ts'
-import { detailOf, type Edit, MAX_RERUN_US } from './reruns.ts'
+import { type Edit, MAX_RERUN_US } from './reruns.ts'
 
 const MAX_TESTED = 6
 
@@ -25,9 +25,7 @@ export function findFaultBehind(
   const { topic, seenUs } = finding
   const untilUs = seenUs + run.oracle.aheadUs
   const isAvoided = (edit: Edit) =>
-    run.oracle.reruns
-      .runEdited(edit, detailOf(finding), untilUs)
-      .countBetween(topic, repair.atUs, untilUs) === 0
+    run.oracle.reruns.runEdited(edit, untilUs).countBetween(topic, repair.atUs, untilUs) === 0
   const earlier = suspects.slice(0, suspects.indexOf(repair))
   const findLatest = (faults: readonly Action[], isCause: (fault: Action) => boolean) =>
     faults

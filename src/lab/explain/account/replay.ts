@@ -42,7 +42,7 @@ export interface ReplayPlan {
   readonly start: Snapshot | null
   /** The time after which findings are logged. It must be a whole second. With 0, logging starts at the first event. */
   readonly fromUs: number
-  /** Called at each whole second to decide whether to audit the outcome. Null disables audits, which are costly. */
+  /** Called at each whole second to decide whether to audit the outcome. Null disables audits. */
   readonly isAuditDue: ((us: number) => boolean) | null
   /** Logs every note under the topic `noteTopic(code)`. */
   readonly logsEveryNote?: boolean

@@ -4,7 +4,7 @@
 import type { Intervention } from '../../../engine/intervention.ts'
 import type { Settings } from '../../../engine/process.ts'
 import { type Action, isEndedBy, isRepair } from './actions.ts'
-import { type Finding, FindingLog, type Request } from './findings.ts'
+import { FindingLog, type Request } from './findings.ts'
 import { rearmTrigger } from './rearm.ts'
 import { Replay, type ReplayPlan, secondBefore } from './replay.ts'
 import type { System } from './requestWatch.ts'
@@ -14,13 +14,6 @@ import { withoutActions } from './withoutActions.ts'
 const MAX_CACHED_RERUNS = 64
 /** A harm is traced to older actions, rules and settings only if the rerun covers at most this much time. */
 export const MAX_RERUN_US = 120_000_000
-
-export type Detail = 'events' | 'outcome' | 'notes'
-
-/** The level of detail at which a rerun logs findings like this one. */
-export function detailOf({ counted, topic }: Finding): Detail {
-  return counted !== undefined || topic === 'writeRecovered' ? 'outcome' : 'events'
-}
 
 /** The actual run that is being explained. */
 export interface Subject {
@@ -40,7 +33,7 @@ export interface Variant {
   readonly salt: string | null
   /** Repairs from this time on are removed too. */
   readonly omitRepairsFromUs?: number
-  readonly detail: Detail
+  readonly logsEveryNote?: boolean | undefined
 }
 
 /** The changes that a rerun makes to the actual run. Everything else stays the same. */
@@ -87,10 +80,10 @@ export class Reruns {
   }
 
   run(variant: Variant, untilUs: number): FindingLog {
-    const { suspect, excused, startUs, salt, detail } = variant
+    const { suspect, excused, startUs, salt, logsEveryNote = false } = variant
     const healUs = [suspect, ...excused].some(({ atUs }) => atUs < startUs) ? startUs : 0
     const name = [
-      detail,
+      logsEveryNote,
       salt,
       healUs,
       variant.omitRepairsFromUs,
@@ -98,14 +91,13 @@ export class Reruns {
       ...excused.map(({ id }) => id),
     ].join(' ')
     if (!this.isCached(name))
-      this.keys.set(name, this.prepare(planRerun(this.subject!, variant, healUs), detail, startUs))
+      this.keys.set(name, this.prepare(planRerun(this.subject!, variant, healUs), startUs, logsEveryNote))
     return this.resume(name, untilUs)
   }
 
-  runEdited(edit: Edit, detail: Detail, untilUs: number): FindingLog {
+  runEdited(edit: Edit, untilUs: number): FindingLog {
     const { removed = [], keepsDisks, rearmed, restoredRules, settings, salt } = edit
     const name = JSON.stringify([
-      detail,
       removed.map(({ id }) => id),
       edit.keepsHealTargets,
       keepsDisks?.id,
@@ -118,7 +110,7 @@ export class Reruns {
     if (!this.isCached(name)) {
       const plan = planEdit(this.subject!, edit)
       const spec = rearmed ? rearmTrigger(this.system, plan, rearmed) : plan.spec
-      this.keys.set(name, this.prepare({ ...plan, spec }, detail, 0))
+      this.keys.set(name, this.prepare({ ...plan, spec }, 0))
     }
     return this.resume(name, untilUs)
   }
@@ -126,8 +118,7 @@ export class Reruns {
   /** Reruns one request without a fault. A fault that began earlier is healed just before the request. */
   runRequestWithout(fault: Action, request: Request, untilUs: number): FindingLog {
     const us = request.invokedUs
-    if (fault.atUs > us || fault.untilUs === fault.atUs)
-      return this.runEdited({ removed: [fault] }, 'events', untilUs)
+    if (fault.atUs > us || fault.untilUs === fault.atUs) return this.runEdited({ removed: [fault] }, untilUs)
     const { spec, starts } = this.subject!
     const heals = healsOf(fault, Math.max(fault.atUs + 1, us - 1))
     const fromUs = secondBefore(us - 1)
@@ -153,16 +144,14 @@ export class Reruns {
   }
 
   /** Creates the replay for a variant unless it is cached, and returns its key. */
-  private prepare(plan: Plan, detail: Detail, startUs: number): string {
+  private prepare(plan: Plan, startUs: number, logsEveryNote = false): string {
     const { interventions, broken, settings } = plan.spec
-    const key = JSON.stringify([detail, plan.fromUs, interventions, broken, settings])
+    const key = JSON.stringify([logsEveryNote, plan.fromUs, interventions, broken, settings])
     if (this.replays.has(key)) return key
     for (const [old, { untilUs }] of this.replays)
       if (untilUs < startUs || this.replays.size >= MAX_CACHED_RERUNS) this.replays.delete(old)
-    const logging = {
-      isAuditDue: detail === 'outcome' ? () => true : null,
-      logsEveryNote: detail === 'notes',
-    }
+    // Audits cost less than the second rerun that a later question about harms would need.
+    const logging = { isAuditDue: () => true, logsEveryNote }
     this.replays.set(key, new Replay(this.system, { ...plan, ...logging }, new FindingLog()))
     return key
   }

@@ -14,7 +14,7 @@ import {
 import { isCited } from './faultTerms.ts'
 import { type Finding, isViolation } from './findings.ts'
 import { hasBlocked, MAX_AGE_US } from './requestCause.ts'
-import { detailOf, type Edit, type Reruns } from './reruns.ts'
+import type { Edit, Reruns } from './reruns.ts'
 
 /** Messages that share a link with those of the removed fault take other draws, which shifts a harm slightly. */
 const MAX_SHIFT_US = 50_000
@@ -28,7 +28,7 @@ export function recursWithout(reruns: Reruns, fault: Action, finding: Finding): 
   const { seenUs, note } = finding
   if (seenUs - fault.atUs > MAX_AGE_US) return false
   if (isViolation(finding)) return violationRecurs(reruns, fault, finding)
-  const log = reruns.runEdited({ removed: [fault] }, detailOf(finding), seenUs + MAX_SHIFT_US)
+  const log = reruns.runEdited({ removed: [fault] }, seenUs + MAX_SHIFT_US)
   const period = [seenUs - MAX_SHIFT_US, seenUs + MAX_SHIFT_US] as const
   // A system may give the same note another topic under other faults. If a repair changes its text, that is its effect.
   const isSameNote = (each: Finding) => note !== undefined && each.note === note && each.text === finding.text
@@ -42,9 +42,7 @@ export function recursWithout(reruns: Reruns, fault: Action, finding: Finding): 
 export function recursWith(reruns: Reruns, edit: Edit, finding: Finding): boolean {
   const untilUs = finding.seenUs + MAX_SHIFT_US
   return (
-    reruns
-      .runEdited(edit, detailOf(finding), untilUs)
-      .countBetween(finding.topic, finding.seenUs - MAX_SHIFT_US, untilUs) > 0
+    reruns.runEdited(edit, untilUs).countBetween(finding.topic, finding.seenUs - MAX_SHIFT_US, untilUs) > 0
   )
 }
 
@@ -52,7 +50,7 @@ export function recursWith(reruns: Reruns, edit: Edit, finding: Finding): boolea
 export function isInevitable(reruns: Reruns, suspects: readonly Action[], event: Finding): boolean {
   const { seenUs, note } = event
   if (note === undefined || suspects.length === 0 || seenUs - suspects[0]!.atUs > MAX_AGE_US) return false
-  const { notes } = reruns.runEdited({ removed: suspects }, 'events', seenUs + MAX_SHIFT_US)
+  const { notes } = reruns.runEdited({ removed: suspects }, seenUs + MAX_SHIFT_US)
   // Only the node and the code must match, because another peer's reply may come first.
   const prefix = `${note.split(',', 2).join()},`
   return notes
@@ -63,7 +61,7 @@ export function isInevitable(reruns: Reruns, suspects: readonly Action[], event:
 /** A violation is reported once, so it is the same one if it is about the same nodes at about the same time. */
 function violationRecurs(reruns: Reruns, fault: Action, { topic, text, seenUs }: Finding): boolean {
   const withoutNumbers = (sentence: string) => sentence.replace(/\b\d[\d,.]*/g, '')
-  const { topics } = reruns.runEdited({ removed: [fault] }, 'events', seenUs + NEAR_US)
+  const { topics } = reruns.runEdited({ removed: [fault] }, seenUs + NEAR_US)
   const near = topics.get(topic)?.between(seenUs - NEAR_US, seenUs + NEAR_US) ?? []
   return near.some((each) => withoutNumbers(each.text) === withoutNumbers(text))
 }
@@ -76,9 +74,7 @@ export function occursWithout(
   fromUs: number,
 ): boolean {
   const untilUs = finding.seenUs + NEAR_US
-  return (
-    reruns.runEdited({ removed }, detailOf(finding), untilUs).countBetween(finding.topic, fromUs, untilUs) > 0
-  )
+  return reruns.runEdited({ removed }, untilUs).countBetween(finding.topic, fromUs, untilUs) > 0
 }
 
 /** True if such harm occurs without `fault`, but not without `cause`. */

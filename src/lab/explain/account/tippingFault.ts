@@ -20,7 +20,7 @@ export function findTippingFault(
   if (!system.isSampled || !first || requestHarmOf(finding) !== 'errors') return undefined
   const isNeeded = (fault: Action): boolean => {
     const untilUs = Math.min(playheadUs, first.untilUs, fault.atUs + MAX_APART_US)
-    const rerun = oracle.reruns.runEdited({ removed: [fault] }, 'events', untilUs)
+    const rerun = oracle.reruns.runEdited({ removed: [fault] }, untilUs)
     // Only failures with this mechanism count. Those that the later fault caused directly prove nothing about them.
     const [actual, without] = [log, rerun].map((each) =>
       each.countBetween(finding.topic, fault.atUs, untilUs),

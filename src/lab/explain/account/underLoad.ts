@@ -38,7 +38,7 @@ export function isBackgroundNoise(
   finding: Finding,
   question: Question,
 ): boolean {
-  const { topic, seenUs, detail } = question
+  const { topic, seenUs } = question
   const first = actions[0]!
   const isQueue = finding.isCondition === true && finding.node !== undefined
   const isLate = seenUs - blamed.atUs > MAX_DIRECT_EFFECT_US
@@ -56,7 +56,7 @@ export function isBackgroundNoise(
     return false
   const untilUs = seenUs + oracle.aheadUs
   const usual = oracle.reruns
-    .runEdited({ removed: actions }, detail, untilUs)
+    .runEdited({ removed: actions }, untilUs)
     .countBetween(topic, seenUs - TOLERANCE_US, untilUs)
   return isWithinExpected(question.countSince(seenUs - TOLERANCE_US), usual)
 }

@@ -41,7 +41,7 @@ export function sandboxOf(system: string): string {
 }
 
 export function checked(session: Session): Session {
-  if (session.state.trouble !== null) throw new Error(session.state.trouble.sentence)
+  if (session.trouble !== null) throw new Error(session.trouble.sentence)
   return session
 }
 
