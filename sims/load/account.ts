@@ -1,7 +1,7 @@
 // Text that the "What happened" panel shows for the load system.
 
 import { boxPlan } from '../../src/design/plan.ts'
-import { failedRequest } from '../../src/kit/account/words.ts'
+import { failedRequest, type Undoing } from '../../src/kit/account/words.ts'
 import {
   type AccountEvent,
   type AccountWords,
@@ -209,11 +209,7 @@ export const account: AccountWords<LoadSystem> = {
     if (topic === 'backlog') return explainOldJobs(view)
     return topic === 'lostWrites' ? explainLostRecords(row, view) : explainViolation(topic, view)
   },
-  undoing: (topic, { nowUs }) =>
-    topic === 'backlog'
-      ? (count, total) =>
-          `${count === total ? 'all' : formatThousands(count)} of those had left the backlog by ${milliseconds(nowUs)} ms`
-      : null,
+  undoing: describeUndoing,
   runningHarms: ({ truth: { ledger } }) => ({
     staleReads: ledger.staleReads,
     slow: ledger.tally.slow,
@@ -238,6 +234,15 @@ export const account: AccountWords<LoadSystem> = {
   },
   arrivalTimers: ['next', 'think'],
   requestFields: { note: 'request', message: 'n' },
+}
+
+function describeUndoing(topic: string, { nowUs, broken }: View): Undoing | null {
+  const some: Undoing = (count, total) => `${count === total ? 'all' : formatThousands(count)} of those`
+  if (topic === 'backlog')
+    return (count, total) => `${some(count, total)} had left the backlog by ${milliseconds(nowUs)} ms`
+  return topic === 'lostWrites' && broken?.deletesFirst
+    ? (count, total) => `${some(count, total)} turned up later, and no longer count as lost`
+    : null
 }
 
 function explainPoison({ nodes, interventions }: View, sentUs: number): Pick<AccountEvent, 'mechanism'> {

@@ -18,6 +18,7 @@ import type { Copy, QueuedJob, Route, Write } from './copies.ts'
 import { callerOf, countGroups, homeOf } from './design.ts'
 import { explainDuplicate, explainRedelivery, type RecordedResend } from './duplicateCause.ts'
 import { type Fact, type LedgerEntry, termField } from './entries.ts'
+import type { JobRef } from './heldJobs.ts'
 import { isInLog } from './streams.ts'
 
 type Of<Kind> = Extract<Fact, { kind: Kind }>
@@ -36,7 +37,7 @@ interface Dirty {
 const RECAPTURED = 'Change data capture delivers at least once, and nothing deduplicates this change.'
 
 /** A queue reuses job ids after it loses its disk, so the key includes the request as well as the job id. */
-export function jobKey(delivery: Omit<Delivery, 'from' | 'path'>): string {
+export function jobKey(delivery: JobRef): string {
   return `${requestKey(delivery)}/${delivery.job}`
 }
 
@@ -82,6 +83,7 @@ export class Audit {
     else if (fact.kind === 'deduplicated') this.skip(entry, fact)
     else if (fact.kind === 'enqueued') this.enqueue(entry, fact)
     else if (fact.kind === 'processed') this.finishJob(entry, fact)
+    else if (fact.kind === 'released') this.release(entry, fact)
     else if (fact.kind === 'buffered') this.buffer(entry, fact)
     else if (fact.kind === 'resent')
       listAt(this.resends, requestKey(fact)).push({ ...fact, caller: this.design.nodes[entry.node]! })
@@ -181,6 +183,10 @@ export class Audit {
     }
     if (!this.design.passesJobsOn(entry.node)(flowIn(fact))(legIn(fact)))
       this.countDuplicates(this.accept(entry, fact), fact)
+  }
+
+  private release(entry: LedgerEntry, fact: JobRef): void {
+    for (const copy of this.jobs.get(jobKey(fact))?.copies ?? []) copy.released = entry
   }
 
   private buffer(entry: LedgerEntry, fact: Of<'buffered'>): void {

@@ -34,6 +34,8 @@ export interface Copy {
   isPassedOn: boolean
   /** For a job, the row at which a consumer first finished it, or 0. */
   finishedRow: number
+  /** For a job that was deleted on receipt, when a worker last dropped it. */
+  released?: LedgerEntry
   destroyed: LedgerEntry | null
 }
 

@@ -7,12 +7,14 @@ import type { DataReceipt, RequestId } from '../parts/receipts.ts'
 import type { Resend } from '../parts/resends.ts'
 import type { Versions } from '../protocol/call/callState.ts'
 import type { PartitionSurvey } from '../stream/state.ts'
+import type { JobRef } from './heldJobs.ts'
 
 export type Fact =
   | Exclude<DataReceipt, { kind: 'hit' }>
   | Resend
   | (RequestId & { readonly kind: 'acknowledged' })
   | (RequestId & { readonly kind: 'failed' })
+  | (JobRef & { readonly kind: 'released' })
   /**
    * A survey, which records the data that survived a crash or failover: the versions that a database still has, or the
    * number of jobs on a queue's disk.

@@ -22,6 +22,7 @@ import { explainDeadLetter } from './deadLetterCause.ts'
 import { backingStores, countComponents, countGroups, downstreamOf, groupsFor, homeOf } from './design.ts'
 import { type Disasters, recordWipe, surveyTables, watchTable } from './disasters.ts'
 import { addEntry, type Entries, type Fact, noEntries } from './entries.ts'
+import { type JobRef, listHeldJobs } from './heldJobs.ts'
 import { wasOverwritten } from './partitions.ts'
 import { freshShard, type ShardRecord, watchShard } from './shards.ts'
 import { explainStaleRead } from './staleCause.ts'
@@ -68,6 +69,8 @@ export interface Ledger {
   readonly deadLettersSeen: number[]
   /** Each node's dropped calls by flow. Null for a node without fire-and-forget calls. */
   readonly dropsSeen: (Record<number, number> | null)[]
+  /** Empty unless workers delete jobs on receipt. */
+  readonly heldJobs: (readonly JobRef[])[]
   readonly feedsQueue: readonly boolean[]
   readonly homes: readonly number[]
   /** For each cache or replica, the backing stores that assign its version numbers. */
@@ -99,6 +102,7 @@ export function emptyLedger(nodes: readonly NodeView[]): Ledger {
     resendsSeen: nodes.map(() => 0),
     deadLettersSeen: nodes.map(() => 0),
     dropsSeen: nodes.map((node) => (hasAsyncCall(node, 'forget') ? {} : null)),
+    heldJobs: nodes.map(() => []),
     feedsQueue: nodes.map((node) => node.process === 'users' && downstreamOf(node, nodes).some(isQueue)),
     homes: Object.freeze(homes),
     backingStores: Object.freeze(nodes.map(storesOf)),
@@ -125,11 +129,21 @@ export function updateLedger(ledger: Ledger, world: WorldView, index: number): v
       })
     ledger.deadLettersSeen[index] = disk.dead.length
   }
+  if (process === 'worker' && world.broken?.deletesFirst) recordReleases(ledger, world, index)
   const home = ledger.homes[index]!
   const shard = ledger.shards[home] ?? null
   if (shard !== null && process !== 'failoverManager')
     watchShard(shard, world, index, (fact) => append(ledger, world, home, fact))
   if (process === 'store' || shard !== null) watchDisasters(ledger, world, index)
+}
+
+/** A deleted job is lost when its worker crashes or gives up on it. Neither leaves a receipt. */
+function recordReleases(ledger: Ledger, world: WorldView, index: number): void {
+  const held = listHeldJobs(world.nodes[index]!)
+  const ids = new Set(held.map(({ job }) => job))
+  for (const each of ledger.heldJobs[index]!)
+    if (!ids.has(each.job)) append(ledger, world, index, { kind: 'released', ...each })
+  ledger.heldJobs[index] = held
 }
 
 function watchDisasters(ledger: Ledger, world: WorldView, index: number): void {

@@ -10,6 +10,7 @@ import { committedOffsetOf } from '../protocol/queue/coordinator.ts'
 import type { NodeView } from '../system.ts'
 import { type Audit, jobKey } from './audit.ts'
 import type { Copy, QueuedJob, Write } from './copies.ts'
+import { listHeldJobs } from './heldJobs.ts'
 import { createSkipTest } from './streams.ts'
 
 type Status = 'waiting' | 'dead' | 'gone'
@@ -33,7 +34,7 @@ export function classifyJobs(audits: readonly Audit[], nodes: readonly NodeView[
   )
   for (const job of unprocessed) jobs[job.isDestroyed ? 'gone' : readers[job.accepted.node]!(job)].push(job)
   if (jobs.gone.length === 0) return jobs
-  const held = new Set(nodes.flatMap(jobsHeldBy))
+  const held = new Set(nodes.flatMap(listHeldJobs).map(jobKey))
   for (const job of jobs.gone.splice(0)) jobs[held.has(job.key) ? 'waiting' : 'gone'].push(job)
   return jobs
 }
@@ -67,17 +68,6 @@ function logStatus(node: NodeView<'log'>): (job: QueuedJob) => Status {
     })
   })
   return ({ at, group }) => (isCommitted[group]?.[at] ? 'gone' : 'waiting')
-}
-
-function jobsHeldBy({ process, memory }: NodeView): readonly string[] {
-  if (process !== 'worker' || memory === null) return []
-  const { jobs, queue, delayed, consumers } = memory!
-  const waiting = [...queue.items, ...delayed.map((each) => each.waiting)]
-  return [
-    ...consumers.flatMap(({ lanes }) => lanes.flatMap(({ records }) => records)),
-    ...jobs.list.flatMap((each) => (each === null ? [] : [{ ...each, job: each.about?.job }])),
-    ...waiting.flatMap((each) => (each?.ask.type === 'Ask' ? [each.ask] : [])),
-  ].map(({ n, size, job = 0 }) => jobKey({ n, size, job }))
 }
 
 /** Writes that a running write-back cache will still flush. */
@@ -117,7 +107,7 @@ export function findLostWrites(audits: readonly Audit[], { waiting, dead, gone }
       suppliers.some((each) => held.has(each))
     )
       continue
-    const event = destroyed ?? accepted
+    const event = destroyed ?? copy.released ?? accepted
     const { row, atUs } = event.row > write.acknowledged.row ? event : write.acknowledged
     if (lost.has(write)) continue
     lost.set(write, {
