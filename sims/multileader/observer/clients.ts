@@ -1,7 +1,7 @@
 // Checks each reply that a client receives.
 
 import { findDrop, isCut, type NodeId, type Operation, recordIncident } from '../../../src/kit/index.ts'
-import { isConflict } from '../protocol/resolution.ts'
+import { isConflict, isLastWriteWins } from '../protocol/resolution.ts'
 import { formatTask } from '../protocol/text.ts'
 import { hasSeen, regionOf, type Vector, type Write } from '../protocol/writes.ts'
 import type { ClientView } from '../system.ts'
@@ -75,7 +75,8 @@ function checkRead(scope: Scope, read: Operation, acked: typeof NONE, seen: Vect
 
 /** True if a register's read returned a write that began after `missed` was acknowledged, and so replaces it. */
 function returnsLaterWrite({ truth, world }: Scope, read: Operation, missed: Write, seen: Vector): boolean {
-  if (missed.op !== 'write') return false
+  // With version vectors, that write would only be a sibling of the missed one.
+  if (missed.op !== 'write' || !isLastWriteWins(world.settings.resolution)) return false
   const ackedRow = world.history[missed.id]!.completedRow!
   const source = truth.lineage
     .slice(missed.id + 1)
