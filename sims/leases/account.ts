@@ -20,7 +20,7 @@ import {
   stuck,
   waitFor,
 } from '../../src/kit/index.ts'
-import { explainExpiry } from './account/faults.ts'
+import { explainExpiry, explainSlowRead } from './account/faults.ts'
 import { describeProgress, describeStaleWrite, explainHarm, resolveJob } from './account/harms.ts'
 import { explainJob } from './account/jobStory.ts'
 import { isInTransit } from './account/transit.ts'
@@ -37,12 +37,17 @@ interface Rejection {
 }
 
 /** A token that was already outdated when it was granted gets its own topic, because a different fault causes it. */
-function fenced({ worker, token, newest }: Rejection, _: NodeId, { truth }: View): AccountEvent {
+function describeFencing(
+  request: 'read' | 'write',
+  { worker, token, newest }: Rejection,
+  { truth }: View,
+): AccountEvent {
   const at = truth.grants.findLastIndex((grant) => grant.token === token && grant.worker === worker)
   if (!truth.grants.some((grant, i) => i < at && grant.token >= newest))
     return {
-      topic: 'fenced',
-      text: `The storage rejected ${worker}’s stale fencing token, ${token}`,
+      topic: `fenced ${request}`,
+      text: `The storage rejected ${worker}’s stale fencing token, ${token}, on a ${request}`,
+      repeats: (count) => `The storage rejected ${pluralize(count, `more ${request}`)} with a stale token`,
       mechanism: `By then it had accepted a request with the newer token ${newest}.`,
     }
   return {
@@ -76,7 +81,7 @@ export const account: AccountWords<LeasesSystem> = {
           topic: truth.inForce.some(({ worker }) => worker === other.id) ? 'secondLease' : 'takeover',
           text: `${node} got the lock with token ${token} while ${other.id} still had token ${other.memory!.held!.token}`,
           ...(haltedStatusOf(view, other.id) === 'paused' && {
-            mechanism: `${other.id} had not noticed that its lease had ended. It goes on with its job only when it resumes.`,
+            mechanism: `${other.id} had not noticed that its lease had ended. It goes on with its job only when it resumes.${view.settings.storage === 'nothing' ? ' Without fencing, the storage would then accept a write from it.' : ''}`,
           }),
         }
       const previous = truth.grants.findLast((grant) => grant.token === token - 1)
@@ -102,18 +107,19 @@ export const account: AccountWords<LeasesSystem> = {
       }
     },
     stores: (_, __, view) => describeStaleWrite(view),
-    refusesToken: fenced,
-    refusesRead: fenced,
+    refusesToken: (rejection, _, view) => describeFencing('write', rejection, view),
+    refusesRead: (rejection, _, view) => describeFencing('read', rejection, view),
     refusesVersion: ({ worker }) => ({
       text: `The storage rejected ${worker}’s write to an outdated version`,
     }),
-    leaseOut({ token }, node, { nodes }) {
+    leaseOut({ token }, node, view) {
+      const { nodes } = view
       const { paused, memory } = nodesRunning(nodes, 'lock')[0]!
       const text =
         !paused && memory?.lease?.token === token
           ? `${node} did not write: it considered its lease expired, although the lock server did not yet`
           : `${node} saw that its lease had expired and did not write`
-      return { text, isMinor: true }
+      return { text, isMinor: true, ...explainSlowRead(view, node) }
     },
     hearsLost: (_, node) => ({ text: `${node} learned that it had lost the lock`, isMinor: true }),
     deletes: ({ worker, holder }) => ({
@@ -127,7 +133,7 @@ export const account: AccountWords<LeasesSystem> = {
     }),
     opens: (_, __, { truth }) => ({
       begins: `grant ${(truth.grants.findLast((grant) => grant.end === 'ranOut')?.token ?? 0) + 1}`,
-      text: 'The lock server had waited out the previous lease, and could grant the lock again',
+      text: 'The lock server had waited out one full TTL, and could grant the lock again',
     }),
     knowsAgain: ({ worker, token }) => ({
       text: `${worker} presented token ${token}, so the lock server recognized it as the holder again`,

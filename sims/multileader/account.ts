@@ -375,7 +375,7 @@ function resolution({ id, client, completedUs }: Operation, view: View): string 
   if (mayStillArrive(view, isCarrier)) return null
   return write === undefined
     ? 'never took effect: no region accepted it'
-    : `left no copy in any region: ${regionOf(write)} had accepted it, but every disk that held it lost it in a crash`
+    : `left no copy in any region: ${regionOf(write)} had accepted it, but every copy was lost in a crash`
 }
 
 /** Describes a cart in words. `value` is a formatted cart, such as "jam+tea". */

@@ -20,7 +20,7 @@ import { describeOperation, picture } from './view/picture.ts'
 const words = kit.defineWords({
   notes,
   rules: { gap: 'causal delivery', conflict: 'version vectors', repairs: 'anti-entropy' },
-  timers: { antiEntropy: '{node} starts an anti-entropy round' },
+  timers: { antiEntropy: '{node}’s anti-entropy timer fires' },
 })
 const { matchNotes } = kit.noteReader<System['notes']>(words)
 

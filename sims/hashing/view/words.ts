@@ -12,7 +12,7 @@ export const notes = {
   'settles(epoch, members, scheme)':
     'Cluster map {epoch} is complete: {members:nodes}, placement by {scheme:reason}. Only the owners in this map are used',
   'tellsAgain(count, epoch)':
-    '{count:nodes} or clients have not confirmed cluster map {epoch}, so {node} sends it again',
+    '{node} sends cluster map {epoch} again to the nodes and clients that have not confirmed it ({count})',
   'letsIn(member)':
     '{member} asks to join, and {node} admits any known node, so it makes a new cluster map with {member}',
   'letsGo(member, why)': '{member} {why:reason}, so {node} makes a new cluster map without it',

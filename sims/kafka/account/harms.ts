@@ -81,7 +81,7 @@ function explainTakeover(
   if (['crash', 'lyingDisk'].every((kind) => faults.some((each) => each.kind === kind)))
     return `${to}’s disk had ignored fsync, so the crash erased the end of its log. It ${role}.`
   if (isUnclean)
-    return `${to} was elected from outside the ISR, and lacked records that ${from} had accepted.`
+    return `${to} was elected from outside the ISR (an unclean leader election), and lacked records that ${from} had accepted.`
   if (from === to) return `${to} crashed before it had stored the records.`
   if (view.settings.acks === 'all' && view.broken?.commitsOnMajority)
     return `${from} acknowledged once a majority had each record. ${to} was not in that majority, but was in the ISR and was elected.`

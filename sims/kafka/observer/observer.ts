@@ -172,7 +172,9 @@ function checkPoll(check: Check, consumer: kit.NodeId, { lastPoll, generation }:
       kit.recordIncident(
         truth.reprocessed,
         world,
-        'Offsets are committed after processing, so delivery is at least once.',
+        isDeposed
+          ? 'A consumer that misses a rebalance keeps reading its former partitions.'
+          : 'Offsets are committed after processing, so delivery is at least once.',
         { mechanism: explainReprocessing(world, log, { id: consumer, isDeposed }, offset) },
       )
       report.note('reprocessed', formatRecord(entry))

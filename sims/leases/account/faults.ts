@@ -1,6 +1,7 @@
 // Names the faults that block or slow an exchange between two nodes, and the one that let a lease expire.
 
 import {
+  type AccountEvent,
   type AccountView,
   canTalk,
   dropsOnlyReplies,
@@ -10,7 +11,10 @@ import {
   hasLinkBetween,
   isCut,
   joinWithAnd,
+  meanRoundTripUs,
+  milliseconds,
   type NodeId,
+  nodesRunning,
 } from '../../../src/kit/index.ts'
 import type { LeasesSystem } from '../system.ts'
 
@@ -39,6 +43,16 @@ export function describeSlowness({ faults }: Faults, from: NodeId, to: NodeId): 
     return links === 'all' ? 'the network was slow' : `the link between ${from} and ${to} was slow`
   })
   return causes.length === 0 ? null : joinWithAnd([...new Set(causes)])
+}
+
+/** Without renewals, no job can finish once its read takes longer than the lease. */
+export function explainSlowRead(view: View, worker: NodeId): Pick<AccountEvent, 'mechanism'> {
+  const { renews, ttlUs } = view.settings
+  const readUs = meanRoundTripUs(view, worker, nodesRunning(view.nodes, 'storage')[0]!.id)
+  if (renews || readUs <= ttlUs) return {}
+  return {
+    mechanism: `Reading the file takes a round trip of ${milliseconds(readUs)} ms, which is longer than the ${milliseconds(ttlUs)} ms lease.`,
+  }
 }
 
 /** Says why the worker's lease has just expired, as a suffix that may be empty. */

@@ -272,7 +272,7 @@ function explainOverwrite(lost: WriteRecord, winner: WriteRecord, view: View): s
   if (isBefore(winner, lost)) return explainInversion(lost, winner, view)
   const tie =
     winner.version.stamp === lost.version.stamp ? 'won the tie between their equal versions' : 'ranks higher'
-  const result = `It was discarded for ${nameOf(winner)}, which ${tie}, and whose writer had never seen ${nameOf(lost)}.`
+  const result = `${nameOf(lost)} was discarded for ${nameOf(winner)}, which ${tie}, and whose writer had never seen ${nameOf(lost)}.`
   const older = findOlderRival(lost, view)
   return older === undefined
     ? `${describeCopies(lost)}.${explainMissingCopies(lost, view, winner)} ${result}`

@@ -218,7 +218,9 @@ function explainRejection(operation: Operation, coordinator: NodeId, view: Past)
   if (!isStrict) return null
   const isWriteBack = f === 'read' && view.settings.writeBack && reached >= r && reached < w
   const need = outcome === 'unknown' || isWriteBack ? w : r
-  const purpose = isWriteBack ? ' to write the value back' : describeReadPhase(operation)
+  const purpose = isWriteBack
+    ? ' to write the value back (a write-back waits for W)'
+    : describeReadPhase(operation)
   if (reached >= need) return null
   const late =
     outcome === 'unknown'

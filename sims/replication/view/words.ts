@@ -77,7 +77,7 @@ export const notes = {
   'readOn(client, key)': '{node} has caught up with {client}’s session token and serves its read of {key}',
   'readAlone(client, key)': '{node} has no lease but stays available, so {client} may get a stale {key}',
   'refused(client)': '{node} has no lease, so it rejects a write or consistent read from {client}',
-  'notReady(client)': '{node} knows of no active primary, so it rejects {client}’s request',
+  'notReady(client)': '{node} knows of no primary that is ready to serve, so it rejects {client}’s request',
   'pointedOn(client, hint)': '{node} redirects {client} to {hint}',
 
   // Writes accepted during a partition, and their reconciliation

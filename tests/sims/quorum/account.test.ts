@@ -73,7 +73,7 @@ test('a read that waits for write replies says that it is writing the value back
   const session = open('quorum', { settings: { w: 3, workloadEveryUs: 0 } })
   const script = '2000 crash n3; 2100 c1 write key=x value=7; 3500 c1 read key=x; 4200 restart n3; 6000'
   expect(await explained(play(session, script))).toContain(
-    'n1 needed 3 of 3 replicas to write the value back, but n3 was down',
+    'n1 needed 3 of 3 replicas to write the value back (a write-back waits for W), but n3 was down',
   )
 })
 

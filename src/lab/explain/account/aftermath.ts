@@ -1,12 +1,13 @@
 // Says what a repair meant for the harm that its fault had been doing.
 
-import type { CommandKind, Intervention } from '../../../engine/intervention.ts'
-import { milliseconds } from '../../../kit/system/words.ts'
+import type { Intervention } from '../../../engine/intervention.ts'
+import { milliseconds, pluralize } from '../../../kit/system/words.ts'
 import { type Action, isEndedBy, isRepair } from './actions.ts'
 import type { Subject } from './causes.ts'
-import { placeOfCheck, until } from './consequences.ts'
+import { placeOf, placeOfCheck, until } from './consequences.ts'
 import { listSuccesses } from './episodes.ts'
 import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, sumCounts, TICK_US } from './findings.ts'
+import { describeMechanisms } from './mechanism.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
@@ -14,10 +15,8 @@ import { isWrongAnswer } from './recoveryText.ts'
 import { SECOND_US } from './replay.ts'
 import { lowerFirst } from './replyText.ts'
 
-const LINGERING: Partial<Record<CommandKind, string>> = {
-  slowDisk: 'Any fsync that had already begun still ran at the slow speed',
-  latency: 'Any message that was already in flight kept its delay',
-}
+/** Finishing an fsync this slow visibly delays a recovery. */
+const LONG_SYNC_US = 500_000
 
 export function describeAftermath(
   subject: Subject,
@@ -37,7 +36,7 @@ export function describeAftermath(
       const wasRecurring =
         harm.findings[0]!.row !== harm.findings.at(-1)!.row && harm.findings.at(-1)!.atUs < repair.atUs
       const end = continued || wasRecurring ? describeEndOfLosses(blame.log, repair, harm, playheadUs) : []
-      return continued ? [continued, ...end] : end
+      return [continued ?? describeLaterFailures(subject, repair, fault, harm) ?? [], end].flat()
     }),
     ...(stale && !system.isSampled ? describeFreshReads(blame.log, repair, stale) : []),
   ]
@@ -49,10 +48,18 @@ export function describeLingering(
   repair: Action,
   harms: ReadonlyMap<string, readonly PlacedHarm[]>,
 ): readonly Consequence[] {
-  const { row, atUs, busyUntilUs } = blame.log.occurrences.get(repair.id)!
+  const { row, atUs, busyUntilUs, syncing } = blame.log.occurrences.get(repair.id)!
   const isLater = (harm: Finding) => harm.row > row && requestHarmOf(harm) !== null
   const describe = ({ do: command }: Intervention, hasLaterHarm: boolean) => {
-    if (command.kind !== 'slow') return (hasLaterHarm && LINGERING[command.kind]) || []
+    if (command.kind === 'latency' && hasLaterHarm)
+      return 'Any message that was already in flight kept its delay'
+    if (
+      command.kind === 'slowDisk' &&
+      syncing.includes(command.node) &&
+      (hasLaterHarm || command.syncUs >= LONG_SYNC_US)
+    )
+      return `The fsync that ${command.node} had already begun still ran at the slow speed`
+    if (command.kind !== 'slow') return []
     const index = blame.spec.nodes.findIndex(({ id }) => id === command.node)
     const untilUs = busyUntilUs[index]!
     const bypass =
@@ -94,6 +101,29 @@ function describeContinued(
   const mechanism = first.mechanism && `${isTypical ? '' : 'First case: '}${first.mechanism}`
   const line = { text, ...(mechanism && { mechanism }), row, atUs, ...until(first, later.at(-1)!) }
   return { ...line, tone: 'event', topic: 'aftermath', isState: true }
+}
+
+/** A request that is sent after a repair can still fail on what the fault left behind, such as a lock. */
+function describeLaterFailures(
+  { describe }: Subject,
+  repair: Action,
+  fault: Action,
+  { line, findings }: PlacedHarm,
+): Consequence | null {
+  const later = findings.filter(({ wait }) => wait !== undefined && wait.request.invokedUs > repair.atUs)
+  if (line.topic !== 'errors' || later.length === 0 || later.length === findings.length) return null
+  const [first, last] = [later[0]!, later.at(-1)!]
+  const text = `${pluralize(later.length, 'request')} sent after this still did not succeed, as already counted under “${describe(fault)}”`
+  const mechanism = describeMechanisms([first], () => 0, last.row)
+  const words = { text, ...(mechanism && { mechanism }) }
+  return {
+    ...words,
+    ...placeOf(first),
+    ...until(first, last),
+    tone: 'event',
+    topic: 'aftermath',
+    isState: true,
+  }
 }
 
 /** Without this, a repair would seem to have made no difference to a series of lost writes. */

@@ -47,8 +47,8 @@ interface Needed {
   readonly ids: readonly string[]
   readonly left: number
   readonly failsMore?: boolean
-  /** One of several settings that prevents this harm by itself, although the guarantee needs them all. */
-  readonly sufficient?: string | undefined
+  /** Those of several settings that each prevent this harm alone, although the guarantee needs them all. */
+  readonly sufficient?: readonly string[]
   /** Set if none is left, but the rerun has the same kind of harm at that time through another mechanism. */
   readonly hasOtherCause?: boolean
 }
@@ -198,7 +198,7 @@ function findSettings(subject: Subject, findings: readonly Finding[]): Needed | 
       const alone = { settings: defaultsOf(sim, [id]) }
       return countIfPrevented(subject, findings, alone) === 0 && !hasOtherCause(subject, findings, alone)
     }
-    const sufficient = ids.length > 1 ? ids.find(suffices) : undefined
+    const sufficient = ids.length > 1 ? ids.filter(suffices) : []
     return { ids, left, sufficient, failsMore: failsMore(subject, findings.at(-1)!, edit) }
   }
   return null
@@ -256,10 +256,11 @@ export function nameBugs({ rules }: Sim, ids: readonly string[]): string {
   return `${ids.length === 1 ? 'a deliberate bug' : 'deliberate bugs'} (${titles})`
 }
 
-function describeSettings(subject: Subject, { ids, left, failsMore, sufficient }: Needed): string {
+function describeSettings(subject: Subject, { ids, left, failsMore, sufficient = [] }: Needed): string {
   const cost = failsMore ? ', but more requests fail or time out' : ''
-  const least = sufficient
-    ? ` In this run, ${nameDefaults(subject, [sufficient])} is enough; other faults can need ${ids.length === 2 ? 'both' : 'all of these'} settings.`
+  const options = sufficient.map((id) => nameDefaults(subject, [id])).join(' or ')
+  const least = options
+    ? ` In this run, ${sufficient.length > 1 ? 'either ' : ''}${options} is enough; other faults can need ${ids.length === 2 ? 'both' : 'all of these'} settings.`
     : ''
   return `With ${nameDefaults(subject, ids)}, ${describeLeft(left)}${cost}.${least}`
 }

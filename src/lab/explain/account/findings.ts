@@ -224,6 +224,8 @@ export interface Occurrence extends EventRef {
   readonly roles: ReadonlyMap<string, string>
   /** Just before the intervention, when each node was due to finish the events in its queue. */
   readonly busyUntilUs: readonly number[]
+  /** The nodes with an fsync in progress. */
+  readonly syncing: readonly string[]
   /**
    * If the intervention is an instruction to a node (an `Order`), the reason why the node did not start on it
    * immediately. Otherwise null.

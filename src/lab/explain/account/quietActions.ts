@@ -266,7 +266,9 @@ function describeUnblocked({ log, spec }: Blame, repair: Action, lastUs: number)
   if (!isRepair(repair) || before.length === 0 || after.some(({ stuck }) => stuck.length > 0)) return null
   // The next obstacle may show only at the next request, so this does not claim that the system works.
   const [first, second] = before.map((text) => lowerFirst(text, spec.nodes))
-  return `This removed the cause of an earlier problem: ${first}${second ? `. It also ended another: ${second}` : ''}`
+  return second === undefined
+    ? `This removed an obstacle. Until then, ${first}`
+    : `This removed several obstacles. Until then, ${first}; and ${second}`
 }
 
 /** Names a request that was pending at a repair and failed all the same, as a further sentence. May be empty. */

@@ -163,6 +163,7 @@ export class Replay {
     const { faults } = world
     const roles = this.listRoles()
     const busyUntilUs = world.nodes.map((node) => node.busyUntilUs)
+    const syncing = world.nodes.flatMap(({ id, diskState }) => (diskState.syncing > 0 ? id : []))
     const intervention = world.interventions[next]!
     // "Why not?" sees only the present, so once a fault has ended, it cannot say why a request waited.
     const endsFault = faults.length > 0 && isRepair({ interventions: [intervention] })
@@ -182,6 +183,7 @@ export class Replay {
       atUs: world.nowUs,
       roles,
       busyUntilUs,
+      syncing,
       obstacle,
     })
     const following = world.interventions[next + 1]

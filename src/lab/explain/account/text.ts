@@ -42,13 +42,18 @@ function formatColumn(time: string): string {
 
 function formatLines(lines: readonly Consequence[], formatTime: (us: number) => string): readonly string[] {
   return lines.flatMap((line, i) => [
-    `${formatColumn(formatPeriod(line, formatTime)[0]!)}    ${line.text}${formatEnd(line, formatTime)}`,
+    `${formatColumn(formatPeriod(line, formatTime)[0]!)}    ${addEnd(line, formatTime)}`,
     ...formatDetails(selectDetails(lines, i)),
   ])
 }
 
 function formatDetails({ mechanisms, explanation }: Details): readonly string[] {
   return [mechanisms, explanation ?? []].flat().map((text) => `${' '.repeat(TIME_WIDTH)}      ${text}`)
+}
+
+/** The period is that of the first clause, and not of what happened afterwards. */
+function addEnd(line: Consequence, formatTime: (us: number) => string): string {
+  return line.text.replace(/(?=; )|$/, formatEnd(line, formatTime))
 }
 
 function formatEnd(line: Consequence, formatTime: (us: number) => string): string {
