@@ -237,11 +237,12 @@ export const account: AccountWords<LoadSystem> = {
 }
 
 function describeUndoing(topic: string, { nowUs, broken }: View): Undoing | null {
-  const some: Undoing = (count, total) => `${count === total ? 'all' : formatThousands(count)} of those`
+  const formatShare: Undoing = (count, total) =>
+    `${count === total ? 'all' : formatThousands(count)} of those`
   if (topic === 'backlog')
-    return (count, total) => `${some(count, total)} had left the backlog by ${milliseconds(nowUs)} ms`
+    return (count, total) => `${formatShare(count, total)} had left the backlog by ${milliseconds(nowUs)} ms`
   return topic === 'lostWrites' && broken?.deletesFirst
-    ? (count, total) => `${some(count, total)} turned up later, and no longer count as lost`
+    ? (count, total) => `${formatShare(count, total)} turned up later, and no longer count as lost`
     : null
 }
 

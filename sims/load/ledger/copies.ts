@@ -34,7 +34,7 @@ export interface Copy {
   isPassedOn: boolean
   /** For a job, the row at which a consumer first finished it, or 0. */
   finishedRow: number
-  /** For a job that was deleted on receipt, when a worker last dropped it. */
+  /** For a job that was deleted on receipt, when it last left a worker’s memory, finished or not. */
   released?: LedgerEntry
   destroyed: LedgerEntry | null
 }

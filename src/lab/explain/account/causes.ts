@@ -47,7 +47,7 @@ interface Needed {
   readonly ids: readonly string[]
   readonly left: number
   readonly failsMore?: boolean
-  /** Those of several settings that each prevent this harm alone, although the guarantee needs them all. */
+  /** The settings that each prevent this harm alone, although the guarantee needs them all. */
   readonly sufficient?: readonly string[]
   /** Set if none is left, but the rerun has the same kind of harm at that time through another mechanism. */
   readonly hasOtherCause?: boolean

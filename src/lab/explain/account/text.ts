@@ -42,7 +42,7 @@ function formatColumn(time: string): string {
 
 function formatLines(lines: readonly Consequence[], formatTime: (us: number) => string): readonly string[] {
   return lines.flatMap((line, i) => [
-    `${formatColumn(formatPeriod(line, formatTime)[0]!)}    ${addEnd(line, formatTime)}`,
+    `${formatColumn(formatPeriod(line, formatTime)[0]!)}    ${formatHeadline(line, formatTime)}`,
     ...formatDetails(selectDetails(lines, i)),
   ])
 }
@@ -52,7 +52,7 @@ function formatDetails({ mechanisms, explanation }: Details): readonly string[] 
 }
 
 /** The period is that of the first clause, and not of what happened afterwards. */
-function addEnd(line: Consequence, formatTime: (us: number) => string): string {
+function formatHeadline(line: Consequence, formatTime: (us: number) => string): string {
   return line.text.replace(/(?=; )|$/, formatEnd(line, formatTime))
 }
 
