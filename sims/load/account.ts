@@ -1,7 +1,7 @@
 // Text that the "What happened" panel shows for the load system.
 
 import { boxPlan } from '../../src/design/plan.ts'
-import { failedRequest, type Undoing } from '../../src/kit/account/words.ts'
+import { failedRequest } from '../../src/kit/account/words.ts'
 import {
   type AccountEvent,
   type AccountWords,
@@ -13,6 +13,7 @@ import {
   hasLinkBetween,
   milliseconds,
   pluralize,
+  type Undoing,
 } from '../../src/kit/index.ts'
 import { explainOldJobs, measureBacklogs } from './account/backlogs.ts'
 import { backupEvents, describeBackupOrder } from './account/backups.ts'

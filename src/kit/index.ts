@@ -40,6 +40,7 @@ export {
   type Overwrite,
   safe,
   stuck,
+  type Undoing,
 } from './account/words.ts'
 export type { FaultPlan, Step } from './chaos/faultPlan.ts'
 export { between, isolateFromServers } from './chaos/partitions.ts'

@@ -1,6 +1,5 @@
 // Explains wrong totals, lost writes and split outcomes by replaying the participants' logs up to the anomaly.
 
-import type { Undoing } from '../../../src/kit/account/words.ts'
 import {
   type AccountView,
   canTalk,
@@ -11,6 +10,7 @@ import {
   listNodes,
   type NodeId,
   nodesRunning,
+  type Undoing,
 } from '../../../src/kit/index.ts'
 import { initialMoney } from '../observer/liveness.ts'
 import { totalMoney } from '../observer/sagas.ts'
