@@ -2,6 +2,9 @@
 // observer records finished jobs itself, because workers forget them in a crash.
 
 import { countGroups } from '../ledger/design.ts'
+import type { Entries } from '../ledger/entries.ts'
+import { listHeldJobs } from '../ledger/heldJobs.ts'
+import { auditLedger } from '../ledger/partitions.ts'
 import { markField } from '../parts/epochs.ts'
 import { add, has, isMarked, withMark } from '../parts/marks.ts'
 import { isKafka, isQueue } from '../parts/roles.ts'
@@ -11,11 +14,16 @@ import { idOf, jobIndexOf, queueOf, queuesOf as queuesIn } from '../protocol/que
 import { findRecord } from '../stream/status.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 
+interface Orphan {
+  readonly job: number
+  readonly request: number
+}
+
 export interface ObservedJobs {
   /** A bitset of the jobs that a worker has finished. */
   readonly finished: number[]
-  /** Jobs that were deleted before they were finished. They are lost unless a worker still holds them. */
-  early: number[]
+  /** Unfinished jobs that their queue has deleted or lost. They are lost unless a worker still holds them. */
+  orphans: Orphan[]
   /** For each queue, the number of jobs synced to its disk and the number deleted. */
   readonly queues: Record<string, { safe: number; done: number }>
   /** For each log, the number of records synced to its disk and each group's committed offsets. */
@@ -25,15 +33,52 @@ export interface ObservedJobs {
 }
 
 export function emptyObservedJobs(): ObservedJobs {
-  return { finished: [], early: [], queues: {}, logs: {}, stores: {} }
+  return { finished: [], orphans: [], queues: {}, logs: {}, stores: {} }
 }
 
-export function checkJobs(seen: ObservedJobs, world: WorldView, node: NodeView, report: Report): void {
+export function checkJobs(
+  seen: ObservedJobs,
+  entries: Entries,
+  world: WorldView,
+  node: NodeView,
+  report: Report,
+): void {
+  if (node.memory === null && (node.process === 'log' || node.process === 'queue'))
+    afterCrash(seen, entries, world, node)
   if (node.process === 'log') afterLog(seen, world, node, report)
   else if (node.process === 'queue') afterQueue(seen, world, node, report)
   else if (node.process === 'store') afterStore(seen, world, node, report)
   else if (node.process === 'worker') afterWorker(seen, node)
-  if (seen.early.length > 0) checkDeletedJobs(seen, world, report)
+  if (seen.orphans.length > 0) checkOrphans(seen, world, report)
+}
+
+/** Once a disk is lost, only the ledger knows which of its jobs were unfinished. */
+function afterCrash(
+  seen: ObservedJobs,
+  entries: Entries,
+  world: WorldView,
+  node: NodeView<'log' | 'queue'>,
+): void {
+  const known = seen.queues[node.id] ?? seen.logs[node.id]
+  if (known === undefined || node.disk.jobs.length >= known.safe) return
+  const queues = queuesOf(world)
+  const unprocessed = auditLedger(entries, world.nodes).open.flatMap((audit) => [...audit.unprocessed])
+  for (const { at, group, accepted, isDestroyed } of unprocessed)
+    if (
+      isDestroyed &&
+      at < known.safe &&
+      world.nodes[accepted.node] === node &&
+      accepted.fact.kind === 'enqueued'
+    )
+      seen.orphans.push({
+        job: idOf(queues, node.id, at * countGroups(node) + group),
+        request: accepted.fact.n,
+      })
+  known.safe = node.disk.jobs.length
+}
+
+function recordDeletion(seen: ObservedJobs, world: WorldView, job: number): void {
+  if (!has(seen.finished, job)) seen.orphans.push({ job, request: requestOf(world, job) })
 }
 
 function afterQueue(seen: ObservedJobs, world: WorldView, node: NodeView<'queue'>, report: Report): void {
@@ -41,11 +86,8 @@ function afterQueue(seen: ObservedJobs, world: WorldView, node: NodeView<'queue'
   seen.queues[node.id] ??= { safe: 0, done: 0 }
   const known = seen.queues[node.id]!
   const queues = known.done < disk.done.length ? queuesOf(world) : []
-  if (disk.jobs.length < known.safe) report.violate('noJobLost', known.safe, node.id)
-  for (let i = known.done; i < disk.done.length; i++) {
-    const job = idOf(queues, node.id, disk.done[i]!)
-    if (!has(seen.finished, job)) seen.early.push(job)
-  }
+  for (let i = known.done; i < disk.done.length; i++)
+    recordDeletion(seen, world, idOf(queues, node.id, disk.done[i]!))
   known.done = disk.done.length
   if (memory === null) return
   known.safe = Math.max(known.safe, memory.safe)
@@ -62,7 +104,6 @@ function afterLog(seen: ObservedJobs, world: WorldView, node: NodeView<'log'>, r
   const { disk, memory } = node
   seen.logs[node.id] ??= { safe: 0, groups: {} }
   const known = seen.logs[node.id]!
-  if (disk.jobs.length < known.safe) report.violate('noJobLost', known.safe, node.id)
   if (memory === null) return
   known.safe = Math.max(known.safe, memory.safe)
   const all = memory.parts.reduce((sum, records) => sum + records.length, 0)
@@ -74,10 +115,8 @@ function afterLog(seen: ObservedJobs, world: WorldView, node: NodeView<'log'>, r
   memory.groups.forEach(({ box }, group) => {
     partsFor(memory, group).forEach((records, part) => {
       const from = before[box]?.next[part] ?? 0
-      for (const at of records.slice(from, committedOffsetOf(disk, box, part))) {
-        const job = idOf(queues, node.id, at * memory.groups.length + group)
-        if (!has(seen.finished, job)) seen.early.push(job)
-      }
+      for (const at of records.slice(from, committedOffsetOf(disk, box, part)))
+        recordDeletion(seen, world, idOf(queues, node.id, at * memory.groups.length + group))
     })
   })
 }
@@ -102,25 +141,15 @@ function afterWorker(seen: ObservedJobs, { memory }: NodeView<'worker'>): void {
   const worker = memory
   if (worker === null || worker.finished.length === 0) return
   for (const job of worker.finished) add(seen.finished, job)
-  seen.early = seen.early.filter((job) => !has(seen.finished, job))
+  seen.orphans = seen.orphans.filter(({ job }) => !worker.finished.includes(job))
 }
 
-/** Reports a job as lost if it was deleted before it finished and no worker still holds it. */
-function checkDeletedJobs(seen: ObservedJobs, world: WorldView, report: Report): void {
-  const lost = seen.early.find((job) => !world.nodes.some((node) => holdsJob(node, job)))
+function checkOrphans(seen: ObservedJobs, world: WorldView, report: Report): void {
+  const held = new Set(world.nodes.flatMap(listHeldJobs).map(({ job }) => job))
+  const lost = seen.orphans.find(({ job }) => !held.has(job))
   if (lost === undefined) return
-  report.violate('noJobLost', requestOf(world, lost), queueOf(queuesOf(world), lost))
-  seen.early = seen.early.filter((job) => job !== lost)
-}
-
-function holdsJob({ process, memory }: NodeView, job: number): boolean {
-  if (process !== 'worker' || memory === null) return false
-  const { jobs, queue, consumers } = memory!
-  return (
-    consumers.some(({ lanes }) => lanes.some(({ records }) => records.some((one) => one.job === job))) ||
-    jobs.list.some((one) => one?.about?.job === job) ||
-    queue.items.some((one) => one?.ask.type === 'Ask' && one.ask.job === job)
-  )
+  report.violate('noJobLost', lost.request, queueOf(queuesOf(world), lost.job))
+  seen.orphans = seen.orphans.filter(({ job }) => held.has(job))
 }
 
 function queuesOf({ nodes }: WorldView): readonly string[] {

@@ -74,7 +74,7 @@ export const observer: Observer = {
       if (command.kind === 'loss') truth.lossUs = world.nowUs
     }
     updateLedger(truth.ledger, world, index)
-    checkJobs(truth.jobs, world, node, report)
+    checkJobs(truth.jobs, truth.ledger.entries, world, node, report)
     checkFreshness(truth.keys, world, node, report)
     if (!node.up || node.memory === null) {
       delete truth.seen[node.id]

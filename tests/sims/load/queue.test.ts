@@ -117,3 +117,20 @@ test.each([
 test('a circle with a queue in it is none', () => {
   expect(nodesOf('users -> gateway -> inbox -> worker -> gateway')).toMatchObject({ ok: true })
 })
+
+test.each([
+  ['all are finished', 30, []],
+  ['its worker holds the last one', 15, []],
+  ['one is still waiting', 5, ['noJobLost']],
+])('a wiped queue loses only the jobs that nobody finishes: %s', (_, wipeS, broken) => {
+  const world = running('app(0/s) -> jobs(30s) -> worker(1 worker, 10s, always the same) -> db', {
+    do: [
+      [1.5, ask],
+      [2.5, ask],
+      [wipeS, { kind: 'crash', node: 'jobs', loseDisk: true }],
+    ],
+  })
+  world.advanceTo(40 * S)
+  expect(diskOf(world).jobs).toEqual([])
+  expect(brokenIn(world)).toEqual(broken)
+})
