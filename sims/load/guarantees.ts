@@ -200,7 +200,7 @@ export const rules = defineRules([
   {
     id: 'noJobKey',
     title: 'Ignores idempotency keys',
-    help: 'Stores do not deduplicate jobs, so a redelivered job takes effect twice.',
+    help: 'Stores do not deduplicate jobs, so a redelivered or retried job takes effect twice.',
     breaks: 'onceEnough',
     paper: 'Helland 2012, Idempotence Is Not a Medical Condition',
   },
