@@ -70,6 +70,7 @@ export const account: AccountWords<System> = {
         text: `${client}’s lookup at ${previousRegistry} had timed out, so it asked ${registry} for the member list instead`,
       }
     },
+    ignoresReply: describeLateReply,
     discovers: describeRefresh,
     restarts: (_, node) => ({
       subject: node,
@@ -98,6 +99,24 @@ export const account: AccountWords<System> = {
     falsePositives: (n) =>
       `${pluralize(n, 'false positive')}: ${n === 1 ? 'a live member was' : 'live members were'} declared dead`,
   },
+}
+
+function describeLateReply(
+  { from }: { readonly from: NodeId },
+  client: NodeId,
+  view: View,
+): AccountEvent | null {
+  const mayBeCopy = faultsDuring(view, 0, view.nowUs).faults.some(
+    ({ command }) => command.kind === 'duplicate',
+  )
+  if (mayBeCopy || !view.history.some((each) => each.client === client && each.outcome === 'unknown'))
+    return null
+  return {
+    topic: `late reply ${from}`,
+    text: `A reply from ${from} reached ${client} after its timeout`,
+    mechanism: `A timeout does not cancel a request, so ${from} had still handled it.`,
+    isMinor: true,
+  }
 }
 
 function describeLateAcks({ command }: View['faults'][number], view: View): string | null {

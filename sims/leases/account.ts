@@ -117,9 +117,9 @@ export const account: AccountWords<LeasesSystem> = {
       const { paused, memory } = nodesRunning(nodes, 'lock')[0]!
       const text =
         !paused && memory?.lease?.token === token
-          ? `${node} did not write: it considered its lease expired, although the lock server did not yet`
-          : `${node} saw that its lease had expired and did not write`
-      return { text, isMinor: true, ...explainSlowRead(view, node) }
+          ? 'did not write: the lease had expired by the local clock, although not yet on the lock server'
+          : 'saw that the lease had expired and did not write'
+      return { subject: node, text, isMinor: true, ...explainSlowRead(view, node) }
     },
     hearsLost: (_, node) => ({ text: `${node} learned that it had lost the lock`, isMinor: true }),
     deletes: ({ worker, holder }) => ({

@@ -164,6 +164,10 @@ export const account: AccountWords<LoadSystem> = {
             repeats: (count) => `${pluralize(count, 'more election')} followed`,
           }
         : null,
+    'raft steppedDown': ({ why }: { readonly why: string }, node) =>
+      why === 'raft quorumLost'
+        ? { subject: node, text: 'stepped down as the leader, because no majority had answered' }
+        : null,
     'replication fences': describeSuspicion,
     'replication leaseOut': (_, node, view) => describeLeaseExpiry(node, view),
     'replication promotes': describePromotion,

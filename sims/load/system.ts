@@ -52,6 +52,7 @@ type ProtocolNotes = Record<
   | `replication ${'promotes' | 'keeps'}(primary, epoch, members, previous)`
   | 'replication fences(epoch, why, replica, silentUs)'
   | 'replication leaseBack(epoch, isPrimary)'
+  | 'raft steppedDown(why, term, from)'
   | `replication ${'dropped' | 'leaseOut'}`,
   string
 >

@@ -336,7 +336,8 @@ function findDuel({ nodes, settings }: View, able: readonly NodeId[]): readonly 
   const rivals = losing.filter(({ key }) => key === losing[0]!.key).map(({ id }) => id)
   if (rivals.length < 2) return []
   const text = `${listNodes(rivals)} [keep|kept] preempting each other’s ballots for ${losing[0]!.key} (livelock)`
-  const mechanism = 'Backoff is off, so each rejected proposer at once began a higher ballot.'
+  const mechanism =
+    'Backoff is off, so each rejected proposer at once began a higher ballot. A backoff helps only if it is about as long as a ballot takes.'
   return [{ ...stuck('duel', text), ...(settings.backoffUs === 0 && { mechanism }) }]
 }
 

@@ -80,9 +80,9 @@ export const account: AccountWords<TransactionsSystem> = {
         ...(mechanism && { mechanism }),
       }
     },
-    commits: ({ tx }, node, view) =>
-      describeEarlyCommit(view, node, tx) ?? describeRelease(view, node, tx, 'commit'),
-    aborts: ({ tx }, node, view) => describeRelease(view, node, tx, 'abort'),
+    commits: ({ tx, from }, node, view) =>
+      describeEarlyCommit(view, node, tx) ?? describeDecision(view, node, from, tx, 'commit'),
+    aborts: ({ tx, from }, node, view) => describeDecision(view, node, from, tx, 'abort'),
     givesUp: ({ tx }, node) => ({
       subject: node,
       text: 'timed out waiting for a prepare request and rolled back',
@@ -99,7 +99,6 @@ export const account: AccountWords<TransactionsSystem> = {
               : `${node} had no record of transaction ${tx}, so it presumed ${outcome}`,
           },
     tellsInquirer: ({ from, tx, outcome }, node, view) => describeAnswer(view, node, from, tx, outcome),
-    tellsPeer: ({ from, tx, outcome }, node, view) => describeAnswer(view, node, from, tx, outcome),
     unsureToo: ({ from, tx }, node) => ({
       text: `${from} asked ${node} for the outcome of ${tx}, but ${node} was in doubt too`,
       mechanism: 'Cooperative termination needs a participant that knows the outcome or has not voted yet.',
@@ -136,6 +135,8 @@ export const account: AccountWords<TransactionsSystem> = {
         : null,
     noAnswer: ({ tx, step }, node) => ({
       text: `${node} ran out of retries for step ${step} of saga ${tx} and gave up on it`,
+      repeats: (count) =>
+        `${node} also ran out of retries ${count === 1 ? 'for' : `${count} more times, most recently for`} saga ${tx}`,
     }),
     refusesStep: ({ name, why }, node) =>
       why === 'unwilling'
@@ -197,6 +198,19 @@ function findUnsyncedVotes(view: View): readonly Condition[] {
 function isRemembered(view: View, node: NodeId, tx: string, outcome: string | null): boolean {
   const known = memoryOf(view, node)?.requests[requestOf(tx)]
   return known?.tx === tx && known.outcome === outcome && known.why !== 'restarted'
+}
+
+/** A peer's answer is reported on arrival, because the coordinator's may overtake it. */
+function describeDecision(
+  view: View,
+  node: NodeId,
+  from: NodeId,
+  tx: string,
+  outcome: 'commit' | 'abort',
+): readonly AccountEvent[] {
+  const isFromPeer = from !== node && view.truth.fates[tx]?.writers.includes(from)
+  const answer = { topic: 'tellsPeer', text: `${from} told ${node} that ${tx} had ${pastTense(outcome)}` }
+  return [isFromPeer ? answer : [], describeRelease(view, node, tx, outcome) ?? []].flat()
 }
 
 /** Reports the answer to an inquiry about a transaction's outcome, unless a partition blocks that answer. */

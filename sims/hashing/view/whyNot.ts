@@ -14,6 +14,7 @@ import {
   type NodeId,
   noAnswerQuestions,
   nodeNamed,
+  nodesRunning,
   type Operation,
   slownessText,
   timeUntilTimerText,
@@ -94,7 +95,11 @@ function routeFacts(view: PictureView, client: NodeId, memory: ClientMemory, tas
       : blocked(
           `${client} must look up ${key} at ${directory}, which ${haltText(view, directory) ?? 'is cut off'}`,
         )
-  const { now, was: moving } = viewIn(view) ?? memory.view!
+  const published = viewIn(view) ?? memory.view!
+  const coordinator = nodesRunning(view.nodes, 'store').find(({ id }) => id === target)
+  // A rebalancing affects a request only once its coordinator has heard of it.
+  const { now, was: moving } =
+    (published.was !== null && canTalk(view, client, target) && coordinator?.disk.view) || published
   const was = moving ?? findFinishedMove(view, client, task)
   if (!view.nodes.some(({ process }) => process === 'store')) return databaseFacts(view, target)
   const isMoving = was !== null && !hasSameOwners(was, now, key)

@@ -120,13 +120,14 @@ function findOutages(view: View): readonly Condition[] {
       // A server that has left the rotation no longer holds up any request.
       if (caller.process === 'service' && !isRoutedTo(view, caller)) continue
       const verb = to.some((id) => canSend(view, caller.id, id)) ? 'get a reply from' : 'reach'
+      const isAllHalted = to.every((id) => haltedStatusOf(view, id) !== null)
       const outage = isQueue(caller)
-        ? `No ${box} server [can|could] consume from ${isKafka(caller) ? boxPlan(caller).box : caller.id}`
-        : `${to.every((id) => haltedStatusOf(view, id) !== null) ? boxPlan(caller).box : caller.id} [cannot|could not] ${verb} ${to.length === 1 ? to[0] : `any ${box} server`}`
+        ? `No ${box} server [can|could] consume from ${isKafka(caller) || isAllHalted ? boxPlan(caller).box : caller.id}`
+        : `${isAllHalted ? boxPlan(caller).box : caller.id} [cannot|could not] ${verb} ${to.length === 1 ? to[0] : `any ${box} server`}`
       found.set(
         box,
         reached === 0
-          ? stuck(`outage ${box}`, outage)
+          ? { ...stuck(`outage ${box}`, outage), sparesClients: isQueue(caller) }
           : safe(`${reached} of ${to.length} ${box} servers stayed reachable`),
       )
     }

@@ -15,7 +15,7 @@ import {
   type NodeId,
   pluralize,
 } from '../../../src/kit/index.ts'
-import { listOutOfSync, listShards, managerOf, memberSetTitle } from '../database/status.ts'
+import { countNeeded, listOutOfSync, listShards, managerOf, memberSetTitle } from '../database/status.ts'
 import { SLOW_ROUND_TRIP_US } from './network.ts'
 import { explainOutage, findNode, isDegraded, nameLeaseObstacle, type View } from './waits.ts'
 
@@ -56,9 +56,15 @@ export function describeSuspicion(
     case 'replication wiped':
       return { topic, text: `${replica} told ${manager} that it had restarted and needed a new epoch` }
     case 'replication unreachable': {
-      const { change } = managerOf(view.nodes, boxPlan(findNode(view, replica)).shard!)!
+      const plan = boxPlan(findNode(view, replica)).shard!
+      const { change } = managerOf(view.nodes, plan)!
       const replicas = listNodes(change?.leaving ?? [replica])
-      return { topic, text: `The primary reported that it was getting no acknowledgements from ${replicas}` }
+      const text = `The primary reported that it was getting no acknowledgements from ${replicas}`
+      if (plan.members.filter((id) => canTalk(view, manager, id)).length >= countNeeded(plan))
+        return { topic, text }
+      const rejected = plan.settings.reads === 'primary' ? 'reads as well as writes' : 'writes'
+      const mechanism = `A fenced primary rejects ${rejected} until ${manager} forms a new ${memberSetTitle(plan)}, and too few nodes were left for one.`
+      return { topic, text: `${text}, so ${manager} fenced the primary`, mechanism }
     }
     default:
       return null
@@ -91,7 +97,7 @@ export function describePromotion(
       `That left ${readers[0]} as its only read replica, because replica reads avoid the primary.`,
   ]
   return {
-    text: `${primary} was promoted${isAlone ? ' with no replica left, so sync writes needed only one copy' : ''}`,
+    text: `${primary} was promoted${isAlone ? ' with no in-sync replica left, so sync writes needed only one copy' : ''}`,
     begins: `failover ${primary}`,
     ...(plan.settings.failover !== 'byHand' && { mechanism: mechanism.filter(Boolean).join(' ') }),
     repeats: (count) =>
@@ -168,6 +174,11 @@ export function explainRejection(view: View, previous: NodeId, server: NodeId, w
   const then = faultsDuring(view, view.nowUs - waitUs, view.nowUs)
   if (meanRoundTripUs(then, server, manager) >= SLOW_ROUND_TRIP_US)
     return `its lease renewals crossed a slow link to ${manager}`
+  if (
+    canTalk(then, server, manager) &&
+    plan.members.filter((id) => canTalk(then, id, manager)).length < countNeeded(plan)
+  )
+    return `too few nodes were available for ${manager} to confirm a primary`
   const obstacle = nameLeaseObstacle(view, then, server, manager) ?? explainOutage(view, server, then)
   return obstacle === null && canTalk(then, server, manager)
     ? `${manager} briefly fences the primary whenever it changes the ${memberSetTitle(plan)}`

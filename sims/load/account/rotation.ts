@@ -84,7 +84,9 @@ function describeFlapping(caller: NodeId, server: NodeView): AccountEvent | null
     repeats: (count) =>
       isSlow
         ? `${server.id} was flapping: it rejoined while still slow and left the rotation ${pluralize(count, 'more time')}`
-        : `Busy ${box} servers left the rotation ${pluralize(count, 'more time')}, most recently ${server.id}`,
+        : count === 1
+          ? `${server.id} was busy and left the rotation`
+          : `Busy ${box} servers left the rotation ${pluralize(count, 'more time')}, most recently ${server.id}`,
     isRepeatImportant: true,
   }
 }

@@ -2,7 +2,7 @@
 
 import { boxPlan, type ShardPlan } from '../../../src/design/plan.ts'
 import type { ActiveFault } from '../../../src/engine/intervention.ts'
-import { canTalk, type NodeId } from '../../../src/kit/index.ts'
+import { canTalk, milliseconds, type NodeId } from '../../../src/kit/index.ts'
 import { listOutOfSync, listShards } from '../database/status.ts'
 import { isKafka } from '../parts/roles.ts'
 import type { NodeView } from '../system.ts'
@@ -51,9 +51,26 @@ function explainRemoval(fault: ActiveFault, view: View): string | null {
       dropped !== leader.id &&
       canTalk(view, leader.id, plan.manager!)
     )
-      return describeIndependence(view, plan, leader.id, dropped)
+      return (
+        describeTakeover(view, fault, leader.id, dropped) ??
+        describeIndependence(view, plan, leader.id, dropped)
+      )
   }
   return null
+}
+
+function describeTakeover(
+  { nodes, truth }: View,
+  fault: ActiveFault,
+  primary: NodeId,
+  dropped: NodeId,
+): string | null {
+  const failover = truth.ledger.shards.find(
+    (shard) => shard !== null && nodes[shard.previous]?.id === dropped && shard.sinceUs >= fault.sinceUs,
+  )
+  return failover
+    ? `${primary} took over from ${dropped} ${milliseconds(failover.sinceUs - fault.sinceUs)} ms after the fault, and callers resend their open calls to a new primary.`
+    : null
 }
 
 function describeIndependence(view: View, plan: ShardPlan, primary: NodeId, dropped: NodeId): string {

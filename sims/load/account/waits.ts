@@ -22,6 +22,7 @@ import {
   listShards,
   managerOf,
   memberSetTitle,
+  nameMissingQuorum,
 } from '../database/status.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { activeJobCount } from '../parts/jobs.ts'
@@ -291,7 +292,7 @@ export function explainOutage(view: View, id: NodeId, faults: Faults): string | 
     return `${other} (${status ? `it was ${status}` : 'the link was cut'})`
   }
   if (!absent.includes(id) && members.length - absent.length < needed)
-    return `${name} needed ${needed} of its ${members.length} nodes ${plan.protocol === 'quorum' ? 'for a quorum' : 'to commit a write or fail over'}, but ${describeMinority(view, id)} ${listNodes(absent.map(withState))}`
+    return `${name} needed ${needed} of its ${members.length} nodes ${plan.protocol === 'quorum' ? `for ${nameMissingQuorum(plan, members.length - absent.length)}` : 'to commit a write or fail over'}, but ${describeMinority(view, id)} ${listNodes(absent.map(withState))}`
   if (manager === null) return null
   if (!members.some((member) => canTalk(faults, member, manager)))
     return `${name} had no primary, because no node could be promoted or get a lease without ${haltedStatusOf(faults, manager) ? withState(manager) : manager}`

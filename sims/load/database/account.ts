@@ -2,6 +2,7 @@
 // waiting for.
 
 import type { ShardPlan } from '../../../src/design/plan.ts'
+import { farUs } from '../../../src/engine/distance.ts'
 import {
   type AccountEvent,
   type AccountView,
@@ -12,6 +13,7 @@ import {
   hasLatencyBetween,
   listNodes,
   meanRoundTripUs,
+  milliseconds,
   type NodeId,
   safe,
   stuck,
@@ -25,6 +27,7 @@ import {
   listShards,
   managerOf,
   memberSetTitle,
+  nameMissingQuorum,
   type Server,
   type ShardStatus,
 } from './status.ts'
@@ -35,7 +38,9 @@ type View = AccountView<LoadSystem>
 const SLOW_LINK_US = 50_000
 
 export function describeShards(view: View): readonly Condition[] {
-  return listShards(view.nodes).flatMap((shard) => describeShard(view, shard) ?? [])
+  return listShards(view.nodes).flatMap((shard) =>
+    [describeShard(view, shard) ?? [], findRemoteCommits(view, shard)].flat(),
+  )
 }
 
 function describeShard(view: View, { name, plan, leader }: ShardStatus): Condition | null {
@@ -47,22 +52,11 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
   const counts = `${connected} of ${members.length} ${name.includes(' ') ? `nodes in ${name}` : `${name} nodes`}`
   const needed = countNeeded(plan)
   if (connected === 0) return null
-  if (connected < needed) {
-    const goal =
-      protocol === 'raft'
-        ? 'a majority'
-        : protocol === 'quorum'
-          ? 'a quorum'
-          : `a ${plan.hasSyncStandby ? 'sync' : 'semi-sync'} primary`
-    const purpose =
-      protocol === 'replication'
-        ? ` to commit a write, so no replica [can|could] be promoted either${plan.settings.reads === 'primary' ? '. Reads from the primary stop too once it is fenced or down' : ''}`
-        : ''
+  if (connected < needed)
     return stuck(
       topic,
-      `Only ${counts} [${connected === 1 ? 'is|was' : 'are|were'}] available, and ${goal} needs ${needed}${purpose}`,
+      `Only ${counts} [${connected === 1 ? 'is|was' : 'are|were'}] available, and ${describeNeed(plan, connected)}`,
     )
-  }
   if (manager !== null && !members.some((id) => canTalk(view, id, manager)))
     return stuck(topic, describeLeaseOutage(view, name, plan, manager))
   if (manager !== null && isFailoverBlocked(view, plan))
@@ -91,6 +85,34 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
         )
       : null
   return safe(`${counts} still [form|formed] a ${protocol === 'raft' ? 'majority' : 'quorum'}`)
+}
+
+function describeNeed(plan: ShardPlan, connected: number): string {
+  const { protocol, settings, hasSyncStandby } = plan
+  const needed = countNeeded(plan)
+  if (protocol === 'raft') return `a majority needs ${needed}`
+  if (protocol === 'replication')
+    return `a ${hasSyncStandby ? 'sync' : 'semi-sync'} primary needs ${needed} to commit a write. So does any replica that would take over`
+  const smaller = Math.min(Number(settings.r), Number(settings.w))
+  const spared =
+    connected < smaller ? '' : `. ${smaller === settings.r ? 'Reads' : 'Writes'} need only ${smaller}`
+  return `${nameMissingQuorum(plan, connected)} needs ${needed}${spared}`
+}
+
+/** Reports a leader that has lost its nearest replicas, so that commits wait for another region. */
+function findRemoteCommits(view: View, { plan, leader }: ShardStatus): readonly Condition[] {
+  if (leader === null || view.faults.length === 0) return []
+  const origin = view.spec.nodes.find(({ id }) => id === leader.id)!
+  const nearest = view.spec.nodes
+    .filter((each) => each !== origin && plan.members.includes(each.id))
+    .sort((a, b) => farUs(origin, a) - farUs(origin, b))
+  // The leader's own copy is one of those needed.
+  const lastNeeded = countNeeded(plan) - 2
+  const awaited = nearest.filter(({ id }) => canTalk(view, leader.id, id))[lastNeeded]
+  if (awaited === undefined || farUs(origin, awaited) === farUs(origin, nearest[lastNeeded]!)) return []
+  const roundTripUs = 2 * origin.distancesUs![awaited.region!]!
+  const text = `Each commit on ${leader.id} [needs|needed] a replica in ${awaited.region}, a round trip of ${milliseconds(roundTripUs)} ms`
+  return [{ topic: `remote ${plan.members[0]}`, tone: 'event', text }]
 }
 
 function describeLeaseOutage(view: View, name: string, plan: ShardPlan, manager: NodeId): string {
@@ -134,14 +156,27 @@ export function describeMembers(
     return groupByFault(view, manager, removed).map(({ ids, ...cause }) => ({
       topic: `removed ${ids}`,
       text: `${manager} ${addition}removed ${listNodes(ids)} from the ${set}${reason}${effect}`,
-      ...(plan.settings.acks === 'all' && {
-        mechanism: `Until then, a write could not commit without ${listNodes(ids)}, because sync replication needs every in-sync replica.`,
-      }),
+      ...explainRemoval(view, plan, ids),
       ...cause,
     }))
   }
   if (added.length === 0) return { text: `${manager} confirmed ${members[0]} as the primary` }
   return { topic: `added ${added}`, text: `${manager} added ${listNodes(added)} back to the ${set}` }
+}
+
+function explainRemoval(
+  view: View,
+  { settings }: ShardPlan,
+  ids: readonly NodeId[],
+): Pick<AccountEvent, 'mechanism'> {
+  const sentences = [
+    settings.acks === 'all' &&
+      `Until then, a write could not commit without ${listNodes(ids)}, because sync replication needs every in-sync replica.`,
+    settings.reads === 'anywhere' &&
+      ids.some((id) => haltedStatusOf(view, id) === null) &&
+      'A removed replica cannot be promoted, but it still serves reads to any caller that reaches it.',
+  ].filter(Boolean)
+  return sentences.length > 0 ? { mechanism: sentences.join(' ') } : {}
 }
 
 /** Keeps the nodes together, unless a different single fault lies between each of them and the manager. */

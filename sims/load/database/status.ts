@@ -128,6 +128,12 @@ export function countNeeded({ protocol, members, settings }: ShardPlan): number 
   return settings.acks === 'one' && !settings.semiSyncTimeoutUs ? 2 : 1
 }
 
+/** If R and W differ, `available` nodes can be enough for one kind of request. */
+export function nameMissingQuorum({ settings }: ShardPlan, available: number): string {
+  if (available >= Number(settings.r)) return 'a write quorum'
+  return available >= Number(settings.w) ? 'a read quorum' : 'a quorum'
+}
+
 /** The length of the log prefix that the replica shares with the source. */
 export function countMatching({ protocol }: ShardPlan, source: Server, replica: Server): number {
   const log = PROTOCOLS[protocol].log!

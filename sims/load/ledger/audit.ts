@@ -34,7 +34,8 @@ interface Dirty {
   isSent: boolean
 }
 
-const RECAPTURED = 'Change data capture delivers at least once, and nothing deduplicates this change.'
+const RECAPTURED =
+  'Change data capture delivers at least once: it resends unacknowledged changes, and resumes from its last saved position after a restart, a failover or a change of replicas. Nothing downstream deduplicates them.'
 
 /** A queue reuses job ids after it loses its disk, so the key includes the request as well as the job id. */
 export function jobKey(delivery: JobRef): string {

@@ -10,11 +10,11 @@ import type { PartitionSurvey } from '../stream/state.ts'
 import type { JobRef } from './heldJobs.ts'
 
 export type Fact =
-  | Exclude<DataReceipt, { kind: 'hit' }>
+  | Exclude<DataReceipt, { kind: 'hit' | 'deleted' }>
   | Resend
   | (RequestId & { readonly kind: 'acknowledged' })
   | (RequestId & { readonly kind: 'failed' })
-  | (JobRef & { readonly kind: 'released' })
+  | (JobRef & { readonly kind: 'released'; readonly workerState: 'crashed' | 'faulty' | 'healthy' })
   /**
    * A survey, which records the data that survived a crash or failover: the versions that a database still has, or the
    * number of jobs on a queue's disk.

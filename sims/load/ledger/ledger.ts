@@ -2,6 +2,7 @@
 // mostly updates counters and appends frozen entries, which checkpoints can share. The audit interprets the entries
 // when the outcome is requested.
 
+import { boxPlan } from '../../../src/design/plan.ts'
 import { asProcess, type Incidents, noIncidents, recordIncident } from '../../../src/kit/index.ts'
 import { emptyHistory, type History, updateHistory } from '../invariants/history.ts'
 import { countDrops, hasAsyncCall } from '../parts/asyncCalls.ts'
@@ -139,10 +140,12 @@ export function updateLedger(ledger: Ledger, world: WorldView, index: number): v
 
 /** A deleted job is lost when its worker crashes or gives up on it. Neither leaves a receipt. */
 function recordReleases(ledger: Ledger, world: WorldView, index: number): void {
-  const held = listHeldJobs(world.nodes[index]!)
+  const worker = world.nodes[index]!
+  const held = listHeldJobs(worker)
+  const workerState = worker.memory === null ? 'crashed' : boxPlan(worker).errors > 0 ? 'faulty' : 'healthy'
   const ids = new Set(held.map(({ job }) => job))
   for (const each of ledger.heldJobs[index]!)
-    if (!ids.has(each.job)) append(ledger, world, index, { kind: 'released', ...each })
+    if (!ids.has(each.job)) append(ledger, world, index, { ...each, kind: 'released', workerState })
   ledger.heldJobs[index] = held
 }
 
@@ -209,6 +212,10 @@ function recordReceipt(
       return
     case 'hit':
       return recordRead(ledger, world, node, receipt)
+    case 'deleted':
+      // A job that fails at once is never seen in the worker's memory.
+      ledger.heldJobs[node] = [...ledger.heldJobs[node]!, receipt]
+      return
     case 'proposed':
       ledger.shards[ledger.homes[node]!]!.proposals.push(Object.freeze(receipt))
       return

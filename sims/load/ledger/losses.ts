@@ -10,6 +10,7 @@ import { committedOffsetOf } from '../protocol/queue/coordinator.ts'
 import type { NodeView } from '../system.ts'
 import { type Audit, jobKey } from './audit.ts'
 import type { Copy, QueuedJob, Write } from './copies.ts'
+import type { LedgerEntry } from './entries.ts'
 import { listHeldJobs } from './heldJobs.ts'
 import { createSkipTest } from './streams.ts'
 
@@ -18,6 +19,12 @@ export type UnprocessedJobs = Readonly<Record<Status, QueuedJob[]>>
 
 const PUBLISHED =
   ' Change data capture had already published lost writes, so its consumers get changes that the database no longer has.'
+
+const RELEASES = {
+  crashed: 'crashed while it held',
+  faulty: 'returned errors for',
+  healthy: 'could not finish',
+}
 
 export function classifyJobs(audits: readonly Audit[], nodes: readonly NodeView[]): UnprocessedJobs {
   const jobs: UnprocessedJobs = { waiting: [], dead: [], gone: [] }
@@ -84,7 +91,11 @@ export interface Losses {
   readonly byNode: Readonly<Record<number, number>>
 }
 
-export function findLostWrites(audits: readonly Audit[], { waiting, dead, gone }: UnprocessedJobs): Losses {
+export function findLostWrites(
+  audits: readonly Audit[],
+  { waiting, dead, gone }: UnprocessedJobs,
+  nodes: readonly NodeView[],
+): Losses {
   const deleted = gone.flatMap(({ copies }) => copies)
   const missing = new Set(
     [...audits.flatMap(({ destroyed }) => [...destroyed]), ...deleted].filter(
@@ -114,10 +125,18 @@ export function findLostWrites(audits: readonly Audit[], { waiting, dead, gone }
       row,
       atUs,
       explanation: explainLoss(copy) + (write.publisher === accepted.node ? PUBLISHED : ''),
+      ...explainRelease(event, nodes),
     })
     byNode[accepted.node] = (byNode[accepted.node] ?? 0) + 1
   }
   return { incidents: incidentsAt([...lost.values()]), byNode }
+}
+
+function explainRelease({ fact, node }: LedgerEntry, nodes: readonly NodeView[]): { mechanism?: string } {
+  if (fact.kind !== 'released') return {}
+  return {
+    mechanism: `${nodes[node]!.id} ${RELEASES[fact.workerState]} work that its queue would not deliver again.`,
+  }
 }
 
 function explainLoss({ accepted: { fact }, destroyed }: Copy): string {

@@ -84,7 +84,7 @@ function summarize(entries: Entries, partition: Partition, nodes: Nodes): Summar
   if (audit.dirty.size > 0) return null
   progresses.delete(recent)
   const lost =
-    audit.unprocessed.size > 0 ? null : findLostWrites([audit], { waiting: [], dead: [], gone: [] })
+    audit.unprocessed.size > 0 ? null : findLostWrites([audit], { waiting: [], dead: [], gone: [] }, nodes)
   const newest = audit.close()
   if (lost !== null) audit.destroyed.clear()
   const summary = { lost, audit, newest, needed, lastNeeded: entries.shared[needed - 1] }
@@ -114,7 +114,7 @@ export function auditLedger(entries: Entries, nodes: Nodes): Audited {
 }
 
 export function findLosses({ lost, open }: Audited, nodes: Nodes, jobs = classifyJobs(open, nodes)): Losses {
-  const all = [...lost, findLostWrites(open, jobs)]
+  const all = [...lost, findLostWrites(open, jobs, nodes)]
   const byNode = Object.fromEntries(
     nodes.map((_, i) => [i, all.reduce((sum, each) => sum + (each.byNode[i] ?? 0), 0)]),
   )

@@ -69,6 +69,8 @@ export type DataReceipt =
     })
   | (Delivery & { readonly kind: 'deduplicated' })
   | (Delivery & { readonly kind: 'processed' })
+  /** A worker deleted a job on receipt. */
+  | (RequestId & { readonly kind: 'deleted'; readonly job: number })
   | (Delivery & {
       readonly kind: 'enqueued'
       readonly at: number

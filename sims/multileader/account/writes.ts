@@ -150,7 +150,9 @@ function describeCausalGap(earlier: Write, later: Write, view: View): string {
     )
     .find((write) => describeGap(write) !== null)
   if (missed === undefined) return ''
-  return ` ${region} could not apply ${nameOf(earlier)} before ${regionOf(missed)}’s earlier ${nameOf(missed)}, which ${describeGap(missed)} and which nothing resends.`
+  const identify = (write: Write): string =>
+    `${regionOf(write)}’s ${nameOf(write)} (${milliseconds(view.truth.lineage[write.id]!.acceptedUs)} ms)`
+  return ` ${region} could not apply ${identify(earlier)} before ${identify(missed)}, which ${describeGap(missed)} and which nothing resends.`
 }
 
 /** Returns a sentence, with a leading space, about a clock offset that decided the winner. Empty if there was none. */

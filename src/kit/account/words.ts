@@ -11,7 +11,11 @@ import type { Degradation } from '../sandbox/sandbox.ts'
 import type { FaultHistory } from './faultHistory.ts'
 
 export type AccountView<S extends SystemTypes = AnySystem> = WorldView<S> &
-  FaultHistory & { readonly truth: S['truth']; readonly violations: readonly Violation[] }
+  FaultHistory & {
+    readonly truth: S['truth']
+    readonly violations: readonly Violation[]
+    readonly spec: { readonly nodes: readonly (Located & { readonly id: NodeId })[] }
+  }
 
 export interface AccountWords<S extends SystemTypes = AnySystem> {
   /**

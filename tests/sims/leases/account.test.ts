@@ -115,7 +115,7 @@ test.each([
   [
     '2250 skew w1 2000; 5000',
     { clock: 'wall' },
-    'it considered its lease expired, although the lock server did not',
+    'expired by the local clock, although not yet on the lock server',
   ],
   ['2300 pause lock; 5000 heal; 7000', {}, 'lock had been paused, and could process no renewal or release'],
   [

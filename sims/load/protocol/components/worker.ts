@@ -159,11 +159,18 @@ function resetPolls({ sources, consumers }: WorkerMemory, ctx: LoadCtx): void {
   ctx.setTimer('poll', POLL_US)
 }
 
-function onJobDelivered({ sources }: WorkerMemory, from: NodeId, given: JobDelivery, ctx: LoadCtx): void {
+function onJobDelivered(
+  { sources, receipts }: WorkerMemory,
+  from: NodeId,
+  given: JobDelivery,
+  ctx: LoadCtx,
+): void {
   const source = sources.find(({ queue }) => queue === from)!
   source.asked = Math.max(0, source.asked - 1)
-  if (ctx.broken.deletesFirst === true)
-    ctx.send(from, stamp({ type: 'Done', n: given.n, job: given.job }, 0, jobEpoch(given)))
+  if (ctx.broken.deletesFirst !== true) return
+  const { n, size, job } = given
+  addReceipt(receipts, { kind: 'deleted', n, size, job }, ctx)
+  ctx.send(from, stamp({ type: 'Done', n, job }, 0, jobEpoch(given)))
 }
 
 /** Converts a delivered job into an ordinary request, with no deadline and no waiting caller. */

@@ -30,7 +30,7 @@ export function describeAftermath(
     .filter((fault) => isEndedBy(fault, repair))
     .flatMap((fault) => (harms.get(fault.id) ?? []).map((harm) => ({ fault, harm })))
   const stale = ended.findLast(({ harm }) => harm.line.topic === 'staleReads')?.harm
-  return [
+  const lines = [
     ...ended.flatMap(({ fault, harm }) => {
       const continued = describeContinued(subject, repair, fault, harm)
       const wasRecurring =
@@ -38,8 +38,11 @@ export function describeAftermath(
       const end = continued || wasRecurring ? describeEndOfLosses(blame.log, repair, harm, playheadUs) : []
       return [continued ?? describeLaterFailures(subject, repair, fault, harm) ?? [], end].flat()
     }),
-    ...(stale && !system.isSampled ? describeFreshReads(blame.log, repair, stale) : []),
+    ...(stale && !system.isSampled ? describeFreshReads(blame, repair, stale) : []),
   ]
+  return lines.filter(
+    ({ text, row }, i) => lines.findIndex((each) => each.text === text && each.row === row) === i,
+  )
 }
 
 /** Ending a slowdown does not speed up what has already begun, so requests can suffer from it after the repair. */
@@ -147,7 +150,7 @@ function describeEndOfLosses(
 
 /** Reports the clients whose stale reads lasted until the repair, and whose next read of such a key after both was right. */
 function describeFreshReads(
-  log: FindingLog,
+  { log, oracle }: Subject['blame'],
   repair: Action,
   { visible }: PlacedHarm,
 ): readonly Consequence[] {
@@ -168,6 +171,21 @@ function describeFreshReads(
   })
   return fresh.map(({ client, row, atUs }) => {
     const text = `${client} read up-to-date data again`
-    return { text, tone: 'event', topic: 'aftermath', isState: true, row, atUs }
+    const untilUs = atUs + oracle.aheadUs
+    const rerun = oracle.logWithout(repair, untilUs)
+    const isFreshAnyway =
+      lastStaleUs.get(client)! < repair.atUs &&
+      listSuccesses(rerun, client, repair.atUs, atUs + TICK_US).some(({ f }) => f === 'read') &&
+      rerun.countAll(({ topic }) => topic.startsWith('staleReads'), repair.atUs, untilUs) === 0
+    const mechanism = `A rerun without this action has no stale read at that time either. ${client}’s previous read of that data was at ${milliseconds(lastStaleUs.get(client)!)} ms.`
+    return {
+      text,
+      ...(isFreshAnyway && { mechanism }),
+      tone: 'event',
+      topic: 'aftermath',
+      isState: true,
+      row,
+      atUs,
+    }
   })
 }

@@ -12,6 +12,7 @@ import type { Consequence } from './picture.ts'
 const CALM_CHECKS = 4
 const MAX_REASONS = 2
 const MIN_GROWTH_SHARE = 0.2
+const MIN_RELIEF_RATIO = 2
 const MAX_COMPARED_US = 15_000_000
 
 interface Reading {
@@ -83,16 +84,22 @@ function findBuildup({ log }: Blame, cause: Action, series: Series, horizon: Hor
 }
 
 /** The latest repair while the backlog lasted, or a change such as less traffic that it needed. Without one, the system caught up despite the fault. */
-function findRelief({ suspects, oracle }: Blame, { cause, readings, end }: Buildup): Action {
+function findRelief({ suspects, oracle, log }: Blame, { cause, readings, end }: Buildup): Action {
   if (end!.backlog.isLost) return suspects.findLast(({ atUs }) => atUs <= end!.tick.seenUs)!
   const isDuring = ({ atUs }: Action) =>
     Math.min(cause.untilUs, readings[0]!.tick.seenUs) <= atUs && atUs < end!.tick.seenUs
-  const { seenUs } = end!.tick
+  const { topic } = end!.backlog
+  const isLongerWithout = (action: Action): boolean => {
+    const untilUs = Math.min(end!.tick.seenUs, action.atUs + MAX_COMPARED_US)
+    const [actual, without] = [log, oracle.logWithout(action, untilUs)].map((each) =>
+      each.tickAt(untilUs)?.backlogs.find((backlog) => backlog.topic === topic),
+    )
+    return without?.isLong === true && (!actual?.isLong || without.size >= MIN_RELIEF_RATIO * actual.size)
+  }
   const isNeeded = (action: Action) =>
     cause.atUs < action.atUs &&
-    seenUs - action.atUs <= MAX_COMPARED_US &&
     (isSameTarget(cause, action) || action.untilUs === action.atUs) &&
-    oracle.logWithout(action, seenUs).countBetween(end!.backlog.topic, seenUs, seenUs) > 0
+    isLongerWithout(action)
   return suspects.findLast((each) => isDuring(each) && (isRepair(each) || isNeeded(each))) ?? cause
 }
 

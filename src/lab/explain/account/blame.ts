@@ -8,6 +8,7 @@ import { type Action, isClientCommand, isEndedBy, isRepair, isSlight, lastsPast 
 import { isAuditDue, SUSPECT_WINDOW_US } from './auditSchedule.ts'
 import { measureBaseRate, wasHarmfulBefore } from './baseline.ts'
 import { preferCited } from './citedFaults.ts'
+import { findContinuedCause, findOutageOrigin } from './continuedCause.ts'
 import { happensByChance } from './faultSets.ts'
 import { type Finding, FindingLog, requestHarmOf, Series, TICK_US } from './findings.ts'
 import { Oracle, type Question, TOLERANCE_US } from './oracle.ts'
@@ -25,7 +26,7 @@ import type { System } from './requestWatch.ts'
 import { MAX_RERUN_US, type Subject } from './reruns.ts'
 import { findCloserAction, findNeededFault, isInevitable, recursWithout } from './sameHarm.ts'
 import { findFirstStep } from './steps.ts'
-import { continuesSeries, findBacklogCause, isBackgroundNoise } from './underLoad.ts'
+import { canTakeOver, continuesSeries, findBacklogCause, isBackgroundNoise } from './underLoad.ts'
 
 const MAX_RECENT_SUSPECTS = 12
 const MAX_OLDER_SUSPECTS = 6
@@ -262,11 +263,11 @@ export class Blame {
     }
     const cause =
       this.oracle.findCause(question, recent) ??
-      (question.harmed ? null : this.continuedCause(question, series, index)) ??
+      (question.harmed ? null : findContinuedCause(this, finding, index, startUs)) ??
       this.oracle.findCause(question, older) ??
-      this.findPastCause(finding, question)
-    // A series never passes to a fault that has ended.
-    if (ongoing && cause && cause.atUs < cause.untilUs && cause.untilUs < seenUs) return ongoing
+      this.findPastCause(finding, question) ??
+      findOutageOrigin(this, finding, startUs)
+    if (ongoing && cause && !canTakeOver(cause, seenUs)) return ongoing
     if (
       cause === null ||
       (this.system.isSampled && isBackgroundNoise(this.oracle, this.suspects, cause, finding, question))
@@ -336,20 +337,6 @@ export class Blame {
     if (past.length === 0) return past
     const isAffordable = past.length <= MAX_OLDER_SUSPECTS && seenUs - past[0]!.atUs <= MAX_RERUN_US
     return isAffordable && !this.system.isSampled ? past : null
-  }
-
-  /**
-   * Attributes a finding to the same action as the previous finding with the same topic. This applies only if that
-   * action is too old to remove from a rerun and the two findings are close in time. The shortcut avoids repeated
-   * reruns during a long outage.
-   */
-  private continuedCause({ topic, seenUs, startUs }: Question, series: Series, index: number): Action | null {
-    const cause = this.causeOf(topic, index - 1)
-    if (cause === null || cause.atUs >= startUs) return null
-    const gapUs = seenUs - series.items[index - 1]!.seenUs
-    // A stale cache entry outlasts its fault, and a rare key is read only every few seconds.
-    const isLasting = cause.untilUs >= seenUs || (this.system.isSampled && topic.startsWith('staleReads '))
-    return gapUs <= (isLasting ? SUSPECT_WINDOW_US : TOLERANCE_US) ? cause : null
   }
 
   /**

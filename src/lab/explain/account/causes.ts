@@ -71,8 +71,9 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
   const settings = canRerun && !isSampled && rules === null ? findSettings(subject, findings) : null
   const explanation = [
     // The system's own explanation assumes that no protocol rule is disabled. If disabled rules are to blame, describe
-    // them instead.
-    rules === null ? line.explanation : describeRules(sim, rules),
+    // them instead. Under load, a duplicate's explanation comes from its recorded resends, so it holds either way.
+    (rules === null || (isSampled && line.topic === 'duplicateWrites')) && line.explanation,
+    rules && describeRules(sim, rules),
     settings && describeSettings(subject, settings),
     ...describeEnablers(subject, enablers),
     action !== null && faults.length === 0 && describeFaultless(subject, findings),
@@ -257,7 +258,7 @@ export function nameBugs({ rules }: Sim, ids: readonly string[]): string {
 }
 
 function describeSettings(subject: Subject, { ids, left, failsMore, sufficient = [] }: Needed): string {
-  const cost = failsMore ? ', but more requests fail or time out' : ''
+  const cost = failsMore ? ', but more requests are late or fail' : ''
   const options = sufficient.map((id) => nameDefaults(subject, [id])).join(' or ')
   const least = options
     ? ` In this run, ${sufficient.length > 1 ? 'either ' : ''}${options} is enough; other faults can need ${ids.length === 2 ? 'both' : 'all of these'} settings.`

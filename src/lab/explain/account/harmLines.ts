@@ -71,7 +71,7 @@ export class HarmTally {
 
   private listByKind(harms: readonly Finding[]): readonly HarmLine[] {
     const isUndone = (each: Finding) =>
-      !this.undoings.get(each.topic) && each.count <= (this.retracted.get(each) ?? 0)
+      !this.undoings.get(auditedTopicOf(each)) && each.count <= (this.retracted.get(each) ?? 0)
     return [harms.filter((each) => !isUndone(each)), harms.filter(isUndone)]
       .flatMap((some) => [...groupByKind(some)].map(([kind, visible]) => this.summarize(kind, visible)))
       .filter(({ line }) => line.topic !== 'slow' || line.count! > 0)
@@ -174,8 +174,10 @@ function countRetracted(log: FindingLog, row: number): ReadonlyMap<Finding, numb
   for (const retraction of [...log.replacements.items, ...log.retractions.items].filter(
     (each) => each.row <= row,
   )) {
-    const series = log.topics.get(retraction.topic)
-    const earlier = series?.between(0, retraction.seenUs) ?? []
+    const earlier = [...log.topics]
+      .filter(([topic]) => auditedTopicOf({ topic }) === retraction.topic)
+      .flatMap(([, series]) => series.between(0, retraction.seenUs))
+      .sort(byRow)
     const open = earlier.filter((each) => each.count > (retracted.get(each) ?? 0))
     const named = retraction.undoneRows.flatMap((undoneRow) => {
       const at = open.findLastIndex((each) => each.row === undoneRow)
@@ -191,6 +193,11 @@ function countRetracted(log: FindingLog, row: number): ReadonlyMap<Finding, numb
     }
   }
   return retracted
+}
+
+/** The audit retracts harms to data by kind, whatever their mechanism. */
+function auditedTopicOf({ topic }: Pick<Finding, 'topic'>): string {
+  return requestHarmOf({ topic }) === null ? topic.split(' ')[0]! : topic
 }
 
 function byRow(a: Finding, b: Finding): number {

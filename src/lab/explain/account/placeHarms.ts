@@ -8,7 +8,7 @@ import { listCitedFaults } from './citedFaults.ts'
 import { type Enabler, findEnablers } from './enablers.ts'
 import { MIN_CALM_US } from './episodes.ts'
 import { findFaultSet } from './faultSets.ts'
-import { type Finding, isSafetyHarm, TICK_US } from './findings.ts'
+import { type Finding, isSafetyHarm, requestHarmOf, TICK_US } from './findings.ts'
 import type { HarmLine, HarmTally } from './harmLines.ts'
 import { describeMechanisms, tellHarm } from './mechanism.ts'
 import { hasBlocked } from './requestCause.ts'
@@ -43,10 +43,12 @@ export function placeHarms(
 ): ReadonlyMap<string, readonly PlacedHarm[]> {
   const run: Run = { blame, actions, tally, isConfirmed: new Map() }
   const placed: Groups = new Map()
-  for (const [source, findings] of groupByDirectCause(run))
+  const groups = groupByDirectCause(run)
+  for (const [source, findings] of groups)
     for (const harm of splitByMechanism(run, findings).flatMap((some) => tally.list(some))) {
       const home = chooseHome(source, harm, findFaults(run, source, harm))
-      const lastNeeded = findLastNeeded(run, source, harm)?.id
+      const lastNeeded = (findLastNeeded(run, source, harm) ?? findOutageBehind(run, groups, source, harm))
+        ?.id
       const cause = actions.find(({ id }) => id === home)
       const stays = (finding: Finding) =>
         run.isConfirmed.has(finding) ||
@@ -80,6 +82,24 @@ function findLastNeeded({ blame, actions }: Run, source: string, { findings }: H
     isCertain && !clients ? action : [],
   )
   return needed.some(isBetween) ? needed.findLast(({ atUs }) => atUs <= invokedUs + TICK_US) : undefined
+}
+
+/** Under load, the failures right after a repair are the end of the outage that it repaired, and are listed with the rest. */
+function findOutageBehind(
+  { blame, actions }: Run,
+  groups: Groups,
+  source: string,
+  { line, findings }: HarmLine,
+): Action | undefined {
+  const repair = actions.find(({ id }) => id === source)
+  if (!blame.system.isSampled || line.topic !== 'errors' || !repair || !isRepair(repair)) return undefined
+  if (findings[0]!.seenUs > repair.atUs + MIN_CALM_US) return undefined
+  const isJustBefore = (each: Finding) =>
+    requestHarmOf(each) === 'errors' && repair.atUs - TICK_US <= each.seenUs && each.seenUs <= repair.atUs
+  const [fault, ...others] = actions.filter(({ id }) => groups.get(id)?.some(isJustBefore))
+  if (fault === undefined || others.length > 0) return undefined
+  const causes = findFaultSet(blame, actions, fault, findings, true)
+  return causes.length === 1 && causes[0] === fault ? fault : undefined
 }
 
 /** Harms to data that a system tells apart by mechanism can have different causes, although they share a line. */

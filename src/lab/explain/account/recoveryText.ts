@@ -143,7 +143,7 @@ function findEarlierAnswer(log: FindingLog, episode: Episode, success: Success):
 /** Without this, the client would seem to have been harmed until the line's time. */
 function describeEarlierAnswer(log: FindingLog, recovery: Recovery): string {
   const { client, atUs } = findEarlierAnswer(log, recovery, recovery.success)!
-  const answer = `${client} had already got one answer in time, at ${milliseconds(atUs)} ms.`
+  const answer = `One of ${client}’s requests had already succeeded, at ${milliseconds(atUs)} ms.`
   return [describeLastHarm(log, recovery), answer].filter(Boolean).join(' ')
 }
 

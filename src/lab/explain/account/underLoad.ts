@@ -27,6 +27,13 @@ export function continuesSeries(
   return tone === 'event' && previous !== undefined && seenUs - previous.seenUs <= maxGapUs
 }
 
+/** A series never passes to a fault that has ended, or to a repair that was some time ago. */
+export function canTakeOver(action: Action, seenUs: number): boolean {
+  return isRepair(action)
+    ? seenUs - action.atUs <= MAX_DIRECT_EFFECT_US
+    : action.atUs === action.untilUs || seenUs <= action.untilUs
+}
+
 /**
  * An earlier fault can suppress something ordinary, such as replica lag. The action that brings it back
  * is not its cause, so this compares with a rerun that has no action at all.

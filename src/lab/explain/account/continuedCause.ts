@@ -1,0 +1,42 @@
+// An action that is too old to remove from a rerun stays the cause of what it began, for as long as that goes on.
+
+import type { Action } from './actions.ts'
+import { SUSPECT_WINDOW_US } from './auditSchedule.ts'
+import type { Evidence } from './faultSets.ts'
+import { type Finding, requestHarmOf, TICK_US } from './findings.ts'
+import { TOLERANCE_US } from './oracle.ts'
+
+interface Run extends Evidence {
+  causeOf(topic: string, index: number): Action | null
+}
+
+/** Returns the cause of the topic's previous finding, if that was recent and its cause precedes `startUs`. */
+export function findContinuedCause(
+  run: Run,
+  { topic, seenUs }: Finding,
+  index: number,
+  startUs: number,
+): Action | null {
+  const cause = run.causeOf(topic, index - 1)
+  if (cause === null || cause.atUs >= startUs) return null
+  const gapUs = seenUs - run.log.topics.get(topic)!.items[index - 1]!.seenUs
+  // A stale cache entry outlasts its fault, and a rare key is read only every few seconds.
+  const isLasting = cause.untilUs >= seenUs || (run.system.isSampled && topic.startsWith('staleReads '))
+  return gapUs <= (isLasting ? SUSPECT_WINDOW_US : TOLERANCE_US) ? cause : null
+}
+
+/** Under load, an outage can go on through a new mechanism. Returns the old cause that all other recent failures share. */
+export function findOutageOrigin(run: Run, finding: Finding, startUs: number): Action | null {
+  if (!run.system.isSampled || requestHarmOf(finding) !== 'errors') return null
+  // Other topics may not have been judged for the current tick yet.
+  const untilUs = finding.seenUs - TICK_US
+  const [cause = null, ...others] = new Set(
+    [...run.log.topics]
+      .filter(
+        ([topic, series]) =>
+          requestHarmOf({ topic }) === 'errors' && series.countBetween(untilUs - TICK_US, untilUs) > 0,
+      )
+      .map(([topic, series]) => run.causeOf(topic, series.lengthAt(untilUs) - 1)),
+  )
+  return cause !== null && cause.atUs < startUs && others.length === 0 ? cause : null
+}
