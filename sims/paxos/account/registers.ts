@@ -102,13 +102,13 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
 function explainRead(row: number, view: View): string | null {
   const read = view.history.findLast(({ completedRow }) => completedRow === row)
   if (read === undefined) return null
-  const { key, result } = read
+  const { client, key, result, completedUs } = read
   if (result !== null)
     return `More than one value had been chosen for ${key}, and the read returned an earlier one.`
   const loss = describeForgetting(key, view)
   if (loss !== null) return `${loss}, so the read found no value.`
   return view.broken?.quorumTooSmall
-    ? `The read’s quorum included no acceptor that had accepted ${key}.`
+    ? `${client} found ${key} empty at ${milliseconds(completedUs!)} ms, because the read’s quorum included no acceptor that had accepted it.`
     : null
 }
 

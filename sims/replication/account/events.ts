@@ -216,6 +216,15 @@ function explainChoice(former: NodeId | undefined, members: readonly NodeId[], v
     : null
 }
 
+function describeReplacement(primary: NodeId, added: readonly NodeId[], view: View): string {
+  const unreachable = added.filter((id) => !canTalk(view, primary, id))
+  const obstacle =
+    unreachable.length > 0
+      ? `, but ${listNodes(unreachable)} could not catch up while cut off from ${primary}`
+      : ''
+  return `The same reconfiguration added ${listNodes(added)} back${obstacle}.`
+}
+
 export function describeMembership(manager: NodeId, view: View): AccountEvent | null {
   const { members: after, shape } = groupIn(view)!
   const { latest } = view.truth.groupChanges
@@ -235,7 +244,7 @@ export function describeMembership(manager: NodeId, view: View): AccountEvent | 
       ...toMechanism(
         kept && `${kept}.`,
         explainRemoval(manager, removed, view),
-        rejoined && `${rejoined}.`,
+        rejoined && describeReplacement(after[0]!, added, view),
         mayServe && 'Clients can still read from a removed replica that they can reach.',
       ),
     }

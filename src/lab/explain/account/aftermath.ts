@@ -6,9 +6,17 @@ import { type Action, isEndedBy, isRepair } from './actions.ts'
 import type { Subject } from './causes.ts'
 import { placeOf, placeOfCheck, until } from './consequences.ts'
 import { listSuccesses } from './episodes.ts'
-import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, sumCounts, TICK_US } from './findings.ts'
+import {
+  type Finding,
+  type FindingLog,
+  isSafetyHarm,
+  requestHarmOf,
+  type Success,
+  sumCounts,
+  TICK_US,
+} from './findings.ts'
 import { describeMechanisms } from './mechanism.ts'
-import { TOLERANCE_US } from './oracle.ts'
+import { type Oracle, TOLERANCE_US } from './oracle.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { isWrongAnswer } from './recoveryText.ts'
@@ -160,32 +168,29 @@ function describeFreshReads(
   const lastStaleUs = new Map(stale.map(({ client, atUs }) => [client, atUs]))
   const fresh = [...lastStaleUs].flatMap(([client, staleUs]) => {
     const reads = listSuccesses(log, client, staleUs + 1, Number.POSITIVE_INFINITY).filter(
-      ({ f, wait }) => f === 'read' && stale.some((each) => each.wait?.key === wait?.key),
+      ({ f, wait }) =>
+        f === 'read' && stale.some((each) => each.client === client && each.wait?.key === wait?.key),
     )
     // A read that was sent before the repair may not have needed it. A retry counts from when it was sent.
     const next = reads.find(
       ({ wait, row, atUs, latencyUs }) =>
         (wait?.attempts.latestAt(row)[0]?.sentUs ?? atUs - latencyUs) >= repair.atUs,
     )
-    return next && next === reads[0] && !isWrongAnswer(log, next) ? next : []
+    if (!next || next !== reads[0] || isWrongAnswer(log, next)) return []
+    return staleUs < repair.atUs && isFreshWithout(oracle, repair, next) ? [] : next
   })
   return fresh.map(({ client, row, atUs }) => {
     const text = `${client} read up-to-date data again`
-    const untilUs = atUs + oracle.aheadUs
-    const rerun = oracle.logWithout(repair, untilUs)
-    const isFreshAnyway =
-      lastStaleUs.get(client)! < repair.atUs &&
-      listSuccesses(rerun, client, repair.atUs, atUs + TICK_US).some(({ f }) => f === 'read') &&
-      rerun.countAll(({ topic }) => topic.startsWith('staleReads'), repair.atUs, untilUs) === 0
-    const mechanism = `A rerun without this action has no stale read at that time either. ${client}’s previous read of that data was at ${milliseconds(lastStaleUs.get(client)!)} ms.`
-    return {
-      text,
-      ...(isFreshAnyway && { mechanism }),
-      tone: 'event',
-      topic: 'aftermath',
-      isState: true,
-      row,
-      atUs,
-    }
+    return { text, tone: 'event', topic: 'aftermath', isState: true, row, atUs }
   })
+}
+
+/** Something else, such as a failover or a newer write, may have ended the stale reads before the repair. */
+function isFreshWithout(oracle: Oracle, repair: Action, { client, atUs }: Success): boolean {
+  const untilUs = atUs + oracle.aheadUs
+  const rerun = oracle.logWithout(repair, untilUs)
+  return (
+    listSuccesses(rerun, client, repair.atUs, atUs + TICK_US).some(({ f }) => f === 'read') &&
+    rerun.countAll(({ topic }) => topic.startsWith('staleReads'), repair.atUs, untilUs) === 0
+  )
 }
