@@ -30,13 +30,15 @@ export function buildRows(trials: readonly Trial[], keyIds: readonly string[]): 
       trials.map((trial) => compareGuarantee(trial, title)),
     ),
   )
-  const figures = left.figures.flatMap(({ id, title, amount }) => {
+  const figures = left.figures.flatMap(({ id, title, amount, isReaction }) => {
     const bySeed = trials.map((trial) => compareFigure(trial, id))
     const isKey = keyIds.includes(id)
     // Without this row, an outage on both sides would not show at all.
     const hasErrors = id === 'errorRate' && Boolean(amount)
     const isShown = bySeed[0] !== null && (isKey || hasErrors || findWinner(bySeed[0]!) !== null)
-    return isShown ? [{ row: judgeRow(title, bySeed), isKey }] : []
+    if (!isShown) return []
+    const row = judgeRow(title, bySeed)
+    return [{ row: isReaction ? unmarkInaction(row, trials[0]!) : row, isKey }]
   })
   const rank = ({ row, isKey }: (typeof figures)[number]) =>
     isKey ? 0 : findWinner(row.cells) === null ? 2 : 1
@@ -50,6 +52,14 @@ export function favorsOneSide(trials: readonly Trial[], keyIds: readonly string[
     const [own, ...others] = trials.map((trial) => findWinner(compareFigure(trial, id)))
     return own !== null && others.every((side) => side === null || side === own)
   })
+}
+
+/** Holding no election is no advantage for a side that fails more requests. */
+function unmarkInaction(row: Row, trial: Trial): Row {
+  const [quieter, healthier] = [row.cells, compareFigure(trial, 'errorRate')].map(findWinner)
+  if (quieter === null || healthier === null || quieter === healthier) return row
+  const cells = row.cells.map((cell) => ({ ...cell, verdict: null }))
+  return { ...row, cells, note: 'The side with fewer has more errors' }
 }
 
 function compareGuarantee(trial: Trial, title: string): Cells {

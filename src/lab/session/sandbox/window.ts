@@ -17,6 +17,8 @@ interface WindowFigure extends Metric {
   readonly id: string
   /** True if the metric is a maximum or a gauge, and its value dates from before the measurement window. */
   readonly isUnchanged?: boolean
+  /** True if it counts a protocol's reactions, such as elections, which a recovery needs too. */
+  readonly isReaction?: boolean
 }
 
 export interface WindowResult {
@@ -39,9 +41,10 @@ export function measureWindow(
   const [before, after] = [measureOutcome(sim, start), measureOutcome(sim, end)]
   const latencies = rules.latenciesBetween?.(start.truth, end.truth)
   const figures = [
-    ...measureHarms(before, after),
+    ...measureHarms(before, after, sim.outcome?.(end).lossUnit),
     ...(rules.counters ?? []).map(({ note, title }) => ({
       id: note,
+      isReaction: true,
       ...count(
         title,
         story.count(note, ({ atUs }) => atUs >= fromUs),
@@ -56,10 +59,11 @@ export function measureWindow(
   return { figures, broken }
 }
 
-function measureHarms(before: MeasuredOutcome, after: MeasuredOutcome): WindowFigure[] {
+function measureHarms(before: MeasuredOutcome, after: MeasuredOutcome, lossUnit?: string): WindowFigure[] {
   return HARM_KINDS.flatMap((id) => {
     const total = after.outcome[id]
-    return total === null ? [] : [{ id, ...count(harmTitle(after, id), increase(before.outcome[id], total)) }]
+    const title = id === 'lostWrites' && lossUnit ? `${lossUnit}s with lost updates` : harmTitle(after, id)
+    return total === null ? [] : [{ id, ...count(title, increase(before.outcome[id], total)) }]
   })
 }
 

@@ -42,6 +42,25 @@ test('PreVote is judged by the leader change that it prevents, and not by start-
   expect(table.rows.map(({ cells }) => cells[0]!.text)).not.toContain('533 ms')
 })
 
+test('the election that ends an outage does not count against CheckQuorum', async () => {
+  const table = (await (await runExperiment('raft', 'seed 1; 2500 deafen n1; 9700')).tradeoff())!
+  expect(findRow(table, 'error rate')?.cells).toMatchObject([{ verdict: 'worse' }, { verdict: 'better' }])
+  expect(findRow(table, 'leader changes')?.cells).toMatchObject([
+    { text: '0', verdict: null },
+    { text: '1', verdict: null },
+  ])
+})
+
+test('lost updates under a lock are counted in jobs, and titled so', async () => {
+  const session = await runExperiment(
+    'leases',
+    'seed 757; option No fencing; 2000 trigger beforeWrite; 7000 heal; 9000',
+  )
+  expect(findRow((await session.tradeoff())!, 'jobs with lost updates')?.cells[1]).toMatchObject({
+    text: '0',
+  })
+})
+
 test.each([
   ['0:1 0:1 0:1 0:1 0:1', 'better', 'Holds on 5 of 5 seeds'],
   ['2:1 2:1 1:1 2:1 2:1', 'worse', 'Holds on 4 of 5 seeds'],
