@@ -217,7 +217,9 @@ function findLastingDeaths(view: View, running: readonly NodeId[]): readonly Con
   const side = running.filter((id) => !accuses(running[0]!, id))
   const rest = running.filter((id) => !side.includes(id))
   const isSplit = rest.length > 0 && side.every((a) => rest.every((b) => accuses(a, b) && accuses(b, a)))
-  const isLasting = view.broken?.neverContactsDead || view.nowUs - view.disturbedUs >= NOTABLE_US
+  const isRejoining = running.some((id) => (view.truth.members[id]?.changedUs[id] ?? 0) > view.disturbedUs)
+  const isLasting =
+    view.broken?.neverContactsDead || (view.nowUs - view.disturbedUs >= NOTABLE_US && !isRejoining)
   if (isSplit && isLasting) {
     const reason = view.broken?.neverContactsDead
       ? 'the deliberate bug means that members never contact a dead member'

@@ -163,7 +163,8 @@ export const notes = {
   'asksStep(tx, site, step, attempt)': '{node} asks {site} for step {step} of {tx} (attempt {attempt})',
   'asksUndo(tx, site, step, attempt)':
     '{node} asks {site} to compensate step {step} of {tx} (attempt {attempt})',
-  'does(name, rows)': '{node} commits step {name} on {rows:rows}. It is visible even if a later step fails',
+  'does(name, rows)':
+    '{node} runs step {name} on {rows:rows}. Any write is visible even if a later step fails',
   'undoes(name, rows)':
     '{node} compensates step {name}: it was already committed, so a new transaction reverses it',
   'stepWaits(name, key, other)': '{node} cannot begin {name} yet: {other} has locked {key}',
