@@ -1,6 +1,6 @@
 // Explains why a database failed over, or why it did not.
 
-import { boxPlan } from '../../../src/design/plan.ts'
+import { boxPlan, type ShardPlan } from '../../../src/design/plan.ts'
 import {
   type AccountEvent,
   type Condition,
@@ -60,8 +60,7 @@ export function describeSuspicion(
       const { change } = managerOf(view.nodes, plan)!
       const replicas = listNodes(change?.leaving ?? [replica])
       const text = `The primary reported that it was getting no acknowledgements from ${replicas}`
-      if (plan.members.filter((id) => canTalk(view, manager, id)).length >= countNeeded(plan))
-        return { topic, text }
+      if (canFormGroup(view, plan)) return { topic, text }
       const rejected = plan.settings.reads === 'primary' ? 'reads as well as writes' : 'writes'
       const mechanism = `A fenced primary rejects ${rejected} until ${manager} forms a new ${memberSetTitle(plan)}, and too few nodes were left for one.`
       return { topic, text: `${text}, so ${manager} fenced the primary`, mechanism }
@@ -69,6 +68,10 @@ export function describeSuspicion(
     default:
       return null
   }
+}
+
+function canFormGroup(faults: Pick<View, 'faults'>, plan: ShardPlan): boolean {
+  return plan.members.filter((id) => canTalk(faults, id, plan.manager!)).length >= countNeeded(plan)
 }
 
 export function describePromotion(
@@ -174,10 +177,7 @@ export function explainRejection(view: View, previous: NodeId, server: NodeId, w
   const then = faultsDuring(view, view.nowUs - waitUs, view.nowUs)
   if (meanRoundTripUs(then, server, manager) >= SLOW_ROUND_TRIP_US)
     return `its lease renewals crossed a slow link to ${manager}`
-  if (
-    canTalk(then, server, manager) &&
-    plan.members.filter((id) => canTalk(then, id, manager)).length < countNeeded(plan)
-  )
+  if (canTalk(then, server, manager) && !canFormGroup(then, plan))
     return `too few nodes were available for ${manager} to confirm a primary`
   const obstacle = nameLeaseObstacle(view, then, server, manager) ?? explainOutage(view, server, then)
   return obstacle === null && canTalk(then, server, manager)

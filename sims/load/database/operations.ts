@@ -5,7 +5,7 @@ import { boxPlan } from '../../../src/design/plan.ts'
 import type { NodeState } from '../../../src/kit/index.ts'
 import type { HostedReply, HostedRequest } from '../../../src/kit/system/hosted.ts'
 import { applyAccess, type Row } from '../data/rows.ts'
-import { checksKey } from '../parts/idempotency.ts'
+import { usesIdempotencyKey } from '../parts/idempotency.ts'
 import type { Job } from '../parts/jobs.ts'
 import type { FailureReason } from '../parts/messages.ts'
 import { addReceipt, pathOf } from '../parts/receipts.ts'
@@ -103,7 +103,7 @@ function writeToLog(host: Host, at: number, key: string, value: number | null): 
   const log = scope.protocol.log!
   const job = memory.jobs.list[at]!
   const { n, size, from, c, callEpoch, about } = job
-  const hasKey = checksKey(ctx, n, about!.job)
+  const hasKey = usesIdempotencyKey(ctx, n, about!.job)
   const session = hasKey
     ? `${n}:${size}:${about!.tags?.lineage ?? 0}`
     : `${from}@${callEpoch}/${about!.connection}`

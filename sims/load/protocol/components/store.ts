@@ -5,7 +5,7 @@ import { boxPlan } from '../../../../src/design/plan.ts'
 import { applyAccess, type Row } from '../../data/rows.ts'
 import { jobEpoch, markField } from '../../parts/epochs.ts'
 import { mix } from '../../parts/hash.ts'
-import { checksKey } from '../../parts/idempotency.ts'
+import { usesIdempotencyKey } from '../../parts/idempotency.ts'
 import type { Job } from '../../parts/jobs.ts'
 import { applyRateLimit, sharedLimitRequestOf } from '../../parts/limits.ts'
 import { isMarked, withMark } from '../../parts/marks.ts'
@@ -235,7 +235,7 @@ function save(versions: Record<string, number>, name: string, value: number, ctx
 }
 
 function isRepeated(memory: StoreMemory, job: Job, ctx: LoadCtx): boolean {
-  const isKnown = checksKey(ctx, job.n, job.about!.job) && !recordKey(memory, job, ctx)
+  const isKnown = usesIdempotencyKey(ctx, job.n, job.about!.job) && !recordKey(memory, job, ctx)
   if (isKnown) ctx.note('knownKey', job.n)
   return isKnown || (job.about!.job !== undefined && !recordJob(memory, job, job.about!.job, ctx))
 }

@@ -12,6 +12,7 @@ import type { Consequence } from './picture.ts'
 const CALM_CHECKS = 4
 const MAX_REASONS = 2
 const MIN_GROWTH_SHARE = 0.2
+/** An action has relieved a backlog that is still long, if the backlog would be this many times larger without it. */
 const MIN_RELIEF_RATIO = 2
 const MAX_COMPARED_US = 15_000_000
 

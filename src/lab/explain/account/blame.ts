@@ -8,7 +8,7 @@ import { type Action, isClientCommand, isEndedBy, isRepair, isSlight, lastsPast 
 import { isAuditDue, SUSPECT_WINDOW_US } from './auditSchedule.ts'
 import { measureBaseRate, wasHarmfulBefore } from './baseline.ts'
 import { preferCited } from './citedFaults.ts'
-import { findContinuedCause, findOutageOrigin } from './continuedCause.ts'
+import { findContinuedCause, findOngoingFailureCause } from './continuedCause.ts'
 import { happensByChance } from './faultSets.ts'
 import { type Finding, FindingLog, requestHarmOf, Series, TICK_US } from './findings.ts'
 import { Oracle, type Question, TOLERANCE_US } from './oracle.ts'
@@ -26,7 +26,7 @@ import type { System } from './requestWatch.ts'
 import { MAX_RERUN_US, type Subject } from './reruns.ts'
 import { findCloserAction, findNeededFault, isInevitable, recursWithout } from './sameHarm.ts'
 import { findFirstStep } from './steps.ts'
-import { canTakeOver, continuesSeries, findBacklogCause, isBackgroundNoise } from './underLoad.ts'
+import { canInheritSeries, continuesSeries, findBacklogCause, isBackgroundNoise } from './underLoad.ts'
 
 const MAX_RECENT_SUSPECTS = 12
 const MAX_OLDER_SUSPECTS = 6
@@ -266,8 +266,8 @@ export class Blame {
       (question.harmed ? null : findContinuedCause(this, finding, index, startUs)) ??
       this.oracle.findCause(question, older) ??
       this.findPastCause(finding, question) ??
-      findOutageOrigin(this, finding, startUs)
-    if (ongoing && cause && !canTakeOver(cause, seenUs)) return ongoing
+      findOngoingFailureCause(this, finding, startUs)
+    if (ongoing && cause && !canInheritSeries(cause, seenUs)) return ongoing
     if (
       cause === null ||
       (this.system.isSampled && isBackgroundNoise(this.oracle, this.suspects, cause, finding, question))

@@ -28,7 +28,7 @@ export function continuesSeries(
 }
 
 /** A series never passes to a fault that has ended, or to a repair that was some time ago. */
-export function canTakeOver(action: Action, seenUs: number): boolean {
+export function canInheritSeries(action: Action, seenUs: number): boolean {
   return isRepair(action)
     ? seenUs - action.atUs <= MAX_DIRECT_EFFECT_US
     : action.atUs === action.untilUs || seenUs <= action.untilUs
