@@ -229,7 +229,8 @@ function describeLockWait(moment: Moment, worker: NodeId): string {
   if (closedFor === 'restart') return 'the lock server waited out the TTL after its crash'
   if (closedFor === 'delay') return 'the lock server waited out the lock-delay that follows an expired lease'
   const asking = describeStep(moment, worker, lock, `${worker} waited for the grant`)
-  if (grant === undefined || findSpan(moment, lock, 'given')?.token !== grant.token)
+  // The lease that a restarted server has forgotten can still be open too.
+  if (!grant || !moment.spans.some(({ kind, token }) => kind === 'given' && token === grant.token))
     return describeStep(
       withPendingFsync(moment, lock),
       worker,

@@ -70,6 +70,9 @@ function onGrant(
     report.violate('tokensGrow', worker, token, truth.newestToken)
     truth.reissuedToken = token
   }
+  // A worker requests the lock only after it has given up its earlier lease, even if the release was lost.
+  for (const own of truth.inForce.filter((lease) => lease.worker === worker && lease.token !== token))
+    close(truth, own.token, world.nowUs, 'letGo')
   checkSingleLease(truth, said, report)
   truth.newestToken = Math.max(truth.newestToken, token)
   truth.grantedUs = world.nowUs
@@ -118,8 +121,9 @@ function checkSingleLease({ inForce }: Truth, { worker, token, atUs }: ServerAct
  * Ends the lease with this token. If a different worker released the lock, the holder's lease stays valid, because the
  * holder was never told of the release.
  */
-function onEnd(truth: Truth, world: WorldView, { what, token }: ServerAction): void {
+function onEnd(truth: Truth, world: WorldView, { what, worker, token }: ServerAction): void {
   if (what === 'ranOut') truth.expiredToken = token
+  else if (!truth.inForce.some((lease) => lease.token === token && lease.worker === worker)) return
   close(truth, token, world.nowUs, what === 'released' ? 'letGo' : 'ranOut')
 }
 

@@ -136,7 +136,7 @@ function open(memory: LockMemory, ctx: LockCtx): void {
 function recordAction(
   memory: LockMemory,
   what: ServerAction['what'],
-  lease: Lease | null,
+  lease: Pick<Lease, 'worker' | 'token' | 'untilUs'> | null,
   ctx: LockCtx,
 ): void {
   const { worker, token, untilUs } = lease ?? { worker: '', token: 0, untilUs: 0 }
@@ -232,11 +232,12 @@ function restoreLease(
 function onRelease(state: LockState, from: NodeId, { token }: Release, ctx: LockCtx): void {
   const { memory } = state
   const lease = memory.lease ?? restoreLease(state, from, token, ctx)
+  // A release also ends a lease that the server has forgotten in a crash.
+  recordAction(memory, 'released', { worker: from, token, untilUs: 0 }, ctx)
   if (lease === null) return ctx.note('wasFree', from, token)
   if (lease.token !== token && ctx.broken.releasesAnothers !== true)
     return ctx.note('notYours', from, token, lease.token, lease.worker)
   memory.lease = null
   if (lease.token === token) ctx.note('isLetGo', from, token)
   else ctx.note('deletes', from, token, lease.token, lease.worker)
-  recordAction(memory, 'released', { ...lease, token }, ctx)
 }
