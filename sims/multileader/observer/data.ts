@@ -5,7 +5,7 @@ import { recordIncident } from '../../../src/kit/index.ts'
 import { type Data, isLastWriteWins, itemsOf } from '../protocol/resolution.ts'
 import { formatMoney } from '../protocol/text.ts'
 import { CART, countMissing, deltaOf, hasSeen, type Write } from '../protocol/writes.ts'
-import { type RegionRecord, recordEvidence, type Scope } from './truth.ts'
+import { type RegionRecord, recordEvidence, type Scope, type Truth } from './truth.ts'
 
 const UNION = 'A union of carts cannot tell a removed item from one that was never added.'
 const OVERWRITTEN = 'Last write wins kept a version of the cart that did not include the removal.'
@@ -30,6 +30,7 @@ export function checkCart(scope: Scope, region: RegionRecord, data: Data): void 
     const removal = truth.lineage.findLastIndex(
       (each) => each?.write.op === 'remove' && each.write.arg === item && hasSeen(region.counts, each.write),
     )
+    if (wasAddedAgain(truth, item, removal)) continue
     const isShown = truth.regions.some(({ resurrected }) => resurrected.includes(item))
     if (isShown && removal <= truth.undoneRemovals[item]!) continue
     truth.undoneRemovals[item] = removal
@@ -45,6 +46,12 @@ export function checkCart(scope: Scope, region: RegionRecord, data: Data): void 
     report.note('resurrected', String(item), region.id)
   }
   region.resurrected = items
+}
+
+/** True if the item's latest update is an add that followed the removal, so that the item belongs in the cart. */
+function wasAddedAgain({ lineage }: Truth, item: Write['arg'], removal: number): boolean {
+  const latest = lineage.findLast((each) => each?.write.key === CART && each.write.arg === item)?.write
+  return removal >= 0 && latest?.op === 'add' && hasSeen(latest.vector, lineage[removal]!.write)
 }
 
 /**
