@@ -181,7 +181,9 @@ function describeRefresh(
     ...(others.length === 0 && crash && { fault: crash.id }),
     ...(others.length === 0 && { continues: `death ${member}` }),
     subject: client,
-    ...(isExplicit && { mechanism: 'An explicit lookup refreshed the cache.' }),
+    ...(isExplicit && {
+      mechanism: `The refresh at ${milliseconds(view.nowUs)} ms came from an explicit lookup.`,
+    }),
     text: `refreshed its list from ${from} and ${change}${reason}`,
   }
 }

@@ -315,7 +315,8 @@ function checkKeys(view: View, layout: Layout): readonly Condition[] {
     return [safe('Every key’s owner [is|was] still reachable from a client')]
   if (unreadable + unwritable === 0)
     return fewest === copies ? [] : [safe(`Every key still [has|had] ${fewest} of its ${copies} replicas`)]
-  const what = unreadable === unwritable ? 'read or written' : unreadable > unwritable ? 'read' : 'written'
+  // A write first reads its key's version.
+  const what = unreadable >= unwritable ? 'read or written' : 'written'
   const absent = members.filter((id) => !entries.includes(id))
   const keys = `${formatThousands(Math.max(unreadable, unwritable))} of ${pluralize(reached.length, 'key')}`
   const isSplit = copies > 1 && entries.some((id) => countReached(view, id, entries) < entries.length)

@@ -28,6 +28,7 @@ import { explainFailure, explainLateReplies, nameFailedFlow } from './account/fa
 import { describeLoadShift } from './account/loadShift.ts'
 import { describeBypass, describeUnhealthy } from './account/rotation.ts'
 import { describeScaling, describeStartup } from './account/scaling.ts'
+import { findSlowestRequest } from './account/slowest.ts'
 import { explainTolerance } from './account/tolerance.ts'
 import { countQueued, findNode, LONG_QUEUE, measureWait, type View } from './account/waits.ts'
 import { describeMembers, describeRole } from './database/account.ts'
@@ -36,6 +37,7 @@ import { rules } from './guarantees.ts'
 import { describeIncident } from './incidents.ts'
 import { INVARIANTS } from './invariants/index.ts'
 import { latencyAtUs } from './ledger/histogram.ts'
+import { listAppliedFailures } from './ledger/partitions.ts'
 import { isKafka, isReplicated } from './parts/roles.ts'
 import { SWEEP_US } from './protocol/call/callState.ts'
 import { describeKafkaRole, explainLostRecords, kafkaEvents } from './stream/account.ts'
@@ -221,6 +223,8 @@ export const account: AccountWords<LoadSystem> = {
     deadLetters: ledger.deadLetters,
   }),
   histogram: { copy: ({ truth }) => [...truth.ledger.tally.latencies], percentileUs: latencyAtUs },
+  slowestRequest: findSlowestRequest,
+  appliedFailures: ({ truth, nodes }) => listAppliedFailures(truth.ledger.entries, nodes),
   role: (id, view) => describeRole(id, view) ?? describeKafkaRole(id, view),
   order: ({ name, isBroken }, node) =>
     name === 'promote'

@@ -28,7 +28,6 @@ import {
   describeCandidacy,
   describePreCandidacy,
   describeRefusedVote,
-  describeStepDown,
   describeUnsafeVote,
   describeWin,
   describeWithheldVote,
@@ -36,6 +35,7 @@ import {
 } from './account/elections.ts'
 import { explainHarm, listRepeats } from './account/harms.ts'
 import { explainSlowRequest, explainTolerance, takeover } from './account/slowness.ts'
+import { describeStepDown } from './account/stepDowns.ts'
 import { describeNeedlessTransfer, TRANSFER_EVENTS } from './account/transfers.ts'
 import { describeEarlyCommit, findFirstCopy, isEntryOf, resolution } from './account/writes.ts'
 import { toScalar } from './protocol/apply.ts'

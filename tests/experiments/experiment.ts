@@ -46,7 +46,7 @@ export async function runExperiment(system: string, script: string): Promise<Ses
 async function setUp(session: Session, verb: string, words: readonly string[]): Promise<void> {
   const [name = '', value = ''] = words
   if (verb === 'seed') return session.setSeed(name)
-  if (verb === 'off') return session.setAtStart({ broken: words })
+  if (verb === 'off') return session.setAtStart({ broken: [...session.document.broken, ...words] })
   if (verb === 'set') return session.setAtStart({ settings: { [name]: parseValue(value) } })
   if (verb !== 'option')
     throw new Error(`Unknown step "${verb}". Start it with a time, seed, design, option, set or off.`)

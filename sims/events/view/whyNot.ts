@@ -84,7 +84,7 @@ function whyUnanswered(view: PictureView, client: string, { server, n }: ClientM
     return [`${server} was down and did not answer this attempt, so ${client} waits for its timeout`]
   if (node.unsyncedWrites > 0)
     return [
-      `${server} waits for fsync before replying${slownessText(view, server) === null ? '' : `, and ${server} ${slownessText(view, server)}`}`,
+      `${server}${view.broken?.answersBeforeSync ? '’s reply waits behind an earlier fsync' : ' waits for fsync before replying'}${slownessText(view, server) === null ? '' : `, and ${server} ${slownessText(view, server)}`}`,
       'write ahead, then answer',
     ]
   return [`${client}’s request or ${server}’s response was lost, and ${client} cannot tell which`]

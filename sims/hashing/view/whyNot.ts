@@ -124,8 +124,10 @@ function routeFacts(view: PictureView, client: NodeId, memory: ClientMemory, tas
       return blocked(
         `The attempt began before rebalancing ended, so it needed ${quorum.replace('its', `${key}’s`)}, but ${joinWithAnd(states)}`,
       )
+    // Otherwise the write would seem to ignore its own consistency level.
+    const isVersionRead = task.f === 'write' && task.step === 'get' && layout.reads !== layout.writes
     return blocked(
-      `${key} needs ${quorum}${isMoving ? ' during rebalancing' : ''}, but ${joinWithAnd(states)}`,
+      `${isVersionRead ? `The write first reads the version of ${key}, which` : key} needs ${quorum}${isMoving ? ' during rebalancing' : ''}, but ${joinWithAnd(states)}`,
     )
   }
   if (copiesIn(now) > 1 && task.step !== 'scan' && !canTalk(view, client, target))

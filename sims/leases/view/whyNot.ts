@@ -133,13 +133,7 @@ function heldAnswer(view: PictureView, server: NodeId, id: NodeId, again: readon
     }
   }
   if (closedFor === null)
-    return {
-      ...singleFactAnswer(
-        `The lock is free, and ${id}’s request for it is in flight or was lost${explainDelay(view, id, server)}`,
-        true,
-      ),
-      facts: again,
-    }
+    return { ...singleFactAnswer(explainFreeLock(view, id, server), true), facts: again }
   const say =
     closedFor === 'restart'
       ? `The lock server lost track of the holder in a crash, so it waits one TTL before granting the lock`
@@ -149,6 +143,13 @@ function heldAnswer(view: PictureView, server: NodeId, id: NodeId, again: readon
     facts: [{ holds: false, text: say }, ...runsOut, ...again],
     rule: 'Gray and Cheriton 1989, §2',
   }
+}
+
+function explainFreeLock(view: PictureView, id: NodeId, server: NodeId): string {
+  const step = isMessageInFlight(view, id, server, ({ type }) => type === 'Ask')
+    ? `and ${id}’s request for it is in flight`
+    : `but ${id} has not been granted it, and waits to retry`
+  return `The lock is free, ${step}${explainDelay(view, id, server)}`
 }
 
 /** Says why the holder does not release the lock, as a suffix that is empty if nothing stops it. */

@@ -3,6 +3,7 @@
 // intends.
 
 import { boxPlan } from '../../../src/design/plan.ts'
+import type { AppliedFailure } from '../../../src/kit/account/words.ts'
 import type { EventRef } from '../../../src/kit/index.ts'
 import { isCaptured } from '../parts/branches.ts'
 import { markField } from '../parts/epochs.ts'
@@ -51,8 +52,8 @@ export interface Visible {
 /** The audit of one partition of the ledger. */
 export class Audit {
   readonly duplicates: (EventRef & { readonly explanation: string | null })[] = []
-  /** The number of requests that failed, but wrote data anyway. */
-  appliedFailures = 0
+  /** The requests that failed, but wrote data anyway. */
+  readonly appliedFailures: AppliedFailure[] = []
   readonly destroyed = new Set<Copy>()
   readonly unprocessed = new Set<QueuedJob>()
   /** For each key, the writes whose flush has not been confirmed. */
@@ -78,7 +79,7 @@ export class Audit {
     const { fact } = entry
     if (fact.kind === 'acknowledged') this.writeOf(fact, 0).acknowledged = entry
     else if (fact.kind === 'published') this.publish(entry, fact)
-    else if (fact.kind === 'failed') this.mark(this.writeOf(fact, 0), 'hasFailed')
+    else if (fact.kind === 'failed') this.markFailed(this.writeOf(fact, 0), entry)
     else if (fact.kind === 'stored') this.store(entry, fact)
     // If the store skips a job as a duplicate but has no copy of the job's write, the job is lost.
     else if (fact.kind === 'deduplicated') this.skip(entry, fact)
@@ -126,11 +127,16 @@ export class Audit {
     return newest
   }
 
-  /** A request can fail before or after its write is accepted. */
-  private mark(write: Write, flag: 'hasFailed' | 'isAccepted'): void {
-    if (write[flag]) return
-    write[flag] = true
-    if (write.hasFailed && write.isAccepted) this.appliedFailures++
+  private markFailed(write: Write, { row }: LedgerEntry): void {
+    if (write.failedRow >= 0) return
+    write.failedRow = row
+    if (write.isAccepted) this.appliedFailures.push({ failedRow: row, row })
+  }
+
+  private markAccepted(write: Write, { row }: LedgerEntry): void {
+    if (write.isAccepted) return
+    write.isAccepted = true
+    if (write.failedRow >= 0) this.appliedFailures.push({ failedRow: write.failedRow, row })
   }
 
   private publish(entry: LedgerEntry, fact: Of<'published'>): void {
@@ -285,7 +291,7 @@ export class Audit {
     const hop = `${via}>${box}#${part}`
     return this.sourcesOf(entry, fact).map((source) => {
       const write = source?.write ?? this.writeOf(fact, branchOf(fact))
-      this.mark(write, 'isAccepted')
+      this.markAccepted(write, entry)
       const routes = source?.route.next ?? this.routes
       if (!routes.has(hop)) routes.set(hop, { copies: new Map(), next: new Map() })
       const route = routes.get(hop)!
@@ -367,7 +373,7 @@ export class Audit {
         acknowledged: null,
         isDuplicated: false,
         isAccepted: false,
-        hasFailed: false,
+        failedRow: -1,
         publisher: -1,
       })
     return this.writes.get(key)!

@@ -8,8 +8,8 @@ export interface Write {
   isDuplicated: boolean
   /** True once any component has stored or enqueued it. */
   isAccepted: boolean
-  /** True if the user was told that the request had failed. */
-  hasFailed: boolean
+  /** The row at which the user was told that the request had failed, or -1. */
+  failedRow: number
   /** The store whose change feed has published it, or -1. */
   publisher: number
 }

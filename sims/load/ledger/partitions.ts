@@ -2,6 +2,7 @@
 // partition resumes where it stopped. For an idle partition that has been archived, only a summary is kept, which all
 // checkpoints and branches share.
 
+import type { AppliedFailure } from '../../../src/kit/account/words.ts'
 import { type Incidents, incidentsAt, noIncidents } from '../../../src/kit/index.ts'
 import type { NodeView } from '../system.ts'
 import { analyze } from './analysis.ts'
@@ -100,14 +101,22 @@ export interface Audited {
   readonly open: readonly Audit[]
 }
 
-export function auditLedger(entries: Entries, nodes: Nodes): Audited {
-  const parts = entries.partitions.map(
+function auditPartitions(entries: Entries, nodes: Nodes): readonly Pick<Summary, 'lost' | 'audit'>[] {
+  return entries.partitions.map(
     (partition) =>
       summarize(entries, partition, nodes) ?? { lost: null, audit: catchUp(entries, partition, nodes).audit },
   )
+}
+
+export function listAppliedFailures(entries: Entries, nodes: Nodes): readonly AppliedFailure[] {
+  return auditPartitions(entries, nodes).flatMap(({ audit }) => audit.appliedFailures)
+}
+
+export function auditLedger(entries: Entries, nodes: Nodes): Audited {
+  const parts = auditPartitions(entries, nodes)
   return {
     duplicates: sumIncidents(parts.map(({ audit }) => incidentsAt(audit.duplicates))),
-    appliedFailures: parts.reduce((sum, { audit }) => sum + audit.appliedFailures, 0),
+    appliedFailures: parts.reduce((sum, { audit }) => sum + audit.appliedFailures.length, 0),
     lost: parts.flatMap(({ lost }) => lost ?? []),
     open: parts.flatMap(({ lost, audit }) => (lost === null ? audit : [])),
   }

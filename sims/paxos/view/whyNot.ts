@@ -104,10 +104,13 @@ function explainProposer(view: PictureView, id: kit.NodeId, client: kit.NodeId, 
     )
   const preempted = `A higher ballot has preempted ${id}, so it had to start over (attempt ${attempt.rejections + 1})`
   const quorumUs = quorumLatencyUs(view, id)
-  if (attempt.rejections > 0)
+  const lossy = kit.isLossy(view, id) ? ' over a lossy network' : ''
+  // Once a new ballot's messages are lost, the earlier preemption no longer explains the wait.
+  const isStalled = (step === 'prepare' || step === 'accept') && isExchangeOver(view, id, key)
+  if (attempt.rejections > 0 && (!isStalled || attempt.phase === 'queued'))
     return obstacle(
       quorumUs < SLOW_LINK_US
-        ? preempted
+        ? `${preempted}${lossy}`
         : `${preempted}, and its quorum needs an acceptor whose link is ${describeSlowLink(quorumUs)}`,
     )
   if (attempt.phase === 'queued') return progress(`${id} has to become the leader first`)
@@ -121,7 +124,7 @@ function explainProposer(view: PictureView, id: kit.NodeId, client: kit.NodeId, 
     .map((node) => node.id)
     .filter((each) => obstacleBetween(view, id, each) === null && !attempt.replies.includes(each))
   return obstacle(
-    `${id} needs ${quorum} of ${acceptors.length} acceptors, but ${describeMissing(view, id)} and ${kit.listNodes(silent)} ${silent.length === 1 ? 'has' : 'have'} not replied, so it has to retransmit`,
+    `${id} needs ${quorum} of ${acceptors.length} acceptors, but ${describeMissing(view, id)} and ${kit.listNodes(silent)} ${silent.length === 1 ? 'has' : 'have'} not replied${lossy}, so it has to retransmit`,
   )
 }
 

@@ -1,4 +1,4 @@
-// Describes why an election began, why a leader stepped down, and why an election had no winner.
+// Describes why an election began, and why an election had no winner.
 
 import {
   type AccountEvent,
@@ -26,7 +26,6 @@ import {
 } from './slowness.ts'
 
 type View = AccountView<RaftSystem>
-type Fields = RaftSystem['notes']['steppedDown']['fields']
 
 export function describeCandidacy(
   fields: RaftSystem['notes']['candidate']['fields'],
@@ -282,7 +281,7 @@ function describeLateVotes(node: NodeId, view: View): AccountEvent | null {
     : null
 }
 
-function describeRecentSlowness(node: NodeId, view: View): string | null {
+export function describeRecentSlowness(node: NodeId, view: View): string | null {
   const { electionMinUs } = view.settings
   return describeSlowQuorum(view, faultsDuring(view, view.nowUs - electionMinUs), node, electionMinUs)
 }
@@ -322,54 +321,6 @@ function describeRivalry(node: NodeId, term: number, view: View): AccountEvent |
     text: `${node} ran against ${rival.id} in term ${term}`,
     isMinor: true,
     ...explainLateRequests([rival.id], view),
-  }
-}
-
-export function describeStepDown({ why, term }: Fields, node: NodeId, view: View): AccountEvent {
-  if (why === 'quorumLost') {
-    const slowness = describeOwnDisk(node, view) ?? describeRecentSlowness(node, view)
-    const text = 'stepped down because no majority answered (CheckQuorum)'
-    return {
-      topic: why,
-      subject: node,
-      text,
-      ...(slowness && { mechanism: `The replies were late because ${slowness}.` }),
-    }
-  }
-  if (why === 'removed') return { topic: why, text: `${node} stepped down because it was no longer a voter` }
-  return describeDisruption(term, node, view) ?? { subject: node, text: 'stepped down as leader' }
-}
-
-/** Describes a step-down that a candidate forced with its higher term, although no other leader had been elected. */
-function describeDisruption(term: number, node: NodeId, view: View): AccountEvent | null {
-  const { leaders, ledTerm } = view.truth
-  const termFrom = serversIn(view.nodes).find(({ id }) => id === node)!.memory?.termFrom
-  const candidates = serversIn(view.nodes).filter(
-    ({ id, disk }) => disk.votedFor === id && (disk.currentTerm === term || id === termFrom),
-  )
-  if (leaders[`t${ledTerm}`] !== node) return null
-  // An isolated candidate can have the same term by coincidence.
-  const source =
-    candidates.find(({ id }) => id === termFrom) ??
-    candidates.find(({ id }) => !isCut(view, id, termFrom ?? node))
-  if (source === undefined || source.memory?.isSuccessor) return null
-  const { id } = source
-  // The vote request may have been sent just before a heal.
-  const then = faultsDuring(view, view.nowUs - view.settings.latencyMaxUs)
-  if (isCut(view, node, id) || (isCut(then, node, id) && !isCut(then, id, node)))
-    return {
-      topic: 'deafCandidate',
-      text: `${id} heard no heartbeats, and its higher term as a candidate forced ${node} to step down`,
-      repeats: (count) => `The same disruption deposed a leader ${pluralize(count, 'more time')}`,
-      isRepeatImportant: true,
-    }
-  const cause =
-    term > ledTerm + 1 ? `${id} had raised its term in failed elections, which` : `${id}’s higher term`
-  return {
-    topic: 'higherTerm',
-    text: `${cause} forced ${node} to step down`,
-    repeats: (count) => `A candidate’s higher term deposed a leader ${pluralize(count, 'more time')}`,
-    isRepeatImportant: true,
   }
 }
 

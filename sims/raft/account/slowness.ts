@@ -126,7 +126,7 @@ export function explainSlowRequest(operation: kit.Operation, view: View): string
   const limitUs = settings.clientTimeoutUs / 2
   const reasons = [
     describeSlowQuorum(view, past, leader, limitUs),
-    kit.meanRoundTripUs(past, client, leader) >= limitUs && describeSlowClient(view, past, client, leader),
+    kit.meanRoundTripUs(past, client, leader) >= limitUs && describeSlowClient(view, past, operation, leader),
   ].filter(Boolean)
   if (reasons.length === 0) return describeSlowLeader(view, all, leader, operation)
   const reason = reasons.join(', and ')
@@ -137,16 +137,18 @@ export function explainSlowRequest(operation: kit.Operation, view: View): string
     : `no new leader had been elected yet, and ${reason}`
 }
 
-/** If the fault has ended, the reply may not have been delayed, so no total is known. */
+/** If the fault began or ended during the wait, it may have delayed only one direction, so no total is known. */
 function describeSlowClient(
   view: View,
   past: Pick<View, 'faults'>,
-  client: kit.NodeId,
+  { client, invokedUs }: kit.Operation,
   leader: kit.NodeId,
 ): string {
   const link = `between ${client} and ${leader}`
   const roundTripUs = kit.meanRoundTripUs(past, client, leader)
   if (kit.meanRoundTripUs(view, client, leader) === 0) return `the link ${link} was slow until the repair`
+  if (kit.meanRoundTripUs(kit.faultsDuring(view, invokedUs), client, leader) === 0)
+    return `the link ${link} became slow during the wait`
   const excess =
     roundTripUs > view.settings.clientTimeoutUs
       ? ', so an attempt timed out before any reply could arrive'

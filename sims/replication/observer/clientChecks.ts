@@ -178,10 +178,8 @@ function judgeRead(
       .slice(place, memo.floor)
       .findLast((version) => !isLost(truth, version.id))!
     const writtenUs = truth.writes[missedId]?.sinceUs ?? operation.invokedUs
-    const isolated =
-      world.nodes.find(
-        (node) => node.process === 'replica' && node.disk.alone.some((write) => idOf(write) === missedId),
-      )?.id ?? null
+    const record = truth.writes[missedId]
+    const isolated = (record?.source === '' && record.acceptedAloneBy) || null
     const startedUs = truth.replicas[world.nodes.findIndex((node) => node.id === replica)]?.startedUs ?? -1
     const outdatedUs = outdatedSinceUs(truth, key, place)
     const hasRestarted = outdatedUs >= 0 && startedUs > outdatedUs

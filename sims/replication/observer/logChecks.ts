@@ -90,7 +90,7 @@ function isSame(a: Entry, b: Entry): boolean {
 function watchIsolatedWrites(
   truth: Truth,
   world: WorldView,
-  { disk }: ReplicaView,
+  { disk, id: replica }: ReplicaView,
   from: number,
   report: Report,
 ): void {
@@ -98,7 +98,7 @@ function watchIsolatedWrites(
   for (const write of disk.alone) {
     if (write.number <= from) continue
     const id = idOf(write)
-    updateWriteRecord(truth, id, { sinceUs: world.nowUs, isLost: false })
+    updateWriteRecord(truth, id, { sinceUs: world.nowUs, isLost: false, acceptedAloneBy: replica })
     const old = latestVersion(truth, write.key)?.value ?? null
     const value = write.op === 'append' ? appendItem(old, write.value) : write.value
     addVersion(truth, write.key, id, value, report)

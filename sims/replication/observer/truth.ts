@@ -33,6 +33,8 @@ export interface WriteRecord {
    * until the write is committed.
    */
   readonly source: string
+  /** The replica that accepted the write without a lease, if one did. */
+  readonly acceptedAloneBy?: NodeId
 }
 
 /** One version of a key: a value and the write that produced it. Frozen. */

@@ -132,6 +132,10 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
     copy(view: AccountView<S>): readonly number[]
     percentileUs(counts: readonly number[], fraction: number): number | null
   }
+  /** The oldest open request, for a system with a `histogram`. Called as often as `conditions`, but never in a rerun. */
+  slowestRequest?(view: AccountView<S>): SlowestRequest | null
+  /** The failed requests that wrote data anyway, for a system whose history is only a sample. */
+  appliedFailures?(view: AccountView<S>): readonly AppliedFailure[]
   /** Formats the count of each kind of failure or anomaly. The keys are outcome fields or detail ids. */
   readonly harms?: Readonly<Record<string, (count: number) => string>>
   /**
@@ -160,6 +164,18 @@ export interface GaugeComparison {
   readonly seconds: number
   readonly actual: GaugePeriod
   readonly control: GaugePeriod
+}
+
+export interface SlowestRequest {
+  readonly waitUs: number
+  /** The server that took most of that time, and why: "db, which had a long queue". Null if that is not known. */
+  readonly awaited: string | null
+}
+
+export interface AppliedFailure {
+  readonly failedRow: number
+  /** The later of the failure and the write. */
+  readonly row: number
 }
 
 export interface Overwrite {

@@ -9,7 +9,15 @@ import { type Detail, type Findings, type Incidents, incidentsAt, type OutcomeVi
 import { findOutageScope } from './outageScope.ts'
 import { DATA_HARMS, type Harm, type RunOutcome } from './outcome.ts'
 import { errorFraction } from './requests.ts'
-import { describeStalls, findLongestWait, findStalls, lengthUs, type Silence, type Span } from './stalls.ts'
+import {
+  describeStalls,
+  faultSpans,
+  findLongestWait,
+  findStalls,
+  lengthUs,
+  type Silence,
+  type Span,
+} from './stalls.ts'
 import { measureTraffic, type Traffic } from './traffic.ts'
 
 /** The timeout for systems that have no `clientTimeoutUs` setting. */
@@ -33,7 +41,8 @@ export function measureOutcome(
   const timeoutUs = findings.timeoutUs ?? clientTimeoutUs(view.settings)
   const traffic = findings.traffic ?? measureTraffic(view.history, view.nowUs, timeoutUs, sim.isAnswer)
   const stalls = findStalls(traffic.silences, view.interventions)
-  const totals = combine(traffic, findings, stalls, findLongestWait(traffic, stalls, view.interventions))
+  const wait = findLongestWait(traffic, stalls, view.interventions)
+  const totals = combine(traffic, qualifyOutage(findings, traffic, view), stalls, wait)
   const outcome = { ...totals, ...findOutageScope(totals, view, timeoutUs, sim.isAnswer) }
   const bugs = sim.rules.filter(({ id }) => view.broken[id])
   return {
@@ -43,6 +52,18 @@ export function measureOutcome(
         : { ...outcome, harms: outcome.harms.map((harm) => mentionBugs(harm, bugs, sim)) },
     details: (findings.details ?? []).map(withoutEvents),
   }
+}
+
+/** A system explains the outage that it is in now. Requests that failed before the latest fault may have other causes. */
+function qualifyOutage(
+  findings: Findings,
+  { errors }: Traffic,
+  { interventions, nowUs }: Pick<World, 'interventions' | 'nowUs'>,
+): Findings {
+  const isLater = ({ fromUs }: Span) => errors.first!.atUs < fromUs && fromUs <= nowUs
+  return findings.outageExplanation && errors.first && faultSpans(interventions).some(isLater)
+    ? { ...findings, outageExplanation: `${findings.outageExplanation} Earlier cases may have other causes.` }
+    : findings
 }
 
 /** A system explains harm by its settings, which would make the effect of a disabled rule look normal. */

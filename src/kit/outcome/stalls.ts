@@ -111,7 +111,7 @@ export function findLongest(spans: readonly Span[]): Span {
 }
 
 /** Returns the intervals during which any fault is active. `interventions` must be in time order. */
-function faultSpans(interventions: readonly Intervention[]): readonly Span[] {
+export function faultSpans(interventions: readonly Intervention[]): readonly Span[] {
   let active: readonly ActiveFault[] = []
   return interventions.flatMap((intervention, i) => {
     active = faultsAfter(active, intervention)

@@ -16,7 +16,7 @@ export interface WrongAnswers {
   wrong: WrongOperation[]
 }
 
-export const ALL_COPIES_LOST = 'Every disk that held a copy lost it.'
+export const ALL_COPIES_LOST = 'No disk holds a copy any longer.'
 
 /** Records a wrong reply. Each operation is recorded only once, at the first event that shows it to be wrong. */
 export function markWrong(

@@ -129,7 +129,7 @@ test.each(RESOLUTIONS)(
       [undefined, undefined],
     ])
     expect(outcomeOf(world).harms).toMatchObject([
-      { kind: 'lostWrites', count: 1, explanation: 'Every disk that held a copy lost it.' },
+      { kind: 'lostWrites', count: 1, explanation: 'No disk holds a copy any longer.' },
     ])
     expect(broken(world)).toEqual([])
   },

@@ -135,10 +135,13 @@ export class Attempts {
     if (relay !== undefined) relay.obstacle = { row, label: LOST_RELAY[reason], fault }
   }
 
-  /** The first relayed message that a fault had dropped by `row`, unless its attempt was answered all the same. */
-  findLostRelay(row: number): Relay | undefined {
-    return this.relays.find(
+  /** The first relayed message that each fault had dropped by `row`, unless its attempt was answered all the same. */
+  listLostRelays(row: number): readonly Relay[] {
+    const lost = this.relays.filter(
       ({ obstacle, row: sentRow }) => obstacle?.fault && obstacle.row <= row && !this.wasAnswered(sentRow),
+    )
+    return lost.filter(
+      (each) => lost.find(({ obstacle }) => obstacle!.fault === each.obstacle!.fault) === each,
     )
   }
 

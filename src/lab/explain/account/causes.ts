@@ -71,8 +71,9 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
   const settings = canRerun && !isSampled && rules === null ? findSettings(subject, findings) : null
   const explanation = [
     // The system's own explanation assumes that no protocol rule is disabled. If disabled rules are to blame, describe
-    // them instead. Under load, a duplicate's explanation comes from its recorded resends, so it holds either way.
-    (rules === null || (isSampled && line.topic === 'duplicateWrites')) && line.explanation,
+    // them instead. Under load, duplicates and failures are explained from the ledger, which holds either way.
+    (rules === null || (isSampled && ['duplicateWrites', 'errors'].includes(line.topic!))) &&
+      line.explanation,
     rules && describeRules(sim, rules),
     settings && describeSettings(subject, settings),
     ...describeEnablers(subject, enablers),

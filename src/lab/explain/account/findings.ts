@@ -4,9 +4,11 @@ import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { ActiveFault } from '../../../engine/intervention.ts'
 import type {
   AccountEvent,
+  AppliedFailure,
   Backlog,
   Condition,
   GaugeComparison,
+  SlowestRequest,
   Undoing,
 } from '../../../kit/account/words.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
@@ -181,6 +183,8 @@ export interface Tick extends EventRef {
   readonly effects: ReadonlyMap<string, string> | null
   /** The system's latency histogram, at actions and whole seconds. */
   readonly latencies: readonly number[] | undefined
+  /** Recorded only in the actual run. */
+  readonly slowest: SlowestRequest | null
   /** Recorded at whole seconds, for a system that describes load shifts. */
   readonly gauges: (Pick<GaugeComparison, 'nodes'> & { readonly values: readonly number[] }) | undefined
 }
@@ -239,6 +243,10 @@ export interface OrderedOperation extends EventRef {
   /** The start row of the operation that this one was queued behind; null if the client was idle. */
   readonly previousRow: number | null
   lines: Consequence[]
+  /** For a read that has ended, the write whose value it returned. */
+  source?: Request | undefined
+  /** The server whose answer ended it. */
+  answeredBy?: string | undefined
 }
 
 export class FindingLog {
@@ -249,6 +257,7 @@ export class FindingLog {
   readonly retractions = new Series<Retraction>()
   /** The decreases that have an `undoing`. These harms were not repaired, so they still count for blame. */
   readonly replacements = new Series<Retraction>()
+  readonly appliedFailures = new Series<AppliedFailure & { readonly seenUs: number; readonly count: 1 }>()
   /** The notes that the system can report. Under load there are too many to record. */
   readonly notes = new Series<{ readonly note: string; readonly seenUs: number; readonly count: number }>()
   /** The clients that have sent a request. */
@@ -300,6 +309,7 @@ export class FindingLog {
       this.retractions,
       this.notes,
       this.replacements,
+      this.appliedFailures,
     ])
       series.dropAfter(us)
     const lastRow = this.ticks.items.at(-1)?.row ?? -1

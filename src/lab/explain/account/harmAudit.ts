@@ -98,10 +98,13 @@ export class HarmAudit {
       if (change + undone > 0) this.report(harm, change + undone, nowUs)
       if (change < 0 && harm.topic === 'lostWrites') this.reportRecovery(-change, nowUs)
     }
-    if (this.isExplained) this.followRequests(findings.lostWrites?.events ?? [], nowUs)
-    if (this.isExplained) this.followOverwrites()
-    if (this.isExplained) this.followDiscards()
-    if (this.isExplained) this.followFates(harms)
+    if (this.isExplained) {
+      this.followRequests(findings.lostWrites?.events ?? [], nowUs)
+      this.followOverwrites()
+      this.followDiscards()
+      this.followFates(harms)
+      this.logAppliedFailures(nowUs)
+    }
     this.harms = byTopic(harms)
     this.row = this.world.row
     for (const { events } of this.running.values()) events.length = 0
@@ -134,6 +137,11 @@ export class HarmAudit {
       else if (last.topic === 'loss' || operation.f === 'write')
         lines.push({ text: 'The write reappeared', tone: 'event', topic: 'loss', isState: true, row, atUs })
     }
+  }
+
+  private logAppliedFailures(seenUs: number): void {
+    for (const each of this.system.words.appliedFailures?.(this.world) ?? [])
+      if (each.row > this.row) this.log.appliedFailures.add({ seenUs, count: 1, ...each })
   }
 
   private followFates(harms: readonly Harm[]): void {

@@ -35,6 +35,8 @@ export class HarmTally {
   private readonly retracted: ReadonlyMap<Finding, number>
   /** The system's wording by topic. Null unless it applies to every retraction so far. */
   private readonly undoings = new Map<string, Undoing | null>()
+  /** For each row at which requests failed, how many of them have written data anyway. */
+  private readonly applied = new Map<number, number>()
 
   constructor(log: FindingLog, horizon: Horizon) {
     this.horizon = horizon
@@ -42,6 +44,8 @@ export class HarmTally {
     for (const { topic, row, undoing } of [...log.replacements.items, ...log.retractions.items])
       if (row <= horizon.playheadRow && this.undoings.get(topic) !== null)
         this.undoings.set(topic, undoing ?? null)
+    for (const { row, failedRow } of log.appliedFailures.items)
+      if (row <= horizon.playheadRow) this.applied.set(failedRow, (this.applied.get(failedRow) ?? 0) + 1)
     for (const kind of ['stalls', 'slow', 'errors'] as const)
       for (const [topic, { items }] of log.topics)
         if (requestHarmOf({ topic }) === kind)
@@ -80,18 +84,28 @@ export class HarmTally {
   private summarize(kind: string, visible: readonly Finding[]): HarmLine {
     const topic = isViolation({ topic: kind }) ? VIOLATION : kind
     const findings = visible.filter(({ row }) => row <= Math.max(visible[0]!.row, this.horizon.playheadRow))
-    const explanation =
-      findings[0]!.explanation &&
-      summarizeCauses(
-        findings.flatMap((each) => each.explanation ?? []).reduce(countCause, {}),
-        sumCounts(findings),
-      )
+    const explanation = findings[0]!.explanation
+      ? summarizeCauses(
+          findings.flatMap((each) => each.explanation ?? []).reduce(countCause, {}),
+          sumCounts(findings),
+        )
+      : kind === 'errors' && this.describeApplied(findings)
     const place = {
       ...placeOf(findings[0]!),
       ...(topic !== VIOLATION && until(findings[0]!, findings.at(-1)!)),
     }
     const words = { ...this.describe(topic, findings), ...(explanation && { explanation }) }
     return { line: { tone: 'harm', topic, ...words, ...place }, findings, visible }
+  }
+
+  private describeApplied(failures: readonly Finding[]): string | null {
+    // Several requests can fail in one event.
+    const isApplied = ({ row }: Finding, i: number) =>
+      this.applied.has(row) && failures[i - this.applied.get(row)!]?.row !== row
+    const count = failures.filter(isApplied).length
+    if (count === 0) return null
+    const subject = failures.length === 1 ? 'It' : `${formatThousands(count)} of them`
+    return `${subject} wrote data anyway: an error or a timeout does not undo a write that was accepted.`
   }
 
   private describe(kind: string, findings: readonly Finding[]): Pick<Consequence, 'text' | 'count'> {

@@ -196,7 +196,18 @@ function compareHistograms(period: Period, { percentileUs }: Histogram): Change 
   ].map(joinWithAnd)
   const text = `Successful requests ${describeDirection(alike[0]!.isWorse)}: in the ${milliseconds(untilUs - action.atUs)} ms after this action, ${actual}, against ${other} ${IN_RERUN}`
   const { row, atUs } = log.ticks.between(untilUs, untilUs)[0]!
-  return { text, row, atUs, isSlowdown: alike[0]!.isWorse }
+  const { isWorse } = alike[0]!
+  const mechanism = isWorse && explainSlowest({ ...period, untilUs }, percentileUs(counts[1]!, 0.99)!)
+  return { text, row, atUs, isSlowdown: isWorse, ...(mechanism && { mechanism }) }
+}
+
+/** Names what most checks found the oldest request waiting for, once it was older than `normalUs`. */
+function explainSlowest({ log, action, untilUs }: Period, normalUs: number): string | undefined {
+  const found = log.ticks
+    .between(action.atUs, untilUs)
+    .flatMap(({ slowest }) => (slowest && slowest.waitUs > normalUs ? [slowest.awaited] : []))
+  const usual = found.find((awaited) => 2 * found.filter((each) => each === awaited).length > found.length)
+  return usual ? `The oldest pending requests mostly waited for ${usual}.` : undefined
 }
 
 /** The histogram of the requests between a tick and a whole second. Null if they are too few. */

@@ -302,6 +302,7 @@ export class Replay {
       safe: textsOf('safe')[0] ?? null,
       isWaiting,
       effects,
+      slowest: (this.plan.explainsWaits && hasBooted && this.system.words.slowestRequest?.(view)) || null,
       latencies: isAction || seenUs % SECOND_US === 0 ? this.system.words.histogram?.copy(view) : undefined,
       gauges: seenUs % SECOND_US === 0 ? this.readGauges(view) : undefined,
       ...place,

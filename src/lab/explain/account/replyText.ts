@@ -52,10 +52,17 @@ export function nameRequest({ sim, words }: Wording, operation: Operation): stri
 }
 
 /** Prefixes a reply with the servers at which the client retried: "c1 retried at n2 and got x=3". */
-export function describeRetried(client: string, servers: readonly string[], reply: string): string {
+export function describeRetried(
+  client: string,
+  servers: readonly string[],
+  answeredBy: string | undefined,
+  reply: string,
+): string {
   const distinct = [...new Set(servers)]
   const last = distinct.at(-1) === servers.at(-1) ? '' : ` (last at ${servers.at(-1)})`
   const start = `${client} retried at ${listNodes(distinct)}${last}`
+  if (answeredBy && answeredBy !== servers.at(-1))
+    return `${start}, but the answer came from ${answeredBy}. ${reply}`
   if (!reply.startsWith(`${client} `)) return `${start.replace(' retried', ' had retried')}. ${reply}`
   return `${start}${distinct.length > 1 ? ', then' : ' and'}${reply.slice(client.length)}`
 }

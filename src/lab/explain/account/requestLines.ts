@@ -2,9 +2,16 @@
 
 import type { Order } from '../../../kit/engineTypes.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
 import type { Action } from './actions.ts'
 import type { Blame } from './blame.ts'
-import { type FindingLog, isViolation, type Occurrence, type OrderedOperation } from './findings.ts'
+import {
+  type FindingLog,
+  isSameRequest,
+  isViolation,
+  type Occurrence,
+  type OrderedOperation,
+} from './findings.ts'
 import { STILL_PENDING } from './mechanism.ts'
 import type { Consequence } from './picture.ts'
 import { describeRetried } from './replyText.ts'
@@ -85,7 +92,8 @@ export function listRequestLines(
     const conclusion = last && log.ordered.get(last.id)
     if (conclusion && unpaired.delete(conclusion)) lines.set(id, [...lines.get(id)!, ...conclusion.lines])
   }
-  for (const id of paired.keys()) lines.set(id, markPending(lines.get(id)!, playheadRow))
+  for (const [id, request] of paired)
+    lines.set(id, markPending(nameOtherWriter(lines.get(id)!, request, [...paired.values()]), playheadRow))
   return lines
 }
 
@@ -123,6 +131,23 @@ function explainQueueing(log: FindingLog, client: string, { row, obstacle }: Occ
   return name ? `first needed a reply to its ${name}` : null
 }
 
+/** A read that returns a later background write would otherwise look like the loss of the user's own write. */
+function nameOtherWriter(
+  lines: readonly Consequence[],
+  { operation: read, source }: OrderedOperation,
+  requests: readonly OrderedOperation[],
+): readonly Consequence[] {
+  const own = requests.findLast(
+    ({ operation: { f, key, invokedUs } }) => f === 'write' && key === read.key && invokedUs < read.invokedUs,
+  )
+  if (!source || !own || source.invokedUs <= own.atUs) return lines
+  if (requests.some(({ operation }) => isSameRequest(operation, source))) return lines
+  const explanation = `That value is from a later write, which ${source.client} sent at ${milliseconds(source.invokedUs)} ms as part of the workload.`
+  return lines.map((line) =>
+    line.topic === 'reply' && line.tone === 'event' ? { explanation, ...line } : line,
+  )
+}
+
 /** A line about a step on the way, such as a timeout before a retry, must not read as the end of the request. */
 function markPending(lines: readonly Consequence[], playheadRow: number): readonly Consequence[] {
   const latest = lines.findLast(({ row }) => row <= playheadRow)
@@ -135,12 +160,17 @@ function markPending(lines: readonly Consequence[], playheadRow: number): readon
  * Adds the client's retries to the reply line. Redirects are routine, so they are mentioned only if the user chose the
  * server or the request was late.
  */
-function mergeRetries(order: Order, { operation, lines }: OrderedOperation): readonly Consequence[] {
+function mergeRetries(
+  order: Order,
+  { operation, lines, answeredBy }: OrderedOperation,
+): readonly Consequence[] {
   const servers = lines.filter(({ topic }) => topic === 'retry').map(({ text }) => text)
   const others = lines.filter(({ topic }) => topic !== 'retry')
   if (servers.length === 0 || (order.to === undefined && others.length < 2)) return others
   return others.map((line) =>
-    line.topic === 'reply' ? { ...line, text: describeRetried(operation.client, servers, line.text) } : line,
+    line.topic === 'reply'
+      ? { ...line, text: describeRetried(operation.client, servers, answeredBy, line.text) }
+      : line,
   )
 }
 

@@ -119,11 +119,11 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
       : findEarlierCause(notable, sampled, verdict.reason)
   const reasons = [...delays.map(({ text }) => text), ...(verdict ? [verdict.reason] : [])]
   const isVague = verdict === undefined && blocked.length === 0 && !delays.some(mentionsFault)
-  const relay = isVague ? attempts.findLostRelay(row) : undefined
   if (blocked.length + reasons.length === 0) return undefined
-  const loss =
-    relay &&
-    `For this request, ${relay.from} sent a message that never reached ${relay.to} (${relay.obstacle!.label}).`
+  const losses = (isVague ? attempts.listLostRelays(row) : []).map(
+    ({ from, to, obstacle }) => `${from} sent a message that never reached ${to} (${obstacle!.label})`,
+  )
+  const loss = losses.length > 0 && `For this request, ${losses.join(', and ')}.`
   return {
     text: [
       ...formatStory(wait, blocked, verdict, delays),

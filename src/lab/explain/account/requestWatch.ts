@@ -260,7 +260,8 @@ export class RequestWatch implements MessageListener {
     const { row, nowUs: atUs } = world
     const wait = log.waits.get(operation.id)
     if (wait !== undefined) wait.endRow = row
-    const lines = log.ordered.get(operation.id)?.lines
+    const ordered = log.ordered.get(operation.id)
+    const lines = ordered?.lines
     if (operation.outcome === 'pending') {
       const text = `${operation.client} crashed before a reply arrived, so it never learned the outcome`
       lines?.push({ text, tone: 'stuck', topic: 'abandoned', row, atUs })
@@ -291,6 +292,10 @@ export class RequestWatch implements MessageListener {
     const explained = (hasFailed || isUnexplained) && lines !== undefined ? this.explain(operation) : {}
     const reason = lines?.some(({ mechanism }) => mechanism === explained.mechanism) ? {} : explained
     lines?.push({ ...describeReply(system, operation, world), topic: 'reply', row, atUs, ...reason })
+    if (ordered !== undefined) {
+      ordered.source = findSource(operation, world.history)
+      ordered.answeredBy = hasFailed ? undefined : this.sender
+    }
     if (isDelayed && log.interruptedUs.has(operation.id) && operation.f !== 'read')
       wait.fate = { text: describeInterrupted(system, operation, world), row, atUs }
     if (isUnknownWrite(operation) && !this.resolve(operation, world)) this.unresolved.push(operation)
@@ -367,6 +372,15 @@ export class RequestWatch implements MessageListener {
     const isUnknown = isUnknownWrite(operation)
     this.log.add({ topic, tone: 'harm', text: '', count: 1, isUnknown, ...place })
   }
+}
+
+/** The write whose value a read returned, if only one wrote that value. */
+function findSource(read: Operation, history: readonly Operation[]): Operation | undefined {
+  if (read.f !== 'read' || read.outcome !== 'ok') return undefined
+  const writes = history.filter(
+    ({ f, key, value }) => f === 'write' && key === read.key && value === read.result,
+  )
+  return writes.length === 1 ? writes[0] : undefined
 }
 
 function isOver({ outcome, abandonedUs }: Operation): boolean {

@@ -59,7 +59,7 @@ function formatHeadline(line: Consequence, formatTime: (us: number) => string): 
 function formatEnd(line: Consequence, formatTime: (us: number) => string): string {
   const [, end] = formatPeriod(line, formatTime)
   if (line.topic === 'outage' || end === undefined) return ''
-  return ` (${line.tone === 'harm' ? 'the last at' : line.topic === 'recovery' ? 'for the last client at' : 'all by'} ${end} ms)`
+  return ` (${line.tone === 'harm' ? 'the last at' : line.topic === 'recovery' ? 'confirmed for the last client at' : 'all by'} ${end} ms)`
 }
 
 /**
