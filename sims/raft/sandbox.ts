@@ -68,7 +68,9 @@ export const sandbox: Sandbox<RaftSystem> = {
       id: 'afterAck',
       title: () => 'Crash the leader after its next acknowledgement',
       fire: (note) =>
-        note.code === 'completed' ? crashIf(note.fields.status === 'writeDone', note.fields.server) : null,
+        note.code === 'completed'
+          ? crashIf(!['readDone', 'casFailed'].includes(String(note.fields.status)), note.fields.server)
+          : null,
     },
   ],
   comparison: {

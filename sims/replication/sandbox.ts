@@ -81,7 +81,7 @@ export const sandbox: Sandbox<ReplicationSystem> = {
       id: 'afterAck',
       title: () => 'Crash the primary after its next acknowledgement',
       fire: (note) =>
-        note.code === 'completed' ? crashIf(note.fields.result === 'writeDone', note.fields.server) : null,
+        note.code === 'completed' ? crashIf(note.fields.result !== 'readDone', note.fields.server) : null,
     },
   ],
 }

@@ -155,8 +155,10 @@ function armTrigger(
   // Fork the timeline, because the search may record further ahead than the current run needs.
   const timeline = recording.timeline.fork(recording.timeline.spec)
   const aimed = resolveTrigger(trigger, recording.place, timeline, playhead.us)
-  if (aimed === null)
-    return `“${title}” did not fire: that event does not happen in the next ${MAX_WAIT_US / 1e6} s. Heal the faults first`
+  if (aimed === null) {
+    const isFaulty = recording.world(playhead).faults.length > 0
+    return `“${title}” did not fire: that event does not happen in the next ${MAX_WAIT_US / 1e6} s. ${isFaulty ? 'Heal the faults' : 'Send a request that causes it'} first`
+  }
   const base = without(
     recording.document,
     recording.document.added.filter((own) => own.id === aimed.id),
