@@ -66,7 +66,7 @@ export const account: kit.AccountWords<System> = {
       topic: `truncates ${partition}`,
       subject: node,
       isMinor: !broken?.truncatesToWatermark,
-      text: `truncated ${partition} at offset ${offset}${broken?.truncatesToWatermark ? '' : ', dropping records that the leader did not have'}`,
+      text: `truncated ${partition} at offset ${offset}${broken?.truncatesToWatermark ? '' : ', where its log diverged from the leader’s'}`,
     }),
     // The periodic check can miss an ISR that is only briefly too small.
     refuses: ({ record, error }, node) =>

@@ -280,7 +280,8 @@ function describeLease(moment: Moment, grant: Grant, worker: NodeId, lock: NodeI
     describeObstacle(moment, holder, file) ??
     describeResend(moment, holder, file) ??
     describeSlowness(moment, holder, file) ??
-    describeSlowness(moment, holder, lock)
+    // Between its grant and its release, a holder does not wait for the lock server.
+    (isHeld ? null : describeSlowness(moment, holder, lock))
   if (obstacle === null) return `${holder} held the lock for its own job`
   if (!isHeld && !wasHeld && isCut(moment, lock, holder))
     return `the lock was granted to ${holder}, but the grant could not reach it`

@@ -65,6 +65,12 @@ export function describeSuspicion(
       const mechanism = `A fenced primary rejects ${rejected} until ${manager} forms a new ${memberSetTitle(plan)}, and too few nodes were left for one.`
       return { topic, text: `${text}, so ${manager} fenced the primary`, mechanism }
     }
+    case 'replication joins': {
+      const roundTripUs = meanRoundTripUs(view, manager, replica)
+      if (roundTripUs < SLOW_ROUND_TRIP_US) return null
+      const mechanism = `${replica} had caught up, but its answer needs a round trip of ${milliseconds(roundTripUs)} ms. If it is too late, ${manager} tries again.`
+      return { topic, text: `${manager} fenced the primary to add ${replica} back`, mechanism }
+    }
     default:
       return null
   }
@@ -100,7 +106,7 @@ export function describePromotion(
       `That left ${readers[0]} as its only read replica, because replica reads avoid the primary.`,
   ]
   return {
-    text: `${primary} was promoted${isAlone ? ' with no in-sync replica left, so sync writes needed only one copy' : ''}`,
+    text: `${primary} was promoted${isAlone ? ' with no other in-sync replica, so sync writes needed only one copy' : ''}`,
     begins: `failover ${primary}`,
     ...(plan.settings.failover !== 'byHand' && { mechanism: mechanism.filter(Boolean).join(' ') }),
     repeats: (count) =>

@@ -2,7 +2,7 @@
 
 import type { Operation, WorldView } from '../../engine/observer.ts'
 import type { ClientOutage, RunOutcome } from './outcome.ts'
-import { type IsAnswer, requestStatus } from './requests.ts'
+import { type IsAnswer, isDeclinedLocally, requestStatus } from './requests.ts'
 import { findLongest } from './stalls.ts'
 import { measureTraffic } from './traffic.ts'
 
@@ -77,6 +77,7 @@ function findNextAnswerMs(
 ): number | null {
   const us = history
     .filter((each) => requestStatus(each, isAnswer) === 'answered' && each.completedUs! > afterUs)
+    .filter((each) => !isDeclinedLocally(each))
     .reduce((first, each) => Math.min(first, each.completedUs!), Number.POSITIVE_INFINITY)
   return Number.isFinite(us) ? us / 1000 : null
 }

@@ -18,6 +18,11 @@ export function requestStatus(operation: Operation, isAnswer: IsAnswer = isDone)
   return isAnswer(operation) ? 'answered' : 'failed'
 }
 
+/** True if the client declined the request without sending it, which shows nothing about the service. */
+export function isDeclinedLocally({ outcome, invokedRow, completedRow }: Operation): boolean {
+  return outcome === 'fail' && completedRow === invokedRow
+}
+
 /** True if the request may have changed data, although its client never heard so. */
 export function isUnknownWrite({ outcome, f }: Operation): boolean {
   return outcome === 'unknown' && f !== 'read'

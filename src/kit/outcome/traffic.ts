@@ -3,7 +3,7 @@
 import type { Operation } from '../../engine/observer.ts'
 import { percentile } from '../metrics/metric.ts'
 import { type EventRef, type Incidents, incidentsAt } from './findings.ts'
-import { groupByStatus, type IsAnswer, isUnknownWrite } from './requests.ts'
+import { groupByStatus, type IsAnswer, isDeclinedLocally, isUnknownWrite } from './requests.ts'
 import { MIN_SILENCE_US, NO_SPAN, type Outages, type Silence, type Span, STALL_MARGIN_US } from './stalls.ts'
 
 export interface Traffic extends Outages {
@@ -35,7 +35,8 @@ export function measureTraffic(
   const [overdue, slow] = [pending.filter(isLate), answered.filter(isLate)]
   const harmed = [...errors, ...overdue, ...slow]
   const spanOf = (each: Operation) => ({ fromUs: each.invokedUs, untilUs: endUs(each) })
-  const answersUs = [...new Float64Array(answered.map(endUs)).sort()]
+  const served = answered.filter((each) => !isDeclinedLocally(each))
+  const answersUs = [...new Float64Array(served.map(endUs)).sort()]
   const outage =
     harmed.length === 0 ? NO_SPAN : findLongestOutage(harmed.map(spanOf), history.map(spanOf), answersUs)
   return {

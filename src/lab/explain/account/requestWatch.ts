@@ -5,7 +5,7 @@ import type { World } from '../../../engine/world.ts'
 import type { AccountView, AccountWords } from '../../../kit/account/words.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
 import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
-import { isUnknownWrite, requestStatus } from '../../../kit/outcome/requests.ts'
+import { isDeclinedLocally, isUnknownWrite, requestStatus } from '../../../kit/outcome/requests.ts'
 import { STALL_MARGIN_US } from '../../../kit/outcome/stalls.ts'
 import type { Sandbox } from '../../../kit/sandbox/sandbox.ts'
 import type { Sim, WhyNot } from '../../../kit/system/sim.ts'
@@ -275,7 +275,7 @@ export class RequestWatch implements MessageListener {
       const text = [describeLateAnswer(operation, this.sender, world), takeover].filter(Boolean).join(' ')
       wait.answer = { text, latencyUs: atUs - operation.invokedUs }
     }
-    if (!hasFailed)
+    if (!hasFailed && !isDeclinedLocally(operation))
       this.log.successes.add({
         row,
         atUs,

@@ -187,8 +187,10 @@ function findSupersedingFault(
   const later = suspects
     .slice(suspects.indexOf(blamed) + 1)
     .findLast((each) => !isRepair(each) && each.untilUs + NEAR_US >= seenUs && !isSlight(each))
-  if (later === undefined || mentions(event, later)) return later
+  // The same words can fit both faults, such as two crashes of one node.
+  if (later === undefined || (mentions(event, later) && !mentions(event, blamed))) return later
   if (recursWithout(reruns, later, event)) return undefined
+  if (mentions(event, later)) return later
   const occurs = (...removed: readonly Action[]) =>
     occursWithout(reruns, removed, event, Math.max(later.atUs, seenUs - NEAR_US))
   if (isOfKind(later, 'tell') && !isRandomFault(blamed) && !occurs(later)) return later
