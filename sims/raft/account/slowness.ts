@@ -147,7 +147,8 @@ function describeSlowClient(
   const link = `between ${client} and ${leader}`
   const roundTripUs = kit.meanRoundTripUs(past, client, leader)
   if (kit.meanRoundTripUs(view, client, leader) === 0) return `the link ${link} was slow until the repair`
-  if (kit.meanRoundTripUs(kit.faultsDuring(view, invokedUs), client, leader) === 0)
+  const sentUs = Math.max(invokedUs, view.nowUs - roundTripUs)
+  if (kit.meanRoundTripUs(kit.faultsDuring(view, sentUs), client, leader) === 0)
     return `the link ${link} became slow during the wait`
   const excess =
     roundTripUs > view.settings.clientTimeoutUs
