@@ -10,11 +10,15 @@ export function isMutable(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Object.isFrozen(value)
 }
 
+/**
+ * A spread keeps the record's hidden class. A copy that is built field by field gets another one, or becomes a hash
+ * table, and a world restored from it runs up to a third slower.
+ */
 export function copyFields(record: Record<string, unknown>, copy: (value: unknown) => unknown): unknown {
-  const result: Record<string, unknown> = {}
-  for (const key in record) {
-    const value = record[key]
-    result[key] = typeof value === 'object' ? copy(value) : value
+  const result = { ...record }
+  for (const key in result) {
+    const value = result[key]
+    if (typeof value === 'object') result[key] = copy(value)
   }
   return result
 }
