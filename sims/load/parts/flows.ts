@@ -52,7 +52,7 @@ export function drawFlow({ flows, arrivals }: UsersPlan, n: number, ctx: Dice): 
 }
 
 export function drawFlowRequest(plan: UsersPlan, flow: number, ctx: Dice): RequestMetadata | null {
-  if (flow === NO_FLOW) return drawRequestMetadata(plan, ctx)
-  const drawn = drawRequestMetadata(Object.assign({}, plan, plan.flows![flow]), ctx)
+  if (flow === NO_FLOW) return drawRequestMetadata(plan, plan, ctx)
+  const drawn = drawRequestMetadata(plan, plan.flows![flow]!, ctx)
   return Object.freeze({ tags: drawn?.writes ? ({ flow, operation: 'write' } as const) : { flow }, ...drawn })
 }

@@ -23,7 +23,8 @@ export interface FoundVersion {
  * drawing one does not affect the others.
  */
 export function drawRequestMetadata(
-  { box, keys, writes: share, users, hotShare = 0 }: UsersPlan,
+  { box, users, hotShare = 0 }: UsersPlan,
+  { keys, writes: share }: Pick<UsersPlan, 'keys' | 'writes'>,
   ctx: Pick<Ctx<object>, 'random'>,
 ): RequestMetadata | null {
   const user = users === 0 ? null : `${box} ${Math.floor(ctx.random('user') * users) + 1}`

@@ -1,6 +1,7 @@
 // Splits the text of an option into words and quantities ("10k rps", "1.5 s", "90%"), and writes quantities back.
 
 import { parseSmallNumber, SMALL_NUMBER } from '../../kit/topology/grammar.ts'
+import { memoize } from '../../kit/util/memoize.ts'
 import { S } from '../../kit/util/time.ts'
 import type { NumberType } from './spec.ts'
 
@@ -76,7 +77,12 @@ function stem(word: string): string {
   return lower.length < 4 ? lower : lower.replace(/ies$/, 'y').replace(/([^s])s$/, '$1')
 }
 
-export function tokenize(text: string): Token[] {
+const MAX_CACHED_TEXTS = 500
+
+/** Cached, because the parser tries the same text against the options of several component kinds. */
+export const tokenize = memoize(readTokens, MAX_CACHED_TEXTS)
+
+function readTokens(text: string): readonly Token[] {
   const spaced = text
     // Spell out a minus sign, which would otherwise be skipped like a hyphen.
     .replace(/(^|[\s=:])-(?=\d)/g, '$1minus ')

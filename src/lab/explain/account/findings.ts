@@ -106,15 +106,17 @@ export interface Delay {
   readonly forecast?: { readonly timeoutUs: number; readonly otherwise: string }
 }
 
-export type RequestHarm = 'errors' | 'slow' | 'stalls'
+const REQUEST_HARMS = ['errors', 'slow', 'stalls'] as const
+export type RequestHarm = (typeof REQUEST_HARMS)[number]
 
 /**
  * Returns the kind of request failure ('errors', 'slow' or 'stalls') in a finding's topic, or null for other topics.
  * The run's outcome uses the same names. A topic may end in a client id, as in "errors c1".
  */
 export function requestHarmOf({ topic }: Pick<Finding, 'topic'>): RequestHarm | null {
-  const [kind] = topic.split(' ')
-  return kind === 'errors' || kind === 'slow' || kind === 'stalls' ? kind : null
+  for (const kind of REQUEST_HARMS)
+    if (topic.startsWith(kind) && (topic.length === kind.length || topic[kind.length] === ' ')) return kind
+  return null
 }
 
 export const VIOLATION = 'violation'
