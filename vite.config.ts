@@ -13,7 +13,11 @@ const target = Object.entries(OLDEST).map(([browser, version]) => `${browser}${v
 /** Tests run a lot of code briefly, so the default JIT thresholds cost more than they save. Keyed by Node version. */
 const JIT_FLAGS: Record<string, string[]> = {
   20: ['--interrupt-budget=600000', '--max-inlined-bytecode-size-cumulative=300'],
-  24: ['--invocation-count-for-turbofan=30000', '--max-inlined-bytecode-size-cumulative=300'],
+  24: [
+    '--invocation-count-for-maglev=1500',
+    '--invocation-count-for-turbofan=200000',
+    '--max-inlined-bytecode-size-cumulative=300',
+  ],
 }
 const jitFlags = JIT_FLAGS[process.versions.node.split('.')[0]!] ?? []
 
