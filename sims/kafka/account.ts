@@ -39,8 +39,8 @@ export const account: kit.AccountWords<System> = {
       text: `With no in-sync replica left, the controller elected ${broker} to lead ${partition}`,
     }),
     lags({ partition, brokers, limitUs }, node, view) {
-      const { id, disk } = controllerOf(view)
-      if ((disk.states[partition]!.leader ?? node) !== node) return null
+      const { id } = controllerOf(view)
+      if (isReplaced(view, node, partition)) return null
       const isHeard = !kit.haltedStatusOf(view, id) && !kit.isCut(view, node, id)
       const followers = brokers.split(', ')
       const own = listDelays(view, node, followers).filter((delay) => delay.node === node)
@@ -77,11 +77,22 @@ export const account: kit.AccountWords<System> = {
             repeats: (count) => `The leader refused ${kit.pluralize(count, 'more append')} in the same way`,
           }
         : null,
-    deduplicates: ({ record }, node) => ({
-      text: `${node} received ${record} again, recognized its sequence number, and did not append it twice`,
-      repeats: (count) => `Sequence numbers caught ${kit.pluralize(count, 'more duplicate')}`,
-      isMinor: true,
-    }),
+    // With a lower `acks`, such records are reported as lost.
+    appends({ partition }, node, view) {
+      if (view.settings.acks !== 'all' || !isReplaced(view, node, partition)) return null
+      const tally = (count: number) =>
+        `appended ${kit.pluralize(count, 'record')} to ${partition}, unaware that it was no longer the leader`
+      return { topic: `appendsStale ${partition} ${node}`, subject: node, text: tally(1), tally }
+    },
+    // A replaced leader only recognizes its own copy, which it will truncate.
+    deduplicates: ({ record, partition }, node, view) =>
+      isReplaced(view, node, partition)
+        ? null
+        : {
+            text: `${node} received ${record} again, recognized its sequence number, and did not append it twice`,
+            repeats: (count) => `Sequence numbers caught ${kit.pluralize(count, 'more duplicate')}`,
+            isMinor: true,
+          },
     joins(_, node, view) {
       const { id, memory } = controllerOf(view)
       const { generation } = kit.nodeNamed(view, node, 'consumer').memory!
@@ -146,6 +157,10 @@ export const account: kit.AccountWords<System> = {
     const states = Object.values(controllerOf(view).disk.states)
     const led = states.filter(({ leader }) => leader === id)
     if (led.length > 0) return `the leader of ${kit.joinWithAnd(led.map(({ partition }) => partition))}`
+    const replicas = kit.nodesRunning(view.nodes, 'broker').find((each) => each.id === id)?.memory?.replicas
+    const claimed = states.filter(({ partition }) => replicas?.[partition]?.state.leader === id)
+    if (claimed.length > 0)
+      return `the former leader of ${kit.joinWithAnd(claimed.map(({ partition }) => partition))}`
     return {
       broker:
         kit.nodeNamed(view, id).up && states.some(({ leader, replicas }) => leader && replicas.includes(id))
@@ -197,6 +212,11 @@ export const account: kit.AccountWords<System> = {
     outOfOrder: (count) =>
       `Consumers processed a record out of order ${count === 1 ? 'once' : `${kit.formatThousands(count)} times`}`,
   },
+}
+
+/** True if the controller has elected another leader. */
+function isReplaced(view: View, broker: kit.NodeId, partition: string): boolean {
+  return (controllerOf(view).disk.states[partition]!.leader ?? broker) !== broker
 }
 
 function describeRejoin(view: View, partition: string, broker: kit.NodeId): kit.AccountEvent {
