@@ -370,7 +370,7 @@ export class AccountBuilder {
     if (!this.texts.has(action.id)) {
       const { sim, words } = this.system
       const names = namesOf({ sim, interventionOf: createInterventionLookup(this.spec.interventions, []) })
-      const { roles } = this.blame.log.occurrences.get(action.id)!
+      const { roles, down } = this.blame.log.occurrences.get(action.id)!
       this.texts.set(
         action.id,
         describeAction(action, {
@@ -384,6 +384,7 @@ export class AccountBuilder {
           nodes: this.spec.nodes,
           servers: sim.servers,
           roles,
+          down,
         }),
       )
     }

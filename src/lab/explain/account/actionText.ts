@@ -23,6 +23,8 @@ export interface ActionContext {
   readonly servers: readonly string[]
   /** Each node's role just before the action, by node id. */
   readonly roles: ReadonlyMap<string, string>
+  /** The nodes that were already down. */
+  readonly down: readonly string[]
 }
 
 type Cut = Extract<Command, { kind: 'cut' }>
@@ -61,8 +63,11 @@ function describeAmong(command: Command, all: readonly Command[], context: Actio
   const target = nameNodes(nodes, context)
   // A name with a role, such as "the leader, n1", needs a closing comma if the sentence continues.
   const inner = nodes.length === 1 && target.includes(',') ? `${target},` : target
-  if (command.kind === 'crash' && command.loseDisk === true)
-    return `crashed ${inner} and wiped ${nodes.length === 1 ? 'its disk' : 'their disks'}`
+  if (command.kind === 'crash' && command.loseDisk === true) {
+    const disks = nodes.length === 1 ? 'disk' : 'disks'
+    if (nodes.every((id) => context.down.includes(id))) return `wiped the ${disks} of ${target}`
+    return `crashed ${inner} and wiped ${nodes.length === 1 ? 'its' : 'their'} ${disks}`
+  }
   if (command.kind === 'clock' && command.offsetUs !== 0 && command.driftPpm === 0) {
     const offset = `${milliseconds(Math.abs(command.offsetUs))} ms ${command.offsetUs > 0 ? 'ahead' : 'behind'}`
     return `set ${nodes.length === 1 ? `${command.node}’s clock` : `the clocks of ${target}`} ${offset}`

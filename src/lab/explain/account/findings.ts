@@ -230,6 +230,8 @@ export interface Occurrence extends EventRef {
   readonly roles: ReadonlyMap<string, string>
   /** Just before the intervention, when each node was due to finish the events in its queue. */
   readonly busyUntilUs: readonly number[]
+  /** The nodes that were already down. */
+  readonly down: readonly string[]
   /** The nodes with an fsync in progress. */
   readonly syncing: readonly string[]
   /**

@@ -163,6 +163,7 @@ export class Replay {
     const { faults } = world
     const roles = this.listRoles()
     const busyUntilUs = world.nodes.map((node) => node.busyUntilUs)
+    const down = world.nodes.flatMap(({ id, up }) => (up ? [] : id))
     const syncing = world.nodes.flatMap(({ id, diskState }) => (diskState.syncing > 0 ? id : []))
     const intervention = world.interventions[next]!
     // "Why not?" sees only the present, so once a fault has ended, it cannot say why a request waited.
@@ -183,6 +184,7 @@ export class Replay {
       atUs: world.nowUs,
       roles,
       busyUntilUs,
+      down,
       syncing,
       obstacle,
     })
