@@ -34,7 +34,7 @@ import { describeStates } from './writes.ts'
 
 type View = AccountView<QuorumSystem>
 /** The cluster, with the faults of an earlier period. */
-type Past = Pick<View, 'nodes' | 'settings' | 'broken' | 'faults'>
+type Past = Pick<View, 'nodes' | 'settings' | 'broken' | 'faults' | 'truth'>
 
 /** A healthy request ends within this time, so a fault that begins later is not what first held it up. */
 const NORMAL_REQUEST_US = 300_000
@@ -93,9 +93,10 @@ function explainFailure(operation: Operation, view: View): string | null {
   // A queued request may already have drawn another coordinator.
   if (!memory || (view.settings.anyCoordinator && memory.task !== null)) return null
   const { coordinator } = memory
-  const { nodes, settings, broken = {}, nowUs } = view
+  const { nodes, truth, settings, broken = {}, nowUs } = view
   const until = (us: number): Past => ({
     nodes,
+    truth,
     settings,
     broken,
     faults: faultsDuring(view, invokedUs, us).faults.filter(
@@ -213,10 +214,10 @@ function lacksWriteQuorum(operation: Operation, coordinator: NodeId, view: Past)
 }
 
 function explainRejection(operation: Operation, coordinator: NodeId, view: Past): string | null {
-  const { f, outcome } = operation
+  const { outcome } = operation
   const { copies, r, w, isStrict, home, absent, reached } = quorumOf(operation, coordinator, view)
   if (!isStrict) return null
-  const isWriteBack = f === 'read' && view.settings.writeBack && reached >= r && reached < w
+  const isWriteBack = isWritingBack(operation, view)
   const need = outcome === 'unknown' || isWriteBack ? w : r
   const purpose = isWriteBack
     ? ' to write the value back (a write-back waits for W)'
@@ -228,6 +229,10 @@ function explainRejection(operation: Operation, coordinator: NodeId, view: Past)
       : []
   const causes = [describeStates(absent, view), ...late.sort().map((id) => `${id}’s disk was too slow`)]
   return `${coordinator} needed ${copies === 1 ? 'the only replica' : `${need} of ${copies} replicas`}${purpose}, but ${joinWithAnd(causes)}`
+}
+
+function isWritingBack({ id }: Operation, { truth }: Past): boolean {
+  return truth.clients.some((memo) => memo?.writeBack === id)
 }
 
 /** A write that definitely failed never got past its read, which needs R replies rather than W. */
@@ -262,7 +267,7 @@ function explainLateReplies(operation: Operation, coordinator: NodeId, view: Pas
   const reached = home.filter((id) => !absent.includes(id)).sort()
   const distant = reached.filter((id) => id !== coordinator && hasLatencyBetween(view, coordinator, id))
   // A slow disk delays only the phase that writes, which for a read is the write-back.
-  const writesBack = operation.f === 'read' && view.settings.writeBack
+  const writesBack = isWritingBack(operation, view)
   const waitsForDisk = (id: NodeId) =>
     operation.outcome === 'unknown'
       ? slownessText(view, id) !== null
@@ -280,13 +285,7 @@ function explainLateReplies(operation: Operation, coordinator: NodeId, view: Pas
   const isCoordinatorAtFault = causes.length === 1 && slow[0] === coordinator && isSlow(view, coordinator)
   const missed = isCoordinatorAtFault ? [] : absent.filter((id) => !hasLatencyBetween(view, coordinator, id))
   if (missed.length > 0) causes.unshift(describeStates(missed, view))
-  const prompt = reached.filter(
-    (id) =>
-      !distant.includes(id) && !slow.includes(id) && (id === coordinator || !isLossy(view, coordinator, id)),
-  )
-  const isWriteBack =
-    writesBack && !slow.includes(coordinator) && sizes.r <= prompt.length && prompt.length < sizes.w
-  if (isWriteBack)
+  if (writesBack)
     return `${coordinator} had its read quorum, but could not write the value back to W = ${sizes.w} replicas while ${joinWithAnd(causes)}`
   const { clientTimeoutUs, giveUpAfterUs } = view.settings
   const hasGivenUp =

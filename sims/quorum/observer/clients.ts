@@ -44,6 +44,17 @@ export function watchClient(
   }
 }
 
+/** A rejection does not tell the client which phase of its read failed. */
+export function watchWriteBacks(truth: Truth, { nodes }: WorldView, { memory }: NodeView<'replica'>): void {
+  for (const { kind, stage, client, serial } of memory?.requests ?? []) {
+    if (kind === 'put' || stage !== 'writing') continue
+    const index = nodes.findIndex(({ id }) => id === client)
+    const node = nodes[index]
+    if (node?.process === 'client' && node.memory?.serial === serial)
+      truth.clients[index]!.writeBack = node.memory.operation
+  }
+}
+
 /**
  * Records the start of an operation. During a partition, the operation is attributed to the side that the client is on.
  */

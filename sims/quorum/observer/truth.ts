@@ -87,6 +87,8 @@ export interface ClientMemo {
   /** Whether the latest operation must be rejected if it cannot reach a full quorum. */
   isStrict: boolean
   drop: Drop | null
+  /** The latest read whose coordinator had its read quorum and was waiting for the write-back. */
+  writeBack?: number
 }
 
 /** The number of operations started on one side of a partition, and the number that succeeded. */

@@ -46,7 +46,8 @@ export interface Subject {
 interface Needed {
   readonly ids: readonly string[]
   readonly left: number
-  readonly failsMore?: boolean
+  /** What more requests do with those settings, such as "end in an error". */
+  readonly costs?: readonly string[]
   /** The settings that each prevent this harm alone, although the guarantee needs them all. */
   readonly sufficient?: readonly string[]
   /** Set if none is left, but the rerun has the same kind of harm at that time through another mechanism. */
@@ -201,17 +202,19 @@ function findSettings(subject: Subject, findings: readonly Finding[]): Needed | 
       return countIfPrevented(subject, findings, alone) === 0 && !hasOtherCause(subject, findings, alone)
     }
     const sufficient = ids.length > 1 ? ids.filter(suffices) : []
-    return { ids, left, sufficient, failsMore: failsMore(subject, findings.at(-1)!, edit) }
+    return { ids, left, sufficient, costs: listCosts(subject, findings.at(-1)!, edit) }
   }
   return null
 }
 
 /** A safer setting often prevents a wrong answer by giving none. */
-function failsMore({ blame }: Subject, last: Finding, edit: Edit): boolean {
+function listCosts({ blame }: Subject, last: Finding, edit: Edit): readonly string[] {
   const rerun = blame.oracle.reruns.runEdited(edit, last.seenUs)
   const count = (log: FindingLog, kind: string) =>
     log.countAll((first) => requestHarmOf(first) === kind, 0, last.seenUs)
-  return ['errors', 'slow'].some((kind) => count(rerun, kind) > count(blame.log, kind) + 1)
+  return Object.entries({ errors: 'end in an error', slow: 'wait past the client timeout' }).flatMap(
+    ([kind, cost]) => (count(rerun, kind) > count(blame.log, kind) + 1 ? cost : []),
+  )
 }
 
 function defaultsOf({ settings }: Sim, keys: readonly string[]): Settings {
@@ -258,8 +261,8 @@ export function nameBugs({ rules }: Sim, ids: readonly string[]): string {
   return `${ids.length === 1 ? 'a deliberate bug' : 'deliberate bugs'} (${titles})`
 }
 
-function describeSettings(subject: Subject, { ids, left, failsMore, sufficient = [] }: Needed): string {
-  const cost = failsMore ? ', but more requests are late or fail' : ''
+function describeSettings(subject: Subject, { ids, left, costs = [], sufficient = [] }: Needed): string {
+  const cost = costs.length > 0 ? `, but more requests ${costs.join(' or ')}` : ''
   const options = sufficient.map((id) => nameDefaults(subject, [id])).join(' or ')
   const least = options
     ? ` In this run, ${sufficient.length > 1 ? 'either ' : ''}${options} is enough; other faults can need ${ids.length === 2 ? 'both' : 'all of these'} settings.`
