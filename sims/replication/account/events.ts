@@ -186,7 +186,17 @@ export function explainPromotion(view: View): Mechanism {
     explainChoice(before[0], members, view),
     omitted.length > 0 && `The new group left out ${listNodes(omitted)}.`,
     explainRemoval(managerIn(view).id, omitted, view),
+    describeSoleCopy(members, view),
     added.length > 0 && `This reconfiguration brought ${listNodes(added)} back into the group.`,
+  )
+}
+
+/** Synchronous replication waits for the other members of the group, so it is no protection if there are none. */
+function describeSoleCopy(members: readonly NodeId[], { settings }: View): string | false {
+  return (
+    members.length === 1 &&
+    (settings.acks === 'all' || settings.protocol === 'chain') &&
+    `Until a replica rejoins, ${members[0]} acknowledges writes with only its own copy.`
   )
 }
 
@@ -209,11 +219,20 @@ function explainChoice(former: NodeId | undefined, members: readonly NodeId[], v
     canTalk(view, former, id) &&
     !view.truth.groupChanges.latest?.leaving.includes(former)
   )
-    return `${former} was reachable, but ${members[0]} answered first, and ${id} did not wait for ${former}.`
+    return `${former} ${describeReachability(former, view)}, but ${members[0]} answered first, and ${id} did not wait for ${former}.`
   const [had, has] = [former, members[0]!].map((each) => replicaNamed(view, each).disk.log.length)
   return members.includes(former) && had! < has!
     ? `${former} had answered ${id}, but its log was shorter than ${members[0]}’s.`
     : null
+}
+
+/** A primary that came back just before the promotion did not lose a fair race. */
+function describeReachability(former: NodeId, view: View): string {
+  const { id } = managerIn(view)
+  const startUs = view.truth.groupChanges.latest?.atUs ?? view.nowUs
+  return canTalk(faultsDuring(view, startUs, view.nowUs), former, id)
+    ? 'was reachable'
+    : 'had become reachable again during the failover'
 }
 
 function describeReplacement(primary: NodeId, added: readonly NodeId[], view: View): string {
@@ -244,6 +263,7 @@ export function describeMembership(manager: NodeId, view: View): AccountEvent | 
       ...toMechanism(
         kept && `${kept}.`,
         explainRemoval(manager, removed, view),
+        describeSoleCopy(after, view),
         rejoined && describeReplacement(after[0]!, added, view),
         mayServe && 'Clients can still read from a removed replica that they can reach.',
       ),
