@@ -116,7 +116,8 @@ export const account: AccountWords<System> = {
       if (view.faults.some(({ command }) => SLOWDOWNS.includes(command.kind))) return null
       // A write that arrives on time does not end a backlog.
       const batch = log.slice(-Number(/^(\d+) of /.exec(change)?.[1] ?? 1))
-      if (!batch.some(({ id }) => isOverdue(id, view)) || !haveAllCaughtUp(view)) return null
+      const late = batch.filter(({ id }) => isOverdue(id, view))
+      if (late.length === 0 || !haveAllCaughtUp(late, view)) return null
       const { regions } = view.truth
       // After a sequence number has been reused, equal version vectors no longer mean equal data.
       if (regions.some(({ truncatedUs }) => truncatedUs >= 0) && explainReuse(writesIn(view), view) !== null)
@@ -303,9 +304,12 @@ function isOverdue(id: number, { truth, nowUs }: View): boolean {
 }
 
 /** True if all regions are connected and lack only writes that may still be in flight. */
-function haveAllCaughtUp(view: View): boolean {
-  const { regions } = view.truth
-  if (!regions.every((a) => regions.every((b) => a === b || canTalk(view, a.id, b.id)))) return false
+function haveAllCaughtUp(late: readonly Write[], view: View): boolean {
+  const { regions, lineage } = view.truth
+  const hubs = regions.filter((a) => regions.every((b) => a === b || canTalk(view, a.id, b.id)))
+  // Relayed writes are always late, so they are news only if they had to wait for the relay to restart.
+  const awaitedHub = late.some(({ id }) => hubs.some((hub) => lineage[id]!.unreachable[hub.id] === 'down'))
+  if (hubs.length < regions.length && !awaitedHub) return false
   return writesIn(view).every((write) => {
     const { length } = regions.filter(({ counts }) => hasSeen(counts, write))
     return length === 0 || length === regions.length || !isOverdue(write.id, view)
