@@ -74,7 +74,7 @@ export function explainJob(operation: Operation, view: View): string | null {
 
 /** The duration goes before the reason, so that it does not read as the length of the fault. */
 function addDuration(text: string, { us, periods }: Phase): string {
-  const duration = `${milliseconds(us)} ms${periods > 1 ? ` over ${periods} periods` : ''}`
+  const duration = `${milliseconds(us)} ms${periods > 1 ? ' in total' : ''}`
   return text.replace(
     /, because |$/,
     ` (${SLOWED_STEPS.test(text) ? 'the slowed steps took' : 'for'} ${duration})$&`,

@@ -58,8 +58,8 @@ export function findRequestCause(
 }
 
 /**
- * Where long waits are ordinary, their rate does not tie one to a fault. The wait that directly follows a client's failed
- * request is still part of that outage.
+ * Where long waits are ordinary, their rate does not tie one to a fault. A wait that begins after a fault has harmed
+ * or blocked a request, and before any has succeeded again, is still part of that outage.
  */
 export function findOutageCause(
   {
@@ -70,17 +70,14 @@ export function findOutageCause(
   finding: Finding,
 ): Action | null {
   if (finding.wait === undefined || requestHarmOf(finding) !== 'stalls') return null
-  const { client, invokedUs } = finding.wait.request
+  const { invokedUs } = finding.wait.request
   const fromUs = invokedUs - TOLERANCE_US
   // Once any client has been served again, the wait may be ordinary.
   const servedUs = log.successes.between(fromUs, invokedUs).at(-1)?.seenUs ?? fromUs
-  const isFailure = (each: Finding) =>
-    requestHarmOf(each) === 'errors' && each.wait?.request.client === client
-  const hasCausedFailure = ({ id }: Action) =>
-    [...(effects.get(id)?.values() ?? [])].some((series) =>
-      series.between(servedUs, invokedUs).some(isFailure),
-    )
-  return suspects.findLast(hasCausedFailure) ?? null
+  const isHarm = (each: Finding) => requestHarmOf(each) !== null || each.tone === 'stuck'
+  const hasCausedHarm = ({ id }: Action) =>
+    [...(effects.get(id)?.values() ?? [])].some((series) => series.between(servedUs, invokedUs).some(isHarm))
+  return suspects.filter((each) => !isRepair(each)).findLast(hasCausedHarm) ?? null
 }
 
 /** True if the fault kept one of the request's attempts from being answered. */
