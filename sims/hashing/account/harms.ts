@@ -5,6 +5,9 @@ import {
   type AccountWords,
   type Condition,
   faultsDuring,
+  haltedStatusOf,
+  isCut,
+  joinWithAnd,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -100,7 +103,7 @@ function explainStaleRead(view: View, read: Operation, latest: string): string {
   const nodes = view.broken?.oneIsEnough
     ? 'one replica answered without a quorum, and'
     : 'the nodes that answered'
-  return `${client} ${got}, because ${nodes} did not have ${missing}.${describeWipedReplicas(view, read, write?.invokedUs ?? 0)}`
+  return `${client} ${got}, because ${nodes} did not have ${missing}.${write ? describeAbsentReplicas(view, write) : ''}${describeWipedReplicas(view, read, write?.invokedUs ?? 0)}`
 }
 
 function describeMisroute({ truth }: View, { id, client, f, key }: Operation): string | null {
@@ -111,6 +114,19 @@ function describeMisroute({ truth }: View, { id, client, f, key }: Operation): s
 
 function listWiped({ faults }: Pick<View, 'faults'>): readonly NodeId[] {
   return faults.flatMap(({ command }) => (command.kind === 'crash' && command.loseDisk ? command.node : []))
+}
+
+function describeAbsentReplicas(view: View, { key, invokedUs, completedUs }: Operation): string {
+  const then = faultsDuring(view, completedUs ?? invokedUs)
+  const { layout, epochUs } = view.truth
+  const owners = layout === null || epochUs > invokedUs ? [] : ownersOf(layout, key)
+  const others = (id: NodeId) => nodesRunning(view.nodes, 'store').filter((each) => each.id !== id)
+  const states = owners.flatMap((id) => {
+    const isIsolated = others(id).every((other) => isCut(then, other.id, id))
+    const state = haltedStatusOf(then, id) ?? (isIsolated ? 'cut off' : null)
+    return state === null ? [] : `${id} was ${state}`
+  })
+  return states.length === 0 ? '' : ` When that write was acknowledged, ${joinWithAnd(states)}.`
 }
 
 function describeWipedReplicas(view: View, { key, invokedUs }: Operation, sinceUs: number): string {

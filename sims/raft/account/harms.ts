@@ -34,7 +34,6 @@ const LOSS_CAUSES: Readonly<Record<string, string>> = {
   votesTwice: RIVAL_LOGS,
   voteNotPersisted: RIVAL_LOGS,
   forgetsLog: `A restart erased copies that had counted toward a commit. ${COULD_WIN}`,
-  answersBeforeSync: `A crash erased copies that had been acknowledged before their fsync. ${COULD_WIN}`,
 }
 
 /** How each rule, if it is the only disabled one, lets two servers win the same term. */
@@ -132,13 +131,26 @@ function explainLoss(view: View): string | null {
     .filter(({ id }, i) => truth.servers[i]?.wasLiedTo && hasFault(past, 'crash', id))
     .map(({ id }) => id)
   const wiped = servers.filter(({ disk }) => disk.isReplacement).map(({ id }) => id)
-  if (liars.length + wiped.length === 0) return LOSS_CAUSES[rules.join()] ?? null
+  if (liars.length + wiped.length === 0)
+    return rules.join() === 'answersBeforeSync'
+      ? explainUnsyncedLoss(view)
+      : (LOSS_CAUSES[rules.join()] ?? null)
   if (rules.length > 0) return null
   const faults = [
     ...(liars.length > 0 ? [`fsync was ignored on ${listNodes(liars)}`] : []),
     ...(wiped.length > 0 ? [`the disk was wiped on ${listNodes(wiped)}`] : []),
   ]
   return `A crash erased copies that had counted toward a commit, because ${faults.join(' and ')}. ${COULD_WIN}`
+}
+
+function explainUnsyncedLoss({ nodes, truth }: View): string | null {
+  const losers = nodes.flatMap(({ id }, i) => {
+    const erased = truth.servers[i]?.erased
+    return erased && truth.committed[erased.index - 1]?.entry.term === erased.term ? id : []
+  })
+  if (losers.length === 0) return null
+  const copies = losers.length === 1 ? 'its copy' : 'their copies'
+  return `Servers acknowledged entries before their fsync, and ${listNodes(losers)} had crashed before ${copies} of a committed entry reached the disk. ${COULD_WIN}`
 }
 
 function explainIncompleteLeader({ nodes, truth }: View, effect: string): string | null {

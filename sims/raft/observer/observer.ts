@@ -82,7 +82,7 @@ function watchServer(
   const changedFrom = isAnew ? compactedIndex(disk) + 1 : firstChange(state, memo, disk)
   if (leads && memo.up) checkLeaderAppendOnly(memo, view, report)
   checkLogMatching(state, view, changedFrom, report)
-  trackCrash(memo, view, lastApplied)
+  trackCrash(state, memo, view, lastApplied)
   if (!view.up) memo.replaced = null
   else if (!isAnew && changedFrom <= memo.length) recordReplaced(state, memo, changedFrom, world.nowUs)
   const isElected = leads && !(memo.leads && memo.term === disk.currentTerm)
@@ -148,7 +148,11 @@ function recordReplaced(state: Truth, memo: ServerMemo, firstIndex: number, atUs
   memo.replaced = Object.freeze({ firstIndex, entries: Object.freeze(entries), atUs })
 }
 
-function trackCrash(memo: ServerMemo, { up, disk }: ServerView, lastApplied: number): void {
+function trackCrash(state: Truth, memo: ServerMemo, { up, disk }: ServerView, lastApplied: number): void {
+  if (!up && lastLogIndex(disk) < memo.length) {
+    const index = lastLogIndex(disk) + 1
+    memo.erased = Object.freeze({ index, term: knownTerm(state, memo, index) })
+  }
   // A term of 0 means that the disk was wiped. The server lost all entries, synced or not, so no crash record is kept.
   if (!up && disk.currentTerm === 0) memo.crash = null
   else if (!up && memo.up)

@@ -60,6 +60,8 @@ export interface ServerMemo {
   replaced: ReplacedEntries | null
   /** The server's latest crash. Reset to null once its log changes or its applied index advances. */
   crash: CrashRecord<Entry> | null
+  /** The first of the unsynced entries that a crash last erased. */
+  erased?: { readonly index: number; readonly term: number | undefined }
   /**
    * A snapshot taken when the server last made progress: its lastApplied, the lowest nextIndex that the leader has had
    * for this server, and the number of snapshot keys received.

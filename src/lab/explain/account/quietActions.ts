@@ -9,12 +9,13 @@ import { isDisconnected } from '../../../kit/explain/obstacles.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { fireTrigger, parseTriggerId } from '../../run/document/trigger.ts'
-import { type Action, isEndedBy, isRepair, isSlight } from './actions.ts'
+import { type Action, isEndedBy, isOfKind, isRepair, isSlight } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Subject } from './causes.ts'
 import { listCitedFaults } from './citedFaults.ts'
 import { type Horizon, placeOfCheck } from './consequences.ts'
 import { listSuccesses } from './episodes.ts'
+import { MAX_CANDIDATES } from './faultSets.ts'
 import { type Finding, isSafetyHarm, requestHarmOf, type Success } from './findings.ts'
 import { describeMechanisms } from './mechanism.ts'
 import type { Consequence, ControlRun } from './picture.ts'
@@ -113,7 +114,9 @@ export function describeQuiet(
   control: ControlRun | null,
 ): readonly Consequence[] {
   if (isRepair(action) ? action.ends.length === 0 : isRedundantHalt(action, subject.actions))
-    return [createVerdict(describeNeedless(action), subject.blame.log.occurrences.get(action.id)!)]
+    return [
+      createVerdict(describeNeedless(action, subject.actions), subject.blame.log.occurrences.get(action.id)!),
+    ]
   const isFarAhead = ({ row, atUs }: Consequence) => row > playheadRow && atUs > action.atUs + SETTLE_US
   const isSilent = lines.every(isFarAhead)
   const part =
@@ -190,13 +193,16 @@ function isRedundantHalt({ id, interventions }: Action, actions: readonly Action
   )
 }
 
-function describeNeedless({ interventions }: Action): string {
+function describeNeedless({ interventions, atUs }: Action, actions: readonly Action[]): string {
   const reasons = interventions.map(({ do: command }) => {
     if (!('node' in command)) return 'There was no fault to end'
     const state = command.kind === 'restart' || command.kind === 'crash' ? 'down' : 'paused'
     return `${command.node} was ${command.kind === 'restart' || command.kind === 'resume' ? 'not' : 'already'} ${state}`
   })
-  return `${listNodes([...new Set(reasons)])}, so this changed nothing`
+  const followsCommand =
+    interventions[0]!.do.kind === 'heal' &&
+    actions.some((each) => each.atUs <= atUs && !each.isRequest && !each.isPlanned && isOfKind(each, 'tell'))
+  return `${listNodes([...new Set(reasons)])}, so this changed nothing${followsCommand ? '. Healing does not undo commands' : ''}`
 }
 
 function nameHarmful(
@@ -319,7 +325,8 @@ function findPart(
     (other === action ? [] : (harms.get(other.id) ?? [])).flatMap(({ line, findings, faults, enablers }) => {
       const isSafety = isSafetyHarm(findings[0]!)
       const enabler = enablers.find((each) => each.action === action)
-      const isEnabler = enabler !== undefined || (isSafety && citesIgnoredFsync(line, action))
+      const isEnabler =
+        enabler !== undefined || (isSafety && isNamedCause(action, actions, line, findings[0]!))
       const isCause = isEnabler
         ? (isSafety && enabler?.isCertain !== false) || !harms.has(action.id)
         : isSilent && faults?.includes(action)
@@ -339,8 +346,17 @@ function findPart(
   return part && { ...part.place, tone: 'event', topic: 'part', isState: true }
 }
 
-/** Losing a replicated write this way takes more faults than `findEnablers` tests. */
-function citesIgnoredFsync({ explanation = '' }: Consequence, { interventions }: Action): boolean {
-  const words = explanation.includes('ignored fsync') ? explanation.split(/[^\w-]+/) : []
-  return interventions.some(({ do: each }) => each.kind === 'lyingDisk' && words.includes(each.node))
+/** Losing a replicated write can take more faults than `findEnablers` tests, so the line's own words decide. */
+function isNamedCause(
+  action: Action,
+  actions: readonly Action[],
+  line: Consequence,
+  first: Finding,
+): boolean {
+  const words = line.explanation?.includes('ignored fsync') ? line.explanation.split(/[^\w-]+/) : []
+  if (action.interventions.some(({ do: each }) => each.kind === 'lyingDisk' && words.includes(each.node)))
+    return true
+  const faults = actions.filter((each) => !each.isRequest && !isRepair(each) && each.atUs <= first.atUs)
+  const story = { faults: [], reasons: [first.mechanism ?? ''] }
+  return faults.length > MAX_CANDIDATES && listCitedFaults([action], first, story).length > 0
 }

@@ -96,7 +96,8 @@ export function nameRecovered(log: FindingLog, { client, harms }: Episode, succe
   if (isOfOtherKind(harms, success) || !earlier.some((each) => isOfOtherKind(harms, each))) return 'Requests'
   if (success.f === 'read') return 'Reads'
   // A query or an audit is neither a plain read nor a write.
-  return success.f === 'write' || harms.some(({ wait }) => wait?.f === success.f) ? 'Writes' : 'Requests'
+  const isWrite = success.f === 'write' || harms.some(({ wait }) => wait?.f === success.f)
+  return isWrite ? 'Writes' : 'Non-read requests'
 }
 
 /** Under load only a sample of the successes is recorded, so the last failure marks the recovery more precisely. */
