@@ -68,10 +68,13 @@ export function describeSlowness({ faults }: Pick<View, 'faults'>, ids: readonly
 }
 
 /** A suffix for a slow fsync that outlasts its fault. Empty if there is none. */
-export function describePendingSync({ nodes, truth, nowUs }: PictureView, id: NodeId): string {
-  const loggedUs = truth.logged.findLast(({ node }) => node === id)?.atUs ?? nowUs
-  return nowUs - loggedUs >= SLOW_US && nodes.find((node) => node.id === id)!.unsyncedWrites > 0
-    ? ` (a slow fsync at ${id} is still in progress, and its later messages are queued behind that)`
+export function describePendingSync({ nodes, truth, nowUs }: PictureView, ids: readonly NodeId[]): string {
+  const loggedUs = (id: NodeId) => truth.logged.findLast(({ node }) => node === id)?.atUs ?? nowUs
+  const slow = nodes.find(
+    ({ id, isSyncing }) => isSyncing && ids.includes(id) && nowUs - loggedUs(id) >= SLOW_US,
+  )
+  return slow
+    ? ` (a slow fsync at ${slow.id} is still in progress, and its later messages are queued behind that)`
     : ''
 }
 

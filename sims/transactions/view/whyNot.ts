@@ -193,7 +193,7 @@ function transactionAnswer(view: PictureView, coordinator: NodeId, transaction: 
   return {
     say:
       blocked?.text ??
-      `${coordinator} has no ${what} from ${silent.join(' or ')} yet${describeSlowness(view, [coordinator, ...silent]) || describePendingSync(view, coordinator)}`,
+      `${coordinator} has no ${what} from ${silent.join(' or ')} yet${describeSlowness(view, [coordinator, ...silent]) || describePendingSync(view, [coordinator, ...silent])}`,
     facts,
     rule: null,
   }

@@ -12,7 +12,7 @@ interface Network {
 }
 
 interface Disks {
-  readonly nodes: readonly { readonly id: NodeId; readonly unsyncedWrites: number }[]
+  readonly nodes: readonly { readonly id: NodeId; readonly isSyncing: boolean }[]
 }
 
 const MEAN_QUANTILES = 100
@@ -114,9 +114,7 @@ export function explainSilence(view: Network & Disks, client: NodeId, server: No
   if (slowness !== null) return `${client} waits for ${server}, which ${slowness}`
   if (isSlow(view, client)) return `${client} is slow and has not processed the reply yet`
   // An fsync that began on a slow disk outlasts the fault.
-  const syncing = view.nodes.find(
-    ({ id, unsyncedWrites }) => unsyncedWrites > 0 && [client, server].includes(id),
-  )
+  const syncing = view.nodes.find(({ id, isSyncing }) => isSyncing && [client, server].includes(id))
   if (syncing) return `${syncing.id}’s messages wait for its pending fsync`
   return isLossy(view, client, server)
     ? `${client}’s request to ${server}, or the reply, was lost in the network`

@@ -148,6 +148,8 @@ export interface PictureView<S extends SystemTypes = AnySystem> {
   readonly nowUs: number
   readonly nodes: readonly (NodeOf<S> & {
     readonly unsyncedWrites: number
+    /** True while an fsync is in progress. A write can stay unsynced without one, and then holds up nothing. */
+    readonly isSyncing: boolean
     /** Running timers, with the times at which each was set and is due, in simulated µs. */
     readonly timers: KeyedBy<TimerName<S>, { readonly setUs: number; readonly dueUs: number }>
     /** For each log on disk, the number of leading items that are synced. */

@@ -43,10 +43,11 @@ export function pictureNode(world: World, node: NodeView): PictureView['nodes'][
   const timers = Object.fromEntries(
     world.timersOf(id).map(({ name, setUs, dueUs }) => [name, { setUs, dueUs }]),
   )
-  const state = world.nodes.find((each) => each.id === id)!.clock
+  const { clock: state, diskState } = world.nodes.find((each) => each.id === id)!
   const localUs = monotonicUs(state, world.nowUs)
   const clock = { monotonicUs: localUs, wallUs: localUs + state.offsetUs }
-  return { id, process, up, paused, plan, disk, memory, unsyncedWrites: writes, syncedLengths, timers, clock }
+  const durability = { unsyncedWrites: writes, isSyncing: diskState.syncing > 0, syncedLengths }
+  return { id, process, up, paused, plan, disk, memory, ...durability, timers, clock }
 }
 
 export function clusterOf(
