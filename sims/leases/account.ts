@@ -256,7 +256,7 @@ function findForgottenLock(view: View): readonly Condition[] {
   const { memory } = nodesRunning(view.nodes, 'worker').find(({ id }) => id === worker)!
   const isForgotten = memory?.held === null && hasFault(faultsDuring(view, atUs, view.nowUs), 'crash', worker)
   const cause = hasFault(faultsDuring(view, atUs), 'crash', worker)
-    ? `${worker} had crashed before the lock was granted to it, and never learned that it held it`
+    ? `${worker} had crashed before the grant reached it, and never learned that it held the lock`
     : `${worker} had forgotten its lock in the crash`
   return isForgotten ? [stuck('forgotten', `${cause}, so nothing [releases|released] it`)] : []
 }

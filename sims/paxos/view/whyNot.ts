@@ -47,7 +47,7 @@ function explainSlowPath(view: PictureView, { client, f }: kit.Operation): kit.F
   const diskUs = pendingFsyncUs(view, proposer)
   // A request passes through the proposer's queue at least three times.
   if (3 * queueUs(view, proposer) > Math.max(diskUs, quorumUs, clientUs))
-    return obstacle(`${proposer} is slow, so the request and every acceptor’s reply wait in its queue`)
+    return obstacle(`${proposer} is slow, so each step of the request waits in its queue`)
   if (diskUs > Math.max(quorumUs, clientUs))
     return obstacle(`${proposer} has a slow disk, and must fsync its ballot before phase 2`)
   if (clientUs >= SLOW_LINK_US && clientUs > quorumUs)

@@ -157,11 +157,13 @@ function describeSlowClient(
   return `the slow link ${link} added ${kit.milliseconds(roundTripUs)} ms${excess}`
 }
 
-/** Names an election that took up a good part of the wait. */
+/** Names an election during the wait. Even a short one sends the client on to other servers. */
 export function takeover({ invokedUs }: kit.Operation, server: kit.NodeId, view: View): string | null {
   const { truth, nowUs, settings } = view
   const isLong = (us: number) => us > (nowUs - invokedUs) / 3
-  if (truth.leaders[`t${truth.ledTerm}`] !== server || !isLong(truth.electedUs - invokedUs)) return null
+  if (truth.leaders[`t${truth.ledTerm}`] !== server || truth.electedUs <= invokedUs) return null
+  if (!isLong(truth.electedUs - invokedUs))
+    return `The request had been sent ${kit.milliseconds(truth.electedUs - invokedUs)} ms before ${server} became the leader.`
   const delay =
     isLong(nowUs - truth.electedUs) &&
     describeSlowQuorum(
