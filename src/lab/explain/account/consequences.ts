@@ -167,7 +167,8 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon, nextUs
     words: Pick<Consequence, 'text' | 'until'>,
     remark: string | null,
   ): Ranked => {
-    const mechanism = [start.mechanism, remark].filter(Boolean).join(' ')
+    // The remark's "this" refers to the line, so no other sentence may come between them.
+    const mechanism = [remark, start.mechanism].filter(Boolean).join(' ')
     const state = first.isCondition && { isState: true, isPolled: true }
     return {
       rank,

@@ -116,8 +116,10 @@ export function wasSpared(log: FindingLog, { cause, client, harms }: Episode, su
   if (success.atUs < cause.untilUs && (isDegradation(cause) || !isWorkedAround)) return true
   const served = log.successes.between(Math.min(fromUs, cause.atUs + SECOND_US), harms.at(-1)!.seenUs)
   // After the repair, other clients' requests are evidence only if the fault singled out one kind for them too.
-  const isOthersHarm = (first: Finding) => requestHarmOf(first) !== null && first.node !== client
-  const isShared = served.every(isOther) && log.countAll(isOthersHarm, cause.atUs, success.seenUs) > 0
+  const othersHarms = [...log.topics.values()]
+    .flatMap((series) => series.between(cause.atUs, success.seenUs))
+    .filter((each) => requestHarmOf(each) !== null && each.node !== client)
+  const isShared = served.every(isOther) && othersHarms.length > 0 && isOfOtherKind(othersHarms, success)
   const isGeneral = success.atUs < cause.untilUs || isShared
   return served.some((each) => isOther(each) && (each.client === client || isGeneral))
 }

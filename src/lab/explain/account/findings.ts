@@ -102,6 +102,8 @@ export interface Delay {
   readonly text: string
   readonly isBlocked: boolean
   readonly faults: readonly ActiveFault[]
+  /** Set if an action at `seenUs` then changed the state that `text` describes. */
+  readonly isBeforeAction?: boolean
   /** Set if `text` predicts a timeout, which a repair can still prevent. `otherwise` holds in either case. */
   readonly forecast?: { readonly timeoutUs: number; readonly otherwise: string }
 }

@@ -13,7 +13,7 @@ import { occursWithout } from './sameHarm.ts'
 
 const REASONS: Readonly<Record<string, string>> = {
   [NO_FAULT]: 'such harm can also happen without any fault',
-  [UNTRACED]: 'not caused by a recent action',
+  [UNTRACED]: 'not traced to a recent action',
 }
 
 const BY_CHANCE =

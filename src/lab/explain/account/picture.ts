@@ -136,7 +136,12 @@ export function selectDetails(lines: readonly Consequence[], index: number): Det
   const isExplained = !!explanation && isNew(explanation, details.length > 0 ? details : told)
   const isRepeated =
     details.length === 0 && count && mechanism && !(isExplained && explanation.includes(mechanism))
-  const mechanisms = isRepeated ? [referTo(mechanism.split('\n')[0]!, above) ?? mechanism] : details
+  const [first = ''] = mechanism?.split('\n') ?? []
+  // The line is dated by its first case, so a later one must not pass for it.
+  const isLater = count && !isNew(first, told)
+  const mechanisms = isRepeated
+    ? [referTo(first, above) ?? mechanism]
+    : details.map((text, i) => (isLater && i === 0 ? `Another case: ${text}` : text))
   if (!isExplained) return { mechanisms }
   const isAbridged = causes?.rules && told.includes(explanation)
   return {

@@ -172,7 +172,7 @@ export class Replay {
     const erasesWait =
       faults.some(({ sinceUs }) => sinceUs < intervention.atUs) && intervention.do.kind === 'crash'
     if (this.plan.explainsWaits && (endsFault || erasesWait))
-      this.requests.sampleDelays(intervention.atUs, erasesWait ? 0 : undefined)
+      this.requests.sampleDelays(intervention.atUs, true, erasesWait ? 0 : undefined)
     world.step()
     this.read()
     if (world.nextIntervention === next) return

@@ -197,8 +197,8 @@ function formatStory(
   const isRetry = blocked.length > 0 && reasonRow < blocked[0]!.row
   const reasonSubject = blocked.length > 0 && !isRetry ? 'it' : subject
   const reasons = delays.map(
-    ({ seenUs, text }, i) =>
-      `At ${milliseconds(seenUs)} ms, ${i === 0 ? `${reasonSubject} was` : 'it was still'} waiting: ${text}.`,
+    ({ seenUs, text, isBeforeAction }, i) =>
+      `${isBeforeAction ? 'Just before' : 'At'} ${milliseconds(seenUs)} ms, ${i === 0 ? `${reasonSubject} was` : 'it was still'} waiting: ${text}.`,
   )
   if (verdict)
     reasons.push(`Why ${delays.length > 0 ? 'it' : reasonSubject} ${verdict.ending}: ${verdict.reason}.`)

@@ -171,7 +171,7 @@ export class RequestWatch implements MessageListener {
   }
 
   /** For each request that has been pending for at least `minWaitUs`, records why it has no reply yet. */
-  sampleDelays(seenUs: number, minWaitUs = NOTABLE_WAIT_US): void {
+  sampleDelays(seenUs: number, isBeforeAction = false, minWaitUs = NOTABLE_WAIT_US): void {
     const { system, world } = this
     // With a short timeout, every request must be sampled at least once before its client gives up.
     const notableUs = Math.min(minWaitUs, clientTimeoutUs(world.settings) - TICK_US)
@@ -187,7 +187,7 @@ export class RequestWatch implements MessageListener {
       // A request that has only just begun is worth a sample only if a fault already blocks it.
       const isEarly = minWaitUs < NOTABLE_WAIT_US && delay && !(delay.isBlocked && mentionsFault(delay))
       if (delay && !isEarly && agreesWithAttempts(delay, wait, world))
-        wait.delays = [...wait.delays, withTransitFault(delay, wait, world)]
+        wait.delays = [...wait.delays, { ...withTransitFault(delay, wait, world), isBeforeAction }]
     }
   }
 
