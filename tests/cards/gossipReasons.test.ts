@@ -37,6 +37,19 @@ test.each([
   expect(await reasonsAfter(LINK, [[2_000, crash('n2')]], atMs)).toContainEqual(reason)
 })
 
+test('gossip is not said to have crossed a partition', async () => {
+  const links = between(['n3'], ['n1', 'n2', 'n4', 'n5', 'c1'])
+  const reasons = await reasonsAfter(
+    LINK,
+    [
+      [2_300, { kind: 'cut', name: 'cut', links }],
+      [2_300, crash('n5')],
+    ],
+    8_000,
+  )
+  expect(reasons).toContainEqual(expect.stringMatching(/^n[124] suspected n5 .* gossip told/))
+})
+
 test('a false death is traced to the member that first declared it, until it is refuted', async () => {
   const steps = [
     [2_900, { kind: 'cut', ...cutInboundLinks('n3', ['n1', 'n2', 'n3', 'n4', 'n5', 'c1']) }],

@@ -1,8 +1,8 @@
 // Traces each "suspect" or "dead" entry back to the failed probe that caused it. Gossip messages do not carry this
 // information, so the observer tracks it.
 
-import type { NodeId } from '../../../src/kit/index.ts'
-import type { Entry } from '../system.ts'
+import { isCut, type NodeId } from '../../../src/kit/index.ts'
+import type { Entry, World } from '../system.ts'
 import type { Truth } from './observer.ts'
 
 /** A report that a given incarnation of a member is suspect or dead. */
@@ -12,7 +12,7 @@ export interface Claim extends Entry {
 }
 
 export interface Source {
-  /** The member's own failed probe, or else the first one anywhere. */
+  /** The member's own failed probe, or else the first one that gossip can have brought it. */
   readonly claim: Claim
   /** Whether the member learned of the claim from another member, rather than from its own failed probe. */
   readonly isHeard: boolean
@@ -29,8 +29,9 @@ export function traceEntry(
   holder: NodeId,
   entry: Entry,
   isProbed: boolean,
-  nowUs: number,
+  world: World,
 ): void {
+  const { nowUs } = world
   const { member, incarnation } = entry
   const holdsIt = ({ entries }: Truth['members'][string]): boolean =>
     entries[member]!.status !== 'alive' && entries[member]!.incarnation === incarnation
@@ -47,7 +48,13 @@ export function traceEntry(
   }
   if (claim === undefined) delete seen.sources[member]
   else {
-    const own = isProbed ? Object.freeze({ ...entry, by: holder, atUs: nowUs }) : claim
+    // Each side of a partition can accuse the same member on its own.
+    const [nearby] = Object.entries(truth.members)
+      .flatMap(([id, peer]) =>
+        holdsIt(peer) && !isCut(world, id, holder) ? (peer.sources[member]?.claim ?? []) : [],
+      )
+      .sort((a, b) => a.atUs - b.atUs)
+    const own = isProbed ? Object.freeze({ ...entry, by: holder, atUs: nowUs }) : (nearby ?? claim)
     seen.sources[member] = Object.freeze({ claim: own, isHeard: !isProbed })
   }
 }

@@ -149,7 +149,7 @@ function observeMember(
   for (const entry of Object.values(memory.members)) {
     const earlier = seen.entries[entry.member]!
     if (entry.status === earlier.status && entry.incarnation === earlier.incarnation) continue
-    if (entry.status !== 'alive') traceEntry(truth, id, entry, isProbed, world.nowUs)
+    if (entry.status !== 'alive') traceEntry(truth, id, entry, isProbed, world)
     if (earlier.status === 'dead') {
       truth.convergedRow = null
       truth.revivedRows[entry.member] = world.row

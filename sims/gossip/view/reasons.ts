@@ -37,10 +37,13 @@ function findRumor(member: kit.NodeId, peers: readonly Running[], { truth }: Pic
 }
 
 function describeRumor({ claim: { by, member, status, atUs }, holders }: Rumor): string {
-  const heard = holders.filter(({ id, isHeard }) => isHeard && id !== by).map(({ id }) => id)
+  const heard = holders
+    .filter(({ id, isHeard, claim }) => isHeard && id !== by && claim.by === by)
+    .map(({ id }) => id)
   const verdict = status === 'dead' ? `declared ${member} dead` : `suspected ${member}`
   const spread = heard.length === 0 ? '' : `, and gossip told ${kit.listNodes(heard)}`
-  return `${by} first ${verdict} at ${formatSeconds(atUs)}, after a failed probe${spread}`
+  const isFirst = holders.every(({ claim }) => claim.atUs >= atUs)
+  return `${by} ${isFirst ? 'first ' : ''}${verdict} at ${formatSeconds(atUs)}, after a failed probe${spread}`
 }
 
 function explainStopped(id: kit.NodeId, peers: readonly Running[], view: PictureView): string {
