@@ -26,3 +26,24 @@ test('the suggested trigger leaves the focus in the side panel', async ({ page }
   await expect(trigger).toBeHidden()
   await expect(page.getByRole('region', { name: 'Side panel' })).toBeFocused()
 })
+
+test('the focus survives putting a tool down, leaving a comparison and switching systems', async ({
+  page,
+}) => {
+  await openLab(page, `${stockLink('replication/sandbox')}&t=2000ms`)
+  const side = page.getByRole('region', { name: 'Side panel' })
+  await expect(side).not.toBeFocused()
+  await page.getByRole('button', { name: 'Crash', exact: true }).press('Enter')
+  const node = page.getByRole('button', { name: /^n1, / })
+  await node.press('Escape')
+  await expect(page.getByRole('button', { name: 'Select' })).toHaveAttribute('aria-pressed', 'true')
+  await expect(node).toBeFocused()
+  await page.evaluate(() => window.netsplit.inject({ kind: 'crash', node: 'n1' }))
+  await page.getByRole('button', { name: /^Replay my faults/ }).press('Enter')
+  await page.getByRole('button', { name: 'Back to the sandbox' }).press('Enter')
+  await expect(side).toBeFocused()
+  await page.getByRole('button', { name: /^System: / }).press('Enter')
+  await page.getByRole('menuitem', { name: 'Kafka' }).press('Enter')
+  await expect(page.getByRole('button', { name: 'System: Kafka' })).toBeVisible()
+  await expect(side).toBeFocused()
+})

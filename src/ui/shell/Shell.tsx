@@ -1,11 +1,12 @@
 // The workspace layout: a header, the scene with the Inspect drawer below it, a side panel and the playback bar. Every
 // mode fills these slots instead of defining its own layout. A code exercise adds its editor.
 
-import { type ReactNode, useEffect, useLayoutEffect } from 'react'
+import { type ReactNode, useEffect, useLayoutEffect, useRef } from 'react'
 import type { LabState } from '../../lab/session/state.ts'
 import { useIsWriting } from '../actions/authoring.ts'
 import { Boundary } from '../base/Boundary.tsx'
 import { lazyView } from '../base/lazy.ts'
+import { useFocusAfterEnter } from '../base/useFocusAfterEnter.ts'
 import { StepSubjects } from '../features/lesson/StepSubjects.tsx'
 import { usePlaying } from '../state/player.ts'
 import { findOpenTab, needsFullFrames } from '../state/tabs.ts'
@@ -60,6 +61,8 @@ export function Shell(props: Props) {
     </>
   )
   const figureKind = useLabPart(findFigureKind)
+  const sideRef = useRef<HTMLElement>(null)
+  useFocusAfterEnter(sideRef, mode === 'sandbox')
   usePresentingAttribute()
   return (
     <div className={`lab ${mode}`} data-inspecting={isInspecting || undefined}>
@@ -88,7 +91,7 @@ export function Shell(props: Props) {
           ))}
         {panel && (
           // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
-          <section className="lab-side" aria-label="Side panel" tabIndex={0}>
+          <section ref={sideRef} className="lab-side" aria-label="Side panel" tabIndex={0}>
             <Boundary what="this panel">
               <StepSubjects>{panel}</StepSubjects>
             </Boundary>

@@ -26,7 +26,8 @@ export function KeysSheet() {
         })}
       </div>
       <p className="quiet">
-        Arrow keys belong to the list, slider or figure that has the focus; N and P always step.
+        Arrow keys belong to the list, slider or figure that has the focus; N and P always step. On the stage,
+        Shift and the arrows reach links and messages, and Enter selects one.
       </p>
       <p>
         What does a word mean?{' '}

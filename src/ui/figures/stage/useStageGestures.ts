@@ -123,7 +123,9 @@ export function useStageGestures(
       onPointerCancel: endPress,
       onKeyDown: (event) => {
         if (!stop || event.ctrlKey || event.metaKey || event.altKey) return
-        if (event.key === 'Escape') return (event.currentTarget as SVGElement).blur()
+        // While a tool is held, Escape only puts it down.
+        if (event.key === 'Escape' && !event.currentTarget.closest('[data-tool]:not([data-tool=select])'))
+          return (event.currentTarget as SVGElement).blur()
         const isMenu = event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)
         if (isMenu) openAt(stop.thing, event.currentTarget, 0, 0)
         else if (event.key === 'Enter') handlers.onSelect?.(stop.thing)
