@@ -32,7 +32,7 @@ export const notes = {
   'asks(change)': '{node} sends the request “{change}”',
   'retries(change)': '{node} has no reply to “{change}”, so it retries',
   'answered(change, answer)': '{node} gets the reply to “{change}”: {answer}',
-  'gaveUp(change)': '{node} gives up on “{change}”, which may still take effect',
+  'gaveUp(change)': '{node} gives up on “{change}” without knowing the outcome',
   lateReply: '{node} ignores a reply to a request that has already ended',
   'accepts(change, stamp, lamport, vector)': '{node} accepts “{change}” with the timestamp {stamp}',
   'applies(change, from, lamport, vector)': '{node} applies {change} from {from}',

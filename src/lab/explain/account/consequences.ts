@@ -128,6 +128,8 @@ export function selectLines(
     ...stuck.slice(early),
     ...others.slice(responses),
   ].slice(0, Math.max(responses + Math.min(MIN_BLOCKAGES, stuck.length), MAX_CONSEQUENCES - kept.length))
+  // Otherwise the system would seem to have stayed blocked for the reasons that it had at first.
+  chosen.push(...stuck.slice(-1).filter((line) => !chosen.includes(line)))
   // Within one event: what happened, the harm that it did, the harm's aftermath, and then the resulting state.
   const order = ({ isState, tone, topic, dueUs }: Consequence) =>
     isState ? 3 : dueUs ? -1 : topic === 'fate' ? 2 : Number(tone === 'harm')
