@@ -57,7 +57,7 @@ export function emptyLedger(): Ledger {
     lengths: {},
     lostWork: {},
     takeovers: {},
-    setbacks: { waits: {}, latest: [], outages: {} },
+    setbacks: { waits: {}, ticksUs: {}, latest: [], outages: {} },
     first: { parted: null, doubleCharge: null, oversold: null },
   }
 }

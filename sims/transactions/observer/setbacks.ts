@@ -27,6 +27,8 @@ export interface Setback extends Wait {
 export interface Setbacks {
   /** The current waits, keyed by coordinator and then by transaction. */
   readonly waits: Record<NodeId, Record<string, Wait>>
+  /** When each site's deadline timer was last due. */
+  readonly ticksUs: Record<NodeId, number>
   /** The most recent aborts and pre-commit timeouts, oldest first. */
   readonly latest: Setback[]
   /** Each site's latest outage. `untilUs` is null while the site is still down. */
@@ -39,7 +41,11 @@ export function listSilent({ phase, parts, worked, votes, acks }: Transaction): 
   return sites.filter((id) => !(id in (phase === 'works' ? worked : votes)))
 }
 
-export function watchSetbacks({ waits, latest, outages }: Setbacks, node: SiteView, world: WorldView): void {
+export function watchSetbacks(
+  { waits, latest, outages, ticksUs }: Setbacks,
+  node: SiteView,
+  world: WorldView,
+): void {
   const atUs = world.nowUs
   const { id, memory } = node
   const outage = outages[id]
@@ -51,9 +57,13 @@ export function watchSetbacks({ waits, latest, outages }: Setbacks, node: SiteVi
   if (outage?.untilUs === null) outages[id] = { ...outage, untilUs: atUs }
   waits[id] ??= {}
   const own = waits[id]
-  for (const wait of Object.values(own)) {
-    if (isWaiting(memory.deals[wait.tx])) continue
-    delete own[wait.tx]
+  // Scanning every wait in every event would be quadratic. Only a deadline ends a wait without touching it.
+  const hasTicked = ticksUs[id] !== memory.tickUs
+  ticksUs[id] = memory.tickUs
+  for (const tx of hasTicked ? Object.keys(own) : memory.touched) {
+    const wait = own[tx]
+    if (wait === undefined || isWaiting(memory.deals[tx])) continue
+    delete own[tx]
     if (isSetback(wait, memory)) latest.push(Object.freeze({ ...wait, coordinator: id, atUs }))
     if (latest.length > MAX_SETBACKS) latest.shift()
   }
