@@ -12,7 +12,7 @@ export interface Claim extends Entry {
 }
 
 export interface Source {
-  /** The member's own failed probe, or else the first one that gossip can have brought it. */
+  /** The member's own failed probe, or else the earliest claim that a connected peer holds. */
   readonly claim: Claim
   /** Whether the member learned of the claim from another member, rather than from its own failed probe. */
   readonly isHeard: boolean

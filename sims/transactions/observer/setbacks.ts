@@ -27,7 +27,7 @@ export interface Setback extends Wait {
 export interface Setbacks {
   /** The current waits, keyed by coordinator and then by transaction. */
   readonly waits: Record<NodeId, Record<string, Wait>>
-  /** When each site's deadline timer was last due. */
+  /** Each site's `tickUs` after its previous event. It changes whenever a deadline passes. */
   readonly ticksUs: Record<NodeId, number>
   /** The most recent aborts and pre-commit timeouts, oldest first. */
   readonly latest: Setback[]

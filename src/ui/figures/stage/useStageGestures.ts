@@ -123,7 +123,7 @@ export function useStageGestures(
       onPointerCancel: endPress,
       onKeyDown: (event) => {
         if (!stop || event.ctrlKey || event.metaKey || event.altKey) return
-        // While a tool is held, Escape only puts it down.
+        // If a tool is active, Escape only cancels the tool.
         if (event.key === 'Escape' && !event.currentTarget.closest('[data-tool]:not([data-tool=select])'))
           return (event.currentTarget as SVGElement).blur()
         const isMenu = event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)
