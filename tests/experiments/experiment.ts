@@ -1,10 +1,13 @@
 // Plays an experiment in a system's sandbox, with the controls that the page offers, and prints what the page would show.
 
+import { groups } from 'd3-array'
 import { SIMS } from '../../src/app/registry.ts'
 import { designsOf } from '../../src/design/support.ts'
+import { sortInterventions } from '../../src/engine/intervention.ts'
 import { describeHarm, describeRequests, describeService } from '../../src/kit/outcome/text.ts'
 import { withoutFuture } from '../../src/lab/explain/account/picture.ts'
 import { formatAccount } from '../../src/lab/explain/account/text.ts'
+import { SANDBOX_ID } from '../../src/lab/run/document/sandboxMarker.ts'
 import type { Session } from '../../src/lab/session/session.ts'
 import { checked, open, parseCommands, parseValue, play, sandboxOf } from '../lab/explain/account/runs.ts'
 
@@ -68,14 +71,15 @@ async function act(session: Session, ms: string, words: readonly string[]): Prom
     return session.injectAll(title, faults)
   }
   if (verb === 'heal' && name) {
-    const actions = (await session.account()).actions.filter(({ isPlanned }) => !isPlanned)
-    const { ids = [] } = choose(
-      actions.map((each, i) => ({ ...each, id: String(i + 1) })),
+    const added = sortInterventions(session.document.added).filter(({ id }) => id !== SANDBOX_ID)
+    const steps = groups(added, ({ atUs, after = 0 }) => `${atUs} ${after}`)
+    const { faults } = choose(
+      steps.map(([, faults], i) => ({ faults, id: String(i + 1) })),
       name,
     )
     return session.injectAll(
       null,
-      ids.map((fault) => ({ kind: 'heal', fault })),
+      faults.map(({ id }) => ({ kind: 'heal', fault: id })),
     )
   }
   if (verb !== 'do') return session.injectAll(null, parseCommands(session, words))

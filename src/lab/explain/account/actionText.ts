@@ -30,17 +30,31 @@ export interface ActionContext {
 type Cut = Extract<Command, { kind: 'cut' }>
 
 const MAX_PHRASES = 3
+const OWNER = /\S+’s/
 
 export function describeAction(action: Action, context: ActionContext): string {
   const commands = action.interventions.map((each) => resolveHeal(each.do, context.names))
   const first = commands[0]!
   const client = action.isRequest && first.kind === 'tell' ? first.node : null
-  const phrases = [...new Set(commands.map((command) => describeAmong(command, commands, context)))]
+  const phrases = shorten([...new Set(commands.map((command) => describeAmong(command, commands, context)))])
   const named =
     phrases.length > MAX_PHRASES ? [phrases[0]!, `made ${phrases.length - 1} more changes`] : phrases
   const doer = findActor(action.id, action.isPlanned)
   if (doer === 'scenario' && client !== null) return `${client} ${joinWithAnd(named)}`
   return `${doer === 'you' ? 'You' : `The ${doer}`} ${joinWithAnd(named)}${client !== null && (context.words.namesClient || context.hasOtherClient) ? ` as ${client}` : ''}`
+}
+
+/** Says once what all phrases share: "set the latency on n1’s and n2’s links", or "cut the link A and the link B". */
+function shorten(phrases: readonly string[]): readonly string[] {
+  const isShared = (read: (phrase: string) => string) => new Set(phrases.map(read)).size === 1
+  const [first, ...others] = phrases
+  if (others.length === 0) return phrases
+  if (isShared((each) => each.replace(OWNER, '')))
+    return [first!.replace(OWNER, () => joinWithAnd(phrases.map((each) => OWNER.exec(each)![0])))]
+  const verb = /^\w+ (?=the )/
+  return isShared((each) => verb.exec(each)?.[0] ?? each)
+    ? [first!, ...others.map((each) => each.replace(verb, ''))]
+    : phrases
 }
 
 /**
@@ -73,7 +87,8 @@ function describeAmong(command: Command, all: readonly Command[], context: Actio
     return `set ${nodes.length === 1 ? `${command.node}’s clock` : `the clocks of ${target}`} ${offset}`
   }
   const isSimple = ['crash', 'pause', 'restart', 'resume'].includes(command.kind)
-  return toPast({ ...command, node: isSimple ? target : listNodes(nodes) }, context.names)
+  const text = toPast({ ...command, node: isSimple ? target : listNodes(nodes) }, context.names)
+  return nodes.length === 1 ? text : text.replace(/ (.+)’s (disk|clock)\b/, ' the $2s of $1')
 }
 
 /** Describes the end of a `degrade` fault, and its start if the system has its own wording. */
@@ -154,9 +169,11 @@ function nameNodes(ids: readonly string[], { nodes, servers, roles }: ActionCont
   const inside = nodes.filter((node) => region !== undefined && node.region === region)
   const isAll = (some: typeof nodes) => some.length === ids.length && some.every(({ id }) => ids.includes(id))
   if (isAll(inside)) return `every node in ${region}`
-  return isAll(inside.filter(({ process }) => servers.includes(process.name)))
-    ? `every server in ${region}`
-    : listNodes(ids)
+  if (isAll(inside.filter(({ process }) => servers.includes(process.name))))
+    return `every server in ${region}`
+  const [special, ...others] = ids.filter((id) => roles.has(id))
+  const withRole = (id: string) => (id === special && others.length === 0 ? `${id} (${roles.get(id)})` : id)
+  return listNodes(ids.map(withRole))
 }
 
 function describeOrder({ name, key, value, to }: Order, node: string | null): string {

@@ -6,7 +6,9 @@ import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import type { AccountWords } from '../../../kit/account/words.ts'
 import { START_WORKLOAD } from '../../../kit/client/workload.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
+import { isSameJson } from '../../../kit/util/sameJson.ts'
 import { SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
+import { parseTriggerId } from '../../run/document/trigger.ts'
 import { findActor } from '../../run/words/actor.ts'
 
 export interface Action {
@@ -71,7 +73,7 @@ export function groupActions(
       untilUs: atUs,
     }
     const last = actions.at(-1)
-    if (last === undefined || !isSameAction(last, fresh, intervention)) actions.push(fresh)
+    if (last === undefined || !isSameAction(spec, last, fresh, intervention)) actions.push(fresh)
     const action = actions.at(-1)!
     const before = faults
     faults = faultsAfter(before, intervention)
@@ -87,14 +89,25 @@ export function groupActions(
   return actions
 }
 
-/**
- * True if the intervention belongs to the previous action. Commands that are injected together have the same `after`
- * value, whereas separate clicks on a paused run do not.
- */
-function isSameAction(last: Action, next: Action, { after = 0 }: Intervention): boolean {
-  const isSameMoment = last.atUs === next.atUs && (last.interventions[0]!.after ?? 0) === after
+function isSameAction(spec: WorldSpec, last: Action, next: Action, intervention: Intervention): boolean {
   const isSameDoer = findActor(last.id, last.isPlanned) === findActor(next.id, next.isPlanned)
-  return isSameMoment && isSameDoer && !last.isRequest && !next.isRequest
+  const isOneChange = areOneChange(spec, last.interventions.at(-1)!, intervention)
+  return isOneChange && isSameDoer && !last.isRequest && !next.isRequest
+}
+
+/**
+ * Commands that are injected together have the same `after` value, whereas separate clicks on a paused run do not. Those
+ * clicks still count as one change if they do the same to peers, because neither has consequences of its own.
+ */
+export function areOneChange({ nodes }: WorldSpec, first: Intervention, second: Intervention): boolean {
+  if (first.atUs !== second.atUs) return false
+  if ((first.after ?? 0) === (second.after ?? 0)) return true
+  if ([first, second].some(({ id, do: { kind } }) => kind === 'tell' || parseTriggerId(id))) return false
+  const shapeOf = ({ do: command }: Intervention) => {
+    const node = 'node' in command && nodes.find(({ id }) => id === command.node)?.process.name
+    return { ...command, node, links: null, name: null }
+  }
+  return isSameJson(shapeOf(first), shapeOf(second)) && !isSameJson(first.do, second.do)
 }
 
 /** True if the action only ends faults. */

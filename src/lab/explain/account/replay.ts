@@ -12,7 +12,7 @@ import type { Intervention } from '../../../kit/engineTypes.ts'
 import { nameFields } from '../../../kit/system/notes.ts'
 import { fill } from '../../../kit/system/words.ts'
 import { MAX_ROWS } from '../../run/timeline/timeline.ts'
-import { isRepair } from './actions.ts'
+import { areOneChange, isRepair } from './actions.ts'
 import { describeEffects } from './directEffect.ts'
 import {
   type Finding,
@@ -189,8 +189,7 @@ export class Replay {
       obstacle,
     })
     const following = world.interventions[next + 1]
-    const isLastOfGroup = following?.atUs !== intervention.atUs || following.after !== intervention.after
-    if (isLastOfGroup) this.tick(world.nowUs, true)
+    if (!following || !areOneChange(this.plan.spec, intervention, following)) this.tick(world.nowUs, true)
   }
 
   private listRoles(): ReadonlyMap<string, string> {

@@ -176,7 +176,7 @@ describe('multileader', () => {
     `)
     expect(await run('multileader', { ...crdt, withdrawals: 'home' }, script)).toMatchInlineSnapshot(`
       [
-        "You cut off EU and c1 from the rest → Withdrawals wait for the home region, EU, which is unreachable → 1 request waited past the client timeout",
+        "You cut off EU (the home region) and c1 from the rest → Withdrawals wait for the home region, EU, which is unreachable → 1 request waited past the client timeout",
         "You withdrew $60 as c1 → Approved while only EU knew of it. It left a balance of $40 in EU",
         "You withdrew $60 as c2 → c2 had no result within the client timeout",
       ]

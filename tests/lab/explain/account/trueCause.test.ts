@@ -59,7 +59,7 @@ test('a heal after which a guarantee is violated is not called safe', async () =
 
 test('the length of a current outage leads its action', async () => {
   const { lines } = await explain('noMajority')
-  expect(lines.find(({ under }) => under === 'You crashed n3')?.text).toBe(
+  expect(lines.find(({ under }) => /^You crashed .* and n3$/.test(under ?? ''))?.text).toBe(
     'From here on, no request succeeded (30 s so far)',
   )
 })
