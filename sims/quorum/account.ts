@@ -125,8 +125,14 @@ function conditions(view: View): readonly Condition[] {
     return [stuck('noQuorum', `${isolated.id} [cannot|could not] get a reply from any node`)]
   const { anyCoordinator } = view.settings
   const served = clients.filter(({ id, memory }) => anyCoordinator || canTalk(view, id, memory!.coordinator))
-  if (served.length === 0 && clients.length > 0)
-    return [stuck('noQuorum', 'No client [can|could] reach its coordinator')]
+  if (served.length === 0 && clients.length > 0) {
+    const running = ring.filter((id) => haltedStatusOf(view, id) === null)
+    const isTooFew = (key: string) =>
+      preferenceList(ring, key, copies).filter((id) => running.includes(id)).length < Math.min(r, w)
+    const isHopeless = isStrict && keys.size > 0 && [...keys].every(isTooFew)
+    const rest = isHopeless ? `, and too few replicas [are|were] running for R=${r} and W=${w}` : ''
+    return [stuck('noQuorum', `No client [can|could] reach its coordinator${rest}`)]
+  }
   const cases = served.flatMap(({ id, memory }) => {
     const coordinators = anyCoordinator
       ? ring.filter((each) => canTalk(view, id, each))

@@ -278,7 +278,7 @@ function checkOrder(check: Check, entry: Entry, log: TrueLog): void {
     )
   const unsequenced =
     entry.sequence === null
-      ? `Without idempotence${acksOf(truth, entry.id) === 'all' ? '' : ', which also needs acks=all'}, a record can overtake an earlier one that is delayed or retried.`
+      ? `Without idempotence${acksOf(truth, entry.id) === 'all' ? '' : ', which is off unless acks=all'}, a record can overtake an earlier one that is delayed or retried.`
       : null
   kit.recordIncident(
     truth.outOfOrder,

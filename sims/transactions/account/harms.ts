@@ -261,7 +261,9 @@ function explainOverwrite(writes: readonly Write[], row: number): string | null 
 /** A suffix that says how much money these writes create or destroy without their other side. */
 function describeImbalance(writes: readonly Write[]): string {
   const sum = sumDeltas(writes, isAccount)
-  return sum === 0 ? '' : ` In all, that ${sum > 0 ? 'created' : 'destroyed'} $${Math.abs(sum)}.`
+  const [only, ...others] = listTransactions(writes)
+  const subject = others.length === 0 ? `${only} thus` : 'Together, these'
+  return sum === 0 ? '' : ` ${subject} ${sum > 0 ? 'created' : 'destroyed'} $${Math.abs(sum)}.`
 }
 
 function explainDuplicate(view: View, writes: readonly Write[], row: number): string | null {

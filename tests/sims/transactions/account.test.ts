@@ -155,7 +155,7 @@ test('a lost yes vote explains the lost write and the money that it created', as
   const setup = { seed: '5', broken: ['votesBeforeForce'] }
   const text = await accountText('transactions', '2258 crash BankA; 6000 heal; 8000', setup)
   expect(text).toContain('BankA’s yes vote on c1.1 was not on disk')
-  expect(text).toContain('In all, that created $3.')
+  expect(text).toContain('c1.1 thus created $3.')
 })
 
 test('a node whose replies are dropped is not called unreachable', () => {

@@ -109,7 +109,8 @@ function describeContinued(
   const text = `After this, ${harm}, as already counted under “${describe(fault)}”`
   const { row, atUs } = first
   const isTypical = later.every((each) => each.mechanism === first.mechanism)
-  const mechanism = first.mechanism && `${isTypical ? '' : 'First case: '}${first.mechanism}`
+  const isNew = first.mechanism !== undefined && first.mechanism !== findings[0]!.mechanism
+  const mechanism = isNew && `${isTypical ? '' : 'First case: '}${first.mechanism}`
   const line = { text, ...(mechanism && { mechanism }), row, atUs, ...until(first, later.at(-1)!) }
   return { ...line, tone: 'event', topic: 'aftermath', isState: true }
 }
@@ -126,7 +127,7 @@ function describeLaterFailures(
   const [first, last] = [later[0]!, later.at(-1)!]
   const text = `${pluralize(later.length, 'request')} sent after this still did not succeed, as already counted under “${describe(fault)}”`
   const mechanism = describeMechanisms([first], () => 0, last.row)
-  const words = { text, ...(mechanism && { mechanism }) }
+  const words = { text, ...(mechanism && !line.mechanism?.includes(mechanism) && { mechanism }) }
   return {
     ...words,
     ...placeOf(first),

@@ -155,6 +155,13 @@ function lingerUs({ interventions }: Action): number {
   return Math.max(...interventions.map(({ do: each }) => (each.kind === 'slowDisk' ? each.syncUs : 0)))
 }
 
+/** What was queued at a slow node before the repair still runs at the slow speed. */
+function findEndOfBacklogUs({ occurrences }: FindingLog, { interventions, untilUs }: Action): number {
+  const isSlow = interventions.some((each) => each.do.kind === 'slow')
+  const repair = isSlow ? [...occurrences.values()].find(({ atUs }) => atUs === untilUs) : undefined
+  return Math.max(0, ...(repair?.busyUntilUs ?? []))
+}
+
 function isLongOver(fault: Action, { invokedUs }: Request): boolean {
   return fault.untilUs + lingerUs(fault) + AFTEREFFECT_US <= invokedUs
 }
@@ -167,7 +174,7 @@ export function isAfterRecovery(log: FindingLog, fault: Action, finding: Finding
   if (
     wait === undefined ||
     fault.untilUs === fault.atUs ||
-    wait.request.invokedUs <= fault.untilUs + lingerUs(fault)
+    wait.request.invokedUs <= Math.max(fault.untilUs + lingerUs(fault), findEndOfBacklogUs(log, fault))
   )
     return false
   const isNewFailure = requestHarmOf(finding) === 'errors' && isLongOver(fault, wait.request)
