@@ -45,6 +45,8 @@ export interface ClientStatus {
   readonly wrongAnswer: string | null
   /** Describes recent failures, even if they do not amount to an outage: "the last request failed". */
   readonly failure: string | null
+  /** When the client sent its latest request that succeeded. Absent for a group, or if none has. */
+  readonly servedUs?: number
 }
 
 export interface FeedLine {

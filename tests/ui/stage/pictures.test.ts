@@ -109,6 +109,14 @@ test('only the client that is cut off is reported, and only until it is answered
   expect(await textAt(8_000_000)).toBe('Requests are succeeding')
 })
 
+test('requests are not said to succeed until one that was sent after the fault has', async () => {
+  const { lab, frame } = await open('raft/sandbox-2')
+  const textAt = async (us: number) => describeClients((await lab.seek({ us })).frame).text
+  await lab.inject({ kind: 'slowDisk', node: 'n1', syncUs: 20_000 })
+  expect(await textAt(frame.atUs + 50_000)).toBe('No new request has succeeded yet')
+  expect(await textAt(frame.atUs + 3_000_000)).toBe('Requests are succeeding')
+})
+
 test('a node shows the reason for its decision for a while, and not after it has crashed', async () => {
   const { lab } = await open(LINKS.logRepair)
   const lines = (await lab.account()).actions.flatMap(({ consequences }) => consequences)

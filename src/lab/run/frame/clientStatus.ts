@@ -46,6 +46,7 @@ export function clientStatusOf(
         name: label,
         slots,
         outage,
+        ...(last && { servedUs: last.invokedUs }),
         wrongAnswer: (isFresh && wrong[last.id]?.word) || null,
         failure: unanswered.some(({ outcome }) => outcome !== 'pending') ? 'the last request failed' : null,
       }

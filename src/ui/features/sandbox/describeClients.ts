@@ -13,8 +13,9 @@ export function describeClients({
   clientStatus: clients,
   flow,
   ring,
+  faults = [],
   clients: measured,
-}: Pick<Frame, 'clientStatus'> & Partial<Pick<Frame, 'flow' | 'ring' | 'clients'>>): {
+}: Pick<Frame, 'clientStatus'> & Partial<Pick<Frame, 'flow' | 'ring' | 'faults' | 'clients'>>): {
   text: string
   isHarmed: boolean
 } {
@@ -36,7 +37,12 @@ export function describeClients({
   const isIdle = clients.every(({ slots, isGroup }) =>
     slots.slice(isGroup ? -GROUP_IDLE_SLOTS : 0).every((slot) => slot === 'idle'),
   )
-  return { text: isIdle ? 'No recent requests' : 'Requests are succeeding', isHarmed: false }
+  if (isIdle) return { text: 'No recent requests', isHarmed: false }
+  // Replies to earlier requests say nothing about the system that a fault has changed.
+  const isServed = faults.every(({ sinceUs }) =>
+    clients.some(({ isGroup, servedUs = -1 }) => isGroup || servedUs >= sinceUs),
+  )
+  return { text: isServed ? 'Requests are succeeding' : 'No new request has succeeded yet', isHarmed: false }
 }
 
 /** A small flow can be down while the overall error rate stays low. */
