@@ -6,7 +6,7 @@ import type { LabState } from '../../lab/session/state.ts'
 import { useIsWriting } from '../actions/authoring.ts'
 import { Boundary } from '../base/Boundary.tsx'
 import { lazyView } from '../base/lazy.ts'
-import { useFocusAfterEnter } from '../base/useFocusAfterEnter.ts'
+import { useFocusIfLost } from '../base/useFocusIfLost.ts'
 import { StepSubjects } from '../features/lesson/StepSubjects.tsx'
 import { usePlaying } from '../state/player.ts'
 import { findOpenTab, needsFullFrames } from '../state/tabs.ts'
@@ -62,7 +62,7 @@ export function Shell(props: Props) {
   )
   const figureKind = useLabPart(findFigureKind)
   const sideRef = useRef<HTMLElement>(null)
-  useFocusAfterEnter(sideRef, mode === 'sandbox')
+  useFocusIfLost(sideRef, mode === 'sandbox' ? 'afterEnter' : 'never')
   usePresentingAttribute()
   return (
     <div className={`lab ${mode}`} data-inspecting={isInspecting || undefined}>
