@@ -236,7 +236,7 @@ test('“Why?” opens under a line that the account lacks at that line’s own 
   await expect(account(page)).toContainText('unknown outcome')
   await button(page, /^Heal: /).press('Enter')
   await expect(account(page)).toContainText('You resumed')
-  await expect(account(page).locator('.sandbox-line').first()).toBeFocused()
+  await expect(page.getByRole('region', { name: 'Side panel' })).toBeFocused()
 })
 
 test('on a phone, a database names its crashed node instead of giving that node’s lag', async ({ page }) => {
@@ -367,4 +367,11 @@ test('on a short screen, the account expands over the settings and keeps the foc
   await expect.poll(height).toBeGreaterThan(2 * before)
   await page.keyboard.press('Enter')
   await expect.poll(height).toBe(before)
+})
+
+test('a menu that ends in choices opens at its first item', async ({ page }) => {
+  await openLab(page, paused('raft'))
+  await button(page, 'More').press('Enter')
+  await expect(page.getByRole('menuitemcheckbox', { checked: true })).toHaveCount(1)
+  await expect(page.getByRole('menuitemcheckbox').first()).toBeFocused()
 })

@@ -1,6 +1,6 @@
 // A popover menu of actions, anchored to an element.
 
-import type { RefObject } from 'react'
+import { type RefObject, useState } from 'react'
 import { Header, Menu, MenuItem, MenuSection, Popover } from 'react-aria-components'
 import { formatShortcut } from '../base/keys.ts'
 import type { Action } from './action.ts'
@@ -20,7 +20,12 @@ export function ActionMenu({ anchor, label, actions, onClose, isTitled = false }
     actions.find((action) => action.id === id)?.run()
   }
   const isChoice = actions.some(({ isOn }) => isOn !== undefined)
-  const items = actions.map((action) => <Item key={action.id} action={action} />)
+  // React Aria focuses the first checked item, which is right only in a list of choices. Other menus get their checks
+  // once an item has the focus.
+  const [showsChecks, setShowsChecks] = useState(actions[0]?.isOn !== undefined)
+  const items = actions.map((action) => (
+    <Item key={action.id} action={action} onFocus={() => setShowsChecks(true)} />
+  ))
   return (
     <Popover
       triggerRef={anchor}
@@ -37,7 +42,7 @@ export function ActionMenu({ anchor, label, actions, onClose, isTitled = false }
         className="menu"
         autoFocus="first"
         selectionMode={isChoice ? 'multiple' : 'none'}
-        selectedKeys={actions.filter(({ isOn }) => isOn).map(({ id }) => id)}
+        selectedKeys={actions.filter(({ isOn }) => isOn && showsChecks).map(({ id }) => id)}
         disabledKeys={actions.filter(({ why }) => why !== null).map(({ id }) => id)}
         onAction={(key) => run(String(key))}
         onClose={onClose}
@@ -63,10 +68,10 @@ function forwardFocus(menu: HTMLElement | null): void {
   menu?.addEventListener('focus', () => menu.querySelector<HTMLElement>('[data-focused]')?.focus())
 }
 
-function Item({ action }: { action: Action }) {
+function Item({ action, onFocus }: { action: Action; onFocus: () => void }) {
   const beside = action.why ?? action.scope
   return (
-    <MenuItem id={action.id} textValue={action.title} className="menu-item">
+    <MenuItem id={action.id} textValue={action.title} className="menu-item" onFocus={onFocus}>
       <span>{action.title}</span>
       {beside !== undefined && <span className="quiet menu-scope">{beside}</span>}
       {action.keys[0] !== undefined && <kbd>{formatShortcut(action.keys[0])}</kbd>}

@@ -97,7 +97,7 @@ export function nameRecovered(log: FindingLog, { client, harms }: Episode, succe
   if (success.f === 'read') return 'Reads'
   // A query or an audit is neither a plain read nor a write.
   const isWrite = success.f === 'write' || harms.some(({ wait }) => wait?.f === success.f)
-  return isWrite ? 'Writes' : 'Non-read requests'
+  return isWrite ? 'Writes' : 'Requests other than plain reads'
 }
 
 /** Under load only a sample of the successes is recorded, so the last failure marks the recovery more precisely. */

@@ -2,6 +2,7 @@
 
 import { type CSSProperties, type ReactNode, useEffect, useState } from 'react'
 import type { TradeoffCell, TradeoffPicture } from '../../../lab/explain/tradeoff.ts'
+import { formatSeconds } from '../../base/format.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { ResultMark } from '../panels/Result.tsx'
 import { StaticStage } from '../stage/StageView.tsx'
@@ -50,6 +51,7 @@ function Table({ sides, rows }: TradeoffPicture) {
       </div>
     </div>
   ))
+  const times = [...new Set(sides.map(({ frame }) => formatSeconds(frame.atUs)))]
   return (
     <table style={{ '--table-rows': rows.length + countAdviceRows(sides) } as CSSProperties}>
       <thead>
@@ -63,7 +65,12 @@ function Table({ sides, rows }: TradeoffPicture) {
         </tr>
       </thead>
       <tbody>
-        <Row kind="stills" title="Same scenario, one change" cells={stills} />
+        <Row
+          kind="stills"
+          title="Same scenario, one change"
+          note={`At ${times.join(' and ')}`}
+          cells={stills}
+        />
         {rows.map(({ title, note, cells }) => (
           <Row key={title} kind="measured" title={title} note={note} cells={cells.map(renderMeasurement)} />
         ))}

@@ -168,12 +168,16 @@ function Undo() {
   )
 }
 
+/** For a button that is about to disappear with the keyboard focus. A line cannot take it, because the list scrolls on. */
+function focusPanel(button: Element): void {
+  button.closest<HTMLElement>('.lab-side')?.focus({ preventScroll: true })
+}
+
 function Empty({ trigger }: { readonly trigger: SandboxPicture['triggers'][number] | undefined }) {
   const workspace = useWorkspace()
   const broken = useLabPart(({ frame }) => listInvariants(frame)[0]?.harm?.explanation)
   const arm = ({ currentTarget }: MouseEvent) => {
-    // The button is about to disappear, and would take the keyboard focus with it.
-    currentTarget.closest<HTMLElement>('.lab-side')?.focus({ preventScroll: true })
+    focusPanel(currentTarget)
     armTrigger(workspace, trigger!.id)
   }
   return (
@@ -198,8 +202,7 @@ function ActionEntry({ action, ...rows }: Rows & { readonly action: ActionAccoun
   const listActive = ({ frame }: LabState) => frame.faults.filter(({ id }) => ids.includes(id))
   const isActive = useLabPart((state) => listActive(state).length > 0)
   const heal = ({ currentTarget }: MouseEvent) => {
-    // The button is about to disappear, and would take the keyboard focus with it.
-    currentTarget.parentElement!.querySelector('button')!.focus()
+    focusPanel(currentTarget)
     const { lab } = workspace
     const commands = listActive(lab.getState()).map(({ id }) => ({ kind: 'heal', fault: id }) as const)
     changeRun(workspace, () => lab.injectAll('Heal', commands))
