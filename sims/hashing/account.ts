@@ -75,7 +75,7 @@ export const account: AccountWords<HashingSystem> = {
       }
     },
     keepsIn({ member, copies }, node, view) {
-      const reason = `every key needs ${pluralize(copies, 'replica')}`
+      const reason = `every key needs ${pluralize(copies, 'replica')}, and too few members would remain`
       return {
         topic: `kept ${member}`,
         text: hasAskedToLeave(view, member)

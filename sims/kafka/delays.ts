@@ -1,7 +1,8 @@
 // Names the faults that slow down fetches from a partition's leader.
 
 import * as kit from '../../src/kit/index.ts'
-import type { System } from './system.ts'
+import { controllerOf, findLedReplica } from './protocol/metadata.ts'
+import type { Partition, System } from './system.ts'
 
 type Network = Pick<kit.WorldView<System>, 'faults' | 'settings' | 'nodes'>
 
@@ -26,6 +27,17 @@ export function listDelays(
 
 export function describeDelays(delays: readonly Delay[], tense: 'present' | 'past'): string {
   return kit.joinWithAnd([...new Set(delays.map((delay) => delay[tense]))])
+}
+
+/** Null unless a slow link or node keeps a broker from learning that it now leads the partition. */
+export function explainLateLeader(view: Network, partition: Partition): string | null {
+  const { id, disk } = controllerOf(view)
+  const leader = disk.states[partition]?.leader
+  if (!leader || findLedReplica(view, leader, partition) || !kit.canTalk(view, id, leader)) return null
+  const delays = listDelays(view, id, [leader])
+  return delays.length === 0
+    ? null
+    : `${leader} had not learned of its election yet, because ${describeDelays(delays, 'past')}`
 }
 
 function measureDelay(

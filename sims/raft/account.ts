@@ -6,7 +6,6 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
-  faultsDuring,
   haltedStatusOf,
   hasFault,
   hasLatencyBetween,
@@ -34,6 +33,7 @@ import {
   findSplitVote,
 } from './account/elections.ts'
 import { explainHarm, listRepeats } from './account/harms.ts'
+import { describeCatchUp, describeTruncation } from './account/logRepair.ts'
 import { explainSlowRequest, explainTolerance, takeover } from './account/slowness.ts'
 import { describeStepDown } from './account/stepDowns.ts'
 import { describeNeedlessTransfer, TRANSFER_EVENTS } from './account/transfers.ts'
@@ -85,24 +85,9 @@ export const account: AccountWords<RaftSystem> = {
     voteRefused: describeRefusedVote,
     elected: describeWin,
     steppedDown: describeStepDown,
-    appended({ index, count, leader }, node, view) {
-      const { committed, hasDiverged } = view.truth
-      const isAtEnd = !hasDiverged && index <= committed.length && index + count > committed.length
-      if (isAtEnd && haltedStatusOf(faultsDuring(view, view.nowUs - 1), node) === 'paused')
-        return {
-          topic: 'resumed',
-          subject: node,
-          text: 'processed the queued messages and caught up with the committed log',
-          isMinor: true,
-        }
-      // Receiving only the latest entry after its commit is routine, unless a fault had kept it away.
-      const hasCaughtUp =
-        isAtEnd &&
-        (index < committed.length || !canTalk(faultsDuring(view, committed.at(-1)!.atUs), leader, node))
-      return hasCaughtUp ? { subject: node, text: 'caught up with the committed log', isMinor: true } : null
-    },
+    appended: describeCatchUp,
     sessionLost: (_, node) => ({ text: `${node}’s session had expired, so the leader rejected its write` }),
-    truncated: (_, node) => ({ subject: node, text: 'discarded log entries that the leader did not have' }),
+    truncated: describeTruncation,
     conflictKept: (_, node) => ({
       subject: node,
       text: 'kept log entries that conflicted with the leader’s',

@@ -247,7 +247,7 @@ function explainMisrouting(
   const informed = running.filter(({ entries }) => entries[target]!.status === 'dead').length
   const listed = `At ${kit.milliseconds(nowUs)} ms, ${target} was still on ${client}’s list`
   if (informed === 0) return `${listed}, because no running member listed it as dead yet.`
-  return `${listed}, which ${client} had fetched at ${kit.milliseconds(fetchedUs)} ms from a member that did not yet list ${target} as dead.`
+  return `${listed}, which ${client} had fetched at ${kit.milliseconds(fetchedUs)} ms, before its source listed ${target} as dead, and had cached since.`
 }
 
 /** The average number of membership messages that a member sends per protocol period. */

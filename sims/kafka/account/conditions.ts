@@ -1,7 +1,7 @@
 // What keeps a partition from being written or read. A broker acts on its own metadata, which can lag the controller's.
 
 import * as kit from '../../../src/kit/index.ts'
-import { listDelays } from '../delays.ts'
+import { explainLateLeader, listDelays } from '../delays.ts'
 import { listRequired } from '../protocol/leader.ts'
 import { controllerOf, findLedReplica, findOwner, minIsrOf } from '../protocol/metadata.ts'
 import type { Partition, PartitionState, Replica, System } from '../system.ts'
@@ -51,11 +51,15 @@ function describeWrites(view: View, partition: Partition, leader: kit.NodeId): r
   if (kit.haltedStatusOf(view, leader))
     return stuck('leader', `${partition} [is|was] still assigned to ${kit.describeAbsent(view, [leader])}`)
   const replica = findLedReplica(view, leader, partition)
-  if (replica === undefined)
-    return kit.canTalk(view, leader, controllerOf(view).id)
-      ? []
-      : stuck('untold', `${leader} [cannot|could not] lead ${partition} without hearing from the controller`)
-  return [...describeCommits(view, replica), ...describeProducers(view, partition, leader)]
+  if (replica !== undefined)
+    return [...describeCommits(view, replica), ...describeProducers(view, partition, leader)]
+  if (!kit.canTalk(view, leader, controllerOf(view).id))
+    return stuck(
+      'untold',
+      `${leader} [cannot|could not] lead ${partition} without hearing from the controller`,
+    )
+  const delay = explainLateLeader(view, partition)
+  return delay === null ? [] : stuck('untold', `${partition} [has|had] no active leader: ${delay}`)
 }
 
 function describeProducers(view: View, partition: Partition, leader: kit.NodeId): readonly kit.Condition[] {

@@ -1,7 +1,7 @@
 // Explains why a producer has no acknowledgment yet.
 
 import * as kit from '../../../src/kit/index.ts'
-import { describeDelays, listDelays } from '../delays.ts'
+import { describeDelays, explainLateLeader, listDelays } from '../delays.ts'
 import { controllerOf, findLedReplica, minIsrOf } from '../protocol/metadata.ts'
 import type { PictureView, Replica, Send } from '../system.ts'
 import { listAwaited } from './picture.ts'
@@ -94,6 +94,8 @@ function findObstacle(
   const controllerHalt = kit.haltText(view, controller.id)
   if (halt && controllerHalt && elected === leader)
     return `${leader} ${halt}, and no new leader can be elected because the controller ${controller.id} ${controllerHalt}`
+  const lateLeader = halt && explainLateLeader(view, partition)
+  if (lateLeader) return `${leader} ${halt}, and ${lateLeader}`
   if (halt) return `${leader} ${halt}, and ${client} knows of no other leader for ${partition}`
   if (kit.isCut(view, client, leader)) {
     const isAlive =

@@ -49,12 +49,16 @@ export function describeUnhealthy(view: View, caller: NodeId, server: NodeId): A
               `Until then, requests that needed ${server} waited for it without a reply. ${rehash}`.trim(),
           }),
         }
+  const isCutOff = haltedStatusOf(view, server) === null && !canTalk(view, caller, server)
+  const obstacle = isCutOff ? ` while cut off from ${caller}` : ''
+  if (findPanic(from).some(({ topic }) => topic === `panic ${boxPlan(to).box}`))
+    return { topic: `panic${obstacle}`, subject: server, text: `failed health checks${obstacle}` }
   if (haltedStatusOf(view, server) !== null || boxPlan(to).hangs) return { subject: server, text: LEFT }
-  if (!canTalk(view, caller, server))
+  if (isCutOff)
     return {
       topic: `unreachable from ${caller}`,
       subject: server,
-      text: `failed health checks while cut off from ${caller}, and left its rotation`,
+      text: `failed health checks${obstacle}, and left its rotation`,
     }
   const call = Object.values(boxPlan(from).calls).find((each) => each.to.includes(server))
   if (call === undefined) return { subject: server, text: LEFT }

@@ -109,7 +109,7 @@ export function describeLeaseWait(why: Reason, view: View): AccountEvent | null 
   return joining
     ? {
         topic: `adding ${joining}`,
-        text: `The primary could serve no request while ${joining} was added: ${text}`,
+        text: `Writes and consistent reads were blocked while ${joining} was added: ${text}`,
         mechanism,
       }
     : { text, mechanism }

@@ -109,7 +109,9 @@ function findDoubts(view: View): readonly Condition[] {
       ? '[holds|held] its locks and [waits|waited]'
       : '[hold|held] their locks and [wait|waited]'
   const rest = view.broken?.neverAsks ? ', without ever asking for it' : ''
-  const mechanism = `${blocked.id} had voted yes on ${blocked.task.tx} and was in doubt: it did not know whether to commit or abort.`
+  const voters = waiting.flatMap(({ id, task }) => (task.tx === blocked.task.tx ? id : []))
+  const doubt = voters.length > 1 ? 'were in doubt: they' : 'was in doubt: it'
+  const mechanism = `${voters.length > 1 ? listNodes(voters) : blocked.id} had voted yes on ${blocked.task.tx} and ${doubt} did not know whether to commit or abort.`
   return [{ ...stuck('inDoubt', `${listNodes(ids)} ${verbs} for ${decision}${rest}`), mechanism }]
 }
 

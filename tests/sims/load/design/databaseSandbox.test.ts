@@ -24,7 +24,7 @@ test.each([
   [
     'db (sync, 1 replica)',
     '1000 crash db-2',
-    /has dropped every silent node, so sync writes go on with 1 of 2/,
+    /in-sync set is reachable, so sync writes go on with 1 of 2/,
   ],
   ['db (semi-sync, 1 replica)', '1000 crash db-2', /a semi-sync primary needs 2 to commit a write/],
   ['db (sync)', '1000 crash db-1', /api resent calls to db-\d/],
