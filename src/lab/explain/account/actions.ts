@@ -52,6 +52,7 @@ export function groupActions(
   const actions: Draft[] = []
   const endedUs = new Map<string, number>()
   let faults: readonly ActiveFault[] = []
+  let wasIdle = false
   for (const intervention of sortInterventions(spec.interventions)) {
     const { id, atUs, do: command } = intervention
     const isPlanned = plannedIds.has(id)
@@ -72,11 +73,15 @@ export function groupActions(
       ends: [],
       untilUs: atUs,
     }
-    const last = actions.at(-1)
-    if (last === undefined || !isSameAction(spec, last, fresh, intervention)) actions.push(fresh)
-    const action = actions.at(-1)!
     const before = faults
     faults = faultsAfter(before, intervention)
+    const last = actions.at(-1)
+    // A click that changed nothing stays apart, so that it can say so.
+    const isApart =
+      (wasIdle || faults === before) && (last?.interventions.at(-1)?.after ?? 0) !== (intervention.after ?? 0)
+    wasIdle = faults === before
+    if (last === undefined || isApart || !isSameAction(spec, last, fresh, intervention)) actions.push(fresh)
+    const action = actions.at(-1)!
     const ended = before.filter((fault) => !faults.includes(fault)).map((fault) => fault.id)
     for (const fault of ended) endedUs.set(fault, atUs)
     action.interventions = [...action.interventions, intervention]

@@ -113,8 +113,15 @@ export function withoutFuture({ actions, otherHarms = [] }: Account, row: number
   )
 }
 
-/** A repeated explanation omits the names of the bugs, but still says how much difference they make. */
-const BUG_NAMES = /^The protocol ran with (?:a )?deliberate bug(s?) .*?\. Without (?:it|them)/
+/** An explanation names a bug or another action in full only once. */
+const ABRIDGMENTS = [
+  [/The protocol ran with (?:a )?deliberate bug(s?) .*?\. Without (?:it|them)/, 'Without the bug$1'],
+  [/It would not have happened without .+, or without .+/, 'This too needed the same other actions.'],
+  [
+    /It would not have happened without the action at ([\d,.]+ ms) \([^()]*\)\./,
+    'This too needed the action at $1.',
+  ],
+] as const
 
 export interface Details {
   readonly mechanisms: readonly string[]
@@ -126,7 +133,7 @@ export interface Details {
  * mechanism repeats its explanation, which would otherwise seem not to apply to it.
  */
 export function selectDetails(lines: readonly Consequence[], index: number): Details {
-  const { mechanism, explanation, count, causes } = lines[index]!
+  const { mechanism, explanation, count } = lines[index]!
   const above = lines.slice(0, index)
   const told = above.flatMap((line) => [line.mechanism ?? [], line.explanation ?? []].flat())
   const isNew = (text: string, earlier: readonly string[]) => earlier.every((each) => !each.includes(text))
@@ -143,13 +150,9 @@ export function selectDetails(lines: readonly Consequence[], index: number): Det
     ? [referTo(first, above) ?? mechanism]
     : details.map((text, i) => (isLater && i === 0 ? `Another case: ${text}` : text))
   if (!isExplained) return { mechanisms }
-  const isAbridged = causes?.rules && told.includes(explanation)
-  return {
-    mechanisms,
-    explanation: isAbridged
-      ? explanation.replace(BUG_NAMES, 'Without the same deliberate bug$1')
-      : explanation,
-  }
+  const shorten = (text: string, [pattern, short]: (typeof ABRIDGMENTS)[number]) =>
+    text.replace(pattern, (long) => (isNew(long, told) ? long : long.replace(pattern, short)))
+  return { mechanisms, explanation: ABRIDGMENTS.reduce(shorten, explanation) }
 }
 
 /** A request's story grows from one line to the next, so only its continuation is new. */
@@ -167,11 +170,12 @@ function abridge(text: string, above: readonly Consequence[]): string {
 
 /** Points to the line that first gave a cause. Null if none did. */
 function referTo(cause: string, above: readonly Consequence[]): string | null {
-  const source = above.find(
+  const sources = above.filter(
     ({ mechanism, explanation }) => mechanism?.includes(cause) || explanation?.includes(cause),
   )
+  const [source] = sources
   if (source === undefined) return null
-  return source === above.at(-1)
+  return sources.at(-1) === above.at(-1)
     ? 'The cause is the same as on the previous line.'
     : `The cause is given above, under “${source.text.replace(/^Guarantee violated: /, '')}”.`
 }

@@ -219,10 +219,10 @@ function summarizeControl(action: Action, control: ControlRun | null, harmful: s
   const worse = control.totals.filter(({ count, without }) => count > without)
   if (control.totals.length === 0) return 'This kept the system from staying stuck'
   // The line is dated soon after its action, but the totals cover a longer time.
-  const period = `Over the run up to ${milliseconds(control.untilUs)} ms`
+  const period = `By ${milliseconds(control.untilUs)} ms`
   if (worse.length === 0)
-    return `${period}, this led to fewer ${listNodes(control.totals.map(({ title }) => title))}`
-  return `${period}, this added to harm that is listed under ${harmful}: without this action, there are fewer ${listNodes(worse.map(({ title }) => title))}`
+    return `${period}, this had led to fewer ${listNodes(control.totals.map(({ title }) => title))}`
+  return `${period}, this had added to the ${listNodes(worse.map(({ title }) => title))} listed under ${harmful}`
 }
 
 function createVerdict(text: string, { row, atUs }: EventRef): Consequence {

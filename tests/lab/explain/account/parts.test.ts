@@ -102,7 +102,9 @@ test('a restart is not credited with a request that succeeds without it', async 
 test('two harms that need the same other fault both say so', async () => {
   const session = play(open('raft/sandbox-2', { seed: '1' }), '2000 crash n4,n5; 3000 crash n3; 10000')
   const lines = formatAccount(await session.account())
-  expect(lines.filter((line) => line.includes('would not have happened without'))).toHaveLength(2)
+  expect(
+    lines.filter((line) => /too needed/.test(line) || line.includes('would not have happened without')),
+  ).toHaveLength(2)
 })
 
 test('harms of one kind go to different faults if their mechanisms differ', async () => {
