@@ -2,7 +2,10 @@
 // outcomes in a trade-off table.
 
 import { interventionsOf, type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
+import { faultsAfter } from '../../../engine/faultsInForce.ts'
+import { type ActiveFault, sortInterventions } from '../../../engine/intervention.ts'
 import { measureOutcome } from '../../../kit/outcome/measure.ts'
+import type { Harm } from '../../../kit/outcome/outcome.ts'
 import type { Sandbox } from '../../../kit/sandbox/sandbox.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { TradeoffPicture } from '../../explain/tradeoff.ts'
@@ -26,6 +29,7 @@ const SETTLE_US = 8_000_000
  * different requests and timers.
  */
 const RESEED_LEAD_US = 1_000_000
+const REQUEST_HARMS = ['errors', 'slow', 'overdue', 'stalls']
 
 interface Run {
   readonly place: Place
@@ -69,7 +73,11 @@ export async function replayWithAlternative(
 }
 
 function describeReplay({ runs, sides, trials }: Replay, { keyFigures }: Comparison): TradeoffPicture {
-  const rows = buildRows(trials, keyFigures)
+  const rows = buildRows(
+    trials,
+    keyFigures,
+    sides.map(({ name }) => name),
+  )
   const isPartial = trials.length < SEED_COUNT
   const isTie =
     !isPartial &&
@@ -103,7 +111,7 @@ function startReplay(
     run.shortenTo(untilUs)
     return run
   })
-  const pictureUs = Math.min(untilUs, ...recordings.map((run) => findFirstWrongAnswerUs(run, fromUs)))
+  const pictureUs = findPictureUs(recordings, fromUs)
   const [left, right] = recordings.map(({ place, timeline }) =>
     measureWindow(place.sim, sandbox.comparison ?? {}, timeline, fromUs),
   )
@@ -111,7 +119,7 @@ function startReplay(
     runs,
     sides: recordings.map((run, i) => {
       const row = run.timeline.trace.rowAt(pictureUs)
-      return { ...sides[i]!, frame: run.frame({ row, us: row < 0 ? 0 : run.timeline.trace.atUs(row) }) }
+      return { ...sides[i]!, frame: run.frame({ row, us: pictureUs }) }
     }),
     reseedUs: findReseedUs(recordings, fromUs),
     trials: [[left!, right!]],
@@ -180,14 +188,25 @@ function findEndUs(runs: readonly Run[], playhead: Playhead): number {
 }
 
 /**
- * Returns the time of the first lost write or stale read if that time is at or after `fromUs`, and otherwise the end of
- * the run. The affected values are soon overwritten, so the frame must show the moment of the anomaly. An outage, by
- * contrast, is still visible at the end.
+ * Picks the moment that shows the difference. Wrong data is soon overwritten, so that is the first harm to data in
+ * which the runs differ. An outage shows for as long as its fault lasts.
  */
-function findFirstWrongAnswerUs({ place, timeline }: Recording, fromUs: number): number {
-  const { harms } = measureOutcome(place.sim, timeline.end).outcome
-  const harm = harms.find(
-    ({ kind, atMs }) => (kind === 'lostWrites' || kind === 'staleReads') && Math.round(atMs * 1000) >= fromUs,
+function findPictureUs(recordings: readonly Recording[], fromUs: number): number {
+  const harms = recordings.flatMap(
+    ({ place, timeline }) => measureOutcome(place.sim, timeline.end).outcome.harms,
   )
-  return harm === undefined ? timeline.endUs : Math.round(harm.atMs * 1000)
+  const isShared = (harm: Harm) =>
+    harms.some((each) => each !== harm && each.kind === harm.kind && each.count === harm.count)
+  const wrongUs = harms
+    .filter((harm) => !REQUEST_HARMS.includes(harm.kind) && !isShared(harm))
+    .map(({ atMs }) => Math.round(atMs * 1000))
+    .filter((us) => us >= fromUs)
+  if (wrongUs.length > 0) return Math.min(...wrongUs)
+  const { spec, endUs } = recordings[0]!.timeline
+  let [faults, lastFaultyUs]: [readonly ActiveFault[], number] = [[], endUs]
+  for (const intervention of sortInterventions(spec.interventions)) {
+    if (faults.length > 0) lastFaultyUs = Math.max(faults[0]!.sinceUs, intervention.atUs - 1)
+    faults = faultsAfter(faults, intervention)
+  }
+  return faults.length > 0 ? endUs : lastFaultyUs
 }

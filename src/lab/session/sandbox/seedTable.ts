@@ -21,13 +21,18 @@ type Cells = Row['cells']
  * Builds the rows that compare two runs across seeds. `trials[0]` uses the user's seed. The metrics in `keyIds` are
  * shown even if both runs have the same value.
  */
-export function buildRows(trials: readonly Trial[], keyIds: readonly string[]): Row[] {
+export function buildRows(
+  trials: readonly Trial[],
+  keyIds: readonly string[],
+  names: readonly string[],
+): Row[] {
   const [left, right] = trials[0]!
   // Show only each run's first violated guarantee, because later violations usually have the same cause.
   const guarantees = [...new Set([...left.broken.slice(0, 1), ...right.broken.slice(0, 1)])].map((title) =>
     judgeRow(
       title,
       trials.map((trial) => compareGuarantee(trial, title)),
+      names,
     ),
   )
   const figures = left.figures.flatMap(({ id, title, amount, isReaction }) => {
@@ -37,20 +42,23 @@ export function buildRows(trials: readonly Trial[], keyIds: readonly string[]): 
     const hasErrors = id === 'errorRate' && Boolean(amount)
     const isShown = bySeed[0] !== null && (isKey || hasErrors || findWinner(bySeed[0]!) !== null)
     if (!isShown) return []
-    const row = judgeRow(title, bySeed)
-    return [{ row: isReaction ? unmarkInaction(row, trials[0]!) : row, isKey }]
+    const row = judgeRow(title, bySeed, names)
+    return [{ row: isReaction ? unmarkInaction(row, trials[0]!) : row, isKey, id }]
   })
   const rank = ({ row, isKey }: (typeof figures)[number]) =>
     isKey ? 0 : findWinner(row.cells) === null ? 2 : 1
-  const chosen = [...figures].sort((a, b) => rank(a) - rank(b)).slice(0, MAX_DEFAULT_ROWS)
+  const ranked = [...figures].sort((a, b) => rank(a) - rank(b))
+  // The other figures hide what one client suffered, so that row is never cut.
+  const chosen = ranked.filter(({ id }, i) => i < MAX_DEFAULT_ROWS || id === 'clientOutageMs')
   return [...guarantees, ...figures.filter((each) => chosen.includes(each)).map(({ row }) => row)]
 }
 
-/** True if one side wins a key figure on the user's seed and loses it on none. Rare data loss is no tie. */
+/** True if one side wins a key figure on the user's seed or on several, and loses it on none. Rare data loss is no tie. */
 export function favorsOneSide(trials: readonly Trial[], keyIds: readonly string[]): boolean {
   return keyIds.some((id) => {
-    const [own, ...others] = trials.map((trial) => findWinner(compareFigure(trial, id)))
-    return own !== null && others.every((side) => side === null || side === own)
+    const bySeed = trials.map((trial) => findWinner(compareFigure(trial, id)))
+    const winners = bySeed.filter((side) => side !== null)
+    return (bySeed[0] !== null || winners.length > 1) && new Set(winners).size === 1
   })
 }
 
@@ -86,16 +94,21 @@ function findWinner(cells: Cells | null): number | null {
   return side < 0 ? null : side
 }
 
-function judgeRow(title: string, bySeed: readonly (Cells | null)[]): Row {
+function judgeRow(title: string, bySeed: readonly (Cells | null)[], names: readonly string[]): Row {
   const cells = bySeed[0]!
   const unmarked = cells.map((cell) => ({ ...cell, verdict: null }))
   if (bySeed.length < SEED_COUNT) return { title, cells: unmarked }
   const winners = bySeed.map(findWinner).filter((side) => side !== null)
-  if (winners.length === 0) return { title, cells, note: 'No difference on any seed' }
+  // A harm that these faults did not provoke says nothing about whether a setting prevents it.
+  const isAbsent = bySeed.every((each) => each?.every(({ text }) => text === '0'))
+  if (winners.length === 0)
+    return { title, cells, note: isAbsent ? 'These faults caused none' : 'No difference on any seed' }
   if (winners.some((side) => side !== winners[0]))
     return { title, cells: unmarked, note: 'Depends on the seed' }
-  if (findWinner(cells) === null)
-    return { title, cells, note: `Differs on ${winners.length} of ${SEED_COUNT - 1} other seeds` }
+  if (findWinner(cells) === null) {
+    const subject = winners.length > 1 ? `${names[winners[0]!]} wins` : 'Differs'
+    return { title, cells, note: `${subject} on ${winners.length} of ${SEED_COUNT - 1} other seeds` }
+  }
   const isMarked = winners.length >= MIN_WINS
   const note = `${isMarked ? 'Holds on' : 'Differs on only'} ${winners.length} of ${SEED_COUNT} seeds`
   return { title, cells: isMarked ? cells : unmarked, note }
@@ -108,5 +121,5 @@ function judgeRow(title: string, bySeed: readonly (Cells | null)[]): Row {
 export function describeMarks(trialCount: number): string {
   return trialCount < SEED_COUNT
     ? `Checking seed ${trialCount + 1} of ${SEED_COUNT}…`
-    : `A side is marked only if it wins on at least ${MIN_WINS} of ${SEED_COUNT} seeds and loses on none.`
+    : `A side is marked only if it wins on at least ${MIN_WINS} of ${SEED_COUNT} seeds, including this one, and loses on none.`
 }

@@ -1,9 +1,11 @@
 // Measures one run from its first fault onward, so that start-up and earlier traffic do not skew a comparison between
 // runs.
 
+import { groups, max } from 'd3-array'
 import type { World } from '../../../engine/world.ts'
 import { count, duration, type Metric, share } from '../../../kit/metrics/metric.ts'
 import { clientTimeoutUs, type MeasuredOutcome, measureOutcome } from '../../../kit/outcome/measure.ts'
+import { DATA_HARMS } from '../../../kit/outcome/outcome.ts'
 import { errorFraction } from '../../../kit/outcome/requests.ts'
 import { detailMetrics, harmTitle } from '../../../kit/outcome/text.ts'
 import { measureTraffic } from '../../../kit/outcome/traffic.ts'
@@ -15,7 +17,7 @@ import type { Timeline } from '../../run/timeline/timeline.ts'
 /** A metric measured over the time window. Lower is better for every metric. */
 interface WindowFigure extends Metric {
   readonly id: string
-  /** True if the metric is a maximum or a gauge, and its value dates from before the measurement window. */
+  /** True if the value is no news: it dates from before the measurement window, or another figure already shows it. */
   readonly isUnchanged?: boolean
   /** True if it counts a protocol's reactions, such as elections, which a recovery needs too. */
   readonly isReaction?: boolean
@@ -27,7 +29,8 @@ export interface WindowResult {
   readonly broken: readonly string[]
 }
 
-const HARM_KINDS = ['lostWrites', 'duplicateWrites', 'staleReads', 'conflictingReads'] as const
+/** One client's outage gets a row only if the other clients' answers hide this much of it. */
+const MIN_EXTRA_OUTAGE_US = 500_000
 
 export function measureWindow(
   sim: Sim,
@@ -60,7 +63,7 @@ export function measureWindow(
 }
 
 function measureHarms(before: MeasuredOutcome, after: MeasuredOutcome, lossUnit?: string): WindowFigure[] {
-  return HARM_KINDS.flatMap((id) => {
+  return DATA_HARMS.flatMap((id) => {
     const total = after.outcome[id]
     const title = id === 'lostWrites' && lossUnit ? `${lossUnit}s with lost updates` : harmTitle(after, id)
     return total === null ? [] : [{ id, ...count(title, increase(before.outcome[id], total)) }]
@@ -91,9 +94,20 @@ function measureHistory(sim: Sim, world: World, fromUs: number): WindowFigure[] 
     .filter(({ completedUs, abandonedUs }) => (completedUs ?? abandonedUs ?? fromUs) >= fromUs)
     .map((operation) => (operation.invokedUs < fromUs ? { ...operation, invokedUs: fromUs } : operation))
   const timeoutUs = sim.outcome?.(world).timeoutUs ?? clientTimeoutUs(world.settings)
-  const traffic = measureTraffic(history, world.nowUs, timeoutUs, sim.isAnswer)
+  const measure = (some: typeof history) => measureTraffic(some, world.nowUs, timeoutUs, sim.isAnswer)
+  const traffic = measure(history)
+  const worstUs =
+    max(
+      groups(history, ({ client }) => client),
+      ([, own]) => measure(own).longestOutageUs,
+    ) ?? 0
   return [
     ...serviceFigures(errorFraction(traffic.succeeded + traffic.declined, traffic.errors.count), traffic),
+    {
+      id: 'clientOutageMs',
+      ...duration('longest outage of one client', worstUs),
+      isUnchanged: worstUs < traffic.longestOutageUs + MIN_EXTRA_OUTAGE_US,
+    },
     outageFigure(traffic.longestOutageUs),
   ]
 }

@@ -51,6 +51,21 @@ test('the election that ends an outage does not count against CheckQuorum', asyn
   ])
 })
 
+test.each([
+  ['an outage while its fault lasts', 'hashing', 'seed 1; 2000 crash C; 4000 heal; 4100', 1],
+  ['harm to data that follows the heal', 'events', 'seed 1; 2000 trigger midBatch; 4000 heal; 4100', 0],
+])('the pictures show %s', async (_, system, script, faultCount) => {
+  const { sides } = (await (await runExperiment(system, script)).tradeoff(0, 1))!
+  expect(sides.map(({ frame }) => frame.faults.length)).toEqual([faultCount, faultCount])
+  expect(sides[0]!.frame.atUs).toBeLessThan(5_000_000)
+})
+
+test('the outage of a client that is cut off gets its own row', async () => {
+  const session = await runExperiment('replication', 'seed 1; 2415 cut n1,Bob; 5400 heal; 6000')
+  const row = findRow((await session.tradeoff(0, 1))!, 'longest outage of one client')
+  expect(row?.cells[0]?.text).toBe('2,448 ms')
+})
+
 test('lost updates under a lock are counted in jobs, and titled so', async () => {
   const session = await runExperiment(
     'leases',
@@ -66,13 +81,14 @@ test.each([
   ['2:1 2:1 1:1 2:1 2:1', 'worse', 'Holds on 4 of 5 seeds'],
   ['0:1 0:1 0:1 0:0 0:0', null, 'Differs on only 3 of 5 seeds'],
   ['0:1 0:1 0:1 0:1 1:0', null, 'Depends on the seed'],
-  ['0:0 0:1 0:1 0:1 0:1', null, 'Differs on 4 of 4 other seeds'],
-  ['0:0 0:0 0:0 0:0 0:0', null, 'No difference on any seed'],
+  ['0:0 0:1 0:1 0:1 0:1', null, 'Left wins on 4 of 4 other seeds'],
+  ['1:1 0:0 0:0 0:0 0:0', null, 'No difference on any seed'],
+  ['0:0 0:0 0:0 0:0 0:0', null, 'These faults caused none'],
 ])('the counts %s give the left side the mark %s', (counts, verdict, note) => {
   const side = (amount?: string) => ({ figures: [{ id: 'x', ...count('x', Number(amount)) }], broken: [] })
   const trials = counts.split(' ').map((pair): Trial => [side(pair[0]), side(pair[2])])
-  expect(buildRows(trials, ['x'])).toMatchObject([{ note, cells: [{ verdict }, {}] }])
-  expect(favorsOneSide(trials, ['x'])).toBe(/^(Holds|Differs on only)/.test(note))
+  expect(buildRows(trials, ['x'], ['Left', 'Right'])).toMatchObject([{ note, cells: [{ verdict }, {}] }])
+  expect(favorsOneSide(trials, ['x'])).toBe(/^(Holds|Differs on only|Left wins)/.test(note))
 })
 
 /** `fault` is "crash a" or "cut a,b". */
