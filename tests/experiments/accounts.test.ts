@@ -110,3 +110,11 @@ test('a log shows the lag of each partition, and marks those of a crashed consum
   expect(partitions!.map(({ isStalled }) => isStalled)).toEqual(partitions!.map(({ lag }) => lag > 10))
   expect(partitions!.reduce((sum, { lag }) => sum + lag, 0)).toBe(queued!.count)
 })
+
+test('“Why?” on a long wait names every fault that it needed', async () => {
+  const session = await runExperiment('paxos', 'seed 1; 2500 crash a2; 2600 crash a3; 5700')
+  const lines = (await session.account()).actions.flatMap(({ consequences }) => consequences)
+  const wait = lines.find(({ topic }) => topic === 'slow')!
+  const chain = (await session.why({ row: wait.row, wait })).lines.map(({ text }) => text).join('\n')
+  expect(chain).toMatch(/crash a3.*crash a2/s)
+})

@@ -4,6 +4,7 @@
 import { type CausalRun, chainOf } from '../../run/timeline/causes.ts'
 import { type Action, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
+import { isCited } from './faultTerms.ts'
 import { type Finding, requestHarmOf, TICK_US } from './findings.ts'
 import type { AskedWait } from './picture.ts'
 import { noteTopic } from './replay.ts'
@@ -14,6 +15,7 @@ const MAX_TESTED = 3
 const MAX_SCANNED = 20_000
 /** When looking for a pending request, at most this many recent findings are scanned per topic. */
 const MAX_WAITING = 30
+const MAX_LISTED_FAULTS = 3
 
 /** Returns the rows from an event back to its root cause. `blame` must already have processed the event. */
 export function explainEvent(run: CausalRun, blame: Blame, row: number): readonly number[] {
@@ -44,7 +46,14 @@ export function explainWait(
     .find((each) => each.row === row && each.dueUs === dueUs)?.wait
   if (wait === undefined) return null
   const blocking = wait.attempts.listBlocked(row).flatMap(({ obstacle }) => obstacle!.fault ?? [])
-  const faults = [...blocking, ...(causes?.actions ?? [])].flatMap((id) => run.rowOfIntervention(id) ?? [])
+  const blamed = blame.suspects.flatMap(({ id, interventions }) =>
+    causes?.actions.includes(id) ? interventions : [],
+  )
+  const cited = wait.delays
+    .filter((each) => each.row <= row)
+    .flatMap(({ faults, text }) => faults.filter(({ command }) => isCited(command, text)))
+  const ids = [...blocking, ...[...blamed, ...cited].map(({ id }) => id)]
+  const faults = ids.flatMap((id) => run.rowOfIntervention(id) ?? [])
   const latest = wait.attempts.latestAt(row).map(({ message }) => run.trace.endRow(message))
   return [...new Set([wait.startRow, ...latest, ...faults])]
     .filter((each) => 0 <= each && each <= row)
@@ -143,7 +152,8 @@ function linkTo(run: CausalRun, chain: readonly number[], action: Action): reado
     const fault = run.rowOfIntervention(trace.messageAt(trace.message(lost)).fault!)!
     return [...after.slice(0, after.indexOf(wait) + 1), lost, fault]
   }
-  return [...after, rows[0]!]
+  // Any of a few simultaneous faults can be the one that mattered.
+  return [...after, ...(rows.length <= MAX_LISTED_FAULTS ? [...rows].reverse() : [rows[0]!])]
 }
 
 /**
