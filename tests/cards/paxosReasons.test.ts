@@ -16,7 +16,7 @@ test.each<[string, string, Step[], number]>([
   ['Choosing a value takes 2 of 3 acceptors, and 2 are running without a1', '', ONE_DOWN, 3_000],
   ['Choosing a value takes 2 of 3 acceptors, and only 1 can reply', '', TWO_DOWN, 5_900],
   [
-    'Each register is a separate Paxos instance: p1’s card shows r6, and it is also working on r3',
+    'Each register is a separate Paxos instance: p1 is working on r3 and r6 at the same time',
     '',
     TWO_DOWN,
     5_900,

@@ -150,7 +150,7 @@ function explainRequest({ id, memory }: ClientView, view: PictureView): string |
   }
   const stale = kit
     .recentWrongAnswers(view, RECENT_US)
-    .find(({ operation }) => operation === memory.operation)
+    .find(({ operation, word }) => word === 'stale' && operation === memory.operation)
   return stale
     ? `${kit.describeStaleRead(stale.request, `“${stale.truth}”`)}: ${memory.region} answered from its own copy, without asking other regions`
     : null

@@ -70,7 +70,7 @@ function explainParallel(
 ): string | null {
   const keys = attempts.map(({ key }) => key)
   if (keys.length < 2 || keys.includes(ALL_KEYS) || faults.length === 0) return null
-  return `Each register is a separate Paxos instance: ${id}’s card shows ${keys.at(-1)}, and it is also working on ${kit.listNodes(keys.slice(0, -1))}`
+  return `Each register is a separate Paxos instance: ${id} is working on ${kit.listNodes(keys)} at the same time`
 }
 
 function explainConflict(key: string | null, { truth }: PictureView): string | null {
