@@ -3,7 +3,7 @@
 
 import { useEffect } from 'react'
 import { belongsToWidget, isChord, isTyping, keyName } from '../base/keys.ts'
-import { useEnterTracking } from '../base/useFocusIfLost.ts'
+import { useFocusRescue } from '../base/useFocusIfLost.ts'
 import { finishMoves, hasPendingMoves } from '../state/moveQueue.ts'
 import type { Workspace } from '../state/workspace.ts'
 import type { Action } from './action.ts'
@@ -13,7 +13,7 @@ import { importStore } from './openImport.ts'
 import { actionFor, listCurrentActions } from './registry.ts'
 
 export function useKeys(workspace: Workspace): void {
-  useEnterTracking()
+  useFocusRescue()
   useEffect(() => {
     const keys = createKeyQueue({
       isSettled: () =>

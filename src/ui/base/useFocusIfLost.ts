@@ -5,12 +5,28 @@ import { type RefObject, useEffect } from 'react'
 
 let isAfterEnter = false
 
-export function useEnterTracking(): void {
+/** A button can disappear only once the lab has replied. */
+const MAX_WATCHED_FRAMES = 120
+
+/** Gives the focus to the side panel if a key press removes the button that had it, and nothing else takes it. */
+function watchButton(button: Element, framesLeft = MAX_WATCHED_FRAMES): void {
+  if (!button.isConnected && document.activeElement === document.body)
+    document.querySelector<HTMLElement>('.lab-side')?.focus({ preventScroll: true })
+  else if (framesLeft > 0 && document.activeElement === button)
+    requestAnimationFrame(() => watchButton(button, framesLeft - 1))
+}
+
+export function useFocusRescue(): void {
   useEffect(() => {
     const listeners = new AbortController()
     const options = { capture: true, signal: listeners.signal }
     const track = (event: Event) => {
-      isAfterEnter = event instanceof KeyboardEvent && event.key === 'Enter'
+      const { target } = event
+      const key = event instanceof KeyboardEvent ? event.key : ''
+      isAfterEnter = key === 'Enter'
+      // A dialog restores the focus itself.
+      const isOwn = target instanceof HTMLButtonElement && target.closest('[role=dialog]') === null
+      if (isOwn && ['Enter', ' ', 'Escape'].includes(key)) watchButton(target)
     }
     for (const type of ['keydown', 'pointerdown']) addEventListener(type, track, options)
     return () => listeners.abort()

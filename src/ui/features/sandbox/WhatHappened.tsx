@@ -2,7 +2,7 @@
 // to its event.
 
 import { CircleX, Maximize2, Minimize2, Undo2 } from 'lucide-react'
-import { type MouseEvent, memo, use, useEffect, useRef } from 'react'
+import { memo, use, useEffect, useRef } from 'react'
 import {
   type Account,
   type AccountLine,
@@ -168,18 +168,9 @@ function Undo() {
   )
 }
 
-/** For a button that is about to disappear with the keyboard focus. A line cannot take it, because the list scrolls on. */
-function focusPanel(button: Element): void {
-  button.closest<HTMLElement>('.lab-side')?.focus({ preventScroll: true })
-}
-
 function Empty({ trigger }: { readonly trigger: SandboxPicture['triggers'][number] | undefined }) {
   const workspace = useWorkspace()
   const broken = useLabPart(({ frame }) => listInvariants(frame)[0]?.harm?.explanation)
-  const arm = ({ currentTarget }: MouseEvent) => {
-    focusPanel(currentTarget)
-    armTrigger(workspace, trigger!.id)
-  }
   return (
     <li className="sandbox-empty">
       {broken ? (
@@ -188,7 +179,7 @@ function Empty({ trigger }: { readonly trigger: SandboxPicture['triggers'][numbe
         <p className="soft">Break something to see what it causes.</p>
       )}
       {trigger && (
-        <button type="button" className="btn framed" onClick={arm}>
+        <button type="button" className="btn framed" onClick={() => armTrigger(workspace, trigger.id)}>
           {trigger.title}
         </button>
       )}
@@ -201,8 +192,7 @@ function ActionEntry({ action, ...rows }: Rows & { readonly action: ActionAccoun
   const { ids = [action.id] } = action
   const listActive = ({ frame }: LabState) => frame.faults.filter(({ id }) => ids.includes(id))
   const isActive = useLabPart((state) => listActive(state).length > 0)
-  const heal = ({ currentTarget }: MouseEvent) => {
-    focusPanel(currentTarget)
+  const heal = () => {
     const { lab } = workspace
     const commands = listActive(lab.getState()).map(({ id }) => ({ kind: 'heal', fault: id }) as const)
     changeRun(workspace, () => lab.injectAll('Heal', commands))
@@ -263,7 +253,11 @@ function Consequences({ lines, formatTime, seenRow, reachedRow }: ConsequencesPr
         .map((line, i, all) => (
           // The React key must not depend on the line's text. That text counts requests up to the playhead, so it
           // changes during playback.
-          <li key={`${line.row} ${i - all.findIndex(({ row }) => row === line.row)}`} data-tone={line.tone}>
+          <li
+            key={`${line.row} ${i - all.findIndex(({ row }) => row === line.row)}`}
+            data-tone={line.tone}
+            data-topic={line.topic}
+          >
             <Line line={line} time={formatPeriod(line, formatTime).join('\nto ')} reachedRow={reachedRow} />
             <LineDetails {...selectDetails(all, i)} />
             {!line.isState && <Why line={line} />}
