@@ -158,8 +158,6 @@ export interface ProducerMemory {
   count: number
   /** The last operation that ended, or -1. */
   finished: number
-  /** True if the latest reply was an error. */
-  isRefused: boolean
 }
 
 export interface ConsumerMemory {

@@ -34,7 +34,6 @@ export const producer: Process<object, ProducerMemory> = {
       sequences: { P0: start(), P1: start(), P2: start() },
       count: 0,
       finished: -1,
-      isRefused: false,
     }
   },
   onOrder({ memory }, { name, key, value }, ctx) {
@@ -43,7 +42,6 @@ export const producer: Process<object, ProducerMemory> = {
   },
   onMessage({ memory }, _from, message, ctx) {
     const send = 'id' in message ? memory.sends.find(({ batch }) => batch.id === message.id) : undefined
-    if (send) memory.isRefused = message.type === 'Refused'
     if (message.type === 'Metadata') {
       const moved = mergeStates(memory.states, message.states)
       for (const each of memory.sends) if (moved.includes(each.partition)) each.retryUs = ctx.now()

@@ -13,8 +13,7 @@ const listShown = ({ settings }: PictureView) => PARTITIONS.slice(0, settings.pa
 
 export function picture(view: PictureView): ReturnType<kit.Sim['picture']> {
   const nodes = view.nodes.map((node) => {
-    if (node.process === 'client')
-      return { ...drawProducer(node, view), ...(node.memory?.isRefused && { isRefused: true as const }) }
+    if (node.process === 'client') return drawProducer(node, view)
     const card =
       node.process === 'broker'
         ? drawBroker(node, view)

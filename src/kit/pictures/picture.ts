@@ -78,8 +78,6 @@ export interface NodePicture {
    * while the state lasts.
    */
   readonly reason?: string
-  /** Set for a client that keeps retrying requests that a server has answered with an error. */
-  readonly isRefused?: true
   /**
    * Recent decisions, oldest first, shown beside the card. The lab takes them from the notes that the system lists in
    * `decisions`.

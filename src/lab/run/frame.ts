@@ -37,10 +37,12 @@ export interface ClientStatus {
    * The client's recent history as `SLOTS` time slots of `SLOT_US` each. The last slot contains the playhead's time.
    */
   readonly slots: readonly SlotState[]
+  /** The indexes of the slots in which a request succeeded, although they show a worse state. */
+  readonly mixedSlots?: readonly number[]
   /**
    * Set while the client's requests keep going unanswered. The duration is measured from the first unanswered request.
    */
-  readonly outage: { readonly durationUs: number; readonly hasErrors: boolean } | null
+  readonly outage: { readonly durationUs: number } | null
   /** What was wrong with the client's latest reply, such as "stale"; null if nothing was. */
   readonly wrongAnswer: string | null
   /** Describes recent failures, even if they do not amount to an outage: "the last request failed". */

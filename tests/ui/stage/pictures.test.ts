@@ -104,7 +104,7 @@ test('only the client that is cut off is reported, and only until it is answered
       frame.cluster.nodes.map(({ id }) => id),
     ),
   })
-  expect(await textAt(5_000_000)).toMatch(/^Alice has had no reply for 2\.\d s$/)
+  expect(await textAt(5_000_000)).toMatch(/^Alice has had no successful reply for 2\.\d s$/)
   await lab.inject({ kind: 'heal' })
   expect(await textAt(8_000_000)).toBe('Requests are succeeding')
 })

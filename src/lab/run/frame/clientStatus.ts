@@ -32,19 +32,19 @@ export function clientStatusOf(
   const isAnswered = (operation: Operation) => requestStatus(operation, isAnswer) === 'answered'
   return nodes
     .filter(({ glyph }) => glyph === 'client')
-    .map(({ id, label = id, isRefused = false }) => {
+    .map(({ id, label = id }) => {
       const own = recent.filter(({ client, abandonedUs }) => client === id && abandonedUs === undefined)
       const answered = own.findLastIndex(isAnswered)
       const unanswered = own.slice(answered + 1)
       const last = own[answered]
-      const outage = findOutage(unanswered, nowUs, isRefused)
-      const slots = fillSlots(own, nowUs, lateUs, (each) =>
+      const outage = findOutage(unanswered, nowUs)
+      const history = fillSlots(own, nowUs, lateUs, (each) =>
         wrong[each.id] ? 'wrong' : isAnswered(each) ? 'ok' : 'failed',
       )
       const isFresh = last !== undefined && nowUs - last.completedUs! < GAVE_UP_US
       return {
         name: label,
-        slots,
+        ...history,
         outage,
         ...(last && { servedUs: last.invokedUs }),
         wrongAnswer: (isFresh && wrong[last.id]?.word) || null,
@@ -53,11 +53,7 @@ export function clientStatusOf(
     })
 }
 
-function findOutage(
-  unanswered: readonly Operation[],
-  nowUs: number,
-  isRefused: boolean,
-): ClientStatus['outage'] {
+function findOutage(unanswered: readonly Operation[], nowUs: number): ClientStatus['outage'] {
   // The outage starts after the client's last long idle period.
   const pause = unanswered.findLastIndex(
     ({ completedUs }, i) =>
@@ -65,9 +61,7 @@ function findOutage(
   )
   const streak = unanswered.slice(pause + 1)
   const durationUs = nowUs - (streak[0]?.invokedUs ?? nowUs)
-  return durationUs < LATE_US
-    ? null
-    : { durationUs, hasErrors: isRefused || streak.some(({ outcome }) => outcome === 'fail') }
+  return durationUs < LATE_US ? null : { durationUs }
 }
 
 function fillSlots(
@@ -75,10 +69,12 @@ function fillSlots(
   nowUs: number,
   lateUs: number,
   resultOf: (operation: Operation) => SlotState,
-): SlotState[] {
+): Pick<ClientStatus, 'slots' | 'mixedSlots'> {
+  const served = new Set<number>()
   const slots = Array<SlotState>(SLOTS).fill('idle')
   const slotAt = (us: number) => SLOTS - 1 - (Math.floor(nowUs / SLOT_US) - Math.floor(us / SLOT_US))
   const mark = (slot: number, state: SlotState) => {
+    if (state === 'ok') served.add(slot)
     if (slot >= 0 && SLOT_STATES.indexOf(state) > SLOT_STATES.indexOf(slots[slot]!)) slots[slot] = state
   }
   for (const operation of operations) {
@@ -90,5 +86,5 @@ function fillSlots(
     const waitedUntil = completedUs === null ? last : last - 1
     for (let slot = Math.max(0, slotAt(invokedUs)); slot <= waitedUntil; slot++) mark(slot, 'waiting')
   }
-  return slots
+  return { slots, mixedSlots: [...served].filter((slot) => slots[slot] !== 'ok') }
 }

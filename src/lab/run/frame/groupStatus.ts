@@ -114,7 +114,7 @@ function findOutage(series: Series): ClientStatus['outage'] {
   if (now.sent === ended) return null
   const start = findRunStart(last, (index) => index >= quiet && at(index).sent > ended)
   const durationUs = nowUs - start * everyUs
-  return durationUs < LATE_US ? null : { durationUs, hasErrors: now.succeeded + now.failed > ended }
+  return durationUs < LATE_US ? null : { durationUs }
 }
 
 /**

@@ -43,13 +43,19 @@ const Timeline = memo(function Timeline({ index }: { readonly index: number }) {
   const slots = useLabPart(({ frame }) => frame.clientStatus[index]?.slots.join(' ') ?? '').split(
     ' ',
   ) as SlotState[]
+  const mixed = useLabPart(({ frame }) => frame.clientStatus[index]?.mixedSlots?.join(' ') ?? '').split(' ')
   const summary = [...new Set(slots)].map((slot) => SLOT_TITLES[slot]).join(', ')
   return (
     <>
       <span>{name}</span>
       <span role="img" aria-label={`Recent requests of ${name}: ${summary}`}>
         {slots.map((slot, i) => (
-          <i key={i} data-slot={slot} title={SLOT_TITLES[slot]} />
+          <i
+            key={i}
+            data-slot={slot}
+            data-mixed={mixed.includes(String(i)) || undefined}
+            title={SLOT_TITLES[slot]}
+          />
         ))}
       </span>
     </>

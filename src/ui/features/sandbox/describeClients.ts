@@ -69,10 +69,9 @@ function isPlural({ name, isGroup }: ClientStatus): boolean {
  */
 function describeOutage(stuck: readonly ClientStatus[], clients: number): string {
   const duration = formatSeconds(Math.min(...stuck.map(({ outage }) => outage!.durationUs)))
-  const what = stuck.some(({ outage }) => outage!.hasErrors) ? 'successful reply' : 'reply'
   if (stuck.length === 1)
-    return `${stuck[0]!.name} ${isPlural(stuck[0]!) ? 'have' : 'has'} had no ${what} for ${duration}`
-  if (stuck.length === clients) return `No client has had a ${what} for ${duration}`
+    return `${stuck[0]!.name} ${isPlural(stuck[0]!) ? 'have' : 'has'} had no successful reply for ${duration}`
+  if (stuck.length === clients) return `No client has had a successful reply for ${duration}`
   const names = stuck.length === 2 ? stuck.map(({ name }) => name).join(' and ') : `${stuck.length} clients`
-  return `${names} have had no ${what} for ${duration}`
+  return `${names} have had no successful reply for ${duration}`
 }

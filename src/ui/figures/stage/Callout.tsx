@@ -29,7 +29,7 @@ export function Callout({ node, title, lines, box }: CalloutView) {
 export function LostMessages({ lines, omitted, box }: LossList) {
   return (
     <div className="stage-callout stage-losses" style={styleOf(box)} aria-hidden>
-      <b>{omitted === 0 ? 'Lost messages' : `Lost messages (+${omitted} recent)`}</b>
+      <b>{omitted === 0 ? 'Lost messages' : `Lost messages (+${omitted} more)`}</b>
       {lines.map((line, i) => (
         <p key={i}>{keepWordsWhole(line)}</p>
       ))}

@@ -30,10 +30,10 @@ test.each([
   ['users: 35% of requests are failing', record([5, 20, 20, 0], [2, 20, 13, 7])],
   ['users: under 1% of requests are failing', record([2, 1000, 999, 1])],
   ['Requests are succeeding', record([5, 20, 0, 20], [1, 20, 20, 0])],
-  ['users have had no reply for 29.9 s', record([5, 20, 20, 0], [30, 20, 0, 0])],
+  ['users have had no successful reply for 29.9 s', record([5, 20, 20, 0], [30, 20, 0, 0])],
   ['users have had no successful reply for 29.9 s', record([5, 20, 20, 0], [30, 20, 0, 20])],
-  ['users have had no reply for 1.9 s', record([5, 20, 20, 0], [20, 0, 0, 0], [2, 20, 0, 0])],
-  ['users have had no reply for 1.9 s', record([5, 20, 20, 0], 'restart', [2, 20, 0, 0])],
+  ['users have had no successful reply for 1.9 s', record([5, 20, 20, 0], [20, 0, 0, 0], [2, 20, 0, 0])],
+  ['users have had no successful reply for 1.9 s', record([5, 20, 20, 0], 'restart', [2, 20, 0, 0])],
   ['No recent requests', record([5, 20, 0, 20], [4, 0, 0, 0])],
 ])('case %#: %s', (headline, rows) => {
   expect(headlineOf(rows)).toBe(headline)
