@@ -8,13 +8,14 @@ import {
   isLossy,
   joinWithAnd,
   type Message,
+  milliseconds,
   type NodeId,
   nodeNamed,
   nodesRunning,
   slownessText,
 } from '../../../src/kit/index.ts'
 import type { ClientMemory, Task } from '../protocol/clientState.ts'
-import { allOwners, copiesIn, quorumSizeOf, type View } from '../protocol/layout.ts'
+import { allOwners, copiesIn, ownersOf, quorumSizeOf, type View } from '../protocol/layout.ts'
 import type { StoreMessage } from '../protocol/messages.ts'
 import { targetOf } from '../protocol/routing.ts'
 import type { PictureView } from '../system.ts'
@@ -71,7 +72,8 @@ export function deadlineFacts(
   if (silent.some((id) => isLossy(view, coordinator, id))) return []
   const distant = silent.find((id) => hasLatencyBetween(view, coordinator, id))
   const slow = silent
-    .map((id) => (slownessText(view, id) ? `; ${id} ${slownessText(view, id)}` : ''))
+    .map((id) => [id, slownessText(view, id) ?? describeTransferLoad(view, id, key)])
+    .map(([id, text]) => (text ? `; ${id} ${text}` : ''))
     .join('')
   const detail =
     silent.length === 0
@@ -79,6 +81,17 @@ export function deadlineFacts(
       : ` (${coordinator} had no reply from ${joinWithAnd(silent)} by its deadline, which is only about one round trip${slow})`
   const text = `${distant ? `The link between ${coordinator} and ${distant} is slow, and the` : 'The'} coordinating node timed out before enough of the key’s owners replied${detail}, and ${client} waits for its own timeout`
   return [{ holds: false, text }]
+}
+
+/** Null unless the node is the source of this key's move, and sending one key takes longer than a message does. */
+function describeTransferLoad(view: PictureView, node: NodeId, key: string): string | null {
+  const { recordBytes, bytesPerSecond, latencyMaxUs } = view.settings
+  const perKeyUs = (recordBytes * 1_000_000) / bytesPerSecond
+  const { was = null, now } = viewIn(view) ?? {}
+  if (was === null || perKeyUs <= latencyMaxUs || !ownersOf(was, key).includes(node)) return null
+  return ownersOf(now!, key).includes(node)
+    ? null
+    : `is handing over keys, which holds up its replies for ${milliseconds(perKeyUs)} ms per key`
 }
 
 /** True if no message of a single-key request is in flight, and no store is working on the request. */

@@ -80,8 +80,9 @@ function explainTakeover(
     return `${to}’s disk was wiped. It ${role}.`
   if (['crash', 'lyingDisk'].every((kind) => faults.some((each) => each.kind === kind)))
     return `${to}’s disk had ignored fsync, so the crash erased the end of its log. It ${role}.`
+  const isAlone = view.settings.acks === 'all' && view.settings.minInsyncReplicas === 1
   if (isUnclean)
-    return `${to} was elected from outside the ISR (an unclean leader election), and lacked records that ${from} had accepted.`
+    return `${isAlone ? 'With min.insync.replicas = 1, even acks=all lets a leader acknowledge alone. ' : ''}${to} was elected from outside the ISR (an unclean leader election), and lacked records that ${from} had accepted.`
   if (from === to) return `${to} crashed before it had stored the records.`
   if (view.settings.acks === 'all' && view.broken?.commitsOnMajority)
     return `${from} acknowledged once a majority had each record. ${to} was not in that majority, but was in the ISR and was elected.`

@@ -47,8 +47,11 @@ export function placeHarms(
   for (const [source, findings] of groups)
     for (const harm of splitByMechanism(run, findings).flatMap((some) => tally.list(some))) {
       const home = chooseHome(source, harm, findFaults(run, source, harm))
-      const lastNeeded = (findLastNeeded(run, source, harm) ?? findOutageBehind(run, groups, source, harm))
-        ?.id
+      const lastNeeded = (
+        findLastNeeded(run, source, harm) ??
+        findLaterCauseOfDamage(run, source, harm) ??
+        findOutageBehind(run, groups, source, harm)
+      )?.id
       const cause = actions.find(({ id }) => id === home)
       const stays = (finding: Finding) =>
         run.isConfirmed.has(finding) ||
@@ -82,6 +85,23 @@ function findLastNeeded({ blame, actions }: Run, source: string, { findings }: H
     isCertain && !clients ? action : [],
   )
   return needed.some(isBetween) ? needed.findLast(({ atUs }) => atUs <= invokedUs + TICK_US) : undefined
+}
+
+/** Harm to data that needed several faults goes to the last one, so that it is listed after all of its causes. */
+function findLaterCauseOfDamage(
+  { blame, actions }: Run,
+  source: string,
+  { findings }: HarmLine,
+): Action | undefined {
+  const blamed = actions.find(({ id }) => id === source)
+  const first = findings[0]!
+  if (blamed === undefined || !isSafetyHarm(first) || blame.system.isSampled) return undefined
+  const isBetween = ({ atUs, untilUs }: Action) => blamed.atUs < atUs && atUs < untilUs && atUs <= first.atUs
+  const story = { faults: [], reasons: findings.flatMap(({ mechanism }) => mechanism ?? []) }
+  if (!actions.some(isBetween) || listCitedFaults([blamed], first, story).length > 0) return undefined
+  return findEnablers(blame, actions, blamed, findings).findLast(
+    ({ action, isCertain }) => isCertain && isBetween(action),
+  )?.action
 }
 
 /** Under load, the failures right after a repair are the end of the outage that it repaired, and are listed with the rest. */

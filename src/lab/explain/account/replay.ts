@@ -168,11 +168,11 @@ export class Replay {
     const intervention = world.interventions[next]!
     // "Why not?" sees only the present, so once a fault has ended, it cannot say why a request waited.
     const endsFault = faults.length > 0 && isRepair({ interventions: [intervention] })
-    // A crash erases what its node was waiting for under an earlier fault.
-    const erasesWait =
-      faults.some(({ sinceUs }) => sinceUs < intervention.atUs) && intervention.do.kind === 'crash'
-    if (this.plan.explainsWaits && (endsFault || erasesWait))
-      this.requests.sampleDelays(intervention.atUs, true, erasesWait ? 0 : undefined)
+    // A crash erases what its node was waiting for. Under an earlier fault, even a short wait matters.
+    const isCrash = intervention.do.kind === 'crash'
+    const isUnderFault = isCrash && faults.some(({ sinceUs }) => sinceUs < intervention.atUs)
+    if (this.plan.explainsWaits && (endsFault || isCrash))
+      this.requests.sampleDelays(intervention.atUs, true, isUnderFault ? 0 : undefined)
     world.step()
     this.read()
     if (world.nextIntervention === next) return
