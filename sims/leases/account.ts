@@ -81,7 +81,7 @@ export const account: AccountWords<LeasesSystem> = {
           topic: truth.inForce.some(({ worker }) => worker === other.id) ? 'secondLease' : 'takeover',
           text: `${node} got the lock with token ${token} while ${other.id} still had token ${other.memory!.held!.token}`,
           ...(haltedStatusOf(view, other.id) === 'paused' && {
-            mechanism: `${other.id} had not noticed that its lease had ended. It goes on with its job only when it resumes.${view.settings.storage === 'nothing' ? ' Without fencing, the storage would then accept a write from it.' : ''}`,
+            mechanism: `${other.id} had not noticed that its lease had ended. It goes on with its job only when it resumes.${view.settings.storage === 'nothing' ? ' Fencing is off, so the storage would then accept a write from it.' : ''}`,
           }),
         }
       const previous = truth.grants.findLast((grant) => grant.token === token - 1)

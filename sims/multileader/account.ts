@@ -139,7 +139,7 @@ export const account: AccountWords<System> = {
         : null
     },
     declines: describeAvoidableDecline,
-    replays: (_, node) => ({ subject: node, text: 'replayed the local log', isMinor: true }),
+    replays: (_, node) => ({ subject: node, text: 'restarted and replayed the local log', isMinor: true }),
     newActor: (_, node) => ({ text: `${node} came back with an empty log` }),
   },
   conditions: (view) => {

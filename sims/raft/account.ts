@@ -299,7 +299,7 @@ function blocksElections(view: View, { id, disk, paused }: ServerView, hubs: rea
 }
 
 function describeDeafLeader(id: NodeId): string {
-  return `${id} [gets|got] too few acknowledgements to commit, but its heartbeats [prevent|prevented] an election`
+  return `${id} [cannot|could not] get enough acknowledgements to commit anything, but its heartbeats [prevent|prevented] an election`
 }
 
 /** Describes whether an interrupted write survived from an earlier term, or was committed only because of a retry. */

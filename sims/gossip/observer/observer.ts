@@ -247,7 +247,7 @@ function explainMisrouting(
   const informed = running.filter(({ entries }) => entries[target]!.status === 'dead').length
   const listed = `At ${kit.milliseconds(nowUs)} ms, ${target} was still on ${client}’s list`
   if (informed === 0) return `${listed}, because no running member listed it as dead yet.`
-  return `${listed}, which ${client} had fetched at ${kit.milliseconds(fetchedUs)} ms, before its source listed ${target} as dead, and had cached since.`
+  return `${listed}, which ${client} had fetched at ${kit.milliseconds(fetchedUs)} ms and cached since. The member that it came from had not listed ${target} as dead at that time.`
 }
 
 /** The average number of membership messages that a member sends per protocol period. */

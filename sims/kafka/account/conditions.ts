@@ -49,7 +49,7 @@ function describePartition(view: View, state: PartitionState): readonly kit.Cond
 function describeWrites(view: View, partition: Partition, leader: kit.NodeId): readonly kit.Condition[] {
   const stuck = (topic: string, text: string) => [kit.stuck(`${topic} ${partition} ${leader}`, text)]
   if (kit.haltedStatusOf(view, leader))
-    return stuck('leader', `${partition} [is|was] still assigned to ${kit.describeAbsent(view, [leader])}`)
+    return stuck('leader', `The leader of ${partition} [is|was] still ${kit.describeAbsent(view, [leader])}`)
   const replica = findLedReplica(view, leader, partition)
   if (replica !== undefined)
     return [...describeCommits(view, replica), ...describeProducers(view, partition, leader)]

@@ -75,9 +75,10 @@ export function explainResends(view: View, node: NodeView): string | null {
   // Only the latest resends are recorded, so a straggler can hide a batch that is still visible in the queue.
   const isBatchQueued = batch.length === MIN_RESENT && batch.at(-1)!.atUs - oldest.atUs < BATCH_SPREAD_US
   const previous = resent.at(-1)?.previous ?? box
-  const link = hasLatencyBetween(view, oldest.caller.id, previous) ? ' over its slow link' : ''
+  const isDistant = hasLatencyBetween(view, oldest.caller.id, previous)
+  const fate = isDistant ? 'left unanswered over its slow link' : 'not served'
   return resent.length >= (isBatchQueued ? 1 : MIN_RESENT) && Math.abs(oldest.atUs - atUs) < RESEND_WAKE_US
-    ? `the calls that ${previous} had left unanswered${link} were resent all at once, with part of their timeout already used`
+    ? `the calls that ${previous} had ${fate} were resent all at once, with part of their timeout already used`
     : null
 }
 

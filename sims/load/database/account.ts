@@ -81,7 +81,7 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
   if (protocol === 'replication')
     return settings.acks === 'all' && !isVacant && managerOf(view.nodes, plan)?.inSync?.length === connected
       ? safe(
-          `Every replica in the in-sync set [is|was] reachable, so sync writes [go|went] on with ${counts} and ${leader.id} as the primary`,
+          `Only reachable nodes [remain|remained] in the in-sync set, so sync writes [go|went] on with ${counts} and ${leader.id} as the primary`,
         )
       : null
   return safe(`${counts} still [form|formed] a ${protocol === 'raft' ? 'majority' : 'quorum'}`)

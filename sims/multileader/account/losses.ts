@@ -6,6 +6,7 @@ import {
   faultsDuring,
   hasDiskWipe,
   joinWithAnd,
+  milliseconds,
   type Operation,
   type WrongOperation,
 } from '../../../src/kit/index.ts'
@@ -35,7 +36,8 @@ export function explainLosses(losses: readonly WrongOperation[], view: View): st
   if (others.length === 0) return `${text}${survivors}`
   const names = others
     .slice(0, 3)
-    .map(({ operation }) => nameWithRegion(view.truth.lineage[operation]!.write))
+    .map(({ operation }) => view.truth.lineage[operation]!)
+    .map(({ write, acceptedUs }) => `${nameWithRegion(write)} (${milliseconds(acceptedUs)} ms)`)
   const rest = others.length > names.length ? [`${others.length - names.length} more`] : []
   return `${text} Also lost: ${joinWithAnd([...names, ...rest])}.${survivors}`
 }

@@ -142,7 +142,7 @@ function nameOtherWriter(
   )
   if (!source || !own || source.invokedUs <= own.atUs) return lines
   if (requests.some(({ operation }) => isSameRequest(operation, source))) return lines
-  const explanation = `That value is from a write that followed yours: ${source.client} sent it at ${milliseconds(source.invokedUs)} ms as part of the workload.`
+  const explanation = `That value is from a write that followed your write of ${own.operation.value}: ${source.client} sent it at ${milliseconds(source.invokedUs)} ms as part of the workload.`
   return lines.map((line) =>
     line.topic === 'reply' && line.tone === 'event' ? { explanation, ...line } : line,
   )

@@ -129,5 +129,5 @@ export function describeMissedRepair(
   const { fault, isDelay } = last.obstacle!
   return fault === null || isDelay || faults.some(({ id }) => id === fault)
     ? undefined
-    : `${request.client} last sent it at ${milliseconds(last.sentUs)} ms, before the fault ended, and then waited out the timeout.`
+    : `${request.client} made the last attempt at ${milliseconds(last.sentUs)} ms, before the fault ended, and then waited out the timeout.`
 }

@@ -21,7 +21,7 @@ test.each([
     '1000 crash db-1',
     /database primary, db-1 → db-manager suspected db-1 .* → db-\d was promoted → \d+ acknowledged writes were lost/,
   ],
-  ['db (sync, 1 replica)', '1000 crash db-2', /in-sync set is reachable, so sync writes go on with 1 of 2/],
+  ['db (sync, 1 replica)', '1000 crash db-2', /remain in the in-sync set, so sync writes go on with 1 of 2/],
   ['db (semi-sync, 1 replica)', '1000 crash db-2', /a semi-sync primary needs 2 to commit a write/],
   ['db (sync)', '1000 crash db-1', /api resent calls to db-\d/],
   ['db (raft)', '1000 crash db-1', /database leader, db-1 → db-\d was elected leader/],
