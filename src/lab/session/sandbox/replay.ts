@@ -42,6 +42,8 @@ interface Replay {
   readonly runs: readonly Run[]
   readonly sides: TradeoffPicture['sides']
   readonly reseedUs: number
+  /** True if a fault is still in force when the runs end. */
+  readonly isUnhealed: boolean
   readonly trials: Trial[]
 }
 
@@ -72,7 +74,10 @@ export async function replayWithAlternative(
   return describeReplay(replay, comparison)
 }
 
-function describeReplay({ runs, sides, trials }: Replay, { keyFigures }: Comparison): TradeoffPicture {
+function describeReplay(
+  { runs, sides, trials, isUnhealed }: Replay,
+  { keyFigures }: Comparison,
+): TradeoffPicture {
   const rows = buildRows(
     trials,
     keyFigures,
@@ -83,9 +88,10 @@ function describeReplay({ runs, sides, trials }: Replay, { keyFigures }: Compari
     !isPartial &&
     rows.every(({ cells }) => cells.every(({ verdict }) => verdict === null)) &&
     !favorsOneSide(trials, keyFigures)
+  const hint = isTie && isUnhealed ? ' Some differences show only after a heal.' : ''
   return {
     title: `${sides[0]!.name} vs ${sides[1]!.name}${isTie ? ': no consistent difference' : ''}`,
-    method: `Values are from this run’s seed, measured from ${describeStart(runs)}. ${describeMarks(trials.length)}`,
+    method: `Values are from this run’s seed, measured from ${describeStart(runs)}. ${describeMarks(trials.length)}${hint}`,
     isPartial,
     sides,
     rows,
@@ -122,6 +128,7 @@ function startReplay(
       return { ...sides[i]!, frame: run.frame({ row, us: pictureUs }) }
     }),
     reseedUs: findReseedUs(recordings, fromUs),
+    isUnhealed: recordings[0]!.timeline.end.faults.length > 0,
     trials: [[left!, right!]],
   }
 }

@@ -3,15 +3,17 @@
 
 import { groups, max } from 'd3-array'
 import type { World } from '../../../engine/world.ts'
+import type { Operation } from '../../../kit/engineTypes.ts'
 import { count, duration, type Metric, share } from '../../../kit/metrics/metric.ts'
 import { clientTimeoutUs, type MeasuredOutcome, measureOutcome } from '../../../kit/outcome/measure.ts'
 import { DATA_HARMS } from '../../../kit/outcome/outcome.ts'
-import { errorFraction } from '../../../kit/outcome/requests.ts'
+import { errorFraction, requestStatus } from '../../../kit/outcome/requests.ts'
 import { detailMetrics, harmTitle } from '../../../kit/outcome/text.ts'
 import { measureTraffic } from '../../../kit/outcome/traffic.ts'
 import type { ComparisonRules } from '../../../kit/sandbox/sandbox.ts'
 import { storyOf } from '../../../kit/story/story.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
+import { GAVE_UP_US } from '../../run/frame/clientStatus.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
 
 /** A metric measured over the time window. Lower is better for every metric. */
@@ -94,13 +96,9 @@ function measureHistory(sim: Sim, world: World, fromUs: number): WindowFigure[] 
     .filter(({ completedUs, abandonedUs }) => (completedUs ?? abandonedUs ?? fromUs) >= fromUs)
     .map((operation) => (operation.invokedUs < fromUs ? { ...operation, invokedUs: fromUs } : operation))
   const timeoutUs = sim.outcome?.(world).timeoutUs ?? clientTimeoutUs(world.settings)
-  const measure = (some: typeof history) => measureTraffic(some, world.nowUs, timeoutUs, sim.isAnswer)
-  const traffic = measure(history)
-  const worstUs =
-    max(
-      groups(history, ({ client }) => client),
-      ([, own]) => measure(own).longestOutageUs,
-    ) ?? 0
+  const traffic = measureTraffic(history, world.nowUs, timeoutUs, sim.isAnswer)
+  const byClient = groups(history, ({ client }) => client)
+  const worstUs = max(byClient, ([, own]) => measureClientOutageUs(sim, own, world.nowUs, timeoutUs)) ?? 0
   return [
     ...serviceFigures(errorFraction(traffic.succeeded + traffic.declined, traffic.errors.count), traffic),
     {
@@ -110,6 +108,22 @@ function measureHistory(sim: Sim, world: World, fromUs: number): WindowFigure[] 
     },
     outageFigure(traffic.longestOutageUs),
   ]
+}
+
+/** As in the sandbox's headline, the outage lasts until the client's next answer, unless the client stops asking. */
+function measureClientOutageUs(
+  sim: Sim,
+  own: readonly Operation[],
+  nowUs: number,
+  timeoutUs: number,
+): number {
+  const { longestOutageUs, outageFromUs = 0 } = measureTraffic(own, nowUs, timeoutUs, sim.isAnswer)
+  const untilUs = outageFromUs + longestOutageUs
+  const next = own.find(
+    (each) => requestStatus(each, sim.isAnswer) === 'answered' && each.completedUs! >= untilUs,
+  )
+  const isSoon = longestOutageUs > 0 && next !== undefined && next.invokedUs - untilUs <= GAVE_UP_US
+  return isSoon ? next.completedUs! - outageFromUs : longestOutageUs
 }
 
 type Latencies = ReturnType<NonNullable<ComparisonRules['latenciesBetween']>>

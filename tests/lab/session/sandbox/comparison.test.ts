@@ -66,6 +66,14 @@ test('the outage of a client that is cut off gets its own row', async () => {
   expect(row?.cells[0]?.text).toBe('2,448 ms')
 })
 
+test('a tie under a fault that never ends suggests a heal', async () => {
+  const table = (await (await runExperiment('leases', 'seed 1; 2000 trigger beforeWrite; 4000')).tradeoff())!
+  expect([table.title, table.method]).toEqual([
+    expect.stringContaining('no consistent difference'),
+    expect.stringContaining('only after a heal'),
+  ])
+})
+
 test('lost updates under a lock are counted in jobs, and titled so', async () => {
   const session = await runExperiment(
     'leases',
