@@ -118,3 +118,11 @@ test('“Why?” on a long wait names every fault that it needed', async () => {
   const chain = (await session.why({ row: wait.row, wait })).lines.map(({ text }) => text).join('\n')
   expect(chain).toMatch(/crash a3.*crash a2/s)
 })
+
+test('“Why?” on a failed request names every fault that it needed', async () => {
+  const session = await runExperiment('quorum', 'seed 1; 2000 crash n3; 2100 crash n2; 6000')
+  const lines = (await session.account()).actions.flatMap(({ consequences }) => consequences)
+  const { row } = lines.find(({ mechanism }) => mechanism?.includes('n2 and n3 were down'))!
+  const chain = (await session.why({ row })).lines.map(({ text }) => text).join('\n')
+  expect(chain).toMatch(/crash n2.*crash n3/s)
+})

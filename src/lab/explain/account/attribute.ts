@@ -4,10 +4,11 @@
 import { type CausalRun, chainOf } from '../../run/timeline/causes.ts'
 import { type Action, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
-import { isCited } from './faultTerms.ts'
+import { listCitedFaults } from './citedFaults.ts'
 import { type Finding, requestHarmOf, TICK_US } from './findings.ts'
 import type { AskedWait } from './picture.ts'
 import { noteTopic } from './replay.ts'
+import { tellRequest } from './requestStory.ts'
 
 /** At most this many events at the head of a chain are tested with a rerun. */
 const MAX_TESTED = 3
@@ -19,6 +20,17 @@ const MAX_LISTED_FAULTS = 3
 
 /** Returns the rows from an event back to its root cause. `blame` must already have processed the event. */
 export function explainEvent(run: CausalRun, blame: Blame, row: number): readonly number[] {
+  const chain = followChain(run, blame, row)
+  const atUs = run.trace.atUs(row)
+  const others = [...blame.log.topics.values()]
+    .flatMap((series) => series.between(atUs, atUs))
+    .flatMap((each) => (each.row === row && each.dueUs === undefined ? listMentioned(blame, each) : []))
+    .flatMap((id) => run.rowOfIntervention(id) ?? [])
+    .filter((each) => !chain.includes(each))
+  return others.length === 0 ? chain : [...new Set([...chain, ...others])].sort((a, b) => b - a)
+}
+
+function followChain(run: CausalRun, blame: Blame, row: number): readonly number[] {
   const chain = chainOf(run, row)
   const found = findBlamed(run, blame, chain)
   if (found === null) return chain
@@ -41,23 +53,29 @@ export function explainWait(
   row: number,
   { dueUs, causes }: AskedWait,
 ): readonly number[] | null {
-  const wait = [...blame.log.topics.values()]
+  const harm = [...blame.log.topics.values()]
     .flatMap(({ items }) => items)
-    .find((each) => each.row === row && each.dueUs === dueUs)?.wait
-  if (wait === undefined) return null
+    .find((each) => each.row === row && each.dueUs === dueUs)
+  if (harm?.wait === undefined) return null
+  const { wait } = harm
   const blocking = wait.attempts.listBlocked(row).flatMap(({ obstacle }) => obstacle!.fault ?? [])
-  const blamed = blame.suspects.flatMap(({ id, interventions }) =>
-    causes?.actions.includes(id) ? interventions : [],
-  )
-  const cited = wait.delays
-    .filter((each) => each.row <= row)
-    .flatMap(({ faults, text }) => faults.filter(({ command }) => isCited(command, text)))
-  const ids = [...blocking, ...[...blamed, ...cited].map(({ id }) => id)]
+  const blamed = blame.suspects.filter(({ id }) => causes?.actions.includes(id)).flatMap(listIds)
+  const ids = [...blocking, ...blamed, ...listMentioned(blame, harm)]
   const faults = ids.flatMap((id) => run.rowOfIntervention(id) ?? [])
   const latest = wait.attempts.latestAt(row).map(({ message }) => run.trace.endRow(message))
   return [...new Set([wait.startRow, ...latest, ...faults])]
     .filter((each) => 0 <= each && each <= row)
     .sort((a, b) => b - a)
+}
+
+/** The ids of the faults that a request's mechanism mentions. A chain follows only one of them. */
+function listMentioned({ suspects }: Blame, harm: Finding): readonly string[] {
+  const story = harm.wait && tellRequest(harm.wait, harm.row)
+  return story ? listCitedFaults(suspects, harm, story).flatMap(listIds) : []
+}
+
+function listIds({ interventions }: Action): readonly string[] {
+  return interventions.slice(0, MAX_LISTED_FAULTS).map(({ id }) => id)
 }
 
 function findBlamed(run: CausalRun, blame: Blame, chain: readonly number[]) {
