@@ -6,7 +6,9 @@ import {
   canTalk,
   describeAbsent,
   haltedStatusOf,
+  hasLatencyBetween,
   listNodes,
+  type NodeId,
   nodesRunning,
   stuck,
 } from '../../../src/kit/index.ts'
@@ -42,8 +44,27 @@ export function checkBackoff(view: AccountView<HashingSystem>, { epoch }: Cluste
     if (pull?.epoch !== epoch || pull.isReady || pull.silences < MIN_NOTABLE_RETRIES) return []
     return Object.keys(pull.sources).every((source) => canTalk(view, id, source)) ? id : []
   })
-  const text = `Rebalancing waited for ${listNodes(waiting)} to ask for keys again, with exponential backoff after unanswered requests`
-  return waiting.length === 0 ? checkConfirmations(view, epoch) : [{ topic: 'backoff', tone: 'event', text }]
+  return waiting.length === 0
+    ? checkConfirmations(view, epoch)
+    : describeRetries(view, waiting, 'ask for keys again, with exponential backoff after unanswered requests')
+}
+
+/** Over a slow link, a node retries although its first message is still on the way, so the retries delay nothing. */
+function describeRetries(
+  view: AccountView<HashingSystem>,
+  ids: readonly NodeId[],
+  retry: string,
+): readonly Condition[] {
+  if (ids.length === 0) return []
+  const isDelayed = ids.every((id) =>
+    view.nodes.some(
+      (other) => other.id !== id && other.process !== 'client' && hasLatencyBetween(view, id, other.id),
+    ),
+  )
+  const text = isDelayed
+    ? `Rebalancing waited for messages to and from ${listNodes(ids)} over a slow link`
+    : `Rebalancing waited for ${listNodes(ids)} to ${retry}`
+  return [{ topic: isDelayed ? 'slowTransfer' : 'backoff', tone: 'event', text }]
 }
 
 function checkConfirmations(view: AccountView<HashingSystem>, epoch: number): readonly Condition[] {
@@ -53,6 +74,9 @@ function checkConfirmations(view: AccountView<HashingSystem>, epoch: number): re
     const isBackingOff = pull?.epoch === epoch && pull.isReady && pull.silences >= MIN_NOTABLE_RETRIES
     return isBackingOff && directory.memory?.ready[id] !== epoch && canTalk(view, id, directory.id) ? id : []
   })
-  const text = `Rebalancing waited for ${listNodes(unheard)} to confirm the keys again, with exponential backoff after unanswered confirmations`
-  return unheard.length === 0 ? [] : [{ topic: 'backoff', tone: 'event', text }]
+  return describeRetries(
+    view,
+    unheard,
+    'confirm the keys again, with exponential backoff after unanswered confirmations',
+  )
 }

@@ -225,10 +225,15 @@ function explainFull(view: View, servers: readonly NodeView[], waitUs: number): 
   const isMixed = full.some((node) => boxPlan(node).box !== box)
   const names = full.map((node) => (isMixed && node.process === 'service' ? boxPlan(node).box : node.id))
   const ids = listNodes([...new Set(names)])
-  const impaired = full.findLast((node) => !isOverloaded(view, node))
-  return impaired === undefined
+  const causes = full
+    .filter((node) => !isOverloaded(view, node))
+    .map((node) => ({ id: node.id, reason: explainQueueGrowth(view, node) }))
+    .filter(({ reason }, i, all) => all.findLastIndex((each) => each.reason === reason) === i)
+    .slice(-2)
+    .map(({ id, reason }) => `${id} fell behind because ${reason}`)
+  return causes.length === 0
     ? `the queues of ${ids} were full, because requests arrived faster than they were served${describeRetryLoad(first)}`
-    : `the queues of ${ids} were full. ${impaired.id} fell behind because ${explainQueueGrowth(view, impaired)}`
+    : `the queues of ${ids} were full. ${causes.join(', and ')}`
 }
 
 /** Drops the servers that a request cannot have reached in `waitUs`, past a longer queue or a failing server. */

@@ -76,7 +76,10 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
   const candidates = writesIn(view).filter((write) =>
     view.truth.regions.some(({ id, truncatedUs }) => id === regionOf(write) && truncatedUs >= 0),
   )
-  return explainViolation(topic, view) ?? explainReuse(candidates, view)
+  const reordering = view.broken?.ignoresCausalOrder
+    ? 'A region applied a write before one that it depends on, which gave a different result. For example, a removal that arrives before its “add” removes nothing. Anti-entropy compares only version vectors, so it does not repair this, even after a heal.'
+    : null
+  return explainViolation(topic, view) ?? explainReuse(candidates, view) ?? reordering
 }
 
 /** Names the acknowledged writes that a crash has just erased from their own region, and who still has them. */

@@ -11,7 +11,7 @@ import { findFaultSet } from './faultSets.ts'
 import { type Finding, isSafetyHarm, requestHarmOf, TICK_US } from './findings.ts'
 import type { HarmLine, HarmTally } from './harmLines.ts'
 import { describeMechanisms, tellHarm } from './mechanism.ts'
-import { hasBlocked } from './requestCause.ts'
+import { findDisruptiveRepair, hasBlocked } from './requestCause.ts'
 import type { Story } from './requestStory.ts'
 import type { Reruns } from './reruns.ts'
 import { isBystander, occursWithout, recursWithout } from './sameHarm.ts'
@@ -182,7 +182,9 @@ function groupByDirectCause({ blame, actions, tally, isConfirmed }: Run): Groups
       const story = tellHarm(twin || finding, tally.horizon.playheadRow, obscurity)
       const direct = findDirectCause(blame, actions, blamed, finding, story)
       const cause =
-        findTippingFault(blame, actions, direct ?? blamed, finding, tally.horizon.playheadUs) ?? direct
+        findTippingFault(blame, actions, direct ?? blamed, finding, tally.horizon.playheadUs) ??
+        findDisruptiveRepair(blame.oracle.reruns, actions, direct ?? blamed, finding) ??
+        direct
       const earlier = cause && findEarlierFailure(blame.oracle, actions, cause, finding)
       const home = (earlier?.fault ?? cause)?.id
       const moved = move(groups, earlier?.finding ?? finding, source, home ?? source)

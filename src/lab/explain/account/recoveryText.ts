@@ -27,7 +27,7 @@ export const MORE_HARM = 'some later requests were still slow or unsuccessful'
 const NOTABLE_GAP_US = 800_000
 const MIN_UNTESTED_US = 1_500_000
 const STOPPED = 'stopped failing'
-export const UNINTERRUPTED = 'were answered in time'
+export const UNINTERRUPTED = 'continued to be answered in time'
 
 export interface Recovery extends Episode {
   readonly success: Success
@@ -97,7 +97,7 @@ export function nameRecovered(log: FindingLog, { client, harms }: Episode, succe
   if (success.f === 'read') return 'Reads'
   // A query or an audit is neither a plain read nor a write.
   const isWrite = success.f === 'write' || harms.some(({ wait }) => wait?.f === success.f)
-  return isWrite ? 'Writes' : 'Requests other than plain reads'
+  return isWrite ? 'Writes' : `“${success.f}” requests`
 }
 
 /** Under load only a sample of the successes is recorded, so the last failure marks the recovery more precisely. */
@@ -144,7 +144,7 @@ function findEarlierAnswer(log: FindingLog, episode: Episode, success: Success):
 /** Without this, the client would seem to have been harmed until the line's time. */
 function describeEarlierAnswer(log: FindingLog, recovery: Recovery): string {
   const { client, atUs } = findEarlierAnswer(log, recovery, recovery.success)!
-  const answer = `One of ${client}’s requests had already succeeded, at ${milliseconds(atUs)} ms.`
+  const answer = `${client} had been getting answers again since ${milliseconds(atUs)} ms.`
   return [describeLastHarm(log, recovery), answer].filter(Boolean).join(' ')
 }
 

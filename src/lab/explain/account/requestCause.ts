@@ -1,7 +1,7 @@
 // Tells apart faults that overlap. `Oracle` compares rates, so it cannot say which of two faults harmed a particular
 // request. These reruns leave everything before the request unchanged, and end one fault just before it starts.
 
-import { type Action, isDegradation, isRepair } from './actions.ts'
+import { type Action, isDegradation, isEndedBy, isRepair } from './actions.ts'
 import { isCited } from './faultTerms.ts'
 import {
   type Finding,
@@ -55,6 +55,30 @@ export function findRequestCause(
   const isKept = isSteady(blamed) && (direct.includes(blamed) || Boolean(log.tickAt(seenUs)?.stuck.length))
   const fallback = isKept ? blamed : direct.findLast(isSteady)
   return savers.findLast(isSteady) ?? fallback ?? savers.findLast(hasDropped) ?? savers.at(-1) ?? blamed
+}
+
+/**
+ * A repair can disrupt a system, as a node that rejoins with a higher term does. Returns that repair if this very request
+ * is unharmed without it, and is still harmed without `blamed`, a fault that one of its attempts merely met.
+ */
+export function findDisruptiveRepair(
+  reruns: Reruns,
+  actions: readonly Action[],
+  blamed: Action | undefined,
+  finding: Finding,
+): Action | undefined {
+  const { wait, seenUs } = finding
+  if (!wait || !blamed || isRepair(blamed) || seenUs - blamed.atUs > MAX_AGE_US) return undefined
+  const { request } = wait
+  const repair = actions.findLast((each) => isRepair(each) && each.atUs <= request.invokedUs)
+  if (!repair || repair.atUs < blamed.atUs || isEndedBy(blamed, repair)) return undefined
+  if (request.invokedUs - repair.atUs > AFTEREFFECT_US) return undefined
+  const untilUs = seenUs + TOLERANCE_US
+  const runWithout = (action: Action) => reruns.runEdited({ removed: [action] }, untilUs)
+  return isUnharmed(runWithout(repair), request, finding, untilUs) &&
+    findSame(runWithout(blamed), request, finding, untilUs)
+    ? repair
+    : undefined
 }
 
 /**

@@ -138,7 +138,7 @@ test.each([
     { seed: '249', settings: { cacheTtlUs: 10_000_000 } },
     '2000 mute n3; 7000 heal; 13000',
     1,
-    'were answered in time',
+    'continued to be answered in time',
   ],
   [
     'an overdraft follows the withdrawal that raced another',
