@@ -124,5 +124,6 @@ test('“Why?” on a failed request names every fault that it needed', async ()
   const lines = (await session.account()).actions.flatMap(({ consequences }) => consequences)
   const { row } = lines.find(({ mechanism }) => mechanism?.includes('n2 and n3 were down'))!
   const chain = (await session.why({ row })).lines.map(({ text }) => text).join('\n')
-  expect(chain).toMatch(/crash n2.*crash n3/s)
+  expect(chain).toMatch(/to n2 is lost.*crash n2.*crash n3/s)
+  expect(chain).not.toContain('Compare')
 })

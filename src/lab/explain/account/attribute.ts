@@ -5,7 +5,7 @@ import { type CausalRun, chainOf } from '../../run/timeline/causes.ts'
 import { type Action, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { listCitedFaults } from './citedFaults.ts'
-import { type Finding, requestHarmOf, TICK_US } from './findings.ts'
+import { type Finding, isSameRequest, requestHarmOf, TICK_US, type Wait } from './findings.ts'
 import type { AskedWait } from './picture.ts'
 import { noteTopic } from './replay.ts'
 import { tellRequest } from './requestStory.ts'
@@ -22,12 +22,45 @@ const MAX_LISTED_FAULTS = 3
 export function explainEvent(run: CausalRun, blame: Blame, row: number): readonly number[] {
   const chain = followChain(run, blame, row)
   const atUs = run.trace.atUs(row)
-  const others = [...blame.log.topics.values()]
+  const harm = [...blame.log.topics.values()]
     .flatMap((series) => series.between(atUs, atUs))
-    .flatMap((each) => (each.row === row && each.dueUs === undefined ? listMentioned(blame, each) : []))
-    .flatMap((id) => run.rowOfIntervention(id) ?? [])
-    .filter((each) => !chain.includes(each))
-  return others.length === 0 ? chain : [...new Set([...chain, ...others])].sort((a, b) => b - a)
+    .find((each) => each.row === row && each.dueUs === undefined && (each.wait ?? each.harmed))
+  return harm === undefined ? chain : addRequest(run, blame, chain, harm)
+}
+
+/** A chain follows one trigger, which can be background traffic. This adds the harmed request's own events and faults. */
+function addRequest(
+  run: CausalRun,
+  blame: Blame,
+  chain: readonly number[],
+  harm: Finding,
+): readonly number[] {
+  const wait =
+    harm.wait ?? [...blame.log.waits.values()].find(({ request }) => isSameRequest(harm.harmed, request))
+  if (wait === undefined) return chain
+  const lost = harm.wait ? listOwnLosses(run, wait, harm.row) : []
+  const faults = listMentioned(blame, harm).flatMap((id) => run.rowOfIntervention(id) ?? [])
+  const isForeignLoss = (row: number) =>
+    lost.length > 0 && run.trace.kind(row) === 'lost' && !wait.attempts.includes(run.trace.message(row))
+  const kept = chain.filter((row, i) => i === 0 || !isForeignLoss(row))
+  // The chain still ends at its root cause.
+  const own = [wait.startRow, ...(kept.length < chain.length ? lost : [])].filter(
+    (row) => row > chain.at(-1)!,
+  )
+  return [...new Set([...kept, ...own, ...faults])].sort((a, b) => b - a)
+}
+
+/** The first of a request's messages that each fault dropped. */
+function listOwnLosses(
+  { trace }: CausalRun,
+  { startRow, attempts }: Wait,
+  untilRow: number,
+): readonly number[] {
+  const first = new Map<string | null, number>()
+  for (let row = untilRow; row > Math.max(startRow, untilRow - MAX_SCANNED); row--)
+    if (trace.kind(row) === 'lost' && attempts.includes(trace.message(row)))
+      first.set(trace.messageAt(trace.message(row)).fault, row)
+  return [...first.values()]
 }
 
 function followChain(run: CausalRun, blame: Blame, row: number): readonly number[] {
