@@ -1,7 +1,6 @@
 // Measures one run from its first fault onward, so that start-up and earlier traffic do not skew a comparison between
 // runs.
 
-import { groups, max } from 'd3-array'
 import type { World } from '../../../engine/world.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
 import { count, duration, type Metric, share } from '../../../kit/metrics/metric.ts'
@@ -97,8 +96,13 @@ function measureHistory(sim: Sim, world: World, fromUs: number): WindowFigure[] 
     .map((operation) => (operation.invokedUs < fromUs ? { ...operation, invokedUs: fromUs } : operation))
   const timeoutUs = sim.outcome?.(world).timeoutUs ?? clientTimeoutUs(world.settings)
   const traffic = measureTraffic(history, world.nowUs, timeoutUs, sim.isAnswer)
-  const byClient = groups(history, ({ client }) => client)
-  const worstUs = max(byClient, ([, own]) => measureClientOutageUs(sim, own, world.nowUs, timeoutUs)) ?? 0
+  const byClient = [...new Set(history.map(({ client }) => client))].map((id) =>
+    history.filter(({ client }) => client === id),
+  )
+  const worstUs = Math.max(
+    0,
+    ...byClient.map((own) => measureClientOutageUs(sim, own, world.nowUs, timeoutUs)),
+  )
   return [
     ...serviceFigures(errorFraction(traffic.succeeded + traffic.declined, traffic.errors.count), traffic),
     {
