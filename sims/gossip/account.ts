@@ -334,7 +334,7 @@ function findReason(view: View, running: readonly NodeId[]): string | null {
     running.some((id) => canTalk(view, a, id) && canTalk(view, id, b)),
   )
   return hasDetours && view.settings.indirectProbes > 0
-    ? 'Indirect probes [can|could] bypass the faulty link'
+    ? 'Indirect probes [can|could] bypass the faulty link, which [guards|guarded] against false suspicion'
     : null
 }
 

@@ -37,7 +37,7 @@ export const notes = {
   'accepts(change, stamp, lamport, vector)': '{node} accepts “{change}” with the timestamp {stamp}',
   'applies(change, from, lamport, vector)': '{node} applies {change} from {from}',
   'overwrites(change, stamp, other, otherStamp)':
-    '{node} replaces {other} with {change}, because it ranks {stamp} later than {otherStamp}',
+    '{node} replaces {other} with {change}, because its timestamp, {stamp}, is higher than {otherStamp}',
   'discards(change, stamp, other, otherStamp)':
     '{node} discards {change} and keeps {other}, because {stamp} is earlier than {otherStamp}',
   'breaksTie(change, other, stamp, why)':

@@ -71,7 +71,9 @@ function describeLease(node: LiveReplica, rules: Rules, observed: PictureView | 
   if (rules.broken.ignoresLease && isPrimary) return `${label}: keeps serving anyway`
   if (local !== undefined) return `${label}: accepted ${shortEntryText(local)} locally`
   const { whenCutOff, reads } = rules.settings
-  if (observed !== null && isOutOfClientReach(node.id, observed)) return `${label}: unreachable by clients`
+  // A former primary that refuses requests is no split brain.
+  if (observed !== null && isOutOfClientReach(node.id, observed))
+    return `${whenCutOff === 'answer' ? label : 'no lease'}: unreachable by clients`
   if (whenCutOff === 'answer') return `${label === 'no lease' ? 'lost contact' : label}: may serve its copy`
   // An individual request can ask for a local read, regardless of the `reads` setting.
   const hasLocalReads = reads === 'anywhere' || observed?.history.at(-1)?.level === 'eventual'
