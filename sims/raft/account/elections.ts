@@ -283,7 +283,12 @@ function describeLateVotes(node: NodeId, view: View): AccountEvent | null {
 
 export function describeRecentSlowness(node: NodeId, view: View): string | null {
   const { electionMinUs } = view.settings
-  return describeSlowQuorum(view, faultsDuring(view, view.nowUs - electionMinUs), node, electionMinUs)
+  // A server that has come back since could have completed a majority, whereas a slow reply stays late after a heal.
+  const faults = faultsDuring(view, view.nowUs - electionMinUs).faults.filter(
+    ({ id, command }) =>
+      !['crash', 'pause', 'cut'].includes(command.kind) || view.faults.some((each) => each.id === id),
+  )
+  return describeSlowQuorum(view, { faults }, node, electionMinUs)
 }
 
 /** Describes a vote that only a disabled rule allows. */

@@ -159,7 +159,9 @@ function explain(run: Run, source: string, harm: HarmLine): PlacedHarm {
     line: { ...harm.line, ...(mechanism && { mechanism }) },
     faults,
     // Any shift in timing can push a wait just past the threshold of a stall.
-    enablers: enablers.filter(({ isCertain }) => isCertain || harm.line.topic !== 'stalls'),
+    enablers: enablers.filter(
+      ({ isCertain, clients }) => (isCertain && !clients) || harm.line.topic !== 'stalls',
+    ),
   }
 }
 
