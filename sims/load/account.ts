@@ -175,7 +175,12 @@ export const account: AccountWords<LoadSystem> = {
     'replication promotes': describePromotion,
     'replication leaseBack': ({ isPrimary }, node, view) =>
       isPrimary && hasLease(findNode(view, node), view.nowUs)
-        ? { topic: `leaseBack ${node}`, text: `${node} renewed its lease as the primary`, isMinor: true }
+        ? {
+            topic: `leaseBack ${node}`,
+            text: `${node} renewed its lease as the primary`,
+            mechanism: 'Until then, it had no lease and could not serve as the primary.',
+            isMinor: true,
+          }
         : null,
     'replication keeps': ({ members, epoch }, node, view) =>
       describeMembers(view, node, members.split(' '), epoch),

@@ -52,20 +52,8 @@ export function explainUnavailability(
     return managerHalt === null
       ? `${name} ${cannot} reach ${manager.id} to renew its lease`
       : `${name} ${cannot} renew its lease while ${manager.id} ${is} ${managerHalt}`
-  const change = manager.memory?.change
-  if (change) {
-    const silent = [...new Set([...group.members, ...change.joining])].filter(
-      (id) => change.fenced[id] === undefined,
-    )
-    // The manager also fences removed replicas, and waits out the lease of any that does not answer.
-    const removed = nodesRunning(view.nodes, 'replica').flatMap(({ id }) =>
-      change.fenced[id] === undefined ? id : [],
-    )
-    const wait = describeSilence(view, manager.id, silent.length > 0 ? silent : removed, tense)
-    const lease = wait && silent.length === 0 ? ', which might still hold a lease' : ''
-    const purpose = change.joining.length === 0 ? '' : ` to add ${change.joining.join(' and ')}`
-    return `${manager.id} ${tense === 'past' ? 'had' : 'has'} fenced the group for ${change.why === 'byHand' ? 'the requested promotion' : `a reconfiguration${purpose}`}${wait}${lease}`
-  }
+  const fence = describeFencing(view, tense)
+  if (fence !== null) return fence
   if (manager.disk.pending !== null) {
     const others = manager.disk.pending.members.filter((id) => id !== server)
     const absent = others.filter((id) => !canTalk(view, server, id))
@@ -95,6 +83,27 @@ export function explainUnavailability(
     return `${name} ${is} too slow to renew its lease`
   const slowness = describeSlowness(view, manager.id, server, tense)
   return slowness && `${name} ${cannot} renew its lease in time: ${slowness}`
+}
+
+/** Null unless the failover manager is waiting for the replicas to confirm a fence. */
+export function describeFencing(
+  view: Pick<WorldView, 'nodes' | 'faults'>,
+  tense: 'present' | 'past',
+): string | null {
+  const manager = view.nodes.find((node) => node.process === 'master')
+  const [change, group] = [manager?.memory?.change, manager && currentOf(manager.disk)]
+  if (!manager || !change || !group) return null
+  const silent = [...new Set([...group.members, ...change.joining])].filter(
+    (id) => change.fenced[id] === undefined,
+  )
+  // The manager also fences removed replicas, and waits out the lease of any that does not answer.
+  const removed = nodesRunning(view.nodes, 'replica').flatMap(({ id }) =>
+    change.fenced[id] === undefined ? id : [],
+  )
+  const wait = describeSilence(view, manager.id, silent.length > 0 ? silent : removed, tense)
+  const lease = wait && silent.length === 0 ? ', which might still hold a lease' : ''
+  const purpose = change.joining.length === 0 ? '' : ` to add ${change.joining.join(' and ')}`
+  return `${manager.id} ${tense === 'past' ? 'had' : 'has'} fenced the group for ${change.why === 'byHand' ? 'the requested promotion' : `a reconfiguration${purpose}`}${wait}${lease}`
 }
 
 function describeSync(before: readonly NodeId[], after: readonly NodeId[]): string {

@@ -275,8 +275,10 @@ function describeLease(moment: Moment, grant: Grant, worker: NodeId, lock: NodeI
   const file = nodesRunning(view.nodes, 'storage')[0]!.id
   const canRenew = canTalk(moment, holder, lock) || dropsOnlyReplies(moment, holder, lock)
   const isRenewed = canRenew && wasRenewedDuring(moment, grant)
+  // A holder that is still at work would keep the lock even if it could reach the lock server.
+  const isWorking = isHeld && canTalk(moment, holder, file)
   const obstacle =
-    (isRenewed ? null : describeBlock(moment, holder, lock)) ??
+    (isRenewed || isWorking ? null : describeBlock(moment, holder, lock)) ??
     describeObstacle(moment, holder, file) ??
     describeResend(moment, holder, file) ??
     describeSlowness(moment, holder, file) ??

@@ -69,15 +69,15 @@ export function explainResends(view: View, node: NodeView): string | null {
   const [oldest] = batch
   const memory = oldest?.caller.memory
   if (!oldest || !memory || !('tries' in memory)) return null
-  const { box } = boxPlan(node)
   const { atUs, latest } = memory.tries.resends
-  const resent = latest.filter(({ callee, cause }) => callee === box && cause === 'redirect')
+  const resent = latest.filter(({ route }) => route?.[1] === node.id)
+  const previous = resent.at(-1)?.route?.[0]
+  if (previous === undefined) return null
   // Only the latest resends are recorded, so a straggler can hide a batch that is still visible in the queue.
   const isBatchQueued = batch.length === MIN_RESENT && batch.at(-1)!.atUs - oldest.atUs < BATCH_SPREAD_US
-  const previous = resent.at(-1)?.previous ?? box
   const isDistant = hasLatencyBetween(view, oldest.caller.id, previous)
   const fate = isDistant ? 'left unanswered over its slow link' : 'not served'
-  return resent.length >= (isBatchQueued ? 1 : MIN_RESENT) && Math.abs(oldest.atUs - atUs) < RESEND_WAKE_US
+  return (isBatchQueued || resent.length >= MIN_RESENT) && Math.abs(oldest.atUs - atUs) < RESEND_WAKE_US
     ? `the calls that ${previous} had ${fate} were resent all at once, with part of their timeout already used`
     : null
 }

@@ -16,8 +16,8 @@ export interface Resend extends RequestId {
   readonly callee: string
   readonly cause: ResendCause
   readonly isWrite: boolean
-  /** For a redirect, the server that the call had gone to. */
-  readonly previous: string | null
+  /** For a redirect, the server that the call had gone to, and the one that it goes to now. */
+  readonly route: readonly [previous: string, next: string] | null
 }
 
 /** Cache flushes are skipped, because repeating one is harmless. */
@@ -27,10 +27,10 @@ export function recordResend(
   callee: string,
   cause: ResendCause,
   ctx: Pick<Ctx<object>, 'now'>,
-  previous: string | null = null,
+  route: Resend['route'] = null,
 ): void {
   if (n === 0) return
   // Any later hop of a flow may write.
   const mayWrite = isWrite(about) || about?.tags?.flow !== undefined
-  addReceipt(resends, { kind: 'resent', n, size, callee, cause, isWrite: mayWrite, previous }, ctx)
+  addReceipt(resends, { kind: 'resent', n, size, callee, cause, isWrite: mayWrite, route }, ctx)
 }

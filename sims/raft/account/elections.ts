@@ -11,6 +11,7 @@ import {
   listNodes,
   type NodeId,
   pluralize,
+  unavailabilityReason,
 } from '../../../src/kit/index.ts'
 import { containsEntry } from '../observer/truth.ts'
 import { toScalar } from '../protocol/apply.ts'
@@ -333,7 +334,11 @@ function describeRivalry(node: NodeId, term: number, view: View): AccountEvent |
 export function findSplitVote(view: View): readonly Condition[] {
   const servers = serversIn(view.nodes)
   const { voters, outgoing } = latestConfiguration(servers)
-  const term = Math.max(...servers.map(({ disk }) => disk.currentTerm))
+  // An isolated or crashed server can have a higher term, which the others have not heard of.
+  const term = Math.max(
+    0,
+    ...servers.flatMap(({ id, disk }) => (reachesQuorum(id, view) ? disk.currentTerm : [])),
+  )
   if (outgoing.length > 0 || view.truth.ledTerm >= term || view.broken?.votesTwice) return []
   const votes = servers
     .filter(({ id }) => voters.includes(id))
@@ -348,5 +353,15 @@ export function findSplitVote(view: View): readonly Condition[] {
   const areRivals = candidates.length > 1 && candidates.every((id) => canTalk(view, candidates[0]!, id))
   if (!areRivals || !candidates.some((id) => reachesQuorum(id, view)) || candidates.some(canWin)) return []
   const text = `Split vote: ${listNodes(candidates)} were candidates in term ${term}, and none had a majority`
-  return [{ topic: 'splitVote', tone: 'event', text, ...explainLateRequests(candidates, view) }]
+  const absent = votes.flatMap(({ id, votedFor }) =>
+    votedFor === null && !canTalk(view, candidates[0]!, id) ? id : [],
+  )
+  const mechanism = [
+    explainLateRequests(candidates, view).mechanism,
+    absent.length > 0 &&
+      `A winner needed ${majorityOf(voters, view.broken ?? {})} votes, and could get none from ${listNodes(absent.map((id) => `${id} (${unavailabilityReason(view, id)})`))}.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
+  return [{ topic: 'splitVote', tone: 'event', text, ...(mechanism && { mechanism }) }]
 }

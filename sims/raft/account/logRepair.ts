@@ -42,7 +42,7 @@ export function describeCatchUp(
   // Receiving only the latest entry after its commit is routine, unless a fault had kept it away.
   const wasBehind =
     index < committed.length || !canTalk(faultsDuring(view, committed.at(-1)!.atUs), leader, node)
-  return wasBehind ? { ...event, text: 'caught up with the committed log' } : null
+  return wasBehind ? { subject: node, text: 'caught up with the committed log' } : null
 }
 
 export function describeTruncation(

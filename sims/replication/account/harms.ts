@@ -21,6 +21,7 @@ import { idOf } from '../protocol/log.ts'
 import { displayValue } from '../protocol/machine.ts'
 import type { ReplicationMessage } from '../protocol/messages.ts'
 import type { ReplicationSystem } from '../system.ts'
+import { describeFencing } from '../unavailability.ts'
 import { label } from '../view/operationText.ts'
 import { carriesEntry, findHolders, findWrite } from './requests.ts'
 
@@ -243,7 +244,9 @@ function explainLag(
     if (applyDelayUs > 0) return `Replicas apply each write ${milliseconds(applyDelayUs)} ms late`
     if (shipDelayUs > 0) return `The primary ships each write ${milliseconds(shipDelayUs)} ms late`
   }
-  return block === null ? 'It had not caught up yet' : `Before that write could arrive, ${block}`
+  if (block !== null) return `Before that write could arrive, ${block}`
+  const fence = (groupChanges.trigger?.atUs ?? readUs) < invokedUs && describeFencing(view, 'past')
+  return fence ? `Replication had stopped, because ${fence}` : 'It had not caught up yet'
 }
 
 /** Describes the lost writes that reappear because they are in the log of the newly promoted `primary`, if any. */

@@ -30,6 +30,8 @@ import type { ReplicationSystem } from '../system.ts'
 
 type View = AccountView<ReplicationSystem>
 
+const FIRST_CHOICE = 'Each client remembers one server for reads and one for writes, and tries it first'
+
 export function findWrite({ writes }: Truth, operation: number): WriteRecord | undefined {
   return Object.values(writes).findLast((write) => write.operation === operation)
 }
@@ -183,7 +185,7 @@ function explainRetries(operation: Operation, view: View): string | null {
   const first = firstChoiceOf(id, view.truth.clients)
   if (rejection.attempt > 1)
     return first && !canTalk(then, client, first)
-      ? `${client} first sent it to ${first}, the server that it had tried last for such a request, and timed out. Then it had to be retried because ${rejection.firstOutage}`
+      ? `${client} first sent it to ${first}, its usual server for ${operation.f === 'read' ? 'reads' : 'writes'} until then, and timed out. Then it had to be retried because ${rejection.firstOutage}`
       : `it had to be retried because ${rejection.firstOutage}`
   const isPrompt = ({ id: node }: { readonly id: string }) =>
     describeRoundTripObstacle(then, client, node) === null
@@ -226,8 +228,8 @@ function explainFirstChoice(operation: Operation, view: View): string | null {
   }
   if (promotedUs > invokedUs || first === chief) return null
   if (promotedUs < 0)
-    return `${client} tried ${first} first, although ${chief} was the primary: a client begins with the server that it tried last for such a request`
-  return `clients are not told that ${chief} took over. Each remembers one server for reads and one for writes, and tries it first`
+    return `${client} tried ${first} first, although ${chief} was the primary. ${FIRST_CHOICE}`
+  return `clients are not told that ${chief} took over. ${FIRST_CHOICE}`
 }
 
 /** Describes a write that the primary has in its log, but cannot commit because of a replica that it cannot reach. */

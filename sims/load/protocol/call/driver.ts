@@ -141,7 +141,10 @@ export function resend(memory: CallerMemory, one: CallAttempt, server: number, c
   call.servers[one.server]!.active--
   const { to } = plansOf(ctx)[call.box]!
   ctx.note('resends', memory.jobs.list[one.job]!.n, to[server]!, to[one.server]!, Number(one.isParked))
-  recordResend(memory.tries.resends, memory.jobs.list[one.job]!, call.box, 'redirect', ctx, to[one.server]!)
+  recordResend(memory.tries.resends, memory.jobs.list[one.job]!, call.box, 'redirect', ctx, [
+    to[one.server]!,
+    to[server]!,
+  ])
   one.server = server
   one.isParked = false
   transmit(memory, one, ctx)

@@ -46,7 +46,10 @@ export function explainPendingEntry(
   if (index <= memory.commitIndex)
     return [`The write is committed, but ${id}’s reply was lost or withheld for lack of a lease`]
   if (configuration === null)
-    return [`${id} has the write, but was fenced before it could commit it`, 'Lamport, Malkhi and Zhou 2009']
+    return [
+      `${id} has the write, but the group was fenced before its commit`,
+      'Lamport, Malkhi and Zhou 2009',
+    ]
   if (!memory.isActive)
     return [`${id} has the write, but the new group is not active yet`, 'Lamport, Malkhi and Zhou 2009']
   if (configuration.shape === 'chain') {

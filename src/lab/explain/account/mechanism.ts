@@ -6,7 +6,9 @@ import { type Finding, requestHarmOf, type Wait } from './findings.ts'
 import { identifyRequest, type Obscurity, patternOf, type Story, tellRequest } from './requestStory.ts'
 
 export const STILL_PENDING = 'The request is still pending.'
-const MAX_MECHANISMS = 3
+const MAX_MECHANISMS = 5
+/** Under load, the rarer mechanisms account for very few of the failures. */
+const MAX_LOADED_MECHANISMS = 3
 /** The mechanisms of a line are chosen from a sample of at most this many of its harms. */
 const MAX_COMPARED = 200
 const MAX_NAMED = 2
@@ -58,11 +60,12 @@ export function describeMechanisms(
   const distinct = [first, ...others.sort((a, b) => weigh(b) - weigh(a))].filter(
     (group, i, all) => fitsAll || isNews(group, all.slice(0, i)),
   )
-  const rest = distinct.length > MAX_MECHANISMS ? ' Not every case is listed here.' : ''
+  const limit = first.variants.size > 0 ? MAX_LOADED_MECHANISMS : MAX_MECHANISMS
+  const rest = distinct.length > limit ? ' Not every case is listed here.' : ''
   const describe = (group: Group, i: number) =>
     distinguish(describeGroup(group) + nameOtherServers(group), group, distinct.slice(0, i)) +
     (stride > 1 ? '' : describeSlowest(group, row))
-  return distinct.slice(0, MAX_MECHANISMS).map(describe).join('\n') + rest
+  return distinct.slice(0, limit).map(describe).join('\n') + rest
 }
 
 export function tellHarm(

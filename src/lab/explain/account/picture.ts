@@ -191,7 +191,7 @@ export function listControlNotes({ totals, blockage }: ControlRun): readonly str
     if (reversal)
       return `At first it had the opposite effect: by ${milliseconds(reversal.atUs)} ms, there were ${formatThousands(reversal.count)} ${title} with it and ${formatThousands(reversal.without)} without.`
     return isOffset
-      ? `Removing only this action would not lower the number of ${title}: that rerun has ${count < without ? 'even more' : 'as many'}.`
+      ? `Removing only this action would not lower the number of ${title}: that rerun has ${count < without ? 'even more' : 'as many'}, which need not be the same ones.`
       : []
   })
 }

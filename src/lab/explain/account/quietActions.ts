@@ -219,10 +219,10 @@ function summarizeControl(action: Action, control: ControlRun | null, harmful: s
   const worse = control.totals.filter(({ count, without }) => count > without)
   if (control.totals.length === 0) return 'This kept the system from staying stuck'
   // The line is dated soon after its action, but the totals cover a longer time.
-  const period = `By ${milliseconds(control.untilUs)} ms`
+  const period = `up to ${milliseconds(control.untilUs)} ms`
   if (worse.length === 0)
-    return `${period}, this had led to fewer ${listNodes(control.totals.map(({ title }) => title))}`
-  return `${period}, this had added to the ${listNodes(worse.map(({ title }) => title))} listed under ${harmful}`
+    return `This led to fewer ${listNodes(control.totals.map(({ title }) => title))} (counted ${period})`
+  return `This added to the ${listNodes(worse.map(({ title }) => title))} listed under ${harmful} (counted ${period})`
 }
 
 function createVerdict(text: string, { row, atUs }: EventRef): Consequence {
@@ -307,7 +307,11 @@ function findBlocked(
     const { row, atUs, wait } = blocked[0]!
     const text = `This held up ${blocked.length === 1 ? `${wait!.request.client}’s ${wait!.name}, which is` : 'requests that are'} listed under “${describe(other)}”`
     // The other action's line gives only a few mechanisms, and prefers its own.
+    const told = harms.get(other.id)!.flatMap(({ line }) => line.mechanism?.split('\n') ?? [])
     const mechanism = describeMechanisms(blocked, (us) => Number(us < action.atUs), playheadRow)
+      ?.split('\n')
+      .filter((each) => !told.includes(each))
+      .join('\n')
     return { text, ...(mechanism && { mechanism }), tone: 'event', topic: 'part', isState: true, row, atUs }
   }
   return undefined

@@ -22,7 +22,7 @@ import type { Flight, MessageListener } from './noteCollector.ts'
 import type { Consequence } from './picture.ts'
 import { describeInterrupted, describeLateAnswer, describeReply, nameRequest } from './replyText.ts'
 import { agreesWithAttempts, mentionsFault, sampleDelays, tellRequest } from './requestStory.ts'
-import { describeMissedRepair, withTransitFault } from './transit.ts'
+import { describeLateRetry, describeMissedRepair, withTransitFault } from './transit.ts'
 
 /**
  * The reasons why a request is waiting are sampled once the request has been pending for this long, and at most
@@ -272,7 +272,10 @@ export class RequestWatch implements MessageListener {
     if (hasFailed && wait !== undefined) wait.missedRepair = describeMissedRepair(wait, world)
     if (isDelayed && this.sender !== undefined) {
       const takeover = !wait.verdict && system.words.takeover?.(operation, this.sender, world)
-      const text = [describeLateAnswer(operation, this.sender, world), takeover].filter(Boolean).join(' ')
+      const retry = describeLateRetry(wait, world)
+      const text = [retry, describeLateAnswer(operation, this.sender, world), takeover]
+        .filter(Boolean)
+        .join(' ')
       wait.answer = { text, latencyUs: atUs - operation.invokedUs }
     }
     if (!hasFailed && !isDeclinedLocally(operation))

@@ -22,6 +22,8 @@ type Flight = ReturnType<World['inFlight']>[number]
 
 /** A message counts as delayed if it takes this much longer than its link's latency. */
 const MIN_EXTRA_US = 100_000
+/** A retry that comes sooner after a repair needs no explanation. */
+const MIN_RETRY_LAG_US = 500_000
 
 export function withTransitFault(sampled: Delay, wait: Wait, world: World): Delay {
   const delay = withSlowAttempt(sampled, wait, world)
@@ -130,4 +132,16 @@ export function describeMissedRepair(
   return fault === null || isDelay || faults.some(({ id }) => id === fault)
     ? undefined
     : `${request.client} made the last attempt at ${milliseconds(last.sentUs)} ms, before the fault ended, and then waited out the timeout.`
+}
+
+/** A client that retries rarely can be answered long after the repair of the fault that dropped its previous attempt. */
+export function describeLateRetry({ attempts, request }: Wait, world: World): string | undefined {
+  const [last] = attempts.latestAt(world.row)
+  const [previous, ...others] = last ? attempts.latestAt(last.row - 1) : []
+  if (!last || !previous || others.length > 0 || !isBlocked(previous, world.row)) return undefined
+  const { fault, isDelay, label } = previous.obstacle!
+  const recent = faultsDuring(world, last.sentUs - MIN_RETRY_LAG_US, world.nowUs).faults
+  return fault === null || isDelay || recent.some(({ id }) => id === fault)
+    ? undefined
+    : `${request.client}’s attempt at ${milliseconds(previous.sentUs)} ms got no reply (${label}), and the next was not sent until ${milliseconds(last.sentUs)} ms, well after that fault had ended.`
 }

@@ -130,6 +130,21 @@ function Experiment({ sandbox }: { readonly sandbox: SandboxPicture }) {
 function Comparison({ alternatives }: { readonly alternatives: readonly string[] }) {
   const { view } = useWorkspace()
   const [chosen, setChosen] = useState(0)
+  const close = useCallback(() => view.set({ isComparing: false }), [view])
+  useModeCommands(
+    useCallback(
+      () => [
+        action({
+          id: 'tradeoff.close',
+          title: 'Back to the sandbox',
+          keys: ['Escape'],
+          group: 'Playback',
+          run: close,
+        }),
+      ],
+      [close],
+    ),
+  )
   return (
     <Shell
       mode="sandbox"
@@ -137,7 +152,7 @@ function Comparison({ alternatives }: { readonly alternatives: readonly string[]
       transport={
         <Transport>
           {/* biome-ignore lint/a11y/noAutofocus: the button that had the focus is gone */}
-          <button type="button" className="btn" autoFocus onClick={() => view.set({ isComparing: false })}>
+          <button type="button" className="btn" autoFocus onClick={close}>
             <ArrowLeft size={18} aria-hidden /> Back to the sandbox
           </button>
           {alternatives.length > 1 && (
