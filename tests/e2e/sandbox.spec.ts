@@ -99,6 +99,8 @@ test('lose an acknowledged write, then see semi-sync replication keep it', async
   const cells = page.getByRole('row', { name: /Acknowledged writes lost/ }).getByRole('cell')
   await expect(cells).toHaveText([/worse [1-9]/, /better 0/], PLAYING)
   expect(await presses()).toBeLessThanOrEqual(MAX_ACTIONS)
+  await page.keyboard.press('Escape')
+  await expect(account(page)).toBeVisible()
 })
 
 test('read stale data across a partition', async ({ page }) => {
@@ -367,6 +369,20 @@ test('on a short screen, the account expands over the settings and keeps the foc
   await expect.poll(height).toBeGreaterThan(2 * before)
   await page.keyboard.press('Enter')
   await expect.poll(height).toBe(before)
+})
+
+test('on a short screen, a long mechanism is folded until you open it', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 657 })
+  await openLab(page, paused('replication'))
+  await page.evaluate(async () => {
+    await window.netsplit.inject({ kind: 'crash', node: 'n1' })
+    await window.netsplit.seek({ ms: 4500 })
+  })
+  const mechanism = account(page).getByText('got no reply from n1').first()
+  const isCut = () => mechanism.evaluate((each) => each.scrollHeight > each.clientHeight)
+  await expect.poll(isCut).toBe(true)
+  await button(page, 'Show 1 more').click()
+  await expect.poll(isCut).toBe(false)
 })
 
 test('a menu that ends in choices opens at its first item', async ({ page }) => {

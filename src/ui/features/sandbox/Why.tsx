@@ -59,7 +59,7 @@ export function Why({ line }: { readonly line: Consequence }) {
   const isOpen = isHere && line === openLine
   if (!isHere && tone !== 'harm') return null
   return (
-    <div className="sandbox-why" ref={isOpen ? showAtTop : undefined}>
+    <div className="sandbox-why" data-open={isOpen || undefined} ref={isOpen ? showAtTop : undefined}>
       <button
         type="button"
         className="lesson-why"
