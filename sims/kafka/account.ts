@@ -68,15 +68,7 @@ export const account: kit.AccountWords<System> = {
       isMinor: !broken?.truncatesToWatermark,
       text: `truncated ${partition} at offset ${offset}${broken?.truncatesToWatermark ? '' : ', where its log diverged from the leader’s'}`,
     }),
-    // The periodic check can miss an ISR that is only briefly too small.
-    refuses: ({ record, error }, node) =>
-      error === 'NOT_ENOUGH_REPLICAS_AFTER_APPEND'
-        ? {
-            text: `${node} refused ${record} after appending it, because the ISR had shrunk below min.insync.replicas`,
-            mechanism: 'The record stays in the log, so it can still be committed.',
-            repeats: (count) => `The leader refused ${kit.pluralize(count, 'more append')} in the same way`,
-          }
-        : null,
+    refuses: ({ record, error }, node) => describeRefusal(node, record, error),
     // With a lower `acks`, such records are reported as lost.
     appends({ partition }, node, view) {
       if (view.settings.acks !== 'all' || !isReplaced(view, node, partition)) return null
@@ -96,13 +88,17 @@ export const account: kit.AccountWords<System> = {
     joins(_, node, view) {
       const { id, memory } = controllerOf(view)
       const { generation } = kit.nodeNamed(view, node, 'consumer').memory!
-      const isForgotten = generation > 0 && memory !== null && !(node in memory.serials)
-      return isForgotten
+      if (generation === 0 || memory === null || node in memory.serials) return null
+      const crashUs = kit
+        .faultsDuring(view, 0, view.nowUs)
+        .faults.findLast(({ command }) => command.kind === 'crash' && command.node === id)?.sinceUs
+      // A consumer that was already out of touch may have lost its membership before the crash.
+      return crashUs === undefined || kit.canTalk(kit.faultsDuring(view, crashUs - 1), node, id)
         ? {
             subject: node,
             text: `had to rejoin the group, because ${id} forgot its members when it restarted`,
           }
-        : null
+        : { topic: 'rejoinsAfterAbsence', subject: node, text: 'asked to rejoin the group' }
     },
     assigns({ generation, assignment }, _, view) {
       const shares = controllerOf(view).memory!.group.members.flatMap(({ id, owned }) =>
@@ -309,5 +305,24 @@ function describeExpiry(view: View, subject: kit.NodeId, kind: string, limitUs: 
     ...(wasPaused && {
       mechanism: `${id} had been paused, and checked the sessions before it had read all queued heartbeats.`,
     }),
+  }
+}
+
+function describeRefusal(node: kit.NodeId, record: string, error: string): kit.AccountEvent | null {
+  if (error === 'OUT_OF_ORDER_SEQUENCE_NUMBER')
+    return {
+      topic: 'outOfSequence',
+      text: `${node} refused ${record} as out of sequence`,
+      mechanism:
+        'With idempotence, a broker accepts a producer’s records only in order. Each refusal costs a retry.',
+      repeats: (count) => `${kit.pluralize(count, 'more such refusal')} followed`,
+      isMinor: true,
+    }
+  // The periodic check can miss an ISR that is only briefly too small.
+  if (error !== 'NOT_ENOUGH_REPLICAS_AFTER_APPEND') return null
+  return {
+    text: `${node} refused ${record} after appending it, because the ISR had shrunk below min.insync.replicas`,
+    mechanism: 'The record stays in the log, so it can still be committed.',
+    repeats: (count) => `The leader refused ${kit.pluralize(count, 'more append')} in the same way`,
   }
 }

@@ -229,6 +229,11 @@ function findLeader(view: View): NodeId | undefined {
   return leaders.sort((a, b) => b.memory!.term!.ballot - a.memory!.term!.ballot)[0]?.id
 }
 
+function canAllForward(view: View, proposers: readonly NodeId[]): boolean {
+  const leader = findLeader(view)
+  return leader !== undefined && proposers.length > 1 && proposers.every((id) => canTalk(view, id, leader))
+}
+
 function conditions(view: View): readonly Condition[] {
   const [proposers, acceptors] = [idsOf(view, 'proposer'), idsOf(view, 'acceptor')]
   const needed = quorumOf(view)
@@ -242,7 +247,7 @@ function conditions(view: View): readonly Condition[] {
       ? `${reached} of ${pluralize(acceptors.length, 'acceptor')} still ${reached === 1 ? '[forms|formed]' : '[form|formed]'} a ${reached < majoritySize(acceptors.length) ? 'quorum' : 'majority'}`
       : others.length > 0
         ? `${listNodes(able)} [can|could] propose without ${listNodes(others)}`
-        : 'Every proposer [reaches|reached] every acceptor'
+        : `Every proposer [reaches|reached] every acceptor${canAllForward(view, proposers) ? ', and [can|could] forward writes to the leader' : ''}`
   return [
     ...stranded,
     ...findDuel(view, able),

@@ -286,8 +286,12 @@ function describeQuorum(voters: readonly NodeId[], absent: readonly NodeId[], na
   const count = total - absent.length
   const verb = count === 1 ? '[forms|formed]' : '[form|formed]'
   const quorum = count < majoritySize(total) ? 'a quorum' : 'a majority'
-  const without = namesAbsent ? ` without ${listNodes(absent)}` : ''
-  return `${count} of ${pluralize(total, 'node')} still ${verb} ${quorum}${without}`
+  const without = namesAbsent ? listNodes(absent) : null
+  const nodes = `${count} of ${pluralize(total, 'node')}`
+  // A full disk can free itself by a snapshot, so its server may take part at times.
+  return without
+    ? `${nodes} [can|could] form ${quorum} even without ${without}`
+    : `${nodes} still ${verb} ${quorum}`
 }
 
 /** True if the leader's heartbeats keep resetting the election timer of every node that could replace the leader. */

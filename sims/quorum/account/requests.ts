@@ -131,7 +131,7 @@ function explainFailure(operation: Operation, view: View): string | null {
     !isCut(early, client, coordinator) &&
     !isLossy(early, client, coordinator)
   )
-    return `its coordinator, ${coordinator}, ${halt === 'down' ? 'crashed' : 'was paused'} mid-request, and clients do not retry elsewhere`
+    return `its coordinator, ${coordinator}, ${halt === 'down' ? 'crashed' : 'was paused'} while the request was pending, and clients do not retry elsewhere`
   if (
     haltedStatusOf(early, coordinator) === null &&
     isCut(early, coordinator, client) &&

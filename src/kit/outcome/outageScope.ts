@@ -3,7 +3,7 @@
 import type { Operation, WorldView } from '../../engine/observer.ts'
 import type { ClientOutage, RunOutcome } from './outcome.ts'
 import { type IsAnswer, isDeclinedLocally, requestStatus } from './requests.ts'
-import { findLongest } from './stalls.ts'
+import { findLongest, findLongestWait } from './stalls.ts'
 import { measureTraffic } from './traffic.ts'
 
 /** A request that succeeds in time counts as held up if it waits through this share of the outage. */
@@ -55,9 +55,11 @@ function measureClient(
   timeoutUs: number,
   isAnswer?: IsAnswer,
 ): ClientOutage {
-  const { longestOutageUs, outageFromUs = 0, silences } = measureTraffic(own, nowUs, timeoutUs, isAnswer)
+  const traffic = measureTraffic(own, nowUs, timeoutUs, isAnswer)
+  const { longestOutageUs, outageFromUs = 0, silences } = traffic
   const { fromUs, untilUs } = findLongest([
     { fromUs: outageFromUs, untilUs: outageFromUs + longestOutageUs },
+    findLongestWait(traffic, [], []),
     ...silences.filter(
       (each) => sharedEndUs !== null && each.fromUs < sharedEndUs && sharedEndUs <= each.untilUs,
     ),

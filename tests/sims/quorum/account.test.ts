@@ -131,7 +131,7 @@ test('a slow replica that the quorum does not need says so', async () => {
 test('a timeout names a coordinator that crashed while it waited for replicas', async () => {
   const session = open('quorum', { settings: { w: 3, workloadEveryUs: 0 } })
   const script = '2000 slow n3 600; 2500 c1 write key=x value=7; 2900 crash n1; 5000'
-  expect(await explained(play(session, script))).toContain('n1, crashed mid-request')
+  expect(await explained(play(session, script))).toContain('n1, crashed while the request was pending')
 })
 
 test('a timeout at a slow coordinator is not blamed on a crash that left a quorum', async () => {

@@ -128,7 +128,13 @@ function explainMissingReply(
   const drop = view.truth.clients.find((memo) => memo?.drop?.operation === memory.operation)?.drop
   if (drop?.server !== server && asked.memory.isDefiant)
     return [`${client} asked ${server}, which still acts as primary in an old epoch and has not answered`]
-  return [drop?.server === server ? `${drop.text}${takeover}` : explainSilence(view, client, server)]
+  if (drop?.server === server) return [`${drop.text}${takeover}`]
+  // A backup's rejection can be slow to come, but a prompt one would not help either.
+  return [
+    isDetour && outage !== null
+      ? `No replica can serve the request, because ${outage}`
+      : explainSilence(view, client, server),
+  ]
 }
 
 function describeTransit({ view }: Scene, from: string, to: string): string {

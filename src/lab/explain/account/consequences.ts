@@ -196,7 +196,7 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon, nextUs
     const last = named.at(-1)!
     const onset =
       last.atUs - named[0]!.atUs > IN_FLIGHT_US
-        ? `For ${last.subject}, the first case under this action was at ${milliseconds(last.atUs)} ms. `
+        ? `${last.subject} followed at ${milliseconds(last.atUs)} ms. `
         : ''
     // An end time would contradict the remark that the event went on.
     const period = named.length > 1 && !recurrence && until(named[0]!, last.isCondition ? last : own.at(-1)!)

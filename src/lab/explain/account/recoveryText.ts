@@ -124,7 +124,9 @@ export function describeChange(log: FindingLog, episode: Episode, success: Succe
   // Latency can stay high while a queue drains, so this does not claim that service is normal.
   if (client === undefined && requestHarmOf(harms.at(-1)!) === 'errors') return STOPPED
   if (answers.length === 0 || isLate(log, success))
-    return success.isDeclined ? 'were answered again' : 'succeeded again'
+    return success.isDeclined || harms.every((each) => requestHarmOf(each) === 'stalls')
+      ? 'were answered again'
+      : 'succeeded again'
   // A late answer, whichever fault delayed it, has already ended the failures.
   const wasLate =
     harms.some((each) => requestHarmOf(each) === 'slow') ||

@@ -143,5 +143,5 @@ export function describeLateRetry({ attempts, request }: Wait, world: World): st
   const recent = faultsDuring(world, last.sentUs - MIN_RETRY_LAG_US, world.nowUs).faults
   return fault === null || isDelay || recent.some(({ id }) => id === fault)
     ? undefined
-    : `${request.client}’s attempt at ${milliseconds(previous.sentUs)} ms got no reply (${label}), and the next was not sent until ${milliseconds(last.sentUs)} ms, well after that fault had ended.`
+    : `After its unanswered attempt at ${milliseconds(previous.sentUs)} ms (${label}), ${request.client} waited until ${milliseconds(last.sentUs)} ms to retry, although that fault had ended meanwhile.`
 }
