@@ -68,7 +68,8 @@ export const account: kit.AccountWords<System> = {
       isMinor: !broken?.truncatesToWatermark,
       text: `truncated ${partition} at offset ${offset}${broken?.truncatesToWatermark ? '' : ', where its log diverged from the leader’s'}`,
     }),
-    refuses: ({ record, error }, node) => describeRefusal(node, record, error),
+    refuses: ({ record, error }, node, view) =>
+      describeRefusal(node, record, error, view.faults.length === 0),
     // With a lower `acks`, such records are reported as lost.
     appends({ partition }, node, view) {
       if (view.settings.acks !== 'all' || !isReplaced(view, node, partition)) return null
@@ -308,15 +309,21 @@ function describeExpiry(view: View, subject: kit.NodeId, kind: string, limitUs: 
   }
 }
 
-function describeRefusal(node: kit.NodeId, record: string, error: string): kit.AccountEvent | null {
+function describeRefusal(
+  node: kit.NodeId,
+  record: string,
+  error: string,
+  isRecovery: boolean,
+): kit.AccountEvent | null {
   if (error === 'OUT_OF_ORDER_SEQUENCE_NUMBER')
     return {
       topic: 'outOfSequence',
       text: `${node} refused ${record} as out of sequence`,
       mechanism:
         'With idempotence, a broker accepts a producer’s records only in order. Each refusal costs a retry.',
-      repeats: (count) => `${kit.pluralize(count, 'more such refusal')} followed`,
+      repeats: () => 'Further records were refused as out of sequence',
       isMinor: true,
+      isRecovery,
     }
   // The periodic check can miss an ISR that is only briefly too small.
   if (error !== 'NOT_ENOUGH_REPLICAS_AFTER_APPEND') return null

@@ -11,6 +11,7 @@ import {
   faultsDuring,
   formatThousands,
   haltedStatusOf,
+  hasDiskWipe,
   hasFault,
   hasLatencyBetween,
   isCut,
@@ -126,7 +127,15 @@ export const account: AccountWords<System> = {
         forgotten.length === 0
           ? describeRecovery(log)
           : `${describeLoss(log, forgotten)}${isSafe ? ' (safe: an acceptor replies only after fsync)' : ''}`
-      const mechanism = describeExposure(forgotten, view)
+      const isUnsynced =
+        broken?.skipsFsync && forgotten.length > 0 && !hasDiskWipe(faultsDuring(view, 0, view.nowUs), node)
+      const mechanism = [
+        isUnsynced &&
+          'With the deliberate bug, acceptors reply without an fsync, so a crash can erase what they promised and accepted.',
+        describeExposure(forgotten, view),
+      ]
+        .filter(Boolean)
+        .join(' ')
       return {
         topic: text,
         subject: node,

@@ -48,6 +48,10 @@ export function explainUnavailability(
     return `it ${tense === 'past' ? 'needed' : 'needs'} ${name} which ${is} cut off from ${client}`
   if (managerHalt === null && isCut(view, manager.id, server) && !isCut(view, server, manager.id))
     return `${name} ${cannot} receive lease renewals from ${manager.id}. Its heartbeats ${tense === 'past' ? 'still reached' : 'still reach'} ${manager.id}, so it ${is} not replaced`
+  const replica = nodesRunning(view.nodes, 'replica').find(({ id }) => id === server)
+  // A replica that has had no lease since it started needs more than a renewal.
+  if (managerHalt !== null && replica?.memory?.leaseUntilUs === -1 && manager.disk.base !== null)
+    return `${name} ${tense === 'past' ? 'had' : 'has'} restarted${replica.disk.isWiped ? ' empty' : ''}, and ${cannot} resume or be replaced while ${manager.id} ${is} ${managerHalt}`
   if (!canTalk(view, server, manager.id))
     return managerHalt === null
       ? `${name} ${cannot} reach ${manager.id} to renew its lease`
@@ -75,8 +79,7 @@ export function explainUnavailability(
         : `the failover from ${before[0]} to ${group.members[0]} ${is} not complete`
     return `${state}${obstacle && isHindered ? obstacle : ''}`
   }
-  const leaseUntilUs = nodesRunning(view.nodes, 'replica').find(({ id }) => id === server)?.memory
-    ?.leaseUntilUs
+  const leaseUntilUs = replica?.memory?.leaseUntilUs
   const hasExpired = leaseUntilUs !== undefined && leaseUntilUs <= view.nowUs
   if (!hasExpired) return null
   if (isSlow({ faults: findMajorDelays(view, manager.id, server) }, server))

@@ -44,6 +44,8 @@ interface Phase {
 const MAX_PHASES = 4
 /** A phase that took a smaller share of the job is left out. */
 const MIN_SHARE = 0.1
+/** The time that the listed phases leave unexplained is stated from this share of the job. */
+const MIN_REST_SHARE = 0.15
 /** Steps that every job takes are left out if the other phases account for this share of it. */
 const EXPLAINED_SHARE = 0.6
 const ROUTINE_STEP =
@@ -62,6 +64,9 @@ export function explainJob(operation: Operation, view: View): string | null {
   const clauses = phases
     .filter((phase) => longest.includes(phase))
     .map(([text, phase]) => (longest.length === 1 ? text : addDuration(text, phase)))
+  const restUs = longest.reduce((us, [, phase]) => us - phase.us, totalUs)
+  if (longest.length > 1 && restUs >= MIN_REST_SHARE * totalUs)
+    clauses.push(`shorter waits and steps took the other ${milliseconds(restUs)} ms`)
   const restarts = describeRestarts(
     view,
     workerOf(view.nodes, operation.client),

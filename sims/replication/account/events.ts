@@ -109,7 +109,7 @@ export function describeLeaseWait(why: Reason, view: View): AccountEvent | null 
   return joining
     ? {
         topic: `adding ${joining}`,
-        text: `Writes and consistent reads were blocked while ${joining} was added: ${text}`,
+        text: `An attempt to add ${joining} began to block writes and consistent reads: ${text}`,
         mechanism,
       }
     : { text, mechanism }

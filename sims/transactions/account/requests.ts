@@ -177,7 +177,7 @@ function explainSilence(request: string, { site }: Part, view: View): string {
     : `because ${site} was ${[...states].join(', then ')}`
 }
 
-/** Names the saga that holds a semantic lock on a row of the step, if that saga is waiting for an unavailable site. */
+/** Names the saga that holds a semantic lock on a row of the step, if an unavailable site has held that saga up. */
 function describeBlockedHolder({ site, ops }: Part, view: View): string | null {
   const rows = memoryOf(view, site)?.rows ?? {}
   const holder = ops.map(({ key, kind }) => (kind === 'read' ? undefined : rows[key]?.holder)).find(Boolean)
@@ -185,8 +185,13 @@ function describeBlockedHolder({ site, ops }: Part, view: View): string | null {
   for (const { id, memory } of view.nodes.filter(isSite)) {
     const saga = memory?.sagas[holder]
     const awaited = saga?.parts[saga.step]?.site
-    if (awaited !== undefined && awaited !== site && !canTalk(view, id, awaited))
-      return `saga ${holder} had locked the row and was waiting for ${awaited}, which was ${unavailabilityReason(view, awaited, id)}`
+    if (awaited === undefined || awaited === site) continue
+    const wait = `saga ${holder} had locked the row and was`
+    if (!canTalk(view, id, awaited))
+      return `${wait} waiting for ${awaited}, which was ${unavailabilityReason(view, awaited, id)}`
+    const past = faultsDuring(view, view.truth.sagas[holder]?.sinceUs ?? view.nowUs, view.nowUs)
+    if (canTalk(past, id, id) && !canTalk(past, id, awaited))
+      return `${wait} still retrying at ${awaited}, which had been ${unavailabilityReason(past, awaited, id)}`
   }
   return null
 }

@@ -75,7 +75,7 @@ function describeOutage(outcome: RunOutcome): string | null {
   if (atMs === undefined)
     return durationMs * 1000 < MIN_SILENCE_US
       ? null
-      : `longest outage ${formatMs(durationMs)} (no client was served)`
+      : `longest outage at least ${formatMs(durationMs)} (no client was served)`
   const own = clientOutage && formatOutage(clientOutage, ` for ${clientOutage.client}`, outcome)
   // If the other clients were only idle, the gaps between their requests say nothing.
   if (own && clients) return `longest outage ${own}`

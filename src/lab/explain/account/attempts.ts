@@ -175,9 +175,15 @@ export class Attempts {
     return this.all.length === 1 ? this.all[0] : undefined
   }
 
-  /** The attempts that a fault had left unanswered by `row`. */
+  /** The attempts that a fault had left unanswered by `row`, or until the client had turned to another server. */
   listBlocked(row: number): readonly Attempt[] {
-    return this.all.filter((each) => isBlocked(each, row))
+    return this.all.filter((each) => isBlocked(each, row) || this.isAnsweredTooLate(each, row))
+  }
+
+  private isAnsweredTooLate(attempt: Attempt, row: number): boolean {
+    const next = this.all.find((each) => each.row > attempt.row)
+    const isLastResort = this.latestAt(row).some(({ server }) => server === attempt.server)
+    return next !== undefined && next.row <= row && !isLastResort && isBlocked(attempt, next.row)
   }
 
   /** The first attempt whose reply sent the client to a server from which it then got none. */

@@ -216,10 +216,11 @@ export class Blame {
   /** Harm that has been occurring without any fault does not become doubtful when the actions get too old to test. */
   private isUntraced(finding: Finding): boolean {
     const { topic, seenUs } = finding
-    const isOngoing = this.effects
-      .get(NO_FAULT)
-      ?.get(topic)
-      ?.countBetween(seenUs - TOLERANCE_US, seenUs)
+    const ordinary = this.effects.get(NO_FAULT)?.get(topic)
+    // An outage can interrupt the stale reads of a healthy system, which resume after the repair.
+    const isResumed =
+      topic.startsWith('staleReads') && this.suspects.every((each) => !lastsPast(each, seenUs))
+    const isOngoing = ordinary?.countBetween(isResumed ? 0 : seenUs - TOLERANCE_US, seenUs)
     return !isOngoing && this.listPastSuspects(finding) === null
   }
 

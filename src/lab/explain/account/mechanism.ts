@@ -84,9 +84,16 @@ export function tellHarm(
     reasons: [mechanism],
     faults: [],
     patterns: [
-      isOfWrite(topic) || topic === `staleReads ${mechanism}` ? mechanism : patternOf(mechanism, [node]),
+      isOfWrite(topic) || topic === `staleReads ${mechanism}`
+        ? mechanism
+        : patternOf(mechanism, [node]) + subjectOf(mechanism),
     ],
   }
+}
+
+/** A pattern ignores word order, but "EU lacked a write from Asia" must not stand for the reverse. */
+function subjectOf(mechanism: string): string {
+  return mechanism.match(/^[A-Za-z]*/)![0]
 }
 
 /** Users look for their own write, so writes that were harmed in the same way are still named separately. */

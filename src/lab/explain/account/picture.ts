@@ -116,7 +116,10 @@ export function withoutFuture({ actions, otherHarms = [] }: Account, row: number
 /** An explanation names a bug or another action in full only once. */
 const ABRIDGMENTS = [
   [/The protocol ran with (?:a )?deliberate bug(s?) .*?\. Without (?:it|them)/, 'Without the bug$1'],
-  [/It would not have happened without .+, or without .+/, 'This too needed the same other actions.'],
+  [
+    /It would not have happened without .+, or without .+/,
+    'This harm also needed the other actions that are named above.',
+  ],
   [
     /It would not have happened without the action at ([\d,.]+ ms) \([^()]*\)\./,
     'This too needed the action at $1.',

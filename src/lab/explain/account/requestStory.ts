@@ -214,7 +214,8 @@ function formatStory(
   if (blocked.length === 0 || (isRetry && blocked.every(isTold))) return reasons
   const futile = wait.attempts.findFutileRedirect(blocked)
   const detour = futile ? ` ${futile.server} did reply, but redirected ${client} to ${futile.redirect}.` : ''
-  const silence = `got no reply from ${listServers(blocked)}.${detour}`
+  const isLate = blocked.some(({ replyRow }) => replyRow !== undefined)
+  const silence = `got no ${isLate ? 'timely ' : ''}reply from ${listServers(blocked)}.${detour}`
   return isRetry ? [...reasons, `${client} also ${silence}`] : [`${subject} ${silence}`, ...reasons]
 }
 

@@ -19,20 +19,20 @@ export function formatAccount({ actions, otherHarms = [] }: Account): readonly s
   const listed = actions.flatMap(({ text, atUs, consequences, control }) => [
     `${formatColumn(milliseconds(atUs))}  ${text}`,
     ...formatLines(consequences, (us) => `+${milliseconds(us - atUs)}`),
-    ...(control ? formatControl(control) : []).map((text) => `${' '.repeat(TIME_WIDTH)}    ${text}`),
+    ...(control ? formatControl(control, atUs) : []).map((text) => `${' '.repeat(TIME_WIDTH)}    ${text}`),
   ])
   const others = formatLines(otherHarms, milliseconds)
   const title = actions.length === 0 ? 'Harm without any fault' : 'Other harm'
   return others.length === 0 ? listed : [...listed, `${' '.repeat(TIME_WIDTH)}  ${title}`, ...others]
 }
 
-function formatControl(control: ControlRun): readonly string[] {
+function formatControl(control: ControlRun, actionUs: number): readonly string[] {
   const { untilUs, totals } = control
   const counts = totals.map(
     ({ title, count, without }) =>
       `${title} ${formatThousands(count)} with, ${formatThousands(without)} without`,
   )
-  const table = `Totals at ${milliseconds(untilUs)} ms, with and without this action: ${counts.join('; ')}`
+  const table = `Totals at ${milliseconds(untilUs)} ms, with and without the action at ${milliseconds(actionUs)} ms: ${counts.join('; ')}`
   return [totals.length > 0 ? table : [], listControlNotes(control)].flat()
 }
 
