@@ -16,7 +16,7 @@ import {
   type Overwrite,
   type WrongOperation,
 } from '../../../src/kit/index.ts'
-import { isBefore, putOf, type WriteRecord } from '../observer/truth.ts'
+import { isBefore, precedes, putOf, type WriteRecord } from '../observer/truth.ts'
 import { versionsAt } from '../protocol/state.ts'
 import { compareByStamp, covers, valueText } from '../protocol/versions.ts'
 import type { QuorumSystem } from '../system.ts'
@@ -87,9 +87,9 @@ function explainViolation(id: string, { broken }: View): string | null {
 }
 
 /** Whether last write wins drops `put` in favor of `other`, although neither write preceded the other. */
-export function losesTo(put: WriteRecord, other: WriteRecord, { settings }: View): boolean {
+export function losesTo(put: WriteRecord, other: WriteRecord, { settings, truth }: View): boolean {
   if (settings.conflicts !== 'lww' || compareByStamp(other.version, put.version) <= 0) return false
-  return !covers(other.version, put.version) && !isBefore(put, other) && !isBefore(other, put)
+  return !covers(other.version, put.version) && !isBefore(put, other) && !precedes(truth, other, put)
 }
 
 export function describeDefeat(loser: WriteRecord, winner: WriteRecord, view: View): string {
@@ -121,7 +121,9 @@ export function describeOverwrite(key: string, node: NodeId, view: View): Accoun
   if (losesTo(loser, winner, view)) return describeConflict(loser, winner, view)
   const mechanism = explainMaskedLoss(loser, view)
   const text = `${node} replaced the last copy of the acknowledged ${nameOf(loser)} with the older ${nameOf(winner)}`
-  return mechanism === null || !isBefore(winner, loser) ? null : { topic: 'overwritten', text, mechanism }
+  return mechanism === null || !precedes(view.truth, winner, loser)
+    ? null
+    : { topic: 'overwritten', text, mechanism }
 }
 
 /** Concurrent writes are routine, so their conflict is news only if a fault kept them apart or decided it. */
@@ -160,7 +162,7 @@ function explainMaskedLoss(put: WriteRecord, view: View): string | null {
   const { puts, wrong } = view.truth
   if (wrong.some(({ operation }) => operation === put.operation)) return null
   const higher = puts.filter((each) => each.key === put.key && compareByStamp(each.version, put.version) > 0)
-  const older = higher.findLast((each) => isBefore(each, put))
+  const older = higher.findLast((each) => precedes(view.truth, each, put))
   const rival = higher.findLast((each) => losesTo(put, each, view))
   return older === undefined || rival === undefined
     ? null
@@ -203,13 +205,13 @@ function explainStaleRead(wrong: WrongOperation, view: View): string | null {
     [faultsDuring(view, missed.ackedUs), then].every(
       (at) => !missed.storedAt.some((id) => canTalk(at, shown.coordinator, id)),
     )
-  if (returned && settings.conflicts === 'lww' && !(isApart && isBefore(returned, missed))) {
+  if (returned && settings.conflicts === 'lww' && !(isApart && precedes(view.truth, returned, missed))) {
     const result = `${client} read ${nameOf(returned)}`
     if (compareByStamp(version, missed.version) > 0) {
       const inversion = explainInversion(missed, returned, view)
       return inversion && `${result} after ${nameOf(missed)} was acknowledged. ${inversion}`
     }
-    if (!isBefore(returned, missed) && !covers(missed.version, version))
+    if (!precedes(view.truth, returned, missed) && !covers(missed.version, version))
       return `${result} from ${shown?.r === 1 ? 'a replica' : 'replicas'} that did not have ${nameOf(missed)}.${explainUnseen(missed, shown, view)} Last write wins ranks ${nameOf(missed)} higher although it was concurrent, so this read counts as stale. ${explainRank(missed, returned, view)}`
   }
   const read = `The replicas that answered ${client}’s read`
@@ -269,7 +271,7 @@ function explainLoss(wrong: WrongOperation, view: View): string | null {
 }
 
 function explainOverwrite(lost: WriteRecord, winner: WriteRecord, view: View): string | null {
-  if (isBefore(winner, lost)) return explainInversion(lost, winner, view)
+  if (precedes(view.truth, winner, lost)) return explainInversion(lost, winner, view)
   const tie =
     winner.version.stamp === lost.version.stamp ? 'won the tie between their equal versions' : 'ranks higher'
   const result = `${nameOf(lost)} was discarded for ${nameOf(winner)}, which ${tie}, and whose writer had never seen ${nameOf(lost)}.`
@@ -298,7 +300,7 @@ function findOlderRival(lost: WriteRecord, { truth }: View): WriteRecord | undef
   return truth.puts.findLast(
     (put) =>
       put.key === lost.key &&
-      isBefore(put, lost) &&
+      precedes(truth, put, lost) &&
       compareByStamp(put.version, lost.version) > 0 &&
       truth.vanished.every(({ operation }) => operation !== put.operation),
   )
@@ -334,7 +336,7 @@ function explainCrash({ incident }: WrongOperation, lost: WriteRecord, view: Vie
 /** Explains why last write wins ranked a write below one that was not written after it. */
 function explainInversion(loser: WriteRecord, winner: WriteRecord, view: View): string | null {
   const { broken, history } = view
-  if (!isBefore(winner, loser)) return null
+  if (!precedes(view.truth, winner, loser)) return null
   const result = `${nameOf(loser)} ranked below the older ${nameOf(winner)}`
   if (broken?.trustsClock) {
     const skews = describeSkews(loser, winner, view)

@@ -14,7 +14,7 @@ import {
   versionsText,
 } from '../protocol/versions.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { isBefore, putOf, type ReplicaMemo, type Truth, type WriteRecord } from './truth.ts'
+import { isBefore, precedes, putOf, type ReplicaMemo, type Truth, type WriteRecord } from './truth.ts'
 import { conflictsSince } from './visibility.ts'
 
 const MAX_RECENT_VERSIONS = 8
@@ -176,8 +176,8 @@ function checkLwwWinner(
   if (compareByStamp(winner, put.version) < 0) markVanished(truth, world, put, text)
   if (other === undefined) return
   const isLater = isBefore(put, other)
-  if (!isLater && !isBefore(other, put)) return
-  const isMet = quorumsOverlap(put, other)
+  if (!isLater && !precedes(truth, other, put)) return
+  const isMet = (isLater || isBefore(other, put)) && quorumsOverlap(put, other)
   if (isLater && isMet) return
   const answer = {
     operation: put.operation,

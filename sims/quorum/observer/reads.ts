@@ -4,7 +4,7 @@ import { markWrong, type Operation, recordIncident, type WrongAnswer } from '../
 import type { Answer } from '../protocol/client.ts'
 import { compareByStamp, type Version, valueText, versionsText } from '../protocol/versions.ts'
 import type { Report, WorldView } from '../system.ts'
-import { isBefore, putOf, type ReadRecord, type Truth, type WriteRecord } from './truth.ts'
+import { isBefore, precedes, putOf, type ReadRecord, type Truth, type WriteRecord } from './truth.ts'
 import { conflictsSince, hasLaterWrite, reflectsVersion, reflectsWrite } from './visibility.ts'
 
 export function judgeRead(
@@ -96,8 +96,14 @@ function isFreshnessGuaranteed(truth: Truth, put: WriteRecord, { versions, backi
   const isMet = !backing.isSloppy && put.w > 0 && backing.need + put.w > Math.max(backing.copies, put.copies)
   const winner = versions.find((version) => compareByStamp(version, put.version) > 0)
   const older = winner === undefined ? undefined : putOf(truth, winner)
-  if (older === undefined || !isBefore(older, put)) return isMet
-  return isMet && older.w > 0 && put.r > 0 && older.w + put.r > Math.max(older.copies, put.copies)
+  if (older === undefined || !precedes(truth, older, put)) return isMet
+  return (
+    isMet &&
+    isBefore(older, put) &&
+    older.w > 0 &&
+    put.r > 0 &&
+    older.w + put.r > Math.max(older.copies, put.copies)
+  )
 }
 
 /**

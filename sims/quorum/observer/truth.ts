@@ -141,3 +141,10 @@ export function putOf({ puts }: Truth, version: Version): WriteRecord | undefine
 export function isBefore(a: WriteRecord, b: WriteRecord): boolean {
   return a.ackedRow >= 0 && a.ackedRow < b.sinceRow
 }
+
+/** Like `isBefore`, but a write that is unacknowledged has also taken effect once a read has returned it. */
+export function precedes({ shown }: Truth, a: WriteRecord, b: WriteRecord): boolean {
+  const hasShown = ({ completedRow, versions }: ReadRecord) =>
+    completedRow < b.sinceRow && versions.some((version) => isSameWrite(version, a.version))
+  return isBefore(a, b) || (a.sinceRow < b.sinceRow && shown.some(hasShown))
+}

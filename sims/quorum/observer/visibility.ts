@@ -1,10 +1,10 @@
 // Decides whether a read result or a replica reflects a write, meaning that it holds either the write or a version that
 // supersedes the write. Under last-write-wins (LWW), any version with a higher timestamp counts as superseding it. The
-// exception is a version that was acknowledged before the write began, because in that case an older write has wrongly
-// won.
+// exception is a version that was acknowledged or read before the write began, because in that case an older write has
+// wrongly won.
 
 import { type ConflictMode, compareByStamp, covers, type Version } from '../protocol/versions.ts'
-import { isBefore, putOf, type Truth, type WriteRecord } from './truth.ts'
+import { precedes, putOf, type Truth, type WriteRecord } from './truth.ts'
 
 /**
  * The conflict mode to use when checking an operation that began at `row`. Versions discarded under last-write-wins
@@ -20,10 +20,10 @@ export function reflectsWrite(truth: Truth, versions: readonly Version[], put: W
   return versions.some((version) => compareByStamp(version, put.version) > 0 && !isOlder(truth, version, put))
 }
 
-/** Whether the write that created `version` was acknowledged before `put` began. */
+/** Whether the write that created `version` was acknowledged or read before `put` began. */
 function isOlder(truth: Truth, version: Version, put: WriteRecord): boolean {
   const winner = putOf(truth, version)
-  return winner !== undefined && isBefore(winner, put)
+  return winner !== undefined && precedes(truth, winner, put)
 }
 
 /** Whether `versions` contains `version` itself or a version that supersedes it. */
