@@ -204,7 +204,7 @@ function findErasedLogs(view: View): readonly Condition[] {
     const { node } = command
     if (!view.truth.regions.some(({ id, truncatedUs }) => id === node && truncatedUs >= sinceUs)) return []
     if (!hasFault(faultsDuring(view, sinceUs), 'lyingDisk', node)) return []
-    const text = `${node} lost the end of its log, because its disk had ignored fsync`
+    const text = `${node} lost log entries, because its disk had ignored fsync`
     return [{ topic: `erased ${node}`, tone: 'event', text }]
   })
 }

@@ -319,8 +319,11 @@ function explainGap(
   const repair = view.broken?.noAntiEntropy
     ? 'nothing resends it without anti-entropy'
     : 'had not caught up yet'
+  const isErased = faultsDuring(view, acceptedUs).faults.some(
+    ({ command, sinceUs }) => command.kind === 'crash' && command.node === region && sinceUs <= truncatedUs,
+  )
   if (region in unreachable)
-    return `${region} was ${unreachable[region]} when that write was sent, and ${repair}`
+    return `${region} was ${unreachable[region]} when that write was sent, and ${repair}${isErased ? '. Its crash had also erased earlier writes from its log' : ''}`
   if (truncatedUs > acceptedUs)
     return `${region} lost log entries in a crash after that write was sent, and ${repair}`
   if (view.broken?.ignoresCausalOrder || hasDependencies(seen, missed)) return null

@@ -140,8 +140,9 @@ export function describeLateActivation(node: NodeId, view: View): AccountEvent |
 
 /** Describes a rejection by a primary that keeps its role while a replica is added to or removed from the group. */
 export function describeInterruption(node: NodeId, client: NodeId, view: View): AccountEvent | null {
-  const { base, pending } = managerIn(view).disk
-  if (base?.members[0] !== node || pending?.members[0] !== node) return null
+  const { disk, memory } = managerIn(view)
+  const { base, pending } = disk
+  if (memory?.change || base?.members[0] !== node || pending?.members[0] !== node) return null
   const added = pending.members.filter((id) => !base.members.includes(id))
   const removed = base.members.filter((id) => !pending.members.includes(id))
   if (added.length + removed.length === 0) return null

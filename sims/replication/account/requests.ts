@@ -108,10 +108,11 @@ function findFailedPrimary({ client, level, invokedUs }: Operation, view: View):
 
 /** Explains a write that only a former primary has logged, while its client cannot reach the new one. */
 function explainDeposedPrimary({ id, client, invokedUs }: Operation, view: View): string | null {
-  const { chief, promotedUs } = view.truth
+  const { chief, promotedUs, groupChanges } = view.truth
   const write = findWrite(view.truth, id)
   const [holder, ...others] = write ? findHolders(view, write.id) : []
   if (holder === undefined || others.length > 0 || promotedUs > invokedUs) return null
+  if (groupChanges.failover?.members[0] !== holder) return null
   return canTalk(view, client, holder) && !canTalk(view, holder, chief) && !canTalk(view, client, chief)
     ? `${holder} still acted as primary and logged it, but no other replica confirmed it. ${client} could not reach the new primary, ${chief}`
     : null

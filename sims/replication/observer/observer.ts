@@ -6,7 +6,7 @@ import { watchClient } from './clientChecks.ts'
 import { watchMaster } from './groupChanges.ts'
 import { watchReplica } from './logChecks.ts'
 import { trackCrash, trackDivergence } from './logHistory.ts'
-import { watchSlowRejections } from './rejections.ts'
+import { watchRejections } from './rejections.ts'
 import { freshClientMemo, freshReplicaMemo, freshTruth } from './truth.ts'
 
 export const observer: Observer = {
@@ -25,7 +25,7 @@ export const observer: Observer = {
       trackCrash(replica, view)
       watchReplica(truth, world, view, replica, report)
       trackDivergence(truth, world)
-      watchSlowRejections(truth, world, view.id)
+      watchRejections(truth, world, view)
     }
     const client = truth.clients[node]
     if (client && view.process === 'client') watchClient(truth, world, view, client, report)

@@ -1,21 +1,28 @@
 // Records why a request was rejected, because the cause may end before its client gives up.
 
-import { hasLinkFault, type NodeId } from '../../../src/kit/index.ts'
+import { hasLinkFault } from '../../../src/kit/index.ts'
 import type { ClientMemory } from '../protocol/client.ts'
 import type { Reply } from '../protocol/messages.ts'
-import type { WorldView } from '../system.ts'
+import { configurationOf } from '../protocol/state.ts'
+import type { NodeView, WorldView } from '../system.ts'
 import { explainUnavailability } from '../unavailability.ts'
 import type { ClientMemo, Truth } from './truth.ts'
 
 /** Rejections keep arriving for this long after the failover manager has activated a new group. */
 const SETTLING_US = 200_000
 
-/** The cause can change while a rejection crosses a slow link, so there it is read when the replica sends it. */
-export function watchSlowRejections({ clients }: Truth, world: WorldView, replica: NodeId): void {
-  if (!world.faults.some(({ command }) => command.kind === 'latency')) return
+/** The cause can change while a rejection is in flight, so it is read when the replica sends it. */
+export function watchRejections(
+  { clients }: Truth,
+  world: WorldView,
+  { id: replica, disk, memory }: NodeView<'replica'>,
+): void {
+  if (world.faults.length === 0 || memory === null) return
+  const isServing = configurationOf({ disk, memory }) !== null && memory.leaseUntilUs > world.nowUs
+  if (isServing && !world.faults.some(({ command }) => command.kind === 'latency')) return
   for (const [i, { id }] of world.nodes.entries()) {
     const memo = clients[i]
-    if (!memo || memo.operation < 0 || !hasLinkFault(world, 'latency', replica, id)) continue
+    if (!memo || memo.operation < 0 || (isServing && !hasLinkFault(world, 'latency', replica, id))) continue
     const hasRejected = world.inFlight?.().some(({ from, to, sentUs, message }) => {
       const { status, hint } = message as Reply
       return from === replica && to === id && sentUs === world.nowUs && status !== 'OK' && hint === null

@@ -72,7 +72,10 @@ export function compareWithControl(
         !isFlattering(each) && !(each.topic === VIOLATION && revealsViolation(subject, action, harms)),
     )
     .filter((each) => listedOf(each) > 0 || (isRelevant(action, each) && isClear(comparison, each)))
-    .map((each): ComparedTotal => (isOffset(each) ? { ...each, isOffset: true } : each))
+    .map(
+      (each): ComparedTotal =>
+        isOffset(each) ? { ...each, isOffset: true } : addListed(each, listedOf(each)),
+    )
   // Unknown outcomes are among the errors, so they matter only if an action changed nothing but the kind of error.
   const shown = notable.filter(
     ({ topic }) => topic !== 'unknown' || notable.every((each) => each.topic !== 'errors'),
@@ -85,6 +88,13 @@ export function compareWithControl(
   return totals.every((each) => isAbout(each.count - each.without, listedOf(each)))
     ? null
     : { untilUs, totals }
+}
+
+function addListed(total: ComparedTotal, listed: number): ComparedTotal {
+  const unexplained = { count: total.count - listed, without: total.without }
+  return listed > 0 && unexplained.count > unexplained.without && isSignificant(unexplained)
+    ? { ...total, listed }
+    : total
 }
 
 /** An action can hurt under one fault and help under the next, which the final totals hide. */

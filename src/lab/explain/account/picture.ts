@@ -51,6 +51,8 @@ export interface ComparedTotal {
   readonly without: number
   /** Set if such harm is listed under the action, although the rerun has at least as much of it. */
   readonly isOffset?: true
+  /** Set to the count of the action's own lines if the difference is much larger. */
+  readonly listed?: number
   /** The totals at an earlier time, at which the difference was clearly the opposite. */
   readonly reversal?: { readonly atUs: number; readonly count: number; readonly without: number }
 }
@@ -190,9 +192,11 @@ export function createAccount(actions: Account['actions'], otherHarms: readonly 
 /** The sentences below a table of totals. An offset total would seem to contradict the harm listed under the action. */
 export function listControlNotes({ totals, blockage }: ControlRun): readonly string[] {
   if (blockage !== undefined) return [blockage]
-  return totals.flatMap(({ title, count, without, isOffset, reversal }) => {
+  return totals.flatMap(({ title, count, without, isOffset, listed, reversal }) => {
     if (reversal)
       return `At first it had the opposite effect: by ${milliseconds(reversal.atUs)} ms, there were ${formatThousands(reversal.count)} ${title} with it and ${formatThousands(reversal.without)} without.`
+    if (listed)
+      return `Of that difference in ${title}, ${formatThousands(listed)} ${listed === 1 ? 'is' : 'are'} listed here. This action also worsened harm that is listed elsewhere.`
     return isOffset
       ? `Removing only this action would not lower the number of ${title}: that rerun has ${count < without ? 'even more' : 'as many'}, which need not be the same ones.`
       : []
