@@ -160,18 +160,22 @@ export function describeDeath(
   const isRepeat =
     alarms.length > 0 && alarms.at(-1)!.row < view.row && kit.haltedStatusOf(view, member) !== 'down'
   const cause = isRepeat && claim && explainFailedProbe(claim, view)
+  const outdated = describeOutdated(view, node, member)
+  const end = outdated.includes('refut')
+    ? ` The listing lasts only until the refutation reaches ${node}.`
+    : ''
   return {
     topic: `dead ${member}${again}`,
     ...(claim && blameFailedProbe(claim, view)),
     ...(cause && {
-      mechanism: `It did so because ${cause}. ${member} had been declared dead elsewhere, so this is not counted as another false positive.`,
+      mechanism: `${claim.by === node ? 'It did so' : `It relied on a suspicion that ${claim.by} had raised`} because ${cause}.${end} ${member} had been declared dead elsewhere, so this is not counted as another false positive.`,
     }),
     ...(view.truth.falseAlarms.length > 0 &&
       kit.haltedStatusOf(view, member) === 'down' && {
         mechanism: `That was no false positive: ${member} had crashed.`,
       }),
     begins: `death ${member}`,
-    text: `${node} declared ${member} dead${again}${describeOutdated(view, node, member)}`,
+    text: `${node} declared ${member} dead${again}${outdated}`,
   }
 }
 

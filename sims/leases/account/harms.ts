@@ -157,7 +157,7 @@ function listWrites(
 export function describeProgress(operation: Operation, view: View): string {
   const count = new Set(listWrites(operation, view).map(({ k }) => k)).size
   const isOpen = count > 0 && resolveJob(operation, view) === null
-  return isOpen ? `. By then, ${count} of its ${operation.value} writes had been stored` : ''
+  return isOpen ? `. By then, ${count} of its ${operation.value} writes had been applied` : ''
 }
 
 export function resolveJob(operation: Operation, view: View): string | null {
@@ -169,7 +169,7 @@ export function resolveJob(operation: Operation, view: View): string | null {
   const count = new Set(writes.map(({ k }) => k)).size
   if (count >= Number(value)) {
     const isKept = listWrites(operation, view, lineageOf(truth.ledger)).length >= count
-    return `took effect: ${writes.at(-1)!.worker} completed its writes${isKept ? '' : ', but at least one of them had been overwritten or erased'}`
+    return `took effect: the storage applied the last of its writes, from ${writes.at(-1)!.worker}${isKept ? '' : ', but at least one of them had been overwritten or erased'}`
   }
   // The storage ignores a job's writes once it has seen a later job from the same client.
   const isOver = (disk.last[client]?.n ?? 0) > job || isForgotten(client, job, view)

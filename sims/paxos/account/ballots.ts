@@ -67,7 +67,7 @@ export function describePreemption(
     isOrdinary: true,
     text: 'had to start over, preempted by a rival’s higher ballot for the same register',
     mechanism:
-      'The longer a ballot takes, the more likely another proposer is to start a higher one (dueling proposers).',
+      'An acceptor had already promised the higher ballot. Slow requests make it more likely that two proposers work on one register (dueling proposers).',
   }
 }
 

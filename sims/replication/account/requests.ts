@@ -168,8 +168,13 @@ export function delay(operation: Operation, view: View): string | null {
 function explainWaitForFailover(operation: Operation, view: View): string | null {
   const { chief } = view.truth
   const server = nodesRunning(view.nodes, 'client').find(({ id }) => id === operation.client)?.memory?.server
-  if (server !== chief || findFailedPrimary(operation, view) === null) return null
-  return `it was sent before ${chief} was ready to serve as the new primary, and had to be retried`
+  const former = findFailedPrimary(operation, view)
+  if (server !== chief || former === null) return null
+  const sent = `it was sent before ${chief} was ready to serve as the new primary`
+  // Without a rejection, the time went to the timeout and not to the rest of the failover.
+  return firstChoiceOf(operation.id, view.truth.clients) === former && !findRejection(operation, view)
+    ? `${operation.client} first sent it to the former primary, ${former}, and waited out the timeout before retrying`
+    : `${sent}, and had to be retried`
 }
 
 /** The replica that a request which has just ended tried first. Unknown once its client has begun another. */

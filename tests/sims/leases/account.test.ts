@@ -121,7 +121,7 @@ test.each([
   [
     '2300 cut c1; 5000 wipe file; 9000',
     {},
-    'completed its writes, but at least one of them had been overwritten or erased',
+    ', but at least one of them had been overwritten or erased',
   ],
   ['2300 crash file; 2800 heal; 6000', {}, 'w1 had to retry an unanswered request to file'],
   ['2300 wipe file; 2800 heal; 6000', {}, 'restarted with the file at 0 and no record of any token'],

@@ -192,7 +192,7 @@ test('a slow link is blamed for a late rejoin, but not for a write that was neve
 test('a request that spans a failover says so', async () => {
   const session = open('replication', { settings: { workloadEveryUs: 0 } })
   const text = await explained(play(session, '2000 crash n1; 2700 c1 write key=x value=7; 6000'))
-  expect(text).toMatch(/it was sent before n\d was ready to serve as the new primary/)
+  expect(text).toMatch(/first sent it to the former primary, n1, and waited out the timeout/)
 })
 
 test('a request whose retries were lost is not blamed on an early rejection', async () => {

@@ -168,9 +168,10 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon, nextUs
     start: Finding,
     words: Pick<Consequence, 'text' | 'until'>,
     remark: string | null,
+    example: string | null = null,
   ): Ranked => {
-    // The remark's "this" refers to the line, so no other sentence may come between them.
-    const mechanism = [remark, start.mechanism].filter(Boolean).join(' ')
+    // The remark's "this" refers to the line, and so does the mechanism. An example of a later event must follow both.
+    const mechanism = [remark, start.mechanism, remark ? null : example].filter(Boolean).join(' ')
     const state = first.isCondition && { isState: true, isPolled: true }
     return {
       rank,
@@ -187,7 +188,7 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon, nextUs
   const similar = latest.atUs < nextUs ? describeSimilar(first, latest) : null
   if (first.subject === undefined)
     return [
-      lineOf(first, { text }, describeRecurrence(alike) ?? similar),
+      lineOf(first, { text }, describeRecurrence(alike), similar),
       ...describeRepeats(log, series, horizon),
     ]
   return splitSubjects(log, alike).map((named, i) => {
@@ -203,7 +204,8 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon, nextUs
     return lineOf(
       named[0]!,
       { text: `${listSubjects(named)} ${text}`, ...period },
-      recurrence ? onset + recurrence : i === 0 ? similar : null,
+      recurrence && onset + recurrence,
+      i === 0 ? similar : null,
     )
   })
 }

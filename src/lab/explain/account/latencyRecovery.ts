@@ -17,6 +17,7 @@ const MAX_WAIT_US = 6 * SECOND_US
 /** Without load, it takes this long for a few requests to finish. */
 const SPARSE_WINDOW_US = 3 * SECOND_US
 const MIN_SAMPLES = 3
+const MIN_DEGRADED_CALM_WINDOWS = 4
 
 /** Each of `PERCENTILES` over a short period, in the actual run and in a rerun without the fault. */
 interface Window {
@@ -81,13 +82,15 @@ export function findRecoveryDuring(
   toldUs: number,
   lastUs: number,
 ): Consequence | null {
-  if (!blame.system.isSampled || isDegradation(fault)) return null
+  if (!blame.system.isSampled) return null
+  // A slow or faulty server can come and go, so the calm must last for longer.
+  const minCalm = isDegradation(fault) ? MIN_DEGRADED_CALM_WINDOWS : 2
   const startUs = floorToSecond(fault.atUs)
   let calm: Window[] | null = null
   for (const window of compareWindows(blame, [fault], startUs, Math.min(lastUs, fault.untilUs))) {
     if (!window.isNormal || window.hasFailures) calm = []
     else if (window.fromUs >= toldUs) calm?.push(window)
-    if (calm !== null && calm.length >= 2) return describeWindow(blame, [fault], calm[0]!)
+    if (calm !== null && calm.length >= minCalm) return describeWindow(blame, [fault], calm[0]!)
   }
   return null
 }

@@ -187,8 +187,10 @@ function describeLastHarm(log: FindingLog, recovery: Recovery): string | null {
   const isOther = (first: Finding) => requestHarmOf(first) !== null && first.node === client
   if (success.atUs - endUs < TICK_US) return null
   if (log.countAll(isOther, endUs + 1, success.atUs) > 0) return null
-  const harm = requestHarmOf(latest) === 'errors' ? 'unsuccessful' : 'slow'
-  return `${client}’s last ${harm} request had ended at ${milliseconds(endUs)} ms.`
+  const harm = { errors: 'unsuccessful request', slow: 'slow request', stalls: 'wait of 1 s or more' }[
+    requestHarmOf(latest)!
+  ]
+  return `${client}’s last ${harm} had ended at ${milliseconds(endUs)} ms.`
 }
 
 /** A recovery is dated by a request, so a client that sends none makes it look late. */
