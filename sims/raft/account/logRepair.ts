@@ -14,6 +14,8 @@ import type { RaftSystem } from '../system.ts'
 
 type View = AccountView<RaftSystem>
 
+const MAX_RETURN_US = 3_000_000
+
 interface Span {
   readonly index: number
   readonly count: number
@@ -42,7 +44,9 @@ export function describeCatchUp(
   // Receiving only the latest entry after its commit is routine, unless a fault had kept it away.
   const wasBehind =
     index < committed.length || !canTalk(faultsDuring(view, committed.at(-1)!.atUs), leader, node)
-  return wasBehind ? { subject: node, text: 'caught up with the committed log' } : null
+  // A server that was away must be seen to return, however many other events there are.
+  const isMinor = canTalk(faultsDuring(view, view.nowUs - MAX_RETURN_US, view.nowUs), leader, node)
+  return wasBehind ? { subject: node, isMinor, text: 'caught up with the committed log' } : null
 }
 
 export function describeTruncation(

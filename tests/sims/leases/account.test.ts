@@ -118,11 +118,7 @@ test.each([
     'expired by the local clock, although not yet on the lock server',
   ],
   ['2300 pause lock; 5000 heal; 7000', {}, 'lock had been paused, and could process no renewal or release'],
-  [
-    '2300 cut c1; 5000 wipe file; 9000',
-    {},
-    ', but at least one of them had been overwritten or erased',
-  ],
+  ['2300 cut c1; 5000 wipe file; 9000', {}, ', but at least one of them had been overwritten or erased'],
   ['2300 crash file; 2800 heal; 6000', {}, 'w1 had to retry an unanswered request to file'],
   ['2300 wipe file; 2800 heal; 6000', {}, 'restarted with the file at 0 and no record of any token'],
   ['2300 wipe file; 3800 heal; 7000', {}, 'by writing a value based on an earlier read'],

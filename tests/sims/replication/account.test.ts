@@ -217,7 +217,11 @@ test.each([
   ['had not sent x=1 when the failover began', '2000 sever n1,m; 5000', { broken: ['ignoresLease'] }],
   ['a copy was already in flight', '2000 wipe n1; 5000', { seed: '11' }],
   ['Bob then tried the next replica', '2000 pause n2; 5000', {}],
-  ['in a reconfiguration to remove n3', '2000 crash n3; 5000', { settings: { protocol: 'chain' } }],
+  [
+    'for a reconfiguration, with no answer from n3',
+    '2000 crash n3; 5000',
+    { settings: { protocol: 'chain' } },
+  ],
 ])('the account says “%s”', async (phrase, script, setup) => {
   expect(await accountText('replication', script, setup)).toContain(phrase)
 })

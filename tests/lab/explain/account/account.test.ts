@@ -114,9 +114,9 @@ describe('each system', () => {
     expect(await run('leases', { settings: IDLE }, script)).toMatchInlineSnapshot(`
       [
         "You asked to add 1 to the file as c1 → The job finished and left the file at 2",
-        "You paused the lock holder, w1 → w2 waited for w1’s lease to expire → 2 requests waited at least 1 s → w1’s lease expired: w1 was paused, and no renewal came in time → w2 got the lock with token 2 while w1 still had token 1 → Requests from c2 succeeded again",
+        "You paused the lock holder, w1 → w2 waited for w1’s lease to expire → 2 requests waited at least 1 s → w1’s lease expired: w1 was paused, and no renewal came in time → w2 got the lock with token 2 while w1 still had token 1 → Requests from c2 were answered again",
         "You asked to add 1 to the file as c2 → The job finished and left the file at 1",
-        "You resumed w1 → w1 saw that the lease had expired and did not write → Requests from c1 succeeded again",
+        "You resumed w1 → w1 saw that the lease had expired and did not write → Requests from c1 were answered again",
       ]
     `)
   })

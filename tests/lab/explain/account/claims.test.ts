@@ -38,7 +38,7 @@ test.each([
     'replication',
     '2000 crash m; 3000 crash n1; 5000',
     { seed: '263', settings: { acks: 'one' } },
-    /x=3 was not confirmed: .*first rejection, leases could not be renewed while m was down/,
+    /x=3 was not confirmed: .*first rejection, the primary, n1, could not renew its lease while m was down/,
   ],
   [
     'a withheld acknowledgement is reported',
@@ -130,7 +130,7 @@ test.each([
     { seed: '350' },
     '2000 mute w2; 6000 heal; 11000',
     0,
-    'Requests from c1 succeeded again',
+    'Requests from c1 were answered again',
   ],
   [
     'requests that merely avoid a fault have not recovered',
