@@ -25,6 +25,7 @@ import {
 } from '../../src/kit/index.ts'
 import {
   describeDeath,
+  describeEndedCause,
   describeGossip,
   describeRefutation,
   describeSpread,
@@ -53,7 +54,7 @@ export const account: AccountWords<System> = {
             isMinor: true,
             ...(view.settings.indirectProbes === 0 &&
               haltedStatusOf(view, member) === null && {
-                mechanism: 'Indirect probes are off, so one unanswered ping is enough.',
+                mechanism: `Indirect probes are off, so one unanswered ping is enough.${describeEndedCause(node, member, view)}`,
               }),
             ...(haltedStatusOf(view, member) === null && {
               repeats: (count) => `${member} was suspected ${pluralize(count, 'more time')}`,
@@ -259,14 +260,19 @@ function findStaleCaches(view: View): readonly Condition[] {
     if (memory?.fetchedUs == null || memory.fetchedUs + view.settings.cacheTtlUs - view.nowUs < NOTABLE_US)
       return []
     const listed = members.find((each) => each.id === memory.registry)?.memory?.members
+    // A client that cannot reach its registry would get its next list from another member.
+    const source = [members.find((each) => each.id === memory.registry), ...members].find(
+      (each) => each && canTalk(view, id, each.id),
+    )
+    const name = source?.id === memory.registry ? `its registry, ${memory.registry},` : source?.id
     const stale = memory.instances
-      .filter((each) => listed?.[each]?.status === 'dead' && !canTalk(view, id, each))
+      .filter((each) => source?.memory?.members[each]?.status === 'dead' && !canTalk(view, id, each))
       .map(
         (each): Condition => ({
           topic: `cached ${each}`,
           caveat: `${each} was still in ${id}’s cached list, so more requests could fail until the next refresh.`,
           tone: 'event',
-          text: `${id} still [has|had] ${each} in its cached list, although its registry, ${memory.registry}, [lists|listed] ${each} as dead (the cache lasts ${milliseconds(view.settings.cacheTtlUs)} ms)`,
+          text: `${id} still [has|had] ${each} in its cached list, although ${name} [lists|listed] ${each} as dead (the cache lasts ${milliseconds(view.settings.cacheTtlUs)} ms)`,
         }),
       )
     const missing = membersIn(view).filter(

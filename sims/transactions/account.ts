@@ -91,7 +91,7 @@ export const account: AccountWords<TransactionsSystem> = {
     recovers: ({ inDoubt, open }, node, view) =>
       describeForgottenVotes(view, node) ?? (inDoubt + open === 0 ? null : describeRecovery(view, node)),
     presumes: ({ tx, outcome }, node, view) =>
-      isRemembered(view, node, tx, outcome)
+      isRemembered(view, node, tx, outcome) || (isSettled(view, tx) && !hasLostCommit(view, node, tx))
         ? null
         : {
             text: hasLostCommit(view, node, tx)
@@ -379,4 +379,10 @@ function reply(operation: Operation, view: View): string | null {
   if (outcome !== 'ok') return null
   if (result !== null) return `The accounts added up to ${result}`
   return `${isSagaIn(view.settings) ? `Saga ${name} completed${describeRepeatsOf(name, view)}` : describeCommit(name, view)}${origin}`
+}
+
+/** Once every participant has committed, the answer to a late inquiry changes nothing. */
+function isSettled({ truth }: View, tx: string): boolean {
+  const fate = truth.fates[tx]
+  return Boolean(fate?.writers.length) && fate!.writers.every((id) => fate!.ended[id] === 'commit')
 }

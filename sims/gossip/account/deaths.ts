@@ -77,6 +77,13 @@ function explainFailedProbe(claim: Claim, view: View): string | null {
   return cause && isRepaired ? `${cause} just before the repair` : cause
 }
 
+/** A further sentence for a suspicion that is raised only after the repair, and so would look groundless. May be empty. */
+export function describeEndedCause(node: kit.NodeId, member: kit.NodeId, view: View): string {
+  const claim = view.truth.members[node]?.sources[member]?.claim
+  const cause = view.faults.length === 0 && claim?.atUs === view.nowUs && explainFailedProbe(claim, view)
+  return cause ? ` This one went unanswered because ${cause}.` : ''
+}
+
 /** Names a fault that fails the probe by itself, or else all those that can have contributed. */
 function findFault({ by, member }: Claim, { faults }: Pick<View, 'faults'>, view: View): string | null {
   const { settings } = view

@@ -14,7 +14,7 @@ import type { RaftSystem } from '../system.ts'
 
 type View = AccountView<RaftSystem>
 
-const MAX_RETURN_US = 3_000_000
+const MAX_RETURN_US = 2_000_000
 
 interface Span {
   readonly index: number

@@ -58,7 +58,7 @@ export function failure(operation: Operation, view: View): string | null {
   if (hidden !== null) return hidden
   const cause = findOutage(operation, view)
   if (cause !== null && !hasTimedOutAfterOneRejection(operation, view))
-    return `it ran out of retries. At its first rejection, ${cause}${describeLastRejection(operation, view)}${describeDoubt(operation, view)}`
+    return `it ran out of retries. At ${findRejection(operation, view)!.isFirstExplained ? 'its first' : 'a later'} rejection, ${cause}${describeLastRejection(operation, view)}${describeDoubt(operation, view)}`
   const hasNewFault = view.faults.some(({ sinceUs }) => sinceUs > operation.invokedUs)
   if (cause !== null && (operation.result === REFUSED || !hasNewFault))
     return describeDetour(operation, cause)
@@ -171,8 +171,11 @@ function explainWaitForFailover(operation: Operation, view: View): string | null
   const former = findFailedPrimary(operation, view)
   if (server !== chief || former === null) return null
   const sent = `it was sent before ${chief} was ready to serve as the new primary`
-  // Without a rejection, the time went to the timeout and not to the rest of the failover.
-  return firstChoiceOf(operation.id, view.truth.clients) === former && !findRejection(operation, view)
+  // If the new primary was ready for the first retry, the time went to the timeout and not to the failover.
+  const wasReady = view.truth.promotedUs <= operation.invokedUs + view.settings.clientTimeoutUs
+  return wasReady &&
+    firstChoiceOf(operation.id, view.truth.clients) === former &&
+    !findRejection(operation, view)
     ? `${operation.client} first sent it to the former primary, ${former}, and waited out the timeout before retrying`
     : `${sent}, and had to be retried`
 }

@@ -63,5 +63,6 @@ export function recordRejection(
     count,
     outage,
     firstOutage: earlier?.firstOutage ?? outage,
+    isFirstExplained: earlier?.isFirstExplained ?? outage !== null,
   }
 }

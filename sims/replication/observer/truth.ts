@@ -91,7 +91,7 @@ export interface ClientMemo {
   stale: readonly StaleRead[]
   drop: Drop | null
   rejection: Rejection | null
-  /** A rejection that is still crossing a slow link. */
+  /** A rejection that is still in flight. */
   sentRejection: Pick<Rejection, 'operation' | 'outage'> | null
 }
 
@@ -119,6 +119,8 @@ interface Rejection {
   /** Why the group could not serve the operation, as of the latest rejection at which a reason was known. */
   readonly outage: string | null
   readonly firstOutage: string | null
+  /** False if `firstOutage` is the reason for a later rejection, because the first had none. */
+  readonly isFirstExplained: boolean
 }
 
 export type Side = 'reached' | 'cutOff'

@@ -306,14 +306,14 @@ function describeSlowHolder(holder: string, { node: site, fromUs, untilUs }: Spa
     return `, because ${site} had not received its outcome and never asks for it`
   if (past.faults.length > 0 && past.faults.every(({ command }) => command.kind === 'loss'))
     return ' for too long, while the network was dropping messages'
-  // Another participant that crashes after its vote does not delay the holder's decision.
+  // Another participant that crashes or pauses after its vote does not delay the holder's decision.
   const hasVoted = (id: NodeId, us: number) =>
     id !== site &&
     spans.some(
       (each) => each.kind === 'doubts' && each.node === id && each.fromUs + view.settings.latencyMaxUs < us,
     )
   const isOnlySlow = past.faults.every(({ command, sinceUs }) =>
-    command.kind === 'crash'
+    command.kind === 'crash' || command.kind === 'pause'
       ? view.settings.protocol === 'twoPhase' && hasVoted(command.node, sinceUs)
       : ['slow', 'slowDisk', 'latency'].includes(command.kind),
   )

@@ -259,7 +259,7 @@ function describeReleased(
   const last = answers.at(-1)
   if (last === undefined) return null
   const subject =
-    answers.length > 1 ? `${answers.length} waiting requests` : identifyRequest(last.wait!, true)
+    answers.length > 1 ? `At least ${answers.length} waiting requests` : identifyRequest(last.wait!, true)
   return createVerdict(`${subject} had been answered`, last)
 }
 
