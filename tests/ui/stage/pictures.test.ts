@@ -117,6 +117,15 @@ test('requests are not said to succeed until one that was sent after the fault h
   expect(await textAt(frame.atUs + 3_000_000)).toBe('Requests are succeeding')
 })
 
+test('a heal does not make waiting requests succeed', async () => {
+  const { lab } = await open('raft/sandbox-2')
+  await lab.seek({ us: 2_000_000 })
+  await lab.inject({ kind: 'crash', node: 'n1' })
+  await lab.seek({ us: 3_470_000 })
+  const { frame } = await lab.inject({ kind: 'heal' })
+  expect(describeClients(frame).text).toMatch(/still waiting for a reply/)
+})
+
 test('a node shows the reason for its decision for a while, and not after it has crashed', async () => {
   const { lab } = await open(LINKS.logRepair)
   const lines = (await lab.account()).actions.flatMap(({ consequences }) => consequences)

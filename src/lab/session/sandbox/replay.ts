@@ -42,6 +42,7 @@ interface Replay {
   readonly runs: readonly Run[]
   readonly sides: TradeoffPicture['sides']
   readonly reseedUs: number
+  readonly untilUs: number
   /** True if a fault is still in force when the runs end. */
   readonly isUnhealed: boolean
   readonly trials: Trial[]
@@ -75,7 +76,7 @@ export async function replayWithAlternative(
 }
 
 function describeReplay(
-  { runs, sides, trials, isUnhealed }: Replay,
+  { runs, sides, trials, isUnhealed, untilUs }: Replay,
   { keyFigures }: Comparison,
 ): TradeoffPicture {
   const rows = buildRows(
@@ -91,7 +92,7 @@ function describeReplay(
   const hint = isTie && isUnhealed ? ' Some differences show only after a heal.' : ''
   return {
     title: `${sides[0]!.name} vs ${sides[1]!.name}${isTie ? ': no consistent difference' : ''}`,
-    method: `Values are from this run’s seed, measured from ${describeStart(runs)}. ${describeMarks(trials.length)}${hint}`,
+    method: `Values are from this run’s seed, measured from ${describeStart(runs)} until ${milliseconds(untilUs)} ms. ${describeMarks(trials.length)}${hint}`,
     isPartial,
     sides,
     rows,
@@ -128,6 +129,7 @@ function startReplay(
       return { ...sides[i]!, frame: run.frame({ row, us: pictureUs }) }
     }),
     reseedUs: findReseedUs(recordings, fromUs),
+    untilUs,
     isUnhealed: recordings[0]!.timeline.end.faults.length > 0,
     trials: [[left!, right!]],
   }

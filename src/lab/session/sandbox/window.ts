@@ -7,6 +7,7 @@ import { count, duration, type Metric, share } from '../../../kit/metrics/metric
 import { clientTimeoutUs, type MeasuredOutcome, measureOutcome } from '../../../kit/outcome/measure.ts'
 import { DATA_HARMS } from '../../../kit/outcome/outcome.ts'
 import { errorFraction, requestStatus } from '../../../kit/outcome/requests.ts'
+import { findLongestWait, findStalls, lengthUs } from '../../../kit/outcome/stalls.ts'
 import { detailMetrics, harmTitle } from '../../../kit/outcome/text.ts'
 import { measureTraffic } from '../../../kit/outcome/traffic.ts'
 import type { ComparisonRules } from '../../../kit/sandbox/sandbox.ts'
@@ -96,6 +97,12 @@ function measureHistory(sim: Sim, world: World, fromUs: number): WindowFigure[] 
     .map((operation) => (operation.invokedUs < fromUs ? { ...operation, invokedUs: fromUs } : operation))
   const timeoutUs = sim.outcome?.(world).timeoutUs ?? clientTimeoutUs(world.settings)
   const traffic = measureTraffic(history, world.nowUs, timeoutUs, sim.isAnswer)
+  // As in the outcome, a long wait is an outage even if it ends just within the client timeout.
+  const stalls = findStalls(traffic.silences, world.interventions)
+  const outageUs = Math.max(
+    traffic.longestOutageUs,
+    lengthUs(findLongestWait(traffic, stalls, world.interventions)),
+  )
   const byClient = [...new Set(history.map(({ client }) => client))].map((id) =>
     history.filter(({ client }) => client === id),
   )
@@ -108,9 +115,9 @@ function measureHistory(sim: Sim, world: World, fromUs: number): WindowFigure[] 
     {
       id: 'clientOutageMs',
       ...duration('longest outage of one client', worstUs),
-      isUnchanged: worstUs < traffic.longestOutageUs + MIN_EXTRA_OUTAGE_US,
+      isUnchanged: worstUs < outageUs + MIN_EXTRA_OUTAGE_US,
     },
-    outageFigure(traffic.longestOutageUs),
+    outageFigure(outageUs),
   ]
 }
 

@@ -6,7 +6,8 @@ import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
 import { useQuestions } from '../../state/hooks/useQuestions.ts'
 
 const TICK = 'M-5 0L-1.5 4L5 -4.5'
-const CROSS = 'M-4.5 -4.5L4.5 4.5M4.5 -4.5L-4.5 4.5'
+/** Every fact is true, and a cross would seem to deny it. */
+const BAR = 'M-5 0H5'
 
 export function WhyNot() {
   const questions = useQuestions()
@@ -38,10 +39,10 @@ function WhyNotItem({ question: { ask, answer } }: { question: WhyNotQuestion })
           {answer.facts.map(({ text, holds }) => (
             <li key={text} data-holds={holds}>
               <svg className="fig" width={11} height={11} viewBox="-7 -7 14 14" aria-hidden="true">
-                <path d={holds ? TICK : CROSS} className="op" />
+                <path d={holds ? TICK : BAR} className="op" />
               </svg>
               <span>
-                <span className="vh">{holds ? 'Met: ' : 'Not met: '}</span>
+                {holds ? <span className="vh">Met: </span> : 'Obstacle: '}
                 {withLabels(text)}
               </span>
             </li>

@@ -42,7 +42,12 @@ export function describeClients({
   const isServed = faults.every(({ sinceUs }) =>
     clients.some(({ isGroup, servedUs = -1 }) => isGroup || servedUs >= sinceUs),
   )
-  return { text: isServed ? 'Requests are succeeding' : 'No new request has succeeded yet', isHarmed: false }
+  if (!isServed) return { text: 'No new request has succeeded yet', isHarmed: false }
+  // A repair ends the fault, but not the wait of a request that the fault has held up.
+  const waiting = clients.filter(({ isGroup, slots }) => !isGroup && slots.at(-1) === 'waiting')
+  if (waiting.length === 0) return { text: 'Requests are succeeding', isHarmed: false }
+  const subject = waiting.length === 1 ? `${waiting[0]!.name} is` : `${waiting.length} clients are`
+  return { text: `${subject} still waiting for a reply`, isHarmed: false }
 }
 
 /** A small flow can be down while the overall error rate stays low. */

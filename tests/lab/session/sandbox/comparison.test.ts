@@ -66,6 +66,14 @@ test('the outage of a client that is cut off gets its own row', async () => {
   expect(row?.cells[0]?.text).toBe('2,448 ms')
 })
 
+test('a wait that ends just within the client timeout counts as an outage', async () => {
+  const session = await runExperiment('transactions', 'seed 1; 2700 trigger afterVotes; 4200 heal; 4900')
+  const table = (await session.tradeoff(0, 1))!
+  expect(table.method).toContain('until 12,200 ms')
+  // Both sides wait for about 2 s, and equal figures get no row.
+  expect(findRow(table, 'longest outage')).toBeUndefined()
+})
+
 test('a tie under a fault that never ends suggests a heal', async () => {
   const table = (await (await runExperiment('leases', 'seed 1; 2000 trigger beforeWrite; 4000')).tradeoff())!
   expect([table.title, table.method]).toEqual([
