@@ -25,15 +25,14 @@ import {
 } from '../../src/kit/index.ts'
 import {
   describeDeath,
-  describeEndedCause,
   describeGossip,
   describeRefutation,
   describeSpread,
   explainFalseAlarm,
   findEarlyConvergence,
   isOnSmallerSide,
-  membersIn,
 } from './account/deaths.ts'
+import { describeEndedCause, membersIn } from './account/probes.ts'
 import { awaitedBy } from './protocol/client.ts'
 import type { System } from './system.ts'
 
