@@ -40,7 +40,16 @@ async function writeStory(isEventful: boolean): Promise<void> {
 
 /** In the page: its markup without generated ids, and the pixels of every canvas. */
 function readPage(): string {
-  const html = document.body.innerHTML.replace(/react-aria[\w:«»-]*|_r_\w+_/g, '').replaceAll('><', '>\n<')
+  // Attributes are serialized in the order in which they were set, which depends on the timing of hover and focus.
+  const sortAttributes = (list: string) =>
+    list
+      .match(/ [^\s="]+="[^"]*"/g)!
+      .sort()
+      .join('')
+  const html = document.body.innerHTML
+    .replace(/react-aria[\w:«»-]*|_r_\w+_/g, '')
+    .replace(/(?: [^\s="]+="[^"]*")+(?=>)/g, sortAttributes)
+    .replaceAll('><', '>\n<')
   const pixels = [...document.querySelectorAll('canvas')].map((canvas) => canvas.toDataURL())
   return [document.title, html, ...pixels].join('\n')
 }
