@@ -286,11 +286,10 @@ function describeQuorum(voters: readonly NodeId[], absent: readonly NodeId[], na
   const count = total - absent.length
   const verb = count === 1 ? '[forms|formed]' : '[form|formed]'
   const quorum = count < majoritySize(total) ? 'a quorum' : 'a majority'
-  const without = namesAbsent ? listNodes(absent) : null
   const nodes = `${count} of ${pluralize(total, 'node')}`
   // A full disk can free itself by a snapshot, so its server may take part at times.
-  return without
-    ? `${nodes} [can|could] form ${quorum} even without ${without}`
+  return namesAbsent
+    ? `${nodes} [can|could] form ${quorum} even without ${listNodes(absent)}`
     : `${nodes} still ${verb} ${quorum}`
 }
 

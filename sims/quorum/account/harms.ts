@@ -16,7 +16,7 @@ import {
   type Overwrite,
   type WrongOperation,
 } from '../../../src/kit/index.ts'
-import { isBefore, precedes, putOf, type WriteRecord } from '../observer/truth.ts'
+import { isBefore, putOf, tookEffectBefore, type WriteRecord } from '../observer/truth.ts'
 import { versionsAt } from '../protocol/state.ts'
 import { compareByStamp, covers, valueText } from '../protocol/versions.ts'
 import type { QuorumSystem } from '../system.ts'
@@ -89,7 +89,7 @@ function explainViolation(id: string, { broken }: View): string | null {
 /** Whether last write wins drops `put` in favor of `other`, although neither write preceded the other. */
 export function losesTo(put: WriteRecord, other: WriteRecord, { settings, truth }: View): boolean {
   if (settings.conflicts !== 'lww' || compareByStamp(other.version, put.version) <= 0) return false
-  return !covers(other.version, put.version) && !isBefore(put, other) && !precedes(truth, other, put)
+  return !covers(other.version, put.version) && !isBefore(put, other) && !tookEffectBefore(truth, other, put)
 }
 
 export function describeDefeat(loser: WriteRecord, winner: WriteRecord, view: View): string {
@@ -121,7 +121,7 @@ export function describeOverwrite(key: string, node: NodeId, view: View): Accoun
   if (losesTo(loser, winner, view)) return describeConflict(loser, winner, view)
   const mechanism = explainMaskedLoss(loser, view)
   const text = `${node} replaced the last copy of the acknowledged ${nameOf(loser)} with the older ${nameOf(winner)}`
-  return mechanism === null || !precedes(view.truth, winner, loser)
+  return mechanism === null || !tookEffectBefore(view.truth, winner, loser)
     ? null
     : { topic: 'overwritten', text, mechanism }
 }
@@ -162,7 +162,7 @@ function explainMaskedLoss(put: WriteRecord, view: View): string | null {
   const { puts, wrong } = view.truth
   if (wrong.some(({ operation }) => operation === put.operation)) return null
   const higher = puts.filter((each) => each.key === put.key && compareByStamp(each.version, put.version) > 0)
-  const older = higher.findLast((each) => precedes(view.truth, each, put))
+  const older = higher.findLast((each) => tookEffectBefore(view.truth, each, put))
   const rival = higher.findLast((each) => losesTo(put, each, view))
   return older === undefined || rival === undefined
     ? null
@@ -205,13 +205,17 @@ function explainStaleRead(wrong: WrongOperation, view: View): string | null {
     [faultsDuring(view, missed.ackedUs), then].every(
       (at) => !missed.storedAt.some((id) => canTalk(at, shown.coordinator, id)),
     )
-  if (returned && settings.conflicts === 'lww' && !(isApart && precedes(view.truth, returned, missed))) {
+  if (
+    returned &&
+    settings.conflicts === 'lww' &&
+    !(isApart && tookEffectBefore(view.truth, returned, missed))
+  ) {
     const result = `${client} read ${nameOf(returned)}`
     if (compareByStamp(version, missed.version) > 0) {
       const inversion = explainInversion(missed, returned, view)
       return inversion && `${result} after ${nameOf(missed)} was acknowledged. ${inversion}`
     }
-    if (!precedes(view.truth, returned, missed) && !covers(missed.version, version))
+    if (!tookEffectBefore(view.truth, returned, missed) && !covers(missed.version, version))
       return `${result} from ${shown?.r === 1 ? 'a replica' : 'replicas'} that did not have ${nameOf(missed)}.${explainUnseen(missed, shown, view)} Last write wins ranks ${nameOf(missed)} higher although it was concurrent, so this read counts as stale. ${explainRank(missed, returned, view)}`
   }
   const read = `The replicas that answered ${client}’s read`
@@ -271,7 +275,7 @@ function explainLoss(wrong: WrongOperation, view: View): string | null {
 }
 
 function explainOverwrite(lost: WriteRecord, winner: WriteRecord, view: View): string | null {
-  if (precedes(view.truth, winner, lost)) return explainInversion(lost, winner, view)
+  if (tookEffectBefore(view.truth, winner, lost)) return explainInversion(lost, winner, view)
   const tie =
     winner.version.stamp === lost.version.stamp ? 'won the tie between their equal versions' : 'ranks higher'
   const result = `${nameOf(lost)} was discarded for ${nameOf(winner)}, which ${tie}, and whose writer had never seen ${nameOf(lost)}.`
@@ -300,7 +304,7 @@ function findOlderRival(lost: WriteRecord, { truth }: View): WriteRecord | undef
   return truth.puts.findLast(
     (put) =>
       put.key === lost.key &&
-      precedes(truth, put, lost) &&
+      tookEffectBefore(truth, put, lost) &&
       compareByStamp(put.version, lost.version) > 0 &&
       truth.vanished.every(({ operation }) => operation !== put.operation),
   )
@@ -336,7 +340,7 @@ function explainCrash({ incident }: WrongOperation, lost: WriteRecord, view: Vie
 /** Explains why last write wins ranked a write below one that was not written after it. */
 function explainInversion(loser: WriteRecord, winner: WriteRecord, view: View): string | null {
   const { broken, history } = view
-  if (!precedes(view.truth, winner, loser)) return null
+  if (!tookEffectBefore(view.truth, winner, loser)) return null
   const result = `${nameOf(loser)} ranked below the older ${nameOf(winner)}`
   if (broken?.trustsClock) {
     const skews = describeSkews(loser, winner, view)

@@ -14,7 +14,7 @@ import {
   versionsText,
 } from '../protocol/versions.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { isBefore, precedes, putOf, type ReplicaMemo, type Truth, type WriteRecord } from './truth.ts'
+import { isBefore, putOf, type ReplicaMemo, type Truth, tookEffectBefore, type WriteRecord } from './truth.ts'
 import { conflictsSince } from './visibility.ts'
 
 const MAX_RECENT_VERSIONS = 8
@@ -176,7 +176,7 @@ function checkLwwWinner(
   if (compareByStamp(winner, put.version) < 0) markVanished(truth, world, put, text)
   if (other === undefined) return
   const isLater = isBefore(put, other)
-  if (!isLater && !precedes(truth, other, put)) return
+  if (!isLater && !tookEffectBefore(truth, other, put)) return
   const isMet = (isLater || isBefore(other, put)) && quorumsOverlap(put, other)
   if (isLater && isMet) return
   const answer = {

@@ -4,7 +4,7 @@ import { markWrong, type Operation, recordIncident, type WrongAnswer } from '../
 import type { Answer } from '../protocol/client.ts'
 import { compareByStamp, type Version, valueText, versionsText } from '../protocol/versions.ts'
 import type { Report, WorldView } from '../system.ts'
-import { isBefore, precedes, putOf, type ReadRecord, type Truth, type WriteRecord } from './truth.ts'
+import { isBefore, putOf, type ReadRecord, type Truth, tookEffectBefore, type WriteRecord } from './truth.ts'
 import { conflictsSince, hasLaterWrite, reflectsVersion, reflectsWrite } from './visibility.ts'
 
 export function judgeRead(
@@ -96,7 +96,7 @@ function isFreshnessGuaranteed(truth: Truth, put: WriteRecord, { versions, backi
   const isMet = !backing.isSloppy && put.w > 0 && backing.need + put.w > Math.max(backing.copies, put.copies)
   const winner = versions.find((version) => compareByStamp(version, put.version) > 0)
   const older = winner === undefined ? undefined : putOf(truth, winner)
-  if (older === undefined || !precedes(truth, older, put)) return isMet
+  if (older === undefined || !tookEffectBefore(truth, older, put)) return isMet
   return (
     isMet &&
     isBefore(older, put) &&

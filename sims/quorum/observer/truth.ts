@@ -143,7 +143,7 @@ export function isBefore(a: WriteRecord, b: WriteRecord): boolean {
 }
 
 /** Like `isBefore`, but a write that is unacknowledged has also taken effect once a read has returned it. */
-export function precedes({ shown }: Truth, a: WriteRecord, b: WriteRecord): boolean {
+export function tookEffectBefore({ shown }: Truth, a: WriteRecord, b: WriteRecord): boolean {
   const hasShown = ({ completedRow, versions }: ReadRecord) =>
     completedRow < b.sinceRow && versions.some((version) => isSameWrite(version, a.version))
   return isBefore(a, b) || (a.sinceRow < b.sinceRow && shown.some(hasShown))

@@ -4,7 +4,7 @@
 // wrongly won.
 
 import { type ConflictMode, compareByStamp, covers, type Version } from '../protocol/versions.ts'
-import { precedes, putOf, type Truth, type WriteRecord } from './truth.ts'
+import { putOf, type Truth, tookEffectBefore, type WriteRecord } from './truth.ts'
 
 /**
  * The conflict mode to use when checking an operation that began at `row`. Versions discarded under last-write-wins
@@ -23,7 +23,7 @@ export function reflectsWrite(truth: Truth, versions: readonly Version[], put: W
 /** Whether the write that created `version` was acknowledged or read before `put` began. */
 function isOlder(truth: Truth, version: Version, put: WriteRecord): boolean {
   const winner = putOf(truth, version)
-  return winner !== undefined && precedes(truth, winner, put)
+  return winner !== undefined && tookEffectBefore(truth, winner, put)
 }
 
 /** Whether `versions` contains `version` itself or a version that supersedes it. */

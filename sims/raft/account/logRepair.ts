@@ -14,7 +14,8 @@ import type { RaftSystem } from '../system.ts'
 
 type View = AccountView<RaftSystem>
 
-const MAX_RETURN_US = 2_000_000
+/** A server has normally caught up this long after it can be reached again. */
+const MAX_CATCH_UP_US = 2_000_000
 
 interface Span {
   readonly index: number
@@ -45,7 +46,7 @@ export function describeCatchUp(
   const wasBehind =
     index < committed.length || !canTalk(faultsDuring(view, committed.at(-1)!.atUs), leader, node)
   // A server that was away must be seen to return, however many other events there are.
-  const isMinor = canTalk(faultsDuring(view, view.nowUs - MAX_RETURN_US, view.nowUs), leader, node)
+  const isMinor = canTalk(faultsDuring(view, view.nowUs - MAX_CATCH_UP_US, view.nowUs), leader, node)
   return wasBehind ? { subject: node, isMinor, text: 'caught up with the committed log' } : null
 }
 

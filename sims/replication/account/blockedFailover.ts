@@ -48,10 +48,11 @@ export function describeBlockedFailover(view: View, group: Configuration | null)
   if (change && manager.disk.isRecovering && absent.length > 0)
     return `${manager.id} [needs|needed] every replica to rebuild its lost state, and [waits|waited] for ${describeAbsent(view, absent)}`
   if (!change || group === null) return null
-  const isAlone = view.settings.acks !== 'all' && group.acks > 0 && silent.length === replicas.length - 1
+  const hasOneReply = view.settings.acks !== 'all' && group.acks > 0 && silent.length === replicas.length - 1
   // A failover first waits for the old primary's lease to expire, so until then it is stuck only if no reply can come.
-  const isHopeless = isAlone && absent.length === silent.length && absent.includes(group.members[0]!)
-  if (!isHopeless && view.nowUs - change.sinceUs < 1.5 * leaseUs) return null
+  const lacksSecondReplica =
+    hasOneReply && absent.length === silent.length && absent.includes(group.members[0]!)
+  if (!lacksSecondReplica && view.nowUs - change.sinceUs < 1.5 * leaseUs) return null
   if (!isForced && explainBlockedFailover(view.nodes) !== null)
     return 'Failover [waits|waited] for a replica that may hold the only copy of a write'
   const noMember = isForced
@@ -76,7 +77,7 @@ export function describeBlockedFailover(view: View, group: Configuration | null)
     countFenceReplies(group, change.fenced) < fenceRepliesNeeded(group)
   )
     return `Failover [waits|waited] for ${intact.join(' or ')}, which [may hold|may have held] the only copy of a write after the wipe of ${listNodes(wiped)}`
-  if (isAlone)
+  if (hasOneReply)
     return `${isForced ? 'Even a forced promotion' : 'Failover'} [is|was] waiting for ${silent.join(' or ')}, because semi-sync cannot continue with a single replica`
   return silent.length === 0
     ? null

@@ -170,14 +170,13 @@ function explainWaitForFailover(operation: Operation, view: View): string | null
   const server = nodesRunning(view.nodes, 'client').find(({ id }) => id === operation.client)?.memory?.server
   const former = findFailedPrimary(operation, view)
   if (server !== chief || former === null) return null
-  const sent = `it was sent before ${chief} was ready to serve as the new primary`
   // If the new primary was ready for the first retry, the time went to the timeout and not to the failover.
   const wasReady = view.truth.promotedUs <= operation.invokedUs + view.settings.clientTimeoutUs
   return wasReady &&
     firstChoiceOf(operation.id, view.truth.clients) === former &&
     !findRejection(operation, view)
     ? `${operation.client} first sent it to the former primary, ${former}, and waited out the timeout before retrying`
-    : `${sent}, and had to be retried`
+    : `it was sent before ${chief} was ready to serve as the new primary, and had to be retried`
 }
 
 /** The replica that a request which has just ended tried first. Unknown once its client has begun another. */

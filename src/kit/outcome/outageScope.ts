@@ -59,6 +59,7 @@ function measureClient(
   const { longestOutageUs, outageFromUs = 0, silences } = traffic
   const { fromUs, untilUs } = findLongest([
     { fromUs: outageFromUs, untilUs: outageFromUs + longestOutageUs },
+    // Without stalls or faults, this finds only a wait of a second or more by a client that has been harmed.
     findLongestWait(traffic, [], []),
     ...silences.filter(
       (each) => sharedEndUs !== null && each.fromUs < sharedEndUs && sharedEndUs <= each.untilUs,

@@ -181,9 +181,9 @@ export class Attempts {
   }
 
   private isAnsweredTooLate(attempt: Attempt, row: number): boolean {
-    const next = this.all.find((each) => each.row > attempt.row)
-    const isLastResort = this.latestAt(row).some(({ server }) => server === attempt.server)
-    return next !== undefined && next.row <= row && !isLastResort && isBlocked(attempt, next.row)
+    const next = attempt.obstacle && this.all.find((each) => each.row > attempt.row)
+    if (next === undefined || next.row > row || !isBlocked(attempt, next.row)) return false
+    return this.latestAt(row).every(({ server }) => server !== attempt.server)
   }
 
   /** The first attempt whose reply sent the client to a server from which it then got none. */

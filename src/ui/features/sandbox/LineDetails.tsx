@@ -6,7 +6,7 @@ import type { Details } from '../../../lab/explain/account/picture.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
 
 /** A longer paragraph needs more than three lines of the side panel. */
-const MAX_SHORT_LENGTH = 140
+const MAX_UNFOLDED_CHARS = 140
 
 export function LineDetails({ mechanisms, explanation }: Details) {
   const [isOpen, setOpen] = useState(false)
@@ -21,7 +21,7 @@ export function LineDetails({ mechanisms, explanation }: Details) {
         <button
           type="button"
           className="sandbox-more"
-          data-only-if-short={others.length === 0 || undefined}
+          data-short-screen-only={others.length === 0 || undefined}
           aria-expanded={isOpen}
           onClick={() => setOpen(!isOpen)}
         >
@@ -33,7 +33,7 @@ export function LineDetails({ mechanisms, explanation }: Details) {
 }
 
 function isLong(text: string): boolean {
-  return text.length > MAX_SHORT_LENGTH
+  return text.length > MAX_UNFOLDED_CHARS
 }
 
 export function Detail({ text, isFolded }: { readonly text: string; readonly isFolded?: boolean }) {
