@@ -154,7 +154,7 @@ function describeSlowClient(
     roundTripUs > view.settings.clientTimeoutUs
       ? ', so an attempt timed out before any reply could arrive'
       : ''
-  return `the slow link ${link} added ${kit.milliseconds(roundTripUs)} ms${excess}`
+  return `the slow link ${link} added ${kit.milliseconds(roundTripUs)} ms to each round trip${excess}`
 }
 
 /** Names an election during the wait. Even a short one sends the client on to other servers. */

@@ -170,6 +170,13 @@ export class Attempts {
     return this.all.filter((each) => each.row === last?.row)
   }
 
+  /** When the request reached the server that answers it at `row`. An earlier refusal by that server does not count. */
+  findArrivalRow(server: string, row: number): number {
+    const own = this.all.filter((each) => each.server === server && each.deliveredRow !== undefined)
+    const refusal = own.findLastIndex(({ replyRow = row }) => replyRow < row)
+    return (own[refusal + 1] ?? own.at(-1))?.deliveredRow ?? row
+  }
+
   /** The client's attempt, if it has made exactly one. */
   findOnly(): Attempt | undefined {
     return this.all.length === 1 ? this.all[0] : undefined

@@ -14,6 +14,7 @@ import type {
 import type { Operation } from '../../../kit/engineTypes.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
 import type { Attempts } from './attempts.ts'
+import { CriticalPaths } from './criticalPath.ts'
 import type { Consequence } from './picture.ts'
 
 /**
@@ -87,8 +88,8 @@ export interface Wait {
   endRow?: number
   /** Why the client gave up although the fault had ended. */
   missedRepair?: string | undefined
-  /** Which server answered the request in the end, and after how long. */
-  answer?: { readonly text: string; readonly latencyUs: number }
+  /** Which server answered the request in the end, and after how long. `path` is the part that divides up the time. */
+  answer?: { readonly text: string; readonly path: string | null; readonly latencyUs: number }
   /** How the request ended. Set only if a fault began while the request was in progress. */
   fate?: EventRef & { readonly text: string }
   /** What became of the request after its client gave up. */
@@ -266,6 +267,7 @@ export class FindingLog {
   readonly appliedFailures = new Series<AppliedFailure & { readonly seenUs: number; readonly count: 1 }>()
   /** The notes that the system can report. Under load there are too many to record. */
   readonly notes = new Series<{ readonly note: string; readonly seenUs: number; readonly count: number }>()
+  readonly paths = new CriticalPaths()
   /** The clients that have sent a request. */
   readonly clients = new Set<string>()
   /** Keyed by intervention id. */
@@ -319,6 +321,7 @@ export class FindingLog {
     ])
       series.dropAfter(us)
     const lastRow = this.ticks.items.at(-1)?.row ?? -1
+    this.paths.dropAfter(lastRow)
     for (const [id, wait] of this.waits) {
       if (wait.startRow > lastRow) this.waits.delete(id)
       if (wait.resolution !== undefined && wait.resolution.atUs > us) delete wait.resolution

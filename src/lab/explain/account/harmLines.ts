@@ -49,15 +49,15 @@ export class HarmTally {
     for (const kind of ['stalls', 'slow', 'errors'] as const)
       for (const [topic, { items }] of log.topics)
         if (requestHarmOf({ topic }) === kind)
-          for (const { wait, row } of items)
-            if (wait && row <= horizon.playheadRow) this.worst.set(wait, kind)
+          for (const each of items)
+            if (each.wait && hasHappened(each, horizon)) this.worst.set(each.wait, kind)
   }
 
   /** Returns the harms within the horizon. Each request is listed only with its worst harm so far. */
   listVisible(effects: ReadonlyMap<string, Series>): readonly Finding[] {
     const isSuperseded = (each: Finding) =>
       each.wait !== undefined &&
-      each.row <= this.horizon.playheadRow &&
+      hasHappened(each, this.horizon) &&
       this.worst.get(each.wait) !== requestHarmOf(each)
     return [...effects.values()]
       .filter(({ items }) => items[0]?.tone === 'harm')
@@ -83,17 +83,18 @@ export class HarmTally {
 
   private summarize(kind: string, visible: readonly Finding[]): HarmLine {
     const topic = isViolation({ topic: kind }) ? VIOLATION : kind
-    const findings = visible.filter(({ row }) => row <= Math.max(visible[0]!.row, this.horizon.playheadRow))
+    const { horizon } = this
+    const findings = visible.filter((each) => each.row === visible[0]!.row || hasHappened(each, horizon))
+    const [first, last] = [findings[0]!, findings.at(-1)!].map((each) =>
+      hasHappened(each, horizon) ? { ...each, row: Math.min(each.row, horizon.playheadRow) } : each,
+    )
     const explanation = findings[0]!.explanation
       ? summarizeCauses(
           findings.flatMap((each) => each.explanation ?? []).reduce(countCause, {}),
           sumCounts(findings),
         )
       : kind === 'errors' && this.describeApplied(findings)
-    const place = {
-      ...placeOf(findings[0]!),
-      ...(topic !== VIOLATION && until(findings[0]!, findings.at(-1)!)),
-    }
+    const place = { ...placeOf(first!), ...(topic !== VIOLATION && until(first!, last!)) }
     const words = { ...this.describe(topic, findings), ...(explanation && { explanation }) }
     return { line: { tone: 'harm', topic, ...words, ...place }, findings, visible }
   }
@@ -125,6 +126,11 @@ export class HarmTally {
       count,
     }
   }
+}
+
+/** A wait that becomes too long between two events is logged at the later one, but counts from its due time. */
+function hasHappened({ row, dueUs }: Finding, { playheadRow, playheadUs }: Horizon): boolean {
+  return row <= playheadRow || (dueUs !== undefined && dueUs < playheadUs)
 }
 
 function groupByKind(harms: readonly Finding[]): Map<string, Finding[]> {

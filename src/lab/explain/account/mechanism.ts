@@ -136,7 +136,8 @@ function describeSlowest({ waits }: Group, row: number): string {
   const slowest = findSlowest(waits, row)
   const [firstUs, slowestUs] = [latencyUs(waits[0], row), latencyUs(slowest, row)]
   if (!slowest || firstUs === 0 || slowestUs < MUCH_SLOWER * firstUs) return ''
-  return ` The slowest such request, ${identifyRequest(slowest, identifyRequest(slowest) === identifyRequest(waits[0]!))}, took ${milliseconds(slowestUs)} ms.`
+  const name = identifyRequest(slowest, identifyRequest(slowest) === identifyRequest(waits[0]!))
+  return ` The slowest such request, ${name}, took ${milliseconds(slowestUs)} ms. ${slowest.answer!.path ?? ''}`.trimEnd()
 }
 
 function findSlowest(waits: readonly Wait[], row: number): Wait | undefined {

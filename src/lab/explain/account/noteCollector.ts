@@ -1,6 +1,6 @@
-// A trace for replays, which keeps only what the current event noted, and who sent its message.
+// A trace for replays, which keeps only what the current event noted, and what caused it.
 
-import { type LossReason, ROW_INTERVENTION, Trace, type TraceNote } from '../../../engine/trace.ts'
+import { type LossReason, Trace, type TraceNote } from '../../../engine/trace.ts'
 import type { Message, Scalar } from '../../../kit/engineTypes.ts'
 
 export interface Flight {
@@ -8,8 +8,18 @@ export interface Flight {
   readonly from: string
   readonly to: string
   readonly message: Message
+  readonly arrivesUs: number
   /** The event whose handler sent it. That is an earlier one if the message waited for an fsync. */
   readonly handlerRow?: number
+}
+
+export interface CurrentEvent {
+  readonly rowKind: number
+  readonly nodeId: string
+  readonly causeRow: number
+  /** The message that it delivered, if messages are tracked. */
+  readonly flight: Flight | undefined
+  readonly sentIds: readonly number[]
 }
 
 export interface MessageListener {
@@ -18,11 +28,13 @@ export interface MessageListener {
   lose(flight: Flight, reason: LossReason, fault: string | null): void
 }
 
-export class NoteCollector extends Trace {
+export class NoteCollector extends Trace implements CurrentEvent {
   collected: TraceNote[] = []
-  isIntervention = false
-  /** The sender of the message that the current event delivered. */
-  sender: string | undefined
+  rowKind = -1
+  nodeId = ''
+  causeRow = -1
+  flight: Flight | undefined
+  sentIds: number[] = []
   /** The messages in flight, by id; null if they are not tracked. */
   private flights: Map<number, Flight> | null = null
   private listener: MessageListener | null = null
@@ -33,9 +45,12 @@ export class NoteCollector extends Trace {
     this.listener = listener
   }
 
-  override row(_atUs: number, kind: number): void {
-    this.isIntervention = kind === ROW_INTERVENTION
-    this.sender = undefined
+  override row(_atUs: number, kind: number, node: number, cause: number): void {
+    this.rowKind = kind
+    this.nodeId = this.nodeIds[node] ?? ''
+    this.causeRow = cause
+    this.flight = undefined
+    if (this.sentIds.length > 0) this.sentIds = []
     if (this.collected.length > 0) this.collected = []
   }
 
@@ -52,19 +67,19 @@ export class NoteCollector extends Trace {
     _nth: number,
     _row: number,
     handlerRow: number,
-    _dueUs: number,
+    arrivesUs: number,
     message: Message,
   ): void {
     if (this.flights === null) return
-    const flight = { id, from: this.nodeIds[from]!, to: this.nodeIds[to]!, message, handlerRow }
+    const flight = { id, from: this.nodeIds[from]!, to: this.nodeIds[to]!, message, arrivesUs, handlerRow }
     this.flights.set(id, flight)
+    this.sentIds.push(id)
     this.listener!.send(flight)
   }
 
   override delivered(id: number): void {
-    const flight = this.land(id)
-    this.sender = flight?.from
-    if (flight !== undefined) this.listener!.deliver(flight)
+    this.flight = this.land(id)
+    if (this.flight !== undefined) this.listener!.deliver(this.flight)
   }
 
   override lost(id: number, _row: number, reason: LossReason, fault: string | null): void {

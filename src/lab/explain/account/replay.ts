@@ -3,7 +3,7 @@
 
 import type { Snapshot } from '../../../engine/snapshot.ts'
 import { isRunTooLarge } from '../../../engine/stateSize.ts'
-import type { TraceNote } from '../../../engine/trace.ts'
+import { ROW_INTERVENTION, type TraceNote } from '../../../engine/trace.ts'
 import { createWorld, World } from '../../../engine/world.ts'
 import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import { haltedStatusOf } from '../../../kit/account/reachability.ts'
@@ -13,6 +13,7 @@ import { nameFields } from '../../../kit/system/notes.ts'
 import { fill } from '../../../kit/system/words.ts'
 import { MAX_ROWS } from '../../run/timeline/timeline.ts'
 import { areOneChange, isRepair } from './actions.ts'
+import { isSlowdown } from './criticalPath.ts'
 import { describeEffects } from './directEffect.ts'
 import {
   type Finding,
@@ -176,8 +177,8 @@ export class Replay {
     world.step()
     this.read()
     if (world.nextIntervention === next) return
-    const isSlowdown = ['slow', 'slowDisk', 'latency'].includes(intervention.do.kind)
-    if (!isSlowdown && world.faults.some((fault) => !faults.includes(fault))) this.requests.interrupt()
+    if (!isSlowdown(intervention.do) && world.faults.some((fault) => !faults.includes(fault)))
+      this.requests.interrupt()
     const obstacle = this.findObstacle(intervention)
     this.log.occurrences.set(intervention.id, {
       row: world.row,
@@ -210,8 +211,10 @@ export class Replay {
   }
 
   private read(): void {
-    this.requests.update(this.notes.isIntervention, this.notes.sender)
-    if (this.plan.explainsWaits && !this.system.isSampled) this.requests.resolveOldest()
+    const isExplained = this.plan.explainsWaits && !this.system.isSampled
+    if (isExplained) this.log.paths.record(this.world, this.notes)
+    this.requests.update(this.notes.rowKind === ROW_INTERVENTION, this.notes.flight?.from)
+    if (isExplained) this.requests.resolveOldest()
     const { collected } = this.notes
     for (let i = 0; i < collected.length; i++) this.readNote(collected[i]!, i)
     this.audit?.collect()

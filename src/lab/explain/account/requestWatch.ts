@@ -231,6 +231,8 @@ export class RequestWatch implements MessageListener {
     const obstacle = isUntold() && !isOver(operation) && this.system.words.obstacle?.(operation, this.world)
     if (obstacle) lines!.push({ text: obstacle, tone: 'stuck', topic: 'obstacle', row, atUs })
     const hasFailed = operation.outcome !== 'pending' && !this.isAnswered(operation)
+    // Until this event, the outcome counted such a request as overdue.
+    if (hasFailed && !pending.isLate && this.isOverdue(operation)) this.report('slow', operation)
     if (hasFailed) this.report('errors', operation)
     else if (!pending.isLate && this.isOverdue(operation)) {
       pending.isLate = true
@@ -273,10 +275,13 @@ export class RequestWatch implements MessageListener {
     if (isDelayed && this.sender !== undefined) {
       const takeover = !wait.verdict && system.words.takeover?.(operation, this.sender, world)
       const retry = describeLateRetry(wait, world)
-      const text = [retry, describeLateAnswer(operation, this.sender, world), takeover]
-        .filter(Boolean)
-        .join(' ')
-      wait.answer = { text, latencyUs: atUs - operation.invokedUs }
+      const path = log.paths.describe(
+        world,
+        operation.invokedUs,
+        wait.attempts.findArrivalRow(this.sender, row),
+      )
+      const parts = [retry, describeLateAnswer(operation, this.sender, world), path, takeover]
+      wait.answer = { text: parts.filter(Boolean).join(' '), path, latencyUs: atUs - operation.invokedUs }
     }
     if (!hasFailed && !isDeclinedLocally(operation))
       this.log.successes.add({

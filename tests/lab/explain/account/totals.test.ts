@@ -151,6 +151,10 @@ test('a reply that arrives exactly at the timeout is not late', async () => {
   expect((await checkRun('isolation', 63072)).contradictions).toEqual([])
 })
 
+test('a timeout that passes after the last event counts at once', async () => {
+  expect((await checkRun('gossip', 290012)).contradictions).toEqual([])
+})
+
 test.each([
   ['a slow follower is not counted as a late request', 'kafka', 140020],
   ['a slow lock holder is not counted as a late request', 'isolation', 140060],
