@@ -18,6 +18,7 @@ import {
 import { explainOldJobs, measureBacklogs } from './account/backlogs.ts'
 import { backupEvents, describeBackupOrder } from './account/backups.ts'
 import { listConditions } from './account/conditions.ts'
+import { explainResumedConsumer } from './account/duplicates.ts'
 import {
   describeLeaseExpiry,
   describePromotion,
@@ -151,6 +152,8 @@ export const account: AccountWords<LoadSystem> = {
       text: 'requeued jobs after their visibility timeout',
       tally: (count) =>
         `got no acknowledgment for ${count === 1 ? 'a delivery' : `${formatThousands(count)} deliveries`} within the visibility timeout`,
+      mechanism:
+        'While such a job has attempts left, it is delivered again, which repeats any work already done.',
     }),
     sessionOver: ({ worker, box }) => ({ subject: worker, text: `dropped out of the consumer group ${box}` }),
     assigns: ({ partitions, consumers }, node) => ({
@@ -218,7 +221,8 @@ export const account: AccountWords<LoadSystem> = {
   tolerance: explainTolerance,
   explainHarm(topic, row, view) {
     if (topic.startsWith('slow')) return explainLateReplies(view, topic === 'slow')
-    if (topic === 'backlog') return explainOldJobs(view)
+    if (topic.startsWith('backlog')) return explainOldJobs(view, topic)
+    if (topic === 'duplicateWrites') return explainResumedConsumer(row, view)
     return topic === 'lostWrites' ? explainLostRecords(row, view) : explainViolation(topic, view)
   },
   undoing: describeUndoing,
@@ -253,7 +257,7 @@ export const account: AccountWords<LoadSystem> = {
 function describeUndoing(topic: string, { nowUs, broken }: View): Undoing | null {
   const formatShare: Undoing = (count, total) =>
     `${count === total ? 'all' : formatThousands(count)} of those`
-  if (topic === 'backlog')
+  if (topic.startsWith('backlog'))
     return (count, total) => `${formatShare(count, total)} had left the backlog by ${milliseconds(nowUs)} ms`
   return topic === 'lostWrites' && broken?.deletesFirst
     ? (count, total) => `${formatShare(count, total)} turned up later, and no longer count as lost`

@@ -2,13 +2,18 @@
 
 import { boxPlan, usersPlan } from '../../src/design/plan.ts'
 import { type Detail, type Findings, incidentsAt, type OutcomeView, pluralize } from '../../src/kit/index.ts'
-import { listStalls, listSubscriptions } from './backlog/stalls.ts'
+import {
+  backlogTopicOf,
+  listReaders,
+  listStalls,
+  listSubscriptions,
+  type Subscription,
+} from './backlog/stalls.ts'
 import { databaseDetails, explainOutage } from './database/findings.ts'
 import { checkInvariants } from './invariants/index.ts'
 import type { Audit } from './ledger/audit.ts'
 import type { QueuedJob } from './ledger/copies.ts'
 import { downstreamOf } from './ledger/design.ts'
-import type { LedgerEntry } from './ledger/entries.ts'
 import { classifyJobs, dirtyCopies } from './ledger/losses.ts'
 import { auditLedger, findLosses } from './ledger/partitions.ts'
 import { recoveryDetails } from './ledger/restores.ts'
@@ -86,10 +91,17 @@ function measuresReads({ nodes, truth }: View): boolean {
 
 function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail {
   const limitsUs = nodes.map((node) => (isQueue(node) ? stalledAfterUs(node, nodes) : 0))
-  const old = waiting
-    .map(({ accepted }) => accepted)
-    .filter(({ node, atUs }) => nowUs - atUs > limitsUs[node]!)
-  const stalled = incidentsAt(old)
+  const old = waiting.filter(({ accepted: { node, atUs } }) => nowUs - atUs > limitsUs[node]!)
+  const subscriptions = old.length > 0 ? listSubscriptions(nodes) : []
+  const readers = nodes.map((node) => listReaders(subscriptions, node))
+  const topics = readers.map((own) => own.map(backlogTopicOf))
+  const stalled = incidentsAt(
+    old.map(({ accepted: { row, atUs, node }, group }) => ({
+      row,
+      atUs,
+      backlog: topics[node]![group] ?? '',
+    })),
+  )
   return {
     id: 'backlog',
     title: 'job backlog',
@@ -98,15 +110,13 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
       ...stalled,
       title: `jobs waiting for over ${STALLED_US / 1_000_000} s`,
       text: `${pluralize(stalled.count, 'accepted job')} still unprocessed after more than ${STALLED_US / 1_000_000} s`,
-      explanation: explainStalledJobs(nodes, old),
+      explanation: explainStalledJobs(nodes, old[0] ? readers[old[0].accepted.node]! : []),
     },
   }
 }
 
-function explainStalledJobs(nodes: readonly NodeView[], [job]: readonly LedgerEntry[]): string {
-  const [stall] = listSubscriptions(nodes)
-    .filter(({ source }) => job && boxPlan(source).box === boxPlan(nodes[job.node]!).box)
-    .flatMap((each) => listStalls({ nodes }, each))
+function explainStalledJobs(nodes: readonly NodeView[], readers: readonly Subscription[]): string {
+  const [stall] = readers.flatMap((each) => listStalls({ nodes }, each))
   return stall ? `${inTense(stall, 'past')}.` : 'A queue accepts jobs whether or not its consumers keep up.'
 }
 

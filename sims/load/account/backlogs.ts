@@ -5,6 +5,7 @@ import type { Backlog } from '../../../src/kit/account/words.ts'
 import { type Condition, canTalk, haltedStatusOf, isSlow, listNodes } from '../../../src/kit/index.ts'
 import { type GroupLag, groupLagsOf } from '../backlog/lag.ts'
 import {
+  backlogTopicOf,
   countInProgress,
   describeAbsence,
   listStalls,
@@ -14,15 +15,17 @@ import {
 import { listAwaited } from '../ledger/design.ts'
 import { countUndelivered } from '../parts/asyncCalls.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
-import { isServer, isWriteBack } from '../parts/roles.ts'
+import { isWriteBack } from '../parts/roles.ts'
 import { inTense, listOutages } from '../stream/outages.ts'
 import { clusterOf } from '../stream/status.ts'
 import type { NodeView } from '../system.ts'
+import { explainError } from './failures.ts'
 import { type Hop, listHops } from './openCalls.ts'
 import { explainTimeout, LONG_QUEUE, OVERDUE_US, type View } from './waits.ts'
 
 /** A healthy consumer can be this far behind, so at a high rate a long queue is normal. */
 const NORMAL_LAG_US = 250_000
+const RECENT_FAILURE_US = 500_000
 const HOT_PARTITION_SHARE = 0.7
 
 export function measureBacklogs(view: View): readonly Backlog[] {
@@ -37,7 +40,7 @@ function measure(view: View, subscription: Subscription): Backlog | null {
   const { source, group, workers } = subscription
   const isLost = source.process !== 'controller' && !source.up && source.disk.jobs.length === 0
   const level = (size: number, total: number) => ({
-    topic: `queue ${source.id} ${group}`,
+    topic: backlogTopicOf(subscription),
     size,
     isLost,
     isLong: size - countInProgress(workers) >= Math.max(LONG_QUEUE, (total * NORMAL_LAG_US) / view.nowUs),
@@ -112,11 +115,10 @@ export function findBlockedFlushes(view: View): readonly Condition[] {
     }))
 }
 
-/** Explains the largest backlog. Null if nothing holds it up any longer. */
-export function explainOldJobs(view: View): string | null {
-  const sizeOf = (each: Subscription) => measure(view, each)?.size ?? 0
-  const [largest] = [...listSubscriptions(view.nodes)].sort((a, b) => sizeOf(b) - sizeOf(a))
-  return largest ? explainLag(view, largest) : null
+/** Null if nothing holds up the jobs of that backlog any longer. */
+export function explainOldJobs(view: View, topic: string): string | null {
+  const subscription = listSubscriptions(view.nodes).find((each) => topic.endsWith(backlogTopicOf(each)))
+  return subscription ? explainLag(view, subscription) : null
 }
 
 function explainLag(view: View, subscription: Subscription): string | null {
@@ -131,21 +133,18 @@ function explainLag(view: View, subscription: Subscription): string | null {
   return outage ? `${inTense(outage, 'past')}.` : (dependency ?? explainConsumers(view, subscription))
 }
 
-function explainDependency(view: View, workers: readonly NodeView[]): string | null {
+function explainDependency(view: View, workers: Subscription['workers']): string | null {
   for (const worker of workers.filter(({ up, paused }) => up && !paused)) {
     const [oldest] = listHops(view, worker)
     const wait = oldest && view.nowUs - oldest.sentUs >= OVERDUE_US && explainTimeout(view, oldest, NO_FLOW)
     if (wait) return `Jobs were held up: ${wait}.`
-    const faulty =
-      hasFailed(worker) &&
-      listAwaited(worker, view.nodes, NO_FLOW).find((node) => boxPlan(node).errors > 0 && hasFailed(node))
-    if (faulty) return `Jobs failed, because ${faulty.id} returned errors.`
   }
-  return null
-}
-
-function hasFailed(node: NodeView): boolean {
-  return isServer(node) && (node.memory?.failed ?? 0) > 0
+  const failures = workers.flatMap((worker) => {
+    const { why = 'timeout', atUs = 0 } = worker.memory?.lastFailure ?? {}
+    const isRecent = why !== 'timeout' && view.nowUs - atUs <= RECENT_FAILURE_US
+    return (isRecent && explainError(view, listAwaited(worker, view.nodes, NO_FLOW), why, 0)) || []
+  })
+  return failures.length > 0 ? `Jobs failed: ${failures[0]}.` : null
 }
 
 function explainConsumers(view: View, { source, group, workers }: Subscription): string | null {
@@ -154,9 +153,12 @@ function explainConsumers(view: View, { source, group, workers }: Subscription):
     source.memory?.groups.some(({ box, untilUs }) => box === group && untilUs > 0)
   )
     return `The consumer group ${group} was rebalancing.`
-  const states = workers.map((worker) => {
+  const absences = workers.map((worker) => describeAbsence(view, source, worker))
+  // A consumer that has handed over its partitions is not missed while the others have idle workers.
+  const isMissed = source.process === 'queue' || workers.every((each, i) => absences[i] || isBusy(each))
+  const states = workers.map((worker, i) => {
     const isSlowed = boxPlan(worker).slower > 1 || isSlow(view, worker.id)
-    return describeAbsence(view, source, worker) ?? (isSlowed && 'running slowly')
+    return absences[i] ? isMissed && absences[i] : isSlowed && 'running slowly'
   })
   const clauses = [...new Set(states.filter(Boolean))].map((state) => {
     const ids = workers.filter((_, i) => states[i] === state).map(({ id }) => id)
@@ -169,15 +171,21 @@ function explainConsumers(view: View, { source, group, workers }: Subscription):
   return `${states.every(Boolean) ? 'Work piled up' : `${group} lacked capacity`} while ${listNodes(clauses)}.`
 }
 
+function isBusy(worker: NodeView<'worker'>): boolean {
+  return worker.memory?.workers.idle.length === 0
+}
+
 function isBackingOff({ nowUs }: View, { memory }: NodeView<'worker'>): boolean {
-  return memory!.consumers.some(({ lanes }) => lanes.some(({ againUs }) => againUs > nowUs))
+  return memory?.consumers.some(({ lanes }) => lanes.some(({ againUs }) => againUs > nowUs)) ?? false
 }
 
 function describeShortage(view: View, subscription: Subscription): string {
-  const { group } = subscription
+  const { group, workers } = subscription
   const lag = findLag(view, subscription)
-  if (lag === undefined)
-    return group ? `Jobs arrived faster than ${group} finished them.` : 'It has no consumer.'
+  if (!group) return 'It has no consumer.'
+  if (lag === undefined || workers.every(isBusy))
+    return `${group} had no spare capacity, so jobs had to wait.`
   const hottest = lag.byPart.findIndex((count) => count >= HOT_PARTITION_SHARE * lag.all)
-  return `${hottest < 0 ? `Records arrived faster than ${group} finished them` : `Most of the lag began in partition ${hottest}`}. A partition is processed one record at a time.`
+  const where = hottest < 0 || lag.byPart.length === 1 ? '' : `Most of the lag was in partition ${hottest}. `
+  return `${where}${group} had idle workers, but each partition is processed one record at a time.`
 }

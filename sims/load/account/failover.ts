@@ -101,6 +101,7 @@ export function describePromotion(
     `No candidate that answered had a more recent log than ${primary}.`,
     members !== primary && `The ${memberSetTitle(plan)} was now ${listNodes(members.split(' '))}.`,
     removed.length > 0 && `The new ${memberSetTitle(plan)} also left out ${listNodes(removed)}.`,
+    describeMove(view, previous, primary),
     plan.settings.reads === 'anywhere' &&
       readers.length === 1 &&
       `That left ${readers[0]} as its only read replica, because replica reads avoid the primary.`,
@@ -112,6 +113,14 @@ export function describePromotion(
     repeats: (count) =>
       `${pluralize(count, 'more failover')} followed, ending with ${primary} as the primary`,
   }
+}
+
+function describeMove({ spec }: View, previous: NodeId, primary: NodeId): string | null {
+  const [from, to] = [previous, primary].map((node) => spec.nodes.find(({ id }) => id === node)!)
+  const oneWayUs = from!.distancesUs?.[to!.region ?? '']
+  return from!.region === to!.region || oneWayUs === undefined
+    ? null
+    : `The primary had moved from ${from!.region} to ${to!.region}, so a call to it from ${from!.region} now took a ${milliseconds(2 * oneWayUs)} ms round trip.`
 }
 
 /** Reports the primaries that fail their callers but look healthy to the failover manager. */

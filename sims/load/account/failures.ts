@@ -120,7 +120,7 @@ function findPath({ nodes }: View, users: NodeView, request: number): readonly N
   return nodes.filter((node) => path.includes(node))
 }
 
-function explainError(
+export function explainError(
   view: View,
   path: readonly NodeView[],
   why: FailureReason,

@@ -4,6 +4,7 @@ import type { SlowestRequest } from '../../../src/kit/account/words.ts'
 import { canTalk, haltedStatusOf, isSlow, meanRoundTripUs, milliseconds } from '../../../src/kit/index.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
 import { followRequest, type Hop, listHops } from './openCalls.ts'
+import { explainSlowPeer } from './quorumDelay.ts'
 import { countQueued, isDegraded, LONG_QUEUE, OVERDUE_US, type View } from './waits.ts'
 
 export function findSlowestRequest(view: View): SlowestRequest | null {
@@ -29,5 +30,7 @@ function describeAwaited(view: View, { caller, server, sentUs, isParked }: Hop):
   if (2 * roundTripUs >= view.nowUs - sentUs)
     return `${id}, over a slow link (${milliseconds(roundTripUs)} ms round trip)`
   if (isSlow(view, id) || isDegraded(view, id, 'slower')) return `${id}, which was running slowly`
+  const slowPeer = explainSlowPeer(view, view, server, (view.nowUs - sentUs) / 2)
+  if (slowPeer) return `${id}. ${slowPeer}`
   return countQueued(server) >= LONG_QUEUE ? `${id}, which had a long queue` : null
 }

@@ -47,6 +47,7 @@ import {
   SLOW_ROUND_TRIP_US,
 } from './network.ts'
 import { followRequest, type Hop, listHops, MAX_HOPS } from './openCalls.ts'
+import { explainSlowPeer } from './quorumDelay.ts'
 
 export type View = AccountView<LoadSystem>
 type Faults = Pick<View, 'faults'>
@@ -227,6 +228,8 @@ function explainServer(
   const isReplyDue = sentUs + roundTripUs < view.nowUs
   const outage = isReplyDue && explainOutage(view, id, midway)
   if (outage) return outage
+  const slowPeer = isReplyDue && explainSlowPeer(view, midway, server, (view.nowUs - sentUs) / 2)
+  if (slowPeer) return slowPeer
   // Nor is a queue, if a slow link took most of the wait.
   if (countQueued(server) >= LONG_QUEUE && sentUs + 2 * roundTripUs < view.nowUs) {
     const isNextBusy = next && countQueued(next) >= LONG_QUEUE && isOverloaded(view, server)

@@ -39,6 +39,17 @@ export function listSubscriptions(nodes: readonly NodeView[]): readonly Subscrip
   })
 }
 
+export function backlogTopicOf({ source, group }: Subscription): string {
+  return `queue ${source.id} ${group}`
+}
+
+/** The subscriptions that read what a queue, a log or a broker accepts, by the index of their consumer group. */
+export function listReaders(all: readonly Subscription[], node: NodeView): readonly Subscription[] {
+  return all.filter(({ source }) =>
+    source.process === 'controller' ? boxPlan(source).box === boxPlan(node).box : source === node,
+  )
+}
+
 export function listStalls(view: View, { source, group, workers }: Subscription): readonly Stall[] {
   if (source.process === 'queue') return findHiddenJobs(source, workers)
   return [

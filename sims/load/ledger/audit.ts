@@ -4,7 +4,6 @@
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { AppliedFailure } from '../../../src/kit/account/words.ts'
-import type { EventRef } from '../../../src/kit/index.ts'
 import { isCaptured } from '../parts/branches.ts'
 import { markField } from '../parts/epochs.ts'
 import { isMarked } from '../parts/marks.ts'
@@ -15,7 +14,7 @@ import { keyField } from '../protocol/components/store.ts'
 import { idOf } from '../protocol/queue/ids.ts'
 import type { PartitionSurvey } from '../stream/state.ts'
 import type { analyze } from './analysis.ts'
-import type { Copy, QueuedJob, Route, Write } from './copies.ts'
+import type { Copy, Duplicate, QueuedJob, Route, Write } from './copies.ts'
 import { callerOf, countGroups, homeOf } from './design.ts'
 import { explainDuplicate, explainRedelivery, type RecordedResend } from './duplicateCause.ts'
 import { type Fact, type LedgerEntry, termField } from './entries.ts'
@@ -51,7 +50,7 @@ export interface Visible {
 
 /** The audit of one partition of the ledger. */
 export class Audit {
-  readonly duplicates: (EventRef & { readonly explanation: string | null })[] = []
+  readonly duplicates: Duplicate[] = []
   /** The requests that failed, but wrote data anyway. */
   readonly appliedFailures: AppliedFailure[] = []
   readonly destroyed = new Set<Copy>()
@@ -339,7 +338,8 @@ export class Audit {
     if (survivors.length <= (flowIn(fact) === NO_FLOW ? this.design.sender(from).paths : 1)) return
     copy.write.isDuplicated = true
     const { row, atUs } = copy.accepted
-    this.duplicates.push({ row, atUs, explanation: this.explain(survivors[0]!, copy, fact) })
+    const job = copy.source && { consumer: from, acceptedUs: copy.source.accepted.atUs }
+    this.duplicates.push({ row, atUs, explanation: this.explain(survivors[0]!, copy, fact), ...job })
   }
 
   /**

@@ -39,6 +39,13 @@ export interface Copy {
   destroyed: LedgerEntry | null
 }
 
+export interface Duplicate extends EventRef {
+  readonly explanation: string | null
+  /** For a job, the server that sent the second copy, and when its queue had accepted the job. */
+  readonly consumer?: string
+  readonly acceptedUs?: number
+}
+
 export interface QueuedJob {
   readonly key: string
   readonly at: number

@@ -1,10 +1,18 @@
 // Explains why a job was dead-lettered. The account attributes each of these mechanisms separately.
 
-import { queuePlan } from '../../../src/design/plan.ts'
+import { boxPlan, queuePlan } from '../../../src/design/plan.ts'
 import { faultsDuring, haltedStatusOf } from '../../../src/kit/index.ts'
 import { POISON_SIZE } from '../protocol/queue/messages.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import { downstreamOf } from './design.ts'
+
+const REJECTIONS: Readonly<Record<string, string>> = {
+  limit: 'rejected by a rate limit',
+  full: 'rejected by a full queue',
+  open: 'stopped by an open circuit breaker',
+  pool: 'finding the connection pool exhausted',
+  timeout: 'timing out',
+}
 
 export function explainDeadLetter(world: WorldView, queue: NodeView, size: number): string {
   if (size === POISON_SIZE) return 'A poison message failed in its consumer on every delivery.'
@@ -16,8 +24,18 @@ export function explainDeadLetter(world: WorldView, queue: NodeView, size: numbe
     nowUs - mostReceives * visibleUs,
     nowUs - visibleUs,
   )
-  const [fault] = downstreamOf(queue, world.nodes).flatMap(({ id }) => describeFault(past, id) ?? [])
+  const downstream = downstreamOf(queue, world.nodes)
+  const [fault] = [
+    ...downstream.flatMap(({ id }) => describeFault(past, id) ?? []),
+    ...downstream.flatMap((node) => describeRejections(node, nowUs - mostReceives * visibleUs) ?? []),
+  ]
   return `Jobs used up their delivery attempts ${fault ? `while ${fault}` : 'without being acknowledged in time'}.`
+}
+
+function describeRejections(node: NodeView, sinceUs: number): string | null {
+  const failure = node.process === 'worker' ? node.memory?.lastFailure : undefined
+  const reason = failure && failure.atUs >= sinceUs && REJECTIONS[failure.why]
+  return reason ? `${boxPlan(node).box}’s calls were ${reason}` : null
 }
 
 function describeFault(past: Pick<WorldView, 'faults'>, id: string): string | null {

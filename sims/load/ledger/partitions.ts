@@ -7,6 +7,7 @@ import { type Incidents, incidentsAt, noIncidents } from '../../../src/kit/index
 import type { NodeView } from '../system.ts'
 import { analyze } from './analysis.ts'
 import { Audit, type Visible } from './audit.ts'
+import type { Duplicate } from './copies.ts'
 import { type Archive, type Entries, type LedgerEntry, type Partition, unpack } from './entries.ts'
 import { classifyJobs, findLostWrites, type Losses } from './losses.ts'
 
@@ -110,6 +111,12 @@ function auditPartitions(entries: Entries, nodes: Nodes): readonly Pick<Summary,
 
 export function listAppliedFailures(entries: Entries, nodes: Nodes): readonly AppliedFailure[] {
   return auditPartitions(entries, nodes).flatMap(({ audit }) => audit.appliedFailures)
+}
+
+export function findDuplicate(entries: Entries, nodes: Nodes, row: number): Duplicate | undefined {
+  return auditPartitions(entries, nodes)
+    .flatMap(({ audit }) => audit.duplicates.findLast((each) => each.row === row) ?? [])
+    .at(0)
 }
 
 export function auditLedger(entries: Entries, nodes: Nodes): Audited {

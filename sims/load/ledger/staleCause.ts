@@ -1,7 +1,7 @@
 // Explains why a server answered a read with an outdated version. The account attributes each sentence separately, so a
 // sentence names a server only if the reason is specific to that server.
 
-import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
+import { boxPlan, type CallPlan, cachePlan } from '../../../src/design/plan.ts'
 import {
   canTalk,
   faultsDuring,
@@ -108,8 +108,13 @@ function explainOtherServer(
     boxPlan(node).box === box &&
     node.memory !== null &&
     floorOf(node.memory.entries, key) > version
-  const isRoutedByKey = nodes.some((node) => boxPlan(node).calls[box]?.choose === 'key')
-  return isRoutedByKey && nodes.some(tookWrite)
+  const writers = nodes.filter(tookWrite).map(({ id }) => id)
+  const calls = nodes.flatMap((node) => boxPlan(node).calls[box] ?? [])
+  const isShared = ({ to, local = to }: CallPlan) =>
+    local.length === 0 || (local.includes(cache.id) && writers.some((id) => local.includes(id)))
+  if (writers.length > 0 && !calls.some(isShared))
+    return `Each region uses its own servers of ${box}. A write invalidates only the local entry, so other regions serve the old value until it expires or is written there.`
+  return writers.length > 0 && calls.some(({ choose }) => choose === 'key')
     ? `The key had moved between the servers of ${box}. One of them took the write, and the other kept a value that it had fetched before the write was stored.`
     : null
 }

@@ -146,7 +146,7 @@ export const SERVER_OPTIONS = forKinds(SERVER_KINDS, [
     'Latency',
     'time',
     'latency #|response time #|overhead #|avg latency #',
-    'Time that it adds to every request, whatever the load',
+    'Time that a balancer, cache, CDN or limiter adds to every request, whatever the load',
     { kinds: SERVER_KINDS.filter((kind) => !KINDS_WITH_WORKERS.includes(kind)) },
   ),
   numberOption(

@@ -17,6 +17,8 @@ export interface Incident extends EventRef {
   readonly mechanism?: string
   /** Sets apart incidents with a different cause, if their mechanism is worded only later. */
   readonly variant?: string
+  /** For a job that has waited too long, the topic of its `Backlog`. The event is then the job's arrival. */
+  readonly backlog?: string
   /** The id of the operation that was harmed. */
   readonly operation?: number
   /** A sentence about that operation, which the account lists under it if the user sent it. */

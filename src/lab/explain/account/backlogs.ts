@@ -3,6 +3,7 @@
 import type { Backlog } from '../../../kit/account/words.ts'
 import { milliseconds, pluralize } from '../../../kit/system/words.ts'
 import { type Action, isRepair, isSameTarget } from './actions.ts'
+import { explainGrowth } from './backlogGrowth.ts'
 import type { Blame } from './blame.ts'
 import { type Horizon, placeOfCheck } from './consequences.ts'
 import { type Finding, type Series, TICK_US, type Tick } from './findings.ts'
@@ -10,8 +11,6 @@ import type { Consequence } from './picture.ts'
 
 /** A backlog near its threshold comes and goes, so it has drained only after this many checks without it. */
 const CALM_CHECKS = 4
-const MAX_REASONS = 2
-const MIN_GROWTH_SHARE = 0.2
 /** An action has relieved a backlog that is still long, if the backlog would be this many times larger without it. */
 const MIN_RELIEF_RATIO = 2
 const MAX_COMPARED_US = 15_000_000
@@ -53,7 +52,7 @@ export function followBacklogs(
       ? {
           ...line,
           text: describeOnset(blame, own) + describeSize(own),
-          ...explainGrowth(own),
+          mechanism: explainGrowth(own.findings),
           ...compareWithRerun(blame, own),
         }
       : line
@@ -102,21 +101,6 @@ function findRelief({ suspects, oracle, log }: Blame, { cause, readings, end }: 
     (isSameTarget(cause, action) || action.untilUs === action.atUs) &&
     isLongerWithout(action)
   return suspects.findLast((each) => isDuring(each) && (isRepair(each) || isNeeded(each))) ?? cause
-}
-
-/** Gives the reasons under which the backlog grew most, in time order. The first one may have held for only a moment. */
-function explainGrowth({ findings }: Buildup): Pick<Consequence, 'mechanism'> {
-  const growth = new Map<string, number>()
-  let peak = 0
-  for (const { mechanism = '', size = 0 } of findings) {
-    growth.set(mechanism, (growth.get(mechanism) ?? 0) + Math.max(0, size - peak))
-    peak = Math.max(peak, size)
-  }
-  const main = [...growth]
-    .sort((a, b) => b[1] - a[1])
-    .filter(([, size], i) => i === 0 || (i < MAX_REASONS && size >= MIN_GROWTH_SHARE * peak))
-    .map(([reason]) => reason)
-  return { mechanism: [...growth.keys()].filter((reason) => main.includes(reason)).join('\n') }
 }
 
 function describeOnset({ log }: Blame, { cause, readings }: Buildup): string {

@@ -30,6 +30,8 @@ import { canInheritSeries, continuesSeries, findBacklogCause, isBackgroundNoise 
 
 const MAX_RECENT_SUSPECTS = 12
 const MAX_OLDER_SUSPECTS = 6
+/** A harm is rare if it occurs at most this often within `TOLERANCE_US`. */
+const MAX_RARE_COUNT = 5
 /**
  * The keys in `Blame.effects` for failures that occur without any fault, and for failures whose cause was not found.
  */
@@ -217,9 +219,10 @@ export class Blame {
   private isUntraced(finding: Finding): boolean {
     const { topic, seenUs } = finding
     const ordinary = this.effects.get(NO_FAULT)?.get(topic)
-    // An outage can interrupt the stale reads of a healthy system, which resume after the repair.
+    // An outage can interrupt the stale reads of a healthy system, and a rare harm has long pauses anyway.
+    const isRare = this.log.countBetween(topic, seenUs - TOLERANCE_US, seenUs) <= MAX_RARE_COUNT
     const isResumed =
-      topic.startsWith('staleReads') && this.suspects.every((each) => !lastsPast(each, seenUs))
+      isRare || (topic.startsWith('staleReads') && this.suspects.every((each) => !lastsPast(each, seenUs)))
     const isOngoing = ordinary?.countBetween(isResumed ? 0 : seenUs - TOLERANCE_US, seenUs)
     return !isOngoing && this.listPastSuspects(finding) === null
   }

@@ -48,6 +48,8 @@ export interface Finding extends EventRef, AccountEvent {
   readonly isCondition?: boolean
   /** Set for a backlog. */
   readonly size?: number
+  /** For jobs that have waited too long, the topic of their backlog. */
+  readonly backlog?: string | undefined
   readonly caveat?: Condition['caveat']
   /** Findings of several topics share one line if they have the same group. */
   readonly group?: string

@@ -8,6 +8,7 @@ import {
   type Findings,
   type Incident,
   type Incidents,
+  incidentsAt,
   MAX_DATED,
 } from '../../../kit/outcome/findings.ts'
 import type { Traffic } from '../../../kit/outcome/traffic.ts'
@@ -15,6 +16,7 @@ import { completionOf } from '../../../kit/outcome/traffic.ts'
 import { ALL_COPIES_LOST } from '../../../kit/outcome/wrongAnswers.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import { formatThousands } from '../../../kit/util/result.ts'
+import { explainBuildup } from './backlogGrowth.ts'
 import type { Finding, FindingLog } from './findings.ts'
 import type { System } from './requestWatch.ts'
 import { measureTotals } from './totals.ts'
@@ -22,6 +24,7 @@ import { measureTotals } from './totals.ts'
 interface Harm extends Incidents {
   readonly topic: string
   readonly counted: (count: number) => string
+  readonly backlog?: string
 }
 
 /** Collecting this often keeps every incident, as long as an event causes at most four of one kind. */
@@ -85,7 +88,7 @@ export class HarmAudit {
     const findings = sim.outcome?.(this.world) ?? {}
     this.log.audits.add({ seenUs: nowUs, count: 1, totals: measureTotals(sim, this.world, findings) })
     const harms = this.listHarms(findings)
-    for (const harm of harms) {
+    for (const harm of [...harms, ...listEmptied(this.harms, harms)]) {
       const before = this.harms.get(harm.topic)
       const undoneRows = listUndoneRows(before, harm, this.running.get(harm.topic)?.events)
       const change = harm.count - (before?.count ?? 0)
@@ -190,7 +193,7 @@ export class HarmAudit {
       const { count, text } = harm
       const fallback = (n: number) =>
         n === count ? text : n > 1 ? `${formatThousands(n)} ${title}` : `1 more case of ${title}`
-      return [{ ...harm, topic: id, counted: words.harms?.[id] ?? fallback }]
+      return splitByBacklog({ ...harm, topic: id, counted: words.harms?.[id] ?? fallback })
     })
     return [...common, ...own, ...(findings.traffic === undefined ? [] : listLate(findings.traffic))]
   }
@@ -200,7 +203,7 @@ export class HarmAudit {
    * event gets the time of the latest incident that can, or else the time of this audit.
    */
   private report(harm: Harm, added: number, nowUs: number): void {
-    const { topic, counted, first, explanation } = harm
+    const { topic, counted, first, explanation, backlog } = harm
     const events = this.running.get(topic)?.events ?? harm.events ?? []
     const isComplete = events.length === harm.count
     const candidates: readonly (Incident & { readonly explanation?: string | null })[] =
@@ -218,14 +221,14 @@ export class HarmAudit {
       // Prefer this incident's own explanation, because the overall explanation may describe only the first incident.
       const isOverall = incident.mechanism === undefined && (row === first?.row || harm.count === added)
       const explained = incident.explanation ?? (isOverall ? explanation : null)
-      const mechanism =
-        incident.mechanism ?? (this.isExplained && this.system.words.explainHarm?.(topic, row, this.world))
+      const mechanism = incident.mechanism ?? (this.isExplained && this.explain(harm, row, nowUs))
       this.log.add({
         topic: [topic, incident.mechanism ?? incident.variant ?? []].flat().join(' '),
         ...(mechanism && { mechanism }),
         tone: 'harm',
         text,
         counted,
+        backlog,
         harmed,
         explanation: mechanism && explained === ALL_COPIES_LOST ? undefined : (explained ?? undefined),
         row,
@@ -234,6 +237,11 @@ export class HarmAudit {
         count,
       })
     }
+  }
+
+  private explain({ topic, backlog }: Harm, row: number, nowUs: number): string | null | undefined {
+    const buildup = backlog && explainBuildup(this.log.topics.get(backlog), nowUs)
+    return buildup || this.system.words.explainHarm?.(topic, row, this.world)
   }
 
   private nameLostWrite(operation: Operation | undefined): string {
@@ -273,6 +281,24 @@ function listLate({ slow, overdue }: Traffic): readonly Harm[] {
     { ...slow, topic: 'slow', counted: String },
     { count: overdue.count, first: null, explanation: null, topic: 'slow overdue', counted: String },
   ]
+}
+
+/** Jobs in different queues wait for different reasons. */
+function splitByBacklog(harm: Harm): readonly Harm[] {
+  if (harm.events?.[0]?.backlog === undefined) return [harm]
+  return [...new Set(harm.events.map((each) => each.backlog!))].map((backlog) => ({
+    ...harm,
+    ...incidentsAt(harm.events!.filter((each) => each.backlog === backlog)),
+    explanation: null,
+    topic: `${harm.topic} ${backlog}`,
+    backlog,
+  }))
+}
+
+function listEmptied(before: ReadonlyMap<string, Harm>, now: readonly Harm[]): readonly Harm[] {
+  return [...before.values()]
+    .filter(({ topic, backlog }) => backlog !== undefined && now.every((each) => each.topic !== topic))
+    .map((harm) => ({ ...harm, ...incidentsAt([]), events: [] }))
 }
 
 /** Copies the event lists, because an observer may keep adding to them. */

@@ -42,8 +42,8 @@ export class HarmTally {
     this.horizon = horizon
     this.retracted = countRetracted(log, horizon.playheadRow)
     for (const { topic, row, undoing } of [...log.replacements.items, ...log.retractions.items])
-      if (row <= horizon.playheadRow && this.undoings.get(topic) !== null)
-        this.undoings.set(topic, undoing ?? null)
+      if (row <= horizon.playheadRow && this.undoings.get(auditedTopicOf({ topic })) !== null)
+        this.undoings.set(auditedTopicOf({ topic }), undoing ?? null)
     for (const { row, failedRow } of log.appliedFailures.items)
       if (row <= horizon.playheadRow) this.applied.set(failedRow, (this.applied.get(failedRow) ?? 0) + 1)
     for (const kind of ['stalls', 'slow', 'errors'] as const)
@@ -187,7 +187,8 @@ function describeErrors(total: number, unknown: number): string {
 
 /**
  * Returns, for each finding, how many of its occurrences have been retracted by `row` because the outcome no longer
- * counts them. Unless the system names them, the latest occurrences are retracted first.
+ * counts them. Unless the system names them, the latest occurrences are retracted first, but jobs leave a
+ * backlog oldest first.
  */
 function countRetracted(log: FindingLog, row: number): ReadonlyMap<Finding, number> {
   const retracted = new Map<Finding, number>()
@@ -195,7 +196,7 @@ function countRetracted(log: FindingLog, row: number): ReadonlyMap<Finding, numb
     (each) => each.row <= row,
   )) {
     const earlier = [...log.topics]
-      .filter(([topic]) => auditedTopicOf({ topic }) === retraction.topic)
+      .filter(([topic]) => [topic, auditedTopicOf({ topic })].includes(retraction.topic))
       .flatMap(([, series]) => series.between(0, retraction.seenUs))
       .sort(byRow)
     const open = earlier.filter((each) => each.count > (retracted.get(each) ?? 0))
@@ -204,7 +205,7 @@ function countRetracted(log: FindingLog, row: number): ReadonlyMap<Finding, numb
       return at < 0 ? [] : open.splice(at, 1)
     })
     let left = retraction.count
-    for (const finding of [...earlier, ...named].reverse()) {
+    for (const finding of earlier[0]?.backlog === undefined ? [...earlier, ...named].reverse() : earlier) {
       const before = retracted.get(finding) ?? 0
       const taken = Math.min(left, finding.count - before)
       retracted.set(finding, before + taken)

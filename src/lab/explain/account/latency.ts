@@ -26,6 +26,8 @@ const MIN_HISTOGRAM_SAMPLES = 20
 export const PERCENTILES = [
   { name: 'p50', fraction: 0.5, threshold: P50_CHANGE },
   { name: 'p99', fraction: 0.99, threshold: { factor: 2, minUs: 100_000 } },
+  // A fault that delays one shard's writes, for example, moves neither of the others enough.
+  { name: 'p90', fraction: 0.9, threshold: { factor: 1.5, minUs: 40_000 } },
 ]
 const IN_RERUN = 'in a rerun without this action'
 
@@ -185,10 +187,12 @@ function compareHistograms(period: Period, { percentileUs }: Histogram): Change 
     const change = compareLatencies(actualUs!, otherUs!, threshold)
     const isFair = change?.isWorse
       ? !isRepair(action) && countExtraFailures(period) >= 0
-      : countExtraFailures(period) <= 0
+      : name !== 'p90' && countExtraFailures(period) <= 0
     return change && isFair ? { ...change, name } : []
   })
-  const alike = changes.filter(({ isWorse }) => isWorse === changes[0]!.isWorse)
+  const alike = changes.filter(
+    ({ name, isWorse }, i) => isWorse === changes[0]!.isWorse && (i === 0 || name !== 'p90'),
+  )
   if (alike.length === 0) return undefined
   const [actual, other] = [
     alike.map(({ name, actual }) => `${name} was ${actual}`),

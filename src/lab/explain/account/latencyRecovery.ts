@@ -109,7 +109,7 @@ export function describeResidualLatency(blame: Blame, recoveredUs: number, lastU
     const earlierUs = measure(blame, blame.log, us, us + SECOND_US)
     if (earlierUs && isNoSlower(earlierUs, healthyUs)) return null
   }
-  return `Requests were still slower than before the first fault: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${formatPercentiles(actualUs, healthyUs)}.`
+  return `Requests were still slower than before the first fault: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${formatPercentiles(actualUs.slice(0, 2), healthyUs)}.`
 }
 
 function measureHealthy(blame: Blame): readonly number[] | null {

@@ -147,7 +147,10 @@ export function selectDetails(lines: readonly Consequence[], index: number): Det
     .map((text) => abridge(count ? text : dropOpening(text, told), above))
   const isExplained = !!explanation && isNew(explanation, details.length > 0 ? details : told)
   const isRepeated =
-    details.length === 0 && count && mechanism && !(isExplained && explanation.includes(mechanism))
+    details.length === 0 &&
+    count !== undefined &&
+    mechanism &&
+    !(isExplained && explanation.includes(mechanism))
   const [first = ''] = mechanism?.split('\n') ?? []
   // The line is dated by its first case, so a later one must not pass for it.
   const isLater = count && !isNew(first, told)

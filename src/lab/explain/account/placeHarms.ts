@@ -205,7 +205,9 @@ function findDirectCause(
   story: Story | undefined,
 ): Action | undefined {
   const own = actions.find((each) => log.occurrences.get(each.id)?.row === finding.row)
-  if (own !== undefined && isSafetyHarm(finding) && !isRepair(own) && !own.isRequest) return own
+  // Old jobs are found by a periodic audit, which can coincide with an action.
+  const isDamage = isSafetyHarm(finding) && finding.backlog === undefined
+  if (own !== undefined && isDamage && !isRepair(own) && !own.isRequest) return own
   if (story === undefined) return undefined
   // The system's own reason outranks a faulty node that a retry happened to meet.
   const reasons = listCitedFaults(actions, finding, { ...story, faults: [] })

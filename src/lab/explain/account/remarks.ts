@@ -7,10 +7,12 @@ import { type Blame, NO_FAULT } from './blame.ts'
 import { maxRestoredUs, nameBugs } from './causes.ts'
 import { type Horizon, placeOfCheck } from './consequences.ts'
 import { type FindingLog, requestHarmOf, TICK_US, type Tick, VIOLATION } from './findings.ts'
+import { TOLERANCE_US } from './oracle.ts'
 import type { Account, ActionAccount, Consequence } from './picture.ts'
+import { countFailures, explainLatestFailures } from './remainingFailures.ts'
 import { SECOND_US } from './replay.ts'
 import type { RuleEffect } from './ruleEffect.ts'
-import { explainLatestFailures, isFailing, SETTLE_US } from './verdict.ts'
+import { isFailing, SETTLE_US } from './verdict.ts'
 
 /** Shows where a disabled rule first changed the run, which may be long before any harm, or lead to none. */
 export function describeRuleEffect(
@@ -112,33 +114,38 @@ export function describeUnrepaired(
   const line = { tone: 'stuck', topic: 'verdict', ...placeOfCheck(settled) } as const
   if (lasting !== undefined) return [{ ...line, text: lasting }]
   // Overload blocks nothing, but keeps failing requests.
-  if (!system.isSampled || !isFailing(log, settled) || !isFailing(log, now)) return []
-  if (hasOnlyUsualFailures(blame, settled, now))
+  if (!system.isSampled || !isFailing(log, settled)) return []
+  const calm = findUsualFailuresOnly(blame, settled, now)
+  if (calm !== undefined)
     return [
       {
         ...line,
+        ...placeOfCheck(calm),
         tone: 'event',
         topic: 'aftermath',
         text: 'The remaining failures were of a kind that also occurred before any fault',
       },
     ]
+  if (!isFailing(log, now)) return []
   const isConstant = log.ticks.between(settled.seenUs, now.seenUs).every((tick) => isFailing(log, tick))
   const text = `Requests were still failing, and have ${isConstant ? 'not recovered' : 'failed intermittently'} since`
-  return [{ ...line, text, ...explainLatestFailures(log, now) }]
+  return [{ ...line, text, ...explainLatestFailures(log, repair.atUs, now) }]
 }
 
-/** A design that fails some requests even when it is healthy would never seem to recover. */
-function hasOnlyUsualFailures({ log, effects, suspects }: Blame, from: Tick, until: Tick): boolean {
-  const usual = [...(effects.get(NO_FAULT) ?? [])]
-    .filter(
-      ([topic, { items }]) =>
-        requestHarmOf({ topic }) === 'errors' && items.some(({ seenUs }) => seenUs < suspects[0]!.atUs),
-    )
-    .reduce((sum, [, series]) => sum + series.countBetween(from.seenUs, until.seenUs), 0)
-  return (
-    usual > 0 &&
-    usual === log.countAll((first) => requestHarmOf(first) === 'errors', from.seenUs, until.seenUs)
+/**
+ * A design that fails some requests even when it is healthy would never seem to recover. Returns the check since which
+ * it has had only such failures.
+ */
+function findUsualFailuresOnly({ log, effects, suspects }: Blame, from: Tick, until: Tick): Tick | undefined {
+  const usual = [...(effects.get(NO_FAULT) ?? [])].filter(
+    ([topic, { items }]) =>
+      requestHarmOf({ topic }) === 'errors' && items.some(({ seenUs }) => seenUs < suspects[0]!.atUs),
   )
+  const lastUs = Math.max(from.seenUs, until.seenUs - TOLERANCE_US)
+  return log.ticks.between(from.seenUs, lastUs).find(({ seenUs }) => {
+    const count = usual.reduce((sum, [, series]) => sum + series.countBetween(seenUs, until.seenUs), 0)
+    return count > 0 && count === countFailures(log, seenUs, until.seenUs)
+  })
 }
 
 export function withRemarks(

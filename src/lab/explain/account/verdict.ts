@@ -1,13 +1,13 @@
 // Builds the closing line for an action that caused no harm. The line either explains why the system kept working, or
 // says that the system was already stuck.
 
-import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isDegradation, isEndedBy, isOfKind, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { type Horizon, placeOfCheck } from './consequences.ts'
 import { findEffect } from './directEffect.ts'
-import { type FindingLog, isSafetyHarm, isViolation, requestHarmOf, type Tick } from './findings.ts'
+import { type FindingLog, isSafetyHarm, isViolation, type Tick } from './findings.ts'
 import type { Consequence } from './picture.ts'
+import { countFailures, explainLatestFailures } from './remainingFailures.ts'
 import { SECOND_US } from './replay.ts'
 import { lowerFirst } from './replyText.ts'
 
@@ -93,7 +93,7 @@ export function isOutdated(
   { playheadUs }: Horizon,
 ): boolean {
   const untilUs = Math.min(playheadUs, next?.atUs ?? playheadUs, knownUs + MAX_SETTLE_US)
-  return knownUs < untilUs && log.countAll((first) => requestHarmOf(first) === 'errors', knownUs, untilUs) > 0
+  return knownUs < untilUs && countFailures(log, knownUs, untilUs) > 0
 }
 
 /** An action that had a part in some harm is called harmless only if that harm needed an action after the verdict. */
@@ -108,7 +108,7 @@ export function qualifyVerdict(
 }
 
 export function isFailing(log: FindingLog, { seenUs }: Tick): boolean {
-  return log.countAll(({ topic }) => requestHarmOf({ topic }) === 'errors', seenUs - SECOND_US, seenUs) > 0
+  return countFailures(log, seenUs - SECOND_US, seenUs) > 0
 }
 
 /** Describes an ongoing problem that the action neither caused nor fixed; null if there is none. */
@@ -120,7 +120,11 @@ function describeTrouble(
   if (tick.stuck.length > 0) return { tone: 'stuck', text: tick.stuck[0]! }
   if (!isRepair(action) || tick.seenUs - action.atUs < MAX_SETTLE_US) return null
   if (isFailing(log, tick))
-    return { tone: 'stuck', text: 'Requests were still failing', ...explainLatestFailures(log, tick) }
+    return {
+      tone: 'stuck',
+      text: 'Requests were still failing',
+      ...explainLatestFailures(log, action.atUs, tick),
+    }
   return tick.isWaiting ? { tone: 'stuck', text: 'A request was still waiting for a reply' } : null
 }
 
@@ -129,7 +133,7 @@ function describeSafety(blame: Blame, action: Action, tick: Tick): string | null
   const { atUs } = action
   const hasTraffic = log.successes.countBetween(atUs, tick.seenUs) > 0
   // A reason why the system works would mislead while it fails requests.
-  if (log.countAll((first) => requestHarmOf(first) === 'errors', atUs, tick.seenUs) > 0) return null
+  if (countFailures(log, atUs, tick.seenUs) > 0) return null
   if (tick.isWaiting) return UNHARMED
   // Who can reach whom says nothing about the repair of a clock.
   const ended = blame.suspects.filter((each) => isEndedBy(each, action))
@@ -139,10 +143,7 @@ function describeSafety(blame: Blame, action: Action, tick: Tick): string | null
   const because =
     reason === null ? '' : `${isRepair(action) ? ', and' : ':'} ${lowerFirst(reason, blame.spec.nodes)}`
   if (log.countAll(({ tone }) => tone === 'harm', atUs, tick.seenUs) > 0) return `${UNHARMED}${because}`
-  const since =
-    log.countAll((first) => requestHarmOf(first) === 'errors', 0, atUs) > 0 && isRepair(action)
-      ? ' since this action'
-      : ''
+  const since = countFailures(log, 0, atUs) > 0 && isRepair(action) ? ' since this action' : ''
   return hasTraffic ? `${NO_FAILURE}${since}${because}` : (reason ?? 'No client was affected')
 }
 
@@ -183,21 +184,4 @@ export function addEffect(
     .filter(Boolean)
     .join(' ')
   return explanation ? { ...line, explanation } : line
-}
-
-/** Without the current reason, the repaired fault would seem to be the one that still fails requests. */
-export function explainLatestFailures(
-  { topics }: FindingLog,
-  { seenUs }: Tick,
-): Pick<Consequence, 'mechanism'> {
-  const [commonest] = [...topics]
-    .filter(([topic]) => requestHarmOf({ topic }) === 'errors')
-    .map(([, series]) => series.between(seenUs - SECOND_US, seenUs))
-    .sort((a, b) => b.length - a.length)
-  const reason = commonest?.at(-1)?.mechanism
-  return reason === undefined
-    ? {}
-    : {
-        mechanism: `${reason} That was the most common reason in the second up to ${milliseconds(seenUs)} ms.`,
-      }
 }

@@ -1,0 +1,53 @@
+// Explains a backlog by the reasons under which it grew. The reason at any one moment may have added nothing to it.
+
+import type { Finding, Series } from './findings.ts'
+
+const MAX_REASONS = 2
+const MIN_GROWTH_SHARE = 0.2
+/** A backlog that outlasts its peak by this long needs a reason for that too. */
+const SLOW_DRAIN_US = 5_000_000
+/** Checks that are further apart belong to different backlogs. */
+const MAX_GAP_US = 1_500_000
+/** Jobs count as harmed once they have waited this long. */
+const OLD_JOB_US = 5_000_000
+
+/** Gives the reasons under which the backlog grew most, in time order, and why it then drained slowly. */
+export function explainGrowth(findings: readonly Finding[]): string {
+  const growth = measureGrowth(findings, 0)
+  const peak = findings.reduce((a, b) => (b.size! >= a.size! ? b : a))
+  const main = rank(growth)
+    .filter(([, size], i) => i === 0 || (i < MAX_REASONS && size >= MIN_GROWTH_SHARE * peak.size!))
+    .map(([reason]) => reason)
+  const later = findings.filter(({ seenUs }) => seenUs > peak.seenUs).map(({ mechanism }) => mechanism)
+  const isSlow = findings.at(-1)!.seenUs - peak.seenUs >= SLOW_DRAIN_US
+  const drain =
+    isSlow && later.find((reason) => 2 * later.filter((each) => each === reason).length > later.length)
+  const reasons = [...growth.keys()].filter((reason) => main.includes(reason))
+  return [...reasons, ...(drain && !main.includes(drain) ? [`After the peak: ${drain}`] : [])].join('\n')
+}
+
+/** The main reason for the backlog in which jobs have just become too old. Undefined if it was never long. */
+export function explainBuildup(series: Series | undefined, nowUs: number): string | undefined {
+  const all = series?.between(0, nowUs) ?? []
+  if (all.length === 0 || nowUs - all.at(-1)!.seenUs > OLD_JOB_US) return undefined
+  const start = all.findLastIndex(({ seenUs }, i) => i === 0 || seenUs - all[i - 1]!.seenUs > MAX_GAP_US)
+  const findings = all.slice(start)
+  const [recent] = rank(measureGrowth(findings, nowUs - OLD_JOB_US))
+  const isMain = recent !== undefined && 2 * recent[1] >= findings.at(-1)!.size!
+  return (isMain ? recent : rank(measureGrowth(findings, 0))[0])?.[0]
+}
+
+/** By reason, how much the backlog's peak rose from `fromUs` on. */
+function measureGrowth(findings: readonly Finding[], fromUs: number): ReadonlyMap<string, number> {
+  const growth = new Map<string, number>()
+  let peak = 0
+  for (const { mechanism = '', size = 0, seenUs } of findings) {
+    if (seenUs >= fromUs) growth.set(mechanism, (growth.get(mechanism) ?? 0) + Math.max(0, size - peak))
+    peak = Math.max(peak, size)
+  }
+  return growth
+}
+
+function rank(growth: ReadonlyMap<string, number>): readonly (readonly [string, number])[] {
+  return [...growth].sort((a, b) => b[1] - a[1])
+}
