@@ -300,7 +300,7 @@ function describeModel(view: View, model: NodeView<'projector'>, isBehind: boole
     return [
       stuck(
         `cut ${id}`,
-        `${id} [is|was] ${BEHIND}: it [cannot|could not] fetch events from ${nameAbsentWriter(view, writer, [id])}`,
+        `${id} [is|was] ${BEHIND}, and [cannot|could not] fetch events from ${nameAbsentWriter(view, writer, [id])}`,
       ),
     ]
   if (hasStoppedFetching(view, id, disk.offset + 1))

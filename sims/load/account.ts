@@ -18,7 +18,7 @@ import {
 import { explainOldJobs, measureBacklogs } from './account/backlogs.ts'
 import { backupEvents, describeBackupOrder } from './account/backups.ts'
 import { listConditions } from './account/conditions.ts'
-import { explainResumedConsumer } from './account/duplicates.ts'
+import { explainPausedConsumer } from './account/duplicates.ts'
 import {
   describeLeaseExpiry,
   describePromotion,
@@ -69,6 +69,7 @@ export const account: AccountWords<LoadSystem> = {
       ),
       ...nameFailedFlow(view, node, failure.request),
       waitUs: failure.waitUs,
+      request: failure.request,
     }),
     drops: ({ box }, node) => ({
       topic: `drops ${box}`,
@@ -129,7 +130,7 @@ export const account: AccountWords<LoadSystem> = {
       text: `${BREAKER_STEPS[state]} circuit breaker for ${box}`,
       ...(state === 'half' && {
         mechanism:
-          'A probe is a user’s request, which waits for the call. If the probes fail, the breaker reopens.',
+          'A probe is a real request or job, which waits for the call. If the probes fail, the breaker reopens.',
       }),
     }),
     ejected: ({ server, errors, ejectUs }, node) => ({
@@ -222,7 +223,7 @@ export const account: AccountWords<LoadSystem> = {
   explainHarm(topic, row, view) {
     if (topic.startsWith('slow')) return explainLateReplies(view, topic === 'slow')
     if (topic.startsWith('backlog')) return explainOldJobs(view, topic)
-    if (topic === 'duplicateWrites') return explainResumedConsumer(row, view)
+    if (topic === 'duplicateWrites') return explainPausedConsumer(row, view)
     return topic === 'lostWrites' ? explainLostRecords(row, view) : explainViolation(topic, view)
   },
   undoing: describeUndoing,

@@ -28,6 +28,7 @@ import {
   resolution,
   wasCompensated,
 } from './account/requests.ts'
+import { sagaEvents } from './account/sagaEvents.ts'
 import { hasLostCommit, listCommittedRuns, listErasedVotes } from './account/writes.ts'
 import { requestOf } from './observer/truth.ts'
 import { isSagaIn, isSite, memoryOf } from './protocol/state.ts'
@@ -117,35 +118,7 @@ export const account: AccountWords<TransactionsSystem> = {
       text: `${node} learned from the Raft cluster that ${tx} had ${pastTense(outcome)}`,
     }),
     endsCircle: ({ tx }, node) => ({ text: `${node} aborted ${tx} to end a deadlock` }),
-    asksStep({ tx, site, attempt }, node) {
-      if (attempt === 1) return null
-      const text = `${node} retried ${site}’s step of saga ${tx} (attempt ${attempt})`
-      return { text, repeats: (count) => (count === 1 ? text : `${node} sent more retries`), isMinor: true }
-    },
-    rowIsHeld: ({ name, other }, node) => ({
-      text: `${node} rejected ${name.endsWith('undo') ? 'a compensation' : 'a step'} of saga ${name.split('/')[0]} for now, because saga ${other} held a semantic lock on its row`,
-      topic: `held ${name.endsWith('undo')}`,
-      isMinor: !name.endsWith('undo'),
-    }),
-    asksUndo: ({ tx, site, attempt }, node) =>
-      attempt === 2
-        ? {
-            text: `${node} retried the compensation of saga ${tx} at ${site}. The saga cannot end until that succeeds`,
-          }
-        : null,
-    noAnswer: ({ tx, step }, node) => ({
-      text: `${node} ran out of retries for step ${step} of saga ${tx} and gave up on it`,
-      repeats: (count) =>
-        `${node} also ran out of retries ${count === 1 ? 'for' : `${count} more times, most recently for`} saga ${tx}`,
-    }),
-    refusesStep: ({ name, why }, node) =>
-      why === 'unwilling'
-        ? {
-            text: `${node}’s step of saga ${name.split('/')[0]} failed at random. Such requests count as declined, not failed`,
-            repeats: (count) => `${pluralize(count, 'more step')} failed at random`,
-          }
-        : null,
-    undoes: ({ name }, node) => describeCompensation(node, name.split('/')[0]!),
+    ...sagaEvents,
     outcomeUnknown: ({ card }, node) => ({ text: `${node} could not tell whether ${card} had been charged` }),
     keyKnown: () => ({
       text: 'The payment provider recognized a retry by its idempotency key',
@@ -334,15 +307,6 @@ function describeAttempt(view: View, node: NodeId, tx: string): AccountEvent | n
       text: `${node} received request ${request} again and ran it as a new transaction, ${tx}`,
     }
   return null
-}
-
-function describeCompensation(node: NodeId, saga: string): AccountEvent {
-  const text = `${node} compensated its step of saga ${saga}`
-  return {
-    text,
-    repeats: (count) =>
-      count === 1 ? text : `${count} more steps were compensated, the last in saga ${saga}`,
-  }
 }
 
 function describeFailure({ f, result }: Operation, name: string, view: View): string {

@@ -15,7 +15,7 @@ export const USAGE = `npm run -s experiment -- <system> ['<step>; <step>; …'] 
 
 Steps without a time set up the run:
   seed 7    option <name>    set <setting> <value>    off <rule>
-  design 3 <text>    in load, your own design, with one statement per line
+  design 3           in load, your own design follows on the next lines, one statement each
 The others start with a time in ms. A time alone moves the playhead there.
   crash|restart|pause|resume <node>     wipe <node>             crash it and lose its disk
   cut <a,b>      from all other nodes   sever <a,b>             cut one link, both ways

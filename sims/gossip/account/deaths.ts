@@ -244,8 +244,8 @@ function describeSuspicion(member: kit.NodeId, { truth }: View): string | undefi
     .flatMap(({ entries, sources }) =>
       entries[member]!.status === 'suspect' ? (sources[member]?.claim ?? []) : [],
     )
-    .sort((a, b) => b.atUs - a.atUs)
-  return claim && `${claim.by} had suspected ${member} at ${kit.milliseconds(claim.atUs)} ms.`
+    .sort((a, b) => a.atUs - b.atUs)
+  return claim && `${claim.by} had suspected ${member} since ${kit.milliseconds(claim.atUs)} ms.`
 }
 
 /** Whether every other member has crashed or is behind a link that drops the messages from `node`. */

@@ -2,6 +2,7 @@
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import { type AccountView, faultsDuring, haltedStatusOf, hasLatencyBetween } from '../../../src/kit/index.ts'
+import { isWrite } from '../parts/requestMetadata.ts'
 import { isServer } from '../parts/roles.ts'
 import { activeRequestCount } from '../protocol/components/service.ts'
 import type { LoadSystem, NodeView } from '../system.ts'
@@ -40,9 +41,11 @@ export function hasDiscarded(node: NodeView): boolean {
 function listOldest({ nodes }: View, node: NodeView, count: number) {
   if (!isServer(node) || node.memory === null) return []
   const { items, head } = node.memory.queue
-  return items
-    .slice(head, head + count)
-    .map((item) => ({ atUs: item!.atUs, caller: nodes.find(({ id }) => id === item!.from)! }))
+  return items.slice(head, head + count).map((item) => ({
+    atUs: item!.atUs,
+    writes: item!.ask.type === 'Ask' && isWrite(item!.ask),
+    caller: nodes.find(({ id }) => id === item!.from)!,
+  }))
 }
 
 /** Names the burst of requests that a caller sent when it resumed, if the queue began with it. */
@@ -88,7 +91,7 @@ export function explainMisses(view: View, store: NodeView): string | null {
   for (const [i, cache] of nodes.entries()) {
     if (cache.process !== 'cache' || !truth.ledger.backingStores[i]!.includes(home)) continue
     const oldest = listOldest(view, store, SAMPLE_SIZE)
-    const bypassing = oldest.filter(({ caller }) => isBypassing(caller, cache, store))
+    const bypassing = oldest.filter(({ caller, writes }) => !writes && isBypassing(caller, cache, store))
     if (3 * bypassing.length > oldest.length)
       return `it had to serve the reads that bypassed ${boxPlan(cache).box}`
     const sinceUs = cache.memory?.sinceUs ?? 0

@@ -9,6 +9,7 @@ import {
   haltedStatusOf,
   hasFault,
   hasLatencyBetween,
+  isCut,
   listNodes,
   meanRoundTripUs,
   milliseconds,
@@ -90,6 +91,9 @@ export function describePromotion(
   const { reports } = managerOf(view.nodes, plan)!
   const unchanged = [previous, ...members.split(' '), ...listOutOfSync(view.nodes, plan)]
   const removed = plan.members.filter((id) => !unchanged.includes(id))
+  const unanswering = plan.members.filter(
+    (id) => id !== previous && reports[id]?.epoch !== epoch && canTalk(view, id, manager),
+  )
   const isAlone = plan.settings.acks === 'all' && members === primary
   // Callers also read from a replica that is out of sync.
   const readers = plan.members.filter(
@@ -98,6 +102,8 @@ export function describePromotion(
   )
   const mechanism = [
     reports[previous]?.epoch !== epoch && `${manager} got no answer from the old primary, ${previous}.`,
+    unanswering.length > 0 &&
+      `${listNodes(unanswering)} had not answered either, so the promotion could not happen while ${unanswering.length > 1 ? 'they' : 'it'} might still hold a lease.`,
     `No candidate that answered had a more recent log than ${primary}.`,
     members !== primary && `The ${memberSetTitle(plan)} was now ${listNodes(members.split(' '))}.`,
     removed.length > 0 && `The new ${memberSetTitle(plan)} also left out ${listNodes(removed)}.`,
@@ -120,7 +126,7 @@ function describeMove({ spec }: View, previous: NodeId, primary: NodeId): string
   const oneWayUs = from!.distancesUs?.[to!.region ?? '']
   return from!.region === to!.region || oneWayUs === undefined
     ? null
-    : `The primary had moved from ${from!.region} to ${to!.region}, so a call to it from ${from!.region} now took a ${milliseconds(2 * oneWayUs)} ms round trip.`
+    : `The primary had moved from ${from!.region} to ${to!.region}, a round trip of ${milliseconds(2 * oneWayUs)} ms away.`
 }
 
 /** Reports the primaries that fail their callers but look healthy to the failover manager. */
@@ -179,7 +185,8 @@ export function describeLeaseExpiry(node: NodeId, view: View): AccountEvent {
       mechanism: `Each renewal needed a round trip of ${milliseconds(roundTripUs)} ms to ${manager}.`,
     }),
     repeats: () => `${node}’s lease expired again`,
-    isMinor: true,
+    // In a partition, this is what prevents a split brain.
+    isMinor: !isCut(view, node, manager) && !isCut(view, manager, node),
   }
 }
 

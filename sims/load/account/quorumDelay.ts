@@ -1,4 +1,4 @@
-// Explains a database node that answers late because it must wait for a delayed peer.
+// Explains a call to a database node that is healthy itself, but depends on a peer that is slow or out of reach.
 
 import { boxPlan, type ShardPlan } from '../../../src/design/plan.ts'
 import {
@@ -11,7 +11,14 @@ import {
   type NodeId,
   slowFsyncUs,
 } from '../../../src/kit/index.ts'
-import { countNeeded, leaderTermOf, listOutOfSync, type Server } from '../database/status.ts'
+import {
+  countNeeded,
+  leaderTermOf,
+  leaderTitle,
+  listOutOfSync,
+  listShards,
+  type Server,
+} from '../database/status.ts'
 import { isReplicated } from '../parts/roles.ts'
 import type { LoadSystem, NodeView } from '../system.ts'
 
@@ -47,4 +54,11 @@ function countAwaited(server: Server, plan: ShardPlan, inSyncPeers: number): num
   if (plan.protocol !== 'quorum' && leaderTermOf(server) === 0) return 0
   if (plan.protocol !== 'replication') return countNeeded(plan) - 1
   return plan.settings.acks === 'all' ? inSyncPeers : Number(plan.settings.acks === 'one')
+}
+
+export function explainUnreachableLeader(view: View, caller: NodeId, server: NodeId): string | null {
+  const { leader, plan } = listShards(view.nodes).find((each) => each.plan.members.includes(server)) ?? {}
+  return leader && !canTalk(view, caller, leader.id)
+    ? `${caller} was cut off from ${leader.id}, and no other node could serve the call as the ${leaderTitle(plan!)}`
+    : null
 }

@@ -18,6 +18,8 @@ import type { NodeView } from '../system.ts'
 import { canSend, countQueued, findNode, isDegraded, LONG_QUEUE, type View } from './waits.ts'
 
 const LEFT = 'failed health checks and left the rotation'
+const BUSY =
+  'Health checks wait in the same queue as requests, so a busy server fails them until its queue drains.'
 
 function describeRehash(caller: NodeView, cache: NodeView): string {
   const { box } = boxPlan(cache)
@@ -52,7 +54,15 @@ export function describeUnhealthy(view: View, caller: NodeId, server: NodeId): A
   const isCutOff = haltedStatusOf(view, server) === null && !canTalk(view, caller, server)
   const obstacle = isCutOff ? ` while cut off from ${caller}` : ''
   if (findPanic(from).some(({ topic }) => topic === `panic ${boxPlan(to).box}`))
-    return { topic: `panic${obstacle}`, subject: server, text: `failed health checks${obstacle}` }
+    return {
+      topic: `panic${obstacle}`,
+      subject: server,
+      text: `failed health checks${obstacle}`,
+      ...(!isCutOff &&
+        !to.paused &&
+        !boxPlan(to).hangs &&
+        countQueued(to) >= LONG_QUEUE && { mechanism: BUSY }),
+    }
   if (haltedStatusOf(view, server) !== null || boxPlan(to).hangs) return { subject: server, text: LEFT }
   if (isCutOff)
     return {
@@ -83,8 +93,7 @@ function describeFlapping(caller: NodeId, server: NodeView): AccountEvent | null
   return {
     topic: `flapping ${caller} ${isSlow ? server.id : box}`,
     text: `${server.id} ${LEFT}`,
-    mechanism:
-      'Health checks wait in the same queue as requests, so a busy server fails them until its queue drains.',
+    mechanism: BUSY,
     repeats: (count) =>
       isSlow
         ? `${server.id} was flapping: it rejoined while still slow and left the rotation ${pluralize(count, 'more time')}`
@@ -125,7 +134,7 @@ export function findPanic(node: NodeView): readonly Condition[] {
     const unhealthy = usable.filter((i) => isExcluded(servers[i]!)).map((i) => to[i]!)
     if (unhealthy.length === 0) return []
     const text = `Too few ${box} servers were healthy, so ${node.id} routed to the unhealthy ${listNodes(unhealthy)} anyway (panic mode)`
-    return [{ topic: `panic ${box}`, tone: 'event', text }]
+    return [{ topic: `panic ${box}`, tone: 'event', text, reportsEnd: true }]
   })
 }
 

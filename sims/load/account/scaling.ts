@@ -20,6 +20,7 @@ export function describeScaling(
   return {
     topic: `scales ${direction} ${node} ${servers}`,
     text: `${node} scaled ${direction} from ${before} to ${pluralize(servers, 'server')}`,
+    isDelayed: true,
   }
 }
 
@@ -30,6 +31,7 @@ export function describeStartup(view: View, id: string): AccountEvent {
     topic: `started ${scaler?.disk.servers}`,
     subject: id,
     text: 'finished starting up and became ready for traffic',
+    isDelayed: true,
   }
 }
 

@@ -47,7 +47,7 @@ import {
   SLOW_ROUND_TRIP_US,
 } from './network.ts'
 import { followRequest, type Hop, listHops, MAX_HOPS } from './openCalls.ts'
-import { explainSlowPeer } from './quorumDelay.ts'
+import { explainSlowPeer, explainUnreachableLeader } from './quorumDelay.ts'
 
 export type View = AccountView<LoadSystem>
 type Faults = Pick<View, 'faults'>
@@ -137,6 +137,7 @@ function explainLastHop(view: View, hop: Hop, open: readonly Hop[]): string | nu
       explainOutage(view, server.id, midway) ??
       explainUnreachable(view, hop) ??
       explainShard(view, server.id) ??
+      explainUnreachableLeader(view, caller, server.id) ??
       `${caller} was still looking for a ${boxPlan(server).box} node that could serve the call`
     )
   // A brief crash or cut loses a call for good, whereas a brief pause only delays it.

@@ -338,8 +338,12 @@ export class Audit {
     if (survivors.length <= (flowIn(fact) === NO_FLOW ? this.design.sender(from).paths : 1)) return
     copy.write.isDuplicated = true
     const { row, atUs } = copy.accepted
-    const job = copy.source && { consumer: from, acceptedUs: copy.source.accepted.atUs }
-    this.duplicates.push({ row, atUs, explanation: this.explain(survivors[0]!, copy, fact), ...job })
+    const first = survivors[0]!
+    const job = copy.source && {
+      consumers: [(first.accepted.fact as Delivery).from, from],
+      acceptedUs: copy.source.accepted.atUs,
+    }
+    this.duplicates.push({ row, atUs, request: n, explanation: this.explain(first, copy, fact), ...job })
   }
 
   /**

@@ -41,8 +41,9 @@ export interface Copy {
 
 export interface Duplicate extends EventRef {
   readonly explanation: string | null
-  /** For a job, the server that sent the second copy, and when its queue had accepted the job. */
-  readonly consumer?: string
+  readonly request: number
+  /** For a job, the servers that sent the two copies, and when its queue had accepted the job. */
+  readonly consumers?: readonly string[]
   readonly acceptedUs?: number
 }
 

@@ -127,6 +127,7 @@ export function updateLedger(ledger: Ledger, world: WorldView, index: number): v
     for (let i = ledger.deadLettersSeen[index]!; i < disk.dead.length; i++)
       recordIncident(ledger.deadLetters, world, null, {
         mechanism: explainDeadLetter(world, world.nodes[index]!, disk.jobs[disk.dead[i]!]!.size),
+        request: disk.jobs[disk.dead[i]!]!.n,
       })
     ledger.deadLettersSeen[index] = disk.dead.length
   }

@@ -160,8 +160,12 @@ function describePreemptionRisk(view: PictureView, id: kit.NodeId, phaseUs: numb
 function explainForwarded(view: PictureView, id: kit.NodeId, key: string): kit.Fact {
   const leader = kit.nodeNamed(view, id, 'proposer').memory!.attempts[key]!.forwardedTo!
   const start = `${id} forwarded the request to ${describeLeaderRole(view, leader)}, ${leader}`
+  const status = view.truth.registers[key]?.chosen.length
+    ? `${key} is already chosen, but ${id} has no reply from ${leader}`
+    : `${start}, but has no reply`
   const fault = kit.haltText(view, leader) ?? (kit.isDisconnected(view, id, leader) ? 'is unreachable' : null)
-  if (fault !== null) return obstacle(`${start}, which ${fault}; ${id} can take over only after a timeout`)
+  if (fault !== null)
+    return obstacle(`${status}, and ${leader} ${fault}; ${id} can take over only after a timeout`)
   const acceptors = kit.nodesRunning(view.nodes, 'acceptor')
   const reached = acceptors.filter((node) => obstacleBetween(view, leader, node.id) === null)
   if (reached.length < quorumSize(acceptors.length, view.broken))

@@ -227,6 +227,10 @@ export interface AccountEvent {
   readonly flow?: { readonly name: string; readonly among: readonly string[] }
   /** For a failed request, how long it had waited. */
   readonly waitUs?: number
+  /** The number of the failed request, which is the same in a rerun. */
+  readonly request?: number
+  /** Set if the event can follow its cause by minutes, as an autoscaler's steps do. Older actions are then tested too. */
+  readonly isDelayed?: boolean
   /** If the event ends a user's request that the history does not record, the time at which the request was sent. */
   readonly sentUs?: number
   /** How the event came about, in a full sentence. */
@@ -257,6 +261,8 @@ export interface Condition {
   readonly clients?: readonly NodeId[]
   /** A full sentence that qualifies any recovery during this state, because requests may still fail. */
   readonly caveat?: string
+  /** Set if no other line shows when the state ended. */
+  readonly reportsEnd?: boolean
   /** How the state came about, in a full sentence. */
   readonly mechanism?: string
   /**

@@ -19,6 +19,8 @@ export interface Incident extends EventRef {
   readonly variant?: string
   /** For a job that has waited too long, the topic of its `Backlog`. The event is then the job's arrival. */
   readonly backlog?: string
+  /** Where the history is only a sample, the number of the harmed request. It is the same in a rerun. */
+  readonly request?: number
   /** The id of the operation that was harmed. */
   readonly operation?: number
   /** A sentence about that operation, which the account lists under it if the user sent it. */
@@ -100,7 +102,7 @@ export function recordIncident(
   incidents: Incidents,
   { row, nowUs }: Pick<WorldView, 'row' | 'nowUs'>,
   explanation: string | null = null,
-  about?: Pick<Incident, 'mechanism' | 'operation' | 'fate'>,
+  about?: Pick<Incident, 'mechanism' | 'operation' | 'fate' | 'request'>,
 ): void {
   incidents.count++
   incidents.events = [...(incidents.events ?? []).slice(1 - MAX_DATED), { row, atUs: nowUs, ...about }]

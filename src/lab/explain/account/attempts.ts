@@ -177,6 +177,11 @@ export class Attempts {
     return (own[refusal + 1] ?? own.at(-1))?.deliveredRow ?? row
   }
 
+  /** When a message that the request had triggered first reached the node. */
+  findRelayRow(node: string): number | undefined {
+    return this.relays.find(({ to, deliveredRow }) => to === node && deliveredRow !== undefined)?.deliveredRow
+  }
+
   /** The client's attempt, if it has made exactly one. */
   findOnly(): Attempt | undefined {
     return this.all.length === 1 ? this.all[0] : undefined

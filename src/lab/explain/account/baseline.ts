@@ -20,7 +20,7 @@ export function wasHarmfulBefore(log: FindingLog, { atUs }: Action): boolean {
   return fromUs < atUs && log.countAll(({ tone }) => tone === 'harm', fromUs, atUs - 1) > 0
 }
 
-/** Findings of this topic per microsecond that no action caused, or that a random fault goes on causing. */
+/** Findings of this topic per microsecond that no action caused, or that a random fault or a slow server goes on causing. */
 export function measureBaseRate(
   effects: ReadonlyMap<string, ReadonlyMap<string, Series>>,
   suspects: readonly Action[],
@@ -35,12 +35,17 @@ export function measureBaseRate(
       .get(id)
       ?.get(topic)
       ?.countBetween(fromUs, atUs - 1) ?? 0
-  const isRandom = (action: Action) => action.untilUs > atUs && isRandomFault(action)
+  const isRandom = (action: Action) =>
+    action.untilUs > atUs && (isRandomFault(action) || (isWrongAnswer && isSlowServer(action)))
   if (fromUs >= atUs) return 0
   const blamed = sum(suspects.map(({ id }) => countOf(id)))
   const anyway = tone === 'harm' ? series.countBetween(fromUs, atUs - 1) - blamed : 0
   const random = sum(suspects.filter(isRandom).map(({ id }) => countOf(id)))
   return (anyway + (random >= MIN_RANDOM_EVENTS ? random : 0)) / Math.max(atUs - fromUs, TOLERANCE_US)
+}
+
+function isSlowServer({ interventions }: Action): boolean {
+  return interventions.some(({ do: each }) => each.kind === 'degrade' && each.plan.slower !== undefined)
 }
 
 function sum(values: readonly number[]): number {

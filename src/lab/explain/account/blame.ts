@@ -1,14 +1,13 @@
 // Attributes each finding of the actual run to the action that caused the finding. The analysis is incremental: it
 // resumes where it stopped, and after an edit of the run it discards only the results that the edit can affect.
 
-import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { World } from '../../../engine/world.ts'
 import { firstChangeUs } from '../../run/timeline/timeline.ts'
-import { type Action, isClientCommand, isEndedBy, isRepair, isSlight, lastsPast } from './actions.ts'
+import { type Action, isClientCommand, isRepair, isSlight, lastsPast } from './actions.ts'
 import { isAuditDue, SUSPECT_WINDOW_US } from './auditSchedule.ts'
 import { measureBaseRate, wasHarmfulBefore } from './baseline.ts'
 import { preferCited } from './citedFaults.ts'
-import { findContinuedCause, findOngoingFailureCause } from './continuedCause.ts'
+import { findCauseOfBacklog, findContinuedCause, findOngoingFailureCause } from './continuedCause.ts'
 import { happensByChance } from './faultSets.ts'
 import { type Finding, FindingLog, requestHarmOf, Series, TICK_US } from './findings.ts'
 import { Oracle, type Question, TOLERANCE_US } from './oracle.ts'
@@ -26,27 +25,21 @@ import type { System } from './requestWatch.ts'
 import { MAX_RERUN_US, type Subject } from './reruns.ts'
 import { findCloserAction, findNeededFault, isInevitable, recursWithout } from './sameHarm.ts'
 import { findFirstStep } from './steps.ts'
-import { canInheritSeries, continuesSeries, findBacklogCause, isBackgroundNoise } from './underLoad.ts'
+import { findSuspects, findSuspectsAt, listPastSuspects } from './suspects.ts'
+import {
+  canInheritSeries,
+  continuesSeries,
+  findBacklogCause,
+  isBackgroundNoise,
+  isInBaseline,
+  isRare,
+} from './underLoad.ts'
 
-const MAX_RECENT_SUSPECTS = 12
-const MAX_OLDER_SUSPECTS = 6
-/** A harm is rare if it occurs at most this often within `TOLERANCE_US`. */
-const MAX_RARE_COUNT = 5
 /**
  * The keys in `Blame.effects` for failures that occur without any fault, and for failures whose cause was not found.
  */
 export const NO_FAULT = ' no fault'
 export const UNTRACED = ' untraced'
-
-interface Suspects {
-  /**
-   * The actions that may have caused a finding: `recent` holds those at or after `startUs`, and `older` holds those
-   * before it.
-   */
-  readonly recent: readonly Action[]
-  readonly older: readonly Action[]
-  readonly startUs: number
-}
 
 export class Blame {
   readonly log = new FindingLog()
@@ -143,7 +136,7 @@ export class Blame {
     about: Pick<Question, 'topic' | 'seenUs' | 'logsEveryNote' | 'countSince'>,
     row: number,
   ): Action | null {
-    const { recent, older, startUs } = this.suspectsAt(row, about.seenUs)
+    const { recent, older, startUs } = findSuspectsAt(this, row, about.seenUs)
     const question = { ...about, startUs, isStuck: false, baseRate: () => 0, wasHarmful: () => false }
     return this.oracle.findCause(question, [...older, ...recent])
   }
@@ -175,14 +168,19 @@ export class Blame {
     const causes = this.causes.get(topic)!
     for (const length = series.lengthAt(untilUs); causes.length < length; ) {
       const finding = series.items[causes.length]!
-      const own = this.blame(finding, series, causes.length) ?? this.causeOfOutage(finding)
+      const isUsual = isInBaseline(this.oracle, this.log, this.suspects, finding)
+      const own = isUsual
+        ? null
+        : (this.blame(finding, series, causes.length) ??
+          this.causeOfOutage(finding) ??
+          findCauseOfBacklog(this, finding))
       const cause = own && (this.causeOfAnomaly(finding, own) ?? this.causeOfFirstStep(finding, own) ?? own)
       causes.push(cause?.id ?? null)
       if (cause !== null && isAfterRecovery(this.log, cause, finding))
         this.effectsOf(cause.id, topic).add({ ...finding, isAfterRecovery: true })
       else if (cause !== null) this.effectsOf(cause.id, topic).add(finding)
       else if (finding.tone === 'harm')
-        this.effectsOf(this.isUntraced(finding) ? UNTRACED : NO_FAULT, topic).add(finding)
+        this.effectsOf(!isUsual && this.isUntraced(finding) ? UNTRACED : NO_FAULT, topic).add(finding)
     }
   }
 
@@ -220,11 +218,11 @@ export class Blame {
     const { topic, seenUs } = finding
     const ordinary = this.effects.get(NO_FAULT)?.get(topic)
     // An outage can interrupt the stale reads of a healthy system, and a rare harm has long pauses anyway.
-    const isRare = this.log.countBetween(topic, seenUs - TOLERANCE_US, seenUs) <= MAX_RARE_COUNT
     const isResumed =
-      isRare || (topic.startsWith('staleReads') && this.suspects.every((each) => !lastsPast(each, seenUs)))
+      isRare(this.log, finding) ||
+      (topic.startsWith('staleReads') && this.suspects.every((each) => !lastsPast(each, seenUs)))
     const isOngoing = ordinary?.countBetween(isResumed ? 0 : seenUs - TOLERANCE_US, seenUs)
-    return !isOngoing && this.listPastSuspects(finding) === null
+    return !isOngoing && listPastSuspects(this, finding) === null
   }
 
   private blame(finding: Finding, series: Series, index: number): Action | null {
@@ -239,7 +237,7 @@ export class Blame {
     const isEvent = finding.tone === 'event' && !finding.isCondition
     const own = isEvent && this.suspects.find(({ id }) => this.log.occurrences.get(id)?.row === row)
     if (own) return own
-    const latestRepair = finding.isRecovery && this.suspectsFor(finding).recent.findLast(isRepair)
+    const latestRepair = finding.isRecovery && findSuspects(this, finding).recent.findLast(isRepair)
     if (latestRepair) return latestRepair
     // A rerun without an action has no check at the action's time, so a condition that goes on keeps its cause.
     const isBetweenTicks = finding.isCondition && seenUs % TICK_US !== 0
@@ -249,7 +247,7 @@ export class Blame {
     const ongoing = isOngoing ? this.causeOf(topic, index - 1) : null
     if (finding.size !== undefined) return this.blameBacklog(finding, series.items[index - 1], ongoing)
     if (ongoing !== null && lastsPast(ongoing, seenUs)) return ongoing
-    const { recent, older, startUs } = this.suspectsFor(finding)
+    const { recent, older, startUs } = findSuspects(this, finding)
     const question: Question = {
       topic,
       seenUs,
@@ -297,7 +295,7 @@ export class Blame {
     ongoing: Action | null,
   ): Action | null {
     if (ongoing !== null && finding.size! <= previous!.size!) return ongoing
-    const later = this.suspectsFor(finding).recent.filter(
+    const later = findSuspects(this, finding).recent.filter(
       (each) => !isRepair(each) && each.atUs > (ongoing?.atUs ?? -1),
     )
     return findBacklogCause(this.oracle, later, finding) ?? ongoing
@@ -327,50 +325,8 @@ export class Blame {
    * damage behind.
    */
   private findPastCause(finding: Finding, question: Question): Action | null {
-    const past = finding.tone === 'harm' ? this.listPastSuspects(finding) : null
+    const past = finding.tone === 'harm' || finding.isDelayed ? listPastSuspects(this, finding) : null
     return past && this.oracle.findCause({ ...question, startUs: 0 }, past)
-  }
-
-  /**
-   * Returns the suspect actions that are too old to count as recent for this finding; null if rerunning without them
-   * would cost too much.
-   */
-  private listPastSuspects({ row, seenUs }: Finding): readonly Action[] | null {
-    const { startUs } = this.suspectsAt(row, seenUs)
-    const past = this.suspects.filter(({ atUs }) => atUs < startUs)
-    if (past.length === 0) return past
-    const isAffordable = past.length <= MAX_OLDER_SUSPECTS && seenUs - past[0]!.atUs <= MAX_RERUN_US
-    return isAffordable && !this.system.isSampled ? past : null
-  }
-
-  /**
-   * Under load, rates are compared per mechanism, and a slight fault can change the mechanism of failures that occur
-   * anyway. It is blamed only later, if the reruns of the whole line require it.
-   */
-  private suspectsFor(finding: Finding): Suspects {
-    const all = this.suspectsAt(finding.row, finding.seenUs)
-    if (!this.system.isSampled || requestHarmOf(finding) !== 'errors') return all
-    const slight = this.suspects.filter(isSlight)
-    const matters = (action: Action) =>
-      !slight.some(
-        (each) =>
-          each === action || (isRepair(action) && isEndedBy(each, action) && action.ends.length === 1),
-      )
-    return { ...all, recent: all.recent.filter(matters), older: all.older.filter(matters) }
-  }
-
-  private suspectsAt(row: number, us: number): Suspects {
-    const { suspects, log } = this
-    const hasHappened = ({ id }: Action) => (log.occurrences.get(id)?.row ?? row + 1) <= row
-    const end = firstWhere(suspects.length, (i) => !hasHappened(suspects[i]!))
-    const memoryUs = Math.max(0, (Math.floor(us / SUSPECT_WINDOW_US) - 1) * SUSPECT_WINDOW_US)
-    const startUs = Math.max(
-      memoryUs,
-      end > MAX_RECENT_SUSPECTS ? suspects[end - MAX_RECENT_SUSPECTS]!.atUs : 0,
-    )
-    const start = firstWhere(end, (i) => suspects[i]!.atUs >= startUs)
-    const older = suspects.slice(0, start).filter(({ untilUs }) => untilUs > startUs)
-    return { recent: suspects.slice(start, end), older: older.slice(-MAX_OLDER_SUSPECTS), startUs }
   }
 
   private baseRate(finding: Finding, series: Series, action: Action): number {

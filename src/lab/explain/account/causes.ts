@@ -123,7 +123,7 @@ function describeUnavoidable(
   const times = [...new Set(recurring.map(({ atUs }) => `${milliseconds(atUs)} ms`))]
   return times.length === 0
     ? null
-    : `This action was not needed for the harm at ${listNodes(times)}, which also occurs in a rerun without it.`
+    : `A rerun without this action also has such harm at ${listNodes(times)}, though it may be less severe.`
 }
 
 /** Rules and settings are tested only in this much of a run. */

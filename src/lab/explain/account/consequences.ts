@@ -188,23 +188,19 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon, nextUs
   const similar = latest.atUs < nextUs ? describeSimilar(first, latest) : null
   if (first.subject === undefined)
     return [
-      lineOf(first, { text }, describeRecurrence(alike), similar),
+      lineOf(first, { text }, describeRecurrence(alike) ?? describeEnd(log, first, horizon), similar),
       ...describeRepeats(log, series, horizon),
     ]
   return splitSubjects(log, alike).map((named, i) => {
     const own = alike.filter(({ subject }) => named.some((each) => each.subject === subject))
     const recurrence = describeRecurrence(own)
     const last = named.at(-1)!
-    const onset =
-      last.atUs - named[0]!.atUs > IN_FLIGHT_US
-        ? `${last.subject} followed at ${milliseconds(last.atUs)} ms. `
-        : ''
     // An end time would contradict the remark that the event went on.
     const period = named.length > 1 && !recurrence && until(named[0]!, last.isCondition ? last : own.at(-1)!)
     return lineOf(
       named[0]!,
       { text: `${listSubjects(named)} ${text}`, ...period },
-      recurrence && onset + recurrence,
+      recurrence && describeOnset(named) + recurrence,
       i === 0 ? similar : null,
     )
   })
@@ -222,6 +218,17 @@ function splitSubjects(log: FindingLog, alike: readonly Finding[]): readonly (re
     (each, i) => i > 0 && (each.atUs - named[i - 1]!.atUs >= MAX_MERGED_GAP_US || beganLater(each)),
   )
   return gap < 0 ? [named] : [named.slice(0, gap), named.slice(gap)]
+}
+
+/** Dates the subjects that did not act at the line's time. May be empty. */
+function describeOnset([first, ...others]: readonly Finding[]): string {
+  const later = others.filter(({ atUs }) => atUs - first!.atUs > IN_FLIGHT_US)
+  if (later.length > MAX_LISTED_TIMES)
+    return `${first!.subject} was first, and the others followed by ${milliseconds(later.at(-1)!.atUs)} ms. `
+  const times = later.map(
+    ({ subject, atUs }, i) => `${subject} ${i === 0 ? 'followed ' : ''}at ${milliseconds(atUs)} ms`,
+  )
+  return later.length === 0 ? '' : `${listNodes(times)}. `
 }
 
 /** Without this, a cycle such as "left the ISR, rejoined it" would seem to happen once. */
@@ -245,6 +252,26 @@ function describeRecurrence(alike: readonly Finding[]): string | null {
     return `This happened again${whom} at ${listNodes(times.map((time) => `${time} ms`))}.`
   const subjectsAt = (time: string) => listSubjects(later.filter(({ atUs }) => milliseconds(atUs) === time))
   return `This happened again ${listNodes(times.map((time) => `for ${subjectsAt(time)} at ${time} ms`))}.`
+}
+
+/** Says when a state ended, whichever action kept it going. */
+function describeEnd(log: FindingLog, first: Finding, { playheadUs }: Horizon): string | null {
+  if (!first.reportsEnd) return null
+  const timesUs = log.topics
+    .get(first.topic)!
+    .between(first.seenUs, playheadUs)
+    .map(({ seenUs }) => seenUs)
+  const [end, ...later] = timesUs
+    .filter((us, i) => (timesUs[i + 1] ?? playheadUs + 1) - us > TICK_US)
+    .map((us) => `${milliseconds(us + TICK_US)} ms`)
+  if (end === undefined) return null
+  const isBack = playheadUs - timesUs.at(-1)! < TICK_US
+  const sequel = isBack
+    ? ', but later returned'
+    : later.length > 0
+      ? `, returned, and last ended by ${later.at(-1)}`
+      : ''
+  return `This had ended by ${end}${sequel}.`
 }
 
 /** Later events of a topic can have other wording, such as another term number. They get no line of their own. */

@@ -42,3 +42,13 @@ export function findOngoingFailureCause(run: Run, finding: Finding, startUs: num
   )
   return cause !== null && cause.atUs < startUs && others.length === 0 ? cause : null
 }
+
+/** Jobs grow old at the rate of their arrival, whatever holds them up, so rates can miss the cause of their backlog. */
+export function findCauseOfBacklog(run: Run, { backlog = '', mechanism, seenUs }: Finding): Action | null {
+  const series = run.log.topics.get(backlog)
+  // Other topics may not have been judged for the current tick yet.
+  const index = (series?.lengthAt(seenUs - TICK_US - 1) ?? 0) - 1
+  const latest = series?.items[index]
+  const isSame = latest && latest.mechanism === mechanism && seenUs - latest.seenUs < TOLERANCE_US
+  return isSame ? run.causeOf(backlog, index) : null
+}

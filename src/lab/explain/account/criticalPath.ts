@@ -8,6 +8,7 @@ import { faultsDuring } from '../../../kit/account/faultHistory.ts'
 import { hasFault, hasLinkFault, isSlow } from '../../../kit/explain/delivery.ts'
 import { joinWithAnd } from '../../../kit/explain/obstacles.ts'
 import { milliseconds, pluralize } from '../../../kit/system/words.ts'
+import type { Attempts } from './attempts.ts'
 import type { CurrentEvent, Flight } from './noteCollector.ts'
 
 /** A smaller share of the latency is not worth a mention. */
@@ -68,14 +69,19 @@ export class CriticalPaths {
 
   /**
    * Says what a request that is answered by the current event spent its time on. Null if at most one fsync or trip was
-   * slow. Until it reached its server at `arrivalRow`, the request did not wait for what that server was doing.
+   * slow. Until it reached a server, the request did not wait for what that server was doing.
    */
-  describe({ row, nowUs }: World, invokedUs: number, arrivalRow: number): string | null {
+  describe({ row, nowUs }: World, invokedUs: number, attempts: Attempts, server: string): string | null {
+    const arrivalRow = attempts.findArrivalRow(server, row)
     const arrival = this.byRow.get(arrivalRow)
+    const trim = (span: Span): Span => {
+      const reachedUs = this.byRow.get(attempts.findRelayRow(span.node) ?? -1)?.atUs ?? 0
+      return span.fromUs < reachedUs && reachedUs < span.untilUs ? { ...span, fromUs: reachedUs } : span
+    }
     const spans = [
       ...listSince(this.byRow.get(row), arrival?.atUs ?? invokedUs).filter((step) => step.row > arrivalRow),
       ...listSince(arrival, invokedUs),
-    ]
+    ].map(trim)
     const keyOf = ({ kind, node }: Span) => `${kind} ${node}`
     const parts = [...new Set(spans.map(keyOf))]
       .map((key) => spans.filter((each) => keyOf(each) === key))

@@ -229,6 +229,7 @@ export class HarmAudit {
         text,
         counted,
         backlog,
+        ...(incident.request !== undefined && { request: incident.request }),
         harmed,
         explanation: mechanism && explained === ALL_COPIES_LOST ? undefined : (explained ?? undefined),
         row,

@@ -199,9 +199,9 @@ export function listControlNotes({ totals, blockage }: ControlRun): readonly str
     if (reversal)
       return `At first it had the opposite effect: by ${milliseconds(reversal.atUs)} ms, there were ${formatThousands(reversal.count)} ${title} with it and ${formatThousands(reversal.without)} without.`
     if (listed)
-      return `Of that difference in ${title}, ${formatThousands(listed)} ${listed === 1 ? 'is' : 'are'} listed here. This action also worsened harm that is listed elsewhere.`
+      return `Only ${formatThousands(listed)} of the extra ${title} ${listed === 1 ? 'is' : 'are'} listed here. This action also worsened harm that is listed elsewhere.`
     return isOffset
-      ? `Removing only this action would not lower the number of ${title}: that rerun has ${count < without ? 'even more' : 'as many'}, which need not be the same ones.`
+      ? `Without this action there are ${count < without ? 'even more' : 'as many'} ${title}, though not necessarily the same ones.`
       : []
   })
 }

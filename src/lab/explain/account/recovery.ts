@@ -162,7 +162,7 @@ function supersedes(later: Recovery, { owner, client, success }: Recovery, playh
 
 /** A client that has recovered from a later fault needs no second recovery from an earlier one, whose harm had ended. */
 function preempts(other: Recovery, { cause, client, harms, success, owner }: Recovery): boolean {
-  if (isDegradation(cause)) return false
+  if (isDegradation(cause) && cause.untilUs > other.cause.atUs) return false
   const isBetween = harms.at(-1)!.seenUs < other.cause.atUs && other.success.row < success.row
   return (
     other.client === client &&

@@ -82,7 +82,8 @@ export function describeRecovery(blame: Blame, own: readonly Recovery[], playhea
 }
 
 /** If the other kind of request was answered first, the recovery is that of reads or of writes alone. */
-export function nameRecovered(log: FindingLog, { client, harms }: Episode, success: Success): string {
+export function nameRecovered(log: FindingLog, episode: Episode, success: Success): string {
+  const { client, harms } = episode
   // An answer that took long marks the end of the timeouts, not of the long waits.
   const ended =
     success.latencyUs < STALL_MARGIN_US
@@ -97,7 +98,9 @@ export function nameRecovered(log: FindingLog, { client, harms }: Episode, succe
   if (success.f === 'read') return 'Reads'
   // A query or an audit is neither a plain read nor a write.
   const isWrite = success.f === 'write' || harms.some(({ wait }) => wait?.f === success.f)
-  return isWrite ? 'Writes' : `“${success.f}” requests`
+  if (isWrite) return 'Writes'
+  // No request of this kind has failed.
+  return describeChange(log, episode, success) === STOPPED ? 'Requests' : `“${success.f}” requests`
 }
 
 /** Under load only a sample of the successes is recorded, so the last failure marks the recovery more precisely. */

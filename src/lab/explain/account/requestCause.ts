@@ -83,7 +83,8 @@ export function findDisruptiveRepair(
 
 /**
  * Where long waits are ordinary, their rate does not tie one to a fault. A wait that begins after a fault has harmed
- * or blocked a request, and before any has succeeded again, is still part of that outage.
+ * or blocked a request, and before any has succeeded again, is still part of that outage. So is one that begins
+ * while such a request is pending.
  */
 export function findOutageCause(
   {
@@ -99,8 +100,13 @@ export function findOutageCause(
   // Once any client has been served again, the wait may be ordinary.
   const servedUs = log.successes.between(fromUs, invokedUs).at(-1)?.seenUs ?? fromUs
   const isHarm = (each: Finding) => requestHarmOf(each) !== null || each.tone === 'stuck'
+  const { startRow } = finding.wait
+  const isAhead = ({ wait }: Finding) =>
+    wait !== undefined && wait.startRow < startRow && startRow < (wait.endRow ?? Number.POSITIVE_INFINITY)
   const hasCausedHarm = ({ id }: Action) =>
-    [...(effects.get(id)?.values() ?? [])].some((series) => series.between(servedUs, invokedUs).some(isHarm))
+    [...(effects.get(id)?.values() ?? [])].some(
+      (series) => series.between(servedUs, invokedUs).some(isHarm) || series.items.some(isAhead),
+    )
   return suspects.filter((each) => !isRepair(each)).findLast(hasCausedHarm) ?? null
 }
 

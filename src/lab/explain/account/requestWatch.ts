@@ -275,11 +275,7 @@ export class RequestWatch implements MessageListener {
     if (isDelayed && this.sender !== undefined) {
       const takeover = !wait.verdict && system.words.takeover?.(operation, this.sender, world)
       const retry = describeLateRetry(wait, world)
-      const path = log.paths.describe(
-        world,
-        operation.invokedUs,
-        wait.attempts.findArrivalRow(this.sender, row),
-      )
+      const path = log.paths.describe(world, operation.invokedUs, wait.attempts, this.sender)
       const parts = [retry, describeLateAnswer(operation, this.sender, world), path, takeover]
       wait.answer = { text: parts.filter(Boolean).join(' '), path, latencyUs: atUs - operation.invokedUs }
     }

@@ -3,7 +3,7 @@
 
 import { type Action, isRepair, lastsPast } from './actions.ts'
 import { listCitedFaults } from './citedFaults.ts'
-import { type Finding, requestHarmOf, TICK_US } from './findings.ts'
+import { type Finding, type FindingLog, requestHarmOf, TICK_US } from './findings.ts'
 import { isWithinExpected, type Oracle, type Question, TOLERANCE_US } from './oracle.ts'
 
 /** Events of one topic that are at most this far apart form a series. */
@@ -15,6 +15,9 @@ const MAX_BACKLOG_DELAY_US = 5_000_000
 const MAX_BURST_SHIFT_US = 2_000_000
 const MAX_DIRECT_EFFECT_US = 2_000_000
 const MAX_BASELINE_RERUN_US = 30_000_000
+const MAX_PAIRED_US = 60_000_000
+/** A harm is rare if it occurs at most this often within `TOLERANCE_US`. */
+const MAX_RARE_COUNT = 5
 /** A healthy system answers nearly every request within this time. */
 const OVERDUE_US = 100_000
 
@@ -49,6 +52,8 @@ export function isBackgroundNoise(
   const first = actions[0]!
   const isQueue = finding.isCondition === true && finding.node !== undefined
   const isLate = seenUs - blamed.atUs > MAX_DIRECT_EFFECT_US
+  if (isLate && isRepair(blamed) && finding.isMinor && question.countSince(seenUs - TOLERANCE_US) === 1)
+    return true
   // Near saturation, queues come and go by chance, so a late one counts only if it lasts, and never under a repair.
   if (isQueue)
     return (
@@ -66,6 +71,33 @@ export function isBackgroundNoise(
     .runEdited({ removed: actions }, untilUs)
     .countBetween(topic, seenUs - TOLERANCE_US, untilUs)
   return isWithinExpected(question.countSince(seenUs - TOLERANCE_US), usual)
+}
+
+/**
+ * Rates cannot tell a rare harm from a fault's. Every rerun has the same arrivals, so this looks for the same harm to the
+ * same request in a run without any action.
+ */
+export function isInBaseline(
+  oracle: Oracle,
+  log: FindingLog,
+  actions: readonly Action[],
+  finding: Finding,
+): boolean {
+  const { request, topic, seenUs } = finding
+  if (request === undefined || seenUs > MAX_PAIRED_US || actions.every(({ atUs }) => atUs > seenUs))
+    return false
+  if (requestHarmOf(finding) !== null && !isRare(log, finding)) return false
+  const kind = topic.split(' ')[0]!
+  const rerun = oracle.reruns.runEdited({ removed: actions }, seenUs + TICK_US)
+  return [...rerun.topics].some(
+    ([other, series]) =>
+      other.startsWith(kind) &&
+      series.between(seenUs - TICK_US, seenUs + TICK_US).some((each) => each.request === request),
+  )
+}
+
+export function isRare(log: FindingLog, { topic, seenUs }: Finding): boolean {
+  return log.countBetween(topic, seenUs - TOLERANCE_US, seenUs) <= MAX_RARE_COUNT
 }
 
 /** Removes the suspects one by one, latest first, and returns the first that accounts for much of the backlog. */

@@ -1,0 +1,53 @@
+// The steps of a saga that the account reports.
+
+import { type AccountWords, pluralize } from '../../../src/kit/index.ts'
+import type { TransactionsSystem } from '../system.ts'
+
+export const sagaEvents: AccountWords<TransactionsSystem>['events'] = {
+  asksStep({ tx, site, attempt }, node) {
+    if (attempt === 1) return null
+    const text = `${node} retried ${site}’s step of saga ${tx} (attempt ${attempt})`
+    return { text, repeats: (count) => (count === 1 ? text : `${node} sent more retries`), isMinor: true }
+  },
+  rowIsHeld: ({ name, other }, node) => ({
+    text: `${node} rejected ${name.endsWith('undo') ? 'a compensation' : 'a step'} of saga ${name.split('/')[0]} for now, because saga ${other} held a semantic lock on its row`,
+    topic: `held ${name.endsWith('undo')}`,
+    isMinor: !name.endsWith('undo'),
+  }),
+  asksUndo: ({ tx, site, attempt }, node) =>
+    attempt === 2
+      ? {
+          text: `${node} retried the compensation of saga ${tx} at ${site}. The saga cannot end until that succeeds`,
+        }
+      : null,
+  noAnswer: ({ tx, step }, node) => ({
+    text: `${node} ran out of retries for step ${step} of saga ${tx} and gave up on it`,
+    repeats: (count) =>
+      `${node} also ran out of retries ${count === 1 ? 'for' : `${count} more times, most recently for`} saga ${tx}`,
+  }),
+  refusesStep: ({ name, why }, node) =>
+    why === 'unwilling'
+      ? {
+          text: `${node}’s step of saga ${name.split('/')[0]} failed at random. Such requests count as declined, not failed`,
+          repeats: (count) => `${pluralize(count, 'more step')} failed at random`,
+        }
+      : null,
+  undoes({ name }, node) {
+    const saga = name.split('/')[0]
+    const text = `${node} compensated its step of saga ${saga}`
+    return {
+      text,
+      repeats: (count) =>
+        count === 1 ? text : `${count} more steps were compensated, the last in saga ${saga}`,
+    }
+  },
+  tombstone({ name }, node) {
+    const saga = name.split('/')[0]
+    return {
+      text: `${node} accepted the compensation of saga ${saga}, with nothing to undo`,
+      mechanism: `${node} had no record of that step, and left a tombstone to reject it if it arrived late.`,
+      repeats: (count) =>
+        `${pluralize(count, 'more compensation')} found nothing to undo, the last in saga ${saga}`,
+    }
+  },
+}
