@@ -225,7 +225,8 @@ function nameEvents(events: readonly Event[]): string {
 
 function reply(operation: Operation, view: View): string | null {
   const { f, key, outcome, result } = operation
-  if (f === 'read' || (outcome !== 'ok' && result !== 'refused')) return null
+  if (f === 'read') return describeOwnRead(operation, view)
+  if (outcome !== 'ok' && result !== 'refused') return null
   const events = findEvents(operation, view, 'log')
   const applied = events.filter(({ kind }) => kind !== 'refused')
   if (outcome === 'ok')
@@ -239,6 +240,17 @@ function reply(operation: Operation, view: View): string | null {
   return balance < refusal.amount
     ? `The writer declined it: the balance was only ${balance}`
     : `The writer declined it because of an outdated balance. The true balance was ${balance}`
+}
+
+/** Without this, a legal answer would look like a violation of read-your-writes. */
+function describeOwnRead(
+  { id, client, key, level, outcome, result }: Operation,
+  { history }: View,
+): string | null {
+  const write = history.findLast((each) => each.id < id && each.client === client && each.f !== 'read')
+  return level === 'own' && outcome === 'ok' && write?.outcome === 'unknown'
+    ? `${client} got ${key}=${result}. Its last write was never acknowledged, so read-your-writes does not wait for it`
+    : null
 }
 
 /** A writer that does not recognize a retry decides the request again, perhaps differently. */

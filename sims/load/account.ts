@@ -191,6 +191,7 @@ export const account: AccountWords<LoadSystem> = {
     'replication dropped': (_, node) => ({
       subject: node,
       text: 'discarded writes that the new primary did not have',
+      mechanism: 'Only those that had been acknowledged count as lost.',
       isMinor: true,
     }),
     resends({ request, server, previous, isRejected }, node, view) {

@@ -45,7 +45,12 @@ export const REPAIR_EVENTS: AccountWords<HashingSystem>['events'] = {
   },
   storedCopy: (_, node, view) =>
     findStore(view, node).memory?.wasHinted
-      ? { topic: `handoff ${node}`, text: `Hinted handoff delivered a missed write to ${node}` }
+      ? {
+          topic: `handoff ${node}`,
+          text: `Hinted handoff delivered a missed write to ${node}`,
+          repeats: (count) => `Hinted handoff delivered ${pluralize(count, 'more missed write')} to ${node}`,
+          isRepeatImportant: true,
+        }
       : null,
   hasNewer: ({ key, value, from }, node, view) =>
     findStore(view, node).memory?.wasHinted && listObstacles(view, from, node, key, value).length > 0

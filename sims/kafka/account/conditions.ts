@@ -100,7 +100,7 @@ function describeCommits(view: View, replica: Replica): readonly kit.Condition[]
     const text = `${partition} ${effect}: it [has|had] ${kit.pluralize(isr.length, 'in-sync replica')}, and min.insync.replicas is ${min}`
     const missing = replicas.filter((id) => !isr.includes(id))
     const cause = {
-      mechanism: `${kit.listNodes(missing)} had left the ISR.`,
+      mechanism: `${kit.listNodes(missing)} had left the ISR. Below that minimum, the high watermark does not advance, so consumers do not get even the records that the whole ISR has.`,
       ...findFollowerFault(view, leader!, missing),
     }
     return [

@@ -237,7 +237,7 @@ function explainUnconfirmedRead(
   const check = settings.reads === 'lease' ? 'trusted its lease' : 'answered from its own state'
   if (successor !== null)
     return `${server} ${check} without confirming that it was still the leader. ${successor} had replaced it${isCutOff ? `, but ${server} was cut off from ${successor}` : ''}.`
-  const lag = isCutOff ? 'was cut off from the leader' : 'had not yet applied the latest write'
+  const lag = isCutOff ? 'was cut off from the leader' : 'did not have the latest write in its state yet'
   return settings.reads === 'local'
     ? `${server} ${check}, but ${lag}. Local reads do not check for that.`
     : null

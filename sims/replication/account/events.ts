@@ -271,7 +271,14 @@ export function describeMembership(manager: NodeId, view: View): AccountEvent | 
     }
   }
   if (rejoined) return { topic: `added ${added}`, text: rejoined, ...toMechanism(kept && `${kept}.`) }
-  return kept ? { topic: 'kept', text: kept } : null
+  if (kept) return { topic: 'kept', text: kept }
+  const absent = listNodes(latest?.joining ?? [])
+  if (absent === '') return null
+  return {
+    topic: `not added ${absent}`,
+    text: `${manager} gave up adding ${absent} and kept the group as it was`,
+    mechanism: 'A further attempt fences the group again.',
+  }
 }
 
 /** A member is removed if it stopped acknowledging writes, which has its own line, or did not answer the fence. */

@@ -15,6 +15,7 @@ export interface Trigger {
   readonly isChain: boolean
   /** The members that were reported as failing to acknowledge entries. */
   readonly leaving: readonly NodeId[]
+  readonly joining: readonly NodeId[]
   /** The member that the failover manager had not heard from for longest. */
   readonly quietest: NodeId
   /** The change ended in a forced promotion. */
@@ -47,7 +48,7 @@ export function watchMaster(changes: GroupChanges, { disk, memory }: Master, now
   if (memory?.change && memory.wanted !== null && memory.wanted !== members[0])
     changes.requested = { replica: memory.wanted, epoch: disk.epoch }
   if (memory?.change && trigger?.epoch !== disk.epoch) {
-    const { why, leaving } = memory.change
+    const { why, leaving, joining } = memory.change
     const heardUs = (id: NodeId) => memory.heardUs[id] ?? 0
     const quietest = members.reduce((a, b) => (heardUs(b) < heardUs(a) ? b : a))
     changes.trigger = {
@@ -57,6 +58,7 @@ export function watchMaster(changes: GroupChanges, { disk, memory }: Master, now
       members,
       isChain: shape === 'chain',
       leaving,
+      joining: [...joining],
       quietest,
     }
   } else if (trigger?.epoch === current.epoch) {

@@ -9,6 +9,7 @@ import {
   type NodeId,
   nodesRunning,
   type Operation,
+  slowFsyncUs,
   unavailabilityReason,
 } from '../../../src/kit/index.ts'
 import { listAppliedParts } from '../observer/effects.ts'
@@ -307,11 +308,10 @@ function describeSlowHolder(holder: string, { node: site, fromUs, untilUs }: Spa
   if (past.faults.length > 0 && past.faults.every(({ command }) => command.kind === 'loss'))
     return ' for too long, while the network was dropping messages'
   // Another participant that crashes or pauses after its vote does not delay the holder's decision.
+  const isSent = ({ node, fromUs }: Span, us: number) =>
+    fromUs + (slowFsyncUs(past, node) || view.settings.diskSyncUs) < us
   const hasVoted = (id: NodeId, us: number) =>
-    id !== site &&
-    spans.some(
-      (each) => each.kind === 'doubts' && each.node === id && each.fromUs + view.settings.latencyMaxUs < us,
-    )
+    id !== site && spans.some((each) => each.kind === 'doubts' && each.node === id && isSent(each, us))
   const isOnlySlow = past.faults.every(({ command, sinceUs }) =>
     command.kind === 'crash' || command.kind === 'pause'
       ? view.settings.protocol === 'twoPhase' && hasVoted(command.node, sinceUs)

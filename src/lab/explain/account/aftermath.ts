@@ -47,6 +47,7 @@ export function describeAftermath(
       return [continued ?? describeLaterFailures(subject, repair, fault, harm) ?? [], end].flat()
     }),
     ...(stale && !system.isSampled ? describeFreshReads(blame, repair, stale) : []),
+    ...ended.flatMap(({ harm }) => describeEndOfConflict(blame.log, repair, harm)),
   ]
   return lines.filter(
     ({ text, row }, i) => lines.findIndex((each) => each.text === text && each.row === row) === i,
@@ -184,6 +185,23 @@ function describeFreshReads(
     const text = `${client} read up-to-date data again`
     return { text, tone: 'event', topic: 'aftermath', isState: true, row, atUs }
   })
+}
+
+/** A conflict outlasts the repair, until a write replaces the conflicting values. */
+function describeEndOfConflict(
+  log: FindingLog,
+  repair: Action,
+  { line, visible }: PlacedHarm,
+): readonly Consequence[] {
+  if (line.topic !== 'conflictingReads') return []
+  const { atUs, row } = visible.at(-1)!
+  const key = log.successes.between(atUs, atUs).find((each) => each.row === row)?.wait?.key
+  const next = listSuccesses(log, undefined, Math.max(atUs, repair.atUs) + 1, Number.POSITIVE_INFINITY).find(
+    ({ f, wait }) => f === 'read' && key !== undefined && wait?.key === key,
+  )
+  if (next === undefined || isWrongAnswer(log, next)) return []
+  const text = `${next.client} read a single value of ${key} again`
+  return [{ text, tone: 'event', topic: 'aftermath', isState: true, row: next.row, atUs: next.atUs }]
 }
 
 /** Something else, such as a failover or a newer write, may have ended the stale reads before the repair. */

@@ -132,7 +132,9 @@ function isQueued(world: World, node: string, arrivedUs: number): boolean {
 function listSince(entry: Entry | undefined, fromUs: number): readonly Step[] {
   const steps: Step[] = []
   for (let step = entry?.step; step && step.untilUs > fromUs; step = step.previous)
-    steps.push({ ...step, fromUs: Math.max(step.fromUs, fromUs) })
+    // A message that was already in flight is not one of this request's trips.
+    if (step.kind !== 'link' || step.fromUs >= fromUs)
+      steps.push({ ...step, fromUs: Math.max(step.fromUs, fromUs) })
   return steps
 }
 
