@@ -29,6 +29,7 @@ import { explainFailure, explainLateReplies, nameFailedFlow } from './account/fa
 import { describeLoadShift } from './account/loadShift.ts'
 import { describeBypass, describeUnhealthy } from './account/rotation.ts'
 import { describeScaling, describeStartup } from './account/scaling.ts'
+import { describeSkip } from './account/skips.ts'
 import { findSlowestRequest } from './account/slowest.ts'
 import { explainTolerance } from './account/tolerance.ts'
 import { countQueued, findNode, LONG_QUEUE, measureWait, type View } from './account/waits.ts'
@@ -79,14 +80,7 @@ export const account: AccountWords<LoadSystem> = {
       mechanism:
         'Nothing stores a fire-and-forget call that has failed, and the request that made it gets no error.',
     }),
-    skips: ({ box }, node) => ({
-      topic: `skips ${box}`,
-      subject: node,
-      text: `went on without ${box}`,
-      tally: (count) =>
-        `went on without ${box} ${count === 1 ? 'once' : `${formatThousands(count)} times`}, because that optional call failed`,
-      mechanism: 'Such degraded responses count as successes.',
-    }),
+    skips: describeSkip,
     changesWait: ({ box }, node) => ({
       topic: `changesWait ${box}`,
       subject: node,
@@ -199,7 +193,7 @@ export const account: AccountWords<LoadSystem> = {
       if (waitUs < MIN_REPORTED_WAIT_US) return null
       return {
         continues: `failover ${server}`,
-        subject: node,
+        subject: boxPlan(findNode(view, node)).box,
         text: `resent calls to ${server}, one of them after ${milliseconds(waitUs)} ms`,
         mechanism: isRejected
           ? `${previous} had rejected that call${isKafka(findNode(view, previous)) ? '' : `, because ${explainRejection(view, previous, server, waitUs)}`}.`

@@ -1,6 +1,6 @@
 // Measures the work that waits in queues, logs and change feeds, and explains why its consumers are behind.
 
-import { boxPlan } from '../../../src/design/plan.ts'
+import { boxPlan, queuePlan } from '../../../src/design/plan.ts'
 import type { Backlog } from '../../../src/kit/account/words.ts'
 import { type Condition, canTalk, haltedStatusOf, isSlow, listNodes } from '../../../src/kit/index.ts'
 import { type GroupLag, groupLagsOf } from '../backlog/lag.ts'
@@ -12,6 +12,7 @@ import {
   listSubscriptions,
   type Subscription,
 } from '../backlog/stalls.ts'
+import { describeRejections } from '../ledger/deadLetterCause.ts'
 import { listAwaited } from '../ledger/design.ts'
 import { countUndelivered } from '../parts/asyncCalls.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
@@ -129,7 +130,12 @@ function explainLag(view: View, subscription: Subscription): string | null {
   const [outage] = source.process === 'controller' ? listOutages(view, clusterOf(source, view.nodes)) : []
   const dependency = explainDependency(view, workers)
   // A queue's jobs are hidden because they failed, so the reason for that comes first.
-  if (stall) return source.process === 'queue' && dependency ? `${dependency} ${stall}` : stall
+  if (stall && source.process === 'queue') {
+    const sinceUs = view.nowUs - queuePlan(source).visibleUs
+    const [earlier] = workers.flatMap((worker) => describeRejections(worker, sinceUs) ?? [])
+    return [dependency ?? (earlier && `Jobs had failed while ${earlier}.`), stall].filter(Boolean).join(' ')
+  }
+  if (stall) return stall
   return outage ? `${inTense(outage, 'past')}.` : (dependency ?? explainConsumers(view, subscription))
 }
 
@@ -152,7 +158,7 @@ function explainConsumers(view: View, { source, group, workers }: Subscription):
     source.process !== 'queue' &&
     source.memory?.groups.some(({ box, untilUs }) => box === group && untilUs > 0)
   )
-    return `The consumer group ${group} was rebalancing.`
+    return `The consumer group ${group} was rebalancing, and until that ended nobody consumed the partitions without an owner.`
   const absences = workers.map((worker) => describeAbsence(view, source, worker))
   // A consumer that has handed over its partitions is not missed while the others have idle workers.
   const isMissed = source.process === 'queue' || workers.every((each, i) => absences[i] || isBusy(each))

@@ -121,9 +121,12 @@ function findOutages(view: View): readonly Condition[] {
       if (caller.process === 'service' && !isRoutedTo(view, caller)) continue
       const verb = to.some((id) => canSend(view, caller.id, id)) ? 'get a reply from' : 'reach'
       const isAllHalted = to.every((id) => haltedStatusOf(view, id) !== null)
+      const isAllAffected = callers.every(
+        (peer) => boxPlan(peer).box !== boxPlan(caller).box || to.every((id) => !canTalk(view, peer.id, id)),
+      )
       const outage = isQueue(caller)
         ? `No ${box} server [can|could] consume from ${isKafka(caller) || isAllHalted ? boxPlan(caller).box : caller.id}`
-        : `${isAllHalted ? boxPlan(caller).box : caller.id} [cannot|could not] ${verb} ${to.length === 1 ? to[0] : `any ${box} server`}`
+        : `${isAllAffected ? boxPlan(caller).box : caller.id} [cannot|could not] ${verb} ${to.length === 1 ? to[0] : `any ${box} server`}`
       found.set(
         box,
         reached === 0

@@ -68,7 +68,7 @@ export function describeUnhealthy(view: View, caller: NodeId, server: NodeId): A
     return {
       topic: `unreachable from ${caller}`,
       subject: server,
-      text: `failed health checks${obstacle}, and left its rotation`,
+      text: `failed health checks${obstacle}, which stopped routing there`,
     }
   const call = Object.values(boxPlan(from).calls).find((each) => each.to.includes(server))
   if (call === undefined) return { subject: server, text: LEFT }

@@ -343,7 +343,9 @@ export class Audit {
       consumers: [(first.accepted.fact as Delivery).from, from],
       acceptedUs: copy.source.accepted.atUs,
     }
-    this.duplicates.push({ row, atUs, request: n, explanation: this.explain(first, copy, fact), ...job })
+    const explanation = this.explain(first, copy, fact)
+    const variant = explanation === RECAPTURED ? 'capture' : job ? 'job' : 'request'
+    this.duplicates.push({ row, atUs, request: n, explanation, variant, ...job })
   }
 
   /**

@@ -32,7 +32,8 @@ export function explainDeadLetter(world: WorldView, queue: NodeView, size: numbe
   return `Jobs used up their delivery attempts ${fault ? `while ${fault}` : 'without being acknowledged in time'}.`
 }
 
-function describeRejections(node: NodeView, sinceUs: number): string | null {
+/** Says how a worker's latest job failed, as a clause, if that was at or after `sinceUs`. */
+export function describeRejections(node: NodeView, sinceUs: number): string | null {
   const failure = node.process === 'worker' ? node.memory?.lastFailure : undefined
   const reason = failure && failure.atUs >= sinceUs && REJECTIONS[failure.why]
   return reason ? `${boxPlan(node).box}’s calls were ${reason}` : null

@@ -67,7 +67,7 @@ export function explainRedelivery(
   )
   if (own.length > 0 && (reason === null || (queue.process !== 'queue' && !wasFinished)))
     return explainDuplicate(own, receiver, design)
-  return `${reason ? `${reason}. ` : ''}Delivery is at least once, and nothing deduplicates it.`
+  return `${reason ? `${reason}. ` : ''}Delivery is at least once, and ${boxPlan(receiver).box} does not deduplicate it.`
 }
 
 function findRedeliveryReason({

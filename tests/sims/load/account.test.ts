@@ -131,7 +131,7 @@ test('a violated guarantee names the disabled rule', async () => {
 test('a server that is cut off blocks nothing once it has left the rotation', async () => {
   const setup = { line: 'users (50 req/s) -> lb (checks every 200ms) -> api x3 -> db' }
   const text = await tell('500 cut api2; 3500', setup)
-  expect(text).toContain('api2 failed health checks while cut off from lb, and left its rotation')
+  expect(text).toContain('api2 failed health checks while cut off from lb, which stopped routing there')
   expect(text).not.toContain('cannot reach')
 })
 

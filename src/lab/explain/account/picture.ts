@@ -153,10 +153,10 @@ export function selectDetails(lines: readonly Consequence[], index: number): Det
     !(isExplained && explanation.includes(mechanism))
   const [first = ''] = mechanism?.split('\n') ?? []
   // The line is dated by its first case, so a later one must not pass for it.
-  const isLater = count && !isNew(first, told)
+  const isLater = !isNew(first, told)
   const mechanisms = isRepeated
     ? [referTo(first, above) ?? mechanism]
-    : details.map((text, i) => (isLater && i === 0 ? `Another case: ${text}` : text))
+    : details.map((text, i) => (isLater && i === 0 ? `${count ? 'Another case' : 'Also'}: ${text}` : text))
   if (!isExplained) return { mechanisms }
   const shorten = (text: string, [pattern, short]: (typeof ABRIDGMENTS)[number]) =>
     text.replace(pattern, (long) => (isNew(long, told) ? long : long.replace(pattern, short)))

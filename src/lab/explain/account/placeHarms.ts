@@ -2,7 +2,7 @@
 // mechanism mentions, or whose own event it is. Any other harm stays under the action that `Blame` chose, unless the
 // reruns of its whole line clear that action.
 
-import { type Action, isDegradation, isRepair, lastsPast } from './actions.ts'
+import { type Action, isDegradation, isEndedBy, isRepair, lastsPast } from './actions.ts'
 import { type Blame, NO_FAULT, UNTRACED } from './blame.ts'
 import { listCitedFaults } from './citedFaults.ts'
 import { type Enabler, findEnablers } from './enablers.ts'
@@ -113,10 +113,17 @@ function findOutageBehind(
 ): Action | undefined {
   const repair = actions.find(({ id }) => id === source)
   if (!blame.system.isSampled || line.topic !== 'errors' || !repair || !isRepair(repair)) return undefined
-  if (findings[0]!.seenUs > repair.atUs + MIN_CALM_US) return undefined
+  // An outage can outlast its repair, as it does behind an open circuit breaker.
+  const { seenUs } = findings[0]!
+  const endUs = seenUs > repair.atUs + MIN_CALM_US ? seenUs : repair.atUs
   const isJustBefore = (each: Finding) =>
-    requestHarmOf(each) === 'errors' && repair.atUs - TICK_US <= each.seenUs && each.seenUs <= repair.atUs
-  const [fault, ...others] = actions.filter(({ id }) => groups.get(id)?.some(isJustBefore))
+    requestHarmOf(each) === 'errors' && endUs - TICK_US <= each.seenUs && each.seenUs <= endUs
+  const [fault, ...others] = actions.filter(
+    (each) =>
+      each !== repair &&
+      (endUs === repair.atUs || isEndedBy(each, repair)) &&
+      groups.get(each.id)?.some(isJustBefore),
+  )
   if (fault === undefined || others.length > 0) return undefined
   const causes = findFaultSet(blame, actions, fault, findings, true)
   return causes.length === 1 && causes[0] === fault ? fault : undefined

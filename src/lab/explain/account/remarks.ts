@@ -104,7 +104,13 @@ export function describeUnrepaired(
   now: Tick | undefined,
 ): readonly Consequence[] {
   const { log, system } = blame
-  if (!repair?.ends?.length || now === undefined || now.seenUs < repair.atUs + SETTLE_US) return []
+  if (!repair || now === undefined || now.seenUs < repair.atUs + SETTLE_US) return []
+  // Under load, shedding traffic is meant as a repair too.
+  const isRelief =
+    system.isSampled && repair.kind === 'degrade' && repair.consequences.every(({ tone }) => tone !== 'harm')
+  const before = log.tickAt(repair.atUs - 1)
+  if (!repair.ends?.length && !(isRelief && before && isFailing(log, before) && isOnUsers(blame, repair)))
+    return []
   const told = repair.consequences.filter(({ row }) => row <= now.row)
   if (told.some(({ topic, tone }) => topic === 'verdict' && tone === 'stuck')) return []
   const settled = log.tickAt(repair.atUs + SETTLE_US)!
@@ -130,6 +136,10 @@ export function describeUnrepaired(
   const isConstant = log.ticks.between(settled.seenUs, now.seenUs).every((tick) => isFailing(log, tick))
   const text = `Requests were still failing, and have ${isConstant ? 'not recovered' : 'failed intermittently'} since`
   return [{ ...line, text, ...explainLatestFailures(log, repair.atUs, now) }]
+}
+
+function isOnUsers({ suspects }: Blame, { id }: ActionAccount): boolean {
+  return suspects.some((each) => each.id === id && each.isOnClient)
 }
 
 /**

@@ -60,6 +60,18 @@ function findWrongTotals(lines: readonly Consequence[], actual: Counts): readonl
   })
 }
 
+/** The parts of a request's critical path cannot add up to more than its latency. */
+function findOverlongPaths(lines: readonly Consequence[]): readonly string[] {
+  const toMs = (text: string) => Number(text.replaceAll(',', ''))
+  return lines
+    .flatMap(({ mechanism = '' }) => [...mechanism.matchAll(/([\d,]+) ms\. It spent (.+?)\.(?: |$)/gm)])
+    .filter(([, total, parts]) => {
+      const partsMs = [...parts!.matchAll(/([\d,]+) ms/g)].map(([, ms]) => toMs(ms!) - 1)
+      return partsMs.reduce((a, b) => a + b) > toMs(total!)
+    })
+    .map(([text]) => text)
+}
+
 /** Returns what is wrong with a line's causes, or null. Removing a fault also removes its heal. */
 function judgeCauses(
   session: Session,
@@ -101,7 +113,12 @@ async function checkRun(system: string, seed: number) {
   })
   const reassurances = lines.filter(({ tone }) => tone === 'safe' && actual.violation! > 0)
   const raw = formatAccount({ actions, otherHarms }).filter((text) => RAW_TEXT.test(text))
-  const contradictions = [...raw, ...findWrongTotals(lines, actual), ...reassurances.map(({ text }) => text)]
+  const contradictions = [
+    ...raw,
+    ...findOverlongPaths(lines),
+    ...findWrongTotals(lines, actual),
+    ...reassurances.map(({ text }) => text),
+  ]
   return { harms: harms.length, contradictions: contradictions.map(label), wrongCauses }
 }
 
