@@ -269,7 +269,7 @@ export class HarmAudit {
 
 function describeExtent({ f }: Operation, loss: Incident | undefined): string {
   if (loss === undefined || f === 'write') return 'The write'
-  return loss.isPartial ? 'Part of what it wrote' : 'What it wrote'
+  return loss.isPartial ? 'Part of what the request wrote' : 'What the request wrote'
 }
 
 function onlyOf<T>(items: readonly T[]): T | undefined {
