@@ -204,7 +204,7 @@ function reply(operation: Operation, view: View): string {
   const { xid, error, isRetried } = result
   const previous = view.history.findLast((each) => each.client === client && each.id < operation.id)
   if (error === null && operation.f === 'rollback' && previous?.outcome === 'fail')
-    return `T${xid} rolled back, because an earlier statement had failed`
+    return `T${xid} had already been aborted, so the ROLLBACK had nothing left to undo`
   if (error === 'alreadyAborted')
     return 'The statement was refused, because an earlier error had aborted its transaction'
   const commit = error === null && view.truth.commits.findLast((each) => each.operation === operation.id)

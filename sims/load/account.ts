@@ -25,7 +25,7 @@ import {
   describeSuspicion,
   explainRejection,
 } from './account/failover.ts'
-import { explainFailure, explainLateReplies, nameFailedFlow } from './account/failures.ts'
+import { explainFailure, explainLateReplies, identifyFailed, nameFailedFlow } from './account/failures.ts'
 import { describeLoadShift } from './account/loadShift.ts'
 import { describeBypass, describeUnhealthy } from './account/rotation.ts'
 import { describeScaling, describeStartup } from './account/scaling.ts'
@@ -70,7 +70,7 @@ export const account: AccountWords<LoadSystem> = {
       ),
       ...nameFailedFlow(view, node, failure.request),
       waitUs: failure.waitUs,
-      request: failure.request,
+      request: identifyFailed(findNode(view, node), failure.request),
     }),
     drops: ({ box }, node) => ({
       topic: `drops ${box}`,
@@ -81,6 +81,14 @@ export const account: AccountWords<LoadSystem> = {
         'Nothing stores a fire-and-forget call that has failed, and the request that made it gets no error.',
     }),
     skips: describeSkip,
+    outdated: (_, node, { faults }) => ({
+      subject: node,
+      text: 'discarded outdated fills',
+      tally: (count) => `discarded ${pluralize(count, 'fill')} as outdated`,
+      mechanism:
+        'The origin had returned an older version than the cache had seen written, so those keys kept missing.',
+      isMinor: faults.every(({ command }) => command.kind !== 'latency' && command.kind !== 'cut'),
+    }),
     changesWait: ({ box }, node) => ({
       topic: `changesWait ${box}`,
       subject: node,

@@ -39,6 +39,8 @@ export async function runExperiment(system: string, script: string): Promise<Ses
   const session = open(sandboxOf(system), seed ? { seed } : {})
   for (const step of script.split(';')) {
     const [first = '', ...words] = step.trim().split(/\s+/)
+    if (first !== 'design' && step.trim().includes('\n'))
+      throw new Error(`The step "${first} ${words[0]}" goes on in the next line. End each step with ";".`)
     if (first === 'design') await session.setLine(step.trim())
     else await (/^\d/.test(first) ? act(session, first, words) : setUp(session, first, words))
     checked(session)

@@ -2,7 +2,14 @@
 
 import { boxPlan, queuePlan } from '../../../src/design/plan.ts'
 import type { Backlog } from '../../../src/kit/account/words.ts'
-import { type Condition, canTalk, haltedStatusOf, isSlow, listNodes } from '../../../src/kit/index.ts'
+import {
+  type Condition,
+  canTalk,
+  formatSeconds,
+  haltedStatusOf,
+  isSlow,
+  listNodes,
+} from '../../../src/kit/index.ts'
 import { type GroupLag, groupLagsOf } from '../backlog/lag.ts'
 import {
   backlogTopicOf,
@@ -17,6 +24,7 @@ import { listAwaited } from '../ledger/design.ts'
 import { countUndelivered } from '../parts/asyncCalls.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
 import { isWriteBack } from '../parts/roles.ts'
+import { POISON_SIZE } from '../protocol/queue/messages.ts'
 import { inTense, listOutages } from '../stream/outages.ts'
 import { clusterOf } from '../stream/status.ts'
 import type { NodeView } from '../system.ts'
@@ -119,7 +127,16 @@ export function findBlockedFlushes(view: View): readonly Condition[] {
 /** Null if nothing holds up the jobs of that backlog any longer. */
 export function explainOldJobs(view: View, topic: string): string | null {
   const subscription = listSubscriptions(view.nodes).find((each) => topic.endsWith(backlogTopicOf(each)))
-  return subscription ? explainLag(view, subscription) : null
+  return subscription ? (explainPoisonedJob(subscription) ?? explainLag(view, subscription)) : null
+}
+
+/** While few jobs are waiting for a consumer, an old one has been delivered and has failed. */
+function explainPoisonedJob({ source }: Subscription): string | null {
+  if (source.process !== 'queue' || (source.memory?.cells.waiting ?? 0) >= LONG_QUEUE) return null
+  const { jobs, done, dead } = source.disk
+  return jobs.some(({ size }, i) => size === POISON_SIZE && !done.includes(i) && !dead.includes(i))
+    ? `A poison message failed on every delivery, and each redelivery waited for the visibility timeout of ${formatSeconds(queuePlan(source).visibleUs)}.`
+    : null
 }
 
 function explainLag(view: View, subscription: Subscription): string | null {

@@ -16,6 +16,7 @@ import {
   type NodeId,
   pluralize,
 } from '../../../src/kit/index.ts'
+import { describeLeaseWait } from '../database/account.ts'
 import { countNeeded, listOutOfSync, listShards, managerOf, memberSetTitle } from '../database/status.ts'
 import { SLOW_ROUND_TRIP_US } from './network.ts'
 import { explainOutage, findNode, isDegraded, nameLeaseObstacle, type View } from './waits.ts'
@@ -91,9 +92,6 @@ export function describePromotion(
   const { reports } = managerOf(view.nodes, plan)!
   const unchanged = [previous, ...members.split(' '), ...listOutOfSync(view.nodes, plan)]
   const removed = plan.members.filter((id) => !unchanged.includes(id))
-  const unanswering = plan.members.filter(
-    (id) => id !== previous && reports[id]?.epoch !== epoch && canTalk(view, id, manager),
-  )
   const isAlone = plan.settings.acks === 'all' && members === primary
   // Callers also read from a replica that is out of sync.
   const readers = plan.members.filter(
@@ -102,8 +100,7 @@ export function describePromotion(
   )
   const mechanism = [
     reports[previous]?.epoch !== epoch && `${manager} got no answer from the old primary, ${previous}.`,
-    unanswering.length > 0 &&
-      `${listNodes(unanswering)} had not answered either, so the promotion could not happen while ${unanswering.length > 1 ? 'they' : 'it'} might still hold a lease.`,
+    describeLeaseWait(view, plan, epoch, [previous]),
     `No candidate that answered had a more recent log than ${primary}.`,
     members !== primary && `The ${memberSetTitle(plan)} was now ${listNodes(members.split(' '))}.`,
     removed.length > 0 && `The new ${memberSetTitle(plan)} also left out ${listNodes(removed)}.`,

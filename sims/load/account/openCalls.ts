@@ -4,6 +4,7 @@ import { boxPlan } from '../../../src/design/plan.ts'
 import type { AccountView, NodeId } from '../../../src/kit/index.ts'
 import { awaitedHopsOf } from '../ledger/design.ts'
 import { hopsOfAllVisits } from '../parts/hops.ts'
+import type { RequestId } from '../parts/receipts.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
 import type { LoadSystem, NodeView } from '../system.ts'
 
@@ -11,6 +12,7 @@ type View = AccountView<LoadSystem>
 
 /** A request that times out is among the oldest open calls, so the search for it stops early. */
 const MAX_SCANNED = 100
+const SIZES = 2 ** 32
 export const MAX_HOPS = 12
 /** An error reaches the users within this time, unless a link is slow. */
 const MAX_ERROR_TRANSIT_US = 200_000
@@ -20,10 +22,20 @@ export interface Hop {
   readonly server: NodeView
   readonly sentUs: number
   readonly isParked: boolean
+  /** See `identify`. */
   readonly request: number
   readonly isRetry?: boolean
   /** If the call bypasses a cache, how long the caller had already held the request. */
   readonly bypassedAfterUs?: number
+}
+
+/** Each group of users numbers its own requests, so a request is identified by its random size too. */
+export function identify({ n, size }: RequestId): number {
+  return n === 0 ? 0 : n * SIZES + size
+}
+
+export function numberOf(request: number): number {
+  return Math.floor(request / SIZES)
 }
 
 /** The users' call has just been closed, so this finds the server that holds the request or the users' oldest call. */
@@ -53,13 +65,14 @@ export function findTimedOutCall(
       const call =
         memory !== null &&
         'tries' in memory &&
-        memory.tries.timeouts.findLast((each) => each.request === request)
+        memory.tries.timeouts.findLast((each) => identify(each) === request)
       return call && nowUs - call.dueUs < MAX_ERROR_TRANSIT_US ? { ...call, caller } : []
     })
     .sort((a, b) => b.dueUs - a.dueUs)
   return (
     latest && {
       ...latest,
+      request,
       server: nodes.find(({ id }) => id === latest.server)!,
       timeoutUs: latest.dueUs - latest.sentUs,
     }
@@ -78,14 +91,14 @@ export function listHops({ nodes }: View, node: NodeView, flow = NO_FLOW): reado
     const servers = to.map((id) => nodes.find((each) => each.id === id)!)
     for (let at = first, count = 0; at >= 0 && count < MAX_SCANNED; count++) {
       const { server, sentUs, isParked, job, after, number: attempt } = memory.tries.list[at]!
-      const { n: request, atUs } = memory.jobs.list[job]!
-      const bypassedAfterUs = onlyIfDown === 0 ? 0 : sentUs - atUs
+      const owner = memory.jobs.list[job]!
+      const bypassedAfterUs = onlyIfDown === 0 ? 0 : sentUs - owner.atUs
       hops.push({
         caller,
         server: servers[server]!,
         sentUs,
         isParked,
-        request,
+        request: identify(owner),
         bypassedAfterUs,
         isRetry: attempt > 1,
       })

@@ -23,7 +23,7 @@ export function describeSkip(
       `went on without ${box} ${count === 1 ? 'once' : `${formatThousands(count)} times`}${reason}`,
     mechanism: isAwaited
       ? 'Such a degraded response counts as a success if it arrives in time.'
-      : `The optional call to ${box} took longer than the caller’s timeout allowed, so going on did not save those attempts.`,
+      : `The caller’s timeout had passed while the request was queued or waited for ${box}, so going on did not save those attempts.`,
   }
 }
 

@@ -156,7 +156,7 @@ export function describeMembers(
     return groupByFault(view, manager, removed).map(({ ids, ...cause }) => ({
       topic: `removed ${ids}`,
       text: `${manager} ${addition}removed ${listNodes(ids)} from the ${set}${reason}${effect}`,
-      ...explainRemoval(view, plan, ids),
+      ...explainRemoval(view, plan, ids, epoch),
       ...cause,
     }))
   }
@@ -166,10 +166,13 @@ export function describeMembers(
 
 function explainRemoval(
   view: View,
-  { settings }: ShardPlan,
+  plan: ShardPlan,
   ids: readonly NodeId[],
+  epoch: number,
 ): Pick<AccountEvent, 'mechanism'> {
+  const { settings } = plan
   const sentences = [
+    describeLeaseWait(view, plan, epoch, ids),
     settings.acks === 'all' &&
       `Until then, a write could not commit without ${listNodes(ids)}, because sync replication needs every in-sync replica.`,
     settings.reads === 'anywhere' &&
@@ -177,6 +180,22 @@ function explainRemoval(
       'A removed replica cannot be promoted, but it still serves reads to any caller that reaches it.',
   ].filter(Boolean)
   return sentences.length > 0 ? { mechanism: sentences.join(' ') } : {}
+}
+
+/** Names the reachable replicas, other than `except`, that delayed a reconfiguration by not answering its fence. */
+export function describeLeaseWait(
+  view: View,
+  plan: ShardPlan,
+  epoch: number,
+  except: readonly NodeId[],
+): string | null {
+  const { reports } = managerOf(view.nodes, plan)!
+  const silent = plan.members.filter(
+    (id) => !except.includes(id) && reports[id]?.epoch !== epoch && canTalk(view, id, plan.manager!),
+  )
+  return silent.length === 0
+    ? null
+    : `${listNodes(silent)} had not answered either, so the shard had no primary while ${silent.length > 1 ? 'they' : 'it'} might still hold a lease.`
 }
 
 /** Keeps the nodes together, unless a different single fault lies between each of them and the manager. */

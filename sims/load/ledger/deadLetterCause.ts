@@ -1,7 +1,7 @@
 // Explains why a job was dead-lettered. The account attributes each of these mechanisms separately.
 
 import { boxPlan, queuePlan } from '../../../src/design/plan.ts'
-import { faultsDuring, haltedStatusOf } from '../../../src/kit/index.ts'
+import { faultsDuring, haltedStatusOf, isCut } from '../../../src/kit/index.ts'
 import { POISON_SIZE } from '../protocol/queue/messages.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import { downstreamOf } from './design.ts'
@@ -25,11 +25,25 @@ export function explainDeadLetter(world: WorldView, queue: NodeView, size: numbe
     nowUs - visibleUs,
   )
   const downstream = downstreamOf(queue, world.nodes)
-  const [fault] = [
-    ...downstream.flatMap(({ id }) => describeFault(past, id) ?? []),
-    ...downstream.flatMap((node) => describeRejections(node, nowUs - mostReceives * visibleUs) ?? []),
+  const workers = downstream.filter((node) =>
+    Object.values(boxPlan(queue).calls).some(({ to }) => to.includes(node.id)),
+  )
+  const listFaults = (nodes: readonly NodeView[]) => nodes.flatMap(({ id }) => describeFault(past, id) ?? [])
+  // A consumer that is halted holds only a few jobs, whereas one whose calls fail keeps taking more.
+  const [cause] = [
+    ...listFaults(downstream.filter((node) => !workers.includes(node))),
+    ...workers.flatMap((worker) => describeCutLink(past, worker) ?? []),
+    ...workers.flatMap((worker) => describeRejections(worker, nowUs - mostReceives * visibleUs) ?? []),
   ]
-  return `Jobs used up their delivery attempts ${fault ? `while ${fault}` : 'without being acknowledged in time'}.`
+  const clauses = [cause ?? [], listFaults(workers).slice(0, 1)].flat()
+  return `Jobs used up their delivery attempts ${clauses.length > 0 ? `while ${clauses.join(', and ')}` : 'without being acknowledged in time'}.`
+}
+
+function describeCutLink(past: Pick<WorldView, 'faults'>, worker: NodeView): string | null {
+  const callee = Object.values(boxPlan(worker).calls)
+    .flatMap(({ to }) => to)
+    .find((id) => isCut(past, worker.id, id) || isCut(past, id, worker.id))
+  return callee ? `${worker.id} was cut off from ${callee}` : null
 }
 
 /** Says how a worker's latest job failed, as a clause, if that was at or after `sinceUs`. */

@@ -75,6 +75,9 @@ function describeDisruption(term: number, node: NodeId, view: View): AccountEven
   return {
     topic: 'higherTerm',
     text: `${cause} forced ${node} to step down`,
+    ...(view.settings.preVote && {
+      mechanism: `${id} had passed PreVote earlier, while a majority had not heard from any leader.`,
+    }),
     repeats: (count) => `A candidate’s higher term deposed a leader ${pluralize(count, 'more time')}`,
     isRepeatImportant: true,
   }

@@ -338,7 +338,9 @@ function describeAwaited(holder: string, wait: Span, view: View): string | null 
   if (first === undefined)
     return describeAbsentParty({ nodes: view.nodes, ...then }, wait.node, holder, 'was')
   const isOver = first.state !== 'down' && canTalk(then, coordinator!, first.site)
-  return `${first.site}, which ${isOver ? `had been ${first.state}` : describeState(first)}`
+  const slowness = wait.node === first.site ? '' : describeSlowness(then, [wait.node])
+  const also = slowness && `; ${holder} also needed ${wait.node}${slowness}`
+  return `${first.site}, which ${isOver ? `had been ${first.state}` : describeState(first)}${also}`
 }
 
 export function resolution(operation: Operation, view: View): string | null {

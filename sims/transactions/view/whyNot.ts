@@ -218,7 +218,11 @@ function isVoted({ phase, votes }: Transaction, { members }: AcceptorGroup): boo
 function silentFact(view: PictureView, coordinator: NodeId, site: NodeId, transaction: Transaction): Fact {
   const { tx } = transaction
   const halt = haltText(view, site)
-  if (halt !== null) return { holds: false, text: `${coordinator} waits for ${site}, which ${halt}` }
+  const hasReplied = view.inFlight.some(
+    ({ from, to, message }) => from === site && to === coordinator && 'tx' in message && message.tx === tx,
+  )
+  if (halt !== null && !hasReplied)
+    return { holds: false, text: `${coordinator} waits for ${site}, which ${halt}` }
   const isStillDue = isFreshCut(view, coordinator, site) && isExchangeInFlight(view, coordinator, site, tx)
   if (isDisconnected(view, coordinator, site) && !isStillDue)
     return { holds: false, text: `${coordinator} waits for ${site}, ${describeCut(view, coordinator, site)}` }

@@ -227,7 +227,7 @@ export interface AccountEvent {
   readonly flow?: { readonly name: string; readonly among: readonly string[] }
   /** For a failed request, how long it had waited. */
   readonly waitUs?: number
-  /** The number of the failed request, which is the same in a rerun. */
+  /** Identifies the failed request, also in a rerun. */
   readonly request?: number
   /** Set if the event can follow its cause by minutes, as an autoscaler's steps do. Older actions are then tested too. */
   readonly isDelayed?: boolean

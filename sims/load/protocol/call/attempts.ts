@@ -1,7 +1,7 @@
 // The table of open calls, indexed by the call number in each reply. The calls to each dependency form a linked list in
 // the order they were sent. They all have the same timeout, so the head of the list is always the next to time out.
 
-import { noReceipts, type Receipts } from '../../parts/receipts.ts'
+import { noReceipts, type Receipts, type RequestId } from '../../parts/receipts.ts'
 import type { Resend } from '../../parts/resends.ts'
 
 export interface CallAttempt {
@@ -43,8 +43,7 @@ export interface CallAttempts {
   readonly timeouts: CallTimeout[]
 }
 
-interface CallTimeout extends Pick<CallAttempt, 'sentUs' | 'dueUs' | 'isParked'> {
-  readonly request: number
+interface CallTimeout extends Pick<CallAttempt, 'sentUs' | 'dueUs' | 'isParked'>, RequestId {
   readonly server: string
 }
 
@@ -53,10 +52,10 @@ const MAX_TIMEOUTS = 16
 export function recordTimeout(
   { timeouts }: CallAttempts,
   { sentUs, dueUs, isParked }: CallAttempt,
-  request: number,
+  { n, size }: RequestId,
   server: string,
 ): void {
-  if (timeouts.push({ request, server, sentUs, dueUs, isParked }) > MAX_TIMEOUTS) timeouts.shift()
+  if (timeouts.push({ n, size, server, sentUs, dueUs, isParked }) > MAX_TIMEOUTS) timeouts.shift()
 }
 
 /** The head and tail slots of a linked list, both -1 if it is empty. */

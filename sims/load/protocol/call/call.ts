@@ -180,7 +180,7 @@ function endAttempt<Memory extends CallerMemory>(
   if (failure)
     reportFailure(memory, job, plan, { ...failure, next: afterLastAttempt(plan, result === '') }, ctx)
   if (result === 'timeout' && one.dueUs <= nowUs && !plan.optional && !job.isDetached)
-    recordTimeout(memory.tries, one, job.n, plan.to[one.server]!)
+    recordTimeout(memory.tries, one, job, plan.to[one.server]!)
   settle(memory, one.job, result, plan, ctx, done)
 }
 

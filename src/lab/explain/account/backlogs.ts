@@ -63,7 +63,12 @@ export function followBacklogs(
   return [...sized, ...ends.map(describeEnd)].sort((a, b) => a.row - b.row)
 }
 
-function findBuildup({ log }: Blame, cause: Action, series: Series, horizon: Horizon): Buildup | null {
+function findBuildup(
+  { log, suspects, effects }: Blame,
+  cause: Action,
+  series: Series,
+  horizon: Horizon,
+): Buildup | null {
   const [first] = series.items
   if (first?.size === undefined || first.row > horizon.playheadRow) return null
   const all = log.ticks.between(first.seenUs, horizon.playheadUs).flatMap((tick) => {
@@ -73,6 +78,18 @@ function findBuildup({ log }: Blame, cause: Action, series: Series, horizon: Hor
   if (!all[0]?.backlog.isLong) return null
   const findings = series.between(0, horizon.playheadUs)
   const lastUs = findings.at(-1)!.seenUs
+  // What a later action adds to the backlog is not this one's.
+  const nextUs = Math.min(horizon.playheadUs, lastUs + CALM_CHECKS * TICK_US)
+  const isContinued = suspects.some(
+    ({ id, atUs }) =>
+      atUs > cause.atUs &&
+      effects
+        .get(id)
+        ?.get(first.topic)
+        ?.countBetween(lastUs + 1, nextUs),
+  )
+  if (isContinued)
+    return { cause, findings, readings: all.filter(({ tick }) => tick.seenUs <= lastUs), end: undefined }
   const isCalmFrom = (i: number) =>
     all.slice(i, i + CALM_CHECKS).filter(({ backlog }) => !backlog.isLong).length === CALM_CHECKS
   const end = all.findIndex(

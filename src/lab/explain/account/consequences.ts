@@ -224,9 +224,9 @@ function splitSubjects(log: FindingLog, alike: readonly Finding[]): readonly (re
 function describeOnset([first, ...others]: readonly Finding[]): string {
   const later = others.filter(({ atUs }) => atUs - first!.atUs > IN_FLIGHT_US)
   if (later.length > MAX_LISTED_TIMES)
-    return `${first!.subject} was first, and the others followed by ${milliseconds(later.at(-1)!.atUs)} ms. `
+    return `${first!.subject} was first, and the others did so by ${milliseconds(later.at(-1)!.atUs)} ms. `
   const times = later.map(
-    ({ subject, atUs }, i) => `${subject} ${i === 0 ? 'followed ' : ''}at ${milliseconds(atUs)} ms`,
+    ({ subject, atUs }, i) => `${subject} ${i === 0 ? 'did so ' : ''}at ${milliseconds(atUs)} ms`,
   )
   return later.length === 0 ? '' : `${listNodes(times)}. `
 }

@@ -29,7 +29,7 @@ export function findContinuedCause(
 
 /** Under load, an outage can go on through a new mechanism. Returns the old cause that all other recent failures share. */
 export function findOngoingFailureCause(run: Run, finding: Finding, startUs: number): Action | null {
-  if (!run.system.isSampled || requestHarmOf(finding) !== 'errors') return null
+  if (!run.system.isSampled || requestHarmOf(finding) === null) return null
   // Other topics may not have been judged for the current tick yet.
   const untilUs = finding.seenUs - TICK_US
   const [cause = null, ...others] = new Set(

@@ -32,6 +32,7 @@ import {
   describeAnswer,
   describeChange,
   describeRecovery,
+  describeRelapse,
   MORE_HARM,
   nameRecovered,
   RECOVERY,
@@ -96,7 +97,7 @@ export function listRecoveries(
         .map((some) => describeRecovery(blame, some, playhead.us))
       const first = partial.get(action) ?? []
       const later = recovered.filter(
-        ({ line }) => ![line, first[0]?.line].every((each) => each?.text.endsWith(MORE_HARM)),
+        ({ line }) => ![line, first[0]?.line].every((each) => each?.text.includes(MORE_HARM)),
       )
       return [action.id, [...first, ...later, ...(outages.get(action) ?? [])]]
     }),
@@ -222,10 +223,11 @@ function listPartialRecoveries(
     if (ender === undefined && !isLast && (!isFinalKnown || isStuckAfter(blame.log, first.client, atUs)))
       continue
     if (ender === undefined && [...lines.values()].flat().some(({ line }) => line.row === row)) continue
-    const hasRelapsed =
-      !isLast && own.some(({ harms }) => harms.some((each) => row < each.row && each.row <= playheadRow))
+    const later = own.flatMap(({ harms }) =>
+      harms.filter((each) => row < each.row && each.row <= playheadRow),
+    )
     const line: Consequence = {
-      text: `${first.client} got ${describeAnswer(blame.log, first, first.success)}${hasRelapsed ? `, but ${MORE_HARM}` : ''}`,
+      text: `${first.client} got ${describeAnswer(blame.log, first, first.success)}${isLast ? '' : describeRelapse(later)}`,
       tone: 'event',
       topic: RECOVERY,
       isState: true,

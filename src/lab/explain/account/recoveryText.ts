@@ -22,7 +22,7 @@ import { describeResidualLatency } from './latencyRecovery.ts'
 import { SECOND_US } from './replay.ts'
 
 export const RECOVERY = 'recovery'
-export const MORE_HARM = 'some later requests were still slow or unsuccessful'
+export const MORE_HARM = ', but some later requests were still'
 /** A recovery that comes this long after its repair or the last harm is explained. */
 const NOTABLE_GAP_US = 800_000
 const MIN_UNTESTED_US = 1_500_000
@@ -63,7 +63,7 @@ export function describeRecovery(blame: Blame, own: readonly Recovery[], playhea
           .filter(Boolean)
           .join(' ')
   const text = isTemporary
-    ? `${listNodes(clients)} got an answer again, but ${MORE_HARM}`
+    ? `${listNodes(clients)} got an answer again${MORE_HARM} slow or unsuccessful`
     : `${subject} ${first.change}`
   const until = last.row > row && clients.length > 0 && { until: { row: last.row, atUs: last.atUs } }
   return {
@@ -79,6 +79,12 @@ export function describeRecovery(blame: Blame, own: readonly Recovery[], playhea
     },
     rank: 0,
   }
+}
+
+/** A suffix for an answer after which the harm went on. Empty if it did not. */
+export function describeRelapse(later: readonly Finding[]): string {
+  const kinds = new Set(later.map((each) => (requestHarmOf(each) === 'errors' ? 'unsuccessful' : 'slow')))
+  return later.length === 0 ? '' : `${MORE_HARM} ${[...kinds].sort().join(' or ')}`
 }
 
 /** If the other kind of request was answered first, the recovery is that of reads or of writes alone. */

@@ -103,7 +103,7 @@ describe('isolation', () => {
       '1000 c1 update key=a add=1; 1250 crash db; 2000 restart db; 4000 c1 begin; 4000 c1 delete key=a; 4500 crash c1; 4700 c2 delete key=a; 11000'
     expect(await run('isolation', { ...IDLE, synchronousCommit: false }, script)).toMatchInlineSnapshot(`
       [
-        "You ran UPDATE a += 1 as c1 → T101 wrote a=101, and c1 then sent COMMIT → T101 committed → What it wrote was later lost",
+        "You ran UPDATE a += 1 as c1 → T101 wrote a=101, and c1 then sent COMMIT → T101 committed → What the request wrote was later lost",
         "You crashed db → 1 acknowledged commit was lost → No statement could run while db was down",
         "You restarted db → db had nothing to replay from its WAL. New transactions reuse the IDs from T101 on → No client was affected",
         "You ran BEGIN as c1 → T101 began",
