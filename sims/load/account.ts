@@ -262,7 +262,8 @@ function describeUndoing(topic: string, { nowUs, broken }: View): Undoing | null
   const formatShare: Undoing = (count, total) =>
     `${count === total ? 'all' : formatThousands(count)} of those`
   if (topic.startsWith('backlog'))
-    return (count, total) => `${formatShare(count, total)} had left the backlog by ${milliseconds(nowUs)} ms`
+    return (count, total) =>
+      `${total === 1 ? 'it' : formatShare(count, total)} had left the backlog by ${milliseconds(nowUs)} ms`
   return topic === 'lostWrites' && broken?.deletesFirst
     ? (count, total) => `${formatShare(count, total)} turned up later, and no longer count as lost`
     : null

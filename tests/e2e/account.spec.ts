@@ -47,3 +47,14 @@ test('the focus survives putting a tool down, leaving a comparison and switching
   await expect(page.getByRole('button', { name: 'System: Kafka' })).toBeVisible()
   await expect(side).toBeFocused()
 })
+
+test('“Why?” keeps every fault when it shortens a chain', async ({ page }) => {
+  await openLab(page, `${stockLink('quorum/sandbox', '1')}&t=2200ms`)
+  await page.evaluate(async () => {
+    await window.netsplit.inject({ kind: 'crash', node: 'n2' })
+    await window.netsplit.inject({ kind: 'crash', node: 'n3' })
+    await window.netsplit.seek(6500)
+  })
+  await page.getByRole('button', { name: 'Why?' }).first().press('Enter')
+  await expect(page.getByRole('region', { name: 'What led to this' })).toContainText(/crash n2.*crash n3/)
+})

@@ -5,12 +5,14 @@ import type { Backlog } from '../../../src/kit/account/words.ts'
 import {
   type Condition,
   canTalk,
+  faultsDuring,
   formatSeconds,
   haltedStatusOf,
   isSlow,
   listNodes,
 } from '../../../src/kit/index.ts'
 import { type GroupLag, groupLagsOf } from '../backlog/lag.ts'
+import { explainShortage, isBusy } from '../backlog/shortage.ts'
 import {
   backlogTopicOf,
   countInProgress,
@@ -34,8 +36,8 @@ import { explainTimeout, LONG_QUEUE, OVERDUE_US, type View } from './waits.ts'
 
 /** A healthy consumer can be this far behind, so at a high rate a long queue is normal. */
 const NORMAL_LAG_US = 250_000
+const OLD_JOB_US = 5_000_000
 const RECENT_FAILURE_US = 500_000
-const HOT_PARTITION_SHARE = 0.7
 
 export function measureBacklogs(view: View): readonly Backlog[] {
   return [
@@ -127,7 +129,11 @@ export function findBlockedFlushes(view: View): readonly Condition[] {
 /** Null if nothing holds up the jobs of that backlog any longer. */
 export function explainOldJobs(view: View, topic: string): string | null {
   const subscription = listSubscriptions(view.nodes).find((each) => topic.endsWith(backlogTopicOf(each)))
-  return subscription ? (explainPoisonedJob(subscription) ?? explainLag(view, subscription)) : null
+  if (subscription === undefined) return null
+  const past = faultsDuring(view, view.nowUs - OLD_JOB_US, view.nowUs)
+  return (
+    explainPoisonedJob(subscription) ?? describeHalt(past, subscription) ?? explainLag(view, subscription)
+  )
 }
 
 /** While few jobs are waiting for a consumer, an old one has been delivered and has failed. */
@@ -139,10 +145,15 @@ function explainPoisonedJob({ source }: Subscription): string | null {
     : null
 }
 
+function describeHalt(faults: Pick<View, 'faults'>, { source }: Subscription): string | null {
+  const status = source.process !== 'controller' && haltedStatusOf(faults, source.id)
+  return status ? `${source.id} delivered nothing while it was ${status}.` : null
+}
+
 function explainLag(view: View, subscription: Subscription): string | null {
   const { source, workers } = subscription
-  const status = source.process !== 'controller' && haltedStatusOf(view, source.id)
-  if (status) return `${source.id} delivered nothing while it was ${status}.`
+  const halt = describeHalt(view, subscription)
+  if (halt !== null) return halt
   const [stall] = listStalls(view, subscription).map((each) => `${inTense(each, 'past')}.`)
   const [outage] = source.process === 'controller' ? listOutages(view, clusterOf(source, view.nodes)) : []
   const dependency = explainDependency(view, workers)
@@ -194,21 +205,11 @@ function explainConsumers(view: View, { source, group, workers }: Subscription):
   return `${states.every(Boolean) ? 'Work piled up' : `${group} lacked capacity`} while ${listNodes(clauses)}.`
 }
 
-function isBusy(worker: NodeView<'worker'>): boolean {
-  return worker.memory?.workers.idle.length === 0
-}
-
 function isBackingOff({ nowUs }: View, { memory }: NodeView<'worker'>): boolean {
   return memory?.consumers.some(({ lanes }) => lanes.some(({ againUs }) => againUs > nowUs)) ?? false
 }
 
 function describeShortage(view: View, subscription: Subscription): string {
-  const { group, workers } = subscription
-  const lag = findLag(view, subscription)
-  if (!group) return 'It has no consumer.'
-  if (lag === undefined || workers.every(isBusy))
-    return `${group} had no spare capacity, so jobs had to wait.`
-  const hottest = lag.byPart.findIndex((count) => count >= HOT_PARTITION_SHARE * lag.all)
-  const where = hottest < 0 || lag.byPart.length === 1 ? '' : `Most of the lag was in partition ${hottest}. `
-  return `${where}${group} had idle workers, but each partition is processed one record at a time.`
+  if (!subscription.group) return 'It has no consumer.'
+  return `${inTense(explainShortage(subscription, findLag(view, subscription)), 'past')}.`
 }

@@ -64,7 +64,7 @@ export function listOutages(view: View, cluster: Cluster, states = cluster.state
   return all.filter(({ topic }, i) => all.findIndex((each) => each.topic === topic) === i)
 }
 
-export function inTense({ text }: Outage, tense: 'present' | 'past'): string {
+export function inTense({ text }: Pick<Outage, 'text'>, tense: 'present' | 'past'): string {
   return text.replace(/\[(.*?)\|(.*?)\]/g, tense === 'present' ? '$1' : '$2')
 }
 

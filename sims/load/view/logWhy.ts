@@ -1,8 +1,10 @@
-// Explains why consumers lag: a stalled partition, an outage, a rebalance, or the limit of one record at a time.
+// Explains why consumers lag: a stalled partition, an outage, a rebalance, or too little capacity.
 
+import { boxPlan } from '../../../src/design/plan.ts'
 import type { Fact, WhyNotQuestion } from '../../../src/kit/index.ts'
-import { pluralize } from '../../../src/kit/index.ts'
+import { isSlow, pluralize } from '../../../src/kit/index.ts'
 import { groupLagsOf } from '../backlog/lag.ts'
+import { explainShortage } from '../backlog/shortage.ts'
 import { listStalls, listSubscriptions } from '../backlog/stalls.ts'
 import { inTense, listOutages } from '../stream/outages.ts'
 import { clusterOf } from '../stream/status.ts'
@@ -14,7 +16,8 @@ export function whyBehind(
 ): readonly WhyNotQuestion[] {
   const { groups } = log.memory!
   const [outage] = log.process === 'controller' ? listOutages(view, clusterOf(log, view.nodes)) : []
-  return groupLagsOf(log, view.nodes).flatMap(({ box, byPart, all }, i) => {
+  return groupLagsOf(log, view.nodes).flatMap((lag, i) => {
+    const { box, byPart, all } = lag
     if (all === 0) return []
     const { members, untilUs } = groups[i]!
     const isRebalancing = untilUs > 0
@@ -30,9 +33,12 @@ export function whyBehind(
       ({ source, group }) => source === log && group === box,
     )!
     const obstacle = listStalls(view, subscription)[0] ?? outage
+    const slowed = subscription.workers.find((each) => boxPlan(each).slower > 1 || isSlow(view, each.id))
     const say = isRebalancing
       ? 'A rebalance is in progress: partitions are assigned once all members have rejoined'
-      : `Each partition is processed in order, one record at a time`
+      : slowed
+        ? `${slowed.id} is running slowly, and processes fewer records than usual`
+        : inTense(explainShortage(subscription, lag), 'present')
     return [
       {
         id: `behind ${box}`,

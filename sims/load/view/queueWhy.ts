@@ -1,7 +1,10 @@
 // Explains why a job is not done: no worker has room for it, or it was redelivered after its visibility timeout.
 
 import { milliseconds, pluralize, type WhyNotQuestion } from '../../../src/kit/index.ts'
+import { explainShortage } from '../backlog/shortage.ts'
+import { listSubscriptions } from '../backlog/stalls.ts'
 import type { Cell } from '../protocol/queue/cells.ts'
+import { inTense } from '../stream/outages.ts'
 import type { PictureNode, PictureView } from '../system.ts'
 
 export function whyQueued(
@@ -23,8 +26,11 @@ function whyWaiting(queue: PictureNode<'queue'>, cell: Cell, nodes: PictureView[
   const up = takers.filter(({ id }) => nodes.some((node) => node.id === id && node.up && !node.paused)).length
   const say =
     up === 0
-      ? `None of the ${takers.length} workers is running`
-      : `All workers are busy, with ${pluralize(cells.waiting, 'job')} queued`
+      ? 'No consumer is running'
+      : inTense(
+          explainShortage(listSubscriptions(nodes).find(({ source }) => source === queue)!, undefined),
+          'present',
+        )
   return {
     id: `queued ${queue.id}`,
     ask: `Why is job ${numberOf(queue, cell)} waiting in ${queue.id}?`,

@@ -33,7 +33,7 @@ test('why a job is tried again, and why it waits', async () => {
   expect(again['Why was job 1 redelivered?']).toBe('No worker finished job 1 within the visibility timeout')
   const waiting = Object.entries(await said('celebrity-post', 20))
   expect(waiting.find(([ask]) => /^Why is job \d+ waiting in jobs\?$/.test(ask))?.[1]).toMatch(
-    /^All workers are busy, with \d+ jobs queued$/,
+    /^\w+ has no spare capacity, so jobs have to wait$/,
   )
 })
 

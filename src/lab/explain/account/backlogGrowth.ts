@@ -26,12 +26,14 @@ export function explainGrowth(findings: readonly Finding[]): string {
   return [...reasons, ...(drain && !main.includes(drain) ? [`After the peak: ${drain}`] : [])].join('\n')
 }
 
-/** The main reason for the backlog in which jobs have just become too old. Undefined if it was never long. */
+/** The main reason for the backlog in which jobs have just become too old. Undefined if it was not long for most of their wait. */
 export function explainBuildup(series: Series | undefined, nowUs: number): string | undefined {
   const all = series?.between(0, nowUs) ?? []
   if (all.length === 0 || nowUs - all.at(-1)!.seenUs > OLD_JOB_US) return undefined
   const start = all.findLastIndex(({ seenUs }, i) => i === 0 || seenUs - all[i - 1]!.seenUs > MAX_GAP_US)
   const findings = all.slice(start)
+  // A backlog that began late in a job's wait does not explain it.
+  if (nowUs - findings[0]!.seenUs < OLD_JOB_US / 2) return undefined
   const [recent] = rank(measureGrowth(findings, nowUs - OLD_JOB_US))
   const isMain = recent !== undefined && 2 * recent[1] >= findings.at(-1)!.size!
   return (isMain ? recent : rank(measureGrowth(findings, 0))[0])?.[0]

@@ -95,7 +95,9 @@ export class HarmTally {
         )
       : kind === 'errors' && this.describeApplied(findings)
     const place = { ...placeOf(first!), ...(topic !== VIOLATION && until(first!, last!)) }
-    const words = { ...this.describe(topic, findings), ...(explanation && { explanation }) }
+    // A job's age passes its limit between events, so there is no event to ask about.
+    const state = first!.backlog !== undefined && { isState: true }
+    const words = { ...state, ...this.describe(topic, findings), ...(explanation && { explanation }) }
     return { line: { tone: 'harm', topic, ...words, ...place }, findings, visible }
   }
 

@@ -132,7 +132,7 @@ export function describeUnrepaired(
         text: 'The remaining failures were of a kind that also occurred before any fault',
       },
     ]
-  if (!isFailing(log, now)) return []
+  if (!isFailing(log, now) || countFailures(log, settled.seenUs, now.seenUs) === 0) return []
   const isConstant = log.ticks.between(settled.seenUs, now.seenUs).every((tick) => isFailing(log, tick))
   const text = `Requests were still failing, and have ${isConstant ? 'not recovered' : 'failed intermittently'} since`
   return [{ ...line, text, ...explainLatestFailures(log, repair.atUs, now) }]

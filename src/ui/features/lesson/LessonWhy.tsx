@@ -37,10 +37,15 @@ export function LessonWhy() {
 export function Causes({ wait }: { readonly wait?: AskedWait }) {
   const withLabels = useNodeLabels()
   const chain = useChain(wait).lines.filter(({ kind }, i) => i === 0 || kind !== 'boot')
-  // Omit the middle of a long causal chain, but keep the root cause: the fault or request that started the chain.
+  // Omit the middle of a long causal chain, but keep every action on it, and the root cause.
   const causes = chain
     .filter(
-      ({ isEvidence }, i) => isEvidence || wait !== undefined || i < MAX_CAUSES - 1 || i === chain.length - 1,
+      ({ isEvidence, kind }, i) =>
+        isEvidence ||
+        kind === 'intervention' ||
+        wait !== undefined ||
+        i < MAX_CAUSES - 1 ||
+        i === chain.length - 1,
     )
     .reverse()
   return (

@@ -1,0 +1,45 @@
+// Says why running consumers are behind when nothing has stalled. The account and "Why not?" share the sentences.
+
+import { boxPlan } from '../../../src/design/plan.ts'
+import { formatSeconds } from '../../../src/kit/index.ts'
+import { activeJobCount } from '../parts/jobs.ts'
+import { POLL_US } from '../protocol/queue/messages.ts'
+import type { NodeView } from '../system.ts'
+import type { GroupLag } from './lag.ts'
+import type { Subscription } from './stalls.ts'
+
+const HOT_PARTITION_SHARE = 0.7
+
+/** `lag` is undefined for a queue. The text holds both tenses. */
+export function explainShortage(
+  { source, group, workers }: Subscription,
+  lag: GroupLag | undefined,
+): { readonly text: string } {
+  const running = workers.filter(({ up, paused }) => up && !paused)
+  const isUnpolled =
+    source.process === 'queue' &&
+    (source.memory?.cells.waiting ?? 0) > 0 &&
+    running.length > 0 &&
+    running.every(({ memory }) => activeJobCount(memory!.jobs) === 0)
+  if (isUnpolled)
+    return {
+      text: `${group} [is|was] idle, but ${source.id} [has|had] no open poll from it. A lost poll is repeated after ${formatSeconds(POLL_US)}`,
+    }
+  if (lag === undefined || running.every(isBusy))
+    return { text: `${group} [has|had] no spare capacity, so jobs [have|had] to wait` }
+  const hottest = lag.byPart.findIndex((count) => count >= HOT_PARTITION_SHARE * lag.all)
+  const where =
+    hottest < 0 || lag.byPart.length === 1 ? '' : `Most of the lag [is|was] in partition ${hottest}. `
+  return {
+    text: `${where}${group} [has|had] idle workers, but each partition is processed one record at a time`,
+  }
+}
+
+export function isBusy(worker: NodeView<'worker'>): boolean {
+  const { threads } = boxPlan(worker)
+  const { memory } = worker
+  return (
+    memory !== null &&
+    (memory.workers.idle.length === 0 || (threads > 0 && activeJobCount(memory.jobs) >= threads))
+  )
+}
