@@ -12,7 +12,7 @@ type View = AccountView<LoadSystem>
 
 /** A request that times out is among the oldest open calls, so the search for it stops early. */
 const MAX_SCANNED = 100
-const SIZES = 2 ** 32
+const SIZES = 0x1_0000_0000
 export const MAX_HOPS = 12
 /** An error reaches the users within this time, unless a link is slow. */
 const MAX_ERROR_TRANSIT_US = 200_000
