@@ -221,8 +221,9 @@ function silentFact(view: PictureView, coordinator: NodeId, site: NodeId, transa
   const hasReplied = view.inFlight.some(
     ({ from, to, message }) => from === site && to === coordinator && 'tx' in message && message.tx === tx,
   )
-  if (halt !== null && !hasReplied)
-    return { holds: false, text: `${coordinator} waits for ${site}, which ${halt}` }
+  if (halt !== null && hasReplied)
+    return { holds: true, text: `${site} replied before it stopped, and that reply is in flight` }
+  if (halt !== null) return { holds: false, text: `${coordinator} waits for ${site}, which ${halt}` }
   const isStillDue = isFreshCut(view, coordinator, site) && isExchangeInFlight(view, coordinator, site, tx)
   if (isDisconnected(view, coordinator, site) && !isStillDue)
     return { holds: false, text: `${coordinator} waits for ${site}, ${describeCut(view, coordinator, site)}` }
