@@ -54,7 +54,7 @@ export const sandbox: Sandbox<TransactionsSystem> = {
     { action: 'audit', title: 'Audit', icon: 'read' },
   ],
   figures: [
-    { id: 'blockedMs', title: 'Longest in doubt' },
+    { id: 'blockedMs', title: 'Max in doubt' },
     { id: 'partialResults', title: 'Wrong audits' },
   ],
   triggers: [
