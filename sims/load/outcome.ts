@@ -1,6 +1,7 @@
 // Computes the outcome for a design's users over the whole run, from the observer's ledger.
 
 import { boxPlan, usersPlan } from '../../src/design/plan.ts'
+import { OLD_JOB_US } from '../../src/kit/account/words.ts'
 import { type Detail, type Findings, incidentsAt, type OutcomeView, pluralize } from '../../src/kit/index.ts'
 import {
   backlogTopicOf,
@@ -28,10 +29,9 @@ import type { LoadSystem, NodeView } from './system.ts'
 type View = OutcomeView<Truth, LoadSystem>
 
 /**
- * A job counts as stalled once its age exceeds two thresholds: `STALLED_US`, and the service time of the slowest
+ * A job counts as stalled once its age exceeds two thresholds: `OLD_JOB_US`, and the service time of the slowest
  * downstream component multiplied by `STALLED_SERVICE_TIMES`.
  */
-const STALLED_US = 5_000_000
 const STALLED_SERVICE_TIMES = 10
 
 export function outcome(view: View): Findings {
@@ -108,8 +108,8 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
     value: nodes.some(isQueue) ? waiting.length : null,
     harm: {
       ...stalled,
-      title: `jobs waiting for over ${STALLED_US / 1_000_000} s`,
-      text: `${pluralize(stalled.count, 'accepted job')} still unprocessed after more than ${STALLED_US / 1_000_000} s`,
+      title: `jobs waiting for over ${OLD_JOB_US / 1_000_000} s`,
+      text: `${pluralize(stalled.count, 'accepted job')} still unprocessed after more than ${OLD_JOB_US / 1_000_000} s`,
       explanation: explainStalledJobs(nodes, old[0] ? readers[old[0].accepted.node]! : []),
     },
   }
@@ -122,7 +122,7 @@ function explainStalledJobs(nodes: readonly NodeView[], readers: readonly Subscr
 
 function stalledAfterUs(queue: NodeView, nodes: readonly NodeView[]): number {
   const servers = downstreamOf(queue, nodes).filter((node) => !isQueue(node))
-  return Math.max(STALLED_US, ...servers.map((node) => STALLED_SERVICE_TIMES * boxPlan(node).workUs))
+  return Math.max(OLD_JOB_US, ...servers.map((node) => STALLED_SERVICE_TIMES * boxPlan(node).workUs))
 }
 
 function deadLetters({ nodes, truth }: View, count: number): Detail {

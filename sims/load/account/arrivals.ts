@@ -6,7 +6,7 @@ import { isWrite } from '../parts/requestMetadata.ts'
 import { isServer } from '../parts/roles.ts'
 import { activeRequestCount } from '../protocol/components/service.ts'
 import type { LoadSystem, NodeView } from '../system.ts'
-import { identify } from './openCalls.ts'
+import { uniqueIdOf } from './openCalls.ts'
 
 type View = AccountView<LoadSystem>
 
@@ -26,9 +26,9 @@ export function isHeld(node: NodeView, request: number): boolean {
   if (!isServer(node) || node.memory === null) return false
   const { queue, jobs, delayed } = node.memory
   return (
-    jobs.list.some((job) => job && identify(job) === request) ||
-    delayed.some(({ waiting }) => identify(waiting.ask) === request) ||
-    queue.items.some((item) => item?.ask.type === 'Ask' && identify(item.ask) === request)
+    jobs.list.some((job) => job && uniqueIdOf(job) === request) ||
+    delayed.some(({ waiting }) => uniqueIdOf(waiting.ask) === request) ||
+    queue.items.some((item) => item?.ask.type === 'Ask' && uniqueIdOf(item.ask) === request)
   )
 }
 

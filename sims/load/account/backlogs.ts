@@ -1,7 +1,7 @@
 // Measures the work that waits in queues, logs and change feeds, and explains why its consumers are behind.
 
 import { boxPlan, queuePlan } from '../../../src/design/plan.ts'
-import type { Backlog } from '../../../src/kit/account/words.ts'
+import { type Backlog, OLD_JOB_US } from '../../../src/kit/account/words.ts'
 import {
   type Condition,
   canTalk,
@@ -36,7 +36,6 @@ import { explainTimeout, LONG_QUEUE, OVERDUE_US, type View } from './waits.ts'
 
 /** A healthy consumer can be this far behind, so at a high rate a long queue is normal. */
 const NORMAL_LAG_US = 250_000
-const OLD_JOB_US = 5_000_000
 const RECENT_FAILURE_US = 500_000
 
 export function measureBacklogs(view: View): readonly Backlog[] {

@@ -21,7 +21,7 @@ import { explainBroker } from '../stream/outages.ts'
 import type { NodeView } from '../system.ts'
 import { REASONS } from '../view/words.ts'
 import { describeRetryLoad, nameBurst } from './arrivals.ts'
-import { findFirstHop, findTimedOutCall, followRequest, type Hop, identify } from './openCalls.ts'
+import { findFirstHop, findTimedOutCall, followRequest, type Hop, uniqueIdOf } from './openCalls.ts'
 import {
   countQueued,
   explainOutage,
@@ -55,8 +55,9 @@ export function explainFailure(view: View, id: NodeId, { request, why, waitUs }:
   const path = findPath(view, users, request).filter(
     (node) => node.process !== 'users' && node.process !== 'worker',
   )
-  const call = findTimedOutCall(view, [users, ...path], identifyFailed(users, request))
-  const first = findFirstHop(view, users, identifyFailed(users, request), flow, view.nowUs - waitUs)
+  const uniqueId = identifyFailed(users, request)
+  const call = findTimedOutCall(view, [users, ...path], uniqueId)
+  const first = findFirstHop(view, users, uniqueId, flow, view.nowUs - waitUs)
   return (
     (call && call.caller !== id ? explainTimeout(view, call, flow) : null) ??
     (first && explainTimeout(view, first, flow)) ??
@@ -67,7 +68,7 @@ export function explainFailure(view: View, id: NodeId, { request, why, waitUs }:
 /** Identifies the request that the users gave up on in the current event. */
 export function identifyFailed(users: NodeView, n: number): number {
   const receipt = users.process === 'users' && users.memory?.receipts.latest.findLast((each) => each.n === n)
-  return identify(receipt && receipt.kind === 'failed' ? receipt : { n, size: 0 })
+  return uniqueIdOf(receipt && receipt.kind === 'failed' ? receipt : { n, size: 0 })
 }
 
 /** Names components instead of servers, so that the failures of a whole service share one sentence. */

@@ -22,7 +22,7 @@ export interface Hop {
   readonly server: NodeView
   readonly sentUs: number
   readonly isParked: boolean
-  /** See `identify`. */
+  /** See `uniqueIdOf`. */
   readonly request: number
   readonly isRetry?: boolean
   /** If the call bypasses a cache, how long the caller had already held the request. */
@@ -30,11 +30,11 @@ export interface Hop {
 }
 
 /** Each group of users numbers its own requests, so a request is identified by its random size too. */
-export function identify({ n, size }: RequestId): number {
+export function uniqueIdOf({ n, size }: RequestId): number {
   return n === 0 ? 0 : n * SIZES + size
 }
 
-export function numberOf(request: number): number {
+export function sequenceNumberOf(request: number): number {
   return Math.floor(request / SIZES)
 }
 
@@ -65,7 +65,7 @@ export function findTimedOutCall(
       const call =
         memory !== null &&
         'tries' in memory &&
-        memory.tries.timeouts.findLast((each) => identify(each) === request)
+        memory.tries.timeouts.findLast((each) => uniqueIdOf(each) === request)
       return call && nowUs - call.dueUs < MAX_ERROR_TRANSIT_US ? { ...call, caller } : []
     })
     .sort((a, b) => b.dueUs - a.dueUs)
@@ -98,7 +98,7 @@ export function listHops({ nodes }: View, node: NodeView, flow = NO_FLOW): reado
         server: servers[server]!,
         sentUs,
         isParked,
-        request: identify(owner),
+        request: uniqueIdOf(owner),
         bypassedAfterUs,
         isRetry: attempt > 1,
       })

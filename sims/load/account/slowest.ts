@@ -3,8 +3,8 @@
 import type { SlowestRequest } from '../../../src/kit/account/words.ts'
 import { canTalk, haltedStatusOf, isSlow, meanRoundTripUs, milliseconds } from '../../../src/kit/index.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
+import { explainSlowPeer } from './databasePeers.ts'
 import { followRequest, type Hop, listHops } from './openCalls.ts'
-import { explainSlowPeer } from './quorumDelay.ts'
 import { countQueued, isDegraded, LONG_QUEUE, OVERDUE_US, type View } from './waits.ts'
 
 export function findSlowestRequest(view: View): SlowestRequest | null {

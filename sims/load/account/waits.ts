@@ -38,6 +38,7 @@ import {
   hasDiscarded,
   isHeld,
 } from './arrivals.ts'
+import { explainSlowPeer, explainUnreachableLeader } from './databasePeers.ts'
 import {
   DROPPED,
   describeSlowOnwardLink,
@@ -46,8 +47,7 @@ import {
   hasFaultBetween,
   SLOW_ROUND_TRIP_US,
 } from './network.ts'
-import { followRequest, type Hop, listHops, MAX_HOPS, numberOf } from './openCalls.ts'
-import { explainSlowPeer, explainUnreachableLeader } from './quorumDelay.ts'
+import { followRequest, type Hop, listHops, MAX_HOPS, sequenceNumberOf } from './openCalls.ts'
 
 export type View = AccountView<LoadSystem>
 type Faults = Pick<View, 'faults'>
@@ -193,7 +193,7 @@ function describeSlow(caller: NodeId, server: NodeId): string {
 
 /** Returns how long the node's call for this request has waited, or 0 if it is not among the oldest. */
 export function measureWait(view: View, id: NodeId, request: number): number {
-  const hop = listHops(view, findNode(view, id)).find((each) => numberOf(each.request) === request)
+  const hop = listHops(view, findNode(view, id)).find((each) => sequenceNumberOf(each.request) === request)
   return hop === undefined ? 0 : view.nowUs - hop.sentUs
 }
 

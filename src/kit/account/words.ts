@@ -272,6 +272,9 @@ export interface Condition {
   readonly node?: NodeId
 }
 
+/** A job counts as harmed once it has waited this long. */
+export const OLD_JOB_US = 5_000_000
+
 /** While it is long, a backlog is reported as a condition. The lab adds its peak, and says when it had drained. */
 export interface Backlog extends Pick<Condition, 'topic' | 'text' | 'node'> {
   /** Begins a sentence: "The backlog in q". */

@@ -1,5 +1,6 @@
 // Explains a backlog by the reasons under which it grew. The reason at any one moment may have added nothing to it.
 
+import { OLD_JOB_US } from '../../../kit/account/words.ts'
 import type { Finding, Series } from './findings.ts'
 
 const MAX_REASONS = 2
@@ -8,8 +9,6 @@ const MIN_GROWTH_SHARE = 0.2
 const SLOW_DRAIN_US = 5_000_000
 /** Checks that are further apart belong to different backlogs. */
 const MAX_GAP_US = 1_500_000
-/** Jobs count as harmed once they have waited this long. */
-const OLD_JOB_US = 5_000_000
 
 /** Gives the reasons under which the backlog grew most, in time order, and why it then drained slowly. */
 export function explainGrowth(findings: readonly Finding[]): string {

@@ -35,12 +35,12 @@ export function measureBaseRate(
       .get(id)
       ?.get(topic)
       ?.countBetween(fromUs, atUs - 1) ?? 0
-  const isRandom = (action: Action) =>
+  const isOngoing = (action: Action) =>
     action.untilUs > atUs && (isRandomFault(action) || (isWrongAnswer && isSlowServer(action)))
   if (fromUs >= atUs) return 0
   const blamed = sum(suspects.map(({ id }) => countOf(id)))
   const anyway = tone === 'harm' ? series.countBetween(fromUs, atUs - 1) - blamed : 0
-  const random = sum(suspects.filter(isRandom).map(({ id }) => countOf(id)))
+  const random = sum(suspects.filter(isOngoing).map(({ id }) => countOf(id)))
   return (anyway + (random >= MIN_RANDOM_EVENTS ? random : 0)) / Math.max(atUs - fromUs, TOLERANCE_US)
 }
 

@@ -20,9 +20,9 @@ export function findContinuedCause(
   const cause = run.causeOf(topic, index - 1)
   if (cause === null || cause.atUs >= startUs) return null
   const gapUs = seenUs - run.log.topics.get(topic)!.items[index - 1]!.seenUs
-  // A stale cache entry outlasts its fault, and a rare key is read only every few seconds.
   // Under load, another outage can hide a lasting fault's failures for as long as it goes on.
   if (run.system.isSampled && cause.untilUs >= seenUs && requestHarmOf({ topic }) === 'errors') return cause
+  // A stale cache entry outlasts its fault, and a rare key is read only every few seconds.
   const isLasting = cause.untilUs >= seenUs || (run.system.isSampled && topic.startsWith('staleReads '))
   return gapUs <= (isLasting ? SUSPECT_WINDOW_US : TOLERANCE_US) ? cause : null
 }

@@ -125,6 +125,10 @@ export function requestHarmOf({ topic }: Pick<Finding, 'topic'>): RequestHarm | 
   return null
 }
 
+export function countFailures(log: FindingLog, fromUs: number, untilUs: number): number {
+  return log.countAll((first) => requestHarmOf(first) === 'errors', fromUs, untilUs)
+}
+
 export const VIOLATION = 'violation'
 
 export function isViolation({ topic }: Pick<Finding, 'topic'>): boolean {

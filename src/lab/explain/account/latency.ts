@@ -6,7 +6,7 @@ import { percentile } from '../../../kit/metrics/metric.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isDegradation, isOfKind, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
-import { type FindingLog, requestHarmOf, type Success, TICK_US, type Tick } from './findings.ts'
+import { countFailures, type FindingLog, type Success, TICK_US, type Tick } from './findings.ts'
 import type { AccountLine, Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
 import { tellRequest } from './requestStory.ts'
@@ -117,8 +117,7 @@ export function formatTimes(actions: readonly Action[]): string {
 
 /** Positive if the action made more requests fail. A run's slowest requests are missing from its successes if they fail. */
 function countExtraFailures({ log, rerun, action, untilUs }: Period): number {
-  const count = (each: FindingLog) =>
-    each.countAll((first) => requestHarmOf(first) === 'errors', action.atUs, untilUs)
+  const count = (each: FindingLog) => countFailures(each, action.atUs, untilUs)
   return count(log) - count(rerun)
 }
 

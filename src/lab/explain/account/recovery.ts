@@ -19,6 +19,7 @@ import {
   wasSpared,
 } from './episodes.ts'
 import {
+  countFailures,
   type Finding,
   type FindingLog,
   isSameRequest,
@@ -268,8 +269,7 @@ function findRecovery(
   const { cause, client, harms } = episode
   const lastHarmUs = harms.at(-1)!.seenUs
   // Under load, some requests succeed between failures, so the failures must be seen to stop.
-  const isFailing = () =>
-    log.countAll((first) => requestHarmOf(first) === 'errors', lastHarmUs + 1, lastHarmUs + SECOND_US) > 0
+  const isFailing = () => countFailures(log, lastHarmUs + 1, lastHarmUs + SECOND_US) > 0
   if (client === undefined && (lastUs - lastHarmUs < SECOND_US || isFailing())) return undefined
   const fromUs = Math.max(lastHarmUs, findEndUs(blame, actions, episode, lastUs))
   if (fromUs > lastUs) return undefined

@@ -2,14 +2,10 @@
 
 import { milliseconds } from '../../../kit/system/words.ts'
 import { formatThousands } from '../../../kit/util/result.ts'
-import { type FindingLog, requestHarmOf, sumCounts, type Tick } from './findings.ts'
+import { countFailures, type FindingLog, requestHarmOf, sumCounts, type Tick } from './findings.ts'
 import { floorToSecond } from './latency.ts'
 import type { Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
-
-export function countFailures(log: FindingLog, fromUs: number, untilUs: number): number {
-  return log.countAll((first) => requestHarmOf(first) === 'errors', fromUs, untilUs)
-}
 
 /** Without the current reason and rate, the repair would seem to have changed nothing. */
 export function explainLatestFailures(

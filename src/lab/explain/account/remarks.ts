@@ -6,10 +6,10 @@ import { formatThousands } from '../../../kit/util/result.ts'
 import { type Blame, NO_FAULT } from './blame.ts'
 import { maxRestoredUs, nameBugs } from './causes.ts'
 import { type Horizon, placeOfCheck } from './consequences.ts'
-import { type FindingLog, requestHarmOf, TICK_US, type Tick, VIOLATION } from './findings.ts'
+import { countFailures, type FindingLog, requestHarmOf, TICK_US, type Tick, VIOLATION } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import type { Account, ActionAccount, Consequence } from './picture.ts'
-import { countFailures, explainLatestFailures } from './remainingFailures.ts'
+import { explainLatestFailures } from './remainingFailures.ts'
 import { SECOND_US } from './replay.ts'
 import type { RuleEffect } from './ruleEffect.ts'
 import { isFailing, SETTLE_US } from './verdict.ts'
@@ -67,7 +67,7 @@ export function describeIdleRule(
 
 /** Begins a sentence about a bug that may have made an overload worse. Null unless fewer requests fail without it. */
 function compareFailures(actual: FindingLog, restored: FindingLog, untilUs: number): string | null {
-  const count = (log: FindingLog) => log.countAll((first) => requestHarmOf(first) === 'errors', 0, untilUs)
+  const count = (log: FindingLog) => countFailures(log, 0, untilUs)
   return count(actual) > count(restored)
     ? `By ${milliseconds(untilUs)} ms, ${pluralize(count(actual), 'request')} had failed, against ${formatThousands(count(restored))} without`
     : null

@@ -5,9 +5,9 @@ import { type Action, isDegradation, isEndedBy, isOfKind, isRepair } from './act
 import type { Blame } from './blame.ts'
 import { type Horizon, placeOfCheck } from './consequences.ts'
 import { findEffect } from './directEffect.ts'
-import { type FindingLog, isSafetyHarm, isViolation, type Tick } from './findings.ts'
+import { countFailures, type FindingLog, isSafetyHarm, isViolation, type Tick } from './findings.ts'
 import type { Consequence } from './picture.ts'
-import { countFailures, explainLatestFailures } from './remainingFailures.ts'
+import { explainLatestFailures } from './remainingFailures.ts'
 import { SECOND_US } from './replay.ts'
 import { lowerFirst } from './replyText.ts'
 
