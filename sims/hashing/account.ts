@@ -28,7 +28,7 @@ import {
 } from './account/harms.ts'
 import { describeMove, describePlan, hasCaches, hasReplicas, listMembers } from './account/moves.ts'
 import { REPAIR_EVENTS } from './account/repairs.ts'
-import { checkBackoff, checkTransfers } from './account/transfers.ts'
+import { checkBackoff, checkTransfers, listAskers } from './account/transfers.ts'
 import { namedKeys } from './protocol/keys.ts'
 import {
   type View as ClusterMap,
@@ -180,7 +180,11 @@ function checkFaults(view: View): readonly Condition[] {
       members.every(({ id }) => absent.includes(id) && haltedStatusOf(view, id) === null)
     const awaited = isCutOff || haltedStatusOf(view, directory.id) !== null ? [directory.id] : needed
     if (awaited.length === 0) return checkTransfers(view, map)
-    if (haltedStatusOf(view, directory.id) === null && haveAllConfirmed(view, map)) return []
+    if (
+      haltedStatusOf(view, directory.id) === null &&
+      map.now.members.every(({ id }) => hasConfirmed(view, id, map))
+    )
+      return []
     if (
       isCutOff &&
       members.every(({ id }) => isCut(view, directory.id, id)) &&
@@ -192,7 +196,7 @@ function checkFaults(view: View): readonly Condition[] {
           `Rebalancing [cannot|could not] start: ${directory.id} [is|was] cut off, and no node [has|had] received its new map`,
         ),
       ]
-    const text = `Rebalancing [waits|waited] for ${describeAbsent(view, awaited)}: ${explainAwaited(map, awaited, directory.id)}`
+    const text = `Rebalancing [waits|waited] for ${describeAbsent(view, awaited)}: ${explainAwaited(view, map, awaited, directory.id)}`
     const detour = view.settings.meanwhile === 'forward' &&
       !hasCaches(view) && {
         mechanism:
@@ -218,14 +222,17 @@ function checkFaults(view: View): readonly Condition[] {
 }
 
 /** A confirmation that was sent before the fault still arrives, so it counts too. */
-function haveAllConfirmed(view: View, { epoch, now }: ClusterMap): boolean {
-  const { memory } = nodesRunning(view.nodes, 'directory')[0]!
-  const arriving = (view.inFlight?.() ?? []).filter(
-    ({ message, doom }) =>
-      doom === null && message.type === 'Ready' && 'epoch' in message && message.epoch === epoch,
-  )
-  return now.members.every(
-    ({ id }) => memory?.ready[id] === epoch || arriving.some((each) => each.from === id),
+function hasConfirmed(view: View, id: NodeId, { epoch }: ClusterMap): boolean {
+  return (
+    nodesRunning(view.nodes, 'directory')[0]!.memory?.ready[id] === epoch ||
+    (view.inFlight?.() ?? []).some(
+      ({ from, message, doom }) =>
+        from === id &&
+        doom === null &&
+        message.type === 'Ready' &&
+        'epoch' in message &&
+        message.epoch === epoch,
+    )
   )
 }
 
@@ -250,11 +257,14 @@ function checkDirectory(view: View, directory: NodeId, { scheme }: Layout): read
     : [safe('Clients routed requests by their own copy of the cluster map')]
 }
 
-function explainAwaited({ now }: ClusterMap, awaited: readonly NodeId[], directory: NodeId): string {
+function explainAwaited(view: View, map: ClusterMap, awaited: readonly NodeId[], directory: NodeId): string {
   if (awaited.includes(directory)) return 'only the directory can end a move'
-  return awaited.every((id) => isMember(now, id))
-    ? 'a move ends only when every member has confirmed its keys'
-    : 'keys have no replicas, so only their old owner can hand them over'
+  if (!awaited.every((id) => isMember(map.now, id)))
+    return 'keys have no replicas, so only their old owner can hand them over'
+  const askers = awaited.every((id) => hasConfirmed(view, id, map)) ? listAskers(view, awaited, map) : []
+  return askers.length > 0
+    ? `${listNodes(askers)} still had to ask which keys to take over from there, if any`
+    : 'a move ends only when every member has confirmed its keys'
 }
 
 function checkMovingKeys(view: View, map: ClusterMap): readonly Condition[] {

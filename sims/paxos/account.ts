@@ -32,7 +32,7 @@ import {
   describeSurvivingValue,
   explainLeaderTimeout,
 } from './account/ballots.ts'
-import { describeUnnoticedChoice, explainHarm, fate, resolution } from './account/registers.ts'
+import { acceptorsOf, describeUnnoticedChoice, explainHarm, fate, resolution } from './account/registers.ts'
 import { describeRestart } from './account/restarts.ts'
 import { quorumSize } from './protocol/proposer.ts'
 import type { System } from './system.ts'
@@ -317,10 +317,19 @@ function reply(operation: Operation, view: View): string | null {
     .map(({ id }) => id)
   if (outcome !== 'ok')
     return `Declined: ${key}=${result} had been chosen${describeMemory(operation, lacking, view)}`
-  const absent = lacking.filter((id) => !idsOf(view, 'proposer').some((from) => canTalk(view, from, id)))
-  if (absent.length > 0)
-    return `Chosen by ${listNodes(idsOf(view, 'acceptor').filter((id) => !lacking.includes(id)))}, without ${listNodes(absent)}`
-  return `Chosen: ${acceptors.length - lacking.length} of ${pluralize(acceptors.length, 'acceptor')} accepted it`
+  return describeVoters(key, Number(result), lacking, view)
+}
+
+/** An acceptor that has lost its record since then still counts, because its vote did. */
+function describeVoters(key: string, value: number, lacking: readonly NodeId[], view: View): string {
+  const acceptors = idsOf(view, 'acceptor')
+  const voters = acceptors.filter((id) => !lacking.includes(id) || acceptorsOf(key, value, view).includes(id))
+  const absent = acceptors.filter(
+    (id) => !voters.includes(id) && !idsOf(view, 'proposer').some((from) => canTalk(view, from, id)),
+  )
+  return absent.length > 0
+    ? `Chosen by ${listNodes(voters)}, without ${listNodes(absent)}`
+    : `Chosen: ${voters.length} of ${pluralize(acceptors.length, 'acceptor')} accepted it`
 }
 
 /** A suffix for a value that no acceptor can have reported while the request was open. Empty if one can have. */

@@ -239,13 +239,15 @@ function isDeaf(view: View, node: kit.NodeId, atUs: number): boolean {
 }
 
 /** The suspicion's own line is minor, and may be dropped or listed under another action. */
-function describeSuspicion(member: kit.NodeId, { truth }: View): string | undefined {
-  const [claim] = Object.values(truth.members)
+function describeSuspicion(member: kit.NodeId, view: View): string | undefined {
+  const [claim] = Object.values(view.truth.members)
     .flatMap(({ entries, sources }) =>
       entries[member]!.status === 'suspect' ? (sources[member]?.claim ?? []) : [],
     )
     .sort((a, b) => a.atUs - b.atUs)
-  return claim && `${claim.by} had suspected ${member} since ${kit.milliseconds(claim.atUs)} ms.`
+  if (claim === undefined) return undefined
+  const cause = kit.faultsDuring(view, claim.atUs).faults.length === 0 && explainFailedProbe(claim, view)
+  return `${claim.by} had suspected ${member} since ${kit.milliseconds(claim.atUs)} ms${cause ? `, because ${cause}` : ''}.`
 }
 
 /** Whether every other member has crashed or is behind a link that drops the messages from `node`. */
@@ -262,10 +264,8 @@ export function describeGossip(
   node: kit.NodeId,
   view: View,
 ): kit.AccountEvent | null {
-  if (!isCalm(view))
-    return view.truth.revivedRows[member] === view.row && !isListedDead(view, member)
-      ? describeClearing(member, node, view)
-      : null
+  const isCleared = view.truth.revivedRows[member] === view.row && !isListedDead(view, member)
+  if (!isCalm(view)) return isCleared ? describeClearing(member, node, view) : null
   if (view.truth.convergedRow === view.row)
     return {
       topic: 'converged',
@@ -275,6 +275,8 @@ export function describeGossip(
       isRecovery: true,
     }
   if (kit.haltedStatusOf(view, member) !== null) return null
+  // After a partition, many members are cleared at about the same time, and one line covers them all.
+  if (isCleared && isOnlyRecentAlarm(member, view)) return describeClearing(member, node, view)
   if (status === 'dead')
     return {
       topic: 'misled',
@@ -302,6 +304,12 @@ function describeClearing(member: kit.NodeId, node: kit.NodeId, view: View): kit
     }),
     repeats: (count) => `${member} was listed as dead and cleared ${kit.pluralize(count, 'more time')}`,
   }
+}
+
+/** True if the member is the only one that was wrongly declared dead since the last repair. */
+function isOnlyRecentAlarm(member: kit.NodeId, { truth, disturbedUs }: View): boolean {
+  const recent = truth.falseAlarms.filter(({ atUs }) => atUs >= disturbedUs)
+  return recent.length > 0 && recent.every((each) => each.member === member)
 }
 
 function isListedDead({ truth }: View, member: kit.NodeId): boolean {

@@ -17,7 +17,7 @@ import { canFinishWithout } from '../protocol/transfer.ts'
 import type { HashingSystem } from '../system.ts'
 
 const MIN_NOTABLE_RETRIES = 2
-const MIN_NOTABLE_WAIT_US = 500_000
+const MIN_NOTABLE_WAIT_US = 250_000
 
 export function checkTransfers(view: AccountView<HashingSystem>, map: ClusterMap): readonly Condition[] {
   const { epoch, was } = map
@@ -34,6 +34,18 @@ export function checkTransfers(view: AccountView<HashingSystem>, map: ClusterMap
   return waits.length === 0
     ? checkBackoff(view, map)
     : [stuck('transfer', `Rebalancing [cannot|could not] finish: ${waits[0]}`)]
+}
+
+/** The nodes that still lack a list of keys from one of `sources`. */
+export function listAskers(
+  { nodes }: AccountView<HashingSystem>,
+  sources: readonly NodeId[],
+  { epoch }: ClusterMap,
+): readonly NodeId[] {
+  return nodesRunning(nodes, 'store').flatMap(({ id, memory }) => {
+    const pull = memory?.pull
+    return pull?.epoch === epoch && sources.some((source) => pull.sources[source]?.items === null) ? id : []
+  })
 }
 
 /** After an outage, nodes do not ask for their keys or confirm them again until their retry timers fire. */

@@ -141,7 +141,7 @@ function findConflictedKey(topic: string, row: number, { truth, history }: View)
   return keys.length === 1 || topic === 'agreement' ? keys[0] : undefined
 }
 
-function acceptorsOf(key: string, value: number, { truth }: View): NodeId[] {
+export function acceptorsOf(key: string, value: number, { truth }: View): NodeId[] {
   const votes = Object.entries(truth.registers[key]!.votes)
   return [...new Set(votes.flatMap(([proposal, ids]) => (proposal.endsWith(`:${value}`) ? ids : [])))].sort()
 }

@@ -308,9 +308,14 @@ export function describeLaggingSpares(view: View): readonly Condition[] {
     if (group.members.includes(id) || atUs > fromUs) return []
     const then = faultsDuring(view, fromUs, view.nowUs)
     if (!canTalk(then, id, primary) || !canTalk(then, id, manager)) return []
-    const slowness = describeSlowness(view, primary, id)
-    if (slowness === null || slowness !== describeSlowness(faultsDuring(view, fromUs), primary, id)) return []
-    const text = `${id} had still not rejoined the group: it first had to catch up, and ${slowness}`
+    const isBehind = replicaNamed(view, id).disk.log.length < replicaNamed(view, primary).disk.log.length
+    const peer = isBehind ? primary : manager
+    const slowness = describeSlowness(view, peer, id)
+    if (slowness === null || slowness !== describeSlowness(faultsDuring(view, fromUs), peer, id)) return []
+    const need = isBehind
+      ? 'it first had to catch up'
+      : `it was up to date, but had to answer ${manager} in time`
+    const text = `${id} had still not rejoined the group: ${need}, and ${slowness}`
     return [{ topic: `spare ${id}`, tone: 'event', text }]
   })
 }

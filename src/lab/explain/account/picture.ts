@@ -123,8 +123,8 @@ const ABRIDGMENTS = [
     'This harm also needed the other actions that are named above.',
   ],
   [
-    /It would not have happened without the action at ([\d,.]+ ms) \([^()]*\)\./,
-    'This too needed the action at $1.',
+    /It would not have happened without the action at ([\d,.]+ ms) \(([^()]*)\)\./,
+    'This too needed the action at $1 ($2).',
   ],
 ] as const
 
@@ -183,7 +183,9 @@ function referTo(cause: string, above: readonly Consequence[]): string | null {
   )
   const [source] = sources
   if (source === undefined) return null
-  return sources.at(-1) === above.at(-1)
+  // A previous line that adds other causes does not have the same one.
+  const previous = above.at(-1)!
+  return sources.at(-1) === previous && (source === previous || !previous.mechanism?.includes('\n'))
     ? 'The cause is the same as on the previous line.'
     : `The cause is given above, under “${source.text.replace(/^Guarantee violated: /, '')}”.`
 }

@@ -213,7 +213,9 @@ function formatStory(
     )
   if (blocked.length === 0 || (isRetry && blocked.every(isTold))) return reasons
   const futile = wait.attempts.findFutileRedirect(blocked)
-  const detour = futile ? ` ${futile.server} did reply, but redirected ${client} to ${futile.redirect}.` : ''
+  const detour = futile
+    ? ` ${futile.server} answered ${blocked.some(({ server }) => server === futile.server) ? 'another' : 'an'} attempt, but only with a redirect to ${futile.redirect}.`
+    : ''
   const isLate = blocked.some(({ replyRow }) => replyRow !== undefined)
   const silence = `got no ${isLate ? 'timely ' : ''}reply from ${listServers(blocked)}.${detour}`
   return isRetry ? [...reasons, `${client} also ${silence}`] : [`${subject} ${silence}`, ...reasons]

@@ -143,5 +143,5 @@ export function describeLateRetry({ attempts, request }: Wait, world: World): st
   const recent = faultsDuring(world, last.sentUs - MIN_RETRY_LAG_US, world.nowUs).faults
   return fault === null || isDelay || recent.some(({ id }) => id === fault)
     ? undefined
-    : `After its unanswered attempt at ${milliseconds(previous.sentUs)} ms (${label}), ${request.client} waited until ${milliseconds(last.sentUs)} ms to retry, although that fault had ended meanwhile.`
+    : `After its attempt at ${milliseconds(previous.sentUs)} ms got no reply from ${previous.server} (${label}), ${request.client} waited until ${milliseconds(last.sentUs)} ms to retry, although that fault had ended meanwhile.`
 }
