@@ -17,8 +17,9 @@ import {
 } from '../../src/kit/index.ts'
 import { explainOldJobs, measureBacklogs } from './account/backlogs.ts'
 import { backupEvents, describeBackupOrder } from './account/backups.ts'
+import { describeOutdatedFill } from './account/caches.ts'
 import { listConditions } from './account/conditions.ts'
-import { explainPausedConsumer } from './account/duplicates.ts'
+import { describeRedelivery, explainPausedConsumer } from './account/duplicates.ts'
 import {
   describeLeaseExpiry,
   describePromotion,
@@ -81,14 +82,7 @@ export const account: AccountWords<LoadSystem> = {
         'Nothing stores a fire-and-forget call that has failed, and the request that made it gets no error.',
     }),
     skips: describeSkip,
-    outdated: (_, node, { faults }) => ({
-      subject: node,
-      text: 'discarded outdated fills',
-      tally: (count) => `discarded ${pluralize(count, 'fill')} as outdated`,
-      mechanism:
-        'The origin had returned an older version than the cache had seen written, so those keys kept missing.',
-      isMinor: faults.every(({ command }) => command.kind !== 'latency' && command.kind !== 'cut'),
-    }),
+    outdated: (_, node, view) => describeOutdatedFill(view, node),
     changesWait: ({ box }, node) => ({
       topic: `changesWait ${box}`,
       subject: node,
@@ -110,6 +104,12 @@ export const account: AccountWords<LoadSystem> = {
         ? { subject: server, text: 'did not answer in time', isMinor: true }
         : null,
     again: (_, node) => ({ subject: node, text: 'retried requests', isMinor: true }),
+    hedges: (_, node) => ({
+      subject: node,
+      text: 'sent hedged requests',
+      mechanism:
+        'A call that has no reply after the hedging delay also goes to another server. That hides a slow server, but not one that fails the call sooner.',
+    }),
     refused: ({ why }, node) => ({
       topic: `refused ${why}`,
       subject: node,
@@ -150,14 +150,7 @@ export const account: AccountWords<LoadSystem> = {
             text: `used ${server} again once it passed health checks`,
           }
         : { subject: server, text: 'passed health checks and rejoined the rotation' },
-    visibleAgain: (_, node) => ({
-      subject: node,
-      text: 'requeued jobs after their visibility timeout',
-      tally: (count) =>
-        `got no acknowledgment for ${count === 1 ? 'a delivery' : `${formatThousands(count)} deliveries`} within the visibility timeout`,
-      mechanism:
-        'While such a job has attempts left, it is delivered again, which repeats any work already done.',
-    }),
+    visibleAgain: ({ worker }, node, view) => describeRedelivery(view, node, worker),
     sessionOver: ({ worker, box }) => ({ subject: worker, text: `dropped out of the consumer group ${box}` }),
     assigns: ({ partitions, consumers }, node) => ({
       text:
@@ -184,7 +177,8 @@ export const account: AccountWords<LoadSystem> = {
         ? {
             topic: `leaseBack ${node}`,
             text: `${node} renewed its lease as the primary`,
-            mechanism: 'Until then, it had no lease and could not serve as the primary.',
+            mechanism:
+              'It cannot serve without a lease, which can expire and also ends whenever the replicas change.',
             isMinor: true,
           }
         : null,

@@ -1,15 +1,17 @@
 // Computes the outcome for a design's users over the whole run, from the observer's ledger.
 
-import { boxPlan, usersPlan } from '../../src/design/plan.ts'
+import { boxPlan, queuePlan, usersPlan } from '../../src/design/plan.ts'
 import { OLD_JOB_US } from '../../src/kit/account/words.ts'
 import { type Detail, type Findings, incidentsAt, type OutcomeView, pluralize } from '../../src/kit/index.ts'
 import {
   backlogTopicOf,
+  indexPoisoned,
   listReaders,
   listStalls,
   listSubscriptions,
   type Subscription,
 } from './backlog/stalls.ts'
+import { explainDeclines } from './data/declines.ts'
 import { databaseDetails, explainOutage } from './database/findings.ts'
 import { checkInvariants } from './invariants/index.ts'
 import type { Audit } from './ledger/audit.ts'
@@ -23,6 +25,7 @@ import type { Truth } from './observer/observer.ts'
 import { countUndelivered, hasAsyncCall } from './parts/asyncCalls.ts'
 import { lengthOf } from './parts/fifo.ts'
 import { isDatabase, isQueue, isReplicated, isServer, isWriteBack } from './parts/roles.ts'
+import { partitionOf } from './protocol/components/log.ts'
 import { inTense } from './stream/outages.ts'
 import type { LoadSystem, NodeView } from './system.ts'
 
@@ -45,6 +48,7 @@ export function outcome(view: View): Findings {
     traffic,
     ...(truth.ledger.tally.flows.length > 0 && { flows: summarizeFlows(truth.ledger.tally) }),
     ...explainOutage(view),
+    ...(traffic.declined > 0 && { declineReason: explainDeclines(truth.ledger.tally.flows, nodes) }),
     ...(measuresWrites(view) && {
       lostWrites: findLosses(audited, nodes, jobs).incidents,
       duplicateWrites: duplicates,
@@ -95,12 +99,14 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
   const subscriptions = old.length > 0 ? listSubscriptions(nodes) : []
   const readers = nodes.map((node) => listReaders(subscriptions, node))
   const topics = readers.map((own) => own.map(backlogTopicOf))
+  const poisoned = readers.map((own) => own.map(indexPoisoned))
   const stalled = incidentsAt(
-    old.map(({ accepted: { row, atUs, node }, group }) => ({
-      row,
-      atUs,
-      backlog: topics[node]![group] ?? '',
-    })),
+    old.map((job) => {
+      const { row, atUs, node } = job.accepted
+      const blocked = poisoned[node]![job.group]
+      const own = blocked?.size ? blocked.get(partitionOfJob(job, nodes[node]!)) : undefined
+      return { row, atUs, backlog: own ?? topics[node]![job.group] ?? '' }
+    }),
   )
   return {
     id: 'backlog',
@@ -113,6 +119,11 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
       explanation: explainStalledJobs(nodes, old[0] ? readers[old[0].accepted.node]! : []),
     },
   }
+}
+
+function partitionOfJob({ at, accepted: { fact } }: QueuedJob, node: NodeView): number {
+  if (node.process === 'log') return partitionOf(node.disk.jobs[at]!, queuePlan(node).partitions)
+  return fact.kind === 'enqueued' ? (fact.place?.[0] ?? -1) : -1
 }
 
 function explainStalledJobs(nodes: readonly NodeView[], readers: readonly Subscription[]): string {

@@ -20,6 +20,8 @@ export type FlowPlan = {
   /** True if one of the flow's hops writes even for a read request. */
   readonly hasWriteHop: boolean
   readonly action?: ActionId
+  /** Set if the flow names no action, and counts only because a step needs data. */
+  readonly isActionImplied?: boolean
   /** Set if users learn the result from a push gateway, so that a response only accepts the request. */
   readonly awaitsPush?: boolean
 }

@@ -37,7 +37,8 @@ export async function runExperiment(system: string, script: string): Promise<Ses
   // Opening with the seed saves a run on the default one.
   const seed = /^seed (\w+)/.exec(script)?.[1]
   const session = open(sandboxOf(system), seed ? { seed } : {})
-  for (const step of script.split(';')) {
+  // A step ends at a semicolon outside a flow's braces, or before a line that starts with a time or the seed.
+  for (const step of script.split(/;(?![^{]*\})|\n\s*(?=\d|seed )/).filter((each) => each.trim())) {
     const [first = '', ...words] = step.trim().split(/\s+/)
     if (first !== 'design' && step.trim().includes('\n'))
       throw new Error(`The step "${first} ${words[0]}" goes on in the next line. End each step with ";".`)

@@ -17,8 +17,10 @@ import {
   backlogTopicOf,
   countInProgress,
   describeAbsence,
+  isPoisoned,
   listStalls,
   listSubscriptions,
+  type Stall,
   type Subscription,
 } from '../backlog/stalls.ts'
 import { describeRejections } from '../ledger/deadLetterCause.ts'
@@ -37,6 +39,7 @@ import { explainTimeout, LONG_QUEUE, OVERDUE_US, type View } from './waits.ts'
 /** A healthy consumer can be this far behind, so at a high rate a long queue is normal. */
 const NORMAL_LAG_US = 250_000
 const RECENT_FAILURE_US = 500_000
+const MIN_NOTABLE_SHARE = 0.2
 
 export function measureBacklogs(view: View): readonly Backlog[] {
   return [
@@ -52,6 +55,7 @@ function measure(view: View, subscription: Subscription): Backlog | null {
   const level = (size: number, total: number) => ({
     topic: backlogTopicOf(subscription),
     size,
+    arrived: total,
     isLost,
     isLong: size - countInProgress(workers) >= Math.max(LONG_QUEUE, (total * NORMAL_LAG_US) / view.nowUs),
     explain: () => explainLag(view, subscription) ?? describeShortage(view, subscription),
@@ -153,7 +157,8 @@ function explainLag(view: View, subscription: Subscription): string | null {
   const { source, workers } = subscription
   const halt = describeHalt(view, subscription)
   if (halt !== null) return halt
-  const [stall] = listStalls(view, subscription).map((each) => `${inTense(each, 'past')}.`)
+  const stalls = listStalls(view, subscription)
+  const [stall] = stalls.map((each) => `${inTense(each, 'past')}.`)
   const [outage] = source.process === 'controller' ? listOutages(view, clusterOf(source, view.nodes)) : []
   const dependency = explainDependency(view, workers)
   // A queue's jobs are hidden because they failed, so the reason for that comes first.
@@ -162,8 +167,26 @@ function explainLag(view: View, subscription: Subscription): string | null {
     const [earlier] = workers.flatMap((worker) => describeRejections(worker, sinceUs) ?? [])
     return [dependency ?? (earlier && `Jobs had failed while ${earlier}.`), stall].filter(Boolean).join(' ')
   }
-  if (stall) return stall
+  if (stall) return [stall, explainOtherPartitions(view, subscription, stalls) ?? []].flat().join('\n')
   return outage ? `${inTense(outage, 'past')}.` : (dependency ?? explainConsumers(view, subscription))
+}
+
+/** The first stall may hold only part of the lag. */
+function explainOtherPartitions(
+  view: View,
+  subscription: Subscription,
+  stalls: readonly Stall[],
+): string | null {
+  const lag = findLag(view, subscription)
+  const byPart = lag?.byPart.map((count, part) => (stalls[0]!.partitions.includes(part) ? 0 : count)) ?? []
+  const all = byPart.reduce((a, b) => a + b, 0)
+  if (lag === undefined || all < Math.max(2 * LONG_QUEUE, MIN_NOTABLE_SHARE * lag.all)) return null
+  const reason =
+    (stalls[1] && `${inTense(stalls[1], 'past')}.`) ??
+    explainDependency(view, subscription.workers) ??
+    explainConsumers(view, subscription) ??
+    `${inTense(explainShortage(subscription, { ...lag, byPart, all }), 'past').replace('the lag', 'their lag')}.`
+  return `Other partitions lagged too. ${reason}`
 }
 
 function explainDependency(view: View, workers: Subscription['workers']): string | null {
@@ -204,8 +227,10 @@ function explainConsumers(view: View, { source, group, workers }: Subscription):
   return `${states.every(Boolean) ? 'Work piled up' : `${group} lacked capacity`} while ${listNodes(clauses)}.`
 }
 
+/** A poisoned partition backs off too, but is reported as a stall. */
 function isBackingOff({ nowUs }: View, { memory }: NodeView<'worker'>): boolean {
-  return memory?.consumers.some(({ lanes }) => lanes.some(({ againUs }) => againUs > nowUs)) ?? false
+  const lanes = memory?.consumers.flatMap((each) => each.lanes) ?? []
+  return lanes.some((lane) => lane.againUs > nowUs && !isPoisoned(lane))
 }
 
 function describeShortage(view: View, subscription: Subscription): string {

@@ -1,7 +1,16 @@
-// The states of a cache that the account reports: a cold start, and an origin that cannot refill it.
+// The states of a cache that the account reports: a cold start, an origin that cannot refill it, and outdated fills.
 
 import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
-import { type Condition, canTalk, formatSeconds, nodesRunning } from '../../../src/kit/index.ts'
+import {
+  type AccountEvent,
+  type Condition,
+  canTalk,
+  formatSeconds,
+  type NodeId,
+  nodesRunning,
+  pluralize,
+} from '../../../src/kit/index.ts'
+import { listShards } from '../database/status.ts'
 import { isValid } from '../parts/entries.ts'
 import type { NodeView } from '../system.ts'
 import { findNode, type View } from './waits.ts'
@@ -63,4 +72,21 @@ function lacksDependency(view: Network, node: NodeView, known: Map<NodeView, boo
     (['balancer', 'service'].includes(callee.process) && lacksDependency(view, callee, known))
   known.set(node, callees.length > 0 && callees.every((id) => isUnavailable(findNode(view, id))))
   return known.get(node)!
+}
+
+/** A fill that loses a race with a write is routine. It is news only if a slow link or a lagging replica can explain it. */
+export function describeOutdatedFill({ faults, nodes }: View, node: NodeId): AccountEvent | null {
+  const readsReplicas = listShards(nodes).some(
+    ({ plan }) => plan.protocol === 'quorum' || plan.settings.reads === 'anywhere',
+  )
+  const has = (kind: string) => faults.some(({ command }) => command.kind === kind)
+  if (!readsReplicas && !has('latency') && !has('reorder')) return null
+  return {
+    subject: node,
+    text: 'discarded outdated fills',
+    tally: (count) => `discarded ${pluralize(count, 'fill')} as outdated`,
+    mechanism:
+      'The origin had returned an older version than the cache had seen written. Such a key stays uncached until another fill is current.',
+    isMinor: !has('latency') && !has('cut'),
+  }
 }

@@ -1,8 +1,36 @@
-// Explains a duplicate by a fault of the consumer that held the job, which the ledger does not know about.
+// Explains a redelivery or a duplicate by a fault of the consumer that held the job, which the ledger does not know about.
 
-import { faultsDuring, haltedStatusOf } from '../../../src/kit/index.ts'
+import { queuePlan } from '../../../src/design/plan.ts'
+import {
+  type AccountEvent,
+  faultsDuring,
+  formatThousands,
+  haltedStatusOf,
+  type NodeId,
+} from '../../../src/kit/index.ts'
 import { findDuplicate } from '../ledger/partitions.ts'
 import { findNode, type View } from './waits.ts'
+
+/** A healthy consumer finishes a job within this time, so a later halt is not what left the job unacknowledged. */
+const HOLD_US = 250_000
+
+export function describeRedelivery(view: View, queue: NodeId, worker: NodeId): AccountEvent {
+  const deliveredUs = view.nowUs - queuePlan(findNode(view, queue)).visibleUs
+  const halt = faultsDuring(view, deliveredUs, deliveredUs + HOLD_US).faults.find(
+    (fault) => haltedStatusOf({ faults: [fault] }, worker) !== null,
+  )
+  const cause = halt
+    ? `Those jobs had gone to ${worker}, which was ${haltedStatusOf({ faults: [halt] }, worker)} before it could finish them. `
+    : ''
+  return {
+    ...(halt && { topic: `visibleAgain ${halt.id}`, fault: halt.id }),
+    subject: queue,
+    text: 'requeued jobs after their visibility timeout',
+    tally: (count) =>
+      `got no acknowledgment for ${count === 1 ? 'a delivery' : `${formatThousands(count)} deliveries`} within the visibility timeout`,
+    mechanism: `${cause}While such a job has attempts left, it is delivered again, which repeats any work already done.`,
+  }
+}
 
 export function explainPausedConsumer(row: number, view: View): string | null {
   const {

@@ -29,6 +29,7 @@ interface Load {
 interface Increase {
   readonly servers: readonly Load[]
   readonly controlRequests: number
+  readonly controlRetries: number
   readonly utilization: number
 }
 
@@ -48,15 +49,16 @@ export function describeLoadShift(comparison: GaugeComparison): readonly string[
 }
 
 function listIncreases({ nodes, actual, control, seconds }: GaugeComparison): Increase[] {
-  const usual = new Map(measureLoads(nodes, control).map(({ node, requests }) => [node, requests]))
+  const usual = new Map(measureLoads(nodes, control).map((load) => [load.node, load]))
   const raised = measureLoads(nodes, actual).filter(({ node, requests }) =>
-    isHigher(requests, usual.get(node)!),
+    isHigher(requests, usual.get(node)!.requests),
   )
   return [...new Set(raised.map(({ node }) => boxPlan(node).box))].map((box) => {
     const servers = raised.filter(({ node }) => boxPlan(node).box === box)
     return {
       servers,
-      controlRequests: meanOf(servers, ({ node }) => usual.get(node)!),
+      controlRequests: meanOf(servers, ({ node }) => usual.get(node)!.requests),
+      controlRetries: meanOf(servers, ({ node }) => usual.get(node)!.retries),
       utilization: meanOf(servers, ({ node, busyUs }) => busyUs / (seconds * S * boxPlan(node).workers)),
     }
   })
@@ -85,8 +87,8 @@ function measureLoads(nodes: Nodes, { before, after }: GaugePeriod): readonly Lo
 }
 
 function describeIncrease(
-  { servers, controlRequests, utilization }: Increase,
-  { seconds }: GaugeComparison,
+  { servers, controlRequests, controlRetries, utilization }: Increase,
+  { seconds, nodes }: GaugeComparison,
 ): string {
   const rate = (count: number) => formatThousands(Math.round(count / seconds))
   const requests = meanOf(servers, (each) => each.requests)
@@ -96,11 +98,20 @@ function describeIncrease(
       ? `${servers.length} ${boxPlan(servers[0]!.node).box} servers`
       : listNodes(servers.map(({ node }) => node.id))
   const details = [
-    retryShare >= MIN_RETRY_SHARE && `${percent(retryShare)}% retries`,
+    // A share of retries that the rerun has too explains nothing.
+    retryShare >= Math.max(MIN_RETRY_SHARE, controlRetries / controlRequests + MIN_RETRY_SHARE / 2) &&
+      `${percent(retryShare)}% ${nameRepeats(nodes)}`,
     utilization >= 0.01 && `${percent(Math.min(1, utilization))}% utilization`,
   ].filter(Boolean)
   const text = `The ${servers.length > 1 ? 'mean ' : ''}load on ${names} was ${rate(requests)} req/s instead of ${rate(controlRequests)}`
   return details.length === 0 ? text : `${text} (${details.join(', ')})`
+}
+
+/** The gauges count retries and hedged requests together, also further down the call chain. */
+function nameRepeats(nodes: Nodes): string {
+  const calls = nodes.flatMap((node) => Object.values(boxPlan(node).calls))
+  if (calls.every(({ hedgeUs }) => !hedgeUs)) return 'retries'
+  return calls.some(({ tries }) => tries > 1) ? 'retries or hedged requests' : 'hedged requests'
 }
 
 function explainHotShard({ servers }: Increase, { nodes }: GaugeComparison): readonly string[] {

@@ -91,17 +91,28 @@ function findHiddenJobs(queue: NodeView<'queue'>, workers: readonly Worker[]): r
   return [{ topic: `hidden ${queue.id}`, subject: `Jobs in ${queue.id}`, text, partitions: [] }]
 }
 
+type Lane = NonNullable<Worker['memory']>['consumers'][number]['lanes'][number]
+
+export function isPoisoned({ at, records }: Lane): boolean {
+  return (at ?? records[0])?.size === POISON_SIZE
+}
+
+/** The topic of the backlog in each partition that a poison message blocks. Its cause is not that of the other lag. */
+export function indexPoisoned({ source, workers }: Subscription): ReadonlyMap<number, string> {
+  const stalls =
+    source.process === 'queue' ? [] : workers.flatMap((each) => findPoisonedPartitions(source, each))
+  return new Map(stalls.map(({ partitions, topic }) => [partitions[0]!, topic]))
+}
+
 function findPoisonedPartitions(log: Log, worker: Worker): readonly Stall[] {
   const lanes = worker.memory?.consumers.find((each) => each.log === log.id)?.lanes ?? []
   const [box, group] = [log, worker].map((node) => boxPlan(node).box)
-  return lanes
-    .filter(({ at, records }) => (at ?? records[0])?.size === POISON_SIZE)
-    .map(({ part }) => ({
-      topic: `poisoned ${box} ${group} ${part}`,
-      partitions: [part],
-      subject: `Partition ${part} of ${box}`,
-      text: `A poison message [blocks|blocked] partition ${part}: ${group} [keeps|kept] failing on it and retrying, and records are processed in order (head-of-line blocking)`,
-    }))
+  return lanes.filter(isPoisoned).map(({ part }) => ({
+    topic: `poisoned ${box} ${group} ${part}`,
+    partitions: [part],
+    subject: `Partition ${part} of ${box}`,
+    text: `A poison message [blocks|blocked] partition ${part}: ${group} [keeps|kept] failing on it and retrying, and records are processed in order (head-of-line blocking)`,
+  }))
 }
 
 function findAbandonedPartitions(view: View, log: Log, group: string, worker: Worker): readonly Stall[] {

@@ -161,7 +161,12 @@ export function describeMembers(
     }))
   }
   if (added.length === 0) return { text: `${manager} confirmed ${members[0]} as the primary` }
-  return { topic: `added ${added}`, text: `${manager} added ${listNodes(added)} back to the ${set}` }
+  const wait = describeLeaseWait(view, plan, epoch, added)
+  return {
+    topic: `added ${added}`,
+    text: `${manager} added ${listNodes(added)} back to the ${set}`,
+    ...(wait && { mechanism: `${manager} first had to fence all replicas. ${wait}` }),
+  }
 }
 
 function explainRemoval(
@@ -195,7 +200,7 @@ export function describeLeaseWait(
   )
   return silent.length === 0
     ? null
-    : `${listNodes(silent)} had not answered either, so the shard had no primary while ${silent.length > 1 ? 'they' : 'it'} might still hold a lease.`
+    : `${listNodes(silent)} had not answered the fence, so the shard had no primary while ${silent.length > 1 ? 'they' : 'it'} might still hold a lease.`
 }
 
 /** Keeps the nodes together, unless a different single fault lies between each of them and the manager. */

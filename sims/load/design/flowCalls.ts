@@ -38,7 +38,16 @@ export function workloadOfFlow(design: Design, flow: Flow) {
   const keys = option('keys') || (hasWriteHop || action ? FLOW_DEFAULTS.keys : 0)
   if (action === undefined) return { rate, keys, writes: option('writes'), hasWriteHop }
   const awaitsPush = hasWriteHop && hops.some(({ to }) => findComponent(design, to)!.options.notifiesUsers)
-  return { rate, keys, writes: Number(hasWriteHop), hasWriteHop, action, awaitsPush }
+  const isActionImplied = action !== flow.options.action
+  return {
+    rate,
+    keys,
+    writes: Number(hasWriteHop),
+    hasWriteHop,
+    action,
+    awaitsPush,
+    ...(isActionImplied && { isActionImplied }),
+  }
 }
 
 /** The flow's fraction of its users' requests. If no flow has a rate, closed-loop users pick among them evenly. */

@@ -45,10 +45,10 @@ export const doubleAssignments: Invariant = {
 export const lostUpdates: Invariant = {
   action: 'count',
   noun: 'lost update',
-  check({ requestsOf }) {
-    const counted = requestsOf('count').filter(
-      (each) => isConfirmed(each) && each.told!.data.value !== undefined && claimsOf(each).length > 0,
-    )
+  check({ requestsOf, isCountImplied }) {
+    const counted = requestsOf('count')
+      .filter((each) => isConfirmed(each) && each.told!.data.value !== undefined && claimsOf(each).length > 0)
+      .filter((each) => !isCountImplied || !hasBlindWrite(each))
     const groups = groupBy(counted, ({ subject, told }) => `${subject} ${told!.data.value}`)
     return findExcess(groups, 1, (counter) => `Two requests were told the same value of counter ${counter}.`)
   },
@@ -81,6 +81,10 @@ export const falseDeclines: Invariant = {
 
 function claimsOf(request: Request): Accessed[] {
   return writesOf(request).filter(({ key }) => key === subjectKey(request.sent.data))
+}
+
+function hasBlindWrite(request: Request): boolean {
+  return readsOf(request).length === 0 && claimsOf(request).some(({ access }) => access.operation === 'write')
 }
 
 function findExcess(
@@ -123,7 +127,7 @@ function explainCollision(first: Request, second: Request): Reason {
   const { operation, by, min, max } = b.access
   const read = readsOf(second).findLast(({ key, row }) => key === b.key && row < b.row)
   if (operation === 'write' && read === undefined)
-    return { text: `Request ${numberOf(second.id)} overwrote ${name} without having read it.` }
+    return { text: `Request ${numberOf(second.id)} overwrote ${name} in ${b.box} without having read it.` }
   if (operation === 'write' && read!.row < a.row)
     return byDesign(
       `Requests ${numberOf(first.id)} and ${numberOf(second.id)} both read the row ${name} before either write took effect, and a plain write checks nothing.`,

@@ -70,8 +70,10 @@ export function checkInvariants(
   nowUs: number,
 ): Detail[] {
   if (history === null) return []
-  const evidence = gatherEvidence(history, nowUs)
-  const actions = listFlows(nodes).map(({ action }) => action)
+  const flows = listFlows(nodes)
+  const isCountImplied = flows.every(({ action, isActionImplied }) => action !== 'count' || isActionImplied)
+  const evidence = { ...gatherEvidence(history, nowUs), isCountImplied }
+  const actions = flows.map(({ action }) => action)
   return (Object.keys(INVARIANTS) as InvariantId[])
     .filter((id) => [INVARIANTS[id].action].flat().some((action) => actions.includes(action)))
     .map((id) => checkInvariant(id, evidence))

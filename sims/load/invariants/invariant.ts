@@ -37,6 +37,8 @@ export interface Explanation extends Reason {
 
 export interface Evidence {
   readonly events: readonly Recorded[]
+  /** Set if no flow asks for the action `count`, so that a plain write is not meant to add to a counter. */
+  readonly isCountImplied?: boolean
   /** The requests with these actions, in the order in which they were sent. */
   requestsOf(...actions: ActionId[]): Request[]
   /** The moment at which the effect of an event is overdue, or undefined if that is still to come. */

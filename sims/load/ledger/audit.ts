@@ -271,9 +271,7 @@ export class Audit {
     }
   }
 
-  /**
-   * Marks destroyed copies as present again, because a later primary can have a write that an earlier primary lacked.
-   */
+  /** Marks destroyed copies as present again: a later primary can have a write that an earlier one lacked. */
   private restore(copies: readonly Copy[]): void {
     for (const copy of copies) if (this.destroyed.delete(copy)) copy.destroyed = null
   }
@@ -337,15 +335,16 @@ export class Audit {
     // In a flow, each intended copy has a route of its own.
     if (survivors.length <= (flowIn(fact) === NO_FLOW ? this.design.sender(from).paths : 1)) return
     copy.write.isDuplicated = true
-    const { row, atUs } = copy.accepted
+    const { row, atUs, node } = copy.accepted
     const first = survivors[0]!
     const job = copy.source && {
       consumers: [(first.accepted.fact as Delivery).from, from],
       acceptedUs: copy.source.accepted.atUs,
     }
     const explanation = this.explain(first, copy, fact)
-    const variant = explanation === RECAPTURED ? 'capture' : job ? 'job' : 'request'
-    this.duplicates.push({ row, atUs, request: n, explanation, variant, ...job })
+    const kind = explanation === RECAPTURED ? 'capture' : job ? 'job' : 'request'
+    const { box } = boxPlan(this.design.nodes[node]!)
+    this.duplicates.push({ row, atUs, request: n, explanation, variant: `${kind} ${box}`, ...job })
   }
 
   /**

@@ -14,6 +14,9 @@ const REJECTIONS: Readonly<Record<string, string>> = {
   timeout: 'timing out',
 }
 
+const BREAKER =
+  ', or on an open circuit breaker, which fails an attempt at once and can stay open after a repair'
+
 export function explainDeadLetter(world: WorldView, queue: NodeView, size: number): string {
   if (size === POISON_SIZE) return 'A poison message failed in its consumer on every delivery.'
   const { mostReceives, visibleUs } = queuePlan(queue)
@@ -36,7 +39,11 @@ export function explainDeadLetter(world: WorldView, queue: NodeView, size: numbe
     ...workers.flatMap((worker) => describeRejections(worker, nowUs - mostReceives * visibleUs) ?? []),
   ]
   const clauses = [cause ?? [], listFaults(workers).slice(0, 1)].flat()
-  return `Jobs used up their delivery attempts ${clauses.length > 0 ? `while ${clauses.join(', and ')}` : 'without being acknowledged in time'}.`
+  const isBreakerOpen = workers.some((worker) =>
+    describeRejections(worker, nowUs - visibleUs)?.endsWith(REJECTIONS.open!),
+  )
+  const breaker = isBreakerOpen && !cause?.endsWith(REJECTIONS.open!) ? BREAKER : ''
+  return `Jobs used up their delivery attempts ${clauses.length > 0 ? `while ${clauses.join(', and ')}` : 'without being acknowledged in time'}${breaker}.`
 }
 
 function describeCutLink(past: Pick<WorldView, 'faults'>, worker: NodeView): string | null {

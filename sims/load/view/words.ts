@@ -54,6 +54,8 @@ export const notes = {
   'timedOut(request, server, attempt)':
     '{node} times out waiting for {server} on attempt {attempt} of request {request}',
   'again(request, server, attempt)': '{node} retries request {request} on {server} (attempt {attempt})',
+  'hedges(request, server, attempt)':
+    '{node} has no reply to request {request} yet, and also sends it to {server} (hedged request)',
   'gaveUp(request, why, waitUs)': 'Request {request} fails after {waitUs:ms}: {why:reason}',
   'orderedSucceeds(request, waitUs)':
     'Request {request}, which was sent manually, succeeds after {waitUs:ms}',

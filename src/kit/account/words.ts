@@ -280,6 +280,8 @@ export interface Backlog extends Pick<Condition, 'topic' | 'text' | 'node'> {
   /** Begins a sentence: "The backlog in q". */
   readonly name: string
   readonly size: number
+  /** How many have entered it so far, if that is known. */
+  readonly arrived?: number
   readonly unit: string
   readonly isLong: boolean
   /** Set while it is empty because its disk was lost. */

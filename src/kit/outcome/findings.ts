@@ -55,6 +55,8 @@ export interface Findings {
   readonly timeoutUs?: number
   /** A sentence that explains why the system is currently refusing requests. */
   readonly outageExplanation?: string
+  /** A clause that says why requests were declined. */
+  readonly declineReason?: string
   readonly lostWrites?: Incidents
   /** What `lostWrites` counts, if one request makes several writes: "job". */
   readonly lossUnit?: string

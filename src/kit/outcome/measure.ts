@@ -99,6 +99,7 @@ function combine(traffic: Traffic, findings: Findings, stalls: readonly Silence[
     failed: declined + errors.count,
     pending,
     declined,
+    ...(findings.declineReason && { declineReason: findings.declineReason }),
     ...(traffic.unknown !== undefined && { unknown: traffic.unknown }),
     availability: finished === 0 ? null : (succeeded + declined) / (finished + overdue.count),
     errorRate: errorFraction(succeeded + declined, errors.count),

@@ -10,6 +10,8 @@ export interface RunOutcome {
   readonly pending: number
   /** Failed requests that were correctly rejected, for example for insufficient funds. They do not count as errors. */
   readonly declined: number
+  /** Why they were declined, where no single request can be asked about. */
+  readonly declineReason?: string
   /** Failed requests that may have taken effect. Omitted if the system does not tell them apart. */
   readonly unknown?: number
   /** Answered requests as a fraction of those that have finished or are overdue; null until a request has finished. */

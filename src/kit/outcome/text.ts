@@ -34,13 +34,13 @@ export function describeDroppedCalls({ details: { droppedCalls } }: RunOutcome):
 }
 
 function formatCounts(outcome: RunOutcome): string {
-  const { requests, succeeded, failed, declined, pending, unknown = 0 } = outcome
+  const { requests, succeeded, failed, declined, declineReason, pending, unknown = 0 } = outcome
   if (requests === 0) return 'No client requests'
   if (succeeded === requests) return `${pluralize(requests, 'request')} succeeded`
   const counts = {
     failed: failed - declined - unknown,
     'with an unknown outcome': unknown,
-    'declined (a valid refusal, not an error)': declined,
+    [`declined (a valid refusal, not an error${declineReason ? `: ${declineReason}` : ''})`]: declined,
     pending,
   }
   const others = Object.entries(counts).filter(([, n]) => n > 0)

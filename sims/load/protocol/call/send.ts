@@ -22,6 +22,7 @@ export function send(
   number: number,
   server: number,
   ctx: LoadCtx,
+  repeat: 'again' | 'hedges' = 'again',
 ): number {
   const job = memory.jobs.list[at]!
   const plan = hopsOf(job, ctx)[index]!
@@ -42,7 +43,7 @@ export function send(
   call.asked++
   if (number > 1) {
     call.again++
-    ctx.note('again', job.n, plan.to[server]!, number)
+    ctx.note(repeat, job.n, plan.to[server]!, number)
   }
   transmit(memory, findAttempt(memory.tries, c)!, ctx)
   if (call.driver !== null) watchCalls(call, plan, ctx)
@@ -70,7 +71,7 @@ export function hedge(memory: CallerMemory, c: number, ctx: LoadCtx): void {
     return
   if (!isFree) call.tokens -= MILLITOKENS_PER_TOKEN
   recordResend(memory.tries.resends, memory.jobs.list[one.job]!, call.box, 'hedge', ctx)
-  one.twin = send(memory, one.hop, one.job, one.number + 1, server, ctx)
+  one.twin = send(memory, one.hop, one.job, one.number + 1, server, ctx, 'hedges')
   findAttempt(memory.tries, one.twin)!.twin = c
 }
 

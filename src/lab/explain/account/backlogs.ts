@@ -2,18 +2,25 @@
 
 import type { Backlog } from '../../../kit/account/words.ts'
 import { milliseconds, pluralize } from '../../../kit/system/words.ts'
+import { formatThousands } from '../../../kit/util/result.ts'
 import { type Action, isRepair, isSameTarget } from './actions.ts'
 import { explainGrowth } from './backlogGrowth.ts'
 import type { Blame } from './blame.ts'
 import { type Horizon, placeOfCheck } from './consequences.ts'
 import { type Finding, type Series, TICK_US, type Tick } from './findings.ts'
+import { isWithinExpected } from './oracle.ts'
 import type { Consequence } from './picture.ts'
+import { SECOND_US } from './replay.ts'
 
 /** A backlog near its threshold comes and goes, so it has drained only after this many checks without it. */
 const CALM_CHECKS = 4
 /** An action has relieved a backlog that is still long, if the backlog would be this many times larger without it. */
 const MIN_RELIEF_RATIO = 2
 const MAX_COMPARED_US = 15_000_000
+/** A repair's effect on a backlog is measured this long after it. */
+const EASING_US = 3_000_000
+const MIN_RATE_PERIOD_US = 2_000_000
+const MIN_ARRIVAL_RISE = 1.5
 
 interface Reading {
   readonly tick: Tick
@@ -52,7 +59,7 @@ export function followBacklogs(
       ? {
           ...line,
           text: describeOnset(blame, own) + describeSize(own),
-          mechanism: explainGrowth(own.findings),
+          mechanism: [explainGrowth(own.findings), describeRates(blame, own) ?? []].flat().join('\n'),
           ...compareWithRerun(blame, own),
         }
       : line
@@ -60,7 +67,24 @@ export function followBacklogs(
   // Several faults can feed one backlog, which drains only once.
   const drained = new Map(buildups.flatMap((each) => (each.end ? [[each.end.backlog, each]] : [])))
   const ends = [...drained.values()].filter((each) => findRelief(blame, each) === action)
-  return [...sized, ...ends.map(describeEnd)].sort((a, b) => a.row - b.row)
+  const open = new Map(buildups.map((each) => [each.readings[0]!.backlog.topic, each]))
+  const eased = [...open.values()].flatMap((each) => describeEasing(blame, action, each) ?? [])
+  return [...sized, ...ends.map(describeEnd), ...eased].sort((a, b) => a.row - b.row)
+}
+
+/** Until a backlog has drained, a repair would seem to have made no difference to it. */
+function describeEasing({ oracle }: Blame, repair: Action, { readings, end }: Buildup): Consequence | null {
+  if (end || !isRepair(repair) || readings[0]!.tick.seenUs > repair.atUs) return null
+  const reading = readings.find(({ tick }) => tick.seenUs >= repair.atUs + EASING_US)
+  if (reading === undefined) return null
+  const { tick, backlog } = reading
+  const without = oracle
+    .logWithout(repair, tick.seenUs)
+    .tickAt(tick.seenUs)
+    ?.backlogs.find(({ topic }) => topic === backlog.topic)
+  if (!without?.isLong || isWithinExpected(without.size, backlog.size)) return null
+  const text = `${backlog.name} was ${pluralize(backlog.size, backlog.unit)}, against ${formatThousands(without.size)} in a rerun without this action`
+  return { text, tone: 'event', topic: 'drained', ...placeOfCheck(tick) }
 }
 
 function findBuildup(
@@ -126,8 +150,32 @@ function describeOnset({ log }: Blame, { cause, readings }: Buildup): string {
   return existed ? `${backlog.name} grew, and` : `${backlog.text}, which`
 }
 
+function findPeak(readings: readonly Reading[]): Reading {
+  return readings.reduce((a, b) => (b.backlog.size >= a.backlog.size ? b : a))
+}
+
+/** The rates show whether more work arrived or less was finished, whichever fault the reasons mention. */
+function describeRates({ log }: Blame, { cause, readings }: Buildup): string | null {
+  const [first, peak] = [readings[0]!, findPeak(readings)]
+  const periodUs = peak.tick.seenUs - first.tick.seenUs
+  const { arrived, size, unit, topic } = peak.backlog
+  if (arrived === undefined || periodUs < MIN_RATE_PERIOD_US) return null
+  const added = arrived - first.backlog.arrived!
+  const finished = added - (size - first.backlog.size)
+  // A crash can move a consumer back to its committed offset, and a wipe empties the source.
+  if (finished < 0 || added <= 0) return null
+  const perSecond = (count: number, us = periodUs) => Math.round((count * SECOND_US) / us)
+  const before = log.tickAt(cause.atUs)!
+  const earlier = before.backlogs.find((each) => each.topic === topic)?.arrived
+  const usual = earlier && before.seenUs >= MIN_RATE_PERIOD_US ? perSecond(earlier, before.seenUs) : 0
+  const format = (rate: number) => `${formatThousands(rate)} ${unit}s/s`
+  const hasRisen = usual > 0 && perSecond(added) >= MIN_ARRIVAL_RISE * usual
+  const rise = hasRisen ? ` Before this action, ${format(usual)} came in.` : ''
+  return `From ${milliseconds(first.tick.seenUs)} to ${milliseconds(peak.tick.seenUs)} ms, the mean rate was ${format(perSecond(added))} in and ${format(perSecond(finished))} out.${rise}`
+}
+
 function describeSize({ readings, end }: Buildup): string {
-  const peak = readings.reduce((a, b) => (b.backlog.size >= a.backlog.size ? b : a))
+  const peak = findPeak(readings)
   const format = ({ tick, backlog: { size, unit } }: Reading) =>
     `${pluralize(size, unit)} at ${milliseconds(tick.seenUs)} ms`
   const latest = readings.at(-1)!

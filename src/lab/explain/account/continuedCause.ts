@@ -44,11 +44,21 @@ export function findOngoingFailureCause(run: Run, finding: Finding, startUs: num
 }
 
 /** Jobs grow old at the rate of their arrival, whatever holds them up, so rates can miss the cause of their backlog. */
-export function findCauseOfBacklog(run: Run, { backlog = '', mechanism, seenUs }: Finding): Action | null {
+export function findCauseOfBacklog(run: Run, finding: Finding): Action | null {
+  return findBacklogOwner(run, finding, ({ mechanism }) => mechanism === finding.mechanism)
+}
+
+/** For jobs that waited too long, the action that is blamed for their backlog at that time. */
+export function findBacklogOwner(
+  run: Run,
+  { backlog = '', seenUs }: Finding,
+  isMeant: (reading: Finding) => boolean = () => true,
+): Action | null {
   const series = run.log.topics.get(backlog)
   // Other topics may not have been judged for the current tick yet.
   const index = (series?.lengthAt(seenUs - TICK_US - 1) ?? 0) - 1
   const latest = series?.items[index]
-  const isSame = latest && latest.mechanism === mechanism && seenUs - latest.seenUs < TOLERANCE_US
-  return isSame ? run.causeOf(backlog, index) : null
+  return latest && isMeant(latest) && seenUs - latest.seenUs < TOLERANCE_US
+    ? run.causeOf(backlog, index)
+    : null
 }

@@ -1,6 +1,7 @@
 // Finds a minimal set of actions whose removal prevents a harm. `Blame` judges one finding at a time and tolerates
 // noise. This module checks a whole line against reruns that omit exactly the named actions.
 
+import { OLD_JOB_US } from '../../../kit/account/words.ts'
 import { type Action, isRepair } from './actions.ts'
 import { type Finding, type FindingLog, isViolation, requestHarmOf, sumCounts } from './findings.ts'
 import { isWithinExpected, type Oracle } from './oracle.ts'
@@ -130,17 +131,22 @@ export function listAlike(
   return [...log.topics.values()].flatMap(({ items }) => items.slice(0, 1)).filter(isSameKind)
 }
 
-/** A request's timeout can pass between two events, and is then noticed up to about this much later. */
+/** A request's timeout or a job's age limit can pass between two events, and is then noticed up to about this much later. */
 function noticeUs([first]: readonly Finding[]): number {
-  return first!.wait && requestHarmOf(first!) === 'slow' ? SLACK_US : 0
+  return first!.jobs || (first!.wait && requestHarmOf(first!) === 'slow') ? SLACK_US : 0
 }
 
-/** Like `countNet`, but includes the requests that were late by `untilUs` and were noticed only afterwards. */
+/** Like `countNet`, but includes the requests and jobs that were late by `untilUs` and were noticed only afterwards. */
 function countDue(log: FindingLog, findings: readonly Finding[], fromUs: number, untilUs: number): number {
-  const unnoticed = [...log.topics.values()]
-    .flatMap((series) => series.between(untilUs + 1, untilUs + noticeUs(findings)))
-    .filter((each) => requestHarmOf(each) === 'slow' && (each.dueUs ?? each.seenUs) < untilUs)
-  return countNet(log, findings, fromUs, untilUs) + unnoticed.length
+  const unnoticed = [...log.topics.values()].flatMap((series) =>
+    series.between(untilUs + 1, untilUs + noticeUs(findings)),
+  )
+  const late = findings[0]!.jobs
+    ? unnoticed
+        .filter(({ topic }) => findings.some((each) => each.topic === topic))
+        .flatMap(({ jobs }) => jobs!.filter(({ atUs }) => atUs + OLD_JOB_US < untilUs))
+    : unnoticed.filter((each) => requestHarmOf(each) === 'slow' && (each.dueUs ?? each.seenUs) < untilUs)
+  return countNet(log, findings, fromUs, untilUs) + late.length
 }
 
 /** True if such harm occurs without these faults with this seed or another. One rerun can miss a rare harm. */

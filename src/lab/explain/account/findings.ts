@@ -50,6 +50,8 @@ export interface Finding extends EventRef, AccountEvent {
   readonly size?: number
   /** For jobs that have waited too long, the topic of their backlog. */
   readonly backlog?: string | undefined
+  /** For those jobs, the events at which they arrived. */
+  readonly jobs?: readonly EventRef[]
   readonly reportsEnd?: boolean
   readonly caveat?: Condition['caveat']
   /** Findings of several topics share one line if they have the same group. */

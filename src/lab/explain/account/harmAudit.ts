@@ -229,6 +229,7 @@ export class HarmAudit {
         text,
         counted,
         backlog,
+        ...(backlog !== undefined && { jobs: listNewJobs(this.harms.get(topic), harm) }),
         ...(incident.request !== undefined && { request: incident.request }),
         harmed,
         explanation: mechanism && explained === ALL_COPIES_LOST ? undefined : (explained ?? undefined),
@@ -294,6 +295,11 @@ function splitByBacklog(harm: Harm): readonly Harm[] {
     topic: `${harm.topic} ${backlog}`,
     backlog,
   }))
+}
+
+function listNewJobs(before: Harm | undefined, { events = [] }: Harm): readonly EventRef[] {
+  const known = new Set(before?.events?.map(({ row }) => row))
+  return events.filter(({ row }) => !known.has(row))
 }
 
 function listEmptied(before: ReadonlyMap<string, Harm>, now: readonly Harm[]): readonly Harm[] {

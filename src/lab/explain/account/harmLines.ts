@@ -189,25 +189,32 @@ function describeErrors(total: number, unknown: number): string {
 
 /**
  * Returns, for each finding, how many of its occurrences have been retracted by `row` because the outcome no longer
- * counts them. Unless the system names them, the latest occurrences are retracted first, but jobs leave a
- * backlog oldest first.
+ * counts them. Unless the system names them, the latest occurrences are retracted first.
  */
 function countRetracted(log: FindingLog, row: number): ReadonlyMap<Finding, number> {
   const retracted = new Map<Finding, number>()
+  const owners = new Map<string, ReadonlyMap<number, Finding>>()
   for (const retraction of [...log.replacements.items, ...log.retractions.items].filter(
     (each) => each.row <= row,
   )) {
+    const { topic: own, undoneRows } = retraction
+    if (log.topics.get(own)?.items[0]?.jobs) {
+      if (!owners.has(own)) owners.set(own, indexByJob(log.topics.get(own)!))
+      for (const finding of undoneRows.flatMap((each) => owners.get(own)!.get(each) ?? []))
+        retracted.set(finding, (retracted.get(finding) ?? 0) + 1)
+      continue
+    }
     const earlier = [...log.topics]
       .filter(([topic]) => [topic, auditedTopicOf({ topic })].includes(retraction.topic))
       .flatMap(([, series]) => series.between(0, retraction.seenUs))
       .sort(byRow)
     const open = earlier.filter((each) => each.count > (retracted.get(each) ?? 0))
-    const named = retraction.undoneRows.flatMap((undoneRow) => {
+    const named = undoneRows.flatMap((undoneRow) => {
       const at = open.findLastIndex((each) => each.row === undoneRow)
       return at < 0 ? [] : open.splice(at, 1)
     })
     let left = retraction.count
-    for (const finding of earlier[0]?.backlog === undefined ? [...earlier, ...named].reverse() : earlier) {
+    for (const finding of [...earlier, ...named].reverse()) {
       const before = retracted.get(finding) ?? 0
       const taken = Math.min(left, finding.count - before)
       retracted.set(finding, before + taken)
@@ -216,6 +223,11 @@ function countRetracted(log: FindingLog, row: number): ReadonlyMap<Finding, numb
     }
   }
   return retracted
+}
+
+/** Maps the row of each job's arrival to the finding that counted the job. */
+function indexByJob({ items }: Series): ReadonlyMap<number, Finding> {
+  return new Map(items.flatMap((finding) => finding.jobs!.map(({ row }) => [row, finding] as const)))
 }
 
 /** The audit retracts harms to data by kind, whatever their mechanism. */

@@ -189,18 +189,25 @@ function compareHistograms(period: Period, { percentileUs }: Histogram): Change 
       : name !== 'p90' && countExtraFailures(period) <= 0
     return change && isFair ? { ...change, name } : []
   })
-  const alike = changes.filter(
-    ({ name, isWorse }, i) => isWorse === changes[0]!.isWorse && (i === 0 || name !== 'p90'),
-  )
+  // A breaker that skips a slow call lowers the median, which must not hide the requests that waited for it.
+  const isWorse = changes.some((each) => each.isWorse)
+  const alike = changes
+    .filter((each) => each.isWorse === isWorse)
+    .filter(({ name }, i) => i === 0 || name !== 'p90')
   if (alike.length === 0) return undefined
+  const better = isWorse && changes.find((each) => !each.isWorse)
   const [actual, other] = [
     alike.map(({ name, actual }) => `${name} was ${actual}`),
     alike.map((each) => each.other),
   ].map(joinWithAnd)
-  const text = `Successful requests ${describeDirection(alike[0]!.isWorse)}: in the ${milliseconds(untilUs - action.atUs)} ms after this action, ${actual}, against ${other} ${IN_RERUN}`
+  const text = `Successful requests ${describeDirection(isWorse)}: in the ${milliseconds(untilUs - action.atUs)} ms after this action, ${actual}, against ${other} ${IN_RERUN}`
   const { row, atUs } = log.ticks.between(untilUs, untilUs)[0]!
-  const { isWorse } = alike[0]!
-  const mechanism = isWorse && explainSlowest({ ...period, untilUs }, percentileUs(counts[1]!, 0.99)!)
+  const mechanism = [
+    isWorse && explainSlowest({ ...period, untilUs }, percentileUs(counts[1]!, 0.99)!),
+    better && `However, ${better.name} fell from ${better.other} to ${better.actual}.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
   return { text, row, atUs, isSlowdown: isWorse, ...(mechanism && { mechanism }) }
 }
 

@@ -99,17 +99,19 @@ export function findRecoveryDuring(
 export function describeResidualLatency(blame: Blame, recoveredUs: number, lastUs: number): string | null {
   const nextUs = blame.suspects.find(({ atUs }) => atUs > recoveredUs)?.atUs ?? lastUs
   const untilUs = floorToSecond(Math.min(lastUs, nextUs, recoveredUs + MAX_WAIT_US))
-  const fromUs = untilUs - SECOND_US
-  if (!blame.system.isSampled || fromUs < recoveredUs) return null
-  const actualUs = measure(blame, blame.log, fromUs, untilUs)
-  const healthyUs = measureHealthy(blame)
-  if (!actualUs || !healthyUs || isNoSlower(actualUs, healthyUs)) return null
-  // A later spike, such as a circuit breaker's probes, is no leftover of the outage.
-  for (let us = floorToSecond(recoveredUs) + SECOND_US; us < fromUs; us += SECOND_US) {
-    const earlierUs = measure(blame, blame.log, us, us + SECOND_US)
-    if (earlierUs && isNoSlower(earlierUs, healthyUs)) return null
-  }
-  return `Requests were still slower than before the first fault: from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms, ${formatPercentiles(actualUs.slice(0, 2), healthyUs)}.`
+  const healthyUs = blame.system.isSampled && measureHealthy(blame)
+  if (!healthyUs) return null
+  const startUs = Math.ceil(recoveredUs / SECOND_US) * SECOND_US
+  const seconds = Array.from({ length: Math.max(0, (untilUs - startUs) / SECOND_US) }, (_, i) => {
+    const fromUs = startUs + i * SECOND_US
+    return { fromUs, actualUs: measure(blame, blame.log, fromUs, fromUs + SECOND_US) }
+  })
+  const slow = seconds.filter(({ actualUs }) => actualUs && !isNoSlower(actualUs, healthyUs))
+  const last = slow.at(-1)
+  // A lone spike, such as a circuit breaker's probes, is no leftover of the outage. Neither is a queue that has drained.
+  const isRecurring = last !== undefined && last.fromUs - slow[0]!.fromUs >= slow.length * SECOND_US
+  if (last === undefined || (slow.length < seconds.length && !(isRecurring && slow.length > 2))) return null
+  return `Requests were still slower than before the first fault${isRecurring ? ' at times' : ''}: from ${milliseconds(last.fromUs)} to ${milliseconds(last.fromUs + SECOND_US)} ms, ${formatPercentiles(last.actualUs!.slice(0, 2), healthyUs)}.`
 }
 
 function measureHealthy(blame: Blame): readonly number[] | null {

@@ -5,6 +5,7 @@
 import { type Action, isDegradation, isEndedBy, isRepair, lastsPast } from './actions.ts'
 import { type Blame, NO_FAULT, UNTRACED } from './blame.ts'
 import { listCitedFaults } from './citedFaults.ts'
+import { findBacklogOwner } from './continuedCause.ts'
 import { type Enabler, findEnablers } from './enablers.ts'
 import { MIN_CALM_US } from './episodes.ts'
 import { findFaultSet } from './faultSets.ts'
@@ -205,17 +206,20 @@ function groupByDirectCause({ blame, actions, tally, isConfirmed }: Run): Groups
 
 /** Of several faults that the mechanism mentions, prefers `blamed` unless another outranks it, and then the latest one that the harm needs. */
 function findDirectCause(
-  { log, oracle }: Blame,
+  blame: Blame,
   actions: readonly Action[],
   blamed: Action | undefined,
   finding: Finding,
   story: Story | undefined,
 ): Action | undefined {
+  const { log, oracle } = blame
   const own = actions.find((each) => log.occurrences.get(each.id)?.row === finding.row)
   // Old jobs are found by a periodic audit, which can coincide with an action.
   const isDamage = isSafetyHarm(finding) && finding.backlog === undefined
   if (own !== undefined && isDamage && !isRepair(own) && !own.isRequest) return own
   if (story === undefined) return undefined
+  // A reason for a backlog mentions whichever consumer is missing, although that may explain little of it.
+  if (blamed !== undefined && blamed === findBacklogOwner(blame, finding)) return blamed
   // The system's own reason outranks a faulty node that a retry happened to meet.
   const reasons = listCitedFaults(actions, finding, { ...story, faults: [] })
   const mentioned =

@@ -50,6 +50,8 @@ export function describeRecovery(blame: Blame, own: readonly Recovery[], playhea
   const subject =
     clients.length > 0 && clients.length < log.clients.size ? `${noun} from ${listNodes(clients)}` : noun
   const first = own.find(({ success }) => success === successes[0])!
+  const isStillFaulty =
+    first.owner === first.cause || blame.suspects.some((each) => each.atUs < atUs && atUs < each.untilUs)
   const mechanism =
     first.change === UNINTERRUPTED
       ? describeEarlierAnswer(log, first)
@@ -58,7 +60,7 @@ export function describeRecovery(blame: Blame, own: readonly Recovery[], playhea
           describeLastHarm(log, first),
           describeUntested(log, first),
           findCaveat(log, atUs) ?? describeLull(log, first),
-          first.owner === first.cause && describeResidualLatency(blame, atUs, playheadUs),
+          isStillFaulty && describeResidualLatency(blame, atUs, playheadUs),
         ]
           .filter(Boolean)
           .join(' ')
@@ -155,7 +157,9 @@ function findEarlierAnswer(log: FindingLog, episode: Episode, success: Success):
 /** Without this, the client would seem to have been harmed until the line's time. */
 function describeEarlierAnswer(log: FindingLog, recovery: Recovery): string {
   const { client, atUs } = findEarlierAnswer(log, recovery, recovery.success)!
-  const answer = `${client} had been getting answers again since ${milliseconds(atUs)} ms.`
+  const kind =
+    recovery.noun === 'Reads' || recovery.noun === 'Writes' ? ` to ${recovery.noun.toLowerCase()}` : ''
+  const answer = `${client} had been getting answers${kind} again since ${milliseconds(atUs)} ms.`
   return [describeLastHarm(log, recovery), answer].filter(Boolean).join(' ')
 }
 

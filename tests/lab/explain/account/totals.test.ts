@@ -182,6 +182,7 @@ test.each([
   ['the heal of a removed pause does not end a later crash', 'replication', 210037],
   ['a second crash of a node is a cause too', 'isolation', 210051],
   ['late requests that another fault replaces are not prevented', 'load', 220081],
+  ['jobs that another fault would have delayed are not prevented', 'load', 320026],
 ])('%s', async (_, system, seed) => {
   expect((await checkRun(system, seed)).wrongCauses).toEqual([])
 })
