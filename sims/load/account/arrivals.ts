@@ -2,6 +2,8 @@
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import { type AccountView, faultsDuring, haltedStatusOf, hasLatencyBetween } from '../../../src/kit/index.ts'
+import { groupLagsOf } from '../backlog/lag.ts'
+import { listSubscriptions } from '../backlog/stalls.ts'
 import { isWrite } from '../parts/requestMetadata.ts'
 import { isServer } from '../parts/roles.ts'
 import { activeRequestCount } from '../protocol/components/service.ts'
@@ -66,6 +68,22 @@ export function describeRetryLoad(node: NodeView): string {
   const queued = items.slice(head, head + RETRY_SAMPLE_SIZE)
   const retries = queued.filter((item) => item?.ask.type === 'Ask' && item.ask.try > 1)
   return retries.length > MIN_RETRY_SHARE * queued.length ? ' (retries made up much of the load)' : ''
+}
+
+/** Names the consumers that fill a server's queue after a repair, while they work off a backlog. */
+export function findCatchingUp(view: View, node: NodeView): string | undefined {
+  if (view.faults.length > 0 || view.disturbedUs === 0) return undefined
+  const oldest = listOldest(view, node, SAMPLE_SIZE)
+  const catchingUp = listSubscriptions(view.nodes).find(({ source, group, workers }) => {
+    const own = oldest.filter(({ caller }) => workers.some(({ id }) => id === caller.id))
+    if (2 * own.length <= oldest.length) return false
+    const waiting =
+      source.process === 'queue'
+        ? source.disk.jobs.length - source.disk.done.length - source.disk.dead.length
+        : groupLagsOf(source, view.nodes).find(({ box }) => box === group)?.all
+    return (waiting ?? 0) >= SAMPLE_SIZE
+  })
+  return catchingUp?.group
 }
 
 export function explainResends(view: View, node: NodeView): string | null {

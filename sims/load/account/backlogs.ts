@@ -28,7 +28,7 @@ import { listAwaited } from '../ledger/design.ts'
 import { countUndelivered } from '../parts/asyncCalls.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
 import { isWriteBack } from '../parts/roles.ts'
-import { POISON_SIZE } from '../protocol/queue/messages.ts'
+import { POISON_SIZE, POLL_US } from '../protocol/queue/messages.ts'
 import { inTense, listOutages } from '../stream/outages.ts'
 import { clusterOf } from '../stream/status.ts'
 import type { NodeView } from '../system.ts'
@@ -160,7 +160,7 @@ function explainLag(view: View, subscription: Subscription): string | null {
   const stalls = listStalls(view, subscription)
   const [stall] = stalls.map((each) => `${inTense(each, 'past')}.`)
   const [outage] = source.process === 'controller' ? listOutages(view, clusterOf(source, view.nodes)) : []
-  const dependency = explainDependency(view, workers)
+  const dependency = explainDependency(view, subscription)
   // A queue's jobs are hidden because they failed, so the reason for that comes first.
   if (stall && source.process === 'queue') {
     const sinceUs = view.nowUs - queuePlan(source).visibleUs
@@ -183,24 +183,28 @@ function explainOtherPartitions(
   if (lag === undefined || all < Math.max(2 * LONG_QUEUE, MIN_NOTABLE_SHARE * lag.all)) return null
   const reason =
     (stalls[1] && `${inTense(stalls[1], 'past')}.`) ??
-    explainDependency(view, subscription.workers) ??
+    explainDependency(view, subscription) ??
     explainConsumers(view, subscription) ??
     `${inTense(explainShortage(subscription, { ...lag, byPart, all }), 'past').replace('the lag', 'their lag')}.`
   return `Other partitions lagged too. ${reason}`
 }
 
-function explainDependency(view: View, workers: Subscription['workers']): string | null {
+function explainDependency(view: View, { source, workers }: Subscription): string | null {
   for (const worker of workers.filter(({ up, paused }) => up && !paused)) {
     const [oldest] = listHops(view, worker)
     const wait = oldest && view.nowUs - oldest.sentUs >= OVERDUE_US && explainTimeout(view, oldest, NO_FLOW)
     if (wait) return `Jobs were held up: ${wait}.`
   }
+  // A partition retries its failed record only after a pause.
+  const windowUs = RECENT_FAILURE_US + (source.process === 'queue' ? 0 : POLL_US)
   const failures = workers.flatMap((worker) => {
     const { why = 'timeout', atUs = 0 } = worker.memory?.lastFailure ?? {}
-    const isRecent = why !== 'timeout' && view.nowUs - atUs <= RECENT_FAILURE_US
+    const isRecent = why !== 'timeout' && view.nowUs - atUs <= windowUs
     return (isRecent && explainError(view, listAwaited(worker, view.nodes, NO_FLOW), why, 0)) || []
   })
-  return failures.length > 0 ? `Jobs failed: ${failures[0]}.` : null
+  const retry =
+    source.process === 'queue' ? '' : ' A failed record is retried, and later ones wait behind it.'
+  return failures.length > 0 ? `Jobs failed: ${failures[0]}.${retry}` : null
 }
 
 function explainConsumers(view: View, { source, group, workers }: Subscription): string | null {

@@ -7,13 +7,25 @@ import { isKafka, isQueue, isServer } from '../parts/roles.ts'
 import { describeStreams } from '../stream/account.ts'
 import type { NodeView } from '../system.ts'
 import { classifyJob, indexCallers } from '../view/occupancy.ts'
+import { describeRetryLoad, findCatchingUp } from './arrivals.ts'
 import { findBlockedFlushes, findStalledPartitions } from './backlogs.ts'
 import { listCacheStates } from './caches.ts'
 import { findExcludedReplicas, findMissedFailovers } from './failover.ts'
 import { isRoutedTo } from './failures.ts'
 import { findPanic, findUndetected } from './rotation.ts'
 import { findScalingObstacles } from './scaling.ts'
-import { canSend, countQueued, explainQueueGrowth, isOverloaded, LONG_QUEUE, type View } from './waits.ts'
+import {
+  canSend,
+  countQueued,
+  explainQueueGrowth,
+  isNearlyFull,
+  isOverloaded,
+  LONG_QUEUE,
+  type View,
+} from './waits.ts'
+
+/** The queues that a fault left behind have normally drained this long after it. */
+const MIN_STORM_US = 3_000_000
 
 export function listConditions(view: View): readonly Condition[] {
   return [
@@ -24,6 +36,7 @@ export function listConditions(view: View): readonly Condition[] {
     ...view.nodes.flatMap((node) => findQueue(view, node)),
     ...findStalledPartitions(view),
     ...view.nodes.flatMap((node) => findWastedWork(view, node)),
+    ...view.nodes.flatMap((node) => findSelfOverload(view, node)),
     ...listCacheStates(view),
     ...findBlockedFlushes(view),
     ...findScalingObstacles(view),
@@ -76,6 +89,27 @@ function findWastedWork(view: View, node: NodeView): readonly Condition[] {
   const mechanism =
     'Unless a deadline stops it, that wasted work delays new requests until they time out too. With retries, this can outlast the fault (a metastable failure).'
   return [{ topic: 'wasted', tone: 'event', subject: node.id, text, mechanism }]
+}
+
+/** An overload that outlasts every fault. See Bronson et al., Metastable Failures in Distributed Systems (2021). */
+function findSelfOverload(view: View, node: NodeView): readonly Condition[] {
+  if (view.faults.length > 0 || view.disturbedUs === 0 || countQueued(node) < LONG_QUEUE) return []
+  const { box } = boxPlan(node)
+  const consumers = findCatchingUp(view, node)
+  if (consumers && !isNearlyFull(node)) return []
+  if (consumers)
+    return [
+      {
+        topic: `catchUp ${box}`,
+        tone: 'event',
+        text: `Every fault had ended, but ${consumers} overloaded ${box} while working off the backlog`,
+        mechanism: `Consumers take jobs as fast as they can, and ${box} could not serve that many calls at once. Calls that fail as a result are repeated, and count toward any circuit breaker.`,
+      },
+    ]
+  if (view.nowUs - view.disturbedUs < MIN_STORM_US || describeRetryLoad(node) === '') return []
+  const text = `Every fault had ended, but retries kept ${box} overloaded (a metastable failure)`
+  const mechanism = 'The overload makes calls fail or time out, and their retries sustain the overload.'
+  return [{ topic: `storm ${box}`, tone: 'event', text, mechanism }]
 }
 
 function isCacheDown(caller: NodeView): boolean {

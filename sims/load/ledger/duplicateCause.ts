@@ -48,7 +48,8 @@ export function explainDuplicate(
   const causes = (uncertain.length > 0 ? uncertain : onPath).map(
     ({ caller, callee, cause }) => `${boxPlan(caller).box} ${ACTIONS[cause](callee)}`,
   )
-  const cause = [...new Set(causes)].slice(-MAX_CAUSES).join(', and ') || 'The network duplicated the request'
+  const cause =
+    [...new Set(causes)].slice(-MAX_CAUSES).sort().join(', and ') || 'The network duplicated the request'
   return `${cause}. ${box} did not deduplicate it.`
 }
 

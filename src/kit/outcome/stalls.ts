@@ -97,7 +97,7 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   const subject = longestOutageUs > 0 ? `At least ${count}` : count
   const other =
     longestOutageUs > lengthUs(longest)
-      ? '. There was also a longer outage, in which requests failed or were late'
+      ? '. The longest outage is not listed as a stall, because its requests already count as failed or late'
       : ''
   return `${subject}: ${period}, one or more clients waited and no request succeeded${other}`
 }

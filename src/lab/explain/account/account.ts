@@ -56,7 +56,7 @@ import {
   mentionsRule,
   withRemarks,
 } from './remarks.ts'
-import { listRequestLines } from './requestLines.ts'
+import { addLaterFaults, listRequestLines } from './requestLines.ts'
 import type { System } from './requestWatch.ts'
 import { RuleComparison, type RuleEffect } from './ruleEffect.ts'
 import { StartPoints } from './startPoints.ts'
@@ -169,7 +169,9 @@ export class AccountBuilder {
       if (action.isSetup || occurrence === undefined || !isVisible(occurrence)) return []
       const { row, atUs } = occurrence
       const replies = requestLines.get(id)
-      const { lines, control } = replies ? { lines: replies, control: null } : listEffects(action)
+      const { lines, control } = replies
+        ? { lines: addLaterFaults(replies, action, this), control: null }
+        : listEffects(action)
       const consequences = lines.filter(isVisible).map((line) => inTense(notBefore(line, occurrence)))
       const ids = interventions.map((each) => each.id)
       const { kind } = interventions[0]!.do

@@ -278,7 +278,7 @@ function describeLeft(count: number): string {
   return count === 0 ? 'this does not happen' : 'this happens less often'
 }
 
-function nameFaults({ describe }: Subject, actions: readonly Action[]): string {
+export function nameFaults({ describe }: Pick<Subject, 'describe'>, actions: readonly Action[]): string {
   const times = listNodes([...new Set(actions.map(({ atUs }) => `${milliseconds(atUs)} ms`))])
   const names = actions.map((action) => lowerDoer(describe(action))).join('; ')
   return `the ${actions.length === 1 ? 'action' : 'actions'} at ${times} (${names})`

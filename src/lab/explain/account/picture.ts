@@ -201,7 +201,7 @@ export function listControlNotes({ totals, blockage }: ControlRun): readonly str
     if (reversal)
       return `At first it had the opposite effect: by ${milliseconds(reversal.atUs)} ms, there were ${formatThousands(reversal.count)} ${title} with it and ${formatThousands(reversal.without)} without.`
     if (listed)
-      return `Only ${formatThousands(listed)} of the extra ${title} ${listed === 1 ? 'is' : 'are'} listed here. This action also worsened harm that is listed elsewhere.`
+      return `Only ${formatThousands(listed)} of the extra ${title} ${listed === 1 ? 'is' : 'are'} listed here. The rest also depend on this action, but are listed under another cause.`
     return isOffset
       ? `Without this action there are ${count < without ? 'even more' : 'as many'} ${title}, though not necessarily the same ones.`
       : []

@@ -5,6 +5,7 @@ import type { EventRef } from '../../../kit/outcome/findings.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { Action } from './actions.ts'
 import type { Blame } from './blame.ts'
+import { nameFaults, type Subject } from './causes.ts'
 import {
   type FindingLog,
   isSameRequest,
@@ -95,6 +96,23 @@ export function listRequestLines(
   for (const [id, request] of paired)
     lines.set(id, markPending(nameOtherWriter(lines.get(id)!, request, [...paired.values()]), playheadRow))
   return lines
+}
+
+/** A request is listed above the faults that began while it was open, so its result points to them. */
+export function addLaterFaults(
+  lines: readonly Consequence[],
+  request: Action,
+  { actions, describe }: Pick<Subject, 'actions' | 'describe'>,
+): readonly Consequence[] {
+  return lines.map((line) => {
+    if (line.topic !== 'reply' || line.mechanism === undefined) return line
+    const later = actions.filter(
+      (each) => each.atUs < each.untilUs && request.atUs < each.atUs && each.atUs < line.atUs,
+    )
+    if (later.length === 0) return line
+    const remark = `The request was still open during ${nameFaults({ describe }, later)}, listed below.`
+    return { ...line, explanation: [line.explanation ?? [], remark].flat().join(' ') }
+  })
 }
 
 function createUnsentLine(text: string, { row, atUs }: EventRef): Consequence {
