@@ -7,7 +7,6 @@ import {
   type AccountWords,
   canTalk,
   faultsDuring,
-  formatSeconds,
   formatThousands,
   haltedStatusOf,
   hasLinkBetween,
@@ -28,12 +27,12 @@ import {
 } from './account/failover.ts'
 import { explainFailure, explainLateReplies, identifyFailed, nameFailedFlow } from './account/failures.ts'
 import { describeLoadShift } from './account/loadShift.ts'
-import { describeBypass, describeUnhealthy } from './account/rotation.ts'
+import { describeBypass, describeEjection, describeUnhealthy } from './account/rotation.ts'
 import { describeScaling, describeStartup } from './account/scaling.ts'
 import { describeSkip } from './account/skips.ts'
 import { findSlowestRequest } from './account/slowest.ts'
 import { explainTolerance } from './account/tolerance.ts'
-import { countQueued, findNode, LONG_QUEUE, measureWait, type View } from './account/waits.ts'
+import { findNode, measureWait, type View } from './account/waits.ts'
 import { describeMembers, describeRole } from './database/account.ts'
 import { hasLease } from './database/status.ts'
 import { rules } from './guarantees.ts'
@@ -42,7 +41,6 @@ import { INVARIANTS } from './invariants/index.ts'
 import { latencyAtUs } from './ledger/histogram.ts'
 import { listAppliedFailures } from './ledger/partitions.ts'
 import { isKafka, isReplicated } from './parts/roles.ts'
-import { SWEEP_US } from './protocol/call/callState.ts'
 import { describeKafkaRole, explainLostRecords, kafkaEvents } from './stream/account.ts'
 import type { LoadSystem } from './system.ts'
 
@@ -135,12 +133,7 @@ export const account: AccountWords<LoadSystem> = {
           'A probe is a real request or job, which waits for the call. If the probes fail, the breaker reopens.',
       }),
     }),
-    ejected: ({ server, errors, ejectUs }, node) => ({
-      topic: `ejected ${server}`,
-      subject: node,
-      text: `ejected ${server} for at least ${formatSeconds(ejectUs)} after ${errors === 1 ? 'a failure' : 'consecutive failures'}`,
-      mechanism: `As in Envoy, a server returns only at the next check for expired ejections, which runs every ${formatSeconds(SWEEP_US)}.`,
-    }),
+    ejected: describeEjection,
     takenOut: ({ server }, node, view) => describeUnhealthy(view, node, server),
     takenBack: ({ server }, node, view) =>
       findNode(view, server).process === 'cache'
@@ -298,5 +291,5 @@ function isAtFault(view: View, caller: string, server: string): boolean {
   const node = findNode(view, server)
   const { calls, hangs } = boxPlan(node)
   if (isReplicated(node)) return hangs
-  return hangs || Object.values(calls).every((each) => each.asyncMode) || countQueued(node) >= LONG_QUEUE
+  return hangs || Object.values(calls).every((each) => each.asyncMode)
 }

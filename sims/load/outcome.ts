@@ -5,7 +5,9 @@ import { OLD_JOB_US } from '../../src/kit/account/words.ts'
 import { type Detail, type Findings, incidentsAt, type OutcomeView, pluralize } from '../../src/kit/index.ts'
 import {
   backlogTopicOf,
+  explainStragglers,
   indexPoisoned,
+  isRedelivered,
   listReaders,
   listStalls,
   listSubscriptions,
@@ -99,13 +101,15 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
   const subscriptions = old.length > 0 ? listSubscriptions(nodes) : []
   const readers = nodes.map((node) => listReaders(subscriptions, node))
   const topics = readers.map((own) => own.map(backlogTopicOf))
+  const hidden = readers.map(([first]) => first && explainStragglers(first))
   const poisoned = readers.map((own) => own.map(indexPoisoned))
   const stalled = incidentsAt(
     old.map((job) => {
       const { row, atUs, node } = job.accepted
       const blocked = poisoned[node]![job.group]
       const own = blocked?.size ? blocked.get(partitionOfJob(job, nodes[node]!)) : undefined
-      return { row, atUs, backlog: own ?? topics[node]![job.group] ?? '' }
+      const mechanism = hidden[node] && isRedelivered(nodes[node]!, job.at, nowUs) && hidden[node]
+      return { row, atUs, backlog: own ?? topics[node]![job.group] ?? '', ...(mechanism && { mechanism }) }
     }),
   )
   return {

@@ -125,9 +125,10 @@ function findOutages(view: View): readonly Condition[] {
   )
   const found = new Map<string, Condition>()
   for (const caller of callers)
-    for (const [box, { to, cache, groups, streams, asyncMode, lease, onlyIfDown }] of Object.entries(
-      boxPlan(caller).calls,
-    )) {
+    for (const [
+      box,
+      { to, cache, groups, streams, asyncMode, lease, onlyIfDown, optional },
+    ] of Object.entries(boxPlan(caller).calls)) {
       const reached = to.filter((id) => canTalk(view, caller.id, id)).length
       if (reached === to.length || found.get(box)?.tone === 'stuck') continue
       if (
@@ -161,12 +162,10 @@ function findOutages(view: View): readonly Condition[] {
       const outage = isQueue(caller)
         ? `No ${box} server [can|could] consume from ${isKafka(caller) || isAllHalted ? boxPlan(caller).box : caller.id}`
         : `${isAllAffected ? boxPlan(caller).box : caller.id} [cannot|could not] ${verb} ${to.length === 1 ? to[0] : `any ${box} server`}`
-      found.set(
-        box,
-        reached === 0
-          ? { ...stuck(`outage ${box}`, outage), sparesClients: isQueue(caller) }
-          : safe(`${reached} of ${to.length} ${box} servers stayed reachable`),
-      )
+      if (reached > 0) found.set(box, safe(`${reached} of ${to.length} ${box} servers stayed reachable`))
+      else if (optional)
+        found.set(box, { topic: `outage ${box}`, tone: 'event', text: `${outage}, an optional dependency` })
+      else found.set(box, { ...stuck(`outage ${box}`, outage), sparesClients: isQueue(caller) })
     }
   return [...found.values()]
 }

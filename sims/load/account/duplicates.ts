@@ -43,6 +43,6 @@ export function explainPausedConsumer(row: number, view: View): string | null {
     (id) => findNode(view, id).process === 'worker' && haltedStatusOf(past, id) === 'paused',
   )
   return paused
-    ? `${paused} was paused while it held jobs, so they were delivered again, and both deliveries wrote them.`
+    ? `${paused} was paused while it held jobs, so they were delivered again, and both deliveries wrote them. Without fencing, such a late write can also overwrite newer data.`
     : null
 }

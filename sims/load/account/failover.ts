@@ -130,9 +130,14 @@ function describeMove({ spec }: View, previous: NodeId, primary: NodeId): string
 export function findMissedFailovers(view: View): readonly Condition[] {
   if (view.faults.length === 0) return []
   const lasting = { faults: view.faults.filter(({ sinceUs }) => view.nowUs - sinceUs >= DETECTION_US) }
-  return listShards(view.nodes).flatMap(({ leader, plan: { manager } }): readonly Condition[] => {
-    if (leader === null || manager === null || !canTalk(view, leader.id, manager)) return []
-    const { id } = leader
+  return listShards(view.nodes).flatMap(({ leader, plan }): readonly Condition[] => {
+    const { manager } = plan
+    if (manager === null) return []
+    const { inSync, leaseUs, change } = managerOf(view.nodes, plan)!
+    const id = leader?.id ?? (change ? undefined : inSync?.[0])
+    if (id === undefined || !canTalk(view, id, manager)) return []
+    const isTooFar = meanRoundTripUs(lasting, id, manager) >= leaseUs
+    if (leader === null && !isTooFar) return []
     const isCutOff = view.nodes.some(
       (caller) =>
         haltedStatusOf(view, caller.id) === null &&
@@ -140,7 +145,8 @@ export function findMissedFailovers(view: View): readonly Condition[] {
         !canTalk(lasting, caller.id, id) &&
         canTalk(view, caller.id, manager),
     )
-    if (!isCutOff && !isDegraded(lasting, id, 'hangs') && !isDegraded(lasting, id, 'errors')) return []
+    if (!isCutOff && !isTooFar && !isDegraded(lasting, id, 'hangs') && !isDegraded(lasting, id, 'errors'))
+      return []
     const text = `${id} stayed the primary, because its heartbeats still reached ${manager}`
     return [{ topic: `no failover ${id}`, tone: 'event', text }]
   })
@@ -172,14 +178,15 @@ export function findExcludedReplicas(view: View): readonly Condition[] {
 }
 
 export function describeLeaseExpiry(node: NodeId, view: View): AccountEvent {
-  const manager = boxPlan(findNode(view, node)).shard!.manager!
+  const plan = boxPlan(findNode(view, node)).shard!
+  const manager = plan.manager!
   const roundTripUs = meanRoundTripUs(view, node, manager)
   const isLate = roundTripUs >= SLOW_ROUND_TRIP_US && canTalk(view, node, manager)
   return {
     topic: `leaseOut ${node}`,
     text: `${node} stopped serving as the primary, because its lease had expired`,
     ...(isLate && {
-      mechanism: `Each renewal needed a round trip of ${milliseconds(roundTripUs)} ms to ${manager}.`,
+      mechanism: `Each renewal needed a round trip of ${milliseconds(roundTripUs)} ms to ${manager}, and a lease lasts ${milliseconds(managerOf(view.nodes, plan)!.leaseUs)} ms.`,
     }),
     repeats: () => `${node}’s lease expired again`,
     // In a partition, this is what prevents a split brain.

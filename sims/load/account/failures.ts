@@ -21,7 +21,15 @@ import { explainBroker } from '../stream/outages.ts'
 import type { NodeView } from '../system.ts'
 import { REASONS } from '../view/words.ts'
 import { describeRetryLoad, nameBurst } from './arrivals.ts'
-import { findFirstHop, findTimedOutCall, followRequest, type Hop, uniqueIdOf } from './openCalls.ts'
+import {
+  findFirstHop,
+  findTimedOutCall,
+  followRequest,
+  type Hop,
+  listHops,
+  listTimeouts,
+  uniqueIdOf,
+} from './openCalls.ts'
 import {
   countQueued,
   explainOutage,
@@ -34,6 +42,7 @@ import {
   isNearlyFull,
   isOverloaded,
   LONG_QUEUE,
+  OVERDUE_US,
   type View,
 } from './waits.ts'
 
@@ -58,11 +67,30 @@ export function explainFailure(view: View, id: NodeId, { request, why, waitUs }:
   const uniqueId = identifyFailed(users, request)
   const call = findTimedOutCall(view, [users, ...path], uniqueId)
   const first = findFirstHop(view, users, uniqueId, flow, view.nowUs - waitUs)
-  return (
+  const reason =
     (call && call.caller !== id ? explainTimeout(view, call, flow) : null) ??
     (first && explainTimeout(view, first, flow)) ??
     (call ? describeTimedOutCall(view, call, flow) : 'no reply arrived within the timeout')
+  return reason + describeEarlierAttempt(view, path, uniqueId, reason)
+}
+
+/** A suffix for a request that was repeated only because it had met a halted server, unless `reason` says so. */
+function describeEarlierAttempt(
+  view: View,
+  path: readonly NodeView[],
+  request: number,
+  reason: string,
+): string {
+  const isHalted = (id: NodeId) => haltedStatusOf(view, id) !== null
+  if (view.nodes.every(({ id }) => !isHalted(id)) || /\b(down|paused)\b/.test(reason)) return ''
+  const earlier = listTimeouts(path, request).find(
+    ({ server, caller }) =>
+      isHalted(server) &&
+      !boxPlan(findNode(view, caller)).calls[boxPlan(findNode(view, server)).box]?.optional,
   )
+  return earlier
+    ? `. Another attempt had timed out on ${earlier.server}, which was ${haltedStatusOf(view, earlier.server)}`
+    : ''
 }
 
 /** Identifies the request that the users gave up on in the current event. */
@@ -169,10 +197,7 @@ export function explainError(
         breakers.some(({ state }) => state !== 'closed'),
       )
     case 'pool':
-      return describeCall(path, 'the connection pool for', 'was exhausted', ({ box, active }, node) => {
-        const { pool } = boxPlan(node).calls[box]!
-        return pool > 0 && active >= pool
-      })
+      return explainPool(view, path)
     case 'nobody':
       // A server may rejoin the rotation while the rejection travels to the user.
       return (
@@ -201,6 +226,23 @@ export function explainError(
     default:
       return null
   }
+}
+
+/** A connection may have been freed while the rejection travelled to the user. */
+function explainPool(view: View, path: readonly NodeView[]): string | null {
+  const isBusy = ({ box, active }: Call, node: NodeView) => {
+    const { pool } = boxPlan(node).calls[box]!
+    return pool > 0 && 2 * active >= pool
+  }
+  const text = describeCall(path, 'the connection pool for', 'was exhausted', isBusy)
+  const [oldest] = path.flatMap(
+    (node) =>
+      listHops(view, node).find(({ server }) =>
+        node.memory!.calls.some((call) => call.box === boxPlan(server).box && isBusy(call, node)),
+      ) ?? [],
+  )
+  if (text === null || oldest === undefined || view.nowUs - oldest.sentUs < OVERDUE_US) return text
+  return `${text}, because calls to ${oldest.server.id} held their connections while they waited for a reply`
 }
 
 function explainFull(view: View, servers: readonly NodeView[], waitUs: number): string | null {

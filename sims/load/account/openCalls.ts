@@ -6,6 +6,7 @@ import { awaitedHopsOf } from '../ledger/design.ts'
 import { hopsOfAllVisits } from '../parts/hops.ts'
 import type { RequestId } from '../parts/receipts.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
+import type { CallTimeout } from '../protocol/call/attempts.ts'
 import type { LoadSystem, NodeView } from '../system.ts'
 
 type View = AccountView<LoadSystem>
@@ -54,20 +55,28 @@ export function findFirstHop(
   return server && { caller: users.id, server, sentUs, isParked: false, request }
 }
 
+/** The latest call for the request that timed out at each node, as far as the nodes remember. */
+export function listTimeouts(
+  path: readonly NodeView[],
+  request: number,
+): readonly (CallTimeout & { readonly caller: NodeId })[] {
+  return path.flatMap(({ id: caller, memory }) => {
+    const call =
+      memory !== null &&
+      'tries' in memory &&
+      memory.tries.timeouts.findLast((each) => uniqueIdOf(each) === request)
+    return call ? { ...call, caller } : []
+  })
+}
+
 /** Finds the call whose timeout has just failed the request. It can be the users' own, or one deep in the path. */
 export function findTimedOutCall(
   { nodes, nowUs }: View,
   path: readonly NodeView[],
   request: number,
 ): (Hop & { readonly timeoutUs: number }) | undefined {
-  const [latest] = path
-    .flatMap(({ id: caller, memory }) => {
-      const call =
-        memory !== null &&
-        'tries' in memory &&
-        memory.tries.timeouts.findLast((each) => uniqueIdOf(each) === request)
-      return call && nowUs - call.dueUs < MAX_ERROR_TRANSIT_US ? { ...call, caller } : []
-    })
+  const [latest] = listTimeouts(path, request)
+    .filter(({ dueUs }) => nowUs - dueUs < MAX_ERROR_TRANSIT_US)
     .sort((a, b) => b.dueUs - a.dueUs)
   return (
     latest && {

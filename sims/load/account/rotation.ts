@@ -6,14 +6,17 @@ import {
   type Condition,
   canTalk,
   faultsDuring,
+  formatSeconds,
   haltedStatusOf,
   listNodes,
+  milliseconds,
   type NodeId,
   pluralize,
 } from '../../../src/kit/index.ts'
 import { downstreamOf } from '../ledger/design.ts'
 import { nameOrigin } from '../parts/origin.ts'
 import { isServer } from '../parts/roles.ts'
+import { SWEEP_US } from '../protocol/call/callState.ts'
 import type { NodeView } from '../system.ts'
 import { canSend, countQueued, findNode, isDegraded, LONG_QUEUE, type View } from './waits.ts'
 
@@ -145,12 +148,45 @@ const FAVORED: Condition = {
   mechanism: 'Such a server has few open calls, so it gets more traffic.',
 }
 
-/** Reports the broken servers that a load balancer's health checks cannot detect. */
+function isWorking(view: Pick<View, 'faults'>, caller: NodeId, id: NodeId): boolean {
+  return canTalk(view, caller, id) && !isDegraded(view, id, 'hangs') && !isDegraded(view, id, 'errors')
+}
+
+export function describeEjection(
+  { server, errors, ejectUs }: { readonly server: NodeId; readonly errors: number; readonly ejectUs: number },
+  node: NodeId,
+  view: View,
+): AccountEvent {
+  const [own, ...others] = view.faults.filter((fault) => !isWorking({ faults: [fault] }, node, server))
+  // The user may have just turned outlier detection on.
+  const isReconfigured = view.faults.some(
+    ({ command }) => command.kind === 'degrade' && command.node === node,
+  )
+  return {
+    topic: `ejected ${server}`,
+    ...(own && others.length === 0 && !isReconfigured && { fault: own.id }),
+    subject: node,
+    text: `ejected ${server} after ${errors === 1 ? 'a failure' : 'consecutive failures'}`,
+    mechanism: `The ejection at ${milliseconds(view.nowUs)} ms was for at least ${formatSeconds(ejectUs)}. As in Envoy, a server returns only at the next check for expired ejections, which runs every ${formatSeconds(SWEEP_US)}.`,
+  }
+}
+
+const RETRY_ROUTING = 'A retry is routed like any other request, so it can go to the same server again.'
+
+/** Reports the broken servers that a caller keeps using, because no health check detects them. */
 export function findUndetected(view: View, node: NodeView): readonly Condition[] {
-  if (node.process !== 'balancer' || node.memory === null || node.paused) return []
+  if (!['balancer', 'service', 'worker'].includes(node.process) || node.memory === null || node.paused)
+    return []
   return node.memory.calls.flatMap(({ box, servers, usable }) => {
-    const { to, checkUs, ejectAfter, groups, choose } = boxPlan(node).calls[box]!
+    const { to, checkUs, ejectAfter, groups, choose, tries } = boxPlan(node).calls[box]!
+    const isBalancer = node.process === 'balancer'
     if (to.length === 1 || groups !== undefined) return []
+    // With no working server left, the routing makes no difference.
+    if (
+      !isBalancer &&
+      !to.some((id) => findNode(view, id).process === 'service' && isWorking(view, node.id, id))
+    )
+      return []
     return usable.flatMap((i): readonly Condition[] => {
       // Only panic mode keeps such a server in use.
       if (isExcluded(servers[i]!)) return []
@@ -160,14 +196,25 @@ export function findUndetected(view: View, node: NodeView): readonly Condition[]
       const favored = choose === 'least' && isFaulty && !isSilent ? [{ ...FAVORED, subject }] : []
       if (checkUs === 0) {
         const text = isSilent
-          ? `stayed in the rotation, because ${node.id} ran no health checks`
+          ? `stayed in the rotation, because ${isBalancer ? node.id : boxPlan(node).box} ran no health checks`
           : 'stayed in the rotation: health checks were off, and would not have seen the errors anyway'
         return ejectAfter === 0 && (isSilent || isFaulty)
-          ? [{ topic: 'unchecked', tone: 'event', subject, text }, ...favored]
+          ? [
+              {
+                topic: 'unchecked',
+                tone: 'event',
+                subject,
+                text,
+                ...(tries > 1 && { mechanism: RETRY_ROUTING }),
+              },
+              ...favored,
+            ]
           : []
       }
       if (!isFaulty || isSilent || servers[i]!.against > 0) return []
       if (!isDegraded(faultsDuring(view, view.nowUs - checkUs), subject, 'errors')) return []
+      // Outlier detection removes such a server after a few errors.
+      if (ejectAfter > 0) return favored
       const text = 'stayed in the rotation by passing health checks, which do not run a real request'
       return [{ topic: 'undetected', tone: 'event', subject, text }, ...favored]
     })

@@ -3,8 +3,10 @@
 
 import { boxPlan, queuePlan } from '../../../src/design/plan.ts'
 import { streamPlan } from '../../../src/design/stream.ts'
+import { OLD_JOB_US } from '../../../src/kit/account/words.ts'
 import { canTalk, formatSeconds, nodesRunning, pluralize } from '../../../src/kit/index.ts'
 import { activeJobCount } from '../parts/jobs.ts'
+import { cellAt } from '../protocol/queue/cells.ts'
 import { POISON_SIZE } from '../protocol/queue/messages.ts'
 import type { NodeView, WorldView } from '../system.ts'
 
@@ -89,6 +91,22 @@ function findHiddenJobs(queue: NodeView<'queue'>, workers: readonly Worker[]): r
   if (queue.paused || inFlight - active <= waiting) return []
   const text = `Consumers received jobs but did not acknowledge them. The queue redelivers a job only after its visibility timeout of ${formatSeconds(queuePlan(queue).visibleUs)}`
   return [{ topic: `hidden ${queue.id}`, subject: `Jobs in ${queue.id}`, text, partitions: [] }]
+}
+
+/** Explains the few jobs of a queue that are old because a delivery failed. Null if that has stalled the whole queue. */
+export function explainStragglers({ source, workers }: Subscription): string | null {
+  return source.process === 'queue' && findHiddenJobs(source, workers).length === 0
+    ? `These jobs had been delivered but not acknowledged. The queue hides such a job for its visibility timeout of ${formatSeconds(queuePlan(source).visibleUs)} before it delivers the job again.`
+    : null
+}
+
+/** True if the job has had a delivery that timed out, or its first has been open for long. */
+export function isRedelivered(queue: NodeView, at: number, nowUs: number): boolean {
+  if (queue.process !== 'queue' || queue.memory === null || queue.disk.jobs[at]?.size === POISON_SIZE)
+    return false
+  const { receives = 0, dueUs = 0 } = cellAt(queue.memory.cells, at) ?? {}
+  const openUs = nowUs - (dueUs - queuePlan(queue).visibleUs)
+  return receives > 1 || (receives === 1 && (dueUs === 0 || openUs > OLD_JOB_US / 2))
 }
 
 type Lane = NonNullable<Worker['memory']>['consumers'][number]['lanes'][number]

@@ -17,6 +17,9 @@ const REJECTIONS: Readonly<Record<string, string>> = {
 const BREAKER =
   ', or on an open circuit breaker, which fails an attempt at once and can stay open after a repair'
 
+const UNCERTAIN =
+  ' A call that times out can still take effect, so such a job may have been carried out on every attempt.'
+
 export function explainDeadLetter(world: WorldView, queue: NodeView, size: number): string {
   if (size === POISON_SIZE) return 'A poison message failed in its consumer on every delivery.'
   const { mostReceives, visibleUs } = queuePlan(queue)
@@ -43,7 +46,7 @@ export function explainDeadLetter(world: WorldView, queue: NodeView, size: numbe
     describeRejections(worker, nowUs - visibleUs)?.endsWith(REJECTIONS.open!),
   )
   const breaker = isBreakerOpen && !cause?.endsWith(REJECTIONS.open!) ? BREAKER : ''
-  return `Jobs used up their delivery attempts ${clauses.length > 0 ? `while ${clauses.join(', and ')}` : 'without being acknowledged in time'}${breaker}.`
+  return `Jobs used up their delivery attempts ${clauses.length > 0 ? `while ${clauses.join(', and ')}` : 'without being acknowledged in time'}${breaker}.${cause?.endsWith(REJECTIONS.timeout!) ? UNCERTAIN : ''}`
 }
 
 function describeCutLink(past: Pick<WorldView, 'faults'>, worker: NodeView): string | null {

@@ -43,7 +43,7 @@ export interface CallAttempts {
   readonly timeouts: CallTimeout[]
 }
 
-interface CallTimeout extends Pick<CallAttempt, 'sentUs' | 'dueUs' | 'isParked'>, RequestId {
+export interface CallTimeout extends Pick<CallAttempt, 'sentUs' | 'dueUs' | 'isParked'>, RequestId {
   readonly server: string
 }
 

@@ -30,6 +30,7 @@ import {
   canInheritSeries,
   continuesSeries,
   findBacklogCause,
+  findBurstStartUs,
   isBackgroundNoise,
   isInBaseline,
   isRare,
@@ -248,6 +249,7 @@ export class Blame {
     if (finding.size !== undefined) return this.blameBacklog(finding, series.items[index - 1], ongoing)
     if (ongoing !== null && lastsPast(ongoing, seenUs)) return ongoing
     const { recent, older, startUs } = findSuspects(this, finding)
+    const burstUs = this.system.isSampled ? findBurstStartUs(finding, series) : 0
     const question: Question = {
       topic,
       seenUs,
@@ -259,7 +261,8 @@ export class Blame {
         !(this.system.isSampled && finding.mechanism) &&
         Boolean(this.log.tickAt(seenUs)?.stuck.length),
       countSince: (fromUs) =>
-        series.total(index + 1) - series.total(Math.min(index, series.lengthAt(fromUs - 1))),
+        series.total(index + 1) -
+        series.total(Math.min(index, series.lengthAt(Math.max(fromUs, burstUs) - 1))),
       baseRate: (action) => this.baseRate(finding, series, action),
       wasHarmful: (action) => wasHarmfulBefore(this.log, action),
     }

@@ -241,8 +241,13 @@ export class HarmAudit {
     }
   }
 
-  private explain({ topic, backlog }: Harm, row: number, nowUs: number): string | null | undefined {
-    const buildup = backlog && explainBuildup(this.log.topics.get(backlog), nowUs)
+  private explain(
+    { topic, backlog, events = [] }: Harm,
+    row: number,
+    nowUs: number,
+  ): string | null | undefined {
+    const shared = events.every(({ mechanism }) => mechanism) && events[0]?.mechanism
+    const buildup = backlog && (shared || explainBuildup(this.log.topics.get(backlog), nowUs))
     return buildup || this.system.words.explainHarm?.(topic, row, this.world)
   }
 

@@ -3,7 +3,7 @@
 
 import { type Action, isRepair, lastsPast } from './actions.ts'
 import { listCitedFaults } from './citedFaults.ts'
-import { type Finding, type FindingLog, requestHarmOf, TICK_US } from './findings.ts'
+import { type Finding, type FindingLog, requestHarmOf, type Series, TICK_US } from './findings.ts'
 import { isWithinExpected, type Oracle, type Question, TOLERANCE_US } from './oracle.ts'
 
 /** Events of one topic that are at most this far apart form a series. */
@@ -28,6 +28,14 @@ export function continuesSeries(
 ): boolean {
   const maxGapUs = isCondition ? TICK_US : MAX_SERIES_GAP_US
   return tone === 'event' && previous !== undefined && seenUs - previous.seenUs <= maxGapUs
+}
+
+/** The events of an earlier series must not make a new one look frequent. Returns 0 unless the series has just begun. */
+export function findBurstStartUs({ tone, seenUs, isCondition }: Finding, series: Series): number {
+  const startUs = seenUs - TICK_US
+  return tone === 'event' && !isCondition && series.countBetween(startUs - MAX_SERIES_GAP_US, startUs) === 0
+    ? startUs
+    : 0
 }
 
 /** A series never passes to a fault that has ended, or to a repair that was some time ago. */

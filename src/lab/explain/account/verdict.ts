@@ -180,8 +180,8 @@ export function addEffect(
     ((isOnNode && findEffect(log, action, line.row, line.atUs)) ||
       (!(isOnNode && line.tone === 'stuck') && latest))
   const isOldTrouble = line.tone === 'stuck' && !isRepair(action)
-  const explanation = [isOldTrouble && 'The problem began before this action.', effect]
-    .filter(Boolean)
-    .join(' ')
+  const explanation = isOldTrouble
+    ? `The problem began before this action.${effect ? ` As for this action: ${effect}` : ''}`
+    : effect
   return explanation ? { ...line, explanation } : line
 }
