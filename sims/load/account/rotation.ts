@@ -159,8 +159,13 @@ export function describeEjection(
 ): AccountEvent {
   const [own, ...others] = view.faults.filter((fault) => !isWorking({ faults: [fault] }, node, server))
   // The user may have just turned outlier detection on.
-  const isReconfigured = view.faults.some(
-    ({ command }) => command.kind === 'degrade' && command.node === node,
+  const isReconfigured = view.interventions.some(
+    ({ atUs, do: command }) =>
+      'node' in command &&
+      command.node === node &&
+      own !== undefined &&
+      own.sinceUs <= atUs &&
+      atUs <= view.nowUs,
   )
   return {
     topic: `ejected ${server}`,
