@@ -19,6 +19,18 @@ test('a harm shows its first case, and the others on request', async ({ page }) 
   expect(await findings(page)).toEqual([])
 })
 
+test('one key reaches “Why?” on the latest harm', async ({ page }) => {
+  await openLab(page, `${stockLink('quorum/sandbox')}&t=2000ms`)
+  await page.evaluate(async () => {
+    await window.netsplit.inject({ kind: 'crash', node: 'n1' })
+    await window.netsplit.seek(10_000)
+  })
+  const why = page.locator('li[data-tone="harm"]').last().getByRole('button', { name: 'Why?' })
+  await expect(why).toBeVisible()
+  await page.keyboard.press('a')
+  await expect(why).toBeFocused()
+})
+
 test('the suggested trigger leaves the focus in the side panel', async ({ page }) => {
   await openLab(page, `${stockLink('replication/sandbox')}&t=2000ms`)
   const trigger = page.getByRole('button', { name: /^Crash the primary after/ })

@@ -48,6 +48,15 @@ export async function stepThroughAccount({ lab, player, view }: Workspace, step:
   else player.playTo(line)
 }
 
+/** Focuses the "Why?" button of the latest harm, or else the current line. By Tab, they come after the whole stage. */
+export function focusAccount(player: Workspace['player']): void {
+  player.pause()
+  const findLast = (selector: string) =>
+    [...document.querySelectorAll<HTMLElement>(`.sandbox-account ${selector}`)].at(-1)
+  const target = findLast('[data-tone=harm] .lesson-why') ?? findLast('[aria-current]') ?? findLast('button')
+  target?.focus()
+}
+
 interface Expansion {
   /** An expanded account replaces the client status and the settings. */
   readonly isExpanded: boolean

@@ -23,7 +23,7 @@ import { Scene } from '../../features/sandbox/Scene.tsx'
 import { Toolbar } from '../../features/sandbox/Toolbar.tsx'
 import { PENDING_ACCOUNT, useAccount, useSandboxPicture } from '../../features/sandbox/useSandbox.ts'
 import { useToolbox } from '../../features/sandbox/useTools.ts'
-import { stepThroughAccount } from '../../features/sandbox/WhatHappened.tsx'
+import { focusAccount, stepThroughAccount } from '../../features/sandbox/WhatHappened.tsx'
 import { StageView } from '../../features/stage/StageView.tsx'
 import { FullTransport, Transport } from '../../features/transport/Transport.tsx'
 import { useCollision } from '../../state/hooks/useCollision.ts'
@@ -235,13 +235,14 @@ const SandboxHeader = memo(function SandboxHeader() {
 })
 
 function Keys({ tools, onStep }: { readonly tools: Tools; readonly onStep: (by: 1 | -1) => void }) {
-  const { lab, view } = useWorkspace()
+  const { lab, view, player } = useWorkspace()
   const list = useCallback(() => {
     const make = (id: string, title: string, key: string, run: () => void) =>
       action({ id, title, keys: [key], run, group: 'Playback' })
     const steps = [
       make('move.nextBeat', 'Next step', 'PageDown', () => onStep(1)),
       make('move.previousBeat', 'Previous step', 'PageUp', () => onStep(-1)),
+      make('move.account', 'Go to “What happened”', 'a', () => focusAccount(player)),
     ]
     const cancel = make('tool.cancel', 'Put the tool down', 'Escape', () => {
       tools.send({ type: 'CANCEL' })
@@ -250,7 +251,7 @@ function Keys({ tools, onStep }: { readonly tools: Tools; readonly onStep: (by: 
     // While a search is running or a node's local view is shown, Escape stops the search or leaves the local view
     // instead of cancelling the tool.
     return lab.getState().seen === null && view.get().search === null ? [...steps, cancel] : steps
-  }, [lab, view, tools, onStep])
+  }, [lab, view, player, tools, onStep])
   useModeCommands(list)
   return null
 }
