@@ -187,7 +187,7 @@ function describeSlowQuorum(view: View): readonly Condition[] {
         : isWriting && slownessText(view, each) !== null,
     )
     if (reached.length < need || reached.length - slow.length >= need) continue
-    const text = `Requests [wait|waited] for a slow replica (${slow.sort().join(' or ')}), because the quorum [needs|needed] ${need} of ${sizes.copies}`
+    const text = `Requests [wait|waited] for a slow replica (${slow.sort().join(' or ')}), because the ${isWriting ? 'write' : 'read'} quorum [needs|needed] ${need} of ${sizes.copies}`
     return [{ topic: 'slowQuorum', tone: 'event', text }]
   }
   return []

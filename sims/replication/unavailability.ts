@@ -52,6 +52,8 @@ export function explainUnavailability(
   // A replica that has had no lease since it started needs more than a renewal.
   if (managerHalt !== null && replica?.memory?.leaseUntilUs === -1 && manager.disk.base !== null)
     return `${name} ${tense === 'past' ? 'had' : 'has'} restarted${replica.disk.isWiped ? ' empty' : ''}, and ${cannot} resume or be replaced while ${manager.id} ${is} ${managerHalt}`
+  if (managerHalt !== null && (replica?.disk.epoch ?? 0) > group.epoch)
+    return `${name} ${tense === 'past' ? 'had' : 'has'} been fenced for a reconfiguration that ${cannot} finish while ${manager.id} ${is} ${managerHalt}`
   if (!canTalk(view, server, manager.id))
     return managerHalt === null
       ? `${name} ${cannot} reach ${manager.id} to renew its lease`

@@ -282,7 +282,7 @@ function explainFlaw(view: View, row: number, kind: Flaw['kind']): string | null
   const noun = isBatch ? 'batch' : 'event'
   const impact = !isBatch && event?.kind === 'refused' ? ' That event changes no balance.' : ''
   return kind === 'firstLost'
-    ? `${id} crashed after committing its offset but before persisting ${name}, so it resumes after that ${noun}.${impact}`
+    ? `${id} crashed after committing its offset but before persisting ${name}, so a restart resumes after that ${noun}.${impact}`
     : `${id} crashed after applying ${name} but before committing its offset, so it fetched the ${noun} again after restarting.${impact}`
 }
 

@@ -160,12 +160,8 @@ export function describeEjection(
   const [own, ...others] = view.faults.filter((fault) => !isWorking({ faults: [fault] }, node, server))
   // The user may have just turned outlier detection on.
   const isReconfigured = view.interventions.some(
-    ({ atUs, do: command }) =>
-      'node' in command &&
-      command.node === node &&
-      own !== undefined &&
-      own.sinceUs <= atUs &&
-      atUs <= view.nowUs,
+    ({ atUs, do: { kind } }) =>
+      kind === 'plan' && own !== undefined && own.sinceUs <= atUs && atUs <= view.nowUs,
   )
   return {
     topic: `ejected ${server}`,

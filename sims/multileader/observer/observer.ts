@@ -21,7 +21,7 @@ export function outcome(view: kit.OutcomeView<Truth, System>): kit.Findings {
   const { conflictingReads, duplicateWrites, resurrections, overdrafts, lowestBalance } = view.truth
   const returned = describeResurrections(resurrections.count)
   const howOften = overdrafts.count > 1 ? `${overdrafts.count} times, by up to` : 'by'
-  const overdrawn = `Account overdrawn ${howOften} ${formatMoney(-lowestBalance)}`
+  const overdrawn = `Account overdrawn ${howOften} ${formatMoney(-lowestBalance)}${view.truth.balance >= 0 ? ' (no longer overdrawn)' : ''}`
   return {
     ...kit.countWrongAnswers(view),
     conflictingReads,

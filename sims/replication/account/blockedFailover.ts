@@ -15,7 +15,7 @@ import {
 } from '../../../src/kit/index.ts'
 import { explainBlockedFailover } from '../diskLoss.ts'
 import { countFenceReplies, fenceRepliesNeeded } from '../protocol/failover.ts'
-import { isForcing } from '../protocol/master.ts'
+import { currentOf, isForcing } from '../protocol/master.ts'
 import type { Configuration } from '../protocol/messages.ts'
 import type { ReplicationSystem } from '../system.ts'
 import { managerIn, replicaNamed } from './events.ts'
@@ -88,7 +88,13 @@ function describeExpiredLeases(view: View, running: readonly NodeId[]): string |
   if (running.length === 0) return 'No replica [is|was] running'
   const hasLease = running.some((id) => replicaNamed(view, id).memory!.leaseUntilUs > view.nowUs)
   if (hasLease || view.settings.whenCutOff === 'answer') return null
-  const { id } = managerIn(view)
+  const { id, disk } = managerIn(view)
+  const epoch = currentOf(disk)?.epoch ?? Number.POSITIVE_INFINITY
+  if (
+    haltedStatusOf(view, id) !== null &&
+    running.some((each) => replicaNamed(view, each).disk.epoch > epoch)
+  )
+    return `The group [stays|stayed] fenced and without leases, because the failover manager [is|was] ${unavailabilityReason(view, id)} in the middle of a reconfiguration`
   return haltedStatusOf(view, id) === null
     ? `No running replica [has|had] a lease: ${listNodes(running)} [cannot|could not] reach the failover manager to renew an expired lease`
     : `Every lease [has|had] expired, and the failover manager [is|was] ${unavailabilityReason(view, id)}`

@@ -89,16 +89,18 @@ function withFailures({ outageFromUs, untilUs }: Silence): Span {
 
 /** Gives the times of the longest stall, so that it is not mistaken for an outage in which requests timed out. */
 export function describeStalls(stalls: readonly Silence[], longestOutageUs: number): string {
-  const longest = findLongest(stalls.map(withFailures))
+  // Beside a longer outage, a stall covers only the time in which a request waited.
+  const spans = stalls.map(withFailures)
+  const isLongest = lengthUs(findLongest(spans)) >= longestOutageUs
+  const longest = findLongest(isLongest ? spans : stalls)
   const length = `${stalls.length > 1 ? 'up to ' : ''}${milliseconds(lengthUs(longest))} ms`
   const period = `from ${milliseconds(longest.fromUs)} to ${milliseconds(longest.untilUs)} ms${stalls.length > 1 ? ' (the longest)' : ''}`
   const count = `${pluralize(stalls.length, 'stall')} of ${length}`
   // No stall is detected while any request is past its timeout.
   const subject = longestOutageUs > 0 ? `At least ${count}` : count
-  const other =
-    longestOutageUs > lengthUs(longest)
-      ? '. The longest outage is not listed as a stall, because its requests already count as failed or late'
-      : ''
+  const other = isLongest
+    ? ''
+    : '. A period in which a request timed out or failed counts as an outage instead'
   return `${subject}: ${period}, one or more clients waited and no request succeeded${other}`
 }
 

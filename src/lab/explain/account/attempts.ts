@@ -198,6 +198,11 @@ export class Attempts {
     return this.latestAt(row).every(({ server }) => server !== attempt.server)
   }
 
+  /** The first attempt, if its reply sent the client to another server. */
+  findRedirect(): Attempt | undefined {
+    return this.all[0]?.redirect ? this.all[0] : undefined
+  }
+
   /** The first attempt whose reply sent the client to a server from which it then got none. */
   findFutileRedirect(blocked: readonly Attempt[]): Attempt | undefined {
     return this.all.find(({ replyRow, redirect }) =>

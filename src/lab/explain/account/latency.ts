@@ -6,10 +6,10 @@ import { percentile } from '../../../kit/metrics/metric.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isDegradation, isOfKind, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
-import { countFailures, type FindingLog, type Success, TICK_US, type Tick } from './findings.ts'
+import { countFailures, type FindingLog, type Success, TICK_US, type Tick, type Wait } from './findings.ts'
 import type { AccountLine, Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
-import { tellRequest } from './requestStory.ts'
+import { identifyRequest, tellRequest } from './requestStory.ts'
 
 /** A large change shows in the first period. A small one, or one that affects only writes, needs a longer one. */
 const PERIODS_US = [1_500_000, 3_000_000, 5_000_000]
@@ -144,8 +144,18 @@ function compareRequests(period: Period, isEarly: boolean): Change | undefined {
   const isBlocked = wait?.delays.some((each) => each.isBlocked && each.faults.length > 0)
   // One slow request long after the action is more likely due to shifted timing.
   if (!isBlocked && worst.atUs - latencyUs > action.untilUs + SECOND_US) return undefined
-  const mechanism = wait?.delays.some((each) => each.isBlocked) && tellRequest(wait, worst.row)?.text
+  const mechanism =
+    (wait?.delays.some((each) => each.isBlocked) && tellRequest(wait, worst.row)?.text) ||
+    (wait && describeRedirect(wait))
   return mechanism ? { ...worst, mechanism } : worst
+}
+
+function describeRedirect(wait: Wait): string | undefined {
+  const first = wait.attempts.findRedirect()
+  return (
+    first &&
+    `${identifyRequest(wait, true)} first went to ${first.server}, which redirected it to ${first.redirect}.`
+  )
 }
 
 /** A brief slowdown is reported over the seconds that it lasted, or it would seem to have come after its own end. */

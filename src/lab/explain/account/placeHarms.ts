@@ -233,8 +233,14 @@ function findDirectCause(
     )
   // A slowdown that is the stated reason is no bystander, even if `blamed` harmed other requests at about that time.
   const isReason = (fault: Action) => isDegradation(fault) && reasons.includes(fault)
+  // A request can be bound to fail by the time that another fault begins.
+  const isTooLate = (fault: Action) =>
+    hasBlocked(blamed!, finding) &&
+    finding.wait!.request.invokedUs < fault.atUs &&
+    recursWithout(oracle.reruns, fault, finding)
   const cited = mentioned.filter(
-    (fault) => !blamed || isReason(fault) || !isBystander(oracle.reruns, fault, blamed, finding),
+    (fault) =>
+      !blamed || isReason(fault) || !(isTooLate(fault) || isBystander(oracle.reruns, fault, blamed, finding)),
   )
   // While the system is stuck, a request is harmed whichever faulty node its attempts happen to meet.
   const isStuck = blamed !== undefined && Boolean(log.tickAt(finding.seenUs)?.stuck.length)

@@ -41,7 +41,7 @@ export function describeTrigger(
     fireTrigger(trigger, system.sim, nodes, { row: row - 1, atUs, notes: trace.notes(row - 1) }) === null
   const title = `“${trigger.title(blame.spec.settings)}”`
   const text = hasMissed
-    ? `The run changed after you set the trigger ${title}, so this missed that moment`
+    ? `This missed the moment of its trigger, ${title}: a later edit changed the run before that moment, and this kept its time`
     : `Your trigger chose this moment: ${title}`
   return [{ text, tone: 'event', topic: 'trigger', isState: true, row, atUs }]
 }
@@ -340,7 +340,9 @@ function findPart(
         ? `${enabler?.isCertain === false ? 'With this seed, this' : 'This'} contributed to`
         : 'This could also have caused the kind of'
       const harm = lowerFirst(line.text.replace(/^Guarantee violated: /, ''), blame.spec.nodes)
-      const text = `${isRevealed ? 'Harm that surfaced later' : `${part} harm that`} is listed under “${describe(other)}”: ${harm}`
+      // Another fault may fail the requests outright, where this run leaves their outcome unknown.
+      const example = !isEnabler && line.topic === 'errors' ? 'unsuccessful requests' : harm
+      const text = `${isRevealed ? 'Harm that surfaced later' : `${part} harm that`} is listed under “${describe(other)}”: ${example}`
       const { row, atUs, dueUs } = line
       return [{ isMinor: line.topic === 'stalls', place: { text, row, atUs, ...(dueUs && { dueUs }) } }]
     }),
