@@ -127,3 +127,32 @@ test('“Why?” on a failed request names every fault that it needed', async ()
   expect(chain).toMatch(/to n2 is lost.*crash n2.*crash n3/s)
   expect(chain).not.toContain('Compare')
 })
+
+test('“Why?” on a write that a failover lost shows that write', async () => {
+  const session = await runExperiment('load', 'seed 1; 2500 trigger afterAck; 5000')
+  const lines = (await session.account()).actions.flatMap(({ consequences }) => consequences)
+  const { row } = lines.find(({ topic }) => topic === 'lostWrites')!
+  const chain = (await session.why({ row })).lines
+  expect(chain.map(({ text, also }) => [text, ...also].join('. '))).toMatchInlineSnapshot(`
+    [
+      "db-2 takes the lead and accepts requests. db-2 is the primary of epoch 2 and can serve clients now",
+      "users receives the response to request 703 from lb",
+      "You crash db-1",
+      "db-1 commits entry 74: no other replica needs to have it. db-1 applies entry 74: write k1=74. db-1 acknowledges the write of request 703",
+    ]
+  `)
+})
+
+test('“Why not?” knows that a deaf leader’s heartbeats still arrive', async () => {
+  const session = await runExperiment('raft', 'seed 1; 2400 deafen n1; 3600')
+  const { answer } = (await session.whyNot('n2')).find(({ ask }) => ask.includes('not the leader'))!
+  expect(answer.facts.filter(({ holds }) => holds)).toEqual([])
+  expect(answer.facts.map(({ text }) => text).join()).toContain('n1’s heartbeats still reach it')
+})
+
+test('“Why not?” tells a client’s pending requests apart', async () => {
+  const session = await runExperiment('kafka', 'seed 1; 2000 crash b2; 2000 crash b3; 6000')
+  const asks = (await session.whyNot('Alice')).map(({ ask }) => ask)
+  expect(asks.length).toBeGreaterThan(1)
+  expect(new Set(asks).size).toBe(asks.length)
+})

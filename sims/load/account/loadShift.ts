@@ -103,8 +103,8 @@ function describeIncrease(
       `${percent(retryShare)}% ${nameRepeats(nodes)}`,
     utilization >= 0.01 && `${percent(Math.min(1, utilization))}% utilization`,
   ].filter(Boolean)
-  const text = `The ${servers.length > 1 ? 'mean ' : ''}load on ${names} was ${rate(requests)} req/s instead of ${rate(controlRequests)}`
-  return details.length === 0 ? text : `${text} (${details.join(', ')})`
+  const aside = details.length === 0 ? '' : ` (${details.join(', ')})`
+  return `The ${servers.length > 1 ? 'mean ' : ''}load on ${names} was ${rate(requests)} req/s${aside} instead of ${rate(controlRequests)} req/s`
 }
 
 /** The gauges count retries and hedged requests together, also further down the call chain. */

@@ -2,7 +2,8 @@
 // are still waiting and which writes are permanently lost.
 
 import { queuePlan } from '../../../src/design/plan.ts'
-import { type EventRef, type Incidents, incidentsAt } from '../../../src/kit/index.ts'
+import { type Incidents, incidentsAt } from '../../../src/kit/index.ts'
+import type { Incident } from '../../../src/kit/outcome/findings.ts'
 import { isSubscribed } from '../parts/hops.ts'
 import { legOf } from '../parts/requestMetadata.ts'
 import { partitionOf } from '../protocol/components/log.ts'
@@ -107,7 +108,7 @@ export function findLostWrites(
     ...dirtyCopies(audits),
     ...[...waiting, ...dead].flatMap(({ copies }) => copies),
   ])
-  const lost = new Map<Write, EventRef & { readonly explanation: string | null }>()
+  const lost = new Map<Write, Incident & { readonly explanation: string | null }>()
   const byNode: Record<number, number> = {}
   for (const copy of missing) {
     const { write, siblings, source, destroyed, accepted } = copy
@@ -125,6 +126,7 @@ export function findLostWrites(
       row,
       atUs,
       explanation: explainLoss(copy) + (write.publisher === accepted.node ? PUBLISHED : ''),
+      evidence: [accepted.row, write.acknowledged.row],
       ...explainRelease(event, nodes),
     })
     byNode[accepted.node] = (byNode[accepted.node] ?? 0) + 1

@@ -4,6 +4,7 @@
 
 import type { Operation } from '../../engine/observer.ts'
 import type { NodeId } from '../../engine/process.ts'
+import { milliseconds } from '../system/words.ts'
 
 /**
  * A true statement about the current state. `holds` is true if it describes a precondition of the expected event that
@@ -34,12 +35,15 @@ export function noAnswerQuestions(
   history: readonly Operation[],
   answer: (operation: Operation) => WhyNotQuestion['answer'],
 ): readonly WhyNotQuestion[] {
-  return history
-    .filter(({ outcome }) => outcome === 'pending')
-    .map((operation) => ({
-      id: `answer ${operation.id}`,
-      ask: `Why hasn’t ${operation.client} received a reply?`,
-      about: { node: operation.client, operation: operation.id },
+  const pending = history.filter(({ outcome }) => outcome === 'pending')
+  return pending.map((operation) => {
+    const { id, client, invokedUs } = operation
+    const isOneOfMany = pending.some((each) => each.id !== id && each.client === client)
+    return {
+      id: `answer ${id}`,
+      ask: `Why hasn’t ${client} received a reply${isOneOfMany ? ` to the request from ${milliseconds(invokedUs)} ms` : ''}?`,
+      about: { node: client, operation: id },
       answer: answer(operation),
-    }))
+    }
+  })
 }

@@ -21,6 +21,8 @@ export interface Incident extends EventRef {
   readonly backlog?: string
   /** Where the history is only a sample, the number of the harmed request. It is the same in a rerun. */
   readonly request?: number
+  /** The rows of the earlier events that show the harm, such as a lost write's acknowledgment. "Why?" lists them. */
+  readonly evidence?: readonly number[]
   /** The id of the operation that was harmed. */
   readonly operation?: number
   /** A sentence about that operation, which the account lists under it if the user sent it. */

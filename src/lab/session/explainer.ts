@@ -6,7 +6,7 @@ import type { OwnStory } from '../../document/ownStory.ts'
 import { STORY_LIMITS } from '../../document/storyLimits.ts'
 import { PERSISTENT } from '../../engine/intervention.ts'
 import { AccountBuilder, loadSystem, lookAheadOf } from '../explain/account/account.ts'
-import { explainEvent, explainWait } from '../explain/account/attribute.ts'
+import { explainEvent, explainWait, listHarmEvidence } from '../explain/account/attribute.ts'
 import type { Account, AccountLine } from '../explain/account/picture.ts'
 import type { System } from '../explain/account/requestWatch.ts'
 import { listSteps } from '../explain/account/text.ts'
@@ -54,7 +54,12 @@ export class Explainer {
       blame.advanceTo(atUs)
       return (wait && explainWait(run, blame, row, wait)) || explainEvent(run, blame, row)
     }
-    return whyOf(recording.narrated(), run, timeline, asked, playhead.row, explain)
+    const listEvidence = (row: number) => {
+      const atUs = timeline.trace.atUs(row)
+      const hasAction = timeline.spec.interventions.some((each) => each.atUs <= atUs)
+      return hasAction ? listHarmEvidence(this.builderFor(recording).blame, row, atUs) : []
+    }
+    return whyOf(recording.narrated(), run, timeline, asked, playhead.row, explain, listEvidence)
   }
 
   /**

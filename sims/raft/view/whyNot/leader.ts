@@ -4,6 +4,7 @@
 import {
   type Fact,
   haltText,
+  isCut,
   isDisconnected,
   isMessageInFlight,
   joinWithAnd,
@@ -81,8 +82,7 @@ function deposed(scene: Scene, { id, disk }: UpServer): Answer {
     { holds: false, text: `${id} leads term ${disk.currentTerm}` },
     { holds: false, text: `${leader.id} leads term ${leader.disk.currentTerm}` },
   ]
-  if (isDisconnected(view, leader.id, id))
-    facts.push({ holds: false, text: `${id} is cut off from ${leader.id}` })
+  if (isCut(view, leader.id, id)) facts.push({ holds: false, text: `${id} is cut off from ${leader.id}` })
   return {
     say: `${leader.id} was elected in the later term ${leader.disk.currentTerm}; ${id} steps down when it hears of that term`,
     facts,
@@ -139,8 +139,14 @@ function leaderContactFacts({ view, leader }: Scene, { id, memory }: UpServer): 
   if (heard === null) return []
   const halt = haltText(view, heard)
   if (halt !== null) return [{ holds: true, text: `${heard}, which it follows, ${halt}` }]
-  if (isDisconnected(view, heard, id))
-    return [{ holds: true, text: `It is cut off from ${heard}, which it follows` }]
+  if (isCut(view, heard, id)) return [{ holds: true, text: `It is cut off from ${heard}, which it follows` }]
+  if (isCut(view, id, heard))
+    return [
+      {
+        holds: false,
+        text: `Its replies are blocked, but ${heard}’s heartbeats still reach it and reset its timer`,
+      },
+    ]
   return heard === leader?.id ? [{ holds: false, text: `It hears ${heard}` }] : []
 }
 

@@ -7,7 +7,7 @@ import type { Blame } from './blame.ts'
 import { listCitedFaults } from './citedFaults.ts'
 import { type Finding, isSameRequest, requestHarmOf, TICK_US, type Wait } from './findings.ts'
 import type { AskedWait } from './picture.ts'
-import { noteTopic } from './replay.ts'
+import { noteTopic, SECOND_US } from './replay.ts'
 import { tellRequest } from './requestStory.ts'
 
 /** At most this many events at the head of a chain are tested with a rerun. */
@@ -26,6 +26,14 @@ export function explainEvent(run: CausalRun, blame: Blame, row: number): readonl
     .flatMap((series) => series.between(atUs, atUs))
     .find((each) => each.row === row && each.dueUs === undefined && (each.wait ?? each.harmed))
   return harm === undefined ? chain : addRequest(run, blame, chain, harm)
+}
+
+/** The events that show the first harm to data at `row`, if its system lists them. Such harm is found by the next audit. */
+export function listHarmEvidence(blame: Blame, row: number, atUs: number): readonly number[] {
+  if (!blame.system.isSampled) return []
+  blame.advanceTo(Math.ceil(atUs / SECOND_US) * SECOND_US)
+  const harms = [...blame.log.topics.values()].flatMap((series) => series.between(atUs, atUs))
+  return harms.find((each) => each.row === row && each.evidence)?.evidence ?? []
 }
 
 /** A chain follows one trigger, which can be background traffic. This adds the harmed request's own events and faults. */

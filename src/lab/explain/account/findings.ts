@@ -12,7 +12,7 @@ import type {
   Undoing,
 } from '../../../kit/account/words.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
-import type { EventRef } from '../../../kit/outcome/findings.ts'
+import type { EventRef, Incident } from '../../../kit/outcome/findings.ts'
 import type { Attempts } from './attempts.ts'
 import { CriticalPaths } from './criticalPath.ts'
 import type { Consequence } from './picture.ts'
@@ -52,6 +52,7 @@ export interface Finding extends EventRef, AccountEvent {
   readonly backlog?: string | undefined
   /** For those jobs, the events at which they arrived. */
   readonly jobs?: readonly EventRef[]
+  readonly evidence?: Incident['evidence']
   readonly reportsEnd?: boolean
   readonly caveat?: Condition['caveat']
   /** Findings of several topics share one line if they have the same group. */

@@ -231,6 +231,7 @@ export class HarmAudit {
         backlog,
         ...(backlog !== undefined && { jobs: listNewJobs(this.harms.get(topic), harm) }),
         ...(incident.request !== undefined && { request: incident.request }),
+        ...(incident.evidence && { evidence: incident.evidence }),
         harmed,
         explanation: mechanism && explained === ALL_COPIES_LOST ? undefined : (explained ?? undefined),
         row,

@@ -34,10 +34,12 @@ export function whyOf(
   asked: WhyQuery,
   now: number,
   explain: (row: number) => readonly number[],
+  listHarmEvidence: (row: number) => readonly number[],
 ): Chain {
   const row = rowOf(narrated.sim, timeline, asked, now)
   if (row === null) return EMPTY_CHAIN
-  const evidence = 'row' in asked && asked.wait !== undefined ? [] : listEvidence(causal, row)
+  const evidence =
+    'row' in asked && asked.wait !== undefined ? [] : [...listEvidence(causal, row), ...listHarmEvidence(row)]
   const rows = evidence.length === 0 ? explain(row) : mergeEvidence(causal, explain(row), evidence)
   return {
     lines: rows.map((each) => ({

@@ -89,7 +89,7 @@ function Why() {
         <p className="asked">
           <span className="data">{asked.title}</span>
           <button type="button" className="plain quiet" onClick={() => view.set({ asked: null })}>
-            this event instead
+            Explain this event instead
           </button>
         </p>
       )}

@@ -3,6 +3,7 @@
 import { createContext, use, useMemo, useState } from 'react'
 import type { Account, AccountLine, Consequence } from '../../../lab/explain/account/picture.ts'
 import type { LabState } from '../../../lab/session/state.ts'
+import { formatSeconds } from '../../base/format.ts'
 import { usePlaying } from '../../state/player.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { Causes, LessonWhy } from '../lesson/LessonWhy.tsx'
@@ -16,6 +17,7 @@ interface Selection {
 }
 
 interface WhyState extends Pick<Selection, 'account' | 'openLine'> {
+  readonly hasRewound: boolean
   readonly select: (line: AccountLine, isWhyOpen: boolean) => void
 }
 
@@ -31,6 +33,7 @@ export function useWhyState(latest: Account): WhyState {
   )
   const { account, openLine } =
     selection && isAtLine && !isPlaying ? selection : { account: latest, openLine: null }
+  const hasRewound = selection !== null && selection.rows[0]! < selection.rows[1]!
   return useMemo(() => {
     const select = (line: AccountLine, isWhyOpen: boolean) => {
       const { tree, frame } = lab.getState()
@@ -42,8 +45,8 @@ export function useWhyState(latest: Account): WhyState {
       player.pause()
       player.seek({ row: line.row })
     }
-    return { account, openLine, select }
-  }, [account, latest, openLine, lab, player])
+    return { account, openLine, hasRewound, select }
+  }, [account, latest, openLine, hasRewound, lab, player])
 }
 
 /**
@@ -55,7 +58,7 @@ export function Why({ line }: { readonly line: Consequence }) {
   const { player } = useWorkspace()
   const { isPlaying } = usePlaying(player)
   const isHere = useLabPart(({ frame }) => frame.row === row) && !isPlaying
-  const { openLine, select } = use(WhyContext)!
+  const { openLine, hasRewound, select } = use(WhyContext)!
   const isOpen = isHere && line === openLine
   if (!isHere && tone !== 'harm') return null
   return (
@@ -68,6 +71,9 @@ export function Why({ line }: { readonly line: Consequence }) {
       >
         Why?
       </button>
+      {isOpen && hasRewound && (
+        <small className="soft">{` The run is rewound to ${formatSeconds(line.atUs)}.`}</small>
+      )}
       {isOpen && (dueUs === undefined ? <LessonWhy /> : <Causes wait={line} />)}
     </div>
   )
