@@ -101,7 +101,7 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
   const subscriptions = old.length > 0 ? listSubscriptions(nodes) : []
   const readers = nodes.map((node) => listReaders(subscriptions, node))
   const topics = readers.map((own) => own.map(backlogTopicOf))
-  const hidden = readers.map(([first]) => first && explainStragglers(first))
+  const hidden = readers.map(([first]) => first && explainStragglers(first, old.length))
   const poisoned = readers.map((own) => own.map(indexPoisoned))
   const stalled = incidentsAt(
     old.map((job) => {
@@ -112,6 +112,9 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
       return { row, atUs, backlog: own ?? topics[node]![job.group] ?? '', ...(mechanism && { mechanism }) }
     }),
   )
+  const perGroup = old.some(({ group }) => group !== old[0]!.group)
+    ? ' A record counts once for each consumer group that is behind.'
+    : ''
   return {
     id: 'backlog',
     title: 'job backlog',
@@ -120,7 +123,7 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
       ...stalled,
       title: `jobs waiting for over ${OLD_JOB_US / 1_000_000} s`,
       text: `${pluralize(stalled.count, 'accepted job')} still unprocessed after more than ${OLD_JOB_US / 1_000_000} s`,
-      explanation: explainStalledJobs(nodes, old[0] ? readers[old[0].accepted.node]! : []),
+      explanation: explainStalledJobs(nodes, old[0] ? readers[old[0].accepted.node]! : []) + perGroup,
     },
   }
 }

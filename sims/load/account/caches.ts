@@ -12,10 +12,9 @@ import {
 } from '../../../src/kit/index.ts'
 import { listShards } from '../database/status.ts'
 import { isValid } from '../parts/entries.ts'
+import { activeJobCount } from '../parts/jobs.ts'
 import type { NodeView } from '../system.ts'
-import { findNode, type View } from './waits.ts'
-
-type Network = Pick<View, 'nodes' | 'faults'>
+import { explainOutage, findNode, type View } from './waits.ts'
 
 /** An event is reported by the first check of the conditions that follows it. */
 const CHECK_INTERVAL_US = 250_000
@@ -35,8 +34,15 @@ export function listCacheStates(view: View): readonly Condition[] {
 function findLostOrigin(view: View, cache: NodeView<'cache'>): readonly Condition[] {
   const faults = view.faults.filter(({ sinceUs }) => view.nowUs - sinceUs >= MIN_OUTAGE_US)
   const { entries, hits, receipts } = cache.memory!
-  if (faults.length === 0 || hits === 0 || !hasLostOrigin({ nodes: view.nodes, faults }, cache)) return []
+  if (faults.length === 0 || hits === 0) return []
   const { ttlUs } = cachePlan(cache)
+  const isLost = hasLostOrigin({ ...view, faults }, cache)
+  // The origin may still serve other flows, but no fill of this cache has finished for a whole TTL.
+  const isStarved =
+    activeJobCount(cache.memory!.jobs) > 0 &&
+    view.nowUs - cache.memory!.sinceUs > ttlUs &&
+    faults.some(({ sinceUs }) => view.nowUs - sinceUs > ttlUs / 2)
+  if (!isLost && !isStarved) return []
   const state = { tone: 'event', subject: cache.id } as const
   if (!entries.list.some((entry) => entry && isValid(entry, ttlUs, view.nowUs))) {
     const mechanism = `Entries expire after their TTL of ${formatSeconds(ttlUs)}, and none could be refilled.`
@@ -44,14 +50,14 @@ function findLostOrigin(view: View, cache: NodeView<'cache'>): readonly Conditio
       { ...state, topic: 'exhausted', text: 'had no valid entry left, so every read missed', mechanism },
     ]
   }
-  if (view.nowUs - receipts.atUs > CHECK_INTERVAL_US) return []
+  if (!isLost || view.nowUs - receipts.atUs > CHECK_INTERVAL_US) return []
   const text = 'kept serving cache hits while the origin was unavailable'
   const mechanism = `Only misses need the origin. An entry lasts for at most its TTL of ${formatSeconds(ttlUs)}.`
   return [{ ...state, topic: 'hitsOnly', text, mechanism }]
 }
 
 /** A cache-aside cache is filled by its callers, so only the state of its origin's servers is known. */
-function hasLostOrigin(view: Network, cache: NodeView<'cache'>): boolean {
+function hasLostOrigin(view: View, cache: NodeView<'cache'>): boolean {
   const { origins = [] } = cachePlan(cache)
   return origins.length > 0
     ? origins.every((id) => !canTalk(view, id, id) || boxPlan(findNode(view, id)).hangs)
@@ -59,7 +65,7 @@ function hasLostOrigin(view: Network, cache: NodeView<'cache'>): boolean {
 }
 
 /** True if the node makes calls, and none of them can be answered. */
-function lacksDependency(view: Network, node: NodeView, known: Map<NodeView, boolean>): boolean {
+function lacksDependency(view: View, node: NodeView, known: Map<NodeView, boolean>): boolean {
   if (known.has(node)) return known.get(node)!
   // Flows can form a cycle of calls.
   known.set(node, false)
@@ -69,6 +75,7 @@ function lacksDependency(view: Network, node: NodeView, known: Map<NodeView, boo
   const isUnavailable = (callee: NodeView) =>
     !canTalk(view, node.id, callee.id) ||
     boxPlan(callee).hangs ||
+    explainOutage(view, callee.id, view) !== null ||
     (['balancer', 'service'].includes(callee.process) && lacksDependency(view, callee, known))
   known.set(node, callees.length > 0 && callees.every((id) => isUnavailable(findNode(view, id))))
   return known.get(node)!

@@ -17,7 +17,15 @@ import {
   pluralize,
 } from '../../../src/kit/index.ts'
 import { describeLeaseWait } from '../database/account.ts'
-import { countNeeded, listOutOfSync, listShards, managerOf, memberSetTitle } from '../database/status.ts'
+import {
+  countMatching,
+  countNeeded,
+  listOutOfSync,
+  listShards,
+  managerOf,
+  memberSetTitle,
+  type Server,
+} from '../database/status.ts'
 import { SLOW_ROUND_TRIP_US } from './network.ts'
 import { explainOutage, findNode, isDegraded, nameLeaseObstacle, type View } from './waits.ts'
 
@@ -162,7 +170,8 @@ export function findExcludedReplicas(view: View): readonly Condition[] {
           leader !== null &&
           id !== leader.id &&
           canTalk(view, id, leader.id) &&
-          canTalk(view, id, plan.manager!),
+          canTalk(view, id, plan.manager!) &&
+          countMatching(plan, leader, findNode(view, id) as Server) < countMatching(plan, leader, leader),
       )
       .map(
         (id): Condition => ({

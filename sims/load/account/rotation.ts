@@ -148,6 +148,14 @@ const FAVORED: Condition = {
   mechanism: 'Such a server has few open calls, so it gets more traffic.',
 }
 
+const OVER_LIMIT: Condition = {
+  topic: 'overLimit',
+  tone: 'event',
+  text: 'was in the rotation and kept failing, but was not ejected',
+  mechanism:
+    'An ejection expires, and no further server is ejected while the maximum number (max-ejected) is out.',
+}
+
 function isWorking(view: Pick<View, 'faults'>, caller: NodeId, id: NodeId): boolean {
   return canTalk(view, caller, id) && !isDegraded(view, id, 'hangs') && !isDegraded(view, id, 'errors')
 }
@@ -214,8 +222,9 @@ export function findUndetected(view: View, node: NodeView): readonly Condition[]
       }
       if (!isFaulty || isSilent || servers[i]!.against > 0) return []
       if (!isDegraded(faultsDuring(view, view.nowUs - checkUs), subject, 'errors')) return []
-      // Outlier detection removes such a server after a few errors.
-      if (ejectAfter > 0) return favored
+      // Outlier detection removes such a server after a few errors, unless it has reached its limit.
+      if (ejectAfter > 0)
+        return servers[i]!.errors > ejectAfter ? [{ ...OVER_LIMIT, subject }, ...favored] : favored
       const text = 'stayed in the rotation by passing health checks, which do not run a real request'
       return [{ topic: 'undetected', tone: 'event', subject, text }, ...favored]
     })

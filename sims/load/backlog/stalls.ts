@@ -29,6 +29,8 @@ export interface Stall {
   readonly partitions: readonly number[]
 }
 
+const MAX_STRAGGLERS = 16
+
 export function listSubscriptions(nodes: readonly NodeView[]): readonly Subscription[] {
   return nodes.flatMap((source) => {
     if (source.process !== 'queue' && source.process !== 'log' && source.process !== 'controller') return []
@@ -93,9 +95,9 @@ function findHiddenJobs(queue: NodeView<'queue'>, workers: readonly Worker[]): r
   return [{ topic: `hidden ${queue.id}`, subject: `Jobs in ${queue.id}`, text, partitions: [] }]
 }
 
-/** Explains the few jobs of a queue that are old because a delivery failed. Null if that has stalled the whole queue. */
-export function explainStragglers({ source, workers }: Subscription): string | null {
-  return source.process === 'queue' && findHiddenJobs(source, workers).length === 0
+/** Explains the few jobs of a queue that are old because a delivery failed. Null if there are more. */
+export function explainStragglers({ source }: Subscription, oldCount: number): string | null {
+  return source.process === 'queue' && oldCount <= MAX_STRAGGLERS
     ? `These jobs had been delivered but not acknowledged. The queue hides such a job for its visibility timeout of ${formatSeconds(queuePlan(source).visibleUs)} before it delivers the job again.`
     : null
 }

@@ -68,7 +68,12 @@ export function explainRedelivery(
   )
   if (own.length > 0 && (reason === null || (queue.process !== 'queue' && !wasFinished)))
     return explainDuplicate(own, receiver, design)
-  return `${reason ? `${reason}. ` : ''}Delivery is at least once, and ${boxPlan(receiver).box} does not deduplicate it.`
+  // A longer visibility timeout would not have prevented these.
+  const retried = own.find(({ cause }) => cause === 'timeout')
+  const also = retried
+    ? `${boxPlan(retried.caller).box} also ${ACTIONS.timeout(retried.callee)}, which can repeat a write by itself. `
+    : ''
+  return `${reason ? `${reason}. ` : ''}${also}Delivery is at least once, and ${boxPlan(receiver).box} does not deduplicate it.`
 }
 
 function findRedeliveryReason({

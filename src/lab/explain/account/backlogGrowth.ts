@@ -1,6 +1,7 @@
 // Explains a backlog by the reasons under which it grew. The reason at any one moment may have added nothing to it.
 
 import { OLD_JOB_US } from '../../../kit/account/words.ts'
+import { groupBy } from '../../../kit/util/groupBy.ts'
 import type { Finding, Series } from './findings.ts'
 
 const MAX_REASONS = 2
@@ -20,8 +21,9 @@ export function explainGrowth(findings: readonly Finding[]): string {
   const later = findings.filter(({ seenUs }) => seenUs > peak.seenUs).map(({ mechanism }) => mechanism)
   const isSlow = findings.at(-1)!.seenUs - peak.seenUs >= SLOW_DRAIN_US
   const drain =
-    isSlow && later.find((reason) => 2 * later.filter((each) => each === reason).length > later.length)
-  const reasons = [...growth.keys()].filter((reason) => main.includes(reason))
+    isSlow && [...groupBy(later, (reason) => reason)].find(([, same]) => 2 * same.length > later.length)?.[0]
+  const isPartOfAnother = (reason: string) => main.some((other) => other !== reason && other.includes(reason))
+  const reasons = [...growth.keys()].filter((reason) => main.includes(reason) && !isPartOfAnother(reason))
   return [...reasons, ...(drain && !main.includes(drain) ? [`After the peak: ${drain}`] : [])].join('\n')
 }
 

@@ -59,7 +59,7 @@ export function followBacklogs(
       ? {
           ...line,
           text: describeOnset(blame, own) + describeSize(own),
-          mechanism: [explainGrowth(own.findings), describeRates(blame, own) ?? []].flat().join('\n'),
+          mechanism: [explainGrowth(listMeasured(own)), describeRates(blame, own) ?? []].flat().join('\n'),
           ...compareWithRerun(blame, own),
         }
       : line
@@ -95,11 +95,14 @@ function findBuildup(
 ): Buildup | null {
   const [first] = series.items
   if (first?.size === undefined || first.row > horizon.playheadRow) return null
-  const all = log.ticks.between(first.seenUs, horizon.playheadUs).flatMap((tick) => {
+  const measured = log.ticks.between(first.seenUs, horizon.playheadUs).flatMap((tick) => {
     const backlog = tick.backlogs.find(({ topic }) => topic === first.topic)
     return backlog && tick.row >= first.row ? { tick, backlog } : []
   })
-  if (!all[0]?.backlog.isLong) return null
+  if (!measured[0]?.backlog.isLong) return null
+  // At a crash, the lag jumps back to the committed offset, although a commit may still be in flight.
+  const later = measured.filter(({ tick }) => tick.seenUs > cause.atUs)
+  const all = later[0] && later[0].backlog.size < measured[0].backlog.size ? later : measured
   const findings = series.between(0, horizon.playheadUs)
   const lastUs = findings.at(-1)!.seenUs
   // What a later action adds to the backlog is not this one's.
@@ -112,8 +115,10 @@ function findBuildup(
         ?.get(first.topic)
         ?.countBetween(lastUs + 1, nextUs),
   )
-  if (isContinued)
-    return { cause, findings, readings: all.filter(({ tick }) => tick.seenUs <= lastUs), end: undefined }
+  if (isContinued) {
+    const readings = all.filter(({ tick }, i) => i === 0 || tick.seenUs <= lastUs)
+    return { cause, findings, readings, end: undefined }
+  }
   const isCalmFrom = (i: number) =>
     all.slice(i, i + CALM_CHECKS).filter(({ backlog }) => !backlog.isLong).length === CALM_CHECKS
   const end = all.findIndex(
@@ -121,7 +126,7 @@ function findBuildup(
   )
   if (end < 0) return { cause, findings, readings: all, end: undefined }
   const [lowest] = all.slice(end, end + CALM_CHECKS).sort((a, b) => a.backlog.size - b.backlog.size)
-  return { cause, findings, readings: all.slice(0, end), end: lowest }
+  return { cause, findings, readings: all.slice(0, Math.max(1, end)), end: lowest }
 }
 
 /** The latest repair while the backlog lasted, or a change such as less traffic that it needed. Without one, the system caught up despite the fault. */
@@ -144,10 +149,15 @@ function findRelief({ suspects, oracle, log }: Blame, { cause, readings, end }: 
   return suspects.findLast((each) => isDuring(each) && (isRepair(each) || isNeeded(each))) ?? cause
 }
 
-function describeOnset({ log }: Blame, { cause, readings }: Buildup): string {
-  const { tick, backlog } = readings[0]!
-  const existed = log.countBetween(backlog.topic, cause.atUs - TICK_US, tick.seenUs - 1) > 0
+function describeOnset({ log }: Blame, { cause, readings, findings }: Buildup): string {
+  const { backlog } = readings[0]!
+  const existed = log.countBetween(backlog.topic, cause.atUs - TICK_US, findings[0]!.seenUs - 1) > 0
   return existed ? `${backlog.name} grew, and` : `${backlog.text}, which`
+}
+
+function listMeasured({ findings, readings }: Buildup): readonly Finding[] {
+  const measured = findings.filter(({ seenUs }) => seenUs >= readings[0]!.tick.seenUs)
+  return measured.length > 0 ? measured : findings
 }
 
 function findPeak(readings: readonly Reading[]): Reading {

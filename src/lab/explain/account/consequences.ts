@@ -55,7 +55,7 @@ export function listEvents(
   nextUs: number,
 ): readonly Ranked[] {
   const visible = [...effects.values()]
-    .map((series) => dropFleeting(log, series))
+    .map((series) => dropFleeting(log, dropBriefQueue(log, series)))
     .filter(({ items: [first] }) => first && isVisible(first, horizon))
   const events = visible.filter(({ items }) => items[0]!.tone !== 'harm')
   const indexOf = ({ items }: Series) => items[0]!.noteIndex ?? 0
@@ -78,6 +78,20 @@ function dropFleeting(log: FindingLog, series: Series): Series {
   if (isActedOn || isConfirmed || log.tickAt(untilUs)!.stuck.includes(first.text)) return series
   const lasting = new Series()
   for (const each of rest) if (each.seenUs > first.seenUs) lasting.add(each)
+  return lasting
+}
+
+/** Ordinary bursts make a queue long for a moment, so one without a reason of its own must be seen twice in a row. */
+function dropBriefQueue(log: FindingLog, series: Series): Series {
+  const isBrief = ({ isCondition, node, mechanism, topic, seenUs }: Finding) =>
+    isCondition &&
+    node !== undefined &&
+    !mechanism &&
+    log.countBetween(topic, seenUs + 1, seenUs + TICK_US) === 0
+  const start = series.items.findIndex((each) => !isBrief(each))
+  if (start === 0) return series
+  const lasting = new Series()
+  for (const each of start < 0 ? [] : series.items.slice(start)) lasting.add(each)
   return lasting
 }
 

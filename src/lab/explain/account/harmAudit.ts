@@ -85,7 +85,9 @@ export class HarmAudit {
   run(nowUs: number): void {
     this.readRunning()
     const { sim } = this.system
-    const findings = sim.outcome?.(this.world) ?? {}
+    // The world's clock stands at its latest event, and a job can grow old after that.
+    const { nodes, history, settings, truth } = this.world
+    const findings = sim.outcome?.({ nowUs, nodes, history, settings, truth }) ?? {}
     this.log.audits.add({ seenUs: nowUs, count: 1, totals: measureTotals(sim, this.world, findings) })
     const harms = this.listHarms(findings)
     for (const harm of [...harms, ...listEmptied(this.harms, harms)]) {

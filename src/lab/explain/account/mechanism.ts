@@ -2,7 +2,8 @@
 
 import { listNodes } from '../../../kit/account/reachability.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
-import { type Finding, requestHarmOf, type Wait } from './findings.ts'
+import { groupBy } from '../../../kit/util/groupBy.ts'
+import { type Finding, requestHarmOf, sumCounts, type Wait } from './findings.ts'
 import { identifyRequest, type Obscurity, patternOf, type Story, tellRequest } from './requestStory.ts'
 
 export const STILL_PENDING = 'The request is still pending.'
@@ -11,6 +12,7 @@ const MAX_MECHANISMS = 5
 const MAX_LOADED_MECHANISMS = 3
 /** The mechanisms of a line are chosen from a sample of at most this many of its harms. */
 const MAX_COMPARED = 200
+const MIN_REASON_SHARE = 0.1
 const MAX_NAMED = 2
 const MUCH_SLOWER = 1.5
 const NUMBERED_NAME = /\b[a-z][\w-]*\d\b/gi
@@ -26,10 +28,11 @@ interface Group {
 
 /** Explains a line's harms with what is known at `row`: the first mechanism, and the most frequent other ones. */
 export function describeMechanisms(
-  findings: readonly Finding[],
+  all: readonly Finding[],
   obscurity: Obscurity,
   row: number,
 ): string | undefined {
+  const findings = all[0]?.jobs ? dropRareReasons(all) : all
   const stride = Math.ceil(findings.length / MAX_COMPARED)
   const fitsAll = findings.length <= MAX_MECHANISMS
   const groups = new Map<string, Group>()
@@ -66,6 +69,13 @@ export function describeMechanisms(
     distinguish(describeGroup(group) + nameOtherServers(group), group, distinct.slice(0, i)) +
     (stride > 1 ? '' : describeSlowest(group, row))
   return distinct.slice(0, limit).map(describe).join('\n') + rest
+}
+
+/** The first few jobs to grow old can have a reason of their own, which must not stand for thousands. */
+function dropRareReasons(findings: readonly Finding[]): readonly Finding[] {
+  const byReason = groupBy(findings, ({ mechanism }) => mechanism)
+  const most = Math.max(...[...byReason.values()].map(sumCounts))
+  return findings.filter(({ mechanism }) => sumCounts(byReason.get(mechanism)!) >= MIN_REASON_SHARE * most)
 }
 
 export function tellHarm(

@@ -151,12 +151,19 @@ export function selectDetails(lines: readonly Consequence[], index: number): Det
     count !== undefined &&
     mechanism &&
     !(isExplained && explanation.includes(mechanism))
-  const [first = ''] = mechanism?.split('\n') ?? []
+  const [first = '', ...others] = mechanism?.split('\n') ?? []
   // The line is dated by its first case, so a later one must not pass for it.
   const isLater = !isNew(first, told)
   const mechanisms = isRepeated
     ? [referTo(first, above) ?? mechanism]
-    : details.map((text, i) => (isLater && i === 0 ? `${count ? 'Another case' : 'Also'}: ${text}` : text))
+    : [
+        ...details.map((text, i) =>
+          isLater && i === 0 ? `${count ? 'Another case' : 'Also'}: ${text}` : text,
+        ),
+        ...(count !== undefined && !isLater && others.some((text) => !isNew(text, told))
+          ? ['Other cases had a cause that is given above.']
+          : []),
+      ]
   if (!isExplained) return { mechanisms }
   const shorten = (text: string, [pattern, short]: (typeof ABRIDGMENTS)[number]) =>
     text.replace(pattern, (long) => (isNew(long, told) ? long : long.replace(pattern, short)))
@@ -178,14 +185,11 @@ function abridge(text: string, above: readonly Consequence[]): string {
 
 /** Points to the line that first gave a cause. Null if none did. */
 function referTo(cause: string, above: readonly Consequence[]): string | null {
-  const sources = above.filter(
+  const source = above.find(
     ({ mechanism, explanation }) => mechanism?.includes(cause) || explanation?.includes(cause),
   )
-  const [source] = sources
   if (source === undefined) return null
-  // A previous line that adds other causes does not have the same one.
-  const previous = above.at(-1)!
-  return sources.at(-1) === previous && (source === previous || !previous.mechanism?.includes('\n'))
+  return source === above.at(-1)
     ? 'The cause is the same as on the previous line.'
     : `The cause is given above, under “${source.text.replace(/^Guarantee violated: /, '')}”.`
 }

@@ -172,6 +172,10 @@ test('a timeout that passes after the last event counts at once', async () => {
   expect((await checkRun('gossip', 290012)).contradictions).toEqual([])
 })
 
+test('a job that grows old after the last event is counted', async () => {
+  expect((await checkRun('load', 330049)).contradictions).toEqual([])
+})
+
 test.each([
   ['a slow follower is not counted as a late request', 'kafka', 140020],
   ['a slow lock holder is not counted as a late request', 'isolation', 140060],
