@@ -66,7 +66,7 @@ export const account: kit.AccountWords<System> = {
       topic: `truncates ${partition}`,
       subject: node,
       isMinor: !broken?.truncatesToWatermark,
-      text: `truncated ${partition} at offset ${offset}${broken?.truncatesToWatermark ? '' : ', where its log diverged from the leader’s'}`,
+      text: `truncated ${partition} at offset ${offset}${broken?.truncatesToWatermark ? '' : ', where the log diverged from the leader’s'}`,
     }),
     refuses: ({ record, error }, node, view) =>
       describeRefusal(node, record, error, view.faults.length === 0),

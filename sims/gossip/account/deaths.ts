@@ -247,7 +247,7 @@ function describeSuspicion(member: kit.NodeId, view: View): string | undefined {
     .sort((a, b) => a.atUs - b.atUs)
   if (claim === undefined) return undefined
   const cause = kit.faultsDuring(view, claim.atUs).faults.length === 0 && explainFailedProbe(claim, view)
-  return `${claim.by} had suspected ${member} since ${kit.milliseconds(claim.atUs)} ms${cause ? `, because ${cause}` : ''}.`
+  return `The refutation at ${kit.milliseconds(view.nowUs)} ms answered a suspicion that ${claim.by} had raised at ${kit.milliseconds(claim.atUs)} ms${cause ? `, because ${cause}` : ''}.`
 }
 
 /** Whether every other member has crashed or is behind a link that drops the messages from `node`. */

@@ -99,9 +99,14 @@ function measurePhases(operation: Operation, view: View): ReadonlyMap<string, Ph
   const starts = [invokedUs, ...new Set(changes)].sort((a, b) => a - b)
   const phases = new Map<string, Phase>()
   let previous = ''
-  for (const [i, us] of starts.entries()) {
+  const texts = starts.map((us) => {
     const spans = all.filter(({ fromUs, untilUs }) => fromUs <= us && (untilUs < 0 || us < untilUs))
-    const text = describeMoment({ view, us, spans, ...faultsDuring(view, us) }, operation)
+    return describeMoment({ view, us, spans, ...faultsDuring(view, us) }, operation)
+  })
+  for (const [i, us] of starts.entries()) {
+    // A holder that stops renewing halfway still causes one wait.
+    const plain = texts[i]!.replace('held and renewed', 'held')
+    const text = texts.includes(plain) ? plain : texts[i]!
     const phase = phases.get(text) ?? { us: 0, periods: 0 }
     phase.us += (starts[i + 1] ?? nowUs) - us
     if (text !== previous) phase.periods++

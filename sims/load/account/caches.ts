@@ -92,8 +92,7 @@ export function describeOutdatedFill({ faults, nodes }: View, node: NodeId): Acc
     subject: node,
     text: 'discarded outdated fills',
     tally: (count) => `discarded ${pluralize(count, 'fill')} as outdated`,
-    mechanism:
-      'The origin had returned an older version than the cache had seen written. Such a key stays uncached until another fill is current.',
+    mechanism: `The origin had returned an older version than the cache had seen written. Such a key stays uncached until another fill is current.${readsReplicas ? ' The count includes those that ordinary replica lag causes.' : ''}`,
     isMinor: !has('latency') && !has('cut'),
   }
 }

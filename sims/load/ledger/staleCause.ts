@@ -11,7 +11,7 @@ import {
   isCut,
 } from '../../../src/kit/index.ts'
 import { PROTOCOLS } from '../database/protocols.ts'
-import { leaderTermOf, type Server } from '../database/status.ts'
+import { leaderTermOf, listOutOfSync, type Server } from '../database/status.ts'
 import { indexOf, termOf } from '../database/versions.ts'
 import { entryOf, floorOf } from '../parts/entries.ts'
 import { keyField } from '../protocol/components/store.ts'
@@ -145,6 +145,13 @@ function explainReplica(world: WorldView, replica: Server, shard: ShardRecord): 
     return `The replicas lacked the last writes that ${primary} had acknowledged, and could not get them while it was ${status}.`
   if (!canTalk(world, primary, id))
     return `${id} was cut off from the primary and kept serving reads from its old copy.`
+  const plan = boxPlan(replica).shard!
+  if (
+    plan.manager !== null &&
+    !canTalk(world, id, plan.manager) &&
+    listOutOfSync(world.nodes, plan).includes(id)
+  )
+    return `${id} could not rejoin while it was cut off from ${plan.manager}, but kept serving reads from its old copy.`
   if (hasLinkFault(world, 'latency', primary, id))
     return `${id} fell behind over its slow link from ${primary}, but kept serving reads.`
   if (!isFarBehind(replica, shard) || world.disturbedUs <= 0) return null

@@ -314,7 +314,7 @@ export function describeLaggingSpares(view: View): readonly Condition[] {
     if (slowness === null || slowness !== describeSlowness(faultsDuring(view, fromUs), peer, id)) return []
     const need = isBehind
       ? 'it first had to catch up'
-      : `it was up to date, but had to answer ${manager} in time`
+      : `it had caught up by then, but ${manager} adds it only after hearing of that and getting its answer to a fence`
     const text = `${id} had still not rejoined the group: ${need}, and ${slowness}`
     return [{ topic: `spare ${id}`, tone: 'event', text }]
   })

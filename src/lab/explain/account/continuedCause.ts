@@ -13,12 +13,15 @@ interface Run extends Evidence {
 /** Returns the cause of the topic's previous finding, if that was recent and its cause precedes `startUs`. */
 export function findContinuedCause(
   run: Run,
-  { topic, seenUs }: Finding,
+  { topic, seenUs, tone }: Finding,
   index: number,
   startUs: number,
 ): Action | null {
   const cause = run.causeOf(topic, index - 1)
   if (cause === null || cause.atUs >= startUs) return null
+  // An event that also occurred before the fault is ordinary again once the fault has ended.
+  const isOrdinary = tone === 'event' && run.log.countBetween(topic, 0, cause.atUs - 1) > 0
+  if (isOrdinary && cause.atUs < cause.untilUs && cause.untilUs + TOLERANCE_US < seenUs) return null
   const gapUs = seenUs - run.log.topics.get(topic)!.items[index - 1]!.seenUs
   // Under load, another outage can hide a lasting fault's failures for as long as it goes on.
   if (run.system.isSampled && cause.untilUs >= seenUs && requestHarmOf({ topic }) === 'errors') return cause

@@ -132,8 +132,13 @@ function compareRequests(period: Period, isEarly: boolean): Change | undefined {
     compareTypical(answered, kind, isRepair(action), untilUs - action.atUs),
   )
   // A command, such as a leadership transfer, delays a request or two. That is no change in the typical latency.
+  const hasPassed = () =>
+    !isDegradation(action) &&
+    answered[1]!.some(({ latencyUs }) => latencyUs >= answered[0]!.at(-1)!.latencyUs)
   const isBrief =
-    isOfKind(action, 'tell') && typical?.isSlowdown && answered[0]!.length < MIN_RELIABLE_SAMPLES
+    typical?.isSlowdown &&
+    answered[0]!.length < MIN_RELIABLE_SAMPLES &&
+    (isOfKind(action, 'tell') || hasPassed())
   if (isBrief) return undefined
   if (typical || isEarly || isRepair(action) || countExtraFailures(period) < 0) return typical
   // The slowest request of the rerun may not have finished.

@@ -145,6 +145,8 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
   }
 }
 
+const LOCK = /\block\b/
+
 /** A system explains how a request ended, which can omit what held it up at first, as before a second fault began. */
 function findEarlierCause(
   phases: readonly Phase[],
@@ -155,9 +157,11 @@ function findEarlierCause(
   const isTold = ({ faults }: Delay) => faults.some(({ command }) => isCited(command, reason))
   if (!sampled.some(isTold))
     return phases.find((each) => isLasting(each) && mentionsFault(each[0]!))?.slice(0, 1) ?? []
-  return first?.isBlocked && first.faults.length > 0 && !isTold(first) && !isRepeated(first, reason)
-    ? [first]
-    : []
+  if (first?.isBlocked && first.faults.length > 0 && !isTold(first) && !isRepeated(first, reason))
+    return [first]
+  // A timeout's own reason does not say that much of the time went to another transaction's lock.
+  const isLockWait = (phase: Phase) => isLasting(phase) && LOCK.test(phase[0]!.text) && !LOCK.test(reason)
+  return phases.find(isLockWait)?.slice(0, 1) ?? []
 }
 
 function isRepeated({ text }: Delay, reason: string): boolean {
