@@ -228,7 +228,7 @@ export function explainError(
   }
 }
 
-/** A connection may have been freed while the rejection travelled to the user. */
+/** A connection may have been freed while the rejection traveled to the user. */
 function explainPool(view: View, path: readonly NodeView[]): string | null {
   const isBusy = ({ box, active }: Call, node: NodeView) => {
     const { pool } = boxPlan(node).calls[box]!

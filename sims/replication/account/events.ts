@@ -308,7 +308,9 @@ export function describeLaggingSpares(view: View): readonly Condition[] {
     if (group.members.includes(id) || atUs > fromUs) return []
     const then = faultsDuring(view, fromUs, view.nowUs)
     if (!canTalk(then, id, primary) || !canTalk(then, id, manager)) return []
-    const isBehind = replicaNamed(view, id).disk.log.length < replicaNamed(view, primary).disk.log.length
+    // A former primary's log can be just as long, and yet end in other entries.
+    const [own, wanted] = [id, primary].map((each) => replicaNamed(view, each).disk.log)
+    const isBehind = own![wanted!.length - 1]?.epoch !== wanted!.at(-1)?.epoch
     const peer = isBehind ? primary : manager
     const slowness = describeSlowness(view, peer, id)
     if (slowness === null || slowness !== describeSlowness(faultsDuring(view, fromUs), peer, id)) return []

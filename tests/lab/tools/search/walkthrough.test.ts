@@ -78,10 +78,8 @@ test('a found run names the user only for a fault that the user adds', async () 
   const lab = createLocalLab(SIMS)
   const { row } = (await lab.open(walkthrough)).run.beats.at(-1)!
   await lab.seek({ row })
-  expect((await lab.why({ row })).lines.at(-1)).toMatchObject({
-    kind: 'intervention',
-    text: expect.not.stringMatching(/you/i),
-  })
+  const faults = (await lab.why({ row })).lines.filter(({ kind }) => kind === 'intervention')
+  expect(faults).toMatchObject([{ text: expect.not.stringMatching(/you/i) }])
   expect(lab.getState().frame.faults.map(({ isPlanned }) => isPlanned)).not.toContain(false)
   await lab.setStory(null)
   await lab.inject({ kind: 'pause', node: 'users' })
