@@ -6,8 +6,8 @@ import { type Detail, type Findings, incidentsAt, type OutcomeView, pluralize } 
 import {
   backlogTopicOf,
   explainStragglers,
+  hasUnacknowledgedDelivery,
   indexPoisoned,
-  isRedelivered,
   listReaders,
   listStalls,
   listSubscriptions,
@@ -108,7 +108,7 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
       const { row, atUs, node } = job.accepted
       const blocked = poisoned[node]![job.group]
       const own = blocked?.size ? blocked.get(partitionOfJob(job, nodes[node]!)) : undefined
-      const mechanism = hidden[node] && isRedelivered(nodes[node]!, job.at, nowUs) && hidden[node]
+      const mechanism = hidden[node] && hasUnacknowledgedDelivery(nodes[node]!, job.at, nowUs) && hidden[node]
       return { row, atUs, backlog: own ?? topics[node]![job.group] ?? '', ...(mechanism && { mechanism }) }
     }),
   )

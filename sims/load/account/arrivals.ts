@@ -3,7 +3,7 @@
 import { boxPlan } from '../../../src/design/plan.ts'
 import { type AccountView, faultsDuring, haltedStatusOf, hasLatencyBetween } from '../../../src/kit/index.ts'
 import { groupLagsOf } from '../backlog/lag.ts'
-import { listSubscriptions } from '../backlog/stalls.ts'
+import { countUnfinished, listSubscriptions } from '../backlog/stalls.ts'
 import { isWrite } from '../parts/requestMetadata.ts'
 import { isServer } from '../parts/roles.ts'
 import { activeRequestCount } from '../protocol/components/service.ts'
@@ -21,6 +21,7 @@ const BATCH_SPREAD_US = 2000
 /** A cache counts as cold for this long after a restart. */
 const COLD_US = 3_000_000
 const SAMPLE_SIZE = 30
+const MIN_BACKLOG = 30
 const RETRY_SAMPLE_SIZE = 100
 const MIN_RETRY_SHARE = 0.25
 
@@ -79,9 +80,9 @@ export function findCatchingUp(view: View, node: NodeView): string | undefined {
     if (2 * own.length <= oldest.length) return false
     const waiting =
       source.process === 'queue'
-        ? source.disk.jobs.length - source.disk.done.length - source.disk.dead.length
+        ? countUnfinished(source)
         : groupLagsOf(source, view.nodes).find(({ box }) => box === group)?.all
-    return (waiting ?? 0) >= SAMPLE_SIZE
+    return (waiting ?? 0) >= MIN_BACKLOG
   })
   return catchingUp?.group
 }

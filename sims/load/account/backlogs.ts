@@ -16,6 +16,7 @@ import { explainShortage, isBusy } from '../backlog/shortage.ts'
 import {
   backlogTopicOf,
   countInProgress,
+  countUnfinished,
   describeAbsence,
   isPoisoned,
   listStalls,
@@ -61,9 +62,8 @@ function measure(view: View, subscription: Subscription): Backlog | null {
     explain: () => explainLag(view, subscription) ?? describeShortage(view, subscription),
   })
   if (source.process === 'queue') {
-    const { jobs, done, dead } = source.disk
     return {
-      ...level(jobs.length - done.length - dead.length, jobs.length),
+      ...level(countUnfinished(source), source.disk.jobs.length),
       text: `${source.id} built up a backlog`,
       name: `The backlog in ${source.id}`,
       unit: 'job',

@@ -37,7 +37,7 @@ function findLostOrigin(view: View, cache: NodeView<'cache'>): readonly Conditio
   if (faults.length === 0 || hits === 0) return []
   const { ttlUs } = cachePlan(cache)
   const isLost = hasLostOrigin({ ...view, faults }, cache)
-  // The origin may still serve other flows, but no fill of this cache has finished for a whole TTL.
+  // The origin may still serve other flows, while this cache's fills keep waiting.
   const isStarved =
     activeJobCount(cache.memory!.jobs) > 0 &&
     view.nowUs - cache.memory!.sinceUs > ttlUs &&

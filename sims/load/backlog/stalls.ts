@@ -7,6 +7,7 @@ import { OLD_JOB_US } from '../../../src/kit/account/words.ts'
 import { canTalk, formatSeconds, nodesRunning, pluralize } from '../../../src/kit/index.ts'
 import { activeJobCount } from '../parts/jobs.ts'
 import { cellAt } from '../protocol/queue/cells.ts'
+import type { AssignedPartition } from '../protocol/queue/consumer.ts'
 import { POISON_SIZE } from '../protocol/queue/messages.ts'
 import type { NodeView, WorldView } from '../system.ts'
 
@@ -79,6 +80,10 @@ export function describeAbsence({ faults = [] }: View, source: NodeView, worker:
   return isConnected ? null : `cut off from ${boxPlan(source).box}`
 }
 
+export function countUnfinished({ disk: { jobs, done, dead } }: NodeView<'queue'>): number {
+  return jobs.length - done.length - dead.length
+}
+
 export function countInProgress(workers: readonly Worker[]): number {
   return workers.reduce(
     (sum, { memory, paused }) => sum + (memory && !paused ? activeJobCount(memory.jobs) : 0),
@@ -103,7 +108,7 @@ export function explainStragglers({ source }: Subscription, oldCount: number): s
 }
 
 /** True if the job has had a delivery that timed out, or its first has been open for long. */
-export function isRedelivered(queue: NodeView, at: number, nowUs: number): boolean {
+export function hasUnacknowledgedDelivery(queue: NodeView, at: number, nowUs: number): boolean {
   if (queue.process !== 'queue' || queue.memory === null || queue.disk.jobs[at]?.size === POISON_SIZE)
     return false
   const { receives = 0, dueUs = 0 } = cellAt(queue.memory.cells, at) ?? {}
@@ -111,9 +116,7 @@ export function isRedelivered(queue: NodeView, at: number, nowUs: number): boole
   return receives > 1 || (receives === 1 && (dueUs === 0 || openUs > OLD_JOB_US / 2))
 }
 
-type Lane = NonNullable<Worker['memory']>['consumers'][number]['lanes'][number]
-
-export function isPoisoned({ at, records }: Lane): boolean {
+export function isPoisoned({ at, records }: AssignedPartition): boolean {
   return (at ?? records[0])?.size === POISON_SIZE
 }
 

@@ -12,7 +12,7 @@ import type { Assign, Offsets, Records } from './logMessages.ts'
 import { type JobDelivery, POLL_US } from './messages.ts'
 
 /** A partition assigned to this consumer. */
-interface AssignedPartition {
+export interface AssignedPartition {
   readonly part: number
   /** The offset of the first unprocessed record. `end` is the offset of the first record not yet fetched. */
   next: number

@@ -132,13 +132,13 @@ function compareRequests(period: Period, isEarly: boolean): Change | undefined {
     compareTypical(answered, kind, isRepair(action), untilUs - action.atUs),
   )
   // A command, such as a leadership transfer, delays a request or two. That is no change in the typical latency.
-  const hasPassed = () =>
+  const isLastRequestNormal = () =>
     !isDegradation(action) &&
     answered[1]!.some(({ latencyUs }) => latencyUs >= answered[0]!.at(-1)!.latencyUs)
   const isBrief =
     typical?.isSlowdown &&
     answered[0]!.length < MIN_RELIABLE_SAMPLES &&
-    (isOfKind(action, 'tell') || hasPassed())
+    (isOfKind(action, 'tell') || isLastRequestNormal())
   if (isBrief) return undefined
   if (typical || isEarly || isRepair(action) || countExtraFailures(period) < 0) return typical
   // The slowest request of the rerun may not have finished.
