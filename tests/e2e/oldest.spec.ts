@@ -64,6 +64,13 @@ test('the oldest browsers that are named have what the page needs', () => {
   expect(readFileSync('README.md', 'utf8').replaceAll('\n', ' ')).toContain(NEEDS)
 })
 
+test('a minified class with the name of a browser API is not taken for that API', () => {
+  const namesIn = (script: string) => [...tooNew(script, '', OLDEST).keys()]
+  for (const declaration of ['var ML=class{};', 'class ML{}', 'function ML(){}', 'import{a as ML}from"a";'])
+    expect(namesIn(`${declaration}new ML`), declaration).toEqual([])
+  expect(namesIn('a.ML=1;new ML')).toEqual(['ML'])
+})
+
 async function only(page: Page, sentence: string | RegExp): Promise<void> {
   await expect(page.getByRole('alert')).toHaveText(sentence)
   expect((await page.locator('body').innerText()).trim()).toBe(await page.getByRole('alert').innerText())

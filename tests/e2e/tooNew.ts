@@ -11,7 +11,12 @@ type Uses = Map<string, readonly CompatStatement[]>
 
 /** The name of each, with the browsers that came to know it later: `toSorted` and `chrome 110, safari 16`. */
 export function tooNew(script: string, styles: string, oldest: Oldest): ReadonlyMap<string, string> {
-  const uses: Uses = new Map([...calls(script), ...makings(script), ...lines(styles), ...selectors(styles)])
+  const uses: Uses = new Map([
+    ...calls(script),
+    ...constructors(script),
+    ...lines(styles),
+    ...selectors(styles),
+  ])
   const found = new Map<string, string>()
   for (const [name, same] of uses) {
     // Where a property is too new, so are its values.
@@ -59,9 +64,17 @@ function* features(part: Identifier): Generator<readonly [string, CompatStatemen
   }
 }
 
-function makings(script: string): Uses {
+/** The minifier can give a class the name of a browser API, such as `ML`, so the script's own names are skipped. */
+function constructors(script: string): Uses {
   const classes: Identifier = { ...bcd.api, ...bcd.javascript.builtins }
-  return usesOf(namesIn(script, /\bnew ([A-Z]\w+)/g), (name) => itself(classes[name]))
+  const declared = new Set([
+    ...namesIn(script, /\b(?:class|function) ([A-Z]\w+)[ ({]/g),
+    ...namesIn(script, /(?<![.\w$])([A-Z]\w+)=(?![=>])/g),
+    ...namesIn(script, /\bas ([A-Z]\w+)[,}]/g),
+  ])
+  return usesOf(namesIn(script, /\bnew ([A-Z]\w+)/g), (name) =>
+    declared.has(name) ? undefined : itself(classes[name]),
+  )
 }
 
 /** `property` and `property: word`. What the build wrote with a prefix too is there for who needs it. */
