@@ -29,7 +29,7 @@ import { explainFailure, explainLateReplies, identifyFailed, nameFailedFlow } fr
 import { describeLoadShift } from './account/loadShift.ts'
 import { describeBypass, describeEjection, describeUnhealthy } from './account/rotation.ts'
 import { describeScaling, describeStartup } from './account/scaling.ts'
-import { describeSkip } from './account/skips.ts'
+import { describeDrop, describeSkip } from './account/skips.ts'
 import { findSlowestRequest } from './account/slowest.ts'
 import { explainTolerance } from './account/tolerance.ts'
 import { findNode, measureWait, type View } from './account/waits.ts'
@@ -71,14 +71,7 @@ export const account: AccountWords<LoadSystem> = {
       waitUs: failure.waitUs,
       request: identifyFailed(findNode(view, node), failure.request),
     }),
-    drops: ({ box }, node) => ({
-      topic: `drops ${box}`,
-      subject: node,
-      text: `dropped asynchronous calls to ${box}`,
-      tally: (count) => `dropped ${pluralize(count, 'asynchronous call')} to ${box}`,
-      mechanism:
-        'Nothing stores a fire-and-forget call that has failed, and the request that made it gets no error.',
-    }),
+    drops: describeDrop,
     skips: describeSkip,
     outdated: (_, node, view) => describeOutdatedFill(view, node),
     changesWait: ({ box }, node) => ({
@@ -143,7 +136,7 @@ export const account: AccountWords<LoadSystem> = {
             text: `used ${server} again once it passed health checks`,
           }
         : { subject: server, text: 'passed health checks and rejoined the rotation' },
-    visibleAgain: ({ worker }, node, view) => describeRedelivery(view, node, worker),
+    visibleAgain: describeRedelivery,
     sessionOver: ({ worker, box }) => ({ subject: worker, text: `dropped out of the consumer group ${box}` }),
     assigns: ({ partitions, consumers }, node) => ({
       text:

@@ -5,6 +5,7 @@ import { OLD_JOB_US } from '../../src/kit/account/words.ts'
 import { type Detail, type Findings, incidentsAt, type OutcomeView, pluralize } from '../../src/kit/index.ts'
 import {
   backlogTopicOf,
+  explainPoisonJob,
   explainStragglers,
   hasUnacknowledgedDelivery,
   indexPoisoned,
@@ -106,6 +107,8 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
   const stalled = incidentsAt(
     old.map((job) => {
       const { row, atUs, node } = job.accepted
+      const poison = explainPoisonJob(nodes[node]!, job.at)
+      if (poison) return { row, atUs, backlog: `poisoned ${nodes[node]!.id}`, mechanism: poison }
       const blocked = poisoned[node]![job.group]
       const own = blocked?.size ? blocked.get(partitionOfJob(job, nodes[node]!)) : undefined
       const mechanism = hidden[node] && hasUnacknowledgedDelivery(nodes[node]!, job.at, nowUs) && hidden[node]
@@ -123,7 +126,7 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
       ...stalled,
       title: `jobs waiting for over ${OLD_JOB_US / 1_000_000} s`,
       text: `${pluralize(stalled.count, 'accepted job')} still unprocessed after more than ${OLD_JOB_US / 1_000_000} s`,
-      explanation: explainStalledJobs(nodes, old[0] ? readers[old[0].accepted.node]! : []) + perGroup,
+      explanation: explainStalledJobs(nodes, old, readers) + perGroup,
     },
   }
 }
@@ -133,8 +136,16 @@ function partitionOfJob({ at, accepted: { fact } }: QueuedJob, node: NodeView): 
   return fact.kind === 'enqueued' ? (fact.place?.[0] ?? -1) : -1
 }
 
-function explainStalledJobs(nodes: readonly NodeView[], readers: readonly Subscription[]): string {
-  const [stall] = readers.flatMap((each) => listStalls({ nodes }, each))
+function explainStalledJobs(
+  nodes: readonly NodeView[],
+  old: readonly QueuedJob[],
+  readers: readonly (readonly Subscription[])[],
+): string {
+  const explainPoison = ({ accepted, at }: QueuedJob) => explainPoisonJob(nodes[accepted.node]!, at)
+  if (old[0] && old.every(explainPoison)) return explainPoison(old[0])!
+  const [stall] = (old[0] ? readers[old[0].accepted.node]! : []).flatMap((each) =>
+    listStalls({ nodes }, each),
+  )
   return stall ? `${inTense(stall, 'past')}.` : 'A queue accepts jobs whether or not its consumers keep up.'
 }
 

@@ -117,8 +117,7 @@ export const account: AccountWords<RaftSystem> = {
       topic: `diskFull ${node}`,
       text: `${node} could not store new entries`,
       ...(settings.snapshotAfter > 0 && {
-        mechanism:
-          'Each snapshot frees the space of the entries that it replaces, but only until the log fills up again.',
+        mechanism: 'A snapshot can free only the space of the entries that it replaces.',
       }),
     }),
     operatorDone: ({ op, servers }, _, view) => {

@@ -6,7 +6,6 @@ import {
   type Condition,
   canTalk,
   faultsDuring,
-  formatSeconds,
   haltedStatusOf,
   isSlow,
   listNodes,
@@ -29,7 +28,7 @@ import { listAwaited } from '../ledger/design.ts'
 import { countUndelivered } from '../parts/asyncCalls.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
 import { isWriteBack } from '../parts/roles.ts'
-import { POISON_SIZE, POLL_US } from '../protocol/queue/messages.ts'
+import { POLL_US } from '../protocol/queue/messages.ts'
 import { inTense, listOutages } from '../stream/outages.ts'
 import { clusterOf } from '../stream/status.ts'
 import type { NodeView } from '../system.ts'
@@ -134,18 +133,7 @@ export function explainOldJobs(view: View, topic: string): string | null {
   const subscription = listSubscriptions(view.nodes).find((each) => topic.endsWith(backlogTopicOf(each)))
   if (subscription === undefined) return null
   const past = faultsDuring(view, view.nowUs - OLD_JOB_US, view.nowUs)
-  return (
-    explainPoisonedJob(subscription) ?? describeHalt(past, subscription) ?? explainLag(view, subscription)
-  )
-}
-
-/** While few jobs are waiting for a consumer, an old one has been delivered and has failed. */
-function explainPoisonedJob({ source }: Subscription): string | null {
-  if (source.process !== 'queue' || (source.memory?.cells.waiting ?? 0) >= LONG_QUEUE) return null
-  const { jobs, done, dead } = source.disk
-  return jobs.some(({ size }, i) => size === POISON_SIZE && !done.includes(i) && !dead.includes(i))
-    ? `A poison message failed on every delivery, and each redelivery waited for the visibility timeout of ${formatSeconds(queuePlan(source).visibleUs)}.`
-    : null
+  return describeHalt(past, subscription) ?? explainLag(view, subscription)
 }
 
 function describeHalt(faults: Pick<View, 'faults'>, { source }: Subscription): string | null {
@@ -214,6 +202,14 @@ function explainConsumers(view: View, { source, group, workers }: Subscription):
   )
     return `The consumer group ${group} was rebalancing, and until that ended nobody consumed the partitions without an owner.`
   const absences = workers.map((worker) => describeAbsence(view, source, worker))
+  const holders = workers.filter((each, i) => absences[i] && each.up).map(({ id }) => id)
+  if (
+    view.broken?.deletesFirst &&
+    source.process === 'queue' &&
+    countUnfinished(source) < LONG_QUEUE &&
+    holders.length > 0
+  )
+    return `${source.id} had already deleted the jobs that ${listNodes(holders)} held while ${absences.find(Boolean)}, so it could not deliver them to another consumer.`
   // A consumer that has handed over its partitions is not missed while the others have idle workers.
   const isMissed = source.process === 'queue' || workers.every((each, i) => absences[i] || isBusy(each))
   const states = workers.map((worker, i) => {

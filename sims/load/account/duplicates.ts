@@ -9,12 +9,26 @@ import {
   type NodeId,
 } from '../../../src/kit/index.ts'
 import { findDuplicate } from '../ledger/partitions.ts'
+import { POISON_SIZE } from '../protocol/queue/messages.ts'
 import { findNode, type View } from './waits.ts'
 
 /** A healthy consumer finishes a job within this time, so a later halt is not what left the job unacknowledged. */
 const HOLD_US = 250_000
 
-export function describeRedelivery(view: View, queue: NodeId, worker: NodeId): AccountEvent {
+export function describeRedelivery(
+  { request, worker }: { readonly request: number; readonly worker: NodeId },
+  queue: NodeId,
+  view: View,
+): AccountEvent {
+  const order = findPoisonOrder(view, queue, request)
+  if (order !== undefined)
+    return {
+      topic: 'poisonFails',
+      fault: order,
+      subject: queue,
+      text: 'requeued a poison message',
+      tally: (count) => `got no acknowledgment for ${formatDeliveries(count)} of a poison message`,
+    }
   const deliveredUs = view.nowUs - queuePlan(findNode(view, queue)).visibleUs
   const halt = faultsDuring(view, deliveredUs, deliveredUs + HOLD_US).faults.find(
     (fault) => haltedStatusOf({ faults: [fault] }, worker) !== null,
@@ -26,10 +40,22 @@ export function describeRedelivery(view: View, queue: NodeId, worker: NodeId): A
     ...(halt && { topic: `visibleAgain ${halt.id}`, fault: halt.id }),
     subject: queue,
     text: 'requeued jobs after their visibility timeout',
-    tally: (count) =>
-      `got no acknowledgment for ${count === 1 ? 'a delivery' : `${formatThousands(count)} deliveries`} within the visibility timeout`,
+    tally: (count) => `got no acknowledgment for ${formatDeliveries(count)} within the visibility timeout`,
     mechanism: `${cause}While such a job has attempts left, it is delivered again, which repeats any work already done.`,
   }
+}
+
+function formatDeliveries(count: number): string {
+  return count === 1 ? 'a delivery' : `${formatThousands(count)} deliveries`
+}
+
+/** Returns the id of the intervention that sent this request, if it is a poison message. */
+function findPoisonOrder(view: View, id: NodeId, request: number): string | undefined {
+  const queue = findNode(view, id)
+  const orders = view.interventions.filter(({ do: each }) => each.kind === 'tell' && each.order.isBroken)
+  if (orders.length === 0 || queue.process !== 'queue') return undefined
+  const poison = new Set(queue.disk.jobs.flatMap(({ n, size }) => (size === POISON_SIZE ? n : [])))
+  return orders[[...poison].indexOf(request)]?.id
 }
 
 export function explainPausedConsumer(row: number, view: View): string | null {

@@ -1,9 +1,34 @@
-// Reports the optional calls that a server gave up on.
+// Reports the optional and asynchronous calls that a server gave up on.
 
-import { type AccountEvent, formatThousands, type NodeId } from '../../../src/kit/index.ts'
+import { boxPlan } from '../../../src/design/plan.ts'
+import { type AccountEvent, formatThousands, type NodeId, pluralize } from '../../../src/kit/index.ts'
+import { listAwaited } from '../ledger/design.ts'
+import type { FailureReason } from '../parts/messages.ts'
+import { NO_FLOW } from '../parts/requestMetadata.ts'
 import { isServer } from '../parts/roles.ts'
 import { classifyJob, indexCallers } from '../view/occupancy.ts'
+import { explainError } from './failures.ts'
 import { findNode, type View } from './waits.ts'
+
+export function describeDrop(
+  { box, why }: { readonly box: string; readonly why: string },
+  node: NodeId,
+  view: View,
+): AccountEvent {
+  const servers = view.nodes.filter((each) => boxPlan(each).box === box)
+  const path = [
+    findNode(view, node),
+    ...new Set(servers.flatMap((each) => listAwaited(each, view.nodes, NO_FLOW))),
+  ]
+  const reason = explainError(view, path, why as FailureReason, 0)
+  return {
+    topic: `drops ${box}`,
+    subject: node,
+    text: `dropped asynchronous calls to ${box}`,
+    tally: (count) => `dropped ${pluralize(count, 'asynchronous call')} to ${box}`,
+    mechanism: `${why === 'timeout' ? 'The first timed out. ' : reason ? `The first failed: ${reason}. ` : ''}Nothing stores a fire-and-forget call that has failed, and the request that made it gets no error.`,
+  }
+}
 
 /** A degraded response saves a request only if its caller is still waiting. */
 export function describeSkip(

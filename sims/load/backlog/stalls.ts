@@ -109,11 +109,20 @@ export function explainStragglers({ source }: Subscription, oldCount: number): s
 
 /** True if the job has had a delivery that timed out, or its first has been open for long. */
 export function hasUnacknowledgedDelivery(queue: NodeView, at: number, nowUs: number): boolean {
-  if (queue.process !== 'queue' || queue.memory === null || queue.disk.jobs[at]?.size === POISON_SIZE)
-    return false
+  if (queue.process !== 'queue' || queue.memory === null) return false
   const { receives = 0, dueUs = 0 } = cellAt(queue.memory.cells, at) ?? {}
   const openUs = nowUs - (dueUs - queuePlan(queue).visibleUs)
   return receives > 1 || (receives === 1 && (dueUs === 0 || openUs > OLD_JOB_US / 2))
+}
+
+/** Null unless the job is a poison message in a queue that has delivered it. */
+export function explainPoisonJob(queue: NodeView, at: number): string | null {
+  if (queue.process !== 'queue' || queue.memory === null || queue.disk.jobs[at]?.size !== POISON_SIZE)
+    return null
+  if (!cellAt(queue.memory.cells, at)?.receives) return null
+  const { visibleUs, mostReceives } = queuePlan(queue)
+  const end = mostReceives > 0 ? '' : ' Without a dead-letter queue, that never ends.'
+  return `A poison message failed on every delivery, and each redelivery waited for the visibility timeout of ${formatSeconds(visibleUs)}.${end}`
 }
 
 export function isPoisoned({ at, records }: AssignedPartition): boolean {

@@ -3,6 +3,7 @@
 import { boxPlan } from '../../../src/design/plan.ts'
 import { streamPlan } from '../../../src/design/stream.ts'
 import {
+  type AccountEvent,
   type AccountView,
   type AccountWords,
   type Condition,
@@ -33,8 +34,9 @@ export const kafkaEvents: AccountWords<LoadSystem>['events'] = {
     topic: `unclean ${broker}`,
     text: `With no in-sync replica left, the controller elected ${broker} in an unclean election`,
   }),
-  'kafka leavesIsr': ({ partition, broker }) => ({
+  'kafka leavesIsr': ({ partition, broker }, _, { faults }) => ({
     topic: `leaves ${broker}`,
+    ...blameCrash(faults, broker),
     subject: partition,
     text: `dropped ${broker} from the in-sync replicas (ISR)`,
   }),
@@ -51,6 +53,12 @@ export const kafkaEvents: AccountWords<LoadSystem>['events'] = {
         'With acks=1, their producers may already have had an acknowledgment, and then do not resend them.',
     }),
   }),
+}
+
+/** A broker that is down leaves the ISR when its session expires, even if an earlier cut would have removed it later. */
+function blameCrash(faults: View['faults'], broker: string): Pick<AccountEvent, 'fault'> {
+  const crash = faults.find(({ command }) => command.kind === 'crash' && command.node === broker)
+  return crash ? { fault: crash.id } : {}
 }
 
 export function describeStreams(view: View): Condition[] {

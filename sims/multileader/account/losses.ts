@@ -10,8 +10,9 @@ import {
   type Operation,
   type WrongOperation,
 } from '../../../src/kit/index.ts'
+import { isShadowed } from '../observer/lineage.ts'
 import { isLastWriteWins } from '../protocol/resolution.ts'
-import { BALANCE, CART, hasSeen, regionOf, type Write } from '../protocol/writes.ts'
+import { BALANCE, CART, hasSeen, regionOf, type Vector, type Write } from '../protocol/writes.ts'
 import type { System } from '../system.ts'
 import {
   describeIsolation,
@@ -92,12 +93,16 @@ function explainLoss(
       !hasSeen(write.vector, lost) &&
       stampOf(write, view) >= stampOf(lost, view),
   )
-  const older = rivals.findLast((write) => hasSeen(lost.vector, write))
+  const hasApplied = (region: string, vector: Vector, write: Write) =>
+    hasSeen(vector, write) && !isShadowed(view.truth, view.nodes, region, write)
+  const older = rivals.findLast((write) => hasApplied(regionOf(lost), lost.vector, write))
   if (older !== undefined)
     return `${accepted} after ${nameOf(older)} from ${regionOf(older)}, but gave it ${stampOf(older, view) > stampOf(lost, view) ? 'a lower' : 'the same'} timestamp${resolution !== 'wallClock' && view.broken?.lamportIgnoresPeers ? ', because it had not advanced its Lamport clock on receipt' : ''}.${describeSkew(lost, older, view)}`
   // A write can displace another only in a region that has applied both.
   const met = rivals.filter((write) =>
-    view.truth.regions.some(({ counts }) => hasSeen(counts, write) && hasSeen(counts, lost)),
+    view.truth.regions.some(
+      ({ id, counts }) => hasApplied(id, counts, write) && hasApplied(id, counts, lost),
+    ),
   )
   const candidates = met.length > 0 ? met : rivals
   // A write lives on in the one that was made from it, so its rival has to beat that one too.

@@ -2,11 +2,17 @@
 // from W, and one from each later write that was computed from W and is itself still referenced. An acknowledged write
 // with no references is lost.
 
-import { ALL_COPIES_LOST, haltedStatusOf, isCut, recordIncident } from '../../../src/kit/index.ts'
+import {
+  ALL_COPIES_LOST,
+  haltedStatusOf,
+  isCut,
+  nodesRunning,
+  recordIncident,
+} from '../../../src/kit/index.ts'
 import { isLastWriteWins } from '../protocol/resolution.ts'
 import { formatTask } from '../protocol/text.ts'
 import { BALANCE, hasSeen, regionOf, type Write } from '../protocol/writes.ts'
-import { markWrong, type Scope, unmarkLost } from './truth.ts'
+import { markWrong, type Scope, type Truth, unmarkLost } from './truth.ts'
 
 const SKEWED =
   'Last write wins trusts wall clocks, so clock skew can make a newer write lose to an older one.'
@@ -112,7 +118,20 @@ function explainConflictLoss({ truth, world }: Scope, write: Write): string | nu
       (each) =>
         each?.write.key === write.key &&
         each.write.wallUs > write.wallUs &&
-        hasSeen(write.vector, each.write),
+        hasSeen(write.vector, each.write) &&
+        !isShadowed(truth, world.nodes, regionOf(write), each.write),
     )
   return wasOutranked ? SKEWED : CONCURRENT
+}
+
+/** True if the region has another write with this one's sequence number. Its vectors then cover a write that it never got. */
+export function isShadowed(
+  { lineage }: Truth,
+  nodes: Scope['world']['nodes'],
+  region: string,
+  write: Write,
+): boolean {
+  const isTwin = ({ id, actor, seq }: Write) => id !== write.id && actor === write.actor && seq === write.seq
+  if (!lineage.some((each) => each && isTwin(each.write))) return false
+  return nodesRunning(nodes, 'leader').some(({ id, disk }) => id === region && disk.log.some(isTwin))
 }

@@ -56,6 +56,7 @@ export function describeFence(
   if (why === 'primarySilent')
     return {
       text: `${manager} stopped hearing from ${replica} and ${view.settings.failover === 'byHand' ? 'fenced the group for a manual' : 'began a'} failover`,
+      begins: 'failover',
       ...explainSuspicion(replica, view),
       ...explainLateDetection(replica, manager, view),
     }
@@ -84,26 +85,20 @@ export function describeFence(
     : null
 }
 
-/** Reports that a reconfiguration waits for the lease of a running replica that is slow to confirm the fence. */
+/** Reports that a reconfiguration waits for the lease of a replica that does not confirm the fence. */
 export function describeLeaseWait(why: Reason, view: View): AccountEvent | null {
   const { id, memory } = managerIn(view)
   if (why !== 'lease') return null
   const hasLease = (each: NodeId) =>
     (memory?.leaseUntilUs[each] ?? 0) > view.nowUs + view.settings.latencyMaxUs
+  const explain = (each: NodeId) =>
+    describeRoundTripObstacle(view, id, each)?.replace(`from ${each} to ${id}`, `between ${id} and ${each}`)
   const late = Object.keys(memory?.leaseUntilUs ?? {}).filter(
-    (each) =>
-      !memory?.change?.fenced[each] &&
-      hasLease(each) &&
-      canTalk(view, id, each) &&
-      describeSlowness(view, each, id),
+    (each) => !memory?.change?.fenced[each] && hasLease(each) && explain(each),
   )
   if (late.length === 0) return null
   const text = `${id} had to wait until ${listNodes(late)} answered or ${late.length === 1 ? 'its lease' : 'their leases'} had expired`
-  const reasons = joinWithAnd(
-    late.map((each) =>
-      describeSlowness(view, each, id)!.replace(`from ${each} to ${id}`, `between ${id} and ${each}`),
-    ),
-  )
+  const reasons = joinWithAnd(late.map((each) => explain(each)!))
   const mechanism = `${id} had fenced the group to reconfigure it, and ${listNodes(late)} had not confirmed the fence yet: ${reasons}.`
   const joining = listNodes(memory?.change?.joining ?? [])
   return joining
@@ -112,7 +107,7 @@ export function describeLeaseWait(why: Reason, view: View): AccountEvent | null 
         text: `An attempt to add ${joining} began to block writes and consistent reads: ${text}`,
         mechanism,
       }
-    : { text, mechanism }
+    : { text, mechanism, continues: 'failover' }
 }
 
 /** A promotion would pass for the end of the failover, although the new primary must first bring its group in sync. */

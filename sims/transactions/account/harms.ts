@@ -164,15 +164,18 @@ function explainErasure(view: View, writes: readonly Write[], row: number): stri
     (each) => each.site !== site && each.erasedRow === null && [...names, ...votes].includes(each.tx),
   )
   const unapplied = listTransactions(keepers).filter((tx) => !names.includes(tx))
-  const also = unapplied.length === 0 ? '' : ` It also erased its yes vote on ${listNodes(unapplied)}.`
+  const [voted, committed] = [true, false].map((is) =>
+    keepers.filter(({ tx }) => unapplied.includes(tx) === is),
+  )
+  const describeKept = (some: readonly Write[]) =>
+    some.length === 0
+      ? ''
+      : ` ${joinWithAnd([...new Set(some.map((write) => write.site))])} kept the other side (${describeDeltas(some)}).${describeImbalance(some)}`
+  const also =
+    unapplied.length === 0 ? '' : ` The crash also erased ${site}’s yes vote on ${listNodes(unapplied)}.`
   const isLying = hasFault(faultsDuring(view, erased[0]!.atUs, erased.at(-1)!.atUs), 'lyingDisk', site)
   const cause = isLying ? `${site} ignored fsync, so its crash` : `${site}’s crash`
-  const kept = [...new Set(keepers.map((write) => write.site))]
-  const rest =
-    kept.length === 0
-      ? ''
-      : ` ${joinWithAnd(kept)} kept the other side (${describeDeltas(keepers)}).${describeImbalance(keepers)}`
-  return `${cause} erased its committed part of ${listNodes(names)} (${describeDeltas(erased)}).${also}${rest}`
+  return `${cause} erased its committed part of ${listNodes(names)} (${describeDeltas(erased)}).${describeKept(committed!)}${also}${describeKept(voted!)}`
 }
 
 function explainRollback(writes: readonly Write[]): string | null {

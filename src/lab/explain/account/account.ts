@@ -18,7 +18,6 @@ import {
   isEndedBy,
   isPartition,
   isRepair,
-  isSameTarget,
 } from './actions.ts'
 import { describeAction } from './actionText.ts'
 import { describeAftermath, describeLingering } from './aftermath.ts'
@@ -34,7 +33,7 @@ import { VIOLATION } from './findings.ts'
 import { HarmTally } from './harmLines.ts'
 import { describeHeldUp } from './heldUp.ts'
 import { findLatencyChange, type LatencyChange } from './latency.ts'
-import { findRecoveryAfter, findRecoveryAfterUndo, findRecoveryDuring } from './latencyRecovery.ts'
+import { listLatencyRecovery } from './latencyRecovery.ts'
 import { notBefore, setTense } from './lineTime.ts'
 import { findLoadShift, type LoadShift } from './loadShift.ts'
 import { addOtherHarms } from './otherHarms.ts'
@@ -120,10 +119,10 @@ export class AccountBuilder {
   // Caches, keyed by action id.
   private readonly texts = new Map<string, string>()
   private readonly verdicts = new Map<string, Verdict>()
-  private readonly latencies = new Map<string, LatencyChange>()
+  readonly latencies = new Map<string, LatencyChange>()
   private readonly loadShifts = new Map<string, LoadShift>()
   /** The time of the line that reports each slowdown. */
-  private readonly slowdownsUs = new Map<string, number>()
+  readonly slowdownsUs = new Map<string, number>()
   private ruleComparison: RuleComparison | null = null
 
   constructor(system: System, run: AccountedRun) {
@@ -255,7 +254,7 @@ export class AccountBuilder {
     const control = isRecoveryTold ? null : compareWithControl(this, action, harms, horizon.playheadUs)
     const aftermath = [
       ...describeAftermath(this, action, harms, horizon.playheadUs),
-      ...this.listLatencyRecovery(action, own, horizon),
+      ...listLatencyRecovery(this.blame, this, action, own, horizon.lastUs),
     ]
     const quiet = describeQuiet(this, action, [...own, ...aftermath], harms, horizon, control)
     const isHarmful = control?.totals.some(({ count, without }) => count > without)
@@ -275,31 +274,6 @@ export class AccountBuilder {
       ...[this.judge(this.loadShifts, findLoadShift, action, horizon.lastUs)?.line ?? []].flat(),
     ]
     return { lines: lines.sort((a, b) => a.row - b.row), control }
-  }
-
-  /** Actions are listed in time order, so the latency change of an ended fault is already known. */
-  private listLatencyRecovery(
-    action: Action,
-    own: readonly Consequence[],
-    { lastUs }: Horizon,
-  ): readonly Consequence[] {
-    const { blame, slowdownsUs } = this
-    const findEarly = (fault: Action) => findRecoveryDuring(blame, fault, slowdownsUs.get(fault.id)!, lastUs)
-    if (slowdownsUs.has(action.id)) return [findEarly(action) ?? []].flat()
-    const undone = this.actions.findLast(
-      (each) => each.atUs < action.atUs && slowdownsUs.has(each.id) && isSameTarget(each, action),
-    )
-    if (undone) return [findRecoveryAfterUndo(blame, undone, action, lastUs) ?? []].flat()
-    if (!isRepair(action)) return []
-    const fault = this.actions.findLast(
-      (each) =>
-        each.untilUs === action.atUs &&
-        isEndedBy(each, action) &&
-        slowdownsUs.has(each.id) &&
-        !findEarly(each),
-    )
-    const line = fault && findRecoveryAfter(blame, fault, lastUs)
-    return line && !own.some(({ topic, row }) => topic === 'latency' && row <= line.row) ? [line] : []
   }
 
   private listHarms(action: Action, harms: readonly PlacedHarm[] = []): readonly Consequence[] {

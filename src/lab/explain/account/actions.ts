@@ -1,7 +1,12 @@
 // Groups the interventions of a run into actions. An action is everything that a user or a scenario did at once.
 
 import { faultsAfter } from '../../../engine/faultsInForce.ts'
-import { type ActiveFault, type Intervention, sortInterventions } from '../../../engine/intervention.ts'
+import {
+  type ActiveFault,
+  type CommandKind,
+  type Intervention,
+  sortInterventions,
+} from '../../../engine/intervention.ts'
 import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import type { AccountWords } from '../../../kit/account/words.ts'
 import { START_WORKLOAD } from '../../../kit/client/workload.ts'
@@ -120,7 +125,7 @@ export function isRepair({ interventions }: Pick<Action, 'interventions'>): bool
   return interventions.every(({ do: { kind } }) => kind === 'heal' || kind === 'restart' || kind === 'resume')
 }
 
-export function isOfKind({ interventions }: Action, kind: 'tell' | 'set' | 'clock'): boolean {
+export function isOfKind({ interventions }: Action, kind: CommandKind): boolean {
   return interventions.every((each) => each.do.kind === kind)
 }
 

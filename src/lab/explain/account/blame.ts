@@ -25,7 +25,7 @@ import type { System } from './requestWatch.ts'
 import { MAX_RERUN_US, type Subject } from './reruns.ts'
 import { findCloserAction, findNeededFault, isInevitable, recursWithout } from './sameHarm.ts'
 import { findFirstStep } from './steps.ts'
-import { findSuspects, findSuspectsAt, listPastSuspects } from './suspects.ts'
+import { dropMitigations, findSuspects, findSuspectsAt, listPastSuspects } from './suspects.ts'
 import {
   canInheritSeries,
   continuesSeries,
@@ -248,7 +248,7 @@ export class Blame {
     const ongoing = isOngoing ? this.causeOf(topic, index - 1) : null
     if (finding.size !== undefined) return this.blameBacklog(finding, series.items[index - 1], ongoing)
     if (ongoing !== null && lastsPast(ongoing, seenUs)) return ongoing
-    const { recent, older, startUs } = findSuspects(this, finding)
+    const { recent, older, startUs } = dropMitigations(this, finding, findSuspects(this, finding))
     const burstUs = this.system.isSampled ? findBurstStartUs(finding, series) : 0
     const question: Question = {
       topic,

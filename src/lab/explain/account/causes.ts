@@ -201,7 +201,9 @@ function findSettings(subject: Subject, findings: readonly Finding[]): Needed | 
       const alone = { settings: defaultsOf(sim, [id]) }
       return countIfPrevented(subject, findings, alone) === 0 && !hasOtherCause(subject, findings, alone)
     }
-    const sufficient = ids.length > 1 ? ids.filter(suffices) : []
+    // An unrelated setting can save a write by keeping its client from ever sending it.
+    const sufficient =
+      ids.length > 1 && !findings[0]!.topic.startsWith('lostWrites') ? ids.filter(suffices) : []
     return { ids, left, sufficient, costs: listCosts(subject, findings.at(-1)!, edit) }
   }
   return null

@@ -194,7 +194,9 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon, nextUs
   }
   if (tally) {
     const count = series.total(length)
-    const isPart = log.countAll(({ group }) => group === topic, first.seenUs, horizon.playheadUs) > count
+    // After the next action, such events can have a line of their own.
+    const endUs = Math.max(latest.seenUs, Math.min(nextUs, horizon.playheadUs))
+    const isPart = log.countAll(({ group }) => group === topic, first.seenUs, endUs) > count
     const words = { text: `${listSubjects(alike)} ${tally(count)}`, ...until(first, latest) }
     return [lineOf(first, words, isPart ? MORE_EVENTS : null)]
   }

@@ -1,12 +1,14 @@
 // An action that is too old to remove from a rerun stays the cause of what it began, for as long as that goes on.
 
-import type { Action } from './actions.ts'
+import { type Action, isEndedBy, isRepair } from './actions.ts'
 import { SUSPECT_WINDOW_US } from './auditSchedule.ts'
 import type { Evidence } from './faultSets.ts'
-import { type Finding, requestHarmOf, TICK_US } from './findings.ts'
+import { countFailures, type Finding, requestHarmOf, type Series, TICK_US } from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 
 interface Run extends Evidence {
+  readonly suspects: readonly Action[]
+  readonly effects: ReadonlyMap<string, ReadonlyMap<string, Series>>
   causeOf(topic: string, index: number): Action | null
 }
 
@@ -30,20 +32,27 @@ export function findContinuedCause(
   return gapUs <= (isLasting ? SUSPECT_WINDOW_US : TOLERANCE_US) ? cause : null
 }
 
-/** Under load, an outage can go on through a new mechanism. Returns the old cause that all other recent failures share. */
+/** Under load, an outage can go on through a new mechanism. Returns the old cause of most recent failures. */
 export function findOngoingFailureCause(run: Run, finding: Finding, startUs: number): Action | null {
   if (!run.system.isSampled || requestHarmOf(finding) === null) return null
   // Other topics may not have been judged for the current tick yet.
   const untilUs = finding.seenUs - TICK_US
-  const [cause = null, ...others] = new Set(
-    [...run.log.topics]
-      .filter(
-        ([topic, series]) =>
-          requestHarmOf({ topic }) === 'errors' && series.countBetween(untilUs - TICK_US, untilUs) > 0,
-      )
-      .map(([topic, series]) => run.causeOf(topic, series.lengthAt(untilUs) - 1)),
-  )
-  return cause !== null && cause.atUs < startUs && others.length === 0 ? cause : null
+  const fromUs = untilUs - TICK_US
+  const total = countFailures(run.log, fromUs, untilUs)
+  const countOwn = ({ id }: Action) =>
+    [...(run.effects.get(id) ?? [])].reduce(
+      (sum, [topic, series]) =>
+        sum + (requestHarmOf({ topic }) === 'errors' ? series.countBetween(fromUs, untilUs) : 0),
+      0,
+    )
+  // The failures that a repair releases belong to its fault's outage.
+  const countOutage = (fault: Action) =>
+    run.suspects.reduce(
+      (sum, each) =>
+        sum + (each === fault || (isRepair(each) && isEndedBy(fault, each)) ? countOwn(each) : 0),
+      0,
+    )
+  return run.suspects.find((each) => each.atUs < startUs && 2 * countOutage(each) > total) ?? null
 }
 
 /** Jobs grow old at the rate of their arrival, whatever holds them up, so rates can miss the cause of their backlog. */

@@ -2,20 +2,22 @@
 // interact, their lines do not show how much difference each of them made.
 
 import { parseTriggerId } from '../../run/document/trigger.ts'
-import { type Action, isEndedBy, isRepair } from './actions.ts'
+import { type Action, isEndedBy, isOfKind, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { isAtMost } from './faultSets.ts'
 import { type FindingLog, sumCounts, type Total, VIOLATION } from './findings.ts'
 import type { HarmLine } from './harmLines.ts'
-import { isWithinExpected } from './oracle.ts'
+import { floorToSecond } from './latency.ts'
+import { isWithinExpected, TOLERANCE_US } from './oracle.ts'
 import { chooseTense } from './pastTense.ts'
 import type { ComparedTotal, ControlRun } from './picture.ts'
 import { SECOND_US } from './replay.ts'
 import { lowerFirst } from './replyText.ts'
 import type { Edit } from './reruns.ts'
 
-const MAX_COMPARED_US = 20 * SECOND_US
-const MAX_LOADED_COMPARED_US = 15 * SECOND_US
+const COMPARED_US = 20 * SECOND_US
+const LOADED_COMPARED_US = 15 * SECOND_US
+const MAX_COMPARED_US = 60 * SECOND_US
 /** Only the latest actions are compared, because each costs up to five reruns. */
 const MAX_ACTIONS = 6
 const MIN_BLOCKAGE_US = 3 * SECOND_US
@@ -47,7 +49,11 @@ export function compareWithControl(
   harms: HarmsByAction,
   playheadUs: number,
 ): ControlRun | null {
-  const comparison = planComparison(subject, action, playheadUs)
+  const comparison = planComparison(
+    subject,
+    action,
+    Math.min(playheadUs, findLimitUs(subject, action, harms)),
+  )
   const control = comparison && rerun(comparison, { removed: [action] })
   if (comparison === null || control === null) return null
   const { untilUs } = comparison
@@ -91,10 +97,10 @@ export function compareWithControl(
 }
 
 function addListed(total: ComparedTotal, listed: number): ComparedTotal {
-  const unexplained = { count: total.count - listed, without: total.without }
-  return listed > 0 && unexplained.count > unexplained.without && isSignificant(unexplained)
-    ? { ...total, listed }
-    : total
+  const extra = total.count - total.without
+  const isFewer = listed < extra && isSignificant({ count: total.count - listed, without: total.without })
+  const isMore = 0 < extra && extra < listed && isSignificant({ count: listed, without: extra })
+  return listed > 0 && (isFewer || isMore) ? { ...total, listed } : total
 }
 
 /** An action can hurt under one fault and help under the next, which the final totals hide. */
@@ -105,8 +111,9 @@ function addReversal(
 ): ComparedTotal {
   const countAt = (log: FindingLog, us: number) => totalsAt(log, us)?.get(total.topic)?.count ?? 0
   const agreement = ({ count, without }: Counts) => (count - without) * (total.count - total.without)
+  // At first, a request that is bound to time out has not failed yet.
   const [reversal] = blame.log.audits
-    .between(action.atUs, untilUs)
+    .between(action.atUs + TOLERANCE_US, untilUs)
     .map(({ seenUs }) => ({
       atUs: seenUs,
       count: countAt(blame.log, seenUs),
@@ -137,10 +144,19 @@ function revealsViolation({ actions }: Subject, repair: Action, harms: HarmsByAc
   return isRepair(repair) && actions.some((fault) => isEndedBy(fault, repair) && isViolator(fault))
 }
 
+/** A comparison goes on for as long as requests fail while the action is in force. */
+function findLimitUs({ blame }: Subject, { atUs, untilUs }: Action, harms: HarmsByAction): number {
+  const lastsUs = [...harms.values()]
+    .flat()
+    .filter(({ line, findings }) => line.topic === 'errors' && findings[0]!.seenUs < untilUs)
+    .map(({ findings }) => Math.min(untilUs + TOLERANCE_US, findings.at(-1)!.seenUs + SECOND_US))
+  const usualUs = atUs + (blame.system.isSampled ? LOADED_COMPARED_US : COMPARED_US)
+  return Math.min(atUs + MAX_COMPARED_US, Math.max(usualUs, ...lastsUs))
+}
+
 /** A lone fault needs no comparison, and a rerun can rearm only one trigger. */
-function planComparison({ blame, actions }: Subject, action: Action, playheadUs: number): Comparison | null {
-  const limitUs = action.atUs + (blame.system.isSampled ? MAX_LOADED_COMPARED_US : MAX_COMPARED_US)
-  const untilUs = Math.floor(Math.min(playheadUs, limitUs) / SECOND_US) * SECOND_US
+function planComparison({ blame, actions }: Subject, action: Action, limitUs: number): Comparison | null {
+  const untilUs = floorToSecond(limitUs)
   const all = actions.filter(({ isRequest }) => !isRequest)
   if (untilUs - action.atUs < SECOND_US || !all.slice(-MAX_ACTIONS).includes(action)) return null
   const past = all.filter(({ atUs }) => atUs <= untilUs)
@@ -180,7 +196,8 @@ function countListed(harms: readonly HarmLine[], topic: string, untilUs: number)
 function isRelevant(action: Action, { topic, count, without }: ComparedTotal): boolean {
   if (isRepair(action))
     return topic === VIOLATION ? count > without : count < without && STOPPABLE_TOPICS.includes(topic)
-  const isFault = action.untilUs > action.atUs
+  const isTraffic = action.isOnClient && isOfKind(action, 'degrade')
+  const isFault = action.untilUs > action.atUs && !isTraffic
   return count > without || (count < without && (!isFault || topic === 'errors'))
 }
 
@@ -188,7 +205,7 @@ function isRelevant(action: Action, { topic, count, without }: ComparedTotal): b
 function isClear(comparison: Comparison, { topic, count, without }: ComparedTotal): boolean {
   const { blame, action, untilUs } = comparison
   if (isSignificant({ count, without })) return true
-  if (blame.system.isSampled) return false
+  if (blame.system.isSampled) return topic === 'lostWrites' && count > 2 * without + 1
   const countWith = (edit: Edit) =>
     totalsAt(rerun(comparison, edit), untilUs)?.get(topic)?.count ?? Number.NaN
   const agrees = (salt: string) =>

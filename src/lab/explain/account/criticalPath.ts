@@ -88,7 +88,7 @@ export class CriticalPaths {
       .filter((part) => sumUs(part) >= MIN_SHARE * (nowUs - invokedUs))
       .sort((a, b) => sumUs(b) - sumUs(a))
     const isNews = parts.flat().some(({ kind }, i) => i > 0 || kind === 'queue')
-    return isNews ? `It spent ${joinWithAnd(parts.map(describePart))}.` : null
+    return isNews ? `Its critical path included ${joinWithAnd(parts.map(describePart))}.` : null
   }
 
   dropAfter(lastRow: number): void {

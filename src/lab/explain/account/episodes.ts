@@ -2,7 +2,14 @@
 
 import type { Playhead } from '../../run/timeline/seek.ts'
 import { type Action, isDegradation, isRandomFault } from './actions.ts'
-import { type Finding, type FindingLog, requestHarmOf, type Success, type Wait } from './findings.ts'
+import {
+  type Finding,
+  type FindingLog,
+  requestHarmOf,
+  type Success,
+  sumCounts,
+  type Wait,
+} from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import { SECOND_US } from './replay.ts'
 
@@ -10,12 +17,16 @@ import { SECOND_US } from './replay.ts'
 export const MIN_CALM_US = 2_000_000
 /** Harm that comes in bursts has ended only after a calm this many times its longest pause. */
 const MIN_CALM_TO_PAUSE_RATIO = 2
+const MAX_STRAGGLERS = 20
+const MAX_STRAGGLER_SHARE = 0.02
 
 /** The requests of one client that one action harmed. Under load, all users count as one client without a name. */
 export interface Episode {
   readonly cause: Action
   readonly client: string | undefined
   readonly harms: readonly Finding[]
+  /** The isolated harms that followed `harms`, under load. */
+  readonly stragglers?: readonly Finding[]
 }
 
 export function listEpisodes(
@@ -30,7 +41,22 @@ export function listEpisodes(
   const past = all.filter(({ row }) => row <= playhead.row)
   const harms = playhead.us - (past.at(-1)?.seenUs ?? playhead.us) > TOLERANCE_US ? past : all
   const clients = new Set(harms.map(({ node }) => node))
-  return [...clients].map((client) => ({ cause, client, harms: harms.filter(({ node }) => node === client) }))
+  return [...clients].map((client) => {
+    const own = harms.filter(({ node }) => node === client)
+    const end = client === undefined ? findEndOfBulk(own) : own.length
+    return { cause, client, harms: own.slice(0, end), stragglers: own.slice(end) }
+  })
+}
+
+/** A few isolated harms must not make an outage seem to have lasted until the last of them. */
+function findEndOfBulk(harms: readonly Finding[]): number {
+  let left = Math.min(MAX_STRAGGLERS, MAX_STRAGGLER_SHARE * sumCounts(harms))
+  let end = harms.length
+  for (let i = harms.length - 1; i > 0 && harms[i]!.count <= left; i--) {
+    left -= harms[i]!.count
+    if (harms[i]!.seenUs - harms[i - 1]!.seenUs > SECOND_US) end = i
+  }
+  return end
 }
 
 /** Lists the client's answers in a period. */

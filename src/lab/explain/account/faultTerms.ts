@@ -42,7 +42,8 @@ const LINK_ENDS = /^(?:slow )?link (?:from|between) ([\w-]+) (?:to|and) ([\w-]+)
 const FAR_END = /^cut off from (?!the |both )([\w-]+)\b(?! and|,|-)/
 
 export function isCited(command: Command, sentence: string): boolean {
-  const own = listMentions(command.kind, sentence)
+  const isSlower = command.kind === 'degrade' && command.plan.slower !== undefined
+  const own = [...listMentions(command.kind, sentence), ...(isSlower ? listMentions('slow', sentence) : [])]
   if (own.length === 0) return false
   const words = splitWords(sentence)
   if ('node' in command)

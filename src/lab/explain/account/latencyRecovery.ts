@@ -2,11 +2,18 @@
 
 import { percentile } from '../../../kit/metrics/metric.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
-import { type Action, isDegradation } from './actions.ts'
+import { type Action, isDegradation, isEndedBy, isRepair, isSameTarget } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { placeOfCheck } from './consequences.ts'
 import type { FindingLog } from './findings.ts'
-import { countLatencies, floorToSecond, formatTimes, isNoSlower, PERCENTILES } from './latency.ts'
+import {
+  countLatencies,
+  floorToSecond,
+  formatTimes,
+  isNoSlower,
+  type LatencyChange,
+  PERCENTILES,
+} from './latency.ts'
 import type { Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
 import { isFailing } from './verdict.ts'
@@ -29,8 +36,40 @@ interface Window {
   readonly hasFailures: boolean
 }
 
+/** What is known of each action's effect on latency, by action id. */
+interface Changes {
+  readonly latencies: ReadonlyMap<string, LatencyChange>
+  readonly slowdownsUs: ReadonlyMap<string, number>
+}
+
+/** Actions are listed in time order, so the latency change of an ended fault is already known. */
+export function listLatencyRecovery(
+  blame: Blame,
+  { latencies, slowdownsUs }: Changes,
+  action: Action,
+  own: readonly Consequence[],
+  lastUs: number,
+): readonly Consequence[] {
+  const findEarly = (fault: Action) =>
+    slowdownsUs.has(fault.id) && findRecoveryDuring(blame, fault, slowdownsUs.get(fault.id)!, lastUs)
+  if (slowdownsUs.has(action.id)) return [findEarly(action) || []].flat()
+  const slowdowns = blame.suspects.filter(({ id, atUs }) => atUs < action.atUs && slowdownsUs.has(id))
+  const undone = slowdowns.findLast((each) => isSameTarget(each, action))
+  if (undone) return [findRecoveryAfterUndo(blame, undone, action, lastUs) ?? []].flat()
+  if (!isRepair(action)) return []
+  // A slowdown that is still in force may have needed the ended fault, as a slow replica matters only once another is down.
+  const hasSlowed = (each: Action) =>
+    slowdowns.includes(each) ||
+    (latencies.get(each.id)?.line && slowdowns.some(({ untilUs }) => untilUs > action.atUs))
+  const fault = blame.suspects.findLast(
+    (each) => each.untilUs === action.atUs && isEndedBy(each, action) && hasSlowed(each) && !findEarly(each),
+  )
+  const line = fault && findRecoveryAfter(blame, fault, lastUs)
+  return line && !own.some(({ topic, row }) => topic === 'latency' && row <= line.row) ? [line] : []
+}
+
 /** Finds the first window after the fault's end that is no slower than in a rerun without the fault. */
-export function findRecoveryAfter(blame: Blame, fault: Action, lastUs: number): Consequence | null {
+function findRecoveryAfter(blame: Blame, fault: Action, lastUs: number): Consequence | null {
   if (fault.untilUs - fault.atUs > MAX_FAULT_US) return null
   // A rerun that is still recovering from an overlapping fault is no standard for normal latency.
   const faults = blame.suspects.filter(
@@ -44,7 +83,7 @@ export function findRecoveryAfter(blame: Blame, fault: Action, lastUs: number): 
 }
 
 /** A change of traffic is undone by another change, not by a repair. */
-export function findRecoveryAfterUndo(
+function findRecoveryAfterUndo(
   blame: Blame,
   undone: Action,
   action: Action,
@@ -76,12 +115,7 @@ function findNormalWindow(
  * A failover can restore the latency while its fault lasts. That takes two normal windows after a slow one, and is
  * reported after the slowdown, which is at `toldUs`.
  */
-export function findRecoveryDuring(
-  blame: Blame,
-  fault: Action,
-  toldUs: number,
-  lastUs: number,
-): Consequence | null {
+function findRecoveryDuring(blame: Blame, fault: Action, toldUs: number, lastUs: number): Consequence | null {
   if (!blame.system.isSampled) return null
   // A slow or faulty server can come and go, so the calm must last for longer.
   const minCalm = isDegradation(fault) ? MIN_DEGRADED_CALM_WINDOWS : 2

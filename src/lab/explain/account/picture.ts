@@ -51,7 +51,7 @@ export interface ComparedTotal {
   readonly without: number
   /** Set if such harm is listed under the action, although the rerun has at least as much of it. */
   readonly isOffset?: true
-  /** Set to the count of the action's own lines if the difference is much larger. */
+  /** Set to the count of the action's own lines if the difference is much larger or smaller. */
   readonly listed?: number
   /** The totals at an earlier time, at which the difference was clearly the opposite. */
   readonly reversal?: { readonly atUs: number; readonly count: number; readonly without: number }
@@ -138,7 +138,7 @@ export interface Details {
  * mechanism repeats its explanation, which would otherwise seem not to apply to it.
  */
 export function selectDetails(lines: readonly Consequence[], index: number): Details {
-  const { mechanism, explanation, count } = lines[index]!
+  const { mechanism, explanation, count, isPolled } = lines[index]!
   const above = lines.slice(0, index)
   const told = above.flatMap((line) => [line.mechanism ?? [], line.explanation ?? []].flat())
   const isNew = (text: string, earlier: readonly string[]) => earlier.every((each) => !each.includes(text))
@@ -157,8 +157,9 @@ export function selectDetails(lines: readonly Consequence[], index: number): Det
   const mechanisms = isRepeated
     ? [referTo(first, above) ?? mechanism]
     : [
+        ...(isLater && isPolled && details.length > 0 ? [referTo(first, above) ?? []].flat() : []),
         ...details.map((text, i) =>
-          isLater && i === 0 ? `${count ? 'Another case' : 'Also'}: ${text}` : text,
+          isLater && i === 0 && !isPolled ? `${count ? 'Another case' : 'Also'}: ${text}` : text,
         ),
         ...(count !== undefined && !isLater && others.some((text) => !isNew(text, told))
           ? ['Other cases had a cause that is given above.']
@@ -204,6 +205,8 @@ export function listControlNotes({ totals, blockage }: ControlRun): readonly str
   return totals.flatMap(({ title, count, without, isOffset, listed, reversal }) => {
     if (reversal)
       return `At first it had the opposite effect: by ${milliseconds(reversal.atUs)} ms, there were ${formatThousands(reversal.count)} ${title} with it and ${formatThousands(reversal.without)} without.`
+    if (listed && listed > count - without)
+      return `This action raised the ${title} by only ${formatThousands(count - without)}. More are listed here, because some would otherwise have occurred for another reason.`
     if (listed)
       return `Only ${formatThousands(listed)} of the extra ${title} ${listed === 1 ? 'is' : 'are'} listed here. The rest also depend on this action, but are listed under another cause.`
     return isOffset

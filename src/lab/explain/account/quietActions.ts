@@ -145,7 +145,7 @@ export function describeQuiet(
   const text =
     describeCalm(subject, action, harms, settledUs) ??
     (control === null ? describeEndOfHarm(subject, action, harms) : null) ??
-    summarizeControl(action, control, nameHarmful(subject, action, harms))
+    summarizeControl(action, control)
   return [...told, { text, tone: 'event', topic: 'verdict', ...placeOfCheck(log.tickAt(settledUs)!) }]
 }
 
@@ -205,24 +205,17 @@ function describeNeedless({ interventions, atUs }: Action, actions: readonly Act
   return `${listNodes([...new Set(reasons)])}, so this changed nothing${followsCommand ? '. Healing does not undo commands' : ''}`
 }
 
-function nameHarmful(
-  { actions, describe }: Subject,
-  action: Action,
-  harms: ReadonlyMap<string, readonly PlacedHarm[]>,
-): string {
-  const [only, ...others] = actions.filter((each) => each !== action && harms.has(each.id))
-  return only && others.length === 0 ? `“${describe(only)}”` : 'another action'
-}
-
-function summarizeControl(action: Action, control: ControlRun | null, harmful: string): string {
+function summarizeControl(action: Action, control: ControlRun | null): string {
   if (control === null) return `No ${isRepair(action) ? 'change for' : 'harm to'} clients was traced to this`
-  const worse = control.totals.filter(({ count, without }) => count > without)
   if (control.totals.length === 0) return 'This kept the system from staying stuck'
+  const changes = [false, true].flatMap((isWorse) => {
+    const titles = control.totals.flatMap(({ count, without, title }) =>
+      count > without === isWorse ? title : [],
+    )
+    return titles.length === 0 ? [] : `${isWorse ? 'more' : 'fewer'} ${listNodes(titles)}`
+  })
   // The line is dated soon after its action, but the totals cover a longer time.
-  const period = `up to ${milliseconds(control.untilUs)} ms`
-  if (worse.length === 0)
-    return `This led to fewer ${listNodes(control.totals.map(({ title }) => title))} (counted ${period})`
-  return `This added to the ${listNodes(worse.map(({ title }) => title))} listed under ${harmful} (counted ${period})`
+  return `This led to ${changes.join(', but ')} (counted up to ${milliseconds(control.untilUs)} ms)`
 }
 
 function createVerdict(text: string, { row, atUs }: EventRef): Consequence {

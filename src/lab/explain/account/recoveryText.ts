@@ -17,7 +17,15 @@ import {
   listComparable,
   listSuccesses,
 } from './episodes.ts'
-import { type Finding, type FindingLog, requestHarmOf, type Success, TICK_US, type Wait } from './findings.ts'
+import {
+  type Finding,
+  type FindingLog,
+  requestHarmOf,
+  type Success,
+  sumCounts,
+  TICK_US,
+  type Wait,
+} from './findings.ts'
 import { describeResidualLatency } from './latencyRecovery.ts'
 import { SECOND_US } from './replay.ts'
 
@@ -66,7 +74,7 @@ export function describeRecovery(blame: Blame, own: readonly Recovery[], playhea
           .join(' ')
   const text = isTemporary
     ? `${listNodes(clients)} got an answer again${MORE_HARM} slow or unsuccessful`
-    : `${subject} ${first.change}`
+    : `${subject} ${first.change}${describeStragglers(own, playheadUs)}`
   const until = last.row > row && clients.length > 0 && { until: { row: last.row, atUs: last.atUs } }
   return {
     line: {
@@ -81,6 +89,15 @@ export function describeRecovery(blame: Blame, own: readonly Recovery[], playhea
     },
     rank: 0,
   }
+}
+
+/** A suffix for a recovery that a few isolated harms followed. May be empty. */
+function describeStragglers(own: readonly Recovery[], playheadUs: number): string {
+  const later = own.flatMap(({ stragglers = [] }) => stragglers).filter(({ seenUs }) => seenUs <= playheadUs)
+  const kinds = new Set(later.map((each) => (requestHarmOf(each) === 'errors' ? 'failed' : 'timed out')))
+  return later.length === 0
+    ? ''
+    : `, except for ${sumCounts(later)} that ${[...kinds].sort().join(' or ')} later`
 }
 
 /** A suffix for an answer after which the harm went on. Empty if it did not. */

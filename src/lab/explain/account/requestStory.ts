@@ -6,7 +6,7 @@ import { joinWithAnd } from '../../../kit/explain/obstacles.ts'
 import type { WhyNot } from '../../../kit/system/sim.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { pictureView } from '../../run/frame/clusterOf.ts'
-import { type Attempt, type Attempts, isBlocked } from './attempts.ts'
+import { type Attempt, type Attempts, isBlocked, type Relay } from './attempts.ts'
 import { isCited } from './faultTerms.ts'
 import { type Delay, TICK_US, type Wait } from './findings.ts'
 import { toPastTense } from './pastTense.ts'
@@ -120,9 +120,16 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
   const reasons = [...delays.map(({ text }) => text), ...(verdict ? [verdict.reason] : [])]
   const isVague = verdict === undefined && blocked.length === 0 && !delays.some(mentionsFault)
   if (blocked.length + reasons.length === 0) return undefined
-  const losses = (isVague ? attempts.listLostRelays(row) : []).map(
-    ({ from, to, obstacle }) => `${from} sent a message that never reached ${to} (${obstacle!.label})`,
-  )
+  // A system's reason can see a lasting fault, but not a message that the network dropped at random.
+  const isUntold = ({ obstacle }: Relay) =>
+    isVague ||
+    (verdict === undefined &&
+      delays.some(mentionsFault) &&
+      delays.every((each) => isOverlooked(each, obstacle!.fault)))
+  const losses = attempts
+    .listLostRelays(row)
+    .filter(isUntold)
+    .map(({ from, to, obstacle }) => `${from} sent a message that never reached ${to} (${obstacle!.label})`)
   const loss = losses.length > 0 && `For this request, ${losses.join(', and ')}.`
   return {
     text: [
@@ -143,6 +150,10 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
       ...reasons.map((text) => patternOf(text, [request.client, wait.key])),
     ],
   }
+}
+
+function isOverlooked({ faults, text }: Delay, fault: string | null): boolean {
+  return faults.some(({ id, command }) => id === fault && command.kind === 'loss' && !isCited(command, text))
 }
 
 const LOCK = /\block\b/

@@ -4,7 +4,9 @@ import { firstWhere } from '../../../engine/firstWhere.ts'
 import { type Action, isEndedBy, isRepair, isSlight } from './actions.ts'
 import { SUSPECT_WINDOW_US } from './auditSchedule.ts'
 import { type Finding, type FindingLog, requestHarmOf } from './findings.ts'
+import type { Oracle } from './oracle.ts'
 import { MAX_RERUN_US } from './reruns.ts'
+import { isMitigation } from './underLoad.ts'
 
 const MAX_RECENT_SUSPECTS = 12
 const MAX_OLDER_SUSPECTS = 6
@@ -52,6 +54,16 @@ export function findSuspects(run: Run, finding: Finding): Suspects {
       (each) => each === action || (isRepair(action) && isEndedBy(each, action) && action.ends.length === 1),
     )
   return { ...all, recent: all.recent.filter(matters), older: all.older.filter(matters) }
+}
+
+export function dropMitigations(
+  run: Run & { readonly oracle: Oracle },
+  finding: Finding,
+  all: Suspects,
+): Suspects {
+  if (!run.system.isSampled || (requestHarmOf(finding) === null && !finding.isMinor)) return all
+  const mayHarm = (action: Action) => !isMitigation(run.oracle, run.log, action, finding.seenUs)
+  return { ...all, recent: all.recent.filter(mayHarm), older: all.older.filter(mayHarm) }
 }
 
 /** Returns the actions that are too old to count as recent; null if rerunning without them would cost too much. */

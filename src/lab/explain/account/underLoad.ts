@@ -1,10 +1,18 @@
 // Attribution under load, for findings whose rates would mislead: lasting states, backlogs, and requests that were
 // already bound to fail when a fault began.
 
-import { type Action, isRepair, lastsPast } from './actions.ts'
+import { type Action, isOfKind, isRepair, lastsPast } from './actions.ts'
 import { listCitedFaults } from './citedFaults.ts'
-import { type Finding, type FindingLog, requestHarmOf, type Series, TICK_US } from './findings.ts'
+import {
+  countFailures,
+  type Finding,
+  type FindingLog,
+  requestHarmOf,
+  type Series,
+  TICK_US,
+} from './findings.ts'
 import { isWithinExpected, type Oracle, type Question, TOLERANCE_US } from './oracle.ts'
+import { SECOND_US } from './replay.ts'
 
 /** Events of one topic that are at most this far apart form a series. */
 const MAX_SERIES_GAP_US = 1_500_000
@@ -102,6 +110,17 @@ export function isInBaseline(
       other.startsWith(kind) &&
       series.between(seenUs - TICK_US, seenUs + TICK_US).some((each) => each.request === request),
   )
+}
+
+/**
+ * A change during an outage, such as shedding traffic, alters how the requests fail. It is no cause unless it makes more of
+ * them fail.
+ */
+export function isMitigation(oracle: Oracle, log: FindingLog, action: Action, seenUs: number): boolean {
+  const { atUs } = action
+  if (!isOfKind(action, 'degrade') || countFailures(log, atUs - SECOND_US, atUs - 1) === 0) return false
+  const without = countFailures(oracle.logWithout(action, seenUs), atUs, seenUs)
+  return isWithinExpected(countFailures(log, atUs, seenUs), without)
 }
 
 export function isRare(log: FindingLog, { topic, seenUs }: Finding): boolean {

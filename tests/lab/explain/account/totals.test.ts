@@ -64,7 +64,9 @@ function findWrongTotals(lines: readonly Consequence[], actual: Counts): readonl
 function findOverlongPaths(lines: readonly Consequence[]): readonly string[] {
   const toMs = (text: string) => Number(text.replaceAll(',', ''))
   return lines
-    .flatMap(({ mechanism = '' }) => [...mechanism.matchAll(/([\d,]+) ms\. It spent (.+?)\.(?: |$)/gm)])
+    .flatMap(({ mechanism = '' }) => [
+      ...mechanism.matchAll(/([\d,]+) ms\. Its critical path included (.+?)\.(?: |$)/gm),
+    ])
     .filter(([, total, parts]) => {
       const partsMs = [...parts!.matchAll(/([\d,]+) ms/g)].map(([, ms]) => toMs(ms!) - 1)
       return partsMs.reduce((a, b) => a + b) > toMs(total!)
