@@ -60,7 +60,11 @@ export const account: AccountWords<HashingSystem> = {
   events: {
     letsGo({ member, why }, node, view) {
       if (why === 'silent')
-        return { topic: `silent ${member}`, text: `${node} removed ${member}, which had stopped answering` }
+        return {
+          topic: `silent ${member}`,
+          text: `${node} removed ${member}, which had stopped answering`,
+          mechanism: 'The timeout counts from its last answer.',
+        }
       return hasAskedToLeave(view, member)
         ? { topic: `left ${member}`, text: `${node} let ${member} leave` }
         : null

@@ -137,7 +137,11 @@ export const account: AccountWords<LoadSystem> = {
           }
         : { subject: server, text: 'passed health checks and rejoined the rotation' },
     visibleAgain: describeRedelivery,
-    sessionOver: ({ worker, box }) => ({ subject: worker, text: `dropped out of the consumer group ${box}` }),
+    sessionOver: ({ worker, box }) => ({
+      subject: worker,
+      text: `dropped out of the consumer group ${box}`,
+      mechanism: 'The session timeout counts from its last heartbeat.',
+    }),
     assigns: ({ partitions, consumers }, node) => ({
       text:
         consumers === 0

@@ -1,8 +1,9 @@
 // Groups the interventions of a run into actions. An action is everything that a user or a scenario did at once.
 
-import { faultsAfter } from '../../../engine/faultsInForce.ts'
+import { faultsAfter, isOn } from '../../../engine/faultsInForce.ts'
 import {
   type ActiveFault,
+  type Command,
   type CommandKind,
   type Intervention,
   sortInterventions,
@@ -31,6 +32,8 @@ export interface Action {
   readonly isSetup: boolean
   /** True if the action targets a client, which may shift the timing of that client's later requests. */
   readonly isOnClient: boolean
+  /** True if the action crashes or pauses only nodes that are already in that state. */
+  readonly isRedundant: boolean
   /** Ids of the faults that the action ends. */
   readonly ends: readonly string[]
   /**
@@ -75,6 +78,7 @@ export function groupActions(
       isRequest,
       isSetup,
       isOnClient,
+      isRedundant: true,
       ends: [],
       untilUs: atUs,
     }
@@ -91,12 +95,19 @@ export function groupActions(
     for (const fault of ended) endedUs.set(fault, atUs)
     action.interventions = [...action.interventions, intervention]
     action.isOnClient ||= isOnClient
+    action.isRedundant &&= isRedundantHalt(command, before)
     action.ends = [...action.ends, ...ended]
   }
   for (const { id } of faults) endedUs.set(id, Number.POSITIVE_INFINITY)
   for (const action of actions)
     action.untilUs = Math.max(...action.interventions.map(({ id, atUs }) => endedUs.get(id) ?? atUs))
   return actions
+}
+
+/** The engine starts no fault for a node that is already down or paused. */
+function isRedundantHalt(command: Command, faults: readonly ActiveFault[]): boolean {
+  const isHalt = (command.kind === 'crash' && !command.loseDisk) || command.kind === 'pause'
+  return isHalt && faults.some(isOn(command.kind, command.node))
 }
 
 function isSameAction(spec: WorldSpec, last: Action, next: Action, intervention: Intervention): boolean {

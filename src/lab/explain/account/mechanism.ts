@@ -13,6 +13,7 @@ const MAX_LOADED_MECHANISMS = 3
 /** The mechanisms of a line are chosen from a sample of at most this many of its harms. */
 const MAX_COMPARED = 200
 const MIN_REASON_SHARE = 0.1
+const MIN_SHARE_SAMPLES = 20
 const MAX_NAMED = 2
 const MUCH_SLOWER = 1.5
 const NUMBERED_NAME = /\b[a-z][\w-]*\d\b/gi
@@ -67,7 +68,8 @@ export function describeMechanisms(
   const rest = distinct.length > limit ? ' Not every case is listed here.' : ''
   const describe = (group: Group, i: number) =>
     distinguish(describeGroup(group) + nameOtherServers(group), group, distinct.slice(0, i)) +
-    (stride > 1 ? '' : describeSlowest(group, row))
+    (stride > 1 ? '' : describeSlowest(group, row)) +
+    (distinct.length > 1 ? describeShare(group, [...groups.values()]) : '')
   return distinct.slice(0, limit).map(describe).join('\n') + rest
 }
 
@@ -123,6 +125,14 @@ function describeGroup({ story, nodes, waits: [, ...later] }: Group): string {
   const isListed = later.length > 0 && later.length <= MAX_NAMED
   const others = isListed ? later.map((wait) => identifyRequest(wait, true)) : clients
   return story.text + (others.length === 0 ? '' : ` The cause was similar for ${listNodes(others)}.`)
+}
+
+/** Under load, a rare mechanism must not seem as important as a common one. The share comes from a sample. May be empty. */
+function describeShare({ nodes, variants }: Group, all: readonly Group[]): string {
+  const total = all.reduce((sum, each) => sum + each.nodes.length, 0)
+  if (variants.size === 0 || total < MIN_SHARE_SAMPLES) return ''
+  const percent = 5 * Math.round((20 * nodes.length) / total)
+  return ` (${percent === 0 ? 'Few' : percent === 100 ? 'Nearly all' : `About ${percent}%`} of them.)`
 }
 
 /** A sentence about api1 must not stand for the failures at api2. */

@@ -3,7 +3,7 @@
 import { faultsAfter } from '../../../engine/faultsInForce.ts'
 import type { Trace } from '../../../engine/trace.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
-import { hasFault, hasLatencyBetween } from '../../../kit/explain/delivery.ts'
+import { hasLatencyBetween } from '../../../kit/explain/delivery.ts'
 
 import { isDisconnected } from '../../../kit/explain/obstacles.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
@@ -113,7 +113,7 @@ export function describeQuiet(
   { lastUs, playheadRow }: Horizon,
   control: ControlRun | null,
 ): readonly Consequence[] {
-  if (isRepair(action) ? action.ends.length === 0 : isRedundantHalt(action, subject.actions))
+  if (isRepair(action) ? action.ends.length === 0 : action.isRedundant)
     return [
       createVerdict(describeNeedless(action, subject.actions), subject.blame.log.occurrences.get(action.id)!),
     ]
@@ -175,22 +175,6 @@ function describeEndOfHarm(
   return ended.some(isSafetyHarm) && ended.every(({ atUs }) => atUs < repair.atUs)
     ? 'This ended a fault that had caused harm. No new harm was traced to that fault afterwards'
     : null
-}
-
-/** The engine starts no fault for a node that is already down or paused. */
-function isRedundantHalt({ id, interventions }: Action, actions: readonly Action[]): boolean {
-  const earlier = actions
-    .slice(
-      0,
-      actions.findIndex((each) => each.id === id),
-    )
-    .flatMap((each) => each.interventions)
-  const view = { faults: earlier.reduce(faultsAfter, []) }
-  return interventions.every(
-    ({ do: each }) =>
-      ((each.kind === 'crash' && !each.loseDisk) || each.kind === 'pause') &&
-      hasFault(view, each.kind, each.node),
-  )
 }
 
 function describeNeedless({ interventions, atUs }: Action, actions: readonly Action[]): string {

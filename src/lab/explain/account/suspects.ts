@@ -38,7 +38,8 @@ export function findSuspectsAt({ suspects, log }: Run, row: number, us: number):
   )
   const start = firstWhere(end, (i) => suspects[i]!.atUs >= startUs)
   const older = suspects.slice(0, start).filter(({ untilUs }) => untilUs > startUs)
-  return { recent: suspects.slice(start, end), older: older.slice(-MAX_OLDER_SUSPECTS), startUs }
+  const recent = suspects.slice(start, end).filter(({ isRedundant }) => !isRedundant)
+  return { recent, older: older.slice(-MAX_OLDER_SUSPECTS), startUs }
 }
 
 /**
