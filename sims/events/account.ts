@@ -249,7 +249,7 @@ function describeOwnRead(
 ): string | null {
   const write = history.findLast((each) => each.id < id && each.client === client && each.f !== 'read')
   return level === 'own' && outcome === 'ok' && write?.outcome === 'unknown'
-    ? `${client} got ${key}=${result}. Its last write was never acknowledged, so read-your-writes does not wait for it`
+    ? `${client}’s last write was never acknowledged, so read-your-writes does not wait for it. ${client} got ${key}=${result}`
     : null
 }
 

@@ -57,7 +57,7 @@ export const notes = {
   'replays(count)': '{node} rebuilds its data from the {count:entries} in its log',
   'newActor(actor)': '{node} has lost its disk, so it counts its future writes under a new name, {actor}',
   'writeLost(change, client)': 'The acknowledged write “{change}” from {client} is lost',
-  'resurrected(item, region)': 'The removed item {item} is back in the cart in {region}',
+  'resurrected(item, region)': 'The cart in {region} contains {item} despite its removal',
   'overdrawn(value)': 'The approved withdrawals take the account to {value}',
 }
 

@@ -208,7 +208,7 @@ function conditions(view: View): readonly Condition[] {
       running < needed
         ? `${running === 0 ? 'None' : `Only ${running}`} of ${pluralize(voters.length, outgoing.length > 0 ? 'new voter' : 'voter')} ${running > 1 ? '[are|were]' : '[is|was]'} available`
         : `No node [can|could] reach a majority${outgoing.length > 0 ? ' of both the old and the new voters' : ''}`
-    return [explainPendingChange(stuck('noMajority', `${reason}, so nothing [can|could] commit`), view)]
+    return [explainPendingChange(stuck('noMajority', `${reason}, so nothing new [can|could] commit`), view)]
   }
   const full = servers.filter((each) => voters.includes(each.id) && isDiskFull(each)).map(({ id }) => id)
   const canStore = (hub: NodeId) => isQuorum(members, (id) => reaches(hub)(id) && !full.includes(id), broken)
@@ -260,7 +260,7 @@ function explainPendingChange(outage: Condition, { nodes, broken, truth }: View)
   const { index, voters, outgoing } = latestConfiguration(serversIn(nodes))
   if (broken?.adoptsAtCommit || index <= truth.committed.length) return outage
   const old = outgoing.length === 0 ? '' : `, and also of ${listNodes(outgoing)}`
-  const mechanism = `The membership change could not commit either. A server uses a new configuration as soon as it is in its log, so commits needed a majority of ${listNodes(voters)}${old}.`
+  const mechanism = `A membership change was pending. A server uses a new configuration as soon as it is in its log, so commits needed a majority of ${listNodes(voters)}${old}.`
   return { ...outage, mechanism }
 }
 

@@ -108,7 +108,7 @@ export function describeFencing(
   const wait = describeSilence(view, manager.id, silent.length > 0 ? silent : removed, tense)
   const lease = wait && silent.length === 0 ? ', which might still hold a lease' : ''
   const purpose = change.joining.length === 0 ? '' : ` to add ${change.joining.join(' and ')}`
-  return `${manager.id} ${tense === 'past' ? 'had' : 'has'} fenced the group for ${change.why === 'byHand' ? 'the requested promotion' : `a reconfiguration${purpose}`}${wait}${lease}`
+  return `${manager.id} ${tense === 'past' ? 'had' : 'has'} begun to fence the group for ${change.why === 'byHand' ? 'the requested promotion' : `a reconfiguration${purpose}`}${wait}${lease}`
 }
 
 function describeSync(before: readonly NodeId[], after: readonly NodeId[]): string {

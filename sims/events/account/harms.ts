@@ -236,10 +236,12 @@ function explainLoss(row: number, view: View): string | null {
     erased.length <= MAX_NAMED
       ? joinWithAnd(erased.map(nameEvent))
       : `events ${erased[0]!.n} to ${erased.at(-1)!.n}`
-  const changes = erased.filter(({ kind }) => kind !== 'refused').length
+  const changes = erased.filter(({ kind }) => kind !== 'refused')
+  const names =
+    changes.length > 0 && changes.length <= MAX_NAMED ? `: ${joinWithAnd(changes.map(nameEvent))}` : ''
   const remark =
-    erased.length > MAX_NAMED && changes < erased.length
-      ? ` Not counting declined withdrawals, that is ${pluralize(changes, 'write')}.`
+    erased.length > MAX_NAMED && changes.length < erased.length
+      ? ` Not counting declined withdrawals, that is ${pluralize(changes.length, 'write')}${names}.`
       : ''
   const early = view.broken?.answersBeforeSync
     ? ` ${id} acknowledged writes without waiting for the fsync.`

@@ -75,10 +75,14 @@ export function deadlineFacts(
     .map((id) => [id, slownessText(view, id) ?? describeTransferLoad(view, id, key)])
     .map(([id, text]) => (text ? `; ${id} ${text}` : ''))
     .join('')
+  const remapping =
+    !distant && viewIn(view)?.was
+      ? '; the cluster map had changed, and owners reject requests from an older map'
+      : ''
   const detail =
     silent.length === 0
       ? ''
-      : ` (${coordinator} had no reply from ${joinWithAnd(silent)} by its deadline, which is only about one round trip${slow})`
+      : ` (${coordinator} had no reply from ${joinWithAnd(silent)} by its deadline, which is only about one round trip${slow || remapping})`
   const text = `${distant ? `The link between ${coordinator} and ${distant} is slow, and the` : 'The'} coordinating node timed out before enough of the key’s owners replied${detail}, and ${client} waits for its own timeout`
   return [{ holds: false, text }]
 }

@@ -19,11 +19,11 @@ import {
   type Operation,
   unavailabilityReason,
 } from '../../../src/kit/index.ts'
-import type { Grant, Span, SpanKind, Truth } from '../observer/truth.ts'
+import type { Grant, Span, SpanKind } from '../observer/truth.ts'
 import { workerOf } from '../protocol/client.ts'
 import type { LeasesSystem } from '../system.ts'
 import { describeBlock, describeSlowness } from './faults.ts'
-import { isInTransit } from './transit.ts'
+import { findExchange, isInTransit, mayAwaitStorage } from './transit.ts'
 
 type View = AccountView<LeasesSystem>
 type Faults = Pick<View, 'faults'>
@@ -157,24 +157,23 @@ function describeWork(moment: Moment, worker: NodeId, isEarlierJob: boolean): st
   // A repair does not speed up an fsync or a message that is already under way.
   const slowed = {
     ...moment,
-    ...faultsDuring(moment.view, findExchange(moment, worker)?.fromUs ?? moment.us, moment.us),
+    ...faultsDuring(
+      moment.view,
+      findExchange(moment.view, worker, moment.us)?.fromUs ?? moment.us,
+      moment.us,
+    ),
   }
   return isEarlierJob
     ? `${worker} worked on an earlier job${during(describeSlowness(slowed, worker, file))}`
     : describeStep(slowed, worker, file, `${worker} worked on the job`)
 }
 
-function findExchange({ view, us }: Moment, worker: NodeId): Truth['slowExchanges'][number] | undefined {
-  return view.truth.slowExchanges.find(
-    ({ node, fromUs, untilUs }) => node === worker && fromUs <= us && us < untilUs,
-  )
-}
-
 /** After a fault has dropped its request or the reply, a worker still waits for its retry timer. */
 function describeResend(moment: Moment, worker: NodeId, file: NodeId): string | null {
   const { view, us } = moment
-  const exchange = findExchange(moment, worker)
+  const exchange = findExchange(view, worker, us)
   if (exchange === undefined || exchange.untilUs - exchange.fromUs < view.settings.retryUs) return null
+  if (!mayAwaitStorage(view, worker, us)) return null
   const past = faultsDuring(view, exchange.fromUs, us)
   if (canTalk(withoutPauses(past), worker, file) || isInTransit(view, worker, file, us)) return null
   return `${worker} had to retry an unanswered request to ${file}`
@@ -332,8 +331,11 @@ function during(cause: string | null): string {
 
 /** A fault does not hold up a worker whose message is still crossing a slow link. */
 function describeObstacle(moment: Moment, worker: NodeId, server: NodeId): string | null {
+  const { view, us } = moment
+  const isUnused = nodesRunning(view.nodes, 'storage')[0]!.id === server && !mayAwaitStorage(view, worker, us)
+  if (isUnused && haltedStatusOf(moment, worker) === null) return null
   const block = describeBlock(moment, worker, server)
-  return block !== null && isInTransit(moment.view, worker, server, moment.us) ? null : block
+  return block !== null && isInTransit(view, worker, server, us) ? null : block
 }
 
 /** Says why the worker had to acquire the lock more than once, as a sentence to append. */

@@ -1,12 +1,30 @@
 // Tells a wait for a slow link from a wait for a fault at the other end of it.
 
 import { type AccountView, faultsDuring, meanLatencyUs, type NodeId } from '../../../src/kit/index.ts'
+import type { Truth } from '../observer/truth.ts'
 import type { LeasesSystem } from '../system.ts'
 
 type View = AccountView<LeasesSystem>
 
 /** Allows for the server's fsync, and for a reply over a link of normal speed. */
 const SLACK_US = 50_000
+
+export function findExchange(
+  { truth }: View,
+  worker: NodeId,
+  us: number,
+): Truth['slowExchanges'][number] | undefined {
+  return truth.slowExchanges.find(
+    ({ node, fromUs, untilUs }) => node === worker && fromUs <= us && us < untilUs,
+  )
+}
+
+/** False during a long step in which the worker had no request open at the storage, so that its faults did not matter. */
+export function mayAwaitStorage(view: View, worker: NodeId, us: number): boolean {
+  const memo = view.truth.workers[view.nodes.findIndex(({ id }) => id === worker)]!
+  const phase = memo.phaseSinceUs <= us ? memo.phase : findExchange(view, worker, us)?.phase
+  return phase !== 'works' && phase !== 'asks'
+}
 
 /**
  * True if a slow link alone explains the worker's wait at `us`: its request has not arrived yet, or was answered within
@@ -19,9 +37,7 @@ export function isInTransit(view: View, worker: NodeId, server: NodeId, us: numb
   const { phase, phaseSinceUs } = truth.workers[nodes.findIndex(({ id }) => id === worker)]!
   if (phaseSinceUs <= us)
     return ['asks', 'reads', 'writes'].includes(phase) && nowUs < arrival(phaseSinceUs, worker, server)
-  const exchange = truth.slowExchanges.find(
-    ({ node, fromUs, untilUs }) => node === worker && fromUs <= us && us < untilUs,
-  )
-  if (exchange === undefined) return false
+  const exchange = findExchange(view, worker, us)
+  if (exchange === undefined || exchange.phase === 'works') return false
   return exchange.untilUs <= arrival(arrival(exchange.fromUs, worker, server), server, worker) + SLACK_US
 }

@@ -56,8 +56,8 @@ export interface Span {
   untilUs: number
 }
 
-/** The time from a worker's first attempt at a request until the reply that let it continue. */
-type Exchange = Pick<Span, 'node' | 'fromUs' | 'untilUs'>
+/** The time from a worker's first attempt at a request until the reply that let it continue, or a long step of work. */
+type Exchange = Pick<Span, 'node' | 'fromUs' | 'untilUs'> & { readonly phase: WorkerMemo['phase'] }
 
 export interface WorkerMemo {
   phase: Phase | 'down'

@@ -25,8 +25,14 @@ export function watchWorker(
   if (memory === null && memo.token > 0) onDeath(truth, memo.token, world.nowUs)
   if (phase !== memo.phase) {
     watchAsking(truth, world.nowUs, node.id, memo, phase)
-    if (phase === 'reads' || phase === 'works' || (phase === 'idle' && memo.phase === 'writes'))
-      recordExchange(truth, { node: node.id, fromUs: memo.phaseSinceUs, untilUs: world.nowUs })
+    const isAnswered = phase === 'reads' || phase === 'works' || (phase === 'idle' && memo.phase === 'writes')
+    if (isAnswered || memo.phase === 'works')
+      recordExchange(truth, {
+        node: node.id,
+        phase: memo.phase,
+        fromUs: memo.phaseSinceUs,
+        untilUs: world.nowUs,
+      })
     memo.phaseSinceUs = world.nowUs
   }
   if (token !== memo.token) {

@@ -1,7 +1,13 @@
 // Evidence from a server's queue: which requests it holds, and where the oldest came from.
 
 import { boxPlan } from '../../../src/design/plan.ts'
-import { type AccountView, faultsDuring, haltedStatusOf, hasLatencyBetween } from '../../../src/kit/index.ts'
+import {
+  type AccountView,
+  faultsDuring,
+  haltedStatusOf,
+  hasLatencyBetween,
+  meanLatencyUs,
+} from '../../../src/kit/index.ts'
 import { groupLagsOf } from '../backlog/lag.ts'
 import { countUnfinished, listSubscriptions } from '../backlog/stalls.ts'
 import { isWrite } from '../parts/requestMetadata.ts'
@@ -99,8 +105,10 @@ export function explainResends(view: View, node: NodeView): string | null {
   // Only the latest resends are recorded, so a straggler can hide a batch that is still visible in the queue.
   const isBatchQueued = batch.length === MIN_RESENT && batch.at(-1)!.atUs - oldest.atUs < BATCH_SPREAD_US
   const isDistant = hasLatencyBetween(view, oldest.caller.id, previous)
-  const fate = isDistant ? 'left unanswered over its slow link' : 'not served'
-  return (isBatchQueued || resent.length >= MIN_RESENT) && Math.abs(oldest.atUs - atUs) < RESEND_WAKE_US
+  const fate = isDistant ? 'not served in time over a slow link' : 'not served'
+  const arrivedUs = atUs + meanLatencyUs(view, oldest.caller.id, node.id)
+  const isRecent = [atUs, arrivedUs].some((us) => Math.abs(oldest.atUs - us) < RESEND_WAKE_US)
+  return (isBatchQueued || resent.length >= MIN_RESENT) && isRecent
     ? `the calls that ${previous} had ${fate} were resent all at once, with part of their timeout already used`
     : null
 }

@@ -361,8 +361,8 @@ export function explainQueueGrowth(view: View, node: NodeView): string {
   if (awaited !== undefined) return `its threads were tied up in calls to ${awaited.server.id}`
   return (
     explainPileUp(view, node) ??
-    explainMisses(view, node) ??
     explainResends(view, node) ??
+    explainMisses(view, node) ??
     OVERLOAD + describeRetryLoad(node)
   )
 }

@@ -158,7 +158,7 @@ function explainResurrection(
   { region, item, write, removal: removalId }: EvidenceOf<'resurrection'>,
   view: View,
 ): string {
-  const start = `${region} had the removed ${item} again, because the cart that ${regionOf(write)} stored for ${nameOf(write)} (sent at ${milliseconds(view.history[write.id]!.invokedUs)} ms) still contained it.`
+  const start = `${region}’s cart contained ${item} despite its removal, because the cart that ${regionOf(write)} stored for ${nameOf(write)} (sent at ${milliseconds(view.history[write.id]!.invokedUs)} ms) still contained it.`
   const removal = view.truth.lineage[removalId]?.write
   if (removal === undefined || hasSeen(write.vector, removal) || hasSeen(removal.vector, write)) return start
   return `${start} That write was concurrent with ${nameWithRegion(removal)}.${describeMiss(removal, write, view)}`

@@ -38,7 +38,7 @@ export function checkCart(scope: Scope, region: RegionRecord, data: Data): void 
       truth.resurrections,
       world,
       isLastWriteWins(world.settings.resolution) ? OVERWRITTEN : UNION,
-      { operation: removal, fate: `A merge undid it: ${item} returned to the cart in ${region.id}` },
+      { operation: removal, fate: `A merge undid it: the merged cart in ${region.id} contained ${item}` },
     )
     const write = data[CART]!.versions.find(({ value }) => itemsOf(value).includes(item))
     if (write)

@@ -220,7 +220,7 @@ test.each([
   ['2000 sever n1,n2; 4000', {}, 'n1’s heartbeats could not reach it'],
   ['2000 set heartbeatUs 900000; 5000', {}, 'n1 sent a heartbeat only every 900 ms'],
   ['2000 slow n1 70; 3000 crash n2; 7000', {}, 'requests and acknowledgements waited in its queue'],
-  ['2000 pause n2,n3; 2500 Alice remove server=n4; 5000', {}, 'membership change could not commit either'],
+  ['2000 pause n2,n3; 2500 Alice remove server=n4; 5000', {}, 'membership change was pending'],
   ['2000 sever n1,n2; 2500 Alice transfer server=n2; 5000', {}, 'n2 had won an ordinary election'],
   ['2000 lag n1 400; 3000 Alice transfer server=n2; 6000', {}, 'timed out: n1 had not seen n2 take over'],
 ])('“%s” with %j reports “%s”', async (script, settings, text) => {

@@ -59,7 +59,8 @@ export function findRequestCause(
 
 /**
  * A repair can disrupt a system, as a node that rejoins with a higher term does. Returns that repair if this very request
- * is unharmed without it, and is still harmed without `blamed`, a fault that one of its attempts merely met.
+ * is unharmed without it, and either the system had worked around `blamed`, the fault that it ends, or the request is
+ * still harmed without `blamed`, a fault that one of its attempts merely met.
  */
 export function findDisruptiveRepair(
   reruns: Reruns,
@@ -70,13 +71,20 @@ export function findDisruptiveRepair(
   const { wait, seenUs } = finding
   if (!wait || !blamed || isRepair(blamed) || seenUs - blamed.atUs > MAX_AGE_US) return undefined
   const { request } = wait
-  const repair = actions.findLast((each) => isRepair(each) && each.atUs <= request.invokedUs)
-  if (!repair || repair.atUs < blamed.atUs || isEndedBy(blamed, repair)) return undefined
-  if (request.invokedUs - repair.atUs > AFTEREFFECT_US) return undefined
+  const repair = actions.findLast(
+    (each) => isRepair(each) && each.atUs <= (isEndedBy(blamed, each) ? seenUs : request.invokedUs),
+  )
+  if (!repair || repair.atUs < blamed.atUs || request.invokedUs - repair.atUs > AFTEREFFECT_US)
+    return undefined
   const untilUs = seenUs + TOLERANCE_US
   const runWithout = (action: Action) => reruns.runEdited({ removed: [action] }, untilUs)
-  return isUnharmed(runWithout(repair), request, finding, untilUs) &&
-    findSame(runWithout(blamed), request, finding, untilUs)
+  const isOwn = isEndedBy(blamed, repair)
+  if (isOwn && (hasBlocked(blamed, finding) || requestHarmOf(finding) === 'stalls')) return undefined
+  if (!isUnharmed(runWithout(repair), request, finding, untilUs)) return undefined
+  const isHarm = (first: Finding) => requestHarmOf(first) !== null
+  const isWorkedAround = () =>
+    runWithout(repair).countAll(isHarm, repair.atUs - AFTEREFFECT_US, seenUs + SLACK_US) === 0
+  return (isOwn ? isWorkedAround() : findSame(runWithout(blamed), request, finding, untilUs))
     ? repair
     : undefined
 }

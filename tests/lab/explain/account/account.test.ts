@@ -158,8 +158,8 @@ describe('blame', () => {
       [
         "You crashed n2 → So far, no request had failed: 4 of 5 nodes still formed a majority → This contributed to harm that is listed under “You crashed n4”: 2 requests waited past the client timeout",
         "You crashed n3 → So far, no request had failed: 3 of 5 nodes still formed a majority → This contributed to harm that is listed under “You crashed n4”: 2 requests waited past the client timeout",
-        "You crashed n4 → Only 2 of 5 voters were available, so nothing could commit → 2 requests waited past the client timeout",
-        "You crashed n5 → Still unresolved: only 1 of 5 voters is available, so nothing can commit",
+        "You crashed n4 → Only 2 of 5 voters were available, so nothing new could commit → 2 requests waited past the client timeout",
+        "You crashed n5 → Still unresolved: only 1 of 5 voters is available, so nothing new can commit",
       ]
     `)
   })

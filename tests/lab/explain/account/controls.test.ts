@@ -54,7 +54,7 @@ test('a membership change that cannot commit names the voters that count', async
     '2000 degrade n1 logLimit=1; 3000 crash n3; 4000 Alice remove server=n2; 7000',
     { seed: '121' },
   )
-  expect(text).toMatch(/change could not commit either.*majority of n1, n3, n4 and n5/)
+  expect(text).toMatch(/change was pending.*majority of n1, n3, n4 and n5/)
 })
 
 test('a slow acceptor matters only once another is down', async () => {
