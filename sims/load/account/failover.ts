@@ -107,7 +107,8 @@ export function describePromotion(
       id !== primary && (members.split(' ').includes(id) || (id !== previous && canTalk(view, primary, id))),
   )
   const mechanism = [
-    reports[previous]?.epoch !== epoch && `${manager} got no answer from the old primary, ${previous}.`,
+    reports[previous]?.epoch !== epoch &&
+      `The old primary, ${previous}, had not answered ${manager}’s fence.`,
     describeLeaseWait(view, plan, epoch, [previous]),
     `No candidate that answered had a more recent log than ${primary}.`,
     members !== primary && `The ${memberSetTitle(plan)} was now ${listNodes(members.split(' '))}.`,

@@ -129,13 +129,13 @@ export class Audit {
   private markFailed(write: Write, { row }: LedgerEntry): void {
     if (write.failedRow >= 0) return
     write.failedRow = row
-    if (write.isAccepted) this.appliedFailures.push({ failedRow: row, row })
+    if (write.store !== null) this.appliedFailures.push({ failedRow: row, row, store: write.store })
   }
 
-  private markAccepted(write: Write, { row }: LedgerEntry): void {
-    if (write.isAccepted) return
-    write.isAccepted = true
-    if (write.failedRow >= 0) this.appliedFailures.push({ failedRow: write.failedRow, row })
+  private markAccepted(write: Write, { row }: LedgerEntry, store: string): void {
+    if (write.store !== null) return
+    write.store = store
+    if (write.failedRow >= 0) this.appliedFailures.push({ failedRow: write.failedRow, row, store })
   }
 
   private publish(entry: LedgerEntry, fact: Of<'published'>): void {
@@ -288,7 +288,7 @@ export class Audit {
     const hop = `${via}>${box}#${part}`
     return this.sourcesOf(entry, fact).map((source) => {
       const write = source?.write ?? this.writeOf(fact, branchOf(fact))
-      this.markAccepted(write, entry)
+      this.markAccepted(write, entry, box)
       const routes = source?.route.next ?? this.routes
       if (!routes.has(hop)) routes.set(hop, { copies: new Map(), next: new Map() })
       const route = routes.get(hop)!
@@ -377,7 +377,7 @@ export class Audit {
       this.writes.set(key, {
         acknowledged: null,
         isDuplicated: false,
-        isAccepted: false,
+        store: null,
         failedRow: -1,
         publisher: -1,
       })

@@ -6,8 +6,8 @@ import type { LedgerEntry } from './entries.ts'
 export interface Write {
   acknowledged: EventRef | null
   isDuplicated: boolean
-  /** True once any component has stored or enqueued it. */
-  isAccepted: boolean
+  /** The first component to store or enqueue it. */
+  store: string | null
   /** The row at which the user was told that the request had failed, or -1. */
   failedRow: number
   /** The store whose change feed has published it, or -1. */

@@ -58,7 +58,7 @@ export function failure(operation: Operation, view: View): string | null {
   if (hidden !== null) return hidden
   const cause = findOutage(operation, view)
   if (cause !== null && !hasTimedOutAfterOneRejection(operation, view))
-    return `it ran out of retries. At ${findRejection(operation, view)!.isFirstExplained ? 'its first' : 'a later'} rejection, ${cause}${describeLastRejection(operation, view)}${describeDoubt(operation, view)}`
+    return `it ran out of retries. ${nameRejection(operation, view)}, ${cause}${describeLastRejection(operation, view)}${describeDoubt(operation, view)}`
   const hasNewFault = view.faults.some(({ sinceUs }) => sinceUs > operation.invokedUs)
   if (cause !== null && (operation.result === REFUSED || !hasNewFault))
     return describeDetour(operation, cause)
@@ -67,6 +67,13 @@ export function failure(operation: Operation, view: View): string | null {
   return wasAlwaysRejected(operation, view)
     ? `its retries ran out, because no replica that it asked was ready to serve it${describeDoubt(operation, view)}`
     : explainMissedFailover(operation, view)
+}
+
+function nameRejection(operation: Operation, view: View): string {
+  const { count, isFirstExplained } = findRejection(operation, view)!
+  return count === 1
+    ? 'When a replica rejected it'
+    : `At ${isFirstExplained ? 'its first' : 'a later'} rejection`
 }
 
 function findRejection({ id }: Operation, { truth }: View): ClientMemo['rejection'] {

@@ -174,6 +174,8 @@ export interface SlowestRequest {
 
 export interface AppliedFailure {
   readonly failedRow: number
+  /** The first component that accepted the write. */
+  readonly store: string
   /** The later of the failure and the write. */
   readonly row: number
 }

@@ -20,6 +20,7 @@ const MAX_COMPARED_US = 15_000_000
 /** A repair's effect on a backlog is measured this long after it. */
 const EASING_US = 3_000_000
 const MIN_RATE_PERIOD_US = 2_000_000
+const MIN_REWOUND = 10
 const MIN_ARRIVAL_RISE = 1.5
 
 interface Reading {
@@ -59,7 +60,13 @@ export function followBacklogs(
       ? {
           ...line,
           text: describeOnset(blame, own) + describeSize(own),
-          mechanism: [explainGrowth(listMeasured(own)), describeRates(blame, own) ?? []].flat().join('\n'),
+          mechanism: [
+            explainGrowth(listMeasured(own)),
+            describeRewind(blame, own) ?? [],
+            describeRates(blame, own) ?? [],
+          ]
+            .flat()
+            .join('\n'),
           ...compareWithRerun(blame, own),
         }
       : line
@@ -162,6 +169,17 @@ function listMeasured({ findings, readings }: Buildup): readonly Finding[] {
 
 function findPeak(readings: readonly Reading[]): Reading {
   return readings.reduce((a, b) => (b.backlog.size >= a.backlog.size ? b : a))
+}
+
+/** A backlog that grows by more than what arrived has taken back finished work. */
+function describeRewind({ log }: Blame, { cause, readings: [first] }: Buildup): string | null {
+  const { topic, size, arrived, unit } = first!.backlog
+  const before = log.tickAt(cause.atUs - 1)?.backlogs.find((each) => each.topic === topic)
+  if (arrived === undefined || before?.arrived === undefined) return null
+  const rewound = size - before.size - (arrived - before.arrived)
+  return rewound >= MIN_REWOUND
+    ? `The lag began with at least ${pluralize(rewound, unit)} that had been processed but not committed, and so had to be processed again.`
+    : null
 }
 
 /** The rates show whether more work arrived or less was finished, whichever fault the reasons mention. */

@@ -35,8 +35,8 @@ export class HarmTally {
   private readonly retracted: ReadonlyMap<Finding, number>
   /** The system's wording by topic. Null unless it applies to every retraction so far. */
   private readonly undoings = new Map<string, Undoing | null>()
-  /** For each row at which requests failed, how many of them have written data anyway. */
-  private readonly applied = new Map<number, number>()
+  /** For each row at which requests failed, the store of each one that has written data anyway. */
+  private readonly applied = new Map<number, readonly string[]>()
 
   constructor(log: FindingLog, horizon: Horizon) {
     this.horizon = horizon
@@ -44,8 +44,9 @@ export class HarmTally {
     for (const { topic, row, undoing } of [...log.replacements.items, ...log.retractions.items])
       if (row <= horizon.playheadRow && this.undoings.get(auditedTopicOf({ topic })) !== null)
         this.undoings.set(auditedTopicOf({ topic }), undoing ?? null)
-    for (const { row, failedRow } of log.appliedFailures.items)
-      if (row <= horizon.playheadRow) this.applied.set(failedRow, (this.applied.get(failedRow) ?? 0) + 1)
+    for (const { row, failedRow, store } of log.appliedFailures.items)
+      if (row <= horizon.playheadRow)
+        this.applied.set(failedRow, [...(this.applied.get(failedRow) ?? []), store])
     for (const kind of ['stalls', 'slow', 'errors'] as const)
       for (const [topic, { items }] of log.topics)
         if (requestHarmOf({ topic }) === kind)
@@ -104,11 +105,14 @@ export class HarmTally {
   private describeApplied(failures: readonly Finding[]): string | null {
     // Several requests can fail in one event.
     const isApplied = ({ row }: Finding, i: number) =>
-      this.applied.has(row) && failures[i - this.applied.get(row)!]?.row !== row
+      this.applied.has(row) && failures[i - this.applied.get(row)!.length]?.row !== row
     const count = failures.filter(isApplied).length
     if (count === 0) return null
     const subject = failures.length === 1 ? 'It' : `${formatThousands(count)} of them`
-    return `${subject} wrote data anyway: an error or a timeout does not undo a write that was accepted.`
+    const stores = [...new Set(failures.flatMap(({ row }) => this.applied.get(row) ?? []))]
+      .sort()
+      .join(' or ')
+    return `${subject} wrote data anyway, to ${stores}: an error or a timeout does not undo a write that was accepted.`
   }
 
   private describe(kind: string, findings: readonly Finding[]): Pick<Consequence, 'text' | 'count'> {

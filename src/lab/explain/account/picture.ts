@@ -138,7 +138,8 @@ export interface Details {
  * mechanism repeats its explanation, which would otherwise seem not to apply to it.
  */
 export function selectDetails(lines: readonly Consequence[], index: number): Details {
-  const { mechanism, explanation, count, isPolled } = lines[index]!
+  const { mechanism, explanation, count, isState } = lines[index]!
+  const isCondition = isState && count === undefined
   const above = lines.slice(0, index)
   const told = above.flatMap((line) => [line.mechanism ?? [], line.explanation ?? []].flat())
   const isNew = (text: string, earlier: readonly string[]) => earlier.every((each) => !each.includes(text))
@@ -157,9 +158,9 @@ export function selectDetails(lines: readonly Consequence[], index: number): Det
   const mechanisms = isRepeated
     ? [referTo(first, above) ?? mechanism]
     : [
-        ...(isLater && isPolled && details.length > 0 ? [referTo(first, above) ?? []].flat() : []),
+        ...(isLater && isCondition && details.length > 0 ? [referTo(first, above) ?? []].flat() : []),
         ...details.map((text, i) =>
-          isLater && i === 0 && !isPolled ? `${count ? 'Another case' : 'Also'}: ${text}` : text,
+          isLater && i === 0 && !isCondition ? `${count ? 'Another case' : 'Also'}: ${text}` : text,
         ),
         ...(count !== undefined && !isLater && others.some((text) => !isNew(text, told))
           ? ['Other cases had a cause that is given above.']

@@ -257,7 +257,8 @@ function isUnharmedSince(log: FindingLog, { client, atUs, latencyUs }: Success, 
 /** A read says nothing about writes that were harmed, and the reverse. */
 export function describeAnswer(log: FindingLog, { harms }: Episode, success: Success): string {
   const isRead = success.f === 'read'
-  if (isRead && isWrongAnswer(log, success)) return nameWrongAnswer(log, success)
+  if (isRead && isWrongAnswer(log, success))
+    return `an answer again, but it was ${nameWrongAnswer(log, success)}`
   if (!isOfOtherKind(harms, success)) return 'an answer again'
   return `an answer to its ${success.wait?.name ?? success.f}`
 }
