@@ -50,6 +50,7 @@ export const sim = defineSim<System>({
   checks: { invariants, observer, outcome, isAnswer },
   chaos: {
     swarm,
+    tradeOffs: ['abandonedTransactions'],
     chaosTopologies: [2, 3, 5].map((clients) => [
       { id: 'db', process: 'database' },
       ...numberedNodes('c', clients, 'client'),

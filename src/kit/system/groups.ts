@@ -187,6 +187,8 @@ export interface SimChaos<S extends SystemTypes = AnySystem> {
    * transaction".
    */
   blocked?(truth: unknown): readonly { readonly node: NodeId; readonly sinceUs: number }[]
+  /** Ids of the outcome's harms that a safer setting may cause in exchange, as a stricter isolation level causes aborts. */
+  readonly tradeOffs?: readonly string[]
 }
 
 /** The actions that a user can take on nodes, in addition to the faults that every system has. */

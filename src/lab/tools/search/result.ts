@@ -4,6 +4,7 @@ import type { RunDocument } from '../../../document/document.ts'
 import { writeLink } from '../../../document/links/link.ts'
 import type { Settings } from '../../../engine/process.ts'
 import { createWorld } from '../../../engine/world.ts'
+import { measureOutcome } from '../../../kit/outcome/measure.ts'
 import { settingText } from '../../../kit/system/settingText.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { pluralize } from '../../../kit/system/words.ts'
@@ -35,9 +36,10 @@ import { writeWalkthrough } from './walkthrough.ts'
 
 export async function reportFailure(
   space: SearchSpace,
-  run: FailingRun,
+  found: FailingRun,
   tried: Meter,
 ): Promise<FailureFound> {
+  const run = rewindToHarm(found)
   const document = withPlayhead(run, run.endUs, run.events)
   const { account, log } = await explainRun(run, { us: run.endUs, row: run.events - 1 })
   const leadUp = listLeadUp(run.failure, account, log)
@@ -64,6 +66,17 @@ export async function reportFailure(
     tried: describeEffort(space, tried),
     document,
   }
+}
+
+/** An anomaly counts only once every fault has ended, when the cluster may look healthy again. */
+function rewindToHarm(run: FailingRun): FailingRun {
+  const { target, id, event } = run.failure
+  if (target !== 'anomaly' || event >= run.events) return run
+  const world = createWorld(toSpec(run))
+  while (world.rows < event && world.step(run.endUs));
+  const { harms } = measureOutcome(run.place.sim, world).outcome
+  const isComplete = harms.some(({ kind, text }) => kind === id && text === run.failure.text)
+  return isComplete ? { ...run, events: world.rows, endUs: world.nowUs } : run
 }
 
 function findMechanism({ place, failure }: FailingRun, { topics }: FindingLog): string | undefined {

@@ -164,12 +164,12 @@ function* listCandidates(
  * Widens the goal to any guarantee violation and any anomaly of the same kind as the original failure. A setting can
  * waive a guarantee, in which case the failure shows up only as a client-visible anomaly.
  */
-function widenGoal({ invariants }: Sim, { target, id }: Failure, isRestored: boolean): Goal {
+function widenGoal({ invariants, tradeOffs = [] }: Sim, { target, id }: Failure, isRestored: boolean): Goal {
   if (target === 'guarantee')
     return { targets: isRestored ? [target] : [target, 'lostWrite', 'duplicate', 'staleRead'], ids: null }
   // The safer setting need only fix this outage, not every other single point of failure.
   const ids = target === 'outage' ? [id, 'outage', ...invariants.map((each) => each.id)] : null
-  return { targets: ['guarantee', target], ids }
+  return { targets: ['guarantee', target], ids, excluded: tradeOffs.filter((each) => each !== id) }
 }
 
 /**

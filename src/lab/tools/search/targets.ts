@@ -16,6 +16,8 @@ export interface Goal {
   readonly targets: readonly Failure['target'][]
   /** Ids of the guarantees or client-visible anomalies that count as a failure. Null means all of them. */
   readonly ids: readonly string[] | null
+  /** Ids that do not count, even if `ids` is null. */
+  readonly excluded?: readonly string[]
 }
 
 const HARM_FIELDS = {
@@ -72,7 +74,7 @@ export function detectFailure(goal: Goal, candidate: Candidate, world: World): F
   const outcome = () => (measured ??= measureOutcome(sim, world).outcome)
   for (const target of goal.targets) {
     const failure = listFailures(target, candidate, world, outcome).find(
-      ({ id }) => goal.ids?.includes(id) ?? true,
+      ({ id }) => goal.ids?.includes(id) ?? !goal.excluded?.includes(id),
     )
     if (failure !== undefined) return { target, ...failure }
   }

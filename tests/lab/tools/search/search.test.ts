@@ -147,6 +147,17 @@ test('a run whose workload is off gets one, and the result says so', async () =>
   ])
 })
 
+test('aborts do not rule out a stricter isolation level as the safer setting', async () => {
+  const { safer } = await find({ subject: { document: documentOf('isolation/own') } })
+  expect(safer?.settings).toMatchObject([{ key: 'isolation', value: 'serializable' }])
+})
+
+test('an anomaly is shown at its own event, before the repair that ends its fault', async () => {
+  const { failure, events, account } = await find({ subject: { document: documentOf('gossip/own') } })
+  expect([failure.id, events]).toEqual(['misroutedRequests', failure.event])
+  expect(account.actions.map(({ kind }) => kind)).toEqual(['crash'])
+})
+
 test('runs without any request never count as "no failure found"', async () => {
   const document = documentOf('load/own', {}, 'users(0/s) -> api -> db')
   await expect(search({ subject: { document }, budget: 1 })).rejects.toThrow('no client generates traffic')
