@@ -1,6 +1,12 @@
 // Detects lost and duplicated writes, whether or not a guarantee covers them.
 
-import { ALL_COPIES_LOST, allowedBecause, markWrong, nodesRunning } from '../../../src/kit/index.ts'
+import {
+  ALL_COPIES_LOST,
+  allowedBecause,
+  markWrong,
+  nodesRunning,
+  type WrongOperation,
+} from '../../../src/kit/index.ts'
 import { whyLogsMayDiverge, whyNotExactlyOnce } from '../guaranteeLimits.ts'
 import { type Entry, idOf } from '../protocol/log.ts'
 import { displayValue } from '../protocol/machine.ts'
@@ -18,13 +24,17 @@ export function survivingWrites(world: WorldView, logs: readonly (readonly Entry
 
 /**
  * Marks an acknowledged write as lost if no disk has it. This check cannot wait until the next failover, because
- * another failover may never happen.
+ * another failover may never happen. The mark is withdrawn if a copy that was in flight then reaches a disk.
  */
 export function auditDisks(truth: Truth, world: WorldView): void {
   const surviving = survivingWrites(
     world,
     disksOf(world).map(({ log }) => log),
   )
+  const found = new Set(
+    Object.values(truth.writes).flatMap(({ id, operation }) => (surviving.has(id) ? operation : [])),
+  )
+  truth.wrong = truth.wrong.filter((each) => !isMissingFromDisks(each) || !found.has(each.operation))
   for (const { id, isAcknowledged, operation } of Object.values(truth.writes))
     if (isAcknowledged && !surviving.has(id))
       markWrong(
@@ -33,6 +43,10 @@ export function auditDisks(truth: Truth, world: WorldView): void {
         { operation, word: 'lost', truth: writeText(world, operation) },
         ALL_COPIES_LOST,
       )
+}
+
+export function isMissingFromDisks({ incident }: WrongOperation): boolean {
+  return incident.explanation === ALL_COPIES_LOST
 }
 
 export function markDropped(

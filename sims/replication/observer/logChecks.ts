@@ -12,6 +12,7 @@ import {
   checkSources,
   explainExpiredPrimary,
   explainLoss,
+  isMissingFromDisks,
   markDropped,
   markDuplicate,
   survivingWrites,
@@ -41,7 +42,9 @@ export function watchReplica(
   report: Report,
 ): void {
   const held: number = view.disk.alone.length
-  if (!view.up || held < memo.held) auditDisks(truth, world)
+  const mayHaveRecovered = view.disk.log.length > memo.logLength && truth.wrong.some(isMissingFromDisks)
+  memo.logLength = view.disk.log.length
+  if (!view.up || held < memo.held || mayHaveRecovered) auditDisks(truth, world)
   memo.held = held
   if (!view.up) {
     Object.assign(memo, { up: false, commitIndex: 0, applied: 0, matched: -1, answers: 0, isInCharge: false })

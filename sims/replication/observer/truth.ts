@@ -52,6 +52,7 @@ export interface ReplicaMemo {
   alone: number
   /** The number of writes that the replica accepted while partitioned and has not yet handed over to the primary. */
   held: number
+  logLength: number
   isInCharge: boolean
   lastIndex: number
   lastEntry: Entry | null
@@ -212,6 +213,7 @@ export function freshReplicaMemo(): ReplicaMemo {
     answers: 0,
     alone: 0,
     held: 0,
+    logLength: 0,
     isInCharge: false,
     lastIndex: 0,
     lastEntry: null,
