@@ -2,8 +2,7 @@
 
 import { milliseconds, pluralize } from '../kit/system/words.ts'
 import { quoted } from '../kit/util/result.ts'
-import type { AccountLine } from '../lab/explain/account/picture.ts'
-import { formatAccount } from '../lab/explain/account/text.ts'
+import { type Details, selectDetails } from '../lab/explain/account/picture.ts'
 import { SANDBOX_ID } from '../lab/run/document/sandboxMarker.ts'
 import {
   describeNoSafer,
@@ -130,24 +129,30 @@ export function describeFailure(result: FailureFound): string[] {
   ]
 }
 
-function describeSteps({ account, leadUp, ruleEffect, failure }: FailureFound): readonly string[] {
+/** Lists the steps in time order. Those of overlapping faults interleave, so they are not grouped by action. */
+function describeSteps({ account, leadUp, ruleEffect, failure, mechanism }: FailureFound): readonly string[] {
+  const actions = account.actions.filter(({ id }) => id !== SANDBOX_ID)
+  const consequences = actions.flatMap((each) => each.consequences).sort((a, b) => a.row - b.row)
   // The failure is printed as the last line, so remove it from the consequences.
-  const told = account.actions.flatMap((each) => each.consequences).find(({ topic }) => topic === failure.id)
-  const actions = account.actions
-    .filter(({ id }) => id !== SANDBOX_ID)
-    .map((each) => ({ ...each, consequences: each.consequences.filter((line) => line !== told) }))
+  const told = consequences.find(({ topic }) => topic === failure.id)
+  const others = consequences.filter((line) => line !== told)
+  const steps = [
+    ...actions.map((line) => ({ line, details: [] })),
+    ...others.map((line, i) => ({ line, details: listDetails(selectDetails(others, i)) })),
+    ...[...leadUp, ruleEffect ?? []].flat().map((line) => ({ line, details: [] })),
+  ].sort((a, b) => a.line.row - b.line.row)
   const last = {
-    text: `Failure at event ${failure.event}: ${(told ?? failure).text}`,
-    atUs: failure.atMs * 1000,
+    line: { text: `Failure at event ${failure.event}: ${(told ?? failure).text}`, atUs: failure.atMs * 1000 },
+    details: (mechanism ?? told?.mechanism)?.split('\n') ?? [],
   }
-  const format = ({ text, atUs }: Omit<AccountLine, 'row'>) => `${milliseconds(atUs).padStart(9)} ms  ${text}`
-  const lines = [...formatAccount({ actions }), ...[...leadUp, last].map(format)]
-  if (ruleEffect !== null) {
-    const printed = [...actions.flatMap((each) => [each, ...each.consequences]), ...leadUp]
-    const next = printed.findIndex(({ row }) => row > ruleEffect.row)
-    lines.splice(next < 0 ? printed.length : next, 0, format(ruleEffect))
-  }
-  return lines
+  return [...steps, last].flatMap(({ line, details }) => [
+    `${milliseconds(line.atUs).padStart(9)} ms  ${line.text}`,
+    ...details.map((text) => `${' '.repeat(16)}${text}`),
+  ])
+}
+
+function listDetails({ mechanisms, explanation }: Details): readonly string[] {
+  return [mechanisms, explanation ?? []].flat()
 }
 
 function describeSafer({ title, givesUp, link }: SaferRun): string[] {

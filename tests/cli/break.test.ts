@@ -95,5 +95,7 @@ test('a sweep that only loses availability names the guarantees that held', asyn
 
 test('the steps of a failure without a fault end with its cause and the failure', async () => {
   const { out } = await run('break multileader --target lostWrite --faults none')
-  expect(out).toMatch(/ms {2}\w+ discarded .*\n.* ms {2}Failure at event \d+: 1 acknowledged write lost\n\n/)
+  expect(out).toMatch(
+    /ms {2}\w+ discarded .*\n.* ms {2}Failure at event \d+: 1 acknowledged write lost\n +\w+ accepted .*\n\n/,
+  )
 })

@@ -36,7 +36,7 @@ export const notes = {
   'steppedDown(why, term, from)': '{why:reason}, so {node} steps down',
   quorumMissed: 'No majority has answered {node} recently, but CheckQuorum is off, so it stays leader',
   'restarted(term, votedFor, count)':
-    '{node} restarts from its disk: term {term}, vote for {votedFor:reason}, {count:entries}. A leader must resend the commit index',
+    '{node} restarts from its disk: term {term}, vote for {votedFor:reason}, {count:entries}, and no commit index',
   'tidied(index, count)':
     'The append-only rule is off, so {node} deletes {count:entries} not known to be committed, starting at entry {index}',
 

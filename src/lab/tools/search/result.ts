@@ -44,6 +44,7 @@ export async function reportFailure(
   const { account, log } = await explainRun(run, { us: run.endUs, row: run.events - 1 })
   const leadUp = listLeadUp(run.failure, account, log)
   const ruleEffect = findRuleEffect(run)
+  const mechanism = findMechanism(run, log)
   return {
     found: true,
     link: await writeLink(document, [space.sim]),
@@ -51,7 +52,7 @@ export async function reportFailure(
       run,
       document,
       account,
-      { ...createFailureScript(run), ruleEffect, mechanism: findMechanism(run, log) },
+      { ...createFailureScript(run), ruleEffect, mechanism },
       leadUp,
     ),
     interventions: run.moves.length,
@@ -59,6 +60,7 @@ export async function reportFailure(
     failure: run.failure,
     settings: space.fixed === null ? describeSettings(space.sim, document.settings) : [],
     note: hasAddedWorkload(space, run) ? 'The workload was off, so the search turned it on.' : null,
+    mechanism: mechanism ?? null,
     account,
     leadUp,
     ruleEffect,
@@ -98,9 +100,19 @@ export function reportNothing(space: SearchSpace, meter: Meter, isCancelled: boo
       : ' The workload was off, so the search sent requests itself and also ran with the workload on.'
   const tried = {
     ...counts,
-    text: `${text}${traffic} This is not a proof: other faults or timings may still cause a failure.`,
+    text: `${text}${traffic}${describeOtherHarms(space)} This is not a proof: other faults or timings may still cause a failure.`,
   }
   return { found: false, link: null, interventions: 0, events: 0, tried, isCancelled }
+}
+
+/** A system's own harm can be a kind of duplicate or loss that those targets do not cover. May be empty. */
+function describeOtherHarms({ fixed, goal }: SearchSpace): string {
+  const isDataTarget =
+    goal.targets.length === 1 && ['lostWrite', 'duplicate', 'staleRead'].includes(goal.targets[0]!)
+  if (fixed === null || !isDataTarget) return ''
+  const { details } = measureOutcome(fixed.place.sim, createWorld(toSpec({ ...fixed, moves: [] })))
+  const titles = details.flatMap(({ harm, value, title }) => (harm && value !== null ? title : []))
+  return titles.length === 0 ? '' : ` Only the target “anomaly” covers: ${titles.join(', ')}.`
 }
 
 /**

@@ -230,7 +230,7 @@ interface RankedChange {
 }
 
 /**
- * Ranks the setting changes to try: all alternative values of each choice or switch, plus any change to one or two
+ * Ranks the setting changes to try: all alternative values of each choice or switch, the default of any other setting, plus any change to one or two
  * settings that adds a guarantee. Ties go to the change closest to the system's defaults, so R = W = 2 ranks before W =
  * 3.
  */
@@ -264,7 +264,10 @@ function rankChanges(sim: Sim, settings: Settings): RankedChange[] {
   const distance = ({ changes }: RankedChange) =>
     specs.filter(({ key, default: value }) => (changes[key] ?? settings[key]) !== value).length
   const isDiscrete = ({ type }: SettingSpec) => type === 'choice' || type === 'switch'
-  const useful = singles.filter(({ spec, gains }) => isDiscrete(spec) || gains.length > 0)
+  const isRestored = ({ key, default: value }: SettingSpec, changes: Settings) => changes[key] === value
+  const useful = singles.filter(
+    ({ spec, gains, changes }) => isDiscrete(spec) || gains.length > 0 || isRestored(spec, changes),
+  )
   return [...useful, ...pairs].sort(
     (a, b) =>
       Number(a.gains.length === 0) - Number(b.gains.length === 0) ||

@@ -137,7 +137,9 @@ export interface SaferRun {
 }
 
 export function describeNoSafer(isStopped: boolean): string {
-  return isStopped ? 'Stopped before a safer setting was confirmed.' : 'No safer setting was found.'
+  return isStopped
+    ? 'Stopped before a safer setting was confirmed.'
+    : 'No safer setting was found. It would have to prevent this failure and survive a second search.'
 }
 
 export interface SearchEffort {
@@ -166,6 +168,8 @@ export interface FailureFound {
   readonly settings: readonly SettingChange[]
   /** A message telling the user that the search had to turn the workload on, or null. */
   readonly note: string | null
+  /** How the failure came about, if the system explains it. */
+  readonly mechanism: string | null
   readonly account: Account
   /** The last events before the failure, except those already in the "What happened" summary (`account`). */
   readonly leadUp: readonly AccountLine[]

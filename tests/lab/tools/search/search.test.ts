@@ -158,6 +158,27 @@ test('an anomaly is shown at its own event, before the repair that ends its faul
   expect(account.actions.map(({ kind }) => kind)).toEqual(['crash'])
 })
 
+test('a failure says how it came about', async () => {
+  const document = documentOf('isolation/own', { isolation: 'snapshot' })
+  expect((await find({ subject: { document } })).mechanism).toContain('Each missed the other’s write')
+})
+
+test('the default of a numeric setting is tried as the safer one', async () => {
+  const subject = { document: documentOf('kafka/own', { minInsyncReplicas: 1 }) }
+  const faults = ['crash', 'partition', 'diskLoss'] as const
+  const { safer } = await find({ subject, target: 'lostWrite', faults, limits: { maxFaultyNodes: 2 } })
+  expect(safer?.settings).toMatchObject([{ key: 'minInsyncReplicas', value: 2 }])
+})
+
+test('a search for duplicates points to the system’s own harms that it left out', async () => {
+  const { tried } = await search({
+    subject: { document: documentOf('events/own') },
+    target: 'duplicate',
+    budget: 1,
+  })
+  expect(tried.text).toContain('Only the target “anomaly” covers: skipped events')
+})
+
 test('runs without any request never count as "no failure found"', async () => {
   const document = documentOf('load/own', {}, 'users(0/s) -> api -> db')
   await expect(search({ subject: { document }, budget: 1 })).rejects.toThrow('no client generates traffic')
