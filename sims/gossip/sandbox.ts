@@ -10,16 +10,35 @@ import {
 } from '../../src/kit/index.ts'
 import type { System } from './system.ts'
 
-function durationControl(title: string, key: string, choicesMs: readonly number[]): SettingControl {
-  const options = choicesMs.map((ms) => {
+function durationControl(
+  title: string,
+  key: string,
+  choicesMs: readonly number[],
+  advice: readonly string[],
+): SettingControl {
+  const options = choicesMs.map((ms, i) => {
     const label = ms === 0 ? 'Off' : `${ms / 1000} s`
-    return { name: `${title} ${label.toLowerCase()}`, label, settings: { [key]: ms * MS } }
+    return {
+      name: `${title} ${label.toLowerCase()}`,
+      label,
+      settings: { [key]: ms * MS },
+      chooseWhen: advice[i]!,
+    }
   })
   return { title, options }
 }
 
 const SUSPICION: SettingControl = {
-  ...durationControl('Suspicion', 'suspicionUs', [0, 1_500, 5_000]),
+  ...durationControl(
+    'Suspicion',
+    'suspicionUs',
+    [0, 1_500, 5_000],
+    [
+      'Fast detection matters more than declaring a slow member dead.',
+      'A briefly slow member should have time to refute a suspicion.',
+      'A false positive is costly, and long pauses are common.',
+    ],
+  ),
   keyFigures: ['falsePositives', 'detectionMs'],
   relevance: (action) => Number(isAimedAt(action, 'member')),
   // A short timeout detects a crash sooner. A long one spares a member that is only slow or unreachable.
@@ -27,7 +46,16 @@ const SUSPICION: SettingControl = {
 }
 
 const CLIENT_CACHE: SettingControl = {
-  ...durationControl('Client cache', 'cacheTtlUs', [0, 1_000, 10_000]),
+  ...durationControl(
+    'Client cache',
+    'cacheTtlUs',
+    [0, 1_000, 10_000],
+    [
+      'Clients must see changes at once, and can afford a lookup per request.',
+      'A briefly outdated list is acceptable.',
+      'Membership rarely changes, and lookups are costly.',
+    ],
+  ),
   keyFigures: ['misroutedRequests', 'errorRate'],
 }
 

@@ -1,6 +1,7 @@
 // The Kafka sandbox, with controls for the three settings that trade durability for availability.
 
 import {
+  count,
   countControl,
   countTargets,
   crashIf,
@@ -64,10 +65,19 @@ const ELECTION: SettingControl = {
 }
 
 function createMinIsrControl(replicas: number): SettingControl {
+  const control = countControl('Min ISR', 'min.insync.replicas', 'minInsyncReplicas', replicas)
   return {
-    ...countControl('Min ISR', 'min.insync.replicas', 'minInsyncReplicas', replicas),
+    ...control,
+    options: control.options.map((option, i) => ({
+      ...option,
+      chooseWhen:
+        i === 0
+          ? 'Writes must go on with one broker, even if they are then lost with it.'
+          : `Writes should fail rather than have fewer than ${i + 1} copies.`,
+    })),
     keyFigures: ['errorRate'],
-    relevance: (action) => Number(isAimedAt(action, 'broker')),
+    // With several brokers gone, this is what blocks writes and consumers.
+    relevance: (action, all) => (isAimedAt(action, 'broker') ? (countTargets(all, 'broker') > 1 ? 3 : 1) : 0),
     contrast: (all) => `min.insync.replicas = ${countTargets(all, 'broker') > 1 ? 1 : replicas}`,
   }
 }
@@ -104,5 +114,14 @@ export const sandbox: Sandbox<System> = {
       fire: ({ code, node }) => crashIf(code === 'processes', node),
     },
   ],
-  comparison: { levels: ['consumerLag'] },
+  comparison: {
+    // Consumer lag omits the records above the high watermark, which acks=1 has already acknowledged.
+    ignored: ['consumerLag'],
+    measure(_, { history, truth, nodes }) {
+      if (nodes.every(({ process }) => process !== 'consumer')) return {}
+      const consumed = new Set(Object.values(truth.logs).flatMap((log) => log.ids.slice(0, log.consumed)))
+      const waiting = history.filter(({ id, outcome }) => outcome === 'ok' && !consumed.has(id))
+      return { unconsumed: count('acknowledged records not consumed', waiting.length) }
+    },
+  },
 }

@@ -8,16 +8,19 @@ import {
   type OptionValue,
   setOption,
 } from '../../src/design/index.ts'
+import { boxPlan } from '../../src/design/plan.ts'
 import type { SandboxAction } from '../../src/kit/index.ts'
-import { crashIf, isAimedAt, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import { crashIf, isAimedAt, type Sandbox, type SettingControl, share } from '../../src/kit/index.ts'
 import type { SettingOption, Trigger } from '../../src/kit/sandbox/sandbox.ts'
 import { compileDesign } from './design/compile.ts'
 import { isReplicated } from './design/databases.ts'
 import { optionsInEffect } from './design/defaults.ts'
 import { listIncidents } from './incidents.ts'
 import { latencyAtUs } from './ledger/histogram.ts'
+import { isDatabase } from './parts/roles.ts'
 import type { LoadSystem, ProcessName } from './system.ts'
 import { describeGuarantee } from './view/guarantee.ts'
+import { mark, measureBetween } from './window.ts'
 
 type Choice = Omit<SettingOption, 'settings'> & { readonly value: OptionValue }
 
@@ -38,8 +41,18 @@ const MODES: readonly Choice[] = [
 ]
 
 const READS: readonly Choice[] = [
-  { name: 'Primary reads', label: 'Primary', value: 'primary' },
-  { name: 'Replica reads', label: 'Replicas', value: 'replicas' },
+  {
+    name: 'Primary reads',
+    label: 'Primary',
+    value: 'primary',
+    chooseWhen: 'Reads must see the latest write.',
+  },
+  {
+    name: 'Replica reads',
+    label: 'Replicas',
+    value: 'replicas',
+    chooseWhen: 'The database is the bottleneck, and reads may be slightly stale.',
+  },
 ]
 
 const KEYS: readonly Choice[] = [
@@ -57,7 +70,7 @@ function listQuorums(symbol: string, n: number): readonly Choice[] {
 
 const KEY_FIGURES: Readonly<Record<string, readonly string[]>> = {
   replication: ['lostWrites', 'p50Ms'],
-  readFrom: ['staleReads', 'p99Ms'],
+  readFrom: ['staleReads', 'databaseUtilization', 'p99Ms'],
   r: ['staleReads', 'errorRate'],
   w: ['staleReads', 'errorRate'],
   idempotencyKeys: ['duplicateWrites'],
@@ -180,6 +193,14 @@ export const sandbox: Sandbox<LoadSystem> = {
     // Skip this metric, because it is based on the p99 of the whole run, and the comparison covers only part of the
     // run.
     ignored: ['p99OverGoalMs'],
+    measure(before, after) {
+      const databases = after.nodes.filter(isDatabase).map((node) => boxPlan(node).box)
+      const { components } = measureBetween(mark(before), mark(after))
+      const peak = components.find(({ name }) => databases.includes(name))?.peakUtilization
+      return peak === undefined
+        ? {}
+        : { databaseUtilization: share('utilization of the busiest database node', peak) }
+    },
     latenciesBetween(before, after) {
       const earlier = before.ledger.tally.latencies
       const counts = after.ledger.tally.latencies.map((count, i) => count - (earlier[i] ?? 0))

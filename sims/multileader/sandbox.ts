@@ -33,7 +33,7 @@ const RESOLUTION: SettingControl = {
       name: 'CRDTs',
       label: 'CRDT',
       settings: { resolution: 'crdt' },
-      chooseWhen: 'The data is a set or a counter, and no update may be lost.',
+      chooseWhen: 'No update may be lost, and the data type can merge concurrent ones.',
     },
   ],
 }

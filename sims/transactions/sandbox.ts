@@ -1,12 +1,21 @@
 // The transactions sandbox, with controls for choosing 2PC, 3PC or a saga and for crashing nodes mid-transaction.
 
-import { crashIf, type RequestTool, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import {
+  crashIf,
+  isAimedAt,
+  type RequestTool,
+  type Sandbox,
+  type SettingControl,
+} from '../../src/kit/index.ts'
 import type { TransactionSettings } from './settings.ts'
 import type { TransactionsSystem } from './system.ts'
 
 const PROTOCOL: SettingControl = {
   title: 'Protocol',
   keyFigures: ['blockedMs', 'partialResults'],
+  // 3PC exists for a coordinator that crashes.
+  contrast: (all) =>
+    all.some((each) => each.kind === 'crash' && isAimedAt(each, 'coordinator')) ? ['Saga', '3PC'] : undefined,
   options: [
     {
       name: '2PC',

@@ -1,8 +1,10 @@
 // Types for the controls that a system offers in its sandbox, in addition to the faults that every system has.
 
 import type { Command } from '../../engine/intervention.ts'
+import type { WorldView } from '../../engine/observer.ts'
 import type { Settings } from '../../engine/process.ts'
 import type { AnySystem, SettingsOf, SystemTypes } from '../../engine/systemTypes.ts'
+import type { Metric } from '../metrics/metric.ts'
 import type { ScenarioNode, StoryNote } from '../story/scenario.ts'
 import type { TradeoffSide } from '../story/tradeoff.ts'
 
@@ -37,6 +39,8 @@ export interface Sandbox<S extends SystemTypes = AnySystem> {
 export interface ComparisonRules<S extends SystemTypes = AnySystem> {
   /** Extra metrics. Each metric counts the notes that have a given code, and uses that code as its id. */
   readonly counters?: readonly { readonly note: StoryNote<S>['code']; readonly title: string }[]
+  /** Extra metrics of the period between two moments, by id. Lower is better. */
+  measure?(before: Moment<S>, after: Moment<S>): Readonly<Record<string, Metric>>
   /** Ids of the outcome's details that are instantaneous values (gauges) rather than running totals. */
   readonly levels?: readonly string[]
   /** Ids of the outcome's details that should not be compared. */
@@ -50,6 +54,8 @@ export interface ComparisonRules<S extends SystemTypes = AnySystem> {
     after: S['truth'],
   ): { readonly p50Us: number | null; readonly p99Us: number | null }
 }
+
+type Moment<S extends SystemTypes> = WorldView<S> & { readonly truth: S['truth'] }
 
 /** A fault, operation or client request of a sandbox run. */
 export interface SandboxAction {
@@ -100,8 +106,8 @@ export interface SettingControl {
    * is suggested first, and a control that scores 0 for every action is not suggested. Default: 1.
    */
   relevance?(action: SandboxAction, all: readonly SandboxAction[]): number
-  /** The name of the option that best shows the trade-off under these actions. Default: the opposite extreme. */
-  contrast?(all: readonly SandboxAction[]): string | undefined
+  /** The names of the options that best show the trade-off under these actions. Default: the opposite extreme. */
+  contrast?(all: readonly SandboxAction[]): string | readonly string[] | undefined
 }
 
 export interface SettingOption extends TradeoffSide {

@@ -138,9 +138,9 @@ export function listComparisons(
   const changed = relevantChanges.length > 0 ? relevantChanges : controls.flatMap(restore)
   const flipped = relevant
     .filter(({ options }) => options.length > 1)
-    .map((control) => {
+    .flatMap((control) => {
       const current = chosenIn(control, settings) ?? { name: 'Current settings', settings: {} }
-      return pair(control, current, chooseContrast(control, current, actions))
+      return listContrasts(control, current, actions).map((other) => pair(control, current, other))
     })
   const fixes = relevant.flatMap((control) => {
     const current = chosenIn(control, settings)
@@ -151,14 +151,15 @@ export function listComparisons(
   return all.filter(({ sides }, i) => all.findIndex((each) => each.sides[1].name === sides[1].name) === i)
 }
 
-function chooseContrast(
+function listContrasts(
   { options, contrast }: SettingControl,
   current: SettingOption,
   actions: readonly SandboxAction[],
-): SettingOption {
-  const name = contrast?.(actions)
-  const preferred = options.find((each) => each.name === name && each !== current)
-  return preferred ?? options.at(current === options[0] ? -1 : 0)!
+): readonly SettingOption[] {
+  const preferred = [contrast?.(actions) ?? []]
+    .flat()
+    .flatMap((name) => options.filter((each) => each.name === name && each !== current))
+  return preferred.length > 0 ? preferred : [options.at(current === options[0] ? -1 : 0)!]
 }
 
 function combine(comparisons: readonly Comparison[]): Comparison {

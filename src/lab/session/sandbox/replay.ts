@@ -45,6 +45,8 @@ interface Replay {
   readonly untilUs: number
   /** True if a fault is still in force when the runs end. */
   readonly isUnhealed: boolean
+  /** Set if the comparison itself healed the faults at this time. */
+  readonly healUs?: number
   readonly trials: Trial[]
 }
 
@@ -68,7 +70,7 @@ export async function replayWithAlternative(
   const key = `${alternative} ${playhead.row} ${playhead.us}`
   const cached = latestReplays.get(recording)
   const replay =
-    cached?.key === key ? cached : { key, ...startReplay(sandbox, recording, playhead, comparison) }
+    cached?.key === key ? cached : { key, ...chooseReplay(sandbox, recording, playhead, comparison) }
   latestReplays.set(recording, replay)
   while (replay.trials.length < Math.min(seeds, SEED_COUNT))
     replay.trials.push(measureNextSeed(sandbox, replay, playhead))
@@ -76,7 +78,7 @@ export async function replayWithAlternative(
 }
 
 function describeReplay(
-  { runs, sides, trials, isUnhealed, untilUs }: Replay,
+  { runs, sides, trials, isUnhealed, healUs, untilUs }: Replay,
   { keyFigures }: Comparison,
 ): TradeoffPicture {
   const rows = buildRows(
@@ -90,13 +92,43 @@ function describeReplay(
     rows.every(({ cells }) => cells.every(({ verdict }) => verdict === null)) &&
     !favorsOneSide(trials, keyFigures)
   const hint = isTie && isUnhealed ? ' Some differences show only after a heal.' : ''
+  const heal =
+    healUs === undefined
+      ? ''
+      : ` The difference shows only after a heal, so both runs get one at ${milliseconds(healUs)} ms.`
   return {
     title: `${sides[0]!.name} vs ${sides[1]!.name}${isTie ? ': no consistent difference' : ''}`,
-    method: `Values are from this run’s seed, measured from ${describeStart(runs)} until ${milliseconds(untilUs)} ms. ${describeMarks(trials.length)}${hint}`,
+    method: `Values are from this run’s seed, measured from ${describeStart(runs)} until ${milliseconds(untilUs)} ms.${heal} ${describeMarks(trials.length)}${hint}`,
     isPartial,
     sides,
     rows,
   }
+}
+
+/** A paused lock holder or a cut-off node does its harm only when it returns, so a tie is retried with a heal. */
+function chooseReplay(
+  sandbox: Sandbox,
+  recording: Recording,
+  playhead: Playhead,
+  comparison: Comparison,
+): Omit<Replay, 'key'> {
+  const runs = [
+    { place: recording.place, document: recording.document },
+    withSettings(sandbox, recording, comparison.sides[1].settings),
+  ]
+  const replay = startReplay(sandbox, recording, runs, playhead, comparison)
+  const harmIds = comparison.keyFigures.filter((id) =>
+    replay.trials[0]![0].figures.some((each) => each.id === id && (each.isHarm || each.isReaction)),
+  )
+  if (!replay.isUnhealed || harmIds.length === 0 || favorsOneSide(replay.trials, comparison.keyFigures))
+    return replay
+  const heal = { id: 'comparison-heal', atUs: replay.untilUs, do: { kind: 'heal' } } as const
+  const healed = runs.map(({ place, document }) => ({
+    place,
+    document: { ...document, added: [...document.added, heal] },
+  }))
+  const later = startReplay(sandbox, recording, healed, playhead, comparison)
+  return favorsOneSide(later.trials, harmIds) ? { ...later, healUs: heal.atUs } : replay
 }
 
 /**
@@ -106,11 +138,10 @@ function describeReplay(
 function startReplay(
   sandbox: Sandbox,
   recording: Recording,
+  runs: readonly Run[],
   playhead: Playhead,
-  { sides }: Comparison,
+  { sides, keyFigures }: Comparison,
 ): Omit<Replay, 'key'> {
-  const other = withSettings(sandbox, recording, sides[1].settings)
-  const runs = [{ place: recording.place, document: recording.document }, other]
   const [fromUs, untilUs] = [findStartUs(runs), findEndUs(runs, playhead)]
   const recordings = runs.map(({ place, document }, i) => {
     const run = new Recording(place, document, i === 0 ? recording : null)
@@ -118,7 +149,7 @@ function startReplay(
     run.shortenTo(untilUs)
     return run
   })
-  const pictureUs = findPictureUs(recordings, fromUs)
+  const pictureUs = findPictureUs(recordings, fromUs, keyFigures)
   const [left, right] = recordings.map(({ place, timeline }) =>
     measureWindow(place.sim, sandbox.comparison ?? {}, timeline, fromUs),
   )
@@ -198,19 +229,20 @@ function findEndUs(runs: readonly Run[], playhead: Playhead): number {
 
 /**
  * Picks the moment that shows the difference. Wrong data is soon overwritten, so that is the first harm to data in
- * which the runs differ. An outage shows for as long as its fault lasts.
+ * which the runs differ, preferably one that the setting is about. An outage shows for as long as its fault lasts.
  */
-function findPictureUs(recordings: readonly Recording[], fromUs: number): number {
+function findPictureUs(recordings: readonly Recording[], fromUs: number, keyIds: readonly string[]): number {
   const harms = recordings.flatMap(
     ({ place, timeline }) => measureOutcome(place.sim, timeline.end).outcome.harms,
   )
   const isShared = (harm: Harm) =>
     harms.some((each) => each !== harm && each.kind === harm.kind && each.count === harm.count)
-  const wrongUs = harms
-    .filter((harm) => !REQUEST_HARMS.includes(harm.kind) && !isShared(harm))
-    .map(({ atMs }) => Math.round(atMs * 1000))
-    .filter((us) => us >= fromUs)
-  if (wrongUs.length > 0) return Math.min(...wrongUs)
+  const startUs = ({ atMs }: Harm) => Math.round(atMs * 1000)
+  const wrong = harms.filter(
+    (harm) => !REQUEST_HARMS.includes(harm.kind) && !isShared(harm) && startUs(harm) >= fromUs,
+  )
+  const keyHarms = wrong.filter(({ kind }) => keyIds.includes(kind))
+  if (wrong.length > 0) return Math.min(...(keyHarms.length > 0 ? keyHarms : wrong).map(startUs))
   const { spec, endUs } = recordings[0]!.timeline
   let [faults, lastFaultyUs]: [readonly ActiveFault[], number] = [[], endUs]
   for (const intervention of sortInterventions(spec.interventions)) {

@@ -10,6 +10,9 @@ export const SEED_COUNT = 5
  * loses on none.
  */
 const MIN_WINS = 4
+/** Counts and shares that differ by less than this fraction count as equal. */
+const MIN_RELATIVE_DIFFERENCE = 0.05
+const NONE = 'These faults caused none'
 
 /** The results of both sides of a comparison for one seed. */
 export type Trial = readonly [WindowResult, WindowResult]
@@ -35,22 +38,24 @@ export function buildRows(
       names,
     ),
   )
-  const figures = left.figures.flatMap(({ id, title, amount, isReaction }) => {
+  const figures = left.figures.flatMap(({ id, title, amount, isReaction, isHarm }) => {
     const bySeed = trials.map((trial) => compareFigure(trial, id))
     const isKey = keyIds.includes(id)
-    // Without this row, an outage on both sides would not show at all.
-    const hasErrors = id === 'errorRate' && Boolean(amount)
-    const isShown = bySeed[0] !== null && (isKey || hasErrors || findWinner(bySeed[0]!) !== null)
+    // Harm that both sides suffer would otherwise not show at all.
+    const isSuffered = isHarm === true && Boolean(amount)
+    const isShown = bySeed[0] !== null && (isKey || isSuffered || findWinner(bySeed[0]!) !== null)
     if (!isShown) return []
-    const row = judgeRow(title, bySeed, names)
-    return [{ row: isReaction ? unmarkInaction(row, trials[0]!) : row, isKey, id }]
+    const judged = judgeRow(title, bySeed, names)
+    const row = isReaction ? unmarkInaction(judged, trials[0]!) : judged
+    const rank = isKey ? 0 : findWinner(row.cells) !== null ? 1 : isSuffered ? 2 : 3
+    // The other figures hide that requests failed, or what one client suffered.
+    return [{ row, rank, isEssential: id === 'clientOutageMs' || (id === 'errorRate' && isSuffered) }]
   })
-  const rank = ({ row, isKey }: (typeof figures)[number]) =>
-    isKey ? 0 : findWinner(row.cells) === null ? 2 : 1
-  const ranked = [...figures].sort((a, b) => rank(a) - rank(b))
-  // The other figures hide what one client suffered, so that row is never cut.
-  const chosen = ranked.filter(({ id }, i) => i < MAX_DEFAULT_ROWS || id === 'clientOutageMs')
-  return [...guarantees, ...figures.filter((each) => chosen.includes(each)).map(({ row }) => row)]
+  const ranked = [...figures].sort((a, b) => a.rank - b.rank)
+  const rows = figures.flatMap((each) =>
+    ranked.indexOf(each) < MAX_DEFAULT_ROWS || each.isEssential ? each.row : [],
+  )
+  return [...guarantees, ...rows.sort((a, b) => Number(a.note === NONE) - Number(b.note === NONE))]
 }
 
 /** True if one side wins a key figure on the user's seed or on several, and loses it on none. Rare data loss is no tie. */
@@ -86,7 +91,9 @@ function compareGuarantee(trial: Trial, title: string): Cells {
 function compareFigure(trial: Trial, id: string): Cells | null {
   const [a, b] = trial.map(({ figures }) => figures.find((figure) => figure.id === id))
   if (a === undefined || b === undefined || (a.isUnchanged && b.isUnchanged)) return null
-  return [compareFigures(a, b, 'lower'), compareFigures(b, a, 'lower')]
+  const [x, y] = [a.amount ?? 0, b.amount ?? 0]
+  const better = Math.abs(x - y) < MIN_RELATIVE_DIFFERENCE * Math.max(x, y) ? 'neither' : 'lower'
+  return [compareFigures(a, b, better), compareFigures(b, a, better)]
 }
 
 function findWinner(cells: Cells | null): number | null {
@@ -101,8 +108,9 @@ function judgeRow(title: string, bySeed: readonly (Cells | null)[], names: reado
   const winners = bySeed.map(findWinner).filter((side) => side !== null)
   // A harm that these faults did not provoke says nothing about whether a setting prevents it.
   const isAbsent = bySeed.every((each) => each?.every(({ text }) => text === '0'))
+  const isEqual = bySeed.every((each) => each?.[0]?.text === each?.[1]?.text)
   if (winners.length === 0)
-    return { title, cells, note: isAbsent ? 'These faults caused none' : 'No difference on any seed' }
+    return { title, cells, note: isAbsent ? NONE : `No ${isEqual ? '' : 'clear '}difference on any seed` }
   if (winners.some((side) => side !== winners[0]))
     return { title, cells: unmarked, note: 'Depends on the seed' }
   if (findWinner(cells) === null) {

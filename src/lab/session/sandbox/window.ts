@@ -23,6 +23,8 @@ interface WindowFigure extends Metric {
   readonly isUnchanged?: boolean
   /** True if it counts a protocol's reactions, such as elections, which a recovery needs too. */
   readonly isReaction?: boolean
+  /** True if any amount harms clients, so that it is shown even if both sides have it. */
+  readonly isHarm?: boolean
 }
 
 export interface WindowResult {
@@ -56,6 +58,7 @@ export function measureWindow(
       ),
     })),
     ...measureDetails(before, after, rules),
+    ...Object.entries(rules.measure?.(start, end) ?? {}).map(([id, metric]) => ({ id, ...metric })),
     ...(latencies ? subtractTraffic(before, after, latencies) : measureHistory(sim, end, fromUs)),
   ]
   const broken = story.violations.flatMap(({ invariant }) =>
@@ -68,7 +71,7 @@ function measureHarms(before: MeasuredOutcome, after: MeasuredOutcome, lossUnit?
   return DATA_HARMS.flatMap((id) => {
     const total = after.outcome[id]
     const title = id === 'lostWrites' && lossUnit ? `${lossUnit}s with lost updates` : harmTitle(after, id)
-    return total === null ? [] : [{ id, ...count(title, increase(before.outcome[id], total)) }]
+    return total === null ? [] : [{ id, isHarm: true, ...count(title, increase(before.outcome[id], total)) }]
   })
 }
 
@@ -81,11 +84,11 @@ function measureDetails(
     ({ id, value, isNeutral }) => value !== null && !isNeutral && !ignored.includes(id),
   )
   return detailMetrics({ ...after, details }).map((metric, i) => {
-    const { id, value } = details[i]!
+    const { id, value, harm } = details[i]!
     const earlier = before.outcome.details[id] ?? null
     const isTotal = metric.unit === 'count' && !levels.includes(id)
     return isTotal
-      ? { id, ...metric, amount: increase(earlier, value!) }
+      ? { id, isHarm: harm !== undefined, ...metric, amount: increase(earlier, value!) }
       : { id, ...metric, isUnchanged: value === earlier }
   })
 }
@@ -154,7 +157,7 @@ function subtractTraffic(
 
 function serviceFigures(errorRate: number | null, { p50Us, p99Us }: Latencies): WindowFigure[] {
   return [
-    { id: 'errorRate', ...share('error rate', errorRate), none: 'no request finished' },
+    { id: 'errorRate', isHarm: true, ...share('error rate', errorRate), none: 'no request finished' },
     { id: 'p50Ms', ...duration('p50 of successes', p50Us), none: 'no successes' },
     { id: 'p99Ms', ...duration('p99 of successes', p99Us), none: 'no successes' },
   ]

@@ -74,14 +74,6 @@ test('a wait that ends just within the client timeout counts as an outage', asyn
   expect(findRow(table, 'longest outage')).toBeUndefined()
 })
 
-test('a tie under a fault that never ends suggests a heal', async () => {
-  const table = (await (await runExperiment('leases', 'seed 1; 2000 trigger beforeWrite; 4000')).tradeoff())!
-  expect([table.title, table.method]).toEqual([
-    expect.stringContaining('no consistent difference'),
-    expect.stringContaining('only after a heal'),
-  ])
-})
-
 test('lost updates under a lock are counted in jobs, and titled so', async () => {
   const session = await runExperiment(
     'leases',
@@ -186,4 +178,43 @@ test('an outage on both sides shows its errors, and no latency', async () => {
   const table = (await session.tradeoff(0, 1))!
   expect(findRow(table, 'p50 of successes')?.cells[0]?.text).toBe('no successes')
   expect(findRow(table, 'error rate')?.cells[0]?.text).toMatch(/^100/)
+})
+
+const compare = async (system: string, script: string, alternative = 0) =>
+  (await (await runExperiment(system, script)).tradeoff(alternative))!
+
+test('a tie under a lasting fault is retried with a heal, which shows what fencing is for', async () => {
+  const table = await compare('leases', 'seed 1; 2000 trigger beforeWrite; 4000')
+  expect(table.method).toContain('The difference shows only after a heal')
+  expect(findRow(table, 'jobs with lost updates')?.cells).toMatchObject([{ text: '0' }, { verdict: 'worse' }])
+})
+
+test('replica reads show the database’s load, and the errors that they do not prevent', async () => {
+  const table = await compare('load', 'seed 1; 1000 do users more; 2000')
+  expect(findRow(table, 'utilization of the busiest database node')?.cells[1]?.verdict).toBe('better')
+  expect(findRow(table, 'error rate')?.cells).toMatchObject([{ verdict: null }, { verdict: null }])
+})
+
+test('acks=1 is charged with the acknowledged records that no consumer can read', async () => {
+  const script = 'seed 1; 2000 crash b2; 3000 crash b3; 5000'
+  const { alternatives } = await (await runExperiment('kafka', script)).sandbox()
+  expect(alternatives.slice(0, 2)).toEqual(['min.insync.replicas = 1', 'acks=1'])
+  const table = await compare('kafka', script, 1)
+  expect(findRow(table, 'acknowledged records not consumed')?.cells[1]?.verdict).toBe('worse')
+})
+
+test('a coordinator crash can be replayed with 3PC', async () => {
+  const session = await runExperiment('transactions', 'seed 1; 2000 trigger afterVotes; 4000')
+  expect((await session.sandbox()).alternatives).toEqual(['Saga', '3PC'])
+})
+
+test('counts within 5% are a tie, and harm on both sides is shown', () => {
+  const side = (amount: number) => ({
+    broken: [],
+    figures: [{ id: 'a', isHarm: true, ...count('a', amount) }],
+  })
+  const trials = Array.from({ length: 5 }, (): Trial => [side(303), side(300)])
+  expect(buildRows(trials, [], ['A', 'B'])).toMatchObject([
+    { note: 'No clear difference on any seed', cells: [{ verdict: null }, { verdict: null }] },
+  ])
 })
