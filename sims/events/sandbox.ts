@@ -15,7 +15,8 @@ const READS: SettingControl = {
       chooseWhen: 'Reads far outnumber writes, and may be slightly stale.',
     },
     {
-      name: 'Writer',
+      name: 'Reads from the writer',
+      label: 'Writer',
       settings: { reads: 'writer' },
       chooseWhen: 'Reads must be current, and the writer has spare capacity.',
     },

@@ -48,6 +48,7 @@ export const sim = defineSim<EventsSystem>({
   protocol: { processes: { writer, projector, client }, servers: ['writer', 'projector'], settings, rules },
   checks: { invariants, observer, outcome, isAnswer: isAnswered },
   chaos: {
+    duplicates: ['eventsAppliedTwice'],
     swarm,
     chaosTopologies: [null, null, topology(1, 1), topology(5, 4)],
     chaosOrders: [{ name: 'rebuild' }, { name: 'rebuild', upTo: 3 }, { name: 'stop' }, { name: 'follow' }],

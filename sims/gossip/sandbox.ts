@@ -35,8 +35,8 @@ const SUSPICION: SettingControl = {
     [0, 1_500, 5_000],
     [
       'Fast detection matters more than declaring a slow member dead.',
-      'A briefly slow member should have time to refute a suspicion.',
-      'A false positive is costly, and long pauses are common.',
+      'Pauses are short, and a crash must be detected soon.',
+      'Long pauses are common, and slower detection of a crash is acceptable.',
     ],
   ),
   keyFigures: ['falsePositives', 'detectionMs'],

@@ -1,7 +1,15 @@
 // The isolation sandbox, with controls for the isolation level, the commit mode, and crashes just before or after a
 // commit.
 
-import { crashIf, isAimedAt, MS, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import {
+  crashIf,
+  duration,
+  isAimedAt,
+  MS,
+  percentile,
+  type Sandbox,
+  type SettingControl,
+} from '../../src/kit/index.ts'
 import type { Level } from './protocol/sql.ts'
 import type { System } from './system.ts'
 
@@ -35,11 +43,21 @@ const DISK_FAULTS: readonly string[] = ['crash', 'slowDisk', 'lyingDisk']
 
 const COMMIT: SettingControl = {
   title: 'Commit',
-  keyFigures: ['lostWrites', 'p50Ms'],
+  keyFigures: ['lostWrites', 'commitMs'],
   relevance: (action) => (DISK_FAULTS.includes(action.kind) && isAimedAt(action, 'database') ? 2 : 0),
   options: [
-    { name: 'Synchronous commit', label: 'Sync', settings: { synchronousCommit: true } },
-    { name: 'Asynchronous commit', label: 'Async', settings: { synchronousCommit: false } },
+    {
+      name: 'Synchronous commit',
+      label: 'Sync',
+      settings: { synchronousCommit: true },
+      chooseWhen: 'An acknowledged commit must survive a crash.',
+    },
+    {
+      name: 'Asynchronous commit',
+      label: 'Async',
+      settings: { synchronousCommit: false },
+      chooseWhen: 'Commit latency matters more than the last few transactions.',
+    },
   ],
 }
 
@@ -71,6 +89,15 @@ export const sandbox: Sandbox<System> = {
   guarantee: ({ isolation, synchronousCommit }) =>
     GUARANTEE_TEXTS[isolation as Level] + (synchronousCommit ? '' : ' A crash can lose commits.'),
   controls: ({ workloadEveryUs }) => [LEVEL, COMMIT, trafficControl(Number(workloadEveryUs))],
+  comparison: {
+    measure({ nowUs }, { history }) {
+      const commitsUs = history.flatMap(({ f, outcome, invokedUs, completedUs }) =>
+        f === 'commit' && outcome === 'ok' && invokedUs >= nowUs ? completedUs! - invokedUs : [],
+      )
+      // A read-only transaction commits without an fsync, so the median can miss the cost.
+      return { commitMs: duration('p90 of commits', percentile(commitsUs, 0.9)) }
+    },
+  },
   requests: [
     { action: 'add-0', title: 'Write', icon: 'write' },
     { action: 'select', title: 'Read', icon: 'read' },

@@ -6,11 +6,12 @@ import {
   countTargets,
   crashIf,
   isAimedAt,
+  nodesRunning,
   type Sandbox,
   type SettingControl,
 } from '../../src/kit/index.ts'
 import type { KafkaSettings } from './settings.ts'
-import type { System } from './system.ts'
+import { PARTITIONS, type System } from './system.ts'
 
 const ACKS: SettingControl = {
   title: 'acks',
@@ -75,7 +76,7 @@ function createMinIsrControl(replicas: number): SettingControl {
           ? 'Writes must go on with one broker, even if they are then lost with it.'
           : `Writes should fail rather than have fewer than ${i + 1} copies.`,
     })),
-    keyFigures: ['errorRate'],
+    keyFigures: ['errorRate', 'singleCopy'],
     // With several brokers gone, this is what blocks writes and consumers.
     relevance: (action, all) => (isAimedAt(action, 'broker') ? (countTargets(all, 'broker') > 1 ? 3 : 1) : 0),
     contrast: (all) => `min.insync.replicas = ${countTargets(all, 'broker') > 1 ? 1 : replicas}`,
@@ -118,10 +119,19 @@ export const sandbox: Sandbox<System> = {
     // Consumer lag omits the records above the high watermark, which acks=1 has already acknowledged.
     ignored: ['consumerLag'],
     measure(_, { history, truth, nodes }) {
-      if (nodes.every(({ process }) => process !== 'consumer')) return {}
+      const acknowledged = history.filter(({ outcome }) => outcome === 'ok').map(({ id }) => id)
       const consumed = new Set(Object.values(truth.logs).flatMap((log) => log.ids.slice(0, log.consumed)))
-      const waiting = history.filter(({ id, outcome }) => outcome === 'ok' && !consumed.has(id))
-      return { unconsumed: count('acknowledged records not consumed', waiting.length) }
+      const stored = nodesRunning(nodes, 'broker').map(
+        ({ disk }) => new Set(PARTITIONS.flatMap((partition) => disk[partition].map(({ id }) => id))),
+      )
+      const exposed = acknowledged.filter((id) => stored.filter((ids) => ids.has(id)).length === 1)
+      const waiting = acknowledged.filter((id) => !consumed.has(id))
+      return {
+        singleCopy: count('acknowledged records on only one broker', exposed.length),
+        ...(nodesRunning(nodes, 'consumer').length > 0 && {
+          unconsumed: count('acknowledged records not consumed', waiting.length),
+        }),
+      }
     },
   },
 }

@@ -25,10 +25,13 @@ function withWriteBack(control: SettingControl): SettingControl {
 function createQuorumControl(operation: string, symbol: string, copies: number): SettingControl {
   return {
     ...countControl(`${operation} quorum (${symbol})`, symbol, symbol.toLowerCase(), copies),
-    contrast: (all) =>
-      countTargets(all, 'replica') === 1 && countTargets(all, 'client') === 0
-        ? `${symbol} = ${copies}`
-        : undefined,
+    contrast(all) {
+      if (countTargets(all, 'replica') !== 1 || countTargets(all, 'client') > 0) return undefined
+      // A replica that is cut off still coordinates requests, and only a quorum of one lets it answer them.
+      return (all.some(({ kind }) => kind === 'cut') ? [1, copies] : [copies]).map(
+        (size) => `${symbol} = ${size}`,
+      )
+    },
   }
 }
 

@@ -42,8 +42,18 @@ const READS: SettingControl = {
   relevance: (action) =>
     isAimedAt(action, 'replica') ? (action.kind === 'crash' ? 1 : 2) : Number(action.kind === 'request'),
   options: [
-    { name: 'Primary reads', label: 'Primary', settings: { reads: 'primary' } },
-    { name: 'Replica reads', label: 'Any replica', settings: { reads: 'anywhere' } },
+    {
+      name: 'Primary reads',
+      label: 'Primary',
+      settings: { reads: 'primary' },
+      chooseWhen: 'Reads must see the latest write.',
+    },
+    {
+      name: 'Replica reads',
+      label: 'Any replica',
+      settings: { reads: 'anywhere' },
+      chooseWhen: 'Reads must scale or stay available, and may be stale.',
+    },
   ],
 }
 

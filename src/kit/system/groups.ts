@@ -181,14 +181,12 @@ export interface SimChaos<S extends SystemTypes = AnySystem> {
   readonly faultPlans?: readonly FaultPlan<S>[]
   /** Operator actions that depend on the topology, for chaos runs without a fault plan. */
   readonly chaosOperations?: FaultPlan<S>['steps']
-  /**
-   * Returns the nodes that are blocked, meaning that they hold locks for a transaction whose outcome they cannot
-   * decide. Each entry includes the time at which the node became blocked. Used by the search target "blocked
-   * transaction".
-   */
+  /** The nodes that hold locks for a transaction that they cannot decide, for the search target "blocked transaction". */
   blocked?(truth: unknown): readonly { readonly node: NodeId; readonly sinceUs: number }[]
   /** Ids of the outcome's harms that a safer setting may cause in exchange, as a stricter isolation level causes aborts. */
   readonly tradeOffs?: readonly string[]
+  /** Ids of the outcome's harms that the search target "duplicate effect" covers too. */
+  readonly duplicates?: readonly string[]
 }
 
 /** The actions that a user can take on nodes, in addition to the faults that every system has. */

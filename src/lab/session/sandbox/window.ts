@@ -3,7 +3,7 @@
 
 import type { World } from '../../../engine/world.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
-import { count, duration, type Metric, share } from '../../../kit/metrics/metric.ts'
+import { count, duration, type Metric, percentile, share } from '../../../kit/metrics/metric.ts'
 import { clientTimeoutUs, type MeasuredOutcome, measureOutcome } from '../../../kit/outcome/measure.ts'
 import { DATA_HARMS } from '../../../kit/outcome/outcome.ts'
 import { errorFraction, requestStatus } from '../../../kit/outcome/requests.ts'
@@ -113,8 +113,17 @@ function measureHistory(sim: Sim, world: World, fromUs: number): WindowFigure[] 
     0,
     ...byClient.map((own) => measureClientOutageUs(sim, own, world.nowUs, timeoutUs)),
   )
+  // A request that a fault delayed can end in a valid refusal, such as a register that was already set.
+  const answersUs = history.flatMap((each) =>
+    requestStatus(each, sim.isAnswer) === 'answered' ? each.completedUs! - each.invokedUs : [],
+  )
+  const latencies = { p50Us: percentile(answersUs, 0.5), p99Us: percentile(answersUs, 0.99) }
   return [
-    ...serviceFigures(errorFraction(traffic.succeeded + traffic.declined, traffic.errors.count), traffic),
+    ...serviceFigures(
+      errorFraction(answersUs.length, traffic.errors.count),
+      latencies,
+      sim.isAnswer ? 'answers' : 'successes',
+    ),
     {
       id: 'clientOutageMs',
       ...duration('longest outage of one client', worstUs),
@@ -155,11 +164,15 @@ function subtractTraffic(
   ]
 }
 
-function serviceFigures(errorRate: number | null, { p50Us, p99Us }: Latencies): WindowFigure[] {
+function serviceFigures(
+  errorRate: number | null,
+  { p50Us, p99Us }: Latencies,
+  noun = 'successes',
+): WindowFigure[] {
   return [
     { id: 'errorRate', isHarm: true, ...share('error rate', errorRate), none: 'no request finished' },
-    { id: 'p50Ms', ...duration('p50 of successes', p50Us), none: 'no successes' },
-    { id: 'p99Ms', ...duration('p99 of successes', p99Us), none: 'no successes' },
+    { id: 'p50Ms', ...duration(`p50 of ${noun}`, p50Us), none: `no ${noun}` },
+    { id: 'p99Ms', ...duration(`p99 of ${noun}`, p99Us), none: `no ${noun}` },
   ]
 }
 

@@ -55,8 +55,8 @@ interface MoveShape {
 }
 
 /** Clock fault limits. They match `sweep --chaos` and are within what the lease protocols assume. */
-const MAX_OFFSET_MS = 500
-const MAX_DRIFT_PERCENT = 5
+export const MAX_OFFSET_MS = 500
+export const MAX_DRIFT_PERCENT = 5
 const MAX_DELAY_US = 1_000_000
 
 export const MOVES: Readonly<Record<string, MoveShape>> = {

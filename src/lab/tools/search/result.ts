@@ -7,7 +7,6 @@ import { createWorld } from '../../../engine/world.ts'
 import { measureOutcome } from '../../../kit/outcome/measure.ts'
 import { settingText } from '../../../kit/system/settingText.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
-import { pluralize } from '../../../kit/system/words.ts'
 import { AccountBuilder, loadSystem, lookAheadOf } from '../../explain/account/account.ts'
 import { type FindingLog, isSafetyHarm } from '../../explain/account/findings.ts'
 import { type Account, type AccountLine, withoutFuture } from '../../explain/account/picture.ts'
@@ -16,6 +15,7 @@ import { nameChanges } from '../../explain/account/settingNames.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
 import { applyLabels } from '../../run/words/labels.ts'
+import { describeEffort } from './effort.ts'
 import { listLeadUp } from './leadUp.ts'
 import type { FailingRun, Meter } from './replay.ts'
 import { SAFER_TIME_FACTOR, type SaferCandidate } from './safer.ts'
@@ -23,15 +23,7 @@ import { type Candidate, toDocument, toSpec } from './schedule.ts'
 import { createFailureScript, createSaferScript } from './scripts.ts'
 import { settingsOf } from './setups.ts'
 import type { SearchSpace } from './space.ts'
-import {
-  FAULT_TITLES,
-  type FailureFound,
-  type NothingFound,
-  type SaferRun,
-  type SearchEffort,
-  type SettingChange,
-  TARGET_TITLES,
-} from './types.ts'
+import type { FailureFound, SaferRun, SettingChange } from './types.ts'
 import { writeWalkthrough } from './walkthrough.ts'
 
 export async function reportFailure(
@@ -90,29 +82,6 @@ function findMechanism({ place, failure }: FailingRun, { topics }: FindingLog): 
 
 function hasAddedWorkload({ trafficEveryUs }: SearchSpace, { place, document }: Candidate): boolean {
   return trafficEveryUs !== null && settingsOf(place, document.settings).workloadEveryUs !== 0
-}
-
-export function reportNothing(space: SearchSpace, meter: Meter, isCancelled: boolean): NothingFound {
-  const { text, ...counts } = describeEffort(space, meter)
-  const traffic =
-    space.trafficEveryUs === null || isCancelled
-      ? ''
-      : ' The workload was off, so the search sent requests itself and also ran with the workload on.'
-  const tried = {
-    ...counts,
-    text: `${text}${traffic}${describeOtherHarms(space)} This is not a proof: other faults or timings may still cause a failure.`,
-  }
-  return { found: false, link: null, interventions: 0, events: 0, tried, isCancelled }
-}
-
-/** A system's own harm can be a kind of duplicate or loss that those targets do not cover. May be empty. */
-function describeOtherHarms({ fixed, goal }: SearchSpace): string {
-  const isDataTarget =
-    goal.targets.length === 1 && ['lostWrite', 'duplicate', 'staleRead'].includes(goal.targets[0]!)
-  if (fixed === null || !isDataTarget) return ''
-  const { details } = measureOutcome(fixed.place.sim, createWorld(toSpec({ ...fixed, moves: [] })))
-  const titles = details.flatMap(({ harm, value, title }) => (harm && value !== null ? title : []))
-  return titles.length === 0 ? '' : ` Only the target “anomaly” covers: ${titles.join(', ')}.`
 }
 
 /**
@@ -185,26 +154,6 @@ function describeSettings(sim: Sim, settings: Settings): SettingChange[] {
       const shown = spec.type === 'choice' ? `“${settingText(spec, value)}”` : settingText(spec, value)
       return { key, title, value, text: `“${title}” set to ${shown}` }
     })
-}
-
-function describeEffort({ goal, faults, limits, sim }: SearchSpace, { runs, events }: Meter): SearchEffort {
-  const list = (titles: readonly string[]) => titles.join(', ').toLowerCase()
-  const named = sim.invariants.filter(({ id }) => goal.ids?.includes(id)).map(({ title }) => `“${title}”`)
-  const targets =
-    named.length > 0
-      ? `a violation of ${named.join(' or ')}`
-      : list(goal.targets.map((id) => TARGET_TITLES[id]))
-  const sentences = [
-    `Tried ${pluralize(runs, 'run')} (${pluralize(events, 'event')}) ${limits ? 'of this configuration' : 'with various clusters and settings'}.`,
-    `Looked for: ${targets}.`,
-    `Faults: ${list(faults.map((kind) => FAULT_TITLES[kind])) || 'none'}.`,
-    ...(limits === null || faults.length === 0
-      ? []
-      : [
-          `Limits: ${pluralize(limits.maxFaults, 'fault')} per run, ${pluralize(limits.maxFaultyNodes, 'faulty node')} at a time.`,
-        ]),
-  ]
-  return { runs, events, text: sentences.join(' ') }
 }
 
 function findRuleEffect(run: FailingRun): AccountLine | null {

@@ -73,7 +73,7 @@ export function detectFailure(goal: Goal, candidate: Candidate, world: World): F
   let measured: RunOutcome | undefined
   const outcome = () => (measured ??= measureOutcome(sim, world).outcome)
   for (const target of goal.targets) {
-    const failure = listFailures(target, candidate, world, outcome).find(
+    const failure = listFailures(target, goal, candidate, world, outcome).find(
       ({ id }) => goal.ids?.includes(id) ?? !goal.excluded?.includes(id),
     )
     if (failure !== undefined) return { target, ...failure }
@@ -85,6 +85,7 @@ type Finding = Omit<Failure, 'target'>
 
 function listFailures(
   target: Failure['target'],
+  { targets }: Goal,
   candidate: Candidate,
   world: World,
   outcome: () => RunOutcome,
@@ -102,10 +103,12 @@ function listFailures(
       return outcome()
         .harms.filter(({ kind }) => kind in outcome().details)
         .map(fromHarm)
-    default:
+    default: {
+      const own = target === 'duplicate' && !targets.includes('anomaly') ? candidate.place.sim.duplicates : []
       return outcome()
-        .harms.filter(({ kind }) => kind === HARM_FIELDS[target])
+        .harms.filter(({ kind }) => kind === HARM_FIELDS[target] || own?.includes(kind))
         .map(fromHarm)
+    }
   }
 }
 

@@ -139,7 +139,7 @@ export interface SaferRun {
 export function describeNoSafer(isStopped: boolean): string {
   return isStopped
     ? 'Stopped before a safer setting was confirmed.'
-    : 'No safer setting was found. It would have to prevent this failure and survive a second search.'
+    : 'No safer setting was found. It would have to prevent this failure and survive a second search, without adding a node.'
 }
 
 export interface SearchEffort {

@@ -138,7 +138,7 @@ test.each([
   ['kafka', '2000 cut b1,Alice', 'acks=1', 'acknowledged writes lost'],
   ['kafka', '2000 cut Alice; 6000 heal', 'acks=0', 'acknowledged writes lost'],
   ['leases', '2000 crash lock; 6000 heal', '0.5 s lease', 'longest outage'],
-  ['events', '2000 crash r1; 6000 heal', 'Writer', 'longest outage'],
+  ['events', '2000 crash r1; 6000 heal', 'Reads from the writer', 'longest outage'],
 ])('%s, %s suggests %s, which changes the %s', async (system, script, option, figure) => {
   const session = await runExperiment(system, `${script}; 7000`)
   expect((await session.sandbox()).alternatives[0]).toBe(option)
@@ -149,7 +149,7 @@ test.each([
 test.each([
   ['kafka', '2000 crash w1', []],
   ['hashing', '2000 crash dir', []],
-  ['events', '2000 trigger midBatch', ['At-least-once', 'Writer']],
+  ['events', '2000 trigger midBatch', ['At-least-once', 'Reads from the writer']],
   ['kafka', 'option acks=1; 2000 crash b1', ['acks=all', 'acks=0', 'min.insync.replicas = 3']],
 ])('%s, %s offers each relevant option once', async (system, script, expected) => {
   const session = await runExperiment(system, `${script}; 4000`)
@@ -217,4 +217,17 @@ test('counts within 5% are a tie, and harm on both sides is shown', () => {
   expect(buildRows(trials, [], ['A', 'B'])).toMatchObject([
     { note: 'No clear difference on any seed', cells: [{ verdict: null }, { verdict: null }] },
   ])
+})
+
+test.each([
+  ['kafka', '2000 cut b2; 2000 cut b3; 4000', 'acknowledged records on only one broker', 'worse'],
+  ['isolation', '2000 slowDisk db 100; 4000', 'p90 of commits', 'better'],
+  ['quorum', '2300 cut n1,Alice; 4000', 'error rate', 'better'],
+])('the first replay of %s after “%s” shows “%s”', async (system, script, title, verdict) => {
+  expect(findRow(await compare(system, `seed 1; ${script}`), title)?.cells[1]?.verdict).toBe(verdict)
+})
+
+test('a delayed request counts in the latency even if it is then declined', async () => {
+  const table = await compare('paxos', 'seed 1; 2800 crash p1; 4000')
+  expect(table.rows.map(({ title }) => title).join()).toContain('of answers')
 })

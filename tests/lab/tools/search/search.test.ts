@@ -170,14 +170,28 @@ test('the default of a numeric setting is tried as the safer one', async () => {
   expect(safer?.settings).toMatchObject([{ key: 'minInsyncReplicas', value: 2 }])
 })
 
-test('a search for duplicates points to the system’s own harms that it left out', async () => {
-  const { tried } = await search({
-    subject: { document: documentOf('events/own') },
-    target: 'duplicate',
-    budget: 1,
-  })
-  expect(tried.text).toContain('Only the target “anomaly” covers: skipped events')
+test('the target for duplicates covers an event that a read model applies twice', async () => {
+  const document = documentOf('events/own', { commit: 'after', looksAtNumber: false })
+  expect((await find({ subject: { document }, target: 'duplicate' })).failure.id).toBe('eventsAppliedTwice')
 })
+
+test.each([
+  ['events', {}, { target: 'duplicate' }, 'Only the target “anomaly” covers: skipped events'],
+  ['kafka', {}, { target: 'lostWrite' }, 'Disk loss was not tried.'],
+  ['raft', {}, { faults: ['clock'] }, 'drifted by 5%'],
+  [
+    'quorum',
+    { r: 1, w: 1 },
+    { faults: [] },
+    '(R+W is not more than N). Breaking it may take more than one client',
+  ],
+] as const)(
+  'a search of %s that finds nothing says what it left out',
+  async (system, settings, options, gap) => {
+    const subject = { document: documentOf(`${system}/own`, settings) }
+    expect((await search({ subject, ...options, budget: 1 })).tried.text).toContain(gap)
+  },
+)
 
 test('runs without any request never count as "no failure found"', async () => {
   const document = documentOf('load/own', {}, 'users(0/s) -> api -> db')
