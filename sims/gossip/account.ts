@@ -78,11 +78,13 @@ export const account: AccountWords<System> = {
     }),
     refutes: describeRefutation,
     hears: describeGossip,
-    ackedIndirectly: ({ member, from }, node, { broken }) => ({
-      text: broken?.acksForTarget
-        ? `${from} acked ${node}’s indirect probe of ${member} without pinging ${member}`
-        : `${node} reached ${member} with an indirect probe through ${from}`,
-    }),
+    ackedIndirectly: ({ member, from }, node, { broken }) =>
+      broken?.acksForTarget
+        ? { text: `${from} acked ${node}’s indirect probe of ${member} without pinging ${member}` }
+        : {
+            text: `${node} reached ${member} with an indirect probe through ${from}`,
+            repeats: (count) => `${pluralize(count, 'more indirect probe')} succeeded`,
+          },
   },
   conditions,
   reply,

@@ -221,7 +221,8 @@ function describeRelease(view: View, node: NodeId, tx: string, outcome: string):
     (span) => span.kind === 'doubts' && span.node === node && span.tx === tx,
   )
   if (doubt === undefined || view.nowUs - doubt.fromUs < LONG_DOUBT_US) return null
-  const text = `learned that ${tx} had ${pastTense(outcome)} and released the locks`
+  const isMisled = outcome === 'abort' && Object.values(view.truth.fates[tx]?.ended ?? {}).includes('commit')
+  const text = `${isMisled ? 'was told' : 'learned'} that ${tx} had ${pastTense(outcome)} and released the locks`
   return { topic: `released ${tx}`, subject: node, text }
 }
 

@@ -114,7 +114,8 @@ function explainLoss(
     stampOf(rival, view) > stampOf(lost, view)
       ? ` ${regionOf(rival)}’s write ${resolution === 'wallClock' && timeBetween(lost, rival, view) > 0 ? 'was later and ' : ''}had the higher ${resolution === 'wallClock' ? '' : 'Lamport '}timestamp.`
       : ` Their timestamps tied${view.broken?.noTieBreak || rival.actor <= lost.actor || regionOf(rival) === regionOf(lost) ? '' : `, and ${regionOf(rival)} won the tie-break by region name`}.`
-  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeMiss(lost, rival, view) || describeRestart(lost, rival, view)}${describeSkew(lost, rival, view) || verdict}${describeScope(lost, rival)}${successor === lost ? '' : ` ${regionOf(successor)} had followed ${nameOf(lost)} with ${nameOf(successor)}, which was discarded too.`}`
+  // A later write with a lower timestamp loses even if the regions see each other.
+  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeSkew(lost, rival, view) || `${describeMiss(lost, rival, view) || describeRestart(lost, rival, view)}${verdict}`}${describeScope(lost, rival)}${successor === lost ? '' : ` ${regionOf(successor)} had followed ${nameOf(lost)} with ${nameOf(successor)}, which was discarded too.`}`
 }
 
 /** Follows the chain of writes derived from `write` up to `us`, and returns its end, which may be `write` itself. */

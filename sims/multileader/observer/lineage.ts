@@ -111,17 +111,19 @@ export function markReversed({ truth, world }: Scope, write: Write): void {
 
 function explainConflictLoss({ truth, world }: Scope, write: Write): string | null {
   if (!isLastWriteWins(world.settings.resolution)) return write.key === BALANCE ? UNMERGED : null
-  // The older write that beat this one may itself have been replaced since.
+  // The write that beat this one may itself have been replaced since.
+  const { acceptedUs } = truth.lineage[write.id]!
+  const rivals = truth.lineage.flatMap((each) =>
+    each?.write.key === write.key && each.write.wallUs > write.wallUs && !hasSeen(each.write.vector, write)
+      ? each
+      : [],
+  )
+  const hasFollowed = (rival: Write) =>
+    hasSeen(write.vector, rival) && !isShadowed(truth, world.nodes, regionOf(write), rival)
   const wasOutranked =
-    world.settings.resolution === 'wallClock' &&
-    truth.lineage.some(
-      (each) =>
-        each?.write.key === write.key &&
-        each.write.wallUs > write.wallUs &&
-        hasSeen(write.vector, each.write) &&
-        !isShadowed(truth, world.nodes, regionOf(write), each.write),
-    )
-  return wasOutranked ? SKEWED : CONCURRENT
+    rivals.some((each) => hasFollowed(each.write)) ||
+    (rivals.length > 0 && rivals.every((each) => each.acceptedUs < acceptedUs))
+  return world.settings.resolution === 'wallClock' && wasOutranked ? SKEWED : CONCURRENT
 }
 
 /** True if the region has another write with this one's sequence number. Its vectors then cover a write that it never got. */

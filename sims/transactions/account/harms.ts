@@ -243,7 +243,7 @@ function explainForgottenCommit({ truth }: View, writes: readonly Write[], row: 
   const commit = listErased(writes).find(({ site, tx }) => site === abort?.site && tx === abort?.record?.tx)
   return commit === undefined
     ? null
-    : `${commit.site}’s crash had erased its commit of ${commit.tx}. When it heard of that transaction again, it no longer knew of its commit, and logged an abort.`
+    : `${commit.site}’s crash had erased its commit of ${commit.tx}. When it heard of that transaction again, it no longer knew of its commit, and logged an abort. A coordinator forgets a commit once every participant has acknowledged it, and answers a later inquiry with “abort” (presumed abort).`
 }
 
 /** Names the overwritten updates if the write's read is in the log, as the first step of a saga is. */

@@ -177,6 +177,13 @@ export class Attempts {
     return (own[refusal + 1] ?? own.at(-1))?.deliveredRow ?? row
   }
 
+  /** When the first attempt that was still unanswered at `row` reached this server. */
+  findOpenArrivalRow(server: string, row: number): number | undefined {
+    return this.all.find(
+      (each) => each.server === server && each.deliveredRow !== undefined && (each.replyRow ?? row) >= row,
+    )?.deliveredRow
+  }
+
   /** When a message that the request had triggered first reached the node. */
   findRelayRow(node: string): number | undefined {
     return this.relays.find(({ to, deliveredRow }) => to === node && deliveredRow !== undefined)?.deliveredRow

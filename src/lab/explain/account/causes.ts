@@ -214,9 +214,10 @@ function listCosts({ blame }: Subject, last: Finding, edit: Edit): readonly stri
   const rerun = blame.oracle.reruns.runEdited(edit, last.seenUs)
   const count = (log: FindingLog, kind: string) =>
     log.countAll((first) => requestHarmOf(first) === kind, 0, last.seenUs)
-  return Object.entries({ errors: 'end in an error', slow: 'wait past the client timeout' }).flatMap(
-    ([kind, cost]) => (count(rerun, kind) > count(blame.log, kind) + 1 ? cost : []),
-  )
+  const hasMore = (kind: string) => count(rerun, kind) > count(blame.log, kind) + 1
+  // A request that is late by now can still fail.
+  if (hasMore('slow')) return ['wait past the client timeout', 'end in an error']
+  return hasMore('errors') ? ['end in an error'] : []
 }
 
 function defaultsOf({ settings }: Sim, keys: readonly string[]): Settings {

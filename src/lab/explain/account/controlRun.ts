@@ -97,6 +97,8 @@ export function compareWithControl(
 }
 
 function addListed(total: ComparedTotal, listed: number): ComparedTotal {
+  // The outcome counts only the jobs that are still waiting, whereas the lines count every job that waited.
+  if (total.topic === 'backlog') return total
   const extra = total.count - total.without
   const isFewer = listed < extra && isSignificant({ count: total.count - listed, without: total.without })
   const isMore = 0 < extra && extra < listed && isSignificant({ count: listed, without: extra })

@@ -78,9 +78,15 @@ export class CriticalPaths {
       const reachedUs = this.byRow.get(attempts.findRelayRow(span.node) ?? -1)?.atUs ?? 0
       return span.fromUs < reachedUs && reachedUs < span.untilUs ? { ...span, fromUs: reachedUs } : span
     }
+    // Nor did it wait for a server that redirected it, before its attempt arrived there.
+    const trimToAttempt = (span: Step): readonly Span[] => {
+      const attemptRow = span.kind === 'fsync' ? attempts.findOpenArrivalRow(span.node, span.row) : undefined
+      const fromUs = Math.max(span.fromUs, this.byRow.get(attemptRow ?? -1)?.atUs ?? 0)
+      return fromUs < span.untilUs ? [{ ...span, fromUs }] : []
+    }
     const spans = [
       ...listSince(this.byRow.get(row), arrival?.atUs ?? invokedUs).filter((step) => step.row > arrivalRow),
-      ...listSince(arrival, invokedUs),
+      ...listSince(arrival, invokedUs).flatMap(trimToAttempt),
     ].map(trim)
     const keyOf = ({ kind, node }: Span) => `${kind} ${node}`
     const parts = [...new Set(spans.map(keyOf))]

@@ -305,7 +305,10 @@ function findEndUs(
   lastUs: number,
 ): number {
   const { cause, client, harms } = episode
-  if (client === undefined) return isBetweenBursts(episode, lastUs) ? cause.untilUs : 0
+  // Another fault can hide this one's harm, so only the calm before it counts.
+  const hiddenUs = actions.find((each) => each.atUs > harms.at(-1)!.seenUs && each.untilUs > each.atUs)?.atUs
+  if (client === undefined)
+    return isBetweenBursts(episode, Math.min(lastUs, hiddenUs ?? lastUs)) ? cause.untilUs : 0
   if (isDegradation(cause))
     return (
       findRelief(actions, episode, lastUs)?.atUs ??

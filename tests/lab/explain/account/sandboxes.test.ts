@@ -259,7 +259,7 @@ test('gossip: a crash is detected, a cut link is bypassed, and a paused member i
       "You crashed n3 → n1 suspected n3 → No request failed → n1 declared n3 dead → c1 refreshed its list from n1 and stopped using n3 → All 4 remaining members listed n3 as dead",
       "You looked up the instances → c1 got a list of 5 instances, including n3, which was down",
       "You restarted n3 → n3 restarted with a fresh list, in which every member was alive → n3 rejoined with a higher incarnation number → All running members listed each other as alive again → c1 refreshed its list from n1 and added n3 back → No request failed, and every member listed all the others as alive",
-      "You cut the link between n1 and n2 → No request failed: indirect probes could bypass the faulty link, which guarded against false suspicion → n2 reached n1 with an indirect probe through n3",
+      "You cut the link between n1 and n2 → No request failed: indirect probes could bypass the faulty link, which guarded against false suspicion → n2 reached n1 with an indirect probe through n3 → 11 more indirect probes succeeded",
       "You paused n4 → n5 suspected n4 → n5 declared n4 dead → 1 false positive: a live member was declared dead → 1 request ended with an unknown outcome → Requests succeeded again → c1 refreshed its list from n1 and stopped using n4",
       "You resumed n4 → n4 rejoined with a higher incarnation number → n4’s refutation reached n3, the last member that listed it as dead → A reply from n4 reached c1 after its timeout → c1 refreshed its list from n1 and added n4 back → No request failed since this action, and indirect probes can bypass the faulty link, which guards against false suspicion",
     ]
