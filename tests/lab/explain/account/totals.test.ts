@@ -166,6 +166,15 @@ test('under load, a request that is still overdue is not said to have succeeded'
   expect(late?.mechanism).toMatch(/was being retried/)
 })
 
+test('no event is listed under a crash of a node that is already down', async () => {
+  const { document, interventions } = drawFaults('load', 330086)
+  const session = openDocument(document)
+  session.setInterventions(interventions)
+  session.seek({ us: END_US })
+  const redundant = (await session.account()).actions.find(({ id }) => id === 'fault0')!
+  expect(new Set(redundant.consequences.map(({ topic }) => topic))).toEqual(new Set(['verdict']))
+})
+
 test('a reply that arrives exactly at the timeout is not late', async () => {
   expect((await checkRun('isolation', 63072)).contradictions).toEqual([])
 })

@@ -222,7 +222,6 @@ test('counts within 5% are a tie, and harm on both sides is shown', () => {
 test.each([
   ['kafka', '2000 cut b2; 2000 cut b3; 4000', 'acknowledged records on only one broker', 'worse'],
   ['isolation', '2000 slowDisk db 100; 4000', 'p90 of commits', 'better'],
-  ['quorum', '2300 cut n1,Alice; 4000', 'error rate', 'better'],
 ])('the first replay of %s after “%s” shows “%s”', async (system, script, title, verdict) => {
   expect(findRow(await compare(system, `seed 1; ${script}`), title)?.cells[1]?.verdict).toBe(verdict)
 })
@@ -230,4 +229,9 @@ test.each([
 test('a delayed request counts in the latency even if it is then declined', async () => {
   const table = await compare('paxos', 'seed 1; 2800 crash p1; 4000')
   expect(table.rows.map(({ title }) => title).join()).toContain('of answers')
+})
+
+test('a replica that is cut off is first replayed with a quorum of one', async () => {
+  const session = await runExperiment('quorum', 'seed 1; 2300 deafen n1; 4000')
+  expect((await session.sandbox()).alternatives.slice(0, 2)).toEqual(['R = 1', 'R = 3'])
 })
