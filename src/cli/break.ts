@@ -2,7 +2,7 @@
 
 import { milliseconds, pluralize } from '../kit/system/words.ts'
 import { quoted } from '../kit/util/result.ts'
-import { type Details, selectDetails } from '../lab/explain/account/picture.ts'
+import { listDetails } from '../lab/explain/account/text.ts'
 import { SANDBOX_ID } from '../lab/run/document/sandboxMarker.ts'
 import {
   describeNoSafer,
@@ -138,7 +138,7 @@ function describeSteps({ account, leadUp, ruleEffect, failure, mechanism }: Fail
   const others = consequences.filter((line) => line !== told)
   const steps = [
     ...actions.map((line) => ({ line, details: [] })),
-    ...others.map((line, i) => ({ line, details: listDetails(selectDetails(others, i)) })),
+    ...others.map((line, i) => ({ line, details: listDetails(others, i) })),
     ...[...leadUp, ruleEffect ?? []].flat().map((line) => ({ line, details: [] })),
   ].sort((a, b) => a.line.row - b.line.row)
   const last = {
@@ -149,10 +149,6 @@ function describeSteps({ account, leadUp, ruleEffect, failure, mechanism }: Fail
     `${milliseconds(line.atUs).padStart(9)} ms  ${line.text}`,
     ...details.map((text) => `${' '.repeat(16)}${text}`),
   ])
-}
-
-function listDetails({ mechanisms, explanation }: Details): readonly string[] {
-  return [mechanisms, explanation ?? []].flat()
 }
 
 function describeSafer({ title, givesUp, link }: SaferRun): string[] {

@@ -12,7 +12,7 @@ import {
 } from '../../../src/kit/index.ts'
 import { isShadowed } from '../observer/lineage.ts'
 import { isLastWriteWins } from '../protocol/resolution.ts'
-import { BALANCE, CART, hasSeen, regionOf, type Vector, type Write } from '../protocol/writes.ts'
+import { areTwins, BALANCE, CART, hasSeen, regionOf, type Vector, type Write } from '../protocol/writes.ts'
 import type { System } from '../system.ts'
 import {
   describeIsolation,
@@ -128,7 +128,7 @@ function findSuccessor(write: Write, us: number, { truth }: View): Write {
 }
 
 function findTwin(write: Write, all: readonly Write[]): Write | undefined {
-  return all.find(({ id, actor, seq }) => id !== write.id && actor === write.actor && seq === write.seq)
+  return all.find((other) => areTwins(other, write))
 }
 
 /** Explains the first of `writes` that has the same sequence number as an earlier write of its region, if any. */

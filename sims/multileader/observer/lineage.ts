@@ -11,7 +11,7 @@ import {
 } from '../../../src/kit/index.ts'
 import { isLastWriteWins } from '../protocol/resolution.ts'
 import { formatTask } from '../protocol/text.ts'
-import { BALANCE, hasSeen, regionOf, type Write } from '../protocol/writes.ts'
+import { areTwins, BALANCE, hasSeen, regionOf, type Write } from '../protocol/writes.ts'
 import { markWrong, type Scope, type Truth, unmarkLost } from './truth.ts'
 
 const SKEWED =
@@ -133,7 +133,7 @@ export function isShadowed(
   region: string,
   write: Write,
 ): boolean {
-  const isTwin = ({ id, actor, seq }: Write) => id !== write.id && actor === write.actor && seq === write.seq
+  const isTwin = (other: Write) => areTwins(other, write)
   if (!lineage.some((each) => each && isTwin(each.write))) return false
   return nodesRunning(nodes, 'leader').some(({ id, disk }) => id === region && disk.log.some(isTwin))
 }

@@ -44,6 +44,11 @@ export function hasSeen(vector: Vector, write: Write): boolean {
   return (vector[write.actor] ?? 0) >= write.seq
 }
 
+/** True for different writes with the same sequence number, which a region reuses if a crash erased the first. */
+export function areTwins(a: Write, b: Write): boolean {
+  return a.id !== b.id && a.actor === b.actor && a.seq === b.seq
+}
+
 /** Whether `vector` includes every write that causally precedes `write`. */
 export function hasDependencies(vector: Vector, write: Write): boolean {
   for (const actor in write.vector) {

@@ -7,7 +7,6 @@ import {
   type AccountLine,
   type Consequence,
   type ControlRun,
-  type Details,
   formatPeriod,
   listControlNotes,
   selectDetails,
@@ -43,12 +42,13 @@ function formatColumn(time: string): string {
 function formatLines(lines: readonly Consequence[], formatTime: (us: number) => string): readonly string[] {
   return lines.flatMap((line, i) => [
     `${formatColumn(formatPeriod(line, formatTime)[0]!)}    ${formatHeadline(line, formatTime)}`,
-    ...formatDetails(selectDetails(lines, i)),
+    ...listDetails(lines, i).map((text) => `${' '.repeat(TIME_WIDTH)}      ${text}`),
   ])
 }
 
-function formatDetails({ mechanisms, explanation }: Details): readonly string[] {
-  return [mechanisms, explanation ?? []].flat().map((text) => `${' '.repeat(TIME_WIDTH)}      ${text}`)
+export function listDetails(lines: readonly Consequence[], index: number): readonly string[] {
+  const { mechanisms, explanation } = selectDetails(lines, index)
+  return [mechanisms, explanation ?? []].flat()
 }
 
 /** The period is that of the first clause, and not of what happened afterwards. */

@@ -9,10 +9,8 @@ import type { Meter } from './replay.ts'
 import { type Setup, toSpec } from './schedule.ts'
 import { settingsOf } from './setups.ts'
 import type { SearchSpace } from './space.ts'
-import { type Goal, minWaitUs, roundedSecondsText } from './targets.ts'
+import { type Goal, HARM_FIELDS, minWaitUs, roundedSecondsText } from './targets.ts'
 import { FAULT_TITLES, type NothingFound, type SearchEffort, TARGET_TITLES } from './types.ts'
-
-const DATA_TARGETS = ['lostWrite', 'duplicate', 'staleRead']
 
 export function describeEffort(
   { goal, faults, limits, sim }: SearchSpace,
@@ -40,19 +38,15 @@ export function describeEffort(
 export function reportNothing(space: SearchSpace, meter: Meter, isCancelled: boolean): NothingFound {
   const { text, ...counts } = describeEffort(space, meter)
   const traffic =
-    space.trafficEveryUs === null || isCancelled
-      ? ''
-      : ' The workload was off, so the search sent requests itself and also ran with the workload on.'
-  const tried = {
-    ...counts,
-    text: `${text}${traffic}${
-      isCancelled
-        ? ''
-        : listGaps(space)
-            .map((gap) => ` ${gap}`)
-            .join('')
-    } This is not a proof: other faults or timings may still cause a failure.`,
-  }
+    space.trafficEveryUs === null
+      ? []
+      : ['The workload was off, so the search sent requests itself and also ran with the workload on.']
+  const sentences = [
+    text,
+    ...(isCancelled ? [] : [...traffic, ...listGaps(space)]),
+    'This is not a proof: other faults or timings may still cause a failure.',
+  ]
+  const tried = { ...counts, text: sentences.join(' ') }
   return { found: false, link: null, interventions: 0, events: 0, tried, isCancelled }
 }
 
@@ -65,7 +59,7 @@ function listGaps({ fixed, goal, faults, sim }: SearchSpace): readonly string[] 
     faults.includes('clock') &&
       `Clocks were off by at most ${MAX_OFFSET_MS} ms and drifted by ${MAX_DRIFT_PERCENT}%, which leases are built to tolerate.`,
     goal.targets.includes('outage') &&
-      `An outage means that no request succeeds for ${roundedSecondsText(waitUs)}, so a fault that spares some, such as cache hits, is none.`,
+      `An outage means that no request succeeds for ${roundedSecondsText(waitUs)}, so a fault that spares some requests, such as cache hits, does not count.`,
     describeOtherHarms(fixed, goal),
     describeWaived(fixed),
   ].flatMap((gap) => gap || [])
@@ -73,7 +67,7 @@ function listGaps({ fixed, goal, faults, sim }: SearchSpace): readonly string[] 
 
 /** A system's own harm can be a kind of loss or staleness that those targets do not cover. */
 function describeOtherHarms(setup: Setup, { targets }: Goal): string | null {
-  if (targets.length > 1 || !DATA_TARGETS.includes(targets[0]!)) return null
+  if (targets.length > 1 || !(targets[0]! in HARM_FIELDS)) return null
   const { sim } = setup.place
   const { details } = measureOutcome(sim, createWorld(toSpec({ ...setup, moves: [] })))
   const titles = details.flatMap(({ id, harm, value, title }) =>

@@ -20,7 +20,7 @@ export interface Goal {
   readonly excluded?: readonly string[]
 }
 
-const HARM_FIELDS = {
+export const HARM_FIELDS = {
   lostWrite: 'lostWrites',
   duplicate: 'duplicateWrites',
   staleRead: 'staleReads',
