@@ -81,10 +81,10 @@ export const account: AccountWords<ReplicationSystem> = {
       const { id } = managerIn(view)
       if (canTalk(view, node, id)) return null
       const halt = haltedStatusOf(view, id)
-      const obstacle = halt === null ? `${node} could not reach it` : `it was ${halt}`
+      const obstacle = halt === null ? `${node} could not reach it` : `${id} was ${halt}`
       return { text: `Only ${id} can promote ${node}, and ${obstacle}` }
     },
-    wanted: ({ replica }, _, view) => describeRefusal(replica, view),
+    wanted: ({ replica }, _, view) => describeRefusal(replica, view) ?? describeOverlap(replica, view),
     promotes({ primary, epoch }, node, view) {
       if (epoch === 1) return null
       const text = `${node} promoted ${primary} to ${groupIn(view)?.shape === 'chain' ? 'head' : 'primary'}`
@@ -235,6 +235,24 @@ function describeRefusal(replica: NodeId, view: View): AccountEvent | null {
   const reason =
     'it is not in the group and may lack acknowledged writes. Only a forced promotion overrides this'
   return { topic, text: `${id} refused to promote ${replica}: ${reason}` }
+}
+
+/** The failover manager handles one promotion at a time, and the latest request wins. */
+function describeOverlap(replica: NodeId, view: View): AccountEvent | null {
+  const { id, disk } = managerIn(view)
+  const { requested } = view.truth.groupChanges
+  if (requested?.epoch !== disk.epoch || requested.replica !== replica) return null
+  if (requested.sinceUs < view.nowUs)
+    return {
+      topic: `repeated ${replica}`,
+      text: `${id} was already handling that promotion, so this changed nothing`,
+    }
+  if (requested.replaced === null) return null
+  const earlier =
+    requested.replaced === replica
+      ? `the ${requested.isForced ? 'ordinary' : 'forced'} promotion`
+      : `the promotion of ${requested.replaced}`
+  return { topic: `replaced by ${replica}`, text: `This replaced ${earlier}, which ${id} had not finished` }
 }
 
 /** Explains why a requested change of primary, which has just ended, did not choose the requested member. */

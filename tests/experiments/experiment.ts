@@ -87,15 +87,16 @@ async function act(session: Session, ms: string, words: readonly string[]): Prom
   }
   if (verb !== 'do') return session.injectAll(null, parseCommands(session, words))
   if (name !== '-') choose(session.state.frame.nodes, name)
-  const { command, choice } = choose(session.menu(name === '-' ? null : name), item)
+  const where = `in the menu of ${name} at ${ms} ms, which omits what is already in effect or cannot apply in the node's state`
+  const { command, choice } = choose(session.menu(name === '-' ? null : name), item, where)
   if (command.kind !== 'tell' || !choice || !chosen) return session.inject(command)
   return session.inject({ ...command, order: { ...command.order, [choice.field]: chosen.split(',') } })
 }
 
-function choose<T extends { readonly id: string }>(items: readonly T[], id: string): T {
+function choose<T extends { readonly id: string }>(items: readonly T[], id: string, where = 'here'): T {
   const item = items.find((each) => each.id === id)
   if (item) return item
-  throw new Error(`"${id}" is not offered here. Choose from: ${items.map((each) => each.id).join(', ')}.`)
+  throw new Error(`"${id}" is not offered ${where}. Choose from: ${items.map((each) => each.id).join(', ')}.`)
 }
 
 /** The design editor shows these beside a design. */

@@ -138,7 +138,7 @@ function explainLastHop(view: View, hop: Hop, open: readonly Hop[]): string | nu
       explainUnreachable(view, hop) ??
       explainShard(view, server.id) ??
       explainUnreachableLeader(view, caller, server.id) ??
-      `${caller} was still looking for a ${boxPlan(server).box} node that could serve the call`
+      `${caller} was still looking for a node of ${boxPlan(server).box} that could serve the call`
     )
   // A brief crash or cut loses a call for good, whereas a brief pause only delays it.
   const losses = faultsDuring(view, sentUs, midUs).faults.filter(({ command }) => command.kind !== 'pause')

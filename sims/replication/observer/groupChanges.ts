@@ -22,6 +22,15 @@ export interface Trigger {
   readonly isForced?: true
 }
 
+interface PromotionRequest {
+  readonly replica: NodeId
+  readonly epoch: number
+  readonly isForced: boolean
+  readonly sinceUs: number
+  /** The replica of an earlier request during the same change. */
+  readonly replaced: NodeId | null
+}
+
 export interface GroupChanges {
   /** What triggered the configuration change in progress. */
   trigger: Trigger | null
@@ -34,7 +43,7 @@ export interface GroupChanges {
   /** The trigger of the latest change of primary. */
   failover: Trigger | null
   /** The replica that the operator asked to promote during the latest change. */
-  requested?: { readonly replica: NodeId; readonly epoch: number }
+  requested?: PromotionRequest
 }
 
 type Master = Pick<NodeState<MasterDisk, MasterMemory | null>, 'disk' | 'memory'>
@@ -46,7 +55,7 @@ export function watchMaster(changes: GroupChanges, { disk, memory }: Master, now
   if (disk.pending !== null && disk.base !== null) changes.pendingUs = nowUs
   const { members, shape } = current
   if (memory?.change && memory.wanted !== null && memory.wanted !== members[0])
-    changes.requested = { replica: memory.wanted, epoch: disk.epoch }
+    watchRequest(changes, memory.wanted, disk.epoch, memory.forcedEpoch === disk.epoch, nowUs)
   if (memory?.change && trigger?.epoch !== disk.epoch) {
     const { why, leaving, joining } = memory.change
     const heardUs = (id: NodeId) => memory.heardUs[id] ?? 0
@@ -68,4 +77,16 @@ export function watchMaster(changes: GroupChanges, { disk, memory }: Master, now
     changes.latest = { ...trigger }
     changes.trigger = null
   }
+}
+
+function watchRequest(
+  changes: GroupChanges,
+  replica: NodeId,
+  epoch: number,
+  isForced: boolean,
+  nowUs: number,
+): void {
+  const earlier = changes.requested?.epoch === epoch ? changes.requested : null
+  if (earlier?.replica !== replica || earlier.isForced !== isForced)
+    changes.requested = { replica, epoch, isForced, sinceUs: nowUs, replaced: earlier?.replica ?? null }
 }

@@ -24,6 +24,7 @@ import { describeAftermath, describeLingering } from './aftermath.ts'
 import { followBacklogs, listBuildups } from './backlogs.ts'
 import { Blame } from './blame.ts'
 import { addCauses } from './causes.ts'
+import { describeCircumstances } from './circumstances.ts'
 import { type Horizon, listEvents, type Ranked, selectLines } from './consequences.ts'
 import { compareWithControl } from './controlRun.ts'
 import { defaultWords } from './defaultWords.ts'
@@ -39,13 +40,7 @@ import { findLoadShift, type LoadShift } from './loadShift.ts'
 import { addOtherHarms } from './otherHarms.ts'
 import type { Account, ActionAccount, Consequence, ControlRun } from './picture.ts'
 import { type PlacedHarm, placeHarms } from './placeHarms.ts'
-import {
-  describeDeferral,
-  describeQuiet,
-  describeRemainingCuts,
-  describeRestarts,
-  describeTrigger,
-} from './quietActions.ts'
+import { describeQuiet } from './quietActions.ts'
 import { listRecoveries } from './recovery.ts'
 import { RECOVERY } from './recoveryText.ts'
 import {
@@ -169,7 +164,10 @@ export class AccountBuilder {
       const { row, atUs } = occurrence
       const replies = requestLines.get(id)
       const { lines, control } = replies
-        ? { lines: addLaterFaults(replies, action, this), control: null }
+        ? {
+            lines: this.run.isCounterexample ? replies : addLaterFaults(replies, action, this),
+            control: null,
+          }
         : listEffects(action)
       const consequences = lines.filter(isVisible).map((line) => inTense(notBefore(line, occurrence)))
       const ids = interventions.map((each) => each.id)
@@ -264,10 +262,7 @@ export class AccountBuilder {
     const kept =
       harmUs === null ? own : own.flatMap((line) => qualifyVerdict(line, harmUs, this.actions) ?? [])
     const lines = [
-      ...describeTrigger(this, action, this.run.timeline.trace),
-      ...describeDeferral(this, action),
-      ...describeRestarts(this, action, own),
-      ...describeRemainingCuts(this, action),
+      ...describeCircumstances(this, action, own, this.run.timeline.trace),
       ...describeLingering(this, action, harms),
       ...[...kept, ...quiet].map((line) => addEffect(this.blame.log, action, line, horizon)),
       ...aftermath,

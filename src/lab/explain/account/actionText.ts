@@ -73,7 +73,11 @@ function describeAmong(command: Command, all: readonly Command[], context: Actio
   if (degradation !== null) return degradation
   if (!('node' in command)) return describeCommand(command, context)
   const shapeOf = (each: Command) => JSON.stringify({ ...each, node: '' })
-  const nodes = all.flatMap((each) => ('node' in each && shapeOf(each) === shapeOf(command) ? each.node : []))
+  const nodes = [
+    ...new Set(
+      all.flatMap((each) => ('node' in each && shapeOf(each) === shapeOf(command) ? each.node : [])),
+    ),
+  ]
   const target = nameNodes(nodes, context)
   // A name with a role, such as "the leader, n1", needs a closing comma if the sentence continues.
   const inner = nodes.length === 1 && target.includes(',') ? `${target},` : target

@@ -3,7 +3,6 @@
 import { faultsAfter, isOn } from '../../../engine/faultsInForce.ts'
 import {
   type ActiveFault,
-  type Command,
   type CommandKind,
   type Intervention,
   sortInterventions,
@@ -11,6 +10,7 @@ import {
 import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import type { AccountWords } from '../../../kit/account/words.ts'
 import { START_WORKLOAD } from '../../../kit/client/workload.ts'
+import { isCut } from '../../../kit/explain/obstacles.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 import { SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
@@ -32,7 +32,7 @@ export interface Action {
   readonly isSetup: boolean
   /** True if the action targets a client, which may shift the timing of that client's later requests. */
   readonly isOnClient: boolean
-  /** True if the action crashes or pauses only nodes that are already in that state. */
+  /** True if the action halts only nodes that are already halted, or cuts only links that are cut anyway. */
   readonly isRedundant: boolean
   /** Ids of the faults that the action ends. */
   readonly ends: readonly string[]
@@ -59,6 +59,7 @@ export function groupActions(
   const clients = spec.nodes.filter(({ process }) => !sim.servers.includes(process.name)).map(({ id }) => id)
   const actions: Draft[] = []
   const endedUs = new Map<string, number>()
+  const faultsBefore = new Map<string, readonly ActiveFault[]>()
   let faults: readonly ActiveFault[] = []
   let wasIdle = false
   for (const intervention of sortInterventions(spec.interventions)) {
@@ -78,7 +79,7 @@ export function groupActions(
       isRequest,
       isSetup,
       isOnClient,
-      isRedundant: true,
+      isRedundant: false,
       ends: [],
       untilUs: atUs,
     }
@@ -95,19 +96,32 @@ export function groupActions(
     for (const fault of ended) endedUs.set(fault, atUs)
     action.interventions = [...action.interventions, intervention]
     action.isOnClient ||= isOnClient
-    action.isRedundant &&= isRedundantHalt(command, before)
+    faultsBefore.set(id, before)
     action.ends = [...action.ends, ...ended]
   }
   for (const { id } of faults) endedUs.set(id, Number.POSITIVE_INFINITY)
-  for (const action of actions)
-    action.untilUs = Math.max(...action.interventions.map(({ id, atUs }) => endedUs.get(id) ?? atUs))
+  for (const action of actions) {
+    const endOf = (id: string) => endedUs.get(id) ?? action.atUs
+    action.untilUs = Math.max(...action.interventions.map(({ id }) => endOf(id)))
+    action.isRedundant = action.interventions.every((each) =>
+      isRedundant(each, faultsBefore.get(each.id)!, endOf),
+    )
+  }
   return actions
 }
 
-/** The engine starts no fault for a node that is already down or paused. */
-function isRedundantHalt(command: Command, faults: readonly ActiveFault[]): boolean {
+/** True if the command starts no fault, or only cuts links that earlier cuts keep cut for at least as long. */
+function isRedundant(
+  { id, do: command }: Intervention,
+  before: readonly ActiveFault[],
+  endOf: (id: string) => number,
+): boolean {
+  if (command.kind === 'cut') {
+    const faults = before.filter((each) => endOf(each.id) >= endOf(id))
+    return command.links.every(([from, to]) => isCut({ faults }, from, to))
+  }
   const isHalt = (command.kind === 'crash' && !command.loseDisk) || command.kind === 'pause'
-  return isHalt && faults.some(isOn(command.kind, command.node))
+  return isHalt && [command.kind, 'crash' as const].some((kind) => before.some(isOn(kind, command.node)))
 }
 
 function isSameAction(spec: WorldSpec, last: Action, next: Action, intervention: Intervention): boolean {

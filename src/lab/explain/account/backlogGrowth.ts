@@ -4,6 +4,8 @@ import { OLD_JOB_US } from '../../../kit/account/words.ts'
 import { groupBy } from '../../../kit/util/groupBy.ts'
 import type { Finding, Series } from './findings.ts'
 
+/** An action or a reason is blamed for a backlog if it accounts for this share of it. */
+export const MIN_BACKLOG_SHARE = 1 / 3
 const MAX_REASONS = 2
 const MIN_GROWTH_SHARE = 0.2
 /** A backlog that outlasts its peak by this long needs a reason for that too. */
@@ -13,7 +15,7 @@ const MAX_GAP_US = 1_500_000
 
 /** Gives the reasons under which the backlog grew most, in time order, and why it then drained slowly. */
 export function explainGrowth(findings: readonly Finding[]): string {
-  const growth = measureGrowth(findings, 0)
+  const growth = measureGrowth(findings)
   const peak = findings.reduce((a, b) => (b.size! >= a.size! ? b : a))
   const main = rank(growth)
     .filter(([, size], i) => i === 0 || (i < MAX_REASONS && size >= MIN_GROWTH_SHARE * peak.size!))
@@ -35,17 +37,21 @@ export function explainBuildup(series: Series | undefined, nowUs: number): strin
   const findings = all.slice(start)
   // A backlog that began late in a job's wait does not explain it.
   if (nowUs - findings[0]!.seenUs < OLD_JOB_US / 2) return undefined
-  const [recent] = rank(measureGrowth(findings, nowUs - OLD_JOB_US))
-  const isMain = recent !== undefined && 2 * recent[1] >= findings.at(-1)!.size!
-  return (isMain ? recent : rank(measureGrowth(findings, 0))[0])?.[0]
+  // A later reason counts from the size at which it began, although an earlier one may have reached a higher peak.
+  const net = new Map<string | undefined, number>()
+  for (const [i, { mechanism, size }] of findings.entries())
+    net.set(mechanism, (net.get(mechanism) ?? 0) + size! - (findings[i - 1]?.size ?? 0))
+  const minSize = MIN_BACKLOG_SHARE * findings.at(-1)!.size!
+  const latest = findings.findLast(({ mechanism }) => net.get(mechanism)! >= minSize)
+  return latest?.mechanism ?? rank(measureGrowth(findings))[0]?.[0]
 }
 
-/** By reason, how much the backlog's peak rose from `fromUs` on. */
-function measureGrowth(findings: readonly Finding[], fromUs: number): ReadonlyMap<string, number> {
+/** By reason, how much the backlog's peak rose. */
+function measureGrowth(findings: readonly Finding[]): ReadonlyMap<string, number> {
   const growth = new Map<string, number>()
   let peak = 0
-  for (const { mechanism = '', size = 0, seenUs } of findings) {
-    if (seenUs >= fromUs) growth.set(mechanism, (growth.get(mechanism) ?? 0) + Math.max(0, size - peak))
+  for (const { mechanism = '', size = 0 } of findings) {
+    growth.set(mechanism, (growth.get(mechanism) ?? 0) + Math.max(0, size - peak))
     peak = Math.max(peak, size)
   }
   return growth

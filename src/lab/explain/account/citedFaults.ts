@@ -29,6 +29,7 @@ export function listCitedFaults(
       (action.untilUs >= fromUs - (isStatedReason(action, finding) ? AFTEREFFECT_US : 0) ||
         action === lingering) &&
       !isSlight(action) &&
+      !action.isRedundant &&
       action.interventions.some(
         (each) => faults.includes(each.id) || reasons.some((text) => isCited(each.do, text)),
       ),

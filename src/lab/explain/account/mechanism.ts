@@ -131,7 +131,11 @@ function describeGroup({ story, nodes, waits: [, ...later] }: Group): string {
 function describeShare({ nodes, variants }: Group, all: readonly Group[]): string {
   const total = all.reduce((sum, each) => sum + each.nodes.length, 0)
   if (variants.size === 0 || total < MIN_SHARE_SAMPLES) return ''
-  const percent = 5 * Math.round((20 * nodes.length) / total)
+  const roundPercent = (count: number) => 5 * Math.round((20 * count) / total)
+  // The largest share takes up the rounding of the others, so that they never add up to more than 100%.
+  const [largest, ...others] = all.map((each) => each.nodes).sort((a, b) => b.length - a.length)
+  const rest = others.reduce((sum, each) => sum + roundPercent(each.length), 0)
+  const percent = Math.min(roundPercent(nodes.length), nodes === largest ? 100 - rest : 100)
   return ` (${percent === 0 ? 'Few' : percent === 100 ? 'Nearly all' : `About ${percent}%`} of them.)`
 }
 

@@ -1,14 +1,8 @@
 // Describes the part that an action played in harm that is listed elsewhere, so that no action is left without a line.
 
-import { faultsAfter } from '../../../engine/faultsInForce.ts'
-import type { Trace } from '../../../engine/trace.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
-import { hasLatencyBetween } from '../../../kit/explain/delivery.ts'
-
-import { isDisconnected } from '../../../kit/explain/obstacles.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
-import { fireTrigger, parseTriggerId } from '../../run/document/trigger.ts'
 import { type Action, isEndedBy, isOfKind, isRepair, isSlight } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Subject } from './causes.ts'
@@ -26,84 +20,6 @@ import { hasBlocked } from './requestCause.ts'
 import { identifyRequest, tellRequest } from './requestStory.ts'
 import { SETTLE_US } from './verdict.ts'
 
-/** Names the trigger that chose the moment of an action. After a change such as another seed, it can miss its event. */
-export function describeTrigger(
-  { system, blame }: Subject,
-  { id }: Action,
-  trace: Trace,
-): readonly Consequence[] {
-  const trigger = system.sandbox.triggers?.find((each) => each.id === parseTriggerId(id)?.trigger)
-  if (trigger === undefined) return []
-  const { row, atUs } = blame.log.occurrences.get(id)!
-  const nodes = blame.spec.nodes.map((node) => ({ id: node.id, process: node.process.name }))
-  const hasMissed =
-    row <= trace.rows &&
-    fireTrigger(trigger, system.sim, nodes, { row: row - 1, atUs, notes: trace.notes(row - 1) }) === null
-  const title = `“${trigger.title(blame.spec.settings)}”`
-  const text = hasMissed
-    ? `This missed the moment of its trigger, ${title}: a later edit changed the run before that moment, and this kept its time`
-    : `Your trigger chose this moment: ${title}`
-  return [{ text, tone: 'event', topic: 'trigger', isState: true, row, atUs }]
-}
-
-/** A paused node carries out a command only once it resumes. */
-export function describeDeferral({ blame }: Subject, { id, interventions }: Action): readonly Consequence[] {
-  const { do: command } = interventions[0]!
-  const { row, atUs, obstacle } = blame.log.occurrences.get(id)!
-  if (command.kind !== 'tell' || obstacle !== 'paused') return []
-  const text = `${command.node} was paused, so the command had to wait until it resumed`
-  return [{ text, tone: 'stuck', topic: 'notSent', isState: true, row, atUs }]
-}
-
-/** Names the nodes that a heal restarted or resumed, unless the action's own lines mention them. */
-export function describeRestarts(
-  { blame, actions }: Subject,
-  action: Action,
-  lines: readonly Consequence[],
-): readonly Consequence[] {
-  const occurrence = blame.log.occurrences.get(action.id)
-  if (
-    occurrence === undefined ||
-    !action.interventions.every(({ do: each }) => each.kind === 'heal' && !each.fault)
-  )
-    return []
-  const told = lines
-    .filter(({ atUs, topic }) => atUs === action.atUs && topic !== 'fate')
-    .flatMap(({ text }) => text.split(/[^\w-]+/))
-  // A long list of nodes ends in "and 2 others".
-  const isTold = (node: string) => told.includes(node) || told.includes('others')
-  const { row, atUs } = occurrence
-  return (['crash', 'pause'] as const).flatMap((kind): Consequence[] => {
-    const nodes = actions
-      .flatMap(({ interventions }) => interventions)
-      .flatMap(({ id, do: each }) =>
-        each.kind === kind && action.ends.includes(id) && !isTold(each.node) ? each.node : [],
-      )
-    const text = `${listNodes(nodes)} ${kind === 'crash' ? 'restarted' : 'resumed'}`
-    return nodes.length === 0 ? [] : [{ text, tone: 'event', topic: 'restart', isState: true, row, atUs }]
-  })
-}
-
-/** A restart looks like a full repair, but ends no fault on the node's links. */
-export function describeRemainingCuts({ blame, actions }: Subject, action: Action): readonly Consequence[] {
-  const { do: command } = action.interventions[0]!
-  if ((command.kind !== 'restart' && command.kind !== 'resume') || action.ends.length === 0) return []
-  const { node } = command
-  const earlier = actions.slice(0, actions.indexOf(action)).flatMap(({ interventions }) => interventions)
-  const view = { faults: earlier.reduce(faultsAfter, []) }
-  const others = blame.spec.nodes.flatMap(({ id }) => (id === node ? [] : id))
-  const isIsolated = (id: string) =>
-    blame.spec.nodes.every((each) => each.id === id || isDisconnected(view, id, each.id))
-  // A peer that is cut off from everyone is not this node's problem.
-  const apart = others.filter((id) => isDisconnected(view, id, node) && (isIsolated(node) || !isIsolated(id)))
-  const isSlow = others.every((id) => hasLatencyBetween(view, id, node))
-  if (apart.length === 0 && !isSlow) return []
-  const peers = apart.length === others.length ? 'the other nodes' : listNodes(apart)
-  const text = `${node} was running again, but ${apart.length > 0 ? `a cut still kept it from exchanging messages with ${peers}` : 'its links still had the changed latency'}`
-  const { row, atUs } = blame.log.occurrences.get(action.id)!
-  return [{ text, tone: 'event', topic: 'restart', isState: true, row, atUs }]
-}
-
 /** Returns the lines to add to an action's own `lines`. */
 export function describeQuiet(
   subject: Subject,
@@ -114,9 +30,7 @@ export function describeQuiet(
   control: ControlRun | null,
 ): readonly Consequence[] {
   if (isRepair(action) ? action.ends.length === 0 : action.isRedundant)
-    return [
-      createVerdict(describeNeedless(action, subject.actions), subject.blame.log.occurrences.get(action.id)!),
-    ]
+    return [createVerdict(describeNeedless(subject, action), subject.blame.log.occurrences.get(action.id)!)]
   const isFarAhead = ({ row, atUs }: Consequence) => row > playheadRow && atUs > action.atUs + SETTLE_US
   const isSilent = lines.every(isFarAhead)
   const part =
@@ -177,9 +91,12 @@ function describeEndOfHarm(
     : null
 }
 
-function describeNeedless({ interventions, atUs }: Action, actions: readonly Action[]): string {
+function describeNeedless({ actions, blame }: Subject, { id, interventions, atUs }: Action): string {
+  const { down } = blame.log.occurrences.get(id)!
   const reasons = interventions.map(({ do: command }) => {
+    if (command.kind === 'cut') return 'Those links were already cut'
     if (!('node' in command)) return 'There was no fault to end'
+    if (command.kind !== 'crash' && down.includes(command.node)) return `${command.node} was down`
     const state = command.kind === 'restart' || command.kind === 'crash' ? 'down' : 'paused'
     return `${command.node} was ${command.kind === 'restart' || command.kind === 'resume' ? 'not' : 'already'} ${state}`
   })

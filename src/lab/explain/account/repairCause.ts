@@ -32,6 +32,10 @@ export function findFaultBehind(
       .filter(({ atUs }) => seenUs - atUs <= MAX_RERUN_US)
       .slice(-MAX_TESTED)
       .findLast(isCause)
+  const isDeferred = ({ id }: Action) => run.log.occurrences.get(id)!.obstacle === 'paused'
+  // A command to a paused node runs only when the node resumes.
+  const command = findLatest(earlier.filter(isDeferred), (each) => isAvoided({ removed: [each] }))
+  if (command !== undefined) return command
   const ended = earlier.filter((each) => isEndedBy(each, repair))
   const findEnded = () =>
     (ended.length > 1 ? findLatest(ended, (fault) => isAvoided({ removed: [fault] })) : null) ??

@@ -2,6 +2,7 @@
 // already bound to fail when a fault began.
 
 import { type Action, isOfKind, isRepair, lastsPast } from './actions.ts'
+import { MIN_BACKLOG_SHARE } from './backlogGrowth.ts'
 import { listCitedFaults } from './citedFaults.ts'
 import {
   countFailures,
@@ -16,8 +17,6 @@ import { SECOND_US } from './replay.ts'
 
 /** Events of one topic that are at most this far apart form a series. */
 const MAX_SERIES_GAP_US = 1_500_000
-/** An action is blamed for a backlog if it accounts for this share of it. */
-const MIN_BACKLOG_SHARE = 1 / 3
 /** Work that a fault held up reaches the next queue within this time after its end. */
 const MAX_BACKLOG_DELAY_US = 5_000_000
 const MAX_BURST_SHIFT_US = 2_000_000
