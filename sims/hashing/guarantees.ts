@@ -20,7 +20,7 @@ export const invariants = defineGuarantees([
       'Regular reads: where reads and writes overlap (r + w > n), a read returns nothing older than any answer that a client got before the read began.',
     paper: 'Dynamo, SOSP 2007, §4.5; Lamport 1986, regular registers',
     fields: ['key', 'value', 'seen'],
-    broken: 'A read of {key} returned {value:reason}, although a client had already seen {seen}',
+    broken: 'A read of {key} returned {value:reason}, although {seen} had already been acknowledged or read',
     unless: whyNotFresh,
   },
   {

@@ -82,7 +82,7 @@ export const invariants = defineGuarantees([
     paper: '§8',
     fields: ['operation', 'key', 'value', 'otherValue'],
     broken:
-      'A read of {key} returned {value}, although a client had already seen the newer value {otherValue}',
+      'A read of {key} returned {value}, although the newer value {otherValue} had already been acknowledged or read',
   },
   {
     id: 'catchesUp',

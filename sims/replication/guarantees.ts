@@ -28,7 +28,7 @@ export const invariants = defineGuarantees([
       'Linearizable reads: a read returns nothing older than any answer that a client got before the read began.',
     paper: 'Budhiraja et al. 1993, Pb4; van Renesse and Schneider 2004, §2',
     fields: ['operation', 'key', 'value', 'seenValue'],
-    broken: 'A read of {key} returned {value}, although a client had already seen {seenValue}',
+    broken: 'A read of {key} returned {value}, although {seenValue} had already been acknowledged or read',
     unless: whyNotFresh,
   },
   {

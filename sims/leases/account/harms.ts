@@ -110,7 +110,7 @@ function explainOverwrite({ truth }: View, row: number): string | null {
   if (previous.worker === worker && previous.token === token)
     return `The storage applied a duplicate of ${worker}’s write, which was based on an outdated value.`
   if (previous.token < token)
-    return `${worker} had last seen ${value - 1}. The storage then accepted ${previous.worker}’s write of ${previous.value} with the older token ${previous.token}, and ${worker} overwrote it with ${value}.`
+    return `${worker} had last seen ${value - 1}. The storage then accepted ${previous.worker}’s write of ${previous.value} with the older token ${previous.token}, and ${worker} overwrote it with ${value}, so only one of the two increments counted.`
   const lease = token < previous.token ? `, although its token ${token} was stale` : ''
   return `${worker} had last seen ${value - 1} and wrote ${value}${lease}. That discarded the writes that had since taken the file to ${previous.value}.`
 }

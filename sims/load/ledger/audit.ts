@@ -35,7 +35,7 @@ interface Dirty {
 }
 
 const RECAPTURED =
-  'Change data capture delivers at least once: it resends unacknowledged changes, and resumes from its last saved position after a restart, a failover or a change of replicas. Nothing downstream deduplicates them.'
+  'Change data capture delivers at least once: it resends unacknowledged changes, and resumes from its last saved position after an interruption.'
 
 /** A queue reuses job ids after it loses its disk, so the key includes the request as well as the job id. */
 export function jobKey(delivery: JobRef): string {
@@ -341,9 +341,10 @@ export class Audit {
       consumers: [(first.accepted.fact as Delivery).from, from],
       acceptedUs: copy.source.accepted.atUs,
     }
-    const explanation = this.explain(first, copy, fact)
-    const kind = explanation === RECAPTURED ? 'capture' : job ? 'job' : 'request'
+    const cause = this.explain(first, copy, fact)
+    const kind = cause === RECAPTURED ? 'capture' : job ? 'job' : 'request'
     const { box } = boxPlan(this.design.nodes[node]!)
+    const explanation = cause === RECAPTURED ? `${cause} ${box} did not deduplicate the change.` : cause
     this.duplicates.push({ row, atUs, request: n, explanation, variant: `${kind} ${box}`, ...job })
   }
 

@@ -12,6 +12,7 @@ import type {
 } from '../../../src/kit/pictures/flowPicture.ts'
 import type { Glyph } from '../../../src/kit/pictures/picture.ts'
 import { S } from '../../../src/kit/util/time.ts'
+import { auditLedger } from '../ledger/partitions.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { isKafka, isReplicated } from '../parts/roles.ts'
 import type { Call } from '../protocol/call/callState.ts'
@@ -28,7 +29,7 @@ import { describeLimiter, hasOwnLimiter } from './limiterGauge.ts'
 import { logBox } from './logBox.ts'
 import { type Callers, describeOccupancy, indexCallers } from './occupancy.ts'
 import { queueBox } from './queueBox.ts'
-import { findReasons, MIN_FAILING_SHARE } from './reasons.ts'
+import { findReasons, listDuplicators, MIN_FAILING_SHARE } from './reasons.ts'
 import { isOff, powerText, scalerBox } from './scalerBox.ts'
 
 /** The maximum number of queued requests whose attempt numbers are listed. */
@@ -86,7 +87,7 @@ export function picture(view: PictureView) {
       ? { ...box, stored: listStored(view, i, entries).slice(0, MAX_ENTRIES) }
       : withEntries(box, entries[i]!, describeFloor(view.nodes[i]!, view)),
   )
-  const flow = { ...bare, boxes }
+  const flow = { ...bare, boxes: markDuplicates(boxes, view) }
   const replicas = new Map(
     flow.databases?.flatMap(({ shards }) => shards.flat().map((each) => [each.node, each])),
   )
@@ -113,6 +114,11 @@ export function picture(view: PictureView) {
     }
   })
   return { nodes, table: null, charts: [], flow }
+}
+
+function markDuplicates(boxes: readonly BoxPicture[], view: PictureView): readonly BoxPicture[] {
+  const marked = listDuplicators(view, auditLedger(view.truth.ledger.entries, view.nodes).duplicates.events)
+  return boxes.map((box) => (marked.includes(box.node) ? { warning: 'duplicate write', ...box } : box))
 }
 
 function withEntries(box: BoxPicture, shown: readonly ShownEntry[] | null, floor: string | null): BoxPicture {

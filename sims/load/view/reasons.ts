@@ -11,6 +11,7 @@ import {
   pluralize,
   unavailabilityReason,
 } from '../../../src/kit/index.ts'
+import type { Incident } from '../../../src/kit/outcome/findings.ts'
 import type { BoxPicture, FlowPicture, WirePicture } from '../../../src/kit/pictures/flowPicture.ts'
 import { listShards } from '../database/status.ts'
 import { auditLedger, findLosses } from '../ledger/partitions.ts'
@@ -203,9 +204,20 @@ function explainHarm({ nodes, truth, nowUs }: PictureView): (readonly [readonly 
       if (atUs === undefined || nowUs - atUs >= HARM_SHOWN_US) return []
       // `explanation` describes only the first incident, so the title says "the first" if there were several.
       const title = count === 1 ? one : `${count} ${many}, the first`
-      return [[ids, `${title} at ${formatSeconds(first!.atUs)}. ${explanation}`] as const]
+      const speakers = [...listDuplicators({ nodes, nowUs }, events), ...ids]
+      return [[speakers, `${title} at ${formatSeconds(first!.atUs)}. ${explanation}`] as const]
     }),
   ]
+}
+
+/** The servers of the components that have recently applied a write twice. */
+export function listDuplicators(
+  { nodes, nowUs }: Pick<PictureView, 'nodes' | 'nowUs'>,
+  duplicates: readonly Incident[] = [],
+): readonly NodeId[] {
+  const recent = duplicates.filter(({ atUs }) => nowUs - atUs < HARM_SHOWN_US)
+  const boxes = new Set(recent.map(({ variant }) => variant?.replace(/^\S+ /, '')))
+  return nodes.flatMap((node) => (boxes.has(boxPlan(node).box) ? node.id : []))
 }
 
 /** A loss is about the whole database, so its manager reports it rather than a replica that had no part in it. */

@@ -93,9 +93,11 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
   if (loss !== null) return `${rule}${loss}, so the next proposer was free to propose ${key}=${chosen[1]}.`
   const [first, second] = chosen.map((value) => acceptorsOf(key, value, view)) as [NodeId[], NodeId[]]
   const isDisjoint = first.length > 0 && second.length > 0 && !first.some((id) => second.includes(id))
-  if (!view.broken?.quorumTooSmall) return explainDisabledRule(view) ?? null
+  const quorums = `${listNodes(first)} accepted ${key}=${chosen[0]}, and ${listNodes(second)} accepted ${key}=${chosen[1]}.`
+  const cause = explainDisabledRule(view)
+  if (!view.broken?.quorumTooSmall) return cause ? `${cause} ${quorums}` : null
   return isDisjoint
-    ? `${listNodes(first)} accepted ${key}=${chosen[0]}, and ${listNodes(second)} accepted ${key}=${chosen[1]}. The quorums did not overlap.`
+    ? `${quorums} The quorums did not overlap.`
     : 'Quorums that are smaller than a majority need not overlap, so a proposer could miss the chosen value.'
 }
 

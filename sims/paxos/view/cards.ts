@@ -57,7 +57,7 @@ function readLog(log: readonly LogRecord[]): AcceptorMemory {
  */
 export function acceptorCard(
   { disk: { log }, memory, syncedLengths }: Node<'acceptor'>,
-  truth?: Truth,
+  { truth, broken }: { readonly truth?: Truth; readonly broken?: PictureView['broken'] } = {},
   pinned: readonly string[] = [],
 ): kit.DrawnNode {
   const state = memory ?? readLog(log)
@@ -90,7 +90,9 @@ export function acceptorCard(
         ? 'has promised nothing'
         : memory === null
           ? `${scope}: #${promised} is on disk`
-          : describePromises(state, scope, promised, recent),
+          : broken?.ignoresPromise
+            ? `${scope}: ignores its promise #${promised}`
+            : describePromises(state, scope, promised, recent),
   }
 }
 
@@ -129,7 +131,8 @@ function drawAccepted(
   truth: Truth | undefined,
 ): kit.RowPicture {
   const chosen = truth?.registers[key]?.chosen ?? []
-  const state = chosen.includes(value) ? 'committed' : chosen.length > 0 ? 'lost' : 'pending'
+  const state =
+    chosen.length === 0 ? 'pending' : chosen.every((each) => each === value) ? 'committed' : 'lost'
   return {
     key: `${key}=${value}`,
     text: `in #${ballot}`,

@@ -14,7 +14,7 @@ export function picture(view: PictureView): ReturnType<kit.Sim['picture']> {
   const nodes = view.nodes.map((node) => {
     if (node.process === 'client') return drawClient(node, view)
     const card =
-      node.process === 'proposer' ? proposerCard(node, view, pinned) : acceptorCard(node, view.truth, pinned)
+      node.process === 'proposer' ? proposerCard(node, view, pinned) : acceptorCard(node, view, pinned)
     const reason = node.process === 'proposer' ? explainProposer(node, view) : explainAcceptor(node, view)
     return reason === null ? card : { ...card, reason }
   })

@@ -137,7 +137,7 @@ function listHarms(
   return [
     toHarm('lostWrites', lostWrites, (n) =>
       lossUnit
-        ? `${pluralize(n, `acknowledged ${lossUnit}`)} lost updates`
+        ? `${pluralize(n, `acknowledged ${lossUnit}`)} with lost updates`
         : `${pluralize(n, 'acknowledged write')} lost`,
     ),
     toHarm('duplicateWrites', duplicateWrites, (n) => `${pluralize(n, 'write')} applied more than once`),

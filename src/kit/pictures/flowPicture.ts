@@ -155,7 +155,7 @@ export interface BoxPicture {
   readonly queued?: RequestLine
   /** Drawn instead of `queued`, for a log with several partitions. */
   readonly partitions?: readonly PartitionLag[]
-  /** What a queue or log cannot deliver, short enough for a compact card: "2 of 8 stalled". */
+  /** A problem with the component's data or deliveries, short enough for a compact card: "2 of 8 stalled". */
   readonly warning?: string
   /** The request that each worker is processing, or null if it is idle. A large pool lists only its first workers. */
   readonly slots?: readonly ({

@@ -104,6 +104,7 @@ async function writeReplay(
     {
       ...captions,
       verdict: '',
+      isAboutWaiting: true,
       focusUs: END_US,
       reword: ({ atUs }) =>
         `At ${formatSeconds(atUs / 1000)}, ${(atUs === startUs ? describeCause : describeEnd)(drawn)}`,

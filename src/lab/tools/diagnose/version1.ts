@@ -186,6 +186,7 @@ async function explain(truth: Hypothesis, offered: readonly Group[], window: Win
     opening: `There is no fault in the first ${roundedSecondsText(atUs)}.`,
     closing: `The run ends at ${roundedSecondsText(END_US)}. ${describeRequests(truth.outcome)}.`,
     verdict: '',
+    isAboutWaiting: true,
     focusUs: END_US,
     reword: (action) => `${suspect.node} ${action.atUs === atUs ? suspect.phrase : 'recovered'}`,
   }

@@ -37,7 +37,7 @@ export function listCodeSteps(sim: Sim, { trace, spec, end }: Timeline, endRow: 
     .map((row) => {
       const atUs = trace.atUs(row)
       const text = describeHandler(sim, trace, row) ?? narrate(narrated, row).text
-      return { row, atUs, text: `At ${milliseconds(atUs)} ms, ${text}.` }
+      return { row, atUs, text: `At ${milliseconds(atUs)} ms, ${text}` }
     })
 }
 

@@ -57,11 +57,13 @@ function listGaps({ fixed, goal, faults, sim }: SearchSpace): readonly string[] 
   return [
     goal.targets.includes('lostWrite') && !faults.includes('diskLoss') && 'Disk loss was not tried.',
     faults.includes('clock') &&
-      `Clocks were off by at most ${MAX_OFFSET_MS} ms and drifted by ${MAX_DRIFT_PERCENT}%, which leases are built to tolerate.`,
+      `Clocks were off by at most ${MAX_OFFSET_MS} ms and drifted by at most ${MAX_DRIFT_PERCENT}%. Larger clock errors, such as those that break a lease, were not tried.`,
     goal.targets.includes('outage') &&
       `An outage means that no request succeeds for ${roundedSecondsText(waitUs)}, so a fault that spares some requests, such as cache hits, does not count.`,
     describeOtherHarms(fixed, goal),
     describeWaived(fixed),
+    fixed.document.broken.length > 0 &&
+      'A disabled rule may need another cluster or workload to do harm. The search beside its switch (--switch on the command line) varies those too.',
   ].flatMap((gap) => gap || [])
 }
 

@@ -10,7 +10,7 @@ import type { Sim } from '../../../kit/system/sim.ts'
 import { AccountBuilder, loadSystem, lookAheadOf } from '../../explain/account/account.ts'
 import { type FindingLog, isSafetyHarm } from '../../explain/account/findings.ts'
 import { type Account, type AccountLine, withoutFuture } from '../../explain/account/picture.ts'
-import { RuleComparison } from '../../explain/account/ruleEffect.ts'
+import { RuleComparison, type RuleEffect } from '../../explain/account/ruleEffect.ts'
 import { nameChanges } from '../../explain/account/settingNames.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
@@ -36,7 +36,7 @@ export async function reportFailure(
   const { account, log } = await explainRun(run, { us: run.endUs, row: run.events - 1 })
   const leadUp = listLeadUp(run.failure, account, log)
   const ruleEffect = findRuleEffect(run)
-  const mechanism = findMechanism(run, log)
+  const mechanism = findMechanism(run, log) ?? explainOutage(run, account)
   return {
     found: true,
     link: await writeLink(document, [space.sim]),
@@ -78,6 +78,13 @@ function findMechanism({ place, failure }: FailingRun, { topics }: FindingLog): 
     .flatMap(({ items }) => items)
     .find((each) => each.row === failure.event - 1 && each.mechanism && isSafetyHarm(each))
   return harm && applyLabels(place, { text: harm.mechanism! }).text
+}
+
+/** What held up or failed the first request of an outage. */
+function explainOutage({ failure }: FailingRun, { actions }: Account): string | undefined {
+  if (failure.target !== 'outage') return undefined
+  const harms = actions.flatMap(({ consequences }) => consequences).filter(({ count }) => count)
+  return harms.find(({ mechanism }) => mechanism)?.mechanism?.split('\n')[0]
 }
 
 function hasAddedWorkload({ trafficEveryUs }: SearchSpace, { place, document }: Candidate): boolean {
@@ -127,16 +134,43 @@ export async function reportSafer(safer: SaferCandidate, run: FailingRun): Promi
   // A safer configuration often has higher latency, so let its walkthrough cover more simulated time.
   const told = withPlayhead(safer, Math.floor(SAFER_TIME_FACTOR * endUs))
   const account = await narrateRun(safer, { us: told.at!.us, row: told.at!.row! })
+  const script = createSaferScript(run, title, givesUp, await describeGain(safer, run))
   return {
     title,
     settings,
     restoredRules,
     givesUp,
     link: await writeLink(document, [sim]),
-    walkthrough: await writeWalkthrough(safer, told, account, createSaferScript(run, title, givesUp)),
+    walkthrough: await writeWalkthrough(safer, told, account, {
+      ...script,
+      ruleEffect: findRestoredEffect(safer, run),
+    }),
     outcome,
     document,
   }
+}
+
+/** The sandbox's statement of what the safer settings guarantee. Empty if the failing settings have the same one. */
+async function describeGain(safer: SaferCandidate, run: FailingRun): Promise<string> {
+  const { guarantee } = (await loadSystem(safer.place.sim, toSpec(safer))).sandbox
+  if (typeof guarantee !== 'function') return ''
+  const [gained, before] = [safer, run].map((each) =>
+    guarantee(toSpec(each).settings, each.place.scenario.topology),
+  )
+  return gained === before ? '' : gained!
+}
+
+/** The two runs are the same until the rule first acts. */
+function findRestoredEffect({ restoredRules }: SaferCandidate, run: FailingRun): AccountLine | null {
+  const effect = restoredRules.length > 0 ? compareRules(run) : null
+  return effect?.instead
+    ? { row: effect.row, atUs: effect.atUs, text: `The rule acts here: ${effect.instead}` }
+    : null
+}
+
+function compareRules(run: FailingRun): RuleEffect | null {
+  if (run.document.broken.length === 0) return null
+  return new RuleComparison(run.place.sim, toSpec(run)).findUntil({ row: run.events - 1, us: run.endUs })
 }
 
 async function nameSaferSettings(safer: SaferCandidate): Promise<string> {
@@ -157,11 +191,7 @@ function describeSettings(sim: Sim, settings: Settings): SettingChange[] {
 }
 
 function findRuleEffect(run: FailingRun): AccountLine | null {
-  if (run.document.broken.length === 0) return null
-  const effect = new RuleComparison(run.place.sim, toSpec(run)).findUntil({
-    row: run.events - 1,
-    us: run.endUs,
-  })
+  const effect = compareRules(run)
   if (effect === null) return null
   const { text, instead, row, atUs } = effect
   const told = instead

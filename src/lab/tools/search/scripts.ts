@@ -18,17 +18,19 @@ export function createFailureScript({ failure, moves, document, place, endUs }: 
   return {
     title: failure.target === 'anomaly' ? 'Anomaly' : TARGET_TITLES[failure.target],
     opening: `This run fails ${faults === 0 ? 'without any fault' : `after ${pluralize(faults, 'fault')}`}.${unsafe}`,
-    closing: failure.explanation,
+    closing: failure.explanation ?? (failure.target === 'outage' ? `${failure.text}.` : null),
     verdict: failure.text,
+    isAboutWaiting: failure.target === 'outage' || failure.target === 'blocked',
     focusUs: endUs,
   }
 }
 
-/** `title` is used as the start of a sentence, e.g. "With the rule restored". */
+/** `title` starts a sentence, as in "With the rule restored". `guarantee` says what the change protects, and may be empty. */
 export function createSaferScript(
   { failure: { target }, endUs }: FailingRun,
   title: string,
   givesUp: readonly string[],
+  guarantee: string,
 ): Script {
   const named = givesUp.slice(0, MAX_NAMED_GUARANTEES).map((each) => `“${each}”`)
   const more =
@@ -37,7 +39,8 @@ export function createSaferScript(
   return {
     title: 'Safer setting',
     opening: `${title}, the same run starts again.`,
-    closing: `This time the failure does not happen.${cost}`,
+    closing: `This time the failure does not happen.${guarantee && ` ${guarantee}`}${cost}`,
+    isAboutWaiting: true,
     verdict: target === 'anomaly' ? 'The anomaly is gone' : `No ${TARGET_TITLES[target].toLowerCase()}`,
     focusUs: endUs,
   }

@@ -139,7 +139,7 @@ function listBlocked({ place, moves }: Candidate, world: World): Finding[] {
     .map(({ node }) => ({
       id: 'blocked',
       text: `${node} is healthy, but has been blocked with its locks held for ${roundedSecondsText(waitUs)}`,
-      explanation: 'It voted to commit, so it can neither commit nor abort until it learns the decision.',
+      explanation: `${node} voted to commit, so it can neither commit nor abort until it learns the decision.`,
       ...now(world),
     }))
 }

@@ -4,23 +4,21 @@
 import { type RunDocument, withStory } from '../../../document/document.ts'
 import { writeLink } from '../../../document/links/link.ts'
 import { STORY_LIMITS } from '../../../document/storyLimits.ts'
+import { type Intervention, PERSISTENT } from '../../../engine/intervention.ts'
 import type { Account, AccountLine } from '../../explain/account/picture.ts'
 import { listSteps } from '../../explain/account/text.ts'
 import { SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
 import { createInterventionLookup, narrate } from '../../run/words/narrate.ts'
 import { momentAt } from '../../session/story/customStory.ts'
+import { composeEnding, type Ending, type Line, selectLines } from './captions.ts'
 import { listCodeSteps } from './codeSteps.ts'
 import { type Candidate, toSpec } from './schedule.ts'
 
-export interface Script {
+export interface Script extends Ending {
   readonly title: string
   /** The caption of the first step. */
   readonly opening: string
-  /** The caption of the last step. If null, `verdict` is used instead, unless the final event already has a step. */
-  readonly closing: string | null
-  /** A summary of the result that is shown with the last step, such as "1 acknowledged write lost". */
-  readonly verdict: string
   /**
    * The time of the failure. For a rerun with safer settings, the time at which the failure would have occurred. Most
    * steps cover the events just before this time.
@@ -30,8 +28,6 @@ export interface Script {
    * The event at which a disabled rule would have taken effect. The walkthrough always includes a step for this event.
    */
   readonly ruleEffect?: AccountLine | null
-  /** How the failure came about. The last step includes it if there is room. */
-  readonly mechanism?: string | undefined
   /** Overrides an action's caption from the "What happened" summary. */
   readonly reword?: (action: Account['actions'][number]) => string
 }
@@ -49,32 +45,34 @@ export async function writeWalkthrough(
   candidate: Candidate,
   document: RunDocument,
   account: Account,
-  { title, opening, closing, verdict, focusUs, ruleEffect, mechanism, reword }: Script,
+  script: Script,
   leadUp: readonly AccountLine[] = [],
 ): Promise<string> {
+  const { title, opening, verdict, focusUs, ruleEffect, reword } = script
   const timeline = new Timeline(toSpec(candidate))
   const end = { row: document.at!.row!, atUs: document.at!.us }
   timeline.extendTo(end.atUs)
   const { trace } = timeline
   const { sim } = candidate.place
-  const lines = account.actions.flatMap((action) => [
+  const told = account.actions.flatMap((action): readonly Line[] => [
     ...(isConfiguration(action.id) ? [] : [{ ...action, text: reword?.(action) ?? action.text }]),
     // The account cannot tell which events of an unknown protocol matter.
-    ...(sim.code ? [] : action.consequences),
+    ...(sim.code ? [] : selectLines(action.consequences, script)),
   ])
-  const told = listSteps(lines).map((step) => (step.row > end.row ? { ...step, ...end } : step))
   const context = sim.code
     ? listCodeSteps(sim, timeline, end.row)
-    : listContext(candidate, timeline, end.row, focusUs, told)
-  const ending = listSteps(sim.code ? [] : leadUp).filter((step) =>
-    context.every(({ row }) => row !== step.row),
+    : listContext(candidate, timeline, end.row, focusUs, listSteps(told))
+  const lines: readonly Line[] = [
+    ...told,
+    ...context.filter(({ row }) => row !== ruleEffect?.row),
+    ...(sim.code ? [] : leadUp.filter((line) => context.every(({ row }) => row !== line.row))),
+  ]
+  const isLast = (line: Line) => (line.until ?? line).row >= end.row
+  const middle = listSteps(lines.filter((line) => !isLast(line))).slice(
+    (ruleEffect ? 3 : 2) - STORY_LIMITS.steps,
   )
-  const middle = [...told, ...context.filter(({ row }) => row !== ruleEffect?.row), ...ending]
-    .sort((a, b) => a.row - b.row)
-    .slice((ruleEffect ? 3 : 2) - STORY_LIMITS.steps)
-  const isClosed = middle.some(({ row, text }) => row === end.row && text.includes(closing ?? ''))
-  const closed = [...middle, ...(isClosed ? [] : [{ ...end, text: closing ?? `${verdict}.` }])]
-  const body = withMechanism(ruleEffect ? withRuleStep(closed, ruleEffect) : closed, mechanism)
+  const closed = [...middle, { ...end, text: composeEnding(lines.filter(isLast), script) }]
+  const body = ruleEffect ? withRuleStep(closed, ruleEffect) : closed
   const firstRow = Math.min(trace.rowAt(0), body[0]!.row - 1)
   const steps = [{ row: firstRow, atUs: 0, text: opening }, ...body].map(({ row, atUs, text }) => ({
     at: momentAt(trace, { row, us: atUs }),
@@ -96,16 +94,6 @@ function withRuleStep(steps: readonly AccountLine[], effect: AccountLine): Accou
   return [...steps.filter((each) => each !== shared), step].sort((a, b) => a.row - b.row)
 }
 
-function withMechanism(steps: readonly AccountLine[], mechanism = ''): readonly AccountLine[] {
-  const last = steps.at(-1)!
-  const text = `${mechanism} ${last.text}`
-  const captions = steps.flatMap((step) => (step.row === last.row ? step.text : []))
-  const isAdded =
-    captions.every((each) => !each.includes(mechanism)) &&
-    [text, ...captions.slice(0, -1)].join(' ').length <= STORY_LIMITS.sentence
-  return isAdded ? [...steps.slice(0, -1), { ...last, text }] : steps
-}
-
 /** True for interventions that only apply the user's configuration. */
 function isConfiguration(id: string): boolean {
   return id === SANDBOX_ID || id.startsWith('option-')
@@ -123,6 +111,8 @@ function listContext(
   focusUs: number,
   told: readonly AccountLine[],
 ): AccountLine[] {
+  // Under load, the latest events belong to other requests.
+  if (sim.underLoad !== undefined) return []
   const { trace, spec, end } = timeline
   const narrated = {
     sim,
@@ -136,18 +126,39 @@ function listContext(
   const isNoted = (row: number) =>
     trace.kind(row) !== 'boot' && trace.notesFrom(row + 1) > trace.notesFrom(row)
   const noted =
-    told.length > 0
-      ? []
-      : Array.from({ length: Math.min(endRow, trace.rowAt(focusUs)) + 1 }, (_, row) => row).filter(isNoted)
+    told.length > 0 ? [] : listCandidateRows(timeline, Math.min(endRow, trace.rowAt(focusUs))).filter(isNoted)
   const rows = [
-    ...(sim.underLoad !== undefined || replies.length > MAX_REQUESTS
-      ? []
-      : replies.sort((a, b) => a - b).slice(-MAX_REPLIES)),
+    ...(replies.length > MAX_REQUESTS ? [] : replies.sort((a, b) => a - b).slice(-MAX_REPLIES)),
     ...noted.slice(-MAX_NOTED_EVENTS),
   ]
   return [...new Set(rows)]
     .filter((row) => told.every((line) => line.row !== row))
-    .map((row) => ({ row, atUs: trace.atUs(row), text: `${narrate(narrated, row).text}.` }))
+    .map((row) => ({
+      row,
+      atUs: trace.atUs(row),
+      text: narrate(narrated, row).text + remarkOnTransit(timeline, row),
+    }))
+}
+
+/** Other traffic is no part of a single read's wrong answer. Any other failure can involve every node. */
+function listCandidateRows({ trace, end }: Timeline, lastRow: number): readonly number[] {
+  const read = end.history.find(({ f, completedRow }) => f === 'read' && completedRow === lastRow)
+  if (read === undefined) return Array.from({ length: lastRow + 1 }, (_, row) => row)
+  const rows = [lastRow]
+  while (trace.cause(rows[0]!) >= 0 && trace.atUs(trace.cause(rows[0]!)) >= read.invokedUs)
+    rows.unshift(trace.cause(rows[0]!))
+  return rows
+}
+
+/** A server that has just been paused or cut off would seem to reply all the same. May be empty. */
+function remarkOnTransit({ trace, spec }: Timeline, row: number): string {
+  if (trace.kind(row) !== 'deliver') return ''
+  const sentUs = trace.atUs(trace.cause(row))
+  const isAfterSending = ({ atUs, do: { kind } }: Intervention) =>
+    PERSISTENT.has(kind) && sentUs <= atUs && atUs <= trace.atUs(row)
+  return spec.interventions.some(isAfterSending)
+    ? '. The reply was already on its way when the fault began'
+    : ''
 }
 
 function shorten(text: string, maxLength: number): string {

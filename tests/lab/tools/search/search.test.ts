@@ -178,7 +178,7 @@ test('the target for duplicates covers an event that a read model applies twice'
 test.each([
   ['events', {}, { target: 'duplicate' }, 'Only the target “anomaly” covers: skipped events'],
   ['kafka', {}, { target: 'lostWrite' }, 'Disk loss was not tried.'],
-  ['raft', {}, { faults: ['clock'] }, 'drifted by 5%'],
+  ['raft', {}, { faults: ['clock'] }, 'drifted by at most 5%'],
   [
     'quorum',
     { r: 1, w: 1 },

@@ -7,6 +7,7 @@ import { createInterventionLookup } from '../../../../src/lab/run/words/narrate.
 import { drawTrial } from '../../../../src/lab/tools/batch/trial.ts'
 import type { FailureFound, SearchRequest } from '../../../../src/lab/tools/search/types.ts'
 import { IS_LONG } from '../../../effort.ts'
+import { runExperiment } from '../../../experiments/experiment.ts'
 import { documentOf, search, showsFailure } from '../../../search/measure.ts'
 
 async function find(request: SearchRequest): Promise<FailureFound> {
@@ -100,4 +101,55 @@ test('an event that is attributed per node is told once', async () => {
   const document = documentOf('kafka/sandbox', { acks: 'leader' })
   const { captions } = await play((await find({ subject: { document } })).walkthrough)
   expect(captions.join().match(/hit the broker session timeout/g)).toHaveLength(1)
+})
+
+async function findCaptions(system: string, script: string, options: Partial<SearchRequest> = {}) {
+  const { document } = await runExperiment(system, `seed 2; ${script}`)
+  const found = await find({ subject: { document }, ...options })
+  return { ...found, ...(await play(found.walkthrough)) }
+}
+
+test('an outage has one length, and ends on its cause', async () => {
+  const { captions, failure, mechanism } = await findCaptions('transactions', '', { target: 'outage' })
+  expect(captions.join()).not.toMatch(/so far|waited at least/)
+  expect(mechanism).toMatch(/^Why c\d’s /)
+  expect(captions.at(-1)).toContain(`${mechanism} ${failure.text}.`)
+})
+
+test('a long last caption keeps the mechanism', async () => {
+  const { captions } = await findCaptions('transactions', 'option 3PC')
+  expect(captions.at(-1)).toContain('without the pre-commit')
+})
+
+test('the story of a stale read leaves out other traffic, and the safer run says what it guarantees', async () => {
+  const { captions, safer } = await findCaptions('raft', 'set reads local')
+  expect(captions.filter((caption) => /asks n\d to read/.test(caption))).toHaveLength(1)
+  expect(captions.join()).not.toMatch(/heartbeats|learns from/)
+  expect((await play(safer!.walkthrough)).captions.at(-1)).toContain('reads are never stale')
+})
+
+test('a reply that outruns a fault says so', async () => {
+  const { captions } = await findCaptions('replication', '')
+  expect(captions[2]).toMatch(/is written\. The reply was already on its way/)
+})
+
+test('the safer run has a step at which the restored rule acts', async () => {
+  const { safer } = await find({
+    subject: { document: { ...documentOf('raft/sandbox'), broken: ['votesTwice'] } },
+  })
+  expect((await play(safer!.walkthrough)).captions.join()).toMatch(/The rule acts here: n\d refuses to vote/)
+})
+
+test('a duplicate names and marks the component that applied it', async () => {
+  const design =
+    'design 3\nweb: users\ndb: database\nq: queue\nmailer: service\nflow buy from web [rate=10/s, writes=100%] {\nweb -> db.write\ndb ~> q -> mailer\n}'
+  const { walkthrough, failure } = await findCaptions('load', design, {
+    target: 'duplicate',
+    faults: ['pause'],
+  })
+  expect(failure.explanation).toContain('mailer did not deduplicate')
+  const lab = createLocalLab(SIMS)
+  await lab.seek({ row: (await lab.open(walkthrough)).run.beats.at(-1)!.row })
+  const marked = lab.getState().frame.flow!.boxes.filter(({ warning }) => warning === 'duplicate write')
+  expect(marked.map(({ node }) => node)).toEqual(['mailer'])
 })
