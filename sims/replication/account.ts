@@ -23,14 +23,11 @@ import { describeBlockedFailover, explainSplitBrain } from './account/blockedFai
 import {
   describeExpiry,
   describeFence,
-  describeHandover,
   describeInterruption,
   describeLaggingSpares,
   describeLateActivation,
   describeLeaseWait,
   describeMembership,
-  describeRebuild,
-  describeRollback,
   describeSilentFallback,
   explainPromotion,
   groupIn,
@@ -38,6 +35,12 @@ import {
   replicaNamed,
 } from './account/events.ts'
 import { describeRestored, describeUnsyncedLoss, explainHarm } from './account/harms.ts'
+import {
+  describeCatchUp,
+  describeHandover,
+  describeRebuild,
+  describeRollback,
+} from './account/reconciliation.ts'
 import { delay, describeBulkChange, failure, resolution } from './account/requests.ts'
 import { findPrimary } from './actions.ts'
 import { isForcing } from './protocol/master.ts'
@@ -106,7 +109,8 @@ export const account: AccountWords<ReplicationSystem> = {
     },
     keeps: (_, node, view) => describePassedOver(view) ?? describeMembership(node, view),
     restarted: ({ length }, node, view) => describeUnsyncedLoss(node, length, view),
-    appended: ({ index, from }, node, view) => (index === 1 ? describeRebuild(node, from, view) : null),
+    appended: ({ index, from }, node, view) =>
+      (index === 1 && describeRebuild(node, from, view)) || describeCatchUp(node, from, index, view),
     leaseOut: (_, node, view) => describeExpiry(node, view),
     mayNotAnswer: ({ client }, node) => ({
       text: `${node} committed ${client}’s write, but could not acknowledge it without a lease`,

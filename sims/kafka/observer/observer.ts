@@ -23,6 +23,8 @@ const emptyLog = (): TrueLog => ({
   epoch: 0,
   isUnclean: false,
   ids: [],
+  maxAppendedId: -1,
+  copyRows: {},
   committed: 0,
   consumed: 0,
   reached: {},
@@ -73,7 +75,7 @@ function checkBroker(check: Check, { id, disk, memory }: kit.NodeOf<System, 'bro
     const committed = Math.min(replica.highWatermark, syncedLengths[partition]!)
     if (replica.state.leader === id && replica.state.epoch > log.epoch) changeLeader(check, replica, entries)
     if (log.leader === id && replica.state.epoch === log.epoch) {
-      extend(check.truth, log, entries)
+      extend(check, log, entries)
       for (; log.committed < committed; log.committed++)
         checkCommit(check, partition, entries[log.committed]!)
     }
@@ -83,8 +85,11 @@ function checkBroker(check: Check, { id, disk, memory }: kit.NodeOf<System, 'bro
   }
 }
 
-function extend(truth: Truth, { ids }: TrueLog, entries: readonly Entry[]): void {
+function extend({ truth, world }: Check, log: TrueLog, entries: readonly Entry[]): void {
+  const { ids } = log
   for (let offset = ids.length; offset < entries.length; offset++) {
+    if (entries[offset]!.id <= log.maxAppendedId) log.copyRows[offset] = world.row
+    log.maxAppendedId = Math.max(log.maxAppendedId, entries[offset]!.id)
     ids.push(entries[offset]!.id)
     truth.wrong = truth.wrong.filter(({ operation }) => operation !== ids[offset])
   }
@@ -99,7 +104,7 @@ function changeLeader(check: Check, { state }: Replica, entries: readonly Entry[
   const dropped = new Set(log.ids.splice(kept))
   log.takeover = { from: log.leader, to: leader, atUs: world.nowUs, isUnclean: uncleanEpoch > log.epoch }
   Object.assign(log, { leader, epoch, isUnclean: uncleanEpoch > 0 })
-  extend(truth, log, entries)
+  extend(check, log, entries)
   for (const id of dropped)
     if (world.history[id]!.outcome === 'ok' && !log.ids.includes(id)) recordLoss(check, id, log, null)
   if (kept < log.consumed && !log.isUnclean) report.violate('committedReads', partition, kept, leader)
@@ -135,7 +140,11 @@ function checkCommit(check: Check, partition: Partition, entry: Entry): void {
         sequence === null
           ? `Only an idempotent producer${acksOf(truth, id) === 'all' ? '' : ', with acks=all,'} protects against this.`
           : null,
-        { operation: id, fate: 'A second copy of the record was committed' },
+        {
+          operation: id,
+          fate: 'A second copy of the record was committed',
+          originRow: log.copyRows[log.committed]!,
+        },
       )
     recordMechanism(
       check,

@@ -22,6 +22,9 @@ export interface TrueLog {
   isUnclean: boolean
   /** The operation at each offset. */
   ids: number[]
+  maxAppendedId: number
+  /** By offset, when each record was appended that may be a second copy, because its id is not the highest so far. */
+  copyRows: Record<number, number>
   committed: number
   /** The offset after the furthest record that any consumer has processed. */
   consumed: number

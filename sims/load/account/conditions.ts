@@ -7,6 +7,7 @@ import { isKafka, isQueue, isServer } from '../parts/roles.ts'
 import { describeStreams } from '../stream/account.ts'
 import type { NodeView } from '../system.ts'
 import { classifyJob, indexCallers } from '../view/occupancy.ts'
+import { isOff } from '../view/scalerBox.ts'
 import { describeRetryLoad, findCatchingUp } from './arrivals.ts'
 import { findBlockedFlushes, findStalledPartitions } from './backlogs.ts'
 import { listCacheStates } from './caches.ts'
@@ -67,10 +68,22 @@ function findQueue(view: View, node: NodeView): readonly Condition[] {
       },
     ]
   const text = 'had a long queue of requests'
-  const reason = !isOverloaded(view, node) && {
-    mechanism: `${node.id} fell behind because ${explainQueueGrowth(view, node)}.`,
-  }
+  const cause = isOverloaded(view, node) ? describeLostPeers(view, node) : explainQueueGrowth(view, node)
+  const reason = cause && { mechanism: `${node.id} fell behind because ${cause}.` }
   return [{ topic: `queue ${box}`, tone: 'event', subject: node.id, text, node: node.id, ...reason }]
+}
+
+function describeLostPeers(view: View, node: NodeView): string | null {
+  const { box } = boxPlan(node)
+  const peers = view.nodes.filter(
+    (each) => each.process === 'service' && boxPlan(each).box === box && !(each.memory && isOff(each.memory)),
+  )
+  const lost = peers.filter(
+    (each) => haltedStatusOf(view, each.id) !== null || boxPlan(each).hangs || boxPlan(each).errors >= 1,
+  )
+  const working = peers.length - lost.length
+  if (lost.length === 0 || lost.includes(node)) return null
+  return `only ${working} of the ${peers.length} ${box} servers ${working === 1 ? 'was' : 'were'} working`
 }
 
 /** With deadlines, a server drops most such requests instead. */

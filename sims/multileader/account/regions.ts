@@ -44,7 +44,7 @@ export function describeRegions(view: View): readonly Condition[] {
 function describeGap([a, b]: Pair, view: View): readonly Condition[] {
   if (!isCut(view, a.id, b.id) || countMissing(b.counts, a.counts) === 0) return []
   if (!isCut(view, b.id, a.id)) {
-    const text = `${b.id} lacked writes from ${a.id}, because messages passed only in the other direction`
+    const text = `${b.id} lacked writes that ${a.id} had, because messages passed only in the other direction`
     return [{ topic: 'oneWay', tone: 'event', text }]
   }
   const text = `${a.id} and ${b.id} diverged: each had writes that the other lacked`

@@ -1,4 +1,4 @@
-// Describes changes to the replication group, and how a replica that returns reconciles its writes.
+// Describes changes to the replication group.
 
 import {
   type AccountEvent,
@@ -8,7 +8,6 @@ import {
   estimateDelayUs,
   faultsDuring,
   haltedStatusOf,
-  hasDiskWipe,
   hasFault,
   isCut,
   joinWithAnd,
@@ -16,15 +15,11 @@ import {
   milliseconds,
   type NodeId,
   nodesRunning,
-  pluralize,
 } from '../../../src/kit/index.ts'
 import { describeBlock, describeRoundTripObstacle, describeSlowness, findMajorDelays } from '../obstacles.ts'
-import { MAX_ENTRIES } from '../protocol/hops.ts'
-import { type Entry, idOf } from '../protocol/log.ts'
 import { currentOf } from '../protocol/master.ts'
 import type { Configuration } from '../protocol/messages.ts'
 import type { NodeView, Reason, ReplicationSystem } from '../system.ts'
-import { label } from '../view/operationText.ts'
 
 type View = AccountView<ReplicationSystem>
 type Mechanism = Pick<AccountEvent, 'mechanism'>
@@ -315,43 +310,6 @@ export function describeLaggingSpares(view: View): readonly Condition[] {
     const text = `${id} had still not rejoined the group: ${need}, and ${slowness}`
     return [{ topic: `spare ${id}`, tone: 'event', text }]
   })
-}
-
-/** Reports the first entries that a replica receives after a wipe. It may stay in the group, and so never "rejoin". */
-export function describeRebuild(node: NodeId, source: NodeId, view: View): AccountEvent | null {
-  if (!hasDiskWipe(faultsDuring(view, 0, view.nowUs), node)) return null
-  const { length } = replicaNamed(view, node).disk.log
-  const verb = length < MAX_ENTRIES ? 'rebuilt' : 'began to rebuild'
-  const text = `${node} ${verb} its empty log by copying ${pluralize(length, 'write')} from ${source}`
-  return { topic: `rebuilt ${node}`, text }
-}
-
-function nameOf({ op, key, value }: Entry): string {
-  return label({ f: op, key, value })
-}
-
-/** A replica may truncate its log in several steps, so the count in one note is not the total. */
-export function describeRollback(node: NodeId, view: View): AccountEvent {
-  const { nodes, truth } = view
-  const entry = truth.replicas[nodes.findIndex(({ id }) => id === node)]?.truncated
-  const hasRival = nodesRunning(nodes, 'replica').some(({ memory }) => memory?.isDefiant)
-  const primary = groupIn(view)?.members[0] ?? truth.chief
-  const { log } = replicaNamed(view, primary).disk
-  const isKept = entry && log.some((each) => idOf(each) === idOf(entry))
-  return {
-    ...(isKept && {
-      mechanism: `A rollback need not lose a write. For example, ${nameOf(entry)} was not lost: ${primary} has it too, whether from replication or from a retry.`,
-    }),
-    text: `${node} rolled back the end of its log${entry ? `, including ${nameOf(entry)},` : ''} to match ${hasRival ? 'one of the competing primaries' : 'the primary'}`,
-  }
-}
-
-/** Describes the write that `primary` has just appended for a replica that had accepted it without a lease. */
-export function describeHandover(replica: NodeId, key: string, primary: NodeId, view: View): AccountEvent {
-  const entries = replicaNamed(view, primary).disk.log.filter((entry) => entry.key === key)
-  const write = `${nameOf(entries.at(-1)!)}, the last value that it had accepted alone`
-  if (replica === primary) return { text: `${replica} began to replicate ${write}` }
-  return { text: `${replica} handed over ${write}, to ${primary}` }
 }
 
 /** The silent fallback also fires on ordinary latency, which is not worth reporting. */

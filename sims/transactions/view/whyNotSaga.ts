@@ -90,8 +90,8 @@ function findObstacle(
     step in memoryOf(view, site)!.errands ||
     [coordinator, site].some((id) => memoryOf(view, id)!.pending > 0) ||
     isExchangeInFlight(view, coordinator, site, tx)
-  const cause = isUnanswered ? 'or its reply was lost' : 'was lost or hit a lock'
-  return isRunning ? null : `: the last attempt ${cause}, and the retry is not due yet`
+  const cause = isUnanswered ? 'or its reply was lost' : 'was rejected or got no reply'
+  return isRunning ? null : `: the last attempt ${cause}, and ${coordinator} has not yet retried or given up`
 }
 
 function atSite(

@@ -23,6 +23,8 @@ export interface Incident extends EventRef {
   readonly request?: number
   /** The rows of the earlier events that show the harm, such as a lost write's acknowledgment. "Why?" lists them. */
   readonly evidence?: readonly number[]
+  /** The row of the event that made the harm inevitable, if it surfaced only later. No later action is blamed. */
+  readonly originRow?: number
   /** The id of the operation that was harmed. */
   readonly operation?: number
   /** A sentence about that operation, which the account lists under it if the user sent it. */
@@ -106,7 +108,7 @@ export function recordIncident(
   incidents: Incidents,
   { row, nowUs }: Pick<WorldView, 'row' | 'nowUs'>,
   explanation: string | null = null,
-  about?: Pick<Incident, 'mechanism' | 'operation' | 'fate' | 'request'>,
+  about?: Pick<Incident, 'mechanism' | 'operation' | 'fate' | 'request' | 'originRow'>,
 ): void {
   incidents.count++
   incidents.events = [...(incidents.events ?? []).slice(1 - MAX_DATED), { row, atUs: nowUs, ...about }]

@@ -25,6 +25,7 @@ import type { ClientMemory } from '../../protocol/client.ts'
 import { compactedIndex, entryAt } from '../../protocol/log.ts'
 import type { ClientQuery, ClientReply, ClientRequest } from '../../protocol/messages.ts'
 import {
+  describeNeed,
   describeShortfall,
   describeSlowLinks,
   explainBlockedLeader,
@@ -291,7 +292,7 @@ function writeAt(scene: Scene, server: Server, { memory }: Request): Finding | n
   )
   if (copies.holds && copies.ids.length - syncing.length < copies.needed)
     return makeFinding(
-      `${id} has not committed the ${what} yet: it is waiting for a slow fsync on ${syncing.join(' or ')}`,
+      `${id} has not committed the ${what} yet: it is waiting for a slow fsync on ${syncing.join(' or ')}${describeNeed(scene, server)}`,
       '§5.3',
     )
   const links = describeSlowLinks(scene, server, (each) => (matchIndex[each] ?? 0) >= index)

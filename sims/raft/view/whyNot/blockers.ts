@@ -49,6 +49,18 @@ export function describeShortfall(
   )
   if (holds) return null
   const absent = scene.servers.map(({ id }) => id).filter((id) => voters.includes(id) && !ids.includes(id))
+  return `it needs ${needed} of ${voters.length} ${age}voters, but ${describeObstacles(absent, obstacle)}`
+}
+
+/** Says why a majority cannot do without a slow voter: ", while n4 is down". Empty if no other has a fault. */
+export function describeNeed(scene: Scene, leader: Server): string {
+  const obstacle = (id: NodeId) => obstacleOf(scene, leader.id, id, true)
+  const { voters } = limitingTally(talliesOf(scene, leader, () => true))
+  const absent = voters.filter((id) => id !== leader.id && obstacle(id) !== null)
+  return absent.length === 0 ? '' : `, while ${describeObstacles(absent, obstacle)}`
+}
+
+function describeObstacles(absent: readonly NodeId[], obstacle: (id: NodeId) => string | null): string {
   const clauses = [...new Set(absent.map(obstacle))].map((text) => {
     const group = absent.filter((id) => obstacle(id) === text)
     return `${listNodes(group)} ${group.length > 1 ? text!.replace('is', 'are') : text}`
@@ -59,9 +71,9 @@ export function describeShortfall(
     ),
   ]
   const details = clauses.join(' and ')
-  const reason =
-    details.split(' ').length > MAX_DETAIL_WORDS ? `${listNodes(absent)} are ${states.join(' or ')}` : details
-  return `it needs ${needed} of ${voters.length} ${age}voters, but ${reason}`
+  return details.split(' ').length > MAX_DETAIL_WORDS
+    ? `${listNodes(absent)} are ${states.join(' or ')}`
+    : details
 }
 
 /** Null if the voters on normal links are enough to complete the leader's majority. */

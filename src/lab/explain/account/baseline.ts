@@ -2,7 +2,7 @@
 
 import { type Action, isRandomFault } from './actions.ts'
 import { type Finding, type FindingLog, requestHarmOf, type Series } from './findings.ts'
-import { TOLERANCE_US } from './oracle.ts'
+import { isWithinExpected, TOLERANCE_US } from './oracle.ts'
 import { SECOND_US } from './replay.ts'
 
 /** The length of the period before an action that serves as the baseline for normal behavior. */
@@ -50,4 +50,14 @@ function isSlowServer({ interventions }: Action): boolean {
 
 function sum(values: readonly number[]): number {
   return values.reduce((a, b) => a + b, 0)
+}
+
+/** True if this harm was already occurring before the first action, and has been no more frequent since. */
+export function isAtInitialRate(
+  log: FindingLog,
+  [first]: readonly Action[],
+  { topic, seenUs }: Finding,
+): boolean {
+  const initial = first ? log.countBetween(topic, 0, first.atUs - 1) : 0
+  return initial > 0 && isWithinExpected(log.countBetween(topic, 0, seenUs), (initial * seenUs) / first!.atUs)
 }

@@ -5,7 +5,7 @@ import type { World } from '../../../engine/world.ts'
 import { firstChangeUs } from '../../run/timeline/timeline.ts'
 import { type Action, isClientCommand, isRepair, isSlight, lastsPast } from './actions.ts'
 import { isAuditDue, SUSPECT_WINDOW_US } from './auditSchedule.ts'
-import { measureBaseRate, wasHarmfulBefore } from './baseline.ts'
+import { isAtInitialRate, measureBaseRate, wasHarmfulBefore } from './baseline.ts'
 import { preferCited } from './citedFaults.ts'
 import { findCauseOfBacklog, findContinuedCause, findOngoingFailureCause } from './continuedCause.ts'
 import { happensByChance } from './faultSets.ts'
@@ -223,7 +223,11 @@ export class Blame {
       isRare(this.log, finding) ||
       (topic.startsWith('staleReads') && this.suspects.every((each) => !lastsPast(each, seenUs)))
     const isOngoing = ordinary?.countBetween(isResumed ? 0 : seenUs - TOLERANCE_US, seenUs)
-    return !isOngoing && listPastSuspects(this, finding) === null
+    return (
+      !isOngoing &&
+      !isAtInitialRate(this.log, this.suspects, finding) &&
+      listPastSuspects(this, finding) === null
+    )
   }
 
   private blame(finding: Finding, series: Series, index: number): Action | null {
@@ -272,7 +276,8 @@ export class Blame {
       this.oracle.findCause(question, older) ??
       this.findPastCause(finding, question) ??
       findOngoingFailureCause(this, finding, startUs)
-    if (ongoing && cause && !canInheritSeries(cause, seenUs)) return ongoing
+    // A counted series that began without a cause would otherwise be counted from its middle.
+    if (isOngoing && (ongoing || finding.tally) && cause && !canInheritSeries(cause, seenUs)) return ongoing
     if (
       cause === null ||
       (this.system.isSampled && isBackgroundNoise(this.oracle, this.suspects, cause, finding, question))

@@ -53,6 +53,7 @@ export interface Finding extends EventRef, AccountEvent {
   /** For those jobs, the events at which they arrived. */
   readonly jobs?: readonly EventRef[]
   readonly evidence?: Incident['evidence']
+  readonly originRow?: Incident['originRow']
   readonly reportsEnd?: boolean
   readonly caveat?: Condition['caveat']
   /** Findings of several topics share one line if they have the same group. */

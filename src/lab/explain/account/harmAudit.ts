@@ -234,6 +234,7 @@ export class HarmAudit {
         ...(backlog !== undefined && { jobs: listNewJobs(this.harms.get(topic), harm) }),
         ...(incident.request !== undefined && { request: incident.request }),
         ...(incident.evidence && { evidence: incident.evidence }),
+        originRow: incident.originRow,
         harmed,
         explanation: mechanism && explained === ALL_COPIES_LOST ? undefined : (explained ?? undefined),
         row,

@@ -127,9 +127,10 @@ function compareRequests(period: Period, isEarly: boolean): Change | undefined {
   // A request that had long been waiting was delayed by something else.
   const isNew = ({ atUs, latencyUs }: Success) => atUs - latencyUs > action.atUs - TICK_US
   const answered = [log, rerun].map(({ successes }) => successes.between(action.atUs, untilUs).filter(isNew))
+  const begun = answered.map((all) => all.filter(({ atUs, latencyUs }) => atUs - latencyUs >= action.atUs))
   const kinds = [...KINDS, ...[...log.clients].map((client) => ({ noun: `Requests from ${client}`, client }))]
   const [typical] = kinds.flatMap((kind) =>
-    compareTypical(answered, kind, isRepair(action), untilUs - action.atUs),
+    compareTypical(begun, kind, isRepair(action), untilUs - action.atUs),
   )
   // A command, such as a leadership transfer, delays a request or two. That is no change in the typical latency.
   const isLastRequestNormal = () =>
@@ -142,7 +143,7 @@ function compareRequests(period: Period, isEarly: boolean): Change | undefined {
   if (isBrief) return undefined
   if (typical || isEarly || isRepair(action) || countExtraFailures(period) < 0) return typical
   // The slowest request of the rerun may not have finished.
-  const slowest = rerun.tickAt(untilUs)?.isWaiting ? [] : compareWorst(answered, untilUs - action.atUs)
+  const slowest = rerun.tickAt(untilUs)?.isWaiting ? [] : compareWorst(begun, untilUs - action.atUs)
   const [worst] = [...slowest, ...(isDegradation(action) ? compareSameRequests(answered) : [])]
   if (worst === undefined) return undefined
   const { wait, latencyUs } = answered[0]!.find(({ row }) => row === worst.row)!
@@ -218,7 +219,12 @@ function compareHistograms(period: Period, { percentileUs }: Histogram): Change 
   const text = `Successful requests ${describeDirection(isWorse)}: in the ${milliseconds(untilUs - action.atUs)} ms after this action, ${actual}, against ${other} ${IN_RERUN}`
   const { row, atUs } = log.ticks.between(untilUs, untilUs)[0]!
   const mechanism = [
-    isWorse && explainSlowest({ ...period, untilUs }, percentileUs(counts[1]!, 0.99)!),
+    isWorse &&
+      explainSlowest(
+        { ...period, untilUs },
+        percentileUs(counts[1]!, 0.99)!,
+        percentileUs(counts[0]!, 0.99)!,
+      ),
     better && `However, ${better.name} fell from ${better.other} to ${better.actual}.`,
   ]
     .filter(Boolean)
@@ -227,10 +233,15 @@ function compareHistograms(period: Period, { percentileUs }: Histogram): Change 
 }
 
 /** Names what most checks found the oldest request waiting for, once it was older than `normalUs`. */
-function explainSlowest({ log, action, untilUs }: Period, normalUs: number): string | undefined {
+function explainSlowest(period: Period, normalUs: number, actualUs: number): string | undefined {
+  const { log, action, untilUs } = period
+  // A request that is far older than the slowest successes is about to fail, and says nothing about them.
+  const maxUs = countExtraFailures(period) > 0 ? 2 * actualUs : Number.POSITIVE_INFINITY
   const found = log.ticks
     .between(action.atUs, untilUs)
-    .flatMap(({ slowest }) => (slowest && slowest.waitUs > normalUs ? [slowest.awaited] : []))
+    .flatMap(({ slowest }) =>
+      slowest && slowest.waitUs > normalUs ? [slowest.waitUs > maxUs ? null : slowest.awaited] : [],
+    )
   const usual = found.find((awaited) => 2 * found.filter((each) => each === awaited).length > found.length)
   return usual ? `The oldest pending requests mostly waited for ${usual}.` : undefined
 }
@@ -274,7 +285,7 @@ function compareTypical(
   // Without the repair, only the requests that avoid the fault succeed, and those tend to be the fast ones.
   if (isAfterRepair && change.isWorse) return []
   const { row, atUs } = meant[0]!.at(-1)!
-  const text = `${noun} ${describeDirection(change.isWorse)}: the p50 of those that finished in the ${milliseconds(periodUs)} ms after this action was ${overall.actual}, against ${overall.other} ${IN_RERUN}`
+  const text = `${noun} ${describeDirection(change.isWorse)}: the p50 of those that began and finished in the ${milliseconds(periodUs)} ms after this action was ${overall.actual}, against ${overall.other} ${IN_RERUN}`
   return [{ text, row, atUs, isSlowdown: change.isWorse }]
 }
 

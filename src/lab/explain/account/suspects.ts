@@ -47,7 +47,7 @@ export function findSuspectsAt({ suspects, log }: Run, row: number, us: number):
  * anyway. It is blamed only later, if the reruns of the whole line require it.
  */
 export function findSuspects(run: Run, finding: Finding): Suspects {
-  const all = findSuspectsAt(run, finding.row, finding.seenUs)
+  const all = findSuspectsAt(run, finding.originRow ?? finding.row, finding.seenUs)
   if (!run.system.isSampled || requestHarmOf(finding) !== 'errors') return all
   const slight = run.suspects.filter(isSlight)
   const matters = (action: Action) =>

@@ -210,7 +210,7 @@ test('a slowdown that affects only writes is reported', async () => {
   expect((await explain(play(session, '9000')))('latency').at(-1)).toMatchObject({
     under: 'You slowed n4’s disk to 50 ms per fsync',
     text: expect.stringMatching(
-      /became slower: the p50 of those that finished in the 1,500 ms after this action was 1\d\d ms/,
+      /became slower: the p50 of those that began and finished in the 1,500 ms after this action was 1\d\d ms/,
     ),
   })
 })
