@@ -113,8 +113,8 @@ function recordSiteOutcome(
   if (hasSplitOutcome(fate) && !wasParted) truth.parted++
   if (fate.ended[node] === 'commit') onCommitted(truth.isolation, fate)
   const opposed = fate.writers.filter((site) => (fate.ended[site] ?? outcome) !== outcome)
-  const other = opposed.find((site) => site !== node) ?? opposed[0]
-  if (other !== undefined) report.violate('ac1', fate.tx, node, outcome, other)
+  const other = opposed.find((site) => site !== node) ?? `${node}, when it first decided,`
+  if (opposed.length > 0) report.violate('ac1', fate.tx, node, outcome, other)
   else if (fate.coordinator !== null && fate.coordinator !== outcome)
     report.violate('ac1', fate.tx, node, outcome, 'the coordinator')
   if (outcome === 'commit') checkAllYes(fate, node, report)

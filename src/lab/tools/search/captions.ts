@@ -13,6 +13,8 @@ export interface Ending {
   readonly verdict: string
   /** How the failure came about. */
   readonly mechanism?: string | undefined
+  /** The event at which a disabled rule would have acted. It always has a step. */
+  readonly ruleEffect?: AccountLine | null
   /** True if the run is about who waited for whom. Otherwise waits would distract from the harm to data. */
   readonly isAboutWaiting: boolean
 }
@@ -30,12 +32,14 @@ export function selectLines(
 }
 
 /** Tells the last event, from its `lines`. If the caption is too long, the parts that explain least are left out. */
-export function composeEnding(lines: readonly Line[], { closing, verdict, mechanism = '' }: Ending): string {
+export function composeEnding(lines: readonly Line[], row: number, ending: Ending): string {
+  const { closing, verdict, mechanism = '', ruleEffect } = ending
   const harms = lines.filter(({ tone }) => tone === 'harm')
   const events = listSteps(lines.filter((line) => !harms.includes(line))).map(({ text }) => text)
   const parts = [
     ...events.map((text) => ({ text, rank: 1 })),
-    { text: mechanism, rank: 4 },
+    { text: ruleEffect?.row === row ? `${ruleEffect.text}.` : '', rank: 4 },
+    { text: mechanism, rank: 5 },
     // The verdict is on the screen, so a harm that the mechanism explains need not be counted again.
     ...harms.flatMap(({ text, explanation = '' }) => [
       { text: mechanism ? '' : `${text}.`, rank: 3 },
@@ -47,6 +51,13 @@ export function composeEnding(lines: readonly Line[], { closing, verdict, mechan
   )
   const caption = (minRank: number) =>
     parts.flatMap(({ text, rank }) => (text && rank >= minRank ? text : [])).join(' ')
-  const captions = [0, 1, 2, 3].map(caption)
-  return (captions.find(({ length }) => length <= STORY_LIMITS.sentence) ?? captions.at(-1)) || `${verdict}.`
+  const captions = [0, 1, 2, 3, 4, 5].map(caption).filter(Boolean)
+  return captions.find(({ length }) => length <= STORY_LIMITS.sentence) ?? captions.at(-1) ?? `${verdict}.`
+}
+
+/** Drops whole sentences from the end of a text that is too long, and cuts the first only if that is too long too. */
+export function shorten(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text
+  const end = text.lastIndexOf('. ', maxLength - 1)
+  return end > 0 ? text.slice(0, end + 1) : `${text.slice(0, maxLength - 1)}…`
 }

@@ -15,12 +15,14 @@ export function createFailureScript({ failure, moves, document, place, endUs }: 
     .filter(({ id }) => document.broken.includes(id))
     .map(({ title }) => `“${title}”`)
   const unsafe = rules.length === 0 ? '' : ` The protocol is broken on purpose: ${rules.join(', ')}.`
+  const isAboutWaiting = failure.target === 'outage' || failure.target === 'blocked'
   return {
     title: failure.target === 'anomaly' ? 'Anomaly' : TARGET_TITLES[failure.target],
     opening: `This run fails ${faults === 0 ? 'without any fault' : `after ${pluralize(faults, 'fault')}`}.${unsafe}`,
     closing: failure.explanation ?? (failure.target === 'outage' ? `${failure.text}.` : null),
     verdict: failure.text,
-    isAboutWaiting: failure.target === 'outage' || failure.target === 'blocked',
+    isAboutWaiting,
+    endsOnHarm: !isAboutWaiting,
     focusUs: endUs,
   }
 }

@@ -11,7 +11,7 @@ import { SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
 import { createInterventionLookup, narrate } from '../../run/words/narrate.ts'
 import { momentAt } from '../../session/story/customStory.ts'
-import { composeEnding, type Ending, type Line, selectLines } from './captions.ts'
+import { composeEnding, type Ending, type Line, selectLines, shorten } from './captions.ts'
 import { listCodeSteps } from './codeSteps.ts'
 import { type Candidate, toSpec } from './schedule.ts'
 
@@ -24,10 +24,8 @@ export interface Script extends Ending {
    * steps cover the events just before this time.
    */
   readonly focusUs: number
-  /**
-   * The event at which a disabled rule would have taken effect. The walkthrough always includes a step for this event.
-   */
-  readonly ruleEffect?: AccountLine | null
+  /** True if the last event broke a guarantee or harmed data, so the messages that led to it are part of the story. */
+  readonly endsOnHarm?: boolean
   /** Overrides an action's caption from the "What happened" summary. */
   readonly reword?: (action: Account['actions'][number]) => string
 }
@@ -39,6 +37,8 @@ const MAX_REPLIES = 6
  */
 const MAX_REQUESTS = 20
 const MAX_NOTED_EVENTS = 10
+const MAX_HOPS = 4
+const MIN_SHARED_LENGTH = 80
 
 /** Returns a link to `document` with a story that ends at the document's playhead. */
 export async function writeWalkthrough(
@@ -48,7 +48,7 @@ export async function writeWalkthrough(
   script: Script,
   leadUp: readonly AccountLine[] = [],
 ): Promise<string> {
-  const { title, opening, verdict, focusUs, ruleEffect, reword } = script
+  const { title, opening, verdict, ruleEffect, reword } = script
   const timeline = new Timeline(toSpec(candidate))
   const end = { row: document.at!.row!, atUs: document.at!.us }
   timeline.extendTo(end.atUs)
@@ -61,7 +61,7 @@ export async function writeWalkthrough(
   ])
   const context = sim.code
     ? listCodeSteps(sim, timeline, end.row)
-    : listContext(candidate, timeline, end.row, focusUs, listSteps(told))
+    : listContext(candidate, timeline, end.row, script, listSteps(told))
   const lines: readonly Line[] = [
     ...told,
     ...context.filter(({ row }) => row !== ruleEffect?.row),
@@ -71,8 +71,8 @@ export async function writeWalkthrough(
   const middle = listSteps(lines.filter((line) => !isLast(line))).slice(
     (ruleEffect ? 3 : 2) - STORY_LIMITS.steps,
   )
-  const closed = [...middle, { ...end, text: composeEnding(lines.filter(isLast), script) }]
-  const body = ruleEffect ? withRuleStep(closed, ruleEffect) : closed
+  const closed = [...middle, { ...end, text: composeEnding(lines.filter(isLast), end.row, script) }]
+  const body = ruleEffect && ruleEffect.row !== end.row ? withRuleStep(closed, ruleEffect) : closed
   const firstRow = Math.min(trace.rowAt(0), body[0]!.row - 1)
   const steps = [{ row: firstRow, atUs: 0, text: opening }, ...body].map(({ row, atUs, text }) => ({
     at: momentAt(trace, { row, us: atUs }),
@@ -90,7 +90,8 @@ export async function writeWalkthrough(
  */
 function withRuleStep(steps: readonly AccountLine[], effect: AccountLine): AccountLine[] {
   const shared = steps.findLast(({ row }) => row === effect.row)
-  const step = { ...effect, text: shared ? `${shared.text} ${effect.text}.` : `${effect.text}.` }
+  const room = Math.max(MIN_SHARED_LENGTH, STORY_LIMITS.sentence - effect.text.length - 2)
+  const step = { ...effect, text: `${shared ? `${shorten(shared.text, room)} ` : ''}${effect.text}.` }
   return [...steps.filter((each) => each !== shared), step].sort((a, b) => a.row - b.row)
 }
 
@@ -108,7 +109,7 @@ function listContext(
   { place: { sim } }: Candidate,
   timeline: Timeline,
   endRow: number,
-  focusUs: number,
+  { focusUs, endsOnHarm, mechanism }: Script,
   told: readonly AccountLine[],
 ): AccountLine[] {
   // Under load, the latest events belong to other requests.
@@ -125,8 +126,10 @@ function listContext(
   )
   const isNoted = (row: number) =>
     trace.kind(row) !== 'boot' && trace.notesFrom(row + 1) > trace.notesFrom(row)
-  const noted =
-    told.length > 0 ? [] : listCandidateRows(timeline, Math.min(endRow, trace.rowAt(focusUs))).filter(isNoted)
+  const lastHops = endsOnHarm && !mechanism ? listLastHops(timeline, endRow) : []
+  const candidates =
+    told.length > 0 ? lastHops : listCandidateRows(timeline, Math.min(endRow, trace.rowAt(focusUs)))
+  const noted = candidates.filter(isNoted)
   const rows = [
     ...(replies.length > MAX_REQUESTS ? [] : replies.sort((a, b) => a - b).slice(-MAX_REPLIES)),
     ...noted.slice(-MAX_NOTED_EVENTS),
@@ -136,7 +139,7 @@ function listContext(
     .map((row) => ({
       row,
       atUs: trace.atUs(row),
-      text: narrate(narrated, row).text + remarkOnTransit(timeline, row),
+      text: narrate(narrated, row).text + (replies.includes(row) ? remarkOnTransit(timeline, row) : ''),
     }))
 }
 
@@ -150,6 +153,14 @@ function listCandidateRows({ trace, end }: Timeline, lastRow: number): readonly 
   return rows
 }
 
+/** The last messages that led to `row`, back to the timer or request that began the exchange. */
+function listLastHops({ trace }: Timeline, row: number): readonly number[] {
+  const rows = [row]
+  while (rows.length < MAX_HOPS && trace.kind(rows[0]!) !== 'timer' && trace.cause(rows[0]!) >= 0)
+    rows.unshift(trace.cause(rows[0]!))
+  return rows
+}
+
 /** A server that has just been paused or cut off would seem to reply all the same. May be empty. */
 function remarkOnTransit({ trace, spec }: Timeline, row: number): string {
   if (trace.kind(row) !== 'deliver') return ''
@@ -159,8 +170,4 @@ function remarkOnTransit({ trace, spec }: Timeline, row: number): string {
   return spec.interventions.some(isAfterSending)
     ? '. The reply was already on its way when the fault began'
     : ''
-}
-
-function shorten(text: string, maxLength: number): string {
-  return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`
 }

@@ -153,3 +153,24 @@ test('a duplicate names and marks the component that applied it', async () => {
   const marked = lab.getState().frame.flow!.boxes.filter(({ warning }) => warning === 'duplicate write')
   expect(marked.map(({ node }) => node)).toEqual(['mailer'])
 })
+
+async function findRuleCaptions(system: string, rule: string) {
+  const found = await find({ subject: { system, rules: [rule] } })
+  return { ...found, ...(await play(found.walkthrough)) }
+}
+
+test('a failure without a mechanism ends on its own event', async () => {
+  const { captions } = await findRuleCaptions('transactions', 'votesBeforeForce')
+  expect(captions.join()).toContain('decides to commit')
+  expect(captions.at(-1)).toContain('no longer has its changes, so it records an abort')
+})
+
+test('a rule that acts in the last event shares its caption with the mechanism, and nothing is cut off', async () => {
+  const { captions, ruleEffect, mechanism } = await findRuleCaptions('events', 'noRequestKey')
+  expect(captions.at(-1)).toBe(`${ruleEffect!.text}. ${mechanism}`)
+})
+
+test('a node that reverses its own decision is not said to disagree with itself', async () => {
+  const { failure } = await findRuleCaptions('transactions', 'tellsBeforeForce')
+  expect(failure.text).toMatch(/(\w+) decided to abort it, but \1, when it first decided, did not/)
+})
