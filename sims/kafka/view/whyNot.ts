@@ -114,7 +114,7 @@ function findObstacle(
       : `${leader} no longer leads ${partition}`
   const [size, min] = [replica.state.isr.length, minIsrOf(replica.state, view.settings)]
   if (batch.acks === 'all' && size < min)
-    return `${leader} rejects writes, because ${partition} has ${kit.pluralize(size, 'in-sync replica')} (${kit.listNodes(replica.state.isr)}) and min.insync.replicas is ${min}`
+    return `${leader} rejects writes, because ${partition} has ${kit.pluralize(size, 'in-sync replica')} (${kit.listNodes(replica.state.isr)}) and min.insync.replicas is ${min}${explainShrunkIsr(view, leader, replica)}`
   if (batch.acks === 'all' && elected && elected !== leader)
     return `${client} still sends records to the former leader ${leader}, which has not heard that ${elected} replaced it`
   const waiting = replica.waiting.find(({ offset }) => disk[partition][offset]!.id === batch.id)
@@ -126,6 +126,18 @@ function findObstacle(
   )
     return `${leader} ${kit.slownessText(view, leader)}`
   return awaited.length > 0 ? explainReplication(view, leader, replica, awaited) : null
+}
+
+/** Names the faults that keep followers out of the ISR, as in ", while b3 is paused". May be empty. */
+function explainShrunkIsr(view: PictureView, leader: kit.NodeId, { state }: Replica): string {
+  const missing = state.replicas.filter((id) => !state.isr.includes(id))
+  const absent = missing.filter((id) => !kit.canTalk(view, leader, id))
+  const slow = missing.filter((id) => !absent.includes(id))
+  const reasons = [
+    ...absent.map((id) => `${id} is ${kit.unavailabilityReason(view, id)}`),
+    ...(slow.length > 0 ? listDelays(view, leader, slow).map(({ present }) => present) : []),
+  ]
+  return reasons.length === 0 ? '' : `, while ${kit.joinWithAnd([...new Set(reasons)])}`
 }
 
 /** Names only the followers that a fault holds up, if there are any. */

@@ -100,7 +100,7 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   const subject = longestOutageUs > 0 ? `At least ${count}` : count
   const other = isLongest
     ? ''
-    : '. A period in which a request timed out or failed counts as an outage instead'
+    : '. A request that itself failed or passed the timeout is not counted as a stall'
   return `${subject}: ${period}, one or more clients waited and no request succeeded${other}`
 }
 

@@ -144,15 +144,24 @@ function compareRequests(period: Period, isEarly: boolean): Change | undefined {
   if (typical || isEarly || isRepair(action) || countExtraFailures(period) < 0) return typical
   // The slowest request of the rerun may not have finished.
   const slowest = rerun.tickAt(untilUs)?.isWaiting ? [] : compareWorst(begun, untilUs - action.atUs)
-  const [worst] = [...slowest, ...(isDegradation(action) ? compareSameRequests(answered) : [])]
+  const successOf = (change: Change) => answered[0]!.find(({ row }) => row === change.row)!
+  const inFlight = answered.map((all, i) => all.filter((each) => !begun[i]!.includes(each)))
+  const [worst] = [
+    ...[...slowest, ...compareSameRequests(inFlight, WORST_CHANGE)].sort(
+      (a, b) => successOf(b).latencyUs - successOf(a).latencyUs,
+    ),
+    ...(isDegradation(action) ? compareSameRequests(answered, CLIENT_CHANGE) : []),
+  ]
   if (worst === undefined) return undefined
-  const { wait, latencyUs } = answered[0]!.find(({ row }) => row === worst.row)!
+  const { wait, latencyUs } = successOf(worst)
   const isBlocked = wait?.delays.some((each) => each.isBlocked && each.faults.length > 0)
   // One slow request long after the action is more likely due to shifted timing.
   if (!isBlocked && worst.atUs - latencyUs > action.untilUs + SECOND_US) return undefined
   const mechanism =
     (wait?.delays.some((each) => each.isBlocked) && tellRequest(wait, worst.row)?.text) ||
-    (wait && describeRedirect(wait))
+    (wait &&
+      (describeRedirect(wait) ??
+        (worst.atUs - latencyUs < action.atUs && tellRequest(wait, worst.row)?.text)))
   return mechanism ? { ...worst, mechanism } : worst
 }
 
@@ -302,13 +311,13 @@ function compareWorst(answered: Answers, periodUs: number): readonly Change[] {
 }
 
 /** Compares the requests that both runs sent at the same time. Another fault can hide their delay in any summary. */
-function compareSameRequests([actual, other]: Answers): readonly Change[] {
+function compareSameRequests([actual, other]: Answers, threshold: typeof P50_CHANGE): readonly Change[] {
   return actual!.flatMap(({ client, f, wait, row, atUs, latencyUs }) => {
     const sentUs = atUs - latencyUs
     const same = other!.find(
       (each) => each.client === client && each.f === f && each.atUs - each.latencyUs === sentUs,
     )
-    const change = same && compareLatencies(latencyUs, same.latencyUs, CLIENT_CHANGE)
+    const change = same && compareLatencies(latencyUs, same.latencyUs, threshold)
     if (!change?.isWorse) return []
     const text = `${client}’s ${wait?.name ?? nameKind(f)}, sent at ${milliseconds(sentUs)} ms, took ${change.actual}, against ${change.other} ${IN_RERUN}`
     return [{ text, row, atUs }]

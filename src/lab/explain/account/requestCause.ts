@@ -59,8 +59,8 @@ export function findRequestCause(
 
 /**
  * A repair can disrupt a system, as a node that rejoins with a higher term does. Returns that repair if this very request
- * is unharmed without it, and either the system had worked around `blamed`, the fault that it ends, or the request is
- * still harmed without `blamed`, a fault that one of its attempts merely met.
+ * is unharmed without it, and either the system had worked around `blamed` (the fault that it ends, or a slowdown), or
+ * the request is still harmed without `blamed`, a fault that one of its attempts merely met.
  */
 export function findDisruptiveRepair(
   reruns: Reruns,
@@ -81,10 +81,14 @@ export function findDisruptiveRepair(
   const isOwn = isEndedBy(blamed, repair)
   if (isOwn && (hasBlocked(blamed, finding) || requestHarmOf(finding) === 'stalls')) return undefined
   if (!isUnharmed(runWithout(repair), request, finding, untilUs)) return undefined
-  const isHarm = (first: Finding) => requestHarmOf(first) !== null
+  // A request that would only have been slow has been made to fail by the repair.
+  const isHarm = (first: Finding) =>
+    requestHarmOf(finding) === 'errors' ? requestHarmOf(first) === 'errors' : requestHarmOf(first) !== null
   const isWorkedAround = () =>
     runWithout(repair).countAll(isHarm, repair.atUs - AFTEREFFECT_US, seenUs + SLACK_US) === 0
-  return (isOwn ? isWorkedAround() : findSame(runWithout(blamed), request, finding, untilUs))
+  if (isOwn) return isWorkedAround() ? repair : undefined
+  const hasTipped = requestHarmOf(finding) === 'errors' && isDegradation(blamed) && isSteady(blamed)
+  return findSame(runWithout(blamed), request, finding, untilUs) || (hasTipped && isWorkedAround())
     ? repair
     : undefined
 }
