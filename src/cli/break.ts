@@ -143,7 +143,9 @@ function describeSteps({ account, leadUp, ruleEffect, failure, mechanism }: Fail
   ].sort((a, b) => a.line.row - b.line.row)
   const last = {
     line: { text: `Failure at event ${failure.event}: ${(told ?? failure).text}`, atUs: failure.atMs * 1000 },
-    details: (mechanism ?? told?.mechanism)?.split('\n') ?? [],
+    details: ((mechanism ?? told?.mechanism)?.split('\n') ?? []).filter(
+      (text) => !steps.at(-1)?.details.some((each) => each === text),
+    ),
   }
   return [...steps, last].flatMap(({ line, details }) => [
     `${milliseconds(line.atUs).padStart(9)} ms  ${line.text}`,

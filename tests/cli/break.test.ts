@@ -27,6 +27,11 @@ test('break prints the effect of a disabled rule before the failure, and the saf
   )
 })
 
+test('break prints a mechanism once, even if the last reply shows it too', async () => {
+  const { out } = await run('break quorum --set r=1 --set w=1 --target staleRead')
+  expect(out.match(/after reading a single replica/g)).toHaveLength(1)
+})
+
 test('break exits 0 and says what it tried when it finds nothing', async () => {
   const { status, out } = await run(
     'break raft --budget 5k --seed 3 --faults crash,pause --cluster',
