@@ -202,7 +202,9 @@ function learnCommit(state: State, m: Append, ctx: ReplicaCtx): void {
 
 function refuseOld(state: State, to: NodeId, m: Append, ctx: ReplicaCtx): void {
   ctx.note('fencedOff', to, m.epoch, state.disk.epoch)
-  refuse(state, to, 0, ctx)
+  // A sender that is still the primary reads this in the new epoch, where index 0 would make it resend its whole log.
+  const isPrimary = configurationOf(state)?.members[0] === to
+  refuse(state, to, isPrimary ? state.disk.log.length : 0, ctx)
 }
 
 /**
