@@ -34,7 +34,7 @@ test('by keyboard: async replication loses a write, the safer setting keeps it, 
   await expect(button(page, 'Watch it step by step')).toBeFocused()
   await page.keyboard.press('Enter')
 
-  expect(await stepToEnd(page, 'Lost write')).toMatch(/x=2 is written.*promoted.*write x=2 was lost/)
+  expect(await stepToEnd(page, 'Lost write')).toMatch(/x=2 is written.*promoted.*took over without x=2/)
   await expect(page.locator('.stage')).toContainText('x=2: OK, lost')
   // The replay was opened during the check of the safer setting, which continues in the background.
   await expect(button(page, 'Try the safer setting')).toBeFocused(SEARCH)
@@ -159,6 +159,16 @@ test('a design without stored data is searched for an outage', async ({ page }) 
   await expect(page.getByRole('dialog')).toContainText(/[1-9]\d+ runs tried/)
   await button(page, 'Cancel').click()
   await expect(status(page)).toContainText('api is a single point of failure')
+})
+
+test('a duplicate’s replay ends with a mark on the component that applied it', async ({ page }) => {
+  await openLab(page, ownLink('load', 'users (2 req/s, 100% writes) -> api -> queue -> worker -> db'))
+  await button(page, 'Find a failure').click()
+  await page.getByLabel('Look for').selectOption('duplicate')
+  await expect(status(page)).toContainText('applied more than once', SEARCH)
+  await button(page, 'Watch it step by step').click()
+  await stepToEnd(page, 'Duplicate effect')
+  await expect(page.locator('.flow-warning', { hasText: 'duplicate write' })).toHaveCount(1)
 })
 
 test('a replay link that was cut short says so', async ({ page }) => {

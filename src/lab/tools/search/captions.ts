@@ -38,7 +38,6 @@ export function composeEnding(lines: readonly Line[], row: number, ending: Endin
   const events = listSteps(lines.filter((line) => !harms.includes(line))).map(({ text }) => text)
   const parts = [
     ...events.map((text) => ({ text, rank: 1 })),
-    { text: ruleEffect?.row === row ? `${ruleEffect.text}.` : '', rank: 4 },
     { text: mechanism, rank: 5 },
     // The verdict is on the screen, so a harm that the mechanism explains need not be counted again.
     ...harms.flatMap(({ text, explanation = '' }) => [
@@ -46,6 +45,8 @@ export function composeEnding(lines: readonly Line[], row: number, ending: Endin
       { text: explanation, rank: 2 },
     ]),
     { text: closing ?? '', rank: harms.some(({ explanation }) => explanation) ? 0 : 2 },
+    // This ends on what would have happened, so nothing about the actual run may follow it.
+    { text: ruleEffect?.row === row ? `${ruleEffect.text}.` : '', rank: 4 },
   ].filter(({ text }, i, all) =>
     all.every((other, j) => !other.text.includes(text) || (other.text === text && j >= i)),
   )

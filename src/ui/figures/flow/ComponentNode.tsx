@@ -4,11 +4,11 @@ import { Handle, type Node, type NodeProps, Position } from '@xyflow/react'
 import { CacheEntries } from './CacheEntries.tsx'
 import { findRegion } from './graph.ts'
 import { KindIcon } from './KindIcon.tsx'
-import { describeRow, describeStatus, listGroupLines, listServerLines } from './labels.ts'
+import { describeRow, describeStatus, findHarm, listGroupLines, listServerLines } from './labels.ts'
 import type { PlacedComponent } from './layout.ts'
 import { Replicas } from './Replicas.tsx'
 import { Sections } from './Sections.tsx'
-import { Badges, Lines, Meter, placeAt, Server } from './Server.tsx'
+import { Badges, Lines, Meter, placeAt, Server, Status } from './Server.tsx'
 import { useScene } from './scene.ts'
 import { findPort } from './shapes.ts'
 import { Tile } from './Tile.tsx'
@@ -119,7 +119,8 @@ function Plate({ component }: Props) {
       <div className="flow-head">
         <Title component={component} />
         {view && (
-          <Lines
+          <Status
+            harm={findHarm([view])}
             lines={isSmall ? listServerLines(view).slice(0, isExpanded ? 2 : 1) : [describeStatus(view)]}
           />
         )}
@@ -146,7 +147,12 @@ function Stack({ component }: Props) {
           <Server key={id} id={id} place={place} className={isRow ? 'flow-box flow-row' : 'flow-box'}>
             <small>{hasRegion ? `${label} in ${region}` : label}</small>
             {view && isRow && <Work box={view.box} width={hasRegion ? 100 : 150} height={22} />}
-            {view && <Lines lines={isRow ? [describeRow(view)] : listServerLines(view).slice(0, 1)} />}
+            {view && (
+              <Status
+                harm={findHarm([view])}
+                lines={isRow ? [describeRow(view)] : listServerLines(view).slice(0, 1)}
+              />
+            )}
             {view && !isRow && (
               <Sections box={view.box} sections={component.sections} detail="small" width={place.w - 14} />
             )}
@@ -167,7 +173,10 @@ function Slots({ component }: Props) {
     <>
       <div className="flow-box flow-group" style={placeAt(component.body)}>
         <Title component={component} />
-        <Lines lines={isExpanded ? [lines[0]!, lines[1] || algorithm] : [lines.filter(Boolean).join(', ')]} />
+        <Status
+          harm={findHarm(views)}
+          lines={isExpanded ? [lines[0]!, lines[1] || algorithm] : [lines.filter(Boolean).join(', ')]}
+        />
         {component.shape === 'cache' && (
           <CacheEntries boxes={views.map(({ box }) => box)} widthPx={component.w - 14} />
         )}

@@ -8,7 +8,7 @@ import { stageItemKey } from '../../base/selectable.ts'
 import { angleDeg, centre, direction, lerpPoint, pathOf, translatePoint } from '../shared/geometry.ts'
 import { Label } from './CallEdge.tsx'
 import { findRegion, listRegions } from './graph.ts'
-import { listGroupLines } from './labels.ts'
+import { findHarm, listGroupLines } from './labels.ts'
 import type { PlacedComponent } from './layout.ts'
 import { Badges, Lines, placeAt, Server } from './Server.tsx'
 import { useScene } from './scene.ts'
@@ -25,11 +25,13 @@ export function Replicas({ component, children }: Props & { readonly children: R
   const { name, form, body, w, h } = component
   const database = databases.find(({ box }) => box === name)
   if (database === undefined) return null
-  const { mode, shards, warning, isRoutine } = database
+  const { mode, shards } = database
   const replicas = shards.flat()
   const links = listReplicationLinks(component, databases)
   const isModeOnLinks = links.length === 1 || links.length === 2
   const views = component.servers.flatMap(({ id }) => servers.get(id) ?? [])
+  const harm = database.warning === null || database.isRoutine ? findHarm(views) : undefined
+  const [warning, isRoutine] = harm ? [harm, false] : [database.warning, database.isRoutine]
   const regions = listRegions(component)
   // A stopped replica falls behind too, but that would read as the lag of those that still replicate.
   const stopped = replicas.filter(({ node }) => (servers.get(node)?.box.status ?? 'up') !== 'up')

@@ -50,6 +50,22 @@ export function Lines({ lines }: { readonly lines: readonly string[] }) {
   ))
 }
 
+/** Shows `harm` in place of the first line, so that the card keeps its height. */
+export function Status({
+  harm,
+  lines,
+}: {
+  readonly harm: string | undefined
+  readonly lines: readonly string[]
+}) {
+  return (
+    <>
+      {harm && <span className="flow-line flow-warning">{harm}</span>}
+      <Lines lines={lines.slice(harm ? 1 : 0)} />
+    </>
+  )
+}
+
 export function Badges({ badges }: { readonly badges: readonly string[] }) {
   if (badges.length === 0) return null
   return (

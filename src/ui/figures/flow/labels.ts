@@ -35,6 +35,12 @@ export function listQueueNotes({ queued, waiting, partitions }: BoxPicture): str
   ]
 }
 
+/** A harm to data that a component shows instead of its load. A queue draws its own warnings. */
+export function findHarm(views: readonly (ServerView | undefined)[]): string | undefined {
+  return views.find((view) => view?.box.status === 'up' && view.box.shape !== 'queue' && view.box.warning)
+    ?.box.warning
+}
+
 /** The status line of a card. It leaves out what the card's sections show, and names the window of a percentage. */
 export function describeStatus(view: ServerView): string {
   const { says, sections, shape } = view.box
@@ -154,6 +160,7 @@ export function describeServer({ box, badges, out }: ServerView, role?: string):
     status !== 'up' && !says.includes(status) && status,
     ...says,
     box.failing,
+    box.warning,
     box.table?.rows,
     box.table?.warning,
     box.backup?.snapshot,

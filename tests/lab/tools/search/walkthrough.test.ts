@@ -167,7 +167,7 @@ test('a failure without a mechanism ends on its own event', async () => {
 
 test('a rule that acts in the last event shares its caption with the mechanism, and nothing is cut off', async () => {
   const { captions, ruleEffect, mechanism } = await findRuleCaptions('events', 'noRequestKey')
-  expect(captions.at(-1)).toBe(`${ruleEffect!.text}. ${mechanism}`)
+  expect(captions.at(-1)).toBe(`${mechanism} ${ruleEffect!.text}.`)
 })
 
 test('a node that reverses its own decision is not said to disagree with itself', async () => {
