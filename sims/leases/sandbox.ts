@@ -29,10 +29,18 @@ const LEASE: SettingControl = {
   title: 'Lease',
   keyFigures: ['doubleHoldersMs', 'longestOutageMs'],
   relevance: () => 2,
-  options: [500, 1_500, 5_000].map((ms) => ({
+  options: [
+    { ms: 500, chooseWhen: 'A crashed holder must be replaced at once, and pauses and delays are short.' },
+    {
+      ms: 1_500,
+      chooseWhen: 'You can wait a second or two for a crashed holder, and pauses stay below that.',
+    },
+    { ms: 5_000, chooseWhen: 'Holders can pause for seconds, and must not lose the lock when they do.' },
+  ].map(({ ms, chooseWhen }) => ({
     name: `${ms / 1000} s lease`,
     label: `${ms / 1000} s`,
     settings: { ttlUs: ms * 1000 },
+    chooseWhen,
   })),
 }
 

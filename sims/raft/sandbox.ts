@@ -47,8 +47,18 @@ const ELECTIONS: SettingControl = {
   relevance: (action) =>
     isAimedAt(action, 'server') && (disruptsNetwork(action) || STALLS.includes(action.kind)) ? 2 : 0,
   options: [
-    { name: 'Basic Raft', label: 'Basic', settings: { preVote: false, checkQuorum: false } },
-    { name: 'PreVote and CheckQuorum', label: 'PreVote', settings: { preVote: true, checkQuorum: true } },
+    {
+      name: 'Basic Raft',
+      label: 'Basic',
+      settings: { preVote: false, checkQuorum: false },
+      chooseWhen: 'Servers fail only by crashing. An election then takes one round trip less.',
+    },
+    {
+      name: 'PreVote and CheckQuorum',
+      label: 'PreVote',
+      settings: { preVote: true, checkQuorum: true },
+      chooseWhen: 'A server can be cut off and return. It then cannot depose a healthy leader.',
+    },
   ],
 }
 

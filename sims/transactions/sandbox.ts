@@ -2,17 +2,20 @@
 
 import {
   crashIf,
+  duration,
   isAimedAt,
   type RequestTool,
   type Sandbox,
   type SettingControl,
 } from '../../src/kit/index.ts'
+import { measureLongestLockUs } from './observer/semanticLocks.ts'
+import { longestOf } from './observer/spans.ts'
 import type { TransactionSettings } from './settings.ts'
 import type { TransactionsSystem } from './system.ts'
 
 const PROTOCOL: SettingControl = {
   title: 'Protocol',
-  keyFigures: ['blockedMs', 'partialResults'],
+  keyFigures: ['blockedMs', 'lockedMs', 'partialResults'],
   // 3PC exists for a coordinator that crashes.
   contrast: (all) =>
     all.some((each) => each.kind === 'crash' && isAimedAt(each, 'coordinator')) ? ['Saga', '3PC'] : undefined,
@@ -66,6 +69,17 @@ export const sandbox: Sandbox<TransactionsSystem> = {
     { id: 'blockedMs', title: 'Max in doubt' },
     { id: 'partialResults', title: 'Wrong audits' },
   ],
+  comparison: {
+    measure: (_, { truth, nodes, nowUs }) => ({
+      lockedMs: duration(
+        'longest row or semantic lock',
+        Math.max(
+          longestOf(truth, 'locks', nowUs).us,
+          measureLongestLockUs(truth.semanticLocks, nodes, nowUs),
+        ),
+      ),
+    }),
+  },
   triggers: [
     {
       id: 'afterVotes',

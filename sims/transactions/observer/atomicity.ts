@@ -8,6 +8,7 @@ import type { Report, SiteView, WorldView } from '../system.ts'
 import { checkChosen, onAcceptorRecord, watchPromises } from './instances.ts'
 import { checkIsolation, onCommitted, onInstalled } from './isolation.ts'
 import { addPartialTime, onLostRecord, onSagaRecord, onStepRecord } from './sagas.ts'
+import { watchSemanticLocks } from './semanticLocks.ts'
 import {
   type Fate,
   fateOf,
@@ -52,6 +53,7 @@ export function watchLog(
     else if (record.role === 'saga') onSagaRecord(truth, world, record, report)
     else if (record.role === 'step') {
       onStepRecord(truth, world, record, report)
+      watchSemanticLocks(truth.semanticLocks, record, world.nowUs)
       memo.steps.push({ at: i, record })
       if (memo.steps.length > MAX_STEPS) memo.steps.shift()
     }

@@ -27,6 +27,7 @@ export const observer: Observer = {
     sagas: {},
     sagaNames: [],
     longestHalfUs: 0,
+    semanticLocks: { sinceUs: {}, longestUs: 0 },
     done: {},
     initial: rowsOf(nodes),
     open: Object.fromEntries(nodes.filter(isSite).map(({ id }) => [id, {}])),

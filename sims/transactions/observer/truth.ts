@@ -8,6 +8,7 @@ import { ITEM } from '../protocol/requests.ts'
 import type { AcceptorRecord, LogRecord, Outcome, StepRecord } from '../protocol/state.ts'
 import { forget, type Isolation, markSuspect } from './isolation.ts'
 import type { Ledger } from './ledger.ts'
+import type { SemanticLocks } from './semanticLocks.ts'
 
 /** The observer's record of one transaction. */
 export interface Fate {
@@ -131,6 +132,7 @@ export interface Truth {
   sagaNames: string[]
   /** The longest time that any saga or transaction was partially applied. */
   longestHalfUs: number
+  semanticLocks: SemanticLocks
   /** Maps each request to the transaction that committed it. */
   done: Record<string, string>
   initial: Readonly<Record<string, number>>

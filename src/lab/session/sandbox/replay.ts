@@ -5,7 +5,7 @@ import { interventionsOf, type Place, type RunDocument, specOfRun } from '../../
 import { faultsAfter } from '../../../engine/faultsInForce.ts'
 import { type ActiveFault, sortInterventions } from '../../../engine/intervention.ts'
 import { measureOutcome } from '../../../kit/outcome/measure.ts'
-import type { Harm } from '../../../kit/outcome/outcome.ts'
+import type { Harm, RunOutcome } from '../../../kit/outcome/outcome.ts'
 import type { Sandbox } from '../../../kit/sandbox/sandbox.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { TradeoffPicture } from '../../explain/tradeoff.ts'
@@ -29,6 +29,7 @@ const SETTLE_US = 8_000_000
  * different requests and timers.
  */
 const RESEED_LEAD_US = 1_000_000
+const MIN_UNEQUAL_OUTAGE_US = 500_000
 const REQUEST_HARMS = ['errors', 'slow', 'overdue', 'stalls']
 
 interface Run {
@@ -229,12 +230,12 @@ function findEndUs(runs: readonly Run[], playhead: Playhead): number {
 
 /**
  * Picks the moment that shows the difference. Wrong data is soon overwritten, so that is the first harm to data in
- * which the runs differ, preferably one that the setting is about. An outage shows for as long as its fault lasts.
+ * which the runs differ, preferably one that the setting is about. Otherwise it is a moment at which only one side has
+ * recovered from its outage, or else the last moment with a fault in force.
  */
 function findPictureUs(recordings: readonly Recording[], fromUs: number, keyIds: readonly string[]): number {
-  const harms = recordings.flatMap(
-    ({ place, timeline }) => measureOutcome(place.sim, timeline.end).outcome.harms,
-  )
+  const outcomes = recordings.map(({ place, timeline }) => measureOutcome(place.sim, timeline.end).outcome)
+  const harms = outcomes.flatMap((each) => each.harms)
   const isShared = (harm: Harm) =>
     harms.some((each) => each !== harm && each.kind === harm.kind && each.count === harm.count)
   const startUs = ({ atMs }: Harm) => Math.round(atMs * 1000)
@@ -243,7 +244,24 @@ function findPictureUs(recordings: readonly Recording[], fromUs: number, keyIds:
   )
   const keyHarms = wrong.filter(({ kind }) => keyIds.includes(kind))
   if (wrong.length > 0) return Math.min(...(keyHarms.length > 0 ? keyHarms : wrong).map(startUs))
-  const { spec, endUs } = recordings[0]!.timeline
+  return findUnequalOutageUs(outcomes, fromUs) ?? findLastFaultyUs(recordings[0]!.timeline)
+}
+
+/** The middle of the time by which one side's longest outage outlasts the other's. Null if they end at about the same time. */
+function findUnequalOutageUs(outcomes: readonly RunOutcome[], fromUs: number): number | null {
+  const endsUs = outcomes.map(({ longestOutageAtMs: atMs, longestOutageMs: lengthMs }) =>
+    atMs === undefined ? 0 : (atMs + lengthMs!) * 1000,
+  )
+  const [earlierUs, laterUs] = [Math.min(...endsUs), Math.max(...endsUs)]
+  const startUs = Math.max(
+    fromUs,
+    earlierUs,
+    (outcomes[endsUs.indexOf(laterUs)]!.longestOutageAtMs ?? 0) * 1000,
+  )
+  return laterUs - startUs < MIN_UNEQUAL_OUTAGE_US ? null : Math.round((startUs + laterUs) / 2)
+}
+
+function findLastFaultyUs({ spec, endUs }: Timeline): number {
   let [faults, lastFaultyUs]: [readonly ActiveFault[], number] = [[], endUs]
   for (const intervention of sortInterventions(spec.interventions)) {
     if (faults.length > 0) lastFaultyUs = Math.max(faults[0]!.sinceUs, intervention.atUs - 1)

@@ -86,12 +86,13 @@ function compareGuarantee(trial: Trial, title: string): Cells {
 
 /**
  * Compares one metric between the two configurations. Returns null if either lacks the metric, or if neither value has
- * changed since before the first fault.
+ * changed since before the first fault, unless both are 0.
  */
 function compareFigure(trial: Trial, id: string): Cells | null {
   const [a, b] = trial.map(({ figures }) => figures.find((figure) => figure.id === id))
-  if (a === undefined || b === undefined || (a.isUnchanged && b.isUnchanged)) return null
+  if (a === undefined || b === undefined) return null
   const [x, y] = [a.amount ?? 0, b.amount ?? 0]
+  if (a.isUnchanged && b.isUnchanged && x + y > 0) return null
   const better = Math.abs(x - y) < MIN_RELATIVE_DIFFERENCE * Math.max(x, y) ? 'neither' : 'lower'
   return [compareFigures(a, b, better), compareFigures(b, a, better)]
 }
@@ -107,7 +108,7 @@ function judgeRow(title: string, bySeed: readonly (Cells | null)[], names: reado
   if (bySeed.length < SEED_COUNT) return { title, cells: unmarked }
   const winners = bySeed.map(findWinner).filter((side) => side !== null)
   // A harm that these faults did not provoke says nothing about whether a setting prevents it.
-  const isAbsent = bySeed.every((each) => each?.every(({ text }) => text === '0'))
+  const isAbsent = bySeed.every((each) => each?.every(({ text }) => text === '0' || text === '0 ms'))
   const isEqual = bySeed.every((each) => each?.[0]?.text === each?.[1]?.text)
   if (winners.length === 0)
     return { title, cells, note: isAbsent ? NONE : `No ${isEqual ? '' : 'clear '}difference on any seed` }

@@ -122,7 +122,7 @@ function measureHistory(sim: Sim, world: World, fromUs: number): WindowFigure[] 
     ...serviceFigures(
       errorFraction(answersUs.length, traffic.errors.count),
       latencies,
-      sim.isAnswer ? 'answers' : 'successes',
+      sim.isAnswer ? 'successes and declines' : 'successes',
     ),
     {
       id: 'clientOutageMs',
@@ -171,8 +171,8 @@ function serviceFigures(
 ): WindowFigure[] {
   return [
     { id: 'errorRate', isHarm: true, ...share('error rate', errorRate), none: 'no request finished' },
-    { id: 'p50Ms', ...duration(`p50 of ${noun}`, p50Us), none: `no ${noun}` },
-    { id: 'p99Ms', ...duration(`p99 of ${noun}`, p99Us), none: `no ${noun}` },
+    { id: 'p50Ms', ...duration(`p50 of ${noun}`, p50Us), none: 'no successes' },
+    { id: 'p99Ms', ...duration(`p99 of ${noun}`, p99Us), none: 'no successes' },
   ]
 }
 

@@ -228,10 +228,26 @@ test.each([
 
 test('a delayed request counts in the latency even if it is then declined', async () => {
   const table = await compare('paxos', 'seed 1; 2800 crash p1; 4000')
-  expect(table.rows.map(({ title }) => title).join()).toContain('of answers')
+  expect(table.rows.map(({ title }) => title).join()).toContain('of successes and declines')
 })
 
 test('a replica that is cut off is first replayed with a quorum of one', async () => {
   const session = await runExperiment('quorum', 'seed 1; 2300 deafen n1; 4000')
   expect((await session.sandbox()).alternatives.slice(0, 2)).toEqual(['R = 1', 'R = 3'])
+})
+
+test('a saga is charged with the time for which it keeps a row reserved', async () => {
+  const table = await compare('transactions', 'seed 6; option Saga; 2000 crash BankB; 6000 heal; 7000')
+  expect(findRow(table, 'longest row or semantic lock')?.cells).toMatchObject([
+    { text: '4,119 ms' },
+    { text: '1,512 ms' },
+  ])
+})
+
+test('a lease length shows its cost even as a tie, and is pictured while only one side still waits', async () => {
+  const table = await compare('leases', 'seed 1; option 5 s lease; 2317 crash w2; 4000')
+  expect(findRow(table, 'time with double holders')?.note).toBe('These faults caused none')
+  // Requests succeed again at 4,073 ms with the short lease, and at 7,678 ms with the long one.
+  expect(table.sides[0]!.frame.atUs).toBeGreaterThan(4_073_000)
+  expect(table.sides[0]!.frame.atUs).toBeLessThan(7_678_000)
 })
