@@ -6,8 +6,7 @@ import { type Detail, type Findings, incidentsAt, type OutcomeView, pluralize } 
 import {
   backlogTopicOf,
   explainPoisonJob,
-  explainStragglers,
-  hasUnacknowledgedDelivery,
+  explainStraggler,
   indexPoisoned,
   listReaders,
   listStalls,
@@ -102,7 +101,6 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
   const subscriptions = old.length > 0 ? listSubscriptions(nodes) : []
   const readers = nodes.map((node) => listReaders(subscriptions, node))
   const topics = readers.map((own) => own.map(backlogTopicOf))
-  const hidden = readers.map(([first]) => first && explainStragglers(first, old.length))
   const poisoned = readers.map((own) => own.map(indexPoisoned))
   const stalled = incidentsAt(
     old.map((job) => {
@@ -111,7 +109,8 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
       if (poison) return { row, atUs, backlog: `poisoned ${nodes[node]!.id}`, mechanism: poison }
       const blocked = poisoned[node]![job.group]
       const own = blocked?.size ? blocked.get(partitionOfJob(job, nodes[node]!)) : undefined
-      const mechanism = hidden[node] && hasUnacknowledgedDelivery(nodes[node]!, job.at, nowUs) && hidden[node]
+      const [reader] = readers[node]!
+      const mechanism = reader && explainStraggler(reader, job.at, nowUs, old.length)
       return { row, atUs, backlog: own ?? topics[node]![job.group] ?? '', ...(mechanism && { mechanism }) }
     }),
   )

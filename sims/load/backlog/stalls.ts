@@ -100,19 +100,27 @@ function findHiddenJobs(queue: NodeView<'queue'>, workers: readonly Worker[]): r
   return [{ topic: `hidden ${queue.id}`, subject: `Jobs in ${queue.id}`, text, partitions: [] }]
 }
 
-/** Explains the few jobs of a queue that are old because a delivery failed. Null if there are more. */
-export function explainStragglers({ source }: Subscription, oldCount: number): string | null {
-  return source.process === 'queue' && oldCount <= MAX_STRAGGLERS
-    ? `These jobs had been delivered but not acknowledged. The queue hides such a job for its visibility timeout of ${formatSeconds(queuePlan(source).visibleUs)} before it delivers the job again.`
-    : null
-}
-
-/** True if the job has had a delivery that timed out, or its first has been open for long. */
-export function hasUnacknowledgedDelivery(queue: NodeView, at: number, nowUs: number): boolean {
-  if (queue.process !== 'queue' || queue.memory === null) return false
-  const { receives = 0, dueUs = 0 } = cellAt(queue.memory.cells, at) ?? {}
-  const openUs = nowUs - (dueUs - queuePlan(queue).visibleUs)
-  return receives > 1 || (receives === 1 && (dueUs === 0 || openUs > OLD_JOB_US / 2))
+/**
+ * Explains one of the few jobs of a queue that are old because a delivery failed. Null if there are more, or if the job was
+ * hidden for only a small part of its wait.
+ */
+export function explainStraggler(
+  { source }: Subscription,
+  at: number,
+  nowUs: number,
+  oldCount: number,
+): string | null {
+  if (source.process !== 'queue' || source.memory === null || oldCount > MAX_STRAGGLERS) return null
+  const { visibleUs } = queuePlan(source)
+  const { receives = 0, dueUs = 0 } = cellAt(source.memory.cells, at) ?? {}
+  const hiddenUs = receives * visibleUs - (dueUs === 0 ? 0 : dueUs - nowUs)
+  if (hiddenUs <= OLD_JOB_US / 2) return null
+  const timeout = `visibility timeout of ${formatSeconds(visibleUs)}`
+  const wait =
+    dueUs === 0
+      ? `They became visible again after the ${timeout}, and then waited for a consumer to take them`
+      : `The queue hides such a job for its ${timeout} before it delivers the job again`
+  return `These jobs had been delivered but not acknowledged. ${wait}.`
 }
 
 /** Null unless the job is a poison message in a queue that has delivered it. */

@@ -18,6 +18,7 @@ import {
   safe,
   stuck,
 } from '../../../src/kit/index.ts'
+import { hasAsyncCall } from '../parts/asyncCalls.ts'
 import type { LoadSystem } from '../system.ts'
 import { PROTOCOLS } from './protocols.ts'
 import {
@@ -162,10 +163,17 @@ export function describeMembers(
   }
   if (added.length === 0) return { text: `${manager} confirmed ${members[0]} as the primary` }
   const wait = describeLeaseWait(view, plan, epoch, added)
+  const mechanism = [
+    wait && `${manager} first had to fence all replicas. ${wait}`,
+    view.nodes.some((node) => node.id === members[0] && hasAsyncCall(node, 'changes')) &&
+      'The new epoch restarted change data capture from its last saved position, so it can deliver changes again.',
+  ]
+    .filter(Boolean)
+    .join(' ')
   return {
     topic: `added ${added}`,
     text: `${manager} added ${listNodes(added)} back to the ${set}`,
-    ...(wait && { mechanism: `${manager} first had to fence all replicas. ${wait}` }),
+    ...(mechanism && { mechanism }),
   }
 }
 

@@ -61,6 +61,7 @@ export function followBacklogs(
           ...line,
           text: describeOnset(blame, own) + describeSize(own),
           mechanism: [
+            describeInflux(blame, own) ?? [],
             explainGrowth(listMeasured(own)),
             describeRewind(blame, own) ?? [],
             describeRates(blame, own) ?? [],
@@ -169,6 +170,23 @@ function listMeasured({ findings, readings }: Buildup): readonly Finding[] {
 
 function findPeak(readings: readonly Reading[]): Reading {
   return readings.reduce((a, b) => (b.backlog.size >= a.backlog.size ? b : a))
+}
+
+/** A backlog can move downstream, when a repair releases the work that had piled up elsewhere. */
+function describeInflux({ log }: Blame, { readings }: Buildup): string | null {
+  const { tick, backlog } = readings[0]!
+  const before = log.tickAt(tick.seenUs - TICK_US)
+  const sizeIn = (each: Tick, topic: string) =>
+    each.backlogs.find((other) => other.topic === topic)?.size ?? 0
+  const arrivedBefore = before?.backlogs.find(({ topic }) => topic === backlog.topic)?.arrived
+  if (backlog.arrived === undefined || arrivedBefore === undefined) return null
+  const added = backlog.arrived - arrivedBefore
+  const source = before!.backlogs.find(
+    ({ topic, size, isLong }) => isLong && size - sizeIn(tick, topic) >= added / 2,
+  )
+  return source && added >= backlog.size / 2
+    ? `${source.name} moved here: ${pluralize(added, backlog.unit)} arrived within ${milliseconds(tick.seenUs - before!.seenUs)} ms.`
+    : null
 }
 
 /** A backlog that grows by more than what arrived has taken back finished work. */

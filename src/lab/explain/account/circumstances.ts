@@ -23,6 +23,7 @@ export function describeCircumstances(
     ...describeDeferral(subject, action),
     ...describeReplacement(subject, action),
     ...describeRestarts(subject, action, lines),
+    ...describeRestoredTraffic(subject, action),
     ...describeRemainingCuts(subject, action),
   ]
 }
@@ -103,6 +104,16 @@ function describeRestarts(
     const text = `${listNodes(nodes)} ${kind === 'crash' ? 'restarted' : 'resumed'}`
     return nodes.length === 0 ? [] : [{ text, tone: 'event', topic: 'restart', isState: true, row, atUs }]
   })
+}
+
+/** A heal also undoes a change of traffic. Beside another fault, that would go unnoticed. */
+function describeRestoredTraffic(subject: Subject, action: Action): readonly Consequence[] {
+  const ended = subject.actions.filter((each) => each !== action && isEndedBy(each, action))
+  const traffic = ended.filter((each) => each.isOnClient && isOfKind(each, 'degrade'))
+  if (!isOfKind(action, 'heal') || traffic.length === 0 || traffic.length === ended.length) return []
+  const { row, atUs } = subject.blame.log.occurrences.get(action.id)!
+  const text = `This also undid ${nameFaults(subject, traffic)}`
+  return [{ text, tone: 'event', topic: 'restart', isState: true, row, atUs }]
 }
 
 /** A restart looks like a full repair, but ends no fault on the node's links. */

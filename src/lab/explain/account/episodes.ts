@@ -3,6 +3,7 @@
 import type { Playhead } from '../../run/timeline/seek.ts'
 import { type Action, isDegradation, isRandomFault } from './actions.ts'
 import {
+  countFailures,
   type Finding,
   type FindingLog,
   requestHarmOf,
@@ -18,6 +19,7 @@ export const MIN_CALM_US = 2_000_000
 /** Harm that comes in bursts has ended only after a calm this many times its longest pause. */
 const MIN_CALM_TO_PAUSE_RATIO = 2
 const MAX_STRAGGLERS = 20
+const MAX_LULL_US = 3_000_000
 const MAX_STRAGGLER_SHARE = 0.02
 
 /** The requests of one client that one action harmed. Under load, all users count as one client without a name. */
@@ -156,4 +158,10 @@ export function isAlternating(log: FindingLog, cause: Action, { atUs }: Success,
   const untilUs = atUs + MIN_CALM_US
   if (isRandomFault(cause) || untilUs > Math.min(lastUs, cause.untilUs)) return true
   return log.countAll((first) => requestHarmOf(first) !== null, atUs, untilUs) > 0
+}
+
+/** Under load, true if many requests fail again soon after `us`, without a further action. */
+export function isLull(log: FindingLog, actions: readonly Action[], us: number, lastUs: number): boolean {
+  const nextUs = actions.find(({ atUs, isRequest }) => atUs > us && !isRequest)?.atUs ?? lastUs
+  return countFailures(log, us + 1, Math.min(us + MAX_LULL_US, nextUs, lastUs)) > MAX_STRAGGLERS
 }

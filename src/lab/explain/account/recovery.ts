@@ -12,6 +12,7 @@ import {
   isAlternating,
   isBetweenBursts,
   isLate,
+  isLull,
   isOfOtherKind,
   isStallOnly,
   listComparable,
@@ -269,7 +270,8 @@ function findRecovery(
   const { cause, client, harms } = episode
   const lastHarmUs = harms.at(-1)!.seenUs
   // Under load, some requests succeed between failures, so the failures must be seen to stop.
-  const isFailing = () => countFailures(log, lastHarmUs + 1, lastHarmUs + SECOND_US) > 0
+  const isFailing = () =>
+    countFailures(log, lastHarmUs + 1, lastHarmUs + SECOND_US) > 0 || isLull(log, actions, lastHarmUs, lastUs)
   if (client === undefined && (lastUs - lastHarmUs < SECOND_US || isFailing())) return undefined
   const fromUs = Math.max(lastHarmUs, findEndUs(blame, actions, episode, lastUs))
   if (fromUs > lastUs) return undefined
