@@ -93,7 +93,10 @@ function compareFigure(trial: Trial, id: string): Cells | null {
   if (a === undefined || b === undefined) return null
   const [x, y] = [a.amount ?? 0, b.amount ?? 0]
   if (a.isUnchanged && b.isUnchanged && x + y > 0) return null
-  const better = Math.abs(x - y) < MIN_RELATIVE_DIFFERENCE * Math.max(x, y) ? 'neither' : 'lower'
+  // Clients that wait longer send fewer requests, which raises the rate of the very same failures.
+  const isSameCount = a.cases !== undefined && a.cases === b.cases
+  const better =
+    isSameCount || Math.abs(x - y) < MIN_RELATIVE_DIFFERENCE * Math.max(x, y) ? 'neither' : 'lower'
   return [compareFigures(a, b, better), compareFigures(b, a, better)]
 }
 

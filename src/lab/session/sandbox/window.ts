@@ -25,6 +25,8 @@ interface WindowFigure extends Metric {
   readonly isReaction?: boolean
   /** True if any amount harms clients, so that it is shown even if both sides have it. */
   readonly isHarm?: boolean
+  /** For a rate, the number of cases. */
+  readonly cases?: number
 }
 
 export interface WindowResult {
@@ -120,7 +122,8 @@ function measureHistory(sim: Sim, world: World, fromUs: number): WindowFigure[] 
   const latencies = { p50Us: percentile(answersUs, 0.5), p99Us: percentile(answersUs, 0.99) }
   return [
     ...serviceFigures(
-      errorFraction(answersUs.length, traffic.errors.count),
+      answersUs.length,
+      traffic.errors.count,
       latencies,
       sim.isAnswer ? 'successes and declines' : 'successes',
     ),
@@ -156,21 +159,27 @@ function subtractTraffic(
   { outcome: after }: MeasuredOutcome,
   latencies: Latencies,
 ): WindowFigure[] {
-  const errorRate = errorFraction(after.succeeded - before.succeeded, after.failed - before.failed)
   const isUnchanged = after.longestOutageMs === before.longestOutageMs
   return [
-    ...serviceFigures(errorRate, latencies),
+    ...serviceFigures(after.succeeded - before.succeeded, after.failed - before.failed, latencies),
     { ...outageFigure((after.longestOutageMs ?? 0) * 1000), isUnchanged },
   ]
 }
 
 function serviceFigures(
-  errorRate: number | null,
+  succeeded: number,
+  failed: number,
   { p50Us, p99Us }: Latencies,
   noun = 'successes',
 ): WindowFigure[] {
   return [
-    { id: 'errorRate', isHarm: true, ...share('error rate', errorRate), none: 'no request finished' },
+    {
+      id: 'errorRate',
+      isHarm: true,
+      cases: failed,
+      ...share('error rate', errorFraction(succeeded, failed)),
+      none: 'no request finished',
+    },
     { id: 'p50Ms', ...duration(`p50 of ${noun}`, p50Us), none: 'no successes' },
     { id: 'p99Ms', ...duration(`p99 of ${noun}`, p99Us), none: 'no successes' },
   ]

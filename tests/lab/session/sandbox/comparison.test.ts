@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { SYSTEMS } from '../../../../src/app/systems.ts'
 import type { Command } from '../../../../src/kit/engineTypes.ts'
-import { count } from '../../../../src/kit/metrics/metric.ts'
+import { count, share } from '../../../../src/kit/metrics/metric.ts'
 import type { TradeoffPicture } from '../../../../src/lab/explain/tradeoff.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
 import { buildRows, favorsOneSide, type Trial } from '../../../../src/lab/session/sandbox/seedTable.ts'
@@ -250,4 +250,13 @@ test('a lease length shows its cost even as a tie, and is pictured while only on
   // Requests succeed again at 4,073 ms with the short lease, and at 7,678 ms with the long one.
   expect(table.sides[0]!.frame.atUs).toBeGreaterThan(4_073_000)
   expect(table.sides[0]!.frame.atUs).toBeLessThan(7_678_000)
+})
+
+test('the same number of failures among fewer requests earns no mark', () => {
+  const side = (amount: number) => ({
+    broken: [],
+    figures: [{ id: 'errorRate', isHarm: true, cases: 1, ...share('error rate', amount) }],
+  })
+  const trials = Array.from({ length: 5 }, (): Trial => [side(1 / 5), side(1 / 8)])
+  expect(buildRows(trials, [], ['A', 'B'])[0]!.cells).toMatchObject([{ verdict: null }, { verdict: null }])
 })
