@@ -110,7 +110,8 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
       const blocked = poisoned[node]![job.group]
       const own = blocked?.size ? blocked.get(partitionOfJob(job, nodes[node]!)) : undefined
       const [reader] = readers[node]!
-      const mechanism = reader && explainStraggler(reader, job.at, nowUs, old.length)
+      const mechanism =
+        reader && explainStraggler(reader, { at: job.at, acceptedUs: atUs }, nowUs, old.length)
       return { row, atUs, backlog: own ?? topics[node]![job.group] ?? '', ...(mechanism && { mechanism }) }
     }),
   )

@@ -143,8 +143,8 @@ function describeSteps({ account, leadUp, ruleEffect, failure, mechanism }: Fail
   ].sort((a, b) => a.line.row - b.line.row)
   const last = {
     line: { text: `Failure at event ${failure.event}: ${(told ?? failure).text}`, atUs: failure.atMs * 1000 },
-    details: ((mechanism ?? told?.mechanism)?.split('\n') ?? []).filter(
-      (text) => !steps.at(-1)?.details.some((each) => each === text),
+    details: ((mechanism ?? told?.mechanism)?.split('\n') ?? []).filter((text) =>
+      steps.every(({ details }) => details.every((each) => each !== text)),
     ),
   }
   return [...steps, last].flatMap(({ line, details }) => [

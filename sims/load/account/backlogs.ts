@@ -24,7 +24,7 @@ import {
   type Subscription,
 } from '../backlog/stalls.ts'
 import { describeRejections } from '../ledger/deadLetterCause.ts'
-import { listAwaited } from '../ledger/design.ts'
+import { downstreamOf, listAwaited } from '../ledger/design.ts'
 import { countUndelivered } from '../parts/asyncCalls.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
 import { isWriteBack } from '../parts/roles.ts'
@@ -54,6 +54,7 @@ function measure(view: View, subscription: Subscription): Backlog | null {
   const isLost = source.process !== 'controller' && !source.up && source.disk.jobs.length === 0
   const level = (size: number, total: number) => ({
     topic: backlogTopicOf(subscription),
+    ...locate(view, source, size),
     size,
     arrived: total,
     isLost,
@@ -79,7 +80,13 @@ function measure(view: View, subscription: Subscription): Backlog | null {
   }
 }
 
-function measureFeeds({ nodes }: View): readonly Backlog[] {
+function locate({ nodes }: View, node: NodeView, size: number): Pick<Backlog, 'component' | 'downstream'> {
+  const reached = size < LONG_QUEUE ? [] : downstreamOf(node, nodes)
+  return { component: boxPlan(node).box, downstream: reached.map((each) => boxPlan(each).box) }
+}
+
+function measureFeeds(view: View): readonly Backlog[] {
+  const { nodes } = view
   const sizes = new Map<string, number>()
   for (const node of nodes) {
     const [count, { box }] = [countUndelivered(node), boxPlan(node)]
@@ -87,6 +94,11 @@ function measureFeeds({ nodes }: View): readonly Backlog[] {
   }
   return [...sizes].map(([box, size]) => ({
     topic: `feed ${box}`,
+    ...locate(
+      view,
+      nodes.find((node) => boxPlan(node).box === box && countUndelivered(node) !== null)!,
+      size,
+    ),
     text: `The change feed of ${box} built up a backlog`,
     name: `The backlog in the change feed of ${box}`,
     unit: 'change',

@@ -68,11 +68,14 @@ function findQueue(view: View, node: NodeView): readonly Condition[] {
       },
     ]
   const text = 'had a long queue of requests'
-  const cause = isOverloaded(view, node) ? describeLostPeers(view, node) : explainQueueGrowth(view, node)
-  const reason = cause && { mechanism: `${node.id} fell behind because ${cause}.` }
+  const mechanism = isOverloaded(view, node)
+    ? describeLostPeers(view, node)
+    : `${node.id} fell behind because ${explainQueueGrowth(view, node)}.`
+  const reason = mechanism && { mechanism }
   return [{ topic: `queue ${box}`, tone: 'event', subject: node.id, text, node: node.id, ...reason }]
 }
 
+/** States a fact, not a cause: the whole pool might have been overloaded too. */
 function describeLostPeers(view: View, node: NodeView): string | null {
   const { box } = boxPlan(node)
   const peers = view.nodes.filter(
@@ -83,7 +86,7 @@ function describeLostPeers(view: View, node: NodeView): string | null {
   )
   const working = peers.length - lost.length
   if (lost.length === 0 || lost.includes(node)) return null
-  return `only ${working} of the ${peers.length} ${box} servers ${working === 1 ? 'was' : 'were'} working`
+  return `At that time, only ${working} of the ${peers.length} ${box} servers ${working === 1 ? 'was' : 'were'} working.`
 }
 
 /** With deadlines, a server drops most such requests instead. */

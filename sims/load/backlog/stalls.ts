@@ -106,7 +106,7 @@ function findHiddenJobs(queue: NodeView<'queue'>, workers: readonly Worker[]): r
  */
 export function explainStraggler(
   { source }: Subscription,
-  at: number,
+  { at, acceptedUs }: { readonly at: number; readonly acceptedUs: number },
   nowUs: number,
   oldCount: number,
 ): string | null {
@@ -114,7 +114,8 @@ export function explainStraggler(
   const { visibleUs } = queuePlan(source)
   const { receives = 0, dueUs = 0 } = cellAt(source.memory.cells, at) ?? {}
   const hiddenUs = receives * visibleUs - (dueUs === 0 ? 0 : dueUs - nowUs)
-  if (hiddenUs <= OLD_JOB_US / 2) return null
+  // A restart of the queue makes a job visible before its timeout.
+  if (hiddenUs <= OLD_JOB_US / 2 || hiddenUs > nowUs - acceptedUs) return null
   const timeout = `visibility timeout of ${formatSeconds(visibleUs)}`
   const wait =
     dueUs === 0

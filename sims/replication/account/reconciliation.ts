@@ -4,6 +4,7 @@ import {
   type AccountEvent,
   type AccountView,
   faultsDuring,
+  haltedStatusOf,
   hasDiskWipe,
   isCut,
   type NodeId,
@@ -38,6 +39,9 @@ export function describeCatchUp(
   const former = failover?.members[0]
   const isOld = replicaNamed(view, node).disk.log[index - 1]!.epoch < (failover?.epoch ?? 0)
   if (former === undefined || former === source || !isOld || !isCut(view, former, node)) return null
+  // A replica that was down or paused would have fallen behind without the cut.
+  const cutUs = view.faults.find((fault) => isCut({ faults: [fault] }, former, node))!.sinceUs
+  if (haltedStatusOf(faultsDuring(view, cutUs, view.nowUs), node) !== null) return null
   const text = `${node} began to catch up from ${source}, so it no longer depended on its cut link to ${former}`
   return { topic: `caught up ${node}`, text }
 }

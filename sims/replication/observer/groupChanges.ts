@@ -54,7 +54,8 @@ export function watchMaster(changes: GroupChanges, { disk, memory }: Master, now
   if (current === null) return
   if (disk.pending !== null && disk.base !== null) changes.pendingUs = nowUs
   const { members, shape } = current
-  if (memory?.change && memory.wanted !== null && memory.wanted !== members[0])
+  const isOverriding = changes.requested?.epoch === disk.epoch
+  if (memory?.change && memory.wanted !== null && (memory.wanted !== members[0] || isOverriding))
     watchRequest(changes, memory.wanted, disk.epoch, memory.forcedEpoch === disk.epoch, nowUs)
   if (memory?.change && trigger?.epoch !== disk.epoch) {
     const { why, leaving, joining } = memory.change

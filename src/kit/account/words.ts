@@ -284,6 +284,9 @@ export interface Backlog extends Pick<Condition, 'topic' | 'text' | 'node'> {
   readonly size: number
   /** How many have entered it so far, if that is known. */
   readonly arrived?: number
+  /** The component that holds it and, while it is long, the components that its work goes on to. */
+  readonly component: string
+  readonly downstream: readonly string[]
   readonly unit: string
   readonly isLong: boolean
   /** Set while it is empty because its disk was lost. */

@@ -182,7 +182,8 @@ function describeInflux({ log }: Blame, { readings }: Buildup): string | null {
   if (backlog.arrived === undefined || arrivedBefore === undefined) return null
   const added = backlog.arrived - arrivedBefore
   const source = before!.backlogs.find(
-    ({ topic, size, isLong }) => isLong && size - sizeIn(tick, topic) >= added / 2,
+    ({ topic, size, isLong, downstream }) =>
+      isLong && downstream.includes(backlog.component) && size - sizeIn(tick, topic) >= added / 2,
   )
   return source && added >= backlog.size / 2
     ? `${source.name} moved here: ${pluralize(added, backlog.unit)} arrived within ${milliseconds(tick.seenUs - before!.seenUs)} ms.`

@@ -56,7 +56,10 @@ function describeDeferral(
     return [{ text, tone: 'stuck', topic: 'notSent', isState: true, row, atUs }]
   }
   const nodes = interventions.flatMap(({ do: each }) =>
-    'node' in each && PERSISTENT.has(each.kind) && each.kind !== 'crash' && down.includes(each.node)
+    'node' in each &&
+    PERSISTENT.has(each.kind) &&
+    !['crash', 'pause'].includes(each.kind) &&
+    down.includes(each.node)
       ? each.node
       : [],
   )

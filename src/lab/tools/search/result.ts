@@ -80,11 +80,13 @@ function findMechanism({ place, failure }: FailingRun, { topics }: FindingLog): 
   return harm && applyLabels(place, { text: harm.mechanism! }).text
 }
 
-/** What held up or failed the first request of an outage. */
+/** Why the first request of an outage failed or, if none did, why the first was late. */
 function explainOutage({ failure }: FailingRun, { actions }: Account): string | undefined {
   if (failure.target !== 'outage') return undefined
-  const harms = actions.flatMap(({ consequences }) => consequences).filter(({ count }) => count)
-  return harms.find(({ mechanism }) => mechanism)?.mechanism?.split('\n')[0]
+  const harms = actions
+    .flatMap(({ consequences }) => consequences)
+    .filter(({ count, mechanism }) => count && mechanism)
+  return (harms.find(({ topic }) => topic === 'errors') ?? harms[0])?.mechanism?.split('\n')[0]
 }
 
 function hasAddedWorkload({ trafficEveryUs }: SearchSpace, { place, document }: Candidate): boolean {

@@ -174,3 +174,9 @@ test('a node that reverses its own decision is not said to disagree with itself'
   const { failure } = await findRuleCaptions('transactions', 'tellsBeforeForce')
   expect(failure.text).toMatch(/(\w+) decided to abort it, but \1, when it first decided, did not/)
 })
+
+test('an outage is explained by its first failure, not by a request that queued behind it', async () => {
+  const subject = { document: documentOf('kafka/own') }
+  const { mechanism } = await find({ subject, target: 'outage', budget: 300_000 })
+  expect(mechanism).toContain('lost in the network')
+})
