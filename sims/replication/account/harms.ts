@@ -114,7 +114,11 @@ function explainLoss(losses: readonly WrongOperation[], view: View): string | nu
   const isDown = primary && hasFault(faultsDuring(view, incident.atUs), 'crash', primary)
   if (completedRow === incident.row && isDown && findWrite(view.truth, operation)!.sinceUs > tookOverUs)
     return `${primary} crashed and lost its copy of ${lost} while the acknowledgement was in flight.`
-  if (promotedUs < 0 || promotedUs > incident.atUs) return null
+  if (promotedUs < 0) return null
+  // By the time of the audit, another replica may have been promoted.
+  const { lostBy } = findWrite(view.truth, operation)!
+  if (promotedUs > incident.atUs)
+    return lostBy && completedRow !== incident.row ? `${lostBy} took over without ${lost}.` : null
   if (completedRow === incident.row)
     return invokedUs > promotedUs
       ? `A former primary accepted and acknowledged ${lost} after ${chief} had taken over, and ${chief} did not have that write.`

@@ -256,7 +256,7 @@ export function markWriteLost(
   report: Report,
 ): void {
   const reverted = Object.keys(truth.versions).filter((key) => latestVersion(truth, key)?.id === id)
-  const known = updateWriteRecord(truth, id, { isLost: true, source: '' })
+  const known = updateWriteRecord(truth, id, { isLost: true, lostBy: chief, source: '' })
   recordLoss(truth, known.index, world.nowUs)
   const keys = Object.keys(truth.versions).filter((key) => versionNumber(truth, key, id) > 0)
   const text = keys

@@ -26,6 +26,8 @@ export interface WriteRecord {
   readonly isSafe: boolean
   /** True if the write is missing from the current primary. */
   readonly isLost: boolean
+  /** The primary that last took over without the write. */
+  readonly lostBy?: NodeId
   /** Conflict resolution discarded the write. */
   readonly isDropped: boolean
   /**

@@ -195,13 +195,20 @@ function describeEndOfConflict(
 ): readonly Consequence[] {
   if (line.topic !== 'conflictingReads') return []
   const { atUs, row } = visible.at(-1)!
-  const key = log.successes.between(atUs, atUs).find((each) => each.row === row)?.wait?.key
+  const last = log.successes.between(atUs, atUs).find((each) => each.row === row)
+  const key = last?.wait?.key
   const next = listSuccesses(log, undefined, Math.max(atUs, repair.atUs) + 1, Number.POSITIVE_INFINITY).find(
     ({ f, wait }) => f === 'read' && key !== undefined && wait?.key === key,
   )
   if (next === undefined || isWrongAnswer(log, next)) return []
   const text = `${next.client} read a single value of ${key} again`
-  return [{ text, tone: 'event', topic: 'aftermath', isState: true, row: next.row, atUs: next.atUs }]
+  const write = log.successes
+    .between(atUs - last!.latencyUs, next.atUs)
+    .find(({ f, wait, isDeclined }) => f !== 'read' && !isDeclined && wait?.key === key)
+  const mechanism = `Conflicting values remain until a write replaces them${write ? `. ${write.client}’s ${write.wait!.name} had succeeded at ${milliseconds(write.atUs)} ms` : ''}.`
+  return [
+    { text, mechanism, tone: 'event', topic: 'aftermath', isState: true, row: next.row, atUs: next.atUs },
+  ]
 }
 
 /** Something else, such as a failover or a newer write, may have ended the stale reads before the repair. */

@@ -2,7 +2,7 @@
 // noise. This module checks a whole line against reruns that omit exactly the named actions.
 
 import { OLD_JOB_US } from '../../../kit/account/words.ts'
-import { type Action, isRepair } from './actions.ts'
+import { type Action, isOfKind, isRepair } from './actions.ts'
 import { type Finding, type FindingLog, isViolation, requestHarmOf, sumCounts } from './findings.ts'
 import { isWithinExpected, type Oracle } from './oracle.ts'
 import { secondBefore } from './replay.ts'
@@ -186,11 +186,17 @@ function findWith(blamed: Action, others: readonly Action[], own: number, count:
   const everything = [blamed, ...others]
   const allowed = Math.max(unrelated, count(everything, atUs))
   const suffices = (removed: readonly Action[]) => isAtMost(count(removed, atUs), allowed) && isLower(removed)
-  const enough = listSubsets(others)
+  const enough = listSubsets(putRivalsFirst(blamed, others))
     .map((subset) => [blamed, ...subset])
     .find(suffices)
   if (enough !== undefined) return dropSpare(enough, count)
   return count(everything, 0) === 0 ? minimize(everything, (kept) => count(kept, 0) === 0) : []
+}
+
+/** What would take the place of a command is another command, rather than a fault that only prepared for one. */
+function putRivalsFirst(blamed: Action, others: readonly Action[]): readonly Action[] {
+  const isRival = (other: Action) => isOfKind(blamed, 'tell') && isOfKind(other, 'tell')
+  return [...others.filter(isRival), ...others.filter((other) => !isRival(other))]
 }
 
 function dropSpare(removed: readonly Action[], count: Counter): readonly Action[] {

@@ -1,6 +1,7 @@
 // Clears a fault of a particular harm. No fault shifts another's random draws, so a harm that does not depend on a
 // fault recurs at the same moment in the rerun without it.
 
+import { isSameJson } from '../../../kit/util/sameJson.ts'
 import {
   type Action,
   isEndedBy,
@@ -12,7 +13,7 @@ import {
   lastsPast,
 } from './actions.ts'
 import { isCited } from './faultTerms.ts'
-import { type Finding, isViolation } from './findings.ts'
+import { type Finding, isSafetyHarm, isViolation } from './findings.ts'
 import { hasBlocked, MAX_AGE_US } from './requestCause.ts'
 import type { Edit, Reruns } from './reruns.ts'
 
@@ -116,13 +117,17 @@ export function findNeededFault(
   return others.slice(-MAX_TESTED).findLast((fault) => !recursWithout(reruns, fault, finding)) ?? blamed
 }
 
-/** Returns an action that is a more immediate cause of an event, or of a request's wait, than `blamed` is. */
+/** Returns an action that is a more immediate cause of a finding than `blamed` is. */
 export function findCloserAction(
   reruns: Reruns,
   suspects: readonly Action[],
   blamed: Action,
   finding: Finding,
 ): Action | undefined {
+  if (isSafetyHarm(finding)) {
+    const command = findDamagingCommand(reruns, suspects, finding)
+    return command && (isOfKind(blamed, 'tell') || blamed.atUs < command.atUs) ? command : undefined
+  }
   if (finding.tone !== 'event')
     return finding.wait && !hasBlocked(blamed, finding)
       ? findSupersedingFault(reruns, suspects, blamed, finding)
@@ -140,6 +145,26 @@ export function findCloserAction(
       ? repair
       : (findEnablingRepair(reruns, suspects, fault, finding) ?? later)
   return findLastingFault(reruns, suspects, owner ?? blamed, finding) ?? owner
+}
+
+/**
+ * If either of two commands would do the same damage, removing one at a time clears both. The damage belongs to the
+ * latest one that suffices, unless that only repeated another or did not change when the damage occurred.
+ */
+function findDamagingCommand(reruns: Reruns, suspects: readonly Action[], harm: Finding): Action | undefined {
+  const { topic, seenUs } = harm
+  const commands = suspects
+    .filter((each) => isOfKind(each, 'tell') && seenUs - each.atUs <= MAX_AGE_US)
+    .slice(-MAX_TESTED)
+  const occurs = (removed: readonly Action[]) => occursWithout(reruns, removed, harm, commands[0]!.atUs)
+  if (commands.length < 2 || occurs(commands)) return undefined
+  const hasActed = (command: Action, i: number) =>
+    i === 0 ||
+    (!isSameJson(command.interventions[0]!.do, commands[i - 1]!.interventions[0]!.do) &&
+      reruns.runEdited({ removed: [command] }, seenUs).countBetween(topic, seenUs, seenUs) === 0)
+  return commands.findLast(
+    (each, i) => hasActed(each, i) && occurs(commands.filter((other) => other !== each)),
+  )
 }
 
 /** The repair of an older fault, if the event follows it closely and does not occur without it. */
