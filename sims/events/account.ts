@@ -11,6 +11,7 @@ import {
   faultsDuring,
   haltedStatusOf,
   hasFault,
+  isArriving,
   isCut,
   joinWithAnd,
   listNodes,
@@ -369,6 +370,7 @@ function conditions(view: View): readonly Condition[] {
       ({ id, memory }) =>
         memory?.task && view.history[memory.operation]!.f !== 'read' && haltedStatusOf(view, id) === null,
     )
+    .filter(({ id, memory }) => !isArriving(view, id, (reply) => 'n' in reply && reply.n === memory!.n))
     .map(({ id }) => id)
     .filter((id) => !canTalk(view, id, writer.id))
   const current = running

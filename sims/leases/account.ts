@@ -10,6 +10,7 @@ import {
   faultsDuring,
   haltedStatusOf,
   hasFault,
+  isArriving,
   isCut,
   meanLatencyUs,
   milliseconds,
@@ -203,7 +204,7 @@ function conditions(view: View): readonly Condition[] {
     const waiting = ids.filter(
       (id) =>
         !canTalk(view, id, server) &&
-        !isArriving(view, id, replies) &&
+        !isArriving(view, id, ({ type }) => replies.includes(type)) &&
         !isInTransit(view, id, server, view.nowUs),
     )
     const clients = nodesRunning(view.nodes, 'client').flatMap(({ id }) =>
@@ -221,7 +222,7 @@ function conditions(view: View): readonly Condition[] {
     holder !== undefined &&
     next.length > 0 &&
     !canTalk(view, holder, lock.id) &&
-    !isArriving(view, lock.id, ['Release'])
+    !isArriving(view, lock.id, ({ type }) => type === 'Release')
   return [
     ...explainClockJump(view),
     ...blocked(inPhase('asks'), lock.id, 'the lock server', ['Granted']),
@@ -267,13 +268,6 @@ function describePeer(view: View, senders: readonly NodeId[], peer: NodeId, name
   return isOneWay && haltedStatusOf(view, peer) === null
     ? `${name}, whose replies [are|were] blocked`
     : describeAbsent(view, [peer], name)
-}
-
-/** A message that was sent before the fault still arrives, so its recipient is not blocked yet. */
-function isArriving(view: View, node: NodeId, types: readonly string[]): boolean {
-  return (view.inFlight?.() ?? []).some(
-    ({ to, message, doom }) => to === node && doom === null && types.includes(message.type),
-  )
 }
 
 /** A holder that can still send to the lock server keeps extending its lease, even if it gets no replies. */

@@ -77,6 +77,7 @@ export {
   hasLatencyBetween,
   hasLinkBetween,
   hasLinkFault,
+  isArriving,
   isLossy,
   isSlow,
   mayStillArrive,

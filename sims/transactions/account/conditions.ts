@@ -8,6 +8,7 @@ import {
   dropsOnlyReplies,
   faultsDuring,
   haltedStatusOf,
+  isArriving,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -157,11 +158,8 @@ function findWaitingCoordinators(view: View): readonly Condition[] {
   )
 }
 
-/** A message that left before the participant became unreachable may still arrive. */
 function isReplyInFlight(view: View, coordinator: NodeId, tx: string): boolean {
-  return (view.inFlight?.() ?? []).some(
-    ({ to, message, doom }) => to === coordinator && doom === null && 'tx' in message && message.tx === tx,
-  )
+  return isArriving(view, coordinator, (message) => 'tx' in message && message.tx === tx)
 }
 
 /** Finds Paxos Commit leaders that cannot reach a majority of the acceptors. */

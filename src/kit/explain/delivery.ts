@@ -121,6 +121,17 @@ export function explainSilence(view: Network & Disks, client: NodeId, server: No
     : `${server} is reachable now, but ${client}’s request or the reply was dropped earlier`
 }
 
+/** A message that left before a fault still arrives, so its recipient is not blocked yet. */
+export function isArriving(
+  view: Pick<WorldView, 'inFlight'>,
+  node: NodeId,
+  isMeant: (message: Message) => boolean,
+): boolean {
+  return (view.inFlight?.() ?? []).some(
+    ({ to, message, doom }) => to === node && doom === null && isMeant(message),
+  )
+}
+
 /** True if a matching message is in flight or queued at a paused or slow node, or could be on a held link. */
 export function mayStillArrive(
   view: Pick<WorldView, 'faults' | 'inFlight'>,
