@@ -6,8 +6,9 @@ import { explainHarm, resolution } from './account/harms.ts'
 import { describeDelays, listDelays } from './delays.ts'
 import { invariants } from './guarantees.ts'
 import { acksOf } from './observer/losses.ts'
+import { formatRecord } from './protocol/log.ts'
 import { controllerOf } from './protocol/metadata.ts'
-import { partitionAt, type System } from './system.ts'
+import { type Batch, partitionAt, type System } from './system.ts'
 
 type View = kit.AccountView<System>
 
@@ -68,8 +69,7 @@ export const account: kit.AccountWords<System> = {
       isMinor: !broken?.truncatesToWatermark,
       text: `truncated ${partition} at offset ${offset}${broken?.truncatesToWatermark ? '' : ', where the log diverged from the leader’s'}`,
     }),
-    refuses: ({ record, error }, node, view) =>
-      describeRefusal(node, record, error, view.faults.length === 0),
+    refuses: ({ record, error }, node, view) => describeRefusal(node, record, error, view),
     // With a lower `acks`, such records are reported as lost.
     appends({ partition }, node, view) {
       if (view.settings.acks !== 'all' || !isReplaced(view, node, partition)) return null
@@ -313,9 +313,19 @@ function describeRefusal(
   node: kit.NodeId,
   record: string,
   error: string,
-  isRecovery: boolean,
+  view: View,
 ): kit.AccountEvent | null {
-  if (error === 'OUT_OF_ORDER_SEQUENCE_NUMBER')
+  const isOutOfSequence = error === 'OUT_OF_ORDER_SEQUENCE_NUMBER'
+  if (isOutOfSequence && lacksAcknowledged(view, node, record))
+    return {
+      topic: 'sequenceGap',
+      text: `${node} refused ${record} as out of sequence, because it lacked earlier records that had been acknowledged`,
+      mechanism:
+        'No retry can fill that gap. If the leader has changed, the producer starts a new producer epoch and renumbers its pending records.',
+      repeats: () => 'Further records were refused because of that gap',
+      isMinor: true,
+    }
+  if (isOutOfSequence)
     return {
       topic: 'outOfSequence',
       text: `${node} refused ${record} as out of sequence`,
@@ -323,7 +333,7 @@ function describeRefusal(
         'With idempotence, a broker accepts a producer’s records only in order, and retries can overtake each other. Each refusal costs another retry.',
       repeats: () => 'Further records were refused as out of sequence',
       isMinor: true,
-      isRecovery,
+      isRecovery: view.faults.length === 0,
     }
   // The periodic check can miss an ISR that is only briefly too small.
   if (error !== 'NOT_ENOUGH_REPLICAS_AFTER_APPEND') return null
@@ -332,4 +342,19 @@ function describeRefusal(
     mechanism: 'The record stays in the log, so it can still be committed.',
     repeats: (count) => `The leader refused ${kit.pluralize(count, 'more append')} in the same way`,
   }
+}
+
+/** True if the broker's log ends before the oldest record that the producer still has to deliver. */
+function lacksAcknowledged({ nodes }: View, broker: kit.NodeId, record: string): boolean {
+  const sends = kit.nodesRunning(nodes, 'client').flatMap(({ memory }) => memory?.sends ?? [])
+  const refused = sends.find(({ batch }) => formatRecord(batch) === record)
+  if (refused === undefined) return false
+  const { partition, batch } = refused
+  const isOwn = (each: Batch) =>
+    each.producerId === batch.producerId && each.producerEpoch === batch.producerEpoch
+  const pending = sends.flatMap((each) =>
+    each.partition === partition && isOwn(each.batch) ? (each.batch.sequence ?? []) : [],
+  )
+  const log = kit.nodesRunning(nodes, 'broker').find(({ id }) => id === broker)!.disk[partition]
+  return pending.length > 0 && (log.findLast(isOwn)?.sequence ?? -1) + 1 < Math.min(...pending)
 }

@@ -77,8 +77,12 @@ export function describeSuspicion(
     }
     case 'replication joins': {
       const roundTripUs = meanRoundTripUs(view, manager, replica)
-      if (roundTripUs < SLOW_ROUND_TRIP_US) return null
-      const mechanism = `${replica} had caught up, but its answer needs a round trip of ${milliseconds(roundTripUs)} ms. If it is too late, ${manager} tries again.`
+      const delay =
+        roundTripUs >= SLOW_ROUND_TRIP_US
+          ? `needs a round trip of ${milliseconds(roundTripUs)} ms`
+          : hasFault(view, 'slowDisk', replica) && 'waits for its slow disk'
+      if (!delay) return null
+      const mechanism = `${replica} had caught up, but its answer ${delay}. If it is too late, ${manager} tries again.`
       return { topic, text: `${manager} fenced the primary to add ${replica} back`, mechanism }
     }
     default:

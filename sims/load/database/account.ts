@@ -161,10 +161,12 @@ export function describeMembers(
       ...cause,
     }))
   }
-  if (added.length === 0) return { text: `${manager} confirmed ${members[0]} as the primary` }
   const wait = describeLeaseWait(view, plan, epoch, added)
+  const fence = wait && `${manager} first had to fence all replicas. ${wait}`
+  if (added.length === 0)
+    return { text: `${manager} confirmed ${members[0]} as the primary`, ...(fence && { mechanism: fence }) }
   const mechanism = [
-    wait && `${manager} first had to fence all replicas. ${wait}`,
+    fence,
     view.nodes.some((node) => node.id === members[0] && hasAsyncCall(node, 'changes')) &&
       'The new epoch restarted change data capture from its last saved position, so it can deliver changes again.',
   ]

@@ -83,7 +83,8 @@ export function findLatencyChange(
   const ends = PERIODS_US.slice(histogram ? 1 : 0).map((us) => Math.min(action.atUs + us, endUs))
   for (const knownUs of new Set(ends)) {
     if (knownUs > lastUs) return null
-    if (log.successes.countBetween(action.atUs, knownUs) === 0) continue
+    // With a histogram, the recorded successes are a sample that can be empty.
+    if (!histogram && log.successes.countBetween(action.atUs, knownUs) === 0) continue
     const rerun = isLasting
       ? oracle.reruns.runEdited({ removed: [action] }, knownUs)
       : oracle.logWithout(action, knownUs)
