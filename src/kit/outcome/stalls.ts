@@ -100,7 +100,7 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   const subject = longestOutageUs > 0 ? `At least ${count}` : count
   const other = isLongest
     ? ''
-    : '. A request that itself failed or passed the timeout is not counted as a stall'
+    : '. A period in which every long wait ended in a failure or a timeout is not counted as a stall'
   return `${subject}: ${period}, one or more clients waited and no request succeeded${other}`
 }
 

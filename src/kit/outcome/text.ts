@@ -80,7 +80,7 @@ function describeOutage(outcome: RunOutcome): string | null {
   // If the other clients were only idle, the gaps between their requests say nothing.
   if (own && clients) return `longest outage ${own}`
   if (own)
-    return `longest outage ${own}, and no request succeeded for ${(recoveredAtMs ?? 0) > atMs + durationMs + 1 ? 'at least ' : ''}${formatMs(durationMs)} (from ${milliseconds(atMs * 1000)} to ${formatMs(atMs + durationMs)})`
+    return `longest outage ${own}, and no request succeeded${outcome.declined ? ' or was declined' : ''} for ${(recoveredAtMs ?? 0) > atMs + durationMs + 1 ? 'at least ' : ''}${formatMs(durationMs)} (from ${milliseconds(atMs * 1000)} to ${formatMs(atMs + durationMs)})`
   const scope = clients ? ` for ${joinWithAnd(clients)}` : ''
   return `longest outage ${formatOutage({ atMs, durationMs, recoveredAtMs }, scope, outcome)}`
 }

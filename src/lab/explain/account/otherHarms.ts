@@ -17,7 +17,7 @@ const REASONS: Readonly<Record<string, string>> = {
 }
 
 const BY_CHANCE =
-  'It depends on timing, which your actions changed. With this seed and no faults, it had not happened by then.'
+  'It depends on timing, which your actions changed. With this seed, the same requests and no faults, it had not happened by then.'
 
 export function addOtherHarms(
   subject: Subject,

@@ -16,7 +16,7 @@ import type { Consequence, ControlRun } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { RECOVERY, UNINTERRUPTED } from './recoveryText.ts'
 import { lowerFirst } from './replyText.ts'
-import { hasBlocked } from './requestCause.ts'
+import { hasBlocked, MAX_AGE_US } from './requestCause.ts'
 import { identifyRequest, tellRequest } from './requestStory.ts'
 import { SETTLE_US } from './verdict.ts'
 
@@ -181,9 +181,18 @@ function describeFailureDespiteRepair(
   return wait ? `. Even so, ${identifyRequest(wait)} did not succeed` : ''
 }
 
+/** A request can be seen waiting for a fault, and yet be answered at the same instant without it. */
+function isAnsweredAsLate({ oracle }: Blame, fault: Action, { wait }: Finding, playheadRow: number): boolean {
+  if (wait?.answer === undefined || wait.endRow! > playheadRow) return false
+  const { client, invokedUs } = wait.request
+  const endUs = invokedUs + wait.answer.latencyUs
+  if (endUs - fault.atUs > MAX_AGE_US) return false
+  return listSuccesses(oracle.reruns.runEdited({ removed: [fault] }, endUs), client, endUs, endUs).length > 0
+}
+
 /** A fault without harm of its own is not harmless if it held up requests that are listed elsewhere. */
 function findBlocked(
-  { actions, describe }: Subject,
+  { actions, blame, describe }: Subject,
   action: Action,
   harms: ReadonlyMap<string, readonly PlacedHarm[]>,
   playheadRow: number,
@@ -196,6 +205,7 @@ function findBlocked(
     }
     const blocked = all
       .filter((each) => hasBlocked(action, each) || isCited(each))
+      .filter((each) => !isAnsweredAsLate(blame, action, each, playheadRow))
       .sort((a, b) => a.row - b.row)
     if (blocked.length === 0) continue
     const { row, atUs, wait } = blocked[0]!

@@ -83,6 +83,8 @@ export function listRecoveries(
   const recoveries = all.filter(
     (each) => !all.some((other) => supersedes(other, each, playhead) || preempts(other, each)),
   )
+  const past = recoveries.filter(({ success }) => success.row <= playhead.row)
+  const unrecovered = episodes.filter(({ client }) => !past.some((each) => each.client === client))
   const partial = listPartialRecoveries(blame, actions, episodes, recoveries, horizon)
   const outages = listOutages(
     blame.log,
@@ -96,7 +98,7 @@ export function listRecoveries(
       const recovered = splitAtPlayhead(own, playhead)
         .flatMap(splitByWording)
         .flatMap(splitAtLastHarm)
-        .map((some) => describeRecovery(blame, some, playhead.us))
+        .map((some) => describeRecovery(blame, some, unrecovered, playhead.us))
       const first = partial.get(action) ?? []
       const later = recovered.filter(
         ({ line }) => ![line, first[0]?.line].every((each) => each?.text.includes(MORE_HARM)),

@@ -48,7 +48,12 @@ export interface Recovery extends Episode {
   readonly isTemporary: boolean
 }
 
-export function describeRecovery(blame: Blame, own: readonly Recovery[], playheadUs: number): Ranked {
+export function describeRecovery(
+  blame: Blame,
+  own: readonly Recovery[],
+  unrecovered: readonly Episode[],
+  playheadUs: number,
+): Ranked {
   const { log } = blame
   const successes = own.map(({ success }) => success).sort((a, b) => a.row - b.row)
   const { row, atUs } = findSampledEnd(log, own.at(-1)!) ?? successes[0]!
@@ -69,6 +74,7 @@ export function describeRecovery(blame: Blame, own: readonly Recovery[], playhea
           describeUntested(log, first),
           findCaveat(log, atUs) ?? describeLull(log, first),
           isStillFaulty && describeResidualLatency(blame, atUs, playheadUs),
+          ...new Set(unrecovered.map((each) => describeUnconfirmed(log, each, first, playheadUs))),
         ]
           .filter(Boolean)
           .join(' ')
@@ -242,6 +248,24 @@ function describeUntested(
     return null
   const kind = noun === 'Requests' ? 'request' : wait.f === 'read' ? 'read' : 'write'
   return `${client} sent no further ${kind} until ${milliseconds(untilUs)} ms.`
+}
+
+/** A client whose reads work, but which has finished no write since its failures (or the reverse), has no line of its own. */
+function describeUnconfirmed(
+  log: FindingLog,
+  { client, harms }: Episode,
+  other: Recovery,
+  playheadUs: number,
+): string | null {
+  if (client === undefined) return null
+  const endUs = Math.max(...harms.map(endOf))
+  if (Math.abs(endUs - other.success.atUs) > MIN_UNTESTED_US) return null
+  const later = listSuccesses(log, client, endUs + 1, playheadUs)
+  const isItsHarm = (first: Finding) => requestHarmOf(first) !== null && first.node === client
+  if (later.length === 0 || !later.every((each) => isOfOtherKind(harms, each))) return null
+  if (log.countAll(isItsHarm, endUs + 1, playheadUs) > 0) return null
+  const [answered, harmed] = later[0]!.f === 'read' ? ['reads', 'write'] : ['writes', 'read']
+  return `${client}’s ${answered} were answered from ${milliseconds(later[0]!.atUs)} ms, but it has finished no ${harmed} since ${milliseconds(endUs)} ms.`
 }
 
 function endOf({ wait, atUs }: Finding): number {
