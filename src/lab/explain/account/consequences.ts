@@ -324,7 +324,7 @@ function describeRepeats(log: FindingLog, series: Series, horizon: Horizon): rea
   const mechanism = isPart && { mechanism: MORE_EVENTS }
   return [
     {
-      rank: second.isMinor ? 6 : second.isRepeatImportant ? MAJOR_RANK : 5,
+      rank: second.isMinor ? 6 : second.isRepeatImportant || row === first!.row ? MAJOR_RANK : 5,
       line: { text, tone, topic, row, atUs, ...until(second, last), ...mechanism },
     },
   ]

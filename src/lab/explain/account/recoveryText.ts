@@ -179,11 +179,22 @@ function findEarlierAnswer(log: FindingLog, episode: Episode, success: Success):
 
 /** Without this, the client would seem to have been harmed until the line's time. */
 function describeEarlierAnswer(log: FindingLog, recovery: Recovery): string {
-  const { client, atUs } = findEarlierAnswer(log, recovery, recovery.success)!
-  const kind =
-    recovery.noun === 'Reads' || recovery.noun === 'Writes' ? ` to ${recovery.noun.toLowerCase()}` : ''
-  const answer = `${client} had been getting answers${kind} again since ${milliseconds(atUs)} ms.`
-  return [describeLastHarm(log, recovery), answer].filter(Boolean).join(' ')
+  const { client, harms, noun, success } = recovery
+  const timely = findEarlierAnswer(log, recovery, success)!
+  const first = listComparable(log, recovery, harms[0]!.seenUs, timely.seenUs).find(
+    (each) => !isOfOtherKind(harms, each),
+  )!
+  // A client that was answered between its harms had no single moment at which answers resumed.
+  const hasResumed = harms.every(({ wait, seenUs }) => (wait?.request.invokedUs ?? seenUs) < first.atUs)
+  const kind = noun === 'Reads' || noun === 'Writes' ? ` to ${noun.toLowerCase()}` : ''
+  return [
+    describeLastHarm(log, recovery),
+    hasResumed && `${client} had been getting answers${kind} again since ${milliseconds(first.atUs)} ms.`,
+    first !== timely &&
+      `${client}’s ${timely.wait?.name ?? timely.f} had been answered in time at ${milliseconds(timely.atUs)} ms.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
 }
 
 function findCaveat(log: FindingLog, atUs: number): string | undefined {
