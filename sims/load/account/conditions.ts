@@ -8,7 +8,7 @@ import { describeStreams } from '../stream/account.ts'
 import type { NodeView } from '../system.ts'
 import { classifyJob, indexCallers } from '../view/occupancy.ts'
 import { isOff } from '../view/scalerBox.ts'
-import { describeRetryLoad, findCatchingUp } from './arrivals.ts'
+import { describeRetryLoad, explainResends, findCatchingUp } from './arrivals.ts'
 import { findBlockedFlushes, findStalledPartitions } from './backlogs.ts'
 import { listCacheStates } from './caches.ts'
 import { findExcludedReplicas, findMissedFailovers } from './failover.ts'
@@ -68,10 +68,12 @@ function findQueue(view: View, node: NodeView): readonly Condition[] {
       },
     ]
   const text = 'had a long queue of requests'
+  const growth = explainQueueGrowth(view, node)
   const mechanism = isOverloaded(view, node)
     ? describeLostPeers(view, node)
-    : `${node.id} fell behind because ${explainQueueGrowth(view, node)}.`
-  const reason = mechanism && { mechanism }
+    : `${node.id} fell behind because ${growth}.`
+  // Bursts of resent calls can follow each other closely, each from another faulty server.
+  const reason = mechanism && { mechanism, ...(growth === explainResends(view, node) && { origin: growth }) }
   return [{ topic: `queue ${box}`, tone: 'event', subject: node.id, text, node: node.id, ...reason }]
 }
 

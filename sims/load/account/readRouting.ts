@@ -17,6 +17,6 @@ export function explainReadRouting(
   const others = plan.members.filter((each) => each !== id && each !== primary)
   const routing = `. ${id} was out of the ${memberSetTitle(plan)}, but ${caller} reads from any replica that answers its probes, however late`
   return others.length > 0 && others.every((each) => !canTalk(faultsDuring(view, sentUs), caller, each))
-    ? `${routing}. With ${primary} as the primary, ${id} was the only read replica that ${caller} could reach`
+    ? `${routing}. By then, ${primary} was the primary, and ${id} was the only read replica that ${caller} could reach`
     : routing
 }

@@ -253,6 +253,8 @@ export interface Condition {
    */
   readonly text: string
   readonly subject?: string
+  /** Tells apart occurrences that can have different causes, so that each is attributed separately. */
+  readonly origin?: string
   /** The id of the fault that the text names as the cause. Reruns can mistake a fault that only shifted the timing for it. */
   readonly fault?: string
   /** Set if clients are still served while the system is stuck in this way, as they are while a consumer is down. */

@@ -256,10 +256,10 @@ export class Replay {
   }
 
   /** Under load, which component is affected is not a matter of chance, so each is attributed separately. */
-  private bySubject(finding: Finding): Finding {
-    const { topic, subject } = finding
+  private bySubject(finding: Finding & Pick<Condition, 'origin'>): Finding {
+    const { topic, subject, origin } = finding
     return (this.system.isSampled || finding.isPerSubject) && subject
-      ? { ...finding, topic: `${topic} ${subject}`, group: topic }
+      ? { ...finding, topic: `${topic} ${subject}${origin ? ` ${origin}` : ''}`, group: topic }
       : finding
   }
 
