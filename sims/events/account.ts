@@ -353,11 +353,13 @@ function describeCrashedModel(view: View, { id, disk, memory }: NodeView<'projec
   }
   // An offset that is ahead of the balances is already reported as a skipped event.
   if (memory !== null || model.upTo === 0 || offset > model.upTo) return []
-  const text =
-    model.upTo === offset
-      ? `${id}’s balances and committed offset both stood at event ${offset} on disk`
-      : `${id}’s balances stood at event ${model.upTo} on disk, but its committed offset was ${offset}`
-  return [{ topic: `disk ${id}`, tone: 'event', text }]
+  const state = { topic: `disk ${id}`, tone: 'event' } as const
+  if (model.upTo === offset)
+    return [{ ...state, text: `${id}’s balances and committed offset both stood at event ${offset} on disk` }]
+  const deduplicates = view.settings.looksAtNumber && !view.broken?.ignoresNumber
+  const text = `${id}’s balances stood at event ${model.upTo} on disk, but its committed offset was ${offset}`
+  const mechanism = `A restart resumes after the committed offset, so ${id} would fetch ${pluralize(model.upTo - offset, 'event')} again and ${deduplicates ? 'skip each duplicate' : 'apply each a second time'}.`
+  return [{ ...state, text, mechanism }]
 }
 
 function conditions(view: View): readonly Condition[] {

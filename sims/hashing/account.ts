@@ -28,7 +28,7 @@ import {
 } from './account/harms.ts'
 import { describeMove, describePlan, hasCaches, hasReplicas, listMembers } from './account/moves.ts'
 import { REPAIR_EVENTS } from './account/repairs.ts'
-import { checkBackoff, checkTransfers, listAskers } from './account/transfers.ts'
+import { checkBackoff, checkTransfers, describeStalledTransfer, listAskers } from './account/transfers.ts'
 import { namedKeys } from './protocol/keys.ts'
 import {
   type View as ClusterMap,
@@ -87,6 +87,7 @@ export const account: AccountWords<HashingSystem> = {
           : `${node} did not remove ${member}: ${reason}`,
       }
     },
+    asksAgain: (_, node, view) => describeStalledTransfer(view, node),
     recovers: ({ from }, node) => ({ text: `${node} recovered the cluster map from ${from}` }),
     announces: ({ epoch }, node, view) => ({
       topic: `map ${epoch}`,

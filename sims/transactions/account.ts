@@ -293,9 +293,14 @@ function explainTermination({ truth }: View, node: NodeId, tx: string, outcome: 
   const takeover = truth.ledger.takeovers[node]?.tx === tx ? truth.ledger.takeovers[node] : undefined
   const peer = Object.entries(takeover?.standings ?? {}).find(([, state]) => state === outcome)?.[0]
   if (peer !== undefined) return `${node} timed out and asked ${peer}, which had ${pastTense(outcome)}.`
-  return outcome === 'commit'
-    ? `${takeover?.preCommitAt ?? 'A participant'} had the pre-commit, which proves that all voted yes, so 3PC commits on a timeout.`
-    : `${node} timed out without the pre-commit and heard from no participant that had it, so 3PC aborts.`
+  const rule =
+    outcome === 'commit'
+      ? `${takeover?.preCommitAt ?? 'A participant'} had the pre-commit, which proves that all voted yes, so 3PC commits on a timeout.`
+      : `${node} timed out without the pre-commit and heard from no participant that had it, so 3PC aborts.`
+  const { writers = [], ended = {} } = truth.fates[tx] ?? {}
+  const others = writers.filter((id) => id !== node)
+  const isAgreed = others.length > 0 && others.every((id) => ended[id] === outcome)
+  return isAgreed ? `${rule} ${listNodes(others)} had already ${pastTense(outcome)} it too.` : rule
 }
 
 /** Reports a request that runs again under a new transaction id. */

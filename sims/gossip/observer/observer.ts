@@ -246,8 +246,13 @@ function explainMisrouting(
   const running = Object.values(members)
   const informed = running.filter(({ entries }) => entries[target]!.status === 'dead').length
   const listed = `At ${kit.milliseconds(nowUs)} ms, ${target} was still on ${client}’s list`
-  if (informed === 0) return `${listed}, because no running member listed it as dead yet.`
-  return `${listed}, which ${client} had fetched at ${kit.milliseconds(fetchedUs)} ms and cached since. The member that it came from had not listed ${target} as dead at that time.`
+  if (informed === 0 && fetchedUs >= nowUs)
+    return `${listed}, because no running member listed it as dead yet.`
+  const reason =
+    informed === 0
+      ? `A fresh list would also have had ${target}, because no running member listed it as dead yet`
+      : `The member that it came from had not listed ${target} as dead at that time`
+  return `${listed}, which ${client} had fetched at ${kit.milliseconds(fetchedUs)} ms and cached since. ${reason}.`
 }
 
 /** The average number of membership messages that a member sends per protocol period. */

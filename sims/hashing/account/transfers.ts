@@ -1,6 +1,7 @@
 // Explains a rebalancing that is stalled between members, although the directory can reach all of them.
 
 import {
+  type AccountEvent,
   type AccountView,
   type Condition,
   canTalk,
@@ -9,6 +10,7 @@ import {
   hasLatencyBetween,
   listNodes,
   type NodeId,
+  nodeNamed,
   nodesRunning,
   stuck,
 } from '../../../src/kit/index.ts'
@@ -34,6 +36,20 @@ export function checkTransfers(view: AccountView<HashingSystem>, map: ClusterMap
   return waits.length === 0
     ? checkBackoff(view, map)
     : [stuck('transfer', `Rebalancing [cannot|could not] finish: ${waits[0]}`)]
+}
+
+/** A transfer can finish from other replicas while a source is absent, but only once its retry timer has fired. */
+export function describeStalledTransfer(view: AccountView<HashingSystem>, node: NodeId): AccountEvent | null {
+  const sources = Object.entries(nodeNamed(view, node, 'store').memory?.pull?.sources ?? {})
+  const absent = sources.filter(([id]) => !canTalk(view, node, id)).map(([id]) => id)
+  const others = sources
+    .filter(([id, { asked }]) => !absent.includes(id) && asked.length > 0)
+    .map(([id]) => id)
+  if (absent.length === 0 || others.length === 0) return null
+  return {
+    topic: `stalled transfer ${node}`,
+    text: `The transfer to ${node} had stalled without ${describeAbsent(view, absent)}, so ${node} asked ${listNodes(others)} for the missing keys`,
+  }
 }
 
 /** The nodes that still lack a list of keys from one of `sources`. */

@@ -37,6 +37,7 @@ export const sagaEvents: AccountWords<TransactionsSystem>['events'] = {
     const text = `${node} compensated its step of saga ${saga}`
     return {
       text,
+      mechanism: 'A saga’s steps commit one by one, so that step had been in effect until this moment.',
       repeats: (count) =>
         count === 1 ? text : `${count} more steps were compensated, the last in saga ${saga}`,
     }

@@ -98,9 +98,7 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   const count = `${pluralize(stalls.length, 'stall')} of ${length}`
   // No stall is detected while any request is past its timeout.
   const subject = longestOutageUs > 0 ? `At least ${count}` : count
-  const other = isLongest
-    ? ''
-    : '. A period in which every long wait ended in a failure or a timeout is not counted as a stall'
+  const other = isLongest ? '' : '. Stalls exclude periods in which requests only failed or timed out'
   return `${subject}: ${period}, one or more clients waited and no request succeeded${other}`
 }
 

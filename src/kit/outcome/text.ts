@@ -93,7 +93,7 @@ function formatOutage(
   const length = `${formatMs(durationMs)}${scope}`
   if (recoveredAtMs === null && pending > 0)
     return `at least ${length} (from ${formatMs(atMs)}, with no recovery yet)`
-  const period = `from ${milliseconds(atMs * 1000)} to ${formatMs(atMs + durationMs)}`
+  const period = `${scope ? '' : 'no request succeeded '}from ${milliseconds(atMs * 1000)} to ${formatMs(atMs + durationMs)}`
   if (recoveredAtMs === null)
     return `at least ${length} (${period}; no later request has tested whether it is over)`
   // The figure ends with the last failure, but the system may have stayed down while no request tested it.

@@ -75,7 +75,7 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     // them instead. Under load, duplicates and failures are explained from the ledger, which holds either way.
     (rules === null || (isSampled && ['duplicateWrites', 'errors'].includes(line.topic!))) &&
       line.explanation,
-    rules && describeRules(sim, rules),
+    rules && describeRules(sim, rules, line),
     settings && describeSettings(subject, settings),
     ...describeEnablers(subject, enablers),
     action !== null && faults.length === 0 && describeFaultless(subject, findings),
@@ -254,8 +254,11 @@ function countIfPrevented(
   return persists(left) || isLucky() ? null : countWith(edit, fromUs)
 }
 
-function describeRules(sim: Sim, { ids, left, hasOtherCause }: Needed): string {
-  const result = hasOtherCause ? 'such harm still occurs, but in another way' : describeLeft(left)
+function describeRules(sim: Sim, { ids, left, hasOtherCause }: Needed, line: Consequence): string {
+  // After a remark on some of the failed requests, "this" would seem to refer to those.
+  const isAfterRemark = line.topic === 'errors' && line.explanation !== undefined && left > 0
+  const rest = isAfterRemark ? 'fewer requests fail' : describeLeft(left)
+  const result = hasOtherCause ? 'such harm still occurs, but in another way' : rest
   return `The protocol ran with ${nameBugs(sim, ids)}. Without ${ids.length === 1 ? 'it' : 'them'}, ${result}.`
 }
 
