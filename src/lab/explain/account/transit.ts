@@ -26,7 +26,7 @@ const MIN_EXTRA_US = 100_000
 const MIN_RETRY_LAG_US = 500_000
 
 export function withTransitFault(sampled: Delay, wait: Wait, world: World): Delay {
-  const delay = withSlowAttempt(sampled, wait, world)
+  const delay = withUnsentMessages(withSlowAttempt(sampled, wait, world), wait, world)
   const own = withClientLinkFault(delay, wait, world)
   if (own !== delay || mentionsFault(delay)) return own
   const [holdup] = listAwaited(delay, wait, world).flatMap((flight) => describeHoldup(flight, world) ?? [])
@@ -42,6 +42,22 @@ function withSlowAttempt(delay: Delay, { attempts }: Wait, world: World): Delay 
   return flight.arrivesUs - flight.sentUs < TICK_US
     ? delay
     : { ...delay, text: `the request was on its way to ${flight.to}`, isBlocked: false }
+}
+
+/** A server can seem to wait for replies to messages that the engine still holds until an fsync finishes. */
+function withUnsentMessages(delay: Delay, { attempts, request }: Wait, world: World): Delay {
+  const [attempt, ...others] = attempts.latestAt(world.row)
+  if (attempt === undefined || others.length > 0 || !hasFault(world, 'slowDisk', attempt.server)) return delay
+  const { server } = attempt
+  const receivers = world.nodes
+    .find(({ id }) => id === server)!
+    .outbox.filter(({ cause }) => cause === attempt.deliveredRow)
+    .map(({ to }) => world.nodes[to]!.id)
+    .filter((id) => id !== request.client)
+  const words = delay.text.split(/[^\w-]+/)
+  const isNews = receivers.some((id) => words.includes(id) || !mentionsFault(delay))
+  const text = `${delay.text}; ${server}’s messages for this request had not left yet, because they were queued behind an fsync on its slow disk`
+  return isNews ? { ...delay, text } : delay
 }
 
 /** A system sees only the present, and so not that a node which it names was halted earlier in the same attempt. */
