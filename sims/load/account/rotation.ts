@@ -54,8 +54,9 @@ export function describeUnhealthy(view: View, caller: NodeId, server: NodeId): A
               `Until then, requests that needed ${server} waited for it without a reply. ${rehash}`.trim(),
           }),
         }
-  const isCutOff = haltedStatusOf(view, server) === null && !canTalk(view, caller, server)
-  const obstacle = isCutOff ? ` while cut off from ${caller}` : ''
+  const halt = haltedStatusOf(view, server)
+  const isCutOff = halt === null && !canTalk(view, caller, server)
+  const obstacle = isCutOff ? ` while cut off from ${caller}` : halt ? ` while ${halt}` : ''
   if (findPanic(from).some(({ topic }) => topic === `panic ${boxPlan(to).box}`))
     return {
       topic: `panic${obstacle}`,
@@ -66,7 +67,7 @@ export function describeUnhealthy(view: View, caller: NodeId, server: NodeId): A
         !boxPlan(to).hangs &&
         countQueued(to) >= LONG_QUEUE && { mechanism: BUSY }),
     }
-  if (haltedStatusOf(view, server) !== null || boxPlan(to).hangs) return { subject: server, text: LEFT }
+  if (halt !== null || boxPlan(to).hangs) return { subject: server, text: LEFT }
   if (isCutOff)
     return {
       topic: `unreachable from ${caller}`,

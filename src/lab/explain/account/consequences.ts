@@ -198,7 +198,10 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon, nextUs
     const endUs = Math.max(latest.seenUs, Math.min(nextUs, horizon.playheadUs))
     const isPart = log.countAll(({ group }) => group === topic, first.seenUs, endUs) > count
     const words = { text: `${listSubjects(alike)} ${tally(count)}`, ...until(first, latest) }
-    return [lineOf(first, words, isPart ? MORE_EVENTS : null)]
+    const hasEarlier =
+      log.countAll(({ group }) => group === topic, first.seenUs - RECURRENCE_US, first.seenUs - 1) > 0
+    const start = `This counts from ${milliseconds(first.atUs)} ms, although there had been such events before.`
+    return [lineOf(first, words, [hasEarlier && start, isPart && MORE_EVENTS].filter(Boolean).join(' '))]
   }
   // After another action, the cause of a later event is too uncertain to report it here.
   const similar = latest.atUs < nextUs ? describeSimilar(first, latest) : null

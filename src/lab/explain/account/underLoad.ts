@@ -160,9 +160,15 @@ export function findEarlierFailure(
   if (atUs - waitUs > blamed.atUs - OVERDUE_US || waitUs === 0) return undefined
   const earlier = actions.filter((each) => each.atUs < blamed.atUs && lastsPast(each, atUs - waitUs))
   if (earlier.length === 0) return undefined
-  const same = [...oracle.logWithout(blamed, atUs).topics.values()]
-    .flatMap((series) => series.between(atUs, atUs))
-    .find((each) => requestHarmOf(each) === 'errors' && each.waitUs === waitUs)
-  const fault = same && listCitedFaults(earlier, same, { faults: [], reasons: [same.mechanism ?? ''] }).at(-1)
+  const findSame = ({ topics }: FindingLog) =>
+    [...topics.values()]
+      .flatMap((series) => series.between(atUs, atUs))
+      .find((each) => requestHarmOf(each) === 'errors' && each.waitUs === waitUs)
+  const same = findSame(oracle.logWithout(blamed, atUs))
+  if (same === undefined) return undefined
+  // The mechanism of an overload mentions no fault.
+  const fault =
+    listCitedFaults(earlier, same, { faults: [], reasons: [same.mechanism ?? ''] }).at(-1) ??
+    earlier.findLast((each) => !findSame(oracle.reruns.runEdited({ removed: [each, blamed] }, atUs)))
   return fault && { fault, finding: { ...same, row } }
 }
