@@ -109,7 +109,8 @@ export const account: kit.AccountWords<System> = {
       return { topic: assignment, subject: 'A rebalance', text: `assigned ${shares.join(', and ')}` }
     },
     processes({ partition, offset }, node, view) {
-      const { isResumed } = view.truth.logs[partition]!.poll
+      const { isResumed, previous } = view.truth.logs[partition]!.poll
+      const previousUs = previous.atUs
       const poll = kit.nodeNamed(view, node, 'consumer').memory!.lastPoll!
       if (offset !== poll.offset) return null
       if (!isResumed) return null
@@ -117,6 +118,11 @@ export const account: kit.AccountWords<System> = {
         topic: `consumes ${partition} ${node}`,
         text: `Consumption of ${partition} resumed: ${node} read ${kit.pluralize(poll.entries.length, 'record')}`,
         mechanism: describePause(view, partition, node),
+        repeats: (count) =>
+          count === 1
+            ? `Consumption of ${partition} resumed again, after no record since ${kit.milliseconds(previousUs)} ms`
+            : `Consumption of ${partition} stalled and resumed ${count} more times`,
+        isRepeatImportant: true,
         ...blameSlowFollower(view, partition, node),
       }
     },
@@ -282,13 +288,7 @@ function blameSlowFollower(view: View, partition: string, consumer: kit.NodeId):
     (id) => id !== leader && listDelays(view, leader, [id]).some(({ node }) => node === id),
   )
   if (slow.length === 0 || !wasConnected(view, partition, consumer)) return {}
-  return {
-    topic: `consumes late ${partition}`,
-    ...findFollowerFault(view, leader, slow),
-    repeats: (count) =>
-      `Consumption of ${partition} stalled and resumed ${kit.pluralize(count, 'more time')}`,
-    isRepeatImportant: true,
-  }
+  return { topic: `consumes late ${partition}`, ...findFollowerFault(view, leader, slow) }
 }
 
 function hasOnePartition(view: View): boolean {

@@ -58,8 +58,10 @@ export function deadlineFacts(
   // The client's map may have changed since it chose the coordinator.
   const sentUs = nodeNamed(view, client, 'client').timers.retry?.setUs ?? 0
   const type = task.step === 'put' ? 'Put' : 'Get'
+  // Over a slow link, an abandoned attempt can expire at its coordinator after the retry was sent.
+  const isCurrent = (id: NodeId) => task.attempts === 0 || id === targetOf(memory, key, task)
   const [expired] = nodesRunning(view.nodes, 'store').flatMap((store) => {
-    const op = store.memory?.timedOut?.[client]
+    const op = isCurrent(store.id) ? store.memory?.timedOut?.[client] : undefined
     return op?.request.n === memory.n && op.request.type === type && op.dueUs >= sentUs
       ? { coordinator: store.id, op }
       : []
@@ -82,7 +84,7 @@ export function deadlineFacts(
   const detail =
     silent.length === 0
       ? ''
-      : ` (${coordinator} had no reply from ${joinWithAnd(silent)} by its deadline, which is only about one round trip${slow || remapping})`
+      : ` (${coordinator} had no reply from ${joinWithAnd(silent)} by its deadline, which is only about one normal round trip${slow || remapping})`
   const text = `${distant ? `The link between ${coordinator} and ${distant} is slow, and the` : 'The'} coordinating node timed out before enough of the key’s owners replied${detail}, and ${client} waits for its own timeout`
   return [{ holds: false, text }]
 }

@@ -31,7 +31,11 @@ export function describeRegions(view: View): readonly Condition[] {
   if (gap !== undefined) return [gap, independent]
   if (split.length > 0 || running.length < regions.length) return running.length > 0 ? [independent] : []
   if (apart.length > 0)
-    return [safe(`Anti-entropy [can|could] relay writes through ${findRelay(apart[0]!)!.id}`)]
+    return [
+      safe(
+        `${independent.text}, and anti-entropy [can|could] relay them through ${findRelay(apart[0]!)!.id}`,
+      ),
+    ]
   const isSkewed = view.faults.some(({ command }) => command.kind === 'clock')
   if (isSkewed)
     return view.settings.resolution === 'wallClock'

@@ -180,7 +180,8 @@ export function describeSkew(lost: Write, winner: Write, view: View): string {
     ({ node, offsetUs }) =>
       `${node}’s clock was ${milliseconds(Math.abs(offsetUs))} ms ${offsetUs < 0 ? 'behind' : 'ahead'}`,
   )
-  return ` ${joinWithAnd(clauses)}, and ${nameOf(lost)} lost with a timestamp of ${stamps}.`
+  const isCorrected = skews.some((skew) => view.faults.every(({ command }) => command !== skew))
+  return ` ${joinWithAnd(clauses)}${isCorrected ? ' when it assigned its timestamp' : ''}, and ${nameOf(lost)} lost with a timestamp of ${stamps}.`
 }
 
 /** A write that a fault kept from some region invites the question of whether it won the conflict. */

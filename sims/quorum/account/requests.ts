@@ -291,7 +291,9 @@ function explainLateReplies(operation: Operation, coordinator: NodeId, view: Pas
   const hasGivenUp =
     operation.outcome !== 'ok' && operation.completedUs! - operation.invokedUs < clientTimeoutUs
   const limit = hasGivenUp ? `, and gave up at its ${milliseconds(giveUpAfterUs)} ms timeout` : ''
-  return `${coordinator} got too few replies for a quorum${describeReadPhase(operation)} while ${joinWithAnd(causes)}${limit}`
+  const size = operation.outcome === 'unknown' ? sizes.w : sizes.r
+  const isFull = operation.outcome !== 'ok' && size === home.length
+  return `${coordinator} got too few replies for a quorum${isFull ? ` of all ${size} replicas` : ''}${describeReadPhase(operation)} while ${joinWithAnd(causes)}${limit}`
 }
 
 /** Explains a sloppy write that timed out because each of its two phases first waited for unreachable replicas. */

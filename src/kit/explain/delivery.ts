@@ -132,11 +132,10 @@ export function isArriving(
   )
 }
 
-/** True if a matching message is in flight or queued at a paused or slow node, or could be on a held link. */
+/** True if a matching message is in flight, held on a link, or queued at a paused or slow node. */
 export function mayStillArrive(
-  view: Pick<WorldView, 'faults' | 'inFlight'>,
+  view: Pick<WorldView, 'inFlight'>,
   isMeant: (message: Message) => boolean,
 ): boolean {
-  if (view.faults.some(({ command }) => command.kind === 'hold')) return true
   return view.inFlight?.().some(({ message }) => isMeant(message)) ?? true
 }

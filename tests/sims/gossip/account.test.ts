@@ -41,9 +41,9 @@ test('a false positive names a partition that healed before the suspicion timed 
 })
 
 test('a request to a crashed instance says why the client still listed it', async () => {
-  expect(await run('2000 crash n2; 9000', { suspicionUs: 5_000_000 })).toContain(
-    'n2 was still on c2’s list, because no running member listed it as dead yet',
-  )
+  const text = await run('2000 crash n2; 9000', { suspicionUs: 5_000_000 })
+  expect(text).toContain('n2 was still on c1’s list, because no running member listed it as dead yet')
+  expect(text).toContain('c2 had fetched at 1,644 ms and cached since. A fresh list would also have had n2')
 })
 
 test('a reply that is slower than the timeout is not blamed on the lookup before it', async () => {
@@ -115,7 +115,7 @@ test('a flapping member is seen to rejoin again', async () => {
 
 test('a crash does not change how the deaths across a partition are reported', async () => {
   const text = await run('2500 cut n1,n2; 4000 crash n5; 9000')
-  expect(text).toMatch(/listed as dead on n\d’s side/)
+  expect(text).toMatch(/listed as dead by at least one member on n\d’s side/)
   expect(text).toMatch(/n[34] declared n5 dead/)
 })
 

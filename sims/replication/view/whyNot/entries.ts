@@ -18,6 +18,8 @@ import { type LiveReplica, lagOf } from '../../replicas.ts'
 import { entryText } from '../logTable.ts'
 import type { Scene } from './scene.ts'
 
+const LOSS = 'the network drops messages'
+
 export function uncommittedQuestions(scene: Scene): readonly WhyNotQuestion[] {
   const { chief } = scene
   if (chief === null) return []
@@ -52,10 +54,16 @@ export function explainPendingEntry(
     ]
   if (!memory.isActive)
     return [`${id} has the write, but the new group is not active yet`, 'Lamport, Malkhi and Zhou 2009']
+  // Random loss explains a wait only once the entry has had time for its round trip.
+  const { shipDelayUs, latencyMaxUs } = scene.view.settings
+  const ageUs = scene.view.nowUs - (replica.disk.log[index - 1]?.stampUs ?? 0)
+  const isOverdue = ageUs > shipDelayUs + 2 * latencyMaxUs
+  const listObstacles = (from: string, to: string) =>
+    describeObstacle(scene, from, to).filter((text) => isOverdue || text !== LOSS)
   if (configuration.shape === 'chain') {
     const tail = configuration.members.at(-1)!
     const { members } = configuration
-    const obstacles = members.slice(1).flatMap((to, i) => describeObstacle(scene, members[i]!, to))
+    const obstacles = members.slice(1).flatMap((to, i) => listObstacles(members[i]!, to))
     return [
       `The write must pass down the chain to the tail, ${tail}${but(obstacles.slice(0, 1))}`,
       'van Renesse and Schneider 2004, §3',
@@ -68,7 +76,7 @@ export function explainPendingEntry(
   const needed = configuration.acks - (backups.length - awaited.length)
   if (needed <= 0) return [ownSync]
   const names = awaited.join(needed < awaited.length ? ' or ' : ' and ')
-  const obstacles = awaited.flatMap((to) => describeObstacle(scene, id, to))
+  const obstacles = awaited.flatMap((to) => listObstacles(id, to))
   return [`${id} waits for ${names} to confirm the write${but(obstacles)}`, 'Alsberg and Day 1976']
 }
 
@@ -78,11 +86,11 @@ function describeObstacle({ view }: Scene, from: string, to: string): readonly s
   if (state !== null) return [`${to} ${state}`]
   if (haltText(view, from) === null && !canTalk(view, from, to)) return [`${to} is unreachable`]
   const delays = [...findMajorDelays(view, from, to), ...findMajorDelays(view, to, from)]
-  if (delays.length === 0 && isLossy(view, from, to)) return ['the network drops messages']
+  if (delays.length === 0 && isLossy(view, from, to)) return [LOSS]
   return delays.map(({ command }) => {
     if ('node' in command)
       return `${command.node}${command.node === from ? ' itself' : ''} ${command.kind === 'slow' ? 'is slow' : 'has a slow disk'}`
-    if (command.kind !== 'latency') return 'the network drops messages'
+    if (command.kind !== 'latency') return LOSS
     return command.links === 'all' ? 'every link is slow' : `the link to ${to} is slow`
   })
 }

@@ -58,7 +58,7 @@ const LOST_REQUEST: Readonly<Record<LossReason, string>> = {
 
 const LOST_REPLY: Readonly<Record<LossReason, string>> = {
   ...LOST_REQUEST,
-  cut: 'reply lost on a cut link',
+  cut: 'reply blocked',
   loss: 'reply lost in the network',
   dropped: 'reply dropped',
 }

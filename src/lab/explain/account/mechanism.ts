@@ -123,7 +123,12 @@ function isNews({ story, nodes }: Group, earlier: readonly Group[]): boolean {
 function describeGroup({ story, nodes, waits: [, ...later] }: Group): string {
   const [, ...clients] = new Set(nodes)
   const isListed = later.length > 0 && later.length <= MAX_NAMED
-  const others = isListed ? later.map((wait) => identifyRequest(wait, true)) : clients
+  const senders = listNodes([...new Set(later.map(({ request }) => request.client))].sort())
+  const others = isListed
+    ? later.map((wait) => identifyRequest(wait, true))
+    : later.length > 0
+      ? [`other requests from ${senders}`]
+      : clients
   return story.text + (others.length === 0 ? '' : ` The cause was similar for ${listNodes(others)}.`)
 }
 

@@ -305,6 +305,7 @@ export function isWrongAnswer(log: FindingLog, success: Success): boolean {
 
 function nameWrongAnswer(log: FindingLog, success: Success): string {
   const has = (kind: string) => log.listAnomaliesAt(success).some(({ topic }) => topic.startsWith(kind))
+  if (has('lostWrites') && success.f !== 'read') return 'a write that was lost'
   return has('staleReads')
     ? 'a stale result'
     : has('conflictingReads')

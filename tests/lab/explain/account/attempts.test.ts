@@ -33,7 +33,7 @@ test('an attempt is explained by its fault after that fault has ended', async ()
 test('a lost reply is not called a lost request', async () => {
   const session = play(raft(), '2800')
   session.injectAll(null, [{ kind: 'cut', name: 'replies', links: [['n1', 'Alice']] }])
-  expect(await read(play(session, '5000'))).toContain('from n1 (reply lost on a cut link)')
+  expect(await read(play(session, '5000'))).toContain('from n1 (reply blocked)')
 })
 
 test('attempts after the playhead are not told', async () => {

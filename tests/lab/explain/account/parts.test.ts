@@ -57,7 +57,7 @@ test('a cut link is not called unused because another cut dropped its messages',
 
 test('a producer’s metadata requests are not attempts of its writes', async () => {
   const text = await accountText('kafka', '2000 cut k1,Alice; 4000 heal; 8000', { seed: '8' })
-  expect(text).toContain('got no reply from b1 (reply lost on a cut link, then unreachable).')
+  expect(text).toContain('got no reply from b1 (reply blocked, then unreachable).')
 })
 
 test('a deposed leader’s stale reads are listed under the partition, although local reads can be stale anyway', async () => {

@@ -151,7 +151,7 @@ describe('multileader', () => {
 
   test('an idle system is not said to have replicated or accepted anything', async () => {
     expect(await run('multileader', IDLE, '1000 sever EU,US; 4000')).toEqual([
-      'You cut the link between EU and US → Anti-entropy can relay writes through Asia',
+      'You cut the link between EU and US → Each region can accept writes without waiting for the others, and anti-entropy can relay them through Asia',
     ])
     expect(await run('multileader', IDLE, '1000 cut EU,c1; 4000 heal; 7000')).toContain(
       'You cut off EU and c1 from the rest → Each region could accept writes without waiting for the others',
