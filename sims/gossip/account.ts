@@ -51,6 +51,7 @@ export const account: AccountWords<System> = {
             begins: `suspicion ${member}`,
             text: `${node} suspected ${member}`,
             isMinor: true,
+            ...blameCrash(view, member),
             ...(view.settings.indirectProbes === 0 &&
               haltedStatusOf(view, member) === null && {
                 mechanism: `Indirect probes are off, so one unanswered ping is enough.${describeEndedCause(node, member, view)}`,
@@ -359,4 +360,10 @@ function reply({ id, f, client, outcome, result }: Operation, view: View): strin
   const omitted = membersIn(view).filter((each) => !memory.instances.includes(each))
   const without = omitted.length === 0 ? '' : `. ${memory.registry} listed ${listNodes(omitted)} as dead`
   return `${client} got a list of ${pluralize(memory.instances.length, 'instance')}${stale}${without}`
+}
+
+/** Another fault can change who suspects a crashed member first, but the crash is why its probe failed. */
+function blameCrash({ faults, nowUs, settings }: View, member: NodeId): Pick<AccountEvent, 'fault'> {
+  const crash = faults.find(({ command }) => command.kind === 'crash' && command.node === member)
+  return crash && crash.sinceUs <= nowUs - settings.periodUs ? { fault: crash.id } : {}
 }

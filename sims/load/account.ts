@@ -177,7 +177,7 @@ export const account: AccountWords<LoadSystem> = {
     'replication dropped': (_, node) => ({
       subject: node,
       text: 'discarded writes that the new primary did not have',
-      mechanism: 'Only those that had been acknowledged count as lost.',
+      mechanism: 'Any that had been acknowledged are listed as lost writes. The others do not count as lost.',
       isMinor: true,
     }),
     resends({ request, server, previous, isRejected }, node, view) {

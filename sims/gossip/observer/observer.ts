@@ -251,7 +251,7 @@ function explainMisrouting(
   const reason =
     informed === 0
       ? `A fresh list would also have had ${target}, because no running member listed it as dead yet`
-      : `The member that it came from had not listed ${target} as dead at that time`
+      : `The member that it came from had not listed ${target} as dead when ${client} fetched it`
   return `${listed}, which ${client} had fetched at ${kit.milliseconds(fetchedUs)} ms and cached since. ${reason}.`
 }
 

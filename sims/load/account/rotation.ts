@@ -8,6 +8,7 @@ import {
   faultsDuring,
   formatSeconds,
   haltedStatusOf,
+  isLossy,
   listNodes,
   milliseconds,
   type NodeId,
@@ -20,6 +21,7 @@ import { SWEEP_US } from '../protocol/call/callState.ts'
 import type { NodeView } from '../system.ts'
 import { canSend, countQueued, findNode, isDegraded, LONG_QUEUE, type View } from './waits.ts'
 
+const CHECK_HISTORY_US = 3_000_000
 const LEFT = 'failed health checks and left the rotation'
 const BUSY =
   'Health checks wait in the same queue as requests, so a busy server fails them until its queue drains.'
@@ -53,6 +55,7 @@ export function describeUnhealthy(view: View, caller: NodeId, server: NodeId): A
             mechanism:
               `Until then, requests that needed ${server} waited for it without a reply. ${rehash}`.trim(),
           }),
+          ...explainLostChecks(view, caller, to),
         }
   const halt = haltedStatusOf(view, server)
   const isCutOff = halt === null && !canTalk(view, caller, server)
@@ -87,6 +90,17 @@ export function describeUnhealthy(view: View, caller: NodeId, server: NodeId): A
     }
   }
   return (from.process === 'balancer' && describeFlapping(caller, to)) || { subject: server, text: LEFT }
+}
+
+/** Random loss can take a healthy server out of the rotation. */
+function explainLostChecks(view: View, caller: NodeId, server: NodeView): Pick<AccountEvent, 'mechanism'> {
+  const recent = faultsDuring(view, view.nowUs - CHECK_HISTORY_US, view.nowUs)
+  const isOnlyLossy = recent.faults.every(({ command }) =>
+    'node' in command ? ![caller, server.id].includes(command.node) : command.kind === 'loss',
+  )
+  return isOnlyLossy && isLossy(view, caller, server.id) && countQueued(server) === 0
+    ? { mechanism: `${server.id} was healthy, but the network dropped consecutive checks or their replies.` }
+    : {}
 }
 
 /** A busy server flaps: without traffic its queue drains, so it passes the health checks and is overloaded again. */

@@ -31,6 +31,7 @@ import {
   continuesSeries,
   findBacklogCause,
   findBurstStartUs,
+  findUnderlyingLoss,
   isBackgroundNoise,
   isInBaseline,
   isRare,
@@ -285,7 +286,8 @@ export class Blame {
       return null
     const fault = isRepair(cause) ? (findFaultBehind(this, this.suspects, cause, finding) ?? cause) : cause
     const suspects = [...older, ...recent]
-    if (this.system.isSampled || (finding.tone !== 'harm' && !isEvent)) return fault
+    if (this.system.isSampled) return findUnderlyingLoss(this.oracle, suspects, fault, finding) ?? fault
+    if (finding.tone !== 'harm' && !isEvent) return fault
     if (finding.isOrdinary && isInevitable(this.oracle.reruns, suspects, finding)) return null
     const owner = findCloserAction(this.oracle.reruns, suspects, fault, finding)
     // A cycle that began after a repair stays in one place.

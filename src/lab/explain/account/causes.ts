@@ -23,12 +23,10 @@ import { SECOND_US } from './replay.ts'
 import { MAX_AGE_US, SLACK_US } from './requestCause.ts'
 import { identifyRequest } from './requestStory.ts'
 import type { System } from './requestWatch.ts'
-import { type Edit, MAX_RERUN_US } from './reruns.ts'
+import { type Edit, LUCK_SALTS, MAX_RERUN_US } from './reruns.ts'
 import { recursWith, recursWithout } from './sameHarm.ts'
 import { nameChanges } from './settingNames.ts'
 
-/** A rule or setting is blamed only if restoring it also prevents the harm under these other random numbers. */
-const LUCK_SALTS = ['first', 'second', 'third']
 /** Restoring a rule reruns from the start, which is costly under load. */
 const MAX_LOADED_RERUN_US = 30_000_000
 

@@ -14,6 +14,7 @@ import {
 } from './findings.ts'
 import { isWithinExpected, type Oracle, type Question, TOLERANCE_US } from './oracle.ts'
 import { SECOND_US } from './replay.ts'
+import { type Edit, LUCK_SALTS } from './reruns.ts'
 
 /** Events of one topic that are at most this far apart form a series. */
 const MAX_SERIES_GAP_US = 1_500_000
@@ -120,6 +121,30 @@ export function isMitigation(oracle: Oracle, log: FindingLog, action: Action, se
   if (!isOfKind(action, 'degrade') || countFailures(log, atUs - SECOND_US, atUs - 1) === 0) return false
   const without = countFailures(oracle.logWithout(action, seenUs), atUs, seenUs)
   return isWithinExpected(countFailures(log, atUs, seenUs), without)
+}
+
+/**
+ * Any action changes which messages random loss hits. Returns the loss fault if it causes such findings by itself, and
+ * `blamed` neither does nor is mentioned.
+ */
+export function findUnderlyingLoss(
+  { reruns, aheadUs }: Oracle,
+  suspects: readonly Action[],
+  blamed: Action,
+  finding: Finding,
+): Action | undefined {
+  const { seenUs, mechanism = '' } = finding
+  const loss = suspects.findLast(
+    (each) => isOfKind(each, 'loss') && each.atUs < blamed.atUs && lastsPast(each, blamed.atUs),
+  )
+  if (loss === undefined || isRepair(blamed) || requestHarmOf(finding) !== null) return undefined
+  if (listCitedFaults([blamed], finding, { faults: [], reasons: [mechanism] }).length > 0) return undefined
+  const untilUs = seenUs + aheadUs
+  const isAlike = ({ group, topic }: Finding) => (group ?? topic) === (finding.group ?? finding.topic)
+  const occursIn = (edit: Edit) => reruns.runEdited(edit, untilUs).countAll(isAlike, loss.atUs, untilUs) > 0
+  if (occursIn({ removed: [loss] })) return undefined
+  const removed = [blamed]
+  return occursIn({ removed }) || LUCK_SALTS.some((salt) => occursIn({ removed, salt })) ? loss : undefined
 }
 
 export function isRare(log: FindingLog, { topic, seenUs }: Finding): boolean {
