@@ -69,12 +69,12 @@ export function listRecoveries(
       findRelief(actions, episode, lastUs) ??
       findEnder(blame, actions, episode, success, true) ??
       findEarlierEnder(blame, actions, episode, success)
-    const isTemporary = episodes.some((other) => harmsLater(other, success, playhead))
+    const laterHarms = episodes.flatMap((other) => listLaterHarms(other, success, playhead))
     return {
       ...episode,
       success,
       owner,
-      isTemporary,
+      laterHarms,
       change: describeChange(blame.log, episode, success),
       noun: nameRecovered(blame.log, episode, success),
     }
@@ -146,11 +146,9 @@ function resumesFailing(
   return client === undefined && cause.atUs <= atUs && harms.some(isLater)
 }
 
-function harmsLater({ client, cause, harms }: Episode, success: Success, playhead: Playhead): boolean {
-  const isActive = cause.atUs <= success.atUs && success.atUs < cause.untilUs
-  return (
-    client === success.client && isActive && harms.some(({ row }) => success.row < row && row <= playhead.row)
-  )
+function listLaterHarms({ client, cause, harms }: Episode, success: Success, playhead: Playhead): Finding[] {
+  const isActive = client === success.client && cause.atUs <= success.atUs && success.atUs < cause.untilUs
+  return isActive ? harms.filter(({ row }) => success.row < row && row <= playhead.row) : []
 }
 
 /** If one repair ends the harm of two faults, a client has recovered only when it has recovered from both. */
@@ -173,13 +171,13 @@ function preempts(other: Recovery, { cause, client, harms, success, owner }: Rec
     other.client === client &&
     other.owner !== owner &&
     other.change !== null &&
-    !other.isTemporary &&
+    other.laterHarms.length === 0 &&
     isBetween
   )
 }
 
 function splitByWording(own: readonly Recovery[]): readonly (readonly Recovery[])[] {
-  const keyOf = ({ noun, change, isTemporary }: Recovery) => (isTemporary ? '' : `${noun} ${change}`)
+  const keyOf = ({ noun, change, laterHarms }: Recovery) => (laterHarms.length > 0 ? '' : `${noun} ${change}`)
   return [...new Set(own.map(keyOf))].map((key) => own.filter((each) => keyOf(each) === key))
 }
 
@@ -294,8 +292,14 @@ function findRecovery(
   const successes = listComparable(log, episode, fromUs, lastUs).filter(
     (each) => each.atUs - each.latencyUs >= sinceUs,
   )
-  const isNormal = ({ row, seenUs, latencyUs }: Success) =>
-    row > lateRow && latencyUs < maxLatencyUs && !isBlocked(seenUs)
+  // While only some keys are blocked, a quick answer may be about one of the others.
+  const mayHaveAvoided = (each: Success) =>
+    each.wait !== undefined &&
+    harms.every(({ wait }) => wait?.key !== each.wait!.key) &&
+    !isLate(log, each) &&
+    log.tickAt(each.atUs - each.latencyUs)!.blocking.some(({ isPartial }) => isPartial)
+  const isNormal = (each: Success) =>
+    each.row > lateRow && each.latencyUs < maxLatencyUs && !isBlocked(each.seenUs) && !mayHaveAvoided(each)
   return successes.find(
     (each) => isNormal(each) && !(wasServed && isLate(log, each)) && !wasSpared(log, episode, each),
   )

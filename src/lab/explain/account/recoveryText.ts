@@ -44,8 +44,8 @@ export interface Recovery extends Episode {
   readonly noun: string
   /** A predicate such as "succeeded again". Recoveries share a line only if they agree on it. Null if nothing changed. */
   readonly change: string | null
-  /** True if another fault was already in force, and harmed the client afterwards. */
-  readonly isTemporary: boolean
+  /** What other faults that were already in force did to the client afterwards. */
+  readonly laterHarms: readonly Finding[]
 }
 
 export function describeRecovery(
@@ -59,7 +59,8 @@ export function describeRecovery(
   const { row, atUs } = findSampledEnd(log, own.at(-1)!) ?? successes[0]!
   const last = successes.at(-1)!
   const clients = [...new Set(own.flatMap(({ client }) => client ?? []))].sort()
-  const { noun, isTemporary } = own[0]!
+  const { noun } = own[0]!
+  const relapse = describeRelapse(own.flatMap(({ laterHarms }) => laterHarms))
   const subject =
     clients.length > 0 && clients.length < log.clients.size ? `${noun} from ${listNodes(clients)}` : noun
   const first = own.find(({ success }) => success === successes[0])!
@@ -78,14 +79,14 @@ export function describeRecovery(
         ]
           .filter(Boolean)
           .join(' ')
-  const text = isTemporary
-    ? `${listNodes(clients)} got an answer again${MORE_HARM} slow or unsuccessful`
+  const text = relapse
+    ? `${listNodes(clients)} got an answer again${relapse}`
     : `${subject} ${first.change}${describeStragglers(own, playheadUs)}`
   const until = last.row > row && clients.length > 0 && { until: { row: last.row, atUs: last.atUs } }
   return {
     line: {
       text,
-      tone: isTemporary ? 'event' : 'safe',
+      tone: relapse ? 'event' : 'safe',
       topic: RECOVERY,
       isState: true,
       row,
