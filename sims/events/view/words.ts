@@ -34,7 +34,7 @@ export const notes = {
   'starts(offset, upTo)':
     '{node} starts from its disk, with events up to {upTo} applied, and fetches those after offset {offset}',
   'takes(count, upTo, end)': '{node} gets {count:events}, up to event {upTo} of {end}',
-  'commits(offset, commit)': '{node} commits offset {offset}, {commit:reason}',
+  'commits(offset, commit)': '{node} begins to commit offset {offset}, {commit:reason}',
   'applies(count, upTo, why)': '{node} applies {count:events}, up to event {upTo}, and {why:reason}',
   'passesOver(count, upTo)':
     '{node}’s read model is already at event {upTo}, so {count:events} delivered again have no effect',

@@ -98,7 +98,9 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   const count = `${pluralize(stalls.length, 'stall')} of ${length}`
   // No stall is detected while any request is past its timeout.
   const subject = longestOutageUs > 0 ? `At least ${count}` : count
-  const other = isLongest ? '' : '. Stalls exclude periods in which requests only failed or timed out'
+  const other = isLongest
+    ? ''
+    : '. Periods in which any request was late or failed can be longer, and count toward the outage'
   return `${subject}: ${period}, one or more clients waited and no request succeeded${other}`
 }
 

@@ -65,12 +65,23 @@ export function describeMechanisms(
     (group, i, all) => fitsAll || isNews(group, all.slice(0, i)),
   )
   const limit = first.variants.size > 0 ? MAX_LOADED_MECHANISMS : MAX_MECHANISMS
-  const rest = distinct.length > limit ? ' Not every case is listed here.' : ''
+  const omitted = [...groups.values()].filter((group) => !distinct.slice(0, limit).includes(group))
+  const rest = describeOmitted(stride > 1 ? [] : omitted, distinct.length > limit)
   const describe = (group: Group, i: number) =>
     distinguish(describeGroup(group) + nameOtherServers(group), group, distinct.slice(0, i)) +
     (stride > 1 ? '' : describeSlowest(group, row)) +
     (distinct.length > 1 ? describeShare(group, [...groups.values()]) : '')
   return distinct.slice(0, limit).map(describe).join('\n') + rest
+}
+
+/** Names the requests without an explanation of their own, if they are few. May be empty. */
+function describeOmitted(omitted: readonly Group[], hasOtherReason: boolean): string {
+  const names = omitted.flatMap(({ waits }) => waits).map((wait) => identifyRequest(wait, true))
+  if (names.length === 0 || names.length > MAX_NAMED)
+    return hasOtherReason ? ' Not every case is listed here.' : ''
+  return hasOtherReason
+    ? ` The count also includes ${listNodes(names)}.`
+    : ` The causes above also apply to ${listNodes(names)}.`
 }
 
 /** The first few jobs to grow old can have a reason of their own, which must not stand for thousands. */
