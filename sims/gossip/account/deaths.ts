@@ -281,7 +281,7 @@ export function describeGossip(
     return {
       topic: 'misled',
       subject: member,
-      text: 'still got marked dead by members that heard an earlier accusation through gossip',
+      text: 'still got marked dead by at least one member that heard an earlier accusation through gossip',
     }
   // A member that could not send has refuted already, and only now is it heard.
   const isHeard =

@@ -105,7 +105,7 @@ export function explainResends(view: View, node: NodeView): string | null {
   // Only the latest resends are recorded, so a straggler can hide a batch that is still visible in the queue.
   const isBatchQueued = batch.length === MIN_RESENT && batch.at(-1)!.atUs - oldest.atUs < BATCH_SPREAD_US
   const isDistant = hasLatencyBetween(view, oldest.caller.id, previous)
-  const fate = isDistant ? 'not served in time over a slow link' : 'not served'
+  const fate = isDistant ? 'not answered in time over a slow link' : 'not answered'
   const arrivedUs = atUs + meanLatencyUs(view, oldest.caller.id, node.id)
   const isRecent = [atUs, arrivedUs].some((us) => Math.abs(oldest.atUs - us) < RESEND_WAKE_US)
   return (isBatchQueued || resent.length >= MIN_RESENT) && isRecent

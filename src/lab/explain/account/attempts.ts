@@ -210,9 +210,9 @@ export class Attempts {
     return this.all[0]?.redirect ? this.all[0] : undefined
   }
 
-  /** The first attempt whose reply sent the client to a server from which it then got none. */
-  findFutileRedirect(blocked: readonly Attempt[]): Attempt | undefined {
-    return this.all.find(({ replyRow, redirect }) =>
+  /** The attempts whose reply sent the client to a server from which it then got none. */
+  listFutileRedirects(blocked: readonly Attempt[]): readonly Attempt[] {
+    return this.all.filter(({ replyRow, redirect }) =>
       blocked.some(
         ({ row, server, obstacle }) => row === replyRow && server === redirect && !obstacle!.isLostInTransit,
       ),

@@ -26,6 +26,7 @@ const RECURRENCE_US = 700_000
 const MAX_MERGED_GAP_US = 1_200_000
 const MAX_MERGED_PER_SUBJECT = 8
 const MAX_LISTED_TIMES = 3
+const MIN_RATE_RISE = 2
 const MORE_EVENTS = 'The run has more such events, which were not traced to this action.'
 /** A message that was sent before a fault has normally arrived this long after it. */
 const IN_FLIGHT_US = 100_000
@@ -198,10 +199,12 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon, nextUs
     const endUs = Math.max(latest.seenUs, Math.min(nextUs, horizon.playheadUs))
     const isPart = log.countAll(({ group }) => group === topic, first.seenUs, endUs) > count
     const words = { text: `${listSubjects(alike)} ${tally(count)}`, ...until(first, latest) }
-    const hasEarlier =
-      log.countAll(({ group }) => group === topic, first.seenUs - RECURRENCE_US, first.seenUs - 1) > 0
+    const fromUs = Math.max(0, first.seenUs - Math.max(RECURRENCE_US, latest.seenUs - first.seenUs))
+    const earlier = log.countAll(({ group }) => group === topic, fromUs, first.seenUs - 1)
+    // A stretch of a series that goes on at about its earlier rate is no news.
+    if (count < MIN_RATE_RISE * earlier) return []
     const start = `This counts from ${milliseconds(first.atUs)} ms, although there had been such events before.`
-    return [lineOf(first, words, [hasEarlier && start, isPart && MORE_EVENTS].filter(Boolean).join(' '))]
+    return [lineOf(first, words, [earlier > 0 && start, isPart && MORE_EVENTS].filter(Boolean).join(' '))]
   }
   // After another action, the cause of a later event is too uncertain to report it here.
   const similar = latest.atUs < nextUs ? describeSimilar(first, latest) : null

@@ -133,6 +133,10 @@ function usesOtherServer(harms: readonly Finding[], success: Success): boolean {
 
 /** True if only reads or only writes were harmed, and this success is of the other kind, which worked all along. */
 export function wasSpared(log: FindingLog, { cause, client, harms }: Episode, success: Success): boolean {
+  // While the fault lasts, a write to one server does not show that reads from another have recovered, or the reverse.
+  const latest = harms.slice(-1)
+  if (success.atUs < cause.untilUs && isOfOtherKind(latest, success) && usesOtherServer(latest, success))
+    return true
   if (!isOfOtherKind(harms, success)) return false
   const fromUs = harms[0]!.seenUs
   const isOther = (each: Success) => isOfOtherKind(harms, each)

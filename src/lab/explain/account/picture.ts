@@ -211,7 +211,7 @@ export function listControlNotes({ totals, blockage }: ControlRun): readonly str
     if (listed)
       return `Only ${formatThousands(listed)} of the extra ${title} ${listed === 1 ? 'is' : 'are'} listed here. The rest also depend on this action, but are listed under another cause.`
     return isOffset
-      ? `Without this action there are ${count < without ? 'even more' : 'as many'} ${title}, though not necessarily the same ones.`
+      ? `Without this action, other causes lead to ${count < without ? 'even more' : 'as many'} ${title}, though not necessarily the same ones.`
       : []
   })
 }

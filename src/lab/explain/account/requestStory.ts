@@ -227,13 +227,19 @@ function formatStory(
         ),
     )
   if (blocked.length === 0 || (isRetry && blocked.every(isTold))) return reasons
-  const futile = wait.attempts.findFutileRedirect(blocked)
-  const detour = futile
-    ? ` ${futile.server} answered ${blocked.some(({ server }) => server === futile.server) ? 'another' : 'an'} attempt, but only with a redirect to ${futile.redirect}.`
-    : ''
+  const detour = describeDetour(wait.attempts.listFutileRedirects(blocked), blocked)
   const isLate = blocked.some(({ replyRow }) => replyRow !== undefined)
   const silence = `got no ${isLate ? 'timely ' : ''}reply from ${listServers(blocked)}.${detour}`
   return isRetry ? [...reasons, `${client} also ${silence}`] : [`${subject} ${silence}`, ...reasons]
+}
+
+function describeDetour(redirects: readonly Attempt[], blocked: readonly Attempt[]): string {
+  if (redirects.length === 0) return ''
+  const { server, redirect } = redirects[0]!
+  const count = redirects.filter((each) => each.server === server && each.redirect === redirect).length
+  if (count > 1) return ` ${server} answered ${count} attempts, but each time with a redirect to ${redirect}.`
+  const article = blocked.some((each) => each.server === server) ? 'another' : 'an'
+  return ` ${server} answered ${article} attempt, but only with a redirect to ${redirect}.`
 }
 
 /** True if the sample was taken while the client waited for an attempt that a fault had blocked. */

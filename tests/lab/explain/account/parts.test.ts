@@ -71,7 +71,7 @@ test.each([
     'gossip',
     '2000 cut n3; 7000 heal; 10000',
     { seed: '29' },
-    'n5 still got marked dead by members that heard an earlier accusation through gossip',
+    'n5 still got marked dead by at least one member that heard an earlier accusation through gossip',
   ],
   ['kafka', '2000 cut Alice; 8000', {}, 'later records in flight to that partition'],
   ['replication', '2000 set acks all; 4000', {}, 'because a replication setting had changed'],
