@@ -46,9 +46,10 @@ export function describeStalledTransfer(view: AccountView<HashingSystem>, node: 
     .filter(([id, { asked }]) => !absent.includes(id) && asked.length > 0)
     .map(([id]) => id)
   if (absent.length === 0 || others.length === 0) return null
+  const isPartial = sources.some(([id, { asked }]) => absent.includes(id) && asked.length > 0)
   return {
-    topic: `stalled transfer ${node}`,
-    text: `The transfer to ${node} had stalled without ${describeAbsent(view, absent)}, so ${node} asked ${listNodes(others)} for the missing keys`,
+    topic: `${isPartial ? 'partly ' : ''}stalled transfer ${node}`,
+    text: `The transfer to ${node} had stalled without ${describeAbsent(view, absent)}, so ${node} asked ${listNodes(others)} for ${isPartial ? 'some of ' : ''}the missing keys`,
   }
 }
 

@@ -61,6 +61,8 @@ export interface Source {
   /** Keys that were requested and have not arrived yet. */
   asked: readonly string[]
   wasWiped?: true
+  /** The number of consecutive requests for keys that went unanswered, if any. */
+  misses?: number
 }
 
 export interface Pull {

@@ -38,6 +38,8 @@ const PULL_RETRY_US = 200_000
 const MAX_BACKOFF_FACTOR = 16
 /** A source that has left the cluster is presumed dead after this many retries. */
 const MAX_DEPARTED_RETRIES = 2
+/** After this many unanswered requests, a source's keys are requested from another source that has them. */
+const MAX_MISSES = 2
 
 /** Starts pulling the keys that this node owns in a new view. */
 export function beginPull(state: State, view: View, ctx: StoreCtx): void {
@@ -128,6 +130,7 @@ export function onData(state: State, from: NodeId, m: Data, ctx: StoreCtx): void
   state.memory.takenKeys += taken
   state.memory.takenBytes += taken * ctx.settings.recordBytes
   resetBackoff(state, ctx)
+  if (source.misses) source.misses = 0
   const come = m.records.map(({ key }) => key)
   source.asked = source.asked.filter((key) => !come.includes(key))
   const remaining = missing(state, source)
@@ -157,10 +160,15 @@ function missing({ disk }: State, { items }: Source): readonly Item[] {
   return (items ?? []).filter((item) => isNewer(item, dataAt(disk, item.key)))
 }
 
-/** Requests the next batch of keys, skipping those already requested from another source. */
+/** Requests the next batch of keys, skipping those that another source has been asked for or is likelier to send. */
 function requestNextBatch(state: State, from: NodeId, source: Source, ctx: StoreCtx): void {
   const pull = state.memory.pull!
-  const elsewhere = new Set(Object.keys(pull.sources).flatMap((id) => pull.sources[id]!.asked))
+  const rank = ({ misses = 0 }: Source) => Math.floor(misses / MAX_MISSES)
+  const elsewhere = new Set(
+    Object.values(pull.sources).flatMap((other) =>
+      rank(other) < rank(source) ? missing(state, other).map(({ key }) => key) : other.asked,
+    ),
+  )
   const keys = missing(state, source)
     .filter(({ key }) => !elsewhere.has(key))
     .slice(0, ctx.settings.chunkKeys)
@@ -186,7 +194,10 @@ export function onPullTimer(state: State, ctx: StoreCtx): void {
 function retryPull(state: State, ctx: StoreCtx): void {
   const pull = state.memory.pull!
   const ids = Object.keys(pull.sources)
-  for (const id of ids) pull.sources[id]!.asked = []
+  for (const source of Object.values(pull.sources)) {
+    if (source.asked.length > 0) source.misses = (source.misses ?? 0) + 1
+    source.asked = []
+  }
   for (const id of ids) {
     const source = pull.sources[id]!
     if (source.items === null) ctx.send(id, { type: 'Ask', epoch: pull.epoch })

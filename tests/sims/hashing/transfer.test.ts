@@ -157,6 +157,18 @@ describe('when something is lost', () => {
     expect(viewOf(run).was).toBeNull()
     expect(misplaced(run).filter((key) => !(key in diskOf(run, 'n1').data))).toEqual([])
   })
+
+  test.each(NODES)('%s, after it has listed its keys: the other replicas send them', (source) => {
+    const run = runOf({ copies: 3, chunkKeys: 2 }, [[100, join]])
+    run.until(100)
+    while (!memoryOf(run, 'n6').pull?.sources[source]?.items) run.world.step(10_000 * MS)
+    run.world.reschedule([
+      ...run.world.interventions,
+      { id: 'crash', atUs: run.world.nowUs + 1, do: crash(source) },
+    ])
+    run.until(8_000)
+    expect(memoryOf(run, 'n6').pull?.isReady ?? true).toBe(true)
+  })
 })
 
 test('a node that leaves has nothing left when it is out, and the others have all of it', () => {
