@@ -25,7 +25,7 @@ import {
 import { describeAvoidableDecline, describeDecline } from './account/declines.ts'
 import { explainHarm, findRegion, MIN_MISSED_US } from './account/harms.ts'
 import { explainDiscard, explainReuse } from './account/losses.ts'
-import { describeRegions } from './account/regions.ts'
+import { describeRegions, isRepairDropped } from './account/regions.ts'
 import {
   describeMiss,
   findOverwrite,
@@ -101,6 +101,11 @@ export const account: AccountWords<System> = {
       const missed = listMissing(counts, view).filter(isMissed).length
       const batch = sent < missed ? `${sent} of the ${missed} writes` : pluralize(sent, 'write')
       const isRelay = lacking.every((write) => isCut(view, regionOf(write), peer))
+      if (isRepairDropped(view, node, peer))
+        return {
+          topic: `fails to repair ${peer}`,
+          text: `${node} tried to send ${peer} ${batch} that it lacked, but the network dropped that anti-entropy message`,
+        }
       return {
         topic: isAfterCrash
           ? `repairs ${peer} after a crash`

@@ -163,7 +163,11 @@ function explainRead(read: ReadSource | undefined, view: View): string | null {
   const answer = `${server} gave ${client} a balance of ${value}${isBehind ? basis : contrast}`
   if (missed !== null) {
     const gap = read.cause === 'skipped' ? `event ${missed.n}` : `the log from event ${read.upTo + 1} onward`
-    return `${answer}. It lacked ${gap}, because ${cause}.${describeOwnWrites(read, view)}`
+    const lag =
+      read.cause === 'skipped' && read.missedCount > 1
+        ? ` It had also not caught up with the log${read.outage === null ? '' : ` after being ${read.outage}`}, and lacked ${pluralize(read.missedCount - 1, 'later change')} to that balance.`
+        : ''
+    return `${answer}. It lacked ${gap}, because ${cause}.${lag}${describeOwnWrites(read, view)}`
   }
   const stop = read.isStopped ? ` ${server} was also still stopped, so it fetched no new events.` : ''
   return `${answer}. ${cause}.${stop}`

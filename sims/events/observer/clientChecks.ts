@@ -95,7 +95,7 @@ function judgeRead(
   if (value !== right) {
     if (wasRightBeforeLoss(truth, operation, upTo)) return
     truth.wrong.push({ operation: id, word: 'wrong', truth: `${key}=${right}` })
-    recordSource(truth, world, operation, { server: from, upTo }, null, right)
+    recordSource(truth, world, operation, { server: from, upTo }, [], right)
     report.note('wrongRead', client, key, value, right)
     return
   }
@@ -107,7 +107,8 @@ function judgeRead(
   const own = logIn(world)[first - 1]!.client === client ? { against: 'read your writes' } : {}
   truth.wrong.push({ operation: id, word: 'stale', truth: now, versions: missing.length, behindUs, ...own })
   const expected = balanceIn(expectedBalances(world, missing.at(-1)!), key)
-  recordSource(truth, world, operation, { server: from, upTo }, logIn(world)[first - 1]!, expected)
+  const events = missing.map((n) => logIn(world)[n - 1]!)
+  recordSource(truth, world, operation, { server: from, upTo }, events, expected)
   report.note('staleRead', client, `${key}=${value}`, missing.length, behindUs)
 }
 
@@ -131,10 +132,11 @@ function recordSource(
   world: WorldView,
   { client, invokedUs, result }: Operation,
   { server, upTo }: Pick<ReadSource, 'server' | 'upTo'>,
-  missed: Event | null,
+  missing: readonly Event[],
   expected: number,
 ): void {
   const { badReads, outages } = truth.ledger
+  const missed = missing[0] ?? null
   // The cause may have ended while the reply was in flight, so the whole duration of the read is considered.
   const cause =
     missed === null
@@ -156,6 +158,7 @@ function recordSource(
       client,
       server,
       missed,
+      missedCount: missing.length,
       cause,
       upTo,
       isStopped: nodesRunning(world.nodes, 'projector').some(

@@ -29,6 +29,8 @@ export interface ReadSource {
   readonly server: NodeId
   /** The first acknowledged event that a stale read missed. Null for a wrong read. */
   readonly missed: Event | null
+  /** How many acknowledged changes to its account the read missed. */
+  readonly missedCount: number
   readonly cause:
     | 'stopped'
     | 'rebuilding'

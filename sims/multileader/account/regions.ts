@@ -6,6 +6,7 @@ import {
   canTalk,
   haltedStatusOf,
   isCut,
+  type NodeId,
   safe,
 } from '../../../src/kit/index.ts'
 import type { RegionRecord } from '../observer/truth.ts'
@@ -53,4 +54,12 @@ function describeGap([a, b]: Pair, view: View): readonly Condition[] {
   }
   const text = `${a.id} and ${b.id} diverged: each had writes that the other lacked`
   return countMissing(a.counts, b.counts) > 0 ? [{ topic: 'diverged', tone: 'event', text }] : []
+}
+
+/** True if the network will drop the batch that `from` has just sent. */
+export function isRepairDropped(view: View, from: NodeId, to: NodeId): boolean {
+  const batches = (view.inFlight?.() ?? []).filter(
+    (flight) => flight.from === from && flight.to === to && flight.message.type === 'Repair',
+  )
+  return batches.length > 0 && batches.every(({ doom }) => doom !== null)
 }

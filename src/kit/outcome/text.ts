@@ -82,13 +82,14 @@ function describeOutage(outcome: RunOutcome): string | null {
   if (own)
     return `longest outage ${own}, and no request succeeded${outcome.declined ? ' or was declined' : ''} for ${(recoveredAtMs ?? 0) > atMs + durationMs + 1 ? 'at least ' : ''}${formatMs(durationMs)} (from ${milliseconds(atMs * 1000)} to ${formatMs(atMs + durationMs)})`
   const scope = clients ? ` for ${joinWithAnd(clients)}` : ''
-  return `longest outage ${formatOutage({ atMs, durationMs, recoveredAtMs }, scope, outcome)}`
+  return `longest outage ${formatOutage({ atMs, durationMs, recoveredAtMs }, scope, outcome, clients && 'the next request from any client')}`
 }
 
 function formatOutage(
   { atMs, durationMs, recoveredAtMs }: Omit<ClientOutage, 'client'>,
   scope: string,
   { pending }: RunOutcome,
+  next = 'the next request',
 ): string {
   const length = `${formatMs(durationMs)}${scope}`
   if (recoveredAtMs === null && pending > 0)
@@ -98,7 +99,7 @@ function formatOutage(
     return `at least ${length} (${period}; no later request has tested whether it is over)`
   // The figure ends with the last failure, but the system may have stayed down while no request tested it.
   return recoveredAtMs > atMs + durationMs + MIN_SILENCE_US / 1000
-    ? `at least ${length} (${period}; the next request was served at ${formatMs(recoveredAtMs)})`
+    ? `at least ${length} (${period}; ${next} was served at ${formatMs(recoveredAtMs)})`
     : `${length} (${period})`
 }
 

@@ -27,6 +27,7 @@ import type { ClientQuery, ClientReply, ClientRequest } from '../../protocol/mes
 import {
   describeNeed,
   describeShortfall,
+  describeSlowCommit,
   describeSlowLinks,
   explainBlockedLeader,
   explainRefusal,
@@ -318,7 +319,7 @@ function readAt(scene: Scene, server: Server, { client, memory }: Request): Find
   if (blockage !== null) return makeFinding(`${id} must commit an entry before any read: ${blockage}`, '§8')
   if (read.readIndex < 0)
     return makeFinding(
-      `${id} cannot answer a read until an entry of its own term ${leader.disk.currentTerm} is committed`,
+      `${id} cannot answer a read until an entry of its own term ${leader.disk.currentTerm} is committed${describeSlowCommit(scene, server)}`,
       '§8',
     )
   if (read.round > leader.memory.round)

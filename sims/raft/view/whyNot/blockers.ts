@@ -3,6 +3,7 @@
 import {
   canTalk,
   haltText,
+  hasFault,
   isCut,
   listNodes,
   meanRoundTripUs,
@@ -58,6 +59,17 @@ export function describeNeed(scene: Scene, leader: Server): string {
   const { voters } = limitingTally(talliesOf(scene, leader, () => true))
   const absent = voters.filter((id) => id !== leader.id && obstacle(id) !== null)
   return absent.length === 0 ? '' : `, while ${describeObstacles(absent, obstacle)}`
+}
+
+/** Names the slow disks that the leader's next commit cannot do without, as a clause to append. Otherwise empty. */
+export function describeSlowCommit(scene: Scene, leader: Server): string {
+  const isAble = (id: NodeId) => obstacleOf(scene, leader.id, id, true) === null
+  const isSlowDisk = (id: NodeId) => id !== leader.id && hasFault(scene.view, 'slowDisk', id)
+  if (limitingTally(talliesOf(scene, leader, (id) => isAble(id) && !isSlowDisk(id))).holds) return ''
+  const slow = limitingTally(talliesOf(scene, leader, isAble)).ids.filter(isSlowDisk)
+  return slow.length === 0
+    ? ''
+    : `: that needs a slow fsync on ${slow.join(' or ')}${describeNeed(scene, leader)}`
 }
 
 function describeObstacles(absent: readonly NodeId[], obstacle: (id: NodeId) => string | null): string {

@@ -21,16 +21,31 @@ export interface LoadShift {
 
 /** Null if it is too early to tell. `next` is the next action that is not a request. */
 export function findLoadShift(
-  { system, spec, log, oracle }: Blame,
+  blame: Blame,
   action: Action,
   next: Action | undefined,
   lastUs: number,
 ): LoadShift | null {
-  const knownUs = Math.min(action.atUs + SETTLED_US, next?.atUs ?? Number.POSITIVE_INFINITY)
+  const shift = measureShift(blame, action, action.atUs, next, lastUs)
+  // An earlier fault can mask the shift until it is repaired.
+  const isMasked = shift?.line === null && shift.knownUs === next?.atUs && isRepair(next)
+  if (!isMasked || action.untilUs <= next.atUs) return shift
+  const later = blame.suspects.find(({ atUs }) => atUs > next.atUs)
+  return measureShift(blame, action, next.atUs, later, lastUs)
+}
+
+function measureShift(
+  { system, spec, log, oracle }: Blame,
+  action: Action,
+  startUs: number,
+  next: Action | undefined,
+  lastUs: number,
+): LoadShift | null {
+  const knownUs = Math.min(startUs + SETTLED_US, next?.atUs ?? Number.POSITIVE_INFINITY)
   if (!system.words.loadShift || isRepair(action) || isSlight(action) || knownUs > lastUs) return null
   // The gauges at the time of the next action would include it, and a crash resets them.
   const untilUs = floorToSecond(knownUs - Number(knownUs === next?.atUs))
-  const fromUs = Math.max(untilUs - WINDOW_US, floorToSecond(action.atUs + SECOND_US - 1))
+  const fromUs = Math.max(untilUs - WINDOW_US, floorToSecond(startUs + SECOND_US - 1))
   if (fromUs >= untilUs) return { line: null, knownUs }
   const [actual, control] = [log, oracle.logWithout(action, untilUs)].map((each) =>
     readPeriod(each, fromUs, untilUs),

@@ -113,11 +113,13 @@ function withClientLinkFault(delay: Delay, { attempts, request: { client } }: Wa
   const [attempt, ...others] = attempts.latestAt(world.row)
   if (delay.isBlocked || attempt === undefined || others.length > 0) return delay
   const { server, sentUs } = attempt
-  const roundTripUs =
-    meanLatencyUs(faultsDuring(world, sentUs), client, server) + meanLatencyUs(world, server, client)
+  const requestUs = meanLatencyUs(faultsDuring(world, sentUs), client, server)
+  const roundTripUs = requestUs + meanLatencyUs(world, server, client)
   const timeoutUs = clientTimeoutUs(world.settings)
   const isConstant = (findLatency(world, server, client)?.kind ?? 'constant') === 'constant'
-  const text = `${isConstant ? 'a' : 'an average'} round trip over the slow link to ${server} took ${milliseconds(roundTripUs)} ms, ${roundTripUs > timeoutUs ? 'more than' : 'which used up'} the ${milliseconds(timeoutUs)} ms client timeout`
+  const trip =
+    requestUs > 0 ? `round trip over the slow link to ${server}` : `reply over the slow link from ${server}`
+  const text = `${isConstant ? 'a' : 'an average'} ${trip} took ${milliseconds(roundTripUs)} ms, ${roundTripUs > timeoutUs ? 'more than' : 'which used up'} the ${milliseconds(timeoutUs)} ms client timeout`
   const otherwise = `it had been sent over the slow link to ${server}`
   if (roundTripUs >= timeoutUs) return { ...delay, text, forecast: { timeoutUs, otherwise } }
   const fault = !mentionsFault(delay) && describeTransitFault(delay, attempt, client, world)
