@@ -28,7 +28,7 @@ import {
 } from './account/harms.ts'
 import { describeMove, describePlan, hasCaches, hasReplicas, listMembers } from './account/moves.ts'
 import { REPAIR_EVENTS } from './account/repairs.ts'
-import { checkBackoff, checkTransfers, describeStalledTransfer, listAskers } from './account/transfers.ts'
+import { checkBackoff, checkTransfers, describeNeeds, describeStalledTransfer } from './account/transfers.ts'
 import { namedKeys } from './protocol/keys.ts'
 import {
   type View as ClusterMap,
@@ -266,10 +266,8 @@ function explainAwaited(view: View, map: ClusterMap, awaited: readonly NodeId[],
   if (awaited.includes(directory)) return 'only the directory can end a move'
   if (!awaited.every((id) => isMember(map.now, id)))
     return 'keys have no replicas, so only their old owner can hand them over'
-  const askers = awaited.every((id) => hasConfirmed(view, id, map)) ? listAskers(view, awaited, map) : []
-  return askers.length > 0
-    ? `${listNodes(askers)} still had to ask which keys to take over from there, if any`
-    : 'a move ends only when every member has confirmed its keys'
+  const needs = awaited.every((id) => hasConfirmed(view, id, map)) ? describeNeeds(view, awaited, map) : null
+  return needs ?? 'a move ends only when every member has confirmed its keys'
 }
 
 function checkMovingKeys(view: View, map: ClusterMap): readonly Condition[] {

@@ -136,8 +136,11 @@ export const account: AccountWords<LeasesSystem> = {
       begins: `grant ${(truth.grants.findLast((grant) => grant.end === 'ranOut')?.token ?? 0) + 1}`,
       text: 'The lock server had waited out one full TTL, and could grant the lock again',
     }),
-    knowsAgain: ({ worker, token }) => ({
-      text: `${worker} presented token ${token}, so the lock server recognized it as the holder again`,
+    knowsAgain: ({ worker, token }, _, { nodes }) => ({
+      text:
+        nodesRunning(nodes, 'lock')[0]!.memory?.lease?.token === token
+          ? `${worker} presented token ${token}, so the lock server recognized it as the holder again`
+          : `${worker} released the lock with token ${token}, the last one granted, so the lock server stopped waiting out the TTL`,
     }),
     storageStarts: ({ value, token }, _, { settings }) => {
       const fence = token === 0 ? 'no record of any token' : `${token} as its newest token`

@@ -77,7 +77,7 @@ function whyUnanswered(view: PictureView, client: string, { server, n }: ClientM
       'Terry et al. 1994',
     ]
   if (isCut(view, server, client) && !isCut(view, client, server))
-    return [`A one-way cut drops ${server}’s replies to ${client}`]
+    return [`A one-way cut blocks ${server}’s replies to ${client}`]
   if (isDisconnected(view, client, server)) return [describeCut(view, client, server)]
   const sentUs = nodeNamed(view, client, 'client').timers.retry?.setUs ?? view.nowUs
   if ((view.truth.restarts[server]?.atUs ?? -1) > sentUs)

@@ -15,6 +15,7 @@ import {
   stuck,
 } from '../../../src/kit/index.ts'
 import type { View as ClusterMap } from '../protocol/layout.ts'
+import type { Digest } from '../protocol/messages.ts'
 import { canFinishWithout } from '../protocol/transfer.ts'
 import type { HashingSystem } from '../system.ts'
 
@@ -53,16 +54,34 @@ export function describeStalledTransfer(view: AccountView<HashingSystem>, node: 
   }
 }
 
-/** The nodes that still lack a list of keys from one of `sources`. */
-export function listAskers(
-  { nodes }: AccountView<HashingSystem>,
+/** Says what the new owners still need from `sources`. A list of keys that was sent before the fault still arrives. */
+export function describeNeeds(
+  view: AccountView<HashingSystem>,
   sources: readonly NodeId[],
   { epoch }: ClusterMap,
-): readonly NodeId[] {
-  return nodesRunning(nodes, 'store').flatMap(({ id, memory }) => {
+): string | null {
+  const digests = (view.inFlight?.() ?? []).filter(
+    ({ message, doom }) => message.type === 'Digest' && doom === null,
+  )
+  const counts = nodesRunning(view.nodes, 'store').flatMap(({ id, memory }) => {
     const pull = memory?.pull
-    return pull?.epoch === epoch && sources.some((source) => pull.sources[source]?.items === null) ? id : []
+    if (pull?.epoch !== epoch || pull.isReady) return []
+    return sources
+      .filter((source) => source in pull.sources)
+      .map((source) => {
+        const digest = digests.find(({ from, to }) => from === source && to === id)?.message as
+          | Digest
+          | undefined
+        const { items, asked } = pull.sources[source]!
+        return { id, count: items === null ? digest?.count : asked.length }
+      })
   })
+  const [askers, fetchers] = [
+    counts.filter(({ count }) => count === undefined),
+    counts.filter(({ count }) => count),
+  ].map((each) => listNodes([...new Set(each.map(({ id }) => id))]))
+  if (fetchers) return `${fetchers} still had to fetch keys from there`
+  return askers ? `${askers} still had to ask which keys to take over from there, if any` : null
 }
 
 /** After an outage, nodes do not ask for their keys or confirm them again until their retry timers fire. */

@@ -81,10 +81,14 @@ export function deadlineFacts(
     !distant && viewIn(view)?.was
       ? '; the cluster map had changed, and owners reject requests from an older map'
       : ''
+  const { now } = viewIn(view) ?? memory.view!
+  const copies = copiesIn(now)
+  const needsAll = copies > 1 && quorumSizeOf(task.step === 'put' ? now.writes : now.reads, copies) === copies
+  const need = needsAll ? `needed ${copies} of ${copies} replicas, but ` : ''
   const detail =
     silent.length === 0
       ? ''
-      : ` (${coordinator} had no reply from ${joinWithAnd(silent)} by its deadline, which is only about one normal round trip${slow || remapping})`
+      : ` (${coordinator} ${need}had no reply from ${joinWithAnd(silent)} by its deadline, which is only about one normal round trip${slow || remapping})`
   const text = `${distant ? `The link between ${coordinator} and ${distant} is slow, and the` : 'The'} coordinating node timed out before enough of the key’s owners replied${detail}, and ${client} waits for its own timeout`
   return [{ holds: false, text }]
 }

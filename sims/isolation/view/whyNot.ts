@@ -43,7 +43,7 @@ function explain(view: PictureView, operation: Operation): [say: string, isProgr
     ]
   if (isCut(view, client, server.id)) return [`${client} is cut off from ${server.id}`, false]
   if (isCut(view, server.id, client))
-    return [`A one-way cut drops ${server.id}’s replies to ${client}`, false]
+    return [`A one-way cut blocks ${server.id}’s replies to ${client}`, false]
   if (isMessageInFlight(view, client, server.id, isIts))
     return [`The statement is on its way to ${server.id}`, true]
   const sentUs = view.nodes.find((node) => node.id === client)!.timers.retry?.setUs ?? view.nowUs
@@ -69,7 +69,7 @@ function explainLock(view: PictureView, holder: number, { id: request, key }: Op
   if (owner?.memory?.transaction === null)
     return `${lock}, because ${id} does not know that its client, ${session}, has abandoned that transaction`
   if (haltText(view, session) === null && isCut(view, id, session) && !isCut(view, session, id))
-    return `${lock}. A one-way cut drops the replies to its client, ${session}, whose messages keep the session alive`
+    return `${lock}. A one-way cut blocks the replies to its client, ${session}, whose messages keep the session alive`
   return canTalk(view, id, session)
     ? `${lock} and is still open`
     : `${lock} and is still open. Its client, ${session}, is ${unavailabilityReason(view, session)}, so it can last until the session timeout`

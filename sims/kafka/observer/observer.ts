@@ -178,13 +178,14 @@ function checkPoll(check: Check, consumer: kit.NodeId, { lastPoll, generation }:
     if (log.ids[offset] !== entry.id) {
       if (!log.isUnclean) report.violate('committedReads', lastPoll.partition, offset, log.leader)
     } else if (offset < log.consumed) {
+      const reader = { id: consumer, isDeposed }
       kit.recordIncident(
         truth.reprocessed,
         world,
-        isDeposed
+        isDeposed || (log.reader.isDeposed && !isRewind(log, reader, offset))
           ? 'A consumer that misses a rebalance keeps reading its former partitions.'
           : 'Offsets are committed after processing, so delivery is at least once.',
-        { mechanism: explainReprocessing(world, log, { id: consumer, isDeposed }, offset) },
+        { mechanism: explainReprocessing(world, log, reader, offset) },
       )
       report.note('reprocessed', formatRecord(entry))
     } else {
@@ -232,14 +233,17 @@ function recordPoll(
 }
 
 /** A consumer can go back over its own records, even if another one was the first to process them. */
+function isRewind(log: TrueLog, reader: TrueLog['reader'], offset: number): boolean {
+  return reader.id !== log.reader.id && offset < (log.reached[reader.id] ?? 0)
+}
+
 function explainReprocessing(
   world: Check['world'],
   log: TrueLog,
   reader: TrueLog['reader'],
   offset: number,
 ): string {
-  const isRewind = reader.id !== log.reader.id && offset < (log.reached[reader.id] ?? 0)
-  return isRewind
+  return isRewind(log, reader, offset)
     ? explainRepeat({ id: reader.id, isDeposed: false }, reader)
     : explainRepeat(log.reader, reader) + explainLostCommit(world, log)
 }

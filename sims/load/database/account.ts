@@ -210,7 +210,7 @@ export function describeLeaseWait(
   )
   return silent.length === 0
     ? null
-    : `${listNodes(silent)} had not answered the fence, so the shard had no primary while ${silent.length > 1 ? 'they' : 'it'} might still hold a lease.`
+    : `${listNodes(silent)} had not answered the fence, so the shard had no primary while ${listNodes(silent)} might still hold a lease.`
 }
 
 /** Keeps the nodes together, unless a different single fault lies between each of them and the manager. */

@@ -14,6 +14,7 @@ import {
   joinWithAnd,
   listNodes,
   mayStillArrive,
+  meanRoundTripUs,
   milliseconds,
   type NodeId,
   nodesRunning,
@@ -113,7 +114,7 @@ function explainFailure(operation: Operation, view: View): string | null {
       each.kind === 'set' && ['n', 'r', 'w'].includes(each.key) && invokedUs < atUs && atUs <= nowUs,
   )
   if (result === REFUSED && isResized) return null
-  const decisive = lacksWriteQuorum(operation, coordinator, until(invokedUs)) ? until(invokedUs) : early
+  const decisive = lacksQuorum(operation, coordinator, until(invokedUs)) ? until(invokedUs) : early
   if (result === REFUSED)
     return (
       explainRejection(operation, coordinator, decisive) ??
@@ -206,11 +207,16 @@ function quorumOf({ key, level }: Operation, coordinator: NodeId, view: Past): Q
   return { home, absent, reached: home.length - absent.length, ...sizes }
 }
 
-/** If this holds when a write begins, a fault that comes later is not why it failed. */
-function lacksWriteQuorum(operation: Operation, coordinator: NodeId, view: Past): boolean {
-  const { home, absent, w } = quorumOf(operation, coordinator, view)
-  const able = home.filter((id) => !absent.includes(id) && !isDiskTooSlow(id, operation, view))
-  return operation.outcome === 'unknown' && able.length < w
+/** If this holds when a request begins, a fault that comes later is not why it failed. */
+function lacksQuorum(operation: Operation, coordinator: NodeId, view: Past): boolean {
+  const { home, absent, r, w } = quorumOf(operation, coordinator, view)
+  const near = home.filter((id) => !isTooDistant(id, coordinator, view))
+  const able = near.filter((id) => !absent.includes(id) && !isDiskTooSlow(id, operation, view))
+  return operation.outcome === 'unknown' ? able.length < w : near.length < r
+}
+
+function isTooDistant(id: NodeId, coordinator: NodeId, view: Past): boolean {
+  return meanRoundTripUs(view, coordinator, id) >= view.settings.giveUpAfterUs
 }
 
 function explainRejection(operation: Operation, coordinator: NodeId, view: Past): string | null {
@@ -227,7 +233,12 @@ function explainRejection(operation: Operation, coordinator: NodeId, view: Past)
     outcome === 'unknown'
       ? home.filter((id) => !absent.includes(id) && isDiskTooSlow(id, operation, view))
       : []
-  const causes = [describeStates(absent, view), ...late.sort().map((id) => `${id}’s disk was too slow`)]
+  const distant = home.filter((id) => !absent.includes(id) && isTooDistant(id, coordinator, view)).sort()
+  const causes = [
+    describeStates(absent, view),
+    ...late.sort().map((id) => `${id}’s disk was too slow`),
+    ...(distant.length > 0 ? [`the network to ${listNodes(distant)} was slow`] : []),
+  ]
   return `${coordinator} needed ${copies === 1 ? 'the only replica' : `${need} of ${copies} replicas`}${purpose}, but ${joinWithAnd(causes)}`
 }
 

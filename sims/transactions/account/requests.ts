@@ -5,6 +5,7 @@ import {
   canTalk,
   faultsDuring,
   hasFault,
+  isCut,
   joinWithAnd,
   type NodeId,
   nodesRunning,
@@ -56,15 +57,19 @@ const IMMEDIATE_ABORTS: Readonly<Record<string, string>> = {
 const RECENT_RECORDS = 200
 
 /** A suffix that gives the reason for an abort, and names the participants that timed out. Empty if it is unknown. */
-export function because({ truth, settings, history }: View, tx: string, why: unknown): string {
+export function because(view: View, tx: string, why: unknown): string {
+  const { truth, settings, history } = view
   // A step that fails at random sends the same reason as one that lacks the funds.
   if (why === 'tooFew' && isSagaIn(settings) && settings.stepFails > 0) return `: ${ABORT_REASONS.refused}`
   if (why === 'tooFew' && history.every(({ f }) => f !== 'order')) return ': the balance was too low'
   // A saga uses this code for a semantic lock too, which rejects a step without any wait.
   if (why === 'lockTimeout' && isSagaIn(settings)) return ': another saga had locked a row that it needed'
-  const silent =
-    truth.ledger.setbacks.latest.findLast(({ request }) => request === requestOf(tx))?.silent ?? []
-  if (why === 'tooSlow' && silent.length > 0) return `: ${joinWithAnd(silent)} did not answer in time`
+  const setback = truth.ledger.setbacks.latest.findLast(({ request }) => request === requestOf(tx))
+  const silent = setback?.silent ?? []
+  if (why === 'tooSlow' && setback && silent.length > 0)
+    return silent.every((site) => isCut(faultsDuring(view, setback.askedUs), setback.coordinator, site))
+      ? `: it timed out, because a cut had blocked its requests to ${joinWithAnd(silent)}`
+      : `: ${joinWithAnd(silent)} did not answer in time`
   if (why === 'noVote' && silent.length > 0) return `: no vote had arrived from ${silent.join(' or ')}`
   return String(why) in ABORT_REASONS ? `: ${ABORT_REASONS[String(why)]}` : ''
 }

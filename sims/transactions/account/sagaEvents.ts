@@ -46,7 +46,7 @@ export const sagaEvents: AccountWords<TransactionsSystem>['events'] = {
     const saga = name.split('/')[0]
     return {
       text: `${node} accepted the compensation of saga ${saga}, with nothing to undo`,
-      mechanism: `${node} had no record of that step, and left a tombstone to reject it if it arrived late.`,
+      mechanism: `${node} had not run that step, and left a tombstone so that it could not run later.`,
       repeats: (count) =>
         `${pluralize(count, 'more compensation')} found nothing to undo, the last in saga ${saga}`,
     }

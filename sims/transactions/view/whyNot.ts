@@ -110,15 +110,16 @@ function noAnswer(view: PictureView, { id, client }: Operation): Answer {
     return singleFactAnswer(
       `The ${SERVER_ROLES[view.settings.protocol] ?? 'coordinator'}, ${coordinator}, ${halt}`,
     )
-  if (isDisconnected(view, client, coordinator))
-    return singleFactAnswer(
-      isCut(view, client, coordinator)
-        ? `${client} is cut off from ${coordinator}`
-        : `A one-way cut drops ${coordinator}’s replies to ${client}`,
-    )
+  if (isCut(view, client, coordinator)) return singleFactAnswer(`${client} is cut off from ${coordinator}`)
   const transaction = Object.values(memoryOf(view, coordinator)?.deals ?? {}).find(
     ({ tx }) => requestOf(tx) === request,
   )
+  // A coordinator that cannot reach its participants either has no reply to lose yet.
+  const isStalled =
+    (transaction?.phase ?? 'tells') !== 'tells' &&
+    view.nodes.some((node) => isSite(node) && isCut(view, coordinator, node.id))
+  if (isDisconnected(view, client, coordinator) && !isStalled)
+    return singleFactAnswer(`A one-way cut blocks ${coordinator}’s replies to ${client}`)
   if (transaction === undefined)
     return sagaAnswer(view, coordinator, request) ?? messageAnswer(view, client, coordinator, request)
   if (transaction.phase === 'tells') return messageAnswer(view, client, coordinator, request)

@@ -57,6 +57,6 @@ export function dropsOnlyReplies(view: Network, client: NodeId, server: NodeId):
 /** Describes a cut between a client and a server. A client whose requests still arrive is not "cut off". */
 export function describeCut(view: Network, client: NodeId, server: NodeId, name = server): string {
   return dropsOnlyReplies(view, client, server)
-    ? `A one-way cut drops the replies to ${client} from ${name}`
+    ? `A one-way cut blocks the replies to ${client} from ${name}`
     : `${client} is cut off from ${name}`
 }

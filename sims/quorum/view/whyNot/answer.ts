@@ -145,6 +145,14 @@ function describeObstacle({ view }: Scene, id: string, request: Request, missing
     return `: messages to or from ${listNodes(arriving)} are still in flight`
   if (blocked.length > 1 && blocked.every((node) => reasonOf(node) === reasonOf(blocked[0]!)))
     return `: ${listNodes(blocked)} ${reasonOf(blocked[0]!)!.replace(/^is/, 'are').replace(/^has/, 'have')}`
+  // A read needs no fsync of its own, so a slow disk alone would not explain the wait.
+  if (
+    stage === 'reading' &&
+    blocked.length === 1 &&
+    reasonOf(blocked[0]!) === 'has a slow disk' &&
+    isSyncing(blocked[0]!)
+  )
+    return `: ${blocked[0]} has a slow disk, and its replies wait behind an earlier write’s fsync`
   if (blocked.length > 0)
     return `: ${listNodes(blocked.slice(0, 2).map((node) => `${node} ${reasonOf(node)}`))}`
   if (silent.some((node) => isLossy(view, id, node))) return ': the network drops messages'

@@ -12,7 +12,7 @@ import {
 import { limitingTally, type Scene, type Server, serverOf, talliesOf } from './scene.ts'
 
 /** Longer lists of faults are summarized, so that the answer stays one short sentence. */
-const MAX_DETAIL_WORDS = 11
+const MAX_DETAIL_WORDS = 13
 
 /** Why `id` cannot acknowledge the leader's messages, as a predicate in the singular. */
 function obstacleOf(scene: Scene, leader: NodeId, id: NodeId, needsSpace: boolean): string | null {

@@ -75,8 +75,13 @@ export function findEnablers(
     const edit = { removed: [action], ...(action.atUs < blamed.atUs && { rearmed: blamed }) }
     const log = rerun(edit)
     if (!isComparable(run.log, log, action, blamed) || isCoincidence(action)) return []
+    // With another seed, the blamed action can hit a node in another role, which is another experiment.
     const holdsAlways = (holds: (other: FindingLog) => boolean) =>
-      holds(log) && confirming.every((salt) => holds(rerun({ ...edit, salt })))
+      holds(log) &&
+      confirming.every((salt) => {
+        const other = rerun({ ...edit, salt })
+        return holds(other) || !isComparable(run.log, other, action, blamed)
+      })
     // Harm that ended before these requests began says nothing about a later action.
     const sinceUs = action.atUs > blamed.atUs ? findings[0]!.wait?.request.invokedUs : 0
     const isPrevented = (other: FindingLog) => isHarmless(other, sinceUs)

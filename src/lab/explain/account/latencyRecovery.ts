@@ -25,6 +25,7 @@ const MAX_WAIT_US = 6 * SECOND_US
 const SPARSE_WINDOW_US = 3 * SECOND_US
 const MIN_SAMPLES = 3
 const MIN_DEGRADED_CALM_WINDOWS = 4
+const MIN_RELAPSE_SECONDS = 2
 
 /** Each of `PERCENTILES` over a short period, in the actual run and in a rerun without the fault. */
 interface Window {
@@ -124,9 +125,22 @@ function findRecoveryDuring(blame: Blame, fault: Action, toldUs: number, lastUs:
   for (const window of compareWindows(blame, [fault], startUs, Math.min(lastUs, fault.untilUs))) {
     if (!window.isNormal || window.hasFailures) calm = []
     else if (window.fromUs >= toldUs) calm?.push(window)
-    if (calm !== null && calm.length >= minCalm) return describeWindow(blame, [fault], calm[0]!)
+    if (calm !== null && calm.length >= minCalm)
+      return hasRelapse(blame, fault, window, lastUs) ? null : describeWindow(blame, [fault], calm[0]!)
   }
   return null
+}
+
+/** True if several later seconds, before the next action, are slower than the rerun was during `calm`. */
+function hasRelapse(blame: Blame, fault: Action, calm: Window, lastUs: number): boolean {
+  const nextUs = blame.suspects.find(({ atUs }) => atUs >= calm.untilUs)?.atUs ?? lastUs
+  const endUs = Math.min(lastUs, nextUs, fault.atUs + MAX_FAULT_US)
+  let slowSeconds = 0
+  for (let fromUs = calm.untilUs; fromUs + SECOND_US <= endUs; fromUs += SECOND_US) {
+    const actualUs = measure(blame, blame.log, fromUs, fromUs + SECOND_US)
+    if (actualUs && !isNoSlower(actualUs, calm.otherUs)) slowSeconds++
+  }
+  return slowSeconds >= MIN_RELAPSE_SECONDS
 }
 
 /** Under load, the end of the failures would pass for a full recovery. Null unless latency is still high by `lastUs`. */

@@ -45,7 +45,7 @@ const BEFORE_INFINITIVE = ['not', 'cannot', 'to', 'may', 'must', 'can', 'will']
 
 /** These are never nouns in an answer. */
 const VERBS =
-  `aborts accepts activates acts applies arrives asks becomes begins believes continues costs crosses drops elects
+  `aborts accepts activates acts applies arrives asks becomes begins believes blocks continues costs crosses drops elects
   expires finishes follows gets gives hears holds keeps knows lacks leads learns leaves needs reaches receives redirects rejects
   removes renews replaces says sends shows starts stays takes uses waits wins`.split(/\s+/)
 

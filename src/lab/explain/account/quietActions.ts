@@ -10,7 +10,7 @@ import { listCitedFaults } from './citedFaults.ts'
 import { type Horizon, placeOfCheck } from './consequences.ts'
 import { listSuccesses } from './episodes.ts'
 import { MAX_CANDIDATES } from './faultSets.ts'
-import { type Finding, isSafetyHarm, requestHarmOf, type Success } from './findings.ts'
+import { type Finding, isSafetyHarm, isSameRequest, requestHarmOf, type Success } from './findings.ts'
 import { describeMechanisms } from './mechanism.ts'
 import type { Consequence, ControlRun } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
@@ -190,6 +190,18 @@ function isAnsweredAsLate({ oracle }: Blame, fault: Action, { wait }: Finding, p
   return listSuccesses(oracle.reruns.runEdited({ removed: [fault] }, endUs), client, endUs, endUs).length > 0
 }
 
+/** A fault can block requests that another fault dooms anyway. */
+function failsAnyway({ oracle }: Blame, fault: Action, findings: readonly Finding[]): boolean {
+  const untilUs = Math.max(...findings.map(({ seenUs }) => seenUs))
+  if (untilUs - fault.atUs > MAX_AGE_US || findings.some((each) => requestHarmOf(each) !== 'errors'))
+    return false
+  const { topics } = oracle.reruns.runEdited({ removed: [fault] }, untilUs)
+  return findings.every(
+    ({ topic, wait }) =>
+      wait && topics.get(topic)?.items.some((each) => isSameRequest(each.wait?.request, wait.request)),
+  )
+}
+
 /** A fault without harm of its own is not harmless if it held up requests that are listed elsewhere. */
 function findBlocked(
   { actions, blame, describe }: Subject,
@@ -209,7 +221,7 @@ function findBlocked(
       .sort((a, b) => a.row - b.row)
     if (blocked.length === 0) continue
     const { row, atUs, wait } = blocked[0]!
-    const text = `This held up ${blocked.length === 1 ? `${wait!.request.client}’s ${wait!.name}, which is` : 'requests that are'} listed under “${describe(other)}”`
+    const text = `This held up ${blocked.length === 1 ? `${wait!.request.client}’s ${wait!.name}, which is` : 'requests that are'} listed under “${describe(other)}”${failsAnyway(blame, action, blocked) ? ` and would have failed without this action too` : ''}`
     // The other action's line gives only a few mechanisms, and prefers its own.
     const told = harms.get(other.id)!.flatMap(({ line }) => line.mechanism?.split('\n') ?? [])
     const mechanism = describeMechanisms(blocked, (us) => Number(us < action.atUs), playheadRow)
