@@ -87,6 +87,11 @@ export const account: AccountWords<RaftSystem> = {
     steppedDown: describeStepDown,
     appended: describeCatchUp,
     sessionLost: (_, node) => ({ text: `${node}’s session had expired, so the leader rejected its write` }),
+    gaveUp: ({ op, attempts }, node) => ({
+      text: `${node} ran out of retries for a ${op}, after ${attempts} attempts`,
+      repeats: (count) => `${pluralize(count, 'more request')} ran out of retries`,
+      isMinor: true,
+    }),
     truncated: describeTruncation,
     conflictKept: (_, node) => ({
       subject: node,

@@ -52,7 +52,7 @@ function findLostOrigin(view: View, cache: NodeView<'cache'>): readonly Conditio
   }
   if (!isLost || view.nowUs - receipts.atUs > CHECK_INTERVAL_US) return []
   const text = 'kept serving cache hits while the origin was unavailable'
-  const mechanism = `Only misses need the origin. An entry lasts for at most its TTL of ${formatSeconds(ttlUs)}.`
+  const mechanism = `Only misses need the origin. An entry that expires (TTL ${formatSeconds(ttlUs)}), or that a write invalidates, cannot be refilled.`
   return [{ ...state, topic: 'hitsOnly', text, mechanism }]
 }
 

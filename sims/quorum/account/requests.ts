@@ -31,7 +31,7 @@ import { readsNeeded } from '../protocol/tally.ts'
 import { isSameWrite, type Version, valueText } from '../protocol/versions.ts'
 import type { QuorumSystem } from '../system.ts'
 import { describeDefeat, losesTo } from './harms.ts'
-import { describeStates } from './writes.ts'
+import { describeLowStamp, describeStates } from './writes.ts'
 
 type View = AccountView<QuorumSystem>
 /** The cluster, with the faults of an earlier period. */
@@ -170,7 +170,7 @@ function explainEarlyShortfall(
 
 function explainSlowTimeout(operation: Operation, coordinator: NodeId, view: Past): string | null {
   const { client } = operation
-  const { home, reached, r, w } = quorumOf(operation, coordinator, view)
+  const { home, reached, r, w, isStrict } = quorumOf(operation, coordinator, view)
   const delays = view.faults.filter(({ command }) => DELAYING_FAULTS.includes(command.kind))
   // Without a quorum, or with a second source of delay, something else may have used up the timeout.
   if (reached < Math.max(r, w) || delays.length > 1 || isLossy(view, client, coordinator)) return null
@@ -178,8 +178,12 @@ function explainSlowTimeout(operation: Operation, coordinator: NodeId, view: Pas
     return `its coordinator, ${coordinator}, was too slow to answer within the client timeout`
   if (!hasLatencyBetween(view, client, coordinator)) return null
   const near = home.filter((id) => id === coordinator || !hasLatencyBetween(view, coordinator, id))
-  const quorum =
-    near.length < Math.min(r, w) ? `, and ${coordinator} needed slow links to reach a quorum too` : ''
+  const need = operation.outcome === 'unknown' ? w : r
+  const isHopeless = isStrict && home.filter((id) => !isTooDistant(id, coordinator, view)).length < need
+  const shortfall = isHopeless
+    ? `could not reach a quorum over its slow links within its own ${milliseconds(view.settings.giveUpAfterUs)} ms timeout either`
+    : 'needed slow links to reach a quorum too'
+  const quorum = near.length < need ? `, and ${coordinator} ${shortfall}` : ''
   return `its round trips through ${coordinator} on the slow network outlasted the client timeout${quorum}`
 }
 
@@ -348,5 +352,6 @@ export function resolution({ id, key }: Operation, view: View): string | null {
     ('versions' in message && has(message.versions as Version[]))
   if (mayStillArrive(view, isCarrier)) return null
   if (newer !== undefined) return `was superseded by ${newer}, if any replica ever stored it`
-  return isPending ? null : 'left no copy on any replica'
+  const stored = replicas.flatMap(({ disk }) => versionsAt(disk, key))
+  return isPending ? null : `left no copy on any replica${describeLowStamp(put, stored, view)}`
 }

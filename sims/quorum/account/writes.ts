@@ -15,7 +15,7 @@ import {
 } from '../../../src/kit/index.ts'
 import type { WriteRecord } from '../observer/truth.ts'
 import { preferenceList } from '../protocol/ring.ts'
-import { valueText } from '../protocol/versions.ts'
+import { type Version, valueText } from '../protocol/versions.ts'
 import type { QuorumSystem } from '../system.ts'
 
 type View = AccountView<QuorumSystem>
@@ -105,6 +105,16 @@ export function describeSkews(loser: WriteRecord, winner: WriteRecord, view: Vie
         `${put.coordinator} stamped ${nameOf(put)} with a clock that was ${milliseconds(us)} ms ${direction}`,
     ),
   )
+}
+
+/** Says if a slow clock ranked an unconfirmed write below an earlier one that is `stored`, as a suffix. */
+export function describeLowStamp(put: WriteRecord, stored: readonly Version[], view: View): string {
+  const offsetUs = findOffsetUs(put, view)
+  const maxStampUs = (view.history[put.operation]!.completedUs ?? view.nowUs) + offsetUs
+  const winner = stored.find(({ stamp }) => maxStampUs < stamp && stamp < put.sentUs)
+  return winner && view.broken?.trustsClock && view.settings.conflicts === 'lww'
+    ? `: ${put.coordinator}’s clock was ${milliseconds(-offsetUs)} ms behind, so any replica that got it kept the earlier ${put.key}=${valueText(winner.value)}`
+    : ''
 }
 
 function findOffsetUs({ operation, coordinator }: WriteRecord, view: View): number {

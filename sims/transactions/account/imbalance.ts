@@ -19,8 +19,24 @@ export function explainPartial(writes: readonly Write[], error: number | null): 
   if (partial.length === 0 || (error !== null && sumDeltas(partial, isAccount) !== error)) return null
   const repeated = explainRepeatedSteps(partial)
   if (repeated !== null) return repeated + describeOtherSteps(partial)
+  const rollback = describeRollback(partial)
+  if (rollback !== null) return rollback
   const missing = partial[0]!.step !== null ? 'a matching step or compensation' : 'a matching commit'
   return `${listNodes(listTransactions(partial))} had applied only one side (${describeDeltas(partial)}), without ${missing}.`
+}
+
+/** A saga that has compensated one of its steps has the net effect of one that never ran that step. */
+function describeRollback(partial: readonly Write[]): string | null {
+  const [tx, ...others] = listTransactions(partial)
+  const isUndone = ({ step }: Write) => {
+    const same = partial.filter((each) => each.step === step)
+    return same.some(({ isCompensation }) => isCompensation) && sumDeltas(same, isAccount) === 0
+  }
+  const undone = [...new Set(partial.filter(isUndone).map(({ site }) => site))]
+  const rest = partial.filter((write) => !isUndone(write))
+  return others.length > 0 || undone.length === 0
+    ? null
+    : `${tx} was only partly rolled back: ${listNodes(undone)} had run and compensated its step, but the step at ${rest[0]!.site} was still in effect (${describeDeltas(rest)}).`
 }
 
 const times = (count: number) => ['once', 'twice'][count - 1] ?? `${count} times`

@@ -98,10 +98,8 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   const count = `${pluralize(stalls.length, 'stall')} of ${length}`
   // No stall is detected while any request is past its timeout.
   const subject = longestOutageUs > 0 ? `At least ${count}` : count
-  const other = isLongest
-    ? ''
-    : '. Periods in which any request was late or failed can be longer, and count toward the outage'
-  return `${subject}: ${period}, one or more clients waited and no request succeeded${other}`
+  const scope = isLongest ? '' : ', not counting the time in which a request was past its timeout'
+  return `${subject}${scope}: ${period}, one or more clients waited and no request succeeded`
 }
 
 export function lengthUs({ fromUs, untilUs }: Span): number {

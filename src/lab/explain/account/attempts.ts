@@ -210,9 +210,17 @@ export class Attempts {
     return this.all[0]?.redirect ? this.all[0] : undefined
   }
 
-  /** The attempts whose reply sent the client to a server from which it then got none. */
+  /** The attempts that were redirected like the first one that led to a blocked attempt. */
   listFutileRedirects(blocked: readonly Attempt[]): readonly Attempt[] {
-    return this.all.filter(({ replyRow, redirect }) =>
+    const first = this.findFutileRedirect(blocked)
+    return first
+      ? this.all.filter(({ server, redirect }) => server === first.server && redirect === first.redirect)
+      : []
+  }
+
+  /** The first attempt whose reply sent the client to a server from which it then got none. */
+  private findFutileRedirect(blocked: readonly Attempt[]): Attempt | undefined {
+    return this.all.find(({ replyRow, redirect }) =>
       blocked.some(
         ({ row, server, obstacle }) => row === replyRow && server === redirect && !obstacle!.isLostInTransit,
       ),

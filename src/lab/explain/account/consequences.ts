@@ -324,9 +324,11 @@ function describeRepeats(log: FindingLog, series: Series, horizon: Horizon): rea
   const length = lengthAtRow(series, Math.max(row, horizon.playheadRow))
   const last = series.items[length - 1]!
   const text = (last.repeats ?? second.repeats)(length - 1)
-  const isPart =
-    /\b\d+ more/.test(text) &&
-    log.countBetween(topic, first!.seenUs, Math.max(last.seenUs, horizon.playheadUs)) > length
+  const untilUs = Math.max(last.seenUs, horizon.playheadUs)
+  // Both the count and the end time would pass for those of the whole run.
+  const isPart = /\b\d+ more/.test(text)
+    ? log.countBetween(topic, first!.seenUs, untilUs) > length
+    : last !== second && log.countBetween(topic, last.seenUs + 1, untilUs) > 0
   const mechanism = isPart && { mechanism: MORE_EVENTS }
   return [
     {

@@ -236,8 +236,7 @@ function formatStory(
 function describeDetour(redirects: readonly Attempt[], blocked: readonly Attempt[]): string {
   if (redirects.length === 0) return ''
   const { server, redirect } = redirects[0]!
-  const count = redirects.filter((each) => each.server === server && each.redirect === redirect).length
-  if (count > 1) return ` ${server} answered ${count} attempts, but each time with a redirect to ${redirect}.`
+  if (redirects.length > 1) return ` ${server} redirected ${redirects.length} attempts to ${redirect}.`
   const article = blocked.some((each) => each.server === server) ? 'another' : 'an'
   return ` ${server} answered ${article} attempt, but only with a redirect to ${redirect}.`
 }
