@@ -37,7 +37,7 @@ export const account: kit.AccountWords<System> = {
     },
     electsUnclean: ({ partition, broker }) => ({
       topic: `unclean ${partition} ${broker}`,
-      text: `With no in-sync replica left, the controller elected ${broker} to lead ${partition}`,
+      text: `With no in-sync replica left, the controller elected ${broker} to lead ${partition} in an unclean election`,
     }),
     lags({ partition, brokers, limitUs }, node, view) {
       const { id } = controllerOf(view)

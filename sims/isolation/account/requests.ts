@@ -158,7 +158,7 @@ function explainLoss(row: number, view: View): string | null {
       : `The crash erased ${names} from the WAL. ${id} acknowledged commits before flushing them, and its disk also ignored fsync.`
   return lost.some(({ isOnLostDisk }) => isOnLostDisk) && !broken?.commitsBeforeFlush
     ? `The crash erased ${names} from the WAL.`
-    : `${id} acknowledged ${names} before flushing the WAL, and crashed before the flush.`
+    : `${id} acknowledged ${names} before flushing the WAL, and crashed before the flush.${hasFault({ faults }, 'slowDisk', id) ? ' Its slow disk delayed each flush, which left more commits at risk.' : ''}`
 }
 
 function formatWrites(writes: readonly Write[]): string {

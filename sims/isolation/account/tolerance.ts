@@ -80,7 +80,7 @@ function explainTolerance({ command }: ActiveFault, view: View): string | null {
   if (command.kind === 'slowDisk' && command.node === id && memory !== null)
     return waitsForFsync(view)
       ? 'Only the COMMIT of a transaction that wrote needs an fsync.'
-      : `${id} acknowledges commits without waiting for the fsync.`
+      : `${id} acknowledges commits without waiting for the fsync. A crash can lose every commit that is not flushed yet.`
   if ((command.kind !== 'crash' && command.kind !== 'pause') || command.node === id || memory === null)
     return null
   const { active, rows, waiters } = memory.store

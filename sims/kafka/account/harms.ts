@@ -105,5 +105,18 @@ export function resolution({ id }: kit.Operation, view: View): string | null {
     .some(({ disk }) => PARTITIONS.some((partition) => disk[partition].findLast(isIt)))
   return isStored || kit.mayStillArrive(view, (message) => carriesIt(message as Message))
     ? null
-    : 'never took effect: no broker has it'
+    : `never took effect: ${describeDrop(id, view)}no broker has it`
+}
+
+function describeDrop(id: number, view: View): string {
+  const takeover = Object.values(view.truth.logs).find(({ dropped }) => dropped.includes(id))?.takeover
+  if (!takeover) return ''
+  const { from, to, atUs } = takeover
+  const isWiped = kit.hasDiskWipe(kit.faultsDuring(view, view.history[id]!.invokedUs, atUs), from)
+  const loss = isWiped
+    ? 'its disk was wiped'
+    : from === to
+      ? 'lost it in a crash'
+      : `${to} took over without it`
+  return `${from} had appended it, but ${loss}, and `
 }

@@ -31,6 +31,7 @@ const emptyLog = (): TrueLog => ({
   reader: { id: '', isDeposed: false },
   poll: { atUs: 0, epoch: 1, isResumed: false, previous: { id: '', atUs: 0 } },
   takeover: null,
+  dropped: [],
   groupOffset: 0,
   checked: {},
   lastSequenced: {},
@@ -103,7 +104,7 @@ function changeLeader(check: Check, { state }: Replica, entries: readonly Entry[
   const kept = differing < 0 ? log.ids.length : differing
   const dropped = new Set(log.ids.splice(kept))
   log.takeover = { from: log.leader, to: leader, atUs: world.nowUs, isUnclean: uncleanEpoch > log.epoch }
-  Object.assign(log, { leader, epoch, isUnclean: uncleanEpoch > 0 })
+  Object.assign(log, { leader, epoch, isUnclean: uncleanEpoch > 0, dropped: [...dropped] })
   extend(check, log, entries)
   for (const id of dropped)
     if (world.history[id]!.outcome === 'ok' && !log.ids.includes(id)) recordLoss(check, id, log, null)

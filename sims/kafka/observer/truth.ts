@@ -40,6 +40,8 @@ export interface TrueLog {
     previous: { id: kit.NodeId; atUs: number }
   }
   takeover: Takeover | null
+  /** The operations that the previous leader had appended, and that the current one lacked when it took over. */
+  dropped: readonly number[]
   groupOffset: number
   /** By broker, the length of the prefix that is known to agree with `ids`. */
   checked: Record<kit.NodeId, number>

@@ -26,7 +26,7 @@ import {
   type Write,
 } from '../protocol/writes.ts'
 import type { System } from '../system.ts'
-import { explainLosses, explainReuse, stampOf } from './losses.ts'
+import { explainFalseAncestor, explainLosses, explainReuse, stampOf } from './losses.ts'
 import {
   describeDelay,
   describeMiss,
@@ -72,6 +72,7 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
   }
   if (topic === 'eventualDelivery') return explainPermanentGap(view) ?? explainViolation(topic, view)
   if (topic === 'durability') return explainErasure(view)
+  if (topic === 'keepsSiblings') return explainViolation(topic, view) ?? explainFalseAncestor(view)
   if (topic !== 'convergence') return explainViolation(topic, view)
   const candidates = writesIn(view).filter((write) =>
     view.truth.regions.some(({ id, truncatedUs }) => id === regionOf(write) && truncatedUs >= 0),

@@ -131,19 +131,30 @@ function findTwin(write: Write, all: readonly Write[]): Write | undefined {
   return all.find((other) => areTwins(other, write))
 }
 
-/** Explains the first of `writes` that has the same sequence number as an earlier write of its region, if any. */
-export function explainReuse(writes: readonly Write[], view: View): string | null {
+/** Pairs those of `writes` that have the same sequence number as an earlier write of their region with that write. */
+function listReuses(writes: readonly Write[], view: View): readonly { write: Write; twin: Write }[] {
   const all = writesIn(view)
-  for (const write of writes) {
+  const acceptedUs = ({ id }: Write) => view.truth.lineage[id]!.acceptedUs
+  return writes.flatMap((write) => {
     const twin = findTwin(write, all)
-    if (
-      twin === undefined ||
-      view.truth.lineage[twin.id]!.acceptedUs > view.truth.lineage[write.id]!.acceptedUs
-    )
-      continue
-    return `${regionOf(write)} lost ${nameOf(twin)} in a crash and reused its sequence number for ${nameOf(write) === nameOf(twin) ? 'another ' : ''}${nameOf(write)}. Replication treats the two as the same write, so a region that has one never gets the other, and the regions can stay diverged.`
-  }
-  return null
+    return twin === undefined || acceptedUs(twin) > acceptedUs(write) ? [] : { write, twin }
+  })
+}
+
+export function explainFalseAncestor(view: View): string | null {
+  const [reuse, ...others] = listReuses(writesIn(view), view)
+  if (reuse === undefined) return null
+  return others.length > 0
+    ? 'A crash made a region reuse sequence numbers, so its new writes looked like ancestors of writes that had only seen the old ones.'
+    : `${nameOf(reuse.write)} had the sequence number of the erased ${nameOf(reuse.twin)}, so by its version vector it looked like an ancestor of writes that had only seen that one.`
+}
+
+/** Explains the first of `writes` that reused a sequence number, if any. */
+export function explainReuse(writes: readonly Write[], view: View): string | null {
+  const [reuse] = listReuses(writes, view)
+  if (reuse === undefined) return null
+  const { write, twin } = reuse
+  return `${regionOf(write)} lost ${nameOf(twin)} in a crash and reused its sequence number for ${nameOf(write) === nameOf(twin) ? 'another ' : ''}${nameOf(write)}. Replication treats the two as the same write, so a region that has one never gets the other, and the regions can stay diverged.`
 }
 
 export function stampOf(write: Write, { settings }: View): number {

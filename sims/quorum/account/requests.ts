@@ -83,9 +83,11 @@ export function failure(operation: Operation, view: View): string | null {
   const { client, f, outcome, result } = operation
   const reason = explainFailure(operation, view)
   // A write that times out normally has an unknown outcome.
-  return reason !== null && f === 'write' && outcome === 'fail' && result !== REFUSED
-    ? `${reason}. ${client} was still reading the current version and had not sent the value, so the write had no effect`
-    : reason
+  if (f !== 'write' || outcome !== 'fail' || result === REFUSED) return reason
+  const phase = `${client} was still reading the current version and had not sent the value, so the write had no effect`
+  if (reason !== null) return `${reason}. ${phase}`
+  const { faults } = faultsDuring(view, operation.invokedUs, view.nowUs)
+  return faults.length > 0 && faults.every(({ command }) => command.kind === 'loss') ? phase : null
 }
 
 function explainFailure(operation: Operation, view: View): string | null {

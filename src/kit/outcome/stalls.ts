@@ -94,12 +94,12 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   const isLongest = lengthUs(findLongest(spans)) >= longestOutageUs
   const longest = findLongest(isLongest ? spans : stalls)
   const length = `${stalls.length > 1 ? 'up to ' : ''}${milliseconds(lengthUs(longest))} ms`
-  const period = `from ${milliseconds(longest.fromUs)} to ${milliseconds(longest.untilUs)} ms${stalls.length > 1 ? ' (the longest)' : ''}`
+  const period = `from ${milliseconds(longest.fromUs)} to ${milliseconds(longest.untilUs)} ms`
   const count = `${pluralize(stalls.length, 'stall')} of ${length}`
   // No stall is detected while any request is past its timeout.
   const subject = longestOutageUs > 0 ? `At least ${count}` : count
   const scope = isLongest ? '' : ', not counting the time in which a request was past its timeout'
-  return `${subject}${scope}: ${period}, one or more clients waited and no request succeeded`
+  return `${subject} (no request succeeded ${period})${scope}`
 }
 
 export function lengthUs({ fromUs, untilUs }: Span): number {

@@ -76,21 +76,21 @@ function describeOutage(outcome: RunOutcome): string | null {
     return durationMs * 1000 < MIN_SILENCE_US
       ? null
       : `longest outage at least ${formatMs(durationMs)} (no client was served)`
-  const own = clientOutage && formatOutage(clientOutage, ` for ${clientOutage.client}`, outcome)
+  const own = clientOutage && formatOutage(clientOutage, outcome)
   // If the other clients were only idle, the gaps between their requests say nothing.
   if (own && clients) return `longest outage ${own}`
   if (own)
     return `longest outage ${own}, and no request succeeded${outcome.declined ? ' or was declined' : ''} for ${(recoveredAtMs ?? 0) > atMs + durationMs + 1 ? 'at least ' : ''}${formatMs(durationMs)} (from ${milliseconds(atMs * 1000)} to ${formatMs(atMs + durationMs)})`
-  const scope = clients ? ` for ${joinWithAnd(clients)}` : ''
-  return `longest outage ${formatOutage({ atMs, durationMs, recoveredAtMs }, scope, outcome, clients && 'the next request from any client')}`
+  // The period is that of the whole service, so another client's answer can end it.
+  const scope = clients ? `, which affected only ${joinWithAnd(clients)}` : ''
+  return `longest outage ${formatOutage({ atMs, durationMs, recoveredAtMs }, outcome)}${scope}`
 }
 
 function formatOutage(
-  { atMs, durationMs, recoveredAtMs }: Omit<ClientOutage, 'client'>,
-  scope: string,
+  { client, atMs, durationMs, recoveredAtMs }: Omit<ClientOutage, 'client'> & { readonly client?: string },
   { pending }: RunOutcome,
-  next = 'the next request',
 ): string {
+  const scope = client ? ` for ${client}` : ''
   const length = `${formatMs(durationMs)}${scope}`
   if (recoveredAtMs === null && pending > 0)
     return `at least ${length} (from ${formatMs(atMs)}, with no recovery yet)`
@@ -99,7 +99,7 @@ function formatOutage(
     return `at least ${length} (${period}; no later request has tested whether it is over)`
   // The figure ends with the last failure, but the system may have stayed down while no request tested it.
   return recoveredAtMs > atMs + durationMs + MIN_SILENCE_US / 1000
-    ? `at least ${length} (${period}; ${next} was served at ${formatMs(recoveredAtMs)})`
+    ? `at least ${length} (${period}; the next request was served at ${formatMs(recoveredAtMs)})`
     : `${length} (${period})`
 }
 

@@ -243,9 +243,11 @@ function describeDetour(redirects: readonly Attempt[], blocked: readonly Attempt
 
 /** True if the sample was taken while the client waited for an attempt that a fault had blocked. */
 function isAboutBlocked({ attempts }: Wait, delay: Delay, row: number): boolean {
-  return attempts
-    .latestAt(delay.row)
-    .every((each) => isBlocked(each, each.deliveredRow === undefined ? row : delay.row))
+  const latest = attempts.latestAt(delay.row)
+  return (
+    latest.length > 0 &&
+    latest.every((each) => isBlocked(each, each.deliveredRow === undefined ? row : delay.row))
+  )
 }
 
 /** Formats blocked attempts: "n1 and n4 (unreachable), or from n2 (down)". */

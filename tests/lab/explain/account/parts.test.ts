@@ -193,7 +193,7 @@ test.each([
     'quorum',
     '2000 lag n2 600; 6000',
     { seed: '89', settings: { r: 3 } },
-    'needed slow links to reach a quorum',
+    'could not reach a quorum over its slow links',
   ],
   [
     'replication',
