@@ -103,7 +103,12 @@ export const account: AccountWords<HashingSystem> = {
     },
     letsIn: ({ member }, _, view) =>
       isRejoining(view, member)
-        ? { topic: `rejoined ${member}`, text: `${member} rejoined after its removal` }
+        ? {
+            topic: `rejoined ${member}`,
+            text: `${member} rejoined after its removal`,
+            mechanism:
+              'A removed node that is running asks to join again, and the directory admits any known node.',
+          }
         : null,
     ...REPAIR_EVENTS,
     changesHands: (_, __, view) => (hasCaches(view) ? describeMove(view) : null),

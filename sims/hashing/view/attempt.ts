@@ -77,10 +77,10 @@ export function deadlineFacts(
     .map((id) => [id, slownessText(view, id) ?? describeTransferLoad(view, id, key)])
     .map(([id, text]) => (text ? `; ${id} ${text}` : ''))
     .join('')
-  const remapping =
-    !distant && viewIn(view)?.was
-      ? '; the cluster map had changed, and owners reject requests from an older map'
-      : ''
+  const isRemapped = !distant && (viewIn(view)?.was || op.epoch > op.request.epoch)
+  const remapping = isRemapped
+    ? `; the cluster map had changed, ${viewIn(view)?.was ? 'and owners reject requests from an older map' : `so ${coordinator} had to ask under the new one`}`
+    : ''
   const { now } = viewIn(view) ?? memory.view!
   const copies = copiesIn(now)
   const needsAll = copies > 1 && quorumSizeOf(task.step === 'put' ? now.writes : now.reads, copies) === copies

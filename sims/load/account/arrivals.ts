@@ -104,12 +104,11 @@ export function explainResends(view: View, node: NodeView): string | null {
   if (previous === undefined) return null
   // Only the latest resends are recorded, so a straggler can hide a batch that is still visible in the queue.
   const isBatchQueued = batch.length === MIN_RESENT && batch.at(-1)!.atUs - oldest.atUs < BATCH_SPREAD_US
-  const isDistant = hasLatencyBetween(view, oldest.caller.id, previous)
-  const fate = isDistant ? 'not answered in time over a slow link' : 'not answered'
+  const link = hasLatencyBetween(view, oldest.caller.id, previous) ? ' over a slow link' : ''
   const arrivedUs = atUs + meanLatencyUs(view, oldest.caller.id, node.id)
   const isRecent = [atUs, arrivedUs].some((us) => Math.abs(oldest.atUs - us) < RESEND_WAKE_US)
   return (isBatchQueued || resent.length >= MIN_RESENT) && isRecent
-    ? `the calls that ${previous} had ${fate} were resent all at once, with part of their timeout already used`
+    ? `${boxPlan(oldest.caller).box} had kept calling ${previous}${link}, and on switching servers resent its pending calls all at once, with part of their timeout already used`
     : null
 }
 

@@ -31,7 +31,7 @@ type View = AccountView<System>
 /** Explains the writes that were lost in one event. A cart or a balance also carries the writes that it was built on. */
 export function explainLosses(losses: readonly WrongOperation[], view: View): string | null {
   const [first, ...others] = losses
-  const text = first === undefined ? null : explainLoss(first, view)
+  const text = first === undefined ? null : explainLoss(first, view, others)
   if (text === null) return null
   const survivors = describeSurvivingItems(losses, view)
   if (others.length === 0) return `${text}${survivors}`
@@ -76,6 +76,7 @@ export function explainDiscard({ id }: Operation, view: View): string | null {
 function explainLoss(
   { operation, incident }: Pick<WrongOperation, 'operation' | 'incident'>,
   view: View,
+  others: readonly WrongOperation[] = [],
 ): string | null {
   const lost = view.truth.lineage[operation]!.write
   const { resolution } = view.settings
@@ -115,7 +116,26 @@ function explainLoss(
       ? ` ${regionOf(rival)}’s write ${resolution === 'wallClock' && timeBetween(lost, rival, view) > 0 ? 'was later and ' : ''}had the higher ${resolution === 'wallClock' ? '' : 'Lamport '}timestamp.`
       : ` Their timestamps tied${view.broken?.noTieBreak || rival.actor <= lost.actor || regionOf(rival) === regionOf(lost) ? '' : `, and ${regionOf(rival)} won the tie-break by region name`}.`
   // A later write with a lower timestamp loses even if the regions see each other.
-  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeSkew(lost, rival, view) || `${describeMiss(lost, rival, view) || describeRestart(lost, rival, view)}${verdict}`}${describeScope(lost, rival)}${successor === lost ? '' : ` ${regionOf(successor)} had followed ${nameOf(lost)} with ${nameOf(successor)}, which was discarded too.`}`
+  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeSkew(lost, rival, view) || `${describeMiss(lost, rival, view) || describeRestart(lost, rival, view)}${verdict}`}${describeScope(lost, rival)}${describeAmnesia(rival, others, incident.atUs, view)}${successor === lost ? '' : ` ${regionOf(successor)} had followed ${nameOf(lost)} with ${nameOf(successor)}, which was discarded too.`}`
+}
+
+/** Says if the winning write was built on a log that a crash had shortened, which explains the `others` that it displaced. */
+function describeAmnesia(
+  rival: Write,
+  others: readonly WrongOperation[],
+  lostUs: number,
+  view: View,
+): string {
+  const { lineage, regions } = view.truth
+  const { id, truncatedUs } = regions.find((each) => each.id === regionOf(rival))!
+  const hasOlder = others.some(({ operation }) => lineage[operation]!.acceptedUs < truncatedUs)
+  if (!hasOlder || lineage[rival.id]!.acceptedUs < truncatedUs) return ''
+  const carrier = findSuccessor(rival, lostUs, view)
+  const delay =
+    carrier !== rival && findTwin(rival, writesIn(view))
+      ? ` That write reused a sequence number, so the other regions got its result only with the later ${nameWithRegion(carrier)} (${milliseconds(lineage[carrier.id]!.acceptedUs)} ms).`
+      : ''
+  return ` ${id}’s crash had erased earlier writes from its log, so it wrote without them.${delay}`
 }
 
 /** Follows the chain of writes derived from `write` up to `us`, and returns its end, which may be `write` itself. */

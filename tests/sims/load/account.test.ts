@@ -317,6 +317,6 @@ test('a node that can only send is not said to miss heartbeats or to be unable t
 test('a queue is explained by the requests that are in it', async () => {
   expect(await tellSandbox('500 crash cache; 1500 restart cache; 2200')).not.toContain('serve the misses')
   expect(await tellSandbox('500 crash db-manager; 1500 crash db-1; 2000 restart db-manager; 3000')).toContain(
-    'resent all at once',
+    'resent its pending calls all at once',
   )
 })

@@ -32,6 +32,7 @@ import {
   explainBlockedLeader,
   explainRefusal,
   explainUnreachableLeader,
+  isAckInFlight,
 } from './blockers.ts'
 import {
   hasEntry,
@@ -279,7 +280,10 @@ function writeAt(scene: Scene, server: Server, { memory }: Request): Finding | n
       '§5.3, §8',
     )
   const { matchIndex } = server.memory
-  const shortfall = describeShortfall(scene, server, (each) => (matchIndex[each] ?? 0) >= index, true)
+  const hasAcknowledged = (each: string) =>
+    (matchIndex[each] ?? 0) >= index ||
+    isAckInFlight(scene, each, id, (reply) => reply.success && reply.matchIndex >= index)
+  const shortfall = describeShortfall(scene, server, hasAcknowledged, true)
   if (shortfall !== null) return makeFinding(`${id} cannot commit the ${what} yet: ${shortfall}`, '§5.3, §8')
   if (isSlow(scene.view, id) && copies.ids.length >= copies.needed)
     return makeFinding(`${id} is slow and has not yet processed the acknowledgements for the ${what}`, '§5.3')
@@ -313,7 +317,9 @@ function readAt(scene: Scene, server: Server, { client, memory }: Request): Find
   const { id } = server
   const leader = server as Leader
   const hasAcknowledged = (each: string) => (leader.memory.ackedRound[each] ?? 0) >= read.round
-  const shortfall = describeShortfall(scene, server, hasAcknowledged, false)
+  const isCounted = (each: string) =>
+    hasAcknowledged(each) || isAckInFlight(scene, each, id, ({ round }) => round >= read.round)
+  const shortfall = describeShortfall(scene, server, isCounted, false)
   if (shortfall !== null) return makeFinding(`${id} cannot confirm its leadership yet: ${shortfall}`, '§8')
   const blockage = read.readIndex < 0 ? describeShortfall(scene, server, () => false, true) : null
   if (blockage !== null) return makeFinding(`${id} must commit an entry before any read: ${blockage}`, '§8')

@@ -9,6 +9,7 @@ import {
   meanRoundTripUs,
   type NodeId,
 } from '../../../../src/kit/index.ts'
+import type { AppendEntriesReply } from '../../protocol/messages.ts'
 import { limitingTally, type Scene, type Server, serverOf, talliesOf } from './scene.ts'
 
 /** Longer lists of faults are summarized, so that the answer stays one short sentence. */
@@ -32,6 +33,23 @@ function obstacleOf(scene: Scene, leader: NodeId, id: NodeId, needsSpace: boolea
   )
     ? 'is slow'
     : null
+}
+
+/** An acknowledgement that left before its sender halted still arrives. */
+export function isAckInFlight(
+  { view }: Scene,
+  from: NodeId,
+  leader: NodeId,
+  isEnough: (reply: AppendEntriesReply) => boolean,
+): boolean {
+  if (isCut(view, from, leader)) return false
+  return view.inFlight.some(
+    (flight) =>
+      flight.from === from &&
+      flight.to === leader &&
+      flight.message.type === 'AppendEntriesReply' &&
+      isEnough(flight.message as AppendEntriesReply),
+  )
 }
 
 /**
