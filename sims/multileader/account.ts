@@ -24,7 +24,7 @@ import {
 } from '../../src/kit/index.ts'
 import { describeAvoidableDecline, describeDecline } from './account/declines.ts'
 import { explainHarm, findRegion, MIN_MISSED_US } from './account/harms.ts'
-import { explainDiscard, explainReuse } from './account/losses.ts'
+import { describeLastCopies, explainDiscard, explainReuse } from './account/losses.ts'
 import { describeRegions, isRepairDropped } from './account/regions.ts'
 import {
   describeMiss,
@@ -363,7 +363,8 @@ function reply(operation: Operation, view: View): string | null {
   const verb = f === 'withdraw' ? 'Approved' : 'Acknowledged'
   // If the write was lost, do not say which regions had a copy. `holders` lists the regions that have seen the write,
   // and they may no longer store it.
-  if (holders.length === 0 || truth.wrong.some(({ operation }) => operation === id)) return verb
+  if (holders.length === 0 || truth.wrong.some(({ operation }) => operation === id))
+    return `${verb}${describeLastCopies(write, view)}`
   const balance =
     key === BALANCE ? `. It left a balance of ${formatValue(key, write.value)} in ${regionOf(write)}` : ''
   if (holders.length === truth.regions.length) return `${verb} with a copy in every region${balance}`

@@ -131,7 +131,7 @@ function conditions(view: View): readonly Condition[] {
       preferenceList(ring, key, copies).filter((id) => running.includes(id)).length < Math.min(r, w)
     const isHopeless = isStrict && keys.size > 0 && [...keys].every(isTooFew)
     const rest = isHopeless ? `, and too few replicas [are|were] running for R=${r} and W=${w}` : ''
-    return [stuck('noQuorum', `No client [can|could] get a reply from its coordinator${rest}`)]
+    return [stuck('noQuorum', `No client [can|could] make a round trip to its coordinator${rest}`)]
   }
   const cases = served.flatMap(({ id, memory }) => {
     const coordinators = anyCoordinator

@@ -74,12 +74,16 @@ export function deadlineFacts(
   if (silent.some((id) => isLossy(view, coordinator, id))) return []
   const distant = silent.find((id) => hasLatencyBetween(view, coordinator, id))
   const slow = silent
-    .map((id) => [id, slownessText(view, id) ?? describeTransferLoad(view, id, key)])
+    .map((id) => [
+      id,
+      slownessText(view, id) ?? describeTransferLoad(view, id, key) ?? describeQueue(view, id),
+    ])
     .map(([id, text]) => (text ? `; ${id} ${text}` : ''))
     .join('')
-  const isRemapped = !distant && (viewIn(view)?.was || op.epoch > op.request.epoch)
+  const isOutdated = silent.some((id) => (nodeNamed(view, id, 'store').disk.view?.epoch ?? 0) > op.epoch)
+  const isRemapped = !distant && (isOutdated || op.epoch > op.request.epoch)
   const remapping = isRemapped
-    ? `; the cluster map had changed, ${viewIn(view)?.was ? 'and owners reject requests from an older map' : `so ${coordinator} had to ask under the new one`}`
+    ? `; the cluster map had changed, ${isOutdated ? 'and owners reject requests from an older map' : `so ${coordinator} had to ask under the new one`}`
     : ''
   const { now } = viewIn(view) ?? memory.view!
   const copies = copiesIn(now)
@@ -91,6 +95,15 @@ export function deadlineFacts(
       : ` (${coordinator} ${need}had no reply from ${joinWithAnd(silent)} by its deadline, which is only about one normal round trip${slow || remapping})`
   const text = `${distant ? `The link between ${coordinator} and ${distant} is slow, and the` : 'The'} coordinating node timed out before enough of the key’s owners replied${detail}, and ${client} waits for its own timeout`
   return [{ holds: false, text }]
+}
+
+export function listQueued({ inFlight, nowUs }: PictureView, node: NodeId): PictureView['inFlight'] {
+  return inFlight.filter(({ to, arrivesUs }) => to === node && arrivesUs < nowUs)
+}
+
+function describeQueue(view: PictureView, node: NodeId): string | null {
+  const { length } = listQueued(view, node)
+  return length > 1 ? `has ${length} messages queued` : null
 }
 
 /** Null unless the node is the source of this key's move, and sending one key takes longer than a message does. */

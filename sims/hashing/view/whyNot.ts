@@ -32,6 +32,7 @@ import {
   isAbandoned,
   isAbout,
   listNeeded,
+  listQueued,
   replicasForTask,
 } from './attempt.ts'
 import { isDataNode, viewIn } from './picture.ts'
@@ -201,8 +202,12 @@ function nodeFact(view: PictureView, id: NodeId, { names, operation }: Task): Fa
   const isIts = (message: Message) => isAbout(message, names[0] ?? '')
   if (isMessageInFlight(view, id, client, isIts))
     return { holds: true, text: `The reply from ${id} is in flight` }
-  const queue = view.inFlight.filter(({ to, arrivesUs }) => to === id && arrivesUs < view.nowUs)
-  const isTransferring = queue.some(({ message }) => message.type === 'Want' || message.type === 'Data')
+  const queue = listQueued(view, id)
+  const { chunkKeys, recordBytes, bytesPerSecond } = view.settings
+  const batches = queue.filter(({ message }) => message.type === 'Want' || message.type === 'Data').length
+  // A longer wait than those batches and the current one can cause is left over from a slowdown.
+  const transferUs = ((batches + 1) * chunkKeys * recordBytes * 1_000_000) / bytesPerSecond
+  const isTransferring = batches > 0 && queue.every(({ arrivesUs }) => view.nowUs - arrivesUs <= transferUs)
   const slowness = slownessText(view, id) ?? (isTransferring ? 'is busy transferring keys' : null)
   const waiting = queue.length
   if (waiting > 1)

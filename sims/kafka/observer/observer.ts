@@ -267,7 +267,7 @@ function explainLostCommit(world: Check['world'], { reader: { id: reader }, poll
   if (kit.haltedStatusOf(past, reader) === 'paused')
     return ` ${reader} had been paused, and did not commit its offset in time.`
   const isCutOff =
-    kit.haltedStatusOf(world, reader) === null && kit.isCut(world, reader, controllerOf(world).id)
+    kit.haltedStatusOf(world, reader) === null && kit.isCut(past, reader, controllerOf(world).id)
   return isCutOff ? ` ${reader} was cut off, and could not commit its offset.` : ''
 }
 

@@ -51,24 +51,28 @@ function explainRemoval(fault: ActiveFault, view: View): string | null {
       dropped !== leader.id &&
       canTalk(view, leader.id, plan.manager!)
     )
-      return (
-        describeTakeover(view, fault, leader.id, dropped) ??
-        describeIndependence(view, plan, leader.id, dropped)
-      )
+      return describeRemoval(view, fault, plan, leader.id, dropped)
   }
   return null
 }
 
-function describeTakeover(
-  { nodes, truth }: View,
+/** Null if another member has failed over since, because only a shard's latest failover is recorded. */
+function describeRemoval(
+  view: View,
   fault: ActiveFault,
+  plan: ShardPlan,
   primary: NodeId,
   dropped: NodeId,
 ): string | null {
+  const { nodes, truth } = view
   const failover = truth.ledger.shards.find(
-    (shard) => shard !== null && nodes[shard.previous]?.id === dropped && shard.sinceUs >= fault.sinceUs,
+    (shard) =>
+      shard !== null &&
+      plan.members.includes(nodes[shard.previous]?.id ?? '') &&
+      shard.sinceUs >= fault.sinceUs,
   )
-  return failover
+  if (!failover) return describeIndependence(view, plan, primary, dropped)
+  return nodes[failover.previous]!.id === dropped
     ? `${primary} took over from ${dropped} ${milliseconds(failover.sinceUs - fault.sinceUs)} ms after the fault, and callers resend their open calls to a new primary.`
     : null
 }

@@ -5,6 +5,7 @@ import {
   ALL_COPIES_LOST,
   faultsDuring,
   hasDiskWipe,
+  isArriving,
   joinWithAnd,
   milliseconds,
   type Operation,
@@ -58,6 +59,17 @@ function describeSurvivingItems(losses: readonly WrongOperation[], view: View): 
     .map(({ arg }) => String(arg))
   if (items.length === 0) return ''
   return ` The cart still contained ${joinWithAnd([...new Set(items)])}, from a separate “add”.`
+}
+
+/** A write that its region has lost can still be on its way to the others. Returns a suffix that says so. */
+export function describeLastCopies(write: Write, view: View): string {
+  const isCarrier = (message: object) =>
+    'writes' in message && (message.writes as Write[]).some(({ id }) => id === write.id)
+  const { regions } = view.truth
+  return !regions.some(({ counts }) => hasSeen(counts, write)) &&
+    regions.some(({ id }) => isArriving(view, id, isCarrier))
+    ? `, but ${regionOf(write)} had lost it in a crash. Its only copies were still in flight to other regions`
+    : ''
 }
 
 /** Explains how a conflict discarded a write that every region received, but whose client had given up. */

@@ -87,7 +87,9 @@ export function failure(operation: Operation, view: View): string | null {
   const phase = `${client} was still reading the current version and had not sent the value, so the write had no effect`
   if (reason !== null) return `${reason}. ${phase}`
   const { faults } = faultsDuring(view, operation.invokedUs, view.nowUs)
-  return faults.length > 0 && faults.every(({ command }) => command.kind === 'loss') ? phase : null
+  return faults.length > 0 && faults.every(({ command }) => command.kind === 'loss')
+    ? `the network dropped a message. ${phase}`
+    : null
 }
 
 function explainFailure(operation: Operation, view: View): string | null {

@@ -38,7 +38,7 @@ export function findAbsentParty(view: View, site: NodeId, tx: string): NodeId | 
 export function describeCut(view: View, coordinator: NodeId, site: NodeId): string {
   return isCut(view, coordinator, site)
     ? 'which it cannot reach'
-    : 'which receives its requests, but whose replies are dropped'
+    : 'which it can send to, but whose replies are blocked'
 }
 
 /** Finds a participant whose work or vote the coordinator still needs, but which the coordinator cannot reach. */

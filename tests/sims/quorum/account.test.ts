@@ -175,7 +175,7 @@ test('a write that no replica holds is not assumed to have been stored', async (
 
 test.each([
   ['Alice’s coordinator, n1, can reach 1 of 3', '2000 sever n1,n2,n3; 5000', {}],
-  ['No client can get a reply from its coordinator', '2000 crash n1,n2; 5000', {}],
+  ['No client can make a round trip to its coordinator', '2000 crash n1,n2; 5000', {}],
   [
     'written without seeing the other',
     '2000 cut n1,Alice; 5500 heal; 8000',

@@ -102,7 +102,8 @@ function describeWrong(
   { word, truth, explanation }: WrongAnswer,
   world: World,
 ): string {
-  if (word === 'lost' || word === 'dropped') return `${got}, but the write was already lost`
+  if (word === 'lost' || word === 'dropped')
+    return /\blost\b/.test(got) ? got : `${got}, but the write was already lost`
   if (word.startsWith('wrong')) return `${got}, which is wrong: it should be ${truth}`
   if (operation.f !== 'read')
     return `${got}, with an anomaly: ${word}${explanation ? `. ${explanation}` : ''}`
