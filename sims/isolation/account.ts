@@ -41,7 +41,7 @@ export const account: AccountWords<System> = {
     aborted: ({ xid, why }, node, view) =>
       why === 'connectionLost'
         ? {
-            text: `${node} rolled back T${xid} and released its locks, because ${describeSessionEnd(view)}`,
+            text: `${node} rolled back T${xid} and released any locks, because ${describeSessionEnd(view)}`,
             repeats: (count) => `${pluralize(count, 'more transaction')} ${were(count)} rolled back`,
           }
         : null,

@@ -18,7 +18,7 @@ import { explainOldJobs, measureBacklogs } from './account/backlogs.ts'
 import { backupEvents, describeBackupOrder } from './account/backups.ts'
 import { describeOutdatedFill } from './account/caches.ts'
 import { listConditions } from './account/conditions.ts'
-import { describeRedelivery, explainPausedConsumer } from './account/duplicates.ts'
+import { describeRedelivery, explainPausedConsumer, explainResumedCache } from './account/duplicates.ts'
 import {
   describeLeaseExpiry,
   describePromotion,
@@ -210,7 +210,7 @@ export const account: AccountWords<LoadSystem> = {
   explainHarm(topic, row, view) {
     if (topic.startsWith('slow')) return explainLateReplies(view, topic === 'slow')
     if (topic.startsWith('backlog')) return explainOldJobs(view, topic)
-    if (topic === 'duplicateWrites') return explainPausedConsumer(row, view)
+    if (topic === 'duplicateWrites') return explainPausedConsumer(row, view) ?? explainResumedCache(row, view)
     return topic === 'lostWrites' ? explainLostRecords(row, view) : explainViolation(topic, view)
   },
   undoing: describeUndoing,

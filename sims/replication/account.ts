@@ -339,6 +339,9 @@ function reply(request: Operation, view: View): string | null {
   )
   const holders = replicas.filter((_, i) => epochs[i] === Math.max(0, ...epochs)).map(({ id }) => id)
   if (holders.length === 0) return null
+  const lone = replicas.find(({ id, disk }) => disk.alone.some(isIt) && !holders.includes(id))
+  if (lone && canTalk(view, lone.id, client) && !holders.some((id) => canTalk(view, id, client)))
+    return `Acknowledged by ${lone.id}, which had no lease. An earlier attempt had reached ${listNodes(holders)}`
   const lacking = replicas.map(({ id }) => id).filter((id) => !holders.includes(id))
   if (lacking.length > 0) {
     const copies = holders.length === 1 ? `while only ${holders[0]} had it` : `without ${listNodes(lacking)}`

@@ -41,7 +41,7 @@ test('a crashed cache causes a duplicate through the fallback', async () => {
   await lab.inject({ kind: 'crash', node: 'cache' })
   const { frame } = await lab.seek({ us: 2_530_000 })
   expect(duplicateReason(frame)).toContain(
-    'api bypassed cache and resent a write that cache had already forwarded. db did not deduplicate it.',
+    'api bypassed cache and resent a write, but cache forwarded the original too. db did not deduplicate it.',
   )
 })
 

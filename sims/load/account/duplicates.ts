@@ -1,6 +1,6 @@
-// Explains a redelivery or a duplicate by a fault of the consumer that held the job, which the ledger does not know about.
+// Explains a redelivery or a duplicate by a fault of the node that held the write, which the ledger does not know about.
 
-import { queuePlan } from '../../../src/design/plan.ts'
+import { boxPlan, queuePlan } from '../../../src/design/plan.ts'
 import {
   type AccountEvent,
   faultsDuring,
@@ -11,6 +11,9 @@ import {
 import { findDuplicate } from '../ledger/partitions.ts'
 import { POISON_SIZE } from '../protocol/queue/messages.ts'
 import { findNode, type View } from './waits.ts'
+
+/** The writes that a resumed cache forwards normally commit within this time. */
+const RESUME_BURST_US = 1_000_000
 
 /** A healthy consumer finishes a job within this time, so a later halt is not what left the job unacknowledged. */
 const HOLD_US = 250_000
@@ -70,5 +73,24 @@ export function explainPausedConsumer(row: number, view: View): string | null {
   )
   return paused
     ? `${paused} was paused while it held jobs, so they were delivered again, and both deliveries wrote them. Without fencing, such a late write can also overwrite newer data.`
+    : null
+}
+
+/** A cache that has just resumed from a long pause forwards the writes that its callers resent past it meanwhile. */
+export function explainResumedCache(row: number, view: View): string | null {
+  const duplicate = findDuplicate(view.truth.ledger.entries, view.nodes, row)
+  if (duplicate === undefined) return null
+  const wasPaused = (id: NodeId, agoUs: number) =>
+    haltedStatusOf(faultsDuring(view, duplicate.atUs - agoUs), id) === 'paused'
+  const cache = view.nodes.find(
+    (node) =>
+      node.process === 'cache' &&
+      duplicate.explanation?.includes(`bypassed ${boxPlan(node).box} `) &&
+      wasPaused(node.id, 2 * RESUME_BURST_US) &&
+      wasPaused(node.id, RESUME_BURST_US) &&
+      !wasPaused(node.id, 0),
+  )
+  return cache
+    ? `${cache.id} was paused while it held the original, and forwarded it on resuming. Such a late write can overwrite newer data.`
     : null
 }

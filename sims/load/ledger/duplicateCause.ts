@@ -29,7 +29,7 @@ const ACTIONS: Readonly<Record<ResendCause, (callee: string) => string>> = {
   timeout: (callee) => `retried the call to ${callee} after a timeout`,
   error: (callee) => `retried the call to ${callee} after an error`,
   hedge: (callee) => `sent a hedged request to ${callee}`,
-  fallback: (callee) => `bypassed ${callee} and resent a write that ${callee} had already forwarded`,
+  fallback: (callee) => `bypassed ${callee} and resent a write, but ${callee} forwarded the original too`,
   redirect: (callee) => `resent the write to the new leader of ${callee}`,
 }
 

@@ -18,7 +18,7 @@ import {
 } from '../../../src/kit/index.ts'
 import { describeBlock, describeRoundTripObstacle, describeSlowness, findMajorDelays } from '../obstacles.ts'
 import { currentOf } from '../protocol/master.ts'
-import type { Configuration } from '../protocol/messages.ts'
+import type { Configuration, Report } from '../protocol/messages.ts'
 import type { NodeView, Reason, ReplicationSystem } from '../system.ts'
 
 type View = AccountView<ReplicationSystem>
@@ -82,14 +82,24 @@ export function describeFence(
 
 /** Reports that a reconfiguration waits for the lease of a replica that does not confirm the fence. */
 export function describeLeaseWait(why: Reason, view: View): AccountEvent | null {
-  const { id, memory } = managerIn(view)
+  const { id, memory, disk } = managerIn(view)
   if (why !== 'lease') return null
   const hasLease = (each: NodeId) =>
     (memory?.leaseUntilUs[each] ?? 0) > view.nowUs + view.settings.latencyMaxUs
   const explain = (each: NodeId) =>
     describeRoundTripObstacle(view, id, each)?.replace(`from ${each} to ${id}`, `between ${id} and ${each}`)
+  // A confirmation that left before its sender halted still arrives.
+  const isConfirming = (each: NodeId) =>
+    haltedStatusOf(view, each) !== null &&
+    (view.inFlight?.() ?? []).some(
+      ({ from, message, doom }) =>
+        from === each &&
+        doom === null &&
+        message.type === 'Report' &&
+        (message as Report).epoch === disk.epoch,
+    )
   const late = Object.keys(memory?.leaseUntilUs ?? {}).filter(
-    (each) => !memory?.change?.fenced[each] && hasLease(each) && explain(each),
+    (each) => !memory?.change?.fenced[each] && !isConfirming(each) && hasLease(each) && explain(each),
   )
   if (late.length === 0) return null
   const text = `${id} had to wait until ${listNodes(late)} answered or ${late.length === 1 ? 'its lease' : 'their leases'} had expired`

@@ -28,7 +28,7 @@ test('a lost update names both transactions', async () => {
 
 test('a rollback after a partition is traced to the session timeout', async () => {
   const text = await accountText('isolation', `${UPDATE}; 2500 cut Alice; 9000`, MANUAL)
-  expect(text).toContain('db rolled back T101 and released its locks, because its session had timed out')
+  expect(text).toContain('db rolled back T101 and released any locks, because its session had timed out')
 })
 
 test('a wait in an undetected deadlock is traced to the deadlock, even if the other client is down', async () => {

@@ -108,7 +108,7 @@ describe('isolation', () => {
         "You restarted db → db had nothing to replay from its WAL. New transactions reuse the IDs from T101 on → No client was affected",
         "You ran BEGIN as c1 → T101 began",
         "You ran DELETE a as c1 → T101 deleted a",
-        "You crashed c1 → c2 waited for a row lock held by client c1, which was down → 1 request waited past the client timeout → db rolled back T101 and released its locks, because its session had timed out → Requests from c2 succeeded again",
+        "You crashed c1 → c2 waited for a row lock held by client c1, which was down → 1 request waited past the client timeout → db rolled back T101 and released any locks, because its session had timed out → Requests from c2 succeeded again",
         "You ran DELETE a as c2 → T102 waited for T101’s row lock on a → T102 deleted a, and c2 then sent COMMIT → T102 committed",
       ]
     `)
