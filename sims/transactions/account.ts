@@ -16,10 +16,10 @@ import {
   type Order,
   pluralize,
 } from '../../src/kit/index.ts'
+import { because } from './account/aborts.ts'
 import { conditions, tolerance } from './account/conditions.ts'
 import { describeRepeatsOf, describeUndoing, explainHarm, explainWipe } from './account/harms.ts'
 import {
-  because,
   describeBlocker,
   failure,
   findSoleCoordinator,

@@ -56,7 +56,6 @@ function explainRemoval(fault: ActiveFault, view: View): string | null {
   return null
 }
 
-/** Null if another member has failed over since, because only a shard's latest failover is recorded. */
 function describeRemoval(
   view: View,
   fault: ActiveFault,
@@ -71,16 +70,14 @@ function describeRemoval(
       plan.members.includes(nodes[shard.previous]?.id ?? '') &&
       shard.sinceUs >= fault.sinceUs,
   )
-  if (!failover) return describeIndependence(view, plan, primary, dropped)
-  return nodes[failover.previous]!.id === dropped
-    ? `${primary} took over from ${dropped} ${milliseconds(failover.sinceUs - fault.sinceUs)} ms after the fault, and callers resend their open calls to a new primary.`
-    : null
-}
-
-function describeIndependence(view: View, plan: ShardPlan, primary: NodeId, dropped: NodeId): string {
+  if (failover && nodes[failover.previous]!.id === dropped)
+    return `${primary} took over from ${dropped} ${milliseconds(failover.sinceUs - fault.sinceUs)} ms after the fault, and callers resend their open calls to a new primary.`
   const { acks } = plan.settings
   const isAlone = listOutOfSync(view.nodes, plan).length === plan.members.length - 1
-  return acks === 'all' || (acks === 'one' && isAlone)
-    ? `Writes no longer needed ${dropped} once ${plan.manager} had removed it from the in-sync set.`
+  if (acks === 'all' || (acks === 'one' && isAlone))
+    return `Writes no longer needed ${dropped} once ${plan.manager} had removed it from the in-sync set.`
+  // Only a shard's latest failover is recorded, so `dropped` may have been the primary before an earlier one.
+  return failover
+    ? null
     : `With ${primary} as the primary, writes did not need ${dropped}: a commit waits for ${acks === 'none' ? 'no' : 'only one'} replica.`
 }
