@@ -39,7 +39,7 @@ import type { Scan, StoreMessage, ViewMessage } from './messages.ts'
 import { onRead, onStore } from './replica.ts'
 import { answerWaiting, onReadReply, onRequest, onStored, restartOps } from './requests.ts'
 import { countServed, type Disk, freshMemory, type Memory, type State, type StoreCtx } from './state.ts'
-import { beginPull, onAsk, onData, onDigest, onPullTimer, onWant } from './transfer.ts'
+import { beginPull, onAsk, onData, onDigest, onPullTimer, onWant, transferTimeUs } from './transfer.ts'
 
 /**
  * Marks a blank replacement disk, which never gets the initial data. An original disk does get the initial data, even
@@ -55,10 +55,8 @@ export const store: Process<Disk, Memory> = {
    * messages take no time.
    */
   serviceUs(message, settings) {
-    const { serviceUs, recordBytes, bytesPerSecond } = settings
-    if (message.type === 'Want' || message.type === 'Data')
-      return Math.floor((message.count * recordBytes * 1_000_000) / bytesPerSecond)
-    return REQUESTS.has(message.type) ? serviceUs : 0
+    if (message.type === 'Want' || message.type === 'Data') return transferTimeUs(message.count, settings)
+    return REQUESTS.has(message.type) ? settings.serviceUs : 0
   },
 
   format: (isReplacement) => ({

@@ -41,6 +41,13 @@ const MAX_DEPARTED_RETRIES = 2
 /** After this many unanswered requests, a source's keys are requested from another source that has them. */
 const MAX_MISSES = 2
 
+export function transferTimeUs(
+  keyCount: number,
+  { recordBytes, bytesPerSecond }: StoreCtx['settings'],
+): number {
+  return Math.floor((keyCount * recordBytes * 1_000_000) / bytesPerSecond)
+}
+
 /** Starts pulling the keys that this node owns in a new view. */
 export function beginPull(state: State, view: View, ctx: StoreCtx): void {
   const { memory } = state
@@ -61,8 +68,7 @@ export function beginPull(state: State, view: View, ctx: StoreCtx): void {
  * flight would only delay the transfer.
  */
 function setPullTimer({ silences }: Pull, ctx: StoreCtx): void {
-  const { chunkKeys, recordBytes, bytesPerSecond } = ctx.settings
-  const chunkUs = Math.floor((chunkKeys * recordBytes * 1_000_000) / bytesPerSecond)
+  const chunkUs = transferTimeUs(ctx.settings.chunkKeys, ctx.settings)
   const times = Math.min(MAX_BACKOFF_FACTOR, 1 << Math.min(silences, 10))
   ctx.setTimer('pull', times * (PULL_RETRY_US + 2 * ctx.farthestUs + 4 * chunkUs))
 }

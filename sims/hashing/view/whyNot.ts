@@ -24,7 +24,7 @@ import {
 import type { ClientMemory, Task } from '../protocol/clientState.ts'
 import { copiesIn, isMember, type Layout, ownersOf, quorumSizeOf, type View } from '../protocol/layout.ts'
 import { targetOf } from '../protocol/routing.ts'
-import { maxSilentSources } from '../protocol/transfer.ts'
+import { maxSilentSources, transferTimeUs } from '../protocol/transfer.ts'
 import type { PictureView } from '../system.ts'
 import {
   deadlineFacts,
@@ -203,10 +203,9 @@ function nodeFact(view: PictureView, id: NodeId, { names, operation }: Task): Fa
   if (isMessageInFlight(view, id, client, isIts))
     return { holds: true, text: `The reply from ${id} is in flight` }
   const queue = listQueued(view, id)
-  const { chunkKeys, recordBytes, bytesPerSecond } = view.settings
   const batches = queue.filter(({ message }) => message.type === 'Want' || message.type === 'Data').length
   // A longer wait than those batches and the current one can cause is left over from a slowdown.
-  const transferUs = ((batches + 1) * chunkKeys * recordBytes * 1_000_000) / bytesPerSecond
+  const transferUs = transferTimeUs((batches + 1) * view.settings.chunkKeys, view.settings)
   const isTransferring = batches > 0 && queue.every(({ arrivesUs }) => view.nowUs - arrivesUs <= transferUs)
   const slowness = slownessText(view, id) ?? (isTransferring ? 'is busy transferring keys' : null)
   const waiting = queue.length

@@ -128,11 +128,11 @@ function explainLoss(
       ? ` ${regionOf(rival)}’s write ${resolution === 'wallClock' && timeBetween(lost, rival, view) > 0 ? 'was later and ' : ''}had the higher ${resolution === 'wallClock' ? '' : 'Lamport '}timestamp.`
       : ` Their timestamps tied${view.broken?.noTieBreak || rival.actor <= lost.actor || regionOf(rival) === regionOf(lost) ? '' : `, and ${regionOf(rival)} won the tie-break by region name`}.`
   // A later write with a lower timestamp loses even if the regions see each other.
-  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeSkew(lost, rival, view) || `${describeMiss(lost, rival, view) || describeRestart(lost, rival, view)}${verdict}`}${describeScope(lost, rival)}${describeAmnesia(rival, others, incident.atUs, view)}${successor === lost ? '' : ` ${regionOf(successor)} had followed ${nameOf(lost)} with ${nameOf(successor)}, which was discarded too.`}`
+  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeSkew(lost, rival, view) || `${describeMiss(lost, rival, view) || describeRestart(lost, rival, view)}${verdict}`}${describeScope(lost, rival)}${describeErasedHistory(rival, others, incident.atUs, view)}${successor === lost ? '' : ` ${regionOf(successor)} had followed ${nameOf(lost)} with ${nameOf(successor)}, which was discarded too.`}`
 }
 
 /** Says if the winning write was built on a log that a crash had shortened, which explains the `others` that it displaced. */
-function describeAmnesia(
+function describeErasedHistory(
   rival: Write,
   others: readonly WrongOperation[],
   lostUs: number,

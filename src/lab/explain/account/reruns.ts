@@ -36,10 +36,10 @@ export interface Variant {
   readonly logsEveryNote?: boolean | undefined
 }
 
-/** The changes that a rerun makes to the actual run. Everything else stays the same. */
 /** Reruns with these other random numbers tell a cause from luck. */
 export const LUCK_SALTS = ['first', 'second', 'third']
 
+/** The changes that a rerun makes to the actual run. Everything else stays the same. */
 export interface Edit {
   /** Faults to remove. A repair is removed too if it then ends nothing. */
   readonly removed?: readonly Action[]
