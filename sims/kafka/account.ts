@@ -330,7 +330,7 @@ function describeRefusal(
       topic: 'outOfSequence',
       text: `${node} refused ${record} as out of sequence`,
       mechanism:
-        'With idempotence, a broker accepts a producer’s records only in order, and retries can overtake each other. Each refusal costs another retry.',
+        'With idempotence, a broker accepts a producer’s records only in order, and an earlier one had not been appended yet. Each refusal costs another retry.',
       repeats: () => 'Further records were refused as out of sequence',
       isMinor: true,
       isRecovery: view.faults.length === 0,

@@ -45,7 +45,7 @@ async function listMenus(session: Session, system: string): Promise<string[]> {
 async function listHistory(session: Session): Promise<string[]> {
   return (await session.judge()).ledger.map(
     ({ client, label, answer, outcome, broken, invokedUs, completedUs }) =>
-      `${formatMs(invokedUs)} to ${formatMs(completedUs)} ${client} ${label}: ${answer} (${outcome}) ${broken ? JSON.stringify(broken) : ''}`,
+      `${formatMs(invokedUs)} to ${formatMs(completedUs)} ${client} ${label}: ${answer} (${outcome}) ${broken ? `[${[broken.word, broken.truth ?? []].flat().join(': ')}]` : ''}`,
   )
 }
 

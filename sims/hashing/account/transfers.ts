@@ -81,7 +81,7 @@ export function describeNeeds(
     counts.filter(({ count }) => count),
   ].map((each) => listNodes([...new Set(each.map(({ id }) => id))]))
   if (fetchers) return `${fetchers} still had to fetch keys from there`
-  return askers ? `${askers} still had to ask which keys to take over from there, if any` : null
+  return askers ? `${askers} still needed the list of keys to take over from there` : null
 }
 
 /** After an outage, nodes do not ask for their keys or confirm them again until their retry timers fire. */

@@ -296,7 +296,7 @@ function describeLease(moment: Moment, grant: Grant, worker: NodeId, lock: NodeI
   if (obstacle === null) return `${holder} held the lock for its own job`
   if (!isHeld && !wasHeld && isCut(moment, lock, holder))
     return `the lock was granted to ${holder}, but the grant could not reach it`
-  const verb = isReacquired(moment, grant) ? 'repeatedly acquired' : isRenewed ? 'held and renewed' : 'held'
+  const verb = isReacquired(moment, grant) ? 'held and reacquired' : isRenewed ? 'held and renewed' : 'held'
   return `${holder} ${verb} the lock while ${obstacle.startsWith(`${holder} `) ? obstacle.replace(holder, 'it') : obstacle}`
 }
 

@@ -233,8 +233,10 @@ function clientAnswer(view: PictureView, client: NodeId): Answer {
       true,
     )
   const fileHalt = haltText(view, file)
-  if (fileHalt !== null) return singleFactAnswer(`${id} waits for ${file}, which ${fileHalt}`)
-  if (isCut(view, id, file)) return singleFactAnswer(`${id} is cut off from ${file}`)
-  if (isCut(view, file, id)) return singleFactAnswer(`${id} waits for ${file}, whose replies cannot reach it`)
-  return singleFactAnswer(`${id} waits for ${file}’s response${explainDelay(view, id, file)}`, true)
+  const worker = isEarlier ? `${id} is still on an earlier job that ${client} gave up on, and` : id
+  if (fileHalt !== null) return singleFactAnswer(`${worker} waits for ${file}, which ${fileHalt}`)
+  if (isCut(view, id, file)) return singleFactAnswer(`${worker} is cut off from ${file}`)
+  if (isCut(view, file, id))
+    return singleFactAnswer(`${worker} waits for ${file}, whose replies cannot reach it`)
+  return singleFactAnswer(`${worker} waits for ${file}’s response${explainDelay(view, id, file)}`, true)
 }

@@ -128,7 +128,24 @@ function explainLoss(
       ? ` ${regionOf(rival)}’s write ${resolution === 'wallClock' && timeBetween(lost, rival, view) > 0 ? 'was later and ' : ''}had the higher ${resolution === 'wallClock' ? '' : 'Lamport '}timestamp.`
       : ` Their timestamps tied${view.broken?.noTieBreak || rival.actor <= lost.actor || regionOf(rival) === regionOf(lost) ? '' : `, and ${regionOf(rival)} won the tie-break by region name`}.`
   // A later write with a lower timestamp loses even if the regions see each other.
-  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeSkew(lost, rival, view) || `${describeMiss(lost, rival, view) || describeRestart(lost, rival, view)}${verdict}`}${describeScope(lost, rival)}${describeErasedHistory(rival, others, incident.atUs, view)}${successor === lost ? '' : ` ${regionOf(successor)} had followed ${nameOf(lost)} with ${nameOf(successor)}, which was discarded too.`}`
+  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeSkew(lost, rival, view) || `${describeMiss(lost, rival, view) || describeRestart(lost, rival, view)}${verdict}`}${describeScope(lost, rival)}${describeEarlierRival(lost, rival, rivals, view)}${describeErasedHistory(rival, others, incident.atUs, view)}${successor === lost ? '' : ` ${regionOf(successor)} had followed ${nameOf(lost)} with ${nameOf(successor)}, which was discarded too.`}`
+}
+
+/** The write that displaces the last copy can be built on another one that had already won the conflict. */
+function describeEarlierRival(lost: Write, rival: Write, rivals: readonly Write[], view: View): string {
+  const outranks = (write: Write) =>
+    stampOf(write, view) > stampOf(lost, view) || (!view.broken?.noTieBreak && write.actor > lost.actor)
+  const first = rivals.find(
+    (write) =>
+      regionOf(write) !== regionOf(rival) &&
+      hasSeen(rival.vector, write) &&
+      !hasSeen(lost.vector, write) &&
+      outranks(write),
+  )
+  if (first === undefined) return ''
+  const tie =
+    stampOf(first, view) === stampOf(lost, view) ? ' (equal timestamps, decided by region name)' : ''
+  return ` ${regionOf(rival)}’s write followed ${nameWithRegion(first)}, which was also concurrent with ${nameOf(lost)} and also outranked it${tie}.`
 }
 
 /** Says if the winning write was built on a log that a crash had shortened, which explains the `others` that it displaced. */

@@ -67,6 +67,10 @@ function describeDisruption(term: number, node: NodeId, view: View): AccountEven
     return {
       topic: 'deafCandidate',
       text: `${id} heard no heartbeats, and its higher term as a candidate forced ${node} to step down`,
+      ...(!view.settings.preVote && {
+        mechanism:
+          'Without PreVote, a server raises its term at every election timeout, even if it cannot win.',
+      }),
       repeats: (count) => `The same disruption deposed a leader ${pluralize(count, 'more time')}`,
       isRepeatImportant: true,
     }

@@ -99,9 +99,10 @@ function explainLoss(losses: readonly WrongOperation[], view: View): string | nu
     const crashed = liars.filter((id) => haltedStatusOf({ faults }, id) === 'down')
     if (crashed.length > 0) return `${listNodes(crashed)} ignored fsync, so the crash erased ${lost}.`
     const crash = faults.findLast(({ sinceUs }) => sinceUs === incident.atUs)?.command
+    const fence = describeFenceBeforeShipping(findWrite(view.truth, operation)!.sinceUs, incident.atUs, view)
     if (crash?.kind === 'crash')
       return crash.loseDisk
-        ? `The last copy of ${lost} was on ${crash.node}’s disk when it was wiped.`
+        ? `The last copy of ${lost} was on ${crash.node}’s disk when it was wiped.${fence ? ` ${fence}.` : ''}`
         : `${crash.node} crashed before it had synced the last copy of ${lost} to disk.`
     return view.truth.hasWrittenAlone && findWrite(view.truth, operation)?.index === 0
       ? `A replica accepted ${lost} without a lease, and never handed ${losses.length === 1 ? 'it' : 'them'} over${view.broken?.dropsAlone ? ', because the deliberate bug discards such writes' : ''}.`
@@ -248,9 +249,27 @@ function explainLag(
     if (applyDelayUs > 0) return `Replicas apply each write ${milliseconds(applyDelayUs)} ms late`
     if (shipDelayUs > 0) return `The primary ships each write ${milliseconds(shipDelayUs)} ms late`
   }
+  const stop = describeFenceBeforeShipping(writtenUs, readUs, view)
+  if (stop !== null) return block === null ? stop : `${stop}. Later, ${block}`
   if (block !== null) return `Before that write could arrive, ${block}`
   const fence = (groupChanges.trigger?.atUs ?? readUs) < invokedUs && describeFencing(view, 'past')
   return fence ? `Replication had stopped, because ${fence}` : 'It had not caught up yet'
+}
+
+/** An asynchronous write stays on the primary if the group is fenced during its replication delay. */
+function describeFenceBeforeShipping(writtenUs: number, untilUs: number, view: View): string | null {
+  const { trigger, latest, pendingUs = -1 } = view.truth.groupChanges
+  const { acks, shipDelayUs, latencyMaxUs } = view.settings
+  const dueUs = writtenUs + shipDelayUs
+  if (acks !== 'none' || untilUs <= dueUs + latencyMaxUs) return null
+  const change = [pendingUs > dueUs + latencyMaxUs ? latest : null, trigger].find(
+    (each) => each && writtenUs - latencyMaxUs < each.atUs && each.atUs + latencyMaxUs < dueUs,
+  )
+  if (!change) return null
+  const primary = change.members[0]!
+  const [silent] = change.leaving
+  const block = silent && describeBlock(faultsDuring(view, change.atUs), primary, silent)
+  return `Before ${primary} had shipped that write, a reconfiguration fenced the group and stopped replication${block ? ` (${block})` : ''}`
 }
 
 /** Describes the lost writes that reappear because they are in the log of the newly promoted `primary`, if any. */

@@ -72,7 +72,7 @@ export function failure(operation: Operation, view: View): string | null {
 function nameRejection(operation: Operation, view: View): string {
   const { count, isFirstExplained } = findRejection(operation, view)!
   return count === 1
-    ? 'A replica rejected one attempt. At that time'
+    ? 'One attempt was rejected. At that time'
     : `At ${isFirstExplained ? 'its first' : 'a later'} rejection`
 }
 

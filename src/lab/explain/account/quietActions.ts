@@ -9,14 +9,21 @@ import type { Subject } from './causes.ts'
 import { listCitedFaults } from './citedFaults.ts'
 import { type Horizon, placeOfCheck } from './consequences.ts'
 import { listSuccesses } from './episodes.ts'
-import { MAX_CANDIDATES } from './faultSets.ts'
-import { type Finding, isSafetyHarm, isSameRequest, requestHarmOf, type Success } from './findings.ts'
+import { countLike, MAX_CANDIDATES } from './faultSets.ts'
+import {
+  type Finding,
+  type FindingLog,
+  isSafetyHarm,
+  isSameRequest,
+  requestHarmOf,
+  type Success,
+} from './findings.ts'
 import { describeMechanisms } from './mechanism.ts'
 import type { Consequence, ControlRun } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { RECOVERY, UNINTERRUPTED } from './recoveryText.ts'
 import { lowerFirst } from './replyText.ts'
-import { hasBlocked, MAX_AGE_US } from './requestCause.ts'
+import { hasBlocked, MAX_AGE_US, SLACK_US } from './requestCause.ts'
 import { identifyRequest, tellRequest } from './requestStory.ts'
 import { SETTLE_US } from './verdict.ts'
 
@@ -246,7 +253,9 @@ function findPart(
       const isSafety = isSafetyHarm(findings[0]!)
       const enabler = enablers.find((each) => each.action === action)
       const isEnabler =
-        enabler !== undefined || (isSafety && isNamedCause(action, actions, line, findings[0]!))
+        enabler !== undefined ||
+        (isSafety && isNamedCause(action, actions, line, findings[0]!)) ||
+        (isSafety && !harms.has(action.id) && hasAggravated(blame, action, findings))
       const isCause = isEnabler
         ? (isSafety && enabler?.isCertain !== false) || !harms.has(action.id)
         : isSilent && faults?.includes(action)
@@ -266,6 +275,17 @@ function findPart(
   const rank = ({ isMinor, place }: (typeof parts)[number]) => (place.row > playheadRow ? 2 : Number(isMinor))
   const [part] = parts.sort((a, b) => rank(a) - rank(b) || a.place.row - b.place.row)
   return part && { ...part.place, tone: 'event', topic: 'part', isState: true }
+}
+
+/** A harm that occurs without a fault can still be larger with it. Its mechanism must say so, to rule out chance. */
+function hasAggravated({ oracle, log }: Blame, fault: Action, findings: readonly Finding[]): boolean {
+  const { seenUs } = findings.at(-1)!
+  const story = { faults: [], reasons: [findings[0]!.mechanism ?? ''] }
+  if (seenUs - fault.atUs > MAX_AGE_US || listCitedFaults([fault], findings[0]!, story).length === 0)
+    return false
+  const untilUs = seenUs + SLACK_US
+  const count = (each: FindingLog) => countLike(each, findings, fault.atUs, untilUs)
+  return count(oracle.reruns.runEdited({ removed: [fault] }, untilUs)) < count(log)
 }
 
 /** Losing a replicated write can take more faults than `findEnablers` tests, so the line's own words decide. */

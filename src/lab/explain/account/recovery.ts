@@ -35,6 +35,7 @@ import {
   describeChange,
   describeRecovery,
   describeRelapse,
+  lineKeyOf,
   MORE_HARM,
   nameRecovered,
   RECOVERY,
@@ -177,8 +178,7 @@ function preempts(other: Recovery, { cause, client, harms, success, owner }: Rec
 }
 
 function splitByWording(own: readonly Recovery[]): readonly (readonly Recovery[])[] {
-  const keyOf = ({ noun, change, laterHarms }: Recovery) => (laterHarms.length > 0 ? '' : `${noun} ${change}`)
-  return [...new Set(own.map(keyOf))].map((key) => own.filter((each) => keyOf(each) === key))
+  return [...new Set(own.map(lineKeyOf))].map((key) => own.filter((each) => lineKeyOf(each) === key))
 }
 
 function splitAtPlayhead(own: readonly Recovery[], { row }: Playhead): readonly (readonly Recovery[])[] {

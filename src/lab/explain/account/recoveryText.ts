@@ -34,6 +34,8 @@ export const MORE_HARM = ', but some later requests were still'
 /** A recovery that comes this long after its repair or the last harm is explained. */
 const NOTABLE_GAP_US = 800_000
 const MIN_UNTESTED_US = 1_500_000
+const ANSWERED = 'were answered again'
+const SUCCEEDED = 'succeeded again'
 const STOPPED = 'stopped failing'
 export const UNINTERRUPTED = 'continued to be answered in time'
 
@@ -42,10 +44,15 @@ export interface Recovery extends Episode {
   readonly owner: Action
   /** What recovered: "Requests", or only "Reads" or "Writes". */
   readonly noun: string
-  /** A predicate such as "succeeded again". Recoveries share a line only if they agree on it. Null if nothing changed. */
+  /** A predicate such as "succeeded again". Null if nothing changed. */
   readonly change: string | null
   /** What other faults that were already in force did to the client afterwards. */
   readonly laterHarms: readonly Finding[]
+}
+
+/** Recoveries with the same key share a line. A request that succeeded was also answered. */
+export function lineKeyOf({ noun, change, laterHarms }: Recovery): string {
+  return laterHarms.length > 0 ? '' : `${noun} ${change === SUCCEEDED ? ANSWERED : change}`
 }
 
 export function describeRecovery(
@@ -81,7 +88,7 @@ export function describeRecovery(
           .join(' ')
   const text = relapse
     ? `${listNodes(clients)} got an answer again${relapse}`
-    : `${subject} ${first.change}${describeStragglers(own, playheadUs)}`
+    : `${subject} ${own.some(({ change }) => change === ANSWERED) ? ANSWERED : first.change}${describeStragglers(own, playheadUs)}`
   const until = last.row > row && clients.length > 0 && { until: { row: last.row, atUs: last.atUs } }
   return {
     line: {
@@ -159,9 +166,9 @@ export function describeChange(log: FindingLog, episode: Episode, success: Succe
   // Latency can stay high while a queue drains, so this does not claim that service is normal.
   if (client === undefined && requestHarmOf(harms.at(-1)!) === 'errors') return STOPPED
   if (answers.length === 0 || isLate(log, success))
-    return success.isDeclined || harms.every((each) => requestHarmOf(each) === 'stalls')
-      ? 'were answered again'
-      : 'succeeded again'
+    return success.isDeclined || harms.every((each) => requestHarmOf(each) !== 'errors')
+      ? ANSWERED
+      : SUCCEEDED
   // A late answer, whichever fault delayed it, has already ended the failures.
   const wasLate =
     harms.some((each) => requestHarmOf(each) === 'slow') ||

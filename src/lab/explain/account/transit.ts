@@ -149,7 +149,7 @@ export function describeMissedRepair(
   const { fault, isDelay } = last.obstacle!
   return fault === null || isDelay || faults.some(({ id }) => id === fault)
     ? undefined
-    : `${request.client} made the last attempt at ${milliseconds(last.sentUs)} ms, before the fault ended, and then waited out the timeout.`
+    : `${request.client} had last sent the request at ${milliseconds(last.sentUs)} ms, before the fault ended, and then waited out the timeout.`
 }
 
 /** A client that retries rarely can be answered long after the repair of the fault that dropped its previous attempt. */
