@@ -22,6 +22,7 @@ import {
   slownessText,
   unavailabilityReason,
 } from '../../../src/kit/index.ts'
+import type { Progress } from '../observer/truth.ts'
 import { reflectsVersion } from '../observer/visibility.ts'
 import { REFUSED } from '../protocol/client.ts'
 import { LEVELS } from '../protocol/messages.ts'
@@ -142,7 +143,7 @@ function explainFailure(operation: Operation, view: View): string | null {
     isCut(early, coordinator, client) &&
     !isCut(early, client, coordinator)
   )
-    return `a cut link blocked replies from its coordinator, ${coordinator}, and clients do not retry elsewhere`
+    return `a one-way partition blocked replies from its coordinator, ${coordinator}, and clients do not retry elsewhere`
   return canTalk(early, client, coordinator)
     ? (explainSloppyTimeout(operation, coordinator, early) ??
         explainSlowTimeout(operation, coordinator, early))
@@ -193,7 +194,7 @@ function explainSlowTimeout(operation: Operation, coordinator: NodeId, view: Pas
 
 interface Quorum extends QuorumSizes {
   readonly home: readonly NodeId[]
-  /** The home replicas that the coordinator cannot reach. */
+  /** The home replicas that the coordinator cannot reach, except those that had already replied. */
   readonly absent: readonly NodeId[]
   readonly reached: number
 }
@@ -205,13 +206,15 @@ export function effectiveSizes(level: Operation['level'], view: Past): QuorumSiz
   return { ...sizes, r: readsNeeded(sizes, view) }
 }
 
-function quorumOf({ key, level }: Operation, coordinator: NodeId, view: Past): Quorum {
+function quorumOf(operation: Operation, coordinator: NodeId, view: Past): Quorum {
+  const { key, level, result } = operation
   const ring = nodesRunning(view.nodes, 'replica').map(({ id }) => id)
   const sizes = effectiveSizes(level, view)
   const home = preferenceList(ring, key, sizes.copies)
   // A coordinator that answered was running when it asked the replicas.
   const faults = view.faults.filter(({ command }) => !('node' in command) || command.node !== coordinator)
-  const absent = home.filter((id) => !canTalk({ faults }, coordinator, id)).sort()
+  const replied = (result === REFUSED && findProgress(operation, view)?.replied) || []
+  const absent = home.filter((id) => !replied.includes(id) && !canTalk({ faults }, coordinator, id)).sort()
   return { home, absent, reached: home.length - absent.length, ...sizes }
 }
 
@@ -243,15 +246,19 @@ function explainRejection(operation: Operation, coordinator: NodeId, view: Past)
       : []
   const distant = home.filter((id) => !absent.includes(id) && isTooDistant(id, coordinator, view)).sort()
   const causes = [
-    describeStates(absent, view),
+    describeStates(absent, view, coordinator),
     ...late.sort().map((id) => `${id}’s disk was too slow`),
     ...(distant.length > 0 ? [`the network to ${listNodes(distant)} was slow`] : []),
   ]
   return `${coordinator} needed ${copies === 1 ? 'the only replica' : `${need} of ${copies} replicas`}${purpose}, but ${joinWithAnd(causes)}`
 }
 
-function isWritingBack({ id }: Operation, { truth }: Past): boolean {
-  return truth.clients.some((memo) => memo?.writeBack === id)
+function findProgress({ id }: Operation, { truth }: Past): Progress | undefined {
+  return truth.clients.find((memo) => memo?.progress?.operation === id)?.progress
+}
+
+function isWritingBack(operation: Operation, view: Past): boolean {
+  return findProgress(operation, view)?.isWriteBack ?? false
 }
 
 /** A write that definitely failed never got past its read, which needs R replies rather than W. */
@@ -303,7 +310,7 @@ function explainLateReplies(operation: Operation, coordinator: NodeId, view: Pas
   // An absent replica matters only if its reply would have been faster.
   const isCoordinatorAtFault = causes.length === 1 && slow[0] === coordinator && isSlow(view, coordinator)
   const missed = isCoordinatorAtFault ? [] : absent.filter((id) => !hasLatencyBetween(view, coordinator, id))
-  if (missed.length > 0) causes.unshift(describeStates(missed, view))
+  if (missed.length > 0) causes.unshift(describeStates(missed, view, coordinator))
   if (writesBack)
     return `${coordinator} had its read quorum, but could not write the value back to W = ${sizes.w} replicas while ${joinWithAnd(causes)}`
   const { clientTimeoutUs, giveUpAfterUs } = view.settings

@@ -6,6 +6,7 @@ import {
   faultsDuring,
   haltedStatusOf,
   hasLatencyBetween,
+  isCut,
   isLossy,
   joinWithAnd,
   listNodes,
@@ -20,8 +21,12 @@ import type { QuorumSystem } from '../system.ts'
 
 type View = AccountView<QuorumSystem>
 
-export function describeStates(ids: readonly NodeId[], view: Pick<View, 'faults'>): string {
-  const stateOf = (id: NodeId) => haltedStatusOf(view, id) ?? 'unreachable'
+/** A pause only delays a message from `sender`, so a cut link that drops it matters more. */
+export function describeStates(ids: readonly NodeId[], view: Pick<View, 'faults'>, sender?: NodeId): string {
+  const stateOf = (id: NodeId) => {
+    const halt = haltedStatusOf(view, id)
+    return halt === null || (halt === 'paused' && sender && isCut(view, sender, id)) ? 'unreachable' : halt
+  }
   const clauses = [...new Set(ids.map(stateOf))].map((state) => {
     const group = ids.filter((id) => stateOf(id) === state)
     return `${listNodes(group)} ${group.length === 1 ? 'was' : 'were'} ${state}`

@@ -44,14 +44,18 @@ export function watchClient(
   }
 }
 
-/** A rejection does not tell the client which phase of its read failed. */
-export function watchWriteBacks(truth: Truth, { nodes }: WorldView, { memory }: NodeView<'replica'>): void {
-  for (const { kind, stage, client, serial } of memory?.requests ?? []) {
-    if (kind === 'put' || stage !== 'writing') continue
+/** A rejection does not tell the client which phase failed, or which replicas had replied. */
+export function watchQuorums(truth: Truth, { nodes }: WorldView, { memory }: NodeView<'replica'>): void {
+  for (const { kind, stage, client, serial, heard, stored } of memory?.requests ?? []) {
+    if (stage === 'done') continue
     const index = nodes.findIndex(({ id }) => id === client)
     const node = nodes[index]
-    if (node?.process === 'client' && node.memory?.serial === serial)
-      truth.clients[index]!.writeBack = node.memory.operation
+    if (node?.process !== 'client' || node.memory?.serial !== serial) continue
+    truth.clients[index]!.progress = Object.freeze({
+      operation: node.memory.operation,
+      isWriteBack: kind === 'get' && stage === 'writing',
+      replied: Object.keys(stage === 'reading' ? heard : stored),
+    })
   }
 }
 

@@ -3,7 +3,7 @@
 
 import { noIncidents } from '../../../src/kit/index.ts'
 import type { Observer } from '../system.ts'
-import { watchClient, watchWriteBacks } from './clients.ts'
+import { watchClient, watchQuorums } from './clients.ts'
 import { watchReplica } from './copies.ts'
 import { checkLiveness } from './liveness.ts'
 
@@ -36,7 +36,7 @@ export const observer: Observer = {
     const clientMemo = truth.clients[node]
     if (memo && view.process === 'replica') {
       watchReplica(truth, world, view, memo, report)
-      watchWriteBacks(truth, world, view)
+      watchQuorums(truth, world, view)
     } else if (clientMemo && view.process === 'client') watchClient(truth, world, view, clientMemo, report)
     checkLiveness(truth, world, report)
   },

@@ -87,8 +87,15 @@ export interface ClientMemo {
   /** Whether the latest operation must be rejected if it cannot reach a full quorum. */
   isStrict: boolean
   drop: Drop | null
-  /** The latest read whose coordinator had its read quorum and was waiting for the write-back. */
-  writeBack?: number
+  progress?: Progress
+}
+
+/** How far a coordinator got with the latest phase of an operation. */
+export interface Progress {
+  readonly operation: number
+  /** A read had its quorum, and was waiting for the write-back. */
+  readonly isWriteBack: boolean
+  readonly replied: readonly NodeId[]
 }
 
 /** The number of operations started on one side of a partition, and the number that succeeded. */
