@@ -29,7 +29,7 @@ export function printVerdict({ verdict, notes }: Report, read: ReadHistory): voi
 }
 
 function printEvidence({ anomaly, evidence }: Broken, { history }: ReadHistory, nameOf: NameOf): void {
-  const { claim, operations, isShortest, longest } = evidence
+  const { claim, operations, context, isShortest, longest } = evidence
   if (anomaly !== undefined) console.log(`  Anomaly: ${describeAnomaly(anomaly)}`)
   console.log(`  ${renderCheckMessage(claim, nameOf)}${isShortest ? ' (minimal counterexample)' : ''}:`)
   for (const { id, reason } of operations.slice(0, MAX_EVIDENCE_OPERATIONS)) {
@@ -40,6 +40,8 @@ function printEvidence({ anomaly, evidence }: Broken, { history }: ReadHistory, 
   }
   const omitted = operations.length - MAX_EVIDENCE_OPERATIONS
   if (omitted > 0) console.log(`    (${omitted} more; --json lists them all)`)
+  if (longest !== null && context.length > 0 && context.length <= MAX_EVIDENCE_OPERATIONS)
+    console.log(`  No placement of these related operations fixes it: ${context.map(nameOf).join(', ')}`)
   if (longest !== null) printLongest(longest, nameOf)
 }
 

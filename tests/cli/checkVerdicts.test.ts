@@ -133,3 +133,11 @@ test.each([
     out: expect.stringContaining(message),
   })
 })
+
+test('a counterexample names the operations that it relies on without listing them', () => {
+  const steps = ['acquire 0', 'release 0', 'acquire 1', 'acquire 2'].map((step) => step.split(' '))
+  const lines = steps.flatMap(([f, process]) =>
+    ['invoke', 'ok'].map((type) => `{:type :${type}, :f :${f}, :process ${process}}`),
+  )
+  expectText(lines.join('\n'), 'mutex', BROKEN, 'related operations fixes it: process 0 release (line 3)')
+})

@@ -178,6 +178,10 @@ describe('bad input is a sentence that names the thing and the value', () => {
     ['#/ping/pings?set=reads:wild', 'reads is wild: it must be one of safe, fast'],
     ['#/ping/pings?set=beat:5', 'unknown setting: beat; try beatUs, loss, isLoud, reads'],
     ['#/ping/pings?off=gravity', 'unknown rule: gravity; try noSync'],
+    [
+      '#/ping/pings?set=betUs:5',
+      'unknown setting: betUs; try beatUs, loss, isLoud, reads. Did you mean beatUs?',
+    ],
     ['#/ping/pings?t=noon', 't is noon: it must be a time up to 600s, like 3400ms'],
     ['#/ping/pings?t=9999s', 't is 9999s: it must be a time up to 600s, like 3400ms'],
     ['#/ping/pings?t=5ms&e=x', 'e is x: it must be the number of an event'],

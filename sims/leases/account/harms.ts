@@ -112,7 +112,11 @@ function explainOverwrite({ truth }: View, row: number): string | null {
   if (previous.token < token)
     return `${worker} had last seen ${value - 1}. The storage then accepted ${previous.worker}’s write of ${previous.value} with the older token ${previous.token}, and ${worker} overwrote it with ${value}, so only one of the two increments counted.`
   const lease = token < previous.token ? `, although its token ${token} was stale` : ''
-  return `${worker} had last seen ${value - 1} and wrote ${value}${lease}. That discarded the writes that had since taken the file to ${previous.value}.`
+  const loss =
+    previous.value === value - 1
+      ? `${previous.worker} had since written ${previous.value} too, and that update was discarded.`
+      : `That discarded the writes that had since taken the file to ${previous.value}.`
+  return `${worker} had last seen ${value - 1} and wrote ${value}${lease}. ${loss}`
 }
 
 /** Reports a stale write, and one that undoes it. They may lose no acknowledged job, and then no harm tells of them. */
@@ -122,9 +126,10 @@ export function describeStaleWrite(view: View): AccountEvent | null {
   if (latest?.row !== view.row || latest.parent === versions.length - 2) return null
   if (explainOverwrite(view, view.row) === null) return null
   const [{ worker, value, token }, before] = [latest.entry, previous!.entry]
+  const isRollback = before.value < (versions.at(-3)?.entry?.value ?? 0)
   if (previous!.parent !== versions.length - 3 && latest.parent === versions.length - 3)
     return {
-      text: `${worker} overwrote ${before.worker}’s write with ${value}, which undid the rollback but erased ${before.worker}’s own update`,
+      text: `${worker} overwrote ${before.worker}’s write with ${value}, which ${isRollback ? 'undid the rollback but ' : ''}erased ${before.worker}’s own update`,
       mechanism: 'The file now lacks that update. It counts as a lost write only if its job is acknowledged.',
     }
   if (token >= before.token) return null

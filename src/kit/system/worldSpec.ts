@@ -6,6 +6,7 @@ import type { Settings } from '../../engine/process.ts'
 import type { WorldSpec } from '../../engine/worldSpec.ts'
 import type { Scenario } from '../story/scenario.ts'
 import { formatThousands, quoted, type Result } from '../util/result.ts'
+import { suggestTypo } from '../util/suggestions.ts'
 import type { RuleSwitch, SettingSpec, Sim } from './sim.ts'
 
 export type SettingValue = number | boolean | string
@@ -31,7 +32,7 @@ function settingProblem(spec: SettingSpec, value: unknown): string | null {
       const choices = spec.choices.map((choice) => choice.value)
       return choices.some((choice) => choice === value)
         ? null
-        : `${is}: it must be one of ${choices.join(', ')}`
+        : `${is}: it must be one of ${choices.join(', ')}${suggestTypo(value, choices)}`
     }
     case 'time':
     case 'count':
@@ -49,8 +50,11 @@ function settingProblem(spec: SettingSpec, value: unknown): string | null {
 export function checkSetting(sim: Sim, key: string, value: unknown): Result<SettingValue> {
   const spec = sim.settings.find((candidate) => candidate.key === key)
   if (spec === undefined) {
-    const known = sim.settings.map((candidate) => candidate.key).join(', ')
-    return { ok: false, error: `unknown setting: ${quoted(key)}; try ${known}` }
+    const known = sim.settings.map((candidate) => candidate.key)
+    return {
+      ok: false,
+      error: `unknown setting: ${quoted(key)}; try ${known.join(', ')}${suggestTypo(key, known)}`,
+    }
   }
   const problem = settingProblem(spec, value)
   return problem === null ? { ok: true, value: value as SettingValue } : { ok: false, error: problem }
@@ -84,9 +88,10 @@ export function readTimeUs(text: string, bare: 'us' | 'ms'): number | null {
 export function checkRule(sim: Sim, id: string): Result<RuleSwitch> {
   const rule = sim.rules.find((candidate) => candidate.id === id)
   if (rule !== undefined) return { ok: true, value: rule }
-  const known = sim.rules.map((candidate) => candidate.id).join(', ')
-  if (known === '') return { ok: false, error: `unknown rule: ${quoted(id)}; ${sim.id} has no rule switches` }
-  return { ok: false, error: `unknown rule: ${quoted(id)}; try ${known}` }
+  const known = sim.rules.map((candidate) => candidate.id)
+  if (known.length === 0)
+    return { ok: false, error: `unknown rule: ${quoted(id)}; ${sim.id} has no rule switches` }
+  return { ok: false, error: `unknown rule: ${quoted(id)}; try ${known.join(', ')}${suggestTypo(id, known)}` }
 }
 
 /**

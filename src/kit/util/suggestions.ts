@@ -13,6 +13,14 @@ export function nearest(typed: string, names: readonly string[], most: number): 
     .map(({ name }) => name)
 }
 
+/** A sentence to append to a list of the known `names`, if `typed` looks like a typo of one. Otherwise empty. */
+export function suggestTypo(typed: unknown, names: readonly string[]): string {
+  if (typeof typed !== 'string' || typed.length > MAX_COMPARED_LENGTH) return ''
+  const [closest] = nearest(typed, names, 1)
+  const isTypo = names.length > 1 && editDistance(typed, closest!) <= closest!.length / 4
+  return isTypo ? `. Did you mean ${closest}?` : ''
+}
+
 /** Returns the Levenshtein distance: the number of insertions, deletions and substitutions that turn `a` into `b`. */
 export function editDistance(a: string, b: string): number {
   const distances: number[] = []

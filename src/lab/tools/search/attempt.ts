@@ -4,6 +4,7 @@
 import { createRandomSource, type RandomSource } from '../../../kit/chaos/random.ts'
 import { chaosFor } from '../batch/trial.ts'
 import { AimedRun } from './aimedRun.ts'
+import { isSoleInstance, listNodes } from './cluster.ts'
 import { playCompound } from './compound.ts'
 import { playEndings } from './endings.ts'
 import { drawBadNetwork, HEALTHY_ATTEMPT, runKnownAttempt, withBriefFaults } from './exercise.ts'
@@ -32,7 +33,7 @@ import { drawSetup, settingsOf } from './setups.ts'
 import type { SearchSpace } from './space.ts'
 import { withStartUpOf } from './startUp.ts'
 import { drawContinuation, drawTactic, measurePace } from './tactic.ts'
-import { detectFailure, type Goal } from './targets.ts'
+import { detectFailure, type Goal, minWaitUs } from './targets.ts'
 import { spaceOfAttempt } from './traffic.ts'
 
 /**
@@ -52,6 +53,8 @@ const FALLBACK_ATTEMPTS = 40
  */
 const FIRST_LATE_ATTEMPT = 250
 const CONTINUATIONS = 10
+/** An outage is measured from a success, so the design first runs for this long. */
+const SOLE_CRASH_US = 1_000_000
 /**
  * In a search for a disabled rule, these attempts also call `playEndings` and `playCompound`. The range is limited so
  * that most of the budget remains for failures that only many ordinary attempts find.
@@ -91,10 +94,26 @@ function* playRuns(space: SearchSpace, attempt: number, meter: Meter): Generator
   const chaosEvery = CHAOS_EVERY[attempt < FIRST_LATE_ATTEMPT ? 'early' : 'late']
   if (space.fixed === null && (attempt + 1) % chaosEvery === 0) yield playChaos(space, dice, meter)
   else yield* playAimed(space, dice, attempt, meter)
+  yield* playSoleCrash(space, attempt, meter)
   if (isCompound(space, attempt))
     yield* playCompound(space, createRandomSource(space.seed, `compound ${attempt}`), meter)
   for (let i = 0; i < countFailoverRuns(space, attempt); i++)
     yield playFailovers(space, createRandomSource(space.seed, `failovers ${attempt} ${i}`), meter)
+}
+
+/** A design under load gets few runs, so its first attempts each crash one component that has no replica. */
+function* playSoleCrash(space: SearchSpace, attempt: number, meter: Meter): Generator<FinishedRun> {
+  const { fixed, target, faults, sim, startUpUs } = space
+  if (fixed === null || !sim.underLoad || target !== 'outage' || !faults.includes('crash')) return
+  const node = listNodes(fixed.place).servers.filter((id) => isSoleInstance(fixed.place, id))[attempt]
+  if (node === undefined) return
+  const command = { kind: 'crash', node } as const
+  const atUs = startUpUs + SOLE_CRASH_US
+  const moves = [{ atUs, command, untilUs: Number.POSITIVE_INFINITY, victims: [node] }]
+  const waitUs = minWaitUs({ settings: settingsOf(fixed.place, fixed.document.settings) })
+  const candidate: Candidate = { ...fixed, moves }
+  const horizon = { untilUs: atUs + 2 * waitUs, maxEvents: MAX_RUN_EVENTS }
+  yield { candidate, world: runToHorizon(candidate, horizon, meter) }
 }
 
 function countFailoverRuns({ sim, rules, faults }: SearchSpace, attempt: number): number {

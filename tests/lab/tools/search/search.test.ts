@@ -214,3 +214,9 @@ test('ReadIndex is the safer setting for Raft’s local reads', async () => {
   const { safer } = await find({ subject: { document: documentOf('raft/own', { reads: 'local' }) } })
   expect(safer!.settings).toMatchObject([{ key: 'reads', value: 'readIndex' }])
 })
+
+test('a single point of failure is found even if the budget allows only a few runs', async () => {
+  const document = documentOf('load/own', {}, 'users(300/s) -> api*2 -> db')
+  const { failure } = await find({ subject: { document }, target: 'outage', budget: 40_000 })
+  expect(failure.explanation).toBe('db is a single point of failure.')
+})

@@ -180,3 +180,13 @@ test('an outage is explained by its first failure, not by a request that queued 
   const { mechanism } = await find({ subject, target: 'outage', budget: 300_000 })
   expect(mechanism).toContain('lost in the network')
 })
+
+test.each([
+  ['raft', 'voteNotPersisted', undefined, /n\d won with/],
+  ['leases', 'noFencing', ['pause' as const], /lease expired.*got the lock with token 2/],
+])('the steps to a conflict in %s include its first side', async (system, rule, faults, step) => {
+  const { walkthrough } = await find({ subject: { system, rules: [rule] }, ...(faults && { faults }) })
+  const story = (await play(walkthrough)).captions.join(' ')
+  expect(story).toMatch(step)
+  expect(story).not.toContain('undid the rollback')
+})
