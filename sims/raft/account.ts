@@ -13,11 +13,9 @@ import {
   isSlow,
   listNodes,
   majoritySize,
-  milliseconds,
   type NodeId,
   nodesRunning,
   type Operation,
-  type Order,
   pluralize,
   safe,
   strandedClients,
@@ -34,9 +32,10 @@ import {
 } from './account/elections.ts'
 import { explainHarm, listRepeats } from './account/harms.ts'
 import { describeCatchUp, describeTruncation } from './account/logRepair.ts'
+import { OPERATOR_EVENTS, OPERATOR_ORDERS } from './account/operator.ts'
 import { explainSlowRequest, explainTolerance, takeover } from './account/slowness.ts'
 import { describeStepDown } from './account/stepDowns.ts'
-import { describeNeedlessTransfer, TRANSFER_EVENTS } from './account/transfers.ts'
+import { TRANSFER_EVENTS } from './account/transfers.ts'
 import { describeEarlyCommit, findFirstCopy, isEntryOf, resolution } from './account/writes.ts'
 import { toScalar } from './protocol/apply.ts'
 import { isBarred, isQuorum, majorityOf } from './protocol/configuration.ts'
@@ -50,20 +49,8 @@ import {
   leadersIn,
   serversIn,
 } from './view/members.ts'
-import { operationReasons } from './view/operationWords.ts'
 
 type View = AccountView<RaftSystem>
-
-const OPERATOR_ORDERS: Readonly<Record<string, (order: Order) => string>> = {
-  transfer: ({ server }) => `asked to transfer leadership to ${server}`,
-  add: ({ server }) => `asked to add ${server}`,
-  learner: ({ server }) => `asked to add ${server} as a learner`,
-  promote: ({ server }) => `asked to promote ${server} to voter`,
-  replace: ({ server, by }) => `asked to replace ${server} with ${by}`,
-  remove: ({ server }) => `asked to remove ${server}`,
-  change: ({ voters }) => `asked to change the voters to ${[voters].flat().join(', ') || 'none'}`,
-  register: () => 'asked for a new session',
-}
 
 export const account: AccountWords<RaftSystem> = {
   events: {
@@ -114,8 +101,8 @@ export const account: AccountWords<RaftSystem> = {
       text: 'installed a snapshot from the leader',
       isPerSubject: true,
     }),
-    compacted: ({ index }, node) => ({
-      text: `${node} compacted its log up to entry ${index}`,
+    compacted: ({ index }, node, { nodes }) => ({
+      text: `${node} compacted its log up to entry ${index}${serversIn(nodes).some(({ id, plan }) => id === node && 'logLimit' in plan) ? ', which freed disk space for as many entries as it removed' : ''}`,
       isMinor: true,
     }),
     diskFull: (_, node, { settings }) => ({
@@ -125,27 +112,7 @@ export const account: AccountWords<RaftSystem> = {
         mechanism: 'A snapshot can free only the space of the entries that it replaces.',
       }),
     }),
-    operatorDone: ({ op, servers }, _, view) => {
-      if (op === 'transfer') return describeNeedlessTransfer(servers, view)
-      const { voters, learners, index } = latestConfiguration(serversIn(view.nodes))
-      const change =
-        op === 'learner'
-          ? `${listNodes(learners)} joined without a vote`
-          : `The voters became ${voters.join(', ')}`
-      const commitUs = view.truth.committed[index - 1]?.atUs ?? view.nowUs
-      const isLate = view.nowUs - commitUs > 2 * view.settings.latencyMaxUs
-      const mechanism = `The change was committed at ${milliseconds(commitUs)} ms, but confirmed only now.`
-      return { topic: `${op} ${servers}`, text: change, ...(isLate && { mechanism }) }
-    },
-    operatorFailed({ op, servers, status }) {
-      // The `transferAbandoned` event has already reported a transfer that timed out.
-      if (op === 'transfer' && status === 'TIMEOUT') return null
-      return {
-        topic: `${op} ${servers} failed`,
-        text: describeFailedChange(op === 'transfer' ? 'leadership transfer' : 'change', status),
-      }
-    },
-    serverUnknown: ({ server }) => ({ text: `The command had no effect: there is no server ${server}` }),
+    ...OPERATOR_EVENTS,
   },
   conditions,
   degradation: ({ plan }, nodes, isEnded) =>
@@ -175,12 +142,6 @@ export const account: AccountWords<RaftSystem> = {
 function describeReturn(count: number, total: number): string {
   const pronoun = count === 1 ? 'it' : 'them'
   return `this was temporary${count < total ? ` for ${count}` : ''}: one leader lacked ${pronoun}, but a later leader did not`
-}
-
-function describeFailedChange(noun: string, status: string): string {
-  return status === 'NO_ANSWER'
-    ? `No leader confirmed the ${noun}`
-    : `The ${noun} failed: ${operationReasons[status as keyof typeof operationReasons]}`
 }
 
 function describeRestart(_: unknown, node: NodeId, { nodes, truth, broken }: View): AccountEvent {

@@ -27,7 +27,7 @@ it('adds key events after the user’s fault to the lesson, but not to the story
       "n3 started an election.",
       "n3 won with 2 of 3 votes.",
       "1 request waited past the client timeout.",
-      "Requests succeeded again.",
+      "Requests were answered again.",
     ]
   `)
 })

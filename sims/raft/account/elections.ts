@@ -33,7 +33,8 @@ export function describeCandidacy(
   node: NodeId,
   view: View,
 ): AccountEvent {
-  return { ...explainCandidacy(fields, node, view), begins: `election ${node}` }
+  const continues = fields.why === 'handedOver' ? `transfer ${node}` : 'vacancy'
+  return { ...explainCandidacy(fields, node, view), begins: `election ${node}`, continues }
 }
 
 function explainCandidacy(

@@ -27,14 +27,19 @@ export function describeStepDown({ why, term }: Fields, node: NodeId, view: View
       ...(slowness && { mechanism: `The replies were late because ${slowness}.` }),
     }
   }
-  if (why === 'removed') return { topic: why, text: `${node} stepped down because it was no longer a voter` }
+  if (why === 'removed')
+    return {
+      topic: `${why} ${node}`,
+      text: `${node} stepped down because it was no longer a voter`,
+      begins: 'vacancy',
+    }
   const text = 'stepped down as leader'
   return (
     describeDisruption(term, node, view) ?? { subject: node, text, ...explainNewerTerm(term, node, view) }
   )
 }
 
-function explainNewerTerm(term: number, node: NodeId, view: View): Pick<AccountEvent, 'mechanism'> {
+function explainNewerTerm(term: number, node: NodeId, view: View): Partial<AccountEvent> {
   const servers = serversIn(view.nodes)
   const sender = servers.find(({ id }) => id === node)!.memory?.termFrom
   if (!sender) return {}
@@ -44,7 +49,12 @@ function explainNewerTerm(term: number, node: NodeId, view: View): Pick<AccountE
   const origin = successor
     ? ` ${successor.id} had begun that term for a leadership transfer${view.settings.preVote ? ', which skips PreVote' : ''}.`
     : ''
-  return { mechanism: `${node} learned of the higher term ${term} from ${sender}.${origin}` }
+  const mechanism = `${node} learned of the higher term ${term} from ${sender}.${origin}`
+  // Each transfer is an incident of its own.
+  return {
+    mechanism,
+    ...(successor && { topic: `handedOver ${node}`, continues: `transfer ${successor.id}` }),
+  }
 }
 
 /** Describes a step-down that a candidate forced with its higher term, although no other leader had been elected. */

@@ -24,6 +24,7 @@ export const TRANSFER_EVENTS: AccountWords<RaftSystem>['events'] = {
   transferBegins: ({ target }, node) => ({
     topic: `transfers ${target}`,
     text: `${node} began to transfer its leadership to ${target}`,
+    begins: `transfer ${target}`,
   }),
   transferAbandoned: ({ target }, node, view) => ({
     // A reachable target may have been told to start its election already, and may still win it.

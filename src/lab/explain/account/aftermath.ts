@@ -75,7 +75,9 @@ export function describeLingering(
     const index = blame.spec.nodes.findIndex(({ id }) => id === command.node)
     const untilUs = busyUntilUs[index]!
     const bypass =
-      blame.spec.nodes[index]!.process.serviceUs === undefined ? '. New ones did not wait for them' : ''
+      blame.spec.nodes[index]!.process.serviceUs === undefined
+        ? '. New messages did not wait for them, but a periodic task, such as a heartbeat, resumed only once its queued timer had run'
+        : ''
     return untilUs > atUs + (hasLaterHarm ? 0 : SECOND_US)
       ? `The messages and timers that were already queued at ${command.node} still ran at the slow speed, which takes until ${milliseconds(untilUs)} ms${bypass}`
       : []

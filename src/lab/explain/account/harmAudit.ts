@@ -140,7 +140,14 @@ export class HarmAudit {
       if (isLost)
         lines.push({ text, ...(mechanism && { mechanism }), tone: 'harm', topic: 'loss', row, atUs })
       else if (last.topic === 'loss' || operation.f === 'write')
-        lines.push({ text: 'The write reappeared', tone: 'event', topic: 'loss', isState: true, row, atUs })
+        lines.push({
+          text: 'By then, the write had reappeared',
+          tone: 'event',
+          topic: 'loss',
+          isState: true,
+          row,
+          atUs,
+        })
     }
   }
 

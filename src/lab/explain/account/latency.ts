@@ -1,5 +1,6 @@
 // Reports that an action made requests slower or faster, by comparing them with a rerun without the action.
 
+import type { Intervention } from '../../../engine/intervention.ts'
 import type { AccountWords } from '../../../kit/account/words.ts'
 import { joinWithAnd } from '../../../kit/explain/obstacles.ts'
 import { percentile } from '../../../kit/metrics/metric.ts'
@@ -9,10 +10,12 @@ import type { Blame } from './blame.ts'
 import { countFailures, type FindingLog, type Success, TICK_US, type Tick, type Wait } from './findings.ts'
 import type { AccountLine, Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
+import { MAX_AGE_US } from './requestCause.ts'
 import { identifyRequest, tellRequest } from './requestStory.ts'
 
 /** A large change shows in the first period. A small one, or one that affects only writes, needs a longer one. */
 const PERIODS_US = [1_500_000, 3_000_000, 5_000_000]
+const SLOWDOWNS: readonly string[] = ['slow', 'slowDisk', 'degrade']
 const MIN_SAMPLES = 3
 /** A repair shifts which requests are sent, so a few fast ones prove little. */
 const MIN_RELIABLE_SAMPLES = 6
@@ -77,10 +80,11 @@ export function findLatencyChange(
   next: Action | undefined,
   lastUs: number,
 ): LatencyChange | null {
-  const isLasting = isDegradation(action)
+  const startUs = findStartUs(suspects, action)
+  const isLasting = isDegradation(action) || startUs > action.atUs
   const endUs = isLasting ? action.untilUs : (next?.atUs ?? Number.POSITIVE_INFINITY)
   const { histogram } = system.words
-  const ends = PERIODS_US.slice(histogram ? 1 : 0).map((us) => Math.min(action.atUs + us, endUs))
+  const ends = PERIODS_US.slice(histogram ? 1 : 0).map((us) => Math.min(startUs + us, endUs))
   for (const knownUs of new Set(ends)) {
     if (knownUs > lastUs) return null
     // With a histogram, the recorded successes are a sample that can be empty.
@@ -106,6 +110,20 @@ export function findLatencyChange(
     }
   }
   return { knownUs: ends.at(-1)!, line: null }
+}
+
+/** A slowdown of a crashed node begins at its restart. */
+function findStartUs(actions: readonly Action[], { atUs, interventions }: Action): number {
+  const [{ do: command }, ...others] = interventions as [Intervention, ...Intervention[]]
+  const hasCrashedIt = ({ do: each }: Intervention) =>
+    each.kind === 'crash' &&
+    SLOWDOWNS.includes(command.kind) &&
+    'node' in command &&
+    each.node === command.node
+  const crash = actions.find(
+    (each) => each.atUs <= atUs && atUs < each.untilUs && each.interventions.some(hasCrashedIt),
+  )
+  return others.length === 0 && crash && crash.untilUs - atUs <= MAX_AGE_US / 2 ? crash.untilUs : atUs
 }
 
 export function floorToSecond(us: number): number {

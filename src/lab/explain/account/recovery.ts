@@ -41,7 +41,7 @@ import {
   RECOVERY,
   type Recovery,
 } from './recoveryText.ts'
-import { findLastingUs, findRelief, isWorkedAround } from './relief.ts'
+import { findLastingUs, findRelief, hasMovedAway, isWorkedAround } from './relief.ts'
 import { SECOND_US } from './replay.ts'
 
 /** A gap between two successful requests counts as a complete outage if it lasts at least this long. */
@@ -382,7 +382,12 @@ function findEnder(
     .slice(actions.indexOf(cause) + 1)
     .filter((each) => !each.isRequest && each.atUs <= seenUs && (each.ends.length > 0 || canHelp(each)))
   const repair = later.find((each) => each.atUs === cause.untilUs && !isDegradation(each))
-  if (repair && client !== undefined && isDegradation(cause) && !isWorkedAround(actual, episode, seenUs))
+  const isSlowdownEnded = repair && client !== undefined && isDegradation(cause)
+  if (
+    isSlowdownEnded &&
+    !isWorkedAround(actual, episode, seenUs) &&
+    !hasMovedAway(oracle, repair, episode, seenUs)
+  )
     return repair
   // An action that was followed by a success and then by more harm has not ended that harm, unless it ended the fault.
   // A client with several requests in flight can be harmed after a success, so what counts is when the request began.

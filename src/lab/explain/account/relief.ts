@@ -1,10 +1,10 @@
 // Finds out whether a slowdown or random loss stopped harming clients before it was repaired.
 
-import { type Action, isDegradation, isEndedBy, isRandomFault, isRepair } from './actions.ts'
-import { type Episode, MIN_CALM_US } from './episodes.ts'
+import { type Action, isDegradation, isEndedBy, isOfKind, isRandomFault, isRepair } from './actions.ts'
+import { type Episode, listSuccesses, MIN_CALM_US } from './episodes.ts'
 import { type FindingLog, requestHarmOf } from './findings.ts'
 import { findDelayBy } from './heldUp.ts'
-import { TOLERANCE_US } from './oracle.ts'
+import { type Oracle, TOLERANCE_US } from './oracle.ts'
 import { SECOND_US } from './replay.ts'
 
 /** A new rate of loss replaces the old fault, but messages go on being lost. */
@@ -26,6 +26,19 @@ export function isWorkedAround(log: FindingLog, { cause, harms }: Episode, lastU
   return [...log.topics.values()]
     .flatMap((series) => series.between(untilUs - MIN_CALM_US, Math.min(lastUs, untilUs + SECOND_US)))
     .every((each) => requestHarmOf(each) === null || (each.wait?.request.invokedUs ?? 0) > untilUs)
+}
+
+/** True if a client had long been unharmed, and is answered at the same instant without the repair of a slowdown. */
+export function hasMovedAway(
+  oracle: Oracle,
+  repair: Action,
+  { cause, client, harms }: Episode,
+  answerUs: number,
+): boolean {
+  const isSteady = !isRandomFault(cause) || isOfKind(cause, 'latency')
+  if (!isSteady || repair.atUs - harms.at(-1)!.seenUs < MIN_CALM_US) return false
+  const rerun = oracle.logWithout(repair, answerUs + oracle.aheadUs)
+  return listSuccesses(rerun, client, answerUs, answerUs).length > 0
 }
 
 /** The repair of another fault at which a slowdown or random loss stopped harming a client for good. */

@@ -16,7 +16,7 @@ describe('each system', () => {
       await run('raft', FIVE, '3000 crash n1; 6000 c1 write key=x value=77; 7000 restart n1; 10000'),
     ).toMatchInlineSnapshot(`
       [
-        "You crashed the leader, n1 → n3 started an election → n3 won with 3 of 5 votes → 2 requests waited past the client timeout → Requests succeeded again",
+        "You crashed the leader, n1 → n3 started an election → n3 won with 3 of 5 votes → 2 requests waited past the client timeout → Requests were answered again",
         "You wrote x=77 → Committed without n1",
         "You restarted n1 → n1 recovered from disk → n1 caught up with the committed log → No request failed, and the leader, n3, reaches every voter",
       ]
@@ -92,7 +92,7 @@ describe('each system', () => {
       [
         "You placed an order → c1 had no result within the client timeout → Transaction c1.1@2 committed (request c1.1; “@2” is the coordinator’s epoch, which each restart increments)",
         "You crashed the coordinator, k1 → stock, card and courier held their locks and waited for k1’s decision → 1 request waited past the client timeout",
-        "You restarted the coordinator, k1 → k1 had no record of transaction c1.1, so it presumed abort → card, stock and courier learned that c1.1 had aborted and released the locks → k1 received request c1.1 again and ran it as a new transaction, c1.1@2 → Outcome of c1’s pending order: transaction c1.1@2 committed (request c1.1; “@2” is the coordinator’s epoch, which each restart increments) → Requests succeeded again",
+        "You restarted the coordinator, k1 → k1 had no record of transaction c1.1, so it presumed abort → card, stock and courier learned that c1.1 had aborted and released the locks → k1 received request c1.1 again and ran it as a new transaction, c1.1@2 → Outcome of c1’s pending order: transaction c1.1@2 committed (request c1.1; “@2” is the coordinator’s epoch, which each restart increments) → Requests were answered again",
       ]
     `)
   })
@@ -143,7 +143,7 @@ describe('each system', () => {
       await run('raft', { ...FIVE, sims }, '3000 crash n1; 5000 c1 write key=x value=7; 6000'),
     ).toMatchInlineSnapshot(`
       [
-        "You crashed the leader, n1 → n3 has not heard from a leader for 630 ms, so it becomes a candidate in term 2 → n3 has 3 votes and needs 3, so it leads term 2 → 2 requests waited past the client timeout → Requests succeeded again",
+        "You crashed the leader, n1 → n3 has not heard from a leader for 630 ms, so it becomes a candidate in term 2 → n3 has 3 votes and needs 3, so it leads term 2 → 2 requests waited past the client timeout → Requests were answered again",
         "You wrote x=7 → c1 got an acknowledgement",
       ]
     `)

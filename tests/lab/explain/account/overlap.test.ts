@@ -243,8 +243,8 @@ test('a first fault does not collect the events that a later fault causes', asyn
 
 test('a recovery names only the clients that have recovered by the playhead', async () => {
   const session = play(open('raft/sandbox-2', { seed: '1' }), '2500 crash n1; 3700')
-  expect((await told(session))[0]).toMatch(/Requests from Alice succeeded again$/)
-  expect((await told(play(session, '4000')))[0]).toMatch(/Requests succeeded again$/)
+  expect((await told(session))[0]).toMatch(/Requests from Alice were answered again$/)
+  expect((await told(play(session, '4000')))[0]).toMatch(/Requests were answered again$/)
 })
 
 test('a recurring event says so, and stays in place as the run goes on', async () => {

@@ -108,7 +108,7 @@ describe('isolation', () => {
         "You restarted db → db had nothing to replay from its WAL. New transactions reuse the IDs from T101 on → No client was affected",
         "You ran BEGIN as c1 → T101 began",
         "You ran DELETE a as c1 → T101 deleted a",
-        "You crashed c1 → c2 waited for a row lock held by client c1, which was down → 1 request waited past the client timeout → db rolled back T101 and released any locks, because its session had timed out → Requests from c2 succeeded again",
+        "You crashed c1 → c2 waited for a row lock held by client c1, which was down → 1 request waited past the client timeout → db rolled back T101 and released any locks, because its session had timed out → Requests from c2 were answered again",
         "You ran DELETE a as c2 → T102 waited for T101’s row lock on a → T102 deleted a, and c2 then sent COMMIT → T102 committed",
       ]
     `)
@@ -190,7 +190,7 @@ test('paxos: an adopted value, a minority and a majority of crashed acceptors', 
   expect(await run('paxos', IDLE, script)).toMatchInlineSnapshot(`
     [
       "You wrote x=1 as c1 → c1 had no result within the client timeout → c1 had retried at p2. Chosen: 3 of 3 acceptors accepted it",
-      "You crashed p1 → x=1 was chosen when a1 and a3 accepted it, but p1 was down and could not tell the client → p2 adopted x=1, which p1 had proposed → c1 timed out on p1 and retried at p2 → 1 request waited past the client timeout → Outcome of c1’s pending write x=1: it succeeded, and the value was chosen at 1,110 ms → Requests from c1 succeeded again",
+      "You crashed p1 → x=1 was chosen when a1 and a3 accepted it, but p1 was down and could not tell the client → p2 adopted x=1, which p1 had proposed → c1 timed out on p1 and retried at p2 → 1 request waited past the client timeout → Outcome of c1’s pending write x=1: it succeeded, and the value was chosen at 1,110 ms → Requests from c1 were answered again",
       "You wrote x=2 as c2 → Declined: x=1 had been chosen",
       "You crashed a1 → No request failed: 2 of 3 acceptors still formed a majority",
       "You wrote y=3 as c2 → Chosen by a2 and a3, without a1",
