@@ -184,7 +184,7 @@ function checkPoll(check: Check, consumer: kit.NodeId, { lastPoll, generation }:
         truth.reprocessed,
         world,
         isDeposed || (log.reader.isDeposed && !isRewind(log, reader, offset))
-          ? 'A consumer that misses a rebalance keeps reading its former partitions.'
+          ? 'A consumer that misses a rebalance keeps reading its former partitions, and cannot commit its offsets.'
           : 'Offsets are committed after processing, so delivery is at least once.',
         { mechanism: explainReprocessing(world, log, reader, offset) },
       )
@@ -254,9 +254,10 @@ function explainRepeat(first: TrueLog['reader'], second: TrueLog['reader']): str
     return `${first.id} kept processing records after it had been removed from the group, so it could not commit their offsets. It then rejoined, and resumed at the last committed offset.`
   if (first.id === second.id)
     return `${first.id} rejoined the group and resumed at the last committed offset, although it had already processed records beyond it.`
-  const deposed = [first, second].find(({ isDeposed }) => isDeposed)
-  return deposed
-    ? `${deposed.id} had missed a rebalance and kept reading, so it processed the same records as the new owner.`
+  if (first.isDeposed)
+    return `${first.id} had missed a rebalance and kept reading, but could not commit its offset. So ${second.id} repeated all that ${first.id} had processed since the last commit, before or after the rebalance.`
+  return second.isDeposed
+    ? `${second.id} had missed a rebalance and kept reading, so it processed the same records as the new owner.`
     : `${second.id} took over at the last committed offset, but ${first.id} had already processed records beyond it.`
 }
 

@@ -151,9 +151,25 @@ function describeHitRates({ nodes, actual, control }: GaugeComparison): readonly
     const offsets = caches.filter((each) => boxOf(each) === box).map(({ at }) => at)
     const [rate, usual] = [measureHitRate(offsets, actual), measureHitRate(offsets, control)]
     return rate !== null && usual !== null && usual - rate >= MIN_HIT_RATE_DROP
-      ? `The hit rate of ${box} was ${percent(rate)}% instead of ${percent(usual)}%`
+      ? [
+          `The hit rate of ${box} was ${percent(rate)}% instead of ${percent(usual)}%`,
+          ...explainFailedFills(box, nodes, actual),
+        ]
       : []
   })
+}
+
+/** A warm cache does not outlast its origin for long. */
+function explainFailedFills(cache: string, nodes: Nodes, { before, after }: GaugePeriod): readonly string[] {
+  const wires = gaugeOffsetsOf(nodes).wires.filter(({ node }) => boxPlan(nodes[node]!).box === cache)
+  const counts = wires.map(({ at }) => wireBetween(before, after, at))
+  const asked = counts.reduce((sum, each) => sum + each.asked, 0)
+  const failed = counts.reduce((sum, { bad }) => sum + bad, 0)
+  if (failed < MIN_REQUESTS || failed < asked / 2) return []
+  const origins = [...new Set(wires.filter((_, i) => counts[i]!.bad > 0).map(({ box }) => box))]
+  return [
+    `Most of its calls to ${listNodes(origins)} failed, so a miss could not refill an entry that had expired or been invalidated`,
+  ]
 }
 
 function measureHitRate(offsets: readonly number[], { before, after }: GaugePeriod): number | null {

@@ -4,6 +4,7 @@ import {
   type AccountView,
   faultsDuring,
   haltedStatusOf,
+  hasLinkFault,
   isCut,
   joinWithAnd,
   listNodes,
@@ -165,7 +166,11 @@ function explainResurrection(
   return `${start} That write was concurrent with ${nameWithRegion(removal)}.${describeMiss(removal, write, view)}`
 }
 
-function explainOverdraft({ write, balance }: EvidenceOf<'overdraft'>, row: number, view: View): string {
+function explainOverdraft(
+  { write, balance, atUs }: EvidenceOf<'overdraft'>,
+  row: number,
+  view: View,
+): string {
   const unseen = writesIn(view).filter(
     (other) =>
       other.op === 'withdraw' &&
@@ -185,11 +190,16 @@ function explainOverdraft({ write, balance }: EvidenceOf<'overdraft'>, row: numb
   const gap = first === undefined ? '' : `, without having seen ${nameWithdrawals(unseen)}`
   const miss = first === undefined ? '' : describeMiss(first, write, view)
   const depositsUnseen = balance - (Number(write.value) + sumDeltas(unseen))
+  const { acceptedUs } = view.truth.lineage[write.id]!
+  const isLate = atUs - acceptedUs >= MIN_MISSED_US
   const offset =
     excess === 0 && depositsUnseen > 0
-      ? `, including ${formatMoney(depositsUnseen)} in deposits that ${regionOf(write)} had not seen`
+      ? `, including ${formatMoney(depositsUnseen)} in deposits that ${regionOf(write)} had not seen${isLate ? ' when it approved' : ''}`
       : ''
-  return `${regionOf(write)} approved ${view.history[write.id]!.client}’s ${nameOf(write)} from its own balance of ${local}${gap}.${miss}${inflated} Counting the deposits and withdrawals of all regions${offset}, the true balance was ${formatMoney(balance)}.`
+  const delay = isLate
+    ? ` That approval came at ${milliseconds(acceptedUs)} ms, but a withdrawal counts only once it is acknowledged or replicated, so this one counted from ${milliseconds(atUs)} ms, after any that were approved meanwhile.`
+    : ''
+  return `${regionOf(write)} approved ${view.history[write.id]!.client}’s ${nameOf(write)} from its own balance of ${local}${gap}.${miss}${inflated}${delay} Counting the deposits and withdrawals of all regions${offset}, the true balance was ${isLate ? 'then ' : ''}${formatMoney(balance)}.`
 }
 
 function explainExcess({ settings: { resolution }, broken }: View): string {
@@ -299,10 +309,18 @@ function explainStaleRead(
   const cut = `${answer}, because the link between them was cut.${describeBlockedRelays([source, region], incident.atUs, view)}`
   if (wasCut && unreachable[region]?.startsWith('cut')) return cut
   const ageUs = incident.atUs - view.history[missed.id]!.completedUs!
-  const gap = explainGap(region, evidence, ageUs, view)
-  if (gap !== null) return `${answer}. ${gap}.`
   const delay = describeDelay(missed, region, incident.atUs, view)
-  if (delay !== null) return `${answer}. ${delay} when that write was sent.`
+  const isHeld = faultsDuring(view, acceptedUs).faults.some(
+    (fault) =>
+      hasLinkFault({ faults: [fault] }, 'hold', source, region) &&
+      faultsDuring(view, incident.atUs).faults.some(({ id }) => id === fault.id),
+  )
+  // A write that is still on the link is not waiting for an earlier one.
+  const gap =
+    explainGap(region, evidence, view) ?? (isHeld ? null : explainCausalGap(region, evidence, ageUs, view))
+  if (gap !== null) return `${answer}. ${gap}.`
+  const relays = isHeld ? describeBlockedRelays([source, region], incident.atUs, view) : ''
+  if (delay !== null) return `${answer}. ${delay} when that write was sent.${relays}`
   if (wasCut) return cut
   const halt = haltedStatusOf(faultsDuring(view, incident.atUs), source)
   if (halt !== null && ageUs >= MIN_MISSED_US) return `${answer}, which was ${halt}.`
@@ -310,12 +328,7 @@ function explainStaleRead(
 }
 
 /** Says why a region lacks a write, if the reason is more than replication lag. */
-function explainGap(
-  region: NodeId,
-  { missed, seen, truncatedUs }: EvidenceOf<'stale'>,
-  ageUs: number,
-  view: View,
-): string | null {
+function explainGap(region: NodeId, { missed, truncatedUs }: EvidenceOf<'stale'>, view: View): string | null {
   const { unreachable, acceptedUs } = view.truth.lineage[missed.id]!
   const repair = view.broken?.noAntiEntropy
     ? 'nothing resends it without anti-entropy'
@@ -325,8 +338,18 @@ function explainGap(
   )
   if (region in unreachable)
     return `${region} was ${unreachable[region]} when that write was sent, and ${repair}${isErased ? '. Its crash had also erased earlier writes from its log' : ''}`
-  if (truncatedUs > acceptedUs)
-    return `${region} lost log entries in a crash after that write was sent, and ${repair}`
+  return truncatedUs > acceptedUs
+    ? `${region} lost log entries in a crash after that write was sent, and ${repair}`
+    : null
+}
+
+function explainCausalGap(
+  region: NodeId,
+  { missed, seen, truncatedUs }: EvidenceOf<'stale'>,
+  ageUs: number,
+  view: View,
+): string | null {
+  const { acceptedUs } = view.truth.lineage[missed.id]!
   if (view.broken?.ignoresCausalOrder || hasDependencies(seen, missed)) return null
   // A recent write is blocked, and not merely in flight, if a write that it depends on is overdue.
   const blocker = writesIn(view).find(

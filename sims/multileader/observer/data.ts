@@ -72,7 +72,7 @@ export function debit(scope: Scope, write: Write): void {
     operation: write.id,
     fate: `It overdrew the account: with every region’s withdrawals, the balance was ${formatMoney(truth.balance)}`,
   })
-  recordEvidence(scope, { kind: 'overdraft', write, balance: truth.balance })
+  recordEvidence(scope, { kind: 'overdraft', write, balance: truth.balance, atUs: world.nowUs })
   report.note('overdrawn', formatMoney(truth.balance))
   if (isCoordinated && countMissing(write.vector, uncoordinated) === 0)
     report.violate('noOverdraft', formatMoney(truth.balance))

@@ -60,7 +60,7 @@ export type Evidence =
       readonly seen: Vector
     }
   | { readonly kind: 'conflict'; readonly read: number; readonly seen: Vector }
-  | { readonly kind: 'overdraft'; readonly write: Write; readonly balance: number }
+  | { readonly kind: 'overdraft'; readonly write: Write; readonly balance: number; readonly atUs: number }
   | {
       readonly kind: 'resurrection'
       readonly removal: number

@@ -43,7 +43,7 @@ export function describeSlowQuorum(
     const slow = serversIn(view.nodes)
       .map(({ id }) => id)
       .filter((id) => kit.canTalk(past, hub, id) && kit.slowFsyncUs(past, id) >= diskUs)
-    return `every majority needed ${slow.join(' or ')}, whose slow disk held up replies for ${kit.milliseconds(diskUs)} ms per fsync`
+    return `every majority needed ${slow.join(' or ')}, whose slow disk held up its messages for ${kit.milliseconds(diskUs)} ms per fsync`
   }
   return linkUs < limitUs
     ? describeMixedQuorum(view, past, hub, limitUs)

@@ -43,7 +43,7 @@ export function hasLinkBetween(links: Links, ...ends: readonly NodeId[]): boolea
 /** True if a fault acts on the directed link. A fault on the reverse link does not count. */
 export function hasLinkFault(
   { faults }: Faults,
-  kind: 'latency' | 'loss' | 'reorder',
+  kind: 'latency' | 'loss' | 'reorder' | 'hold',
   from: NodeId,
   to: NodeId,
 ): boolean {
