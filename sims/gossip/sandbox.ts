@@ -99,5 +99,9 @@ export const sandbox: Sandbox<System> = {
       fire: (note) => (note.code === 'pings' ? { kind: 'pause', node: note.fields.member } : null),
     },
   ],
-  comparison: { levels: ['messageLoad'] },
+  comparison: {
+    levels: ['messageLoad'],
+    milestoneUs: ({ truth: { latestCrash: crash } }) =>
+      crash?.spreadAfterUs ? crash.atUs + crash.spreadAfterUs : null,
+  },
 }

@@ -21,10 +21,24 @@ function withWriteBack(control: SettingControl): SettingControl {
   }
 }
 
+function advise(operation: string, size: number, copies: number): string {
+  const tolerance =
+    size === copies
+      ? 'may fail while any replica is down'
+      : `must work with ${copies - size} of ${copies} replicas down`
+  const other = operation === 'Read' ? 'W' : 'R'
+  return `${operation}s ${tolerance}. Avoiding stale reads then needs ${other} ≥ ${copies - size + 1}.`
+}
+
 /** One faulty replica matters to a quorum of all replicas. Several matter to any quorum but the smallest. */
 function createQuorumControl(operation: string, symbol: string, copies: number): SettingControl {
+  const control = countControl(`${operation} quorum (${symbol})`, symbol, symbol.toLowerCase(), copies)
   return {
-    ...countControl(`${operation} quorum (${symbol})`, symbol, symbol.toLowerCase(), copies),
+    ...control,
+    options: control.options.map((option, i) => ({
+      ...option,
+      chooseWhen: advise(operation, i + 1, copies),
+    })),
     contrast(all) {
       if (countTargets(all, 'replica') !== 1 || countTargets(all, 'client') > 0) return undefined
       // A replica that is cut off still coordinates requests, and only a quorum of one lets it answer them.

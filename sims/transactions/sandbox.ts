@@ -8,6 +8,7 @@ import {
   type Sandbox,
   type SettingControl,
 } from '../../src/kit/index.ts'
+import { longestPartialTime } from './observer/sagas.ts'
 import { measureLongestLockUs } from './observer/semanticLocks.ts'
 import { longestOf } from './observer/spans.ts'
 import type { TransactionSettings } from './settings.ts'
@@ -15,7 +16,7 @@ import type { TransactionsSystem } from './system.ts'
 
 const PROTOCOL: SettingControl = {
   title: 'Protocol',
-  keyFigures: ['blockedMs', 'lockedMs', 'partialResults'],
+  keyFigures: ['blockedMs', 'lockedMs', 'partialMs', 'partialResults'],
   // 3PC exists for a coordinator that crashes.
   contrast: (all) =>
     all.some((each) => each.kind === 'crash' && isAimedAt(each, 'coordinator')) ? ['Saga', '3PC'] : undefined,
@@ -71,6 +72,7 @@ export const sandbox: Sandbox<TransactionsSystem> = {
   ],
   comparison: {
     measure: (_, { truth, nodes, nowUs }) => ({
+      partialMs: duration('longest time partly applied', longestPartialTime(truth, nowUs).us),
       lockedMs: duration(
         'longest row or semantic lock',
         Math.max(

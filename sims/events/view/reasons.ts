@@ -69,7 +69,11 @@ function explainLag(
   logLength: number,
 ): string | null {
   if (memory === null || paused || disk.model.upTo >= logLength) return null
-  const reads = EFFECT_ON_READS[view.settings.reads]
+  const isReachable = view.nodes.some((each) => each.process === 'client' && canTalk(view, each.id, id))
+  const reads =
+    isReachable || view.settings.reads === 'writer'
+      ? EFFECT_ON_READS[view.settings.reads]
+      : 'No client can reach it'
   if (isAtStop(disk)) return `${id} has stopped following the log. ${reads}`
   const writer = view.nodes.find(({ process }) => process === 'writer')!.id
   if (canTalk(view, id, writer)) return null

@@ -39,8 +39,10 @@ export interface Sandbox<S extends SystemTypes = AnySystem> {
 export interface ComparisonRules<S extends SystemTypes = AnySystem> {
   /** Extra metrics. Each metric counts the notes that have a given code, and uses that code as its id. */
   readonly counters?: readonly { readonly note: StoryNote<S>['code']; readonly title: string }[]
-  /** Extra metrics of the period between two moments, by id. Lower is better. */
-  measure?(before: Moment<S>, after: Moment<S>): Readonly<Record<string, Metric>>
+  /** Extra metrics of the period between two moments, by id. Lower is better. `faulty` is the last moment with a fault. */
+  measure?(before: Moment<S>, after: Moment<S>, faulty: () => Moment<S>): Readonly<Record<string, Metric>>
+  /** When the run reached a state that settings delay, if it did. The pictures show a time when only one side had. */
+  milestoneUs?(end: Moment<S>): number | null
   /** Ids of the outcome's details that are instantaneous values (gauges) rather than running totals. */
   readonly levels?: readonly string[]
   /** Ids of the outcome's details that should not be compared. */

@@ -2,10 +2,6 @@
 // outcomes in a trade-off table.
 
 import { interventionsOf, type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
-import { faultsAfter } from '../../../engine/faultsInForce.ts'
-import { type ActiveFault, sortInterventions } from '../../../engine/intervention.ts'
-import { measureOutcome } from '../../../kit/outcome/measure.ts'
-import type { Harm, RunOutcome } from '../../../kit/outcome/outcome.ts'
 import type { Sandbox } from '../../../kit/sandbox/sandbox.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { TradeoffPicture } from '../../explain/tradeoff.ts'
@@ -15,9 +11,10 @@ import { Timeline } from '../../run/timeline/timeline.ts'
 import { describeActions, isClientRequest, listActions } from './actions.ts'
 import { type Comparison, listComparisons, loadSandbox } from './controls.ts'
 import { withSettings } from './edits.ts'
+import { findPictureUs } from './moments.ts'
 import { buildRows, describeMarks, favorsOneSide, SEED_COUNT, type Trial } from './seedTable.ts'
 import { retimeTriggers } from './triggers.ts'
-import { measureWindow } from './window.ts'
+import { measureWindow, type WindowResult } from './window.ts'
 
 /**
  * Both runs are measured for at least this long after the last action, so that the measurement includes that action's
@@ -29,8 +26,6 @@ const SETTLE_US = 8_000_000
  * different requests and timers.
  */
 const RESEED_LEAD_US = 1_000_000
-const MIN_UNEQUAL_OUTAGE_US = 500_000
-const REQUEST_HARMS = ['errors', 'slow', 'overdue', 'stalls']
 
 interface Run {
   readonly place: Place
@@ -49,6 +44,8 @@ interface Replay {
   /** Set if the comparison itself healed the faults at this time. */
   readonly healUs?: number
   readonly trials: Trial[]
+  /** The ids of the harms to data that the user's seed has on some side even without faults. */
+  readonly ordinaryIds: readonly string[]
 }
 
 const latestReplays = new WeakMap<Recording, Replay>()
@@ -79,13 +76,14 @@ export async function replayWithAlternative(
 }
 
 function describeReplay(
-  { runs, sides, trials, isUnhealed, healUs, untilUs }: Replay,
+  { runs, sides, trials, isUnhealed, healUs, untilUs, ordinaryIds }: Replay,
   { keyFigures }: Comparison,
 ): TradeoffPicture {
   const rows = buildRows(
     trials,
     keyFigures,
     sides.map(({ name }) => name),
+    ordinaryIds,
   )
   const isPartial = trials.length < SEED_COUNT
   const isTie =
@@ -150,7 +148,7 @@ function startReplay(
     run.shortenTo(untilUs)
     return run
   })
-  const pictureUs = findPictureUs(recordings, fromUs, keyFigures)
+  const pictureUs = findPictureUs(recordings, fromUs, keyFigures, sandbox.comparison ?? {})
   const [left, right] = recordings.map(({ place, timeline }) =>
     measureWindow(place.sim, sandbox.comparison ?? {}, timeline, fromUs),
   )
@@ -164,7 +162,26 @@ function startReplay(
     untilUs,
     isUnhealed: recordings[0]!.timeline.end.faults.length > 0,
     trials: [[left!, right!]],
+    ordinaryIds: runs.flatMap((run, i) => listOrdinaryHarms(run, [left!, right!][i]!, fromUs, untilUs)),
   }
+}
+
+/** Reruns one side without its faults, if it harmed data. Otherwise the faults would get the blame for all of that. */
+function listOrdinaryHarms(
+  { place, document }: Run,
+  { figures }: WindowResult,
+  fromUs: number,
+  untilUs: number,
+): string[] {
+  const ids = figures.flatMap(({ id, isHarm, amount }) => (isHarm && amount && id !== 'errorRate' ? id : []))
+  const faults = listActions(place, document).filter((each) => !isClientRequest(place, each.do))
+  const added = document.added.filter(({ id }) => faults.every((fault) => fault.id !== id))
+  const isRemovable = faults.length > 0 && added.length === document.added.length - faults.length
+  if (ids.length === 0 || !isRemovable) return []
+  const timeline = new Timeline(specOfRun(place, { ...document, added }))
+  timeline.extendTo(untilUs)
+  const healthy = measureWindow(place.sim, {}, timeline, fromUs).figures
+  return healthy.flatMap(({ id, amount }) => (ids.includes(id) && amount ? id : []))
 }
 
 /**
@@ -226,46 +243,4 @@ function findEndUs(runs: readonly Run[], playhead: Playhead): number {
     interventionsOf(document, place.scenario).map(({ atUs }) => atUs),
   )
   return Math.max(playhead.us, Math.max(0, ...timesUs) + SETTLE_US)
-}
-
-/**
- * Picks the moment that shows the difference. Wrong data is soon overwritten, so that is the first harm to data in
- * which the runs differ, preferably one that the setting is about. Otherwise it is a moment at which only one side has
- * recovered from its outage, or else the last moment with a fault in force.
- */
-function findPictureUs(recordings: readonly Recording[], fromUs: number, keyIds: readonly string[]): number {
-  const outcomes = recordings.map(({ place, timeline }) => measureOutcome(place.sim, timeline.end).outcome)
-  const harms = outcomes.flatMap((each) => each.harms)
-  const isShared = (harm: Harm) =>
-    harms.some((each) => each !== harm && each.kind === harm.kind && each.count === harm.count)
-  const startUs = ({ atMs }: Harm) => Math.round(atMs * 1000)
-  const wrong = harms.filter(
-    (harm) => !REQUEST_HARMS.includes(harm.kind) && !isShared(harm) && startUs(harm) >= fromUs,
-  )
-  const keyHarms = wrong.filter(({ kind }) => keyIds.includes(kind))
-  if (wrong.length > 0) return Math.min(...(keyHarms.length > 0 ? keyHarms : wrong).map(startUs))
-  return findUnequalOutageUs(outcomes, fromUs) ?? findLastFaultyUs(recordings[0]!.timeline)
-}
-
-/** The middle of the time by which one side's longest outage outlasts the other's. Null if they end at about the same time. */
-function findUnequalOutageUs(outcomes: readonly RunOutcome[], fromUs: number): number | null {
-  const endsUs = outcomes.map(({ longestOutageAtMs: atMs, longestOutageMs: lengthMs }) =>
-    atMs === undefined ? 0 : (atMs + lengthMs!) * 1000,
-  )
-  const [earlierUs, laterUs] = [Math.min(...endsUs), Math.max(...endsUs)]
-  const startUs = Math.max(
-    fromUs,
-    earlierUs,
-    (outcomes[endsUs.indexOf(laterUs)]!.longestOutageAtMs ?? 0) * 1000,
-  )
-  return laterUs - startUs < MIN_UNEQUAL_OUTAGE_US ? null : Math.round((startUs + laterUs) / 2)
-}
-
-function findLastFaultyUs({ spec, endUs }: Timeline): number {
-  let [faults, lastFaultyUs]: [readonly ActiveFault[], number] = [[], endUs]
-  for (const intervention of sortInterventions(spec.interventions)) {
-    if (faults.length > 0) lastFaultyUs = Math.max(faults[0]!.sinceUs, intervention.atUs - 1)
-    faults = faultsAfter(faults, intervention)
-  }
-  return faults.length > 0 ? endUs : lastFaultyUs
 }

@@ -1,6 +1,7 @@
 // Builds the rows of a sandbox comparison. The displayed values come from the user's own seed. The other seeds
 // determine whether a side is marked as better or worse.
 
+import { pluralize } from '../../../kit/system/words.ts'
 import { compareFigures, MAX_DEFAULT_ROWS, type TradeoffPicture } from '../../explain/tradeoff.ts'
 import type { WindowResult } from './window.ts'
 
@@ -10,6 +11,10 @@ export const SEED_COUNT = 5
  * loses on none.
  */
 const MIN_WINS = 4
+/** A harm that one side never has is marked from this many seeds, because a rare harm leaves most seeds tied. */
+const MIN_ONE_SIDED_WINS = 2
+/** A side that fails this much more of its requests earns no mark for the latency of the others. */
+const MIN_SURVIVOR_BIAS = 0.1
 /** Counts and shares that differ by less than this fraction count as equal. */
 const MIN_RELATIVE_DIFFERENCE = 0.05
 const NONE = 'These faults caused none'
@@ -22,12 +27,13 @@ type Cells = Row['cells']
 
 /**
  * Builds the rows that compare two runs across seeds. `trials[0]` uses the user's seed. The metrics in `keyIds` are
- * shown even if both runs have the same value.
+ * shown even if both runs have the same value. Those in `ordinaryIds` are harms that need no fault.
  */
 export function buildRows(
   trials: readonly Trial[],
   keyIds: readonly string[],
   names: readonly string[],
+  ordinaryIds: readonly string[] = [],
 ): Row[] {
   const [left, right] = trials[0]!
   // Show only each run's first violated guarantee, because later violations usually have the same cause.
@@ -38,15 +44,19 @@ export function buildRows(
       names,
     ),
   )
-  const figures = left.figures.flatMap(({ id, title, amount, isReaction, isHarm }) => {
+  const figures = left.figures.flatMap(({ id, title, amount, isReaction, isOfSurvivors, isHarm }) => {
     const bySeed = trials.map((trial) => compareFigure(trial, id))
     const isKey = keyIds.includes(id)
     // Harm that both sides suffer would otherwise not show at all.
     const isSuffered = isHarm === true && Boolean(amount)
     const isShown = bySeed[0] !== null && (isKey || isSuffered || findWinner(bySeed[0]!) !== null)
     if (!isShown) return []
-    const judged = judgeRow(title, bySeed, names)
-    const row = isReaction ? unmarkInaction(judged, trials[0]!) : judged
+    const judged = judgeRow(title, bySeed, names, isHarm === true && id !== 'errorRate')
+    const fair = isReaction || isOfSurvivors ? unmarkFailingSide(judged, trials[0]!, !isReaction) : judged
+    const remark = ordinaryIds.includes(id)
+      ? 'Also occurs without faults'
+      : describeEqualCases(trials[0]!, id)
+    const row = remark ? { ...fair, note: [fair.note ?? [], remark].flat().join('. ') } : fair
     const rank = isKey ? 0 : findWinner(row.cells) !== null ? 1 : isSuffered ? 2 : 3
     // The other figures hide that requests failed, or what one client suffered.
     return [{ row, rank, isEssential: id === 'clientOutageMs' || (id === 'errorRate' && isSuffered) }]
@@ -67,12 +77,26 @@ export function favorsOneSide(trials: readonly Trial[], keyIds: readonly string[
   })
 }
 
-/** Holding no election is no advantage for a side that fails more requests. */
-function unmarkInaction(row: Row, trial: Trial): Row {
-  const [quieter, healthier] = [row.cells, compareFigure(trial, 'errorRate')].map(findWinner)
-  if (quieter === null || healthier === null || quieter === healthier) return row
+/** Holding no election, or answering only the quick requests, is no advantage for a side that fails more requests. */
+function unmarkFailingSide(row: Row, trial: Trial, isLatency: boolean): Row {
+  const [lower, healthier] = [row.cells, compareFigure(trial, 'errorRate')].map(findWinner)
+  if (lower === null || healthier === null || lower === healthier) return row
+  const [a, b] = findFigures(trial, 'errorRate').map((each) => each?.amount ?? 0)
+  if (isLatency && Math.abs(a! - b!) < MIN_SURVIVOR_BIAS) return row
   const cells = row.cells.map((cell) => ({ ...cell, verdict: null }))
-  return { ...row, cells, note: 'The side with fewer has more errors' }
+  return { ...row, cells, note: `The ${isLatency ? 'faster side' : 'side with fewer'} has more errors` }
+}
+
+/** Two different rates would otherwise seem to contradict a note that finds no difference. */
+function describeEqualCases(trial: Trial, id: string): string | null {
+  const [a, b] = findFigures(trial, id)
+  return a?.cases && a.cases === b?.cases && a.amount !== b.amount
+    ? `${pluralize(a.cases, 'failure')} on each side`
+    : null
+}
+
+function findFigures(trial: Trial, id: string): (WindowResult['figures'][number] | undefined)[] {
+  return trial.map(({ figures }) => figures.find((figure) => figure.id === id))
 }
 
 function compareGuarantee(trial: Trial, title: string): Cells {
@@ -89,7 +113,7 @@ function compareGuarantee(trial: Trial, title: string): Cells {
  * changed since before the first fault, unless both are 0.
  */
 function compareFigure(trial: Trial, id: string): Cells | null {
-  const [a, b] = trial.map(({ figures }) => figures.find((figure) => figure.id === id))
+  const [a, b] = findFigures(trial, id)
   if (a === undefined || b === undefined) return null
   const [x, y] = [a.amount ?? 0, b.amount ?? 0]
   if (a.isUnchanged && b.isUnchanged && x + y > 0) return null
@@ -105,7 +129,12 @@ function findWinner(cells: Cells | null): number | null {
   return side < 0 ? null : side
 }
 
-function judgeRow(title: string, bySeed: readonly (Cells | null)[], names: readonly string[]): Row {
+function judgeRow(
+  title: string,
+  bySeed: readonly (Cells | null)[],
+  names: readonly string[],
+  isHarm = false,
+): Row {
   const cells = bySeed[0]!
   const unmarked = cells.map((cell) => ({ ...cell, verdict: null }))
   if (bySeed.length < SEED_COUNT) return { title, cells: unmarked }
@@ -122,6 +151,9 @@ function judgeRow(title: string, bySeed: readonly (Cells | null)[], names: reado
     return { title, cells, note: `${subject} on ${winners.length} of ${SEED_COUNT - 1} other seeds` }
   }
   const isMarked = winners.length >= MIN_WINS
+  const isOneSided = isHarm && bySeed.every((each) => each?.[winners[0]!]?.text === '0')
+  if (!isMarked && isOneSided && winners.length >= MIN_ONE_SIDED_WINS)
+    return { title, cells, note: `On ${winners.length} of ${SEED_COUNT} seeds, and only on one side` }
   const note = `${isMarked ? 'Holds on' : 'Differs on only'} ${winners.length} of ${SEED_COUNT} seeds`
   return { title, cells: isMarked ? cells : unmarked, note }
 }
@@ -133,5 +165,5 @@ function judgeRow(title: string, bySeed: readonly (Cells | null)[], names: reado
 export function describeMarks(trialCount: number): string {
   return trialCount < SEED_COUNT
     ? `Checking seed ${trialCount + 1} of ${SEED_COUNT}…`
-    : `A side is marked only if it wins on at least ${MIN_WINS} of ${SEED_COUNT} seeds, including this one, and loses on none.`
+    : `A side is marked only if it wins on at least ${MIN_WINS} of ${SEED_COUNT} seeds (${MIN_ONE_SIDED_WINS} for a harm that it never has), including this one, and loses on none.`
 }

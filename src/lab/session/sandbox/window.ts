@@ -15,6 +15,7 @@ import { storyOf } from '../../../kit/story/story.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { GAVE_UP_US } from '../../run/frame/clientStatus.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
+import { findLastFaultyUs } from './moments.ts'
 
 /** A metric measured over the time window. Lower is better for every metric. */
 interface WindowFigure extends Metric {
@@ -23,6 +24,8 @@ interface WindowFigure extends Metric {
   readonly isUnchanged?: boolean
   /** True if it counts a protocol's reactions, such as elections, which a recovery needs too. */
   readonly isReaction?: boolean
+  /** True if it is a latency of the answered requests only, which a side lowers by failing the slow ones. */
+  readonly isOfSurvivors?: boolean
   /** True if any amount harms clients, so that it is shown even if both sides have it. */
   readonly isHarm?: boolean
   /** For a rate, the number of cases. */
@@ -49,6 +52,7 @@ export function measureWindow(
   const start = timeline.at(trace.rowAt(fromUs - 1))
   const [before, after] = [measureOutcome(sim, start), measureOutcome(sim, end)]
   const latencies = rules.latenciesBetween?.(start.truth, end.truth)
+  const faulty = () => timeline.at(trace.rowAt(findLastFaultyUs(timeline)))
   const figures = [
     ...measureHarms(before, after, sim.outcome?.(end).lossUnit),
     ...(rules.counters ?? []).map(({ note, title }) => ({
@@ -60,7 +64,7 @@ export function measureWindow(
       ),
     })),
     ...measureDetails(before, after, rules),
-    ...Object.entries(rules.measure?.(start, end) ?? {}).map(([id, metric]) => ({ id, ...metric })),
+    ...Object.entries(rules.measure?.(start, end, faulty) ?? {}).map(([id, metric]) => ({ id, ...metric })),
     ...(latencies ? subtractTraffic(before, after, latencies) : measureHistory(sim, end, fromUs)),
   ]
   const broken = story.violations.flatMap(({ invariant }) =>
@@ -180,8 +184,8 @@ function serviceFigures(
       ...share('error rate', errorFraction(succeeded, failed)),
       none: 'no request finished',
     },
-    { id: 'p50Ms', ...duration(`p50 of ${noun}`, p50Us), none: 'no successes' },
-    { id: 'p99Ms', ...duration(`p99 of ${noun}`, p99Us), none: 'no successes' },
+    { id: 'p50Ms', isOfSurvivors: true, ...duration(`p50 of ${noun}`, p50Us), none: 'no successes' },
+    { id: 'p99Ms', isOfSurvivors: true, ...duration(`p99 of ${noun}`, p99Us), none: 'no successes' },
   ]
 }
 

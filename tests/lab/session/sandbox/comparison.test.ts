@@ -220,7 +220,12 @@ test('counts within 5% are a tie, and harm on both sides is shown', () => {
 })
 
 test.each([
-  ['kafka', '2000 cut b2; 2000 cut b3; 4000', 'acknowledged records on only one broker', 'worse'],
+  [
+    'kafka',
+    '2000 cut b2; 2000 cut b3; 4000',
+    'acknowledged records on only one broker during the fault',
+    'worse',
+  ],
   ['isolation', '2000 slowDisk db 100; 4000', 'p90 of commits', 'better'],
 ])('the first replay of %s after “%s” shows “%s”', async (system, script, title, verdict) => {
   expect(findRow(await compare(system, `seed 1; ${script}`), title)?.cells[1]?.verdict).toBe(verdict)
@@ -259,4 +264,54 @@ test('the same number of failures among fewer requests earns no mark', () => {
   })
   const trials = Array.from({ length: 5 }, (): Trial => [side(1 / 5), side(1 / 8)])
   expect(buildRows(trials, [], ['A', 'B'])[0]!.cells).toMatchObject([{ verdict: null }, { verdict: null }])
+})
+
+test('a side that fails most requests earns no mark for the latency of the rest', async () => {
+  const table = await compare('hashing', 'seed 4; 4073 crash C; 10900')
+  expect(findRow(table, 'p50 of successes')).toMatchObject({
+    note: 'The faster side has more errors',
+    cells: [{ verdict: null }, { verdict: null }],
+  })
+})
+
+test('a rare loss that only one side has is marked, and so is its need for no fault', async () => {
+  const table = await compare('multileader', 'seed 9; 3300 cut EU; 8200 heal; 11000')
+  expect(findRow(table, 'acknowledged writes lost')).toMatchObject({
+    note: expect.stringMatching(/Also occurs without faults$/),
+    cells: [{ verdict: 'worse' }, { verdict: 'better' }],
+  })
+})
+
+test.each([
+  ['0:1 0:1 0:0 0:0 0:0', 'better'],
+  ['0:1 0:0 0:0 0:0 0:0', null],
+  ['0:1 0:1 1:1 0:0 0:0', null],
+])('the harms %s give the left side the mark %s', (counts, verdict) => {
+  const side = (amount?: string) => ({
+    figures: [{ id: 'x', isHarm: true, ...count('x', Number(amount)) }],
+    broken: [],
+  })
+  const trials = counts.split(' ').map((pair): Trial => [side(pair[0]), side(pair[2])])
+  expect(buildRows(trials, ['x'], ['Left', 'Right'])[0]!.cells[0]!.verdict).toBe(verdict)
+})
+
+test.each([
+  [
+    'kafka',
+    '3200 crash b2; 4300 crash b3; 9500 heal',
+    'acknowledged records on only one broker during the fault',
+  ],
+  ['transactions', '3100 crash BankB; 8200 heal', 'longest time partly applied'],
+])('a heal does not hide the cost of the suggested setting in %s', async (system, script, title) => {
+  const [own, other] = findRow(await compare(system, `seed 5; ${script}; 11000`), title)!.cells
+  expect(other!.bar).toBeGreaterThan(own!.bar!)
+})
+
+test.each([
+  ['gossip', 'seed 8; option Suspicion 5 s; 3100 crash n3; 12300', 5_300_000, 8_600_000],
+  ['replication', 'seed 3; option Sync; 3400 cut n2; 3400 cut n3; 8300 heal; 11600', 3_400_000, 4_700_000],
+])('the pictures of %s show a moment at which the sides differ', async (system, script, fromUs, untilUs) => {
+  const { atUs } = (await compare(system, script)).sides[0]!.frame
+  expect(atUs).toBeGreaterThan(fromUs)
+  expect(atUs).toBeLessThan(untilUs)
 })

@@ -207,7 +207,7 @@ test('2PC blocks where a saga shows a partial result', async () => {
   // Only some seeds run an audit while the saga is half done, so that row has values but no mark.
   const audits = rows.find(({ title }) => /wrong audit/.test(title))
   expect(audits?.cells.map(({ text }) => text !== '0')).toEqual([false, true])
-  expect(audits?.note).toMatch(/^Differs on only/)
+  expect(audits?.note).toMatch(/^On 3 of 5 seeds, and only on one side/)
 })
 
 test('a sandbox without clients offers no requests', async () => {
