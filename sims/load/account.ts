@@ -193,8 +193,9 @@ export const account: AccountWords<LoadSystem> = {
       }
     },
     acquires: (_, node) => ({
-      text: `${node} took over the lease`,
-      mechanism: 'A standby must wait until the previous holder’s lease has expired.',
+      text: `${node} acquired the lease`,
+      mechanism:
+        'Servers ask for the lease periodically, and get it only once no other holder’s lease is valid.',
     }),
     losesLease: (_, node) => ({ subject: node, text: 'noticed that the lease was lost' }),
     fenced: (_, node) => ({ subject: node, text: 'rejected writes with an outdated fencing token' }),

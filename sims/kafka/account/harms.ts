@@ -61,15 +61,15 @@ function explainLoss(
   if (takeover === null) return null
   return sentTo && sentTo !== takeover.to && (invokedUs > takeover.atUs || view.broken?.shrinksIsrAlone)
     ? `${client} kept writing to the former leader ${sentTo}, which acknowledged records that the new leader ${takeover.to} never got.`
-    : explainTakeover(view, takeover, String(result), invokedUs)
+    : explainTakeover(view, takeover, view.history[operation]!)
 }
 
 function explainTakeover(
   view: View,
   { from, to, atUs, isUnclean }: Takeover,
-  partition: string,
-  sinceUs: number,
+  { id, result, invokedUs: sinceUs }: kit.Operation,
 ): string {
+  const partition = String(result)
   const faults = kit
     .faultsDuring(view, sinceUs, atUs)
     .faults.flatMap(({ command }) => ('node' in command && command.node === to ? command : []))
@@ -80,7 +80,10 @@ function explainTakeover(
     return `${to}’s disk was wiped. It ${role}.`
   if (['crash', 'lyingDisk'].every((kind) => faults.some((each) => each.kind === kind)))
     return `${to}’s disk had ignored fsync, so the crash erased the end of its log. It ${role}.`
-  const isAlone = view.settings.acks === 'all' && view.settings.minInsyncReplicas === 1
+  const holders = kit
+    .nodesRunning(view.nodes, 'broker')
+    .filter(({ disk }) => PARTITIONS.some((each) => disk[each].some((entry) => entry.id === id)))
+  const isAlone = view.settings.acks === 'all' && view.settings.minInsyncReplicas === 1 && holders.length < 2
   if (isUnclean)
     return `${isAlone ? 'With min.insync.replicas = 1, even acks=all lets a leader acknowledge alone. ' : ''}${to} was elected from outside the ISR (an unclean leader election), and lacked records that ${from} had accepted.`
   if (from === to) return `${to} crashed before it had stored the records.`

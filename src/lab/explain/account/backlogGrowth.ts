@@ -1,6 +1,7 @@
 // Explains a backlog by the reasons under which it grew. The reason at any one moment may have added nothing to it.
 
 import { OLD_JOB_US } from '../../../kit/account/words.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
 import { groupBy } from '../../../kit/util/groupBy.ts'
 import type { Finding, Series } from './findings.ts'
 
@@ -43,7 +44,13 @@ export function explainBuildup(series: Series | undefined, nowUs: number): strin
     net.set(mechanism, (net.get(mechanism) ?? 0) + size! - (findings[i - 1]?.size ?? 0))
   const minSize = MIN_BACKLOG_SHARE * findings.at(-1)!.size!
   const latest = findings.findLast(({ mechanism }) => net.get(mechanism)! >= minSize)
-  return latest?.mechanism ?? rank(measureGrowth(findings))[0]?.[0]
+  const main = latest?.mechanism ?? rank(measureGrowth(findings))[0]?.[0]
+  const endUs = findings.findLast(({ mechanism }) => mechanism === main)?.seenUs ?? nowUs
+  // A reason that ended long before these jobs arrived no longer holds them up.
+  const current = findings.at(-1)!.mechanism
+  return main && current && nowUs - endUs > 2 * OLD_JOB_US
+    ? `${current} The backlog had lasted since ${milliseconds(findings[0]!.seenUs)} ms.`
+    : main
 }
 
 /** By reason, how much the backlog's peak rose. */

@@ -198,6 +198,11 @@ function findRuleEffect(run: FailingRun): AccountLine | null {
   const { text, instead, row, atUs } = effect
   const told = instead
     ? `${text}. With the rule enabled: ${instead}`
-    : `The disabled rule matters here: ${text}`
+    : `${nameRules(run)} first changes the run here: ${text}`
   return { text: told, row, atUs }
+}
+
+function nameRules({ place, document: { broken } }: FailingRun): string {
+  const rule = broken.length === 1 ? place.sim.rules.find(({ id }) => id === broken[0]) : undefined
+  return rule ? `The bug “${rule.title}”` : 'A disabled rule'
 }
