@@ -16,8 +16,16 @@ function ratePlacement(action: SandboxAction): number {
   return action.kind === 'tell' || isAimedAt(action, 'cache') ? 2 : Number(action.kind === 'request')
 }
 
+const COPIES = countControl('Replicas', 'Replicas', 'copies', 3)
+const COPIES_ADVICE = [
+  'The data can be rebuilt, and a node’s keys may be unavailable while it is down.',
+  'Data must survive the loss of a disk. A majority of two still needs both nodes.',
+  'Keys must stay available while one node is down.',
+]
+
 const REPLICAS: SettingControl = {
-  ...countControl('Replicas', 'Replicas', 'copies', 3),
+  ...COPIES,
+  options: COPIES.options.map((option, i) => ({ ...option, chooseWhen: COPIES_ADVICE[i]! })),
   keyFigures: ['errorRate', 'keysLost'],
   relevance: (action) =>
     Number(action.kind === 'request' || action.kind === 'tell' || isAimedAt(action, 'store')),

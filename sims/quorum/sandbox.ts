@@ -1,6 +1,6 @@
 // The sandbox for leaderless replication, with controls for N, R and W.
 
-import { countControl, countTargets, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import { countControl, countTargets, type Sandbox, type SettingControl, share } from '../../src/kit/index.ts'
 import type { QuorumSettings } from './settings.ts'
 import type { QuorumSystem } from './system.ts'
 
@@ -68,6 +68,21 @@ export const sandbox: Sandbox<QuorumSystem> = {
       withWriteBack(createQuorumControl('Read', 'R', copies)),
       createQuorumControl('Write', 'W', copies),
       countControl('Replicas (N)', 'N', 'n', replicas),
-    ].map((control) => ({ ...control, keyFigures: ['staleReads', 'errorRate'] }))
+    ].map((control) => ({ ...control, keyFigures: ['staleReads', 'readErrors', 'writeErrors'] }))
+  },
+  // R and W trade the availability of reads against that of writes, which one error rate would hide.
+  comparison: {
+    measure: ({ nowUs }, { history }) => {
+      const finished = history.filter(({ completedUs }) => completedUs !== null && completedUs >= nowUs)
+      const measureErrors = (kind: string) => {
+        const own = finished.filter(({ f }) => f === kind)
+        const failed = own.filter(({ outcome }) => outcome !== 'ok').length
+        return {
+          ...share(`${kind} error rate`, own.length > 0 ? failed / own.length : null),
+          none: `no ${kind}s`,
+        }
+      }
+      return { readErrors: measureErrors('read'), writeErrors: measureErrors('write') }
+    },
   },
 }

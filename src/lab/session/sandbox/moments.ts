@@ -14,8 +14,8 @@ const REQUEST_HARMS = ['errors', 'slow', 'overdue', 'stalls']
 
 /**
  * Picks the moment that shows the difference. Wrong data is soon overwritten, so that is the first harm to data in
- * which the runs differ, preferably one that the setting is about. Otherwise it is a moment at which only one side has
- * reached the system's milestone or is in its outage, or else the last moment with a fault in force.
+ * which the runs differ, preferably one that the setting is about. The system's milestone comes before other harm.
+ * Otherwise it is a moment at which only one side is in its outage, or else the last moment with a fault in force.
  */
 export function findPictureUs(
   recordings: readonly Recording[],
@@ -32,9 +32,11 @@ export function findPictureUs(
     (harm) => !REQUEST_HARMS.includes(harm.kind) && !isShared(harm) && startUs(harm) >= fromUs,
   )
   const keyHarms = wrong.filter(({ kind }) => keyIds.includes(kind))
-  if (wrong.length > 0) return Math.min(...(keyHarms.length > 0 ? keyHarms : wrong).map(startUs))
+  const findFirstUs = (some: readonly Harm[]) => (some.length > 0 ? Math.min(...some.map(startUs)) : null)
   return (
+    findFirstUs(keyHarms) ??
     findUnequalMilestoneUs(recordings, rules) ??
+    findFirstUs(wrong) ??
     findUnequalOutageUs(outcomes, fromUs) ??
     findLastFaultyUs(recordings[0]!.timeline)
   )

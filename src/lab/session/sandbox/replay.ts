@@ -5,6 +5,7 @@ import { interventionsOf, type Place, type RunDocument, specOfRun } from '../../
 import type { Sandbox } from '../../../kit/sandbox/sandbox.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { TradeoffPicture } from '../../explain/tradeoff.ts'
+import { parseTriggerId } from '../../run/document/trigger.ts'
 import { Recording } from '../../run/recording/recording.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
@@ -95,9 +96,12 @@ function describeReplay(
     healUs === undefined
       ? ''
       : ` The difference shows only after a heal, so both runs get one at ${milliseconds(healUs)} ms.`
+  const { place, document } = runs[0]!
+  const isTriggered = listActions(place, document).some(({ id }) => parseTriggerId(id) !== null)
+  const trigger = isTriggered ? ' A trigger fires at each side’s own matching event.' : ''
   return {
     title: `${sides[0]!.name} vs ${sides[1]!.name}${isTie ? ': no consistent difference' : ''}`,
-    method: `Values are from this run’s seed, measured from ${describeStart(runs)} until ${milliseconds(untilUs)} ms.${heal} ${describeMarks(trials.length)}${hint}`,
+    method: `Values are from this run’s seed, measured from ${describeStart(runs)} until ${milliseconds(untilUs)} ms.${trigger}${heal} ${describeMarks(trials.length)}${hint}`,
     isPartial,
     sides,
     rows,

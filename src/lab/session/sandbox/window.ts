@@ -47,12 +47,14 @@ export function measureWindow(
   timeline: Timeline,
   fromUs: number,
 ): WindowResult {
-  const { end, trace } = timeline
-  const story = storyOf(end, trace, timeline.endUs)
+  const { trace, endUs } = timeline
+  // The recording's own world stops at its last event, which would cut short a wait that is still going on.
+  const end = timeline.at(trace.rows - 1, endUs, 'end')
+  const story = storyOf(end, trace, endUs)
   const start = timeline.at(trace.rowAt(fromUs - 1))
   const [before, after] = [measureOutcome(sim, start), measureOutcome(sim, end)]
   const latencies = rules.latenciesBetween?.(start.truth, end.truth)
-  const faulty = () => timeline.at(trace.rowAt(findLastFaultyUs(timeline)))
+  const faulty = () => timeline.at(trace.rowAt(findLastFaultyUs(timeline)), undefined, 'lastFault')
   const figures = [
     ...measureHarms(before, after, sim.outcome?.(end).lossUnit),
     ...(rules.counters ?? []).map(({ note, title }) => ({

@@ -309,9 +309,23 @@ test.each([
 
 test.each([
   ['gossip', 'seed 8; option Suspicion 5 s; 3100 crash n3; 12300', 5_300_000, 8_600_000],
+  ['gossip', 'seed 27; option Suspicion 5 s; 3060 crash n3; 10200', 5_600_000, 8_900_000],
   ['replication', 'seed 3; option Sync; 3400 cut n2; 3400 cut n3; 8300 heal; 11600', 3_400_000, 4_700_000],
 ])('the pictures of %s show a moment at which the sides differ', async (system, script, fromUs, untilUs) => {
   const { atUs } = (await compare(system, script)).sides[0]!.frame
   expect(atUs).toBeGreaterThan(fromUs)
   expect(atUs).toBeLessThan(untilUs)
+})
+
+test('a lock that is still held counts until the end of the comparison', async () => {
+  const blocked = await compare('transactions', 'seed 25; 3000 trigger afterVotes; 9000')
+  expect(blocked.method).toContain('A trigger fires')
+  const [fromMs, untilMs] = blocked.method!.match(/[\d,]+(?= ms)/g)!.map((ms) => Number(ms.replace(',', '')))
+  const { text } = findRow(blocked, 'longest row or semantic lock')!.cells[0]!
+  expect(Number(text.replace(/\D/g, ''))).toBeGreaterThanOrEqual(untilMs! - fromMs!)
+})
+
+test('a read quorum is judged by the errors of reads', async () => {
+  const table = await compare('quorum', 'seed 22; 3200 crash n2; 5200 crash n3; 10200')
+  expect(findRow(table, 'read error rate')?.cells[1]?.verdict).toBe('better')
 })
