@@ -9,6 +9,7 @@ import {
   formatThousands,
   haltedStatusOf,
   isCut,
+  isSlow,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -189,7 +190,7 @@ function checkFaults(view: View): readonly Condition[] {
       members.length > 1 &&
       members.every(({ id }) => absent.includes(id) && haltedStatusOf(view, id) === null)
     const awaited = isCutOff || haltedStatusOf(view, directory.id) !== null ? [directory.id] : needed
-    if (awaited.length === 0) return checkTransfers(view, map)
+    if (awaited.length === 0) return [...checkTransfers(view, map), ...checkSlowMembers(view, map)]
     if (
       haltedStatusOf(view, directory.id) === null &&
       map.now.members.every(({ id }) => hasConfirmed(view, id, map))
@@ -229,6 +230,16 @@ function checkFaults(view: View): readonly Condition[] {
         ]
   const found = cacheKeyConditions(view, map.now, () => checkKeys(view, map.now))
   return found.length > 0 ? found : checkDirectory(view, directory.id, map.now)
+}
+
+/** The directory finishes a rebalance only once every member has confirmed it, however slow that member is. */
+function checkSlowMembers(view: View, map: ClusterMap): readonly Condition[] {
+  const slow = map.now.members
+    .map(({ id }) => id)
+    .filter((id) => isSlow(view, id) && !hasConfirmed(view, id, map))
+  if (slow.length === 0) return []
+  const text = `Rebalancing [waits|waited] for a confirmation from ${listNodes(slow)}, which ${slow.length === 1 ? '[is|was]' : '[are|were]'} slow`
+  return [{ topic: 'slowRebalancing', tone: 'event', text }]
 }
 
 /** A confirmation that was sent before the fault still arrives, so it counts too. */

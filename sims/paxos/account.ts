@@ -191,7 +191,7 @@ function conditions(view: View): readonly Condition[] {
       ? `${reached} of ${pluralize(acceptors.length, 'acceptor')} still ${reached === 1 ? '[forms|formed]' : '[form|formed]'} a ${reached < majoritySize(acceptors.length) ? 'quorum' : 'majority'}`
       : others.length > 0
         ? `${listNodes(able)} [can|could] propose without ${listNodes(others)}`
-        : `Every proposer [reaches|reached] every acceptor${canAllForward(view, proposers) ? ', and [can|could] forward writes to the leader' : ''}`
+        : `Every proposer [reaches|reached] every acceptor${canAllForward(view, proposers) ? ' and the leader' : ''}`
   return [
     ...stranded,
     ...findDuel(view, able),

@@ -251,7 +251,7 @@ function explainReprocessing(
 
 function explainRepeat(first: TrueLog['reader'], second: TrueLog['reader']): string {
   if (first.id === second.id && first.isDeposed)
-    return `${first.id} kept processing records after it had been removed from the group, so it could not commit their offsets. It then rejoined, and resumed at the last committed offset.`
+    return `${first.id} kept processing records after it had been removed from the group, so it could not commit their offsets. It then rejoined, and repeated all that it had processed since its last commit, before or after the removal.`
   if (first.id === second.id)
     return `${first.id} rejoined the group and resumed at the last committed offset, although it had already processed records beyond it.`
   if (first.isDeposed)

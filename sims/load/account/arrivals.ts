@@ -107,7 +107,7 @@ export function explainResends(view: View, node: NodeView): string | null {
   const link = hasLatencyBetween(view, oldest.caller.id, previous) ? ' over a slow link' : ''
   const arrivedUs = atUs + meanLatencyUs(view, oldest.caller.id, node.id)
   const isRecent = [atUs, arrivedUs].some((us) => Math.abs(oldest.atUs - us) < RESEND_WAKE_US)
-  const occasion = previous === node.id ? 'after its rejections' : 'on switching servers'
+  const occasion = previous === node.id ? 'once it accepted calls again' : 'on switching servers'
   return (isBatchQueued || resent.length >= MIN_RESENT) && isRecent
     ? `${boxPlan(oldest.caller).box} had kept calling ${previous}${link}, and ${occasion} resent its pending calls all at once, with part of their timeout already used`
     : null

@@ -5,6 +5,7 @@ import {
   type AccountView,
   faultsDuring,
   hasDiskWipe,
+  hasFault,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -29,6 +30,7 @@ export function describeRestart(node: NodeId, view: View): AccountEvent {
   const mechanism = [
     isUnsynced &&
       'With the deliberate bug, acceptors reply without an fsync, so a crash can erase what they promised and accepted.',
+    !isUnsynced && forgotten.length > 0 && wasIgnoringSync(node, view) && 'Its disk had ignored fsync.',
     describeExposure(forgotten, view),
   ]
     .filter(Boolean)
@@ -40,6 +42,14 @@ export function describeRestart(node: NodeId, view: View): AccountEvent {
     isMinor: forgotten.length === 0,
     ...(mechanism && { mechanism }),
   }
+}
+
+function wasIgnoringSync(node: NodeId, view: View): boolean {
+  const crash = view.interventions
+    .slice(0, view.nextIntervention)
+    .findLast(({ do: each }) => each.kind === 'crash' && each.node === node)
+  const then = faultsDuring(view, crash?.atUs ?? view.nowUs)
+  return hasFault(then, 'lyingDisk', node) && !hasDiskWipe(then, node)
 }
 
 function describeRecovery(log: readonly LogRecord[]): string {

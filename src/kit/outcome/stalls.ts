@@ -98,7 +98,7 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   const count = `${pluralize(stalls.length, 'stall')} of ${length}`
   // No stall is detected while any request is past its timeout.
   const subject = longestOutageUs > 0 ? `At least ${count}` : count
-  const scope = isLongest ? '' : ', not counting the time in which a request was past its timeout'
+  const scope = isLongest ? '' : ', not counting any time past a client timeout'
   return `${subject} (no request succeeded ${period})${scope}`
 }
 

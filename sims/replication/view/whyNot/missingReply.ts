@@ -51,6 +51,13 @@ function factsOf({ view, chief }: Scene, client: string, { server, level }: Clie
   ]
 }
 
+/** A retry is on its way only because an earlier attempt was rejected. Returns a further sentence, or nothing. */
+function describeRejection({ view }: Scene, { operation }: ClientMemory): string {
+  const outage = view.truth.clients.find((memo) => memo?.rejection?.operation === operation)?.rejection
+    ?.outage
+  return outage ? `. An earlier attempt had been rejected: ${outage}` : ''
+}
+
 /** The reason why the reply is delayed, and the citation for the rule behind it, if any. */
 function explainMissingReply(
   scene: Scene,
@@ -106,7 +113,7 @@ function explainMissingReply(
   if (isMessageInFlight(view, client, server, isRequest))
     return [
       explainTransit(view, client, server) ??
-        `${client}’s request is in flight to ${server}${describeTransit(scene, client, server)}`,
+        `${client}’s request is in flight to ${server}${describeTransit(scene, client, server)}${describeRejection(scene, memory)}`,
     ]
   const waits = asked.memory.reads.find((read) => read.client === client && read.sequenceNum === sequenceNum)
   if (waits !== undefined)

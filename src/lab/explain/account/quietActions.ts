@@ -1,5 +1,6 @@
 // Describes the part that an action played in harm that is listed elsewhere, so that no action is left without a line.
 
+import type { Intervention } from '../../../engine/intervention.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
@@ -42,7 +43,8 @@ export function describeQuiet(
   const isSilent = lines.every(isFarAhead)
   const part =
     findPart(subject, action, harms, isSilent, playheadRow) ??
-    findBlocked(subject, action, harms, playheadRow)
+    findBlocked(subject, action, harms, playheadRow) ??
+    findErasure(subject, action)
   const { log } = subject.blame
   const recovery = lines.find(({ topic, tone }) => topic === RECOVERY || tone === 'safe')
   const isRecoveryLate = recovery?.topic === RECOVERY && recovery.atUs > action.atUs + SETTLE_US
@@ -236,6 +238,25 @@ function findBlocked(
       .filter((each) => !told.includes(each))
       .join('\n')
     return { text, ...(mechanism && { mechanism }), tone: 'event', topic: 'part', isState: true, row, atUs }
+  }
+  return undefined
+}
+
+/** An ignored fsync acts only at a later crash, under which its effect is listed. */
+function findErasure({ actions, blame, describe }: Subject, action: Action): Consequence | undefined {
+  const [{ do: command }] = action.interventions as [Intervention]
+  if (command.kind !== 'lyingDisk') return undefined
+  const isErasure = ({ subject, text, mechanism, atUs }: Finding) =>
+    atUs > action.atUs &&
+    `${text} ${mechanism}`.includes('ignored fsync') &&
+    `${subject} ${text}`.split(/[^\w-]+/).includes(command.node)
+  for (const other of actions.filter((each) => each !== action)) {
+    const erasure = [...(blame.effects.get(other.id)?.values() ?? [])]
+      .map(({ items }) => items[0])
+      .find((each) => each && isErasure(each))
+    if (erasure === undefined) continue
+    const text = `This let a crash erase data from ${command.node}’s disk, which is listed under “${describe(other)}”`
+    return { text, tone: 'event', topic: 'part', isState: true, row: erasure.row, atUs: erasure.atUs }
   }
   return undefined
 }
