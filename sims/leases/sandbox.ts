@@ -1,6 +1,6 @@
 // The distributed lock sandbox, with controls for fencing and for pausing the holder at the worst moment.
 
-import { isAimedAt, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import { duration, isAimedAt, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import type { LeasesSystem } from './system.ts'
 
 const STORAGE: SettingControl = {
@@ -27,7 +27,7 @@ const STORAGE: SettingControl = {
 
 const LEASE: SettingControl = {
   title: 'Lease',
-  keyFigures: ['doubleHoldersMs', 'longestOutageMs'],
+  keyFigures: ['doubleHoldersMs', 'nextGrantMs', 'longestOutageMs'],
   relevance: () => 2,
   options: [
     { ms: 500, chooseWhen: 'A crashed holder must be replaced at once, and pauses and delays are short.' },
@@ -54,6 +54,13 @@ export const sandbox: Sandbox<LeasesSystem> = {
     { id: 'lostWrites', title: 'Jobs with lost updates' },
     { id: 'doubleHoldersMs', title: 'Time with two holders' },
   ],
+  comparison: {
+    measure({ nowUs }, { truth }) {
+      const grant = truth.grants.find(({ atUs }) => atUs > nowUs)
+      const metric = duration('time until the next grant', grant ? grant.atUs - nowUs : null)
+      return { nextGrantMs: { ...metric, none: 'no grant' } }
+    },
+  },
   triggers: [
     {
       id: 'beforeWrite',

@@ -347,7 +347,12 @@ function reply(request: Operation, view: View): string | null {
     const copies = holders.length === 1 ? `while only ${holders[0]} had it` : `without ${listNodes(lacking)}`
     const waitsForAll = view.settings.acks === 'all' || view.settings.protocol === 'chain'
     // A write that was accepted without a lease has epoch 0, and ignores the group.
-    return `Acknowledged ${copies}${waitsForAll && Math.max(...epochs) > 0 ? describeRemoved(lacking, view) : ''}`
+    const deposed = replicas.filter(({ id }, i) => lacking.includes(id) && epochs[i]! > 0).map(({ id }) => id)
+    const earlier =
+      deposed.length > 0
+        ? `, apart from an earlier attempt that ${listNodes(deposed)} held from a former epoch`
+        : ''
+    return `Acknowledged ${copies}${earlier}${waitsForAll && Math.max(...epochs) > 0 ? describeRemoved(lacking, view) : ''}`
   }
   const unsynced = replicas
     .filter(

@@ -65,8 +65,18 @@ const PARTITION: SettingControl = {
     return action.kind === 'cut' && isAimedAt(action, 'client') ? 4 : 1
   },
   options: [
-    { name: 'Refuse requests (CP)', label: 'Refuse (CP)', settings: { whenCutOff: 'refuse' } },
-    { name: 'Keep answering (AP)', label: 'Answer (AP)', settings: { whenCutOff: 'answer' } },
+    {
+      name: 'Refuse requests (CP)',
+      label: 'Refuse (CP)',
+      settings: { whenCutOff: 'refuse' },
+      chooseWhen: 'An error is better than a stale read or a conflicting write.',
+    },
+    {
+      name: 'Keep answering (AP)',
+      label: 'Answer (AP)',
+      settings: { whenCutOff: 'answer' },
+      chooseWhen: 'Both sides of a partition must keep working, and the application can resolve conflicts.',
+    },
   ],
 }
 

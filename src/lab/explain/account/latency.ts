@@ -101,7 +101,12 @@ export function findLatencyChange(
     const overlap =
       later.length > 0 &&
       `Both runs include the other ${later.length > 1 ? 'actions' : 'action'} at ${formatTimes(later)}.`
-    const mechanism = [change.mechanism, overlap].filter(Boolean).join(' ')
+    const sync =
+      histogram &&
+      change.isSlowdown &&
+      isOfKind(action, 'slowDisk') &&
+      'A node’s messages wait for its pending fsync, so its replies to reads are delayed too.'
+    const mechanism = [change.mechanism, sync, overlap].filter(Boolean).join(' ')
     const { isSlowdown = false, ...line } = change
     return {
       knownUs,

@@ -23,6 +23,7 @@ const NONE = 'These faults caused none'
 export type Trial = readonly [WindowResult, WindowResult]
 
 type Row = TradeoffPicture['rows'][number]
+type Figure = WindowResult['figures'][number]
 type Cells = Row['cells']
 
 /**
@@ -44,15 +45,18 @@ export function buildRows(
       names,
     ),
   )
-  const figures = left.figures.flatMap(({ id, title, amount, isReaction, isOfSurvivors, isHarm }) => {
+  const figures = left.figures.flatMap((figure) => {
+    const { id, title, amount, isHarm } = figure
     const bySeed = trials.map((trial) => compareFigure(trial, id))
     const isKey = keyIds.includes(id)
     // Harm that both sides suffer would otherwise not show at all.
     const isSuffered = isHarm === true && Boolean(amount)
-    const isShown = bySeed[0] !== null && (isKey || isSuffered || findWinner(bySeed[0]!) !== null)
+    const isImplied = findFigures(trials[0]!, id).every((each) => each?.isImplied)
+    const isShown =
+      bySeed[0] !== null && !isImplied && (isKey || isSuffered || findWinner(bySeed[0]!) !== null)
     if (!isShown) return []
     const judged = judgeRow(title, bySeed, names, isHarm === true && id !== 'errorRate')
-    const fair = isReaction || isOfSurvivors ? unmarkFailingSide(judged, trials[0]!, !isReaction) : judged
+    const fair = removeUnfairMark(judged, trials[0]!, figure)
     const remark = ordinaryIds.includes(id)
       ? 'Also occurs without faults'
       : describeEqualCases(trials[0]!, id)
@@ -77,14 +81,32 @@ export function favorsOneSide(trials: readonly Trial[], keyIds: readonly string[
   })
 }
 
+function removeUnfairMark(row: Row, trial: Trial, { id, isReaction, isOfSurvivors }: Figure): Row {
+  if (id === 'staleReads') return unmarkLosingSide(row, trial)
+  return isReaction || isOfSurvivors ? unmarkFailingSide(row, trial, !isReaction) : row
+}
+
 /** Holding no election, or answering only the quick requests, is no advantage for a side that fails more requests. */
 function unmarkFailingSide(row: Row, trial: Trial, isLatency: boolean): Row {
-  const [lower, healthier] = [row.cells, compareFigure(trial, 'errorRate')].map(findWinner)
-  if (lower === null || healthier === null || lower === healthier) return row
+  if (!isWinnerWorse(row, trial, 'errorRate')) return row
   const [a, b] = findFigures(trial, 'errorRate').map((each) => each?.amount ?? 0)
   if (isLatency && Math.abs(a! - b!) < MIN_SURVIVOR_BIAS) return row
-  const cells = row.cells.map((cell) => ({ ...cell, verdict: null }))
-  return { ...row, cells, note: `The ${isLatency ? 'faster side' : 'side with fewer'} has more errors` }
+  return unmark(row, `The ${isLatency ? 'faster side' : 'side with fewer'} has more errors`)
+}
+
+/** A read does not count as stale for missing a write that was lost. */
+function unmarkLosingSide(row: Row, trial: Trial): Row {
+  return isWinnerWorse(row, trial, 'lostWrites') ? unmark(row, 'The side with fewer lost more writes') : row
+}
+
+/** True if the side that wins `row` loses the figure `id`. */
+function isWinnerWorse(row: Row, trial: Trial, id: string): boolean {
+  const [winner, other] = [row.cells, compareFigure(trial, id)].map(findWinner)
+  return winner !== null && other !== null && winner !== other
+}
+
+function unmark(row: Row, note: string): Row {
+  return { ...row, cells: row.cells.map((cell) => ({ ...cell, verdict: null })), note }
 }
 
 /** Two different rates would otherwise seem to contradict a note that finds no difference. */
@@ -95,7 +117,7 @@ function describeEqualCases(trial: Trial, id: string): string | null {
     : null
 }
 
-function findFigures(trial: Trial, id: string): (WindowResult['figures'][number] | undefined)[] {
+function findFigures(trial: Trial, id: string): (Figure | undefined)[] {
   return trial.map(({ figures }) => figures.find((figure) => figure.id === id))
 }
 

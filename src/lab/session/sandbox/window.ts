@@ -20,8 +20,10 @@ import { findLastFaultyUs } from './moments.ts'
 /** A metric measured over the time window. Lower is better for every metric. */
 interface WindowFigure extends Metric {
   readonly id: string
-  /** True if the value is no news: it dates from before the measurement window, or another figure already shows it. */
+  /** True if the value dates from before the measurement window. */
   readonly isUnchanged?: boolean
+  /** True if another figure already shows about the same. */
+  readonly isImplied?: boolean
   /** True if it counts a protocol's reactions, such as elections, which a recovery needs too. */
   readonly isReaction?: boolean
   /** True if it is a latency of the answered requests only, which a side lowers by failing the slow ones. */
@@ -51,7 +53,7 @@ export function measureWindow(
   // The recording's own world stops at its last event, which would cut short a wait that is still going on.
   const end = timeline.at(trace.rows - 1, endUs, 'end')
   const story = storyOf(end, trace, endUs)
-  const start = timeline.at(trace.rowAt(fromUs - 1))
+  const start = timeline.at(trace.rowAt(fromUs - 1), Math.max(0, fromUs - 1))
   const [before, after] = [measureOutcome(sim, start), measureOutcome(sim, end)]
   const latencies = rules.latenciesBetween?.(start.truth, end.truth)
   const faulty = () => timeline.at(trace.rowAt(findLastFaultyUs(timeline)), undefined, 'lastFault')
@@ -136,7 +138,7 @@ function measureHistory(sim: Sim, world: World, fromUs: number): WindowFigure[] 
     {
       id: 'clientOutageMs',
       ...duration('longest outage of one client', worstUs),
-      isUnchanged: worstUs < outageUs + MIN_EXTRA_OUTAGE_US,
+      isImplied: worstUs < outageUs + MIN_EXTRA_OUTAGE_US,
     },
     outageFigure(outageUs),
   ]

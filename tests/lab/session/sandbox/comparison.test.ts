@@ -329,3 +329,16 @@ test('a read quorum is judged by the errors of reads', async () => {
   const table = await compare('quorum', 'seed 22; 3200 crash n2; 5200 crash n3; 10200')
   expect(findRow(table, 'read error rate')?.cells[1]?.verdict).toBe('better')
 })
+
+test.each([
+  ['multileader', 'seed 34; 3100 cut Asia,c3; 7500 heal; 9900', 'stale reads', /lost more writes/],
+  [
+    'replication',
+    'seed 33; 2900 cut n1,Alice,Bob; 8200 heal; 10400',
+    'longest outage of one client',
+    /^Holds on 5/,
+  ],
+  ['leases', 'seed 1; 2317 crash w2; 4000', 'time until the next grant', /^(Holds on|Differs on only)/],
+])('%s, “%s”: the row “%s” is judged fairly', async (system, script, title, note) => {
+  expect(findRow(await compare(system, script), title)?.note).toMatch(note)
+})
