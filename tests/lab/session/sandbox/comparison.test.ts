@@ -342,3 +342,8 @@ test.each([
 ])('%s, “%s”: the row “%s” is judged fairly', async (system, script, title, note) => {
   expect(findRow(await compare(system, script), title)?.note).toMatch(note)
 })
+
+test('a read model that is cut off from its clients is not said to answer them', async () => {
+  const { frame } = (await runExperiment('events', 'seed 6; 3600 cut r1; 7000')).state
+  expect(JSON.stringify(frame)).toContain('No client can reach it')
+})
