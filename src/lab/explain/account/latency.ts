@@ -1,6 +1,5 @@
 // Reports that an action made requests slower or faster, by comparing them with a rerun without the action.
 
-import type { Intervention } from '../../../engine/intervention.ts'
 import type { AccountWords } from '../../../kit/account/words.ts'
 import { joinWithAnd } from '../../../kit/explain/obstacles.ts'
 import { percentile } from '../../../kit/metrics/metric.ts'
@@ -10,12 +9,12 @@ import type { Blame } from './blame.ts'
 import { countFailures, type FindingLog, type Success, TICK_US, type Tick, type Wait } from './findings.ts'
 import type { AccountLine, Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
-import { MAX_AGE_US } from './requestCause.ts'
 import { identifyRequest, tellRequest } from './requestStory.ts'
 
 /** A large change shows in the first period. A small one, or one that affects only writes, needs a longer one. */
 const PERIODS_US = [1_500_000, 3_000_000, 5_000_000]
 const SLOWDOWNS: readonly string[] = ['slow', 'slowDisk', 'degrade']
+const MAX_RESTART_DELAY_US = 10_000_000
 const MIN_SAMPLES = 3
 /** A repair shifts which requests are sent, so a few fast ones prove little. */
 const MIN_RELIABLE_SAMPLES = 6
@@ -119,16 +118,15 @@ export function findLatencyChange(
 
 /** A slowdown of a crashed node begins at its restart. */
 function findStartUs(actions: readonly Action[], { atUs, interventions }: Action): number {
-  const [{ do: command }, ...others] = interventions as [Intervention, ...Intervention[]]
-  const hasCrashedIt = ({ do: each }: Intervention) =>
-    each.kind === 'crash' &&
-    SLOWDOWNS.includes(command.kind) &&
-    'node' in command &&
-    each.node === command.node
+  const command = interventions[0]!.do
+  if (interventions.length > 1 || !SLOWDOWNS.includes(command.kind) || !('node' in command)) return atUs
   const crash = actions.find(
-    (each) => each.atUs <= atUs && atUs < each.untilUs && each.interventions.some(hasCrashedIt),
+    (action) =>
+      action.atUs <= atUs &&
+      atUs < action.untilUs &&
+      action.interventions.some(({ do: each }) => each.kind === 'crash' && each.node === command.node),
   )
-  return others.length === 0 && crash && crash.untilUs - atUs <= MAX_AGE_US / 2 ? crash.untilUs : atUs
+  return crash && crash.untilUs - atUs <= MAX_RESTART_DELAY_US ? crash.untilUs : atUs
 }
 
 export function floorToSecond(us: number): number {

@@ -1,6 +1,5 @@
 // Describes the part that an action played in harm that is listed elsewhere, so that no action is left without a line.
 
-import type { Intervention } from '../../../engine/intervention.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
 import type { EventRef } from '../../../kit/outcome/findings.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
@@ -244,7 +243,7 @@ function findBlocked(
 
 /** An ignored fsync acts only at a later crash, under which its effect is listed. */
 function findErasure({ actions, blame, describe }: Subject, action: Action): Consequence | undefined {
-  const [{ do: command }] = action.interventions as [Intervention]
+  const command = action.interventions[0]!.do
   if (command.kind !== 'lyingDisk') return undefined
   const isErasure = ({ subject, text, mechanism, atUs }: Finding) =>
     atUs > action.atUs &&

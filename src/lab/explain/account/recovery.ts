@@ -41,7 +41,7 @@ import {
   RECOVERY,
   type Recovery,
 } from './recoveryText.ts'
-import { findLastingUs, findRelief, hasMovedAway, isWorkedAround } from './relief.ts'
+import { findLastingUs, findRelief, isAnsweredUnrepaired, isWorkedAround } from './relief.ts'
 import { SECOND_US } from './replay.ts'
 
 /** A gap between two successful requests counts as a complete outage if it lasts at least this long. */
@@ -386,7 +386,7 @@ function findEnder(
   if (
     isSlowdownEnded &&
     !isWorkedAround(actual, episode, seenUs) &&
-    !hasMovedAway(oracle, repair, episode, seenUs)
+    !isAnsweredUnrepaired(oracle, repair, episode, seenUs)
   )
     return repair
   // An action that was followed by a success and then by more harm has not ended that harm, unless it ended the fault.

@@ -29,7 +29,7 @@ export function isWorkedAround(log: FindingLog, { cause, harms }: Episode, lastU
 }
 
 /** True if a client had long been unharmed, and is answered at the same instant without the repair of a slowdown. */
-export function hasMovedAway(
+export function isAnsweredUnrepaired(
   oracle: Oracle,
   repair: Action,
   { cause, client, harms }: Episode,

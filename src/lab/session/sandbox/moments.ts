@@ -42,7 +42,7 @@ export function findPictureUs(
   )
 }
 
-/** The middle of the longer outage, or of its longest part in which the other side worked. Null if that is brief. */
+/** The middle of the part of the longer outage that follows the shorter one, or else precedes it. Null if both parts are brief. */
 function findUnequalOutageUs(outcomes: readonly RunOutcome[], fromUs: number): number | null {
   const [shorter, longer] = outcomes
     .map(({ longestOutageAtMs: atMs = 0, longestOutageMs: lengthMs }) => {

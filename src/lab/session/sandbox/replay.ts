@@ -15,7 +15,7 @@ import { withSettings } from './edits.ts'
 import { findPictureUs } from './moments.ts'
 import { buildRows, describeMarks, favorsOneSide, SEED_COUNT, type Trial } from './seedTable.ts'
 import { retimeTriggers } from './triggers.ts'
-import { measureWindow, type WindowResult } from './window.ts'
+import { isHarmToData, measureWindow, type WindowResult } from './window.ts'
 
 /**
  * Both runs are measured for at least this long after the last action, so that the measurement includes that action's
@@ -177,7 +177,7 @@ function listOrdinaryHarms(
   fromUs: number,
   untilUs: number,
 ): string[] {
-  const ids = figures.flatMap(({ id, isHarm, amount }) => (isHarm && amount && id !== 'errorRate' ? id : []))
+  const ids = figures.flatMap((each) => (isHarmToData(each) && each.amount ? each.id : []))
   const faults = listActions(place, document).filter((each) => !isClientRequest(place, each.do))
   const added = document.added.filter(({ id }) => faults.every((fault) => fault.id !== id))
   const isRemovable = faults.length > 0 && added.length === document.added.length - faults.length

@@ -3,7 +3,7 @@
 
 import { pluralize } from '../../../kit/system/words.ts'
 import { compareFigures, MAX_DEFAULT_ROWS, type TradeoffPicture } from '../../explain/tradeoff.ts'
-import type { WindowResult } from './window.ts'
+import { isHarmToData, type WindowResult } from './window.ts'
 
 export const SEED_COUNT = 5
 /**
@@ -55,7 +55,7 @@ export function buildRows(
     const isShown =
       bySeed[0] !== null && !isImplied && (isKey || isSuffered || findWinner(bySeed[0]!) !== null)
     if (!isShown) return []
-    const judged = judgeRow(title, bySeed, names, isHarm === true && id !== 'errorRate')
+    const judged = judgeRow(title, bySeed, names, isHarmToData(figure))
     const fair = removeUnfairMark(judged, trials[0]!, figure)
     const remark = ordinaryIds.includes(id)
       ? 'Also occurs without faults'

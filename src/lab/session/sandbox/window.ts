@@ -34,6 +34,10 @@ interface WindowFigure extends Metric {
   readonly cases?: number
 }
 
+export function isHarmToData({ id, isHarm }: WindowFigure): boolean {
+  return isHarm === true && id !== 'errorRate'
+}
+
 export interface WindowResult {
   readonly figures: readonly WindowFigure[]
   /** The titles of the violated guarantees, in the order in which they broke. */
