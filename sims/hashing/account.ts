@@ -42,7 +42,7 @@ import {
 } from './protocol/layout.ts'
 import { countReached, listEntryNodes } from './reach.ts'
 import type { HashingSystem } from './system.ts'
-import { findOutage, quorumOf } from './view/availability.ts'
+import { describeObstacles, findOutage, isSplit, quorumOf } from './view/availability.ts'
 
 type View = AccountView<HashingSystem>
 
@@ -190,7 +190,12 @@ function checkFaults(view: View): readonly Condition[] {
       members.length > 1 &&
       members.every(({ id }) => absent.includes(id) && haltedStatusOf(view, id) === null)
     const awaited = isCutOff || haltedStatusOf(view, directory.id) !== null ? [directory.id] : needed
-    if (awaited.length === 0) return [...checkTransfers(view, map), ...checkSlowMembers(view, map)]
+    if (awaited.length === 0) {
+      const waits = checkTransfers(view, map)
+      const isStuck = waits.some(({ tone }) => tone === 'stuck')
+      const keys = isStuck ? cacheKeyConditions(view, map, () => checkMovingKeys(view, map)) : []
+      return [...waits, ...keys, ...checkSlowMembers(view, map)]
+    }
     if (
       haltedStatusOf(view, directory.id) === null &&
       map.now.members.every(({ id }) => hasConfirmed(view, id, map))
@@ -348,15 +353,12 @@ function checkKeys(view: View, layout: Layout): readonly Condition[] {
   const what = unreadable >= unwritable ? 'read or written' : 'written'
   const absent = members.filter((id) => !entries.includes(id))
   const keys = `${formatThousands(Math.max(unreadable, unwritable))} of ${pluralize(reached.length, 'key')}`
-  const isSplit = copies > 1 && entries.some((id) => countReached(view, id, entries) < entries.length)
-  const reason =
-    absent.length > 0
-      ? `without ${listNodes(absent)}${isSplit ? ' and with the other members partitioned' : ''}`
-      : 'across the partition'
+  const areOthersSplit = copies > 1 && isSplit(view, entries)
+  const reason = describeObstacles(absent, areOthersSplit)
   const quorum = copies === 1 ? '' : ` (each needs ${quorumOf(layout)} of ${copies} replicas)`
   // A second obstacle makes more keys unavailable, so it gets a line of its own.
   const topic =
-    absent.length + Number(isSplit) > 1
+    absent.length + Number(areOthersSplit) > 1
       ? `keysUnavailable ${Math.max(unreadable, unwritable)}`
       : 'keysUnavailable'
   return [{ ...stuck(topic, `${keys} [cannot|could not] be ${what} ${reason}${quorum}`), isPartial: true }]

@@ -16,7 +16,7 @@ import {
 } from '../../../src/kit/index.ts'
 import type { View as ClusterMap } from '../protocol/layout.ts'
 import type { Digest } from '../protocol/messages.ts'
-import { canFinishWithout } from '../protocol/transfer.ts'
+import { canFinishWithout, missing } from '../protocol/transfer.ts'
 import type { HashingSystem } from '../system.ts'
 
 const MIN_NOTABLE_RETRIES = 2
@@ -24,19 +24,32 @@ const MIN_NOTABLE_WAIT_US = 250_000
 
 export function checkTransfers(view: AccountView<HashingSystem>, map: ClusterMap): readonly Condition[] {
   const { epoch, was } = map
-  const waits = nodesRunning(view.nodes, 'store').flatMap(({ id, memory }) => {
+  const waits = nodesRunning(view.nodes, 'store').flatMap(({ id, memory, disk }) => {
     const pull = memory?.pull
     if (!was || pull?.epoch !== epoch || pull.isReady || haltedStatusOf(view, id) !== null) return []
-    const absent = Object.keys(pull.sources).filter(
-      (source) => pull.sources[source]!.items === null && !canTalk(view, id, source),
+    const absent = Object.keys(pull.sources).filter((source) => !canTalk(view, id, source))
+    const silent = absent.filter((source) => pull.sources[source]!.items === null)
+    if (!canFinishWithout(silent, pull, map))
+      return `${id} [needs|needed] a list of keys from ${describeAbsent(view, silent)}`
+    const others = Object.keys(pull.sources).filter((source) => !absent.includes(source))
+    const isElsewhere = (key: string) =>
+      others.some((other) => pull.sources[other]!.items?.some((item) => item.key === key) ?? true)
+    const holders = absent.filter(
+      (source) =>
+        !hasDataInFlight(view, source, id) &&
+        missing({ disk }, pull.sources[source]!).some(({ key }) => !isElsewhere(key)),
     )
-    return !canFinishWithout(absent, pull, map)
-      ? `${id} [needs|needed] a list of keys from ${describeAbsent(view, absent)}`
-      : []
+    return holders.length > 0 ? `${id} [has|had] yet to copy keys from ${describeAbsent(view, holders)}` : []
   })
   return waits.length === 0
     ? checkBackoff(view, map)
     : [stuck('transfer', `Rebalancing [cannot|could not] finish: ${waits[0]}`)]
+}
+
+function hasDataInFlight(view: AccountView<HashingSystem>, source: NodeId, id: NodeId): boolean {
+  return (view.inFlight?.() ?? []).some(
+    ({ from, to, message, doom }) => from === source && to === id && message.type === 'Data' && doom === null,
+  )
 }
 
 /** A transfer can finish from other replicas while a source is absent, but only once its retry timer has fired. */

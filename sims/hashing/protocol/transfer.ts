@@ -162,7 +162,7 @@ function sourceOf({ memory }: State, from: NodeId, epoch: number): Source | null
 }
 
 /** Returns the items in a source's digest that are missing or outdated on this node. */
-function missing({ disk }: State, { items }: Source): readonly Item[] {
+export function missing({ disk }: Pick<State, 'disk'>, { items }: Source): readonly Item[] {
   return (items ?? []).filter((item) => isNewer(item, dataAt(disk, item.key)))
 }
 

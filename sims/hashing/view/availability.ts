@@ -37,8 +37,22 @@ export function findOutage(view: Pick<WorldView, 'faults' | 'nodes'>, map: View)
   if (keys.length === 0) return null
   const owners = new Set(keys.flatMap((key) => allOwners(map, key)))
   const absent = servers.filter((id) => owners.has(id) && !entries.includes(id))
-  const cause = absent.length > 0 ? `without ${listNodes(absent)}` : 'across the cut'
+  const present = entries.filter((id) => owners.has(id))
+  const cause = describeObstacles(absent, layouts.some(needsPeers) && isSplit(view, present))
   return { keys: new Set(keys), reason: `${cause}${describeQuorum(map, keys)}` }
+}
+
+function needsPeers(layout: Layout): boolean {
+  return quorumOf(layout) > 1
+}
+
+export function isSplit(view: Pick<WorldView, 'faults' | 'nodes'>, members: readonly NodeId[]): boolean {
+  return members.some((id) => countReached(view, id, members) < members.length)
+}
+
+export function describeObstacles(absent: readonly NodeId[], areOthersSplit: boolean): string {
+  if (absent.length === 0) return 'across the partition'
+  return `without ${listNodes(absent)}${areOthersSplit ? ' and with the other members partitioned' : ''}`
 }
 
 export function quorumOf(layout: Layout): number {

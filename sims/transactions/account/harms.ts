@@ -167,15 +167,25 @@ function explainErasure(view: View, writes: readonly Write[], row: number): stri
   const [voted, committed] = [true, false].map((is) =>
     keepers.filter(({ tx }) => unapplied.includes(tx) === is),
   )
-  const describeKept = (some: readonly Write[]) =>
-    some.length === 0
-      ? ''
-      : ` ${joinWithAnd([...new Set(some.map((write) => write.site))])} kept the other side (${describeDeltas(some)}).${describeImbalance(some)}`
+  const pending = names.filter((tx) =>
+    view.truth.fates[tx]?.writers.some(
+      (other) => other !== site && !writes.some((each) => each.site === other && each.tx === tx),
+    ),
+  )
   const also =
     unapplied.length === 0 ? '' : ` The crash also erased ${site}’s yes vote on ${listNodes(unapplied)}.`
   const isLying = hasFault(faultsDuring(view, erased[0]!.atUs, erased.at(-1)!.atUs), 'lyingDisk', site)
   const cause = isLying ? `${site} ignored fsync, so its crash` : `${site}’s crash`
-  return `${cause} erased its committed part of ${listNodes(names)} (${describeDeltas(erased)}).${describeKept(committed!)}${also}${describeKept(voted!)}`
+  return `${cause} erased its committed part of ${listNodes(names)} (${describeDeltas(erased)}).${describeKept(committed!, pending)}${also}${describeKept(voted!)}`
+}
+
+/** The imbalance is not final while the other side of the `pending` transactions has not been applied. */
+function describeKept(kept: readonly Write[], pending: readonly string[] = []): string {
+  if (kept.length === 0) return ''
+  const text = ` ${joinWithAnd([...new Set(kept.map(({ site }) => site))])} kept the other side`
+  return pending.length === 0
+    ? `${text} (${describeDeltas(kept)}).${describeImbalance(kept)}`
+    : `${text} of ${listNodes(listTransactions(kept))} (${describeDeltas(kept)}). That of ${listNodes(pending)} had not been applied yet.`
 }
 
 function explainRollback(writes: readonly Write[]): string | null {
