@@ -7,7 +7,7 @@ import { readValue } from '../check/read/reader.ts'
 import type { ReportOptions } from '../check/report.ts'
 import type { Value } from '../check/values.ts'
 import { quoted } from '../kit/util/result.ts'
-import { nearest } from '../kit/util/suggestions.ts'
+import { suggestTypo } from '../kit/util/suggestions.ts'
 import { BadInput } from './badInput.ts'
 import { parseTimeOption } from './times.ts'
 
@@ -89,8 +89,7 @@ function modelNamed(name: string): ModelName {
 function oneOf<T extends string>(option: string, value: string, known: readonly T[]): T {
   const found = known.find((each) => each === value)
   if (found !== undefined) return found
-  const [suggestion] = nearest(value, known, 1)
-  const hint = suggestion === undefined ? '' : `. Did you mean ${suggestion}?`
+  const hint = suggestTypo(value, known)
   throw new BadInput(`${option} ${quoted(value)}: it must be one of ${known.join(', ')}${hint}`)
 }
 

@@ -2,15 +2,13 @@
 
 import * as v from 'valibot'
 import { formatThousands, quoted, type Result } from '../kit/util/result.ts'
-import { editDistance, nearest } from '../kit/util/suggestions.ts'
+import { findSimilar, nearest } from '../kit/util/suggestions.ts'
 
 /** Advice for an unknown word: the closest known word if it looks like a typo, or else a few candidates. */
 export function suggest(typed: string, known: readonly string[]): string {
-  const closest = nearest(typed, known, 9)
-  if (closest.length === 0) return 'Remove it'
-  return editDistance(quoted(typed), closest[0]!) <= 3
-    ? `Did you mean “${closest[0]}”?`
-    : `Try ${closest.join(', ')}`
+  if (known.length === 0) return 'Remove it'
+  const meant = findSimilar(typed, known)
+  return meant === undefined ? `Try ${nearest(typed, known, 9).join(', ')}` : `Did you mean “${meant}”?`
 }
 
 export function isRecord(value: unknown): value is Record<string, unknown> {

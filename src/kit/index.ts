@@ -22,7 +22,7 @@ export type {
 export type { NoteCode, ProcessName } from '../engine/systemTypes.ts'
 export { Trace } from '../engine/trace.ts'
 export { createWorld, World } from '../engine/world.ts'
-export { faultsDuring } from './account/faultHistory.ts'
+export { faultsAtLastCrash, faultsDuring } from './account/faultHistory.ts'
 export {
   canTalk,
   describeAbsent,

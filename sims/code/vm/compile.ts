@@ -4,8 +4,7 @@ import type { SyntaxNode } from '@lezer/common'
 import { parser } from '@lezer/javascript'
 import { transform } from 'sucrase'
 import type { CodeProblem, ProgramInfo } from '../../../src/kit/code/program.ts'
-import { nearest } from '../../../src/kit/index.ts'
-import { editDistance } from '../../../src/kit/util/suggestions.ts'
+import { findSimilar } from '../../../src/kit/util/suggestions.ts'
 
 export interface Program extends ProgramInfo {
   /** An expression for a function that fills `exports` and returns the top-level constants. Lines keep their numbers. */
@@ -149,8 +148,8 @@ function describeUnknown(name: string, declared: readonly string[], diskKeys: re
   if (diskKeys.includes(name)) return `this.${name} is not declared. Did you mean this.disk.${name}?`
   if (name === 'disk')
     return 'this.disk is not declared. Add it as a field with its initial contents: disk = { count: 0 }.'
-  const [guess] = nearest(name, declared, 1)
-  return editDistance(name, guess!) <= 2
+  const guess = findSimilar(name, declared)
+  return guess
     ? `this.${name} is not declared. Did you mean this.${guess}?`
     : `this.${name} is not declared. Add it to the class, or use one of: ${API.join(', ')}.`
 }

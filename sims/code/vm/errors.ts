@@ -1,7 +1,7 @@
 // Turns an exception in the sandbox into a message with a line and advice.
 
 import type { CodeProblem, ProgramInfo } from '../../../src/kit/code/program.ts'
-import { editDistance } from '../../../src/kit/util/suggestions.ts'
+import { findSimilar } from '../../../src/kit/util/suggestions.ts'
 import { LIMITS } from './effects.ts'
 
 export const FILE_NAME = 'program'
@@ -62,9 +62,7 @@ function suggest(message: string, method: string, { source, methods }: ProgramIn
     return isMember ? ` Did you mean this.${variable}?` : ' Declare it with const, or add it as a parameter.'
   }
   if (!message.startsWith('The class has no method')) return ''
-  const similar = Object.keys(methods).find(
-    (name) => editDistance(name.toLowerCase(), method.toLowerCase()) <= 2,
-  )
+  const similar = findSimilar(method, Object.keys(methods))
   return similar
     ? ` Did you mean that for “${similar}”?`
     : ` Add ${method}(request), and call this.reply(request) in it.`

@@ -3,6 +3,7 @@
 import {
   type AccountEvent,
   type AccountView,
+  faultsAtLastCrash,
   faultsDuring,
   hasDiskWipe,
   hasFault,
@@ -45,10 +46,7 @@ export function describeRestart(node: NodeId, view: View): AccountEvent {
 }
 
 function wasIgnoringSync(node: NodeId, view: View): boolean {
-  const crash = view.interventions
-    .slice(0, view.nextIntervention)
-    .findLast(({ do: each }) => each.kind === 'crash' && each.node === node)
-  const then = faultsDuring(view, crash?.atUs ?? view.nowUs)
+  const then = faultsAtLastCrash(view, node)
   return hasFault(then, 'lyingDisk', node) && !hasDiskWipe(then, node)
 }
 

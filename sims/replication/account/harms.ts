@@ -4,6 +4,7 @@ import {
   type AccountEvent,
   type AccountView,
   ALL_COPIES_LOST,
+  faultsAtLastCrash,
   faultsDuring,
   haltedStatusOf,
   hasFault,
@@ -288,10 +289,7 @@ export function describeUnsyncedLoss(node: NodeId, length: number, view: View): 
   const crash = view.truth.replicas[view.nodes.findIndex(({ id }) => id === node)]?.crash
   const count = (crash?.lastIndex ?? 0) - length
   if (count <= 0) return null
-  const downUs = view.interventions
-    .slice(0, view.nextIntervention)
-    .findLast((each) => each.do.kind === 'crash' && each.do.node === node)?.atUs
-  const isLying = hasFault(faultsDuring(view, downUs ?? view.nowUs), 'lyingDisk', node)
+  const isLying = hasFault(faultsAtLastCrash(view, node), 'lyingDisk', node)
   const reason = isLying ? 'its disk had ignored fsync' : 'the end of its log had not reached the disk'
   return { text: `${node} came back without ${pluralize(count, 'write')}, because ${reason}` }
 }

@@ -2,7 +2,7 @@
 
 import type { Span } from '../../kit/topology/topology.ts'
 import { quoted } from '../../kit/util/result.ts'
-import { editDistance, nearest } from '../../kit/util/suggestions.ts'
+import { findSimilar } from '../../kit/util/suggestions.ts'
 
 const MAX_LISTED_NAMES = 9
 
@@ -47,14 +47,6 @@ export function insertAt(at: number, insert: string, title: string): Fix {
 
 export function remove(span: Span): Fix {
   return replaceWith(span, '', 'Remove')
-}
-
-/** The name that the text is probably a misspelling of. */
-export function findSimilar(text: string, names: readonly string[]): string | undefined {
-  const typed = quoted(text).toLowerCase()
-  const maxEdits = typed.length < 4 ? 1 : typed.length < 9 ? 2 : 3
-  const isClose = (name: string) => editDistance(typed, name.toLowerCase()) <= maxEdits
-  return nearest(typed, names.filter(isClose), 1)[0] ?? names.find((name) => name.startsWith(typed))
 }
 
 export function failUnknown(

@@ -1,5 +1,6 @@
 // Reads a component's declaration, and resolves references to components.
 
+import { findSimilar } from '../../kit/util/suggestions.ts'
 import { groupSizeOf, modeOf, replicationOf } from '../database.ts'
 import {
   type Component,
@@ -16,7 +17,7 @@ import { MAX_BROKERS } from '../options/brokers.ts'
 import { optionsOfKind } from '../options/catalog.ts'
 import { findProduct, guessProduct, PRODUCTS } from '../products.ts'
 import { hasBrokers } from '../stream.ts'
-import { type Fix, fail, failUnknown, findSimilar, insertAt, quote, remove, replaceWith } from './problem.ts'
+import { type Fix, fail, failUnknown, insertAt, quote, remove, replaceWith } from './problem.ts'
 import { listOptions, type OptionNodes, readOptions, takeOption } from './readOptions.ts'
 import { childOf, childrenOf, readInteger, readName, readString, type TextNode } from './syntax.ts'
 import { findKind, inheritedOptions, kindName, optionName } from './vocabulary.ts'

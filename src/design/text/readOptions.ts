@@ -1,11 +1,12 @@
 // Reads an option list, such as `[timeout=200ms, jitter]`, and checks it against the option catalog.
 
+import { findSimilar } from '../../kit/util/suggestions.ts'
 import type { Options, OptionValue } from '../design.ts'
 import { nounOf } from '../kinds.ts'
 import { HOP_OPTIONS } from '../operations.ts'
 import { COMPONENT_GROUPS, CONNECTION_GROUPS } from '../options/catalog.ts'
 import { checkValue, type NumberType, type OptionSpec } from '../options/spec.ts'
-import { fail, failUnknown, findSimilar, quote, remove, replaceWith } from './problem.ts'
+import { fail, failUnknown, quote, remove, replaceWith } from './problem.ts'
 import { childOf, childrenOf, readName, type TextNode } from './syntax.ts'
 import { parseQuantity, printQuantity, printValue } from './values.ts'
 import { choiceName, optionName, toKebabCase } from './vocabulary.ts'

@@ -13,12 +13,19 @@ export function nearest(typed: string, names: readonly string[], most: number): 
     .map(({ name }) => name)
 }
 
+/** The name that the text is probably a misspelling or an abbreviation of. */
+export function findSimilar(text: string, names: readonly string[]): string | undefined {
+  if (text === '') return undefined
+  const typed = text.slice(0, MAX_COMPARED_LENGTH).toLowerCase()
+  const maxEdits = typed.length < 4 ? 1 : typed.length < 9 ? 2 : 3
+  const isClose = (name: string) => editDistance(typed, name.toLowerCase()) <= maxEdits
+  return nearest(typed, names.filter(isClose), 1)[0] ?? names.find((name) => name.startsWith(typed))
+}
+
 /** A sentence to append to a list of the known `names`, if `typed` looks like a typo of one. Otherwise empty. */
 export function suggestTypo(typed: unknown, names: readonly string[]): string {
-  if (typeof typed !== 'string' || typed.length > MAX_COMPARED_LENGTH) return ''
-  const [closest] = nearest(typed, names, 1)
-  const isTypo = names.length > 1 && editDistance(typed, closest!) <= closest!.length / 4
-  return isTypo ? `. Did you mean ${closest}?` : ''
+  const meant = typeof typed === 'string' && names.length > 1 ? findSimilar(typed, names) : undefined
+  return meant === undefined ? '' : `. Did you mean ${meant}?`
 }
 
 /** Returns the Levenshtein distance: the number of insertions, deletions and substitutions that turn `a` into `b`. */
