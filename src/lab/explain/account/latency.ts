@@ -104,7 +104,7 @@ export function findLatencyChange(
       histogram &&
       change.isSlowdown &&
       isOfKind(action, 'slowDisk') &&
-      'A node’s messages wait for its pending fsync, so its replies to reads are delayed too.'
+      'A node’s messages wait for its pending fsync, which delays any request that needs its answer, whether or not that request writes.'
     const mechanism = [change.mechanism, sync, overlap].filter(Boolean).join(' ')
     const { isSlowdown = false, ...line } = change
     return {

@@ -205,7 +205,7 @@ export function listControlNotes({ totals, blockage }: ControlRun): readonly str
   if (blockage !== undefined) return [blockage]
   return totals.flatMap(({ title, count, without, isOffset, listed, reversal }) => {
     if (reversal)
-      return `At first it had the opposite effect: by ${milliseconds(reversal.atUs)} ms, there were ${formatThousands(reversal.count)} ${title} with it and ${formatThousands(reversal.without)} without.`
+      return `At first it had the opposite effect: at ${milliseconds(reversal.atUs)} ms, the number of ${title} was ${formatThousands(reversal.count)} with it and ${formatThousands(reversal.without)} without.`
     if (listed && listed > count - without)
       return `This action raised the ${title} by only ${formatThousands(count - without)}. More are listed here, because some would otherwise have occurred for another reason.`
     if (listed)
