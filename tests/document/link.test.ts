@@ -176,7 +176,10 @@ describe('bad input is a sentence that names the thing and the value', () => {
     ['#/ping/pings?set=beatUs:', 'beatUs is : it must be between 100 and 1,000,000'],
     ['#/ping/pings?set=isLoud:maybe', 'isLoud is maybe: it must be true or false'],
     ['#/ping/pings?set=reads:wild', 'reads is wild: it must be one of safe, fast'],
-    ['#/ping/pings?set=beat:5', 'unknown setting: beat; try beatUs, loss, isLoud, reads. Did you mean beatUs?'],
+    [
+      '#/ping/pings?set=beat:5',
+      'unknown setting: beat; try beatUs, loss, isLoud, reads. Did you mean beatUs?',
+    ],
     ['#/ping/pings?off=gravity', 'unknown rule: gravity; try noSync'],
     [
       '#/ping/pings?set=betUs:5',

@@ -14,6 +14,8 @@ interface Register {
   chosen: number[]
   /** The time at which each value in `chosen` was chosen. */
   chosenUs: number[]
+  /** The trace rows at which a value was accepted before any was chosen, and at which the first was chosen. */
+  firstRows: { readonly value: number; readonly row: number }[]
   /** For each proposal, the acceptors that have ever stored it on disk. Keyed by ballot and value. */
   votes: Record<string, kit.NodeId[]>
   /** The writes that succeeded, as operation ids. */
@@ -80,7 +82,7 @@ export const observer: kit.Observer<Truth, System> = {
   }),
   after(truth, world, index, report) {
     const node = world.nodes[index]!
-    if (node.process === 'acceptor') followLog(truth, node)
+    if (node.process === 'acceptor') followLog(truth, world, node)
     if (node.memory === null) truth.hasLostState ||= node.process !== 'client' && losesState(world, node.id)
     else if (node.process === 'acceptor') observeAcceptor(truth, world, node, report)
     else if (node.process === 'proposer') observeProposer(truth, world, node, report)
@@ -95,13 +97,23 @@ function losesState({ faults }: World, id: kit.NodeId): boolean {
   )
 }
 
-function followLog({ written, forgotten }: Truth, node: kit.NodeOf<System, 'acceptor'>): void {
+function followLog(truth: Truth, world: World, node: kit.NodeOf<System, 'acceptor'>): void {
+  const { written, forgotten } = truth
   const { id, memory, disk } = node
   written[id] ??= []
   const records = written[id]
   if (memory === null) forgotten[id] = []
   else if (records.length > disk.log.length) forgotten[id] = records.splice(disk.log.length)
-  else while (records.length < disk.log.length) records.push(disk.log[records.length]!)
+  else
+    while (records.length < disk.log.length) {
+      const record = disk.log[records.length]!
+      records.push(record)
+      if (record.value !== null) recordFirstRow(registerOf(truth, record.key), record.value, world)
+    }
+}
+
+function recordFirstRow({ chosen, firstRows }: Register, value: number, { row }: World): void {
+  if (chosen.length === 0) firstRows.push(Object.freeze({ value, row }))
 }
 
 function registerOf(truth: Truth, key: string): Register {
@@ -111,6 +123,7 @@ function registerOf(truth: Truth, key: string): Register {
       proposed: [],
       chosen: [],
       chosenUs: [],
+      firstRows: [],
       votes: {},
       acknowledged: [],
       revealedRow: null,
@@ -168,13 +181,17 @@ function noteTrouble(truth: Truth, world: World, { attempts }: ProposerMemory): 
 function choose(truth: Truth, world: World, key: string, value: number, report: Report): void {
   const register = registerOf(truth, key)
   if (register.chosen.includes(value)) return
+  recordFirstRow(register, value, world)
   register.chosen.push(value)
   register.chosenUs.push(world.nowUs)
   report.note('truth', key, value)
   if (!register.proposed.includes(value)) report.violate('validity', key, value)
   truth.chosenCount++
   if (register.chosen.length > 1) report.violate('agreement', key, register.chosen[0]!, value)
-  if (register.chosen.length === 2) kit.recordIncident(truth.conflicts, world, explain(truth))
+  if (register.chosen.length === 2) {
+    const evidence = register.firstRows.flatMap((each) => (each.value === register.chosen[0] ? each.row : []))
+    kit.recordIncident(truth.conflicts, world, explain(truth), { evidence })
+  }
   markLostWrites(truth, world, register)
 }
 

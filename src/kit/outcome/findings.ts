@@ -21,7 +21,7 @@ export interface Incident extends EventRef {
   readonly backlog?: string
   /** Where the history is only a sample, the number of the harmed request. It is the same in a rerun. */
   readonly request?: number
-  /** The rows of the earlier events that show the harm, such as a lost write's acknowledgment. "Why?" lists them. */
+  /** The rows of the earlier events that show the harm, such as a lost write's acknowledgment. */
   readonly evidence?: readonly number[]
   /** The row of the event that made the harm inevitable, if it surfaced only later. No later action is blamed. */
   readonly originRow?: number
@@ -108,7 +108,7 @@ export function recordIncident(
   incidents: Incidents,
   { row, nowUs }: Pick<WorldView, 'row' | 'nowUs'>,
   explanation: string | null = null,
-  about?: Pick<Incident, 'mechanism' | 'operation' | 'fate' | 'request' | 'originRow'>,
+  about?: Pick<Incident, 'mechanism' | 'operation' | 'fate' | 'request' | 'originRow' | 'evidence'>,
 ): void {
   incidents.count++
   incidents.events = [...(incidents.events ?? []).slice(1 - MAX_DATED), { row, atUs: nowUs, ...about }]

@@ -35,7 +35,10 @@ export function chainOf(run: CausalRun, row: number): readonly number[] {
  * Returns the rows that make up an anomaly, if this event completes the anomaly or reports the anomaly to a client.
  * Returns an empty list for other events.
  */
-export function listEvidence({ trace, basisOf }: CausalRun, row: number): readonly number[] {
+export function listEvidence(
+  { trace, basisOf }: Pick<CausalRun, 'trace' | 'basisOf'>,
+  row: number,
+): readonly number[] {
   const listAt = (noted: number, receiver?: string) =>
     trace.notes(noted).flatMap(({ code, params }) => {
       const basis = basisOf?.(code, params)

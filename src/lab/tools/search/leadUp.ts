@@ -14,9 +14,20 @@ const RECENT_US = 1_000_000
 
 /**
  * Lists the last notable events before the failure that the "What happened" summary lacks: the recent ones, and the
- * latest of each other kind since the last action.
+ * latest of each other kind since the last action. The failure's own `evidence` is always included.
  */
-export function listLeadUp({ event, atMs }: Failure, { actions }: Account, log: FindingLog): AccountLine[] {
+export function listLeadUp(
+  failure: Failure,
+  account: Account,
+  log: FindingLog,
+  evidence: readonly AccountLine[],
+): AccountLine[] {
+  const notable = listNotable(failure, account, log)
+  const others = notable.filter((line) => evidence.every(({ row }) => row !== line.row))
+  return [...evidence, ...others].sort((a, b) => a.row - b.row)
+}
+
+function listNotable({ event, atMs }: Failure, { actions }: Account, log: FindingLog): AccountLine[] {
   const told = actions.flatMap(({ consequences }) => consequences)
   const actionRow = actions.findLast(({ row }) => row < event)?.row ?? -1
   const isRecent = (each: Finding) =>

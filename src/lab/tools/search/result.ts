@@ -16,6 +16,7 @@ import type { Playhead } from '../../run/timeline/seek.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
 import { applyLabels } from '../../run/words/labels.ts'
 import { describeEffort } from './effort.ts'
+import { listFailureEvidence } from './evidence.ts'
 import { listLeadUp } from './leadUp.ts'
 import type { FailingRun, Meter } from './replay.ts'
 import { SAFER_TIME_FACTOR, type SaferCandidate } from './safer.ts'
@@ -33,8 +34,8 @@ export async function reportFailure(
 ): Promise<FailureFound> {
   const run = rewindToHarm(found)
   const document = withPlayhead(run, run.endUs, run.events)
-  const { account, log } = await explainRun(run, { us: run.endUs, row: run.events - 1 })
-  const leadUp = listLeadUp(run.failure, account, log)
+  const { account, log, timeline } = await explainRun(run, { us: run.endUs, row: run.events - 1 })
+  const leadUp = listLeadUp(run.failure, account, log, listFailureEvidence(run, timeline, log))
   const ruleEffect = findRuleEffect(run)
   const mechanism = findMechanism(run, log) ?? explainOutage(run, account)
   return {
@@ -121,7 +122,7 @@ async function explainRun(candidate: Candidate, playhead: Playhead) {
     isCounterexample: true,
   })
   const account = withoutFuture(builder.build(playhead, lookAheadOf(playhead)), playhead.row)
-  return { account: applyLabels(candidate.place, account), log: builder.blame.log }
+  return { account: applyLabels(candidate.place, account), log: builder.blame.log, timeline }
 }
 
 export async function reportSafer(safer: SaferCandidate, run: FailingRun): Promise<SaferRun> {

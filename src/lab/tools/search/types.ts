@@ -171,7 +171,7 @@ export interface FailureFound {
   /** How the failure came about, if the system explains it. */
   readonly mechanism: string | null
   readonly account: Account
-  /** The last events before the failure, except those already in the "What happened" summary (`account`). */
+  /** The events that form the failure, and the last others before it that `account` lacks. */
   readonly leadUp: readonly AccountLine[]
   /** The event at which a disabled rule would first have acted, or null. */
   readonly ruleEffect: AccountLine | null

@@ -9,10 +9,10 @@ import type { Account, AccountLine } from '../../explain/account/picture.ts'
 import { listSteps } from '../../explain/account/text.ts'
 import { SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
-import { createInterventionLookup, narrate } from '../../run/words/narrate.ts'
 import { momentAt } from '../../session/story/customStory.ts'
 import { composeEnding, type Ending, type Line, selectLines, shorten } from './captions.ts'
 import { listCodeSteps } from './codeSteps.ts'
+import { narrateRow } from './evidence.ts'
 import { type Candidate, toSpec } from './schedule.ts'
 
 export interface Script extends Ending {
@@ -67,7 +67,7 @@ export async function writeWalkthrough(
     ...context.filter(({ row }) => row !== ruleEffect?.row),
     ...(sim.code ? [] : leadUp.filter((line) => context.every(({ row }) => row !== line.row))),
   ]
-  const isLast = (line: Line) => (line.until ?? line).row >= end.row
+  const isLast = (line: Line) => (line.until ?? line).row >= end.row || isRepeatedByEnding(line, script)
   const middle = listSteps(lines.filter((line) => !isLast(line))).slice(
     (ruleEffect ? 3 : 2) - STORY_LIMITS.steps,
   )
@@ -95,6 +95,11 @@ function withRuleStep(steps: readonly AccountLine[], effect: AccountLine): Accou
   return [...steps.filter((each) => each !== shared), step].sort((a, b) => a.row - b.row)
 }
 
+/** A harm can be dated shortly before the run's last event, when a periodic check finds it. */
+function isRepeatedByEnding({ tone, explanation }: Line, { closing }: Script): boolean {
+  return tone === 'harm' && explanation === closing
+}
+
 /** True for interventions that only apply the user's configuration. */
 function isConfiguration(id: string): boolean {
   return id === SANDBOX_ID || id.startsWith('option-')
@@ -106,21 +111,15 @@ function isConfiguration(id: string): boolean {
  * is empty, so the protocol's own notes are used instead.
  */
 function listContext(
-  { place: { sim } }: Candidate,
+  candidate: Candidate,
   timeline: Timeline,
   endRow: number,
   { focusUs, endsOnHarm, mechanism }: Script,
   told: readonly AccountLine[],
 ): AccountLine[] {
   // Under load, the latest events belong to other requests.
-  if (sim.underLoad !== undefined) return []
-  const { trace, spec, end } = timeline
-  const narrated = {
-    sim,
-    trace,
-    landmarkOf: () => null,
-    interventionOf: createInterventionLookup(spec.interventions, []),
-  }
+  if (candidate.place.sim.underLoad !== undefined) return []
+  const { trace, end } = timeline
   const replies = end.history.flatMap(({ outcome, completedRow: row }) =>
     outcome === 'ok' && row !== null && row <= endRow ? [row] : [],
   )
@@ -136,11 +135,10 @@ function listContext(
   ]
   return [...new Set(rows)]
     .filter((row) => told.every((line) => line.row !== row))
-    .map((row) => ({
-      row,
-      atUs: trace.atUs(row),
-      text: narrate(narrated, row).text + (replies.includes(row) ? remarkOnTransit(timeline, row) : ''),
-    }))
+    .map((row) => {
+      const line = narrateRow(candidate, timeline, row)
+      return replies.includes(row) ? { ...line, text: line.text + remarkOnTransit(timeline, row) } : line
+    })
 }
 
 /** Other traffic is no part of a single read's wrong answer. Any other failure can involve every node. */

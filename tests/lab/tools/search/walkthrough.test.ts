@@ -184,9 +184,24 @@ test('an outage is explained by its first failure, not by a request that queued 
 test.each([
   ['raft', 'voteNotPersisted', undefined, /n\d won with/],
   ['leases', 'noFencing', ['pause' as const], /lease expired.*got the lock with token 2/],
+  ['paxos', 'skipsFsync', undefined, /accepts (r1=\d+) in ballot.*crashed.*\1 is chosen/],
 ])('the steps to a conflict in %s include its first side', async (system, rule, faults, step) => {
   const { walkthrough } = await find({ subject: { system, rules: [rule] }, ...(faults && { faults }) })
   const story = (await play(walkthrough)).captions.join(' ')
   expect(story).toMatch(step)
   expect(story).not.toContain('undid the rollback')
+})
+
+test('the story of a broken invariant follows its request, and ends on the harm once', async () => {
+  const { walkthrough } = await find({ subject: { document: documentOf('load/charges') } })
+  const { captions } = await play(walkthrough)
+  expect(captions.join(' ')).toMatch(/Submits a payment.*crashed api.*provider charges the card/)
+  expect(captions.filter((each) => each.includes('was charged, but'))).toHaveLength(1)
+})
+
+test('the lead-up to an isolation anomaly lists the reads and writes that form it', async () => {
+  const { leadUp } = await find({ subject: { document: documentOf('isolation/own') } })
+  expect(leadUp.map(({ text }) => text).join('. ')).toMatch(
+    /T101 reads b=100.*T102 reads b=100.*T101 commits/,
+  )
 })
