@@ -37,7 +37,12 @@ const MODES: readonly Choice[] = [
     chooseWhen: 'An acknowledged write must survive the loss of the primary.',
     systems: 'PostgreSQL with quorum commit (ANY 1)',
   },
-  { name: 'Sync', value: 'sync', chooseWhen: 'Any replica must be safe to promote.' },
+  {
+    name: 'Sync',
+    value: 'sync',
+    chooseWhen: 'Any replica must be safe to promote.',
+    systems: 'Kafka with acks=all',
+  },
 ]
 
 const READS: readonly Choice[] = [
@@ -204,7 +209,11 @@ export const sandbox: Sandbox<LoadSystem> = {
     latenciesBetween(before, after) {
       const earlier = before.ledger.tally.latencies
       const counts = after.ledger.tally.latencies.map((count, i) => count - (earlier[i] ?? 0))
-      return { p50Us: latencyAtUs(counts, 0.5), p99Us: latencyAtUs(counts, 0.99) }
+      return {
+        p50Us: latencyAtUs(counts, 0.5),
+        p99Us: latencyAtUs(counts, 0.99),
+        maxUs: latencyAtUs(counts, 1),
+      }
     },
   },
 }

@@ -27,7 +27,8 @@ function advise(operation: string, size: number, copies: number): string {
       ? 'may fail while any replica is down'
       : `must work with ${copies - size} of ${copies} replicas down`
   const other = operation === 'Read' ? 'W' : 'R'
-  return `${operation}s ${tolerance}. Avoiding stale reads then needs ${other} ≥ ${copies - size + 1}.`
+  const subject = operation === 'Write' ? 'Writes, and reads that write their value back,' : 'Reads'
+  return `${subject} ${tolerance}. Avoiding stale reads then needs ${other} ≥ ${copies - size + 1}.`
 }
 
 /** One faulty replica matters to a quorum of all replicas. Several matter to any quorum but the smallest. */

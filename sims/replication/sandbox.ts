@@ -31,7 +31,12 @@ const REPLICATION: SettingControl = {
       chooseWhen: 'An acknowledged write must survive the loss of the primary.',
       systems: 'PostgreSQL with quorum commit (ANY 1)',
     },
-    { name: 'Sync', settings: { acks: 'all' }, chooseWhen: 'Any replica must be safe to promote.' },
+    {
+      name: 'Sync',
+      settings: { acks: 'all' },
+      chooseWhen: 'Any replica must be safe to promote.',
+      systems: 'Kafka with acks=all',
+    },
   ],
 }
 

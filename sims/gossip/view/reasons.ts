@@ -78,8 +78,8 @@ function explainIsolated(node: Running, peers: readonly Running[], view: Picture
   const isMute = peers.every((peer) => kit.isCut(view, id, peer.id))
   if (isDeaf && !isMute) return explainDeaf(node, peers)
   if (isMute && !isDeaf)
-    return `${id}’s pings, acks and refutations never arrive, so probes fail both ways: each side gives up on the other`
-  return 'Probes fail both ways, and a partition looks like a crash: each side gives up on the other'
+    return `${id}’s pings, acks and refutations never arrive, so probes fail both ways. If that lasts, each side declares the other dead`
+  return 'Probes fail both ways, and a partition looks like a crash. If it lasts, each side declares the other dead'
 }
 
 function explainDeaf({ id, memory: { members } }: Running, peers: readonly Running[]): string {

@@ -20,6 +20,8 @@ export interface TradeoffPicture {
   readonly method?: string
   /** True while some seeds have not been measured yet. Neither run is marked as better until all seeds are measured. */
   readonly isPartial?: boolean
+  /** The times at which both runs can be pictured. Only a sandbox comparison has this. */
+  readonly period?: { readonly fromUs: number; readonly untilUs: number }
 }
 
 interface Row {

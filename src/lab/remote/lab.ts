@@ -165,9 +165,9 @@ export interface Lab {
   /**
    * Compares two runs side by side: a lesson and its variant, or a sandbox under two settings. Returns null if there is
    * nothing to compare with. A sandbox is measured on several seeds. If `seeds` is given, the measurement stops after
-   * that many seeds and returns a partial result.
+   * that many seeds and returns a partial result. `pictureUs` replaces the moment that a sandbox's pictures show.
    */
-  tradeoff(alternative?: number, seeds?: number): Promise<TradeoffPicture | null>
+  tradeoff(alternative?: number, seeds?: number, pictureUs?: number): Promise<TradeoffPicture | null>
   outcome(): Promise<RunOutcome>
   /**
    * Lists each action with its consequences. The result includes lines beyond the playhead, so that the Next button can

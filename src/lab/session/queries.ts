@@ -209,10 +209,10 @@ export class SessionQueries {
     return stateOf(this.recording.place.sim, this.world(), node)
   }
 
-  async tradeoff(alternative = 0, seeds?: number): Promise<TradeoffPicture | null> {
+  async tradeoff(alternative = 0, seeds?: number, pictureUs?: number): Promise<TradeoffPicture | null> {
     if (!isSandbox(this.document, this.recording.place.scenario)) return measureTradeoff(this.recording)
     const { replayWithAlternative } = await import('./sandbox/replay.ts')
-    return replayWithAlternative(this.recording, this.playhead, alternative, seeds)
+    return replayWithAlternative(this.recording, this.playhead, alternative, seeds, pictureUs)
   }
 
   measureTrial(option: number): Metric | null {

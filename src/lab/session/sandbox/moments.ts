@@ -33,13 +33,24 @@ export function findPictureUs(
   )
   const keyHarms = wrong.filter(({ kind }) => keyIds.includes(kind))
   const findFirstUs = (some: readonly Harm[]) => (some.length > 0 ? Math.min(...some.map(startUs)) : null)
+  const faultyUs = findLastFaultyUs(recordings[0]!.timeline)
+  const outageUs = findUnequalOutageUs(outcomes, fromUs)
+  // Unless the setting is about outages, it matters less which side's outage outlasts the repair.
+  const isAftermath =
+    (outageUs ?? 0) > faultyUs &&
+    !keyIds.includes('longestOutageMs') &&
+    outcomes.every((each) => isInOutage(each, faultyUs))
   return (
     findFirstUs(keyHarms) ??
     findUnequalMilestoneUs(recordings, rules) ??
     findFirstUs(wrong) ??
-    findUnequalOutageUs(outcomes, fromUs) ??
-    findLastFaultyUs(recordings[0]!.timeline)
+    (isAftermath ? null : outageUs) ??
+    faultyUs
   )
+}
+
+function isInOutage({ longestOutageAtMs: atMs, longestOutageMs }: RunOutcome, atUs: number): boolean {
+  return atMs !== undefined && atMs * 1000 <= atUs && atUs <= (atMs + (longestOutageMs ?? 0)) * 1000
 }
 
 /** The middle of the part of the longer outage that follows the shorter one, or else precedes it. Null if both parts are brief. */

@@ -37,8 +37,12 @@ interface Run {
 interface Replay {
   readonly key: string
   readonly runs: readonly Run[]
-  readonly sides: TradeoffPicture['sides']
+  /** Both runs with the user's seed. */
+  readonly recordings: readonly Recording[]
+  /** The moment that shows the difference best. */
+  readonly pictureUs: number
   readonly reseedUs: number
+  readonly fromUs: number
   readonly untilUs: number
   /** True if a fault is still in force when the runs end. */
   readonly isUnhealed: boolean
@@ -53,13 +57,14 @@ const latestReplays = new WeakMap<Recording, Replay>()
 
 /**
  * Compares the two settings on the first `seeds` seeds. The results of earlier seeds are cached, so the page can
- * request one more seed at a time.
+ * request one more seed at a time, or the pictures at another `pictureUs`.
  */
 export async function replayWithAlternative(
   recording: Recording,
   playhead: Playhead,
   alternative: number,
   seeds = SEED_COUNT,
+  pictureUs?: number,
 ): Promise<TradeoffPicture | null> {
   const { place } = recording
   const sandbox = await loadSandbox(place.sim)
@@ -73,13 +78,20 @@ export async function replayWithAlternative(
   latestReplays.set(recording, replay)
   while (replay.trials.length < Math.min(seeds, SEED_COUNT))
     replay.trials.push(measureNextSeed(sandbox, replay, playhead))
-  return describeReplay(replay, comparison)
+  return describeReplay(replay, comparison, pictureUs ?? replay.pictureUs)
 }
 
-function describeReplay(
-  { runs, sides, trials, isUnhealed, healUs, untilUs, ordinaryIds }: Replay,
-  { keyFigures }: Comparison,
-): TradeoffPicture {
+function pictureSides({ recordings, untilUs }: Replay, { sides }: Comparison, atUs: number) {
+  const us = Math.min(Math.max(0, Math.round(atUs)), untilUs)
+  return recordings.map((run, i) => ({
+    ...sides[i]!,
+    frame: run.frame({ row: run.timeline.trace.rowAt(us), us }),
+  }))
+}
+
+function describeReplay(replay: Replay, comparison: Comparison, pictureUs: number): TradeoffPicture {
+  const { runs, trials, isUnhealed, healUs, fromUs, untilUs, ordinaryIds } = replay
+  const { keyFigures, sides } = comparison
   const rows = buildRows(
     trials,
     keyFigures,
@@ -103,7 +115,8 @@ function describeReplay(
     title: `${sides[0]!.name} vs ${sides[1]!.name}${isTie ? ': no consistent difference' : ''}`,
     method: `Values are from this run’s seed, measured from ${describeStart(runs)} until ${milliseconds(untilUs)} ms.${trigger}${heal} ${describeMarks(trials.length)}${hint}`,
     isPartial,
-    sides,
+    period: { fromUs, untilUs },
+    sides: pictureSides(replay, comparison, pictureUs),
     rows,
   }
 }
@@ -143,7 +156,7 @@ function startReplay(
   recording: Recording,
   runs: readonly Run[],
   playhead: Playhead,
-  { sides, keyFigures }: Comparison,
+  { keyFigures }: Comparison,
 ): Omit<Replay, 'key'> {
   const [fromUs, untilUs] = [findStartUs(runs), findEndUs(runs, playhead)]
   const recordings = runs.map(({ place, document }, i) => {
@@ -152,16 +165,14 @@ function startReplay(
     run.shortenTo(untilUs)
     return run
   })
-  const pictureUs = findPictureUs(recordings, fromUs, keyFigures, sandbox.comparison ?? {})
   const [left, right] = recordings.map(({ place, timeline }) =>
     measureWindow(place.sim, sandbox.comparison ?? {}, timeline, fromUs),
   )
   return {
     runs,
-    sides: recordings.map((run, i) => {
-      const row = run.timeline.trace.rowAt(pictureUs)
-      return { ...sides[i]!, frame: run.frame({ row, us: pictureUs }) }
-    }),
+    recordings,
+    pictureUs: findPictureUs(recordings, fromUs, keyFigures, sandbox.comparison ?? {}),
+    fromUs,
     reseedUs: findReseedUs(recordings, fromUs),
     untilUs,
     isUnhealed: recordings[0]!.timeline.end.faults.length > 0,

@@ -46,6 +46,8 @@ export interface WindowResult {
 
 /** One client's outage gets a row only if the other clients' answers hide this much of it. */
 const MIN_EXTRA_OUTAGE_US = 500_000
+/** Under load, a brief stall delays too few requests to move the p99. It gets a row if it is this much longer. */
+const MIN_STALL_FACTOR = 3
 
 export function measureWindow(
   sim: Sim,
@@ -174,6 +176,13 @@ function subtractTraffic(
   const isUnchanged = after.longestOutageMs === before.longestOutageMs
   return [
     ...serviceFigures(after.succeeded - before.succeeded, after.failed - before.failed, latencies),
+    {
+      id: 'maxMs',
+      isOfSurvivors: true,
+      ...duration('slowest success', latencies.maxUs),
+      none: 'no successes',
+      isImplied: (latencies.maxUs ?? 0) < MIN_STALL_FACTOR * (latencies.p99Us ?? 1),
+    },
     { ...outageFigure((after.longestOutageMs ?? 0) * 1000), isUnchanged },
   ]
 }
@@ -181,7 +190,7 @@ function subtractTraffic(
 function serviceFigures(
   succeeded: number,
   failed: number,
-  { p50Us, p99Us }: Latencies,
+  { p50Us, p99Us }: Omit<Latencies, 'maxUs'>,
   noun = 'successes',
 ): WindowFigure[] {
   return [

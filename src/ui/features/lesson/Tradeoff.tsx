@@ -2,10 +2,9 @@
 
 import { type CSSProperties, type ReactNode, useEffect, useState } from 'react'
 import type { TradeoffCell, TradeoffPicture } from '../../../lab/explain/tradeoff.ts'
-import { formatSeconds } from '../../base/format.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { ResultMark } from '../panels/Result.tsx'
-import { StaticStage } from '../stage/StageView.tsx'
+import { TradeoffStills } from './TradeoffStills.tsx'
 import './tradeoff.css'
 
 /** `alternative` is the index of the sandbox comparison to show. */
@@ -33,25 +32,19 @@ export function Tradeoff({ alternative = 0 }: { readonly alternative?: number })
     <section className="tradeoff" aria-label="Trade-off" tabIndex={0}>
       <h2 aria-live="polite">{picture?.title ?? 'Measuring both runs…'}</h2>
       {picture?.method && <p className="tradeoff-method">{picture.method}</p>}
-      {picture !== null && <Table {...picture} />}
+      {picture !== null && <Table picture={picture} alternative={alternative} />}
     </section>
   )
 }
 
-function Table({ sides, rows }: TradeoffPicture) {
-  const stills = sides.map(({ name, frame }) => (
-    <div
-      key={name}
-      className="tradeoff-still"
-      role="img"
-      aria-label={`${name}: the system at the decisive moment`}
-    >
-      <div inert>
-        <StaticStage frame={frame} />
-      </div>
-    </div>
-  ))
-  const times = [...new Set(sides.map(({ frame }) => formatSeconds(frame.atUs)))]
+function Table({
+  picture,
+  alternative,
+}: {
+  readonly picture: TradeoffPicture
+  readonly alternative: number
+}) {
+  const { sides, rows } = picture
   return (
     <table style={{ '--table-rows': rows.length + countAdviceRows(sides) } as CSSProperties}>
       <thead>
@@ -65,12 +58,7 @@ function Table({ sides, rows }: TradeoffPicture) {
         </tr>
       </thead>
       <tbody>
-        <Row
-          kind="stills"
-          title="Same scenario, one change"
-          note={`At ${times.join(' and ')}`}
-          cells={stills}
-        />
+        <TradeoffStills key={sides[1]!.name} picture={picture} alternative={alternative} />
         {rows.map(({ title, note, cells }) => (
           <Row key={title} kind="measured" title={title} note={note} cells={cells.map(renderMeasurement)} />
         ))}

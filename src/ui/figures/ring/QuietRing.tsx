@@ -51,7 +51,7 @@ export function QuietRing(props: QuietRingProps) {
   const tableKeys = listTableKeys(picture)
   const listed = arcs === null || (props.isSmall && tableKeys.length === 0) ? picture.keys : tableKeys
   const hasList = !hasNamedKeys(picture) || listed.length > 0
-  const hints = listHints(picture)
+  const hints = listHints(picture, !props.isSmall)
   // A short list of moved keys fits under the ring without shrinking it.
   const isListLong = !hasNamedKeys(picture) || props.isSmall || hasReplicas(picture)
   const layout = arcs === null ? 'rule' : isListLong ? 'circle and list' : 'circle'

@@ -66,7 +66,7 @@ export function listKeyNotes(picture: RingPicture): KeyNote[] {
 }
 
 /** Returns hints that explain the table, and why a node's share of the ring differs from its share of the keys. */
-export function listHints(picture: RingPicture): string[] {
+export function listHints(picture: RingPicture, areSharesShown: boolean): string[] {
   const { arcs, keys, nodes } = picture
   if (!hasNamedKeys(picture)) return []
   const isReplicated = hasReplicas(picture)
@@ -74,6 +74,7 @@ export function listHints(picture: RingPicture): string[] {
   return [
     keys.some((key) => hasNewPrimary(picture, key)) &&
       `Underlined: new ${isReplicated ? 'primary' : 'owner'}.`,
+    areSharesShown &&
     arcs?.isWalked &&
       (isReplicated || arcs.until.length > nodes.length) &&
       `${share}${keys.length} keys are a small sample.`,

@@ -347,3 +347,27 @@ test('a read model that is cut off from its clients is not said to answer them',
   const { frame } = (await runExperiment('events', 'seed 6; 3600 cut r1; 7000')).state
   expect(JSON.stringify(frame)).toContain('No client can reach it')
 })
+
+test('both pictures can show any moment of the measured period', async () => {
+  const session = await runExperiment('replication', 'seed 1; 2000 crash n1; 4000 restart n1; 5000')
+  const first = (await session.tradeoff(0, 1))!
+  expect(first.period).toEqual({ fromUs: 2_000_000, untilUs: 12_000_000 })
+  const sidesAt = async (us: number) => (await session.tradeoff(0, 1, us))!.sides.map(({ frame }) => frame)
+  const statuses = async (us: number) =>
+    (await sidesAt(us)).map(({ cluster }) => cluster.nodes.find(({ id }) => id === 'n1')!.status)
+  expect(await statuses(6_000_000)).toEqual(['up', 'up'])
+  expect(await statuses(3_000_000)).toEqual(['crashed', 'crashed'])
+  expect((await sidesAt(99_000_000)).map(({ atUs }) => atUs)).toEqual([12_000_000, 12_000_000])
+  expect(await session.tradeoff(0, 1)).toEqual(first)
+})
+
+test('2PC is pictured while it blocks, not while the saga recovers', async () => {
+  const { sides } = await compare('transactions', 'seed 44; 2067 crash k1; 7116 heal')
+  expect(sides[0]!.frame.atUs).toBe(7_115_999)
+})
+
+test('under load, a stall that is too brief for the p99 has a row', async () => {
+  const session = await runExperiment('load', 'seed 49; option Sync; 1422 crash db-2')
+  const [sync, async] = findRow((await session.tradeoff(0, 1))!, 'slowest success')!.cells
+  expect(Number.parseInt(sync!.text, 10)).toBeGreaterThan(2 * Number.parseInt(async!.text, 10))
+})
