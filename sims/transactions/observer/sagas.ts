@@ -119,7 +119,7 @@ function checkEnd({ tx, net, ended }: SagaFate, steps: number, report: Report): 
  * time spent in that state.
  */
 function recordSagaProgress(truth: Truth, saga: SagaFate, nowUs: number): void {
-  if (isHalfDone(saga)) addPartialTime(truth, saga, nowUs)
+  if (isPartlyApplied(saga)) addPartialTime(truth, saga, nowUs)
   saga.movedUs = nowUs
 }
 
@@ -133,12 +133,18 @@ export function isHalfDone({ net, ended }: SagaFate): boolean {
   return ended === null && Object.keys(net).some((step) => net[step]! > 0)
 }
 
+/** Once every step is in effect, the data is consistent, even if the orchestrator has yet to hear of it. */
+function isPartlyApplied(saga: SagaFate): boolean {
+  const { parts, net } = saga
+  return isHalfDone(saga) && (parts.length === 0 || parts.some((_, i) => !net[`s${i + 1}`]))
+}
+
 /** The longest time that any saga or transaction was partially applied, and whether that period is still ongoing. */
 export function longestPartialTime(
   { longestHalfUs, sagas, fates }: Truth,
   nowUs: number,
 ): { readonly us: number; readonly isOpen: boolean } {
-  const open = [...Object.values(sagas).filter(isHalfDone), ...Object.values(fates).filter(isPartlyCommitted)]
+  const open = [...Object.values(sagas).filter(isPartlyApplied), ...Object.values(fates).filter(isPartlyCommitted)]
   const openUs = Math.max(0, ...open.map(({ movedUs, halfUs }) => halfUs + nowUs - movedUs))
   return openUs > longestHalfUs ? { us: openUs, isOpen: true } : { us: longestHalfUs, isOpen: false }
 }

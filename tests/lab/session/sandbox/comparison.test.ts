@@ -362,8 +362,10 @@ test('both pictures can show any moment of the measured period', async () => {
 })
 
 test('2PC is pictured while it blocks, not while the saga recovers', async () => {
-  const { sides } = await compare('transactions', 'seed 44; 2067 crash k1; 7116 heal')
-  expect(sides[0]!.frame.atUs).toBe(7_115_999)
+  const table = await compare('transactions', 'seed 44; 2067 crash k1; 7116 heal')
+  expect(table.sides[0]!.frame.atUs).toBe(7_115_999)
+  // Both steps of the saga had run when the orchestrator crashed.
+  expect(findRow(table, 'longest time partly applied')!.cells[1]!.text).toMatch(/^\d{1,3} ms$/)
 })
 
 test('under load, a stall that is too brief for the p99 has a row', async () => {
