@@ -74,7 +74,7 @@ function listQuorums(symbol: string, n: number): readonly Choice[] {
 }
 
 const KEY_FIGURES: Readonly<Record<string, readonly string[]>> = {
-  replication: ['lostWrites', 'p50Ms'],
+  replication: ['lostWrites', 'writeP50Ms'],
   readFrom: ['staleReads', 'databaseUtilization', 'p99Ms'],
   r: ['staleReads', 'errorRate'],
   w: ['staleReads', 'errorRate'],
@@ -207,12 +207,14 @@ export const sandbox: Sandbox<LoadSystem> = {
         : { databaseUtilization: share('utilization of the busiest database node', peak) }
     },
     latenciesBetween(before, after) {
-      const earlier = before.ledger.tally.latencies
-      const counts = after.ledger.tally.latencies.map((count, i) => count - (earlier[i] ?? 0))
+      const countSince = (kind: 'latencies' | 'writeLatencies') =>
+        after.ledger.tally[kind].map((count, i) => count - (before.ledger.tally[kind][i] ?? 0))
+      const counts = countSince('latencies')
       return {
         p50Us: latencyAtUs(counts, 0.5),
         p99Us: latencyAtUs(counts, 0.99),
         maxUs: latencyAtUs(counts, 1),
+        writeP50Us: latencyAtUs(countSince('writeLatencies'), 0.5),
       }
     },
   },

@@ -327,9 +327,10 @@ function describeVoters(key: string, value: number, lacking: readonly NodeId[], 
   const absent = acceptors.filter(
     (id) => !voters.includes(id) && !idsOf(view, 'proposer').some((from) => canTalk(view, from, id)),
   )
-  return absent.length > 0
-    ? `Chosen by ${listNodes(voters)}, without ${listNodes(absent)}`
-    : `Chosen: ${voters.length} of ${pluralize(acceptors.length, 'acceptor')} accepted it`
+  if (absent.length > 0) return `Chosen by ${listNodes(voters)}, without ${listNodes(absent)}`
+  const halted = voters.filter((id) => hasFault(view, 'crash', id))
+  const earlier = halted.length > 0 ? `, ${listNodes(halted)} before crashing` : ''
+  return `Chosen: ${voters.length} of ${pluralize(acceptors.length, 'acceptor')} accepted it${earlier}`
 }
 
 /** A suffix for a value that no acceptor can have reported while the request was open. Empty if one can have. */

@@ -14,7 +14,7 @@ const STALLS: readonly string[] = ['pause', 'slow', 'slowDisk', 'clock']
 
 const READS: SettingControl = {
   title: 'Reads',
-  keyFigures: ['staleReads', 'p50Ms'],
+  keyFigures: ['staleReads', 'readP50Ms'],
   // The read mode matters if a client is partitioned together with a server, or if a fault affects the leader or
   // several servers.
   relevance(action, all) {

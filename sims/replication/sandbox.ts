@@ -13,7 +13,7 @@ import type { ReplicationSystem } from './system.ts'
 
 const REPLICATION: SettingControl = {
   title: 'Replication',
-  keyFigures: ['lostWrites', 'p50Ms'],
+  keyFigures: ['lostWrites', 'writeP50Ms'],
   // A fault on the primary can lose writes, and a fault on a replica can delay synchronous writes.
   relevance: (action) =>
     action.isOnLeader ? 3 : action.kind === 'request' || isAimedAt(action, 'replica') ? 1 : 0,

@@ -70,3 +70,15 @@ test('“Why?” keeps every fault when it shortens a chain', async ({ page }) =
   await page.getByRole('button', { name: 'Why?' }).first().press('Enter')
   await expect(page.getByRole('region', { name: 'What led to this' })).toContainText(/crash n2.*crash n3/)
 })
+
+test('a slider moves both pictures of a comparison, by keyboard too', async ({ page }) => {
+  await openLab(page, `${stockLink('replication/sandbox', '1')}&t=2000ms`)
+  await page.evaluate(() => window.netsplit.inject({ kind: 'crash', node: 'n1' }))
+  await page.getByRole('button', { name: /^Replay my faults/ }).press('Enter')
+  const slider = page.getByRole('slider', { name: 'Time of both pictures' })
+  await slider.press('Home')
+  await slider.press('ArrowRight')
+  await expect(page.getByRole('img', { name: /: the system at 2\.1\ss$/ })).toHaveCount(2)
+  await page.keyboard.press('Escape')
+  await expect(slider).toBeHidden()
+})

@@ -23,6 +23,7 @@ import type { Grant, Span, SpanKind } from '../observer/truth.ts'
 import { workerOf } from '../protocol/client.ts'
 import type { LeasesSystem } from '../system.ts'
 import { describeBlock, describeSlowness } from './faults.ts'
+import { addDuration, dropShortPhases, type Phase } from './phases.ts'
 import { findExchange, isInTransit, mayAwaitStorage } from './transit.ts'
 
 type View = AccountView<LeasesSystem>
@@ -35,12 +36,6 @@ interface Moment extends Faults {
   readonly spans: readonly Span[]
 }
 
-interface Phase {
-  us: number
-  /** The number of separate periods that add up to `us`. */
-  periods: number
-}
-
 const MAX_PHASES = 4
 /** A phase that took a smaller share of the job is left out. */
 const MIN_SHARE = 0.1
@@ -50,13 +45,11 @@ const MIN_REST_SHARE = 0.15
 const EXPLAINED_SHARE = 0.6
 const ROUTINE_STEP =
   /^(\S+ (worked on the job|waited for the grant|held the lock for its own job)|the lock was free .* arrived)$/
-/** The duration of such a phase includes the time that its steps normally take. */
-const SLOWED_STEPS = /^(?!.* while ).* was slow/
 
 export function explainJob(operation: Operation, view: View): string | null {
   const { invokedUs } = operation
   const totalUs = view.nowUs - invokedUs
-  const phases = [...measurePhases(operation, view)].filter(([, { us }]) => us >= MIN_SHARE * totalUs)
+  const phases = dropShortPhases(measurePhases(operation, view), MIN_SHARE * totalUs)
   const unusual = phases.filter(([text]) => !ROUTINE_STEP.test(text))
   const isExplained = unusual.reduce((sum, [, { us }]) => sum + us, 0) >= EXPLAINED_SHARE * totalUs
   const longest = [...(isExplained ? unusual : phases)].sort((a, b) => b[1].us - a[1].us).slice(0, MAX_PHASES)
@@ -75,15 +68,6 @@ export function explainJob(operation: Operation, view: View): string | null {
   const isContention =
     unusual.length === 0 && restarts === '' && phases.some(([text]) => text.endsWith('own job'))
   return `${isContention ? 'the workers competed for the lock; ' : ''}${clauses.join('; ')}${restarts}`
-}
-
-/** The duration goes before the reason, so that it does not read as the length of the fault. */
-function addDuration(text: string, { us, periods }: Phase): string {
-  const duration = `${milliseconds(us)} ms${periods > 1 ? ' in total' : ''}`
-  return text.replace(
-    /, because |$/,
-    ` (${SLOWED_STEPS.test(text) ? 'the slowed steps took' : 'for'} ${duration})$&`,
-  )
 }
 
 /** Returns the total time spent for each reason, in order of first occurrence. */
@@ -293,6 +277,9 @@ function describeLease(moment: Moment, grant: Grant, worker: NodeId, lock: NodeI
     describeSlowness(moment, holder, file) ??
     // Between its grant and its release, a holder does not wait for the lock server.
     (isHeld ? null : describeSlowness(moment, holder, lock))
+  const earlier = isHeld && describeSlowness(since, holder, file)
+  if (obstacle === null && earlier)
+    return `${holder} still held the lock, because ${earlier} earlier in its job`
   if (obstacle === null) return `${holder} held the lock for its own job`
   if (!isHeld && !wasHeld && isCut(moment, lock, holder))
     return `the lock was granted to ${holder}, but the grant could not reach it`

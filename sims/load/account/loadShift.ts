@@ -153,10 +153,19 @@ function describeHitRates({ nodes, actual, control }: GaugeComparison): readonly
     return rate !== null && usual !== null && usual - rate >= MIN_HIT_RATE_DROP
       ? [
           `The hit rate of ${box} was ${percent(rate)}% instead of ${percent(usual)}%`,
-          ...explainFailedFills(box, nodes, actual),
+          ...(explainOutdatedFills(offsets, actual) ?? explainFailedFills(box, nodes, actual)),
         ]
       : []
   })
+}
+
+function explainOutdatedFills(offsets: readonly number[], { before, after }: GaugePeriod): [string] | null {
+  const counts = offsets.map((at) => cacheBetween(before, after, at))
+  const misses = counts.reduce((sum, each) => sum + each.misses, 0)
+  const outdated = counts.reduce((sum, each) => sum + each.outdatedFills, 0)
+  return outdated < MIN_REQUESTS || outdated < misses / 2
+    ? null
+    : ['It discarded most fills, because its origin returned older versions than it had seen written']
 }
 
 /** A warm cache does not outlast its origin for long. */
@@ -168,7 +177,7 @@ function explainFailedFills(cache: string, nodes: Nodes, { before, after }: Gaug
   if (failed < MIN_REQUESTS || failed < asked / 2) return []
   const origins = [...new Set(wires.filter((_, i) => counts[i]!.bad > 0).map(({ box }) => box))]
   return [
-    `Most of its calls to ${listNodes(origins)} failed, so a miss could not refill an entry that had expired or been invalidated`,
+    `Most of its calls to ${listNodes(origins)} failed, which delayed or prevented the refill of an entry that had expired or been invalidated`,
   ]
 }
 

@@ -24,6 +24,7 @@ import { backingStores, countComponents, countGroups, downstreamOf, groupsFor, h
 import { type Disasters, recordWipe, surveyTables, watchTable } from './disasters.ts'
 import { addEntry, type Entries, type Fact, noEntries } from './entries.ts'
 import { type JobRef, listHeldJobs } from './heldJobs.ts'
+import { addLatency } from './histogram.ts'
 import { wasOverwritten } from './partitions.ts'
 import { freshShard, type ShardRecord, watchShard } from './shards.ts'
 import { explainStaleRead } from './staleCause.ts'
@@ -197,15 +198,10 @@ function recordReceipt(
       return
     case 'succeeded': {
       const { slot, n, size, isWrite } = receipt
-      const startRow = endRequest(
-        ledger.tally,
-        world,
-        node,
-        slot,
-        receipt.isDeclined ? 'declined' : 'confirmed',
-      ).row
+      const start = endRequest(ledger.tally, world, node, slot, receipt.isDeclined ? 'declined' : 'confirmed')
+      if (isWrite) addLatency(ledger.tally.writeLatencies, world.nowUs - start.atUs)
       if (isWrite || ledger.feedsQueue[node]) append(ledger, world, node, { kind: 'acknowledged', n, size })
-      if (has(ledger.outdatedNumbers, n)) checkStaleRead(ledger, world, receipt, startRow)
+      if (has(ledger.outdatedNumbers, n)) checkStaleRead(ledger, world, receipt, start.row)
       return
     }
     case 'takeover':

@@ -49,6 +49,7 @@ export interface Tally {
   readonly errors: Incidents
   readonly slow: Incidents
   readonly latencies: number[]
+  readonly writeLatencies: number[]
   readonly outages: Outages
   readonly silences: Silence[]
   readonly flows: readonly FlowTally[]
@@ -67,6 +68,7 @@ export function emptyTally(nodes: readonly NodeView[]): Tally {
     errors: noIncidents(),
     slow: noIncidents(),
     latencies: [],
+    writeLatencies: [],
     outages: noOutages(),
     silences: [],
     flows: listFlows(nodes).map(({ name }) => ({

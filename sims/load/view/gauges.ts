@@ -20,9 +20,9 @@ const LATENCY_BUCKETS = noLatencies().length
 const USERS = { wanted: 0, inTime: 1, failed: 2, latencies: 3 } as const
 const BOX = { came: 0, served: 1, busyUs: 2, waiting: 3 } as const
 /** The offsets of the cache-specific gauges, which come after the gauges common to all servers. */
-const CACHE = { hits: 4, misses: 5 } as const
+const CACHE = { hits: 4, misses: 5, outdatedFills: 6 } as const
 const WIRE = { asked: 0, again: 1, bad: 2 } as const
-const SIZES = { users: 3 + LATENCY_BUCKETS, box: 4, cache: 2, wire: 3, scaler: 2 } as const
+const SIZES = { users: 3 + LATENCY_BUCKETS, box: 4, cache: 3, wire: 3, scaler: 2 } as const
 
 export function gauges(nodes: readonly NodeView[], nowUs: number): readonly number[] {
   const row: number[] = []
@@ -54,7 +54,7 @@ function addBox(row: number[], memory: ServiceMemory | null, nowUs: number): voi
 }
 
 function addCache(row: number[], memory: CacheMemory | null): void {
-  row.push(memory?.hits ?? 0, memory?.misses ?? 0)
+  row.push(memory?.hits ?? 0, memory?.misses ?? 0, memory?.outdatedFills ?? 0)
 }
 
 /** Appends the desired server count and the number of servers that are serving traffic. */
@@ -180,6 +180,7 @@ export function cacheBetween(before: Row, now: Row, at: number) {
   return {
     hits: increaseOf(before, now, at + CACHE.hits),
     misses: increaseOf(before, now, at + CACHE.misses),
+    outdatedFills: increaseOf(before, now, at + CACHE.outdatedFills),
   }
 }
 

@@ -41,7 +41,7 @@ export const notes = {
   'joins(request, key)': '{node} is already fetching key {key}, so request {request} waits for that result',
   'refreshes(request, key)': 'Key {key} expires soon, so {node} refreshes it early for request {request}',
   'fillsLate(request, key)':
-    'The response to request {request} arrives late, but {node} still caches key {key}',
+    'The response to request {request} arrives late, but {node} still tries to cache key {key}',
   'outdated(key, version, latest)':
     '{node} discards version {version} of key {key}, because it has seen version {latest}',
   'keepsOld(key, version, latest)':

@@ -177,21 +177,28 @@ function checkStrict(
 
 /**
  * Checks that enough replicas hold the result. Versions on a replica never regress, so a replica that stored a version
- * still has either that version or a newer one.
+ * still has either that version or a newer one. A read acknowledges no write, so a disk wipe during it does not count.
  */
 function checkCopies(
   truth: Truth,
   world: WorldView,
-  { f, client, key, invokedRow }: Operation,
+  { f, client, key, invokedRow, invokedUs }: Operation,
   { versions, backing, stores }: Answer,
   report: Report,
 ): void {
   const need = backing.isSloppy ? 0 : f === 'write' ? backing.need : stores
+  const excused = f === 'write' ? 0 : countWipedSince(world, invokedUs)
   for (const version of versions) {
     const holders = holdersOf(world, key, version, conflictsSince(truth, invokedRow)).length
-    if (holders < need)
+    if (holders + excused < need)
       report.violate('onCopies', client, `${key}=${valueText(version.value)}`, holders, need)
   }
+}
+
+function countWipedSince({ faults }: WorldView, us: number): number {
+  return faults.filter(
+    ({ command, sinceUs }) => command.kind === 'crash' && command.loseDisk && sinceUs >= us,
+  ).length
 }
 
 function holdersOf({ nodes }: WorldView, key: string, version: Version, conflicts: ConflictMode): NodeId[] {

@@ -144,7 +144,10 @@ export function longestPartialTime(
   { longestHalfUs, sagas, fates }: Truth,
   nowUs: number,
 ): { readonly us: number; readonly isOpen: boolean } {
-  const open = [...Object.values(sagas).filter(isPartlyApplied), ...Object.values(fates).filter(isPartlyCommitted)]
+  const open = [
+    ...Object.values(sagas).filter(isPartlyApplied),
+    ...Object.values(fates).filter(isPartlyCommitted),
+  ]
   const openUs = Math.max(0, ...open.map(({ movedUs, halfUs }) => halfUs + nowUs - movedUs))
   return openUs > longestHalfUs ? { us: openUs, isOpen: true } : { us: longestHalfUs, isOpen: false }
 }

@@ -54,7 +54,7 @@ export interface ComparisonRules<S extends SystemTypes = AnySystem> {
   latenciesBetween?(
     before: S['truth'],
     after: S['truth'],
-  ): { readonly p50Us: number | null; readonly p99Us: number | null; readonly maxUs: number | null }
+  ): Readonly<Record<'p50Us' | 'p99Us' | 'maxUs' | 'writeP50Us', number | null>>
 }
 
 type Moment<S extends SystemTypes> = WorldView<S> & { readonly truth: S['truth'] }

@@ -80,7 +80,7 @@ test('what lasts is told with its time so far', () => {
 test('a saga: partly applied from its first step to its last, and the customer’s money against the books', () => {
   const page = pageOf(sim, 'orchestrator-dies', 2_600_000)
   const first = said(page, 'does').find(({ params }) => params[0] === 'c1.1/1')!
-  const last = said(page, 'does').findLast(({ params }) => params[0].startsWith('c1.1/'))!
+  const last = said(page, 'does').findLast(({ params }) => String(params[0]).startsWith('c1.1/'))!
   const numbers = numbersOn(sim, page)
   expect(numbers['longest partly committed']).toBe(ms(last.atUs - first.atUs))
   expect(numbers).toMatchObject({ committed: '2 of 2', 'sagas that failed': '0' })

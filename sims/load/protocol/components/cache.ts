@@ -55,6 +55,8 @@ export interface CacheMemory extends ServiceMemory {
   // Running totals of reads.
   hits: number
   misses: number
+  /** The fills that the version check discarded. */
+  outdatedFills: number
   /** If a hit rate is configured, this is the number of misses still needed to match that rate. */
   missesDue?: number
   /**
@@ -77,6 +79,7 @@ const box = defineService<CacheMemory>('cache', { begin, done: onCallsDone }, (_
   sinceUs: ctx.now(),
   hits: 0,
   misses: 0,
+  outdatedFills: 0,
   told: null,
   missed: null,
   receipts: noReceipts(),
@@ -280,7 +283,10 @@ function fill(memory: CacheMemory, key: number, entry: Entry, ctx: LoadCtx): voi
   const least = Math.max(floorOf(memory.entries, key), entryOf(memory.entries, key)?.version ?? 0)
   if (entryOf(memory.entries, key)?.isUnsaved === true) return
   if (entry.version < least) {
-    if (checksVersions(ctx)) return ctx.note('outdated', key, entry.version, least)
+    if (checksVersions(ctx)) {
+      memory.outdatedFills++
+      return ctx.note('outdated', key, entry.version, least)
+    }
     ctx.note('keepsOld', key, entry.version, least)
   }
   put(memory, key, entry, ctx)

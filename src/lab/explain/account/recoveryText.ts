@@ -328,7 +328,7 @@ function explainGap({ owner, cause, harms, success }: Recovery): string | null {
   if (wait === undefined || atUs - sinceUs < NOTABLE_GAP_US) return null
   const { name, attempts, request } = wait
   if (request.invokedUs >= sinceUs)
-    return `This line is dated by ${client}’s ${name}, which was sent at ${milliseconds(request.invokedUs)} ms and took ${milliseconds(latencyUs)} ms.`
+    return `This is the time of the reply to ${client}’s ${name}, which was sent at ${milliseconds(request.invokedUs)} ms and took ${milliseconds(latencyUs)} ms.`
   const retry = attempts.latestAt(success.row)[0]
   if (retry === undefined || retry.sentUs - sinceUs < (atUs - sinceUs) / 2) return null
   const previous = attempts.latestAt(retry.row - 1)

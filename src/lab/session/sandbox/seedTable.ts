@@ -15,8 +15,10 @@ const MIN_WINS = 4
 const MIN_ONE_SIDED_WINS = 2
 /** A side that fails this much more of its requests earns no mark for the latency of the others. */
 const MIN_SURVIVOR_BIAS = 0.1
+const MIN_LATENCY_SAMPLES = 3
 /** Counts and shares that differ by less than this fraction count as equal. */
 const MIN_RELATIVE_DIFFERENCE = 0.05
+const DEFINITIONS: Readonly<Record<string, string>> = { longestOutageMs: 'Time with no request succeeding' }
 const NONE = 'These faults caused none'
 
 /** The results of both sides of a comparison for one seed. */
@@ -53,13 +55,15 @@ export function buildRows(
     const isSuffered = isHarm === true && Boolean(amount)
     const isImplied = findFigures(trials[0]!, id).every((each) => each?.isImplied)
     const isShown =
-      bySeed[0] !== null && !isImplied && (isKey || isSuffered || findWinner(bySeed[0]!) !== null)
+      bySeed[0] !== null &&
+      !isImplied &&
+      (isKey || isSuffered || (!figure.isKeyOnly && findWinner(bySeed[0]!) !== null))
     if (!isShown) return []
     const judged = judgeRow(title, bySeed, names, isHarmToData(figure))
     const fair = removeUnfairMark(judged, trials[0]!, figure)
     const remark = ordinaryIds.includes(id)
       ? 'Also occurs without faults'
-      : describeEqualCases(trials[0]!, id)
+      : (DEFINITIONS[id] ?? describeEqualCases(trials[0]!, id))
     const row = remark ? { ...fair, note: [fair.note ?? [], remark].flat().join('. ') } : fair
     const rank = isKey ? 0 : findWinner(row.cells) !== null ? 1 : isSuffered ? 2 : 3
     // The other figures hide that requests failed, or what one client suffered.
@@ -83,6 +87,14 @@ export function favorsOneSide(trials: readonly Trial[], keyIds: readonly string[
 
 function removeUnfairMark(row: Row, trial: Trial, { id, isReaction, isOfSurvivors }: Figure): Row {
   if (id === 'staleReads') return unmarkLosingSide(row, trial)
+  const successes = findFigures(trial, 'errorRate').map((each) => each?.successes ?? Number.POSITIVE_INFINITY)
+  const winner = findWinner(row.cells)
+  if (winner === null) return row
+  // Clients that wait instead of failing send fewer requests.
+  if (id === 'errorRate' && successes[winner]! < successes[1 - winner]!)
+    return unmark(row, `The lower rate comes with fewer successes (${successes.join(' vs ')})`)
+  if (isOfSurvivors && successes[1 - winner]! < MIN_LATENCY_SAMPLES)
+    return unmark(row, `The slower side had only ${pluralize(successes[1 - winner]!, 'successful request')}`)
   return isReaction || isOfSurvivors ? unmarkFailingSide(row, trial, !isReaction) : row
 }
 

@@ -28,10 +28,14 @@ interface WindowFigure extends Metric {
   readonly isReaction?: boolean
   /** True if it is a latency of the answered requests only, which a side lowers by failing the slow ones. */
   readonly isOfSurvivors?: boolean
+  /** True if it is shown only for a setting that names it as a key figure. */
+  readonly isKeyOnly?: boolean
   /** True if any amount harms clients, so that it is shown even if both sides have it. */
   readonly isHarm?: boolean
   /** For a rate, the number of cases. */
   readonly cases?: number
+  /** For the error rate, the number of requests that succeeded. */
+  readonly successes?: number
 }
 
 export function isHarmToData({ id, isHarm }: WindowFigure): boolean {
@@ -47,7 +51,7 @@ export interface WindowResult {
 /** One client's outage gets a row only if the other clients' answers hide this much of it. */
 const MIN_EXTRA_OUTAGE_US = 500_000
 /** Under load, a brief stall delays too few requests to move the p99. It gets a row if it is this much longer. */
-const MIN_STALL_FACTOR = 3
+const MIN_STALL_FACTOR = 2
 
 export function measureWindow(
   sim: Sim,
@@ -130,9 +134,13 @@ function measureHistory(sim: Sim, world: World, fromUs: number): WindowFigure[] 
     ...byClient.map((own) => measureClientOutageUs(sim, own, world.nowUs, timeoutUs)),
   )
   // A request that a fault delayed can end in a valid refusal, such as a register that was already set.
-  const answersUs = history.flatMap((each) =>
-    requestStatus(each, sim.isAnswer) === 'answered' ? each.completedUs! - each.invokedUs : [],
-  )
+  const listAnswersUs = (f?: string) =>
+    history.flatMap((each) =>
+      (f ?? each.f) === each.f && requestStatus(each, sim.isAnswer) === 'answered'
+        ? each.completedUs! - each.invokedUs
+        : [],
+    )
+  const answersUs = listAnswersUs()
   const latencies = { p50Us: percentile(answersUs, 0.5), p99Us: percentile(answersUs, 0.99) }
   return [
     ...serviceFigures(
@@ -141,6 +149,7 @@ function measureHistory(sim: Sim, world: World, fromUs: number): WindowFigure[] 
       latencies,
       sim.isAnswer ? 'successes and declines' : 'successes',
     ),
+    ...['read', 'write'].map((f) => latencyOfKind(f, percentile(listAnswersUs(f), 0.5))),
     {
       id: 'clientOutageMs',
       ...duration('longest outage of one client', worstUs),
@@ -176,6 +185,7 @@ function subtractTraffic(
   const isUnchanged = after.longestOutageMs === before.longestOutageMs
   return [
     ...serviceFigures(after.succeeded - before.succeeded, after.failed - before.failed, latencies),
+    latencyOfKind('write', latencies.writeP50Us),
     {
       id: 'maxMs',
       isOfSurvivors: true,
@@ -190,7 +200,7 @@ function subtractTraffic(
 function serviceFigures(
   succeeded: number,
   failed: number,
-  { p50Us, p99Us }: Omit<Latencies, 'maxUs'>,
+  { p50Us, p99Us }: Pick<Latencies, 'p50Us' | 'p99Us'>,
   noun = 'successes',
 ): WindowFigure[] {
   return [
@@ -198,12 +208,19 @@ function serviceFigures(
       id: 'errorRate',
       isHarm: true,
       cases: failed,
+      successes: succeeded,
       ...share('error rate', errorFraction(succeeded, failed)),
       none: 'no request finished',
     },
     { id: 'p50Ms', isOfSurvivors: true, ...duration(`p50 of ${noun}`, p50Us), none: 'no successes' },
     { id: 'p99Ms', isOfSurvivors: true, ...duration(`p99 of ${noun}`, p99Us), none: 'no successes' },
   ]
+}
+
+/** A setting that affects only reads or only writes can leave the median of all requests unchanged. */
+function latencyOfKind(kind: string, us: number | null): WindowFigure {
+  const metric = duration(`p50 of successful ${kind}s`, us)
+  return { id: `${kind}P50Ms`, isOfSurvivors: true, isKeyOnly: true, ...metric, none: 'no successes' }
 }
 
 function outageFigure(us: number): WindowFigure {

@@ -75,7 +75,7 @@ export function listHints(picture: RingPicture, areSharesShown: boolean): string
     keys.some((key) => hasNewPrimary(picture, key)) &&
       `Underlined: new ${isReplicated ? 'primary' : 'owner'}.`,
     areSharesShown &&
-    arcs?.isWalked &&
+      arcs?.isWalked &&
       (isReplicated || arcs.until.length > nodes.length) &&
       `${share}${keys.length} keys are a small sample.`,
   ].filter((hint) => typeof hint === 'string')

@@ -176,7 +176,7 @@ test('an outage on both sides shows its errors, and no latency', async () => {
     'design 3\nusers: users [rate=5/s]\ndb: postgres [replicas=1, replication=async]\nusers -> db'
   const session = await runExperiment('load', `${design}; 2000 crash db-1,db-2; 2100`)
   const table = (await session.tradeoff(0, 1))!
-  expect(findRow(table, 'p50 of successes')?.cells[0]?.text).toBe('no successes')
+  expect(findRow(table, 'p50 of successful writes')?.cells[0]?.text).toBe('no successes')
   expect(findRow(table, 'error rate')?.cells[0]?.text).toMatch(/^100/)
 })
 
@@ -372,4 +372,23 @@ test('under load, a stall that is too brief for the p99 has a row', async () => 
   const session = await runExperiment('load', 'seed 49; option Sync; 1422 crash db-2')
   const [sync, async] = findRow((await session.tradeoff(0, 1))!, 'slowest success')!.cells
   expect(Number.parseInt(sync!.text, 10)).toBeGreaterThan(2 * Number.parseInt(async!.text, 10))
+})
+
+test.each([
+  ['kafka', 'seed 57; 2991 crash b2; 4000 crash b3', 'p50 of successes', /^The slower side had only 1 /],
+  ['transactions', 'seed 56; 2991 crash BankB; 7000 restart BankB', 'error rate', /fewer successes/],
+])('%s earns no mark from a biased sample: %s', async (system, script, title, note) => {
+  expect(findRow(await compare(system, script), title)).toMatchObject({
+    note: expect.stringMatching(note),
+    cells: [{ verdict: null }, { verdict: null }],
+  })
+})
+
+test.each([
+  ['replication', 'seed 53; option Sync; 2991 slow n3 70'],
+  ['load', 'seed 60; option Sync; 1000 lag db-2 20'],
+])('in %s, sync replication is compared by the latency of its writes', async (system, script) => {
+  const table = (await (await runExperiment(system, script)).tradeoff(0, 1))!
+  const [sync, async] = findRow(table, 'p50 of successful writes')!.cells
+  expect(Number.parseInt(sync!.text, 10)).toBeGreaterThan(1.5 * Number.parseInt(async!.text, 10))
 })
