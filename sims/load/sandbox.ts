@@ -111,7 +111,7 @@ function listDatabaseControls(json: string): readonly SettingControl[] {
     title,
     keyFigures: KEY_FIGURES[key]!,
     relevance: (action) => rateOption(key, name, action),
-    contrast: () => (current[key] === 'async' ? 'Semi-sync' : undefined),
+    contrast: () => 'Semi-sync',
     options: choices.map(({ value, ...option }) => ({ ...option, settings: { design: edit(key, value) } })),
   })
   if (current.replication === 'quorum')

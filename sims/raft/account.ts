@@ -339,6 +339,6 @@ function describeFullDisks(full: readonly NodeId[], absent: readonly NodeId[]): 
   const without = absent.length === 0 ? '' : ` and without ${listNodes(absent)}`
   return stuck(
     'fullDisks',
-    `With no disk space on ${listNodes(full)}${without}, no majority [can|could] store a new write`,
+    `With no disk space on ${listNodes(full)}${without}, no majority [can|could] confirm a new write`,
   )
 }

@@ -311,7 +311,7 @@ function conditions(view: View): readonly Condition[] {
   if (others.length === 0)
     return [
       ...stranded,
-      safe(`The group [is|was] down to ${primary}, which [acknowledges|acknowledged] writes alone`),
+      safe(`The group [is|was] down to ${primary}, which [can|could] acknowledge writes alone`),
     ]
   const lagging = others.filter((id) => hasSlowLink(view, primary, id))
   const reason =

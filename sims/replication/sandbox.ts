@@ -17,7 +17,7 @@ const REPLICATION: SettingControl = {
   // A fault on the primary can lose writes, and a fault on a replica can delay synchronous writes.
   relevance: (action) =>
     action.isOnLeader ? 3 : action.kind === 'request' || isAimedAt(action, 'replica') ? 1 : 0,
-  contrast: (all) => (all.some(({ isOnLeader }) => isOnLeader) ? 'Semi-sync' : 'Sync'),
+  contrast: (all) => (all.some(({ isOnLeader }) => isOnLeader) ? 'Semi-sync' : ['Sync', 'Semi-sync']),
   options: [
     {
       name: 'Async',

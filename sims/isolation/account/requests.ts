@@ -121,7 +121,7 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
   const anomaly = view.truth.wrong.findLast((each) => each.row === row)
   return anomaly === undefined
     ? null
-    : `${anomaly.explanation}. ${explainOverlap(anomaly, view) ?? ''}`.trim()
+    : `${anomaly.explanation}. ${topic === 'writeSkews' ? 'No serial order gives this result. ' : ''}${explainOverlap(anomaly, view) ?? ''}`.trim()
 }
 
 function explainWrongRead({ broken }: View): string | null {

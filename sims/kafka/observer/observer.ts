@@ -123,7 +123,7 @@ function explainDuplicate({ world: { faults, settings, broken } }: Check, { sequ
       ? 'The record arrived more than once.'
       : 'The producer had no acknowledgment, so it resent a record that was already in the log.'
   if (sequence === null) return `${source} Without a sequence number, the leader appended it again.`
-  return `${source} The ${broken?.forgetsSequences ? 'new leader had forgotten' : 'leader did not recognize'} its sequence number, and appended it again.`
+  return `${source} The ${broken?.forgetsSequences ? 'leader, in its new epoch, had forgotten' : 'leader did not recognize'} its sequence number, and appended it again.`
 }
 
 function checkCommit(check: Check, partition: Partition, entry: Entry): void {
@@ -145,12 +145,13 @@ function checkCommit(check: Check, partition: Partition, entry: Entry): void {
           operation: id,
           fate: 'A second copy of the record was committed',
           originRow: log.copyRows[log.committed]!,
+          evidence: [log.copyRows[log.committed]!],
         },
       )
     recordMechanism(
       check,
       ['duplicateWrites', 'storedOnce'],
-      `${explainDuplicate(check, entry)} A record counts once, when its second copy is committed.`,
+      `${explainDuplicate(check, entry)} The duplicate is counted when that copy is committed.`,
     )
     if (isGuaranteed) report.violate('storedOnce', formatRecord(entry), partition)
   } else if (isGuaranteed && id < (log.lastSequenced[producerId] ?? -1))
@@ -255,7 +256,7 @@ function explainRepeat(first: TrueLog['reader'], second: TrueLog['reader']): str
   if (first.id === second.id)
     return `${first.id} rejoined the group and resumed at the last committed offset, although it had already processed records beyond it.`
   if (first.isDeposed)
-    return `${first.id} had missed a rebalance and kept reading, but could not commit its offset. So ${second.id} repeated all that ${first.id} had processed since the last commit, before or after the rebalance.`
+    return `${first.id} had missed a rebalance and kept reading. The new owner, ${second.id}, also processed all that ${first.id} had processed since its last commit, before or after the rebalance.`
   return second.isDeposed
     ? `${second.id} had missed a rebalance and kept reading, so it processed the same records as the new owner.`
     : `${second.id} took over at the last committed offset, but ${first.id} had already processed records beyond it.`

@@ -24,7 +24,7 @@ import { workerOf } from '../protocol/client.ts'
 import type { LeasesSystem } from '../system.ts'
 import { describeBlock, describeSlowness } from './faults.ts'
 import { addDuration, dropShortPhases, type Phase } from './phases.ts'
-import { findExchange, isInTransit, mayAwaitStorage } from './transit.ts'
+import { describeSlowRequest, findExchange, isInTransit, mayAwaitStorage } from './transit.ts'
 
 type View = AccountView<LeasesSystem>
 type Faults = Pick<View, 'faults'>
@@ -129,7 +129,7 @@ function describeMoment(moment: Moment, operation: Operation): string {
   if (transit) return transit
   const halt = haltedStatusOf(moment, worker)
   if (halt !== null) return `its worker, ${worker}, was ${halt}`
-  if (ask) return describeLockWait(moment, worker)
+  if (ask) return describeSlowRequest(moment.view, ask, moment.us) ?? describeLockWait(moment, worker)
   if (hold) return describeWork(moment, worker, moment.us < findStartUs(operation, moment.view))
   return describeBlock(moment, client, worker) ?? describeSilence(moment, operation, worker)
 }
@@ -363,7 +363,7 @@ function describeSlowGrant(view: View, grant: Grant | undefined): string {
   const roundTripUs = meanRoundTripUs(then, grant.worker, lock)
   return roundTripUs < view.settings.ttlUs / 2
     ? ''
-    : `. A worker counts its lease from the request, and the round trip alone took ${milliseconds(roundTripUs)} ms`
+    : `. A worker counts its lease from when it asks, so the slow link to the lock server used up much of it`
 }
 
 function describeFailedRenewal(view: View, worker: NodeId, endUs: number): string {

@@ -1,8 +1,15 @@
 // Tells a wait for a slow link from a wait for a fault at the other end of it.
 
-import { type AccountView, faultsDuring, meanLatencyUs, type NodeId } from '../../../src/kit/index.ts'
-import type { Truth } from '../observer/truth.ts'
+import {
+  type AccountView,
+  faultsDuring,
+  meanLatencyUs,
+  type NodeId,
+  nodesRunning,
+} from '../../../src/kit/index.ts'
+import type { Span, Truth } from '../observer/truth.ts'
 import type { LeasesSystem } from '../system.ts'
+import { describeSlowness } from './faults.ts'
 
 type View = AccountView<LeasesSystem>
 
@@ -40,4 +47,14 @@ export function isInTransit(view: View, worker: NodeId, server: NodeId, us: numb
   const exchange = findExchange(view, worker, us)
   if (exchange === undefined || exchange.phase === 'works') return false
   return exchange.untilUs <= arrival(arrival(exchange.fromUs, worker, server), server, worker) + SLACK_US
+}
+
+/** A request that is granted on arrival waited only for its slow link, whoever held the lock meanwhile. */
+export function describeSlowRequest(view: View, { node, fromUs }: Span, us: number): string | null {
+  const lock = nodesRunning(view.nodes, 'lock')[0]!.id
+  const then = faultsDuring(view, fromUs)
+  const latencyUs = meanLatencyUs(then, node, lock)
+  const grantUs = view.truth.grants.find(({ worker, atUs }) => worker === node && atUs > fromUs)?.atUs
+  if (latencyUs === 0 || grantUs === undefined || us >= grantUs) return null
+  return grantUs <= fromUs + latencyUs + SLACK_US ? describeSlowness(then, node, lock) : null
 }

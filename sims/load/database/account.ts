@@ -82,7 +82,7 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
   if (protocol === 'replication')
     return settings.acks === 'all' && !isVacant && managerOf(view.nodes, plan)?.inSync?.length === connected
       ? safe(
-          `Only reachable nodes [remain|remained] in the in-sync set, so sync writes [go|went] on with ${counts} and ${leader.id} as the primary`,
+          `Only reachable nodes [remain|remained] in the in-sync set, so sync writes [can|could] go on with ${counts} and ${leader.id} as the primary`,
         )
       : null
   return safe(`${counts} still [form|formed] a ${protocol === 'raft' ? 'majority' : 'quorum'}`)
@@ -204,10 +204,11 @@ export function describeLeaseWait(
   epoch: number,
   except: readonly NodeId[],
 ): string | null {
-  const { reports } = managerOf(view.nodes, plan)!
-  const silent = plan.members.filter(
-    (id) => !except.includes(id) && reports[id]?.epoch !== epoch && canTalk(view, id, plan.manager!),
-  )
+  const { reports, leaseUntilUs, leaseUs } = managerOf(view.nodes, plan)!
+  // A lease that ran out long ago held nothing up.
+  const silent = plan.members
+    .filter((id) => !except.includes(id) && (leaseUntilUs[id] ?? 0) > view.nowUs - leaseUs)
+    .filter((id) => reports[id]?.epoch !== epoch && canTalk(view, id, plan.manager!))
   return silent.length === 0
     ? null
     : `${listNodes(silent)} had not answered the fence, so the shard had no primary while ${listNodes(silent)} might still hold a lease.`

@@ -74,6 +74,7 @@ export function findLeader(nodes: readonly NodeView[], box: string, shard = 0): 
 interface ManagerState {
   readonly disk: { readonly base: { readonly members: readonly NodeId[]; readonly leaseUs: number } | null }
   readonly memory: {
+    readonly leaseUntilUs: Readonly<Record<NodeId, number>>
     readonly reports: Readonly<Record<NodeId, { readonly epoch: number }>>
     readonly change: {
       readonly why: string
@@ -96,6 +97,7 @@ export function managerOf(nodes: readonly NodeView[], { manager }: ShardPlan) {
     leaseUs: state.disk.base?.leaseUs ?? Number.POSITIVE_INFINITY,
     change: state.memory?.change ?? null,
     reports: state.memory?.reports ?? {},
+    leaseUntilUs: state.memory?.leaseUntilUs ?? {},
     state: state as never,
   }
 }

@@ -4,7 +4,6 @@
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { AppliedFailure } from '../../../src/kit/account/words.ts'
-import { isCaptured } from '../parts/branches.ts'
 import { markField } from '../parts/epochs.ts'
 import { isMarked } from '../parts/marks.ts'
 import { type Delivery, NO_PATH, type RequestId, requestKey } from '../parts/receipts.ts'
@@ -16,7 +15,8 @@ import type { PartitionSurvey } from '../stream/state.ts'
 import type { analyze } from './analysis.ts'
 import type { Copy, Duplicate, QueuedJob, Route, Write } from './copies.ts'
 import { callerOf, countGroups, homeOf } from './design.ts'
-import { explainDuplicate, explainRedelivery, type RecordedResend } from './duplicateCause.ts'
+import type { RecordedResend } from './duplicateCause.ts'
+import { branchOf, describeDuplicate } from './duplicates.ts'
 import { type Fact, type LedgerEntry, termField } from './entries.ts'
 import type { JobRef } from './heldJobs.ts'
 import { isInLog } from './streams.ts'
@@ -33,9 +33,6 @@ interface Dirty {
   readonly copy: Copy
   isSent: boolean
 }
-
-const RECAPTURED =
-  'Change data capture delivers at least once: it resends unacknowledged changes, and resumes from its last saved position after an interruption.'
 
 /** A queue reuses job ids after it loses its disk, so the key includes the request as well as the job id. */
 export function jobKey(delivery: JobRef): string {
@@ -335,40 +332,9 @@ export class Audit {
     // In a flow, each intended copy has a route of its own.
     if (survivors.length <= (flowIn(fact) === NO_FLOW ? this.design.sender(from).paths : 1)) return
     copy.write.isDuplicated = true
-    const { row, atUs, node } = copy.accepted
-    const first = survivors[0]!
-    const job = copy.source && {
-      consumers: [(first.accepted.fact as Delivery).from, from],
-      acceptedUs: copy.source.accepted.atUs,
-    }
-    const cause = this.explain(first, copy, fact)
-    const kind = cause === RECAPTURED ? 'capture' : job ? 'job' : 'request'
-    const { box } = boxPlan(this.design.nodes[node]!)
-    const explanation = cause === RECAPTURED ? `${cause} ${box} did not deduplicate the change.` : cause
-    this.duplicates.push({ row, atUs, request: n, explanation, variant: `${kind} ${box}`, ...job })
-  }
-
-  /**
-   * Explains a duplicate by tracing both copies back to the queue that redelivered a job, or to the component that
-   * received the request twice.
-   */
-  private explain(first: Copy, second: Copy, fact: Delivery): string {
-    const { nodes } = this.design
-    const [resends, receiver] = [this.resends.get(requestKey(fact)) ?? [], nodes[second.accepted.node]!]
-    if (first.source !== null && second.source !== null) {
-      if (first.source !== second.source) return this.explain(first.source, second.source, fact)
-      const { accepted, finishedRow } = first.source
-      const redelivery = {
-        queue: nodes[accepted.node]!,
-        ageUs: second.accepted.atUs - accepted.atUs,
-        gapUs: second.accepted.atUs - first.accepted.atUs,
-        wasFinished: finishedRow > 0 && finishedRow < second.accepted.row,
-        hasQueueCrashed: (this.surveyRows.get(accepted.node) ?? 0) > accepted.row,
-      }
-      return explainRedelivery(redelivery, resends, receiver, this.design)
-    }
-    if (isCaptured(branchOf(second.accepted.fact as Delivery))) return RECAPTURED
-    return explainDuplicate(resends, receiver, this.design)
+    const { design, surveyRows } = this
+    const resends = this.resends.get(requestKey(fact)) ?? []
+    this.duplicates.push(describeDuplicate(survivors[0]!, copy, fact, { design, resends, surveyRows }))
   }
 
   /** An asynchronous branch is a write of its own, because the reply to the user does not acknowledge it. */
@@ -388,7 +354,6 @@ export class Audit {
 
 const flowIn = ({ path }: Delivery): number => (path ?? NO_PATH)[0]
 const legIn = ({ path }: Delivery): number => (path ?? NO_PATH)[3]
-const branchOf = ({ path }: Delivery): number => (path ?? NO_PATH)[2]
 
 function survives({ destroyed }: Copy): boolean {
   return destroyed === null

@@ -42,6 +42,8 @@ export interface Copy {
 export interface Duplicate extends EventRef {
   readonly explanation: string | null
   readonly request: number
+  /** The rows at which the two copies, and the jobs that carried them, were accepted. */
+  readonly evidence: readonly number[]
   /** What was repeated, and at which component. Each kind is attributed separately. */
   readonly variant: `${'capture' | 'job' | 'request'} ${string}`
   /** For a job, the servers that sent the two copies, and when its queue had accepted the job. */

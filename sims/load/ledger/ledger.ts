@@ -25,7 +25,7 @@ import { type Disasters, recordWipe, surveyTables, watchTable } from './disaster
 import { addEntry, type Entries, type Fact, noEntries } from './entries.ts'
 import { type JobRef, listHeldJobs } from './heldJobs.ts'
 import { addLatency } from './histogram.ts'
-import { wasOverwritten } from './partitions.ts'
+import { findOverwriteRow } from './partitions.ts'
 import { freshShard, type ShardRecord, watchShard } from './shards.ts'
 import { explainStaleRead } from './staleCause.ts'
 import { surveyDestroyed, surveyTakeover } from './streams.ts'
@@ -46,6 +46,7 @@ interface OutdatedRead {
   readonly node: number
   readonly key: number
   readonly version: number
+  readonly row: number
   readonly atUs: number
   readonly mechanism: string
 }
@@ -242,7 +243,14 @@ function recordRead(
   if (newer === undefined) return
   const mechanism = explainStaleRead(world, world.nodes[node]!, ledger.shards[newer] ?? null, read)
   add(ledger.outdatedNumbers, read.n)
-  ledger.outdatedReads[requestKey(read)] = Object.freeze({ node, key, version, atUs: world.nowUs, mechanism })
+  ledger.outdatedReads[requestKey(read)] = Object.freeze({
+    node,
+    key,
+    version,
+    row: world.row,
+    atUs: world.nowUs,
+    mechanism,
+  })
   if (++ledger.outdatedCount % OUTDATED_READS_PER_CLEANUP > 0) return
   const oldestUs = oldestPendingUs(ledger.tally) ?? world.nowUs
   for (const [request, { atUs }] of Object.entries(ledger.outdatedReads))
@@ -260,10 +268,15 @@ function checkStaleRead(
   // The read is not stale if a retry or a hedged request eventually fetched a newer version.
   if (read === undefined || (ledger.hasOneStore && end.version > read.version)) return
   const { node, key, version, mechanism } = read
-  const isStale = (store: number) =>
-    wasOverwritten(ledger.entries, world.nodes, store, { key, version, startRow })
-  if (!ledger.backingStores[node]!.some(isStale)) return
-  recordIncident(ledger.staleReads, world, mechanism, { mechanism })
+  const [writeRow] = ledger.backingStores[node]!.flatMap(
+    (store) => findOverwriteRow(ledger.entries, world.nodes, store, { key, version, startRow }) ?? [],
+  )
+  if (writeRow === undefined) return
+  recordIncident(ledger.staleReads, world, mechanism, {
+    mechanism,
+    evidence: [writeRow, read.row],
+    premise: `A write of key ${key} is acknowledged, so later reads should see it`,
+  })
 }
 
 function recordCrash(ledger: Ledger, world: WorldView, index: number): void {

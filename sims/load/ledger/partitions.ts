@@ -151,20 +151,21 @@ export interface Read {
   readonly startRow: number
 }
 
-/** Whether a newer write was both stored and acknowledged before the read began. */
-export function wasOverwritten(
+/** The row by which a newer write had been both stored and acknowledged, if that was before the read began. */
+export function findOverwriteRow(
   entries: Entries,
   nodes: Nodes,
   store: number,
   { key, version, startRow }: Read,
-): boolean {
-  return (
-    entries.partitions.findLastIndex((partition) => {
-      const summary = summarize(entries, partition, nodes)
-      const newest = summary?.newest[store]?.get(key)
-      if (summary !== null && (newest == null || newest.version <= version)) return false
-      if (newest != null && newest.row < startRow) return true
-      return (catchUp(entries, partition, nodes).audit.newest(store, key, startRow)?.version ?? 0) > version
-    }) >= 0
-  )
+): number | null {
+  for (let i = entries.partitions.length - 1; i >= 0; i--) {
+    const partition = entries.partitions[i]!
+    const summary = summarize(entries, partition, nodes)
+    const newest = summary?.newest[store]?.get(key)
+    if (summary !== null && (newest == null || newest.version <= version)) continue
+    if (newest != null && newest.row < startRow) return newest.row
+    const write = catchUp(entries, partition, nodes).audit.newest(store, key, startRow)
+    if (write && write.version > version) return write.row
+  }
+  return null
 }

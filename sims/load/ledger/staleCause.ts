@@ -9,6 +9,7 @@ import {
   haltedStatusOf,
   hasLinkFault,
   isCut,
+  meanLatencyUs,
 } from '../../../src/kit/index.ts'
 import { PROTOCOLS } from '../database/protocols.ts'
 import { leaderTermOf, listOutOfSync, type Server } from '../database/status.ts'
@@ -36,8 +37,8 @@ export function explainStaleRead(
     return (
       explainBypass(world, node, shard, read) ??
       explainCache(node, shard, read) ??
-      explainLostInvalidation(world, node) ??
       explainLateInvalidation(world, node) ??
+      explainFaultyInvalidation(world, node) ??
       explainOtherServer(world, node, read) ??
       'A cache that does not see a write serves the old value until its TTL expires.'
     )
@@ -74,16 +75,27 @@ function explainBypass(
 }
 
 /** Applies only if every caller of the origin invalidates the cache. Otherwise reads are stale without any fault. */
-function explainLostInvalidation(world: WorldView, cache: NodeView<'cache'>): string | null {
-  if (!world.faults.some(({ command }) => command.kind === 'loss')) return null
+function explainFaultyInvalidation(world: WorldView, cache: NodeView<'cache'>): string | null {
+  if (world.disturbedUs <= 0) return null
   const { box, origins = [] } = cachePlan(cache)
   const writers = world.nodes.filter((node) =>
     Object.values(boxPlan(node).calls).some(({ to }) => to.some((id) => origins.includes(id))),
   )
-  const lossy = writers.some(({ id }) => hasLinkFault(world, 'loss', id, cache.id))
-  return lossy && writers.every((node) => box in boxPlan(node).calls)
-    ? `A write reached the database, but its invalidation did not reach ${box} over the lossy link, so ${box} kept the old value.`
+  if (!writers.every((node) => box in boxPlan(node).calls)) return null
+  if (writers.some(({ id }) => hasLinkFault(world, 'loss', id, cache.id)))
+    return `A write reached the database, but its invalidation did not reach ${box} over the lossy link, so ${box} kept the old value.`
+  // A message keeps its delay after the fault has ended.
+  const isDelayed = ({ id }: NodeView) => {
+    const latencyUs = meanLatencyUs(listRecentFaults(world, MAX_CATCH_UP_US), id, cache.id)
+    return hasLinkFault(listRecentFaults(world, latencyUs), 'latency', id, cache.id)
+  }
+  return writers.some(isDelayed)
+    ? `A write reached the database, but its invalidation had not crossed the slow link to ${box} yet, so ${box} served the old value.`
     : null
+}
+
+function listRecentFaults({ interventions = [], nextIntervention = 0, nowUs }: WorldView, periodUs: number) {
+  return faultsDuring({ interventions, nextIntervention }, nowUs - periodUs, nowUs)
 }
 
 function explainLateInvalidation({ nodes }: WorldView, cache: NodeView<'cache'>): string | null {
@@ -172,12 +184,8 @@ function explainFormerPrimary(world: WorldView, id: string): string {
 }
 
 /** Names the recently ended fault that left a replica behind, as a suffix that may be empty. */
-function describeAbsence(
-  { interventions = [], nextIntervention = 0, nowUs }: WorldView,
-  replica: string,
-  primary: string,
-): string {
-  const past = faultsDuring({ interventions, nextIntervention }, nowUs - MAX_CATCH_UP_US, nowUs)
+function describeAbsence(world: WorldView, replica: string, primary: string): string {
+  const past = listRecentFaults(world, MAX_CATCH_UP_US)
   const status = haltedStatusOf(past, replica) ?? (isCut(past, primary, replica) ? 'cut off' : null)
   return status === null ? '' : ` on the writes that it missed while it was ${status}`
 }

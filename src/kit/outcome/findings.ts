@@ -23,6 +23,8 @@ export interface Incident extends EventRef {
   readonly request?: number
   /** The rows of the earlier events that show the harm, such as a lost write's acknowledgment. */
   readonly evidence?: readonly number[]
+  /** Replaces the wording of the first `evidence`, if that event alone does not show its part in the harm. */
+  readonly premise?: string
   /** The row of the event that made the harm inevitable, if it surfaced only later. No later action is blamed. */
   readonly originRow?: number
   /** The id of the operation that was harmed. */
@@ -108,7 +110,10 @@ export function recordIncident(
   incidents: Incidents,
   { row, nowUs }: Pick<WorldView, 'row' | 'nowUs'>,
   explanation: string | null = null,
-  about?: Pick<Incident, 'mechanism' | 'operation' | 'fate' | 'request' | 'originRow' | 'evidence'>,
+  about?: Pick<
+    Incident,
+    'mechanism' | 'operation' | 'fate' | 'request' | 'originRow' | 'evidence' | 'premise'
+  >,
 ): void {
   incidents.count++
   incidents.events = [...(incidents.events ?? []).slice(1 - MAX_DATED), { row, atUs: nowUs, ...about }]

@@ -28,12 +28,15 @@ export function explainEvent(run: CausalRun, blame: Blame, row: number): readonl
   return harm === undefined ? chain : addRequest(run, blame, chain, harm)
 }
 
-/** The events that show the first harm to data at `row`, if its system lists them. Such harm is found by the next audit. */
+/** The events that show a write lost at `row`, which its causal chain lacks. Such a loss is found by the next audit. */
 export function listHarmEvidence(blame: Blame, row: number, atUs: number): readonly number[] {
   if (!blame.system.isSampled) return []
   blame.advanceTo(Math.ceil(atUs / SECOND_US) * SECOND_US)
   const harms = [...blame.log.topics.values()].flatMap((series) => series.between(atUs, atUs))
-  return harms.find((each) => each.row === row && each.evidence)?.evidence ?? []
+  return (
+    harms.find((each) => each.row === row && each.evidence && each.topic.startsWith('lostWrites'))
+      ?.evidence ?? []
+  )
 }
 
 /** A chain follows one trigger, which can be background traffic. This adds the harmed request's own events and faults. */

@@ -130,14 +130,18 @@ function isSignificant({ count, without }: Counts): boolean {
   return !isWithinExpected(Math.max(count, without), Math.max(1, Math.min(count, without)))
 }
 
-/** A late request that fails is no longer counted as late, so fewer delays alone can pass for an improvement. */
+/**
+ * A late request that fails is no longer counted as late, so fewer delays alone can pass for an improvement. More
+ * unknown outcomes alone can pass for more failures.
+ */
 function findHiddenFailures(
   all: readonly ComparedTotal[],
   shown: readonly ComparedTotal[],
 ): readonly ComparedTotal[] {
+  const errors = all.filter(({ topic }) => topic === 'errors' && shown.every((each) => each.topic !== topic))
+  if (shown.some(({ topic }) => topic === 'unknown')) return errors
   const hasFewerDelays = shown.some(({ topic, count, without }) => topic === 'slow' && count < without)
-  if (!hasFewerDelays || shown.some(({ topic }) => topic === 'errors')) return []
-  return all.filter(({ topic, count, without }) => topic === 'errors' && count > without)
+  return errors.filter(({ count, without }) => hasFewerDelays && count > without)
 }
 
 /** Some guarantees are checked only once a fault has ended. The repair does not break them. */

@@ -53,6 +53,7 @@ export interface Finding extends EventRef, AccountEvent {
   /** For those jobs, the events at which they arrived. */
   readonly jobs?: readonly EventRef[]
   readonly evidence?: Incident['evidence']
+  readonly premise?: Incident['premise'] | undefined
   readonly originRow?: Incident['originRow']
   readonly reportsEnd?: boolean
   readonly caveat?: Condition['caveat']

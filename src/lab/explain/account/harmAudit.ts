@@ -240,7 +240,7 @@ export class HarmAudit {
         backlog,
         ...(backlog !== undefined && { jobs: listNewJobs(this.harms.get(topic), harm) }),
         ...(incident.request !== undefined && { request: incident.request }),
-        ...(incident.evidence && { evidence: incident.evidence }),
+        ...(incident.evidence && { evidence: incident.evidence, premise: incident.premise }),
         originRow: incident.originRow,
         harmed,
         explanation: mechanism && explained === ALL_COPIES_LOST ? undefined : (explained ?? undefined),

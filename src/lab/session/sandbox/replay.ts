@@ -111,9 +111,13 @@ function describeReplay(replay: Replay, comparison: Comparison, pictureUs: numbe
   const { place, document } = runs[0]!
   const isTriggered = listActions(place, document).some(({ id }) => parseTriggerId(id) !== null)
   const trigger = isTriggered ? ' A trigger fires at each side’s own matching event.' : ''
+  const isWider = trials[0]![0].figures.some(
+    ({ id, isOfWholeRun }) => isOfWholeRun && keyFigures.includes(id),
+  )
+  const scope = isWider ? ' The protocol’s own durations cover the whole run.' : ''
   return {
     title: `${sides[0]!.name} vs ${sides[1]!.name}${isTie ? ': no consistent difference' : ''}`,
-    method: `Values are from this run’s seed, measured from ${describeStart(runs)} until ${milliseconds(untilUs)} ms.${trigger}${heal} ${describeMarks(trials.length)}${hint}`,
+    method: `Values are from this run’s seed, measured from ${describeStart(runs)} until ${milliseconds(untilUs)} ms.${scope}${trigger}${heal} ${describeMarks(trials.length)}${hint}`,
     isPartial,
     period: { fromUs, untilUs },
     sides: pictureSides(replay, comparison, pictureUs),

@@ -22,6 +22,8 @@ interface WindowFigure extends Metric {
   readonly id: string
   /** True if the value dates from before the measurement window. */
   readonly isUnchanged?: boolean
+  /** True if it can include time before the measurement window. */
+  readonly isOfWholeRun?: boolean
   /** True if another figure already shows about the same. */
   readonly isImplied?: boolean
   /** True if it counts a protocol's reactions, such as elections, which a recovery needs too. */
@@ -106,10 +108,12 @@ function measureDetails(
   return detailMetrics({ ...after, details }).map((metric, i) => {
     const { id, value, harm } = details[i]!
     const earlier = before.outcome.details[id] ?? null
-    const isTotal = metric.unit === 'count' && !levels.includes(id)
-    return isTotal
+    const isUnchanged = value === earlier
+    if (levels.includes(id) && metric.unit === 'count')
+      return { id, ...metric, title: `${metric.title} at the end`, isUnchanged }
+    return metric.unit === 'count'
       ? { id, isHarm: harm !== undefined, ...metric, amount: increase(earlier, value!) }
-      : { id, ...metric, isUnchanged: value === earlier }
+      : { id, ...metric, isUnchanged, isOfWholeRun: true }
   })
 }
 

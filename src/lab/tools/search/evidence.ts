@@ -19,17 +19,23 @@ export function listFailureEvidence(run: FailingRun, timeline: Timeline, log: Fi
       row: event - 1,
       atUs: Math.round(atMs * 1000),
       text: `Request ${request}: ${text}`,
-    })) ?? listRows(run, timeline, log).map((row) => narrateRow(run, timeline, row))
+    })) ?? listEvents(run, timeline, log)
   return lines.filter(({ row }) => row < failure.event - 1).slice(-MAX_LINES)
 }
 
-function listRows({ place, failure }: FailingRun, { trace }: Timeline, { topics }: FindingLog): number[] {
-  const row = failure.event - 1
+function listEvents(run: FailingRun, timeline: Timeline, { topics }: FindingLog): AccountLine[] {
+  const harmRow = run.failure.event - 1
   const harm = [...topics.values()]
     .flatMap(({ items }) => items)
-    .find((each) => each.row === row && each.evidence)
-  const rows = harm?.evidence ?? listEvidence({ trace, basisOf: place.sim.basisOf }, row)
-  return [...new Set(rows)].sort((a, b) => a - b)
+    .find((each) => each.row === harmRow && each.evidence)
+  const rows =
+    harm?.evidence ?? listEvidence({ trace: timeline.trace, basisOf: run.place.sim.basisOf }, harmRow)
+  return [...new Set(rows)]
+    .map((row, i) => ({
+      ...narrateRow(run, timeline, row),
+      ...(i === 0 && harm?.premise && { text: harm.premise }),
+    }))
+    .sort((a, b) => a.row - b.row)
 }
 
 export function narrateRow(

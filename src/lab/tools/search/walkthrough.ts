@@ -5,6 +5,7 @@ import { type RunDocument, withStory } from '../../../document/document.ts'
 import { writeLink } from '../../../document/links/link.ts'
 import { STORY_LIMITS } from '../../../document/storyLimits.ts'
 import { type Intervention, PERSISTENT } from '../../../engine/intervention.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
 import type { Account, AccountLine } from '../../explain/account/picture.ts'
 import { listSteps } from '../../explain/account/text.ts'
 import { SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
@@ -38,6 +39,7 @@ const MAX_REPLIES = 6
 const MAX_REQUESTS = 20
 const MAX_NOTED_EVENTS = 10
 const MAX_HOPS = 4
+const MAX_MILESTONES = 4
 const MIN_SHARED_LENGTH = 80
 
 /** Returns a link to `document` with a story that ends at the document's playhead. */
@@ -65,7 +67,9 @@ export async function writeWalkthrough(
   const lines: readonly Line[] = [
     ...told,
     ...context.filter(({ row }) => row !== ruleEffect?.row),
-    ...(sim.code ? [] : leadUp.filter((line) => context.every(({ row }) => row !== line.row))),
+    ...(sim.code
+      ? []
+      : leadUp.filter((line) => [...context, ruleEffect].every((each) => each?.row !== line.row))),
   ]
   const isLast = (line: Line) => (line.until ?? line).row >= end.row || isRepeatedByEnding(line, script)
   const middle = listSteps(lines.filter((line) => !isLast(line))).slice(
@@ -118,7 +122,8 @@ function listContext(
   told: readonly AccountLine[],
 ): AccountLine[] {
   // Under load, the latest events belong to other requests.
-  if (candidate.place.sim.underLoad !== undefined) return []
+  const { sim } = candidate.place
+  if (sim.underLoad !== undefined) return []
   const { trace, end } = timeline
   const replies = end.history.flatMap(({ outcome, completedRow: row }) =>
     outcome === 'ok' && row !== null && row <= endRow ? [row] : [],
@@ -132,6 +137,8 @@ function listContext(
   const rows = [
     ...(replies.length > MAX_REQUESTS ? [] : replies.sort((a, b) => a - b).slice(-MAX_REPLIES)),
     ...noted.slice(-MAX_NOTED_EVENTS),
+    // Without any reply, the protocol's own milestones must show what had been achieved.
+    ...(endsOnHarm && replies.length === 0 ? listMilestones(sim, timeline, endRow) : []),
   ]
   return [...new Set(rows)]
     .filter((row) => told.every((line) => line.row !== row))
@@ -139,6 +146,14 @@ function listContext(
       const line = narrateRow(candidate, timeline, row)
       return replies.includes(row) ? { ...line, text: line.text + remarkOnTransit(timeline, row) } : line
     })
+}
+
+function listMilestones({ landmarks }: Sim, { trace }: Timeline, endRow: number): readonly number[] {
+  const isMilestone = (row: number) =>
+    trace.notes(row).some(({ code }) => (landmarks[code] ?? 'client error') !== 'client error')
+  return Array.from({ length: endRow }, (_, row) => row)
+    .filter(isMilestone)
+    .slice(-MAX_MILESTONES)
 }
 
 /** Other traffic is no part of a single read's wrong answer. Any other failure can involve every node. */

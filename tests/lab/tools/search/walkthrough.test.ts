@@ -182,8 +182,9 @@ test('an outage is explained by its first failure, not by a request that queued 
 })
 
 test.each([
-  ['raft', 'voteNotPersisted', undefined, /n\d won with/],
+  ['raft', 'voteNotPersisted', undefined, /leads term 1.*crashed/],
   ['leases', 'noFencing', ['pause' as const], /lease expired.*got the lock with token 2/],
+  ['raft', 'dropsTail', undefined, /commits it.*crashed the leader/],
   ['paxos', 'skipsFsync', undefined, /accepts (r1=\d+) in ballot.*crashed.*\1 is chosen/],
 ])('the steps to a conflict in %s include its first side', async (system, rule, faults, step) => {
   const { walkthrough } = await find({ subject: { system, rules: [rule] }, ...(faults && { faults }) })
@@ -204,4 +205,21 @@ test('the lead-up to an isolation anomaly lists the reads and writes that form i
   expect(leadUp.map(({ text }) => text).join('. ')).toMatch(
     /T101 reads b=100.*T102 reads b=100.*T101 commits/,
   )
+})
+
+test.each([
+  [
+    'staleRead',
+    'users (100/s, 20% writes) -> lb -> api x2 -> cache, db',
+    /A write of key (\d+) is acknowledged.*serves key \1.*had not crossed the slow link/,
+  ],
+  [
+    'duplicate',
+    'users (40 req/s, 100% writes) -> api -> jobs(queue) -> worker -> db',
+    /db writes.*more than once/,
+  ],
+] as const)('the story of a %s in a design tells the earlier write', async (target, line, story) => {
+  const document = { ...documentOf('load/own', {}, line), v: 5, grammar: 2 } as const
+  const { walkthrough } = await find({ subject: { document }, target })
+  expect((await play(walkthrough)).captions.join(' ')).toMatch(story)
 })

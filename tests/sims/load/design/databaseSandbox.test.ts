@@ -21,7 +21,11 @@ test.each([
     '1000 crash db-1',
     /database primary, db-1 → db-manager suspected db-1 .* → db-\d was promoted → \d+ acknowledged writes were lost/,
   ],
-  ['db (sync, 1 replica)', '1000 crash db-2', /remain in the in-sync set, so sync writes go on with 1 of 2/],
+  [
+    'db (sync, 1 replica)',
+    '1000 crash db-2',
+    /remain in the in-sync set, so sync writes can go on with 1 of 2/,
+  ],
   ['db (semi-sync, 1 replica)', '1000 crash db-2', /a semi-sync primary needs 2 to commit a write/],
   ['db (sync)', '1000 crash db-1', /api resent calls to db-\d/],
   ['db (raft)', '1000 crash db-1', /database leader, db-1 → db-\d was elected leader/],
@@ -53,7 +57,7 @@ test('the trigger loses a write under async replication, and the comparison show
 })
 
 test.each([
-  ['users -> db (sync)', ['Async', 'Replica reads']],
+  ['users -> db (sync)', ['Semi-sync', 'Replica reads']],
   ['users -[2 retries]-> db (raft)', ['Idempotency keys', 'No retries']],
   ['users -[2 retries]-> api (idempotency keys) -> db (raft)', ['No idempotency keys', 'No retries']],
   ['users -> db (quorum)', ['R = 1', 'W = 1']],
