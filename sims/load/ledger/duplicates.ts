@@ -14,7 +14,7 @@ interface Context {
   readonly design: ReturnType<typeof analyze>
   /** The retries of the duplicated request. */
   readonly resends: readonly RecordedResend[]
-  /** By queue, the row at which it last came back from a crash. */
+  /** By queue, the row of its latest crash. */
   readonly surveyRows: ReadonlyMap<number, number>
 }
 
