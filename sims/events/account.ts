@@ -42,7 +42,7 @@ type View = AccountView<EventsSystem>
 
 /** A read model always lags a little. Lag up to this value is not reported. */
 const NORMAL_LAG_US = 400_000
-const BEHIND = `over ${NORMAL_LAG_US / 1000} ms behind the log`
+const BEHIND = `more than ${NORMAL_LAG_US / 1000} ms behind the log`
 const IN_FLIGHT_US = 100_000
 const RECENT_REPAIR_US = 1_000_000
 

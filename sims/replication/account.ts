@@ -10,6 +10,8 @@ import {
   hasFault,
   isSlow,
   listNodes,
+  meanRoundTripUs,
+  milliseconds,
   type NodeId,
   nodesRunning,
   type Operation,
@@ -195,7 +197,10 @@ function describeMissingLease(node: NodeId, view: View): AccountEvent | null {
   const { id } = managerIn(view)
   const isCutOff = haltedStatusOf(view, id) === null && !canTalk(view, node, id)
   const event = { subject: node, text: 'rejected requests for lack of a lease', isMinor: true }
-  return isCutOff ? { ...event, topic: `no lease ${node}` } : event
+  if (isCutOff) return { ...event, topic: `no lease ${node}` }
+  const roundTripUs = meanRoundTripUs(view, node, id)
+  const mechanism = `A lease counts from the heartbeat that asked for it, and the round trip between ${node} and ${id} took ${milliseconds(roundTripUs)} ms.`
+  return roundTripUs >= view.settings.leaseUs / 2 ? { ...event, mechanism } : event
 }
 
 /** Reports that writes cannot collect enough acknowledgements without a slow replica. */

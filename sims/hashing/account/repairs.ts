@@ -11,22 +11,30 @@ import {
   nodesRunning,
   pluralize,
 } from '../../../src/kit/index.ts'
+import { ownersOf } from '../protocol/layout.ts'
 import type { HashingSystem, NodeView } from '../system.ts'
 import { hasReplicas } from './moves.ts'
 
 type View = AccountView<HashingSystem>
 
 export const REPAIR_EVENTS: AccountWords<HashingSystem>['events'] = {
-  mends: ({ key, owner }, _, view) =>
-    hasReplicas(view.truth.layout)
-      ? {
-          topic: `repair ${owner}`,
-          text: `Read repair sent ${key} to ${owner}, whose reply had been out of date`,
-          repeats: (count) => `Read repair sent ${pluralize(count, 'more value')} to ${owner}`,
-          isMinor: true,
-          ...blameWipe(view, owner, key),
-        }
-      : null,
+  mends({ key, owner }, node, view) {
+    if (!hasReplicas(view.truth.layout)) return null
+    const was = findStore(view, node).disk.view?.was
+    if (was && !ownersOf(was, key).includes(owner))
+      return {
+        topic: `repair of new replica ${owner}`,
+        text: `Read repair sent ${key} to its new replica, ${owner}, whose reply had been out of date during rebalancing`,
+        isMinor: true,
+      }
+    return {
+      topic: `repair ${owner}`,
+      text: `Read repair sent ${key} to ${owner}, whose reply had been out of date`,
+      repeats: (count) => `Read repair sent ${pluralize(count, 'more value')} to ${owner}`,
+      isMinor: true,
+      ...blameWipe(view, owner, key),
+    }
+  },
   leavesHint({ owner, key }, node, view) {
     const hint = findStore(view, node).disk.hints.findLast((each) => each.to === owner && each.key === key)
     const value = hint?.rec.value

@@ -6,6 +6,7 @@ import {
   type Fact,
   haltText,
   hasFault,
+  isCut,
   isDisconnected,
   isMessageInFlight,
   isSlow,
@@ -107,7 +108,8 @@ function routeFacts(view: PictureView, client: NodeId, memory: ClientMemory, tas
   for (const layout of was === null ? [now] : [now, was]) {
     const owners = ownersOf(layout, key)
     const needed = quorumSizeOf(task.step === 'put' ? layout.writes : layout.reads, owners.length)
-    const from = canTalk(view, client, target) ? target : client
+    const isDelivered = haltText(view, target) === null && !isCut(view, client, target)
+    const from = isDelivered ? target : client
     // A client talks only to the coordinator, so its links to the other replicas do not matter.
     const isRelayed = from === client && owners.length > 1
     const absent = owners.filter((id) => (isRelayed ? haltText(view, id) !== null : !canTalk(view, from, id)))

@@ -1,6 +1,6 @@
 // Describes how an action changed the load on the servers and the hit rate of the caches.
 
-import { boxPlan } from '../../../src/design/plan.ts'
+import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
 import type { GaugeComparison, GaugePeriod } from '../../../src/kit/account/words.ts'
 import { formatThousands, listNodes, milliseconds, percent } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
@@ -12,8 +12,11 @@ const MIN_STANDARD_DEVIATIONS = 4
 const MIN_HIT_RATE_DROP = 0.25
 const MIN_RETRY_SHARE = 0.2
 const NOTABLE_UTILIZATION = 0.5
+const SATURATED = 0.9
 const MAX_COMPONENTS = 2
 const MAX_NAMED_SERVERS = 3
+const STAMPEDE =
+  'Without request coalescing, every read of a key misses and adds to the load until one fill has got through the origin’s queue'
 
 type Nodes = GaugeComparison['nodes']
 
@@ -44,7 +47,7 @@ export function describeLoadShift(comparison: GaugeComparison): readonly string[
       ...explainHotShard(each, comparison),
       ...describeDistance(each, comparison),
     ]),
-    ...describeHitRates(comparison),
+    ...describeHitRates(comparison, busiest),
   ]
 }
 
@@ -144,18 +147,29 @@ function describeDistance({ servers }: Increase, { nodes }: GaugeComparison): re
     : [`Serving a request in ${region} takes a round trip of ${listNodes([...new Set(trips)])}`]
 }
 
-function describeHitRates({ nodes, actual, control }: GaugeComparison): readonly string[] {
+function describeHitRates(
+  { nodes, actual, control }: GaugeComparison,
+  increases: readonly Increase[],
+): readonly string[] {
   const { caches } = gaugeOffsetsOf(nodes)
   const boxOf = ({ node }: (typeof caches)[number]) => boxPlan(nodes[node]!).box
   return [...new Set(caches.map(boxOf))].flatMap((box) => {
     const offsets = caches.filter((each) => boxOf(each) === box).map(({ at }) => at)
     const [rate, usual] = [measureHitRate(offsets, actual), measureHitRate(offsets, control)]
-    return rate !== null && usual !== null && usual - rate >= MIN_HIT_RATE_DROP
-      ? [
-          `The hit rate of ${box} was ${percent(rate)}% instead of ${percent(usual)}%`,
-          ...(explainOutdatedFills(offsets, actual) ?? explainFailedFills(box, nodes, actual)),
-        ]
-      : []
+    if (rate === null || usual === null) return []
+    const cache = nodes[caches.find((each) => boxOf(each) === box)!.node]!
+    const { oneFill, origins = Object.values(boxPlan(cache).calls).flatMap(({ to }) => to) } =
+      cachePlan(cache)
+    const origin = increases.find(({ servers }) => servers.some(({ node }) => origins.includes(node.id)))
+    // A few points of a high hit rate can double the load on the origin.
+    const explainsLoad = origin !== undefined && 1 - rate >= MIN_LOAD_RATIO * (1 - usual)
+    if (usual - rate < MIN_HIT_RATE_DROP && !explainsLoad) return []
+    const isStampede = !oneFill && (origin?.utilization ?? 0) >= SATURATED
+    return [
+      `The hit rate of ${box} was ${percent(rate)}% instead of ${percent(usual)}%`,
+      ...(explainOutdatedFills(offsets, actual) ?? explainFailedFills(box, nodes, actual)),
+      ...(isStampede ? [STAMPEDE] : []),
+    ]
   })
 }
 

@@ -100,7 +100,7 @@ function explainMissedFailover(operation: Operation, view: View): string | null 
   const halt = haltedStatusOf(faultsDuring(view, operation.invokedUs), manager)
   const holdup = halt === null ? '' : `. No failover could begin while ${manager} was ${halt}`
   return former !== null && canTalk(view, operation.client, chief)
-    ? `it ran out of retries. It was sent before ${chief} took over, while the replicas still named ${former} as the primary${holdup}`
+    ? `it ran out of retries. It was sent before ${chief} had taken over from ${former}${holdup}`
     : null
 }
 

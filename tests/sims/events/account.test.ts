@@ -20,7 +20,7 @@ test('a read model stays wrong after the log is wiped, until it is rebuilt', asy
 
 test('a read model catches up after a partition heals', async () => {
   const text = await accountText('events', '2000 sever r2,w; 6000 heal; 9000', { seed: '6' })
-  expect(text).toContain('r2 was over 400 ms behind the log, and could not fetch events from the writer')
+  expect(text).toContain('r2 was more than 400 ms behind the log, and could not fetch events from the writer')
   expect(text).toContain('r2 caught up with the log, after falling')
 })
 
