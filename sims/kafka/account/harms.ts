@@ -44,7 +44,7 @@ function explainViolation(topic: string, { broken, truth }: View): string | null
 
 function explainLoss(
   view: View,
-  { operation, sentTo, isUnconfirmed, takeover, incident }: Loss,
+  { operation, sentTo, isUnconfirmed, takeover, incident, copies }: Loss,
 ): string | null {
   const { client, invokedUs, completedUs, result } = view.history[operation]!
   if (sentTo && isUnconfirmed) {
@@ -61,13 +61,14 @@ function explainLoss(
   if (takeover === null) return null
   return sentTo && sentTo !== takeover.to && (invokedUs > takeover.atUs || view.broken?.shrinksIsrAlone)
     ? `${client} kept writing to the former leader ${sentTo}, which acknowledged records that the new leader ${takeover.to} never got.`
-    : explainTakeover(view, takeover, view.history[operation]!)
+    : explainTakeover(view, takeover, view.history[operation]!, copies)
 }
 
 function explainTakeover(
   view: View,
   { from, to, atUs, isUnclean }: Takeover,
-  { id, result, invokedUs: sinceUs }: kit.Operation,
+  { result, invokedUs: sinceUs }: kit.Operation,
+  copies: number,
 ): string {
   const partition = String(result)
   const faults = kit
@@ -80,10 +81,7 @@ function explainTakeover(
     return `${to}’s disk was wiped. It ${role}.`
   if (['crash', 'lyingDisk'].every((kind) => faults.some((each) => each.kind === kind)))
     return `${to}’s disk had ignored fsync, so the crash erased the end of its log. It ${role}.`
-  const holders = kit
-    .nodesRunning(view.nodes, 'broker')
-    .filter(({ disk }) => PARTITIONS.some((each) => disk[each].some((entry) => entry.id === id)))
-  const isAlone = view.settings.acks === 'all' && view.settings.minInsyncReplicas === 1 && holders.length < 2
+  const isAlone = view.settings.acks === 'all' && view.settings.minInsyncReplicas === 1 && copies < 2
   if (isUnclean)
     return `${isAlone ? 'With min.insync.replicas = 1, even acks=all lets a leader acknowledge alone. ' : ''}${to} was elected from outside the ISR (an unclean leader election), and lacked records that ${from} had accepted.`
   if (from === to) return `${to} crashed before it had stored the records.`

@@ -1,7 +1,7 @@
 // Finds the acknowledged records that the newest leader of their partition does not have.
 
 import * as kit from '../../../src/kit/index.ts'
-import type { Partition, System } from '../system.ts'
+import { PARTITIONS, type Partition, type System } from '../system.ts'
 import type { TrueLog, Truth } from './truth.ts'
 
 export interface Check {
@@ -66,6 +66,10 @@ export function recordLoss(
     incident: { row: world.row, atUs: world.nowUs, explanation },
     sentTo,
     isUnconfirmed: acksOf(truth, id) === 'none',
+    copies: kit
+      .nodesRunning(world.nodes, 'broker')
+      .filter(({ disk }) => PARTITIONS.some((each) => disk[each].findLast((entry) => entry.id === id)))
+      .length,
     takeover: log.takeover && { ...log.takeover },
   })
   report.note('lost', `${key}=${value}`, log.leader)

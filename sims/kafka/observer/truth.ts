@@ -12,6 +12,8 @@ export interface Loss {
   sentTo: kit.NodeId | null
   /** True with acks=0. */
   isUnconfirmed: boolean
+  /** How many brokers had the record when it was lost, before any of them truncated it. */
+  copies: number
   takeover: Takeover | null
 }
 

@@ -17,15 +17,17 @@ export interface Ending {
   readonly ruleEffect?: AccountLine | null
   /** True if the run is about who waited for whom. Otherwise waits would distract from the harm to data. */
   readonly isAboutWaiting: boolean
+  /** True for a stale read. It was answered, so a line about what could not be done would mislead. */
+  readonly isAboutRead?: boolean
 }
 
 /** An outage line is dated by its start, but is known only at its end, where the verdict says the same. */
 export function selectLines(
   consequences: readonly Consequence[],
-  { isAboutWaiting }: Ending,
+  { isAboutWaiting, isAboutRead }: Ending,
 ): readonly Line[] {
   const told = consequences.filter(({ topic }) => topic !== 'outage' && topic !== 'stalls')
-  const firstWait = told.find(({ tone }) => tone === 'stuck')
+  const firstWait = isAboutRead ? undefined : told.find(({ tone }) => tone === 'stuck')
   return isAboutWaiting
     ? told
     : told.filter((line) => line.topic !== 'slow' && (line.tone !== 'stuck' || line === firstWait))

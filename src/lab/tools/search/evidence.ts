@@ -36,6 +36,7 @@ function listEvents(run: FailingRun, timeline: Timeline, { topics }: FindingLog)
       ...(i === 0 && harm?.premise && { text: harm.premise }),
     }))
     .sort((a, b) => a.row - b.row)
+    .map((line, i, all) => (all[i - 1]?.text === line.text ? { ...line, text: `${line.text} again` } : line))
 }
 
 export function narrateRow(

@@ -22,6 +22,7 @@ export function createFailureScript({ failure, moves, document, place, endUs }: 
     closing: failure.explanation ?? (failure.target === 'outage' ? `${failure.text}.` : null),
     verdict: failure.text,
     isAboutWaiting,
+    isAboutRead: failure.target === 'staleRead',
     endsOnHarm: !isAboutWaiting,
     focusUs: endUs,
   }

@@ -6,6 +6,7 @@ import { writeLink } from '../../../document/links/link.ts'
 import { STORY_LIMITS } from '../../../document/storyLimits.ts'
 import { type Intervention, PERSISTENT } from '../../../engine/intervention.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
 import type { Account, AccountLine } from '../../explain/account/picture.ts'
 import { listSteps } from '../../explain/account/text.ts'
 import { SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
@@ -141,10 +142,15 @@ function listContext(
     ...(endsOnHarm && replies.length === 0 ? listMilestones(sim, timeline, endRow) : []),
   ]
   return [...new Set(rows)]
-    .filter((row) => told.every((line) => line.row !== row))
+    .filter(
+      (row) =>
+        told.every((line) => line.row !== row) || (endsOnHarm && replies.includes(row) && row < endRow),
+    )
     .map((row) => {
       const line = narrateRow(candidate, timeline, row)
-      return replies.includes(row) ? { ...line, text: line.text + remarkOnTransit(timeline, row) } : line
+      return replies.includes(row)
+        ? { ...line, text: line.text + remarkOnTransit(timeline, row, told) }
+        : line
     })
 }
 
@@ -174,13 +180,14 @@ function listLastHops({ trace }: Timeline, row: number): readonly number[] {
   return rows
 }
 
-/** A server that has just been paused or cut off would seem to reply all the same. May be empty. */
-function remarkOnTransit({ trace, spec }: Timeline, row: number): string {
+/** A server that has just been paused, cut off or deposed would seem to reply all the same. May be empty. */
+function remarkOnTransit({ trace, spec }: Timeline, row: number, told: readonly AccountLine[]): string {
   if (trace.kind(row) !== 'deliver') return ''
   const sentUs = trace.atUs(trace.cause(row))
   const isAfterSending = ({ atUs, do: { kind } }: Intervention) =>
     PERSISTENT.has(kind) && sentUs <= atUs && atUs <= trace.atUs(row)
-  return spec.interventions.some(isAfterSending)
-    ? '. The reply was already on its way when the fault began'
-    : ''
+  if (spec.interventions.some(isAfterSending))
+    return '. The reply was already on its way when the fault began'
+  const isOvertaken = told.some((line) => trace.cause(row) < line.row && line.row < row)
+  return isOvertaken ? `. The reply had been sent at ${milliseconds(sentUs)} ms` : ''
 }
