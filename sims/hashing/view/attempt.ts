@@ -46,12 +46,18 @@ export function replicasForTask(latest: View, { names }: Task): readonly NodeId[
     : allOwners(latest, key)
 }
 
-/** Explains an attempt that its coordinator dropped at its deadline. Random loss has its own explanation. */
+const BLOCKS = ['cut', 'crash', 'pause']
+
+/**
+ * Explains an attempt that its coordinator dropped at its deadline. Random loss has its own explanation. So has a
+ * request that `isBlocked`, unless only by cuts, crashes or pauses that began after that deadline.
+ */
 export function deadlineFacts(
   view: PictureView,
   client: NodeId,
   memory: ClientMemory,
   task: Task,
+  isBlocked: boolean,
 ): readonly Fact[] {
   const key = task.names[0]!
   if (task.step === 'scan' || task.names.length !== 1) return []
@@ -68,6 +74,10 @@ export function deadlineFacts(
   })
   if (expired === undefined) return []
   const { coordinator, op } = expired
+  const isFirst =
+    view.faults.length > 0 &&
+    view.faults.every(({ command, sinceUs }) => op.dueUs < sinceUs && BLOCKS.includes(command.kind))
+  if (isBlocked && !isFirst) return []
   const silent = allOwners(viewIn(view) ?? memory.view!, key).filter(
     (id) => id !== coordinator && !Object.hasOwn(op.heard, id),
   )

@@ -75,9 +75,8 @@ function noAnswer(view: PictureView, { id, client }: Operation): Answer {
       (node) => !isReplicated || (needed.includes(node) && canTalk(view, client, node)),
     ),
   ]
-  const deadline = (isReplicated ? route : causes).every(({ holds }) => holds)
-    ? deadlineFacts(view, client, memory, task)
-    : []
+  const isBlocked = (isReplicated ? route : causes).some(({ holds }) => !holds)
+  const deadline = deadlineFacts(view, client, memory, task, isBlocked)
   const facts = [...deadline, ...route, ...nodeFacts(view, memory, task), ...retryFact(view, client, task)]
   const blocked = [...deadline, ...causes].find(({ holds }) => !holds)
   const say = blocked?.text ?? explainTransit(view, client, task, needed)

@@ -119,7 +119,7 @@ export function describeMiss(a: Write, b: Write, view: View): string {
     truncatedUs > acceptedUs &&
     truncatedUs < truth.lineage[later.id]!.acceptedUs
   )
-    return ` Between the two, ${region} had crashed and lost log entries.`
+    return ` Between the two, ${region} had crashed and lost log entries${view.settings.resolution === 'lamport' ? ', from which it rebuilds its Lamport clock' : ''}.`
   const reason =
     region in unreachable
       ? `${region} was ${unreachable[region]}`

@@ -1,7 +1,16 @@
 // The steps of a saga that the account reports.
 
-import { type AccountWords, pluralize } from '../../../src/kit/index.ts'
+import {
+  type AccountView,
+  type AccountWords,
+  faultsDuring,
+  hasFault,
+  milliseconds,
+  type NodeId,
+  pluralize,
+} from '../../../src/kit/index.ts'
 import type { TransactionsSystem } from '../system.ts'
+import { listWrites } from './writes.ts'
 
 export const sagaEvents: AccountWords<TransactionsSystem>['events'] = {
   asksStep({ tx, site, attempt }, node) {
@@ -32,12 +41,12 @@ export const sagaEvents: AccountWords<TransactionsSystem>['events'] = {
           repeats: (count) => `${pluralize(count, 'more step')} failed at random`,
         }
       : null,
-  undoes({ name }, node) {
+  undoes({ name }, node, view) {
     const saga = name.split('/')[0]
     const text = `${node} compensated its step of saga ${saga}`
     return {
       text,
-      mechanism: 'A saga’s steps commit one by one, so that step had been in effect until this moment.',
+      mechanism: explainCompensation(name, node, view),
       repeats: (count) =>
         count === 1 ? text : `${count} more steps were compensated, the last in saga ${saga}`,
     }
@@ -51,4 +60,17 @@ export const sagaEvents: AccountWords<TransactionsSystem>['events'] = {
         `${pluralize(count, 'more compensation')} found nothing to undo, the last in saga ${saga}`,
     }
   },
+}
+
+function explainCompensation(name: string, node: NodeId, view: AccountView<TransactionsSystem>): string {
+  const saga = name.split('/')[0]
+  const ranUs = listWrites(view, view.row).findLast(
+    ({ site, tx, isCompensation }) => site === node && tx === saga && !isCompensation,
+  )?.atUs
+  const period = ranUs === undefined ? 'until this moment' : `since ${milliseconds(ranUs)} ms`
+  const wasQueued = ranUs !== undefined && hasFault(faultsDuring(view, ranUs - 1), 'pause', node)
+  const late = wasQueued
+    ? ` ${node} had run it only on resuming: a step that times out can still run later.`
+    : ''
+  return `A saga’s steps commit one by one, so that step had been in effect ${period}.${late}`
 }

@@ -2,7 +2,7 @@
 // interact, their lines do not show how much difference each of them made.
 
 import { parseTriggerId } from '../../run/document/trigger.ts'
-import { type Action, isEndedBy, isOfKind, isRepair } from './actions.ts'
+import { type Action, isDegradation, isEndedBy, isOfKind, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { isAtMost } from './faultSets.ts'
 import { type FindingLog, sumCounts, type Total, VIOLATION } from './findings.ts'
@@ -228,7 +228,9 @@ function findAvertedBlockage(
   { blame, action, untilUs }: Comparison,
   { ticks }: FindingLog,
 ): string | undefined {
-  if (isRepair(action) || blame.log.tickAt(untilUs)?.stuck.length !== 0) return undefined
+  // A fault that only shifts the timing averts a blockage by luck.
+  if (isRepair(action) || isDegradation(action) || blame.log.tickAt(untilUs)?.stuck.length !== 0)
+    return undefined
   const [first, ...later] = ticks.between(untilUs - MIN_BLOCKAGE_US, untilUs)
   const lasting = first?.stuck.find((text) => later.every(({ stuck }) => stuck.includes(text)))
   return (
