@@ -1,6 +1,7 @@
 // The commands that a user can give a session, and the error messages for invalid ones.
 
-import { nearest, type Order, quoted, type ScenarioNode } from '../../src/kit/index.ts'
+import { type Order, quoted, type ScenarioNode } from '../../src/kit/index.ts'
+import { nearest } from '../../src/kit/util/suggestions.ts'
 import { ALL_KEYS, formatStatement, type Statement, statement, type Verb } from './protocol/sql.ts'
 
 /** A statement, with the application logic around it. */
