@@ -10,7 +10,6 @@ import {
   pluralize,
 } from '../../../src/kit/index.ts'
 import type { TransactionsSystem } from '../system.ts'
-import { listWrites } from './writes.ts'
 
 export const sagaEvents: AccountWords<TransactionsSystem>['events'] = {
   asksStep({ tx, site, attempt }, node) {
@@ -64,8 +63,13 @@ export const sagaEvents: AccountWords<TransactionsSystem>['events'] = {
 
 function explainCompensation(name: string, node: NodeId, view: AccountView<TransactionsSystem>): string {
   const saga = name.split('/')[0]
-  const ranUs = listWrites(view, view.row).findLast(
-    ({ site, tx, isCompensation }) => site === node && tx === saga && !isCompensation,
+  const ranUs = view.truth.ledger.changes.findLast(
+    ({ site, record }) =>
+      site === node &&
+      record?.role === 'step' &&
+      record.tx === saga &&
+      record.kind !== 'undone' &&
+      record.effects.length > 0,
   )?.atUs
   const period = ranUs === undefined ? 'until this moment' : `since ${milliseconds(ranUs)} ms`
   const wasQueued = ranUs !== undefined && hasFault(faultsDuring(view, ranUs - 1), 'pause', node)
