@@ -328,8 +328,8 @@ function describeVoters(key: string, value: number, lacking: readonly NodeId[], 
     (id) => !voters.includes(id) && !idsOf(view, 'proposer').some((from) => canTalk(view, from, id)),
   )
   if (absent.length > 0) return `Chosen by ${listNodes(voters)}, without ${listNodes(absent)}`
-  const halted = voters.filter((id) => hasFault(view, 'crash', id))
-  const earlier = halted.length > 0 ? `, ${listNodes(halted)} before crashing` : ''
+  const crashed = voters.filter((id) => hasFault(view, 'crash', id))
+  const earlier = crashed.length > 0 ? `, ${listNodes(crashed)} before crashing` : ''
   return `Chosen: ${voters.length} of ${pluralize(acceptors.length, 'acceptor')} accepted it${earlier}`
 }
 

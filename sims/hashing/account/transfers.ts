@@ -16,7 +16,7 @@ import {
 } from '../../../src/kit/index.ts'
 import type { View as ClusterMap } from '../protocol/layout.ts'
 import type { Digest } from '../protocol/messages.ts'
-import { canFinishWithout, missing } from '../protocol/transfer.ts'
+import { canFinishWithout, listMissing } from '../protocol/transfer.ts'
 import type { HashingSystem } from '../system.ts'
 
 const MIN_NOTABLE_RETRIES = 2
@@ -37,7 +37,7 @@ export function checkTransfers(view: AccountView<HashingSystem>, map: ClusterMap
     const holders = absent.filter(
       (source) =>
         !hasDataInFlight(view, source, id) &&
-        missing({ disk }, pull.sources[source]!).some(({ key }) => !isElsewhere(key)),
+        listMissing({ disk }, pull.sources[source]!).some(({ key }) => !isElsewhere(key)),
     )
     return holders.length > 0 ? `${id} [has|had] yet to copy keys from ${describeAbsent(view, holders)}` : []
   })

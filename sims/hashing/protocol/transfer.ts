@@ -120,7 +120,7 @@ export function onDigest(state: State, from: NodeId, m: Digest, ctx: StoreCtx): 
   source.items = m.items
   if (m.$meta?.wasWiped) source.wasWiped = true
   resetBackoff(state, ctx)
-  ctx.note('heardList', from, m.count, missing(state, source).length)
+  ctx.note('heardList', from, m.count, listMissing(state, source).length)
   requestNextBatch(state, from, source, ctx)
   checkReady(state, state.disk.view!, ctx)
 }
@@ -139,7 +139,7 @@ export function onData(state: State, from: NodeId, m: Data, ctx: StoreCtx): void
   if (source.misses) source.misses = 0
   const come = m.records.map(({ key }) => key)
   source.asked = source.asked.filter((key) => !come.includes(key))
-  const remaining = missing(state, source)
+  const remaining = listMissing(state, source)
   ctx.note('tookKeys', taken, from, remaining.length)
   // A source that has lost data since its digest can never deliver all of it.
   if (m.$meta?.isPartial || remaining.some(({ key }) => come.includes(key))) {
@@ -162,7 +162,7 @@ function sourceOf({ memory }: State, from: NodeId, epoch: number): Source | null
 }
 
 /** Returns the items in a source's digest that are missing or outdated on this node. */
-export function missing({ disk }: Pick<State, 'disk'>, { items }: Source): readonly Item[] {
+export function listMissing({ disk }: Pick<State, 'disk'>, { items }: Source): readonly Item[] {
   return (items ?? []).filter((item) => isNewer(item, dataAt(disk, item.key)))
 }
 
@@ -172,10 +172,10 @@ function requestNextBatch(state: State, from: NodeId, source: Source, ctx: Store
   const rank = ({ misses = 0 }: Source) => Math.floor(misses / MAX_MISSES)
   const elsewhere = new Set(
     Object.values(pull.sources).flatMap((other) =>
-      rank(other) < rank(source) ? missing(state, other).map(({ key }) => key) : other.asked,
+      rank(other) < rank(source) ? listMissing(state, other).map(({ key }) => key) : other.asked,
     ),
   )
-  const keys = missing(state, source)
+  const keys = listMissing(state, source)
     .filter(({ key }) => !elsewhere.has(key))
     .slice(0, ctx.settings.chunkKeys)
     .map(({ key }) => key)
@@ -224,7 +224,7 @@ function silentSources({ memory }: State): readonly NodeId[] {
 function checkReady(state: State, view: View, ctx: StoreCtx): void {
   const pull = state.memory.pull!
   if (pull.isReady || !canFinishWithout(silentSources(state), pull, view)) return
-  if (Object.keys(pull.sources).some((id) => missing(state, pull.sources[id]!).length > 0)) return
+  if (Object.keys(pull.sources).some((id) => listMissing(state, pull.sources[id]!).length > 0)) return
   pull.isReady = true
   ctx.note('ready', view.epoch, state.memory.takenKeys)
   ctx.sync()

@@ -42,7 +42,7 @@ export interface Copy {
 export interface Duplicate extends EventRef {
   readonly explanation: string | null
   readonly request: number
-  /** The rows at which the two copies, and the jobs that carried them, were accepted. */
+  /** The rows at which the first copy, and any jobs that carried the two copies, were accepted. */
   readonly evidence: readonly number[]
   /** What was repeated, and at which component. Each kind is attributed separately. */
   readonly variant: `${'capture' | 'job' | 'request'} ${string}`

@@ -94,7 +94,10 @@ function explainFaultyInvalidation(world: WorldView, cache: NodeView<'cache'>): 
     : null
 }
 
-function listRecentFaults({ interventions = [], nextIntervention = 0, nowUs }: WorldView, periodUs: number) {
+function listRecentFaults(
+  { interventions = [], nextIntervention = 0, nowUs }: WorldView,
+  periodUs: number,
+): Pick<WorldView, 'faults'> {
   return faultsDuring({ interventions, nextIntervention }, nowUs - periodUs, nowUs)
 }
 

@@ -15,7 +15,7 @@ interface Register {
   /** The time at which each value in `chosen` was chosen. */
   chosenUs: number[]
   /** The trace rows at which a value was accepted before any was chosen, and at which the first was chosen. */
-  firstRows: { readonly value: number; readonly row: number }[]
+  earlyEvents: { readonly value: number; readonly row: number }[]
   /** For each proposal, the acceptors that have ever stored it on disk. Keyed by ballot and value. */
   votes: Record<string, kit.NodeId[]>
   /** The writes that succeeded, as operation ids. */
@@ -108,12 +108,12 @@ function followLog(truth: Truth, world: World, node: kit.NodeOf<System, 'accepto
     while (records.length < disk.log.length) {
       const record = disk.log[records.length]!
       records.push(record)
-      if (record.value !== null) recordFirstRow(registerOf(truth, record.key), record.value, world)
+      if (record.value !== null) recordEarlyEvent(registerOf(truth, record.key), record.value, world)
     }
 }
 
-function recordFirstRow({ chosen, firstRows }: Register, value: number, { row }: World): void {
-  if (chosen.length === 0) firstRows.push(Object.freeze({ value, row }))
+function recordEarlyEvent({ chosen, earlyEvents }: Register, value: number, { row }: World): void {
+  if (chosen.length === 0) earlyEvents.push(Object.freeze({ value, row }))
 }
 
 function registerOf(truth: Truth, key: string): Register {
@@ -123,7 +123,7 @@ function registerOf(truth: Truth, key: string): Register {
       proposed: [],
       chosen: [],
       chosenUs: [],
-      firstRows: [],
+      earlyEvents: [],
       votes: {},
       acknowledged: [],
       revealedRow: null,
@@ -181,7 +181,7 @@ function noteTrouble(truth: Truth, world: World, { attempts }: ProposerMemory): 
 function choose(truth: Truth, world: World, key: string, value: number, report: Report): void {
   const register = registerOf(truth, key)
   if (register.chosen.includes(value)) return
-  recordFirstRow(register, value, world)
+  recordEarlyEvent(register, value, world)
   register.chosen.push(value)
   register.chosenUs.push(world.nowUs)
   report.note('truth', key, value)
@@ -189,7 +189,9 @@ function choose(truth: Truth, world: World, key: string, value: number, report: 
   truth.chosenCount++
   if (register.chosen.length > 1) report.violate('agreement', key, register.chosen[0]!, value)
   if (register.chosen.length === 2) {
-    const evidence = register.firstRows.flatMap((each) => (each.value === register.chosen[0] ? each.row : []))
+    const evidence = register.earlyEvents.flatMap((each) =>
+      each.value === register.chosen[0] ? each.row : [],
+    )
     kit.recordIncident(truth.conflicts, world, explain(truth), { evidence })
   }
   markLostWrites(truth, world, register)

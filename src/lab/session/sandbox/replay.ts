@@ -81,7 +81,11 @@ export async function replayWithAlternative(
   return describeReplay(replay, comparison, pictureUs ?? replay.pictureUs)
 }
 
-function pictureSides({ recordings, untilUs }: Replay, { sides }: Comparison, atUs: number) {
+function pictureSides(
+  { recordings, untilUs }: Replay,
+  { sides }: Comparison,
+  atUs: number,
+): TradeoffPicture['sides'] {
   const us = Math.min(Math.max(0, Math.round(atUs)), untilUs)
   return recordings.map((run, i) => ({
     ...sides[i]!,
