@@ -26,6 +26,7 @@ import {
 } from '../../src/kit/index.ts'
 import {
   describeDefects,
+  describeSetback,
   explainHarm,
   failure,
   hasStoppedFetching,
@@ -309,12 +310,10 @@ function describeModel(view: View, model: NodeView<'projector'>, isBehind: boole
       stuck(`stopped ${id}`, `${id} [is|was] ${BEHIND}, because it [is|was] stopped at event ${disk.offset}`),
     ]
   const writer = nodesRunning(view.nodes, 'writer')[0]!.id
+  const blockage = `[cannot|could not] fetch events from ${nameAbsentWriter(view, writer, [id])}`
   if (!canTalk(view, id, writer))
     return [
-      stuck(
-        `cut ${id}`,
-        `${id} [is|was] ${BEHIND}, and [cannot|could not] fetch events from ${nameAbsentWriter(view, writer, [id])}`,
-      ),
+      { ...stuck(`cut ${id}`, `${id} [is|was] ${BEHIND}, and ${blockage}`), ...describeSetback(view, id) },
     ]
   if (hasStoppedFetching(view, id, disk.offset + 1))
     return [

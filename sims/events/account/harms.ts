@@ -38,6 +38,11 @@ const READ_CAUSES: Readonly<Record<ReadSource['cause'], string>> = {
   corrupt: 'Its balances did not match the events in the log',
 }
 
+const SETBACKS = {
+  crash: 'its crash had erased events that it had applied',
+  rebuild: 'the rebuild had reset it',
+}
+
 const MAX_NAMED = 3
 const SNAPSHOT_ONLY = 'had restarted from its snapshot without replaying the later events'
 
@@ -210,10 +215,8 @@ function describeStaleness(
   view: View,
 ): string {
   if (cause === 'skipped') return 'it had skipped that event after its crash'
-  if (erasedBy !== null && (cause === 'writerAway' || cause === 'stopped')) {
-    const loss = erasedBy === 'crash' ? READ_CAUSES.erased : 'the rebuild had reset it'
-    return `${loss}, and ${cause === 'stopped' ? 'it had been stopped' : READ_CAUSES.writerAway}`
-  }
+  if (erasedBy !== null && (cause === 'writerAway' || cause === 'stopped'))
+    return `${SETBACKS[erasedBy]}, and ${cause === 'stopped' ? 'it had been stopped' : READ_CAUSES.writerAway}`
   if (cause === 'rebuilding' && view.settings.rebuild === 'beside')
     return 'it was serving its old read model while rebuilding a new one'
   if (cause === 'erased' || cause === 'rebuilding') return READ_CAUSES[cause]
@@ -258,6 +261,15 @@ export function nameEraser(view: View, id: NodeId, atUs: number): string {
   const { faults } = faultsDuring(view, atUs)
   if (hasDiskWipe({ faults }, id)) return `The wipe of ${id}’s disk`
   return hasFault({ faults }, 'lyingDisk', id) ? `${id} ignored fsync, so its crash` : `${id}’s crash`
+}
+
+/** A read model can be behind only because it has discarded events that it had already applied. */
+export function describeSetback({ truth }: View, id: NodeId): Pick<Condition, 'mechanism'> {
+  const { upTo, discardedUpTo, isDiscardedByCrash } = truth.models[id]!
+  const cause = SETBACKS[isDiscardedByCrash ? 'crash' : 'rebuild']
+  return upTo < discardedUpTo
+    ? { mechanism: `It had already reached event ${discardedUpTo}, but ${cause}.` }
+    : {}
 }
 
 function explainOrphans({ truth }: View): string | null {

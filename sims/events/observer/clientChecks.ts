@@ -164,7 +164,7 @@ function recordSource(
       isStopped: nodesRunning(world.nodes, 'projector').some(
         ({ id, disk }) => id === server && isAtStop(disk),
       ),
-      erasedBy: missed !== null && missed.n <= discardedUpTo ? eraser : null,
+      erasedBy: missed !== null && upTo < discardedUpTo ? eraser : null,
       outage,
     }),
   )

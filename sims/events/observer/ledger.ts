@@ -45,7 +45,7 @@ export interface ReadSource {
   readonly upTo: number
   /** Whether the server had been told to stop following the log. */
   readonly isStopped: boolean
-  /** What removed the missed event from the server's read model, if the server had once applied it. */
+  /** What set the server's read model back, if it still lacked events that it had once applied. */
   readonly erasedBy: 'crash' | 'rebuild' | null
   /** The outage after which the server had not yet caught up, if any. */
   readonly outage: string | null
