@@ -156,6 +156,9 @@ function explainHarm(topic: string, row: number, view: View): string | null {
   }
 }
 
+/** The faults of a member that keep it from answering probes in time. */
+const SILENCING: readonly string[] = ['crash', 'pause', 'slow']
+
 function describeRefresh(
   { from }: { readonly from: NodeId },
   client: NodeId,
@@ -173,15 +176,19 @@ function describeRefresh(
   const isExplicit = view.history.some(({ f, completedRow }) => f === 'lookup' && completedRow === view.row)
   const [member, ...others] = [...dropped, ...added]
   const claimUs = view.truth.members[from]?.sources[member!]?.claim.atUs ?? 0
-  const crash = view.faults.find(
-    ({ command, sinceUs }) => command.kind === 'crash' && command.node === dropped[0] && sinceUs < claimUs,
+  const silencer = view.faults.findLast(
+    ({ command, sinceUs }) =>
+      SILENCING.includes(command.kind) &&
+      'node' in command &&
+      command.node === dropped[0] &&
+      sinceUs < claimUs,
   )
   // A slow member can also rejoin without a repair, so reruns would credit the fault with its return.
   const wasSlow = view.faults.length === 0 && isSlow(faultsDuring(view, view.disturbedUs - 1), member!)
   return {
     topic: change,
     ...(wasSlow && dropped.length === 0 && { isRecovery: true }),
-    ...(others.length === 0 && crash && { fault: crash.id }),
+    ...(others.length === 0 && silencer && { fault: silencer.id }),
     ...(others.length === 0 && { continues: `death ${member}` }),
     subject: client,
     ...(isExplicit && {
