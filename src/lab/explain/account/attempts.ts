@@ -20,6 +20,7 @@ export interface Attempt {
   deliveredRow?: number
   /** When the reply left the server. */
   replySentRow?: number
+  replySentUs?: number
   replyRow?: number
   /** The server that the reply told the client to try. */
   redirect?: string | null
@@ -78,21 +79,21 @@ export class Attempts {
 
   send({ id, from, to }: Flight, world: World): void {
     const { row, nowUs: sentUs } = world
-    const [previous, ...parallel] = this.latestAt(row)
-    if (
-      previous &&
-      parallel.length === 0 &&
-      previous.row < row &&
-      previous.server !== to &&
-      !previous.replyRow
-    )
-      previous.obstacle ??= findSlowdown(previous, from, world)
+    if (this.latestAt(row)[0]?.server !== to) this.abandon(from, world)
     if (this.all.length < MAX_ATTEMPTS) this.all.push({ message: id, server: to, row, sentUs })
   }
 
-  answer(flight: Flight, row: number): void {
+  /** Call when the client stops waiting for its current attempt. */
+  abandon(client: string, world: World): void {
+    const [current, ...parallel] = this.latestAt(world.row)
+    if (current && parallel.length === 0 && current.row < world.row && !current.replyRow)
+      current.obstacle ??= findSlowdown(current, client, world)
+  }
+
+  answer(flight: Flight, { row, nowUs }: World): void {
     const attempt = this.find(flight)
-    if (attempt !== undefined) attempt.replySentRow ??= row
+    if (attempt && attempt.replySentRow === undefined)
+      Object.assign(attempt, { replySentRow: row, replySentUs: nowUs })
   }
 
   deliver(flight: Flight, row: number, redirect: string | null = null): void {
@@ -260,7 +261,7 @@ export function isBlocked({ obstacle, replyRow }: Attempt, row: number): boolean
   return obstacle !== undefined && obstacle.row <= row && (replyRow === undefined || replyRow > row)
 }
 
-/** The fault that kept an attempt from being answered before its client turned to another server. */
+/** The fault that kept an attempt from being answered before its client gave up on it. */
 function findSlowdown(
   { server, sentUs, deliveredRow }: Attempt,
   client: string,

@@ -94,8 +94,8 @@ export interface Wait {
   verdict?: { readonly ending: string; readonly reason: string }
   readonly startRow: number
   endRow?: number
-  /** Why the client gave up although the fault had ended. */
-  missedRepair?: string | undefined
+  /** What became of a failed request's last attempt, where the faults do not explain it. */
+  lastAttempt?: string | undefined
   /** Which server answered the request in the end, and after how long. `path` is the part that divides up the time. */
   answer?: { readonly text: string; readonly path: string | null; readonly latencyUs: number }
   /** How the request ended. Set only if a fault began while the request was in progress. */
@@ -343,7 +343,7 @@ export class FindingLog {
       delete wait.verdict
       delete wait.endRow
       delete wait.answer
-      delete wait.missedRepair
+      delete wait.lastAttempt
       delete wait.fate
     }
     for (const [id, atUs] of this.interruptedUs) if (atUs > us) this.interruptedUs.delete(id)

@@ -135,7 +135,7 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
     text: [
       ...formatStory(wait, blocked, verdict, delays),
       loss,
-      hasEnded && (wait.answer?.text ?? wait.missedRepair),
+      hasEnded && (wait.answer?.text ?? wait.lastAttempt),
     ]
       .filter(Boolean)
       .join(' '),
@@ -146,7 +146,7 @@ export function tellRequest(wait: Wait, row: number, obscurity: Obscurity = () =
       ...blocked.slice(0, 1).map(({ server, obstacle }) => `server ${server} ${obstacle!.label}`),
       ...blocked.map(({ obstacle }) => `fault ${obstacle!.fault}`),
       verdict?.ending ?? (hasEnded ? 'ended' : 'pending'),
-      ...(hasEnded && wait.missedRepair ? ['missed repair'] : []),
+      ...(hasEnded && wait.lastAttempt ? [patternOf(wait.lastAttempt, [request.client])] : []),
       ...reasons.map((text) => patternOf(text, [request.client, wait.key])),
     ],
   }

@@ -22,7 +22,7 @@ import type { Flight, MessageListener } from './noteCollector.ts'
 import type { Consequence } from './picture.ts'
 import { describeInterrupted, describeLateAnswer, describeReply, nameRequest } from './replyText.ts'
 import { agreesWithAttempts, mentionsFault, sampleDelays, tellRequest } from './requestStory.ts'
-import { describeLateRetry, describeMissedRepair, withTransitFault } from './transit.ts'
+import { describeLastAttempt, describeLateRetry, withTransitFault } from './transit.ts'
 
 /**
  * The reasons why a request is waiting are sampled once the request has been pending for this long, and at most
@@ -115,7 +115,7 @@ export class RequestWatch implements MessageListener {
     const { world, log } = this
     for (const flight of flights) this.attemptsOf(flight, flight.from)?.send(flight, world)
     const relayed = flights.filter(({ from }) => !log.clients.has(from))
-    for (const flight of relayed) this.attemptsOf(flight, flight.to)?.answer(flight, world.row)
+    for (const flight of relayed) this.attemptsOf(flight, flight.to)?.answer(flight, world)
     for (const { operation } of this.pending) log.waits.get(operation.id)?.attempts.relay(relayed, world.row)
   }
 
@@ -270,8 +270,9 @@ export class RequestWatch implements MessageListener {
       return
     }
     const isDelayed = wait !== undefined && !hasFailed && (isLate || isStalled)
+    if (hasFailed && wait?.attempts.hasFailedOver(row)) wait.attempts.abandon(operation.client, world)
     if (hasFailed || isDelayed) this.addVerdict(operation, hasFailed)
-    if (hasFailed && wait !== undefined) wait.missedRepair = describeMissedRepair(wait, world)
+    if (hasFailed && wait !== undefined) wait.lastAttempt = describeLastAttempt(wait, system.words, world)
     if (isDelayed && this.sender !== undefined) {
       const takeover = !wait.verdict && system.words.takeover?.(operation, this.sender, world)
       const retry = describeLateRetry(wait, world)

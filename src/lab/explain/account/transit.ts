@@ -3,6 +3,7 @@
 import type { World } from '../../../engine/world.ts'
 import { faultsDuring } from '../../../kit/account/faultHistory.ts'
 import { haltedStatusOf } from '../../../kit/account/reachability.ts'
+import type { AccountWords } from '../../../kit/account/words.ts'
 import {
   findLatency,
   hasFault,
@@ -139,17 +140,28 @@ function describeTransitFault(
   return `the link between ${client} and ${server} ${hasLatencyBetween(world, client, server) ? 'was' : 'had been'} slow`
 }
 
+/** Explains why a request failed although its last attempt got through, or the fault that blocked it had ended. */
+export function describeLastAttempt(wait: Wait, words: AccountWords, world: World): string | undefined {
+  const [last, ...others] = wait.attempts.latestAt(world.row)
+  if (last === undefined || others.length > 0) return undefined
+  if (isBlocked(last, world.row)) return describeMissedRepair(last, wait.request.client, world)
+  // Only where servers redirect clients is every reply short of an answer a rejection.
+  const isRejected = words.redirectOf && last.replyRow !== undefined && !wait.verdict
+  if (!isRejected || wait.attempts.listBlocked(world.row).length === 0) return undefined
+  const reply = last.redirect ? `only redirected it to ${last.redirect}` : 'rejected it'
+  return `Its last attempt reached ${last.server}, which ${reply} at ${milliseconds(last.replySentUs!)} ms.`
+}
+
 /** A repair does not bring back a lost message, so a request can fail well after it. */
-export function describeMissedRepair(
-  { attempts, request }: Wait,
-  { row, faults }: World,
+function describeMissedRepair(
+  { obstacle, sentUs }: Attempt,
+  client: string,
+  { faults }: World,
 ): string | undefined {
-  const [last, ...others] = attempts.latestAt(row)
-  if (last === undefined || others.length > 0 || !isBlocked(last, row)) return undefined
-  const { fault, isDelay } = last.obstacle!
+  const { fault, isDelay } = obstacle!
   return fault === null || isDelay || faults.some(({ id }) => id === fault)
     ? undefined
-    : `${request.client} had last sent the request at ${milliseconds(last.sentUs)} ms, before the fault ended, and then waited out the timeout.`
+    : `${client} had last sent the request at ${milliseconds(sentUs)} ms, before the fault ended, and then waited out the timeout.`
 }
 
 /** A client that retries rarely can be answered long after the repair of the fault that dropped its previous attempt. */
