@@ -63,11 +63,12 @@ export const account: kit.AccountWords<System> = {
         : { subject: partition, text: `dropped ${broker} from the ISR` }),
     }),
     joinsIsr: ({ partition, broker }, _, view) => describeRejoin(view, partition, broker),
-    truncates: ({ partition, offset }, node, { broken }) => ({
+    truncates: ({ partition, offset, record }, node, { broken }) => ({
       topic: `truncates ${partition}`,
       subject: node,
       isMinor: !broken?.truncatesToWatermark,
       text: `truncated ${partition} at offset ${offset}${broken?.truncatesToWatermark ? '' : ', where the log diverged from the leader’s'}`,
+      mechanism: `${node} dropped its copy of ${record}, and of any later record.`,
     }),
     refuses: ({ record, error }, node, view) => describeRefusal(node, record, error, view),
     // With a lower `acks`, such records are reported as lost.

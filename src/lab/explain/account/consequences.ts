@@ -5,6 +5,7 @@ import { listNodes } from '../../../kit/account/reachability.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Finding, type FindingLog, Series, TICK_US, type Tick } from './findings.ts'
 import type { Consequence } from './picture.ts'
+import { SECOND_US } from './replay.ts'
 import { findFirstStep } from './steps.ts'
 
 /**
@@ -27,6 +28,8 @@ const MAX_MERGED_GAP_US = 1_200_000
 const MAX_MERGED_PER_SUBJECT = 8
 const MAX_LISTED_TIMES = 3
 const MIN_RATE_RISE = 2
+/** Something that was seen this often in the past second is going on. */
+const MIN_ONGOING = 3
 const MORE_EVENTS = 'The run has more such events, which were not traced to this action.'
 /** A message that was sent before a fault has normally arrived this long after it. */
 const IN_FLIGHT_US = 100_000
@@ -186,7 +189,14 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon, nextUs
     example: string | null = null,
   ): Ranked => {
     // The remark's "this" refers to the line, and so does the mechanism. An example of a later event must follow both.
-    const mechanism = [remark, start.mechanism, remark ? null : example].filter(Boolean).join(' ')
+    const mechanism = [
+      tally ? null : describeEarlierStart(log, start),
+      remark,
+      start.mechanism,
+      remark ? null : example,
+    ]
+      .filter(Boolean)
+      .join(' ')
     const state = first.isCondition && { isState: true, isPolled: true }
     return {
       rank,
@@ -240,6 +250,19 @@ function splitSubjects(log: FindingLog, alike: readonly Finding[]): readonly (re
     (each, i) => i > 0 && (each.atUs - named[i - 1]!.atUs >= MAX_MERGED_GAP_US || beganLater(each)),
   )
   return gap < 0 ? [named] : [named.slice(0, gap), named.slice(gap)]
+}
+
+/** A line starts when its action becomes the cause, which must not pass for the start of something that was going on. */
+function describeEarlierStart(log: FindingLog, { topic, text, subject, seenUs }: Finding): string | null {
+  const isSame = (each: Finding) => (each.group ?? each.topic) === topic && each.subject === subject
+  const earlier = [...log.topics.values()]
+    .flatMap((series) =>
+      series.items[0] && isSame(series.items[0]) ? series.between(seenUs - SECOND_US, seenUs - 1) : [],
+    )
+    .filter((each) => isSame(each) && each.text === text)
+  return earlier.length < MIN_ONGOING
+    ? null
+    : 'This had begun earlier, and is listed here only from this time on.'
 }
 
 /** Dates the subjects that did not act at the line's time. May be empty. */

@@ -45,7 +45,9 @@ function measureShift(
   if (!system.words.loadShift || isRepair(action) || isSlight(action) || knownUs > lastUs) return null
   // The gauges at the time of the next action would include it, and a crash resets them.
   const untilUs = floorToSecond(knownUs - Number(knownUs === next?.atUs))
-  const fromUs = Math.max(untilUs - WINDOW_US, floorToSecond(startUs + SECOND_US - 1))
+  const firstUs = floorToSecond(startUs + SECOND_US - 1)
+  // Until the fault is detected, the load has not moved, so the first second is left out if there is another.
+  const fromUs = Math.max(untilUs - WINDOW_US, firstUs + SECOND_US < untilUs ? firstUs + SECOND_US : firstUs)
   if (fromUs >= untilUs) return { line: null, knownUs }
   const [actual, control] = [log, oracle.logWithout(action, untilUs)].map((each) =>
     readPeriod(each, fromUs, untilUs),

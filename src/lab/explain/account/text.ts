@@ -15,23 +15,27 @@ import {
 const TIME_WIDTH = 12
 
 export function formatAccount({ actions, otherHarms = [] }: Account): readonly string[] {
+  const nameAction = (text: string, atUs: number) =>
+    `the action at ${milliseconds(atUs)} ms${actions.filter((each) => each.atUs === atUs).length > 1 ? ` (“${text}”)` : ''}`
   const listed = actions.flatMap(({ text, atUs, consequences, control }) => [
     `${formatColumn(milliseconds(atUs))}  ${text}`,
     ...formatLines(consequences, (us) => `+${milliseconds(us - atUs)}`),
-    ...(control ? formatControl(control, atUs) : []).map((text) => `${' '.repeat(TIME_WIDTH)}    ${text}`),
+    ...(control ? formatControl(control, nameAction(text, atUs)) : []).map(
+      (text) => `${' '.repeat(TIME_WIDTH)}    ${text}`,
+    ),
   ])
   const others = formatLines(otherHarms, milliseconds)
   const title = actions.length === 0 ? 'Harm without any fault' : 'Other harm'
   return others.length === 0 ? listed : [...listed, `${' '.repeat(TIME_WIDTH)}  ${title}`, ...others]
 }
 
-function formatControl(control: ControlRun, actionUs: number): readonly string[] {
+function formatControl(control: ControlRun, name: string): readonly string[] {
   const { untilUs, totals } = control
   const counts = totals.map(
     ({ title, count, without }) =>
       `${title} ${formatThousands(count)} with, ${formatThousands(without)} without`,
   )
-  const table = `Totals at ${milliseconds(untilUs)} ms, with and without the action at ${milliseconds(actionUs)} ms: ${counts.join('; ')}`
+  const table = `Totals at ${milliseconds(untilUs)} ms, with and without ${name}: ${counts.join('; ')}`
   return [totals.length > 0 ? table : [], listControlNotes(control)].flat()
 }
 
