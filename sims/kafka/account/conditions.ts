@@ -109,7 +109,8 @@ function describeCommits(view: View, replica: Replica): readonly kit.Condition[]
     ]
   }
   const required = (view.broken?.shrinksIsrAlone && replica.proposedIsr) || listRequired(replica)
-  const absent = required.filter((id) => !kit.canTalk(view, leader!, id))
+  // An absent follower that has already fetched the next record does not hold it up.
+  const absent = required.filter((id) => !kit.canTalk(view, leader!, id) && lacksNext(replica, id))
   const spare = view.broken?.commitsOnMajority ? required.length - kit.majoritySize(required.length) : 0
   const mayHaveWrites =
     replica.highWatermark < kit.nodeNamed(view, leader!, 'broker').disk[partition].length ||
@@ -123,6 +124,10 @@ function describeCommits(view: View, replica: Replica): readonly kit.Condition[]
     : `The high watermark of ${partition} [waits|waited]`
   const text = `${waits} for ${followers} but still in the ISR`
   return [{ ...kit.stuck(`follower ${partition} ${absent}`, text), sparesClients: !isAwaited }]
+}
+
+function lacksNext({ followers, highWatermark }: Replica, id: kit.NodeId): boolean {
+  return (followers[id]?.endOffset ?? 0) <= highWatermark
 }
 
 /** A follower can keep up with its leader while its heartbeats fail to reach the controller. */
@@ -147,7 +152,7 @@ function describeSlowFollowers(
   const oldest = kit.nodeNamed(view, leader!, 'broker').disk[partition][replica.highWatermark]
   if (oldest === undefined || view.nowUs - view.history[oldest.id]!.invokedUs < NOTABLE_WAIT_US) return []
   return required.flatMap((id): kit.Condition[] => {
-    const isBehind = id !== leader && (replica.followers[id]?.endOffset ?? 0) <= replica.highWatermark
+    const isBehind = id !== leader && lacksNext(replica, id)
     if (!isBehind || !listDelays(view, leader!, [id]).some(({ node }) => node === id)) return []
     const text = `The high watermark of ${partition} waited for the slow ${id}, so consumers could not read new records yet`
     return [

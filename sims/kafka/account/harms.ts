@@ -12,8 +12,8 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
     const loss = wrong.find(({ incident }) => incident.row === row)
     const cause = loss && explainLoss(view, loss)
     if (!cause || loss.sentTo !== null) return cause ?? null
-    const ids = wrong.flatMap(({ incident, operation }) => (incident.row === row ? operation : []))
-    return `${cause} That lost ${nameRecords(ids, view)}.`
+    const losses = wrong.filter(({ incident }) => incident.row === row)
+    return `${cause} That lost ${nameRecords(losses, view)}.${describeCopies(losses, view)}`
   }
   return (
     mechanisms.find((each) => each.row === row && each.topics.includes(topic))?.text ??
@@ -21,8 +21,32 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
   )
 }
 
-function nameRecords(ids: readonly number[], { history }: View): string {
-  return kit.listNodes(ids.map((id) => `${history[id]!.key}=${history[id]!.value}`))
+function nameRecords(losses: readonly Loss[], { history }: View): string {
+  return kit.listNodes(
+    losses.map(({ operation }) => `${history[operation]!.key}=${history[operation]!.value}`),
+  )
+}
+
+/** Tells apart the lost records that only the former leader ever had, and those that no election could have kept. */
+function describeCopies(losses: readonly Loss[], view: View): string {
+  const { takeover, operation } = losses[0]!
+  if (!takeover?.isUnclean) return ''
+  const then = kit.faultsDuring(view, view.history[operation]!.invokedUs, takeover.atUs)
+  const brokers = kit.nodesRunning(view.nodes, 'broker').map(({ id }) => id)
+  const erased = brokers.filter((id) => kit.hasDiskWipe(then, id) || kit.hasFault(then, 'lyingDisk', id))
+  const isWiped = kit.hasDiskWipe(then, takeover.from)
+  const alone = losses.filter(({ copies }) => copies <= Number(!isWiped))
+  if (alone.length === 0 || erased.length > Number(isWiped)) return ''
+  const records = alone.length < losses.length ? nameRecords(alone, view) : losses.length > 1 ? 'them' : 'it'
+  const { acks, minInsyncReplicas } = view.settings
+  const reason =
+    acks === 'all' && minInsyncReplicas === 1
+      ? ': with min.insync.replicas = 1, even acks=all lets a leader acknowledge alone'
+      : ''
+  const wipe = isWiped
+    ? ' The wipe of its disk destroyed that only copy, which no election could have saved.'
+    : ''
+  return ` Only ${takeover.from} had stored ${records}${reason}.${wipe}`
 }
 
 function explainViolation(topic: string, { broken, truth }: View): string | null {
@@ -44,7 +68,7 @@ function explainViolation(topic: string, { broken, truth }: View): string | null
 
 function explainLoss(
   view: View,
-  { operation, sentTo, isUnconfirmed, takeover, incident, copies }: Loss,
+  { operation, sentTo, isUnconfirmed, takeover, incident }: Loss,
 ): string | null {
   const { client, invokedUs, completedUs, result } = view.history[operation]!
   if (sentTo && isUnconfirmed) {
@@ -61,14 +85,13 @@ function explainLoss(
   if (takeover === null) return null
   return sentTo && sentTo !== takeover.to && (invokedUs > takeover.atUs || view.broken?.shrinksIsrAlone)
     ? `${client} kept writing to the former leader ${sentTo}, which acknowledged records that the new leader ${takeover.to} never got.`
-    : explainTakeover(view, takeover, view.history[operation]!, copies)
+    : explainTakeover(view, takeover, view.history[operation]!)
 }
 
 function explainTakeover(
   view: View,
   { from, to, atUs, isUnclean }: Takeover,
   { result, invokedUs: sinceUs }: kit.Operation,
-  copies: number,
 ): string {
   const partition = String(result)
   const faults = kit
@@ -81,9 +104,8 @@ function explainTakeover(
     return `${to}’s disk was wiped. It ${role}.`
   if (['crash', 'lyingDisk'].every((kind) => faults.some((each) => each.kind === kind)))
     return `${to}’s disk had ignored fsync, so the crash erased the end of its log. It ${role}.`
-  const isAlone = view.settings.acks === 'all' && view.settings.minInsyncReplicas === 1 && copies < 2
   if (isUnclean)
-    return `${isAlone ? 'With min.insync.replicas = 1, even acks=all lets a leader acknowledge alone. ' : ''}${to} was elected from outside the ISR (an unclean leader election), and lacked records that ${from} had accepted.`
+    return `${to} was elected from outside the ISR (an unclean leader election), and lacked records that ${from} had accepted.`
   if (from === to) return `${to} crashed before it had stored the records.`
   if (view.settings.acks === 'all' && view.broken?.commitsOnMajority)
     return `${from} acknowledged once a majority had each record. ${to} was not in that majority, but was in the ISR and was elected.`

@@ -44,8 +44,8 @@ export interface Subject {
 interface Needed {
   readonly ids: readonly string[]
   readonly left: number
-  /** What more requests do with those settings, such as "end in an error". */
-  readonly costs?: readonly string[]
+  /** What gets worse with those settings, such as "more requests end in an error". */
+  readonly cost?: string | null
   /** The settings that each prevent this harm alone, although the guarantee needs them all. */
   readonly sufficient?: readonly string[]
   /** Set if none is left, but the rerun has the same kind of harm at that time through another mechanism. */
@@ -202,20 +202,26 @@ function findSettings(subject: Subject, findings: readonly Finding[]): Needed | 
     // An unrelated setting can save a write by keeping its client from ever sending it.
     const sufficient =
       ids.length > 1 && !findings[0]!.topic.startsWith('lostWrites') ? ids.filter(suffices) : []
-    return { ids, left, sufficient, costs: listCosts(subject, findings.at(-1)!, edit) }
+    return { ids, left, sufficient, cost: describeCost(subject, findings, edit) }
   }
   return null
 }
 
 /** A safer setting often prevents a wrong answer by giving none. */
-function listCosts({ blame }: Subject, last: Finding, edit: Edit): readonly string[] {
-  const rerun = blame.oracle.reruns.runEdited(edit, last.seenUs)
+function describeCost({ blame, actions }: Subject, findings: readonly Finding[], edit: Edit): string | null {
+  const last = findings.at(-1)!
+  const untilUs = endBeforeNext(actions, findings[0]!.seenUs, last.seenUs, blame.oracle.aheadUs)
+  const rerun = blame.oracle.reruns.runEdited(edit, untilUs)
+  const isServing = ({ successes }: FindingLog) => successes.countBetween(last.seenUs + 1, untilUs) > 0
+  // The harm may only be postponed until the outage ends.
+  if (untilUs - last.seenUs >= SECOND_US && isServing(blame.log) && !isServing(rerun))
+    return `no request succeeds instead (checked from ${milliseconds(last.seenUs)} to ${milliseconds(untilUs)} ms)`
   const count = (log: FindingLog, kind: string) =>
     log.countAll((first) => requestHarmOf(first) === kind, 0, last.seenUs)
   const hasMore = (kind: string) => count(rerun, kind) > count(blame.log, kind) + 1
   // A request that is late by now can still fail.
-  if (hasMore('slow')) return ['wait past the client timeout', 'end in an error']
-  return hasMore('errors') ? ['end in an error'] : []
+  if (hasMore('slow')) return 'more requests wait past the client timeout or end in an error'
+  return hasMore('errors') ? 'more requests end in an error' : null
 }
 
 function defaultsOf({ settings }: Sim, keys: readonly string[]): Settings {
@@ -265,13 +271,12 @@ export function nameBugs({ rules }: Sim, ids: readonly string[]): string {
   return `${ids.length === 1 ? 'a deliberate bug' : 'deliberate bugs'} (${titles})`
 }
 
-function describeSettings(subject: Subject, { ids, left, costs = [], sufficient = [] }: Needed): string {
-  const cost = costs.length > 0 ? `, but more requests ${costs.join(' or ')}` : ''
+function describeSettings(subject: Subject, { ids, left, cost, sufficient = [] }: Needed): string {
   const options = sufficient.map((id) => nameDefaults(subject, [id])).join(' or ')
   const least = options
     ? ` In this run, ${sufficient.length > 1 ? 'either ' : ''}${options} is enough; other faults can need ${ids.length === 2 ? 'both' : 'all of these'} settings.`
     : ''
-  return `With ${nameDefaults(subject, ids)}, ${describeLeft(left)}${cost}.${least}`
+  return `With ${nameDefaults(subject, ids)}, ${describeLeft(left)}${cost ? `, but ${cost}` : ''}.${least}`
 }
 
 function nameDefaults({ system, blame }: Subject, ids: readonly string[]): string {
