@@ -297,7 +297,7 @@ function checkMovingKeys(view: View, map: ClusterMap): readonly Condition[] {
   const keys = `${formatThousands(outage.keys.size)} of ${pluralize(keysOf(map.now).length, 'key')}`
   const verb = outage.keys.size === 1 ? '[is|was]' : '[are|were]'
   const topic = outage.reason.includes('migrating') ? 'movingKeysUnavailable' : 'keysUnavailable'
-  return [stuck(topic, `${keys} ${verb} unavailable ${outage.reason}`)]
+  return [{ ...stuck(topic, `${keys} ${verb} unavailable ${outage.reason}`), isPartial: true }]
 }
 
 /**

@@ -56,9 +56,10 @@ function formatCounts(outcome: RunOutcome): string {
  * percentiles exclude failed requests.
  */
 export function describeService(outcome: RunOutcome): string {
-  const { errorRate, failed, p50Ms, p99Ms } = outcome
+  const { errorRate, failed, pending, p50Ms, p99Ms } = outcome
   return [
-    errorRate !== null && `error rate ${metricText(share('', errorRate))}`,
+    errorRate !== null &&
+      `error rate ${metricText(share('', errorRate))}${failed > 0 && pending > 0 ? ' of finished requests' : ''}`,
     p50Ms !== null && `p50 ${formatMs(p50Ms)}`,
     p99Ms !== null && `p99 ${formatMs(p99Ms)}${failed > 0 ? ' (successes only)' : ''}`,
     describeOutage(outcome),

@@ -104,6 +104,16 @@ export function isOfOtherKind(harms: readonly Finding[], { f }: Success): boolea
   return harms.every(({ wait }) => wait !== undefined && (wait.f === 'read') !== (f === 'read'))
 }
 
+/** While only some keys are blocked, a quick answer may be about one of the others. */
+export function isForOtherKey(log: FindingLog, harms: readonly Finding[], success: Success): boolean {
+  return (
+    success.wait !== undefined &&
+    harms.every(({ wait }) => wait?.key !== success.wait!.key) &&
+    !isLate(log, success) &&
+    log.tickAt(success.atUs - success.latencyUs)!.blocking.some(({ isPartial }) => isPartial)
+  )
+}
+
 /** Lists the answers that can show a recovery. A read at another consistency level has other needs than the harmed ones. */
 export function listComparable(
   log: FindingLog,

@@ -286,13 +286,16 @@ function findPart(
         : 'This could also have caused the kind of'
       const harm = lowerFirst(line.text.replace(/^Guarantee violated: /, ''), blame.spec.nodes)
       // Another fault may fail the requests outright, where this run leaves their outcome unknown.
-      const example = !isEnabler && line.topic === 'errors' ? 'unsuccessful requests' : harm
+      const kind = line.topic === 'errors' ? 'unsuccessful requests' : `“${harm}”`
+      const example = isEnabler || (isRevealed && line.topic !== 'errors') ? harm : kind
       const text = `${isRevealed ? 'Harm that surfaced later' : `${part} harm that`} is listed under “${describe(other)}”: ${example}`
       const { row, atUs, dueUs } = line
-      return [{ isMinor: line.topic === 'stalls', place: { text, row, atUs, ...(dueUs && { dueUs }) } }]
+      const doubt = Number(line.topic === 'stalls') + (isEnabler || isRevealed ? 0 : 2)
+      return [{ doubt, place: { text, row, atUs, ...(dueUs && { dueUs }) } }]
     }),
   )
-  const rank = ({ isMinor, place }: (typeof parts)[number]) => (place.row > playheadRow ? 2 : Number(isMinor))
+  // A part that the action did play comes before one that it could have played, and a harm before a mere wait.
+  const rank = ({ doubt, place }: (typeof parts)[number]) => (place.row > playheadRow ? 4 : doubt)
   const [part] = parts.sort((a, b) => rank(a) - rank(b) || a.place.row - b.place.row)
   return part && { ...part.place, tone: 'event', topic: 'part', isState: true }
 }

@@ -11,6 +11,7 @@ import {
   type Episode,
   isAlternating,
   isBetweenBursts,
+  isForOtherKey,
   isLate,
   isLull,
   isOfOtherKind,
@@ -292,14 +293,11 @@ function findRecovery(
   const successes = listComparable(log, episode, fromUs, lastUs).filter(
     (each) => each.atUs - each.latencyUs >= sinceUs,
   )
-  // While only some keys are blocked, a quick answer may be about one of the others.
-  const mayHaveAvoided = (each: Success) =>
-    each.wait !== undefined &&
-    harms.every(({ wait }) => wait?.key !== each.wait!.key) &&
-    !isLate(log, each) &&
-    log.tickAt(each.atUs - each.latencyUs)!.blocking.some(({ isPartial }) => isPartial)
   const isNormal = (each: Success) =>
-    each.row > lateRow && each.latencyUs < maxLatencyUs && !isBlocked(each.seenUs) && !mayHaveAvoided(each)
+    each.row > lateRow &&
+    each.latencyUs < maxLatencyUs &&
+    !isBlocked(each.seenUs) &&
+    !isForOtherKey(log, harms, each)
   return successes.find(
     (each) => isNormal(each) && !(wasServed && isLate(log, each)) && !wasSpared(log, episode, each),
   )

@@ -12,6 +12,7 @@ import {
   type Episode,
   endsWithStall,
   isBetweenBursts,
+  isForOtherKey,
   isLate,
   isOfOtherKind,
   listComparable,
@@ -302,6 +303,7 @@ export function describeAnswer(log: FindingLog, { harms }: Episode, success: Suc
   const isRead = success.f === 'read'
   if (isRead && isWrongAnswer(log, success))
     return `an answer again, but it was ${nameWrongAnswer(log, success)}`
+  if (isForOtherKey(log, harms, success)) return `an answer for another key, ${success.wait!.key}`
   if (!isOfOtherKind(harms, success)) return 'an answer again'
   return `an answer to its ${success.wait?.name ?? success.f}`
 }
