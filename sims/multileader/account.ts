@@ -10,7 +10,6 @@ import {
   haltedStatusOf,
   hasFault,
   isCut,
-  joinWithAnd,
   listNodes,
   mayStillArrive,
   meanLatencyUs,
@@ -24,9 +23,10 @@ import {
 } from '../../src/kit/index.ts'
 import { describeAvoidableDecline, describeDecline } from './account/declines.ts'
 import { explainHarm, findRegion, MIN_MISSED_US } from './account/harms.ts'
-import { describeLastCopies, explainDiscard, explainReuse } from './account/losses.ts'
+import { describeDefeat, describeLastCopies, explainDiscard, explainReuse } from './account/losses.ts'
 import { describeRegions, isRepairDropped } from './account/regions.ts'
 import {
+  describeCart,
   describeMiss,
   findOverwrite,
   hadTimeToArrive,
@@ -374,7 +374,7 @@ function reply(operation: Operation, view: View): string | null {
 function resolution({ id, client, completedUs }: Operation, view: View): string | null {
   const write = view.truth.lineage[id]?.write
   if (write !== undefined && view.truth.regions.some(({ counts }) => hasSeen(counts, write)))
-    return `took effect anyway: ${regionOf(write)} ${view.truth.lineage[id]!.acceptedUs > (completedUs ?? view.nowUs) ? `accepted it after ${client} had given up` : 'had accepted it'}${view.truth.references[id] === 0 ? '. It then lost to a conflicting write, and no region kept it' : ''}`
+    return `took effect anyway: ${regionOf(write)} ${view.truth.lineage[id]!.acceptedUs > (completedUs ?? view.nowUs) ? `accepted it after ${client} had given up` : 'had accepted it'}${describeDefeat(write, view)}`
   const isCarrier = (message: object) =>
     ('id' in message && message.id === id) || (write !== undefined && 'writes' in message)
   const decliner = nodesRunning(view.nodes, 'leader').find(
@@ -386,9 +386,4 @@ function resolution({ id, client, completedUs }: Operation, view: View): string 
   return write === undefined
     ? 'never took effect: no region accepted it'
     : `left no copy in any region: ${regionOf(write)} had accepted it, but every copy was lost in a crash`
-}
-
-/** Describes a cart in words. `value` is a formatted cart, such as "jam+tea". */
-function describeCart(value: string): string {
-  return value === 'empty' ? 'an empty cart' : `a cart containing ${joinWithAnd(value.split('+'))}`
 }

@@ -51,7 +51,12 @@ export function findFault(
   if (kit.haltedStatusOf(past, by) === 'paused') return `${by} was paused during its own probe`
   const link = `link between ${by} and ${member}`
   const roundTripUs = kit.meanRoundTripUs(past, by, member)
-  if (roundTripUs >= settings.periodUs) return `a probe timed out on the slow ${link}`
+  const isLagging = (node: kit.NodeId) =>
+    membersIn(view).every((id) => id === node || kit.hasLatencyBetween(past, node, id))
+  if (roundTripUs >= settings.periodUs)
+    return isLagging(by) && !isLagging(member)
+      ? `${by}’s own links were so slow that its probe of ${member} timed out`
+      : `a probe timed out on the slow ${link}`
   const slow = faults.flatMap(({ command }) =>
     command.kind === 'slow' && command.serviceUs * EVENTS_PER_PERIOD >= settings.periodUs ? command.node : [],
   )

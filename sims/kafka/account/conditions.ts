@@ -251,7 +251,9 @@ function describeReads(view: View, partition: Partition, leader: kit.NodeId): re
   const awaited = members
     .filter(({ id, hasJoined }) => (memory!.group.untilUs > 0 ? !hasJoined : id === owner))
     .flatMap(({ id }) => (kit.canTalk(view, id, controller) ? [] : id))
-  return awaited.length > 0
-    ? stuck('rebalance', `the rebalance [waits|waited] for ${kit.describeAbsent(view, awaited)}`)
-    : []
+  if (awaited.length === 0) return []
+  const [wait] = stuck('rebalance', `the rebalance [waits|waited] for ${kit.describeAbsent(view, awaited)}`)
+  const { untilUs } = memory!.group
+  const mechanism = `A member that has not rejoined by the rebalance’s deadline, ${kit.milliseconds(untilUs)} ms, is dropped from the group even if its heartbeats arrive.`
+  return [{ ...wait!, ...(untilUs > 0 && { mechanism }) }]
 }

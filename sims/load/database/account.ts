@@ -148,7 +148,7 @@ export function describeMembers(
     const { reports } = managerOf(view.nodes, plan)!
     const isSilent = removed.every((id) => reports[id]?.epoch !== epoch)
     const isDown = removed.every((id) => haltedStatusOf(view, id) !== null)
-    const reason = !isSilent ? '' : isDown ? ' after missed heartbeats' : ' after getting no answer in time'
+    const reason = !isSilent ? '' : isDown ? ' after missed heartbeats' : ', having had no answer yet'
     const addition = added.length > 0 ? `added ${listNodes(added)} back and ` : ''
     const isAlone = plan.settings.acks === 'all' && members.length === 1
     const risk = isAlone ? `, so sync writes needed only one copy, on ${members[0]}` : ''

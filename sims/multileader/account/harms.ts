@@ -11,11 +11,12 @@ import {
   milliseconds,
   type NodeId,
   nodesRunning,
+  type Operation,
   type WrongOperation,
 } from '../../../src/kit/index.ts'
 import type { Evidence } from '../observer/truth.ts'
 import { isLastWriteWins } from '../protocol/resolution.ts'
-import { formatMoney } from '../protocol/text.ts'
+import { formatMoney, formatValue } from '../protocol/text.ts'
 import {
   BALANCE,
   CART,
@@ -24,11 +25,13 @@ import {
   hasSeen,
   OPENING_BALANCE,
   regionOf,
+  type Value,
   type Write,
 } from '../protocol/writes.ts'
 import type { System } from '../system.ts'
 import { explainFalseAncestor, explainLosses, explainReuse, stampOf } from './losses.ts'
 import {
+  describeCart,
   describeDelay,
   describeMiss,
   hadTimeToArrive,
@@ -64,7 +67,7 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
       const text = explainStaleRead(read, miss, view)
       return (
         text &&
-        `${text}${describeHarmlessMiss(view.history[read.operation]!.result, miss.missed) || describeReversedMiss(miss, view)}${describeOutrankedMiss(miss, view)}`
+        `${text}${describeHarmlessMiss(view.history[read.operation]!.result, miss.missed) || describeReversedMiss(miss, view)}${describeOutrankedMiss(miss, view)}${text.includes('crash') ? '' : describeErasedState(view.history[read.operation]!, miss, view)}`
       )
     }
     if (each.kind === 'conflict' && topic === 'conflictingReads') return explainConflict(each, view)
@@ -325,6 +328,23 @@ function explainStaleRead(
   const halt = haltedStatusOf(faultsDuring(view, incident.atUs), source)
   if (halt !== null && ageUs >= MIN_MISSED_US) return `${answer}, which was ${halt}.`
   return `${answer}, which had acknowledged that write ${milliseconds(ageUs)} ms earlier.`
+}
+
+/** Returns a sentence, with a leading space, if the read also lacked writes that its region had before a crash. */
+function describeErasedState(
+  { client, key, result }: Operation,
+  { seen, truncatedUs }: EvidenceOf<'stale'>,
+  view: View,
+): string {
+  const region = findRegion(client, view)!
+  const wasErased = (write: Write) => {
+    const { acceptedUs, unreachable } = view.truth.lineage[write.id]!
+    return write.key === key && acceptedUs < truncatedUs && !(region in unreachable) && !hasSeen(seen, write)
+  }
+  const erased = writesIn(view).filter((write) => view.truth.references[write.id]! > 0 && wasErased(write))
+  if (erased.length === 0) return ''
+  const value = formatValue(key, result as Value)
+  return ` ${region} had also lost log entries in a crash, and serves reads before it has caught up, so ${client} got ${key === CART ? describeCart(value) : `${key}=${value}`}.`
 }
 
 /** Says why a region lacks a write, if the reason is more than replication lag. */

@@ -72,6 +72,14 @@ export function describeLastCopies(write: Write, view: View): string {
     : ''
 }
 
+/** A suffix for an unconfirmed write that a conflict has already discarded. May be empty. */
+export function describeDefeat(write: Write, view: View): string {
+  if (view.truth.references[write.id] !== 0) return ''
+  const incident = { row: view.row, atUs: view.nowUs, explanation: null }
+  const reason = !findTwin(write, writesIn(view)) && explainLoss({ operation: write.id, incident }, view)
+  return `. It lost to a conflicting write, and no region kept it${reason ? `. ${reason.replace(/\.$/, '')}` : ''}`
+}
+
 /** Explains how a conflict discarded a write that every region received, but whose client had given up. */
 export function explainDiscard({ id }: Operation, view: View): string | null {
   const { truth, row, nowUs: atUs } = view

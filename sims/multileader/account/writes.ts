@@ -32,6 +32,11 @@ export function nameWithRegion(write: Write): string {
   return `${nameOf(write)} from ${regionOf(write)}`
 }
 
+/** Describes a cart in words. `value` is a formatted cart, such as "jam+tea". */
+export function describeCart(value: string): string {
+  return value === 'empty' ? 'an empty cart' : `a cart containing ${joinWithAnd(value.split('+'))}`
+}
+
 export function writesIn({ truth }: View): readonly Write[] {
   return truth.lineage.flatMap((each) => (each ? [each.write] : []))
 }

@@ -6,6 +6,7 @@ import type { Sim } from '../../../kit/system/sim.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, endBeforeNext } from './actions.ts'
 import type { Blame } from './blame.ts'
+import { listCitedFaults } from './citedFaults.ts'
 import type { Enabler } from './enablers.ts'
 import { countLike, isAtMost, minimize } from './faultSets.ts'
 import {
@@ -73,6 +74,7 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     // them instead. Under load, duplicates and failures are explained from the ledger, which holds either way.
     (rules === null || (isSampled && ['duplicateWrites', 'errors'].includes(line.topic!))) &&
       line.explanation,
+    action && describeDetour(subject, action, findings[0]!),
     rules && describeRules(sim, rules, line),
     settings && describeSettings(subject, settings),
     ...describeEnablers(subject, enablers),
@@ -88,6 +90,20 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     ...(settings && { settings: settings.ids }),
   }
   return { ...line, causes, ...(explanation && { explanation }) }
+}
+
+/** A fault can cause a wrong answer from one server by silencing another, which the system's mechanism does not see. */
+function describeDetour({ blame }: Subject, action: Action, harm: Finding): string | null {
+  const { row, atUs, mechanism = '' } = harm
+  if (!isSafetyHarm(harm)) return null
+  if (listCitedFaults([action], harm, { faults: [], reasons: [mechanism] }).length > 0) return null
+  const wait = blame.log.successes.between(atUs, atUs).find((each) => each.row === row)?.wait
+  const attempt = wait?.attempts
+    .listBlocked(row)
+    .find(({ obstacle }) => action.interventions.some(({ id }) => id === obstacle!.fault))
+  return attempt
+    ? `${identifyRequest(wait!, true)} had also gone to ${attempt.server}, but got no reply (${attempt.obstacle!.label}).`
+    : null
 }
 
 /** A fault can even shorten a wait, as a crash does if it ends a transaction that would have stayed open. */

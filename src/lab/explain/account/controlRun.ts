@@ -86,7 +86,16 @@ export function compareWithControl(
   const shown = notable.filter(
     ({ topic }) => topic !== 'unknown' || notable.every((each) => each.topic !== 'errors'),
   )
-  const totals = [...shown, ...findHiddenFailures(all, shown)].map((each) =>
+  // A repair that ends an outage can do so at the price of data, as an unclean election does.
+  const price = all.filter(
+    ({ topic, count, without }) =>
+      topic === 'lostWrites' &&
+      count > without &&
+      isRepair(action) &&
+      shown.length > 0 &&
+      shown.every((each) => each.topic !== topic),
+  )
+  const totals = [...shown, ...findHiddenFailures(all, shown), ...price].map((each) =>
     addReversal(comparison, control, each),
   )
   const blockage = findAvertedBlockage(comparison, control)

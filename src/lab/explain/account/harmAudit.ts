@@ -185,7 +185,8 @@ export class HarmAudit {
       const mechanism =
         lines.at(-1)?.topic === 'resolution' &&
         system.words.explainDiscard?.(world.history[operation.id]!, world)
-      if (mechanism) lines.push({ ...DISCARDED, mechanism, row: world.row, atUs: world.nowUs })
+      if (mechanism && !`${lines.at(-1)!.text}.`.endsWith(mechanism))
+        lines.push({ ...DISCARDED, mechanism, row: world.row, atUs: world.nowUs })
     }
   }
 

@@ -303,7 +303,8 @@ export function describeAnswer(log: FindingLog, { harms }: Episode, success: Suc
   const isRead = success.f === 'read'
   if (isRead && isWrongAnswer(log, success))
     return `an answer again, but it was ${nameWrongAnswer(log, success)}`
-  if (isForOtherKey(log, harms, success)) return `an answer for another key, ${success.wait!.key}`
+  if (isForOtherKey(log, harms, success))
+    return `an answer to its ${success.wait!.name}, whose key was available`
   if (!isOfOtherKind(harms, success)) return 'an answer again'
   return `an answer to its ${success.wait?.name ?? success.f}`
 }
