@@ -19,6 +19,7 @@ import { backupEvents, describeBackupOrder } from './account/backups.ts'
 import { describeOutdatedFill } from './account/caches.ts'
 import { listConditions } from './account/conditions.ts'
 import { describeRedelivery, explainPausedConsumer, explainResumedCache } from './account/duplicates.ts'
+import { explainExpiry } from './account/expiry.ts'
 import {
   describeLeaseExpiry,
   describePromotion,
@@ -106,9 +107,10 @@ export const account: AccountWords<LoadSystem> = {
       subject: node,
       text: REJECTIONS[why] ?? 'rejected requests',
     }),
-    expired: (_, node) => ({
+    expired: ({ waitUs }, node, view) => ({
       subject: node,
       text: 'dropped requests that were past their deadline',
+      ...explainExpiry(view, node, waitUs),
       isMinor: true,
     }),
     bypasses: ({ box }, node, view) => describeBypass(view, node, box),

@@ -31,7 +31,13 @@ export function describePlan(view: View, epoch: number): string {
   const share = `${formatThousands(length)} of ${pluralize(keys.length, 'key')}`
   const isRehashed = now.scheme === 'modulo' && was.members.length !== now.members.length
   const reason = isRehashed ? ' (hash mod N can also move keys between the other nodes)' : ''
-  return length === 0 ? '' : `, with a new ${hasReplicas(now) ? 'primary' : 'owner'} for ${share}${reason}`
+  const gainers = now.members.flatMap(({ id }) => {
+    const gained = keys.filter((key) => ownersOf(now, key).includes(id) && !ownersOf(was, key).includes(id))
+    return hasReplicas(now) && gained.length > 0 ? `${id} for ${formatThousands(gained.length)}` : []
+  })
+  const replicas = gainers.length > 0 ? `. New replicas: ${listNodes(gainers)} of the keys` : ''
+  const primaries = `, with a new ${hasReplicas(now) ? 'primary' : 'owner'} for ${share}${reason}`
+  return `${length === 0 ? '' : primaries}${replicas}`
 }
 
 /**

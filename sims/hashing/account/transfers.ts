@@ -117,6 +117,14 @@ function describeRetries(
   retry: string,
 ): readonly Condition[] {
   if (ids.length === 0) return []
+  // A node also retries if the replies are waiting in its own queue.
+  const backlogged = ids.filter((id) =>
+    view.inFlight?.().some(({ to, arrivesUs }) => to === id && arrivesUs < view.nowUs - MIN_NOTABLE_WAIT_US),
+  )
+  if (backlogged.length > 0) {
+    const text = `Rebalancing waited for ${listNodes(backlogged)} to work through a backlog of queued messages`
+    return [{ topic: 'backlog of messages', tone: 'event', text }]
+  }
   const isDelayed = ids.every((id) =>
     view.nodes.some(
       (other) => other.id !== id && other.process !== 'client' && hasLatencyBetween(view, id, other.id),

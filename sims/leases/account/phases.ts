@@ -6,6 +6,8 @@ export interface Phase {
   us: number
   /** The number of separate periods that add up to `us`. */
   periods: number
+  /** The part of `us` that shorter phases contributed. */
+  joinedUs?: number
 }
 
 /** The duration of such a phase includes the time that its steps normally take. */
@@ -18,14 +20,16 @@ export function dropShortPhases(phases: ReadonlyMap<string, Phase>, minUs: numbe
   for (const [text, { us }] of phases) {
     const holder = us < minUs && holderOf(text)
     const host = listed.find(([each]) => holderOf(each) === holder)?.[1]
-    if (holder && host) host.us += us
+    if (holder && host) Object.assign(host, { us: host.us + us, joinedUs: (host.joinedUs ?? 0) + us })
   }
   return listed
 }
 
 /** The duration goes before the reason, so that it does not read as the length of the fault. */
-export function addDuration(text: string, { us, periods }: Phase): string {
-  const duration = `${milliseconds(us)} ms${periods > 1 ? ' in total' : ''}`
+export function addDuration(text: string, { us, periods, joinedUs = 0 }: Phase): string {
+  // The stated obstacle did not last through the parts that joined its phase.
+  const part = joinedUs > 0 && text.includes(' while ') ? `${milliseconds(us - joinedUs)} ms of its ` : ''
+  const duration = `${part}${milliseconds(us)} ms${part ? ' with the lock' : periods > 1 ? ' in total' : ''}`
   return text.replace(
     /, because |$/,
     ` (${SLOWED_STEPS.test(text) ? 'the slowed steps took' : 'for'} ${duration})$&`,

@@ -34,6 +34,7 @@ import {
   describeCart,
   describeDelay,
   describeMiss,
+  describeOrdinaryLag,
   hadTimeToArrive,
   listMissing,
   nameOf,
@@ -191,7 +192,8 @@ function explainOverdraft(
   // The unseen withdrawals are no cause if the region would have approved it with them too.
   const [first] = excess > 0 && Number(write.value) + sumDeltas(unseen) >= 0 ? [] : unseen
   const gap = first === undefined ? '' : `, without having seen ${nameWithdrawals(unseen)}`
-  const miss = first === undefined ? '' : describeMiss(first, write, view)
+  const miss =
+    first === undefined ? '' : describeMiss(first, write, view) || describeOrdinaryLag(first, write, view)
   const depositsUnseen = balance - (Number(write.value) + sumDeltas(unseen))
   const { acceptedUs } = view.truth.lineage[write.id]!
   const isLate = atUs - acceptedUs >= MIN_MISSED_US

@@ -134,6 +134,16 @@ export function describeMiss(a: Write, b: Write, view: View): string {
     : ` ${reason} when ${regionOf(earlier)} accepted ${nameOf(earlier)}.`
 }
 
+/** Returns a sentence, with a leading space, if a healthy network explains why one write had not seen the other. */
+export function describeOrdinaryLag(unseen: Write, write: Write, view: View): string {
+  const gapUs = Math.abs(timeBetween(unseen, write, view))
+  const remark =
+    view.faults.length > 0 ? ' A fault can still matter, by changing which other requests succeed.' : ''
+  return gapUs > view.settings.latencyMaxUs
+    ? ''
+    : ` The two were approved ${milliseconds(gapUs)} ms apart, which is within normal replication lag.${remark}`
+}
+
 /** Without anti-entropy, one missed write blocks every write that depends on it. */
 function describeCausalGap(earlier: Write, later: Write, view: View): string {
   if (!view.broken?.noAntiEntropy || view.broken.ignoresCausalOrder) return ''

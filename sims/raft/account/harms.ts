@@ -7,6 +7,7 @@ import {
   listNodes,
   majoritySize,
   meanRoundTripUs,
+  milliseconds,
   type Operation,
 } from '../../../src/kit/index.ts'
 import { containsEntry, type StaleRead } from '../observer/truth.ts'
@@ -224,7 +225,7 @@ function explainRead(row: number, view: View): string | null {
   const isServerCurrent = isConfirmed || (stale?.successor === null && !stale.isCutOff)
   if (copy !== undefined && isServerCurrent)
     return `A duplicate of ${nameWrite(copy.entry, view)} was applied again, and overwrote a later write.`
-  if (!isConfirmed) return stale === undefined ? null : explainUnconfirmedRead(stale, view)
+  if (!isConfirmed) return stale === undefined ? null : explainUnconfirmedRead(stale, read, view)
   return truth.hasDiverged
     ? 'Servers committed different entries at the same log index, so a read could miss an acknowledged write.'
     : null
@@ -232,13 +233,28 @@ function explainRead(row: number, view: View): string | null {
 
 function explainUnconfirmedRead(
   { server, successor, isCutOff }: StaleRead,
-  { settings }: View,
+  read: Operation | undefined,
+  view: View,
 ): string | null {
+  const { settings } = view
   const check = settings.reads === 'lease' ? 'trusted its lease' : 'answered from its own state'
   if (successor !== null)
     return `${server} ${check} without confirming that it was still the leader. ${successor} had replaced it${isCutOff ? `, but ${server} was cut off from ${successor}` : ''}.`
   const lag = isCutOff ? 'was cut off from the leader' : 'did not have the latest write in its state yet'
   return settings.reads === 'local'
-    ? `${server} ${check}, but ${lag}. Local reads do not check for that.`
+    ? `${server} ${check}, but ${lag}. Local reads do not check for that.${read && !isCutOff ? describeOrdinaryLag(read, view) : ''}`
     : null
+}
+
+/** Returns a sentence, with a leading space, if the read missed only a write that no healthy follower need have applied yet. */
+function describeOrdinaryLag(read: Operation, { history, settings }: View): string {
+  const [latest, previous] = history
+    .filter(({ f, key, outcome }) => f === 'write' && key === read.key && outcome === 'ok')
+    .filter(({ completedUs }) => completedUs! < read.invokedUs)
+    .sort((a, b) => b.completedUs! - a.completedUs!)
+  if (latest === undefined || !isJsonEqual(previous?.value ?? null, read.result)) return ''
+  const ageUs = read.completedUs! - latest.completedUs!
+  return ageUs > settings.heartbeatUs + 2 * settings.latencyMaxUs
+    ? ''
+    : ` That write had been acknowledged only ${milliseconds(ageUs)} ms before this reply, and a follower learns of a commit only from the leader’s next message. Such lag is normal, so an action can matter just by shifting the timing.`
 }

@@ -103,8 +103,12 @@ export function describeLeaseWait(why: Reason, view: View): AccountEvent | null 
   )
   if (late.length === 0) return null
   const text = `${id} had to wait until ${listNodes(late)} answered or ${late.length === 1 ? 'its lease' : 'their leases'} had expired`
+  const isOutside = late.every((each) => !groupIn(view)?.members.includes(each))
+  const remark = isOutside
+    ? ` ${id} also counts a lease for a replica outside the group, from each heartbeat that it answers.`
+    : ''
   const reasons = joinWithAnd(late.map((each) => explain(each)!))
-  const mechanism = `${id} had fenced the group to reconfigure it, and ${listNodes(late)} had not confirmed the fence yet: ${reasons}.`
+  const mechanism = `${id} had fenced the group to reconfigure it, and ${listNodes(late)} had not confirmed the fence yet: ${reasons}.${remark}`
   const joining = listNodes(memory?.change?.joining ?? [])
   return joining
     ? {

@@ -27,16 +27,19 @@ export function explainPartial(writes: readonly Write[], error: number | null): 
 
 /** A saga that has compensated one of its steps has the net effect of one that never ran that step. */
 function describeRollback(partial: readonly Write[]): string | null {
-  const [tx, ...others] = listTransactions(partial)
+  const sagas = listTransactions(partial)
   const isUndone = ({ step }: Write) => {
     const same = partial.filter((each) => each.step === step)
     return same.some(({ isCompensation }) => isCompensation) && sumDeltas(same, isAccount) === 0
   }
   const undone = [...new Set(partial.filter(isUndone).map(({ site }) => site))]
   const rest = partial.filter((write) => !isUndone(write))
-  return others.length > 0 || undone.length === 0
-    ? null
-    : `${tx} was only partly rolled back: ${listNodes(undone)} had run and compensated its step, but the step at ${rest[0]!.site} was still in effect (${describeDeltas(rest)}).`
+  if (undone.length === 0) return null
+  const sites = listNodes([...new Set(rest.map(({ site }) => site))])
+  if (sagas.length === 1)
+    return `${sagas[0]} was only partly rolled back: ${listNodes(undone)} had run and compensated its step, but the step at ${sites} was still in effect (${describeDeltas(rest)}).`
+  const rolledBack = listNodes(listTransactions(partial.filter(isUndone)))
+  return `${listNodes(sagas)} were only partly in effect: ${listNodes(undone)} had run and compensated the steps of ${rolledBack}, but those at ${sites} had not been compensated (${describeDeltas(rest)}).`
 }
 
 const times = (count: number) => ['once', 'twice'][count - 1] ?? `${count} times`

@@ -44,6 +44,7 @@ export const MIN_SILENCE_US = 100_000
 export const STALL_MARGIN_US = 1_000_000
 /** Recovery takes time, so a silence that starts this soon after a fault ends is still attributed to the fault. */
 const RECOVERY_US = 1_000_000
+const MAX_LISTED = 3
 
 export function findStalls(
   silences: readonly Silence[],
@@ -87,14 +88,17 @@ function withFailures({ outageFromUs, untilUs }: Silence): Span {
   return { fromUs: outageFromUs, untilUs }
 }
 
-/** Gives the times of the longest stall, so that it is not mistaken for an outage in which requests timed out. */
+/** Gives the times of the stalls, or of the longest of many, so that none is mistaken for an outage in which requests timed out. */
 export function describeStalls(stalls: readonly Silence[], longestOutageUs: number): string {
   // Beside a longer outage, a stall covers only the time in which a request waited.
   const spans = stalls.map(withFailures)
   const isLongest = lengthUs(findLongest(spans)) >= longestOutageUs
   const longest = findLongest(isLongest ? spans : stalls)
   const length = `${stalls.length > 1 ? 'up to ' : ''}${milliseconds(lengthUs(longest))} ms`
-  const period = `from ${milliseconds(longest.fromUs)} to ${milliseconds(longest.untilUs)} ms`
+  const listed = stalls.length > MAX_LISTED ? [longest] : isLongest ? spans : stalls
+  const period = listed
+    .map(({ fromUs, untilUs }) => `from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms`)
+    .join(', or ')
   const count = `${pluralize(stalls.length, 'stall')} of ${length}`
   // No stall is detected while any request is past its timeout.
   const subject = longestOutageUs > 0 ? `At least ${count}` : count

@@ -157,6 +157,10 @@ function findSampledEnd(log: FindingLog, { client, harms, success, owner }: Reco
 /** Distinguishes the end of an outage from the end of a period in which only some requests were harmed. */
 export function describeChange(log: FindingLog, episode: Episode, success: Success): string | null {
   const { client, harms } = episode
+  // The end of one long wait that began after the repair is no second recovery.
+  const isOnlyHarm = harms.every(({ wait }) => wait !== undefined && wait === success.wait)
+  if (isOnlyHarm && endsWithStall(episode) && success.atUs - success.latencyUs > episode.cause.untilUs)
+    return null
   const answers = listComparable(log, episode, harms[0]!.seenUs, success.seenUs - 1)
   const earlier = client && findEarlierAnswer(log, episode, success)
   // Timely answers are no recovery if they were wrong, and the end of the wrong answers has its own line.
