@@ -93,6 +93,8 @@ export interface WorldView<S extends SystemTypes = AnySystem> {
     readonly to: NodeId
     readonly message: Message
     readonly sentUs: number
+    /** In the past if the message is queued at its receiver. */
+    readonly arrivesUs: number
     readonly doom: object | null
   }[]
   /** The largest extra one-way delay caused by the distance between regions. Defaults to 0. */

@@ -98,7 +98,11 @@ export function deadlineFacts(
   const { now } = viewIn(view) ?? memory.view!
   const copies = copiesIn(now)
   const needsAll = copies > 1 && quorumSizeOf(task.step === 'put' ? now.writes : now.reads, copies) === copies
-  const need = needsAll ? `needed ${copies} of ${copies} replicas, but ` : ''
+  const isMigrating = allOwners(viewIn(view) ?? memory.view!, key).length > copies
+  const quorum = isMigrating
+    ? 'both the old and the new owners of this migrating key'
+    : `${copies} of ${copies} replicas`
+  const need = needsAll ? `needed ${quorum}, but ` : ''
   const detail =
     silent.length === 0
       ? ''

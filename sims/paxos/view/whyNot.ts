@@ -165,7 +165,9 @@ function explainForwarded(view: PictureView, id: kit.NodeId, key: string): kit.F
     : `${start}, but has no reply`
   const fault = kit.haltText(view, leader) ?? (kit.isDisconnected(view, id, leader) ? 'is unreachable' : null)
   if (fault !== null)
-    return obstacle(`${status}, and ${leader} ${fault}; ${id} can take over only after a timeout`)
+    return obstacle(
+      `${status}, and ${leader} ${fault}; ${id} ${isCandidate(view, id) ? 'has timed out and is taking over' : 'can take over only after a timeout'}`,
+    )
   const acceptors = kit.nodesRunning(view.nodes, 'acceptor')
   const reached = acceptors.filter((node) => obstacleBetween(view, leader, node.id) === null)
   if (reached.length < quorumSize(acceptors.length, view.broken))

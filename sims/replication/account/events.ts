@@ -105,7 +105,7 @@ export function describeLeaseWait(why: Reason, view: View): AccountEvent | null 
   const text = `${id} had to wait until ${listNodes(late)} answered or ${late.length === 1 ? 'its lease' : 'their leases'} had expired`
   const isOutside = late.every((each) => !groupIn(view)?.members.includes(each))
   const remark = isOutside
-    ? ` ${id} also counts a lease for a replica outside the group, from each heartbeat that it answers.`
+    ? ` ${id} renews a replica’s lease at every heartbeat, even if that replica has left the group.`
     : ''
   const reasons = joinWithAnd(late.map((each) => explain(each)!))
   const mechanism = `${id} had fenced the group to reconfigure it, and ${listNodes(late)} had not confirmed the fence yet: ${reasons}.${remark}`

@@ -29,9 +29,8 @@ import {
   describeShortfall,
   describeSlowCommit,
   describeSlowLinks,
-  explainBlockedLeader,
+  explainLeader,
   explainRefusal,
-  explainUnreachableLeader,
   isAckInFlight,
 } from './blockers.ts'
 import {
@@ -175,9 +174,7 @@ function explainBlockedRetry(scene: Scene, request: Request): string | null {
   const isRetry = request.memory.attempts > 1 || request.memory.redirects > 0
   if (!isRetry || !needsLeader(scene, request)) return null
   const server = scene.servers.find(({ id }) => id === request.memory.server)!
-  return (
-    explainUnreachableLeader(scene, server, request.client) ?? explainBlockedLeader(scene, request.isRead)
-  )
+  return explainLeader(scene, server, request.client, request.isRead)
 }
 
 /** Returns a clause that explains why no other server can help either, or an empty string if a majority is running. */

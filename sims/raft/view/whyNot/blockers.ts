@@ -125,7 +125,7 @@ export function describeSlowLinks(
 }
 
 /** Explains why a running leader could not serve a request, whichever server the client asks. Null if it could. */
-export function explainBlockedLeader(scene: Scene, isRead: boolean): string | null {
+function explainBlockedLeader(scene: Scene, isRead: boolean): string | null {
   const { leader, view } = scene
   if (leader === null || haltText(view, leader.id) !== null) return null
   const shortfall = describeShortfall(scene, leader, () => false, !isRead)
@@ -137,9 +137,9 @@ export function explainBlockedLeader(scene: Scene, isRead: boolean): string | nu
 }
 
 /** A request that cannot reach the leader is not waiting for that leader's quorum. */
-export function explainUnreachableLeader(scene: Scene, server: Server, client: NodeId): string | null {
+export function explainLeader(scene: Scene, server: Server, client: NodeId, isRead: boolean): string | null {
   const { leader, view } = scene
-  if (leader === null || !isCut(view, client, leader.id)) return null
+  if (leader === null || !isCut(view, client, leader.id)) return explainBlockedLeader(scene, isRead)
   if (server.memory?.leader === leader.id && canTalk(view, client, server.id))
     return `${server.id} is still a follower of ${leader.id}, which ${client} cannot reach`
   const isSuccessor = (each: Server) => canTalk(view, client, each.id) && canWin(scene, each)
@@ -172,7 +172,7 @@ export function explainRefusal(scene: Scene, server: Server, client: NodeId, isR
   if (memory.role === 'leader') return memory.transfer === null ? null : explainBlockedLeader(scene, isRead)
   const halt = haltText(view, leader.id)
   if (halt !== null) return `The leader, ${leader.id}, ${halt}, and no other server has won an election yet`
-  const blockage = explainUnreachableLeader(scene, server, client) ?? explainBlockedLeader(scene, isRead)
+  const blockage = explainLeader(scene, server, client, isRead)
   if (blockage !== null) return blockage
   if (memory.leader !== null) return null
   return isCut(view, leader.id, id)

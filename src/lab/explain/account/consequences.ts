@@ -260,9 +260,7 @@ function describeEarlierStart(log: FindingLog, { topic, text, subject, seenUs }:
       series.items[0] && isSame(series.items[0]) ? series.between(seenUs - SECOND_US, seenUs - 1) : [],
     )
     .filter((each) => isSame(each) && each.text === text)
-  return earlier.length < MIN_ONGOING
-    ? null
-    : 'This had begun earlier, and is listed here only from this time on.'
+  return earlier.length < MIN_ONGOING ? null : 'This had begun earlier.'
 }
 
 /** Dates the subjects that did not act at the line's time. May be empty. */

@@ -67,10 +67,12 @@ export function findEnablers(
     isOfKind(action, 'tell')
       ? !isSafetyHarm(findings[0]!)
       : !isWipe(action) && !lastsPast(action, Math.min(blamed.atUs, findings[0]!.seenUs - MAX_AFTERMATH_US))
+  // Under load there are no other seeds, and any earlier action changes which messages a random fault hits.
+  const isUntestable = salts.length === 0 && isRandomFault(blamed)
   const isCoincidence = (action: Action) =>
     action.atUs < blamed.atUs &&
     isLongOver(action) &&
-    salts.filter((salt) => isHarmless(rerun({ saltedAt: action, salt }))).length > 1
+    (isUntestable || salts.filter((salt) => isHarmless(rerun({ saltedAt: action, salt }))).length > 1)
   return listCandidates(actions, blamed, findings[0]!, untilUs).flatMap((action): Enabler[] => {
     const edit = { removed: [action], ...(action.atUs < blamed.atUs && { rearmed: blamed }) }
     const log = rerun(edit)

@@ -6,10 +6,11 @@ import { percentile } from '../../../kit/metrics/metric.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isDegradation, isOfKind, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
-import { countFailures, type FindingLog, type Success, TICK_US, type Tick, type Wait } from './findings.ts'
+import { describeDetours, describeRedirect } from './detours.ts'
+import { countFailures, type FindingLog, type Success, TICK_US, type Tick } from './findings.ts'
 import type { AccountLine, Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
-import { identifyRequest, tellRequest } from './requestStory.ts'
+import { tellRequest } from './requestStory.ts'
 
 /** A large change shows in the first period. A small one, or one that affects only writes, needs a longer one. */
 const PERIODS_US = [1_500_000, 3_000_000, 5_000_000]
@@ -163,6 +164,8 @@ function compareRequests(period: Period, isEarly: boolean): Change | undefined {
     answered[0]!.length < MIN_RELIABLE_SAMPLES &&
     (isOfKind(action, 'tell') || isLastRequestNormal())
   if (isBrief) return undefined
+  const detours = typical?.isSlowdown && !typical.mechanism && describeDetours(begun[0]!)
+  if (detours) return { ...typical, mechanism: detours }
   if (typical || isEarly || isRepair(action) || countExtraFailures(period) < 0) return typical
   // The slowest request of the rerun may not have finished.
   const slowest = rerun.tickAt(untilUs)?.isWaiting ? [] : compareWorst(begun, untilUs - action.atUs)
@@ -185,14 +188,6 @@ function compareRequests(period: Period, isEarly: boolean): Change | undefined {
       (describeRedirect(wait) ??
         (worst.atUs - latencyUs < action.atUs && tellRequest(wait, worst.row)?.text)))
   return mechanism ? { ...worst, mechanism } : worst
-}
-
-function describeRedirect(wait: Wait): string | undefined {
-  const first = wait.attempts.findRedirect()
-  return (
-    first &&
-    `${identifyRequest(wait, true)} first went to ${first.server}, which redirected it to ${first.redirect}.`
-  )
 }
 
 /** A brief slowdown is reported over the seconds that it lasted, or it would seem to have come after its own end. */
