@@ -24,12 +24,15 @@ export function describeResurrections(count: number): string {
 export function checkCart(scope: Scope, region: RegionRecord, data: Data): void {
   const { truth, world, report } = scope
   const shown = itemsOf(data[CART]?.value ?? null)
-  const items = shown.filter((item) => !region.adds.some(({ arg }) => arg === item))
-  for (const item of items) {
-    if (region.resurrected.includes(item)) continue
-    const removal = truth.lineage.findLastIndex(
+  const findRemoval = (item: Write['arg']) =>
+    truth.lineage.findLastIndex(
       (each) => each?.write.op === 'remove' && each.write.arg === item && hasSeen(region.counts, each.write),
     )
+  // After a crash, a region can get an item back in a cart without the add itself, although nobody removed it.
+  const items = shown.filter((item) => !region.adds.some(({ arg }) => arg === item) && findRemoval(item) >= 0)
+  for (const item of items) {
+    if (region.resurrected.includes(item)) continue
+    const removal = findRemoval(item)
     if (wasAddedAgain(truth, item, removal)) continue
     const isShown = truth.regions.some(({ resurrected }) => resurrected.includes(item))
     if (isShown && removal <= truth.undoneRemovals[item]!) continue
@@ -51,7 +54,7 @@ export function checkCart(scope: Scope, region: RegionRecord, data: Data): void 
 /** True if the item's latest update is an add that followed the removal, so that the item belongs in the cart. */
 function wasAddedAgain({ lineage }: Truth, item: Write['arg'], removal: number): boolean {
   const latest = lineage.findLast((each) => each?.write.key === CART && each.write.arg === item)?.write
-  return removal >= 0 && latest?.op === 'add' && hasSeen(latest.vector, lineage[removal]!.write)
+  return latest?.op === 'add' && hasSeen(latest.vector, lineage[removal]!.write)
 }
 
 /**
