@@ -357,7 +357,7 @@ function describeCrashedModel(view: View, { id, disk, memory }: NodeView<'projec
     return [{ ...state, text: `${id}’s balances and committed offset both stood at event ${offset} on disk` }]
   const deduplicates = view.settings.looksAtNumber && !view.broken?.ignoresNumber
   const text = `${id}’s balances stood at event ${model.upTo} on disk, but its committed offset was ${offset}`
-  const mechanism = `A restart resumes after the committed offset, so ${id} would fetch ${pluralize(model.upTo - offset, 'event')} again and ${deduplicates ? 'skip each duplicate' : 'apply each a second time'}.`
+  const mechanism = `A restart resumes after the committed offset, so ${id} would fetch ${pluralize(model.upTo - offset, 'event')} again and ${deduplicates ? 'skip any duplicate' : 'apply duplicates a second time'}.`
   return [{ ...state, text, mechanism }]
 }
 

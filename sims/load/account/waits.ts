@@ -133,7 +133,7 @@ function explainLastHop(view: View, hop: Hop, open: readonly Hop[]): string | nu
   const midway = faultsDuring(view, midUs)
   if (isParked)
     return (
-      explainEarlierOutage(view, server.id, midway) ??
+      explainEarlierOutage(view, hop, midway) ??
       explainOutage(view, server.id, midway) ??
       explainUnreachable(view, hop) ??
       explainShard(view, server.id) ??
@@ -144,7 +144,7 @@ function explainLastHop(view: View, hop: Hop, open: readonly Hop[]): string | nu
   const losses = faultsDuring(view, sentUs, midUs).faults.filter(({ command }) => command.kind !== 'pause')
   const forwarded = open.find((each) => each.request === request)
   return (
-    explainEarlierOutage(view, server.id, midway) ??
+    explainEarlierOutage(view, hop, midway) ??
     (forwarded ? null : explainUnreachable({ faults: losses }, hop)) ??
     explainUnreachable(midway, hop) ??
     explainDrop(view, hop) ??
@@ -154,10 +154,10 @@ function explainLastHop(view: View, hop: Hop, open: readonly Hop[]): string | nu
   )
 }
 
-/** A node's crash or pause is not what holds up calls if its shard had already stopped serving. */
-function explainEarlierOutage(view: View, id: NodeId, { faults }: Faults): string | null {
-  const halt = faults.findIndex((fault) => haltedStatusOf({ faults: [fault] }, id) !== null)
-  return halt > 0 ? explainOutage(view, id, { faults: faults.slice(0, halt) }) : null
+/** A node's crash, pause or cut link is not what holds up calls if its shard had already stopped serving. */
+function explainEarlierOutage(view: View, { caller, server }: Hop, { faults }: Faults): string | null {
+  const block = faults.findIndex((fault) => !canTalk({ faults: [fault] }, caller, server.id))
+  return block > 0 ? explainOutage(view, server.id, { faults: faults.slice(0, block) }) : null
 }
 
 /** A call over a lossy link that its server does not hold was dropped, whatever else is wrong with that server. */

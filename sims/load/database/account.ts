@@ -10,6 +10,7 @@ import {
   canTalk,
   describeAbsent,
   haltedStatusOf,
+  hasFault,
   hasLatencyBetween,
   listNodes,
   meanRoundTripUs,
@@ -148,7 +149,11 @@ export function describeMembers(
     const { reports } = managerOf(view.nodes, plan)!
     const isSilent = removed.every((id) => reports[id]?.epoch !== epoch)
     const isDown = removed.every((id) => haltedStatusOf(view, id) !== null)
-    const reason = !isSilent ? '' : isDown ? ' after missed heartbeats' : ', having had no answer yet'
+    const reason = !isSilent
+      ? ''
+      : isDown
+        ? ' after missed heartbeats'
+        : ', having had no heartbeat or answer to its fence in time'
     const addition = added.length > 0 ? `added ${listNodes(added)} back and ` : ''
     const isAlone = plan.settings.acks === 'all' && members.length === 1
     const risk = isAlone ? `, so sync writes needed only one copy, on ${members[0]}` : ''
@@ -187,6 +192,8 @@ function explainRemoval(
 ): Pick<AccountEvent, 'mechanism'> {
   const { settings } = plan
   const sentences = [
+    ids.every((id) => hasFault(view, 'slowDisk', id) && canTalk(view, id, plan.manager!)) &&
+      'A node sends no heartbeats while it waits for an fsync.',
     describeLeaseWait(view, plan, epoch, ids),
     settings.acks === 'all' &&
       `Until then, a write could not commit without ${listNodes(ids)}, because sync replication needs every in-sync replica.`,

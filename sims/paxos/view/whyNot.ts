@@ -56,7 +56,7 @@ function explainSlowPath(view: PictureView, { client, f }: kit.Operation): kit.F
   const isBasic = f === 'write' && !view.settings.stableLeader
   if (clientUs < quorumUs)
     return obstacle(
-      `${proposer} needs ${isBasic ? 'two round trips to ' : ''}an acceptor whose link is ${describeSlowLink(quorumUs)}`,
+      `${proposer} needs an acceptor whose link is ${describeSlowLink(quorumUs)}${isBasic ? ', and each of the two phases needs its reply' : ''}`,
     )
   const trips = isBasic ? 'three round trips: request, prepare and accept' : 'several hops'
   return obstacle(`${proposer}’s links are ${describeSlowLink(quorumUs)}, and a ${f} takes ${trips}`)

@@ -83,7 +83,7 @@ function describeOutage(outcome: RunOutcome): string | null {
   if (own)
     return `longest outage ${own}, and no request succeeded${outcome.declined ? ' or was declined' : ''} for ${(recoveredAtMs ?? 0) > atMs + durationMs + 1 ? 'at least ' : ''}${formatMs(durationMs)} (from ${milliseconds(atMs * 1000)} to ${formatMs(atMs + durationMs)})`
   // The period is that of the whole service, so another client's answer can end it.
-  const scope = clients ? `, which affected only ${joinWithAnd(clients)}` : ''
+  const scope = clients ? `, which mainly affected ${joinWithAnd(clients)}` : ''
   return `longest outage ${formatOutage({ atMs, durationMs, recoveredAtMs }, outcome)}${scope}`
 }
 

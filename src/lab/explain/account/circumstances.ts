@@ -115,7 +115,7 @@ function describeRestoredTraffic(subject: Subject, action: Action): readonly Con
   const traffic = ended.filter((each) => each.isOnClient && isOfKind(each, 'degrade'))
   if (!isOfKind(action, 'heal') || traffic.length === 0 || traffic.length === ended.length) return []
   const { row, atUs } = subject.blame.log.occurrences.get(action.id)!
-  const text = `This also undid ${nameFaults(subject, traffic)}`
+  const text = `This also ended ${nameFaults(subject, traffic)}, so traffic was at the design’s normal rate from here on`
   return [{ text, tone: 'event', topic: 'restart', isState: true, row, atUs }]
 }
 
