@@ -6,8 +6,6 @@ export interface Phase {
   us: number
   /** The number of separate periods that add up to `us`. */
   periods: number
-  /** The part of `us` that shorter phases contributed. */
-  joinedUs?: number
 }
 
 /** The duration of such a phase includes the time that its steps normally take. */
@@ -19,17 +17,16 @@ export function dropShortPhases(phases: ReadonlyMap<string, Phase>, minUs: numbe
   const listed = [...phases].filter(([, { us }]) => us >= minUs)
   for (const [text, { us }] of phases) {
     const holder = us < minUs && holderOf(text)
-    const host = listed.find(([each]) => holderOf(each) === holder)?.[1]
-    if (holder && host) Object.assign(host, { us: host.us + us, joinedUs: (host.joinedUs ?? 0) + us })
+    // A part that names an obstacle must not outlast that obstacle.
+    const host = listed.find(([each]) => holderOf(each) === holder && !each.includes(' while '))?.[1]
+    if (holder && host) host.us += us
   }
   return listed
 }
 
 /** The duration goes before the reason, so that it does not read as the length of the fault. */
-export function addDuration(text: string, { us, periods, joinedUs = 0 }: Phase): string {
-  // The stated obstacle did not last through the parts that joined its phase.
-  const part = joinedUs > 0 && text.includes(' while ') ? `${milliseconds(us - joinedUs)} ms of its ` : ''
-  const duration = `${part}${milliseconds(us)} ms${part ? ' with the lock' : periods > 1 ? ' in total' : ''}`
+export function addDuration(text: string, { us, periods }: Phase): string {
+  const duration = `${milliseconds(us)} ms${periods > 1 ? ' in total' : ''}`
   return text.replace(
     /, because |$/,
     ` (${SLOWED_STEPS.test(text) ? 'the slowed steps took' : 'for'} ${duration})$&`,

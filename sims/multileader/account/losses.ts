@@ -21,6 +21,7 @@ import {
   describeRestart,
   describeScope,
   describeSkew,
+  isErasedBefore,
   nameOf,
   nameWithRegion,
   timeBetween,
@@ -135,8 +136,9 @@ function explainLoss(
     stampOf(rival, view) > stampOf(lost, view)
       ? ` ${regionOf(rival)}’s write ${resolution === 'wallClock' && timeBetween(lost, rival, view) > 0 ? 'was later and ' : ''}had the higher ${resolution === 'wallClock' ? '' : 'Lamport '}timestamp.`
       : ` Their timestamps tied${view.broken?.noTieBreak || rival.actor <= lost.actor || regionOf(rival) === regionOf(lost) ? '' : `, and ${regionOf(rival)} won the tie-break by region name`}.`
+  const isForgotten = isErasedBefore(lost, rival, view) || isErasedBefore(rival, lost, view)
   // A later write with a lower timestamp loses even if the regions see each other.
-  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.${describeSkew(lost, rival, view) || `${describeMiss(lost, rival, view) || describeRestart(lost, rival, view)}${verdict}`}${describeScope(lost, rival)}${describeEarlierRival(lost, rival, rivals, view)}${describeErasedHistory(rival, others, incident.atUs, view)}${successor === lost ? '' : ` ${regionOf(successor)} had followed ${nameOf(lost)} with ${nameOf(successor)}, which was discarded too.`}`
+  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without ${isForgotten ? 'the other write in its log' : 'seeing the other write'}.${describeSkew(lost, rival, view) || `${describeMiss(lost, rival, view) || describeRestart(lost, rival, view)}${verdict}`}${describeScope(lost, rival)}${describeEarlierRival(lost, rival, rivals, view)}${describeErasedHistory(rival, others, incident.atUs, view)}${successor === lost ? '' : ` ${regionOf(successor)} had followed ${nameOf(lost)} with ${nameOf(successor)}, which was discarded too.`}`
 }
 
 /** The write that displaces the last copy can be built on another one that had already won the conflict. */

@@ -111,20 +111,25 @@ export function describeIsolation(write: Write, untilUs: number, view: View): st
   return [...new Set(reasons)].map((reason) => ` ${reason} when it was accepted.`).join('')
 }
 
+/** True if the region of `later` could get `earlier`, but then lost log entries in a crash. */
+export function isErasedBefore(earlier: Write, later: Write, { truth }: View): boolean {
+  const region = regionOf(later)
+  const { unreachable, acceptedUs } = truth.lineage[earlier.id]!
+  const { truncatedUs } = truth.regions.find(({ id }) => id === region)!
+  return (
+    !(region in unreachable) && acceptedUs < truncatedUs && truncatedUs < truth.lineage[later.id]!.acceptedUs
+  )
+}
+
 /** Returns a sentence, with a leading space, about a fault that kept the earlier write from the other's region. */
 export function describeMiss(a: Write, b: Write, view: View): string {
   const { truth } = view
   const [earlier, later] = timeBetween(a, b, view) >= 0 ? [a, b] : [b, a]
   if (!hadTimeToArrive(earlier, later, view)) return describeCausalGap(earlier, later, view)
   const region = regionOf(later)
-  const { unreachable, acceptedUs } = truth.lineage[earlier.id]!
-  const { truncatedUs } = truth.regions.find(({ id }) => id === region)!
-  if (
-    !(region in unreachable) &&
-    truncatedUs > acceptedUs &&
-    truncatedUs < truth.lineage[later.id]!.acceptedUs
-  )
-    return ` Between the two, ${region} had crashed and lost log entries${view.settings.resolution === 'lamport' ? ', from which it rebuilds its Lamport clock' : ''}.`
+  const { unreachable } = truth.lineage[earlier.id]!
+  if (isErasedBefore(earlier, later, view))
+    return ` Between the two, ${region} had crashed and lost log entries${view.settings.resolution === 'lamport' ? ', from which it rebuilds its Lamport clock' : ''}. So it had forgotten any copy of ${nameOf(earlier)}, which made the later write look concurrent with it.`
   const reason =
     region in unreachable
       ? `${region} was ${unreachable[region]}`

@@ -11,10 +11,14 @@ export function describeRedirect(wait: Wait): string | undefined {
   )
 }
 
-/** Undefined unless several of the answers needed another server than the first one tried. */
-export function describeDetours(answers: readonly Success[]): string | undefined {
-  const retried = answers.filter(({ wait, row }) => wait?.attempts.hasFailedOver(row))
-  if (retried.length < 2) return undefined
+/** Undefined unless several `answers` needed more than one server, and none did in the rerun without the action. */
+export function describeDetours(
+  answers: readonly Success[],
+  inRerun: readonly Success[],
+): string | undefined {
+  const isRetried = ({ wait, row }: Success) => wait?.attempts.hasFailedOver(row)
+  const retried = answers.filter(isRetried)
+  if (retried.length < 2 || inRerun.some(isRetried)) return undefined
   const { wait, row } = retried[0]!
   const [first, last] = [wait!.startRow, row].map((at) => wait!.attempts.latestAt(at)[0]?.server)
   const example =

@@ -100,7 +100,7 @@ export function findLatencyChange(
     const later = suspects.slice(suspects.indexOf(action) + 1).filter(({ atUs }) => atUs < change.atUs)
     const overlap =
       later.length > 0 &&
-      `Both runs include the other ${later.length > 1 ? 'actions' : 'action'} at ${formatTimes(later)}.`
+      `Both runs include the later ${later.length > 1 ? 'actions' : 'action'} at ${formatTimes(later)}.`
     const sync =
       histogram &&
       change.isSlowdown &&
@@ -164,7 +164,9 @@ function compareRequests(period: Period, isEarly: boolean): Change | undefined {
     answered[0]!.length < MIN_RELIABLE_SAMPLES &&
     (isOfKind(action, 'tell') || isLastRequestNormal())
   if (isBrief) return undefined
-  const detours = typical?.isSlowdown && !typical.mechanism && describeDetours(begun[0]!)
+  // Under a slowdown, retries are an effect of the delay, not its cause.
+  const isUnexplained = typical?.isSlowdown && !typical.mechanism && !isDegradation(action)
+  const detours = isUnexplained && describeDetours(begun[0]!, begun[1]!)
   if (detours) return { ...typical, mechanism: detours }
   if (typical || isEarly || isRepair(action) || countExtraFailures(period) < 0) return typical
   // The slowest request of the rerun may not have finished.
