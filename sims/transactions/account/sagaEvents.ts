@@ -62,15 +62,16 @@ export const sagaEvents: AccountWords<TransactionsSystem>['events'] = {
 }
 
 function explainCompensation(name: string, node: NodeId, view: AccountView<TransactionsSystem>): string {
-  const saga = name.split('/')[0]
-  const ranUs = view.truth.ledger.changes.findLast(
+  const runs = view.truth.ledger.changes.filter(
     ({ site, record }) =>
       site === node &&
       record?.role === 'step' &&
-      record.tx === saga &&
+      record.name === name &&
       record.kind !== 'undone' &&
       record.effects.length > 0,
-  )?.atUs
+  )
+  // Without step IDs, every retry runs the step again, but it has been in effect since its first run.
+  const ranUs = (view.broken?.noStepKey ? runs[0] : runs.at(-1))?.atUs
   const period = ranUs === undefined ? 'until this moment' : `since ${milliseconds(ranUs)} ms`
   const wasQueued = ranUs !== undefined && hasFault(faultsDuring(view, ranUs - 1), 'pause', node)
   const late = wasQueued

@@ -30,6 +30,8 @@ interface Effect {
   readonly site: NodeId
   /** The events that applied this part: commits, and saga steps that were not compensated. */
   readonly applied: readonly EventRef[]
+  /** False if compensations undid every application that changed a value. */
+  readonly isInEffect: boolean
   /** True if the site has durably prepared its part of the transaction, so that part can still commit. */
   readonly isInDoubt: boolean
   /**
@@ -72,7 +74,8 @@ export function auditRequests(
     const [first, second] = [nthApplication(effects, 0), nthApplication(effects, 1)]
     if (operation.outcome === 'ok' && missing !== undefined)
       lost.push(lossOf(operation, missing, first !== undefined))
-    if (operation.outcome === 'fail' && first !== undefined) aborted.push(appliedAnyway(operation, first))
+    if (operation.outcome === 'fail' && effects.some(({ isInEffect }) => isInEffect))
+      aborted.push(appliedAnyway(operation, first!))
     if (second !== undefined) duplicated.push(second)
     for (const effect of effects) overwrites.push(...effect.overwrites)
   }
@@ -90,7 +93,7 @@ export function listAppliedParts(
   view: OutcomeView<Truth>,
 ): readonly { readonly site: NodeId; readonly isApplied: boolean }[] {
   const effects = effectsOf(operation, indexOf(view.truth.ledger.changes), view)
-  return effects.map(({ site, applied }) => ({ site, isApplied: applied.length > 0 }))
+  return effects.map(({ site, isInEffect }) => ({ site, isApplied: isInEffect }))
 }
 
 function nthApplication(effects: readonly Effect[], nth: number): EventRef | undefined {
@@ -155,17 +158,22 @@ function effectOf(records: readonly Logged[], part: Part, step: number): Effect 
   const applied: Logged[] = []
   const prepared = new Set<string>()
   let abort: Logged | undefined
+  let netChanges = 0
   for (const each of own.filter(({ erasedBy }) => erasedBy === null)) {
     const { kind, tx, effects } = each.record
     if (kind === 'abort' && prepared.has(tx) && each === own.at(-1)) abort = each
     if (kind === 'prepared') prepared.add(tx)
     else prepared.delete(tx)
-    if (kind === 'commit' || kind === 'done') applied.push(each)
-    if (kind === 'undone' && effects.length > 0) applied.pop()
+    if (kind === 'commit' || kind === 'done') {
+      if (!isIdleRepeat(each, applied.at(-1))) netChanges++
+      applied.push(each)
+    }
+    if (kind === 'undone' && effects.length > 0 && applied.pop()) netChanges--
   }
   return {
     site: part.site,
     applied,
+    isInEffect: netChanges > 0,
     overwrites: applied.filter((each, i) => isOverwrite(each, part) && !isIdleRepeat(each, applied[i - 1])),
     abort,
     isInDoubt: prepared.size > 0,
