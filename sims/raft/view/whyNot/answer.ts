@@ -51,6 +51,8 @@ interface Request {
   readonly isRead: boolean
 }
 
+type RequestId = Pick<ClientRequest, 'clientId' | 'sequenceNum'>
+
 /** The reason for the missing reply, and the section of the paper that applies. */
 interface Finding {
   readonly text: string
@@ -124,6 +126,8 @@ function diagnoseRequest(scene: Scene, request: Request): Finding {
   const clientHalt = haltText(view, client)
   if (clientHalt !== null)
     return makeFinding(`${client} ${clientHalt}, so it can neither read a reply nor retry`)
+  const blockedReply = explainBlockedReply(scene, request)
+  if (blockedReply !== null) return makeFinding(blockedReply, '§8')
   const isRefusal = (message: Message) =>
     isReplyTo(message, memory) && (message as ClientReply).status === 'NOT_LEADER'
   const isRefused = memory.isBackingOff || isMessageInFlight(view, id, client, isRefusal)
@@ -163,6 +167,20 @@ function diagnoseRequest(scene: Scene, request: Request): Finding {
       'Figure 2',
     )
   return makeFinding(explainSilence(view, client, id))
+}
+
+/** A committed write no longer waits for a majority, whichever server its client is trying now. */
+function explainBlockedReply({ view, leader, committed }: Scene, request: Request): string | null {
+  const { client, memory } = request
+  if (leader === null || haltText(view, leader.id) !== null || !isCut(view, leader.id, client)) return null
+  const at = committed.findIndex(({ entry }) => entry.op !== 'register' && belongsTo(memory, entry))
+  return at >= 0 && at < leader.memory.commitIndex && committed[at]!.entry.term === leader.disk.currentTerm
+    ? `${leader.id} has committed the write, but its reply cannot reach ${client}`
+    : null
+}
+
+function belongsTo(memory: ClientMemory, { clientId, sequenceNum }: RequestId): boolean {
+  return clientId === (memory.session ?? memory.clientId) && sequenceNum === memory.sequenceNum
 }
 
 function needsLeader({ view }: Scene, { isRead }: Request): boolean {
@@ -244,8 +262,7 @@ function numberOf(message: Message): number {
  * Explains why the server has not yet replied to a client's write that it has appended. Null if there is no such write.
  */
 function writeAt(scene: Scene, server: Server, { memory }: Request): Finding | null {
-  const isMine = (each: { readonly clientId: string; readonly sequenceNum: number }) =>
-    each.clientId === (memory.session ?? memory.clientId) && each.sequenceNum === memory.sequenceNum
+  const isMine = (each: RequestId) => belongsTo(memory, each)
   const { id, disk } = server
   if (server.memory?.waiting.some(isMine) !== true) return null
   const index = compactedIndex(disk) + disk.log.findLastIndex(isMine) + 1
