@@ -14,7 +14,7 @@ import type { ClientMemory } from '../protocol/client.ts'
 import { idOf } from '../protocol/log.ts'
 import { appendItem, displayValue } from '../protocol/machine.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { explainExpiredPrimary, markDropped } from './durability.ts'
+import { explainExpiredPrimary, hasSplitBrain, markDropped } from './durability.ts'
 import { markWriteLost } from './logChecks.ts'
 import { recordRejection } from './rejections.ts'
 import {
@@ -218,9 +218,14 @@ function onStale(
   const against = behind.own > 0 ? 'read your writes' : behind.seen > 0 ? 'monotonic reads' : 'fresh reads'
   const now = `${key}=${displayValue(latestVersion(truth, key)?.value ?? null)}`
   const answer = { operation: id, word: 'stale', truth: now, versions: behind.any, behindUs, against }
-  const explanation =
-    explainExpiredPrimary(truth, world, id) ?? allowedBecause(whyNotFresh(settingsInEffect(truth, world)))
-  markWrong(truth, world, answer, explanation)
+  markWrong(truth, world, answer, explainExpiredPrimary(truth, world, id) ?? explainStaleRead(truth, world))
+}
+
+function explainStaleRead(truth: Truth, world: WorldView): string | null {
+  const settings = settingsInEffect(truth, world)
+  return settings.reads !== 'anywhere' && hasSplitBrain(world.nodes)
+    ? 'Fencing is off, so an old primary can keep answering reads.'
+    : allowedBecause(whyNotFresh(settings))
 }
 
 /** The earliest time at which a client saw a version newer than version number `place`, or -1 if no client has. */

@@ -80,12 +80,15 @@ export function explainExpiredPrimary(
     : null
 }
 
+export function hasSplitBrain(nodes: WorldView['nodes']): boolean {
+  return nodes.some((node) => node.process === 'replica' && node.memory?.isDefiant)
+}
+
 export function explainLoss({ groupChanges }: Truth, { settings, nodes }: WorldView): string | null {
   if (groupChanges.failover?.isForced)
     return 'A forced promotion does not wait for a replica that has every acknowledged write.'
   const { protocol, acks } = settings
-  if (nodes.some((node) => node.process === 'replica' && node.memory?.isDefiant))
-    return 'Fencing is off, so an old primary can keep acknowledging writes.'
+  if (hasSplitBrain(nodes)) return 'Fencing is off, so an old primary can keep acknowledging writes.'
   if (protocol !== 'chain' && acks === 'none') return 'Async replication does not protect against this.'
   return allowedBecause(whyLogsMayDiverge(settings))
 }
