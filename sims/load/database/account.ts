@@ -41,7 +41,11 @@ const SLOW_LINK_US = 50_000
 
 export function describeShards(view: View): readonly Condition[] {
   return listShards(view.nodes).flatMap((shard) =>
-    [describeShard(view, shard) ?? [], findRemoteCommits(view, shard)].flat(),
+    [
+      describeShard(view, shard) ?? [],
+      describeSemiSyncWait(view, shard) ?? [],
+      findRemoteCommits(view, shard),
+    ].flat(),
   )
 }
 
@@ -87,6 +91,25 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
         )
       : null
   return safe(`${counts} still [form|formed] a ${protocol === 'raft' ? 'majority' : 'quorum'}`)
+}
+
+/** Semi-sync tolerates a fault at one replica only while another one is in sync. */
+function describeSemiSyncWait(view: View, { plan, leader }: ShardStatus): Condition | null {
+  const { protocol, members, settings } = plan
+  if (protocol !== 'replication' || settings.acks !== 'one' || settings.semiSyncTimeoutUs) return null
+  const dropped = listOutOfSync(view.nodes, plan)
+  if (leader === null || dropped.length === 0) return null
+  const [only, ...others] = members.filter((id) => id !== leader.id && !dropped.includes(id))
+  if (only === undefined || others.length > 0 || !canTalk(view, leader.id, plan.manager!)) return null
+  const isReachable = canTalk(view, leader.id, only)
+  if (isReachable ? !hasFault(view, 'slowDisk', only) : !dropped.some((id) => canTalk(view, leader.id, id)))
+    return null
+  const state = isReachable ? 'had a slow disk' : `was ${haltedStatusOf(view, only) ?? 'cut off'}`
+  return {
+    topic: `semi-sync ${only}`,
+    tone: 'event',
+    text: `Semi-sync writes needed an acknowledgement from the only in-sync replica, ${only}, which ${state}`,
+  }
 }
 
 function describeNeed(plan: ShardPlan, connected: number): string {
@@ -149,11 +172,7 @@ export function describeMembers(
     const { reports } = managerOf(view.nodes, plan)!
     const isSilent = removed.every((id) => reports[id]?.epoch !== epoch)
     const isDown = removed.every((id) => haltedStatusOf(view, id) !== null)
-    const reason = !isSilent
-      ? ''
-      : isDown
-        ? ' after missed heartbeats'
-        : ', having had no heartbeat or answer to its fence in time'
+    const reason = !isSilent ? '' : isDown ? ' after missed heartbeats' : ' after a timeout'
     const addition = added.length > 0 ? `added ${listNodes(added)} back and ` : ''
     const isAlone = plan.settings.acks === 'all' && members.length === 1
     const risk = isAlone ? `, so sync writes needed only one copy, on ${members[0]}` : ''

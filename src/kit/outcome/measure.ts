@@ -5,7 +5,14 @@ import type { Sim } from '../system/sim.ts'
 import { pluralize } from '../system/words.ts'
 import { formatThousands } from '../util/result.ts'
 import { countCause, sumCauses, summarizeCauses } from './causes.ts'
-import { type Detail, type Findings, type Incidents, incidentsAt, type OutcomeView } from './findings.ts'
+import {
+  type Detail,
+  type EventRef,
+  type Findings,
+  type Incidents,
+  incidentsAt,
+  type OutcomeView,
+} from './findings.ts'
 import { findOutageScope } from './outageScope.ts'
 import { DATA_HARMS, type Harm, type RunOutcome } from './outcome.ts'
 import { errorFraction } from './requests.ts'
@@ -22,6 +29,8 @@ import { measureTraffic, type Traffic } from './traffic.ts'
 
 /** The timeout for systems that have no `clientTimeoutUs` setting. */
 const DEFAULT_TIMEOUT_US = 1_000_000
+/** Requests that failed longer ago than this were not victims of the current outage. */
+const RECENT_ERROR_US = 5_000_000
 
 export interface MeasuredOutcome {
   readonly outcome: RunOutcome
@@ -54,12 +63,19 @@ export function measureOutcome(
   }
 }
 
-/** A system explains the outage that it is in now. Requests that failed before the latest fault may have other causes. */
+/**
+ * A system explains the outage that it is in now. Requests that failed before the latest fault may have other causes,
+ * and an outage that has harmed no request yet explains nothing.
+ */
 function qualifyOutage(
   findings: Findings,
-  { errors }: Traffic,
+  { errors, overdue }: Traffic,
   { interventions, nowUs }: Pick<World, 'interventions' | 'nowUs'>,
 ): Findings {
+  const { outageExplanation, ...rest } = findings
+  const isOld = ({ atUs }: EventRef) => nowUs - atUs > RECENT_ERROR_US
+  if (outageExplanation && overdue.count === 0 && errors.events?.length && errors.events.every(isOld))
+    return rest
   const isLater = ({ fromUs }: Span) => errors.first!.atUs < fromUs && fromUs <= nowUs
   return findings.outageExplanation && errors.first && faultSpans(interventions).some(isLater)
     ? { ...findings, outageExplanation: `${findings.outageExplanation} Earlier cases may have other causes.` }

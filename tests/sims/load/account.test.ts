@@ -311,7 +311,7 @@ test('a node that can only send is not said to miss heartbeats or to be unable t
   session.injectAll(null, [{ kind: 'cut', name: 'one way', links }])
   const text = await explained(play(session, '2500'))
   expect(text).toContain('the replies from api to users were blocked')
-  expect(text).toContain('removed db-2 from the replica set, having had no heartbeat')
+  expect(text).toContain('removed db-2 from the replica set after a timeout')
 })
 
 test('a queue is explained by the requests that are in it', async () => {
