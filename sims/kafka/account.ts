@@ -273,12 +273,16 @@ function describePause(view: View, partition: string, consumer: kit.NodeId): str
   return `The group had processed no record of ${partition} ${poll.previous.id ? `since ${kit.milliseconds(poll.previous.atUs)} ms` : 'before'}.${cause}`
 }
 
-/** True if this consumer made the previous poll too, and it and every replica could reach the leader since. */
+/** True if this consumer made the previous poll too, and no replica has since lost touch with it, the leader or the controller. */
 function wasConnected(view: View, partition: string, consumer: kit.NodeId): boolean {
   const { leader, poll } = view.truth.logs[partition]!
   const past = kit.faultsDuring(view, poll.previous.atUs, view.nowUs)
   const { replicas } = controllerOf(view).disk.states[partition]!
-  return poll.previous.id === consumer && [consumer, ...replicas].every((id) => kit.canTalk(past, leader, id))
+  return (
+    poll.previous.id === consumer &&
+    [consumer, ...replicas].every((id) => kit.canTalk(past, leader, id)) &&
+    replicas.every((id) => kit.canTalk(past, controllerOf(view).id, id))
+  )
 }
 
 /** A consumer that could read all along was waiting for commits, which a slow follower holds up again and again. */

@@ -114,7 +114,7 @@ function describeCommits(view: View, replica: Replica): readonly kit.Condition[]
   const spare = view.broken?.commitsOnMajority ? required.length - kit.majoritySize(required.length) : 0
   const mayHaveWrites =
     replica.highWatermark < kit.nodeNamed(view, leader!, 'broker').disk[partition].length ||
-    kit.nodesRunning(view.nodes, 'client').some(({ id }) => !kit.isCut(view, id, leader!))
+    (isAwaited && kit.nodesRunning(view.nodes, 'client').some(({ id }) => !kit.isCut(view, id, leader!)))
   if (absent.length <= spare || !mayHaveWrites) return describeSlowFollowers(view, replica, required)
   const followers = absent.some((id) => kit.haltedStatusOf(view, id))
     ? kit.describeAbsent(view, absent)

@@ -17,8 +17,8 @@ const MAX_CONSEQUENCES = 8
 const MIN_RESPONSES = 4
 /** Major events may take this many lines, because the last of them often tells how the story ended. */
 const MAX_RESPONSES = 12
-/** What blocks a system often changes once, as when it stops waiting for a replica and rejects writes instead. */
-const MIN_BLOCKAGES = 2
+/** One fault can block several things, such as a partition's producers, its consumers and its followers. */
+const MIN_BLOCKAGES = 3
 const MAJOR_RANK = 3
 /** The maximum number of findings that are scanned for the node names to list in one line. */
 const MAX_SUBJECTS = 200
