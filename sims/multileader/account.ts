@@ -52,11 +52,13 @@ export const account: AccountWords<System> = {
       const rival = change === other ? 'another write of the same value' : other
       const text = `${node} discarded ${change}, whose timestamp was lower than that of ${rival}`
       // The write survives in a region that never catches up, so it does not count as lost.
-      if (isFromStuckRegion(change, view))
+      const stuckRegion = findStuckOrigin(change, view)
+      if (stuckRegion !== undefined)
         return {
           topic: 'discards after a fault',
           text,
-          repeats: () => 'Further writes were discarded in the same way',
+          mechanism: `${stuckRegion} had accepted ${change}, but is missing writes that are never resent${view.settings.resolution === 'lamport' ? ', so its Lamport clock does not count them' : ''}.`,
+          repeats: () => 'More such discards followed',
         }
       return faults.length === 0 && disturbedUs <= 0 ? { text, isMinor: true } : null
     },
@@ -338,11 +340,11 @@ function findPermanentGaps(view: View): readonly Condition[] {
   })
 }
 
-function isFromStuckRegion(change: string, view: View): boolean {
-  return findPermanentGaps(view).some(({ topic }) => {
-    const write = writesIn(view).findLast((each) => formatTask(each) === change)
-    return write !== undefined && topic === `gap ${regionOf(write)}`
-  })
+/** The region that accepted a write, if that region can never catch up. */
+function findStuckOrigin(change: string, view: View): NodeId | undefined {
+  const gaps = findPermanentGaps(view)
+  const write = gaps.length > 0 && writesIn(view).findLast((each) => formatTask(each) === change)
+  return write && gaps.some(({ topic }) => topic === `gap ${regionOf(write)}`) ? regionOf(write) : undefined
 }
 
 function reply(operation: Operation, view: View): string | null {

@@ -37,7 +37,18 @@ export function describePlan(view: View, epoch: number): string {
   })
   const replicas = gainers.length > 0 ? `. New replicas: ${listNodes(gainers)} of the keys` : ''
   const primaries = `, with a new ${hasReplicas(now) ? 'primary' : 'owner'} for ${share}${reason}`
-  return `${length === 0 ? '' : primaries}${replicas}`
+  const plan = `${length === 0 ? '' : primaries}${replicas}`
+  return plan && plan + describeCombination(was, now)
+}
+
+/** A map that is published before the previous move has finished covers that move too. May be empty. */
+function describeCombination(was: Layout, now: Layout): string {
+  const listAbsent = (from: Layout, to: Layout) => from.members.filter(({ id }) => !isMember(to, id))
+  const changes = [
+    ...listAbsent(now, was).map(({ id }) => `${id} joining`),
+    ...listAbsent(was, now).map(({ id }) => `${id} leaving`),
+  ]
+  return changes.length < 2 ? '' : `. These counts cover ${listNodes(changes)}, which are rebalanced together`
 }
 
 /**

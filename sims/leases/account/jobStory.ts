@@ -59,7 +59,7 @@ export function explainJob(operation: Operation, view: View): string | null {
     .map(([text, phase]) => (longest.length === 1 ? text : addDuration(text, phase)))
   const restUs = longest.reduce((us, [, phase]) => us - phase.us, totalUs)
   if (longest.length > 1 && restUs >= MIN_REST_SHARE * totalUs)
-    clauses.push(`shorter waits and steps took the other ${milliseconds(restUs)} ms`)
+    clauses.push(`other waits and steps took the remaining ${milliseconds(restUs)} ms`)
   const restarts = describeRestarts(
     view,
     workerOf(view.nodes, operation.client),

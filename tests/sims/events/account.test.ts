@@ -128,7 +128,7 @@ test('a slow link explains both lag and late replies', async () => {
 test('a wiped read model that cannot refetch is stale for both reasons', async () => {
   const text = await accountText('events', '2000 cut w; 4000 wipe r1; 5000 restart r1; 7000', { seed: '12' })
   expect(text).toMatch(/The wipe of r1’s disk erased \d+ events? from its read model/)
-  expect(text).toContain('erased that part from its read model, and it could not fetch')
+  expect(text).toContain('erased events that it had applied, and it could not fetch')
 })
 
 test.each([
