@@ -163,7 +163,9 @@ function explainForwarded(view: PictureView, id: kit.NodeId, key: string): kit.F
   const status = view.truth.registers[key]?.chosen.length
     ? `${key} is already chosen, but ${id} has no reply from ${leader}`
     : `${start}, but has no reply`
-  const fault = kit.haltText(view, leader) ?? (kit.isDisconnected(view, id, leader) ? 'is unreachable' : null)
+  const fault =
+    kit.haltText(view, leader) ??
+    (kit.isDisconnected(view, id, leader) ? `is ${kit.unavailabilityReason(view, leader, id)}` : null)
   if (fault !== null)
     return obstacle(
       `${status}, and ${leader} ${fault}; ${id} ${isCandidate(view, id) ? 'has timed out and is taking over' : 'can take over only after a timeout'}`,

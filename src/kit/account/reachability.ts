@@ -32,10 +32,15 @@ function isBlocked({ faults }: View, a: NodeId, b: NodeId): boolean {
   })
 }
 
-/** Pass `asker` to distinguish a node that is unreachable from one whose replies alone are blocked. */
+/** Distinguishes a node that is unreachable from one whose replies alone are blocked: those to `asker`, if it is given. */
 export function unavailabilityReason(view: View, id: NodeId, asker?: NodeId): string {
-  const isMuted = asker !== undefined && dropsOnlyReplies(view, asker, id)
+  const isMuted = asker === undefined ? isOnlyMuted(view, id) : dropsOnlyReplies(view, asker, id)
   return haltedStatusOf(view, id) ?? (isMuted ? 'unable to reply (one-way cut)' : 'unreachable')
+}
+
+function isOnlyMuted({ faults }: View, id: NodeId): boolean {
+  const links = faults.flatMap(({ command }) => (command.kind === 'cut' ? command.links : []))
+  return links.some(([from]) => from === id) && links.every(([, to]) => to !== id)
 }
 
 /** Describes unavailable nodes, with alternatives for the present and past tense: "k1, which [is|was] down". */
