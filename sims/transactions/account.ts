@@ -11,6 +11,7 @@ import {
   hasFault,
   listNodes,
   type NodeId,
+  nodeNamed,
   nodesRunning,
   type Operation,
   type Order,
@@ -31,6 +32,7 @@ import {
 import { sagaEvents } from './account/sagaEvents.ts'
 import { hasLostCommit, listCommittedRuns, listErasedVotes } from './account/writes.ts'
 import { requestOf } from './observer/truth.ts'
+import type { LogRecord } from './protocol/state.ts'
 import { isSagaIn, isSite, memoryOf } from './protocol/state.ts'
 import type { TransactionsSystem } from './system.ts'
 import { rowName } from './view/names.ts'
@@ -98,6 +100,7 @@ export const account: AccountWords<TransactionsSystem> = {
             text: hasLostCommit(view, node, tx)
               ? `${node}’s crash had erased its decision to commit ${tx}${explainLostDecision(view, node, tx)}. With no record of it, ${node} presumed ${outcome}`
               : `${node} had no record of transaction ${tx}, so it presumed ${outcome}`,
+            ...(outcome === 'commit' && explainLostBegin(view, node, tx)),
           },
     tellsInquirer: ({ from, tx, outcome }, node, view) => describeAnswer(view, node, from, tx, outcome),
     unsureToo: ({ from, tx }, node) => ({
@@ -250,7 +253,9 @@ function describeRecovery(view: View, node: NodeId): AccountEvent | null {
   if (names.every((tx) => deals[tx]?.phase === 'tells'))
     return {
       topic,
-      text: `${node} recovered its decision on ${listNodes(names)} from its log and sent it to the participants`,
+      text: names.some((tx) => lastRecordOf(view, node, tx)?.kind === 'begin')
+        ? `${node} found ${listNodes(names)} unfinished in its log. It aborted whatever had no logged decision, and told the participants`
+        : `${node} recovered its decision on ${listNodes(names)} from its log and sent it to the participants`,
     }
   if (names.every((tx) => tx in tasks))
     return {
@@ -286,6 +291,19 @@ function explainLostDecision(view: View, node: NodeId, tx: string): string {
     if (own.some(({ command }) => command.kind === 'lyingDisk')) return ', because its disk ignored fsync'
   }
   return ', which was not yet on disk'
+}
+
+function lastRecordOf(view: View, node: NodeId, tx: string): LogRecord | undefined {
+  return nodeNamed(view, node, 'coordinator').disk.log.findLast((record) => record.tx === tx)
+}
+
+/** Presumed commit is safe only because the begin record is forced to disk before any vote. */
+function explainLostBegin(view: View, node: NodeId, tx: string): Pick<AccountEvent, 'mechanism'> {
+  return hasLostCommit(view, node, tx) && lastRecordOf(view, node, tx) === undefined
+    ? {
+        mechanism: `The begin record of ${tx} was lost too. With only that record, ${node} would have aborted it.`,
+      }
+    : {}
 }
 
 /** Says which termination rule of 3PC let a participant decide. */

@@ -47,7 +47,7 @@ const times = (count: number) => ['once', 'twice'][count - 1] ?? `${count} times
 /** Describes the latest saga steps that were applied more than once, with their net effect. */
 export function explainRepeatedSteps(writes: readonly Write[]): string | null {
   const steps = writes.filter(({ step, erasedRow }) => step !== null && erasedRow === null)
-  const sentences = [...new Set(steps.map(({ step }) => step!))].flatMap((name) => {
+  const repeats = [...new Set(steps.map(({ step }) => step!))].flatMap((name) => {
     const own = steps.filter(({ step }) => step === name)
     const undone = own.filter(({ isCompensation }) => isCompensation).length
     const runs = own.length - undone
@@ -59,9 +59,12 @@ export function explainRepeatedSteps(writes: readonly Write[]): string | null {
     const effect = own.some(hasChanges)
       ? `${remark} (net: ${describeDeltas(own)})`
       : '. That step changes no value, so repeating it did not affect the data'
-    return `Step ${number} of ${saga} ran ${times(runs)} at ${own[0]!.site}${rest}${effect}.`
+    return { own, text: `Step ${number} of ${saga} ran ${times(runs)} at ${own[0]!.site}${rest}${effect}.` }
   })
-  return sentences.slice(-MAX_NAMED).join(' ') || null
+  const earlier = repeats.slice(0, -MAX_NAMED).flatMap(({ own }) => own.filter(hasChanges))
+  const summary =
+    earlier.length === 0 ? [] : `Earlier steps were repeated too (net: ${describeDeltas(earlier)}).`
+  return [repeats.slice(-MAX_NAMED).map(({ text }) => text), summary].flat().join(' ') || null
 }
 
 /** The repeated steps alone need not add up to the error. Returns a further sentence, which may be empty. */

@@ -134,6 +134,13 @@ export function countFailures(log: FindingLog, fromUs: number, untilUs: number):
   return log.countAll((first) => requestHarmOf(first) === 'errors', fromUs, untilUs)
 }
 
+export function isLate(log: FindingLog, wait: Wait, untilUs: number): boolean {
+  return [...log.topics].some(
+    ([topic, series]) =>
+      requestHarmOf({ topic }) === 'slow' && series.between(0, untilUs).some((each) => each.wait === wait),
+  )
+}
+
 export const VIOLATION = 'violation'
 
 export function isViolation({ topic }: Pick<Finding, 'topic'>): boolean {

@@ -7,7 +7,15 @@ import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isDegradation, isOfKind, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { describeDetours, describeRedirect } from './detours.ts'
-import { countFailures, type FindingLog, type Success, TICK_US, type Tick } from './findings.ts'
+import {
+  countFailures,
+  type FindingLog,
+  isLate,
+  type Success,
+  TICK_US,
+  type Tick,
+  type Wait,
+} from './findings.ts'
 import type { AccountLine, Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
 import { tellRequest } from './requestStory.ts'
@@ -184,6 +192,8 @@ function compareRequests(period: Period, isEarly: boolean): Change | undefined {
   const isBlocked = wait?.delays.some((each) => each.isBlocked && each.faults.length > 0)
   // One slow request long after the action is more likely due to shifted timing.
   if (!isBlocked && worst.atUs - latencyUs > action.untilUs + SECOND_US) return undefined
+  // A late request has a line of its own, which says if it needs no fault.
+  if (wait && isLate(log, wait, untilUs)) return undefined
   const mechanism =
     (wait?.delays.some((each) => each.isBlocked) && tellRequest(wait, worst.row)?.text) ||
     (wait &&
@@ -321,10 +331,10 @@ function compareTypical(
 function compareWorst(answered: Answers, periodUs: number): readonly Change[] {
   const slowest = [...answered[0]!].sort((a, b) => b.latencyUs - a.latencyUs)
   return [...new Set(slowest.map(({ f }) => f))].flatMap((f) => {
-    const { row, atUs, latencyUs } = slowest.find((each) => each.f === f)!
+    const { row, atUs, latencyUs, wait } = slowest.find((each) => each.f === f)!
     const other = answered[1]!.filter((each) => each.f === f).map((each) => each.latencyUs)
     const change = compare([[latencyUs], other], 1, WORST_CHANGE)
-    const text = `The slowest ${nameKind(f)} that began and finished in the ${milliseconds(periodUs)} ms after this action took ${change?.actual}, against ${change?.other} ${IN_RERUN}`
+    const text = `The slowest ${nameKind(f, wait)} that began and finished in the ${milliseconds(periodUs)} ms after this action took ${change?.actual}, against ${change?.other} ${IN_RERUN}`
     return change?.isWorse ? [{ text, row, atUs }] : []
   })
 }
@@ -343,8 +353,10 @@ function compareSameRequests([actual, other]: Answers, threshold: typeof P50_CHA
   })
 }
 
-function nameKind(f: string): string {
-  return ['read', 'write', 'commit', 'request'].includes(f) ? f : `“${f}” request`
+/** A request's name starts with the kind that users know, which can differ from `f`. */
+function nameKind(f: string, wait?: Wait): string {
+  const kind = wait?.name.match(/^[a-z]+(?= of )/)?.[0] ?? f
+  return ['read', 'write', 'commit', 'request'].includes(kind) ? kind : `“${kind}” request`
 }
 
 function compare(
