@@ -369,8 +369,11 @@ function reply(operation: Operation, view: View): string | null {
     return `${verb}${describeLastCopies(write, view)}`
   const balance =
     key === BALANCE ? `. It left a balance of ${formatValue(key, write.value)} in ${regionOf(write)}` : ''
-  if (holders.length === truth.regions.length) return `${verb} with a copy in every region${balance}`
-  return `${verb} while only ${listNodes(holders)} ${f === 'withdraw' ? 'knew of' : 'had'} it${balance}`
+  const names = holders.length === truth.regions.length ? 'every region' : `only ${listNodes(holders)}`
+  const spread = `${names} ${f === 'withdraw' ? 'knew of' : 'had'} it${balance}`
+  return holders.every((region) => region === regionOf(write))
+    ? `${verb} while ${spread}`
+    : `${verb} by ${regionOf(write)} alone. When the reply arrived, ${spread}`
 }
 
 function resolution({ id, client, completedUs }: Operation, view: View): string | null {

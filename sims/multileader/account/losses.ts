@@ -35,7 +35,7 @@ export function explainLosses(losses: readonly WrongOperation[], view: View): st
   const [first, ...others] = losses
   const text = first === undefined ? null : explainLoss(first, view, others)
   if (text === null) return null
-  const survivors = describeSurvivingItems(losses, view)
+  const survivors = describeSurvivingItems(losses, view) + describeIdleRemovals(losses, view)
   if (others.length === 0) return `${text}${survivors}`
   const names = others
     .slice(0, 3)
@@ -60,6 +60,17 @@ function describeSurvivingItems(losses: readonly WrongOperation[], view: View): 
     .map(({ arg }) => String(arg))
   if (items.length === 0) return ''
   return ` The cart still contained ${joinWithAnd([...new Set(items)])}, from a separate “add”.`
+}
+
+/** A lost removal does not bring back an item that nobody had added. May be empty. */
+function describeIdleRemovals(losses: readonly WrongOperation[], view: View): string {
+  const writes = writesIn(view)
+  const items = losses
+    .map(({ operation }) => view.truth.lineage[operation]!.write)
+    .filter(({ op, arg }) => op === 'remove' && !writes.some((each) => each.op === 'add' && each.arg === arg))
+    .map(({ arg }) => String(arg))
+  if (items.length === 0) return ''
+  return ` Nobody had added ${[...new Set(items)].join(' or ')}, so no such item came back.`
 }
 
 /** A write that its region has lost can still be on its way to the others. Returns a suffix that says so. */

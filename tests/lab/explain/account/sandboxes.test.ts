@@ -131,10 +131,10 @@ describe('multileader', () => {
       '1000 c1 write key=x value=1; 1000 c2 write key=x value=2; 3000 skew US -2000; 4000 c1 write key=x value=3; 5000 c2 write key=x value=4; 7000'
     expect(await run('multileader', IDLE, script)).toMatchInlineSnapshot(`
       [
-        "You wrote x=1 as c1 → Acknowledged with a copy in every region",
+        "You wrote x=1 as c1 → Acknowledged by EU alone. When the reply arrived, every region had it",
         "You wrote x=2 as c2 → Acknowledged while only US had it → The write was later lost",
         "You set US’s clock 2,000 ms behind → The acknowledged write x=4 was lost",
-        "You wrote x=3 as c1 → Acknowledged while only EU and US had it",
+        "You wrote x=3 as c1 → Acknowledged by EU alone. When the reply arrived, only EU and US had it",
         "You wrote x=4 as c2 → Acknowledged, but the write was already lost",
       ]
     `)
