@@ -106,6 +106,7 @@ function describeCommits(view: View, replica: Replica): readonly kit.Condition[]
     return [
       { ...kit.stuck(`minimum ${partition}`, text), ...cause, sparesClients: !isAwaited },
       ...missing.flatMap((id) => describeFencedFollower(view, replica, id)),
+      ...describeUncommittedCopies(view, replica),
     ]
   }
   const required = (view.broken?.shrinksIsrAlone && replica.proposedIsr) || listRequired(replica)
@@ -137,9 +138,29 @@ function describeFencedFollower(view: View, { state }: Replica, id: kit.NodeId):
   const lengthAt = (broker: kit.NodeId) => kit.nodeNamed(view, broker, 'broker').disk[partition].length
   const isCaughtUp =
     kit.canTalk(view, leader!, id) && !kit.isSlow(view, id) && lengthAt(id) === lengthAt(leader!)
-  if (!isCaughtUp || !controller.disk.fenced.includes(id)) return []
+  if (!controller.disk.fenced.includes(id)) return []
+  if (!isCaughtUp) {
+    const isStranded = kit.canTalk(view, leader!, id) && !kit.canTalk(view, id, controller.id)
+    const text = `${id} was running, but could not rejoin the ISR without the controller, ${controller.id}, which was ${kit.unavailabilityReason(view, controller.id, id)}`
+    return isStranded ? [{ topic: `stranded follower ${id}`, tone: 'event', text }] : []
+  }
   const text = `${id} had all of ${leader}’s log, but ${controller.id} kept it out of the ISR: its session had expired, and no heartbeat had renewed it`
   return [{ topic: `fenced ${id}`, tone: 'event', text }]
+}
+
+/** The outcome counts a duplicate only once it is committed, which cannot happen below min.insync.replicas. */
+function describeUncommittedCopies(view: View, { state, highWatermark }: Replica): readonly kit.Condition[] {
+  const ids = kit.nodeNamed(view, state.leader!, 'broker').disk[state.partition].map(({ id }) => id)
+  const hasCopies = (end: number) => new Set(ids.slice(0, end)).size < end
+  if (!hasCopies(ids.length) || hasCopies(highWatermark)) return []
+  return [
+    {
+      topic: `uncommitted copies ${state.partition}`,
+      tone: 'event',
+      text: `Producer retries left duplicates in ${state.leader}’s log of ${state.partition}`,
+      mechanism: 'They count as duplicate writes, and reach the consumers, only if they are committed.',
+    },
+  ]
 }
 
 /** A slow follower holds up consumers whatever `acks` is, because they read only committed records. */
