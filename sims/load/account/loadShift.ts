@@ -16,7 +16,7 @@ const SATURATED = 0.9
 const MAX_COMPONENTS = 2
 const MAX_NAMED_SERVERS = 3
 const STAMPEDE =
-  'Without request coalescing, every read of a key misses and adds to the load until one fill has got through the origin’s queue'
+  'Without request coalescing, every read of a key misses and adds to the load until one fill succeeds'
 
 type Nodes = GaugeComparison['nodes']
 

@@ -6,6 +6,7 @@ import {
   type Condition,
   canTalk,
   faultsDuring,
+  haltedStatusOf,
   hasFault,
   isCut,
   listNodes,
@@ -191,6 +192,7 @@ function explainWin(winner: ServerView, view: View): string | null {
     return [
       `That was a new election: term ${last} had no winner.`,
       describeCrashedCandidate(last, view),
+      describeHaltedVoters(last, winner, view),
       describeSurvivor(winner, view),
     ]
       .filter(Boolean)
@@ -205,6 +207,17 @@ function describeCrashedCandidate(term: number, { nodes }: View): string | undef
     ({ id, up, disk }) => !up && disk.currentTerm === term && disk.votedFor === id,
   )
   return crashed && `${crashed.id} had run in it, and then crashed.`
+}
+
+/** With fewer voters, a second candidate is more likely to split the vote. */
+function describeHaltedVoters(term: number, winner: ServerView, view: View): string | undefined {
+  const servers = serversIn(view.nodes)
+  const names = servers.flatMap(({ id, disk }) => {
+    const status = haltedStatusOf(view, id)
+    const hasMissed = disk.currentTerm < term && isVoter(configurationOf(winner, servers), id)
+    return status && hasMissed && view.truth.leaders[`t${disk.currentTerm}`] !== id ? `${id} (${status})` : []
+  })
+  return names.length > 0 ? `${listNodes(names)} did not vote in it.` : undefined
 }
 
 /** Names a write that the old leader committed just before it crashed. */

@@ -13,7 +13,7 @@ const SETTLING_US = 200_000
 
 /** The cause can change while a rejection is in flight, so it is read when the replica sends it. */
 export function watchRejections(
-  { clients }: Truth,
+  { clients, groupChanges }: Truth,
   world: WorldView,
   { id: replica, disk, memory }: NodeView<'replica'>,
 ): void {
@@ -28,11 +28,18 @@ export function watchRejections(
       return from === replica && to === id && sentUs === world.nowUs && status !== 'OK' && hint === null
     })
     const { operation } = memo
-    if (hasRejected)
-      memo.sentRejection = {
-        operation,
-        outage: explainUnavailability(world, world.history[operation]!, 'past'),
-      }
+    if (!hasRejected) continue
+    const outage = explainUnavailability(world, world.history[operation]!, 'past')
+    // The new primary's trouble does not explain why the former one rejected a request.
+    const isDeposed =
+      memory.leaseUntilUs <= world.nowUs &&
+      groupChanges.failover?.members[0] === replica &&
+      outage?.startsWith('the primary') &&
+      !outage.includes(replica)
+    memo.sentRejection = {
+      operation,
+      outage: isDeposed ? `the former primary, ${replica}, had no lease, and ${outage}` : outage,
+    }
   }
 }
 
