@@ -281,7 +281,7 @@ export function describeRestored(primary: NodeId, { nodes, truth }: View): strin
   )
   if (restored.length === 0) return null
   const names = restored.map(({ op, key, value }) => label({ f: op, key, value }))
-  return `its log came from an earlier primary and brought back the lost ${names.length === 1 ? 'write' : 'writes'} ${listWrites(names)}`
+  return `its log came from an earlier primary and brought back the lost ${names.length === 1 ? 'write' : 'writes'} ${listWrites(names)}. In between, a read that missed ${names.length === 1 ? 'it' : 'them'} did not count as stale`
 }
 
 /** Reports the log entries that a replica lost in a crash, given the length of the log that it has just recovered. */

@@ -5,6 +5,7 @@ import {
   canTalk,
   faultsDuring,
   haltedStatusOf,
+  hasFault,
   type Json,
   joinWithAnd,
   mayStillArrive,
@@ -204,9 +205,13 @@ function explainRetries(operation: Operation, view: View): string | null {
       : `it had to be retried because ${rejection.firstOutage}`
   const isPrompt = ({ id: node }: { readonly id: string }) =>
     describeRoundTripObstacle(then, client, node) === null
-  return nodesRunning(view.nodes, 'replica').every(isPrompt)
-    ? null
-    : describeDetour(operation, rejection.firstOutage)
+  const replicas = nodesRunning(view.nodes, 'replica')
+  // An immediate rejection costs one round trip, which is little next to a write's wait for a slow fsync.
+  const hasAwaitedDisk =
+    operation.f !== 'read' &&
+    view.settings.acks !== 'none' &&
+    replicas.some(({ id }) => hasFault(then, 'slowDisk', id))
+  return replicas.every(isPrompt) || hasAwaitedDisk ? null : describeDetour(operation, rejection.firstOutage)
 }
 
 /** Explains a synchronous write that could not commit until a replica had been removed from the group. */

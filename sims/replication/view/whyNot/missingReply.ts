@@ -4,6 +4,7 @@
 
 import {
   describeCut,
+  dropsOnlyReplies,
   explainSilence,
   explainTransit,
   type Fact,
@@ -58,6 +59,16 @@ function describeRejection({ view }: Scene, { operation }: ClientMemory): string
   return outage ? `. An earlier attempt had been rejected: ${outage}` : ''
 }
 
+/** Such a write is no longer waiting to be accepted, whichever replica its client is trying now. */
+function hasBlockedAcknowledgement({ view, chief }: Scene, client: string, memory: ClientMemory): boolean {
+  if (chief === null || haltText(view, chief.id) !== null || !dropsOnlyReplies(view, client, chief.id))
+    return false
+  const at = chief.disk.log.findIndex(
+    ({ clientId, sequenceNum }) => clientId === memory.clientId && sequenceNum === memory.sequenceNum,
+  )
+  return at >= 0 && at < chief.memory.commitIndex
+}
+
 /** The reason why the reply is delayed, and the citation for the rule behind it, if any. */
 function explainMissingReply(
   scene: Scene,
@@ -76,6 +87,8 @@ function explainMissingReply(
     ? !isMessageInFlight(view, answering.id, client, isAccepted)
     : memory.isBackingOff
   const outage = explainUnavailability(view, view.history[memory.operation]!, 'present')
+  if (hasBlockedAcknowledgement(scene, client, memory) && (isRejected || answering === undefined))
+    return [`${view.truth.chief} has committed the write, but its reply cannot reach ${client}`]
   if (isRejected && outage !== null) return [`No replica accepts the request, because ${outage}`]
   if (isRejected) {
     const earlier = view.truth.clients.find((memo) => memo?.rejection?.operation === memory.operation)
