@@ -221,6 +221,6 @@ export function explainRejection(view: View, previous: NodeId, server: NodeId, w
     return `too few nodes were available for ${manager} to confirm a primary`
   const obstacle = nameLeaseObstacle(view, then, server, manager) ?? explainOutage(view, server, then)
   return obstacle === null && canTalk(then, server, manager)
-    ? `${manager} briefly fences the primary whenever it changes the ${memberSetTitle(plan)}`
+    ? `${manager} fences the primary whenever it changes the ${memberSetTitle(plan)}`
     : `it had no lease, or ${manager} had fenced it`
 }

@@ -156,6 +156,11 @@ function isFailoverBlocked({ nodes, nowUs }: View, { protocol, manager }: ShardP
   )
 }
 
+function describeSlowDisk(view: View, ids: readonly NodeId[]): string {
+  const slow = ids.find((id) => hasFault(view, 'slowDisk', id))
+  return slow ? ` ${slow} sends no heartbeats while it waits for an fsync on its slow disk.` : ''
+}
+
 /** Describes how the failover manager's new configuration, `members`, differs from the one in effect. */
 export function describeMembers(
   view: View,
@@ -169,7 +174,13 @@ export function describeMembers(
   const removed = plan.members.filter((id) => !members.includes(id) && !outside.includes(id))
   const set = memberSetTitle(plan)
   if (removed.length > 0) {
-    const { reports } = managerOf(view.nodes, plan)!
+    const { reports, activeEpoch } = managerOf(view.nodes, plan)!
+    if (added.length > 0 && epoch > (activeEpoch ?? epoch) + 1)
+      return {
+        topic: `restarted change ${manager}`,
+        text: `${manager} tried again to replace ${listNodes(removed)} with ${listNodes(added)} in the ${set}`,
+        mechanism: `The previous change had not taken effect, and the primary stays fenced until one does.${describeSlowDisk(view, added)}`,
+      }
     const isSilent = removed.every((id) => reports[id]?.epoch !== epoch)
     const isDown = removed.every((id) => haltedStatusOf(view, id) !== null)
     const reason = !isSilent ? '' : isDown ? ' after missed heartbeats' : ' after a timeout'

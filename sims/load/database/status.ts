@@ -72,7 +72,13 @@ export function findLeader(nodes: readonly NodeView[], box: string, shard = 0): 
  * another system, whose state is not part of this system's types.
  */
 interface ManagerState {
-  readonly disk: { readonly base: { readonly members: readonly NodeId[]; readonly leaseUs: number } | null }
+  readonly disk: {
+    readonly base: {
+      readonly epoch: number
+      readonly members: readonly NodeId[]
+      readonly leaseUs: number
+    } | null
+  }
   readonly memory: {
     readonly leaseUntilUs: Readonly<Record<NodeId, number>>
     readonly reports: Readonly<Record<NodeId, { readonly epoch: number }>>
@@ -94,6 +100,7 @@ export function managerOf(nodes: readonly NodeView[], { manager }: ShardPlan) {
   const state = { disk: node.disk, memory: node.memory?.protocol ?? null } as unknown as ManagerState
   return {
     inSync: state.disk.base?.members ?? null,
+    activeEpoch: state.disk.base?.epoch ?? null,
     leaseUs: state.disk.base?.leaseUs ?? Number.POSITIVE_INFINITY,
     change: state.memory?.change ?? null,
     reports: state.memory?.reports ?? {},
