@@ -149,10 +149,10 @@ function describeFencedFollower(view: View, { state }: Replica, id: kit.NodeId):
 }
 
 /** The outcome counts a duplicate only once it is committed, which cannot happen below min.insync.replicas. */
-function describeUncommittedCopies(view: View, { state, highWatermark }: Replica): readonly kit.Condition[] {
+function describeUncommittedCopies(view: View, { state }: Replica): readonly kit.Condition[] {
   const ids = kit.nodeNamed(view, state.leader!, 'broker').disk[state.partition].map(({ id }) => id)
   const hasCopies = (end: number) => new Set(ids.slice(0, end)).size < end
-  if (!hasCopies(ids.length) || hasCopies(highWatermark)) return []
+  if (!hasCopies(ids.length) || hasCopies(view.truth.logs[state.partition]!.committed)) return []
   return [
     {
       topic: `uncommitted copies ${state.partition}`,

@@ -144,14 +144,20 @@ function explainShrunkIsr(view: PictureView, leader: kit.NodeId, { state }: Repl
 function explainReplication(
   view: PictureView,
   leader: kit.NodeId,
-  { proposedIsr }: Replica,
+  { proposedIsr, state }: Replica,
   awaited: readonly kit.NodeId[],
 ): string {
   const absent = awaited.filter((id) => !kit.canTalk(view, leader, id))
   const { id: controller } = controllerOf(view)
   const waits = `${leader} waits for ${kit.listNodes(absent.length > 0 ? absent : awaited)}`
-  if (proposedIsr !== null && !kit.canTalk(view, leader, controller))
-    return `${waits}, and cannot change the ISR because the controller ${controller} is ${kit.unavailabilityReason(view, controller)}`
+  if (proposedIsr !== null && !kit.canTalk(view, leader, controller)) {
+    const joining = awaited.filter((id) => !state.isr.includes(id))
+    const request =
+      joining.length === 0
+        ? ''
+        : `. Its pending request to add ${kit.listNodes(joining)} back to the ISR is enough to make it wait`
+    return `${waits}, and cannot change the ISR because the controller ${controller} is ${kit.unavailabilityReason(view, controller)}${request}`
+  }
   const need = `${waits}, because acks=all needs ${view.broken?.commitsOnMajority ? 'a majority of the ISR' : 'every in-sync replica'}`
   const states = [...new Set(absent.map((id) => kit.unavailabilityReason(view, id)))].join(' or ')
   if (absent.length > 0) return `${need}, and ${absent.length > 1 ? 'they are' : `${absent[0]} is`} ${states}`
