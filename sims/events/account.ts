@@ -284,7 +284,7 @@ function resolution(operation: Operation, view: View): string | null {
   if (dropped.length === 0) return 'never took effect: the writer never appended it'
   return dropped.every(({ kind }) => kind === 'refused')
     ? 'never took effect: the writer declined it, and then lost that decision in its crash'
-    : view.broken?.shipsUnsynced
+    : view.broken?.shipsUnsynced && Object.values(view.truth.models).some(({ upTo }) => upTo >= dropped[0]!.n)
       ? 'was erased from the log by the writer’s crash, but stays in any read model that had applied it'
       : 'left no effect: the writer’s crash erased it from the log'
 }

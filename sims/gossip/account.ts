@@ -260,7 +260,7 @@ function findOmissions({ nodes }: View, running: readonly NodeId[]): readonly Co
 }
 
 /**
- * Reports clients whose unexpired cache holds an unavailable instance that their registry already lists as dead,
+ * Reports clients whose unexpired cache holds an unavailable or slow instance that their registry already lists as dead,
  * or lacks an instance that has rejoined.
  */
 function findStaleCaches(view: View): readonly Condition[] {
@@ -275,7 +275,11 @@ function findStaleCaches(view: View): readonly Condition[] {
     )
     const name = source?.id === memory.registry ? `its registry, ${memory.registry},` : source?.id
     const stale = memory.instances
-      .filter((each) => source?.memory?.members[each]?.status === 'dead' && !canTalk(view, id, each))
+      .filter(
+        (each) =>
+          source?.memory?.members[each]?.status === 'dead' &&
+          (!canTalk(view, id, each) || isSlow(view, each)),
+      )
       .map(
         (each): Condition => ({
           topic: `cached ${each}`,

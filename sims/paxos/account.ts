@@ -196,6 +196,7 @@ function conditions(view: View): readonly Condition[] {
     ...stranded,
     ...findDuel(view, able),
     ...findOldLeaders(view, able),
+    ...findMinorityProposers(view, others),
     ...findSlowQuorum(view, able),
     safe(reason),
   ]
@@ -213,6 +214,15 @@ function findOldLeaders(view: View, able: readonly NodeId[]): readonly Condition
       tone: 'event',
       text: `${id} still believed it was the leader, but had no quorum`,
     }))
+}
+
+/** A proposer that reaches no acceptor is simply cut off, which its action already says. */
+function findMinorityProposers(view: View, unable: readonly NodeId[]): readonly Condition[] {
+  return unable.flatMap((id): Condition[] => {
+    const reached = countReached(view, id)
+    const text = `${id} could reach only ${reached} of ${idsOf(view, 'acceptor').length} acceptors, too few to finish a ballot`
+    return reached === 0 ? [] : [{ topic: `minority ${id}`, tone: 'event', text }]
+  })
 }
 
 function findUnsyncedLosses({ nodes, truth, broken }: View): readonly Condition[] {

@@ -140,12 +140,14 @@ function checkConfirmations(view: AccountView<HashingSystem>, epoch: number): re
   const directory = nodesRunning(view.nodes, 'directory')[0]!
   const unheard = nodesRunning(view.nodes, 'store').flatMap(({ id, memory }) => {
     const pull = memory?.pull
-    const isBackingOff = pull?.epoch === epoch && pull.isReady && pull.silences >= MIN_NOTABLE_RETRIES
-    return isBackingOff && directory.memory?.ready[id] !== epoch && canTalk(view, id, directory.id) ? id : []
+    const isUnheard = pull?.epoch === epoch && pull.isReady && directory.memory?.ready[id] !== epoch
+    return isUnheard && canTalk(view, id, directory.id) ? { id, retries: pull.silences } : []
   })
+  // The node with the fewest retries so far can still be the last to confirm.
+  const isBackingOff = unheard.some(({ retries }) => retries >= MIN_NOTABLE_RETRIES)
   return describeRetries(
     view,
-    unheard,
+    isBackingOff ? unheard.map(({ id }) => id) : [],
     'confirm the keys again, with exponential backoff after unanswered confirmations',
   )
 }

@@ -361,9 +361,12 @@ function describeSlowGrant(view: View, grant: Grant | undefined): string {
   const lock = nodesRunning(view.nodes, 'lock')[0]!.id
   const then = faultsDuring(view, grant.atUs)
   const roundTripUs = meanRoundTripUs(then, grant.worker, lock)
-  return roundTripUs < view.settings.ttlUs / 2
-    ? ''
-    : `. A worker counts its lease from when it asks, so the slow link to the lock server used up much of it`
+  const { ttlUs } = view.settings
+  const effect =
+    roundTripUs < ttlUs
+      ? 'the slow link to the lock server used up much of it'
+      : `it had expired before the grant arrived: the round trip to the lock server took ${milliseconds(roundTripUs)} ms`
+  return roundTripUs < ttlUs / 2 ? '' : `. A worker counts its lease from when it asks, so ${effect}`
 }
 
 function describeFailedRenewal(view: View, worker: NodeId, endUs: number): string {

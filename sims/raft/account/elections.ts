@@ -373,7 +373,7 @@ export function findSplitVote(view: View): readonly Condition[] {
   const mechanism = [
     explainLateRequests(candidates, view).mechanism,
     absent.length > 0 &&
-      `A winner needed ${majorityOf(voters, view.broken ?? {})} votes, and could get none from ${listNodes(absent.map((id) => `${id} (${unavailabilityReason(view, id)})`))}.`,
+      `A winner needed ${majorityOf(voters, view.broken ?? {})} votes, and could get none from ${listNodes(absent.map((id) => `${id} (${unavailabilityReason(view, id).replace(/ \(.*/, '')})`))}.`,
   ]
     .filter(Boolean)
     .join(' ')
