@@ -2,7 +2,7 @@
 // mechanism mentions, or whose own event it is. Any other harm stays under the action that `Blame` chose, unless the
 // reruns of its whole line clear that action.
 
-import { type Action, isDegradation, isEndedBy, isRepair, lastsPast } from './actions.ts'
+import { type Action, isDegradation, isEndedBy, isOfKind, isRepair, lastsPast } from './actions.ts'
 import { type Blame, NO_FAULT, UNTRACED } from './blame.ts'
 import { listCitedFaults } from './citedFaults.ts'
 import { findBacklogOwner } from './continuedCause.ts'
@@ -54,8 +54,10 @@ export function placeHarms(
         findOutageBehind(run, groups, source, harm)
       )?.id
       const cause = actions.find(({ id }) => id === home)
+      // A mechanism never mentions a command, so only the reruns can show that one did the harm.
+      const isCommand = cause !== undefined && isOfKind(cause, 'tell')
       const stays = (finding: Finding) =>
-        run.isConfirmed.has(finding) ||
+        (run.isConfirmed.has(finding) && !isCommand) ||
         (home !== source &&
           findTippingFault(blame, actions, cause, finding, tally.horizon.playheadUs)?.id === source)
       for (const finding of harm.visible)

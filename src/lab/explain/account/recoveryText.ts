@@ -289,7 +289,7 @@ function describeUnconfirmed(
   if (later.length === 0 || !later.every((each) => isOfOtherKind(harms, each))) return null
   if (log.countAll(isItsHarm, endUs + 1, playheadUs) > 0) return null
   const [answered, harmed] = later[0]!.f === 'read' ? ['reads', 'write'] : ['writes', 'read']
-  return `${client}’s ${answered} were answered from ${milliseconds(later[0]!.atUs)} ms, but it has finished no ${harmed} since ${milliseconds(endUs)} ms.`
+  return `Only ${answered} from ${client} have finished since ${milliseconds(endUs)} ms, so no ${harmed} has confirmed that for ${client} yet.`
 }
 
 function endOf({ wait, atUs }: Finding): number {
