@@ -29,7 +29,7 @@ const emptyLog = (): TrueLog => ({
   consumed: 0,
   reached: {},
   reader: { id: '', isDeposed: false },
-  poll: { atUs: 0, epoch: 1, isResumed: false, previous: { id: '', atUs: 0 } },
+  poll: { consumer: '', atUs: 0, epoch: 1, isResumed: false, previous: { id: '', atUs: 0 } },
   takeover: null,
   dropped: [],
   groupOffset: 0,
@@ -169,7 +169,7 @@ function checkPoll(check: Check, consumer: kit.NodeId, { lastPoll, generation }:
     ...lastPoll.entries.map(formatRecord),
   ].slice(-MAX_PROCESSED)
   const log = truth.logs[lastPoll.partition]!
-  recordPoll(world, log, lastPoll)
+  recordPoll(world, log, consumer, lastPoll)
   if (log.ids[lastPoll.offset] === lastPoll.entries[0]!.id)
     recordSkipped(check, consumer, log, lastPoll.offset)
   const owner = findOwner(world, lastPoll.partition)
@@ -185,7 +185,7 @@ function checkPoll(check: Check, consumer: kit.NodeId, { lastPoll, generation }:
         truth.reprocessed,
         world,
         isDeposed || (log.reader.isDeposed && !isRewind(log, reader, offset))
-          ? 'A consumer that misses a rebalance keeps reading its former partitions, and cannot commit its offsets.'
+          ? `A consumer that misses a rebalance keeps reading its former partitions${world.broken?.acceptsOldCommits ? '' : ', and cannot commit its offsets'}.`
           : 'Offsets are committed after processing, so delivery is at least once.',
         { mechanism: explainReprocessing(world, log, reader, offset) },
       )
@@ -213,6 +213,7 @@ function recordSkipped(check: Check, consumer: kit.NodeId, log: TrueLog, offset:
 function recordPoll(
   world: Check['world'],
   log: TrueLog,
+  consumer: kit.NodeId,
   { entries, offset }: NonNullable<ConsumerMemory['lastPoll']>,
 ): void {
   const { nowUs, history } = world
@@ -220,6 +221,7 @@ function recordPoll(
   // A consumer that has been dropped from the group reads on while it can reach the leader.
   const isHandover =
     reader !== '' &&
+    reader === log.poll.consumer &&
     !kit.canTalk(world, reader, log.leader) &&
     controllerOf(world).memory?.group.members.every(({ id }) => id !== reader) === true
   const unread = entries[Math.max(0, log.consumed - offset)]
@@ -227,6 +229,7 @@ function recordPoll(
   const isDisturbed = isHandover || log.epoch > log.poll.epoch || hasWaited
   const gapUs = nowUs - log.poll.atUs
   log.poll = {
+    consumer,
     atUs: nowUs,
     epoch: log.epoch,
     previous: { id: reader, atUs: log.poll.atUs },

@@ -36,6 +36,7 @@ export interface TrueLog {
   reached: Record<kit.NodeId, number>
   /** The latest poll: whether it ended an interruption, the poll before it, and how many unread records it jumped over. */
   poll: {
+    consumer: kit.NodeId
     atUs: number
     epoch: number
     isResumed: boolean
