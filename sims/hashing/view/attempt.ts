@@ -90,7 +90,10 @@ export function deadlineFacts(
     ])
     .map(([id, text]) => (text ? `; ${id} ${text}` : ''))
     .join('')
-  const isOutdated = silent.some((id) => (nodeNamed(view, id, 'store').disk.view?.epoch ?? 0) > op.epoch)
+  // A map that was published after the deadline cannot have caused a rejection.
+  const isOutdated =
+    view.truth.epochUs < op.dueUs &&
+    silent.some((id) => (nodeNamed(view, id, 'store').disk.view?.epoch ?? 0) > op.epoch)
   const isRemapped = !distant && (isOutdated || op.epoch > op.request.epoch)
   const remapping = isRemapped
     ? `; the cluster map had changed, ${isOutdated ? 'and owners reject requests from an older map' : `so ${coordinator} had to ask under the new one`}`

@@ -21,6 +21,7 @@ type View = AccountView<LoadSystem>
 /** The requests that a fault held up arrive within this time after it ends. */
 export const BURST_US = 100_000
 /** Requests that arrive this soon after a batch of resent calls queue behind it. */
+const BYPASS = 'it had to serve the reads that bypassed'
 const RESEND_WAKE_US = 300_000
 const MIN_RESENT = 10
 const BATCH_SPREAD_US = 2000
@@ -105,6 +106,8 @@ export function explainResends(view: View, node: NodeView): string | null {
   // Only the latest resends are recorded, so a straggler can hide a batch that is still visible in the queue.
   const isBatchQueued = batch.length === MIN_RESENT && batch.at(-1)!.atUs - oldest.atUs < BATCH_SPREAD_US
   const link = hasLatencyBetween(view, oldest.caller.id, previous) ? ' over a slow link' : ''
+  // Reads that waited for a cache arrive together anyway, and a rejection over a normal link hardly delays them.
+  if (link === '' && explainMisses(view, node)?.startsWith(BYPASS)) return null
   const arrivedUs = atUs + meanLatencyUs(view, oldest.caller.id, node.id)
   const isRecent = [atUs, arrivedUs].some((us) => Math.abs(oldest.atUs - us) < RESEND_WAKE_US)
   const occasion = previous === node.id ? 'once it accepted calls again' : 'on switching servers'
@@ -120,8 +123,7 @@ export function explainMisses(view: View, store: NodeView): string | null {
     if (cache.process !== 'cache' || !truth.ledger.backingStores[i]!.includes(home)) continue
     const oldest = listOldest(view, store, SAMPLE_SIZE)
     const bypassing = oldest.filter(({ caller, writes }) => !writes && isBypassing(caller, cache, store))
-    if (3 * bypassing.length > oldest.length)
-      return `it had to serve the reads that bypassed ${boxPlan(cache).box}`
+    if (3 * bypassing.length > oldest.length) return `${BYPASS} ${boxPlan(cache).box}`
     const sinceUs = cache.memory?.sinceUs ?? 0
     if (sinceUs > 0 && nowUs - sinceUs < COLD_US && cache.memory!.misses > 0)
       return `it had to serve the misses after ${cache.id} restarted empty`

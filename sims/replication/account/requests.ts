@@ -196,7 +196,9 @@ function firstChoiceOf(id: number, clients: View['truth']['clients']): string | 
 function explainRetries(operation: Operation, view: View): string | null {
   const { id, client, invokedUs } = operation
   const rejection = findRejection(operation, view)
-  if (!rejection?.firstOutage) return null
+  const attempts = nodesRunning(view.nodes, 'client').find((node) => node.id === client)?.memory?.attempts
+  // If no retry followed the only rejection, an earlier attempt was answered, and the rejection delayed nothing.
+  if (!rejection?.firstOutage || (rejection.count === 1 && rejection.attempt === attempts)) return null
   const then = faultsDuring(view, invokedUs)
   const first = firstChoiceOf(id, view.truth.clients)
   if (rejection.attempt > 1)
