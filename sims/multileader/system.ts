@@ -51,6 +51,7 @@ export const notes = {
   'forwards(change, home)': '{node} forwards “{change}” to the home region, {home}',
   'repeated(client)': '{node} has already executed this request from {client}, so it does not apply it again',
   'duplicate(from)': '{node} already has the writes that {from} sent',
+  'reapplies(from)': '{node} already has the writes that {from} sent, but applies them again',
   'gap(from)':
     '{node} cannot apply a write from {from}, because it is missing an earlier one, which only anti-entropy resends',
   'repairs(peer, count)': '{node} sends {peer} the writes that it is missing: {count}',

@@ -136,7 +136,7 @@ function explainViolation(id: string, { broken, settings }: View): string | null
     return 'Two writes had the same timestamp, and each region kept the one that it received first.'
   if (broken?.dropsSiblings) return 'Each region kept only the concurrent write that it received last.'
   return broken?.appliesDuplicates && settings.resolution === 'crdt'
-    ? 'A region received a replicated write twice, and applied it both times.'
+    ? 'A region received a replicated write twice, and applied it both times. That needs no network fault: anti-entropy can resend a write that is still in flight.'
     : null
 }
 

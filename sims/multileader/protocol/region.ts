@@ -143,7 +143,8 @@ function onWrites({ memory }: State, from: NodeId, { type, writes }: Replicate, 
       break
     }
   }
-  if (count === 0) return hasSeen(memory.vector, writes[0]!) ? ctx.note('duplicate', from) : undefined
+  const repeat = ctx.broken.appliesDuplicates === true ? 'reapplies' : 'duplicate'
+  if (count === 0) return hasSeen(memory.vector, writes[0]!) ? ctx.note(repeat, from) : undefined
   ctx.sync()
   if (!ctx.isRecorded) return
   const change =
