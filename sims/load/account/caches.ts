@@ -50,7 +50,10 @@ function findLostOrigin(view: View, cache: NodeView<'cache'>): readonly Conditio
       { ...state, topic: 'exhausted', text: 'had no valid entry left, so every read missed', mechanism },
     ]
   }
-  if (!isLost || view.nowUs - receipts.atUs > CHECK_INTERVAL_US) return []
+  // A database that cannot commit may still serve reads.
+  const outageUs = Math.max(...faults.map(({ sinceUs }) => sinceUs)) + MIN_OUTAGE_US / 2
+  const isRefilled = entries.list.some((entry) => entry && !entry.isUnsaved && entry.asOfUs > outageUs)
+  if (!isLost || isRefilled || view.nowUs - receipts.atUs > CHECK_INTERVAL_US) return []
   const text = 'kept serving cache hits while the origin was unavailable'
   const mechanism = `Only misses need the origin. An entry that expires (TTL ${formatSeconds(ttlUs)}), or that a write invalidates, cannot be refilled.`
   return [{ ...state, topic: 'hitsOnly', text, mechanism }]

@@ -109,7 +109,7 @@ function describeDetour({ blame }: Subject, action: Action, harm: Finding): stri
 /** A fault can even shorten a wait, as a crash does if it ends a transaction that would have stayed open. */
 function describeFaultless({ blame }: Subject, [first]: readonly Finding[]): string {
   const text =
-    'Harm of this kind does not need a fault: it also occurs in a rerun with the same requests and no fault.'
+    'Harm of this kind does not need a fault: it also occurs in a rerun with the same requests and no fault, though perhaps for another reason.'
   const { wait, topic } = first!
   if (wait?.answer === undefined) return text
   const { request } = wait

@@ -30,6 +30,9 @@ const MIN_LOADED_COUNT = 3
 /** Replicas have normally caught up this long after a fault has ended. */
 const MAX_AFTERMATH_US = 3_000_000
 
+/** Under load, the queues that a fault left behind can take this long to drain. */
+const MAX_DRAIN_US = 1_000_000
+
 export interface Enabler {
   readonly action: Action
   /** False if the harm occurs without the action under other random numbers, so that it may only shift the timing. */
@@ -73,7 +76,8 @@ export function findEnablers(
     action.atUs < blamed.atUs &&
     isLongOver(action) &&
     (isUntestable || salts.filter((salt) => isHarmless(rerun({ saltedAt: action, salt }))).length > 1)
-  return listCandidates(actions, blamed, findings[0]!, untilUs).flatMap((action): Enabler[] => {
+  const graceUs = run.system.isSampled && !isUntestable ? MAX_DRAIN_US : 1
+  return listCandidates(actions, blamed, findings[0]!, untilUs, graceUs).flatMap((action): Enabler[] => {
     const edit = { removed: [action], ...(action.atUs < blamed.atUs && { rearmed: blamed }) }
     const log = rerun(edit)
     if (!isComparable(run.log, log, action, blamed) || isCoincidence(action)) return []
@@ -102,15 +106,16 @@ function isComparable(actual: FindingLog, rerun: FindingLog, removed: Action, bl
   )
 }
 
-/** Lists the actions before the first finding. For harm to requests, they must also overlap `blamed`. */
+/** Lists the actions before the first finding. For harm to requests, they must also overlap `blamed`, or end within `graceUs` of it. */
 function listCandidates(
   actions: readonly Action[],
   blamed: Action,
   first: Finding,
   untilUs: number,
+  graceUs: number,
 ): readonly Action[] {
   const overlaps = (each: Action) =>
-    each.atUs <= blamed.atUs ? lastsPast(each, blamed.atUs - 1) : lastsPast(blamed, each.atUs - 1)
+    each.atUs <= blamed.atUs ? lastsPast(each, blamed.atUs - graceUs) : lastsPast(blamed, each.atUs - 1)
   const candidates = actions
     .filter((each) => each !== blamed && !each.isRequest && !isRepair(each) && !isSlight(each))
     .filter(({ atUs }) => atUs <= first.atUs && untilUs - atUs <= 2 * MAX_APART_US)
