@@ -6,9 +6,11 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
+  faultsAtLastCrash,
   faultsDuring,
   haltedStatusOf,
   hasDiskWipe,
+  hasFault,
   isSlow,
   listNodes,
   type NodeId,
@@ -61,8 +63,14 @@ export const account: AccountWords<QuorumSystem> = {
         ? { ...catchUp, text: repair }
         : { topic: why, text: repair, isMinor: why !== 'handoff' }
     },
-    restarted: (_, node, view) =>
-      wasWiped(node, view.nowUs - 1, view) ? { subject: node, text: 'restarted with an empty disk' } : null,
+    restarted({ keys }, node, view) {
+      if (wasWiped(node, view.nowUs - 1, view)) return { subject: node, text: 'restarted with an empty disk' }
+      if (!hasFault(faultsAtLastCrash(view, node), 'lyingDisk', node)) return null
+      return {
+        text: `${node} restarted with ${pluralize(keys, 'key')}`,
+        mechanism: 'Its crash had erased whatever it stored while its disk ignored fsync.',
+      }
+    },
     hintHome: ({ owner }, node) => ({
       topic: `confirmed ${owner}`,
       text: `${node} had delivered its hint to ${owner}, which then had that write or one that supersedes it`,

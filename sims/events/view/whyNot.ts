@@ -17,6 +17,7 @@ import {
   timeUntilTimerText,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
+import type { StampedEvent } from '../observer/ledger.ts'
 import type { ClientMemory } from '../protocol/client.ts'
 import { eventText } from '../protocol/log.ts'
 import type { EventsMessage } from '../protocol/messages.ts'
@@ -66,6 +67,9 @@ function whyUnanswered(view: PictureView, client: string, { server, n }: ClientM
   if (isMessageInFlight(view, server, client, isIts)) return [slowness ?? `${server}’s response is in flight`]
   const node = view.nodes.find(({ id }) => id === server)
   const halt = haltText(view, server)
+  const isErased = ({ event }: StampedEvent) => event.client === client && event.request === n
+  if (halt !== null && view.truth.ledger.dropped.some(isErased))
+    return [`${server} had appended the event, but crashed before it was on disk`]
   if (halt !== null || node === undefined) return [`${client} asked ${server}, which ${halt ?? 'is away'}`]
   if (isMessageInFlight(view, client, server, isIts))
     return [slowness ?? `${client}’s request is in flight to ${server}`]

@@ -21,6 +21,7 @@ import {
   describeRestart,
   describeScope,
   describeSkew,
+  hadTimeToArrive,
   isErasedBefore,
   nameOf,
   nameWithRegion,
@@ -149,7 +150,21 @@ function explainLoss(
       : ` Their timestamps tied${view.broken?.noTieBreak || rival.actor <= lost.actor || regionOf(rival) === regionOf(lost) ? '' : `, and ${regionOf(rival)} won the tie-break by region name`}.`
   const isForgotten = isErasedBefore(lost, rival, view) || isErasedBefore(rival, lost, view)
   // A later write with a lower timestamp loses even if the regions see each other.
-  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without ${isForgotten ? 'the other write in its log' : 'seeing the other write'}.${describeSkew(lost, rival, view) || `${describeMiss(lost, rival, view) || describeRestart(lost, rival, view)}${verdict}`}${describeScope(lost, rival)}${describeEarlierRival(lost, rival, rivals, view)}${describeErasedHistory(rival, others, incident.atUs, view)}${successor === lost ? '' : ` ${regionOf(successor)} had followed ${nameOf(lost)} with ${nameOf(successor)}, which was discarded too.`}`
+  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without ${isForgotten ? 'the other write in its log' : 'seeing the other write'}.${describeSkew(lost, rival, view) || `${describeMiss(lost, rival, view) || describeRestart(lost, rival, view)}${verdict}`}${describeReplacement(lost, rival, met, view)}${describeScope(lost, rival)}${describeEarlierRival(lost, rival, rivals, view)}${describeErasedHistory(rival, others, incident.atUs, view)}${successor === lost ? '' : ` ${regionOf(successor)} had followed ${nameOf(lost)} with ${nameOf(successor)}, which was discarded too.`}`
+}
+
+/** The first write that outranks the lost one may itself have been overwritten long before. May be empty. */
+function describeReplacement(lost: Write, rival: Write, others: readonly Write[], view: View): string {
+  const next = others.findLast(
+    (write) =>
+      write !== rival &&
+      hasSeen(write.vector, rival) &&
+      timeBetween(write, lost, view) > 0 &&
+      hadTimeToArrive(write, lost, view),
+  )
+  return next
+    ? ` ${nameWithRegion(next)} had already overwritten ${nameOf(rival)}, and outranked ${nameOf(lost)} too.`
+    : ''
 }
 
 /** The write that displaces the last copy can be built on another one that had already won the conflict. */

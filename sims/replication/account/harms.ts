@@ -245,6 +245,11 @@ function explainLag(
     return `At the time of that write, ${obstacle}`
   const block = describeBlock(faultsDuring(view, writtenUs, readUs), primary, replica)
   const normalUs = applyDelayUs + shipDelayUs + latencyMaxUs + LAG_MARGIN_US
+  const dueUs = writtenUs + shipDelayUs + latencyMaxUs
+  const fencedUs = (groupChanges.trigger ?? groupChanges.latest)?.atUs ?? -1
+  const isOverdue = readUs - latencyMaxUs > dueUs + applyDelayUs
+  if (behindUs <= normalUs && block === null && isOverdue && writtenUs < fencedUs && fencedUs < dueUs)
+    return 'A reconfiguration fenced the group before that write had arrived, which interrupted replication'
   // A read that was held up can be answered long after the write was due.
   if (behindUs <= normalUs && (block === null || readUs - writtenUs <= normalUs + 2 * latencyMaxUs)) {
     if (applyDelayUs > 0) return `Replicas apply each write ${milliseconds(applyDelayUs)} ms late`
