@@ -123,7 +123,9 @@ function describeCommits(view: View, replica: Replica): readonly kit.Condition[]
   const waits = isAwaited
     ? `Commits to ${partition} [wait|waited]`
     : `The high watermark of ${partition} [waits|waited]`
-  const text = `${waits} for ${followers} but still in the ISR`
+  const isKnown = absent.some((id) => controllerOf(view).disk.states[partition]!.isr.includes(id))
+  const isOutdated = !isKnown && !kit.canTalk(view, leader!, controllerOf(view).id)
+  const text = `${waits} for ${followers} but still in ${isOutdated ? `${leader}’s outdated copy of ` : ''}the ISR`
   return [{ ...kit.stuck(`follower ${partition} ${absent}`, text), sparesClients: !isAwaited }]
 }
 

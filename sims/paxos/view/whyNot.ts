@@ -79,6 +79,17 @@ function pendingFsyncUs(view: PictureView, proposer: kit.NodeId): number {
   return kit.nodeNamed(view, proposer, 'proposer').unsyncedWrites > 0 ? kit.slowFsyncUs(view, proposer) : 0
 }
 
+/** An fsync that began on a slow disk stays slow after the repair, so no active fault points to it. May be empty. */
+function describeAwaitedFsync(view: PictureView, id: kit.NodeId, quorum: number): string {
+  const reachable = kit
+    .nodesRunning(view.nodes, 'acceptor')
+    .filter((node) => obstacleBetween(view, id, node.id) === null)
+  const syncing = reachable.filter(({ isSyncing }) => isSyncing).map((node) => node.id)
+  return reachable.length - syncing.length < quorum
+    ? `, and its quorum waits for an fsync at ${kit.listNodes(syncing)}`
+    : ''
+}
+
 function explainProposer(view: PictureView, id: kit.NodeId, client: kit.NodeId, key: string): kit.Fact {
   const memory = kit.nodeNamed(view, id, 'proposer').memory!
   const attempt = memory.attempts[key]
@@ -102,7 +113,7 @@ function explainProposer(view: PictureView, id: kit.NodeId, client: kit.NodeId, 
     return obstacle(
       `${id} needs ${quorum} acceptors, and ${describeDelays(delays)}${describePreemptionRisk(view, id, delays[0]!.us)}`,
     )
-  const preempted = `A higher ballot has preempted ${id}, so it had to start over (attempt ${attempt.rejections + 1})`
+  const preempted = `A higher ballot has preempted ${id}, so it had to start over (attempt ${attempt.rejections + 1})${step === 'backoff' ? '' : describeAwaitedFsync(view, id, quorum)}`
   const quorumUs = quorumLatencyUs(view, id)
   const lossy = kit.isLossy(view, id) ? ' over a lossy network' : ''
   // Once a new ballot's messages are lost, the earlier preemption no longer explains the wait.
