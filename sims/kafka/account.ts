@@ -266,23 +266,20 @@ function describePause(view: View, partition: string, consumer: kit.NodeId): str
   // Followers count only if the consumer was waiting for commits. The slow one may have just left the ISR.
   const followers = findDelays(isr).length > 0 || kit.isLossy(then, leader) ? isr : replicas
   const delays = findDelays(wasConnected(view, partition, consumer) ? followers : [])
+  // After an election, the consumer was mostly waiting to find the new leader.
   const cause =
-    delays.length > 0
+    delays.length > 0 && poll.previous.epoch === poll.epoch
       ? ` A record must be committed and then fetched, and ${describeDelays(delays, 'past')}.`
       : ''
   return `The group had processed no record of ${partition} ${poll.previous.id ? `since ${kit.milliseconds(poll.previous.atUs)} ms` : 'before'}.${cause}`
 }
 
-/** True if this consumer made the previous poll too, and no replica has since lost touch with it, the leader or the controller. */
+/** True if this consumer made the previous poll too, and it and every replica could reach the leader since. */
 function wasConnected(view: View, partition: string, consumer: kit.NodeId): boolean {
   const { leader, poll } = view.truth.logs[partition]!
   const past = kit.faultsDuring(view, poll.previous.atUs, view.nowUs)
   const { replicas } = controllerOf(view).disk.states[partition]!
-  return (
-    poll.previous.id === consumer &&
-    [consumer, ...replicas].every((id) => kit.canTalk(past, leader, id)) &&
-    replicas.every((id) => kit.canTalk(past, controllerOf(view).id, id))
-  )
+  return poll.previous.id === consumer && [consumer, ...replicas].every((id) => kit.canTalk(past, leader, id))
 }
 
 /** A consumer that could read all along was waiting for commits, which a slow follower holds up again and again. */

@@ -109,6 +109,10 @@ function describeCommits(view: View, replica: Replica): readonly kit.Condition[]
       ...describeUncommittedCopies(view, replica),
     ]
   }
+  if (isAwaited && isr.length === 1 && replicas.length > 1 && replica.proposedIsr === null) {
+    const text = `With only ${leader} in the ISR and min.insync.replicas at 1, acks=all needed just one copy of a write to ${partition}`
+    return [{ topic: `one copy ${partition}`, tone: 'event', text }]
+  }
   const required = (view.broken?.shrinksIsrAlone && replica.proposedIsr) || listRequired(replica)
   // An absent follower that has already fetched the next record does not hold it up.
   const absent = required.filter((id) => !kit.canTalk(view, leader!, id) && lacksNext(replica, id))

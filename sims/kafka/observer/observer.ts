@@ -29,7 +29,7 @@ const emptyLog = (): TrueLog => ({
   consumed: 0,
   reached: {},
   reader: { id: '', isDeposed: false },
-  poll: { consumer: '', atUs: 0, epoch: 1, isResumed: false, previous: { id: '', atUs: 0 } },
+  poll: { consumer: '', atUs: 0, epoch: 1, isResumed: false, previous: { id: '', atUs: 0, epoch: 1 } },
   takeover: null,
   dropped: [],
   groupOffset: 0,
@@ -232,7 +232,7 @@ function recordPoll(
     consumer,
     atUs: nowUs,
     epoch: log.epoch,
-    previous: { id: reader, atUs: log.poll.atUs },
+    previous: { id: reader, atUs: log.poll.atUs, epoch: log.poll.epoch },
     isResumed: isDisturbed && gapUs > MIN_GAP_US,
   }
 }

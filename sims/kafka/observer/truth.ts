@@ -40,7 +40,7 @@ export interface TrueLog {
     atUs: number
     epoch: number
     isResumed: boolean
-    previous: { id: kit.NodeId; atUs: number }
+    previous: { id: kit.NodeId; atUs: number; epoch: number }
   }
   takeover: Takeover | null
   /** The operations that the previous leader had appended, and that the current one lacked when it took over. */
