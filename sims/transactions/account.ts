@@ -89,7 +89,7 @@ export const account: AccountWords<TransactionsSystem> = {
     givesUp: ({ tx }, node) => ({
       subject: node,
       text: 'timed out waiting for a prepare request and rolled back',
-      mechanism: `${node} had kept ${tx} open until then, with any locks, because no abort had reached it either.`,
+      mechanism: `${node} had kept ${tx} open until then, with any locks, because no abort had followed its operations. An abort that overtakes them is ignored.`,
     }),
     recovers: ({ inDoubt, open }, node, view) =>
       describeForgottenVotes(view, node) ?? (inDoubt + open === 0 ? null : describeRecovery(view, node)),

@@ -230,11 +230,18 @@ function describeLockWait(moment: Moment, worker: NodeId): string {
       lock,
       'the lock was free until a worker’s next request for it arrived',
     )
-  const isForgotten = faultsDuring(view, grant.atUs, us).faults.some(
+  return isForgottenBetween(view, grant.atUs, us)
+    ? asking
+    : (describeLease(moment, grant, worker, lock) ?? asking)
+}
+
+/** True if the lock server lost its leases in this period. */
+function isForgottenBetween(view: View, fromUs: number, untilUs: number): boolean {
+  const lock = nodesRunning(view.nodes, 'lock')[0]!.id
+  return faultsDuring(view, fromUs, untilUs).faults.some(
     ({ command }) =>
       command.kind === 'crash' && command.node === lock && (command.loseDisk || view.broken?.forgetsLeases),
   )
-  return isForgotten ? asking : (describeLease(moment, grant, worker, lock) ?? asking)
 }
 
 /** A grant is recorded only after its fsync, which a repair does not speed up. */
@@ -376,8 +383,11 @@ function describeFailedRenewal(view: View, worker: NodeId, endUs: number): strin
 }
 
 /** A worker releases a lease in the middle of a job only if its own clock says that the lease is over. */
-function describeLeaseLoss({ settings }: View, grants: readonly Grant[]): string {
-  const lease = `its ${milliseconds(settings.ttlUs)} ms lease`
+function describeLeaseLoss(view: View, grants: readonly Grant[]): string {
+  const { ttlUs } = view.settings
+  const lease = `its ${milliseconds(ttlUs)} ms lease`
+  if (grants.every(({ atUs }) => isForgottenBetween(view, atUs, Math.min(view.nowUs, atUs + ttlUs))))
+    return `the lock server’s crash had erased ${lease}`
   return grants.every(({ end }) => end === 'letGo')
     ? `it considered ${lease} expired`
     : `${lease} ended before the job was done`

@@ -17,7 +17,7 @@ export const notes = {
     '{worker} requests the lock, but {node} grants it to nobody for {leftUs:ms}: {why:reason}',
   'renews(worker, token, ttlUs)': '{worker} renews token {token}: its lease lasts another {ttlUs:ms}',
   'renewsNot(worker, token)':
-    '{worker} asks to renew token {token}, but that lease has expired, so {node} refuses',
+    '{worker} asks to renew token {token}, but that lease is no longer in force, so {node} refuses',
   'runsOut(worker, token)':
     '{worker}’s lease with token {token} expires on {node}’s clock, with no renewal or release',
   'isLetGo(worker, token)': '{worker} releases the lock with token {token}, so the lock is free',

@@ -44,7 +44,7 @@ export function describeRedelivery(
     subject: queue,
     text: 'requeued jobs after their visibility timeout',
     tally: (count) => `got no acknowledgment for ${formatDeliveries(count)} within the visibility timeout`,
-    mechanism: `${cause}While such a job has attempts left, it is delivered again, which repeats any work already done.`,
+    mechanism: `${cause}While such a job has attempts left, it is delivered again, which repeats any work already done, unless a late acknowledgment deletes it first.`,
   }
 }
 

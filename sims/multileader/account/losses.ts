@@ -239,7 +239,7 @@ export function explainReuse(writes: readonly Write[], view: View): string | nul
   const [reuse] = listReuses(writes, view)
   if (reuse === undefined) return null
   const { write, twin } = reuse
-  return `${regionOf(write)} lost ${nameOf(twin)} in a crash and reused its sequence number for ${nameOf(write) === nameOf(twin) ? 'another ' : ''}${nameOf(write)}. Replication treats the two as the same write, so a region that has one never gets the other, and the regions can stay diverged.`
+  return `${regionOf(write)} lost ${nameOf(twin)} in a crash and reused its sequence number for ${nameOf(write) === nameOf(twin) ? 'another ' : ''}${nameOf(write)}. Replication treats the two as the same write, so a region that has one never gets the other, and the regions can stay diverged. The erased write had been accepted at ${milliseconds(view.truth.lineage[twin.id]!.acceptedUs)} ms.`
 }
 
 export function stampOf(write: Write, { settings }: View): number {

@@ -35,7 +35,7 @@ export const notes = {
   'leaseOut(epoch, silentUs)':
     '{node}’s lease has expired. It last heard from the failover manager {silentUs:ms} ago',
   'cutOff(epoch, silentUs)':
-    '{node}’s lease has run out, so it assumes it is partitioned. It last heard from the failover manager {silentUs:ms} ago',
+    '{node}’s lease has expired, so it assumes it is partitioned. It last heard from the failover manager {silentUs:ms} ago',
   'leaseBack(epoch, isPrimary)': '{node} is back in contact with the failover manager',
 
   // Log replication

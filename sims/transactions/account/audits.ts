@@ -29,7 +29,7 @@ export function explainAudit(view: View, writes: readonly Write[], row: number):
   )
   const repeated = explainRepeatedSteps(writes.filter((each) => others.includes(each.tx) && hasChanges(each)))
   if (repeated === null && suspects.length === 1)
-    return `The audit read the accounts while ${suspects[0]} was moving $${Math.abs(error)}, and saw only one side of that transfer.`
+    return `The audit read the accounts at different times, and saw only one side of a transfer of $${Math.abs(error)} (${suspects[0]}) that overlapped it.`
   const seen = repeated === null && explainPartial(listSeen(view, audit.id, writes), error)
   if (seen) return `In the balances that the audit read, ${seen.replace(/^Step/, 'step')}`
   const final = explainPartial(writes, error)

@@ -6,7 +6,15 @@ import { formatThousands } from '../../../kit/util/result.ts'
 import { type Blame, NO_FAULT } from './blame.ts'
 import { maxRestoredUs, nameBugs } from './causes.ts'
 import { type Horizon, placeOfCheck } from './consequences.ts'
-import { countFailures, type FindingLog, requestHarmOf, TICK_US, type Tick, VIOLATION } from './findings.ts'
+import {
+  countFailures,
+  type FindingLog,
+  isSafetyHarm,
+  requestHarmOf,
+  TICK_US,
+  type Tick,
+  VIOLATION,
+} from './findings.ts'
 import { TOLERANCE_US } from './oracle.ts'
 import type { Account, ActionAccount, Consequence } from './picture.ts'
 import { explainLatestFailures } from './remainingFailures.ts'
@@ -49,7 +57,9 @@ export function describeIdleRule(
   const period = untilUs < lastUs ? ` for the first ${untilUs / SECOND_US} s` : ' so far'
   const verdict =
     (system.isSampled && compareFailures(log, restored, Math.min(untilUs, playheadUs))) ||
-    'No harm to clients has been traced to'
+    (log.countAll(isSafetyHarm, 0, playheadUs) > 0
+      ? 'Reruns were inconclusive about whether the harm to data needed'
+      : 'No harm to clients has been traced to')
   const text = diverged
     ? `${verdict} ${bugs}, which had begun to change the run by ${milliseconds(diverged.seenUs)} ms`
     : `With these settings and actions, the run is the same with and without ${bugs}${period}`
