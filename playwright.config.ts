@@ -1,8 +1,6 @@
 // Browser tests run against a copy of the built page on a static server. Set PORT to run two suites on one machine.
 
 import { defineConfig } from '@playwright/test'
-// Reuses the unit tests' compile cache for the sources that specs import.
-import './dev/stripTypes.js'
 import { installedChromium, PLAIN_WINDOW, SHELL } from './tests/e2e/chromium.js'
 import { IS_LONG } from './tests/effort.ts'
 
@@ -63,7 +61,7 @@ export default defineConfig({
     },
   },
   webServer: {
-    command: `node dev/fresh.js && npx tsx tests/e2e/host.ts ${FOLDER} ${PORT}`,
+    command: `node dev/fresh.js && node tests/e2e/host.ts ${FOLDER} ${PORT}`,
     port: PORT,
     reuseExistingServer: false,
     timeout: 300_000,

@@ -10,16 +10,14 @@ import { ISOLATED_FILES, SlowFirst, skippedFiles } from './tests/slowFiles.ts'
 
 const target = Object.entries(OLDEST).map(([browser, version]) => `${browser}${version}`)
 
-/** Tests run a lot of code briefly, so the default JIT thresholds cost more than they save. Keyed by Node version. */
-const JIT_FLAGS: Record<string, string[]> = {
-  20: ['--interrupt-budget=600000', '--max-inlined-bytecode-size-cumulative=300'],
-  24: [
-    '--invocation-count-for-maglev=1500',
-    '--invocation-count-for-turbofan=200000',
-    '--max-inlined-bytecode-size-cumulative=300',
-  ],
-}
-const jitFlags = JIT_FLAGS[process.versions.node.split('.')[0]!] ?? []
+/** Tests run a lot of code briefly, so the default JIT thresholds cost more than they save. */
+const JIT_FLAGS = [
+  '--invocation-count-for-maglev=1500',
+  '--invocation-count-for-turbofan=200000',
+  '--max-inlined-bytecode-size-cumulative=300',
+]
+// Node refuses to start with an unknown flag, and a later V8 may drop one of these.
+const jitFlags = process.versions.node.startsWith('26.') ? JIT_FLAGS : []
 
 const HEAP_FLAGS = [
   // Runs make many short-lived objects, and a larger heap is collected less often.
@@ -71,7 +69,8 @@ export default defineConfig({
     maxWorkers: Math.max(2, availableParallelism() - 1),
     sequence: { sequencer: SlowFirst },
     setupFiles: ['tests/setup.ts'],
-    execArgv: ['--import', './dev/stripTypes.js', ...HEAP_FLAGS, ...jitFlags],
+    execArgv: [...HEAP_FLAGS, ...jitFlags],
+    // Node runs the simulations itself, because Vitest's loader calls a getter for each use of an import.
     server: {
       deps: { external: [/(?<!\/tests)\/(sims|src\/(engine|check|kit|design|document|lab))\/.*\.ts$/] },
     },

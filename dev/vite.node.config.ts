@@ -6,11 +6,11 @@ export default defineConfig({
   ssr: { noExternal: true },
   build: {
     ssr: true,
-    target: 'node20',
+    target: 'node26',
     outDir: 'dist/node',
     emptyOutDir: true,
     license: { fileName: 'third-party-licenses.md' },
-    rollupOptions: {
+    rolldownOptions: {
       input: {
         netsplit: 'src/cli/bin.ts',
         index: 'src/cli/api.ts',

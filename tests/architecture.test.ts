@@ -78,7 +78,6 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'cli-progress',
     'commander',
     'valibot',
-    'dev/stripTypes.js',
   ],
   sims: ['src/engine', 'src/check', 'src/kit'],
 }
@@ -261,6 +260,15 @@ test('no system reads note parameters by position', () => {
   const byPosition = /\bparams(?:\[|[?!]?\.)|\.params\b|\] = params\b|\bparams: \[[\w, ]*\] \}\) =>/
   expect(files).not.toEqual([])
   expect(files.filter(({ text }) => byPosition.test(codeOf(text))).map(({ path }) => path)).toEqual([])
+})
+
+test('every property is awaited, because its test would otherwise end before it fails', () => {
+  const isFloating = ({ text }: File) => /(?<!await )\bfc\.assert\(/.test(codeOf(text))
+  expect(
+    readFolder('tests')
+      .filter(isFloating)
+      .map(({ path }) => path),
+  ).toEqual([])
 })
 
 test('every file opens with why it exists', () => {

@@ -1,5 +1,9 @@
 // Property tests use a fixed seed, so that a failure is reproducible. Set FC_SEED to try other examples.
 
-import fc from 'fast-check'
+import { enableCompileCache } from 'node:module'
+import * as fc from 'fast-check'
+
+// Saves stripping the sources' types again in each test process.
+enableCompileCache()
 
 fc.configureGlobal({ seed: Number(process.env.FC_SEED ?? 20_261_120) })

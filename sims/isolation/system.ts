@@ -23,10 +23,7 @@ export type Result = Header & {
 }
 /** `Busy` answers a retransmission of a statement that is still running. */
 export type Message =
-  | Query
-  | Result
-  | { readonly type: 'Busy'; readonly n: number }
-  | { readonly type: 'Keepalive' }
+  Query | Result | { readonly type: 'Busy'; readonly n: number } | { readonly type: 'Keepalive' }
 
 /** The types of the non-numeric fields in notes and violations. */
 interface Fields

@@ -42,16 +42,7 @@ export type Rejected = { type: 'Rejected'; key: string; ballot: number; promised
 export type Query = { type: 'Query'; client: kit.NodeId; n: number; key: string }
 export type Report = { type: 'Report'; client: kit.NodeId; n: number; key: string; value: number | null }
 export type Message =
-  | Write
-  | Read
-  | Result
-  | Prepare
-  | Promised
-  | Accept
-  | Accepted
-  | Rejected
-  | Query
-  | Report
+  Write | Read | Result | Prepare | Promised | Accept | Accepted | Rejected | Query | Report
 
 /** A record of an acceptor's log: a promise if `value` is null, otherwise an accepted proposal. */
 export type LogRecord = { readonly key: string; readonly ballot: number; readonly value: number | null }

@@ -37,7 +37,7 @@ function bytesFrom(file: string): Buffer {
 function contentOf(descriptor: number, file: string): Buffer {
   const chunks: Buffer[] = []
   const size = fstatSync(descriptor).size
-  for (let read = 0; ; ) {
+  for (let read = 0; ;) {
     if (Math.max(size, read) > MAX_MEGABYTES * MEGABYTE)
       throw new BadInput(`${file}: it is larger than ${MAX_MEGABYTES} MB, which is the limit`)
     const chunk = Buffer.allocUnsafe(MEGABYTE)

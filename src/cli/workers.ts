@@ -9,14 +9,9 @@ import { withWatchdog } from './watchdog.ts'
  * point of the Node build.
  */
 export function startWorker(name: string, workerData?: unknown): Worker {
-  const isBuilt = !import.meta.url.endsWith('.ts')
-  const file = `${name}.${isBuilt ? 'js' : 'ts'}`
+  const file = `${name}.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`
   const url = new URL(file, import.meta.url)
-  if (isBuilt) return withWatchdog(() => new Worker(url, { workerData }))
-  // Workers do not inherit the TypeScript loader, so each worker registers the loader itself.
-  const loader = JSON.stringify(new URL('../../dev/stripTypes.js', url))
-  const boot = `import(${loader}).then(({ install }) => { install(); return import(${JSON.stringify(url)}) })`
-  return withWatchdog(() => new Worker(boot, { workerData, eval: true }))
+  return withWatchdog(() => new Worker(url, { workerData }))
 }
 
 export type WatchedCommand = 'run' | 'replay' | 'verify' | 'export'

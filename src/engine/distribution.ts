@@ -32,7 +32,7 @@ const MAX_EXPONENT = 600
 /** Maps a uniform draw `u` in [0, 1) to whole microseconds, clamped to [0, MAX_SAMPLE_US]. */
 export function sample(d: Distribution, u: number): number {
   const us = invert(d, u)
-  return us < 0 ? 0 : us > MAX_SAMPLE_US ? MAX_SAMPLE_US : us
+  return us < 0 ? 0 : Math.min(us, MAX_SAMPLE_US)
 }
 
 function invert(d: Distribution, u: number): number {

@@ -33,7 +33,7 @@ class BareHeap {
     for (;;) {
       const first = (i << 2) + 1
       if (first >= n) break
-      const end = first + 4 < n ? first + 4 : n
+      const end = Math.min(first + 4, n)
       let least = first
       let t = times[first]!
       for (let c = first + 1; c < end; c++) {

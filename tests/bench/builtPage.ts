@@ -60,8 +60,6 @@ export async function onBuiltPage<T>(
   const browser = await chromium.launch({ args: FLAGS, ...(executablePath !== null && { executablePath }) })
   try {
     const page = await browser.newPage({ viewport })
-    // Under tsx, which takes the pictures, the loader marks functions with their names, also those that are sent to the page.
-    await page.addInitScript('globalThis.__name = (it) => it')
     return await use(page, `http://localhost:${(server.address() as AddressInfo).port}/`)
   } finally {
     await browser.close()

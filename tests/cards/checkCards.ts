@@ -2,7 +2,7 @@
 // plays with Inspect closed and for full ones otherwise, so both must have the same cards.
 
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { stockDocument } from '../../src/document/document.ts'
 import { createWorld, type World } from '../../src/engine/world.ts'
@@ -28,14 +28,14 @@ export interface Case {
 export function testCards(sim: Sim, oracle: Oracle, cases: readonly Case[]): void {
   test.each(cases)(
     'the cards of $scenario show the nodes’ state under random faults, with $settings',
-    (each) => {
+    async (each) => {
       const moments = fc.array(fc.integer({ min: 0, max: 999 }), { minLength: MOMENTS, maxLength: MOMENTS })
       let parts = 0
-      fc.assert(
+      await fc.assert(
         fc.property(fc.nat(99_999), moments, (seed, permilles) => {
           parts += checkRun(sim, oracle, each, String(seed), permilles)
         }),
-        { numRuns: tries(8), endOnFailure: true, unbiased: true },
+        { numRuns: tries(8), endOnFailure: true, plugins: [fc.unbiased()] },
       )
       expect(parts).toBeGreaterThan(0)
     },

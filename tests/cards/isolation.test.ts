@@ -1,7 +1,7 @@
 // Under random faults, the database figure must show the row versions, locks and log that the database has.
 
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { DatabaseMemory } from '../../sims/isolation/protocol/database.ts'
 import type { Store, Version } from '../../sims/isolation/protocol/store/mvcc.ts'
@@ -69,11 +69,11 @@ test.each([
   { isolation: 'read-committed', synchronousCommit: false },
   { isolation: 'snapshot', synchronousCommit: true },
   { isolation: 'serializable', synchronousCommit: true },
-])('the figure shows the database’s state under random faults, with %o', (level) => {
+])('the figure shows the database’s state under random faults, with %o', async (level) => {
   const settings = { ...level, workloadEveryUs: 100_000 }
   const moments = fc.array(fc.integer({ min: 0, max: 999 }), { minLength: 40, maxLength: 40 })
   let locks = 0
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(99_999), moments, (seed, permilles) => {
       const run = sampleMoments(sim, { scenario: 'isolation/sandbox-2', settings }, String(seed), permilles)
       for (const { view, brief, full } of run) {
@@ -86,7 +86,7 @@ test.each([
         locks += rows?.filter(({ lockedBy }) => lockedBy !== null).length ?? 0
       }
     }),
-    { numRuns: tries(20), endOnFailure: true, unbiased: true },
+    { numRuns: tries(20), endOnFailure: true, plugins: [fc.unbiased()] },
   )
   expect(locks).toBeGreaterThan(0)
 })

@@ -1,6 +1,6 @@
 // Session guarantees and causal consistency of random small histories, against their definitions.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type History, withUnknownOutcome } from '../../src/check/history.ts'
 import { type Consistency, judge } from '../../src/check/judge.ts'
@@ -31,22 +31,22 @@ const RUNS = 1000 / CASES.length
 describe.each(CASES)('%s', (_name, model, shape) => {
   const { initial } = MODELS[model]
 
-  test.each(GUARANTEES)('%s is as it is defined', (guarantee) => {
-    compare(model, guarantee, shape, (history) => naiveGuarantee(history, initial, guarantee))
+  test.each(GUARANTEES)('%s is as it is defined', async (guarantee) => {
+    await compare(model, guarantee, shape, (history) => naiveGuarantee(history, initial, guarantee))
   })
 
-  test.each(CAUSALITIES)('%s is as it is defined', (causality) => {
+  test.each(CAUSALITIES)('%s is as it is defined', async (causality) => {
     const small = { ...shape, most: 5 }
-    compare(model, causality, small, (history) => naiveCausal(history, initial, causality))
+    await compare(model, causality, small, (history) => naiveCausal(history, initial, causality))
   })
 })
 
-function compare(
+async function compare(
   model: ModelName,
   consistency: Consistency,
   shape: Shape,
   naive: (history: History) => boolean,
-): void {
+): Promise<void> {
   const told = { holds: 0, broken: 0 }
   const check = (history: History) => {
     const verdict = judge(history, { model, consistency })
@@ -56,7 +56,7 @@ function compare(
     expect(verdict.verdict).toBe(expected)
     if (verdict.verdict === 'broken') expectTight(verdict.evidence.operations, history, naive)
   }
-  fc.assert(fc.property(randomHistory(shape), check), { numRuns: RUNS, seed: 2 })
+  await fc.assert(fc.property(randomHistory(shape), check), { numRuns: RUNS, seed: 2 })
   expect(Math.min(told.holds, told.broken)).toBeGreaterThan(RUNS / 20)
 }
 

@@ -1,6 +1,6 @@
 // Random small histories: most are wrong in some way, and every consistency finds other ones wrong.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { History, HistoryOperation } from '../../src/check/history.ts'
 import type { Value } from '../../src/check/values.ts'
 

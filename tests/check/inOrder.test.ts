@@ -1,7 +1,7 @@
 // Linearizability and sequential consistency of random small histories, against trying every order: the verdict, the legal
 // order that proves it, or the smallest evidence and the longest order there is.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type History, type HistoryOperation, isOpen, withUnknownOutcome } from '../../src/check/history.ts'
 import { judge } from '../../src/check/judge.ts'
@@ -46,19 +46,22 @@ const CONSISTENCIES = [
 describe.each(CASES)('%s', (_name, model, shape) => {
   const { initial } = MODELS[model]
 
-  test.each(CONSISTENCIES)('%s: the verdict is that of trying everything', (consistency, naive, before) => {
-    const told = { holds: 0, broken: 0 }
-    const check = (history: History) => {
-      const verdict = judge(history, { model, consistency })
-      const expected = naive(history, initial) ? 'holds' : 'broken'
-      told[expected]++
-      expect(verdict.verdict).toBe(expected)
-      if (verdict.verdict === 'holds') expect(orderProblem(verdict, history, before, initial)).toBeNull()
-      if (verdict.verdict === 'broken') expectEvidence(verdict, history, naive, before, initial)
-    }
-    fc.assert(fc.property(randomHistory(shape), check), { numRuns: RUNS, seed: 1 })
-    expect(Math.min(told.holds, told.broken)).toBeGreaterThan(RUNS / 20)
-  })
+  test.each(CONSISTENCIES)(
+    '%s: the verdict is that of trying everything',
+    async (consistency, naive, before) => {
+      const told = { holds: 0, broken: 0 }
+      const check = (history: History) => {
+        const verdict = judge(history, { model, consistency })
+        const expected = naive(history, initial) ? 'holds' : 'broken'
+        told[expected]++
+        expect(verdict.verdict).toBe(expected)
+        if (verdict.verdict === 'holds') expect(orderProblem(verdict, history, before, initial)).toBeNull()
+        if (verdict.verdict === 'broken') expectEvidence(verdict, history, naive, before, initial)
+      }
+      await fc.assert(fc.property(randomHistory(shape), check), { numRuns: RUNS, seed: 1 })
+      expect(Math.min(told.holds, told.broken)).toBeGreaterThan(RUNS / 20)
+    },
+  )
 })
 
 type Before = (a: HistoryOperation, b: HistoryOperation) => boolean

@@ -1,6 +1,6 @@
 // Isolation: the verdict is that of trying every serial order, and each phenomenon is called by its name.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type AnomalyName, anomalyIn } from '../../src/check/transactions/anomalies.ts'
 import type { Read, Transaction, TransactionHistory } from '../../src/check/transactions/history.ts'
@@ -146,9 +146,9 @@ const someHistory = fc
   })
 
 describe('against trying every serial order', () => {
-  it('2,000 small histories have the same verdict', () => {
+  it('2,000 small histories have the same verdict', async () => {
     const seen = { holds: 0, broken: 0 }
-    fc.assert(
+    await fc.assert(
       fc.property(someHistory, (given) => {
         const verdict = anomalyIn(given) === null ? 'holds' : 'broken'
         seen[verdict]++

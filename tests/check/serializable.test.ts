@@ -1,6 +1,6 @@
 // Histories of whole transactions: the verdict is that of trying every order, and what breaks them is called by its name.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { History, HistoryOperation } from '../../src/check/history.ts'
 import { judge } from '../../src/check/judge.ts'
@@ -78,7 +78,7 @@ function hasOrder(left: History, store: Store): boolean {
   })
 }
 
-test.each(['append', 'w'] as const)('%s: the verdict is that of trying every order', (write) => {
+test.each(['append', 'w'] as const)('%s: the verdict is that of trying every order', async (write) => {
   const seen = { holds: 0, broken: 0, undecided: 0 }
   const check = (drafts: readonly Draft[]) => {
     const history = historyOf(drafts, write)
@@ -90,7 +90,7 @@ test.each(['append', 'w'] as const)('%s: the verdict is that of trying every ord
     )
     if (verdict !== 'undecided') expect(verdict).toBe(isPossible ? 'holds' : 'broken')
   }
-  fc.assert(fc.property(someDrafts, check), { numRuns: 600, seed: 1 })
+  await fc.assert(fc.property(someDrafts, check), { numRuns: 600, seed: 1 })
   expect(Math.min(seen.holds, seen.broken)).toBeGreaterThan(60)
   expect(seen.undecided).toBe(0)
 })

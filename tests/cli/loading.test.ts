@@ -7,7 +7,6 @@ import { sim as load } from '../../sims/load/sim.ts'
 /** Runs a command in a new process, since other tests have loaded every system into this one. */
 function systemsLoadedBy(args: readonly string[]): string | undefined {
   const script = `
-    await import('./dev/stripTypes.js')
     const { runCommand } = await import('./src/cli/main.ts')
     const { SYSTEMS } = await import('./src/app/systems.ts')
     process.exitCode = await runCommand(${JSON.stringify(args)})

@@ -9,8 +9,8 @@ import { tries } from '../effort.ts'
 import { drawnOn, need } from './designs.ts'
 import { SHOP } from './drawn.ts'
 
-test('any sequence of edits gives a design that can be stored', () => {
-  fc.assert(
+test('any sequence of edits gives a design that can be stored', async () => {
+  await fc.assert(
     fc.property(drawnOn(SHOP), (design) => {
       expect(checkDesign(JSON.parse(JSON.stringify(design)))).toEqual({ ok: true, value: design })
     }),

@@ -59,7 +59,7 @@ test.each([
   })
 })
 
-test('every mutated design is refused, or can be described', () => {
+test('every mutated design is refused, or can be described', async () => {
   const values = [
     undefined,
     null,
@@ -96,7 +96,7 @@ test('every mutated design is refused, or can be described', () => {
     fc.tuple(fc.oneof(at('count'), at('slice')), fc.constantFrom(2, 10, 1e5)),
     { arbitrary: fc.constantFrom(...validOptions), weight: 2 },
   )
-  const samples = fc.sample(fc.array(mutation, { minLength: 1, maxLength: 4 }), {
+  const samples = await fc.sample(fc.array(mutation, { minLength: 1, maxLength: 4 }), {
     seed: 3,
     numRuns: IS_LONG ? 10_000 : 1_000,
   })

@@ -16,8 +16,8 @@ function parse(text: string) {
   return reading.value.design
 }
 
-test('parsing the text of any design gives that design', () => {
-  fc.assert(
+test('parsing the text of any design gives that design', async () => {
+  await fc.assert(
     fc.property(anyLegacyDesign, (design) => {
       const text = serializeDesign(design)
       expect(parse(text), text).toEqual(design)

@@ -1,5 +1,5 @@
 // Random run documents over the lab's small sim: everything a person could have done to a run.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type RunDocument, stockDocument, withoutPlayhead } from '../../src/document/document.ts'
 import type { LinkBranch, LinkBranchTree } from '../../src/document/links/branchTree.ts'
 import { userInterventionId } from '../../src/document/links/pack.ts'

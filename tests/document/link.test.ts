@@ -1,6 +1,6 @@
 // Links: what goes in comes out, what is mangled is told, and a hundred interventions fit into 2,000 characters.
 import { deflateRawSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import { type RunDocument, stockDocument } from '../../src/document/document.ts'
 import { toBase64Url } from '../../src/document/links/codec.ts'
@@ -87,7 +87,7 @@ test('what is disabled must be there', async () => {
 
 test('random documents come back from their links and files', async () => {
   await fc.assert(
-    fc.asyncProperty(document, async (each) => {
+    fc.property(document, async (each) => {
       const link = await writeLink(each, sims)
       expect(await read(link)).toEqual({ document: each, problem: null })
       expect(await read(writeFile(each))).toEqual({ document: each, problem: null })
@@ -98,7 +98,7 @@ test('random documents come back from their links and files', async () => {
 
 test('random trees of branches come back from their links, whichever is on show', async () => {
   await fc.assert(
-    fc.asyncProperty(family, fc.array(fc.string({ maxLength: 20 })), async (each, see) => {
+    fc.property(family, fc.array(fc.string({ maxLength: 20 })), async (each, see) => {
       const { document: shown } = each.branches[each.shown]!
       const link = await writeLink(shown, sims, { family: each, see })
       expect(await read(link)).toEqual({ document: shown, problem: null, family: each })
@@ -131,7 +131,7 @@ test('100 interventions fit into 2,000 characters', async () => {
     maxLength: 100,
   })
   const lengths = await Promise.all(
-    fc.sample(deeds, { numRuns: 20, seed: 2 }).map(async (list) => {
+    (await fc.sample(deeds, { numRuns: 20, seed: 2 })).map(async (list) => {
       const inOrder = [...list].sort((a, b) => a[0] - b[0])
       return (await writeLink({ ...stock, added: interventionsOf(inOrder) }, sims)).length
     }),
@@ -243,7 +243,7 @@ test('mangled links never throw and always leave something to run', async () => 
     )
     .map(([each, wounds, isFile]) => ({ each, wounds, isFile }))
   await fc.assert(
-    fc.asyncProperty(mangled, async ({ each, wounds, isFile }) => {
+    fc.property(mangled, async ({ each, wounds, isFile }) => {
       let text = isFile ? writeFile(each) : await writeLink(each, sims)
       for (const [at, cut, insert] of wounds)
         text = text.slice(0, at % text.length || 0) + insert + text.slice((at % (text.length || 1)) + cut)
@@ -254,7 +254,7 @@ test('mangled links never throw and always leave something to run', async () => 
     { numRuns: tries(8_000), seed: 3 },
   )
   await fc.assert(
-    fc.asyncProperty(fc.string({ unit: 'binary', maxLength: 200 }), async (text) => {
+    fc.property(fc.string({ unit: 'binary', maxLength: 200 }), async (text) => {
       expect((await read(text)).document.sim).toBe('ping')
       expect((await read(`#/ping/pings?x=${text}`)).document.scenario).toBe('ping/pings')
     }),

@@ -2,7 +2,7 @@
 // touched is not touched here either.
 
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { readRun, writeFile, writeLink } from '../../src/document/links/link.ts'
@@ -105,7 +105,7 @@ test('the system and what is on show are found in it too', async () => {
 
 test('links and files of 500 random runs are left as they are', async () => {
   await fc.assert(
-    fc.asyncProperty(document, async (each) => {
+    fc.property(document, async (each) => {
       const written = await writeLink(each, [place.sim])
       expect(normalizePastedText(written)).toBe(written)
       expect(normalizePastedText(writeFile(each))).toBe(writeFile(each).trim())

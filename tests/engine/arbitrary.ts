@@ -1,6 +1,6 @@
 // Interventions of every kind on the ping system, for property tests.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Command, Intervention } from '../../src/engine/intervention.ts'
 
 const node = fc.constantFrom('n1', 'n2', 'n3')

@@ -1,7 +1,7 @@
 // Our own ln and exp, and the distributions made of them. Math.log and Math.exp judge them here and nowhere else:
 // they are good to an ulp, but not the same in every engine, so no result is compared with them bit by bit.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Distribution, MAX_SAMPLE_US, sample, typicalMaxUs } from '../../src/engine/distribution.ts'
 import { Fingerprint } from '../../src/engine/fingerprint.ts'
@@ -16,9 +16,9 @@ function ulps(actual: number, expected: number): number {
   return Math.abs(actual - expected) / 2 ** (exponent - 52)
 }
 
-test('ln is within 2 ulp of the logarithm, from the smallest normal double to the largest', () => {
+test('ln is within 2 ulp of the logarithm, from the smallest normal double to the largest', async () => {
   const positive = fc.double({ min: 2.3e-308, max: 1.7e308, noNaN: true, noDefaultInfinity: true })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(positive, fc.double({ min: 1e-9, max: 4, noNaN: true })), (x) => {
       if (x !== 1) expect(ulps(ln(x), Math.log(x))).toBeLessThanOrEqual(2)
     }),
@@ -27,8 +27,8 @@ test('ln is within 2 ulp of the logarithm, from the smallest normal double to th
   expect(ln(1)).toBe(0)
 })
 
-test('exp is within 2 ulp of the exponential', () => {
-  fc.assert(
+test('exp is within 2 ulp of the exponential', async () => {
+  await fc.assert(
     fc.property(fc.double({ min: -700, max: 700, noNaN: true }), (x) => {
       expect(ulps(exp(x), Math.exp(x))).toBeLessThanOrEqual(2)
     }),
@@ -80,8 +80,8 @@ const draws = fc.oneof(
   fc.constantFrom(0, 2 ** -32, 0.5, 1 - 2 ** -32, 1 - 2 ** -53),
 )
 
-test('a sample is a whole number of microseconds within bounds, also where a person mixed up the bounds', () => {
-  fc.assert(
+test('a sample is a whole number of microseconds within bounds, also where a person mixed up the bounds', async () => {
+  await fc.assert(
     fc.property(distributions, draws, (distribution, u) => {
       const sampleUs = sample(distribution, u)
       expect(Number.isSafeInteger(sampleUs)).toBe(true)
@@ -92,7 +92,7 @@ test('a sample is a whole number of microseconds within bounds, also where a per
   )
 })
 
-test('a sample grows with its draw, so that one draw says it all', () => {
+test('a sample grows with its draw, so that one draw says it all', async () => {
   const ordered = distributions.filter(
     (d) =>
       !(
@@ -102,7 +102,7 @@ test('a sample grows with its draw, so that one draw says it all', () => {
         (d.kind === 'exponential' && d.meanUs < d.minUs)
       ),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(ordered, draws, draws, (distribution, u, v) => {
       expect(sample(distribution, Math.min(u, v))).toBeLessThanOrEqual(sample(distribution, Math.max(u, v)))
     }),

@@ -1,11 +1,11 @@
 // The two forms that keep a long run small give back exactly what went in.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { load, save } from '../../src/engine/saved.ts'
 import { Scalars, StringTable } from '../../src/engine/scalars.ts'
 
-test('scalars of every kind and size come back, also across pages, and can be skipped', () => {
+test('scalars of every kind and size come back, also across pages, and can be skipped', async () => {
   const edges = [
     0,
     31,
@@ -23,7 +23,7 @@ test('scalars of every kind and size come back, also across pages, and can be sk
     [null, null],
   ]
   const any = fc.oneof(fc.constantFrom<unknown>(...edges), fc.integer(), fc.maxSafeInteger(), fc.string())
-  const values = fc.sample(any, 20_000)
+  const values = await fc.sample(any, { numRuns: 20_000 })
   const scalars = new Scalars(new StringTable())
   for (const value of values) scalars.push(value)
   expect(values.map(() => scalars.read())).toEqual(values)

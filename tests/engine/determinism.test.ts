@@ -1,6 +1,6 @@
 // Determinism itself: twice the same, in odd steps the same, through a checkpoint the same, with a trace the same.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../src/engine/intervention.ts'
 import { Trace } from '../../src/engine/trace.ts'
@@ -15,8 +15,8 @@ function ended(world: World): string {
   return `${world.fingerprint()} ${world.rows} ${JSON.stringify(world.nodes.map((node) => [node.disk, node.memory]))}`
 }
 
-test('the same run twice, with and without a trace', () => {
-  fc.assert(
+test('the same run twice, with and without a trace', async () => {
+  await fc.assert(
     fc.property(interventions(END_US), (list) => {
       const plain = ended(pingWorld({ interventions: list }))
       const trace = new Trace(['n1', 'n2', 'n3'])
@@ -28,8 +28,8 @@ test('the same run twice, with and without a trace', () => {
   )
 })
 
-test('advanced in odd steps, or event by event, it is the same run', () => {
-  fc.assert(
+test('advanced in odd steps, or event by event, it is the same run', async () => {
+  await fc.assert(
     fc.property(interventions(END_US), fc.integer({ min: 1, max: 9000 }), (list, stepUs) => {
       const whole = ended(pingWorld({ interventions: list }))
       const odd = pingWorld({ interventions: list })
@@ -40,8 +40,8 @@ test('advanced in odd steps, or event by event, it is the same run', () => {
   )
 })
 
-test('through a checkpoint, taken anywhere and stored as JSON, it is the same run', () => {
-  fc.assert(
+test('through a checkpoint, taken anywhere and stored as JSON, it is the same run', async () => {
+  await fc.assert(
     fc.property(interventions(END_US), fc.nat(END_US / 2), fc.nat(5), (list, atUs, steps) => {
       const spec = pingSpec({ interventions: list })
       const whole = ended(createWorld(spec))

@@ -1,6 +1,6 @@
 // What a crash leaves on disk, against the naive disk: a copy of the whole record after every write.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   appendItem,
@@ -79,8 +79,8 @@ class Both {
   }
 }
 
-test('a crash takes back exactly what was not synced', () => {
-  fc.assert(
+test('a crash takes back exactly what was not synced', async () => {
+  await fc.assert(
     fc.property(opsWithOverwrites, (list) => {
       const both = new Both()
       for (const each of list) both.perform(each)
@@ -90,8 +90,8 @@ test('a crash takes back exactly what was not synced', () => {
   )
 })
 
-test('the durable length of a log is what a crash and everything before it would leave alone', () => {
-  fc.assert(
+test('the durable length of a log is what a crash and everything before it would leave alone', async () => {
+  await fc.assert(
     fc.property(ops, (list) => {
       const both = new Both()
       for (const each of list) both.perform(each)
@@ -118,8 +118,8 @@ test('the journal is as long as what is not synced, however long the log', () =>
   expect(both.disk.journal.length).toBe(3)
 })
 
-test('a saved disk is not changed by what is written later', () => {
-  fc.assert(
+test('a saved disk is not changed by what is written later', async () => {
+  await fc.assert(
     fc.property(ops, ops, (before, after) => {
       const both = new Both()
       for (const each of before) both.perform(each)
@@ -202,8 +202,8 @@ describe('in a world', () => {
     return durable
   }
 
-  test('a crash leaves what the finished syncs had covered', () => {
-    fc.assert(
+  test('a crash leaves what the finished syncs had covered', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.integer({ min: 1, max: 90 }), step), { maxLength: 25 }),
         fc.nat(200),

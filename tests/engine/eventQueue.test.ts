@@ -1,6 +1,6 @@
 // The event queue against the naive one: a sorted array.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { EventQueue } from '../../src/engine/eventQueue.ts'
 
@@ -23,8 +23,8 @@ class SortedArray {
 /** null pops; a number pushes an event at that time. Few different times, so that most of them tie. */
 const actions = fc.array(fc.option(fc.nat(9), { freq: 2 }), { maxLength: 900 })
 
-test('events come out by time, and equal times in the order of pushing', () => {
-  fc.assert(
+test('events come out by time, and equal times in the order of pushing', async () => {
+  await fc.assert(
     fc.property(actions, (list) => {
       const queue = new EventQueue()
       const naive = new SortedArray()
@@ -40,8 +40,8 @@ test('events come out by time, and equal times in the order of pushing', () => {
   )
 })
 
-test('ties are settled by seq, not by the order in which slots are filled or pushed', () => {
-  fc.assert(
+test('ties are settled by seq, not by the order in which slots are filled or pushed', async () => {
+  await fc.assert(
     fc.property(fc.shuffledSubarray([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11], { minLength: 12 }), (seqs) => {
       const queue = new EventQueue()
       for (const seq of seqs) queue.push(5, seq, filled(queue, seq))
@@ -52,8 +52,8 @@ test('ties are settled by seq, not by the order in which slots are filled or pus
   )
 })
 
-test('every pending event is seen once, with its time', () => {
-  fc.assert(
+test('every pending event is seen once, with its time', async () => {
+  await fc.assert(
     fc.property(actions, (list) => {
       const queue = new EventQueue()
       const naive = new SortedArray()

@@ -1,6 +1,6 @@
 // A listener is told of every thing that the impact of a fault counts, and of nothing else; and listening changes nothing.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { FaultListener } from '../../src/engine/faultImpact.ts'
 import type { FaultImpact } from '../../src/engine/intervention.ts'
@@ -9,9 +9,9 @@ import { pingWorld } from './pingSystem.ts'
 
 const END_US = 200_000
 
-test('what is told adds up to what is counted', () => {
+test('what is told adds up to what is counted', async () => {
   let told = 0
-  fc.assert(
+  await fc.assert(
     fc.property(interventions(END_US), (list) => {
       const seen: Record<string, FaultImpact> = {}
       const add = (fault: string, what: keyof FaultImpact, amount: number) => {

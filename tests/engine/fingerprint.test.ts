@@ -1,6 +1,6 @@
 // The fingerprint: equal for equal runs, another one for whatever is different in them.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { Fingerprint } from '../../src/engine/fingerprint.ts'
 import type { Message, Process } from '../../src/engine/process.ts'
@@ -23,8 +23,8 @@ const scalar = fc.oneof(
 )
 const keys = ['a', 'b', 'c'] as const
 
-test('sixteen hexadecimal digits, the same for the same', () => {
-  fc.assert(
+test('sixteen hexadecimal digits, the same for the same', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       expect(printOf(value)).toMatch(/^[0-9a-f]{16}$/)
       expect(printOf(JSON.parse(JSON.stringify(value)))).toBe(printOf(JSON.parse(JSON.stringify(value))))
@@ -51,9 +51,9 @@ describe('in a run', () => {
     return world.fingerprint()
   }
 
-  test('every field of a message counts, at any depth', () => {
+  test('every field of a message counts, at any depth', async () => {
     const fields = fc.record({ a: scalar, b: scalar, c: scalar })
-    fc.assert(
+    await fc.assert(
       fc.property(fields, fc.constantFrom(...keys), scalar, (message, key, value) => {
         const same = Object.is(message[key], value)
         const other = { ...message, [key]: value }

@@ -5,8 +5,7 @@ import { createWorld, type World, type WorldOptions } from '../../src/engine/wor
 import type { WorldSpec } from '../../src/engine/worldSpec.ts'
 
 type Ping =
-  | { readonly type: 'Ping'; readonly count: number }
-  | { readonly type: 'Pong'; readonly count: number }
+  { readonly type: 'Ping'; readonly count: number } | { readonly type: 'Pong'; readonly count: number }
 interface PingDisk {
   sent: number
   log: number[]

@@ -1,6 +1,6 @@
 // Snapshots: what they share with the world, that they are never changed by it, and that they forget nothing.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { clone } from '../../src/engine/clone.ts'
 import type { Observer } from '../../src/engine/observer.ts'
@@ -85,8 +85,8 @@ describe('shared and not shared', () => {
 })
 
 describe('isolation in time', () => {
-  test('what the world does later does not change a snapshot', () => {
-    fc.assert(
+  test('what the world does later does not change a snapshot', async () => {
+    await fc.assert(
       fc.property(interventions(END_US), fc.nat(END_US), (list, atUs) => {
         const world = createWorld(pingSpec({ interventions: list, observer: counter }))
         world.advanceTo(atUs)
@@ -102,8 +102,8 @@ describe('isolation in time', () => {
     )
   })
 
-  test('a snapshot of a restored world is the same snapshot', () => {
-    fc.assert(
+  test('a snapshot of a restored world is the same snapshot', async () => {
+    await fc.assert(
       fc.property(interventions(END_US), fc.nat(END_US), (list, atUs) => {
         const spec = pingSpec({ interventions: list, observer: counter })
         const first = createWorld(spec)

@@ -58,7 +58,7 @@ test('a whole session, as in the page, reaches its limit within a 512 MB heap', 
     await handle.load('load/own')
     await handle.lab.setLine('${FAN_OUT}')
     console.log((await handle.lab.seek({ us: ${20 * S} })).run.limit)`
-  const flags = ['--max-old-space-size=512', '--import', './dev/stripTypes.js', '--input-type=module']
+  const flags = ['--max-old-space-size=512', '--input-type=module']
   expect(execFileSync('node', [...flags, '-e', script], { encoding: 'utf8' })).toContain('limit of 50 MB')
 }, 120_000)
 

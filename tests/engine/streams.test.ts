@@ -1,6 +1,6 @@
 // Named streams of chance: what a name draws depends on the seed and the name alone.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import alea from 'seedrandom/lib/alea.js'
 import { expect, test } from 'vitest'
 import { LATEST_DICE } from '../../src/engine/dice.ts'
@@ -13,8 +13,8 @@ function drawn(streams: Streams, name: string, count: number): number[] {
   return Array.from({ length: count }, () => streams.draw(name))
 }
 
-test('each stream draws the same, whatever the others draw between', () => {
-  fc.assert(
+test('each stream draws the same, whatever the others draw between', async () => {
+  await fc.assert(
     fc.property(fc.string(), order, (seed, names) => {
       const mixed = createStreams(seed)
       const got: Record<string, number[]> = {}
@@ -39,8 +39,8 @@ test('draws lie in [0, 1)', () => {
   }
 })
 
-test('saved mid-way, as JSON, and restored, every stream goes on where it was', () => {
-  fc.assert(
+test('saved mid-way, as JSON, and restored, every stream goes on where it was', async () => {
+  await fc.assert(
     fc.property(order, order, (before, after) => {
       const straight = createStreams('7')
       for (const name of before) straight.draw(name)
@@ -66,8 +66,8 @@ test('a stream that is not opened after a restore is carried on as it was', () =
   ).toEqual(['early', 'other'])
 })
 
-test('what the first dice draw is what seedrandom draws, also through a save', () => {
-  fc.assert(
+test('what the first dice draw is what seedrandom draws, also through a save', async () => {
+  await fc.assert(
     fc.property(fc.string(), fc.constantFrom(...NAMES), fc.nat(300), (seed, name, count) => {
       const own = alea(`${seed}|${name}`, { state: true })
       const streams = createStreams(seed, 1)

@@ -1,7 +1,7 @@
 // The trace: causes, notes, messages packed and unpacked, and forgetting the end of it.
 
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../src/engine/intervention.ts'
 import { Int32Column } from '../../src/engine/pages.ts'
@@ -23,8 +23,8 @@ function recorded(list: readonly Intervention[], endUs = END_US): { trace: Trace
 }
 
 describe('causes', () => {
-  test('every row has an earlier cause, in a chain that ends at a start or at a person', () => {
-    fc.assert(
+  test('every row has an earlier cause, in a chain that ends at a start or at a person', async () => {
+    await fc.assert(
       fc.property(interventions(END_US), (list) => {
         const { trace } = recorded(list)
         for (let row = 0; row < trace.rows; row++) {
@@ -37,8 +37,8 @@ describe('causes', () => {
     )
   })
 
-  test('the cause of a message’s end is what sent it, which the sender’s disk may have kept waiting', () => {
-    fc.assert(
+  test('the cause of a message’s end is what sent it, which the sender’s disk may have kept waiting', async () => {
+    await fc.assert(
       fc.property(interventions(END_US), (list) => {
         const { trace } = recorded(list)
         for (let id = 0; id < trace.messages; id++) {
@@ -88,8 +88,8 @@ describe('causes', () => {
 })
 
 describe('truncate', () => {
-  test('forgetting the end and recording it again gives the trace as if nothing had been forgotten', () => {
-    fc.assert(
+  test('forgetting the end and recording it again gives the trace as if nothing had been forgotten', async () => {
+    await fc.assert(
       fc.property(interventions(END_US), interventions(END_US), fc.nat(END_US), (list, others, cutUs) => {
         const { trace, world } = recorded(list, cutUs)
         const snapshot = world.snapshot()
@@ -152,8 +152,8 @@ describe('messages', () => {
     .tuple(fc.constantFrom('A', 'B', 'C'), fc.dictionary(names, scalar, { maxKeys: 5 }))
     .map(([type, fields]) => ({ type, ...fields }))
 
-  test('scalars are told as they were sent', () => {
-    fc.assert(
+  test('scalars are told as they were sent', async () => {
+    await fc.assert(
       fc.property(fc.array(message, { maxLength: 30 }), (list) => {
         const trace = new Trace(NODES)
         for (const [id, each] of list.entries()) trace.sent(id, 0, 1, id, 0, 0, 10, each)
@@ -173,8 +173,8 @@ describe('messages', () => {
     expect(trace.messageAt(0).message).toEqual({ type: 'A', entries: [null, null], none: [], record: null })
   })
 
-  test('notes keep code, node and parameters, in order', () => {
-    fc.assert(
+  test('notes keep code, node and parameters, in order', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.integer({ min: -1, max: 2 }), fc.string(), fc.array(scalar, { maxLength: 4 }))),
         (list) => {
@@ -198,8 +198,8 @@ describe('messages', () => {
   })
 })
 
-test('the row at a time is the last one at or before it', () => {
-  fc.assert(
+test('the row at a time is the last one at or before it', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(20)), fc.integer({ min: -1, max: 22 }), (times, us) => {
       const trace = new Trace(NODES)
       const sorted = [...times].sort((a, b) => a - b)

@@ -1,6 +1,6 @@
 // Traces of runs that begin alike share their pages: each tells its own run, whatever the others write.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Command, Intervention } from '../../src/engine/intervention.ts'
 import { Int32Column, PAGE_ROWS, Pages } from '../../src/engine/pages.ts'
@@ -36,8 +36,8 @@ function forked({ list, world }: Run, others: readonly Intervention[]): Run {
 
 const times = fc.uniqueArray(fc.integer({ min: 1, max: END_US }), { minLength: 1, maxLength: 4 })
 
-test('each of several forks tells the run it would have been from the start, as does what they left', () => {
-  fc.assert(
+test('each of several forks tells the run it would have been from the start, as does what they left', async () => {
+  await fc.assert(
     fc.property(times, fc.array(interventions(END_US), { minLength: 5, maxLength: 5 }), (cuts, lists) => {
       const runs = [begun(lists[0]!)]
       for (const [i, us] of cuts.toSorted((a, b) => a - b).entries()) {

@@ -1,7 +1,7 @@
 // Laws of the timeline, for the scenarios of every sim: a moment holds all of its future, what is taken out was never
 // there, and undo is exact, whichever branches it crosses.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { sim as skeleton } from '../../sims/skeleton/sim.ts'
 import { SIMS } from '../../src/app/registry.ts'
@@ -51,13 +51,13 @@ describe('a fork without a change equals the original, at many moments of', () =
     return [`chaos on ${sim.id}`, trialSpec(sim, sim.scenarios[0]!, '7', false, options), 2_000_000] as const
   })
 
-  test.each([...stock, ...chaotic])('%s', (_, spec, endUs) => {
+  test.each([...stock, ...chaotic])('%s', async (_, spec, endUs) => {
     const timeline = new Timeline(spec)
     timeline.extendTo(endUs)
     const { trace, rows } = timeline
     const original = whole(timeline.end)
     const fork = createWorld(spec)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: -1, max: rows - 1 }), fc.double({ min: 0, max: 1 }), (row, share) => {
         const atUs = row < 0 ? 0 : trace.atUs(row)
         const nextUs = row + 1 < rows ? trace.atUs(row + 1) : endUs
@@ -74,14 +74,14 @@ describe('a fork without a change equals the original, at many moments of', () =
 
 test.each(somePlaces(2).map((place) => [place.scenario.id, place] as const))(
   '%s: a change at any moment equals a fresh run with it, and taken back the original',
-  (_, { sim, scenario }) => {
+  async (_, { sim, scenario }) => {
     const spec = specOf(sim, scenario, scenario.seed)
     const endUs = scenario.durationUs
     const timeline = new Timeline(spec)
     timeline.extendTo(endUs)
     const original = whole(timeline.end)
     const marks = timeline.marks.map(({ us }) => us)
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(fc.integer({ min: 0, max: endUs }), fc.constantFrom(...marks)),
         fc.nat(2),
@@ -128,24 +128,29 @@ function freshPrint({ sim, scenario }: Place, { document }: Session): string {
   return world.fingerprint()
 }
 
-test('leaving out k of n interventions, planned ones too, equals a fresh run that never had them', () => {
-  fc.assert(
-    fc.property(aPlace, fc.nat(999), fc.infiniteStream(fc.boolean()), (id, seed, coin) => {
-      const place = placeNamed(id)
-      const session = createDefaultSession(ALL, place)
-      const mine = troubles(place, String(seed))
-      const planned = place.scenario.interventions
-      const isLeft = () => coin.next().value === true
-      session.setInterventions(mine)
-      expect(endPrint(session)).toBe(freshPrint(place, session))
-      const rest = mine.filter(isLeft)
-      const without = planned.filter(isLeft).map(({ id }) => id)
-      session.setInterventions(rest, without)
-      const left = [...planned.filter(({ id }) => !without.includes(id)), ...rest]
-      const ids = interventionsOf(session.document, place.scenario).map(({ id }) => id)
-      expect(ids.toSorted()).toEqual(left.map(({ id }) => id).toSorted())
-      expect(endPrint(session)).toBe(freshPrint(place, session))
-    }),
+test('leaving out k of n interventions, planned ones too, equals a fresh run that never had them', async () => {
+  await fc.assert(
+    fc.property(
+      aPlace,
+      fc.nat(999),
+      fc.iterator(fc.boolean(), { minLength: Number.POSITIVE_INFINITY }),
+      (id, seed, coin) => {
+        const place = placeNamed(id)
+        const session = createDefaultSession(ALL, place)
+        const mine = troubles(place, String(seed))
+        const planned = place.scenario.interventions
+        const isLeft = () => coin.next().value === true
+        session.setInterventions(mine)
+        expect(endPrint(session)).toBe(freshPrint(place, session))
+        const rest = mine.filter(isLeft)
+        const without = planned.filter(isLeft).map(({ id }) => id)
+        session.setInterventions(rest, without)
+        const left = [...planned.filter(({ id }) => !without.includes(id)), ...rest]
+        const ids = interventionsOf(session.document, place.scenario).map(({ id }) => id)
+        expect(ids.toSorted()).toEqual(left.map(({ id }) => id).toSorted())
+        expect(endPrint(session)).toBe(freshPrint(place, session))
+      },
+    ),
     { numRuns: tries(40) },
   )
 })
@@ -153,8 +158,8 @@ test('leaving out k of n interventions, planned ones too, equals a fresh run tha
 /** One deed: on the branch that is so many on, at that time, or in the middle of that event's microsecond. */
 const deed = fc.record({ hop: fc.nat(5), us: fc.nat(900_000), isOnRow: fc.boolean(), which: fc.nat(999) })
 
-test('n interventions and n undos give each branch’s run back, and n redos give it again', () => {
-  fc.assert(
+test('n interventions and n undos give each branch’s run back, and n redos give it again', async () => {
+  await fc.assert(
     fc.property(aPlace, fc.nat(99), fc.array(deed, { minLength: 1, maxLength: 7 }), (id, seed, deeds) => {
       const place = placeNamed(id)
       const commands: readonly Command[] = troubles(place, String(seed)).map((one) => one.do)

@@ -1,7 +1,7 @@
 // What the lab promises of a scenario: exact seeks, links that restore, sentences for all that happens.
 
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { createWorld } from '../../src/engine/world.ts'
@@ -46,14 +46,14 @@ describe.each(all)('%s', (_id, place) => {
     while (session.state.canUndo) session.undo()
   })
 
-  test('seeks equal fresh runs to there', () => {
+  test('seeks equal fresh runs to there', async () => {
     const settings = startSettings(sim, scenario, {})
     const fresh = createWorld(
       worldSpec(sim, scenario, scenario.seed, settings, scenario.rules, scenario.interventions),
     )
     const prints = [fresh.fingerprint()]
     while (prints.length <= session.state.frame.rows && fresh.step()) prints.push(fresh.fingerprint())
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: -1, max: session.state.frame.rows - 1 }), (row) => {
         session.seek({ row })
         expect(session.fingerprint()).toBe(prints[row + 1])

@@ -1,7 +1,7 @@
 // A what-if changes one thing, on real protocols: whatever becomes of one message, the nth message of every link has
 // the same luck as before, and every node draws the same numbers, as far as both runs come to need them.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { sim as skeleton } from '../../sims/skeleton/sim.ts'
 import { SIMS } from '../../src/app/registry.ts'
@@ -89,12 +89,12 @@ function befall({ trace }: Run, id: number, what: string): Intervention {
 
 test.each([...SIMS, skeleton].map((sim) => [sim.id, sim] as const))(
   '%s: one message dropped, held, hurried, doubled or cut off changes no other draw',
-  (_, sim) => {
+  async (_, sim) => {
     const seeds = ['1', '2', '3', '4']
     const bases = new Map(seeds.map((seed) => [seed, run(sim, seed)]))
     // In many of these runs other messages are sent than in the base run, or nothing is shown by it.
     let parted = 0
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...seeds), fc.nat(9999), act, (seed, which, what) => {
         const base = bases.get(seed)!
         const id = which % base.trace.messages

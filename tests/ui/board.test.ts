@@ -1,6 +1,6 @@
 // The whiteboard's geometry and its pure edits.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Board, type Canvas, EMPTY_CANVAS, type Group } from '../../src/design/canvas.ts'
 import { copyItems, pasteItems, placeMembers } from '../../src/design/canvasEdits.ts'
@@ -37,7 +37,7 @@ const placeLarge = (points: readonly { x: number; y: number }[]) =>
     positions: Object.fromEntries(points.map((at, i) => [LARGE.design.components[i]!.name, at])),
   })
 
-test('cards never overlap, and storing an arrangement moves nothing', () => {
+test('cards never overlap, and storing an arrangement moves nothing', async () => {
   const points = fc.array(fc.record({ x: fc.nat(500), y: fc.nat(300) }), { maxLength: 20, size: 'max' })
   const property = fc.property(points, (some) => {
     const arranged = arrange(placeLarge(some))
@@ -46,7 +46,7 @@ test('cards never overlap, and storing an arrangement moves nothing', () => {
     expect(checkCanvas(canvas).ok).toBe(true)
     expect(toCanvas(arrange(withCanvas(LARGE, canvas)))).toEqual(canvas)
   })
-  fc.assert(property, SEEDED)
+  await fc.assert(property, SEEDED)
 })
 
 test('only boxes without a position are placed', () => {
@@ -66,7 +66,7 @@ test.each([
   expect(routeArrows(listLinks(CHAIN.design), cards.slice(0, 2), [])[0]!.path.start.side).toEqual({ x, y })
 })
 
-test('arrows avoid the boxes of any arrangement with room between them', () => {
+test('arrows avoid the boxes of any arrangement with room between them', async () => {
   const cells = Array.from({ length: 30 }, (_, i) => ({ x: (i % 6) * 200, y: Math.floor(i / 6) * 130 }))
   const property = fc.property(fc.shuffledSubarray(cells, { minLength: 20, maxLength: 20 }), (points) => {
     const { cards } = arrange(placeLarge(points))
@@ -77,7 +77,7 @@ test('arrows avoid the boxes of any arrangement with room between them', () => {
     )
     expect(crossing.map(({ key }) => key)).toEqual([])
   })
-  fc.assert(property, SEEDED)
+  await fc.assert(property, SEEDED)
 })
 
 test('a drag routes only the arrows of the moved box', () => {

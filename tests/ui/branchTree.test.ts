@@ -1,6 +1,6 @@
 // The tree of runs: every branch has a row, hangs on the line it left, crosses no other, and keeps its name legible.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { BranchPicture } from '../../src/lab/session/branches.ts'
 import { rowAfterKey, treeGeometry } from '../../src/ui/figures/branchTree/branchTree.ts'
@@ -64,8 +64,8 @@ const trees = fc
     return branches
   })
 
-test('however many there are, all are drawn and no line crosses another', () => {
-  fc.assert(
+test('however many there are, all are drawn and no line crosses another', async () => {
+  await fc.assert(
     fc.property(trees, (branches) => {
       const { rows } = draw(branches)
       expect(rows.map(({ id }) => id).sort()).toEqual(branches.map(({ id }) => id).sort())
@@ -80,8 +80,8 @@ test('however many there are, all are drawn and no line crosses another', () => 
   )
 })
 
-test('names stay on the figure, and lie on no line but their own', () => {
-  fc.assert(
+test('names stay on the figure, and lie on no line but their own', async () => {
+  await fc.assert(
     fc.property(trees, fc.constantFrom(320, 600, WIDTH), (branches, width) => {
       for (const { label, endX, x, name } of draw(branches, width).rows) {
         const [left, right] = label.isBefore ? [label.boxX, label.x] : [label.x, label.x + label.w - 6]

@@ -1,7 +1,7 @@
 // Charts over time: lines end at the needle, values stand beside them without touching, and nothing ahead is told.
 
 import { scaleLinear } from 'd3-scale'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { TimeChart, TimeCharts } from '../../src/kit/metrics/timeCharts.ts'
 import { placeAnnotations } from '../../src/ui/figures/charts/annotations.ts'
@@ -59,8 +59,8 @@ function drawn(atUs: number, more: Partial<ChartsInput> = {}) {
 }
 
 describe('the axis', () => {
-  it('has all of a story before the needle, and then lets time pass under it', () => {
-    fc.assert(
+  it('has all of a story before the needle, and then lets time pass under it', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1000, max: 1e9 }),
         fc.double({ min: 0, max: 3, noNaN: true }),

@@ -13,8 +13,8 @@ const place = fc.record({
   share: fc.double({ min: 0, max: 1, noNaN: true }),
 })
 
-test('the window is full of lines wherever it is, from the first to the last', () => {
-  fc.assert(
+test('the window is full of lines wherever it is, from the first to the last', async () => {
+  await fc.assert(
     fc.property(place, ({ total, share }) => {
       const { heightPx } = rowsInView(total, ROW, 0, BOX)
       expect(heightPx).toBeLessThan(HIGHEST)
@@ -35,8 +35,8 @@ test('the ends of the bar are the ends of the list', () => {
   }
 })
 
-test('scrolling to a line brings it into view, and a line in view moves nothing', () => {
-  fc.assert(
+test('scrolling to a line brings it into view, and a line in view moves nothing', async () => {
+  await fc.assert(
     fc.property(place, ({ total, share }) => {
       const i = Math.floor(share * (total - 1))
       const { heightPx, scrollTo } = rowsInView(total, ROW, 0, BOX)

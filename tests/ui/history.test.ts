@@ -1,5 +1,5 @@
 // Figures of the history: every value is in the chart, broken ones on top; every piece of evidence has its row.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type EvidenceOperation, evidenceGeometry } from '../../src/ui/figures/evidence/evidence.ts'
 import { seriesGeometry } from '../../src/ui/figures/series/series.ts'
@@ -13,8 +13,8 @@ const point = fc.record({
   isBroken: fc.boolean(),
 })
 
-test('a chart has a mark for every value, inside it, and the broken ones are drawn last', () => {
-  fc.assert(
+test('a chart has a mark for every value, inside it, and the broken ones are drawn last', async () => {
+  await fc.assert(
     fc.property(fc.array(point), (points) => {
       const g = seriesGeometry({ points, toUs: 2_000_000, atUs: 1_000_000 }, WIDTH, SIZES)
       expect(g.dots).toHaveLength(points.length)
@@ -54,11 +54,11 @@ const operation = (id: number): fc.Arbitrary<EvidenceOperation> =>
       place: null,
     }))
 
-test('evidence has a row an operation, in the order they were asked, and no text leaves the figure', () => {
+test('evidence has a row an operation, in the order they were asked, and no text leaves the figure', async () => {
   const operations = fc
     .integer({ min: 1, max: 9 })
     .chain((n) => fc.tuple(...Array.from({ length: n }, (_, id) => operation(id))))
-  fc.assert(
+  await fc.assert(
     fc.property(operations, (each) => {
       const { rows, axisY } = evidenceGeometry({ operations: each, faultSpans: [] }, WIDTH, SIZES)
       expect(rows.map(({ id }) => id).toSorted()).toEqual(each.map(({ id }) => id).toSorted())

@@ -1,6 +1,6 @@
 // What is held, on the lanes: bars never say more than has happened, and no two transactions share a place.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { HoldPicture } from '../../src/kit/pictures/transactionsPicture.ts'
 import { SIZES } from '../../src/ui/figures/shared/sizes.ts'
@@ -52,7 +52,7 @@ describe('holds', () => {
     expect(waits!.y).toBe(locks!.y)
   })
 
-  it('bars of two transactions never overlap, and all stay on their row', () => {
+  it('bars of two transactions never overlap, and all stay on their row', async () => {
     const some = fc.array(
       fc.record({
         of: fc.constantFrom('a', 'b', 'c', 'd'),
@@ -61,7 +61,7 @@ describe('holds', () => {
       }),
       { maxLength: 12 },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(some, (list) => {
         const holds = list.map(({ of, fromUs, lastsUs }) => hold({ of, fromUs, untilUs: fromUs + lastsUs }))
         const bars = placed(holds, 900_000)

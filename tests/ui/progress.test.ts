@@ -1,6 +1,6 @@
 // What somebody has played is never lost by reading it, whatever is read.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
@@ -22,7 +22,7 @@ test('what is written is read again', () => {
   expect(parse(serialize(some))).toEqual(some)
 })
 
-test('anything else is read as nothing, and never throws', () => {
+test('anything else is read as nothing, and never throws', async () => {
   const others = [
     '',
     'null',
@@ -33,7 +33,7 @@ test('anything else is read as nothing, and never throws', () => {
     serialize(some).replace('"version":1', '"version":9'),
   ]
   for (const text of others) expect(parse(text), text).toBeNull()
-  fc.assert(
+  await fc.assert(
     fc.property(fc.jsonValue(), fc.jsonValue(), (stories, course) => {
       const found = parse(JSON.stringify({ netsplit: 'progress', version: 1, stories, course }))
       expect(found).not.toBeNull()

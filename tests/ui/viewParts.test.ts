@@ -1,6 +1,6 @@
 // What a link carries of the page: whatever is on show comes back, and what means nothing is named and costs nothing.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { readViewParameters } from '../../src/document/links/viewParameters.ts'
 import type { LabState } from '../../src/lab/session/state.ts'
@@ -51,7 +51,7 @@ const diagrams = () => {
   return fc.oneof(fc.constant(DEFAULT_DIAGRAM_SETTINGS), open)
 }
 
-test('1,000 random views come back from their links', () => {
+test('1,000 random views come back from their links', async () => {
   const views = fc.record({
     selection: things(),
     isPresenting: fc.boolean(),
@@ -68,7 +68,7 @@ test('1,000 random views come back from their links', () => {
     fc.record({ ...tab('messages'), diagram: diagrams() }),
     fc.record({ ...tab('placement'), placement: fc.option(ids(PLACEMENT_VIEWS)), bars: ids(BARS) }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(views, drawers, (shown, drawer) => {
       const view = { ...createView().get(), ...shown, ...drawer }
       const see = writeView(view, state)
@@ -123,10 +123,10 @@ describe('what means nothing is named, and the rest holds', () => {
     expect([seen, problems]).toEqual([{ isInspecting: true, inspectTab: 'events' }, [problem]])
   })
 
-  test('10,000 mangled parts never throw', () => {
+  test('10,000 mangled parts never throw', async () => {
     const words = fc.constantFrom('select', 'tab', 'span', 'node', 'link', 'n1', ':', '12', 'ms', '__proto__')
     const mangled = fc.array(fc.oneof(words, fc.string({ maxLength: 3, unit: 'binary' })), { maxLength: 7 })
-    fc.assert(
+    await fc.assert(
       fc.property(mangled, (pieces) => {
         const { seen, problems } = readView([pieces.join('')], state)
         expect(Math.min(1, Object.keys(seen).length) + problems.length).toBe(1)

@@ -1,6 +1,6 @@
 // Who waits for whom: every wait is an arrow between two different places, and a round is told in its order.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { WaitPicture } from '../../src/kit/pictures/transactionsPicture.ts'
 import { waitCycleOf, waitGraphGeometry } from '../../src/ui/figures/waitGraph/waitGraph.ts'
@@ -12,13 +12,13 @@ function wait(from: string, to: string, isInCycle = false): WaitPicture {
 }
 
 describe('the wait-for graph', () => {
-  it('has each transaction once, inside the figure, and an arrow for each wait', () => {
+  it('has each transaction once, inside the figure, and an arrow for each wait', async () => {
     const names = fc.constantFrom('t1', 't2', 't3', 't4', 't10')
     const some = fc.uniqueArray(
       fc.tuple(names, names).filter(([a, b]) => a !== b),
       { selector: String, maxLength: 12 },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(some, (pairs) => {
         const { nodes, arrows, radius } = waitGraphGeometry(
           pairs.map(([a, b]) => wait(a, b)),

@@ -67,15 +67,7 @@ export interface Given {
  * rate limit, and a `counter` stores the state of a shared rate limit.
  */
 export type Role =
-  | 'service'
-  | 'api'
-  | 'consumer'
-  | 'database'
-  | 'cache'
-  | 'queue'
-  | 'log'
-  | 'limiter'
-  | 'counter'
+  'service' | 'api' | 'consumer' | 'database' | 'cache' | 'queue' | 'log' | 'limiter' | 'counter'
 export type Selector = Role | { readonly name: string }
 export type Operation = 'reads' | 'writes'
 

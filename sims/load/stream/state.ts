@@ -91,7 +91,7 @@ export function offsetAfter(log: readonly Batch[], length: number, group: number
 export function listEpochEnds(...logs: (readonly Batch[])[]): PartitionSurvey['ends'] {
   const ends: Record<number, number> = {}
   for (const log of logs)
-    for (let end = log.length; end > 0; ) {
+    for (let end = log.length; end > 0;) {
       const { epoch } = log[end - 1]!
       ends[epoch] = Math.max(ends[epoch] ?? 0, end)
       end = kafka.findEpochEnd(log, epoch - 1)

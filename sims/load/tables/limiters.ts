@@ -73,7 +73,7 @@ function passed(limiter: string, burst: number, times: readonly number[]): numbe
 function lastWaitMs(limiter: string, times: readonly number[]): number {
   const world = gatewayBench(limiter, 20, times)
   let lastUs = 0
-  for (let inTime = 0; world.step(5 * S); ) {
+  for (let inTime = 0; world.step(5 * S);) {
     const users = memoryOf<UsersMemory | null>(world, 'users')
     if (users === null || users.inTime === inTime) continue
     inTime = users.inTime

@@ -191,9 +191,4 @@ export type ServerMessage =
   | ReadIndexReply
 
 export type RaftMessage =
-  | ServerMessage
-  | ClientRequest
-  | ClientQuery
-  | ClientReply
-  | AdminRequest
-  | AdminReply
+  ServerMessage | ClientRequest | ClientQuery | ClientReply | AdminRequest | AdminReply

@@ -46,13 +46,7 @@ export function hasDynamicMembership(servers: readonly ServerView[]): boolean {
 }
 
 export type MembershipStatus =
-  | 'voter'
-  | 'learner'
-  | 'joining'
-  | 'spare'
-  | 'removed'
-  | 'not a member'
-  | 'barred'
+  'voter' | 'learner' | 'joining' | 'spare' | 'removed' | 'not a member' | 'barred'
 
 /**
  * The server's membership status according to its own disk. If a new server is not yet listed in its own log, the

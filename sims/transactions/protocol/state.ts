@@ -115,12 +115,7 @@ export interface StepRecord {
 }
 
 export type LogRecord =
-  | CoordinatorRecord
-  | ParticipantRecord
-  | AcceptorRecord
-  | SagaRecord
-  | StepRecord
-  | PaymentRecord
+  CoordinatorRecord | ParticipantRecord | AcceptorRecord | SagaRecord | StepRecord | PaymentRecord
 
 export interface Disk {
   /** The initial rows, before any log record. */

@@ -43,7 +43,7 @@ function neededWrites(
   if (steps.some(({ isPure, needs }) => isPure && needs === null)) return open
   const needed = new Set<Cell | null>(steps.map(({ needs }) => needs))
   const kept = new Set<HistoryOperation>()
-  for (let before = -1; before < kept.size; ) {
+  for (let before = -1; before < kept.size;) {
     before = kept.size
     for (const operation of open) {
       const { needs, gives } = stepOf(operation)

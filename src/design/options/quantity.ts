@@ -105,7 +105,7 @@ function readTokens(text: string): readonly Token[] {
     .replace(/\b(?:once|twice)$/i, (word) => (/once/i.test(word) ? '1 time' : '2 times'))
     .replace(/\b([rqt]ps)\s*[=:]\s*([\d.,_]+[km]?)/gi, '$2 $1')
   const tokens: Token[] = []
-  for (let at = 0; at < spaced.length; ) {
+  for (let at = 0; at < spaced.length;) {
     QUANTITY.lastIndex = WORD.lastIndex = at
     const quantity = QUANTITY.exec(spaced)
     const [word = ''] = quantity ?? WORD.exec(spaced) ?? []

@@ -29,8 +29,7 @@ export interface LinkBranch {
  * settings and rules.
  */
 export type LinkComparison =
-  | number
-  | { readonly name: string; readonly settings: Settings; readonly broken: readonly string[] | null }
+  number | { readonly name: string; readonly settings: Settings; readonly broken: readonly string[] | null }
 
 export interface LinkBranchTree {
   /** The main branch comes first, and parents come before their children. */

@@ -6,13 +6,7 @@ import type { Link } from '../../engine/intervention.ts'
 import type { NodeId } from '../../engine/process.ts'
 
 export type ShapeName =
-  | 'isolate-one'
-  | 'halves'
-  | 'minority'
-  | 'one-way'
-  | 'bridge'
-  | 'majorities-ring'
-  | 'leader-alone'
+  'isolate-one' | 'halves' | 'minority' | 'one-way' | 'bridge' | 'majorities-ring' | 'leader-alone'
 
 /** The name and links of a partition, as needed for a `cut` command. */
 export interface Shape {

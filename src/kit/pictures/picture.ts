@@ -16,24 +16,11 @@ export function hueOf(term: number): Hue {
 
 /** The symbol for a node. `follower` is also used for an ordinary server in a leaderless system. */
 export type Glyph =
-  | 'leader'
-  | 'follower'
-  | 'candidate'
-  | 'coordinator'
-  | 'participant'
-  | 'provider'
-  | 'client'
+  'leader' | 'follower' | 'candidate' | 'coordinator' | 'participant' | 'provider' | 'client'
 
 /** The icon for a message. The icon's shape shows the kind of message, and its hue shows the term or owner. */
 export type Mark =
-  | 'request'
-  | 'reply'
-  | 'vote'
-  | 'granted'
-  | 'refusal'
-  | 'heartbeat'
-  | 'snapshot'
-  | 'handover'
+  'request' | 'reply' | 'vote' | 'granted' | 'refusal' | 'heartbeat' | 'snapshot' | 'handover'
 
 export function isReplyMark(mark: Mark): boolean {
   return mark === 'reply' || mark === 'granted' || mark === 'refusal'

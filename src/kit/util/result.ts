@@ -2,8 +2,7 @@
 // offending value.
 
 export type Result<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly error: string }
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string }
 
 /** Summarizes several problems in one sentence: the first in full, and a count of the rest. */
 export function summarizeProblems(problems: readonly string[]): string {

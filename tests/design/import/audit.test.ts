@@ -1,6 +1,6 @@
 // Whatever is drawn and however it is corrected, each shape and arrow carries traffic as drawn or is named in a notice.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { compileDesign } from '../../../sims/load/design/compile.ts'
 import { importDesign } from '../../../sims/load/design/import/importDesign.ts'
@@ -55,7 +55,7 @@ function correct(
   return { ...old, ...pick(choices, type) }
 }
 
-test('nothing changes silently, and an edit of a flow is honored', { timeout: 300_000 }, () => {
+test('nothing changes silently, and an edit of a flow is honored', { timeout: 300_000 }, async () => {
   const property = fc.property(anyLabels, anyEdges, anyPicks, (labels, edges, picks) => {
     const text = [
       'graph LR',
@@ -92,5 +92,5 @@ test('nothing changes silently, and an edit of a flow is honored', { timeout: 30
       if (!calls.some(([from, to]) => from === resolve(labels[a]!) && to === resolve(labels[b]!)))
         expect(notices).toContain(`“${labels[a]}” → “${labels[b]}”`)
   })
-  fc.assert(property, RUNS)
+  await fc.assert(property, RUNS)
 })

@@ -1,6 +1,6 @@
 // Any diagram imports as a valid design that compiles, and damaged input never throws or hangs.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { compileDesign } from '../../../sims/load/design/compile.ts'
 import { importDesign } from '../../../sims/load/design/import/importDesign.ts'
@@ -60,7 +60,7 @@ function expectValid({ board }: Imported): void {
 
 test('any flowchart compiles without repair, and each shape is accounted for', {
   timeout: TIMEOUT_MS,
-}, () => {
+}, async () => {
   const property = fc.property(anyLabels, anyEdges, (labels, edges) => {
     const lines = [
       ...labels.map((label, i) => `n${i}["${label}"]`),
@@ -77,10 +77,10 @@ test('any flowchart compiles without repair, and each shape is accounted for', {
       if (!imported.guesses.kinds.some(({ id }) => id === `n${i}`)) expect(notices).toContain(`“${label}”`)
     })
   })
-  fc.assert(property, DIAGRAMS)
+  await fc.assert(property, DIAGRAMS)
 })
 
-test('boxes never overlap, however they were drawn', { timeout: TIMEOUT_MS }, () => {
+test('boxes never overlap, however they were drawn', { timeout: TIMEOUT_MS }, async () => {
   const property = fc.property(fc.array(fc.tuple(fc.nat(500), fc.nat(500)), { minLength: 2 }), (corners) => {
     const boxes = corners.map(([x, y], i) => box(`n${i}`, x, y, { label: { text: 'API' } }))
     const imported = need(
@@ -94,7 +94,7 @@ test('boxes never overlap, however they were drawn', { timeout: TIMEOUT_MS }, ()
       ),
     ).toEqual([])
   })
-  fc.assert(property, DIAGRAMS)
+  await fc.assert(property, DIAGRAMS)
 })
 
 test.each([
@@ -105,7 +105,7 @@ test.each([
     'free text',
     ['users (50/s) -> lb -> api x3 -[2 retries]-> postgres (2 replicas); api -> kafka -> worker'],
   ],
-])('mutated %s gives a valid board or an error', { timeout: TIMEOUT_MS }, (_, samples) => {
+])('mutated %s gives a valid board or an error', { timeout: TIMEOUT_MS }, async (_, samples) => {
   const anyEdit = fc.tuple(fc.noBias(fc.nat()), fc.nat(3), fc.constantFrom(...TOKENS))
   let accepted = 0
   const property = fc.property(
@@ -122,6 +122,6 @@ test.each([
       accepted += Number(result.ok)
     },
   )
-  fc.assert(property, MUTATIONS)
+  await fc.assert(property, MUTATIONS)
   expect(accepted).toBeGreaterThan(MUTATIONS.numRuns / 20)
 })

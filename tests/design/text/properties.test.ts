@@ -14,13 +14,13 @@ import { anyBoard, boardOf, SHOP } from './boards.ts'
 
 const SCALE = IS_LONG ? 10 : 1
 
-test('printing and then parsing preserves generated boards', () => {
+test('printing and then parsing preserves generated boards', async () => {
   const property = fc.property(anyBoard, (board) => {
     const text = printBoard(board)
     expect(isDesignText(text)).toBe(true)
     expect(boardOf(text), text).toEqual(board)
   })
-  fc.assert(property, { seed: 1, numRuns: 300 * SCALE, endOnFailure: true })
+  await fc.assert(property, { seed: 1, numRuns: 300 * SCALE, endOnFailure: true })
 }, 120_000)
 
 test('printing and then parsing preserves every released design', () => {
@@ -35,8 +35,8 @@ test('printing and then parsing preserves every released design', () => {
   }
 }, 120_000)
 
-test('mutated text gives either a board that can be stored or an error inside the text', () => {
-  const originals = fc.sample(anyBoard, { seed: 2, numRuns: 100 }).map(printBoard)
+test('mutated text gives either a board that can be stored or an error inside the text', async () => {
+  const originals = (await fc.sample(anyBoard, { seed: 2, numRuns: 100 })).map(printBoard)
   const tokens = [
     ...'[](){}"\\,.:;=*@#+-%09 \n\r\0\ufeff\ud800é🛒',
     '',
@@ -75,7 +75,7 @@ test('mutated text gives either a board that can be stored or an error inside th
       expect(boardOf(printBoard(reading.value)), text).toEqual({ design, canvas })
     },
   )
-  fc.assert(property, { seed: 3, numRuns: 1_000 * SCALE, endOnFailure: true })
+  await fc.assert(property, { seed: 3, numRuns: 1_000 * SCALE, endOnFailure: true })
   expect(accepted).toBeGreaterThan(20 * SCALE)
 }, 120_000)
 

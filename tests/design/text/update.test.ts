@@ -42,12 +42,12 @@ test.each([
   expect(applyChanges(TEXT, updateText(TEXT, boardOf(edited)))).toBe(edited)
 })
 
-test('any text can be updated to any board, and keeps the comments between statements', () => {
+test('any text can be updated to any board, and keeps the comments between statements', async () => {
   const property = fc.property(anyBoard, anyBoard, (before, after) => {
     const text = printBoard(before).replace(/\n(?![ }])/g, ' # keep\n')
     const updated = applyChanges(text, updateText(text, after))
     expect(boardOf(updated)).toEqual(after)
     expect(updated.split('# keep').length).toBe(text.split('# keep').length)
   })
-  fc.assert(property, { seed: 4, numRuns: 100, endOnFailure: true })
+  await fc.assert(property, { seed: 4, numRuns: 100, endOnFailure: true })
 })

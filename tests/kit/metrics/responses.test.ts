@@ -1,7 +1,7 @@
 // How clients were answered, counted by hand on small histories: no failure makes a number look better, and nobody who has
 // only just asked changes one.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Operation } from '../../../src/engine/observer.ts'
 import { type Metric, metricText } from '../../../src/kit/metrics/metric.ts'
@@ -121,8 +121,8 @@ describe('whatever clients are told', () => {
   const worth = ({ amount, none, isSoFar }: Metric) =>
     isSoFar === true || none === 'failed' ? Infinity : (amount ?? 0)
 
-  test('one answer less makes no number better', () => {
-    fc.assert(
+  test('one answer less makes no number better', async () => {
+    await fc.assert(
       fc.property(history, (told) => {
         const at = told.findIndex(([, each]) => each === 'ok')
         fc.pre(at >= 0)
@@ -133,8 +133,8 @@ describe('whatever clients are told', () => {
     )
   })
 
-  test('who asks now changes nothing for who was answered before', () => {
-    fc.assert(
+  test('who asks now changes nothing for who was answered before', async () => {
+    await fc.assert(
       fc.property(history, (told) => {
         fc.pre(told.some(([, each]) => each !== 'pending'))
         expect(numbers([...told, [0, 'pending']])).toEqual(numbers(told))

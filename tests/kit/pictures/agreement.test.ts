@@ -1,6 +1,6 @@
 // Who agrees on a key, held to what the words say: drawn copies are sets of writes, and one lacks what the other has.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { agreementOn, agreementText, byDisagreement, type Copy } from '../../../src/kit/pictures/agreement.ts'
 
@@ -19,8 +19,8 @@ const agreement = (seen: readonly Seen[]) => agreementOn('x', seen.map(copyOf), 
 describe('agreement on a key', () => {
   const drawn = fc.array(fc.integer({ min: 0, max: 7 }), { minLength: 1, maxLength: 6 })
 
-  test('each node stands once, beside those and only those that show the same', () => {
-    fc.assert(
+  test('each node stands once, beside those and only those that show the same', async () => {
+    await fc.assert(
       fc.property(drawn, (seen) => {
         const { shows } = agreement(seen)
         const placed = shows.flatMap(({ nodes, text }) => nodes.map((node) => `${node} ${text}`)).sort()
@@ -30,8 +30,8 @@ describe('agreement on a key', () => {
     )
   })
 
-  test('it is in conflict if and only if nobody has everything', () => {
-    fc.assert(
+  test('it is in conflict if and only if nobody has everything', async () => {
+    await fc.assert(
       fc.property(drawn, (seen) => {
         const all = seen.reduce((union, each) => union | each, 0)
         expect(agreement(seen).isApart).toBe(!seen.includes(all) && maximal(seen).size > 1)
@@ -39,8 +39,8 @@ describe('agreement on a key', () => {
     )
   })
 
-  test('who is behind is who lacks what somebody has and has nothing of its own', () => {
-    fc.assert(
+  test('who is behind is who lacks what somebody has and has nothing of its own', async () => {
+    await fc.assert(
       fc.property(drawn, (seen) => {
         const best = maximal(seen)
         for (const { text, isBehind } of agreement(seen).shows)
@@ -49,8 +49,8 @@ describe('agreement on a key', () => {
     )
   })
 
-  test('up to four different things have four different hues, and avoid those of something else', () => {
-    fc.assert(
+  test('up to four different things have four different hues, and avoid those of something else', async () => {
+    await fc.assert(
       fc.property(drawn, (seen) => {
         const hues = agreement(seen).shows.map(({ hue }) => hue)
         expect(new Set(hues).size).toBe(Math.min(4, hues.length))

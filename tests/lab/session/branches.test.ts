@@ -1,7 +1,7 @@
 // Acting in the past forks: nothing is discarded, the main line is one step away and as it was, and every branch can
 // be shown again exactly as it was left.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { SIMS } from '../../../src/app/registry.ts'
 import { findPlace, stockDocument } from '../../../src/document/document.ts'
@@ -68,10 +68,10 @@ test('a branch is shown again where it was left, with the same run', () => {
   expect({ print: session.fingerprint(), us: session.state.frame.atUs }).toEqual(left)
 })
 
-test('a fork whose change is undone equals the main line, whenever it was made', () => {
+test('a fork whose change is undone equals the main line, whenever it was made', async () => {
   const session = aSession()
   const stock = endPrint(session)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: END_US }), fc.constantFrom('n1', 'n2', 'n5'), (us, node) => {
       session.branch('main')
       session.seek({ us })
@@ -167,12 +167,12 @@ test('whoever removes the branch on show stands on what it grew from, and comes 
   expect(parent()).toBe('Crash n1')
 })
 
-test('however branches are made, called, removed and shown, all of it is taken back and done again', () => {
+test('however branches are made, called, removed and shown, all of it is taken back and done again', async () => {
   const deed = fc.oneof(
     fc.record({ do: fc.constant('crash' as const), us: fc.integer({ min: 0, max: 600_000 }) }),
     fc.record({ do: fc.constantFrom('remove' as const, 'rename' as const, 'show' as const), nth: fc.nat(5) }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(deed, { maxLength: 8 }), (deeds) => {
       const session = aSession('raft/first-election')
       const before = tree(session)

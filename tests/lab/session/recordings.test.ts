@@ -1,7 +1,7 @@
 // Runs forked from kept ones are the runs they would be from the start; what is kept is bounded; and no more is computed
 // than has to be.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type RunDocument, stockDocument } from '../../../src/document/document.ts'
 import type { Command } from '../../../src/kit/engineTypes.ts'
@@ -70,8 +70,8 @@ test.each([
   ['with no room', 0],
 ])(
   'each of many branches is the run it would be from the start, %s',
-  (_, mostBytes) => {
-    fc.assert(
+  async (_, mostBytes) => {
+    await fc.assert(
       fc.property(fc.array(deed, { minLength: 1, maxLength: 6 }), (deeds) => {
         const recordings = new Recordings(PLACE, mostBytes)
         const documents = [STOCK]

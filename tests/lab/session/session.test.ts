@@ -1,5 +1,5 @@
 // A session's promises: a seek equals a fresh run, undo gives back the same run, and what a person did is seen.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { interventionsOf } from '../../../src/document/document.ts'
 import { createWorld } from '../../../src/engine/world.ts'
@@ -32,10 +32,10 @@ test('opens paused, with a frame', () => {
   expect(state.press).toEqual({ label: 'Kill n1', does: { kind: 'crash', node: 'n1' } })
 })
 
-test('a seek equals a fresh run', () => {
+test('a seek equals a fresh run', async () => {
   const session = open()
   const { rows } = session.state.run
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: -1, max: rows - 1 }), (row) => {
       session.seek({ row })
       expect(session.fingerprint()).toBe(freshFingerprint(session.document, row))
@@ -82,8 +82,8 @@ const aCommand: fc.Arbitrary<Command> = fc.oneof(
   fc.constant<Command>({ kind: 'heal' }),
 )
 
-test('n injections and n undos give the same fingerprint, and redo gives the broken run back', () => {
-  fc.assert(
+test('n injections and n undos give the same fingerprint, and redo gives the broken run back', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(fc.integer({ min: 0, max: 900_000 }), aCommand), { minLength: 1, maxLength: 8 }),
       (deeds) => {

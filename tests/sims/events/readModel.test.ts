@@ -1,6 +1,6 @@
 // What a read model says of the events that made it, against the slow way: counting them one by one.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   countApplications,
@@ -27,8 +27,8 @@ const eventsOf = ([from, to]: EventRange) =>
 const modelOf = (applied: readonly EventRange[]) =>
   applied.reduce((model, each) => withEvents(model, eventsOf(each)), EMPTY)
 
-test('what is missing and what is there too often is what counting finds', () => {
-  fc.assert(
+test('what is missing and what is there too often is what counting finds', async () => {
+  await fc.assert(
     fc.property(stretches, fc.integer({ min: 0, max: MAX }), (applied, upTo) => {
       const { made } = modelOf(applied)
       const times = numbers.map((n) => applied.filter(([from, to]) => from <= n && n <= to).length)
@@ -45,8 +45,8 @@ test('what is missing and what is there too often is what counting finds', () =>
   )
 })
 
-test('what came since is told, also where it goes on where the last had ended', () => {
-  fc.assert(
+test('what came since is told, also where it goes on where the last had ended', async () => {
+  await fc.assert(
     fc.property(stretches, stretches, (before, more) => {
       const first = modelOf(before)
       const then = more.reduce((model, each) => withEvents(model, eventsOf(each)), first)

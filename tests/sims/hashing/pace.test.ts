@@ -1,6 +1,6 @@
 // How often something happens lately: what is counted in one quarter of a second is told in the next, and forgotten after.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   EMPTY_RATE_COUNTER,
@@ -10,8 +10,8 @@ import {
   recentCountOf,
 } from '../../../sims/hashing/protocol/rateCounter.ts'
 
-test('it tells what the quarter of a second before this one had, whenever it is asked', () => {
-  fc.assert(
+test('it tells what the quarter of a second before this one had, whenever it is asked', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(2_000_000)), fc.nat(1_000_000), (times, later) => {
       const sorted = [...times].sort((a, b) => a - b)
       const pace = sorted.reduce(incrementRate, EMPTY_RATE_COUNTER)

@@ -1,6 +1,6 @@
 // What a cache answers itself, what it asks for, and what it keeps of it.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { drop, entryOf, noEntries, putEntry } from '../../../sims/load/parts/entries.ts'
 import type { CacheMemory } from '../../../sims/load/protocol/components/cache.ts'
@@ -109,9 +109,9 @@ test('what a store acknowledged survives its crash', () => {
   expect(memoryOf(world, 'db').versions).toEqual(disk)
 })
 
-test('the order of use is that of a plain list', () => {
+test('the order of use is that of a plain list', async () => {
   const keys = fc.array(fc.tuple(fc.integer({ min: 1, max: 12 }), fc.boolean()), { maxLength: 200 })
-  fc.assert(
+  await fc.assert(
     fc.property(keys, fc.integer({ min: 1, max: 8 }), (uses, size) => {
       const entries = noEntries()
       let naive: number[] = []

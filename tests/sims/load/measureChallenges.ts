@@ -1,5 +1,5 @@
 // Prints the scorecards of a challenge's own designs with their CPU time, to set limits by.
-// node --import ./dev/stripTypes.js tests/sims/load/measureChallenges.ts [challenge] [design text …]
+// node tests/sims/load/measureChallenges.ts [challenge] [design text …]
 
 import { CHALLENGES } from '../../../sims/load/challenges/index.ts'
 import { briefOf, grade } from './grading.ts'

@@ -2,7 +2,7 @@
 // compare the result with a specification that is written over sets of writes, without vectors.
 
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { leader } from '../../../sims/multileader/protocol/region.ts'
 import type { Task } from '../../../sims/multileader/protocol/writes.ts'
@@ -177,9 +177,9 @@ describe.each(CONFIGS)('$resolution, $key', (config) => {
     expect(shapes).toBe(writes === 4 ? 1_107 : 111)
   }, 300_000)
 
-  test('random histories with loss, reordering, duplication and late repairs', () => {
+  test('random histories with loss, reordering, duplication and late repairs', async () => {
     const step = fc.tuple(fc.constantFrom('write', 'deliver', 'deliver', 'repair'), fc.nat(2), fc.nat(999))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 20, maxLength: 60 }), (steps) => {
         const states = IDS.map((_, i) => boot(config, i))
         const [events, network]: [Event[], Message[]] = [[], []]

@@ -1,7 +1,7 @@
 // Sentences of the Dynamo paper (SOSP 2007) and of those it stands on, each with the run that shows it. Of five nodes n1,
 // n2 and n3 keep x.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   childrenOf,
@@ -273,8 +273,8 @@ describe('anti-entropy (§4.7)', () => {
     )
   const hashes = (of: Data, path: string) => hashesUnder(of, path, (key) => fingerprintOf(key, of[key]!))
 
-  test('going down where hashes differ leads to all keys that differ, and nowhere if none does', () => {
-    fc.assert(
+  test('going down where hashes differ leads to all keys that differ, and nowhere if none does', async () => {
+    await fc.assert(
       fc.property(data, data, (one, other) => {
         const leaves = (path: string): readonly string[] =>
           childrenOf(path).flatMap((child, i) => {
@@ -290,8 +290,8 @@ describe('anti-entropy (§4.7)', () => {
   })
 })
 
-test('a key lies on N nodes, its stand-ins are the others, and another node on the ring moves none but its own', () => {
-  fc.assert(
+test('a key lies on N nodes, its stand-ins are the others, and another node on the ring moves none but its own', async () => {
+  await fc.assert(
     fc.property(fc.string({ minLength: 1 }), fc.integer({ min: 1, max: 9 }), (key, copiesWanted) => {
       const ring = Array.from({ length: 9 }, (_, i) => `n${i + 1}`)
       const list = preferenceList(ring, key, copiesWanted)

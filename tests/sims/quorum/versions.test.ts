@@ -1,7 +1,7 @@
 // Versions: merging them is the same in whatever order and however often they come, and forgets nothing that nobody has
 // seen. And the closed forms of staleness, against the numbers that are published.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   type ConflictMode,
@@ -35,8 +35,8 @@ const all = (versions: readonly Version[], conflicts: ConflictMode) =>
   versions.reduce<readonly Version[]>((list, version) => mergeVersions(list, [version], conflicts), [])
 
 describe.each(['siblings', 'lww'] as const)('%s', (conflicts) => {
-  test('what is kept depends neither on the order nor on how often versions come', () => {
-    fc.assert(
+  test('what is kept depends neither on the order nor on how often versions come', async () => {
+    await fc.assert(
       fc.property(
         written.chain((made) =>
           fc.tuple(
@@ -53,8 +53,8 @@ describe.each(['siblings', 'lww'] as const)('%s', (conflicts) => {
   })
 })
 
-test('siblings are exactly the versions that nobody who wrote later had seen', () => {
-  fc.assert(
+test('siblings are exactly the versions that nobody who wrote later had seen', async () => {
+  await fc.assert(
     fc.property(written, (made) => {
       const unseen = made.filter(
         (version) => !made.some((other) => other !== version && covers(other, version)),

@@ -1,6 +1,6 @@
 // The agenda against asking everybody: who is due, in which order, and when the next one is.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   addDeadline,
@@ -67,8 +67,8 @@ function tick(memory: Memory, nowUs: number): void {
   expect(nextDeadlineUs(memory)).toBe(nextByAsking(memory))
 }
 
-test('finds who is due, and who is next, as if everybody were asked', () => {
-  fc.assert(
+test('finds who is due, and who is next, as if everybody were asked', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 300 }), (steps) => {
       const memory = freshMemory({})
       let nowUs = 0

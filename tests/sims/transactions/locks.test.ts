@@ -1,6 +1,6 @@
 // Locks against a table that is looked through from end to end: who goes on when somebody lets go, and what is left.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   acquire,
@@ -46,8 +46,8 @@ function releaseByLooking(table: LockTable, tx: string, only?: Mode): readonly s
   return lucky
 }
 
-test('letting go of named rows is letting go of all: the same go on, in the same order', () => {
-  fc.assert(
+test('letting go of named rows is letting go of all: the same go on, in the same order', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const table: LockTable = {}
       const plain: LockTable = {}

@@ -1,7 +1,7 @@
 // Probes against somebody who sees all sites at once: every circle of waits ends, nobody gives way where there is none, and of a
 // plain circle exactly one does, the one that began to wait last.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Order, Part } from '../../../sims/transactions/protocol/messages.ts'
 import { waitsIn } from '../../../sims/transactions/protocol/site/locks.ts'
@@ -146,9 +146,9 @@ function wishOf({ atUs, parts }: { atUs: number; parts: readonly { site: string;
   return { atUs, parts: parts.map(({ site, ops: given }) => ({ site, ops: ops(site, given) })) }
 }
 
-test('every circle ends, however the waits come about, and where there is none nobody gives way', () => {
+test('every circle ends, however the waits come about, and where there is none nobody gives way', async () => {
   const seen = { circles: 0, none: 0 }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(wish, { minLength: 2, maxLength: 9 }), fc.nat(99), (wishes, seed) => {
       const world = worldOf(wishes.map(wishOf), String(seed))
       const { victims, first, wasCircle } = play(world)

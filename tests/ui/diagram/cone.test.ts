@@ -42,8 +42,8 @@ function turnedRound(edges: readonly (readonly number[])[]): readonly (readonly 
   return after
 }
 
-test('the borders of a cone hold exactly the events of the closure', () => {
-  fc.assert(
+test('the borders of a cone hold exactly the events of the closure', async () => {
+  await fc.assert(
     fc.property(steps, fc.nat(1000), (timed, n) => {
       const columns = runOf(timed)
       const row = n % columns.rowCount
@@ -62,8 +62,8 @@ test('the borders of a cone hold exactly the events of the closure', () => {
   )
 })
 
-test('carriers lead from lane to lane, in time', () => {
-  fc.assert(
+test('carriers lead from lane to lane, in time', async () => {
+  await fc.assert(
     fc.property(steps, fc.nat(1000), (timed, n) => {
       const columns = runOf(timed)
       const row = n % columns.rowCount

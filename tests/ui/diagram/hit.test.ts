@@ -22,9 +22,9 @@ function near(x: number, y: number, x1: number, y1: number, x2: number, y2: numb
   return best
 }
 
-test('is the nearest there is, and nothing when all is farther than the reach', () => {
+test('is the nearest there is, and nothing when all is farther than the reach', async () => {
   const place = fc.double({ min: 0, max: 1, noNaN: true })
-  fc.assert(
+  await fc.assert(
     fc.property(steps, fc.constantFrom('time', 'event'), place, place, (timed, mode, px, py) => {
       const model = modelOf(runOf(timed), [], ALL)
       const geometry = drawn(model, mode)

@@ -52,8 +52,8 @@ function inWindow({ columns, shown }: Model, scale: Scale): readonly number[] {
   })
 }
 
-test('each is drawn, or counted in exactly one column, and none twice', () => {
-  fc.assert(
+test('each is drawn, or counted in exactly one column, and none twice', async () => {
+  await fc.assert(
     fc.property(steps, options, window, fc.constantFrom(0, 10_000), (timed, left, win, mostLines) => {
       const model = modelOf(runOf(timed), [], left)
       const scale = seenThrough(model, win)
@@ -82,8 +82,8 @@ test('each is drawn, or counted in exactly one column, and none twice', () => {
   )
 })
 
-test('a drawn line runs from the sender’s lane to the receiver’s, or to where it was lost', () => {
-  fc.assert(
+test('a drawn line runs from the sender’s lane to the receiver’s, or to where it was lost', async () => {
+  await fc.assert(
     fc.property(steps, window, (timed, win) => {
       const model = modelOf(runOf(timed), [], ALL)
       const scale = seenThrough(model, win)
@@ -107,9 +107,9 @@ test('a drawn line runs from the sender’s lane to the receiver’s, or to wher
   )
 })
 
-test('sums over any stretch are what a plain count gives', () => {
+test('sums over any stretch are what a plain count gives', async () => {
   const place = fc.nat(600)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(steps, { minLength: 3, maxLength: 6 }), place, place, (lists, a, b) => {
       const columns = runOf(lists.flat())
       const { shown } = modelOf(columns, [], ALL)
@@ -138,8 +138,8 @@ test('sums over any stretch are what a plain count gives', () => {
   )
 })
 
-test('messages on their way across an event are those a look at all of them finds', () => {
-  fc.assert(
+test('messages on their way across an event are those a look at all of them finds', async () => {
+  await fc.assert(
     fc.property(
       fc.array(steps, { minLength: 1, maxLength: 5 }),
       fc.nat(700),

@@ -19,8 +19,8 @@ import { options, runOf, steps } from './runs.ts'
 const mode = fc.constantFrom<Mode>('time', 'event')
 
 describe.each(['time', 'event'] as const)('in the axis of %s', (mode) => {
-  test('events stand in their order, and a pixel leads to the first that is not left of it', () => {
-    fc.assert(
+  test('events stand in their order, and a pixel leads to the first that is not left of it', async () => {
+    await fc.assert(
       fc.property(steps, options, (timed, left) => {
         const { columns, slots } = modelOf(runOf(timed), [], left)
         const scale = scaleOf(columns, slots, mode, wholeSpan(columns, slots, mode), 500)
@@ -37,8 +37,8 @@ describe.each(['time', 'event'] as const)('in the axis of %s', (mode) => {
     )
   })
 
-  test('a moment between two events stands between them, and leads back to itself', () => {
-    fc.assert(
+  test('a moment between two events stands between them, and leads back to itself', async () => {
+    await fc.assert(
       fc.property(steps, options, fc.double({ min: 0, max: 1, noNaN: true }), (timed, left, share) => {
         const { columns, slots } = modelOf(runOf(timed), [], left)
         const scale = scaleOf(columns, slots, mode, wholeSpan(columns, slots, mode), 500)
@@ -72,8 +72,8 @@ describe('the window', () => {
   const isIn = ({ from, to }: { from: number; to: number }) =>
     from >= whole.from - 1e-6 && to <= whole.to + 1e-6
 
-  test('keeps its length when it is panned, and stays in the run', () => {
-    fc.assert(
+  test('keeps its length when it is panned, and stays in the run', async () => {
+    await fc.assert(
       fc.property(span, fc.double({ min: -3, max: 3, noNaN: true }), (before, share) => {
         const after = panSpan(before, share, whole)
         expect(lengthOf(after)).toBeCloseTo(lengthOf(before), 6)
@@ -82,9 +82,9 @@ describe('the window', () => {
     )
   })
 
-  test('zooms around what is under the pointer, unless the run ends there', () => {
+  test('zooms around what is under the pointer, unless the run ends there', async () => {
     const share = fc.double({ min: 0, max: 1, noNaN: true })
-    fc.assert(
+    await fc.assert(
       fc.property(
         span,
         fc.double({ min: 0.2, max: 5, noNaN: true }),
@@ -107,8 +107,8 @@ describe('the window', () => {
     expect(alignSpan({ from: 0, to: 100 }, 1005, 0.5, whole)).toEqual({ from: 910, to: 1010 })
   })
 
-  test('holds the same events in the other axis', () => {
-    fc.assert(
+  test('holds the same events in the other axis', async () => {
+    await fc.assert(
       fc.property(steps, options, mode, (timed, left, from) => {
         const model = modelOf(runOf(timed), [], left)
         const { columns, slots } = model

@@ -1,7 +1,7 @@
 // The layout of any design: components stay apart, wires avoid them, and nothing that happens in a run moves them.
 
 import assert from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   buildGraph,
@@ -77,12 +77,12 @@ function checkLayout({ components, routes, regions, bounds }: Layout): void {
     }
 }
 
-test('in any design, components and regions stay apart and wires join only their ends', () => {
+test('in any design, components and regions stay apart and wires join only their ends', async () => {
   const style = fc.record(
     { isVertical: fc.boolean(), isExpanded: fc.boolean(), cardPx: fc.constantFrom(190, 380) },
     { requiredKeys: ['isVertical', 'isExpanded'] },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(anyGraph, style, (graph, style) => checkLayout(layOutIn(graph, style, DESK, 1))),
     { numRuns: 200 },
   )

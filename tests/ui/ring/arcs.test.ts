@@ -1,6 +1,6 @@
 // The circle as arithmetic agrees with the placement it is a picture of.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { ArcsPicture } from '../../../src/kit/pictures/ringPicture.ts'
 import { CIRCLE, eachArc, movedArcs, ownerAt, sharesOf, tokensOf } from '../../../src/ui/figures/ring/arcs.ts'
@@ -20,16 +20,16 @@ const arcs = (owners: number) =>
       }
     })
 
-test('a place has the owner that the placement gives it', () => {
+test('a place has the owner that the placement gives it', async () => {
   const ring = aRing(7, 40)
   const picture = arcsOf(ring)
-  fc.assert(fc.property(places, (at) => ownerAt(picture, at) === ring.owner(at, '')))
+  await fc.assert(fc.property(places, (at) => ownerAt(picture, at) === ring.owner(at, '')))
   for (const at of [0, CIRCLE - 1, ...ring.tokens.at, ...ring.tokens.at.map((each) => each + 1)])
     expect(ownerAt(picture, at)).toBe(ring.owner(at, ''))
 })
 
-test('arcs lie side by side from the beginning to the end, each whole with its owner', () => {
-  fc.assert(
+test('arcs lie side by side from the beginning to the end, each whole with its owner', async () => {
+  await fc.assert(
     fc.property(arcs(4), (picture) => {
       let end = 0
       eachArc(picture, (from, until, owner) => {
@@ -46,8 +46,8 @@ test('arcs lie side by side from the beginning to the end, each whole with its o
   )
 })
 
-test('a place is in what moved if and only if its owner is another, and so are all places beside it', () => {
-  fc.assert(
+test('a place is in what moved if and only if its owner is another, and so are all places beside it', async () => {
+  await fc.assert(
     fc.property(arcs(3), arcs(3), fc.array(places, { maxLength: 20 }), (before, now, asked) => {
       const moved = movedArcs(before, now)
       const ends = [...Array.from(before.until), ...Array.from(now.until)]

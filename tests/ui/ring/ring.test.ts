@@ -1,7 +1,7 @@
 // The ring from 3 to 200 nodes and up to 100,000 points: everything is on the figure, nothing on top of something else,
 // and a key that moves goes no farther than to its new owner's arc.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { hitAt } from '../../../src/ui/figures/ring/hit.ts'
 import { keyMarks, progressOf } from '../../../src/ui/figures/ring/keyMarks.ts'
@@ -68,8 +68,8 @@ describe('geometry', () => {
     }
   })
 
-  test('places and angles are each other’s way back', () => {
-    fc.assert(
+  test('places and angles are each other’s way back', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 ** 32 - 1 }), (at) => {
         expect(Math.abs(placeAt(angleOf(at)) - at)).toBeLessThan(64)
       }),
@@ -125,10 +125,10 @@ describe('keys', () => {
     expect(piles!.reduce((sum, { moved }) => sum + moved, 0)).toBe(1)
   })
 
-  test('the walk from a key meets its copies as the placement lists them', () => {
+  test('the walk from a key meets its copies as the placement lists them', async () => {
     const ring = aRing(8, 30)
     const picture = aPicture({ nodes: members(8).map(({ id }) => aNode(id)), arcs: arcsOf(ring) })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 ** 32 - 1 }), (at) => {
         const owners = ring.preference(at, '').slice(0, 3)
         const stops = walkOf(picture, aKey('k', at, { owners }))!

@@ -1,6 +1,6 @@
 // Keys of the keyboard reach everything, and what they come to is said in words.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ringModel } from '../../../src/ui/figures/ring/model.ts'
 import {
@@ -46,9 +46,9 @@ describe('walking', () => {
     expect(positionAfterKey(model, 'ArrowUp', start)!.kind).toBe('key')
   })
 
-  test('no key leads out of what there is', () => {
+  test('no key leads out of what there is', async () => {
     const names = ['ArrowRight', 'ArrowLeft', 'ArrowUp', 'ArrowDown', 'Home', 'End', 'PageUp', 'PageDown']
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...names), { maxLength: 30 }), (presses) => {
         let here: { kind: RingItemKind; place: number } = { kind: 'node', place: 0 }
         for (const name of presses) {

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict'
 import { pairs } from 'd3-array'
 import { polygonContains } from 'd3-polygon'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { sim as raft } from '../../../sims/raft/sim.ts'
 import { SIMS } from '../../../src/app/registry.ts'
@@ -87,7 +87,7 @@ describe.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%i servers and two clients', (server
         (side) =>
           ids.slice(0, servers).some((id) => !side.includes(id)) || (servers === 1 && side.length === 1),
       )
-    const property = fc.asyncProperty(sides, async (side) => {
+    const property = fc.property(sides, async (side) => {
       const { frame } = await lab.inject({
         kind: 'cut',
         name: 'test',

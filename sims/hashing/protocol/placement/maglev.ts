@@ -36,7 +36,7 @@ export function maglevTable(members: readonly Member[], { tableSize, salt }: Pla
   const table = new Int32Array(tableSize).fill(-1)
   const heaviest = Math.max(...members.map(({ weight }) => weight))
   const credit = members.map(() => 0)
-  for (let filled = 0; ; ) {
+  for (let filled = 0; ;) {
     for (let i = 0; i < members.length; i++) {
       credit[i]! += members[i]!.weight / heaviest
       if (credit[i]! < 1) continue

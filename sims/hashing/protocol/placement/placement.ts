@@ -57,15 +57,7 @@ export interface Placement {
 }
 
 export type SchemeId =
-  | 'ring'
-  | 'modulo'
-  | 'rendezvous'
-  | 'jump'
-  | 'maglev'
-  | 'bounded'
-  | 'partitions'
-  | 'ranges'
-  | 'directory'
+  'ring' | 'modulo' | 'rendezvous' | 'jump' | 'maglev' | 'bounded' | 'partitions' | 'ranges' | 'directory'
 
 export interface Scheme {
   readonly id: SchemeId

@@ -16,7 +16,7 @@ export function serializeDesign(design: Design): string {
   const { components } = design
   // Component order determines node order. If the chains would reorder the components, declare enough components before
   // the chains to preserve the order.
-  for (let count = 0; ; ) {
+  for (let count = 0; ;) {
     const ahead = components.slice(0, count)
     const declared = ahead.map(({ name }) => name)
     const chains = writeChains(design, declared)
@@ -44,7 +44,7 @@ function writeChains(design: Design, declared: string[]): string[] {
     while (pending.get(name)!.length > 0) {
       let line = write(name)
       let caller = name
-      for (let group = pending.get(name)!.shift(); group !== undefined; ) {
+      for (let group = pending.get(name)!.shift(); group !== undefined;) {
         const targets = group.targets.map(write)
         line += ` ${group.label === '' ? '->' : `-[${group.label}]->`} ${targets.length === 1 ? targets[0] : `(${targets.join(' + ')})`}`
         const hasSibling = pending.get(caller)![0]?.label.startsWith(PARALLEL)

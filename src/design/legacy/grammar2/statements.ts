@@ -187,7 +187,7 @@ const REGION_ITEM = new RegExp(
 function parseRegionList(statement: Fragment, context: Context): Ends | null {
   const masked = mask(statement)
   const items: RegExpExecArray[] = []
-  for (REGION_ITEM.lastIndex = 0; REGION_ITEM.lastIndex < masked.length; ) {
+  for (REGION_ITEM.lastIndex = 0; REGION_ITEM.lastIndex < masked.length;) {
     const item = REGION_ITEM.exec(masked)
     if (item === null) return null
     items.push(item)

@@ -168,7 +168,7 @@ export class Blame {
   private judge(topic: string, series: Series, untilUs: number): void {
     if (!this.causes.has(topic)) this.causes.set(topic, [])
     const causes = this.causes.get(topic)!
-    for (const length = series.lengthAt(untilUs); causes.length < length; ) {
+    for (const length = series.lengthAt(untilUs); causes.length < length;) {
       const finding = series.items[causes.length]!
       const isUsual = isInBaseline(this.oracle, this.log, this.suspects, finding)
       const own = isUsual

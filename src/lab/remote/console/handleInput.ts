@@ -5,12 +5,7 @@ import type { Target } from '../../run/timeline/seek.ts'
 
 /** A seek position: a time in ms, `{ row }`, `{ ms }`, or a named position. */
 export type SeekPosition =
-  | number
-  | { readonly row: number }
-  | { readonly ms: number }
-  | 'start'
-  | 'end'
-  | 'opening'
+  number | { readonly row: number } | { readonly ms: number } | 'start' | 'end' | 'opening'
 
 export type Unit = 'event' | 'landmark' | 'beat'
 

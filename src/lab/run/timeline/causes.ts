@@ -119,7 +119,7 @@ function timerCause(run: CausalRun, row: number): number {
   if (run.arrivalTimers?.has(name)) return -1
   const ofRequest = run.requestFields && requestCause(trace, run.requestFields, row)
   if (typeof ofRequest === 'number') return ofRequest
-  for (let fired = row; ; ) {
+  for (let fired = row; ;) {
     const silenced = run.waits.has(name) ? timeoutCause(run, fired) : null
     if (silenced !== null) return silenced
     const armed = trace.cause(fired)

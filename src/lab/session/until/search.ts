@@ -121,7 +121,7 @@ function searchForward(task: SearchTask): SliceResult {
   const { from, at } = begun
   const untilUs = (from < 0 ? 0 : timeline.trace.atUs(from)) + MAX_SEARCH_US
   const isQuestion = rowCondition((row) => row === sought.questionRow)
-  for (let seen = at; seen - at < ROWS_PER_SLICE; ) {
+  for (let seen = at; seen - at < ROWS_PER_SLICE;) {
     if (seen + 1 >= timeline.rows) {
       if (!canExtendRun(recording, untilUs)) return endWithoutMatch(task, seen, timeline.endUs)
       recording.extendTo(Math.min(untilUs, timeline.endUs + 1))

@@ -17,7 +17,7 @@ export async function requestSafer(
 ): Promise<SaferRun | null> {
   const pool = new RecheckPool(runners, request)
   try {
-    for (let results: readonly AttemptResult[] = []; !signal?.aborted; ) {
+    for (let results: readonly AttemptResult[] = []; !signal?.aborted;) {
       const reply = await requestTask(runners[0]!, 'safer', { request, results })
       if (reply.isDone) return reply.safer
       onProgress?.(reply.progress)

@@ -102,8 +102,7 @@ export interface Tasks {
 export type Task = { [Name in keyof Tasks]: { readonly name: Name } & Tasks[Name]['args'] }[keyof Tasks]
 
 export type TaskReply =
-  | { readonly value: unknown }
-  | { readonly error: string; readonly isBadRequest: boolean }
+  { readonly value: unknown } | { readonly error: string; readonly isBadRequest: boolean }
 
 /** Runs one task at a time, in a worker or in this thread. */
 export type Runner = (task: Task) => Promise<TaskReply>

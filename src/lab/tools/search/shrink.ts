@@ -104,7 +104,7 @@ export class Shrinker {
       if (this.best.failure.id === CODE_ERROR || this.best.moves.length === 0) return
     }
     if (this.best.events > 1000) yield* this.repeat(() => this.tryCheaper(drawEnding(this.best, this.dice)))
-    for (let idle = 0; idle < (this.isLong ? LONG_RUN.patience : MAX_IDLE_ROUNDS) && this.spentShare < 1; ) {
+    for (let idle = 0; idle < (this.isLong ? LONG_RUN.patience : MAX_IDLE_ROUNDS) && this.spentShare < 1;) {
       const before = costOf(this.best)
       yield* this.removeMoves()
       yield* this.repeat(() => this.aimAgain())

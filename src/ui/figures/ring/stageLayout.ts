@@ -9,8 +9,7 @@ import { isRebalance } from './quietGeometry.ts'
 
 /** `single` shows either the ring or the cards, with a control to switch between them. `alone` has no cards. */
 export type RingLayout =
-  | { readonly kind: 'beside' | 'above'; readonly ringPx: number }
-  | { readonly kind: 'single' | 'alone' }
+  { readonly kind: 'beside' | 'above'; readonly ringPx: number } | { readonly kind: 'single' | 'alone' }
 
 export interface LayoutNeeds {
   /** Set in the sandbox, where tools act on the cards, so the cards take priority over the ring. */

@@ -1,7 +1,7 @@
 // What one node knows is computed from its own past and from nothing else: everything else of the run may be altered,
 // or blow up when it is touched, and the view stays the same.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { sim as skeleton } from '../../../../sims/skeleton/sim.ts'
 import { SIMS } from '../../../../src/app/registry.ts'
@@ -125,10 +125,10 @@ function alter(trace: Trace, other: number, horizon: number, untilUs: number, wh
 
 test.each(ALL.map((sim) => [sim.id, sim] as const))(
   '%s: the view of a node is the same when all it has not heard of is altered',
-  (_, sim) => {
+  async (_, sim) => {
     let altered = 0
     const ids = sim.scenarios[0]!.topology.map(({ id }) => id)
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.nat(50),
         fc.nat(ids.length - 1),

@@ -1,6 +1,6 @@
 // Why a field is what it is: the event found is the one that a slow walk through the whole run finds.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { interventionsOf } from '../../../../src/document/document.ts'
 import { createWorld } from '../../../../src/engine/world.ts'
@@ -70,7 +70,7 @@ test('the event that changed a field last is found, wherever the playhead stands
   const session = openBroken()
   const { rows } = session.state.run
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.integer({ min: 5, max: rows - 1 }),
       fc.constantFrom(...FIELDS),
       async (row, [node, path]) => {

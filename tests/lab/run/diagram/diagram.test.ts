@@ -132,7 +132,7 @@ const COMMANDS: readonly Command[] = [
   { kind: 'heal' },
 ]
 
-test('columns kept through edits, in parts, are the columns read afresh', () => {
+test('columns kept through edits, in parts, are the columns read afresh', async () => {
   const place = { sim: pingSim, scenario: busy }
   const edit = fc.record({
     atUs: fc.integer({ min: 0, max: 600_000 }),
@@ -140,7 +140,7 @@ test('columns kept through edits, in parts, are the columns read afresh', () => 
     forget: fc.boolean(),
     untilUs: fc.integer({ min: 0, max: 600_000 }),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(edit, { minLength: 1, maxLength: 6 }), (edits) => {
       let document: RunDocument = stockDocument(place)
       const short = { ...place, scenario: { ...busy, durationUs: 300_000 } }
@@ -159,13 +159,13 @@ test('columns kept through edits, in parts, are the columns read afresh', () => 
   )
 })
 
-test('a horizon that comes and goes shows no event, end, answer or fault behind it', () => {
+test('a horizon that comes and goes shows no event, end, answer or fault behind it', async () => {
   const sim = SIMS.find(({ id }) => id === 'raft')!
   const place = { sim, scenario: sim.scenarios.find(({ id }) => id === 'raft/leader-dies')! }
   const recording = new Recording(place, stockDocument(place))
   const { trace } = recording.timeline
   const kept = new RunColumns()
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: trace.rows }), (rows) => {
       fill(kept, recording, { rows, us: trace.atUs(rows - 1) })
       const fresh = fill(new RunColumns(), recording, { rows, us: trace.atUs(rows - 1) })

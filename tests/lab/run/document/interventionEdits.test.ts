@@ -1,7 +1,7 @@
 // The list of interventions: every edit gives the run that a fresh one with that list would be, in a branch, and can be
 // taken back; what is disabled stays in the list and never took place.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { interventionsOf, type RunDocument } from '../../../../src/document/document.ts'
 import { readRun, writeFile, writeLink } from '../../../../src/document/links/link.ts'
@@ -198,14 +198,18 @@ const someDeeds = fc
 
 test('disabling k of n equals a fresh run without them', async () => {
   await fc.assert(
-    fc.asyncProperty(someDeeds, fc.infiniteStream(fc.boolean()), async (deeds, coin) => {
-      const all = [...ping.interventions, ...deeds]
-      const off = all.filter(() => coin.next().value === true)
-      const session = await edited({ kind: 'disable', ids: off.map(({ id }) => id) }, sessionOf(deeds))
-      const on = all.filter((each) => !off.includes(each))
-      expect(endPrint(session)).toBe(freshPrint(on))
-      expect(session.state.run.interventions).toHaveLength(all.length)
-    }),
+    fc.property(
+      someDeeds,
+      fc.iterator(fc.boolean(), { minLength: Number.POSITIVE_INFINITY }),
+      async (deeds, coin) => {
+        const all = [...ping.interventions, ...deeds]
+        const off = all.filter(() => coin.next().value === true)
+        const session = await edited({ kind: 'disable', ids: off.map(({ id }) => id) }, sessionOf(deeds))
+        const on = all.filter((each) => !off.includes(each))
+        expect(endPrint(session)).toBe(freshPrint(on))
+        expect(session.state.run.interventions).toHaveLength(all.length)
+      },
+    ),
     { numRuns: 60 },
   )
 })
@@ -218,7 +222,7 @@ const someEdit = fc.record({
 
 test('whatever is edited, the list is in order, its run is that of a fresh start, and undo gives all of it back', async () => {
   await fc.assert(
-    fc.asyncProperty(someDeeds, fc.array(someEdit, { maxLength: 6 }), async (deeds, edits) => {
+    fc.property(someDeeds, fc.array(someEdit, { maxLength: 6 }), async (deeds, edits) => {
       const session = sessionOf(deeds)
       const seen: { document: RunDocument; print: string }[] = []
       const look = () => ({ document: session.document, print: endPrint(session) })
@@ -244,7 +248,7 @@ test('whatever is edited, the list is in order, its run is that of a fresh start
 
 test('moving one up and down again, through the whole list, leaves the run as it was', async () => {
   await fc.assert(
-    fc.asyncProperty(someDeeds, fc.nat(20), async (deeds, nth) => {
+    fc.property(someDeeds, fc.nat(20), async (deeds, nth) => {
       const session = sessionOf(deeds)
       const order = () => session.state.run.interventions.map(({ id }) => id)
       const [before, print] = [order(), endPrint(session)]

@@ -1,6 +1,6 @@
 // The policy that thins checkpoints: how far apart they may be, how many there are, and which are always kept.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   type CheckpointInfo,
@@ -13,7 +13,7 @@ import {
 /** As they are left while a run is recorded, each thinning what was left before. */
 function recordedUntil(rows: number, sizeAt: (rows: number) => number): readonly CheckpointInfo[] {
   let marks: readonly CheckpointInfo[] = [{ rows: 0, size: 0 }]
-  for (let at = MIN_SPACING; at <= rows; ) {
+  for (let at = MIN_SPACING; at <= rows;) {
     const mark = { rows: at, size: sizeAt(at) }
     marks = thinCheckpoints([...marks, mark], at)
     at += checkpointSpacing(mark)
@@ -34,8 +34,8 @@ const someMarks = fc
     return marks
   })
 
-test('the first and the latest stay, the others in their order, and never more than the most', () => {
-  fc.assert(
+test('the first and the latest stay, the others in their order, and never more than the most', async () => {
+  await fc.assert(
     fc.property(someMarks, fc.nat(100_000), (marks, more) => {
       const kept = thinCheckpoints(marks, marks.at(-1)!.rows + more)
       expect([kept[0], kept.at(-1)]).toEqual([marks[0], marks.at(-1)])
@@ -45,8 +45,8 @@ test('the first and the latest stay, the others in their order, and never more t
   )
 })
 
-test('no stretch becomes longer than age and cost allow', () => {
-  fc.assert(
+test('no stretch becomes longer than age and cost allow', async () => {
+  await fc.assert(
     fc.property(someMarks, fc.nat(100_000), (marks, more) => {
       const rows = marks.at(-1)!.rows + more
       const kept = thinCheckpoints(marks, rows)
@@ -61,8 +61,8 @@ test('no stretch becomes longer than age and cost allow', () => {
   )
 })
 
-test('thinned twice is thinned once', () => {
-  fc.assert(
+test('thinned twice is thinned once', async () => {
+  await fc.assert(
     fc.property(someMarks, (marks) => {
       const once = thinCheckpoints(marks, marks.at(-1)!.rows)
       expect(thinCheckpoints(once, marks.at(-1)!.rows)).toEqual(once)

@@ -81,7 +81,7 @@ test('so many rows at once are recorded up to the end of a microsecond, and then
   const whole = new Timeline(specOf(ping))
   whole.extendTo(ping.durationUs)
   const timeline = new Timeline(specOf(ping))
-  for (let before = -1; timeline.rows > before && timeline.endUs < ping.durationUs; ) {
+  for (let before = -1; timeline.rows > before && timeline.endUs < ping.durationUs;) {
     before = timeline.rows
     timeline.extendTo(ping.durationUs, 7)
     expect(timeline.rows).toBe(whole.trace.rowAt(timeline.endUs) + 1)

@@ -1,7 +1,7 @@
 // Running until something: what is found is what a slow walk finds that plays the run event by event and looks at the
 // state of the nodes; and what cannot be found is said.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { SIMS } from '../../../../src/app/registry.ts'
 import { findPlace, interventionsOf, type RunDocument } from '../../../../src/document/document.ts'
@@ -30,7 +30,7 @@ function changes(
 ): readonly { row: number; to: unknown }[] {
   const world = worldOf(document)
   const found: { row: number; to: unknown }[] = []
-  for (let was = JSON.stringify(read(world)); world.step(END_US); ) {
+  for (let was = JSON.stringify(read(world)); world.step(END_US);) {
     const is = JSON.stringify(read(world))
     if (is !== was) found.push({ row: world.row, to: read(world) })
     was = is
@@ -145,7 +145,7 @@ describe('finds what a slow walk finds', () => {
       const rows = slowly(session.document)
       const asked = fc.tuple(fc.integer({ min: -1, max: session.state.run.rows - 1 }), fc.constantFrom(1, -1))
       await fc.assert(
-        fc.asyncProperty(asked, async ([row, step]) => {
+        fc.property(asked, async ([row, step]) => {
           const expected = step === 1 ? rows.find((each) => each > row) : rows.findLast((each) => each < row)
           // On the way on, more of the run would be recorded than the slow walk has seen.
           fc.pre(expected !== undefined || step === -1)

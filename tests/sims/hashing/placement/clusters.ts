@@ -1,6 +1,6 @@
 // Clusters and keys for tests of placement.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { hashedKeys } from '../../../../sims/hashing/protocol/placement/measure.ts'
 import {
   DEFAULT_OPTIONS,

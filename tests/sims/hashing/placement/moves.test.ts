@@ -1,7 +1,7 @@
 // What each scheme promises of a change: that a node which comes or goes, or grows or shrinks, never moves a key
 // between two others. And that what does move is no more than it should be.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { hashedKeys, leastMoved, movesBetween } from '../../../../sims/hashing/protocol/placement/measure.ts'
 import type {
@@ -37,16 +37,16 @@ test('most schemes promise least movement', () => {
 })
 
 describe.each(LEAST.map((scheme) => [scheme.id, scheme] as const))('%s', (_, scheme) => {
-  test('a node that comes takes keys, and moves none between others', () => {
-    fc.assert(
+  test('a node that comes takes keys, and moves none between others', async () => {
+    await fc.assert(
       fc.property(aCluster, aNewcomer, aSalt, (cluster, newcomer, salt) => {
         expect(bystanders(scheme, cluster, [...cluster, newcomer], options({ salt }))).toEqual([])
       }),
     )
   })
 
-  test('a node that goes leaves its keys to others, and moves no other', () => {
-    fc.assert(
+  test('a node that goes leaves its keys to others, and moves no other', async () => {
+    await fc.assert(
       fc.property(aCluster, fc.nat(), aSalt, (cluster, which, salt) => {
         if (cluster.length === 1) return
         const left = cluster.filter((_, i) => i !== which % cluster.length)
@@ -55,8 +55,8 @@ describe.each(LEAST.map((scheme) => [scheme.id, scheme] as const))('%s', (_, sch
     )
   })
 
-  test('a node that weighs more or less gives or takes, and moves no key between others', () => {
-    fc.assert(
+  test('a node that weighs more or less gives or takes, and moves no key between others', async () => {
+    await fc.assert(
       fc.property(aCluster, fc.nat(), aSalt, (cluster, which, salt) => {
         const changed = cluster.map((each, i) =>
           i === which % cluster.length ? { ...each, weight: each.weight === 1 ? 2 : 1 } : each,
@@ -67,8 +67,8 @@ describe.each(LEAST.map((scheme) => [scheme.id, scheme] as const))('%s', (_, sch
   })
 })
 
-test('jump hash moves least as long as nodes come and go at the end', () => {
-  fc.assert(
+test('jump hash moves least as long as nodes come and go at the end', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 30 }), aSalt, (count, salt) => {
       const jump = schemeOf('jump')
       expect(bystanders(jump, nodes(count), nodes(count + 1), options({ salt }))).toEqual([])

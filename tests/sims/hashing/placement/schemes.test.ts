@@ -1,7 +1,7 @@
 // What every scheme owes every key, and what each is known for: an owner, a full list of stand-ins, a fair share, the
 // lid of bounded loads, the evenness of Maglev, Dynamo's equal parts.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   boundedOwners,
@@ -23,8 +23,8 @@ import { computePlacement, SCHEMES, schemeOf } from '../../../../sims/hashing/pr
 import { aCluster, aNewcomer, aSalt, KEYS, member, nodes, options } from './clusters.ts'
 
 describe.each(SCHEMES.map((scheme) => [scheme.id, scheme] as const))('%s', (_, scheme) => {
-  test('every key has one owner, and every node once in its preference, the owner first', () => {
-    fc.assert(
+  test('every key has one owner, and every node once in its preference, the owner first', async () => {
+    await fc.assert(
       fc.property(aCluster, aSalt, fc.nat(KEYS.hashes.length - 1), (cluster, salt, key) => {
         const { placement } = computePlacement(scheme, cluster, options({ salt }))
         const [hash, text] = [KEYS.hashes[key]!, KEYS.texts[key]!]
@@ -35,8 +35,8 @@ describe.each(SCHEMES.map((scheme) => [scheme.id, scheme] as const))('%s', (_, s
     )
   })
 
-  test('the same nodes and salt make the same placement, whatever was before', () => {
-    fc.assert(
+  test('the same nodes and salt make the same placement, whatever was before', async () => {
+    await fc.assert(
       fc.property(aCluster, aNewcomer, aSalt, (cluster, newcomer, salt) => {
         const made = options({ salt })
         const after = [...cluster.slice(1), newcomer]
@@ -71,8 +71,8 @@ test.each([
   expect(counts[6]! / (MANY.hashes.length / 3)).toBeGreaterThan(1 - allowed)
 })
 
-test('a ring finds what a search through all its points finds', () => {
-  fc.assert(
+test('a ring finds what a search through all its points finds', async () => {
+  await fc.assert(
     fc.property(aCluster, aSalt, fc.nat(0xffffffff), (cluster, salt, hash) => {
       const { tokens, owner } = placeOnRing(cluster, options({ salt }))
       const after = [...tokens.at].findIndex((at) => at >= hash)
@@ -82,8 +82,8 @@ test('a ring finds what a search through all its points finds', () => {
   )
 })
 
-test('bounded loads: no node is ever above the lid, in parts and in keys', () => {
-  fc.assert(
+test('bounded loads: no node is ever above the lid, in parts and in keys', async () => {
+  await fc.assert(
     fc.property(
       aCluster,
       aSalt,
@@ -146,8 +146,8 @@ test('ranges keep keys in their order, and a range can be split', () => {
   expect(splitAt(split, 'user:0590', 'n2').starts).toHaveLength(25)
 })
 
-test('the range of a key is the last one that begins at or before it', () => {
-  fc.assert(
+test('the range of a key is the last one that begins at or before it', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(fc.string(), { minLength: 1 }), fc.string(), (some, key) => {
       const starts = ['', ...some.filter((text) => text !== '').sort(byCode)]
       const expected = starts.filter((start) => start <= key).length - 1
@@ -164,8 +164,8 @@ test('a directory moves nothing to a newcomer until somebody says so', () => {
   expect(withPartitionOwner(after.deal!, 5, 'n4').owners.filter((owner) => owner === 'n4')).toHaveLength(1)
 })
 
-test('copies stand on different domains as long as there are enough of them', () => {
-  fc.assert(
+test('copies stand on different domains as long as there are enough of them', async () => {
+  await fc.assert(
     fc.property(aCluster, aSalt, fc.integer({ min: 1, max: 5 }), fc.nat(599), (cluster, salt, count, key) => {
       for (const scheme of SCHEMES) {
         const { placement } = computePlacement(scheme, cluster, options({ salt }))
@@ -182,12 +182,12 @@ test('copies stand on different domains as long as there are enough of them', ()
   )
 })
 
-test('copies apart by zone stand in as many zones as there are, then racks, then hosts', () => {
+test('copies apart by zone stand in as many zones as there are, then racks, then hosts', async () => {
   const aPlace = fc
     .tuple(fc.nat(2), fc.nat(1), fc.nat(1))
     .map(([zone, rack, host]) => `z${zone}/r${rack}/h${host}`)
   const placed10 = fc.array(aPlace, { minLength: 10, maxLength: 10 })
-  fc.assert(
+  await fc.assert(
     fc.property(placed10, fc.integer({ min: 2, max: 5 }), fc.nat(599), (places, count, key) => {
       const cluster = places.map((domain, i) => member(`n${i}`, 1, domain))
       const { placement } = computePlacement(schemeOf('ring'), cluster, options())

@@ -74,7 +74,7 @@ export async function connect(config: pg.ClientConfig) {
         void query(clients[session]!, ...toSql(order, level)).then((answer) => {
           answers[session] = answer
         })
-        for (const deadline = Date.now() + SETTLE_TIMEOUT_MS; Date.now() < deadline; ) {
+        for (const deadline = Date.now() + SETTLE_TIMEOUT_MS; Date.now() < deadline;) {
           const running = SESSIONS.filter((i) => answers[i] === 'blocked')
           if (running.length === 0 || (await areBlocked(running))) return [...answers]
         }

@@ -58,8 +58,8 @@ test('the defaults are frozen, because stored designs omit them', async () => {
   ).toMatchFileSnapshot('../../../design/testdata/version3-defaults.txt')
 })
 
-test('writing out the defaults never changes the nodes', () => {
-  fc.assert(
+test('writing out the defaults never changes the nodes', async () => {
+  await fc.assert(
     fc.property(runnable, (design) => {
       expect(nodesOf(writeOutDefaults(design))).toEqual(nodesOf(design))
     }),
@@ -67,7 +67,7 @@ test('writing out the defaults never changes the nodes', () => {
   )
 })
 
-test('names and products never change behavior', () => {
+test('names and products never change behavior', async () => {
   const disguise = (design: Design, word: string) => {
     const renamed = design.components.reduce(
       (all, { name }, i) => need(renameComponent(all, name, `n${i}-${word}`)),
@@ -83,7 +83,7 @@ test('names and products never change behavior', () => {
     }
     return JSON.stringify(nodesOf({ ...renamed, components }), renumber).replaceAll(`-${word}`, '')
   }
-  fc.assert(
+  await fc.assert(
     fc.property(runnable, fc.constantFrom('etcd', 'redis', 'kafka', 'users', 'replica'), (design, word) => {
       expect(disguise(design, word)).toBe(disguise(design, 'box'))
     }),

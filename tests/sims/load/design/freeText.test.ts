@@ -1,6 +1,6 @@
 // Importing free text corrects what grammar 2 gets wrong, and nothing else.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { compileDesign } from '../../../../sims/load/design/compile.ts'
 import { readCluster } from '../../../../sims/load/design/import/cluster.ts'
@@ -69,7 +69,7 @@ const PIECES = [
   ...['s3', 'dynamodb', 'mongodb', 'aurora', 'kafka', 'rabbitmq'].map((product) => ` ${product} `),
 ]
 
-test('mutated text never throws, and each correction warns and can be stored', () => {
+test('mutated text never throws, and each correction warns and can be stored', async () => {
   const numRuns = IS_LONG ? 10_000 : 500
   const original = fc.oneof(
     fc.constantFrom(...ACCEPTED),
@@ -80,7 +80,10 @@ test('mutated text never throws, and each correction warns and can be stored', (
     maxLength: 3,
   })
   let corrected = 0
-  for (const [start, edits] of fc.sample(fc.noBias(fc.tuple(original, mutations)), { seed: 1, numRuns })) {
+  for (const [start, edits] of await fc.sample(fc.noBias(fc.tuple(original, mutations)), {
+    seed: 1,
+    numRuns,
+  })) {
     const text = edits.reduce((old, [place, removed, piece]) => {
       const at = place % (old.length + 1)
       return old.slice(0, at) + piece + old.slice(at + removed)

@@ -137,8 +137,8 @@ test('a design that cannot run still has a model, with the problem and a fix', (
   })
 })
 
-test('any drawing has a model', () => {
-  fc.assert(
+test('any drawing has a model', async () => {
+  await fc.assert(
     fc.property(anyLegacyDesign, (design) => {
       expect(modelOf(serializeDesign(design)).components.length).toBeGreaterThanOrEqual(
         design.components.length,
