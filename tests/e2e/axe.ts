@@ -6,6 +6,13 @@ import type axe from 'axe-core'
 
 const SOURCE = readFileSync('node_modules/axe-core/axe.min.js', 'utf8')
 
+/**
+ * The rule for WCAG 2.5.3 takes all the text in a control as its label. In a figure, most of that text is live data, which
+ * the accessible name spells out in words or omits, as it does timers.
+ */
+const FIGURE_PARTS = '.card, .board-card, .flow-server, .flow-wire'
+const CONFIGURATION = { rules: [{ id: 'label-content-name-mismatch', selector: `:not(${FIGURE_PARTS})` }] }
+
 interface Scope {
   /** Without this, all rules. */
   readonly rules?: readonly string[] | undefined
@@ -13,7 +20,8 @@ interface Scope {
 }
 
 export async function findings(page: Page, { rules, within }: Scope = {}): Promise<string[]> {
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(SOURCE)
+  if (!(await page.evaluate(() => 'axe' in window)))
+    await page.evaluate(`${SOURCE}\n;axe.configure(${JSON.stringify(CONFIGURATION)})`)
   const { violations } = await page.evaluate(
     ([part, runOnly]) =>
       (window as unknown as { axe: typeof axe }).axe.run(part ?? document, {

@@ -83,7 +83,7 @@ test('a replay has the shortcuts and Inspect, and a change to it continues in th
 }) => {
   await openReplay(page)
   await inspect(page, 'Events')
-  const clock = button(page, 'Go to a time or an event').locator('span')
+  const clock = page.getByRole('button', { name: 'go to a time or an event' }).locator('span')
   const event = await clock.getAttribute('title')
   await page.keyboard.press('n')
   await expect(clock).not.toHaveAttribute('title', event!)

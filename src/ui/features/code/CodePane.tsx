@@ -102,7 +102,7 @@ export function CodePane({ code, hasGuide }: Props) {
           <p className="code-event soft">The cluster is not running this version yet.</p>
         )}
         <div className="code-buttons">
-          <button type="button" className="btn framed" aria-label="Run" onClick={run}>
+          <button type="button" className="btn framed" onClick={run}>
             <Play size={16} aria-hidden /> Run <kbd aria-hidden>{formatShortcut('Mod+Enter')}</kbd>
           </button>
           <button type="button" className="primary" onClick={progress ? attempt.cancel : startGrading}>

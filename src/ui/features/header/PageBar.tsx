@@ -68,7 +68,7 @@ export function PageBar({ section = 'Learn', title: heading, onDesign, children 
           <button
             type="button"
             className="btn page-search"
-            aria-label="Search"
+            aria-label={`Search ${formatShortcut('Mod+k')}`}
             onClick={() => view.set({ dialog: { kind: 'palette' } })}
           >
             <Search size={16} aria-hidden /> <span>Search</span> <kbd>{formatShortcut('Mod+k')}</kbd>

@@ -82,15 +82,7 @@ function EventControls({ transport }: Props) {
       >
         <ChevronLeft size={18} aria-hidden />
       </button>
-      <button
-        type="button"
-        className="btn data"
-        aria-label="Go to a time or an event"
-        title="G"
-        onClick={() => view.set({ dialog: { kind: 'go' } })}
-      >
-        <Clock />
-      </button>
+      <Clock onClick={() => view.set({ dialog: { kind: 'go' } })} />
       <button
         type="button"
         className="btn ic"
@@ -105,14 +97,22 @@ function EventControls({ transport }: Props) {
 }
 
 /** A separate component, because it re-renders on every animation frame. */
-function Clock() {
-  const atUs = useMoment(useWorkspace().player)
+function Clock({ onClick }: { readonly onClick: () => void }) {
+  const time = formatSimTime(useMoment(useWorkspace().player))
   const event = useLabPart(
     ({ frame }) => `event ${formatGroupedInteger(frame.row + 1)} of ${formatGroupedInteger(frame.rows)}`,
   )
   return (
-    <span translate="no" title={event}>
-      {formatSimTime(atUs)}
-    </span>
+    <button
+      type="button"
+      className="btn data"
+      aria-label={`${time}, go to a time or an event`}
+      title="G"
+      onClick={onClick}
+    >
+      <span translate="no" title={event}>
+        {time}
+      </span>
+    </button>
   )
 }
