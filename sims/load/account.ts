@@ -21,6 +21,7 @@ import { listConditions } from './account/conditions.ts'
 import { describeRedelivery, explainPausedConsumer, explainResumedCache } from './account/duplicates.ts'
 import { explainExpiry } from './account/expiry.ts'
 import {
+  describeActivation,
   describeLeaseExpiry,
   describePromotion,
   describeSuspicion,
@@ -164,6 +165,7 @@ export const account: AccountWords<LoadSystem> = {
     'replication fences': describeSuspicion,
     'replication leaseOut': (_, node, view) => describeLeaseExpiry(node, view),
     'replication promotes': describePromotion,
+    'replication counts': ({ members }, node, view) => describeActivation(members.split(' '), node, view),
     'replication leaseBack': ({ isPrimary }, node, view) =>
       isPrimary && hasLease(findNode(view, node), view.nowUs)
         ? {

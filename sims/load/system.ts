@@ -51,6 +51,7 @@ export interface Fields
 type ProtocolNotes = Record<
   | `replication ${'promotes' | 'keeps'}(primary, epoch, members, previous)`
   | 'replication fences(epoch, why, replica, silentUs)'
+  | 'replication counts(epoch, members)'
   | 'replication leaseBack(epoch, isPrimary)'
   | 'raft steppedDown(why, term, from)'
   | `replication ${'dropped' | 'leaseOut'}`,

@@ -11,7 +11,7 @@ import { isOff } from '../view/scalerBox.ts'
 import { describeRetryLoad, explainResends, findCatchingUp } from './arrivals.ts'
 import { findBlockedFlushes, findStalledPartitions } from './backlogs.ts'
 import { listCacheStates } from './caches.ts'
-import { findExcludedReplicas, findMissedFailovers } from './failover.ts'
+import { findExcludedReplicas, findMissedFailovers, findUnreadyPrimaries } from './failover.ts'
 import { isRoutedTo } from './failures.ts'
 import { findPanic, findUndetected } from './rotation.ts'
 import { findScalingObstacles } from './scaling.ts'
@@ -44,6 +44,7 @@ export function listConditions(view: View): readonly Condition[] {
     ...view.nodes.flatMap(findPanic),
     ...view.nodes.flatMap((node) => findUndetected(view, node)),
     ...findMissedFailovers(view),
+    ...findUnreadyPrimaries(view),
     ...findExcludedReplicas(view),
   ]
 }

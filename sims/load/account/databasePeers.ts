@@ -56,6 +56,15 @@ function countAwaited(server: Server, plan: ShardPlan, inSyncPeers: number): num
   return plan.settings.acks === 'all' ? inSyncPeers : Number(plan.settings.acks === 'one')
 }
 
+/** A call that was sent during a failover waited for that, whatever the new leader would have needed for it. */
+export function explainLateFailover(view: View, server: NodeView, midpointUs: number): string | null {
+  const { shards, homes } = view.truth.ledger
+  const record = shards[homes[view.nodes.indexOf(server)]!]
+  if (!record || record.sinceUs <= midpointUs || view.nodes[record.leader] !== server) return null
+  const { name, plan } = listShards(view.nodes).find((each) => each.plan.members.includes(server.id))!
+  return `the failover of ${name} to a new ${leaderTitle(plan)} took most of the available time`
+}
+
 export function explainUnreachableLeader(view: View, caller: NodeId, server: NodeId): string | null {
   const { leader, plan } = listShards(view.nodes).find((each) => each.plan.members.includes(server)) ?? {}
   return leader && !canTalk(view, caller, leader.id)

@@ -15,6 +15,7 @@ import {
   milliseconds,
   type NodeId,
   pluralize,
+  stuck,
 } from '../../../src/kit/index.ts'
 import { describeLeaseWait } from '../database/account.ts'
 import {
@@ -46,6 +47,8 @@ interface Promotion {
 const REJOIN_US = 2_000_000
 /** A failover would have begun this long after a fault. */
 const DETECTION_US = 500_000
+/** Healthy replicas confirm a new primary's log well within this time. */
+const SLOW_ACTIVATION_US = 200_000
 
 /** Tells what made the failover manager start a reconfiguration. */
 export function describeSuspicion(
@@ -129,6 +132,44 @@ export function describePromotion(
     repeats: (count) =>
       `${pluralize(count, 'more failover')} followed, ending with ${primary} as the primary`,
   }
+}
+
+/** Reports the end of a reconfiguration whose primary could not serve as soon as it was chosen. */
+export function describeActivation(
+  members: readonly NodeId[],
+  manager: NodeId,
+  view: View,
+): AccountEvent | null {
+  const plan = boxPlan(findNode(view, members[0]!)).shard!
+  const waitUs = view.nowUs - managerOf(view.nodes, plan)!.pendingSinceUs
+  if (waitUs < SLOW_ACTIVATION_US) return null
+  return {
+    topic: `activated ${manager}`,
+    text: `${members[0]} could serve as the primary from here on, because enough replicas had copied its log`,
+  }
+}
+
+/** Reports the chosen primaries that cannot serve yet. */
+export function findUnreadyPrimaries(view: View): readonly Condition[] {
+  return listShards(view.nodes).flatMap(({ name, plan }): readonly Condition[] => {
+    const { pending, pendingSinceUs = 0, change } = managerOf(view.nodes, plan) ?? {}
+    const [primary, ...replicas] = pending ?? []
+    if (primary === undefined || replicas.length === 0 || change) return []
+    if (view.nowUs - pendingSinceUs < SLOW_ACTIVATION_US || !canTalk(view, primary, plan.manager!)) return []
+    const delays = replicas.flatMap((id) => describeCopyDelay(view, primary, id) ?? [])
+    const text = `${name} [has|had] no working primary: ${primary} [is|was] chosen, but first [has|had] to copy its log to ${listNodes(replicas)}`
+    const mechanism = [...delays, `If that takes too long, ${plan.manager} starts over.`].join(' ')
+    return [{ ...stuck(`unready ${plan.manager}`, text), mechanism }]
+  })
+}
+
+function describeCopyDelay(view: View, primary: NodeId, replica: NodeId): string | null {
+  if (!canTalk(view, primary, replica))
+    return `${replica} was ${haltedStatusOf(view, replica) ?? `cut off from ${primary}`}.`
+  const roundTripUs = meanRoundTripUs(view, primary, replica)
+  if (roundTripUs >= SLOW_ROUND_TRIP_US)
+    return `The link between ${primary} and ${replica} was slow (${milliseconds(roundTripUs)} ms round trip).`
+  return hasFault(view, 'slowDisk', replica) ? `${replica} had a slow disk.` : null
 }
 
 function describeMove({ spec }: View, previous: NodeId, primary: NodeId): string | null {

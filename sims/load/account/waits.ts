@@ -38,7 +38,7 @@ import {
   hasDiscarded,
   isHeld,
 } from './arrivals.ts'
-import { explainSlowPeer, explainUnreachableLeader } from './databasePeers.ts'
+import { explainLateFailover, explainSlowPeer, explainUnreachableLeader } from './databasePeers.ts'
 import {
   DROPPED,
   describeSlowOnwardLink,
@@ -227,7 +227,9 @@ function explainServer(
   const roundTripUs = meanRoundTripUs(midway, caller, id)
   // An outage is not the reason if even an idle server's reply could not have arrived by now.
   const isReplyDue = sentUs + roundTripUs < view.nowUs
-  const outage = isReplyDue && explainOutage(view, id, midway)
+  const outage =
+    isReplyDue &&
+    (explainOutage(view, id, midway) ?? explainLateFailover(view, server, (sentUs + view.nowUs) / 2))
   if (outage) return outage
   const slowPeer = isReplyDue && explainSlowPeer(view, midway, server, (view.nowUs - sentUs) / 2)
   if (slowPeer) return slowPeer

@@ -78,8 +78,10 @@ interface ManagerState {
       readonly members: readonly NodeId[]
       readonly leaseUs: number
     } | null
+    readonly pending: { readonly members: readonly NodeId[] } | null
   }
   readonly memory: {
+    readonly pendingSinceUs: number
     readonly leaseUntilUs: Readonly<Record<NodeId, number>>
     readonly reports: Readonly<Record<NodeId, { readonly epoch: number }>>
     readonly change: {
@@ -103,6 +105,8 @@ export function managerOf(nodes: readonly NodeView[], { manager }: ShardPlan) {
     activeEpoch: state.disk.base?.epoch ?? null,
     leaseUs: state.disk.base?.leaseUs ?? Number.POSITIVE_INFINITY,
     change: state.memory?.change ?? null,
+    pending: state.disk.pending?.members ?? null,
+    pendingSinceUs: state.memory?.pendingSinceUs ?? 0,
     reports: state.memory?.reports ?? {},
     leaseUntilUs: state.memory?.leaseUntilUs ?? {},
     state: state as never,

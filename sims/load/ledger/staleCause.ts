@@ -186,11 +186,18 @@ function explainFormerPrimary(world: WorldView, id: string): string {
   return `${id}, the former primary, had not rejoined${isCutOff ? ' while a link to it was cut' : ' yet'}. It got no new writes, but kept serving reads from its old copy.`
 }
 
-/** Names the recently ended fault that left a replica behind, as a suffix that may be empty. */
+/** Names the recently ended faults that left a replica behind, as a suffix that may be empty. */
 function describeAbsence(world: WorldView, replica: string, primary: string): string {
   const past = listRecentFaults(world, MAX_CATCH_UP_US)
-  const status = haltedStatusOf(past, replica) ?? (isCut(past, primary, replica) ? 'cut off' : null)
-  return status === null ? '' : ` on the writes that it missed while it was ${status}`
+  const status = haltedStatusOf(past, replica)
+  if (status !== null) return ` on the writes that it missed while it was ${status}`
+  const states = [
+    hasLinkFault(past, 'latency', primary, replica) && 'slow',
+    isCut(past, primary, replica) && 'cut',
+  ].filter(Boolean)
+  return states.length === 0
+    ? ''
+    : ` on the writes that it missed while its link to ${primary} was ${states.join(' or ')}`
 }
 
 function isFarBehind(replica: Server, { settled }: ShardRecord): boolean {
