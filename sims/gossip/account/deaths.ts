@@ -21,20 +21,7 @@ export function explainFalseAlarm(row: number, view: View): string | null {
   const hasRefuted = (view.truth.firstRefutationRows[member] ?? row) < row
   return view.broken?.keepsIncarnation && hasRefuted && !isMuted(view, member, atUs)
     ? `${cause}, and its refutation could not clear the suspicion without a higher incarnation number.`
-    : `${cause}, and no refutation reached ${accuser} within the suspicion timeout.${claim ? describeAbsentRelays(claim, atUs, view) : ''}`
-}
-
-/** A refutation spreads by gossip, so a halted member can delay it. Returns a further sentence, which may be empty. */
-function describeAbsentRelays({ member, incarnation }: Claim, atUs: number, view: View): string {
-  const then = kit.faultsDuring(view, atUs)
-  const own = kit.nodeNamed(view, member, 'member').memory?.members[member]
-  if (own === undefined || own.incarnation <= incarnation) return ''
-  if (kit.haltedStatusOf(then, member) !== null || isMuted(view, member, atUs)) return ''
-  const relays = membersIn(view).flatMap((id) => {
-    const status = kit.haltedStatusOf(then, id)
-    return status ? `${id} (${status})` : []
-  })
-  return relays.length === 0 ? '' : ` ${kit.listNodes(relays)} could not pass one on.`
+    : `${cause}, and no refutation reached ${accuser} within the suspicion timeout.`
 }
 
 /** Names a second fault, which blocked the refutation for at least a round trip before the declaration. */

@@ -127,16 +127,17 @@ export function describeMiss(a: Write, b: Write, view: View): string {
   const [earlier, later] = timeBetween(a, b, view) >= 0 ? [a, b] : [b, a]
   if (!hadTimeToArrive(earlier, later, view)) return describeCausalGap(earlier, later, view)
   const region = regionOf(later)
-  const { unreachable } = truth.lineage[earlier.id]!
+  const { unreachable, acceptedUs } = truth.lineage[earlier.id]!
+  const laterUs = truth.lineage[later.id]!.acceptedUs
   if (isErasedBefore(earlier, later, view))
     return ` Between the two, ${region} had crashed and lost log entries${view.settings.resolution === 'lamport' ? ', from which it rebuilds its Lamport clock' : ''}. So it had forgotten any copy of ${nameOf(earlier)}, which made the later write look concurrent with it.`
   const reason =
     region in unreachable
       ? `${region} was ${unreachable[region]}`
-      : describeDelay(earlier, region, truth.lineage[later.id]!.acceptedUs, view)
+      : describeDelay(earlier, region, laterUs, view)
   return reason === null || region === regionOf(earlier)
     ? describeCausalGap(earlier, later, view)
-    : ` ${reason} when ${regionOf(earlier)} accepted ${nameOf(earlier)}.`
+    : ` ${reason} when ${regionOf(earlier)} accepted ${nameOf(earlier)} at ${milliseconds(acceptedUs)} ms, and ${region} accepted the later write at ${milliseconds(laterUs)} ms without it.`
 }
 
 /** Returns a sentence, with a leading space, if a healthy network explains why one write had not seen the other. */

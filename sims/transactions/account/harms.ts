@@ -192,7 +192,7 @@ function explainRollback(writes: readonly Write[]): string | null {
   const last = listErased(writes).at(-1)
   return last === undefined
     ? null
-    : `${last.site} lost commits in its crash, so later transactions read old values there and new values elsewhere.`
+    : `${last.site} lost commits in its crash, so later transactions read row versions from before those commits there, and from after them elsewhere. That breaks serializability even if the balances happen to add up.`
 }
 
 function explainSplit(view: View, row: number, isSubject: IsSubject): string | null {

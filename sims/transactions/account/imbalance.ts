@@ -58,7 +58,7 @@ export function explainRepeatedSteps(writes: readonly Write[]): string | null {
       undone === 0 && own.filter(hasChanges).length === 1 ? ', but only one run changed a value' : ''
     const effect = own.some(hasChanges)
       ? `${remark} (net: ${describeDeltas(own)})`
-      : '. That step changes no value, so repeating it did not affect the data'
+      : '. That step only reads a balance, so repeating it changed no data, as a repeated debit or credit would have'
     return { own, text: `Step ${number} of ${saga} ran ${times(runs)} at ${own[0]!.site}${rest}${effect}.` }
   })
   const earlier = repeats.slice(0, -MAX_NAMED).flatMap(({ own }) => own.filter(hasChanges))

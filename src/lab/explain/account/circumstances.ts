@@ -39,7 +39,7 @@ function describeTrigger({ system, blame }: Subject, { id }: Action, trace: Trac
     fireTrigger(trigger, system.sim, nodes, { row: row - 1, atUs, notes: trace.notes(row - 1) }) === null
   const title = `“${trigger.title(blame.spec.settings)}”`
   const text = hasMissed
-    ? `This missed the moment of its trigger, ${title}: a later edit changed the run before that moment, and this kept its time`
+    ? `Your trigger, ${title}, had chosen this time. The run has since been changed, so the event that it waited for no longer happens then`
     : `Your trigger chose this moment: ${title}`
   return [{ text, tone: 'event', topic: 'trigger', isState: true, row, atUs }]
 }

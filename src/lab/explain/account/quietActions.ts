@@ -198,16 +198,20 @@ function isAnsweredAsLate({ oracle }: Blame, fault: Action, { wait }: Finding, p
   return listSuccesses(oracle.reruns.runEdited({ removed: [fault] }, endUs), client, endUs, endUs).length > 0
 }
 
-/** A fault can block requests that another fault dooms anyway. */
-function failsAnyway({ oracle }: Blame, fault: Action, findings: readonly Finding[]): boolean {
+/** A fault can block requests that another fault dooms anyway. Returns a clause, which may be empty. */
+function describeFateWithout({ oracle }: Blame, fault: Action, findings: readonly Finding[]): string {
   const untilUs = Math.max(...findings.map(({ seenUs }) => seenUs))
   if (untilUs - fault.atUs > MAX_AGE_US || findings.some((each) => requestHarmOf(each) !== 'errors'))
-    return false
+    return ''
   const { topics } = oracle.reruns.runEdited({ removed: [fault] }, untilUs)
-  return findings.every(
+  const twins = findings.map(
     ({ topic, wait }) =>
-      wait && topics.get(topic)?.items.some((each) => isSameRequest(each.wait?.request, wait.request)),
+      wait && topics.get(topic)?.items.find((each) => isSameRequest(each.wait?.request, wait.request)),
   )
+  if (twins.includes(undefined)) return ''
+  return twins.some((each) => each!.isUnknown)
+    ? ' and would have gone unconfirmed without this action too, though the effect might have differed'
+    : ' and would have failed without this action too'
 }
 
 /** A fault without harm of its own is not harmless if it held up requests that are listed elsewhere. */
@@ -229,7 +233,7 @@ function findBlocked(
       .sort((a, b) => a.row - b.row)
     if (blocked.length === 0) continue
     const { row, atUs, wait } = blocked[0]!
-    const text = `This held up ${blocked.length === 1 ? `${wait!.request.client}’s ${wait!.name}, which is` : 'requests that are'} listed under “${describe(other)}”${failsAnyway(blame, action, blocked) ? ` and would have failed without this action too` : ''}`
+    const text = `This held up ${blocked.length === 1 ? `${wait!.request.client}’s ${wait!.name}, which is` : 'requests that are'} listed under “${describe(other)}”${describeFateWithout(blame, action, blocked)}`
     // The other action's line gives only a few mechanisms, and prefers its own.
     const told = harms.get(other.id)!.flatMap(({ line }) => line.mechanism?.split('\n') ?? [])
     const mechanism = describeMechanisms(blocked, (us) => Number(us < action.atUs), playheadRow)
