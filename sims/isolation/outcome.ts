@@ -26,6 +26,11 @@ const DISK_FAILURE = 'The commit record was not on the disk after the crash, and
 const LOCK_WAIT = 'A statement is waiting for a row lock that an open transaction holds.'
 const GAVE_UP = `The client gave up after ${MAX_TRANSACTION_ATTEMPTS} attempts.`
 const NO_RETRY = 'The client did not retry.'
+const DECLINES: Readonly<Partial<Record<SqlError, string>>> = {
+  writeConflict: 'a serialization failure',
+  dependencyCycle: 'a serialization failure',
+  deadlock: 'a deadlock',
+}
 const ANOMALIES = [
   ['lostUpdates', 'lost update'],
   ['nonRepeatableReads', 'non-repeatable read'],
@@ -108,6 +113,13 @@ function isOnlyWaitingForLocks({ truth, history }: View): boolean {
   return waiting > 0 && history.filter((operation) => !isAnswer(operation)).length === waiting
 }
 
+function explainDeclines(history: readonly Operation[]): string {
+  const declined = history.filter((each) => each.outcome === 'fail' && isAnswer(each))
+  const kinds = new Set(declined.map((each) => DECLINES[replyOf(each)!.error!] ?? 'another SQL error'))
+  const retried = declined.filter((each) => replyOf(each)!.isRetried).length
+  return `${[...kinds].join(' or ')}${retried > 0 ? `; ${retried} retried by the client` : ''}`
+}
+
 export function outcome(view: View): Findings {
   const { truth, history } = view
   const aborts = listAborts(history)
@@ -116,6 +128,7 @@ export function outcome(view: View): Findings {
   return {
     lostWrites: findLostCommits(view),
     ...(isOnlyWaitingForLocks(view) && { outageExplanation: LOCK_WAIT }),
+    ...(aborts.length > 0 && { declineReason: explainDeclines(history) }),
     details: [
       // Anomalies and aborts come first because they are the main trade-off, and a comparison of runs shows only the
       // first few differences.

@@ -22,7 +22,13 @@ import {
   waitFor,
 } from '../../src/kit/index.ts'
 import { explainExpiry, explainSlowRead } from './account/faults.ts'
-import { describeProgress, describeStaleWrite, explainHarm, resolveJob } from './account/harms.ts'
+import {
+  describeProgress,
+  describeStaleWrite,
+  describeUnfencedWrite,
+  explainHarm,
+  resolveJob,
+} from './account/harms.ts'
 import { explainJob } from './account/jobStory.ts'
 import { isInTransit } from './account/transit.ts'
 import { workerOf } from './protocol/client.ts'
@@ -107,7 +113,7 @@ export const account: AccountWords<LeasesSystem> = {
         text: `${worker} renewed its lease although it could get no reply from the storage, so the lock stayed taken`,
       }
     },
-    stores: (_, __, view) => describeStaleWrite(view),
+    stores: (_, __, view) => describeStaleWrite(view) ?? describeUnfencedWrite(view),
     refusesToken: (rejection, _, view) => describeFencing('write', rejection, view),
     refusesRead: (rejection, _, view) => describeFencing('read', rejection, view),
     refusesVersion: ({ worker }) => ({

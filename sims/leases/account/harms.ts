@@ -139,6 +139,28 @@ export function describeStaleWrite(view: View): AccountEvent | null {
   }
 }
 
+/** Fencing rejects an older holder only once the storage has seen the newer token. */
+export function describeUnfencedWrite(view: View): AccountEvent | null {
+  const { truth, row } = view
+  const latest = truth.ledger.versions.at(-1)
+  if (latest?.row !== row || !isFencingIntact(view)) return null
+  const { worker, token } = latest.entry
+  const newer = truth.grants.at(-1)!
+  if (newer.token <= token || newer.worker === worker) return null
+  return {
+    topic: 'unfenced',
+    text: `The storage accepted ${worker}’s write with the older token ${token}, because token ${newer.token} had not reached it yet`,
+    mechanism: `That loses no update: ${newer.worker} reads the file before it writes, and from then on the storage rejects token ${token}.`,
+  }
+}
+
+function isFencingIntact({ settings, broken, violations }: View): boolean {
+  const hasBug = broken?.readsUnfenced || broken?.noFencing || broken?.forgetsToken
+  return (
+    settings.storage === 'tokens' && !hasBug && violations.every((each) => each.invariant !== 'tokenStays')
+  )
+}
+
 /** True if no worker has the job, and neither the job nor one of its writes can still arrive. */
 function isForgotten(client: string, n: number, view: View): boolean {
   const isIts = (item: object | null) =>

@@ -36,6 +36,7 @@ import {
   describeMiss,
   describeOrdinaryLag,
   hadTimeToArrive,
+  identifyWrite,
   listMissing,
   nameOf,
   nameWithRegion,
@@ -151,7 +152,7 @@ function explainConflict({ read, seen }: EvidenceOf<'conflict'>, view: View): st
   )
   if (siblings.length < 2) return null
   const [a, b] = [siblings[0]!, siblings[1]!]
-  return `${client} read the results of ${joinWithAnd(siblings.map(nameWithRegion))}, which were concurrent.${describeMiss(a, b, view) || describeRace(a, b, view)}`
+  return `${client} read the results of ${joinWithAnd(siblings.map((each) => identifyWrite(each, view)))}, which were concurrent.${describeMiss(a, b, view) || describeRace(a, b, view)}`
 }
 
 /** Returns a sentence, with a leading space, about writes that even a healthy network leaves concurrent. May be empty. */
@@ -167,7 +168,7 @@ function explainResurrection(
   const start = `${region}’s cart contained ${item} despite its removal, because the cart that ${regionOf(write)} stored for ${nameOf(write)} (sent at ${milliseconds(view.history[write.id]!.invokedUs)} ms) still contained it.`
   const removal = view.truth.lineage[removalId]?.write
   if (removal === undefined || hasSeen(write.vector, removal) || hasSeen(removal.vector, write)) return start
-  return `${start} That write was concurrent with ${nameWithRegion(removal)}.${describeMiss(removal, write, view)}`
+  return `${start} That write was concurrent with ${identifyWrite(removal, view)}.${describeMiss(removal, write, view)}`
 }
 
 function explainOverdraft(
@@ -310,7 +311,7 @@ function explainStaleRead(
   const { acceptedUs, unreachable } = view.truth.lineage[missed.id]!
   // A region that lost log entries may have had the write before its crash.
   const lack = evidence.truncatedUs > acceptedUs ? 'without' : 'before it had'
-  const answer = `${region} answered ${client} ${lack} ${nameWithRegion(missed)}`
+  const answer = `${region} answered ${client} ${lack} ${identifyWrite(missed, view)}`
   const cut = `${answer}, because the link between them was cut.${describeBlockedRelays([source, region], incident.atUs, view)}`
   if (wasCut && unreachable[region]?.startsWith('cut')) return cut
   const ageUs = incident.atUs - view.history[missed.id]!.completedUs!

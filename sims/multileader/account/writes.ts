@@ -32,6 +32,15 @@ export function nameWithRegion(write: Write): string {
   return `${nameOf(write)} from ${regionOf(write)}`
 }
 
+/** Also dates the write, if its region has accepted another of the same name. */
+export function identifyWrite(write: Write, view: View): string {
+  const name = nameWithRegion(write)
+  const isShared = writesIn(view).some((each) => each.id !== write.id && nameWithRegion(each) === name)
+  return isShared
+    ? `${name} (accepted at ${milliseconds(view.truth.lineage[write.id]!.acceptedUs)} ms)`
+    : name
+}
+
 /** Describes a cart in words. `value` is a formatted cart, such as "jam+tea". */
 export function describeCart(value: string): string {
   return value === 'empty' ? 'an empty cart' : `a cart containing ${joinWithAnd(value.split('+'))}`

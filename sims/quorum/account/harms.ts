@@ -178,13 +178,26 @@ export function findOverwrite({ id }: Operation, view: View): Overwrite | undefi
     put.storedAt.length <= 1 &&
     explainMissingCopies(put, view) !== ''
   const put = puts.findLast(({ operation }) => operation === id)
-  if (!isConfined(put)) return undefined
+  if (!isConfined(put)) return put && findOverwriteOfMissed(put, view)
   const next = puts.find(
     (each) => each.key === put.key && each.ackedRow > put.ackedRow && covers(each.version, put.version),
   )
   return isConfined(next) && compareByStamp(next.version, put.version) > 0
     ? { by: view.history[next.operation]! }
     : undefined
+}
+
+/** A write that reads have missed seems lost, unless the account says what replaced it. */
+function findOverwriteOfMissed(put: WriteRecord, { truth, history }: View): Overwrite | undefined {
+  if (put.ackedRow < 0 || !truth.wrong.some((each) => each.truth === nameOf(put))) return undefined
+  const next = truth.puts.find(
+    (each) =>
+      each.key === put.key &&
+      each.ackedRow >= 0 &&
+      history[each.operation]!.invokedRow > put.ackedRow &&
+      compareByStamp(each.version, put.version) > 0,
+  )
+  return next && { by: history[next.operation]! }
 }
 
 function explainStaleRead(wrong: WrongOperation, view: View): string | null {

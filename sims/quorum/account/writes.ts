@@ -41,7 +41,8 @@ export function nameOf({ key, version }: WriteRecord): string {
 export function describeCopies(put: WriteRecord): string {
   const only = put.storedAt.length < put.copies ? 'only ' : ''
   const where = put.storedAt.length === 0 ? 'no replica had it' : `${only}${listNodes(put.storedAt)} had it`
-  return `${nameOf(put)} was acknowledged while ${where}`
+  const isSloppy = put.w === 0 && put.heldAt.length < put.copies
+  return `${nameOf(put)} was acknowledged while ${where}${isSloppy ? ', not counting hints on fallback nodes' : ''}`
 }
 
 /** A read, or a write that first reads the current version. */

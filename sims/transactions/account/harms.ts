@@ -75,6 +75,9 @@ function describeSettledCheck(view: View): string {
 function explainCause(topic: string, row: number, view: View, all: readonly Write[]): string | null {
   const isSubject = matchSubjects(topic, row, view, all)
   const writes = all.filter(({ tx }) => isSubject(tx))
+  // A loss that is confirmed only after its crash is part of the same sum, and must not seem to add to it.
+  const crashRow = listErased(writes).at(-1)?.erasedRow ?? row
+  if (topic === 'lostWrites' && crashRow < row) return explainCause(topic, crashRow, view, all)
   switch (topic) {
     case 'partialResults':
     case 'oneTotal':

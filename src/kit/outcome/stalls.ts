@@ -91,19 +91,16 @@ function withFailures({ outageFromUs, untilUs }: Silence): Span {
 /** Gives the times of the stalls, or of the longest of many, so that none is mistaken for an outage in which requests timed out. */
 export function describeStalls(stalls: readonly Silence[], longestOutageUs: number): string {
   // Beside a longer outage, a stall covers only the time in which a request waited.
-  const spans = stalls.map(withFailures)
-  const isLongest = lengthUs(findLongest(spans)) >= longestOutageUs
-  const longest = findLongest(isLongest ? spans : stalls)
-  const length = `${stalls.length > 1 ? 'up to ' : ''}${milliseconds(lengthUs(longest))} ms`
-  const listed = stalls.length > MAX_LISTED ? [longest] : isLongest ? spans : stalls
-  const period = listed
+  const isLongest = lengthUs(findLongest(stalls.map(withFailures))) >= longestOutageUs
+  const spans = isLongest ? stalls.map(withFailures) : stalls
+  const longest = findLongest(spans)
+  const period = (spans.length > MAX_LISTED ? [longest] : spans)
     .map(({ fromUs, untilUs }) => `from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms`)
     .join(', or ')
-  const count = `${pluralize(stalls.length, 'stall')} of ${length}`
+  const length = `of ${spans.length > 1 ? 'up to ' : ''}${milliseconds(lengthUs(longest))} ms${isLongest ? '' : ', shorter than the longest outage'}`
   // No stall is detected while any request is past its timeout.
-  const subject = longestOutageUs > 0 ? `At least ${count}` : count
-  const scope = isLongest ? '' : ', not counting any time past a client timeout'
-  return `${subject} (no request succeeded ${period})${scope}`
+  const count = `${longestOutageUs > 0 ? 'At least ' : ''}${pluralize(stalls.length, 'stall')}`
+  return `${count} ${length} (no request succeeded ${period})`
 }
 
 export function lengthUs({ fromUs, untilUs }: Span): number {

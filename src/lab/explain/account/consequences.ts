@@ -220,7 +220,12 @@ function describeTopic(log: FindingLog, series: Series, horizon: Horizon, nextUs
   const similar = latest.atUs < nextUs ? describeSimilar(first, latest) : null
   if (first.subject === undefined)
     return [
-      lineOf(first, { text }, describeRecurrence(alike) ?? describeEnd(log, first, horizon), similar),
+      lineOf(
+        first,
+        { text },
+        describeRecurrence(takeUninterrupted(log, alike, nextUs)) ?? describeEnd(log, first, horizon),
+        similar,
+      ),
       ...describeRepeats(log, series, horizon),
     ]
   return splitSubjects(log, alike).map((named, i) => {
@@ -253,14 +258,27 @@ function splitSubjects(log: FindingLog, alike: readonly Finding[]): readonly (re
 }
 
 /** A line starts when its action becomes the cause, which must not pass for the start of something that was going on. */
-function describeEarlierStart(log: FindingLog, { topic, text, subject, seenUs }: Finding): string | null {
+function describeEarlierStart(log: FindingLog, first: Finding): string | null {
+  const { topic, text, subject, seenUs, repeats } = first
   const isSame = (each: Finding) => (each.group ?? each.topic) === topic && each.subject === subject
   const earlier = [...log.topics.values()]
     .flatMap((series) =>
       series.items[0] && isSame(series.items[0]) ? series.between(seenUs - SECOND_US, seenUs - 1) : [],
     )
-    .filter((each) => isSame(each) && each.text === text)
+    // Events that are counted together need not have the same words.
+    .filter((each) => isSame(each) && (each.text === text || repeats !== undefined))
   return earlier.length < MIN_ONGOING ? null : 'This had begun earlier.'
+}
+
+/** Once another action has taken over a recurring event, a later one that is traced back here must not extend its period. */
+function takeUninterrupted(log: FindingLog, own: readonly Finding[], nextUs: number): readonly Finding[] {
+  const rows = new Set(own.map(({ row }) => row))
+  const { topic, text, seenUs } = own[0]!
+  const foreign = log.topics
+    .get(topic)
+    ?.between(Math.max(seenUs, nextUs), own.at(-1)!.seenUs)
+    .find((each) => each.text === text && !rows.has(each.row))
+  return foreign && own.length < MAX_SUBJECTS ? own.filter(({ row }) => row < foreign.row) : own
 }
 
 /** Dates the subjects that did not act at the line's time. May be empty. */
