@@ -76,7 +76,7 @@ export const account: AccountWords<RaftSystem> = {
     sessionLost: (_, node) => ({ text: `${node}’s session had expired, so the leader rejected its write` }),
     gaveUp: ({ op, attempts }, node) => ({
       text: `${node} ran out of retries for a ${op}, after ${attempts} attempts`,
-      repeats: (count) => `${pluralize(count, 'more request')} ran out of retries`,
+      repeats: (count) => `Clients ran out of retries ${pluralize(count, 'more time')}`,
       isMinor: true,
     }),
     truncated: describeTruncation,
@@ -267,7 +267,7 @@ function blocksElections(view: View, { id, disk, paused }: ServerView, hubs: rea
 }
 
 function describeDeafLeader(id: NodeId): string {
-  return `${id} [cannot|could not] get enough acknowledgements to commit anything, but its heartbeats [prevent|prevented] an election`
+  return `${id} [cannot|could not] hear from a majority, and so [cannot|could not] commit anything, but its heartbeats [prevent|prevented] an election`
 }
 
 /** Describes whether an interrupted write survived from an earlier term, or was committed only because of a retry. */

@@ -14,7 +14,7 @@ import { checked, open, parseCommands, parseValue, play, sandboxOf } from '../la
 export const USAGE = `npm run -s experiment -- <system> ['<step>; <step>; …'] [--history] [--events <from>-<to>] [--menu]
 
 Steps without a time set up the run:
-  seed 7    option <name>    set <setting> <value>    off <rule>
+  seed 7    option <name>    set <setting> <value>    off <rule>      run with that deliberate bug
   design 3           in load, your own design follows on the next lines, one statement each
 The others start with a time in ms. A time alone moves the playhead there.
   crash|restart|pause|resume <node>     wipe <node>             crash it and lose its disk

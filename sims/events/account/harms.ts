@@ -160,7 +160,7 @@ function explainRead(read: ReadSource | undefined, view: View): string | null {
   const contrast =
     value === expected
       ? ' (the missed writes that were acknowledged before the read happen to cancel out)'
-      : ` instead of ${expected}${missed === null ? '' : ' (as acknowledged before the read)'}`
+      : ` instead of ${expected} (${missed === null ? 'according to the writer’s log' : 'as acknowledged before the read'})`
   const latest = view.truth.ledger.log.findLast((each) => each.row <= read.row)?.event.n ?? 0
   // A read model that lags is compared with the part of the log that it has reached.
   const isBehind = missed === null && read.upTo < latest

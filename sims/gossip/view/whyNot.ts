@@ -52,7 +52,7 @@ function explainNoReply(view: PictureView, { id, client, invokedUs }: kit.Operat
     ? `${client} asked ${member} for the list`
     : `${client} picked ${member} from its list`
   if (halt !== null) return answerWith(`${chosen}, but ${member} ${halt}`, false)
-  if (kit.isCut(view, client, member)) return answerWith(`${chosen}, but is cut off from it`, false)
+  if (kit.isCut(view, client, member)) return answerWith(`${chosen}, but its link to ${member} is cut`, false)
   if (kit.isCut(view, member, client)) return answerWith(`${chosen}, but the replies are blocked`, false)
   if (kit.isMessageInFlight(view, client, member, isThisRequest))
     return answerWith(

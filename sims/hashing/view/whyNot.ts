@@ -117,7 +117,7 @@ function routeFacts(view: PictureView, client: NodeId, memory: ClientMemory, tas
     const states = absent.filter((id) => !unreachable.includes(id)).map((id) => `${id} ${haltText(view, id)}`)
     if (unreachable.length > 0)
       states.push(
-        `${from === client ? from : `the coordinator, ${from},`} is cut off from ${joinWithAnd(unreachable)}`,
+        `${from === client ? from : `the coordinating node, ${from},`} is cut off from ${joinWithAnd(unreachable)}`,
       )
     const kind = !isMoving ? '' : layout === now ? 'new ' : 'old '
     const quorum =

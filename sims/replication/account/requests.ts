@@ -74,7 +74,7 @@ function nameRejection(operation: Operation, view: View): string {
   const { count, isFirstExplained } = findRejection(operation, view)!
   return count === 1
     ? 'One attempt was rejected. At that time'
-    : `At ${isFirstExplained ? 'its first' : 'a later'} rejection`
+    : `When a replica ${isFirstExplained ? 'first' : 'later'} rejected it`
 }
 
 function findRejection({ id }: Operation, { truth }: View): ClientMemo['rejection'] {
@@ -159,7 +159,7 @@ function findOutage(operation: Operation, view: View): string | null {
 function describeLastRejection(operation: Operation, view: View): string {
   const rejection = findRejection(operation, view)
   return rejection?.outage && rejection.outage !== rejection.firstOutage
-    ? `. At the last one, ${rejection.outage}`
+    ? `. At the last rejection, ${rejection.outage}`
     : ''
 }
 

@@ -53,7 +53,7 @@ test('a write that waits for a replica is not blamed on a later outage', async (
     play(session, '2000 crash n3; 2050 c1 write key=x value=77; 2100 crash m; 7000'),
   )
   expect(text).toContain('n1 could not get enough replicas to confirm the write while n3 was down')
-  expect(text).not.toContain('was not confirmed: it ran out of retries. At its first rejection')
+  expect(text).not.toContain('was not confirmed: it ran out of retries. When a replica first rejected it')
 })
 
 test('a read that is rejected while a replica rejoins says so', async () => {

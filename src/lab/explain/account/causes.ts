@@ -106,17 +106,19 @@ function describeDetour({ blame }: Subject, action: Action, harm: Finding): stri
     : null
 }
 
-/** A fault can even shorten a wait, as a crash does if it ends a transaction that would have stayed open. */
-function describeFaultless({ blame }: Subject, [first]: readonly Finding[]): string {
+/** Null for a request that is unharmed without faults: that others fail there says nothing about its cause. */
+function describeFaultless({ blame }: Subject, [first]: readonly Finding[]): string | null {
   const text =
     'Harm of this kind does not need a fault: it also occurs in a rerun with the same requests and no fault, though perhaps for another reason.'
-  const { wait, topic } = first!
-  if (wait?.answer === undefined) return text
-  const { request } = wait
-  const untilUs = request.invokedUs + wait.answer.latencyUs + SECOND_US
+  const { wait, topic, seenUs } = first!
+  if (wait === undefined) return text
+  const { request, answer } = wait
+  const untilUs = (answer ? request.invokedUs + answer.latencyUs : seenUs) + SECOND_US
   const rerun = blame.oracle.reruns.runEdited({ removed: blame.suspects }, untilUs)
   const same = rerun.topics.get(topic)?.items.find((each) => isSameRequest(each.wait?.request, request))?.wait
-  const isPending = same && (same.endRow ?? Number.POSITIVE_INFINITY) > rerun.tickAt(untilUs)!.row
+  if (same === undefined) return null
+  // A fault can even shorten a wait, as a crash does if it ends a transaction that would have stayed open.
+  const isPending = answer && (same.endRow ?? Number.POSITIVE_INFINITY) > rerun.tickAt(untilUs)!.row
   return isPending ? `${text} There, ${identifyRequest(wait)} waits even longer.` : text
 }
 

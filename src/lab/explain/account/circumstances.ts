@@ -29,7 +29,8 @@ export function describeCircumstances(
 }
 
 /** Names the trigger that chose the moment of an action. After a change such as another seed, it can miss its event. */
-function describeTrigger({ system, blame }: Subject, { id }: Action, trace: Trace): readonly Consequence[] {
+function describeTrigger({ system, blame }: Subject, action: Action, trace: Trace): readonly Consequence[] {
+  const { id } = action
   const trigger = system.sandbox.triggers?.find((each) => each.id === parseTriggerId(id)?.trigger)
   if (trigger === undefined) return []
   const { row, atUs } = blame.log.occurrences.get(id)!
@@ -41,7 +42,15 @@ function describeTrigger({ system, blame }: Subject, { id }: Action, trace: Trac
   const text = hasMissed
     ? `Your trigger, ${title}, had chosen this time. The run has since been changed, so the event that it waited for no longer happens then`
     : `Your trigger chose this moment: ${title}`
-  return [{ text, tone: 'event', topic: 'trigger', isState: true, row, atUs }]
+  return [{ text, ...describeOpenEnd(action), tone: 'event', topic: 'trigger', isState: true, row, atUs }]
+}
+
+/** Users expect a trigger to play a whole incident, including the recovery. */
+function describeOpenEnd({ interventions, untilUs }: Action): Pick<Consequence, 'mechanism'> {
+  const { do: command } = interventions[0]!
+  if (untilUs < Number.POSITIVE_INFINITY) return {}
+  if (command.kind === 'pause') return { mechanism: `${command.node} stays paused until you resume it.` }
+  return command.kind === 'crash' ? { mechanism: `${command.node} stays down until you restart it.` } : {}
 }
 
 /** A paused node carries out a command only once it resumes, and a node that is down has no use for a fault yet. */

@@ -108,7 +108,7 @@ export function findLatencyChange(
     const later = suspects.slice(suspects.indexOf(action) + 1).filter(({ atUs }) => atUs < change.atUs)
     const overlap =
       later.length > 0 &&
-      `Both runs include the later ${later.length > 1 ? 'actions' : 'action'} at ${formatTimes(later)}.`
+      `Both runs include the other ${later.length > 1 ? 'actions' : 'action'} at ${formatTimes(later)}.`
     const sync =
       histogram &&
       change.isSlowdown &&

@@ -174,7 +174,9 @@ function describeUnblocked({ log, spec }: Blame, repair: Action, lastUs: number)
   if (!isRepair(repair) || before.length === 0 || after.some(({ stuck }) => stuck.length > 0)) return null
   // The next obstacle may show only at the next request, so this does not claim that the system works.
   const [first, second] = before.map((text) => lowerFirst(text, spec.nodes))
-  return second === undefined ? `Until this action, ${first}` : `Until this action, ${first}. Also, ${second}`
+  return second === undefined
+    ? `Before this action, ${first}`
+    : `Before this action, ${first}. Also, ${second}`
 }
 
 /** Names a request that was pending at a repair and failed all the same, as a further sentence. May be empty. */

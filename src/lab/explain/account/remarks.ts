@@ -102,8 +102,9 @@ function describeDifference({ text, instead, idle }: RuleEffect): string {
 function describeWaiver({ rules, invariants }: Sim, { broken, settings }: Blame['spec']): string | null {
   const breaks = broken.length === 1 && rules.find(({ id }) => id === broken[0])?.breaks
   const guarantee = invariants.find(({ id }) => id === breaks)
-  return guarantee?.unless?.(settings)
-    ? `The settings already give up the guarantee that this bug breaks (“${guarantee.title}”).`
+  const reason = guarantee?.unless?.(settings)
+  return reason
+    ? `The settings already give up the guarantee that this bug breaks, “${guarantee!.title}” (${reason}).`
     : null
 }
 

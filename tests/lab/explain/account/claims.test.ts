@@ -38,7 +38,7 @@ test.each([
     'replication',
     '2000 crash m; 3000 crash n1; 5000',
     { seed: '263', settings: { acks: 'one' } },
-    /x=3 was not confirmed: .*first rejection, the primary, n1, could not renew its lease while m was down/,
+    /x=3 was not confirmed: .*first rejected it, the primary, n1, could not renew its lease while m was down/,
   ],
   [
     'a withheld acknowledgement is reported',
