@@ -245,7 +245,12 @@ function findLastingDeaths(view: View, running: readonly NodeId[]): readonly Con
     ]
   }
   return view.broken?.keepsIncarnation
-    ? [stuck('staysDead', `Other members still [list|listed] ${listNodes(accused)} as dead`)]
+    ? [
+        stuck(
+          'staysDead',
+          `Other members still [list|listed] ${listNodes(accused)} as dead, and with the deliberate bug no refutation can change that`,
+        ),
+      ]
     : []
 }
 

@@ -13,7 +13,7 @@ import { type Truth, totalDurationUs } from './observer/truth.ts'
 import type { LeasesSystem } from './system.ts'
 
 const UNFENCED =
-  'The storage accepted a write based on an outdated value, which a lease cannot prevent without fencing.'
+  'The storage accepted a write based on an outdated value, which a lease alone cannot prevent.'
 const UNREPLICATED = 'The storage is not replicated, so it cannot recover what its disk loses.'
 
 export function outcome(view: OutcomeView<Truth, LeasesSystem>): Findings {

@@ -182,7 +182,7 @@ function countDeath(
   kit.recordIncident(
     truth.falsePositives,
     world,
-    world.broken?.keepsIncarnation ? NO_REFUTATION : NO_ACCURACY,
+    world.broken?.keepsIncarnation && member in truth.firstRefutationRows ? NO_REFUTATION : NO_ACCURACY,
   )
   const claim = truth.members[observer]!.sources[member]?.claim ?? null
   const alarm = Object.freeze({

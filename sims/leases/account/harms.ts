@@ -31,7 +31,7 @@ export function explainHarm(topic: string, row: number, view: View): string | nu
       return explainOverwrite(view, row)
     case 'tokenStays':
       return view.broken?.readsUnfenced && nodesRunning(view.nodes, 'storage')[0]!.memory !== null
-        ? 'The storage does not record the token of a read, so it cannot reject an older holder until the new one writes. An update is lost only if the older holder writes in that gap.'
+        ? 'The storage did not record the token of that read, or of any later read by a newer holder. So it cannot reject an older holder until the new one writes. An update is lost only if the older holder writes in that gap.'
         : 'The storage forgot its newest token in a crash, so it can no longer reject an older holder.'
     case 'tokensGrow':
       return `The lock server ${view.broken?.tokenNotForced ? 'granted tokens without waiting for fsync. It ' : ''}lost its latest token number ${wasLockWiped(view) ? 'when its disk was wiped' : 'in a crash'}, so it issued an old number again.`

@@ -57,7 +57,9 @@ function listIncreases({ nodes, actual, control, seconds }: GaugeComparison): In
     isHigher(requests, usual.get(node)!.requests),
   )
   return [...new Set(raised.map(({ node }) => boxPlan(node).box))].map((box) => {
-    const servers = raised.filter(({ node }) => boxPlan(node).box === box)
+    const all = raised.filter(({ node }) => boxPlan(node).box === box)
+    // A hung server does no work, so a mean that includes it would understate the utilization of the others.
+    const servers = all.some(({ busyUs }) => busyUs > 0) ? all.filter(({ busyUs }) => busyUs > 0) : all
     return {
       servers,
       controlRequests: meanOf(servers, ({ node }) => usual.get(node)!.requests),

@@ -197,12 +197,11 @@ function explainStaleRead({ operation, incident, behindUs = 0 }: WrongOperation,
   const { clients, promotedUs } = view.truth
   const stale = clients.flatMap((memo) => memo?.stale ?? []).find((each) => each.operation === operation)
   const value = result === null ? `no ${key}` : `${key}=${displayValue(result)}`
-  if (
-    view.truth.wrong.some(
-      (each) => each.word === 'lost' && each.truth === value && each.incident.row < incident.row,
-    )
+  const isLost = view.truth.wrong.some(
+    (each) => each.word === 'lost' && each.truth === value && each.incident.row < incident.row,
   )
-    return `${client} read ${value} from a replica that still had that write. It counts as stale, because that write had been lost by then.`
+  if (isLost)
+    return `${stale?.replica ?? 'A replica'} answered ${client} with ${value} from its own copy. That counts as stale, because that write had been discarded by then${describeCurrent(key, stale)}.`
   if (stale === undefined) return `A replica answered ${client} with ${value}, which was out of date.`
   const { replica, missed, primary } = stale
   const change = missed === null ? `${key} was deleted` : `${key}=${displayValue(missed)} was written`
@@ -222,6 +221,10 @@ function explainStaleRead({ operation, incident, behindUs = 0 }: WrongOperation,
   if (level === 'strong' && promotedUs >= 0 && view.settings.protocol !== 'chain')
     return `${answer} It still acted as primary after ${primary} had replaced it${view.broken?.ignoresLease ? ', ignoring its expired lease' : ''}.`
   return `${answer} ${explainLag(stale, behindUs, view)}.`
+}
+
+function describeCurrent(key: string, stale: StaleRead | undefined): string {
+  return stale?.missed == null ? '' : `, and the latest value was ${key}=${displayValue(stale.missed)}`
 }
 
 /** Explains a replica's lag by the faults at the time of the write that it missed. Later faults come second. */

@@ -16,7 +16,7 @@ import {
   TICK_US,
 } from './findings.ts'
 import { describeMechanisms } from './mechanism.ts'
-import { type Oracle, TOLERANCE_US } from './oracle.ts'
+import type { Oracle } from './oracle.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import { isWrongAnswer } from './recoveryText.ts'
@@ -25,6 +25,8 @@ import { lowerFirst } from './replyText.ts'
 
 /** Finishing an fsync this slow visibly delays a recovery. */
 const LONG_SYNC_US = 500_000
+/** A series of lost writes counts as over after this long without another. */
+const NO_LOSS_US = 2_500_000
 
 export function describeAftermath(
   subject: Subject,
@@ -149,14 +151,14 @@ function describeEndOfLosses(
   playheadUs: number,
 ): readonly Consequence[] {
   const fromUs = Math.max(repair.atUs, findings.at(-1)!.seenUs)
-  const untilUs = fromUs + TOLERANCE_US
+  const untilUs = fromUs + NO_LOSS_US
   if (line.topic !== 'lostWrites' || untilUs + TICK_US > playheadUs) return []
   const isLoss = ({ topic }: Finding) => topic.startsWith('lostWrites')
   const hasWrites = log.successes
     .between(fromUs, untilUs)
     .some(({ f, isDeclined, atUs, latencyUs }) => f !== 'read' && !isDeclined && atUs - latencyUs >= fromUs)
   if (!hasWrites || log.countAll(isLoss, fromUs + 1, untilUs) > 0) return []
-  const text = `Writes succeeded, and no more were lost, in the ${milliseconds(TOLERANCE_US)} ms after ${fromUs === repair.atUs ? 'this action' : 'the last loss'}`
+  const text = `Writes succeeded, and no more were lost, in the ${milliseconds(NO_LOSS_US)} ms after ${fromUs === repair.atUs ? 'this action' : 'the last loss'}`
   return [{ text, tone: 'event', topic: 'aftermath', ...placeOfCheck(log.tickAt(untilUs + TICK_US)!) }]
 }
 

@@ -80,7 +80,9 @@ export function addCauses(subject: Subject, action: Action | null, harm: PlacedH
     ...describeEnablers(subject, enablers),
     action !== null && faults.length === 0 && describeFaultless(subject, findings),
     action !== null && faults.length > 0 && !isRedundant && describeUnavoidable(subject, action, findings),
-    isRedundant && `Even without this action, such harm would have come from ${nameFaults(subject, others)}.`,
+    isRedundant &&
+      // In the rerun, a request that is late may go on to fail.
+      `Even without this action, such harm${line.topic === 'slow' ? ', or an outright failure,' : ''} would have come from ${nameFaults(subject, others)}.`,
   ]
     .filter(Boolean)
     .join(' ')
@@ -155,7 +157,7 @@ function describeEnablers(subject: Subject, enablers: readonly Enabler[]): reado
     .map(({ action, clients }) =>
       clients
         ? `It would not have happened to ${listNodes(clients)} without ${nameFaults(subject, [action])}.`
-        : `In this run it also needed ${nameFaults(subject, [action])}. With other timing, it can happen without that.`,
+        : `It also needed ${nameFaults(subject, [action])}, at least with this seed.`,
     )
   return names.length === 0
     ? others

@@ -34,8 +34,13 @@ export function setTense(
     line.row > playhead.row || (now !== undefined && hasLasted(log, line, now)),
   )
   if (text === line.text) return line
-  const isOldTrouble = line.topic === 'verdict' && line.tone === 'stuck'
+  const isOldTrouble = line.topic === 'verdict' && line.tone === 'stuck' && wasStuckSinceAction(log, line)
   return { ...line, text: isOldTrouble ? `Still unresolved: ${lowerFirst(text, spec.nodes)}` : text }
+}
+
+function wasStuckSinceAction({ ticks, occurrences }: FindingLog, { row, atUs }: Consequence): boolean {
+  const actionsUs = [...occurrences.values()].flatMap((each) => (each.row <= row ? each.atUs : []))
+  return ticks.between(Math.max(...actionsUs), atUs).every(({ stuck }) => stuck.length > 0)
 }
 
 /** True if the condition that a line ends with holds `now`. A reason why the system works must have held throughout. */

@@ -79,9 +79,7 @@ function describeOmitted(omitted: readonly Group[], hasOtherReason: boolean): st
   const names = omitted.flatMap(({ waits }) => waits).map((wait) => identifyRequest(wait, true))
   if (names.length === 0 || names.length > MAX_NAMED)
     return hasOtherReason ? ' Not every case is listed here.' : ''
-  return hasOtherReason
-    ? ` The count also includes ${listNodes(names)}.`
-    : ` The causes above also apply to ${listNodes(names)}.`
+  return ` The count also includes ${listNodes(names)}.`
 }
 
 /** The first few jobs to grow old can have a reason of their own, which must not stand for thousands. */

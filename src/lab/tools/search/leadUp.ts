@@ -46,7 +46,8 @@ function listNotable({ event, atMs }: Failure, { actions }: Account, log: Findin
         ),
     )
     .filter(({ tone, isCondition }) => tone === 'event' && !isCondition)
-    .sort((a, b) => a.row - b.row)
-    .slice(-MAX_LINES)
     .map(({ subject, text, row, atUs }) => ({ text: subject ? `${subject} ${text}` : text, row, atUs }))
+    .sort((a, b) => a.row - b.row)
+    .filter(({ text }, i, all) => [...told, ...all.slice(0, i)].every((line) => line.text !== text))
+    .slice(-MAX_LINES)
 }
