@@ -273,6 +273,8 @@ function findForgottenLock(view: View): readonly Condition[] {
 
 /** A peer that still receives the requests is not called unreachable. */
 function describePeer(view: View, senders: readonly NodeId[], peer: NodeId, name = peer): string {
+  // A cut drops the requests before they could reach a peer that is down.
+  if (senders.every((id) => isCut(view, id, peer))) return `${name}, which [is|was] unreachable`
   const isOneWay = senders.every((id) => isCut(view, peer, id) && !isCut(view, id, peer))
   return isOneWay && haltedStatusOf(view, peer) === null
     ? `${name}, whose replies [are|were] blocked`

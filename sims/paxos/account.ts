@@ -213,6 +213,8 @@ function findOldLeaders(view: View, able: readonly NodeId[]): readonly Condition
       topic: `old leader ${id}`,
       tone: 'event',
       text: `${id} still believed it was the leader, but had no quorum`,
+      mechanism:
+        'A replaced leader finds out only when it hears of the higher ballot, which may not be until its next proposal.',
     }))
 }
 

@@ -13,6 +13,7 @@ import {
   hasFault,
   isSlow,
   listNodes,
+  milliseconds,
   type NodeId,
   nodesRunning,
   pluralize,
@@ -22,6 +23,7 @@ import {
 } from '../../src/kit/index.ts'
 import { describeMaskedLoss, describeOverwrite, explainHarm, findOverwrite } from './account/harms.ts'
 import { effectiveSizes, failure, isAmongSlowest, reply, resolution } from './account/requests.ts'
+import { nameOf } from './account/writes.ts'
 import { reflectsVersion } from './observer/visibility.ts'
 import { preferenceList } from './protocol/ring.ts'
 import { versionsAt } from './protocol/state.ts'
@@ -80,7 +82,12 @@ export const account: AccountWords<QuorumSystem> = {
     siblings: ({ key, count }, node) => ({ text: `${node} kept ${count} conflicting versions of ${key}` }),
     merges: ({ key, count }, node) => ({ text: `${node} merged ${count} conflicting values of ${key}` }),
   },
-  conditions: (view) => [...conditions(view), ...describeSlowQuorum(view), ...describeHarmlessWipes(view)],
+  conditions: (view) => [
+    ...conditions(view),
+    ...describeSlowQuorum(view),
+    ...describeHarmlessWipes(view),
+    ...findFutureWrite(view),
+  ],
   order({ name, key, value = null, level = 'default' }) {
     if (level === 'default') return null
     return `${name === 'read' ? `read ${key}` : `wrote ${key}=${valueText(value)}`} at level “${level}”`
@@ -109,6 +116,16 @@ function describeCatchUp(key: string, node: NodeId, why: string, view: View): Ac
   return wasAway && canTalk(view, latest.coordinator, node)
     ? { topic: 'caughtUp', text, isMinor: true }
     : null
+}
+
+/** Correcting a clock does not correct the timestamps that it has given out. */
+function findFutureWrite({ broken, faults, truth, nowUs, disturbedUs }: View): readonly Condition[] {
+  if (!broken?.trustsClock || nowUs !== disturbedUs || faults.some(({ command }) => command.kind === 'clock'))
+    return []
+  const put = truth.puts.findLast(({ ackedRow, version }) => ackedRow >= 0 && version.stamp > nowUs)
+  if (put === undefined) return []
+  const text = `${nameOf(put)} kept its timestamp from the future, so it outranked any new write until ${milliseconds(put.version.stamp)} ms`
+  return [{ topic: 'future', tone: 'event', text }]
 }
 
 function wasWiped(node: NodeId, sinceUs: number, view: View): boolean {

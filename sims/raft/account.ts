@@ -76,7 +76,7 @@ export const account: AccountWords<RaftSystem> = {
     sessionLost: (_, node) => ({ text: `${node}’s session had expired, so the leader rejected its write` }),
     gaveUp: ({ op, attempts }, node) => ({
       text: `${node} ran out of retries for a ${op}, after ${attempts} attempts`,
-      repeats: (count) => `Clients ran out of retries ${pluralize(count, 'more time')}`,
+      repeats: (count) => `${pluralize(count, 'other request')} ran out of retries too`,
       isMinor: true,
     }),
     truncated: describeTruncation,

@@ -303,6 +303,8 @@ function describeClearing(member: kit.NodeId, node: kit.NodeId, view: View): kit
       mechanism: `${kit.listNodes(doubters)} still suspected ${member}, and could yet declare it dead.`,
     }),
     repeats: (count) => `${member} was listed as dead and cleared ${kit.pluralize(count, 'more time')}`,
+    // Without suspicion, members flap so often that one line sums it up.
+    isRepeatImportant: view.settings.suspicionUs > 0,
   }
 }
 

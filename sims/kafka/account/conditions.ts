@@ -230,6 +230,9 @@ function describeKeptSession(view: View, reader: kit.NodeId, owner: kit.NodeId |
     : ''
 }
 
+const METADATA_REFRESH =
+  'A consumer asks for new metadata only after a fetch has timed out, and then switches to the new leader.'
+
 function describeReads(view: View, partition: Partition, leader: kit.NodeId): readonly kit.Condition[] {
   const consumers = kit.nodesRunning(view.nodes, 'consumer')
   if (consumers.length === 0 || kit.haltedStatusOf(view, leader)) return []
@@ -249,12 +252,15 @@ function describeReads(view: View, partition: Partition, leader: kit.NodeId): re
     const [{ id }, source] = [connected[0]!, sources[0]!]
     if (!sources.includes(leader) && !kit.canTalk(view, id, source)) {
       const text = `${id} still [sends|sent] its fetches for ${partition} to the former leader ${source}`
-      const mechanism =
-        'A consumer asks for new metadata only after a fetch has timed out, and then switches to the new leader.'
-      return [{ topic: `outdated ${partition} ${source}`, tone: 'event', text, mechanism }]
+      return [{ topic: `outdated ${partition} ${source}`, tone: 'event', text, mechanism: METADATA_REFRESH }]
     }
     return !sources.includes(leader) && findLedReplica(view, source, partition)
-      ? stuck('deposed', `${id} still [fetches|fetched] from the former leader ${source}`)
+      ? stuck('deposed', `${id} still [fetches|fetched] from the former leader ${source}`).map(
+          (condition) => ({
+            ...condition,
+            mechanism: `${source} believed that it was still the leader, and kept answering fetches. ${METADATA_REFRESH}`,
+          }),
+        )
       : [
           ...describeLostFetches(view, partition, id, leader),
           ...(source === leader ? describeIdleLeader(view, partition, id, leader) : []),

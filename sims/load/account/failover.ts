@@ -73,9 +73,8 @@ export function describeSuspicion(
       const { change } = managerOf(view.nodes, plan)!
       const replicas = listNodes(change?.leaving ?? [replica])
       const text = `The primary reported that it was getting no acknowledgements from ${replicas}`
-      if (canFormGroup(view, plan)) return { topic, text }
       const rejected = plan.settings.reads === 'primary' ? 'reads as well as writes' : 'writes'
-      const mechanism = `A fenced primary rejects ${rejected} until ${manager} forms a new ${memberSetTitle(plan)}, and too few nodes were left for one.`
+      const mechanism = `A fenced primary rejects ${rejected} until ${manager} forms a new ${memberSetTitle(plan)}${canFormGroup(view, plan) ? '' : ', and too few nodes were left for one'}.`
       return { topic, text: `${text}, so ${manager} fenced the primary`, mechanism }
     }
     case 'replication joins': {

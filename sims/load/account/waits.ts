@@ -303,6 +303,15 @@ export function explainOutage(view: View, id: NodeId, faults: Faults): string | 
   if (!members.some((member) => canTalk(faults, member, manager)))
     return `${name} had no primary, because no node could be promoted or get a lease without ${haltedStatusOf(faults, manager) ? withState(manager) : manager}`
   const { inSync, leaseUs } = managerOf(view.nodes, plan)!
+  const [primary, ...replicas] = inSync ?? []
+  const isWaiting = plan.settings.acks === 'one' && !plan.settings.semiSyncTimeoutUs && replicas.length > 0
+  if (
+    isWaiting &&
+    primary === id &&
+    !absent.includes(id) &&
+    replicas.every((each) => haltedStatusOf(faults, each))
+  )
+    return `${id} could not confirm writes without ${listNodes(replicas.map(withState))}, and ${manager} had to fence it to change the in-sync set`
   const roundTripUs = meanRoundTripUs(faults, id, manager)
   return inSync?.[0] === id && roundTripUs >= leaseUs && canTalk(faults, id, manager)
     ? `${id} could not renew its lease in time over the slow link to ${manager}`

@@ -231,7 +231,17 @@ function explainLockWait(request: string, view: View): string | null {
   if (cause !== '') return `${fact}${cause}`
   // The outage began too late to be a certain cause, so only the node is named.
   const party = findAbsentParty(view, wait.node, holder)
-  return party && `${fact} while waiting for ${party}`
+  if (party !== null) return `${fact} while waiting for ${party}`
+  const isInDoubt = openSpans(view.truth)
+    .concat(view.truth.past)
+    .some(
+      ({ kind, node, tx, fromUs }) =>
+        kind === 'doubts' &&
+        node === wait.node &&
+        tx === holder &&
+        fromUs + view.settings.lockTimeoutUs < wait.fromUs,
+    )
+  return isInDoubt ? `${fact}, because ${wait.node} had long been in doubt about ${holder}` : null
 }
 
 /** What the coordinator of `tx` is waiting for, or was waiting for when it gave up. */

@@ -97,10 +97,10 @@ export function describeStalls(stalls: readonly Silence[], longestOutageUs: numb
   const period = (spans.length > MAX_LISTED ? [longest] : spans)
     .map(({ fromUs, untilUs }) => `from ${milliseconds(fromUs)} to ${milliseconds(untilUs)} ms`)
     .join(', or ')
-  const length = `of ${spans.length > 1 ? 'up to ' : ''}${milliseconds(lengthUs(longest))} ms${isLongest ? '' : ', shorter than the longest outage'}`
+  const length = `of ${spans.length > 1 ? 'up to ' : ''}${milliseconds(lengthUs(longest))} ms`
   // No stall is detected while any request is past its timeout.
   const count = `${longestOutageUs > 0 ? 'At least ' : ''}${pluralize(stalls.length, 'stall')}`
-  return `${count} ${length} (no request succeeded ${period})`
+  return `${count} ${length} (no request succeeded ${period})${isLongest ? '' : '. There was also a longer outage'}`
 }
 
 export function lengthUs({ fromUs, untilUs }: Span): number {

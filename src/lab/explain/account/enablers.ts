@@ -76,6 +76,12 @@ export function findEnablers(
     action.atUs < blamed.atUs &&
     isLongOver(action) &&
     (isUntestable || salts.filter((salt) => isHarmless(rerun({ saltedAt: action, salt }))).length > 1)
+  // Reruns without an action prove nothing about one request's harm if other seeds also spare it with that action.
+  const recursWithOtherSeed = (action: Action) =>
+    findings.length > 1 ||
+    findings[0]!.wait === undefined ||
+    salts.length === 0 ||
+    salts.some((salt) => !isHarmless(rerun({ saltedAt: action, salt })))
   const graceUs = run.system.isSampled && !isUntestable ? MAX_DRAIN_US : 1
   return listCandidates(actions, blamed, findings[0]!, untilUs, graceUs).flatMap((action): Enabler[] => {
     const edit = { removed: [action], ...(action.atUs < blamed.atUs && { rearmed: blamed }) }
@@ -91,7 +97,8 @@ export function findEnablers(
     // Harm that ended before these requests began says nothing about a later action.
     const sinceUs = action.atUs > blamed.atUs ? findings[0]!.wait?.request.invokedUs : 0
     const isPrevented = (other: FindingLog) => isHarmless(other, sinceUs)
-    if (isPrevented(log)) return [{ action, isCertain: holdsAlways(isPrevented) }]
+    if (isPrevented(log))
+      return [{ action, isCertain: holdsAlways(isPrevented) && recursWithOtherSeed(action) }]
     const clients = harmed.filter((client) => holdsAlways(spares(client)))
     return clients.length === 0 ? [] : [{ action, isCertain: true, clients }]
   })

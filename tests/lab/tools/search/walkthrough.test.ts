@@ -200,6 +200,16 @@ test('the story of a broken invariant follows its request, and ends on the harm 
   expect(captions.filter((each) => each.includes('was charged, but'))).toHaveLength(1)
 })
 
+test('the lead-up does not repeat a sentence', async () => {
+  const { leadUp, account } = await find({
+    subject: { document: documentOf('replication/own', { acks: 'none' }) },
+  })
+  const texts = [...account.actions.flatMap(({ consequences }) => consequences), ...leadUp].map(
+    ({ text }) => text,
+  )
+  expect(texts.filter((text) => text.includes('lack of a lease'))).toHaveLength(1)
+})
+
 test('the lead-up to an isolation anomaly lists the reads and writes that form it', async () => {
   const { leadUp } = await find({ subject: { document: documentOf('isolation/own') } })
   expect(leadUp.map(({ text }) => text).join('. ')).toMatch(
