@@ -21,7 +21,7 @@ import {
   stuck,
   waitFor,
 } from '../../src/kit/index.ts'
-import { explainExpiry, explainSlowRead } from './account/faults.ts'
+import { explainExpiry, explainLateNotice, explainSlowRead } from './account/faults.ts'
 import {
   describeProgress,
   describeStaleWrite,
@@ -70,6 +70,7 @@ export const account: AccountWords<LeasesSystem> = {
   events: {
     runsOut: ({ worker }, node, view) => ({
       text: `${worker}’s lease expired${explainExpiry(view, worker, node)}`,
+      ...explainLateNotice(view, worker, node),
       repeats: (count) => `${count} more ${count === 1 ? 'lease' : 'leases'} expired`,
     }),
     holds({ token }, node, view) {

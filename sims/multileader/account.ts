@@ -8,7 +8,6 @@ import {
   describeAbsent,
   faultsDuring,
   haltedStatusOf,
-  hasFault,
   isCut,
   listNodes,
   mayStillArrive,
@@ -23,6 +22,7 @@ import {
 } from '../../src/kit/index.ts'
 import { describeAvoidableDecline, describeDecline } from './account/declines.ts'
 import { explainHarm, findRegion, MIN_MISSED_US } from './account/harms.ts'
+import { listLeftovers } from './account/leftovers.ts'
 import { describeDefeat, describeLastCopies, explainDiscard, explainReuse } from './account/losses.ts'
 import { describeRegions, isRepairDropped } from './account/regions.ts'
 import {
@@ -152,7 +152,7 @@ export const account: AccountWords<System> = {
   conditions: (view) => {
     const gaps = findPermanentGaps(view)
     const regions = describeRegions(view).filter(({ tone }) => tone !== 'safe' || gaps.length === 0)
-    return [...findWaitingClients(view), ...findErasedLogs(view), ...gaps, ...regions]
+    return [...findWaitingClients(view), ...listLeftovers(view), ...gaps, ...regions]
   },
   role: (node, view) =>
     view.settings.withdrawals === 'home' && node === view.truth.regions[0]!.id ? 'the home region' : null,
@@ -202,18 +202,6 @@ function explainPinnedWait({ client, invokedUs }: Operation, view: View): string
     return isCut(then, region, client) ? `a cut link blocked ${region}’s replies` : null
   })
   return first !== null && first === later ? `${client} uses only its own region, and ${first}` : null
-}
-
-/** Reports the log entries that an ignored fsync cost, even if other regions have copies. */
-function findErasedLogs(view: View): readonly Condition[] {
-  return view.faults.flatMap(({ command, sinceUs }): Condition[] => {
-    if (command.kind !== 'crash' || command.loseDisk) return []
-    const { node } = command
-    if (!view.truth.regions.some(({ id, truncatedUs }) => id === node && truncatedUs >= sinceUs)) return []
-    if (!hasFault(faultsDuring(view, sinceUs), 'lyingDisk', node)) return []
-    const text = `${node} lost log entries, because its disk had ignored fsync`
-    return [{ topic: `erased ${node}`, tone: 'event', text }]
-  })
 }
 
 /**

@@ -74,9 +74,9 @@ export const account: AccountWords<RaftSystem> = {
     steppedDown: describeStepDown,
     appended: describeCatchUp,
     sessionLost: (_, node) => ({ text: `${node}’s session had expired, so the leader rejected its write` }),
-    gaveUp: ({ op, attempts }, node) => ({
-      text: `${node} ran out of retries for a ${op}, after ${attempts} attempts`,
-      repeats: (count) => `${pluralize(count, 'other request')} ran out of retries too`,
+    gaveUp: ({ attempts }, node) => ({
+      subject: node,
+      text: `ran out of retries after ${attempts} attempts`,
       isMinor: true,
     }),
     truncated: describeTruncation,

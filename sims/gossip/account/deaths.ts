@@ -19,9 +19,8 @@ export function explainFalseAlarm(row: number, view: View): string | null {
   const obstacle = claim && explainBlockedRefutation(accuser, claim, atUs, view)
   if (obstacle) return `${cause}. ${obstacle}.`
   const hasRefuted = (view.truth.firstRefutationRows[member] ?? row) < row
-  return view.broken?.keepsIncarnation && hasRefuted && !isMuted(view, member, atUs)
-    ? `${cause}, and its refutation could not clear the suspicion without a higher incarnation number.`
-    : `${cause}, and no refutation reached ${accuser} within the suspicion timeout.`
+  const kind = view.broken?.keepsIncarnation && hasRefuted ? ' with a higher incarnation number' : ''
+  return `${cause}, and no refutation${kind} reached ${accuser} within the suspicion timeout.`
 }
 
 /** Names a second fault, which blocked the refutation for at least a round trip before the declaration. */

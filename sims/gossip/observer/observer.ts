@@ -73,7 +73,6 @@ export interface Truth {
 
 const MAX_MECHANISMS = 64
 
-const NO_REFUTATION = 'A member that never raises its incarnation number cannot refute a suspicion.'
 const NO_ACCURACY = 'A failure detector cannot tell a slow or unreachable member from a crashed one.'
 const STALE_LIST =
   'A crashed instance stays on a client’s list until it is declared dead and the cache expires.'
@@ -179,11 +178,7 @@ function countDeath(
   if (incarnation <= (truth.declared[member] ?? -1)) return
   truth.declared[member] = incarnation
   if (!(member in truth.members)) return
-  kit.recordIncident(
-    truth.falsePositives,
-    world,
-    world.broken?.keepsIncarnation && member in truth.firstRefutationRows ? NO_REFUTATION : NO_ACCURACY,
-  )
+  kit.recordIncident(truth.falsePositives, world, NO_ACCURACY)
   const claim = truth.members[observer]!.sources[member]?.claim ?? null
   const alarm = Object.freeze({
     row: world.row,

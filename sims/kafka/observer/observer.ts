@@ -121,7 +121,7 @@ function explainDuplicate({ world: { faults, settings, broken } }: Check, { sequ
   const source =
     settings.duplicateProbability > 0 || faults.some(({ command }) => command.kind === 'duplicate')
       ? 'The record arrived more than once.'
-      : 'The producer had no acknowledgment, so it resent a record that was already in the log.'
+      : 'The producer resent a record that was already in the log, because no acknowledgment had reached it yet.'
   if (sequence === null) return `${source} Without a sequence number, the leader appended it again.`
   return `${source} The ${broken?.forgetsSequences ? 'leader, in its new epoch, had forgotten' : 'leader did not recognize'} its sequence number, and appended it again.`
 }
@@ -148,10 +148,15 @@ function checkCommit(check: Check, partition: Partition, entry: Entry): void {
           evidence: [log.copyRows[log.committed]!],
         },
       )
+    // One example is enough. Later duplicates share a sentence, which the account then gives only once.
+    const example =
+      truth.duplicates.count === 1
+        ? ` For example, ${log.leader} had ${formatRecord(entry)} at offsets ${log.ids.indexOf(id)} and ${log.committed}.`
+        : ''
     recordMechanism(
       check,
       ['duplicateWrites', 'storedOnce'],
-      `${explainDuplicate(check, entry)} The duplicate is counted when that copy is committed.`,
+      `${explainDuplicate(check, entry)} The duplicate is counted when that copy is committed.${example}`,
     )
     if (isGuaranteed) report.violate('storedOnce', formatRecord(entry), partition)
   } else if (isGuaranteed && id < (log.lastSequenced[producerId] ?? -1))

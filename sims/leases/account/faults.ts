@@ -55,17 +55,37 @@ export function explainSlowRead(view: View, worker: NodeId): Pick<AccountEvent, 
   }
 }
 
+/** The forward jump of the lock server's wall clock during the worker's current lease term. */
+function findJump(view: View, worker: NodeId, lock: NodeId): View['faults'][number] | undefined {
+  const { nowUs, settings, truth } = view
+  const grantUs = truth.grants.findLast((each) => each.worker === worker)?.atUs ?? 0
+  const startUs = Math.max(nowUs - settings.ttlUs, grantUs)
+  return faultsDuring(view, startUs, nowUs).faults.find(
+    ({ command, sinceUs }) =>
+      settings.clock === 'wall' &&
+      command.kind === 'clock' &&
+      command.node === lock &&
+      command.offsetUs > 0 &&
+      sinceUs > startUs,
+  )
+}
+
+/** A jump of a whole TTL ends a lease at once, but no timer of the lock server fires for that. */
+export function explainLateNotice(view: View, worker: NodeId, lock: NodeId): Pick<AccountEvent, 'mechanism'> {
+  const { command, sinceUs = 0 } = findJump(view, worker, lock) ?? {}
+  if (command?.kind !== 'clock' || command.offsetUs < view.settings.ttlUs) return {}
+  return {
+    mechanism: `The jump at ${milliseconds(sinceUs)} ms had put the lease past its deadline, which the lock server noticed only now. ${worker} had no way to know.`,
+  }
+}
+
 /** Says why the worker's lease has just expired, as a suffix that may be empty. */
 export function explainExpiry(view: View, worker: NodeId, lock: NodeId): string {
   const { nowUs, settings, truth } = view
   const grant = truth.grants.findLast((each) => each.worker === worker)
   const startUs = Math.max(nowUs - settings.ttlUs, grant?.atUs ?? 0)
   const term = faultsDuring(view, startUs, nowUs)
-  const hasJumped = term.faults.some(
-    ({ command, sinceUs }) =>
-      command.kind === 'clock' && command.node === lock && command.offsetUs > 0 && sinceUs > startUs,
-  )
-  if (hasJumped && settings.clock === 'wall')
+  if (findJump(view, worker, lock))
     return ` after ${lock}’s clock jumped ahead${grant?.isLetGo ? `. ${worker} had already sent its release` : ''}`
   if (haltedStatusOf(faultsDuring(view, nowUs - 1), lock) === 'paused')
     return `: ${lock} had been paused, and could process no renewal or release`

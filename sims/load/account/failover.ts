@@ -109,8 +109,7 @@ export function describePromotion(
   const isAlone = plan.settings.acks === 'all' && members === primary
   // Callers also read from a replica that is out of sync.
   const readers = plan.members.filter(
-    (id) =>
-      id !== primary && (members.split(' ').includes(id) || (id !== previous && canTalk(view, primary, id))),
+    (id) => id !== primary && (members.split(' ').includes(id) || canTalk(view, primary, id)),
   )
   const mechanism = [
     reports[previous]?.epoch !== epoch &&
@@ -121,8 +120,10 @@ export function describePromotion(
     removed.length > 0 && `The new ${memberSetTitle(plan)} also left out ${listNodes(removed)}.`,
     describeMove(view, previous, primary),
     plan.settings.reads === 'anywhere' &&
-      readers.length === 1 &&
-      `That left ${readers[0]} as its only read replica, because replica reads avoid the primary.`,
+      (readers.includes(previous) && !members.split(' ').includes(previous)
+        ? `Replica reads need no lease, so ${previous} still served them to any caller that reached it.`
+        : readers.length === 1 &&
+          `That left ${readers[0]} as its only read replica, because replica reads avoid the primary.`),
   ]
   return {
     text: `${primary} was promoted${isAlone ? ' with no other in-sync replica, so sync writes needed only one copy' : ''}`,

@@ -299,5 +299,14 @@ export function describeUnsyncedLoss(node: NodeId, length: number, view: View): 
   if (count <= 0) return null
   const isLying = hasFault(faultsAtLastCrash(view, node), 'lyingDisk', node)
   const reason = isLying ? 'its disk had ignored fsync' : 'the end of its log had not reached the disk'
-  return { text: `${node} came back without ${pluralize(count, 'write')}, because ${reason}` }
+  // Until the first promotion, no two logs have diverged, so a long enough one has the same writes.
+  const holders = nodesRunning(view.nodes, 'replica')
+    .filter(({ disk }) => view.truth.promotedUs < 0 && disk.log.length >= crash!.lastIndex)
+    .map(({ id }) => id)
+  return {
+    text: `${node} came back without ${pluralize(count, 'write')}, because ${reason}`,
+    ...(holders.length > 0 && {
+      mechanism: `${listNodes(holders)} still had that part of the log, so ${node} could copy it back.`,
+    }),
+  }
 }

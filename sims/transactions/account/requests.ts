@@ -169,7 +169,8 @@ function findFailedPart(request: string, { nodes, truth, broken }: View): Part |
 }
 
 /** Explains a lock timeout if the request and one other transaction were each waiting for the other's locks. */
-function explainDeadlock(request: string, { truth }: View): string | null {
+function explainDeadlock(request: string, view: View): string | null {
+  const { truth } = view
   const wait = truth.past.findLast(({ tx, kind }) => kind === 'waits' && requestOf(tx) === request)
   if (wait === undefined) return null
   const spans = [...truth.past, ...openSpans(truth)]
@@ -187,7 +188,22 @@ function explainDeadlock(request: string, { truth }: View): string | null {
       tx === rival && kind === 'waits' && fromUs < wait.untilUs && (untilUs < 0 || untilUs > wait.fromUs),
   )
   if (counterpart === undefined || findBlocker(counterpart) !== wait.tx) return null
-  return `it deadlocked with ${rival} until the lock timeout: it waited for ${rival} at ${wait.node}, and ${rival} waited for it at ${counterpart.node}`
+  return `it deadlocked with ${rival} until the lock timeout: it waited for ${rival} at ${wait.node}, and ${rival} waited for it at ${counterpart.node}${describeJointStart([wait.tx, rival!], spans, view)}`
+}
+
+/** A paused coordinator starts its queued requests together, which invites a deadlock. Returns a suffix that may be empty. */
+function describeJointStart(txs: readonly string[], spans: readonly Span[], view: View): string {
+  const coordinator = findSoleCoordinator(view)
+  const wasQueued = (tx: string) => {
+    const firstUs = Math.min(...spans.flatMap((span) => (span.tx === tx ? span.fromUs : [])))
+    const sentUs =
+      view.history[view.truth.ledger.requests.findIndex((each) => each?.request === requestOf(tx))]?.invokedUs
+    const isPaused = (us: number) => hasFault(faultsDuring(view, us), 'pause', coordinator!)
+    return sentUs !== undefined && isPaused(sentUs) && isPaused(firstUs - view.settings.latencyMaxUs)
+  }
+  return coordinator !== null && txs.every(wasQueued)
+    ? `. Both had queued while ${coordinator} was paused, and it started them together when it resumed`
+    : ''
 }
 
 /** The request's timed-out lock wait, if only one other transaction held locks at that site. */

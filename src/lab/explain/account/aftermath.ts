@@ -114,7 +114,7 @@ function describeContinued(
   const text = `After this, ${harm}, as already counted under “${describe(fault)}”`
   const { row, atUs } = first
   const isTypical = later.every((each) => each.mechanism === first.mechanism)
-  const isNew = first.mechanism !== undefined && first.mechanism !== findings[0]!.mechanism
+  const isNew = first.mechanism !== undefined && !findings[0]!.mechanism?.includes(first.mechanism)
   const mechanism = isNew && `${isTypical ? '' : 'First case: '}${first.mechanism}`
   const line = { text, ...(mechanism && { mechanism }), row, atUs, ...until(first, later.at(-1)!) }
   return { ...line, tone: 'event', topic: 'aftermath', isState: true }
