@@ -6,6 +6,7 @@ import {
   type Condition,
   canTalk,
   describeAbsent,
+  faultsDuring,
   formatThousands,
   haltedStatusOf,
   isCut,
@@ -241,10 +242,17 @@ function checkFaults(view: View): readonly Condition[] {
 function checkSlowMembers(view: View, map: ClusterMap): readonly Condition[] {
   const slow = map.now.members
     .map(({ id }) => id)
-    .filter((id) => isSlow(view, id) && !hasConfirmed(view, id, map))
+    .filter((id) => isSlow(view, id) && !hasConfirmed(view, id, map) && hasSlowedMessage(view, id))
   if (slow.length === 0) return []
   const text = `Rebalancing [waits|waited] for a confirmation from ${listNodes(slow)}, which ${slow.length === 1 ? '[is|was]' : '[are|were]'} slow`
   return [{ topic: 'slowRebalancing', tone: 'event', text }]
+}
+
+/** A slow member holds nothing up until a message has queued there since it became slow. */
+function hasSlowedMessage(view: View, id: NodeId): boolean {
+  return (view.inFlight?.() ?? []).some(
+    ({ to, arrivesUs }) => to === id && arrivesUs < view.nowUs && isSlow(faultsDuring(view, arrivesUs), id),
+  )
 }
 
 /** A confirmation that was sent before the fault still arrives, so it counts too. */

@@ -113,6 +113,7 @@ export const account: AccountWords<System> = {
           ? `repairs ${peer} after a crash`
           : `${isRelay ? 'relays to' : 'repairs'} ${peer}`,
         text: `Anti-entropy sent ${peer} ${count > sent ? `${count} writes, including ` : ''}${batch} that it ${isErased || !lacking.every(isMissed) ? 'lacked' : 'had missed'}${isRelay ? `, by way of ${node}` : ''}`,
+        ...(sent < missed && { mechanism: 'The rest must come from another region, or in a later round.' }),
         // After a heal, several regions send the same writes, so only a relay's later batches are news.
         ...(isRelay && { repeats: () => `${node} kept relaying writes to ${peer}` }),
       }

@@ -80,7 +80,7 @@ export function describeDeath(
     return {
       topic: `dead across ${side}`,
       subject: member,
-      text: `ended up listed as dead ${membersIn(view).some((id) => id !== node && kit.canTalk(view, node, id)) ? `by at least one member on ${side}’s side of the partition` : `by ${node}, which got no acks`}`,
+      text: `ended up listed as dead ${membersIn(view).some((id) => id !== node && kit.canTalk(view, node, id)) ? `by at least one member on ${side}’s side of the partition` : `by ${node}, which was out of touch with the others`}`,
     }
   }
   if (isKnownCrash(view, node, member)) return null

@@ -73,8 +73,9 @@ export function flowOfFailure(users: NodeView, request: number): number {
   return receipt?.kind === 'failed' ? receipt.flow : NO_FLOW
 }
 
+/** Health checks share the queue, but are no requests. */
 export function countQueued(node: NodeView): number {
-  return isServer(node) && node.memory !== null ? lengthOf(node.memory.queue) : 0
+  return isServer(node) && node.memory !== null ? lengthOf(node.memory.queue) - node.memory.checks : 0
 }
 
 export function isNearlyFull(node: NodeView): boolean {

@@ -57,6 +57,23 @@ function explainNewerTerm(term: number, node: NodeId, view: View): Partial<Accou
   }
 }
 
+function explainDeafCandidate(
+  { settings }: View,
+  candidate: NodeId,
+  messenger: NodeId | null | undefined,
+): Pick<AccountEvent, 'mechanism'> {
+  const mechanism = [
+    messenger &&
+      messenger !== candidate &&
+      `${messenger} had adopted that term, and passed it on to the leader.`,
+    !settings.preVote &&
+      'Without PreVote, a server raises its term at every election timeout, even if it cannot win.',
+  ]
+    .filter(Boolean)
+    .join(' ')
+  return mechanism ? { mechanism } : {}
+}
+
 /** Describes a step-down that a candidate forced with its higher term, although no other leader had been elected. */
 function describeDisruption(term: number, node: NodeId, view: View): AccountEvent | null {
   const { leaders, ledTerm } = view.truth
@@ -77,10 +94,7 @@ function describeDisruption(term: number, node: NodeId, view: View): AccountEven
     return {
       topic: 'deafCandidate',
       text: `${id} heard no heartbeats, and its higher term as a candidate forced ${node} to step down`,
-      ...(!view.settings.preVote && {
-        mechanism:
-          'Without PreVote, a server raises its term at every election timeout, even if it cannot win.',
-      }),
+      ...explainDeafCandidate(view, id, termFrom),
       repeats: (count) => `The same disruption deposed a leader ${pluralize(count, 'more time')}`,
       isRepeatImportant: true,
     }

@@ -108,12 +108,12 @@ export function describeLeaseWait(why: Reason, view: View): AccountEvent | null 
     ? ` ${id} renews a replica’s lease at every heartbeat, even if that replica has left the group.`
     : ''
   const reasons = joinWithAnd(late.map((each) => explain(each)!))
-  const mechanism = `${id} had fenced the group to reconfigure it, and ${listNodes(late)} had not confirmed the fence yet: ${reasons}.${remark}`
+  const mechanism = `${id} had fenced the group at ${milliseconds(memory?.change?.sinceUs ?? view.nowUs)} ms to reconfigure it, and ${listNodes(late)} had not confirmed the fence yet: ${reasons}.${remark}`
   const joining = listNodes(memory?.change?.joining ?? [])
   return joining
     ? {
         topic: `adding ${joining}`,
-        text: `An attempt to add ${joining} began to block writes and consistent reads: ${text}`,
+        text: `An attempt to add ${joining} was blocking writes and consistent reads: ${text}`,
         mechanism,
       }
     : { text, mechanism, continues: 'failover' }

@@ -168,6 +168,8 @@ function explainMissedWrite({ operation, incident, truth: name }: WrongOperation
   if (unsent) return unsent
   const obstacle = describeObstacle(then, former, chief)
   if (obstacle === null) {
+    if (sinceUs > groupChanges.failover!.atUs)
+      return ` ${former} accepted ${name} after the failover had begun.`
     const { acks, shipDelayUs } = view.settings
     const isRecent = acks === 'none' && shipDelayUs > 0 && groupChanges.failover!.atUs - sinceUs < shipDelayUs
     return isRecent

@@ -14,7 +14,7 @@ import {
 } from '../../../src/kit/index.ts'
 import { initialMoney } from '../observer/liveness.ts'
 import { totalMoney } from '../observer/sagas.ts'
-import { hasSplitOutcome, requestOf } from '../observer/truth.ts'
+import { hasSplitOutcome, openSpans, requestOf } from '../observer/truth.ts'
 import { isAccount } from '../protocol/requests.ts'
 import { isSagaIn } from '../protocol/state.ts'
 import type { TransactionsSystem } from '../system.ts'
@@ -254,9 +254,16 @@ export function describeRepeatsOf(tx: string, view: View): string {
 function explainForgottenCommit({ truth }: View, writes: readonly Write[], row: number): string | null {
   const abort = truth.ledger.changes.findLast((each) => each.row === row && each.record?.kind === 'abort')
   const commit = listErased(writes).find(({ site, tx }) => site === abort?.site && tx === abort?.record?.tx)
-  return commit === undefined
-    ? null
-    : `${commit.site}’s crash had erased its commit of ${commit.tx}. When it heard of that transaction again, it no longer knew of its commit, and logged an abort. A coordinator forgets a commit once every participant has acknowledged it, and answers a later inquiry with “abort” (presumed abort).`
+  if (commit === undefined) return null
+  const { site, tx } = commit
+  // Only a participant whose vote survived the crash is in doubt again, and asks for the outcome.
+  const hasAsked = [...truth.past, ...openSpans(truth)].some(
+    (span) => span.kind === 'doubts' && span.node === site && span.tx === tx && span.fromUs > commit.atUs,
+  )
+  const sequel = hasAsked
+    ? 'When it heard of that transaction again, it no longer knew of its commit, and logged an abort. A coordinator forgets a commit once every participant has acknowledged it, and answers a later inquiry with “abort” (presumed abort).'
+    : 'When the commit reached it again, it no longer had the changes to apply, and logged an abort.'
+  return `${site}’s crash had erased its commit of ${tx}. ${sequel}`
 }
 
 /** Names the overwritten updates if the write's read is in the log, as the first step of a saga is. */
