@@ -19,8 +19,8 @@ export function explainFalseAlarm(row: number, view: View): string | null {
   const obstacle = claim && explainBlockedRefutation(accuser, claim, atUs, view)
   if (obstacle) return `${cause}. ${obstacle}.`
   const hasRefuted = (view.truth.firstRefutationRows[member] ?? row) < row
-  const kind = view.broken?.keepsIncarnation && hasRefuted ? ' with a higher incarnation number' : ''
-  return `${cause}, and no refutation${kind} reached ${accuser} within the suspicion timeout.`
+  const qualifier = view.broken?.keepsIncarnation && hasRefuted ? ' with a higher incarnation number' : ''
+  return `${cause}, and no refutation${qualifier} reached ${accuser} within the suspicion timeout.`
 }
 
 /** Names a second fault, which blocked the refutation for at least a round trip before the declaration. */

@@ -55,11 +55,15 @@ export function explainSlowRead(view: View, worker: NodeId): Pick<AccountEvent, 
   }
 }
 
+/** When the lease term that ends now began: at the grant, or one TTL ago if it was renewed. */
+function findTermStartUs({ nowUs, settings, truth }: View, worker: NodeId): number {
+  return Math.max(nowUs - settings.ttlUs, truth.grants.findLast((each) => each.worker === worker)?.atUs ?? 0)
+}
+
 /** The forward jump of the lock server's wall clock during the worker's current lease term. */
 function findJump(view: View, worker: NodeId, lock: NodeId): View['faults'][number] | undefined {
-  const { nowUs, settings, truth } = view
-  const grantUs = truth.grants.findLast((each) => each.worker === worker)?.atUs ?? 0
-  const startUs = Math.max(nowUs - settings.ttlUs, grantUs)
+  const { nowUs, settings } = view
+  const startUs = findTermStartUs(view, worker)
   return faultsDuring(view, startUs, nowUs).faults.find(
     ({ command, sinceUs }) =>
       settings.clock === 'wall' &&
@@ -83,8 +87,7 @@ export function explainLateNotice(view: View, worker: NodeId, lock: NodeId): Pic
 export function explainExpiry(view: View, worker: NodeId, lock: NodeId): string {
   const { nowUs, settings, truth } = view
   const grant = truth.grants.findLast((each) => each.worker === worker)
-  const startUs = Math.max(nowUs - settings.ttlUs, grant?.atUs ?? 0)
-  const term = faultsDuring(view, startUs, nowUs)
+  const term = faultsDuring(view, findTermStartUs(view, worker), nowUs)
   if (findJump(view, worker, lock))
     return ` after ${lock}’s clock jumped ahead${grant?.isLetGo ? `. ${worker} had already sent its release` : ''}`
   if (haltedStatusOf(faultsDuring(view, nowUs - 1), lock) === 'paused')

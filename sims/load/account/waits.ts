@@ -73,7 +73,7 @@ export function flowOfFailure(users: NodeView, request: number): number {
   return receipt?.kind === 'failed' ? receipt.flow : NO_FLOW
 }
 
-/** Health checks share the queue, but are no requests. */
+/** Health checks share the queue, but do not count as requests. */
 export function countQueued(node: NodeView): number {
   return isServer(node) && node.memory !== null ? lengthOf(node.memory.queue) - node.memory.checks : 0
 }
@@ -305,9 +305,9 @@ export function explainOutage(view: View, id: NodeId, faults: Faults): string | 
     return `${name} had no primary, because no node could be promoted or get a lease without ${haltedStatusOf(faults, manager) ? withState(manager) : manager}`
   const { inSync, leaseUs } = managerOf(view.nodes, plan)!
   const [primary, ...replicas] = inSync ?? []
-  const isWaiting = plan.settings.acks === 'one' && !plan.settings.semiSyncTimeoutUs && replicas.length > 0
+  const needsReplica = plan.settings.acks === 'one' && !plan.settings.semiSyncTimeoutUs && replicas.length > 0
   if (
-    isWaiting &&
+    needsReplica &&
     primary === id &&
     !absent.includes(id) &&
     replicas.every((each) => haltedStatusOf(faults, each))

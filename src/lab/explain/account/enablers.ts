@@ -77,7 +77,7 @@ export function findEnablers(
     isLongOver(action) &&
     (isUntestable || salts.filter((salt) => isHarmless(rerun({ saltedAt: action, salt }))).length > 1)
   // Reruns without an action prove nothing about one request's harm if other seeds also spare it with that action.
-  const recursWithOtherSeed = (action: Action) =>
+  const mayRecurWithOtherSeed = (action: Action) =>
     findings.length > 1 ||
     findings[0]!.wait === undefined ||
     salts.length === 0 ||
@@ -98,7 +98,7 @@ export function findEnablers(
     const sinceUs = action.atUs > blamed.atUs ? findings[0]!.wait?.request.invokedUs : 0
     const isPrevented = (other: FindingLog) => isHarmless(other, sinceUs)
     if (isPrevented(log))
-      return [{ action, isCertain: holdsAlways(isPrevented) && recursWithOtherSeed(action) }]
+      return [{ action, isCertain: holdsAlways(isPrevented) && mayRecurWithOtherSeed(action) }]
     const clients = harmed.filter((client) => holdsAlways(spares(client)))
     return clients.length === 0 ? [] : [{ action, isCertain: true, clients }]
   })

@@ -206,12 +206,12 @@ function describeFateWithout({ oracle }: Blame, fault: Action, findings: readonl
   if (untilUs - fault.atUs > MAX_AGE_US || findings.some((each) => requestHarmOf(each) !== 'errors'))
     return ''
   const { topics } = oracle.reruns.runEdited({ removed: [fault] }, untilUs)
-  const twins = findings.map(
+  const counterparts = findings.map(
     ({ topic, wait }) =>
       wait && topics.get(topic)?.items.find((each) => isSameRequest(each.wait?.request, wait.request)),
   )
-  if (twins.includes(undefined)) return ''
-  return twins.some((each) => each!.isUnknown)
+  if (counterparts.includes(undefined)) return ''
+  return counterparts.some((each) => each!.isUnknown)
     ? ' and would have gone unconfirmed without this action too, though the effect might have differed'
     : ' and would have failed without this action too'
 }
