@@ -43,6 +43,7 @@ export const SLOW_FILES: readonly string[] = [
   'tests/engine/stateSize.test.ts',
   'tests/lab/tools/batch/sweepLinks.test.ts',
   'tests/outcome/stores.test.ts',
+  'tests/outcome/incidents.test.ts',
   'tests/sims/sweep.test.ts',
   'tests/sims/load/data/shortcuts.test.ts',
   'tests/sims/load/advice.test.ts',

@@ -27,7 +27,7 @@ const STORAGE: SettingControl = {
 
 const LEASE: SettingControl = {
   title: 'Lease',
-  keyFigures: ['doubleHoldersMs', 'nextGrantMs', 'longestOutageMs'],
+  keyFigures: ['doubleHoldersMs', 'nextGrantMs', 'outageMs'],
   relevance: () => 2,
   options: [
     { ms: 500, chooseWhen: 'A crashed holder must be replaced at once, and pauses and delays are short.' },

@@ -1,22 +1,19 @@
 // Computes the outcome for a design's users over the whole run, from the observer's ledger.
 
-import { boxPlan, usersPlan } from '../../src/design/plan.ts'
-import { type Detail, type Findings, incidentsAt, type OutcomeView, pluralize } from '../../src/kit/index.ts'
+import { usersPlan } from '../../src/design/plan.ts'
 import {
-  explainPoisonJob,
-  explainStraggler,
-  listReaders,
-  listStalls,
-  listSubscriptions,
-  OLD_JOB_US,
-  type Subscription,
-} from './backlog/stalls.ts'
+  type Detail,
+  type Findings,
+  harmfulDetail,
+  type Incidents,
+  type OutcomeView,
+  pluralize,
+} from '../../src/kit/index.ts'
+import { backlog } from './backlog/findings.ts'
 import { explainDeclines } from './data/declines.ts'
-import { databaseDetails, explainOutage } from './database/findings.ts'
+import { databaseDetails } from './database/findings.ts'
 import { checkInvariants } from './invariants/index.ts'
 import type { Audit } from './ledger/audit.ts'
-import type { QueuedJob } from './ledger/copies.ts'
-import { downstreamOf } from './ledger/design.ts'
 import { classifyJobs, dirtyCopies } from './ledger/losses.ts'
 import { auditLedger, findLosses } from './ledger/partitions.ts'
 import { recoveryDetails } from './ledger/restores.ts'
@@ -29,33 +26,28 @@ import type { LoadSystem, NodeView } from './system.ts'
 
 type View = OutcomeView<Truth, LoadSystem>
 
-/**
- * A job counts as stalled once its age exceeds two thresholds: `OLD_JOB_US`, and the service time of the slowest
- * downstream component multiplied by `STALLED_SERVICE_TIMES`.
- */
-const STALLED_SERVICE_TIMES = 10
-
 export function outcome(view: View): Findings {
   const { nodes, nowUs, truth } = view
   const { entries, staleReads } = truth.ledger
   const audited = auditLedger(entries, nodes)
   const { open, duplicates } = audited
   const jobs = classifyJobs(open, nodes)
+  const losses = findLosses(audited, nodes, jobs)
   const traffic = summarizeTraffic(truth.ledger.tally, nowUs)
   return {
     traffic,
-    ...(truth.ledger.tally.flows.length > 0 && { flows: summarizeFlows(truth.ledger.tally) }),
-    ...explainOutage(view),
+    ...(truth.ledger.tally.flows.length > 0 && { flows: summarizeFlows(truth.ledger.tally, traffic, nowUs) }),
     ...(traffic.declined > 0 && { declineReason: explainDeclines(truth.ledger.tally.flows, nodes) }),
     ...(measuresWrites(view) && {
-      lostWrites: findLosses(audited, nodes, jobs).incidents,
+      lostWrites: losses.incidents,
       duplicateWrites: duplicates,
     }),
     ...((staleReads.count > 0 || measuresReads(view)) && { staleReads: { ...staleReads } }),
     details: [
       ...checkInvariants(truth.ledger.history, nodes, nowUs),
-      backlog(view, jobs.waiting),
-      deadLetters(view, jobs.dead.length),
+      ...backlog(view, audited, jobs),
+      deadLetters(view),
+      ...unavailableWrites(losses.unavailable),
       dirtyWrites(nodes, open),
       queuedRequests(nodes),
       ...databaseDetails(view),
@@ -91,63 +83,14 @@ function measuresReads({ nodes, truth }: View): boolean {
   return nodes.some(hasKeys) && (caches.length > 0 || nodes.some(isReplicated)) && caches.every(isComparable)
 }
 
-function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail {
-  const limitsUs = nodes.map((node) => (isQueue(node) ? stalledAfterUs(node, nodes) : 0))
-  const old = waiting.filter(({ accepted: { node, atUs } }) => nowUs - atUs > limitsUs[node]!)
-  const subscriptions = old.length > 0 ? listSubscriptions(nodes) : []
-  const readers = nodes.map((node) => listReaders(subscriptions, node))
-  const stalled = incidentsAt(
-    old.map(({ at, accepted: { row, atUs, node, fact } }) => {
-      const [reader] = readers[node]!
-      const mechanism =
-        explainPoisonJob(nodes[node]!, at) ??
-        (reader && explainStraggler(reader, { at, acceptedUs: atUs }, nowUs, old.length))
-      const request = 'n' in fact && fact.n > 0 ? { request: fact.n } : {}
-      return { row, atUs, dueUs: atUs + limitsUs[node]!, ...request, ...(mechanism && { mechanism }) }
-    }),
-  )
-  const perGroup = old.some(({ group }) => group !== old[0]!.group) ? ', counted per consumer group' : ''
-  return {
-    id: 'backlog',
-    title: 'job backlog',
-    value: nodes.some(isQueue) ? waiting.length : null,
-    harm: {
-      ...stalled,
-      title: `jobs waiting for over ${OLD_JOB_US / 1_000_000} s`,
-      describe: (n) =>
-        `${pluralize(n, 'accepted job')} still unprocessed after more than ${OLD_JOB_US / 1_000_000} s${perGroup}`,
-      explanation: explainStalledJobs(nodes, old, readers),
-    },
-  }
-}
-
-function explainStalledJobs(
-  nodes: readonly NodeView[],
-  old: readonly QueuedJob[],
-  readers: readonly (readonly Subscription[])[],
-): string {
-  const explainPoison = ({ accepted, at }: QueuedJob) => explainPoisonJob(nodes[accepted.node]!, at)
-  if (old[0] && old.every(explainPoison)) return explainPoison(old[0])!
-  const [stall] = (old[0] ? readers[old[0].accepted.node]! : []).flatMap((each) =>
-    listStalls({ nodes }, each),
-  )
-  return stall ? `${stall.text}.` : 'A queue accepts jobs whether or not its consumers keep up.'
-}
-
-function stalledAfterUs(queue: NodeView, nodes: readonly NodeView[]): number {
-  const servers = downstreamOf(queue, nodes).filter((node) => !isQueue(node))
-  return Math.max(OLD_JOB_US, ...servers.map((node) => STALLED_SERVICE_TIMES * boxPlan(node).workUs))
-}
-
-function deadLetters({ nodes, truth }: View, count: number): Detail {
+function deadLetters({ nodes, truth }: View): Detail {
+  const incidents = truth.ledger.deadLetters
   return {
     id: 'deadLetters',
     title: 'dead letters',
-    value: nodes.some(({ process }) => process === 'queue') ? count : null,
+    value: nodes.some(({ process }) => process === 'queue') ? incidents.count : null,
     harm: {
-      ...(count === truth.ledger.deadLetters.count && truth.ledger.deadLetters),
-      count,
-      first: truth.ledger.deadLetters.first,
+      ...incidents,
       describe: (n) => `${pluralize(n, 'job')} dead-lettered`,
       explanation: 'The queue stops delivering a job after its maximum number of attempts.',
     },
@@ -168,8 +111,15 @@ function dirtyWrites(nodes: readonly NodeView[], audits: readonly Audit[]): Deta
 
 function droppedCalls({ nodes, truth }: View): Detail[] {
   if (!nodes.some((node) => hasAsyncCall(node, 'forget'))) return []
-  const value = Object.values(truth.ledger.tally.dropped).reduce((a, b) => a + b, 0)
-  return [{ id: 'droppedCalls', title: 'asynchronous calls dropped', value }]
+  const describe = (n: number) => `${pluralize(n, 'asynchronous call')} dropped`
+  return [harmfulDetail('droppedCalls', 'asynchronous calls dropped', truth.ledger.tally.drops, describe)]
+}
+
+function unavailableWrites(incidents: Incidents): Detail[] {
+  const describe = (n: number) => `${pluralize(n, 'acknowledged write')} unavailable until a restore`
+  return incidents.count === 0
+    ? []
+    : [harmfulDetail('unavailableWrites', 'unavailable writes', incidents, describe)]
 }
 
 function appliedFailures(value: number): Detail[] {

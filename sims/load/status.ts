@@ -1,19 +1,13 @@
 // Says in one sentence what holds up a design: an unreachable component, a database without a leader, or a long queue.
 
 import { boxPlan } from '../../src/design/plan.ts'
-import {
-  type AccountView,
-  canTalk,
-  haltedStatusOf,
-  pluralize,
-  type Status,
-  safe,
-  stuck,
-} from '../../src/kit/index.ts'
-import { latestLeader } from './database/findings.ts'
-import { countNeeded, leaderTitle, listShards, type ShardStatus } from './database/status.ts'
+import { type AccountView, canTalk, haltedStatusOf, type Status, safe, stuck } from '../../src/kit/index.ts'
+import { describeShard } from './database/availability.ts'
+import { listShards } from './database/status.ts'
+import { describeHang, describeQueue } from './observer/reasons.ts'
 import { lengthOf } from './parts/fifo.ts'
 import { isKafka, isQueue, isServer } from './parts/roles.ts'
+import { findExhausted } from './protocol/components/service.ts'
 import { listOutages } from './stream/outages.ts'
 import { listClusters } from './stream/status.ts'
 import type { LoadSystem, NodeView } from './system.ts'
@@ -36,35 +30,6 @@ export function status(view: View): Status | null {
     ...describeLongestQueue(view),
   ]
   return TONES.flatMap((tone) => all.filter((each) => each.tone === tone))[0] ?? null
-}
-
-function describeShard(view: View, shard: ShardStatus): Status | null {
-  const { name, plan, leader } = shard
-  const { members, manager, settings } = plan
-  const connected = Math.max(
-    ...members.map((id) => members.filter((other) => canTalk(view, id, other)).length),
-  )
-  if (connected === 0) return null
-  const needed = countNeeded(plan)
-  if (connected < needed)
-    return stuck(
-      `Only ${connected} of ${members.length} nodes of ${name} can talk to each other, and it needs ${needed}${settings.strictSync ? ' for writes' : ''}`,
-    )
-  if (manager !== null && !members.some((id) => canTalk(view, id, manager))) {
-    const cause = `${manager} is ${haltedStatusOf(view, manager) ?? 'unreachable'}`
-    return settings.failsafe && leader !== null && (leader.memory!.term > 0 || connected === members.length)
-      ? safe(`${name} keeps serving, but cannot fail over while ${cause}`)
-      : stuck(
-          `${name} cannot ${settings.leaseless ? 'appoint a primary' : 'renew its leases'}, because ${cause}`,
-        )
-  }
-  const latest = leader ?? latestLeader(view, shard)
-  if (plan.protocol === 'quorum' || latest === null) return null
-  if (canTalk(view, latest.id, leader === null ? (manager ?? latest.id) : latest.id) && (leader ?? manager))
-    return null
-  return stuck(
-    `${name} has no ${leaderTitle(plan)}${settings.failover === 'byHand' ? ', and failover is manual' : ''}`,
-  )
 }
 
 /** Describes each component that the caller cannot fully reach. */
@@ -102,11 +67,14 @@ function describeLongestQueue(view: View): Status[] {
     Object.values(boxPlan(node).calls).some(({ to }) => long.some(({ id }) => to.includes(id)))
   const node = long.find((each) => !waitsForAnother(each)) ?? long[0]
   if (node === undefined || !isServer(node)) return []
-  if (boxPlan(node).hangs) return [stuck(`${node.id} accepts requests, but serves none`)]
+  if (boxPlan(node).hangs) return [stuck(describeHang(node))]
   const { workers, jobs } = node.memory!
   const callers = indexCallers(view)
   const active = workers.jobs.flatMap((at) => jobs.list[at] ?? [])
   if (active.length > 0 && active.every((job) => classifyJob(callers, job) === 'abandoned'))
     return [stuck(`${node.id} is saturated, and works only on requests that their callers have given up on`)]
-  return [stuck(`Requests queue at ${node.id} for its ${pluralize(boxPlan(node).workers, 'worker')}`)]
+  const resource = findExhausted(node.memory!, boxPlan(node))
+  // A paused server cannot use the room that a live change has made.
+  if (resource === undefined) return []
+  return [{ ...stuck(describeQueue(view, node, resource)), exhausted: { node: node.id, resource } }]
 }

@@ -71,11 +71,29 @@ function status(view: View): Status | null {
   if (leader !== undefined && !hubs.includes(leader.id) && blocksElections(view, leader, hubs))
     return stuck(`${leader.id} cannot hear a majority, but its heartbeats prevent an election`)
   const stranded = strandedClients(view, hubs, 'the majority')
-  if (stranded !== null || leader === undefined || !hubs.includes(leader.id)) return stranded
+  const obstacle = stranded ?? describeDisruption(view, leader, hubs)
+  if (obstacle !== null || leader === undefined || !hubs.includes(leader.id)) return obstacle
   const reached = voters.filter(reaches(leader.id)).length
   return reached === voters.length
     ? null
     : safe(`${leader.id} leads with ${reached} of ${voters.length} voters, which is enough to commit`)
+}
+
+/** A server that hears no leader raises its term until it does, and a higher term deposes any leader (dissertation §9.6). */
+function describeDisruption(
+  view: View,
+  leader: ServerView | undefined,
+  hubs: readonly NodeId[],
+): Status | null {
+  const { deposal, ledTerm } = view.truth
+  if (deposal === null) return null
+  const { by, term } = deposal
+  const isHeard =
+    haltedStatusOf(view, by) === null &&
+    hubs.some((id) => id !== by && !isCut(view, by, id) && haltedStatusOf(view, id) === null)
+  const isDeaf = !hubs.includes(by) || (leader !== undefined && isCut(view, leader.id, by))
+  if (isHeard && isDeaf) return stuck(`${by} hears no leader, so it keeps forcing elections`)
+  return ledTerm > term ? null : stuck(`${by} has deposed the leader ${deposal.leader} with its higher term`)
 }
 
 function countAvailable(running: number, voters: readonly NodeId[]): string {

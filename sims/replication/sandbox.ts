@@ -104,7 +104,7 @@ const pair: Pair = {
     { ...REPLICATION.options[2]!, summary: 'a write waits for every replica' },
     { ...REPLICATION.options[0]!, summary: 'a write waits only for the primary' },
   ],
-  keyFigures: ['lostWrites', 'writeP50Ms', 'longestOutageMs'],
+  keyFigures: ['lostWrites', 'writeP50Ms', 'outageMs'],
   suggestion: { title: 'Crash the primary after a write', trigger: 'afterAck' },
 }
 

@@ -78,13 +78,12 @@ async function checkReruns(session, { reruns, untilUs }) {
     const world = createWorld(specOfRun(place, document))
     world.advanceTo(untilUs)
     const { outcome } = measureOutcome(place.sim, world)
-    const { longestOutageMs, p50Ms, ...harms } = totals
-    expect({ harms, p50Ms }, title).toEqual({
+    const { outageMs, p50Ms, ...harms } = totals
+    expect({ harms, outageMs, p50Ms }, title).toEqual({
       harms: countHarms(outcome, world.violations.length),
+      outageMs: outcome.outageMs ?? 0,
       p50Ms: outcome.p50Ms,
     })
-    if (longestOutageMs > 0)
-      expect(longestOutageMs, title).toBe(outcome.clientOutage?.durationMs ?? outcome.longestOutageMs)
     session.undo()
     session.seek({ us: untilUs })
   }

@@ -114,7 +114,7 @@ test('answers to other clients do not hide the outage of one that was cut off', 
     'option Local reads; 2000 cut n1,Alice; 7000 heal; 11000',
   )
   expect(summary.now.text).toContain('Alice')
-  expect(reruns.totals.longestOutageMs).toBeGreaterThan(3_000)
+  expect(reruns.totals.outageMs).toBeGreaterThan(3_000)
 })
 
 test('Kafka’s last state is the one that lasts', async () => {

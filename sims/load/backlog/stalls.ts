@@ -3,14 +3,12 @@
 import { boxPlan, queuePlan } from '../../../src/design/plan.ts'
 import { streamPlan } from '../../../src/design/stream.ts'
 import { canTalk, formatSeconds, nodesRunning } from '../../../src/kit/index.ts'
+import { OLD_JOB_US } from '../ledger/backlog.ts'
 import { activeJobCount } from '../parts/jobs.ts'
 import { cellAt } from '../protocol/queue/cells.ts'
 import type { AssignedPartition } from '../protocol/queue/consumer.ts'
 import { POISON_SIZE } from '../protocol/queue/messages.ts'
 import type { NodeView, WorldView } from '../system.ts'
-
-/** A job counts as harmed once it has waited this long. */
-export const OLD_JOB_US = 5_000_000
 
 type View = Pick<WorldView, 'nodes'> & Partial<Pick<WorldView, 'faults'>>
 type Log = NodeView<'log' | 'controller'>

@@ -1,10 +1,10 @@
 // Outcome findings for replicated databases.
 
 import { boxPlan } from '../../../src/design/plan.ts'
-import type { Detail, Findings, OutcomeView } from '../../../src/kit/index.ts'
+import type { Detail, OutcomeView } from '../../../src/kit/index.ts'
 import type { Truth } from '../observer/observer.ts'
 import type { LoadSystem } from '../system.ts'
-import { countUnreplicated, leaderTitle, listShards, type Server, type ShardStatus } from './status.ts'
+import { countUnreplicated, listShards, type Server, type ShardStatus } from './status.ts'
 
 type View = Pick<OutcomeView<Truth, LoadSystem>, 'nodes' | 'truth'>
 
@@ -59,13 +59,4 @@ function findHottestShare({ nodes, truth }: View): number | null {
     return loads.length > 1 && total > 0 ? [{ share: Math.max(...loads) / total, shards: loads.length }] : []
   })
   return shares.sort((a, b) => b.share * b.shards - a.share * a.shards)[0]?.share ?? null
-}
-
-export function explainOutage(view: View): Pick<Findings, 'outageExplanation'> {
-  const shard = listShards(view.nodes).find(
-    (each) => each.leader === null && latestLeader(view, each) !== null,
-  )
-  if (shard === undefined) return {}
-  const advice = shard.plan.settings.failover === 'byHand' ? ', and failover is manual' : ''
-  return { outageExplanation: `There is no ${leaderTitle(shard.plan)} for ${shard.name}${advice}.` }
 }

@@ -4,10 +4,12 @@ import { group } from 'd3-array'
 import type { Measurement } from '../../../src/design/index.ts'
 import { boxPlan, type CallPlan, queuePlan } from '../../../src/design/plan.ts'
 import { formatThousands, joinWithAnd, percent, pluralize } from '../../../src/kit/index.ts'
+import { describeOutage } from '../../../src/kit/outcome/text.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { distanceUs } from '../design/defaults.ts'
 import { downstreamOf as componentsBehind } from '../design/wiring.ts'
 import { downstreamOf } from '../ledger/design.ts'
+import { findOutageSince } from '../ledger/traffic.ts'
 import type { FailureReason } from '../parts/messages.ts'
 import type { Call } from '../protocol/call/callState.ts'
 import { measureBetween } from '../window.ts'
@@ -111,12 +113,14 @@ export function reportErrors(span: Span, errors: readonly Request[]): Finding {
     .map(([outcome, all]) => `${pluralize(all.length, 'request')} ${outcome}`)
   const faultUs = strikes[0]?.atUs ?? 0
   const earlier = run.requests.filter(({ why, endUs }) => why !== '' && endUs! <= faultUs).length
+  const outage = findOutageSince(run.truth.ledger.tally, run, span.from.atUs)
   const has = (reason: FailureReason) => errors.some(({ why }) => why === reason)
   const { facts, component } = observe(span, listAwaited(span))
   return withFaults(
     span,
     [
       `${joinWithAnd(outcomes)}.`,
+      outage !== undefined && `${describeOutage(outage)}.`,
       earlier > 0 && `${pluralize(earlier, 'request')} had already failed before the first fault.`,
       ...facts,
       has('conflict') && describeConflict(run),

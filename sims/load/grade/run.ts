@@ -121,7 +121,7 @@ export class Run {
         isDead: dead.some(({ accepted }) => accepted === first),
       },
       waitingJobs: waiting.length,
-      deadLetters: dead.length,
+      deadLetters: truth.ledger.deadLetters.count,
       requests: [...truth.requests],
       totals: nodes.map(totalsOf),
     })

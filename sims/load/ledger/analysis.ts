@@ -4,6 +4,7 @@ import { boxPlan } from '../../../src/design/plan.ts'
 import { memoize } from '../../../src/kit/util/memoize.ts'
 import { queuesOf } from '../protocol/queue/ids.ts'
 import type { NodeView } from '../system.ts'
+import { findWaitLimitUs } from './backlog.ts'
 import { countPathsTo, downstreamOf, groupsFor, passesJobsOn, poolOf } from './design.ts'
 
 /**
@@ -21,6 +22,7 @@ export function analyze(nodes: readonly NodeView[]) {
       memoize((flow: number) => memoize((leg: number) => passesJobsOn(nodes[node]!, nodes, flow, leg))),
     ),
     groups: memoize((node: number) => memoize((leg: number) => groupsFor(nodes[node]!, leg))),
+    waitLimitUs: memoize((node: number) => findWaitLimitUs(nodes[node]!, nodes)),
     pool: memoize((box: string) => poolOf(box, nodes)),
     sender: memoize((id: string) => {
       const node = nodes.find((each) => each.id === id)!

@@ -12,6 +12,7 @@ import { keyField } from '../protocol/components/store.ts'
 import { idOf } from '../protocol/queue/ids.ts'
 import type { PartitionSurvey } from '../stream/state.ts'
 import type { analyze } from './analysis.ts'
+import { type Backlog, recordChange, recordProcessed } from './backlog.ts'
 import type { Copy, Duplicate, QueuedJob, Route, Write } from './copies.ts'
 import { callerOf, countGroups, homeOf } from './design.ts'
 import type { RecordedResend } from './duplicateCause.ts'
@@ -49,6 +50,7 @@ export class Audit {
   readonly duplicates: Duplicate[] = []
   /** The requests that failed, but wrote data anyway. */
   appliedFailures = 0
+  readonly backlog: Backlog = { changes: new Map(), late: new Map() }
   readonly destroyed = new Set<Copy>()
   readonly unprocessed = new Set<QueuedJob>()
   /** For each key, the writes whose flush has not been confirmed. */
@@ -176,6 +178,7 @@ export class Audit {
       const job = { key, at, group, accepted: entry, copies: this.accept(entry, fact, i), isDestroyed: false }
       this.jobs.set(key, job)
       this.unprocessed.add(job)
+      recordChange(this.backlog.changes, entry.atUs, 1)
       // A deposed leader may still accept records.
       this.checkRecord(job)
     }
@@ -187,7 +190,8 @@ export class Audit {
    */
   private finishJob(entry: LedgerEntry, fact: Delivery): void {
     const job = this.jobs.get(jobKey(fact))!
-    this.unprocessed.delete(job)
+    if (this.unprocessed.delete(job))
+      recordProcessed(this.backlog, job, entry.atUs, this.design.waitLimitUs(job.accepted.node))
     for (const copy of job.copies) {
       copy.isPassedOn = true
       copy.finishedRow ||= entry.row

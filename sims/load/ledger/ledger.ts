@@ -5,7 +5,7 @@
 import { boxPlan } from '../../../src/design/plan.ts'
 import { asProcess, type Incidents, noIncidents, recordIncident } from '../../../src/kit/index.ts'
 import { emptyHistory, type History, updateHistory } from '../invariants/history.ts'
-import { countDrops, hasAsyncCall } from '../parts/asyncCalls.ts'
+import { hasAsyncCall } from '../parts/asyncCalls.ts'
 import { add, has } from '../parts/marks.ts'
 import {
   type DataReceipt,
@@ -16,6 +16,7 @@ import {
 } from '../parts/receipts.ts'
 import type { Resend } from '../parts/resends.ts'
 import { isDatabase, isKafka, isQueue, isReplicated, isWriteBack } from '../parts/roles.ts'
+import type { Call } from '../protocol/call/callState.ts'
 import { keyField } from '../protocol/components/store.ts'
 import { POISON_SIZE } from '../protocol/queue/messages.ts'
 import type { Takeover } from '../stream/state.ts'
@@ -35,6 +36,7 @@ import {
   emptyTally,
   endRequest,
   oldestPendingUs,
+  recordFailure,
   startRequest,
   type Tally,
 } from './traffic.ts'
@@ -72,8 +74,8 @@ export interface Ledger {
   readonly receiptsSeen: number[]
   readonly resendsSeen: number[]
   readonly deadLettersSeen: number[]
-  /** Each node's dropped calls by flow. Null for a node without fire-and-forget calls. */
-  readonly dropsSeen: (Record<number, number> | null)[]
+  /** Each node's dropped calls by connection. Null for a node without fire-and-forget calls. */
+  readonly dropsSeen: (number[] | null)[]
   /** Empty unless workers delete jobs on receipt. */
   readonly heldJobs: (readonly JobRef[])[]
   readonly feedsQueue: readonly boolean[]
@@ -111,7 +113,7 @@ export function emptyLedger(nodes: readonly NodeView[]): Ledger {
     receiptsSeen: nodes.map(() => 0),
     resendsSeen: nodes.map(() => 0),
     deadLettersSeen: nodes.map(() => 0),
-    dropsSeen: nodes.map((node) => (hasAsyncCall(node, 'forget') ? {} : null)),
+    dropsSeen: nodes.map((node) => (hasAsyncCall(node, 'forget') ? [] : null)),
     heldJobs: nodes.map(() => []),
     feedsQueue: nodes.map((node) => node.process === 'users' && downstreamOf(node, nodes).some(isQueue)),
     homes: Object.freeze(homes),
@@ -142,7 +144,7 @@ export function updateLedger(ledger: Ledger, world: WorldView, index: number): v
   }
   if (ledger.history !== null) updateHistory(ledger.history, world, index)
   if (tries !== undefined) recordResends(ledger, world, index, tries.resends)
-  if (ledger.dropsSeen[index] !== null) recordDrops(ledger, world.nodes[index]!, index)
+  if (ledger.dropsSeen[index] !== null) recordDrops(ledger, world, index)
   if (process === 'queue') {
     for (const id of disk.dead.slice(ledger.deadLettersSeen[index])) {
       const { n, size } = disk.jobs[id]!
@@ -186,11 +188,18 @@ function watchDisasters(ledger: Ledger, world: WorldView, index: number): void {
   }
 }
 
-function recordDrops({ tally, dropsSeen }: Ledger, node: NodeView, index: number): void {
-  const drops = countDrops(node)
-  for (const flow of Object.keys(drops).map(Number))
-    tally.dropped[flow] = (tally.dropped[flow] ?? 0) + drops[flow]! - (dropsSeen[index]![flow] ?? 0)
-  dropsSeen[index] = drops
+function recordDrops({ tally, dropsSeen }: Ledger, world: WorldView, index: number): void {
+  const calls: readonly Call[] = world.nodes[index]!.memory?.calls ?? []
+  const seen = dropsSeen[index]!
+  if (calls.length === 0) seen.fill(0)
+  for (const [i, { detached }] of calls.entries()) {
+    const { total = 0, latest = [] } = detached?.drops ?? {}
+    for (const drop of latest.slice(latest.length - total + (seen[i] ?? 0))) {
+      tally.dropped[drop.flow] = (tally.dropped[drop.flow] ?? 0) + 1
+      recordFailure(tally, tally.drops, world, drop, drop.cause)
+    }
+    seen[i] = total
+  }
 }
 
 /**
@@ -210,13 +219,13 @@ function recordReceipt(ledger: Ledger, world: WorldView, node: number, receipt: 
     case 'started':
       return startRequest(ledger.tally, world, node, receipt)
     case 'failed':
-      endRequest(ledger.tally, world, node, receipt.slot, 'failed')
+      endRequest(ledger.tally, world, node, receipt)
       if (receipt.isWrite || ledger.feedsQueue[node])
         append(ledger, world, node, { kind: 'failed', n: receipt.n, size: receipt.size })
       return
     case 'succeeded': {
-      const { slot, n, size, isWrite } = receipt
-      const start = endRequest(ledger.tally, world, node, slot, receipt.isDeclined ? 'declined' : 'confirmed')
+      const { n, size, isWrite } = receipt
+      const start = endRequest(ledger.tally, world, node, receipt)
       if (isWrite) addLatency(ledger.tally.writeLatencies, world.nowUs - start.atUs)
       if (isWrite || ledger.feedsQueue[node]) append(ledger, world, node, { kind: 'acknowledged', n, size })
       if (has(ledger.outdatedNumbers, n % OUTDATED_BITS)) checkStaleRead(ledger, world, receipt, start.row)

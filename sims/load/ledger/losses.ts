@@ -6,6 +6,9 @@ import type { Incident } from '../../../src/kit/index.ts'
 import { type Incidents, incidentsAt } from '../../../src/kit/index.ts'
 import { isSubscribed } from '../parts/hops.ts'
 import { legOf } from '../parts/requestMetadata.ts'
+import { storeWriteId } from '../protocol/backup/standalone.ts'
+import type { Backup } from '../protocol/backup/storage.ts'
+import { replay } from '../protocol/backup/table.ts'
 import { partitionOf } from '../protocol/components/log.ts'
 import { committedOffsetOf } from '../protocol/queue/coordinator.ts'
 import type { NodeView } from '../system.ts'
@@ -88,28 +91,55 @@ export function dirtyCopies(audits: readonly Audit[]): readonly Copy[] {
 
 export interface Losses {
   readonly incidents: Incidents
+  /** The writes that are missing with their whole table, but that a backup holds. */
+  readonly unavailable: Incidents
   /** The number of lost writes, keyed by the index of the node that had accepted the writes. */
   readonly byNode: Readonly<Record<number, number>>
 }
 
-export function findLostWrites(
+export interface MissingWrite extends Incident {
+  readonly explanation: string | null
+  /** The index of the node that had accepted it. */
+  readonly node: number
+  /** The id by which a backup would hold it. Null unless its whole table is gone. */
+  readonly writeId: number | null
+}
+
+const backedUpIds = new WeakMap<Backup, ReadonlySet<number>>()
+
+function listBackedUpIds(backup: Backup): ReadonlySet<number> {
+  if (!backedUpIds.has(backup)) backedUpIds.set(backup, new Set(replay(backup).writeIds))
+  return backedUpIds.get(backup)!
+}
+
+export function sortMissingWrites(missing: readonly MissingWrite[], nodes: readonly NodeView[]): Losses {
+  const backups = nodes.flatMap((node) => (node.process === 'backup' ? Object.values(node.disk.backups) : []))
+  const isBackedUp = ({ writeId }: MissingWrite) =>
+    writeId !== null && backups.some((each) => listBackedUpIds(each).has(writeId))
+  const sorted = missing.toSorted((a, b) => a.row - b.row)
+  const lost = sorted.filter((each) => !isBackedUp(each))
+  const byNode = nodes.map(() => 0)
+  for (const { node } of lost) byNode[node]!++
+  return { incidents: incidentsAt(lost), unavailable: incidentsAt(sorted.filter(isBackedUp)), byNode }
+}
+
+export function findMissingWrites(
   audits: readonly Audit[],
   { waiting, dead, gone }: UnprocessedJobs,
   nodes: readonly NodeView[],
-): Losses {
+): MissingWrite[] {
   const deleted = gone.flatMap(({ copies }) => copies)
   const missing = new Set(
     [...audits.flatMap(({ destroyed }) => [...destroyed]), ...deleted].filter(
       ({ isPassedOn }) => !isPassedOn,
     ),
   )
-  if (missing.size === 0) return { incidents: incidentsAt([]), byNode: {} }
+  if (missing.size === 0) return []
   const held = new Set<Copy | null>([
     ...dirtyCopies(audits),
     ...[...waiting, ...dead].flatMap(({ copies }) => copies),
   ])
-  const lost = new Map<Write, Incident & { readonly explanation: string | null }>()
-  const byNode: Record<number, number> = {}
+  const lost = new Map<Write, MissingWrite>()
   for (const copy of missing) {
     const { write, siblings, source, destroyed, accepted } = copy
     if (write.acknowledged === null || siblings.at(-1) !== copy) continue
@@ -125,14 +155,20 @@ export function findLostWrites(
     lost.set(write, {
       row,
       atUs,
+      node: accepted.node,
+      writeId: findBackupId(copy),
       explanation: explainLoss(copy) + (write.publisher === accepted.node ? PUBLISHED : ''),
       evidence: [accepted.row, write.acknowledged.row],
       request: write.request,
       mechanism: `Request ${write.request}’s write was acknowledged, but ${describeFate(copy, event, nodes)}.`,
     })
-    byNode[accepted.node] = (byNode[accepted.node] ?? 0) + 1
   }
-  return { incidents: incidentsAt([...lost.values()]), byNode }
+  return [...lost.values()]
+}
+
+function findBackupId({ accepted: { fact }, destroyed }: Copy): number | null {
+  const isTableGone = destroyed?.fact.kind === 'surveyed' && destroyed.fact.writeIds?.length === 0
+  return isTableGone && fact.kind === 'stored' ? (fact.writeId ?? storeWriteId(fact)) : null
 }
 
 function describeFate({ accepted }: Copy, { fact, node }: LedgerEntry, nodes: readonly NodeView[]): string {

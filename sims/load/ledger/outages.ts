@@ -1,4 +1,4 @@
-// Tracks the longest outage, using the same definition as the kit's outcome. The duration is computed incrementally
+// Tracks the longest time without an answer, using the same definition as the kit's outcome. The duration is computed incrementally
 // rather than from the history of requests.
 
 /** The time between two consecutive successful replies. */
@@ -14,6 +14,7 @@ interface Gap {
 
 export interface Outages {
   longestUs: number
+  longestFromUs: number
   answeredUs: number
   failingUs: number | null
   /** Earlier gaps, oldest first, that would turn into an outage if a still-pending request fails. */
@@ -27,7 +28,15 @@ export interface Outages {
 const QUIET_US = 1_000_000
 
 export function noOutages(): Outages {
-  return { longestUs: 0, answeredUs: 0, failingUs: null, gaps: [], badUs: null, recoveriesUs: [] }
+  return {
+    longestUs: 0,
+    longestFromUs: 0,
+    answeredUs: 0,
+    failingUs: null,
+    gaps: [],
+    badUs: null,
+    recoveriesUs: [],
+  }
 }
 
 export function recordAnswer(outages: Outages, nowUs: number): void {
@@ -46,13 +55,19 @@ export function recordBadWait(outages: Outages, startUs: number, nowUs: number):
   outages.badUs = nowUs
   for (let gap = gaps.at(-1); gap !== undefined && gap.untilUs > startUs; gap = gaps.at(-1)) {
     const fromUs = Math.max(gap.fromUs, Math.min(startUs, gap.failingUs ?? startUs))
-    outages.longestUs = Math.max(outages.longestUs, gap.untilUs - fromUs)
+    keepLongest(outages, fromUs, gap.untilUs)
     if (gap.fromUs < startUs) break
     gaps.pop()
   }
   if (nowUs === answeredUs && startUs < nowUs) return
   outages.failingUs = Math.max(answeredUs, Math.min(startUs, outages.failingUs ?? startUs))
-  outages.longestUs = Math.max(outages.longestUs, nowUs - outages.failingUs)
+  keepLongest(outages, outages.failingUs, nowUs)
+}
+
+function keepLongest(outages: Outages, fromUs: number, untilUs: number): void {
+  if (untilUs - fromUs <= outages.longestUs) return
+  outages.longestUs = untilUs - fromUs
+  outages.longestFromUs = fromUs
 }
 
 export function dropGapsBefore(outages: Outages, oldestPendingUs: number): void {

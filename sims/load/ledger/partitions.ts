@@ -6,8 +6,15 @@ import { firstWhere, type Incidents, incidentsAt, noIncidents } from '../../../s
 import type { NodeView } from '../system.ts'
 import { analyze } from './analysis.ts'
 import { Audit, type Visible } from './audit.ts'
+import type { Backlog } from './backlog.ts'
 import { type Archive, type Entries, type LedgerEntry, type Partition, unpack } from './entries.ts'
-import { classifyJobs, findLostWrites, type Losses } from './losses.ts'
+import {
+  classifyJobs,
+  findMissingWrites,
+  type Losses,
+  type MissingWrite,
+  sortMissingWrites,
+} from './losses.ts'
 
 type Nodes = readonly NodeView[]
 
@@ -28,9 +35,9 @@ interface Summary {
    * The lost writes. Null if the partition has open jobs, because the status of those jobs depends on the current state
    * of their queue.
    */
-  readonly lost: Losses | null
+  readonly lost: readonly MissingWrite[] | null
   /** The whole audit while the partition has open jobs. */
-  readonly audit: Audit | Pick<Audit, 'duplicates' | 'appliedFailures'>
+  readonly audit: Audit | Pick<Audit, 'duplicates' | 'appliedFailures' | 'backlog'>
   /** By store, the key, version and row of each key's newest write, sorted by key. */
   readonly newest: readonly (readonly number[])[]
   readonly needed: number
@@ -90,10 +97,10 @@ function summarize(entries: Entries, partition: Partition, nodes: Nodes): Summar
   if (audit.dirty.size > 0) return null
   progresses.delete(partition)
   const lost =
-    audit.unprocessed.size > 0 ? null : findLostWrites([audit], { waiting: [], dead: [], gone: [] }, nodes)
+    audit.unprocessed.size > 0 ? null : findMissingWrites([audit], { waiting: [], dead: [], gone: [] }, nodes)
   const newest = audit.close().map(packNewest)
-  const kept =
-    lost === null ? audit : { duplicates: audit.duplicates, appliedFailures: audit.appliedFailures }
+  const { duplicates, appliedFailures, backlog } = audit
+  const kept = lost === null ? audit : { duplicates, appliedFailures, backlog }
   const summary = { lost, audit: kept, newest, needed, lastNeeded: entries.shared[needed - 1] }
   summaries.set(archive, summary)
   return summary
@@ -113,8 +120,9 @@ function findNewest(packed: readonly number[], key: number): Visible | null {
 export interface Audited {
   readonly duplicates: Incidents
   readonly appliedFailures: number
+  readonly backlogs: readonly Backlog[]
   /** The lost writes of partitions whose audit is final. Losses in the `open` audits are not included. */
-  readonly lost: readonly Losses[]
+  readonly lost: readonly MissingWrite[]
   readonly open: readonly Audit[]
 }
 
@@ -130,17 +138,14 @@ export function auditLedger(entries: Entries, nodes: Nodes): Audited {
   return {
     duplicates: sumIncidents(parts.map(({ audit }) => incidentsAt(audit.duplicates))),
     appliedFailures: parts.reduce((sum, { audit }) => sum + audit.appliedFailures, 0),
+    backlogs: parts.map(({ audit }) => audit.backlog),
     lost: parts.flatMap(({ lost }) => lost ?? []),
     open: parts.flatMap(({ audit }) => (audit instanceof Audit ? audit : [])),
   }
 }
 
 export function findLosses({ lost, open }: Audited, nodes: Nodes, jobs = classifyJobs(open, nodes)): Losses {
-  const all = [...lost, findLostWrites(open, jobs, nodes)]
-  const byNode = Object.fromEntries(
-    nodes.map((_, i) => [i, all.reduce((sum, each) => sum + (each.byNode[i] ?? 0), 0)]),
-  )
-  return { incidents: sumIncidents(all.map(({ incidents }) => incidents)), byNode }
+  return sortMissingWrites([...lost, ...findMissingWrites(open, jobs, nodes)], nodes)
 }
 
 function sumIncidents(parts: readonly Incidents[]): Incidents {

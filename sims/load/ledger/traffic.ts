@@ -1,6 +1,7 @@
 // Counts every request in the run. This is needed because the history holds only a sample, and a load generator node
 // loses its own totals in a crash.
 
+import { boxPlan } from '../../../src/design/plan.ts'
 import {
   type EventRef,
   type Incidents,
@@ -8,14 +9,24 @@ import {
   noIncidents,
   recordIncident,
 } from '../../../src/kit/index.ts'
-import type { FlowOutcome } from '../../../src/kit/outcome/outcome.ts'
+import {
+  findLongestOutage,
+  findOutages,
+  listOutages,
+  type RequestClass,
+} from '../../../src/kit/outcome/outages.ts'
+import type { FlowOutcome, Outage } from '../../../src/kit/outcome/outcome.ts'
 import type { Silence } from '../../../src/kit/outcome/stalls.ts'
 import { MIN_SILENCE_US } from '../../../src/kit/outcome/stalls.ts'
 import type { Traffic } from '../../../src/kit/outcome/traffic.ts'
+import { explainCause, type RecentReasons } from '../observer/reasons.ts'
+import type { Cause } from '../parts/causes.ts'
 import { listFlows } from '../parts/flows.ts'
 import { type Hop, hopsIn } from '../parts/hops.ts'
+import type { RequestId, UserReceipt } from '../parts/receipts.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
 import type { NodeView, WorldView } from '../system.ts'
+import { type ClassTally, recordResult, recordSent } from './batches.ts'
 import { addLatency, latencyAtUs } from './histogram.ts'
 import { dropGapsBefore, noOutages, type Outages, recordAnswer, recordBadWait } from './outages.ts'
 
@@ -23,6 +34,8 @@ interface Pending extends EventRef {
   readonly request: number
   readonly dueUs: number
   readonly flow: number
+  /** The index in `Tally.classes`. */
+  readonly class: number
 }
 
 interface FlowTally {
@@ -52,15 +65,23 @@ export interface Tally {
   readonly latencies: number[]
   readonly writeLatencies: number[]
   readonly outages: Outages
+  /** Reads, then writes, of each flow, and then of each group of users that has no flows. */
+  readonly classes: readonly ClassTally[]
+  /** By node, the index of its group’s reads in `classes`. */
+  readonly groupClasses: readonly number[]
   readonly silences: Silence[]
   readonly flows: readonly FlowTally[]
   /** By flow, the number of fire-and-forget calls that failed. */
   readonly dropped: Record<number, number>
+  readonly drops: Incidents
+  readonly reasons: RecentReasons
 }
 
 const ANSWERS_PER_CLEANUP = 256
 
 export function emptyTally(nodes: readonly NodeView[]): Tally {
+  const flows = listFlows(nodes).map(({ name }) => ({ flow: name }))
+  const groups = [...new Set(nodes.flatMap((node) => (node.process === 'users' ? boxPlan(node).box : [])))]
   return {
     succeeded: 0,
     pending: nodes.map(() => []),
@@ -71,8 +92,16 @@ export function emptyTally(nodes: readonly NodeView[]): Tally {
     latencies: [],
     writeLatencies: [],
     outages: noOutages(),
+    classes: [...flows, ...groups.map((client) => ({ client }))].flatMap((source) =>
+      (['read', 'write'] as const).map((operation) => ({
+        scope: { ...source, operation },
+        closed: [],
+        open: [],
+      })),
+    ),
+    groupClasses: nodes.map((node) => 2 * (flows.length + groups.indexOf(boxPlan(node).box))),
     silences: [],
-    flows: listFlows(nodes).map(({ name }) => ({
+    flows: flows.map(({ flow: name }) => ({
       name,
       requests: 0,
       confirmed: 0,
@@ -81,6 +110,8 @@ export function emptyTally(nodes: readonly NodeView[]): Tally {
       latencies: [],
     })),
     dropped: {},
+    drops: noIncidents(),
+    reasons: {},
   }
 }
 
@@ -88,13 +119,15 @@ export function startRequest(
   tally: Tally,
   { nodes, row, nowUs }: WorldView,
   node: number,
-  { slot, flow, n }: { readonly slot: number; readonly flow: number; readonly n: number },
+  { slot, flow, n, isWrite }: Extract<UserReceipt, { kind: 'started' }>,
 ): void {
   const dueUs = nowUs + clientTimeoutUs(hopsIn(nodes[node]!, flow))
   const pending = tally.pending[node]!
   // Fire-and-forget calls take slots too, which would leave holes.
   while (pending.length < slot) pending.push(null)
-  pending[slot] = { row, atUs: nowUs, request: n, dueUs, flow }
+  const index = (flow === NO_FLOW ? tally.groupClasses[node]! : 2 * flow) + Number(isWrite)
+  pending[slot] = { row, atUs: nowUs, request: n, dueUs, flow, class: index }
+  recordSent(tally.classes[index]!, nowUs)
   if (flow !== NO_FLOW) tally.flows[flow]!.requests++
 }
 
@@ -108,9 +141,10 @@ export function endRequest(
   tally: Tally,
   world: WorldView,
   node: number,
-  slot: number,
-  ending: Ending,
+  receipt: Exclude<UserReceipt, { kind: 'started' }>,
 ): EventRef {
+  const { slot, cause } = receipt
+  const ending = receipt.kind === 'failed' ? 'failed' : receipt.isDeclined ? 'declined' : 'confirmed'
   const isOk = ending !== 'failed'
   const { nowUs } = world
   const request = tally.pending[node]![slot]!
@@ -118,8 +152,10 @@ export function endRequest(
   if (silence !== null) tally.silences.push(silence)
   tally.pending[node]![slot] = null
   if (request.flow !== NO_FLOW) endFlowRequest(tally.flows[request.flow]!, ending, nowUs - request.atUs)
-  if (!isOk || nowUs > request.dueUs) {
-    recordIncident(isOk ? tally.slow : tally.errors, world, null, { request: request.request })
+  const isHarmed = !isOk || nowUs > request.dueUs
+  recordResult(tally.classes[request.class]!, request.atUs, nowUs, isHarmed ? 'failed' : 'succeeded')
+  if (isHarmed) {
+    recordFailure(tally, isOk ? tally.slow : tally.errors, world, receipt, cause)
     recordBadWait(tally.outages, request.atUs, nowUs)
   }
   if (!isOk) return request
@@ -130,10 +166,30 @@ export function endRequest(
   return request
 }
 
+export function recordFailure(
+  tally: Tally,
+  incidents: Incidents,
+  world: WorldView,
+  request: RequestId,
+  cause: Cause | null,
+): void {
+  const reason = cause && explainCause(tally.reasons, world, cause, request)
+  recordIncident(incidents, world, reason && `${reason.text}.`, {
+    request: request.n,
+    ...(reason && { reason }),
+  })
+}
+
 export function abandonRequests(tally: Tally, node: number, nowUs: number): void {
   for (const request of tally.pending[node]!.splice(0)) {
     if (request === null) continue
     tally.abandoned++
+    recordResult(
+      tally.classes[request.class]!,
+      request.atUs,
+      nowUs,
+      nowUs > request.dueUs ? 'failed' : 'abandoned',
+    )
     if (nowUs <= request.dueUs) continue
     tally.abandonedOverdue.push(Object.freeze(request))
     recordBadWait(tally.outages, request.atUs, nowUs)
@@ -163,6 +219,15 @@ function currentSilence(tally: Tally, nowUs: number): Silence | null {
   return Object.freeze({ fromUs, outageFromUs, untilUs: nowUs, request: { row, atUs, request } })
 }
 
+/** Counts the requests that are overdue at `nowUs` as failed. */
+function listClasses({ classes, pending }: Tally, nowUs: number): RequestClass[] {
+  const copies = classes.map(({ open }) => ({ open: open.map((batch) => ({ ...batch })) }))
+  for (const request of pending.flat())
+    if (request !== null && nowUs > request.dueUs)
+      recordResult(copies[request.class]!, request.atUs, nowUs, 'failed')
+  return classes.map(({ scope, closed }, i) => ({ scope, batches: closed.concat(copies[i]!.open) }))
+}
+
 export function summarizeTraffic(tally: Tally, nowUs: number): Traffic {
   const pending = tally.pending.flat().filter((request) => request !== null)
   const overdue = pending.filter(({ dueUs }) => nowUs > dueUs)
@@ -177,16 +242,36 @@ export function summarizeTraffic(tally: Tally, nowUs: number): Traffic {
     overdue: incidentsAt([...overdue, ...tally.abandonedOverdue]),
     slow: { ...tally.slow },
     recoveriesUs: outages.recoveriesUs,
+    classes: listClasses(tally, nowUs),
     longestOutageUs: outages.longestUs,
+    outageFromUs: outages.longestFromUs,
+    isTallied: true,
     silences: tally.silences.concat(currentSilence(tally, nowUs) ?? []),
     p50Us: latencyAtUs(tally.latencies, 0.5),
     p99Us: latencyAtUs(tally.latencies, 0.99),
   }
 }
 
-export function summarizeFlows({ flows, dropped }: Tally): FlowOutcome[] {
+/** The outcome's outage, among those that lasted past `sinceUs`. */
+export function findOutageSince(
+  tally: Tally,
+  { interventions = [], nowUs }: Pick<WorldView, 'interventions' | 'nowUs'>,
+  sinceUs: number,
+): Outage | undefined {
+  return findLongestOutage(listOutages(summarizeTraffic(tally, nowUs), { interventions, nowUs }), sinceUs)
+}
+
+export function summarizeFlows(
+  { flows, dropped }: Tally,
+  { classes }: Traffic,
+  nowUs: number,
+): FlowOutcome[] {
   return flows.map(({ name, requests, confirmed, declined, failed, latencies }, flow) => {
     const latencyMs = (share: number) => (confirmed === 0 ? null : latencyAtUs(latencies, share)! / 1000)
+    const outages = findOutages(
+      classes.filter(({ scope }) => scope.flow === name),
+      nowUs,
+    )
     return {
       name,
       requests,
@@ -195,6 +280,7 @@ export function summarizeFlows({ flows, dropped }: Tally): FlowOutcome[] {
       failed,
       dropped: dropped[flow] ?? 0,
       pending: requests - confirmed - declined - failed,
+      outageMs: findLongestOutage(outages)?.durationMs ?? 0,
       p50Ms: latencyMs(0.5),
       p99Ms: latencyMs(0.99),
     }

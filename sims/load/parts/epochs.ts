@@ -2,16 +2,20 @@
 // queue loses jobs from its disk. An epoch is the node's boot time. Messages carry epochs in `$meta`, which is excluded
 // from the run's fingerprint (the hash of its events).
 
-interface Epochs {
+import type { Cause } from './causes.ts'
+
+interface Meta {
   /** The caller's epoch. The response echoes it. */
   readonly call: number
   /** The queue's epoch when it accepted the job. This epoch is part of the job's idempotency key. */
   readonly job: number
+  /** In a reply, why the request failed. */
+  readonly cause?: Cause
 }
 
 export interface Stamped {
-  /** Omitted if both epochs are 0. */
-  readonly $meta?: Epochs
+  /** Omitted if both epochs are 0 and there is no cause. */
+  readonly $meta?: Meta
 }
 
 export function stamp<Value extends object>(value: Value, call: number, job = 0): Value {

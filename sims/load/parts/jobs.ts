@@ -3,6 +3,7 @@
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { RequestData } from '../data/request.ts'
+import type { Cause, Wait } from './causes.ts'
 import { callEpoch } from './epochs.ts'
 import type { Ask, FailureReason, RequestMetadata } from './messages.ts'
 import { type FoundVersion, metadataOf } from './requestMetadata.ts'
@@ -27,6 +28,12 @@ export interface Job {
   step: number
   open: number
   why: FailureReason
+  /** Null unless a call made the job fail. */
+  cause: Cause | null
+  /** The longest wait that has ended, or whose length is known. */
+  wait: Wait | null
+  /** Set if a limiter failed open for this request. */
+  isUncounted?: true
   /** The version found for the request's key, or null. */
   found: FoundVersion | null
   /** A bitmask that records which lookaside caches had the key and which inline caches were down. */
@@ -116,6 +123,8 @@ function createJob(
     step: -1,
     open: 0,
     why: '',
+    cause: null,
+    wait: null,
     found: null,
     cacheBits: 0,
     misses: null,

@@ -3,6 +3,7 @@
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
+import type { Cause } from './causes.ts'
 import type { RequestMetadata } from './messages.ts'
 import { flowOf, legOf, NO_FLOW } from './requestMetadata.ts'
 
@@ -39,20 +40,35 @@ export function pathOf(about: RequestMetadata | null): Path | null {
 export type LogPlace = readonly [part: number, epoch: number, position: number]
 
 export type UserReceipt =
-  | { readonly kind: 'started'; readonly slot: number; readonly n: number; readonly flow: number }
+  | {
+      readonly kind: 'started'
+      readonly slot: number
+      readonly n: number
+      readonly flow: number
+      readonly isWrite: boolean
+    }
   | (RequestId & {
       readonly kind: 'failed'
       readonly slot: number
       readonly flow: number
       readonly isWrite: boolean
+      readonly cause: Cause
     })
   | (RequestId & {
       readonly kind: 'succeeded'
       readonly slot: number
       readonly isWrite: boolean
       readonly isDeclined: boolean
+      /** The request's longest wait. */
+      readonly cause: Cause | null
       readonly version: number
     })
+
+/** A fire-and-forget call that failed. */
+export interface Drop extends RequestId {
+  readonly flow: number
+  readonly cause: Cause
+}
 
 export type DataReceipt =
   /**

@@ -6,7 +6,6 @@ import { boxPlan } from '../../../src/design/plan.ts'
 import {
   type Fact,
   formatThousands,
-  haltedStatusOf,
   milliseconds,
   type NodeId,
   percentile,
@@ -20,7 +19,6 @@ import type {
   Requests,
   TimeShare,
 } from '../../../src/kit/pictures/requestPicture.ts'
-import { formatDuration } from '../../../src/kit/util/seconds.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { listFlows } from '../parts/flows.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
@@ -28,7 +26,7 @@ import type { LoadSystem } from '../system.ts'
 import { listRecentResults } from '../view/charts.ts'
 import { REASONS } from '../view/words.ts'
 import { findRequest, listEnded, recentlyEndedRequests } from './find.ts'
-import { addHops, type Hop, type Request } from './hops.ts'
+import { addHops, type Request } from './hops.ts'
 import { listSpans } from './spans.ts'
 import { type Part, partsOf } from './time.ts'
 
@@ -49,7 +47,7 @@ export const requests: Requests<LoadSystem> = {
   },
 
   vitals(context, samples) {
-    const { nowUs, nodes, settings } = context.view
+    const { nowUs, settings } = context.view
     const firstUs = context.trace.atUs(Math.max(0, context.row - MAX_VITALS_EVENTS))
     const ended = listEnded(context, Math.max(firstUs, nowUs - VITALS_US), nowUs)
     addHops(context, ended)
@@ -60,18 +58,11 @@ export const requests: Requests<LoadSystem> = {
     )
     return {
       atUs: nowUs,
-      ...listRecentResults(samples, nodes),
+      ...listRecentResults(samples, context.view),
       goalUs: settings.goalUs,
       typical: typical && pictureOf(context, typical),
       componentP99Us: measureComponents(context, ended),
     }
-  },
-
-  explain(context, id) {
-    const request = findRequest(context, context.view.nowUs, (n) => n === id)
-    if (request === null) return null
-    addHops(context, [request])
-    return explainRequest(context, request)
   },
 
   whySlow(context) {
@@ -154,24 +145,6 @@ function pictureOf(context: RequestQueryContext<LoadSystem>, request: Request): 
     isHarmed: why !== '',
     spans: listSpans(context, request),
   }
-}
-
-/** Names the deepest call that failed by itself, or else where most of the time went. */
-function explainRequest(context: RequestQueryContext, request: Request): string | null {
-  const { view } = context
-  const awaited = request.hops.filter(({ isAsync }) => !isAsync)
-  const lost = awaited.findLast(({ lostRow }) => lostRow !== null)
-  const refused = awaited.findLast(({ answer, asks }) => answer?.why && asks.every(({ isAsync }) => isAsync))
-  const silent = awaited.findLast(({ answer, node }) => !answer && haltedStatusOf(view, node) !== null)
-  const isLatest = (hop: Hop) => hop.sentUs >= (refused?.sentUs ?? 0)
-  if (silent && isLatest(silent))
-    return `${silent.from} calls ${silent.node}, which is ${haltedStatusOf(view, silent.node)}`
-  if (lost && isLatest(lost)) return `A message between ${lost.from} and ${lost.node} is lost`
-  if (refused) return `${refused.node} fails request ${request.n}: ${REASONS[refused.answer!.why]}`
-  const [max] = timesOf(context, partsOf(request, view.nowUs))
-  if (max === undefined) return null
-  const latencyUs = (request.endedUs ?? view.nowUs) - request.wantedUs
-  return `Request ${request.n} has spent ${formatDuration(max.us)} of ${formatDuration(latencyUs)} ${max.what}`
 }
 
 // Breaks down the requests' total latency by where the time was spent.

@@ -31,7 +31,7 @@ function downstreamWaitParts(
       .sort((a, b) => endOf(b) - endOf(a))
     if (last === undefined) {
       const nextUs = Math.min(untilUs, ...asks.map(({ sentUs }) => sentUs).filter((sentUs) => sentUs > at))
-      parts.push({ what: asks.length === 0 ? 'waits' : 'between', node, fromUs: us, untilUs: nextUs })
+      parts.push({ what: isBackingOff(asks, at) ? 'between' : 'waits', node, fromUs: us, untilUs: nextUs })
       us = nextUs
     } else {
       const endUs = Math.min(untilUs, endOf(last))
@@ -40,6 +40,12 @@ function downstreamWaitParts(
     }
   }
   return parts
+}
+
+/** After a successful call, the caller is not waiting to retry: a reply is waiting for the caller, as at a slow node. */
+function isBackingOff(asks: readonly Hop[], atUs: number): boolean {
+  const latest = asks.findLast((one) => endOf(one) <= atUs)
+  return latest !== undefined && (latest.goneUs !== null || Boolean(latest.answer?.why))
 }
 
 /** The time at which the hop ended from the caller's point of view, or infinity if it is still open. */

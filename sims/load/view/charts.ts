@@ -5,9 +5,10 @@ import type { RecoveryGoal, Samples, TimeChart, TimeLine } from '../../../src/ki
 import { samplesPerPoint } from '../../../src/kit/metrics/timeCharts.ts'
 import type { Vitals } from '../../../src/kit/pictures/requestPicture.ts'
 import { S } from '../../../src/kit/util/time.ts'
+import { findOutageSince } from '../ledger/traffic.ts'
 import { percentileUs } from '../parts/latency.ts'
 import type { LoadSettings } from '../settings.ts'
-import type { NodeView } from '../system.ts'
+import type { NodeView, PictureView } from '../system.ts'
 import { boxBetween, cacheBetween, gaugeOffsetsOf, usersBetween, wireBetween } from './gauges.ts'
 
 /** The minimum number of reads for a hit rate chart. With fewer, the rate would be mostly noise. */
@@ -121,10 +122,17 @@ export function timeCharts(
 /** The p99 latency and the error rate over the last half minute, for the charts below a design. */
 export function listRecentResults(
   { rows, everyUs }: Samples,
-  nodes: readonly NodeView[],
-): Pick<Vitals, 'p99Us' | 'errorRates'> {
-  const points = pointsOf({ everyUs, rows: rows.slice(-Math.ceil(RECENT_US / everyUs)) }, nodes)
+  view: PictureView,
+): Pick<Vitals, 'p99Us' | 'errorRates' | 'outage'> {
+  const recent = { everyUs, rows: rows.slice(-Math.ceil(RECENT_US / everyUs)) }
+  const points = pointsOf(recent, view.nodes)
+  const fromUs = (rows.length - recent.rows.length) * everyUs
+  const outage = findOutageSince(view.truth.ledger.tally, view, fromUs)
+  const indexAt = (ms: number) => Math.max(0, (ms * 1000 - fromUs) / (samplesPerPoint(recent) * everyUs) - 1)
   return {
+    outage: outage
+      ? { ...outage, points: [indexAt(outage.atMs), indexAt(outage.atMs + outage.durationMs)] }
+      : null,
     p99Us: points.map(({ p99 }) => p99),
     errorRates: points.map(({ failed, inTime }) => (failed + inTime > 0 ? failed / (failed + inTime) : null)),
   }

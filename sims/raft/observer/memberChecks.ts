@@ -61,6 +61,7 @@ export function checkDeposed(
 ): void {
   const { termFrom, hasSentTimeoutNow } = memory
   if (disk.currentTerm === memo.term || state.ledTerm > memo.term || hasSentTimeoutNow) return
+  state.deposal = { leader: id, term: memo.term, by: state.newestTerm.candidate! }
   if (termFrom !== null && !isMember(memo.configuration, termFrom))
     report.violate('steadyLeader', id, termFrom, disk.currentTerm)
 }

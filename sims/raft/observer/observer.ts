@@ -32,6 +32,8 @@ export const observer: Observer = {
     timeUs: null,
     sessionSum: 0,
     ledTerm: 0,
+    newestTerm: { term: 0, candidate: null },
+    deposal: null,
     handover: null,
     ackedIndex: 0,
     ackedOperation: -1,
@@ -90,6 +92,8 @@ function watchServer(
     recordServerFaults(world, view, memo)
   }
   if (!view.up || (disk.currentTerm > memo.term && disk.votedFor === view.id)) memo.mayBeBacklogged = false
+  if (disk.currentTerm > state.newestTerm.term)
+    state.newestTerm = { term: disk.currentTerm, candidate: view.id }
   if (memo.leads && !leads && isRunning(view)) checkDeposed(state, view, memo, report)
   if (isElected || leads !== memo.leads) state.reignUs = world.nowUs
   // Check commits before updating `memo.configuration`: a leader commits under the old configuration, and may append

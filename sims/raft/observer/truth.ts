@@ -115,6 +115,10 @@ export interface Truth {
   sessionSum: number
   /** The highest term that had a leader. */
   ledTerm: number
+  /** The highest term so far, and the server that started it. */
+  newestTerm: { readonly term: number; readonly candidate: NodeId | null }
+  /** The latest leader that stepped down for a higher term although it had no successor. */
+  deposal: { readonly leader: NodeId; readonly term: number; readonly by: NodeId } | null
   /**
    * The latest TimeoutNow message, kept until its outcome has been checked. `isBehind` means that the target lacked
    * some of the leader's entries.

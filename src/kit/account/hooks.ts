@@ -4,6 +4,7 @@ import type { Located } from '../../engine/distance.ts'
 import type { Violation, WorldView } from '../../engine/observer.ts'
 import type { NodeId, Order } from '../../engine/process.ts'
 import type { AnySystem, NoteCode, SystemTypes } from '../../engine/systemTypes.ts'
+import type { RecordedReason } from '../outcome/findings.ts'
 
 export type AccountView<S extends SystemTypes = AnySystem> = WorldView<S> & {
   readonly truth: S['truth']
@@ -43,6 +44,7 @@ export interface Status {
   readonly text: string
   /** The clients that it holds up. Default: any. */
   readonly clients?: readonly NodeId[]
+  readonly exhausted?: RecordedReason['exhausted']
 }
 
 export function stuck(text: string): Status {

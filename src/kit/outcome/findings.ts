@@ -12,10 +12,20 @@ export interface EventRef {
   readonly atUs: number
 }
 
+/** Why a request failed or was late, from the place that decided it. */
+export interface RecordedReason {
+  /** One present-tense sentence without a full stop. Requests with the same cause have the same text. */
+  readonly text: string
+  readonly atUs: number
+  /** The resource that was at its limit at `atUs`. */
+  readonly exhausted?: { readonly node: string; readonly resource: string }
+}
+
 /** One case of a harm. */
 export interface Incident extends EventRef {
   /** How this case came about: one past-tense sentence of at most 25 words, written when the observer detects it. */
   readonly mechanism?: string
+  readonly reason?: RecordedReason
   /** The rows of the earlier events that show the harm, such as the write that a stale read missed. */
   readonly evidence?: readonly number[]
   /** The id of the harmed operation in the history. */
@@ -26,13 +36,13 @@ export interface Incident extends EventRef {
   readonly component?: string
   /** When a wait became too long. The event is then the start or the end of that wait. */
   readonly dueUs?: number
-  /** Set if this record also stands for the later cases before the next intervention. */
+  /** Set if this record also stands for later cases: those with the same reason, before the next intervention. */
   readonly streak?: Streak
 }
 
 interface Streak {
   /** The number of interventions that had been applied. */
-  readonly interventions: number
+  readonly interventions?: number
   count: number
   lastUs: number
 }
@@ -88,6 +98,8 @@ export interface Detail {
     readonly describe: (count: number) => string
     /** Set if the harm counts only part of `value`. */
     readonly title?: string
+    /** One sentence without a full stop on whether the harm has ended, if its incidents do not tell. */
+    readonly now?: { readonly text: string; readonly isOver: boolean }
   }
 }
 
@@ -107,12 +119,12 @@ export function recordIncident(
   incidents: Incidents,
   { row, nowUs, nextIntervention: interventions = 0 }: Pick<WorldView, 'row' | 'nowUs' | 'nextIntervention'>,
   explanation: string | null = null,
-  about?: Pick<Incident, 'mechanism' | 'operation' | 'request' | 'evidence'>,
+  about?: Pick<Incident, 'mechanism' | 'operation' | 'request' | 'evidence' | 'reason'>,
 ): void {
   incidents.count++
   const { events = [] } = incidents
-  const streak = events.at(-1)?.streak
-  if (streak?.interventions === interventions) {
+  const streak = findStreak(events, interventions, about?.reason)
+  if (streak !== undefined) {
     streak.count++
     streak.lastUs = nowUs
   } else
@@ -123,6 +135,21 @@ export function recordIncident(
   if (incidents.first === null) Object.assign(incidents, { first: { row, atUs: nowUs }, explanation })
   else if (explanation !== incidents.explanation)
     incidents.otherCauses = countCause(incidents.otherCauses ?? {}, explanation)
+}
+
+/** Every checkpoint copies the streaks, so further reasons join the last one. */
+const MAX_STREAKS = 16
+
+function findStreak(
+  events: readonly Incident[],
+  interventions: number,
+  reason?: RecordedReason,
+): Streak | undefined {
+  for (let i = events.length - 1; events[i]?.streak?.interventions === interventions; i--) {
+    if (events[i]!.reason?.text === reason?.text) return events[i]!.streak
+    if (events.length - i >= MAX_STREAKS) return events.at(-1)!.streak
+  }
+  return undefined
 }
 
 /** Builds an `Incidents` record with one incident per event. The events may be in any order. */

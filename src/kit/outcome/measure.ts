@@ -15,12 +15,12 @@ import {
 } from './findings.ts'
 import { listTimedRequests } from './manualMode.ts'
 import { findOutageScope } from './outageScope.ts'
-import { DATA_HARMS, type Harm, type RunOutcome } from './outcome.ts'
+import { findBlackout, findLongestOutage, listOutages } from './outages.ts'
+import { DATA_HARMS, type Harm, type Outage, type RunOutcome } from './outcome.ts'
 import { errorFraction } from './requests.ts'
 import {
   describeStalls,
   faultSpans,
-  findLongestWait,
   findStalls,
   lengthUs,
   type Silence,
@@ -56,6 +56,8 @@ export interface Assessment extends MeasuredOutcome {
   /** In the order of `outcome.harms`. */
   readonly records: readonly HarmRecord[]
   readonly recoveriesUs: readonly number[]
+  /** Those of different classes of requests can overlap. */
+  readonly outages: readonly Outage[]
 }
 
 type MeasuredView = OutcomeView<unknown> & Pick<World, 'interventions' | 'broken'>
@@ -79,9 +81,15 @@ export function assessOutcome(sim: Sim, view: MeasuredView): Assessment {
   const records = listRecords(traffic, qualifyOutage(findings, traffic, view), stalls)
   const bugs = sim.rules.filter(({ id }) => view.broken[id])
   const harms = records.map((record) => mentionBugs(toHarm(record), bugs, sim))
-  const totals = combine(traffic, findings, harms, findLongestWait(traffic, stalls, view.interventions))
+  const blackout = findBlackout(traffic, view.interventions)
+  const totals = combine(traffic, findings, harms, blackout)
+  const scope = findOutageScope(totals, { history: timed, nowUs }, timeoutUs, sim.isAnswer)
+  const outages = listOutages(traffic, view, scope)
+  const outage = findLongestOutage(outages)
+  const outageMs = totals.requests === 0 ? null : (outage?.durationMs ?? 0)
   return {
-    outcome: { ...totals, ...findOutageScope(totals, { history: timed, nowUs }, timeoutUs, sim.isAnswer) },
+    outcome: { ...totals, ...scope, outageMs, ...(outage && { outage }) },
+    outages,
     details: (findings.details ?? []).map(toMeasured),
     records,
     recoveriesUs: traffic.recoveriesUs,
@@ -122,12 +130,16 @@ function toMeasured(detail: Detail): MeasuredDetail {
   return { ...detail, harm }
 }
 
-function combine(traffic: Traffic, findings: Findings, harms: readonly Harm[], wait: Span): RunOutcome {
+function combine(
+  traffic: Traffic,
+  findings: Findings,
+  harms: readonly Harm[],
+  blackout: Span,
+): Omit<RunOutcome, 'outageMs'> {
   const { succeeded, declined, pending, errors, overdue } = traffic
   const finished = succeeded + declined + errors.count
   const requests = finished + pending
-  const outageUs = Math.max(traffic.longestOutageUs, lengthUs(wait))
-  const outageFromUs = outageUs > traffic.longestOutageUs ? wait.fromUs : traffic.outageFromUs
+  const outageUs = lengthUs(blackout)
   return {
     requests,
     succeeded,
@@ -139,7 +151,7 @@ function combine(traffic: Traffic, findings: Findings, harms: readonly Harm[], w
     availability: finished === 0 ? null : (succeeded + declined) / (finished + overdue.count),
     errorRate: errorFraction(succeeded + declined, errors.count),
     longestOutageMs: requests === 0 ? null : toMs(outageUs),
-    ...(outageUs > 0 && traffic.outageFromUs !== undefined && { longestOutageAtMs: outageFromUs! / 1000 }),
+    ...(outageUs > 0 && !traffic.isTallied && { longestOutageAtMs: blackout.fromUs / 1000 }),
     p50Ms: toMs(traffic.p50Us),
     p99Ms: toMs(traffic.p99Us),
     lostWrites: findings.lostWrites?.count ?? null,
@@ -153,9 +165,9 @@ function combine(traffic: Traffic, findings: Findings, harms: readonly Harm[], w
 }
 
 function listRecords(traffic: Traffic, findings: Findings, allStalls: readonly Silence[]): HarmRecord[] {
-  const { succeeded, declined, pending, errors, unknown = 0, overdue, slow, longestOutageUs } = traffic
+  const { succeeded, declined, errors, unknown = 0, overdue, slow, longestOutageUs } = traffic
   const { lostWrites, lossUnit, duplicateWrites, staleReads, conflictingReads, details = [] } = findings
-  const requests = succeeded + declined + errors.count + pending
+  const finished = succeeded + declined + errors.count
   const explain = (incidents: Incidents) => ({
     ...incidents,
     explanation: findings.outageExplanation ?? incidents.explanation,
@@ -181,7 +193,7 @@ function listRecords(traffic: Traffic, findings: Findings, allStalls: readonly S
     record(
       'errors',
       explain(errors),
-      (n) => `${formatThousands(n)} of ${pluralize(requests, 'request')} ${describeEnding(n, unknown)}`,
+      (n) => `${formatThousands(n)} of ${pluralize(finished, 'request')} ${describeEnding(n, unknown)}`,
     ),
     record(
       'overdue',

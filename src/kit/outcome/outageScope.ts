@@ -12,7 +12,7 @@ const MIN_WAIT_SHARE = 1 / 3
 const MIN_EXTRA_MS = 500
 
 export function findOutageScope(
-  { longestOutageAtMs, longestOutageMs }: RunOutcome,
+  { longestOutageAtMs, longestOutageMs }: Pick<RunOutcome, 'longestOutageAtMs' | 'longestOutageMs'>,
   { history, nowUs }: Pick<WorldView, 'history' | 'nowUs'>,
   timeoutUs: number,
   isAnswer?: IsAnswer,
@@ -56,7 +56,7 @@ function measureClient(
   isAnswer?: IsAnswer,
 ): ClientOutage {
   const traffic = measureTraffic(own, nowUs, timeoutUs, isAnswer)
-  const { longestOutageUs, outageFromUs = 0, silences } = traffic
+  const { longestOutageUs, outageFromUs, silences } = traffic
   const { fromUs, untilUs } = findLongest([
     { fromUs: outageFromUs, untilUs: outageFromUs + longestOutageUs },
     // Without stalls or faults, this finds only a wait of a second or more by a client that has been harmed.

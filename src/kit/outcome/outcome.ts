@@ -18,6 +18,11 @@ export interface RunOutcome {
   readonly availability: number | null
   /** Errors as a fraction of the finished requests; null until a request has finished. */
   readonly errorRate: number | null
+  /** The length of `outage`, or 0 without one; null until there has been a request. */
+  readonly outageMs: number | null
+  /** The longest time in which most requests of one class failed or were late, or no client got an answer. */
+  readonly outage?: Outage
+  /** The longest time in which no client got an answer at all. */
   readonly longestOutageMs: number | null
   /** When the longest outage began. Omitted if there was none, and under load. */
   readonly longestOutageAtMs?: number
@@ -43,6 +48,20 @@ export interface RunOutcome {
   readonly flows?: readonly FlowOutcome[]
 }
 
+/** The requests that an outage hit. A field is omitted unless other requests were still served. */
+export interface OutageScope {
+  readonly flow?: string
+  /** A client or, in a design without flows, a group of users. */
+  readonly client?: string
+  readonly operation?: 'read' | 'write'
+}
+
+export interface Outage extends OutageScope {
+  readonly atMs: number
+  readonly durationMs: number
+  readonly isOngoing: boolean
+}
+
 export interface ClientOutage {
   readonly client: string
   readonly atMs: number
@@ -60,6 +79,8 @@ export interface FlowOutcome {
   /** Fire-and-forget calls that failed. They do not fail their request. */
   readonly dropped: number
   readonly pending: number
+  /** The longest time in which most of its reads or most of its writes failed or were late. */
+  readonly outageMs: number
   /** Latency percentiles of confirmed requests. */
   readonly p50Ms: number | null
   readonly p99Ms: number | null

@@ -27,8 +27,9 @@ export interface Silence extends Span {
 export interface Outages {
   /** The longest time without an answer in which a request was late or failed. */
   readonly longestOutageUs: number
-  /** When that outage began, if the traffic was measured from a complete history. */
-  readonly outageFromUs?: number
+  readonly outageFromUs: number
+  /** Set if the requests were counted as the run went, because its history is only a sample. */
+  readonly isTallied?: true
   readonly silences: readonly Silence[]
 }
 
@@ -69,12 +70,12 @@ export function findStalls(
  * history, so is a shorter one during a fault. In a run without such a request, only a stall is.
  */
 export function findLongestWait(
-  { silences, longestOutageUs, outageFromUs }: Outages,
+  { silences, longestOutageUs, isTallied }: Outages,
   stalls: readonly Silence[],
   interventions: readonly Intervention[],
 ): Span {
   if (longestOutageUs === 0) return findLongest(stalls.map(withFailures))
-  const faults = outageFromUs === undefined ? [] : faultSpans(interventions)
+  const faults = isTallied ? [] : faultSpans(interventions)
   const isFaulty = ({ fromUs, untilUs }: Span) =>
     faults.some((fault) => fault.fromUs < untilUs && fromUs < fault.untilUs)
   return findLongest(

@@ -4,8 +4,16 @@ import { joinWithAnd } from '../explain/obstacles.ts'
 import { count, duration, harm, type Metric, metricText, share } from '../metrics/metric.ts'
 import { milliseconds, pluralize } from '../system/words.ts'
 import { formatThousands } from '../util/result.ts'
+import { formatDuration } from '../util/seconds.ts'
 import type { MeasuredOutcome } from './measure.ts'
-import { type ClientOutage, DATA_HARMS, type Harm, type RunOutcome } from './outcome.ts'
+import {
+  type ClientOutage,
+  DATA_HARMS,
+  type Harm,
+  type Outage,
+  type OutageScope,
+  type RunOutcome,
+} from './outcome.ts'
 import { MIN_SILENCE_US } from './stalls.ts'
 
 /**
@@ -19,18 +27,8 @@ export function describeHarm({ text, explanation }: Harm): string {
 /** Formats the request counts: "40 requests: 36 succeeded, 3 failed, 1 pending". */
 export function describeRequests(outcome: RunOutcome): string {
   const { appliedFailures } = outcome.details
-  return [
-    formatCounts(outcome),
-    appliedFailures && `${pluralize(appliedFailures, 'failed request')} wrote data anyway`,
-    describeDroppedCalls(outcome),
-  ]
-    .filter(Boolean)
-    .join('; ')
-}
-
-/** The requests that made these calls succeeded, so no other figure shows them. */
-function describeDroppedCalls({ details: { droppedCalls } }: RunOutcome): string | null {
-  return droppedCalls ? `${pluralize(droppedCalls, 'asynchronous call')} dropped` : null
+  const applied = appliedFailures ? `; ${pluralize(appliedFailures, 'failed request')} wrote data anyway` : ''
+  return formatCounts(outcome) + applied
 }
 
 function formatCounts(outcome: RunOutcome): string {
@@ -62,21 +60,39 @@ export function describeService(outcome: RunOutcome): string {
       `error rate ${metricText(share('', errorRate))}${failed > 0 && pending > 0 ? ' of finished requests' : ''}`,
     p50Ms !== null && `p50 ${formatMs(p50Ms)}`,
     p99Ms !== null && `p99 ${formatMs(p99Ms)}${failed > 0 ? ' (successes only)' : ''}`,
-    describeOutage(outcome),
+    describeLongestOutage(outcome),
   ]
     .filter(Boolean)
     .join(', ')
 }
 
-function describeOutage(outcome: RunOutcome): string | null {
+/** "Outage of 4.0 s for writes of checkout". */
+export function describeOutage(outage: Outage): string {
+  return `Outage of ${formatDuration(outage.durationMs * 1000)}${formatScope(outage)}`
+}
+
+function formatScope({ flow, client, operation }: OutageScope): string {
+  const parts = [operation && `${operation}s`, flow ?? client].filter(Boolean)
+  return parts.length === 0 ? '' : ` for ${parts.join(' of ')}`
+}
+
+function describeLongestOutage(outcome: RunOutcome): string | null {
+  const { outage, longestOutageMs, longestOutageAtMs, clientOutage } = outcome
+  const isBlackout =
+    longestOutageAtMs !== undefined && outcome.outageMs! <= (clientOutage?.durationMs ?? longestOutageMs!)
+  if (isBlackout) return describeBlackout(outcome)
+  if (outage === undefined) return null
+  const { atMs, durationMs, isOngoing } = outage
+  const length = `${formatMs(durationMs)}${formatScope(outage)}`
+  return isOngoing
+    ? `longest outage at least ${length} (from ${formatMs(atMs)}, with no recovery yet)`
+    : `longest outage ${length} (most failed or were late from ${milliseconds(atMs * 1000)} to ${formatMs(atMs + durationMs)})`
+}
+
+function describeBlackout(outcome: RunOutcome): string | null {
   const { longestOutageMs: durationMs, longestOutageAtMs: atMs, recoveredAtMs = 0 } = outcome
   const { longestOutageClients: clients, clientOutage } = outcome
-  if (durationMs === null) return null
-  // Under load, a few milliseconds can pass between any two answers.
-  if (atMs === undefined)
-    return durationMs * 1000 < MIN_SILENCE_US
-      ? null
-      : `longest outage at least ${formatMs(durationMs)} (no client was served)`
+  if (durationMs === null || atMs === undefined) return null
   const own = clientOutage && formatOutage(clientOutage, outcome)
   // If the other clients were only idle, the gaps between their requests say nothing.
   if (own && clients) return `longest outage ${own}`
@@ -122,7 +138,7 @@ export function outcomeMetrics(measured: MeasuredOutcome): readonly Metric[] {
     { ...share('error rate', outcome.errorRate), isBroken: Boolean(outcome.errorRate) },
     durationMs('p50 of successes', outcome.p50Ms),
     durationMs('p99 of successes', outcome.p99Ms),
-    durationMs('longest outage', outcome.longestOutageMs),
+    durationMs('longest outage', outcome.outageMs),
   ]
 }
 

@@ -3,6 +3,7 @@
 import type { Operation } from '../../engine/observer.ts'
 import { percentile } from '../metrics/metric.ts'
 import { type Incident, type Incidents, incidentsAt } from './findings.ts'
+import type { Batch, RequestClass } from './outages.ts'
 import { groupByStatus, type IsAnswer, isDeclinedLocally, isUnknownWrite } from './requests.ts'
 import { MIN_SILENCE_US, NO_SPAN, type Outages, type Silence, type Span, STALL_MARGIN_US } from './stalls.ts'
 
@@ -19,6 +20,7 @@ export interface Traffic extends Outages {
   readonly slow: Incidents
   /** The times at which every client whose request had failed or been late was served again. */
   readonly recoveriesUs: readonly number[]
+  readonly classes: readonly RequestClass[]
   readonly p50Us: number | null
   readonly p99Us: number | null
 }
@@ -45,8 +47,9 @@ export function measureTraffic(
   const spanOf = (each: Operation) => ({ fromUs: each.invokedUs, untilUs: endUs(each) })
   const served = answered.filter((each) => !isDeclinedLocally(each))
   const answersUs = [...new Float64Array(served.map(endUs)).sort()]
+  const harmedSet = new Set(harmed)
   const outage =
-    harmed.length === 0 ? NO_SPAN : findLongestOutage(harmed.map(spanOf), timed.map(spanOf), answersUs)
+    harmed.length === 0 ? NO_SPAN : findLongestBlackout(harmed.map(spanOf), timed.map(spanOf), answersUs)
   return {
     succeeded,
     declined: answered.length - succeeded,
@@ -60,7 +63,8 @@ export function measureTraffic(
     recoveriesUs: findRecoveries(harmed, served, timeoutUs),
     longestOutageUs: outage.untilUs - outage.fromUs,
     outageFromUs: outage.fromUs,
-    silences: findSilences(timed, [...answersUs, nowUs], endUs, timeoutUs, new Set(harmed)),
+    silences: findSilences(timed, [...answersUs, nowUs], endUs, timeoutUs, harmedSet),
+    classes: harmed.length === 0 ? [] : listClasses(timed, harmedSet, endUs),
     p50Us: percentile(latenciesUs, 0.5),
     p99Us: percentile(latenciesUs, 0.99),
   }
@@ -72,6 +76,31 @@ export function completionOf({ id, completedRow, completedUs }: Operation): Inci
 
 function invocationOf({ id, invokedRow, invokedUs }: Operation): Incident {
   return { row: invokedRow, atUs: invokedUs, operation: id }
+}
+
+function listClasses(
+  history: readonly Operation[],
+  harmed: ReadonlySet<Operation>,
+  endUs: (operation: Operation) => number,
+): RequestClass[] {
+  const toBatch = (each: Operation): Batch => {
+    const { invokedUs, completedUs, abandonedUs } = each
+    const isFailed = harmed.has(each)
+    const isServed = !isFailed && completedUs !== null && !isDeclinedLocally(each)
+    return {
+      sentUs: invokedUs,
+      lastSentUs: invokedUs,
+      succeeded: Number(isServed),
+      failed: Number(isFailed),
+      pending: Number(!isFailed && (completedUs ?? abandonedUs) === undefined),
+      failures: isFailed ? { fromUs: invokedUs, untilUs: endUs(each) } : null,
+      answeredUs: isServed ? completedUs : null,
+    }
+  }
+  return (['read', 'write'] as const).map((operation) => ({
+    scope: { operation },
+    batches: history.filter(({ f }) => (f === 'read') === (operation === 'read')).map(toBatch),
+  }))
 }
 
 function findRecoveries(
@@ -97,11 +126,11 @@ function findRecoveries(
 }
 
 /**
- * Returns the longest outage. An outage lies between two consecutive successful replies. It runs from
+ * Returns the longest time without any answer. It lies between two consecutive successful replies. It runs from
  * the start of the first failed or late request to the end of the last such request, or of any request that was
  * waiting by then. Idle time before and after does not count. `all` must be ordered by start time.
  */
-function findLongestOutage(waits: Span[], all: readonly Span[], answersUs: readonly number[]): Span {
+function findLongestBlackout(waits: Span[], all: readonly Span[], answersUs: readonly number[]): Span {
   waits.sort((a, b) => a.fromUs - b.fromUs)
   let longest = NO_SPAN
   let [previousUs, waitedUntilUs, next, busyUntilUs, started] = [0, 0, 0, 0, 0]

@@ -5,6 +5,7 @@ import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
 import type { Trace } from '../../engine/trace.ts'
 import type { WhyNotQuestion } from '../explain/question.ts'
 import type { Samples } from '../metrics/timeCharts.ts'
+import type { Outage } from '../outcome/outcome.ts'
 import type { PictureView } from '../system/sim.ts'
 
 /** An operation's id or, under load, a request's number. `atUs` is a time at which the request had been sent. */
@@ -74,6 +75,8 @@ export interface Vitals {
   /** The recent past, oldest first. A point is null where no request ended. */
   readonly p99Us: readonly (number | null)[]
   readonly errorRates: readonly (number | null)[]
+  /** The longest outage that reaches into these points, with its start and end as indexes among them. */
+  readonly outage: (Outage & { readonly points: readonly [number, number] }) | null
   readonly goalUs: number
   /** The recent request with the median latency. */
   readonly typical: RequestPicture | null
@@ -94,8 +97,6 @@ export interface Requests<S extends SystemTypes = AnySystem> {
   readonly report: (context: RequestQueryContext<S>, which: RequestSelector) => RequestReport
   /** `samples` ends at the context's moment. */
   readonly vitals: (context: RequestQueryContext<S>, samples: Samples) => Vitals
-  /** Says in one sentence what failed or holds up a request. */
-  readonly explain: (context: RequestQueryContext<S>, id: number) => string | null
   /** Explains the latency of the slowest request; null if no request was slow. */
   readonly whySlow: (context: RequestQueryContext<S>) => WhyNotQuestion | null
 }

@@ -1,7 +1,7 @@
 // The definition of a system (`Sim`): its processes, rules that can be disabled, guarantees to check, and pictures. A
 // `Sim` is data and pure functions. It does not depend on any view, and uses only the engine's clock and network.
 
-import type { ActiveFault, Command } from '../../engine/intervention.ts'
+import type { ActiveFault, Command, Intervention } from '../../engine/intervention.ts'
 import type { Json, Scalar } from '../../engine/json.ts'
 import type { NodeOf, NodeView, Operation } from '../../engine/observer.ts'
 import type { Message, NodeId, Order, Plan, Settings } from '../../engine/process.ts'
@@ -163,6 +163,8 @@ export interface PictureView<S extends SystemTypes = AnySystem> {
   /** The rules that are currently disabled. */
   readonly broken: KeyedBy<RuleId<S>, boolean>
   readonly faults: readonly ActiveFault[]
+  /** The whole schedule, including the future. */
+  readonly interventions?: readonly Intervention[]
   /**
    * The gauge values from about a second ago, for computing rates. `overUs` is their exact age. Set only for systems
    * with gauges.

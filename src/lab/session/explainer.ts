@@ -30,7 +30,8 @@ import type { CausalRun } from '../run/timeline/causes.ts'
 import type { Playhead } from '../run/timeline/seek.ts'
 import { applyLabels } from '../run/words/labels.ts'
 import { loadSandbox } from './sandbox/controls.ts'
-import { findSettingVariant } from './sandbox/settingVariant.ts'
+import { listSettingVariants } from './sandbox/settingVariant.ts'
+import { findFirstFaultUs } from './sandbox/sides.ts'
 import { shorten, toStep } from './story/captions.ts'
 import { momentAt } from './story/customStory.ts'
 
@@ -45,7 +46,6 @@ export class Explainer {
   private latest: {
     recording: Recording
     actionCount: number
-    variants: readonly Variant[]
     reruns: Reruns
   } | null = null
 
@@ -78,7 +78,10 @@ export class Explainer {
 
   /** The run behind a row of the table. */
   variant(recording: Recording, playhead: Playhead, index: number): Variant | undefined {
-    return this.rerunsFor(recording, playhead).variants[index]
+    const { reruns } = this.rerunsFor(recording, playhead)
+    // Which setting has a row depends on the results.
+    if (index >= reruns.shown.length) reruns.advance(playhead, Number.POSITIVE_INFINITY)
+    return reruns.shown[index]
   }
 
   /** The next or previous line of the account. Null if there is none, or if the next is far away or after `limitUs`. */
@@ -154,9 +157,13 @@ export class Explainer {
     if (this.latest?.recording !== recording || this.latest.actionCount !== actionCount) {
       const changes = listVariants(this.system, recording, playhead.us)
       const hasSetting = changes.length > 0 && findFixedUntilUs(recording, playhead.us) === null
-      const setting = hasSetting ? findSettingVariant(this.sandbox, recording, playhead) : []
-      const variants = changes.concat(setting)
-      this.latest = { recording, actionCount, variants, reruns: new Reruns(recording, variants) }
+      const setting = hasSetting ? listSettingVariants(this.sandbox, recording, playhead) : []
+      const firstFaultUs = findFirstFaultUs(recording, playhead) ?? 0
+      this.latest = {
+        recording,
+        actionCount,
+        reruns: new Reruns(recording, changes.concat(setting), firstFaultUs),
+      }
     }
     return this.latest
   }

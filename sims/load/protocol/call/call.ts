@@ -7,6 +7,7 @@ import { onDataReply } from '../../data/caller.ts'
 import { afterLastAttempt, reportFailure } from '../../data/failures.ts'
 import { generateId, takeLeasedId } from '../../data/ids.ts'
 import { nextDue, schedule } from '../../parts/agenda.ts'
+import { type CallFailure, type Cause, isLongestWait } from '../../parts/causes.ts'
 import { callEpoch } from '../../parts/epochs.ts'
 import { type Hop, hopsOf } from '../../parts/hops.ts'
 import type { Job } from '../../parts/jobs.ts'
@@ -68,7 +69,7 @@ export function advanceJob<Memory extends CallerMemory>(
     if (hop.asyncMode === undefined || isLeaseJob(job)) startAttempt(memory, i, at, 1, ctx, done)
     else {
       startDetached(memory, forkJob(job, hop, ctx), i, ctx)
-      settle(memory, at, '', hop, ctx, done)
+      settle(memory, at, null, hop, ctx, done)
     }
   }
 }
@@ -77,7 +78,8 @@ export function advanceJob<Memory extends CallerMemory>(
 export function startDetached(memory: CallerMemory, job: Job, index: number, ctx: LoadCtx): number {
   const hop = hopsOf(job, ctx)[index]!
   const at = addDetachedJob(memory, hop, job)
-  if (memory.calls[hop.call]!.detached!.open > MAX_DETACHED) endDetachedJob(memory, at, hop, 'full', ctx)
+  if (memory.calls[hop.call]!.detached!.open > MAX_DETACHED)
+    endDetachedJob(memory, at, hop, failFast('pool', hop, ctx, 'full'), ctx)
   else startAttempt(memory, index, at, 1, ctx, () => {})
   return at
 }
@@ -96,9 +98,9 @@ function startAttempt<Memory extends CallerMemory>(
   const job = memory.jobs.list[at]!
   const plan = hopsOf(job, ctx)[index]!
   const call = memory.calls[plan.call]!
-  if (plan.counts && ctx.broken.countsLocally === true) return settle(memory, at, '', plan, ctx, done)
+  if (plan.counts && ctx.broken.countsLocally === true) return settle(memory, at, null, plan, ctx, done)
   if (plan.data?.operation === 'id' && takeLeasedId(memory, job, plan.box, ctx))
-    return settle(memory, at, '', plan, ctx, done)
+    return settle(memory, at, null, plan, ctx, done)
   const key = routingKey(job, plan, ctx)
   const chosen =
     call.driver === null ? routeHop(call, plan, job, key, ctx) : routeByRole(call, plan, job, key, ctx)
@@ -108,12 +110,16 @@ function startAttempt<Memory extends CallerMemory>(
     const result = onCacheEnd(job, call, plan, why, true, ctx)
     const next = afterLastAttempt(plan, result === '')
     reportFailure(memory, job, plan, { server: null, why, isTimeout: false, next }, ctx)
-    return settle(memory, at, result, plan, ctx, done)
+    return settle(memory, at, result === '' ? null : failFast(why, plan, ctx), plan, ctx, done)
   }
   const c = send(memory, index, at, number, server, ctx)
   // Calls to a sharded callee are not hedged, because only one server has the key.
   if (plan.hedgeUs > 0 && number === 1 && !isSharded(plan) && call.driver === null && call.producers === null)
     addToAgenda(memory, plan.hedgeUs, c, HEDGE, ctx)
+}
+
+function failFast(cause: FailureReason, { box }: Hop, ctx: LoadCtx, why = cause): CallFailure {
+  return { why, cause: { why: cause, node: ctx.id, atUs: ctx.now(), callee: box } }
 }
 
 /** Handles replies and status messages from the servers that this node calls, and ignores all other messages. */
@@ -148,7 +154,17 @@ function onAnswer<Memory extends CallerMemory>(
   if (job.isDetached) ctx.note('asyncReply', job.n, from)
   if (m.why === '') updateCaches(job, memory.calls, one, m, ctx)
   if (m.why === '' && job.about?.tags?.data) onDataReply(memory, job, hopOf(memory, one, ctx), m, ctx)
-  endAttempt(memory, one, m.why, ctx, done)
+  endAttempt(memory, one, m.why, ctx, done, m.$meta?.cause)
+}
+
+/** These are noticed by the caller. Any other failure without a cause of its own was decided by the server. */
+const CONNECTION_FAILURES: readonly FailureReason[] = ['timeout', 'noLeader', 'refused', 'reset']
+
+function findCause(why: FailureReason, { counts, to }: Hop, { server }: CallAttempt, ctx: LoadCtx): Cause {
+  const atUs = ctx.now()
+  if (CONNECTION_FAILURES.includes(why)) return { why, node: ctx.id, atUs, callee: to[server]! }
+  // A shared counter only applies its caller's limit.
+  return { why, node: counts && why === 'limit' ? ctx.id : to[server]!, atUs }
 }
 
 /** Ends one attempt, with or without a reply, then retries or settles the call. */
@@ -158,12 +174,19 @@ function endAttempt<Memory extends CallerMemory>(
   cause: FailureReason,
   ctx: LoadCtx,
   done: OnCallsDone<Memory>,
+  origin?: Cause,
 ): void {
   const call = memory.calls[one.call]!
   const plan = hopOf(memory, one, ctx)
   const job = memory.jobs.list[one.job]!
   const nowUs = ctx.now()
   const why = toResponse(cause)
+  const waitUs = nowUs - one.sentUs
+  if (isLongestWait(job, waitUs))
+    job.wait = {
+      ...(origin ?? { why: 'call', node: ctx.id, atUs: nowUs, callee: plan.to[one.server]! }),
+      waitUs,
+    }
   discardAttempt(memory, call, one, ctx)
   if (call.driver !== null) endCall(memory, one, why, ctx)
   // A rejection by a shared rate limit counter is a valid reply, not a failure.
@@ -184,7 +207,8 @@ function endAttempt<Memory extends CallerMemory>(
   if (result !== why) recordResend(memory.tries.resends, job, call.box, 'fallback', ctx)
   if (failure)
     reportFailure(memory, job, plan, { ...failure, next: afterLastAttempt(plan, result === '') }, ctx)
-  settle(memory, one.job, result, plan, ctx, done)
+  const ending = result === '' ? null : { why: result, cause: origin ?? findCause(cause, plan, one, ctx) }
+  settle(memory, one.job, ending, plan, ctx, done)
 }
 
 /**
@@ -235,21 +259,28 @@ function addToAgenda({ agenda }: CallerMemory, waitUs: number, of: number, what:
 function settle<Memory extends CallerMemory>(
   memory: Memory,
   at: number,
-  why: FailureReason,
+  failure: CallFailure | null,
   hop: Hop,
   ctx: LoadCtx,
   done: OnCallsDone<Memory>,
 ): void {
   const job = memory.jobs.list[at]!
-  if (job.isDetached) return endDetachedJob(memory, at, hop, why, ctx)
+  if (job.isDetached) return endDetachedJob(memory, at, hop, failure, ctx)
+  const why = failure?.why ?? ''
   const { optional, counts } = hop
   if (optional && why !== '') {
     memory.calls[hop.call]!.missed++
     if (!counts) ctx.note('skips', job.n, memory.calls[hop.call]!.box)
   }
   const isDecided = counts && (why === 'limit' || why === '')
-  if (counts && optional && !isDecided) ctx.note('uncounted', job.n, why)
-  if ((!optional || isDecided) && job.why === '') job.why = why
+  if (counts && optional && !isDecided) {
+    job.isUncounted = true
+    ctx.note('uncounted', job.n, why)
+  }
+  if (failure !== null && (!optional || isDecided) && job.why === '') {
+    job.why = why
+    job.cause = job.isUncounted ? { ...failure.cause, failedOpen: ctx.id } : failure.cause
+  }
   job.open--
   if (job.open === 0) advanceJob(memory, at, ctx, done)
 }

@@ -4,6 +4,7 @@
 import { boxPlan, type CallPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Alive } from '../../parts/messages.ts'
+import { type Drop, noReceipts, type Receipts } from '../../parts/receipts.ts'
 import type { Ctx, Timer } from '../../system.ts'
 import type { Ready } from '../scaler/messages.ts'
 import type { ListEnds } from './attempts.ts'
@@ -64,6 +65,7 @@ interface DetachedCalls {
   open: number
   /** By flow, the number of fire-and-forget calls that failed. */
   readonly dropped: Record<number, number>
+  readonly drops: Receipts<Drop>
   /** The deliveries of captured changes that ended in this event. */
   readonly ended: { readonly job: number; readonly isOk: boolean }[]
 }
@@ -116,7 +118,7 @@ function freshCall(box: string, plan: CallPlan): Call {
     driver: plan.groups === undefined ? null : freshDriver(plan),
     producers: plan.streams?.map(createProducer) ?? null,
     flowTurns: null,
-    detached: plan.asyncMode === undefined ? null : { open: 0, dropped: {}, ended: [] },
+    detached: plan.asyncMode === undefined ? null : { open: 0, dropped: {}, drops: noReceipts(), ended: [] },
     asked: 0,
     again: 0,
     good: 0,

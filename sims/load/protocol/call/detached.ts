@@ -3,10 +3,12 @@
 
 import { boxPlan } from '../../../../src/design/plan.ts'
 import { branchId } from '../../parts/branches.ts'
+import type { CallFailure } from '../../parts/causes.ts'
 import { hashOf, mix } from '../../parts/hash.ts'
 import type { Hop } from '../../parts/hops.ts'
 import { addJob, type Job, newJob, removeJob } from '../../parts/jobs.ts'
-import type { FailureReason, RequestMetadata } from '../../parts/messages.ts'
+import type { RequestMetadata } from '../../parts/messages.ts'
+import { addReceipt } from '../../parts/receipts.ts'
 import { flowOf, isWrite } from '../../parts/requestMetadata.ts'
 import type { LoadCtx } from './callState.ts'
 import type { CallerMemory } from './transmit.ts'
@@ -42,18 +44,19 @@ export function endDetachedJob(
   { jobs, calls }: CallerMemory,
   at: number,
   hop: Hop,
-  why: FailureReason,
+  failure: CallFailure | null,
   ctx: LoadCtx,
 ): void {
-  const { n, about } = jobs.list[at]!
+  const { n, size, about } = jobs.list[at]!
   const detached = calls[hop.call]!.detached!
   removeJob(jobs, at)
   jobs.detached--
   detached.open--
-  if (hop.asyncMode === 'changes') detached.ended.push({ job: at, isOk: why === '' })
-  else if (why !== '') {
+  if (hop.asyncMode === 'changes') detached.ended.push({ job: at, isOk: failure === null })
+  else if (failure !== null) {
     const flow = flowOf(about)
     detached.dropped[flow] = (detached.dropped[flow] ?? 0) + 1
-    ctx.note('drops', n, hop.box, why)
+    addReceipt(detached.drops, { n, size, flow: flowOf(about), cause: failure.cause }, ctx)
+    ctx.note('drops', n, hop.box, failure.why)
   }
 }

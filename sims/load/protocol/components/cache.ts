@@ -229,7 +229,7 @@ function onCallsDone(memory: CacheMemory, at: number, ctx: LoadCtx): void {
   const { key, writes = false } = job.about ?? {}
   if (key !== undefined && job.why === '' && job.found === null && cachePlan(ctx).isUnversioned)
     cacheResponse(memory, at, key, ctx)
-  const { why, found } = job
+  const { why, cause, found } = job
   finishRequest(memory, at, ctx)
   if (key === undefined) return
   if (writes) return afterWrite(memory, key, why !== '', job.from === null, ctx)
@@ -241,7 +241,7 @@ function onCallsDone(memory: CacheMemory, at: number, ctx: LoadCtx): void {
   for (const one of fill.waiting) {
     if (why === '' && isOld) lookUp(memory, one, ctx)
     else {
-      Object.assign(memory.jobs.list[one]!, { why, found })
+      Object.assign(memory.jobs.list[one]!, { why, cause, found })
       finishRequest(memory, one, ctx)
     }
   }

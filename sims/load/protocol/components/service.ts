@@ -6,6 +6,7 @@ import { type BoxPlan, boxPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
 import { concludeAction } from '../../data/server.ts'
 import { nextDue, schedule } from '../../parts/agenda.ts'
+import { isLongestWait, type Resource, withCause } from '../../parts/causes.ts'
 import { stamp } from '../../parts/epochs.ts'
 import { emptyFifo, type Fifo, lengthOf, push, takeNewest, takeOldest } from '../../parts/fifo.ts'
 import { hopsOf } from '../../parts/hops.ts'
@@ -44,6 +45,8 @@ export interface Waiting<M = Ask | Check> {
   readonly ask: M
   readonly from: NodeId
   readonly atUs: number
+  /** Set if it had to queue: what had run out, and when. */
+  readonly shortage?: { readonly resource: Resource | undefined; readonly atUs: number }
 }
 
 export interface ServiceMemory extends CallerMemory {
@@ -236,7 +239,11 @@ function refuse<Memory extends ServiceMemory>(
 ): void {
   memory.refused++
   ctx.note('refused', waiting.ask.n, why)
-  ctx.send(waiting.from, replyTo(waiting.ask, why))
+  const resource = why === 'full' ? findExhausted(memory, boxPlan(ctx)) : undefined
+  ctx.send(
+    waiting.from,
+    withCause(replyTo(waiting.ask, why), { why, node: ctx.id, atUs: ctx.now(), resource }),
+  )
   kind.rejected?.(memory, waiting, ctx)
 }
 
@@ -247,16 +254,21 @@ function enqueue<Memory extends ServiceMemory>(
   ctx: LoadCtx,
 ): void {
   if (lengthOf(memory.queue) === 0 && hasRoom(memory, ctx)) return serve(memory, waiting, kind, ctx)
-  push(memory.queue, waiting)
-  if (waiting.ask.type === 'Check') memory.checks++
+  const { ask, from, atUs } = waiting
+  const shortage = { resource: findExhausted(memory, boxPlan(ctx)), atUs: ctx.now() }
+  push(memory.queue, { ask, from, atUs, shortage })
+  if (ask.type === 'Check') memory.checks++
 }
 
 /** True if a worker is free and the thread limit allows another request. */
-function hasRoom({ workers, jobs }: ServiceMemory, ctx: LoadCtx): boolean {
-  const { workers: count, threads, hangs } = boxPlan(ctx)
-  return (
-    !hangs && (count === 0 || workers.idle.length > 0) && (threads === 0 || activeJobCount(jobs) < threads)
-  )
+function hasRoom(memory: ServiceMemory, ctx: LoadCtx): boolean {
+  const plan = boxPlan(ctx)
+  return !plan.hangs && findExhausted(memory, plan) === undefined
+}
+
+export function findExhausted({ workers, jobs }: ServiceMemory, plan: BoxPlan): Resource | undefined {
+  if (plan.workers > 0 && workers.idle.length === 0) return 'workers'
+  return plan.threads > 0 && activeJobCount(jobs) >= plan.threads ? 'threads' : undefined
 }
 
 /** Runs after every event and serves as many queued requests as capacity allows. */
@@ -277,7 +289,7 @@ function serveWaiting<Memory extends ServiceMemory>(
 
 function serve<Memory extends ServiceMemory>(
   memory: Memory,
-  { ask, from, atUs }: Waiting,
+  { ask, from, atUs, shortage }: Waiting,
   kind: ServiceHooks<Memory>,
   ctx: LoadCtx,
 ): void {
@@ -287,8 +299,13 @@ function serve<Memory extends ServiceMemory>(
   if (job.dueUs > 0 && nowUs >= job.dueUs && ctx.broken.servesExpired !== true) {
     memory.expired++
     ctx.note('expired', job.n, nowUs - atUs)
-    return ctx.send(from, replyTo(ask, 'expired'))
+    return ctx.send(
+      from,
+      withCause(replyTo(ask, 'expired'), { why: 'expired', node: ctx.id, atUs, ...shortage }),
+    )
   }
+  if (isLongestWait(job, nowUs - atUs))
+    job.wait = { why: shortage ? 'queued' : 'delayed', node: ctx.id, atUs, waitUs: nowUs - atUs, ...shortage }
   const plan = boxPlan(ctx)
   const at = addJob(memory.jobs, job)
   if (plan.errors > 0 && ctx.random('error') < plan.errors) job.why = 'error'
@@ -302,10 +319,13 @@ function serve<Memory extends ServiceMemory>(
 
 function work(memory: ServiceMemory, at: number, plan: BoxPlan, ctx: LoadCtx): void {
   const worker = assignWorker(memory.workers, at, ctx.now())
-  const { size, about } = memory.jobs.list[at]!
+  const job = memory.jobs.list[at]!
+  const { size, about } = job
   // The steps of one request are different work, or a whole fan-out would be slow at once.
   const seed = about?.tags?.data ? size ^ about.tags.lineage! : size
-  ctx.setTimer(timerOf(worker), workUs(seed, plan.box, plan, ctx))
+  const waitUs = workUs(seed, plan.box, plan, ctx)
+  if (isLongestWait(job, waitUs)) job.wait = { why: 'work', node: ctx.id, atUs: ctx.now(), waitUs }
+  ctx.setTimer(timerOf(worker), waitUs)
 }
 
 function onWorked<Memory extends ServiceMemory>(
@@ -328,5 +348,6 @@ export function finishRequest(memory: ServiceMemory, at: number, ctx: LoadCtx): 
   if (from === null) return
   const answer = withFlow(answerTo(job, why, ctx.now()), job.about)
   if (why === '' && job.about?.tags?.data) Object.assign(answer, concludeAction(memory, job, ctx))
-  ctx.send(from, stamp(answer, job.callEpoch))
+  const reply = stamp(answer, job.callEpoch)
+  ctx.send(from, job.cause === null ? reply : withCause(reply, job.cause))
 }

@@ -184,7 +184,11 @@ function startRequest(memory: UsersMemory, ctx: LoadCtx, options: RequestOptions
   const about = jobs === 1 ? drawnAbout : Object.freeze({ ...drawnAbout, jobs })
   const job = newJob({ n: ++memory.n, size, about, atUs })
   const at = addJob(memory.jobs, job)
-  addReceipt(memory.receipts, { kind: 'started', slot: at, n: job.n, flow }, ctx)
+  addReceipt(
+    memory.receipts,
+    { kind: 'started', slot: at, n: job.n, flow, isWrite: isWriteRequest(about, ctx) },
+    ctx,
+  )
   if (plan.people > 0) {
     while (memory.isClosedLoop.length < at) memory.isClosedLoop.push(false)
     memory.isClosedLoop[at] = isClosedLoop
@@ -228,11 +232,28 @@ function countResult(counters: FlowCounters, isOk: boolean, waitedUs: number): v
   else counters.failed++
 }
 
-function receiptFor({ n, size, why, about, found }: Job, slot: number, ctx: LoadCtx): UserReceipt {
+function isWriteRequest(about: Job['about'], ctx: LoadCtx): boolean {
+  return about?.writes === true || usersPlan(ctx).flows?.[flowOf(about)]?.hasWriteHop === true
+}
+
+function receiptFor(
+  { n, size, why, cause, wait, about, found }: Job,
+  slot: number,
+  ctx: LoadCtx,
+): UserReceipt {
   const flow = flowOf(about)
   const hasWriteHop = usersPlan(ctx).flows?.[flow]?.hasWriteHop === true
-  const isWrite = hasWriteHop || about?.writes === true
-  if (why !== '') return { kind: 'failed', slot, n, size, flow, isWrite }
+  const isWrite = isWriteRequest(about, ctx)
+  if (why !== '')
+    return {
+      kind: 'failed',
+      slot,
+      n,
+      size,
+      flow,
+      isWrite,
+      cause: cause ?? { why, node: ctx.id, atUs: ctx.now() },
+    }
   // The version that a request wrote says nothing about what it read before.
   const version = hasWriteHop ? 0 : (found?.version ?? 0)
   return {
@@ -243,6 +264,7 @@ function receiptFor({ n, size, why, about, found }: Job, slot: number, ctx: Load
     isWrite,
     isDeclined: about?.tags?.data?.verdict === 'declined',
     version,
+    cause: wait,
   }
 }
 

@@ -1,6 +1,6 @@
 // Builds the account of a run up to a playhead. One builder serves a session, and an update reads only the new events.
 
-import { group } from 'd3-array'
+import { greatest, group } from 'd3-array'
 import { PERSISTENT } from '../../../engine/intervention.ts'
 import type { Operation, Violation } from '../../../engine/observer.ts'
 import type { World } from '../../../engine/world.ts'
@@ -17,16 +17,34 @@ import { describeViolation } from '../../run/words/violations.ts'
 import { type Action, groupActions } from './actions.ts'
 import { describeAction } from './actionText.ts'
 import { describeClientsNow } from './clientsNow.ts'
-import { type Example, findExample, listEvidenceRows, toEventLine, toEvidence } from './example.ts'
-import { groupByPeriod, type HarmGroup, isRequestHarm, listTopics } from './harms.ts'
+import {
+  type Example,
+  findExample,
+  listEvidenceRows,
+  type Sample,
+  toEventLine,
+  toEvidence,
+} from './example.ts'
+import {
+  type Case,
+  findCommonCase,
+  groupByPeriod,
+  type HarmGroup,
+  isRequestHarm,
+  listTopics,
+  momentOf,
+} from './harms.ts'
+import { findIncident, findWorstTopic, isRecurring } from './incident.ts'
 import { listKeyEvents } from './keyEvents.ts'
 import { type Account, type ActionAccount, type Consequence, type Moment, VIOLATION } from './picture.ts'
 import { toSentence } from './sentences.ts'
-import { describeBrokenGuarantee, findWorstGroup, summarize, type Worst } from './summary.ts'
+import { describeBrokenGuarantee, summarize, type Worst } from './summary.ts'
 import type { System } from './system.ts'
 
 /** An action that has happened. Its interventions occupy the rows from `firstRow` to `row`. */
 type PastAction = Action & { readonly firstRow: number; readonly row: number }
+
+const MAX_VOTERS = 6
 
 export class AccountBuilder {
   private readonly system: System
@@ -60,7 +78,7 @@ export class AccountBuilder {
     const rowAt = (atUs: number) => Math.min(this.rowAt(atUs), row)
     const groups = listTopics(assessment).map((topic) => groupByPeriod(topic, periods, rowAt))
     const status = system.hooks.status?.(world) ?? null
-    const now = describeClientsNow(recording, world, assessment.outcome)
+    const now = describeClientsNow(recording, world, assessment.outages)
     const impacts = actions.map((action) => describeImpact(action, world))
     const { violations } = world
 
@@ -94,7 +112,7 @@ export class AccountBuilder {
     const faultRows = actions.flatMap(({ type, firstRow }) => (type === 'fault' ? firstRow : []))
     return {
       untilUs: us,
-      summary: summarize(this.findWorst(violations, groups, faultRows), status, now),
+      summary: summarize(this.findWorst(violations, groups, faultRows, us), status, now),
       actions: actions.map((action, i) => ({
         ...this.toActionLine(action),
         ...(impacts[i] && { impact: impacts[i] }),
@@ -197,8 +215,9 @@ export class AccountBuilder {
 
   private toHarmLine(group: HarmGroup): Consequence {
     const { topic, count, first, row, atUs } = group
-    const { reason, loss, request } = this.exampleOf(group)
-    const explanation = isRequestHarm(topic.id) ? null : (first.explanation ?? topic.explanation)
+    const { reason, loss, request } = this.findTypical(group)
+    const explanation =
+      isRequestHarm(topic.id) || first.reason ? null : (first.explanation ?? topic.explanation)
     const sentences = [loss, reason?.text].flatMap((text) =>
       text && text !== explanation ? toSentence(text) : [],
     )
@@ -240,6 +259,7 @@ export class AccountBuilder {
     [violation]: readonly Violation[],
     groups: readonly (readonly HarmGroup[])[],
     faultRows: readonly number[],
+    nowUs: number,
   ): Worst | null {
     if (violation !== undefined) {
       const { text, row, atUs, mechanism } = this.toViolationLine(violation)
@@ -254,14 +274,39 @@ export class AccountBuilder {
         request,
       }
     }
-    const group = findWorstGroup(groups, faultRows)
-    if (group === undefined) return null
-    const { topic, row, atUs } = group
-    const { reason, request } = this.exampleOf(group)
-    return { topic: topic.id, text: topic.describe(topic.count), row, atUs, reason, request }
+    const periods = findWorstTopic(groups, faultRows)
+    if (periods === undefined) return null
+    const { topic } = periods[0]!
+    const { reason, request, moment } = this.findTypical(findIncident(periods, faultRows))
+    const text = topic.describe(topic.count)
+    return {
+      topic: topic.id,
+      text,
+      ...moment,
+      reason,
+      request,
+      now: topic.now,
+      isRecurring: isRecurring(periods, nowUs),
+    }
   }
 
-  private exampleOf(group: HarmGroup): Example {
+  /** The first case with the most common reason. A reason that was not recorded takes a replay, so only a few cases vote. */
+  private findTypical({ topic, cases }: Pick<HarmGroup, 'topic' | 'cases'>): Example {
+    const explain = (first: Case) =>
+      this.exampleOf({ topic, first, ...momentOf(first, (us) => this.rowAt(us)) })
+    const recorded = findCommonCase(cases)
+    if (recorded !== undefined || !isRequestHarm(topic.id)) return explain(recorded ?? cases[0]!)
+    // A power of two keeps earlier voters, and so their cached examples, as cases are added.
+    const stride = 2 ** Math.max(0, Math.ceil(Math.log2(cases.length / MAX_VOTERS)))
+    const examples = cases.filter((_, i) => i % stride === 0).map(explain)
+    const votes = group(
+      examples.filter(({ reason }) => reason),
+      ({ reason }) => reason!.text,
+    )
+    return greatest(votes.values(), ({ length }) => length)?.[0] ?? examples[0]!
+  }
+
+  private exampleOf(group: Sample): Example {
     const { topic, first, row } = group
     const key = `${topic.id} ${first.row} ${first.operation ?? first.request} ${first.mechanism}`
     return this.remember(key, row, () => findExample(this.system, this.recording, group))

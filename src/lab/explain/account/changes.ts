@@ -9,7 +9,7 @@ import type { Recording } from '../../run/recording/recording.ts'
 import { namesOf } from '../../run/words/narrate.ts'
 import { type Action, groupActions } from './actions.ts'
 import { nameAction } from './actionText.ts'
-import type { Change } from './picture.ts'
+import type { Change, RerunRow } from './picture.ts'
 import type { System } from './system.ts'
 
 const MAX_FAULTS = 6
@@ -18,6 +18,7 @@ const MAX_FAULTS = 6
 export interface Variant {
   readonly title: string
   readonly change: Change
+  readonly option?: RerunRow['option']
   readonly place: Place
   readonly document: RunDocument
 }

@@ -2,9 +2,10 @@
 
 import type { World } from '../../../engine/world.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
-import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
-import { MIN_SILENCE_US } from '../../../kit/outcome/stalls.ts'
-import { formatDuration, formatSeconds } from '../../../kit/util/seconds.ts'
+import { findLongestOutage } from '../../../kit/outcome/outages.ts'
+import type { Outage } from '../../../kit/outcome/outcome.ts'
+import { describeOutage } from '../../../kit/outcome/text.ts'
+import { formatSeconds } from '../../../kit/util/seconds.ts'
 import { clientStatusOf } from '../../run/frame/clientStatus.ts'
 import { groupStatusesOf } from '../../run/frame/groupStatus.ts'
 import type { ClientStatus } from '../../run/frame.ts'
@@ -13,24 +14,36 @@ import type { Summary } from './picture.ts'
 
 /** A client group counts as idle after sending nothing for this many consecutive time slots. */
 const GROUP_IDLE_SLOTS = 6
+const MIN_HIDDEN_US = 1_000_000
 
-export function describeClientsNow(recording: Recording, world: World, outcome: RunOutcome): Summary['now'] {
+export function describeClientsNow(
+  recording: Recording,
+  world: World,
+  outages: readonly Outage[],
+): Summary['now'] {
   // In manual mode, clients wait for the user.
-  return world.isManual ? null : describeClients(listClients(recording, world), world, outcome)
+  return world.isManual ? null : describeClients(listClients(recording, world), world, outages)
 }
 
 export function describeClients(
   clients: readonly ClientStatus[],
   world: Pick<World, 'faults'>,
-  outcome: Pick<RunOutcome, 'longestOutageMs' | 'clientOutage'>,
+  outages: readonly Outage[],
 ): Summary['now'] {
   if (clients.length === 0) return null
-  const trouble = describeTrouble(clients) ?? describeUncertainty(clients, world)
+  const ongoing = findLongestOutage(outages.filter(({ isOngoing }) => isOngoing))
+  const trouble =
+    describeOngoing(ongoing, clients) ?? describeTrouble(clients) ?? describeUncertainty(clients, world)
   if (trouble !== null) return { text: trouble, isOver: false }
-  const { client, durationMs = outcome.longestOutageMs ?? 0 } = outcome.clientOutage ?? {}
-  const outage = `Outage of ${formatDuration(durationMs * 1000)}${client ? ` for ${client}` : ''}`
-  const text = durationMs * 1000 < MIN_SILENCE_US ? 'Requests are succeeding' : `${outage}, now over`
-  return { text, isOver: true }
+  const longest = findLongestOutage(outages)
+  return { text: longest ? `${describeOutage(longest)}, now over` : 'Requests are succeeding', isOver: true }
+}
+
+/** Null if the clients have been without any answer for about as long, which says more. */
+function describeOngoing(outage: Outage | undefined, clients: readonly ClientStatus[]): string | null {
+  if (outage === undefined) return null
+  const silentUs = Math.max(0, ...clients.map((each) => each.outage?.durationUs ?? 0))
+  return outage.durationMs * 1000 - silentUs < MIN_HIDDEN_US ? null : `${describeOutage(outage)} so far`
 }
 
 function listClients(

@@ -1,4 +1,4 @@
-// Explains the first case of a harm from what was recorded: the observer's sentence, or the state that held it up.
+// Explains one case of a harm from what was recorded: the observer's sentence, or the state that held it up.
 
 import type { Operation } from '../../../engine/observer.ts'
 import type { Trace } from '../../../engine/trace.ts'
@@ -10,6 +10,7 @@ import { narrate } from '../../run/words/narrate.ts'
 import { listMessagesOf } from '../impact/operationMessages.ts'
 import { type HarmGroup, isRequestHarm } from './harms.ts'
 import type { Consequence, Moment, Reason } from './picture.ts'
+import { toReason } from './summary.ts'
 import type { System } from './system.ts'
 
 const MAX_EVIDENCE = 4
@@ -21,12 +22,18 @@ export interface Example {
   /** The earlier events that show a harm to data. */
   readonly evidence: readonly Consequence[]
   readonly request: RequestRef | null
+  readonly moment: Moment
 }
 
-export function findExample(system: System, recording: Recording, group: HarmGroup): Example {
+/** One case of a harm, and its date. */
+export type Sample = Pick<HarmGroup, 'topic' | 'first' | 'row' | 'atUs'>
+
+export function findExample(system: System, recording: Recording, group: Sample): Example {
   const { first, topic } = group
+  const moment = { row: group.row, atUs: group.atUs }
   const id = first.operation ?? first.request
   const request = id === undefined ? null : { id, atUs: first.atUs }
+  if (first.reason) return { reason: first.reason, loss: null, evidence: [], request, moment }
   const operation = recording.timeline.end.history[first.operation ?? -1]
   if (isRequestHarm(topic.id)) {
     const reason = explainWait(system, recording, group, operation)
@@ -35,6 +42,7 @@ export function findExample(system: System, recording: Recording, group: HarmGro
       loss: (operation && findLoss(recording, operation, group.row)) ?? null,
       evidence: [],
       request,
+      moment,
     }
   }
   const text = first.mechanism ?? first.explanation ?? topic.explanation
@@ -47,6 +55,7 @@ export function findExample(system: System, recording: Recording, group: HarmGro
     loss: null,
     evidence: toEvidence(recording, listEvidenceRows(recording, group), group.row),
     request,
+    moment,
   }
 }
 
@@ -75,7 +84,7 @@ export function toEventLine(recording: Recording, row: number, topic: string): C
 function explainWait(
   system: System,
   recording: Recording,
-  group: HarmGroup,
+  group: Sample,
   operation: Operation | undefined,
 ): Reason | null {
   const { trace } = recording.timeline
@@ -84,10 +93,11 @@ function explainWait(
   // The timer that ends an attempt fires at the very moment at which the request becomes late.
   const moment = isLate ? momentAt(trace, dueUs - 1) : { row: group.row - 1, atUs: trace.atUs(group.row - 1) }
   const blockage = findBlockage(system, recording, moment, operation?.client)
-  if (blockage !== null) return blockage
-  if (operation === undefined) return explainSampled(system, recording, group)
+  if (blockage !== null || operation === undefined) return blockage
   if (!isLate && trace.kind(group.row) === 'deliver') return quoteRejection(recording, group.row)
   const halfway = momentAt(trace, Math.floor((operation.invokedUs + moment.atUs) / 2))
+  const earlier = findBlockage(system, recording, halfway, operation.client)
+  if (earlier !== null) return earlier
   const answers = [moment, halfway].map((each) => askWhyNot(system, recording, operation, each))
   const answer = answers.find((each) => each?.isObstacle) ?? answers[0]
   return answer ? { text: answer.text, atUs: answer.atUs } : null
@@ -101,7 +111,7 @@ function findBlockage(
 ): Reason | null {
   const status = hooks.status?.(timeline.at(row, atUs, 'account'))
   const isSpared = client !== undefined && status?.clients?.includes(client) === false
-  return status?.tone === 'stuck' && !isSpared ? { text: status.text, atUs } : null
+  return status?.tone === 'stuck' && !isSpared ? { ...toReason(status), atUs } : null
 }
 
 /** The event that sent the failure says why it did. */
@@ -115,14 +125,6 @@ function askWhyNot({ whyNot }: System, { timeline }: Recording, { id }: Operatio
   const view = pictureView(timeline.at(row, atUs, 'account'), null)
   const answer = whyNot(view).find(({ about }) => about.operation === id)?.answer
   return answer && { text: answer.say, atUs, isObstacle: answer.facts.some(({ holds }) => !holds) }
-}
-
-function explainSampled({ requests }: System, { timeline }: Recording, group: HarmGroup): Reason | null {
-  const { row, atUs, first } = group
-  if (requests === undefined || first.request === undefined) return null
-  const view = pictureView(timeline.at(row, atUs, 'account'), null)
-  const text = requests.explain({ trace: timeline.trace, row, view }, first.request)
-  return text === null ? null : { text, atUs }
 }
 
 function findLoss(recording: Recording, operation: Operation, untilRow: number): string | null {

@@ -1,11 +1,11 @@
 // Sorts the incidents behind the outcome into topics, and counts them by period.
 
-import { group } from 'd3-array'
+import { greatest, group, max, sum } from 'd3-array'
 import type { Incident } from '../../../kit/outcome/findings.ts'
 import type { Assessment, HarmRecord } from '../../../kit/outcome/measure.ts'
 import { HARM_TITLES } from '../../../kit/outcome/text.ts'
 import { pluralize } from '../../../kit/system/words.ts'
-import type { Moment } from './picture.ts'
+import type { Moment, Summary } from './picture.ts'
 
 /** One kind of harm. Requests that wait past their timeout are one topic, whether or not they have been answered. */
 export interface Topic {
@@ -15,15 +15,18 @@ export interface Topic {
   readonly cases: readonly Case[]
   readonly explanation: string | null
   readonly describe: (count: number) => string
+  readonly now: Summary['now']
 }
 
 /** An incident that stands for `count` cases. */
-type Case = Incident & { readonly count: number; readonly explanation?: string | null }
+export type Case = Incident & { readonly count: number; readonly explanation?: string | null }
 
 /** The cases of one topic in one period. `row` and `atUs` date the first. */
 export interface HarmGroup extends Moment {
   readonly topic: Topic
   readonly count: number
+  /** In time order. */
+  readonly cases: readonly Case[]
   readonly first: Case
   readonly lastUs: number
 }
@@ -47,10 +50,11 @@ export function listTopics({ records, details, outcome }: Assessment): Topic[] {
     return {
       id,
       title: detail?.harm?.title ?? detail?.title ?? HARM_TITLES[id]!,
-      count: same.reduce((sum, each) => sum + each.incidents.count, 0),
+      count: sum(same, (each) => each.incidents.count),
       cases: same.flatMap(listCases),
       explanation: incidents.explanation,
       describe,
+      now: detail?.harm?.now ?? null,
       ...REQUEST_HARMS[id],
       // A write that timed out may have taken effect.
       ...(id === 'errors' &&
@@ -68,24 +72,40 @@ export function groupByPeriod(
   periods: readonly { readonly firstRow: number; readonly atUs: number }[],
   rowAt: (us: number) => number,
 ): HarmGroup[] {
-  const groups = new Map<number, HarmGroup>()
-  for (const each of topic.cases) {
-    const { row, dueUs } = each
-    const period = periods.findLastIndex(({ firstRow, atUs }) =>
-      dueUs === undefined ? firstRow <= row : atUs <= dueUs,
-    )
-    const known = groups.get(period)
-    const first = known && dateOf(known.first) <= dateOf(each) ? known.first : each
-    const count = (known?.count ?? 0) + each.count
-    const lastUs = Math.max(known?.lastUs ?? 0, each.streak?.lastUs ?? dateOf(each))
-    groups.set(period, { topic, first, count, lastUs, row: first.row, atUs: dateOf(first) })
-  }
-  return [...groups.values()]
-    .map((group) => (group.first.dueUs === undefined ? group : { ...group, row: rowAt(group.atUs) }))
+  const periodOf = ({ row, dueUs }: Case) =>
+    periods.findLastIndex(({ firstRow, atUs }) => (dueUs === undefined ? firstRow <= row : atUs <= dueUs))
+  return [...group(topic.cases, periodOf).values()]
+    .map((unsorted) => {
+      const cases = unsorted.sort((a, b) => dateOf(a) - dateOf(b))
+      const first = cases[0]!
+      const lastUs = max(cases, (each) => each.streak?.lastUs ?? dateOf(each))!
+      return {
+        topic,
+        cases,
+        first,
+        count: sum(cases, ({ count }) => count),
+        lastUs,
+        ...momentOf(first, rowAt),
+      }
+    })
     .sort((a, b) => a.row - b.row)
 }
 
+export function momentOf(each: Case, rowAt: (us: number) => number): Moment {
+  const atUs = dateOf(each)
+  return { row: each.dueUs === undefined ? each.row : rowAt(atUs), atUs }
+}
+
+/** The first of the cases that share the most common recorded reason, if any has one. */
+export function findCommonCase(cases: readonly Case[]): Case | undefined {
+  const byReason = group(
+    cases.filter(({ reason }) => reason),
+    ({ reason }) => reason!.text,
+  )
+  return greatest(byReason.values(), (same) => sum(same, ({ count }) => count))?.[0]
+}
+
 /** A wait counts as a harm once it has exceeded its limit. */
-function dateOf({ atUs, dueUs }: Incident): number {
+export function dateOf({ atUs, dueUs }: Incident): number {
   return dueUs === undefined ? atUs : dueUs + 1
 }

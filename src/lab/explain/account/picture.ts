@@ -2,6 +2,7 @@
 
 import type { CommandKind } from '../../../engine/intervention.ts'
 import type { Settings } from '../../../engine/process.ts'
+import type { RecordedReason } from '../../../kit/outcome/findings.ts'
 import type { RequestRef } from '../../../kit/pictures/requestPicture.ts'
 
 export interface Account {
@@ -30,6 +31,8 @@ export interface Reason {
   readonly text: string
   /** Set if the text describes an earlier state. */
   readonly atUs?: number
+  /** The resource that the text says had run out. */
+  readonly exhausted?: RecordedReason['exhausted']
 }
 
 export interface Moment {
@@ -96,7 +99,7 @@ export type Change =
   | { readonly restoring: readonly string[] }
   | { readonly settings: Settings }
 
-/** The count of each harm by topic, with `violation`, `longestOutageMs` (of any client) and `p50Ms`. */
+/** The count of each harm by topic, with `violation`, `outageMs` and `p50Ms`. */
 export type Totals = Readonly<Record<string, number | null>>
 
 export interface Column {
@@ -117,6 +120,8 @@ export interface RerunTable {
 export interface RerunRow {
   readonly title: string
   readonly change: Change
+  /** For a setting, the sandbox's option, as a target for Side by side. */
+  readonly option?: { readonly name: string; readonly settings: Settings }
   /** Null if the rerun exceeded the size limit. */
   readonly totals: Totals | null
 }

@@ -7,6 +7,7 @@ import type { Recording } from '../../run/recording/recording.ts'
 import { firstDifferenceUs } from '../../run/timeline/difference.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
 import { MAX_ROWS } from '../../run/timeline/timeline.ts'
+import { findBestSetting } from './bestSetting.ts'
 import type { Variant } from './changes.ts'
 import type { RerunTable } from './picture.ts'
 import { describeRuleEffect, RuleComparison } from './ruleEffect.ts'
@@ -18,8 +19,11 @@ const MAX_COMPARED_ROWS = 10_000
 const COMPARISON_COST = 20
 
 export class Reruns {
+  /** The variants in the rows of the latest table. */
+  shown: readonly Variant[] = []
   private readonly recording: Recording
   private readonly variants: readonly Variant[]
+  private readonly firstFaultUs: number
   /** By variant. Undefined until it has started, and null once it has exceeded the size limit. */
   private readonly worlds: (World | null | undefined)[] = []
   private readonly results: ({ readonly untilUs: number; readonly measured: Measured | null } | undefined)[] =
@@ -27,10 +31,11 @@ export class Reruns {
   private readonly rules: RuleComparison | null
   private comparedRows = 0
 
-  constructor(recording: Recording, variants: readonly Variant[]) {
+  constructor(recording: Recording, variants: readonly Variant[], firstFaultUs: number) {
     const { place, timeline } = recording
     this.recording = recording
     this.variants = variants
+    this.firstFaultUs = firstFaultUs
     const isCompared =
       variants.some(({ change }) => 'restoring' in change) && place.sim.underLoad === undefined
     this.rules = isCompared ? new RuleComparison(place.sim, timeline.spec) : null
@@ -38,7 +43,7 @@ export class Reruns {
 
   /** Runs at most `maxEvents` more events. Returns the table once every variant has reached the playhead, or else null. */
   advance(playhead: Playhead, maxEvents: number): RerunTable | null {
-    const { recording, variants, worlds, results } = this
+    const { recording, variants, worlds, results, firstFaultUs } = this
     const { sim } = recording.place
     let left = maxEvents
     for (const i of variants.keys()) {
@@ -46,7 +51,7 @@ export class Reruns {
       left -= this.advanceVariant(i, playhead.us, left)
       if (left <= 0) return null
       const world = worlds[i]!
-      results[i] = { untilUs: playhead.us, measured: world && measureTotals(sim, world) }
+      results[i] = { untilUs: playhead.us, measured: world && measureTotals(sim, world, firstFaultUs) }
       // Measuring reads the whole history.
       left -= world?.history.length ?? 0
       if (left <= 0) return null
@@ -55,12 +60,24 @@ export class Reruns {
     this.comparedRows = Math.min(lastRow, this.comparedRows + Math.ceil(left / COMPARISON_COST))
     const effect = this.rules?.findUntil({ row: this.comparedRows, us: playhead.us })
     if (this.rules?.isOpen && this.comparedRows < lastRow) return null
-    const own = measureTotals(sim, recording.timeline.at(playhead.row, playhead.us, 'account'))
-    const others = results.map((result) => result!.measured)
-    const rows = variants.map(({ title, change }, i) => ({
+    const own = measureTotals(sim, recording.timeline.at(playhead.row, playhead.us, 'account'), firstFaultUs)
+    const all = variants.map((variant, i) => ({ variant, measured: results[i]!.measured }))
+    const settings = all.filter(({ variant }) => variant.option)
+    const best =
+      settings[
+        findBestSetting(
+          own,
+          settings.map(({ measured }) => measured),
+        )
+      ]
+    const shown = all.filter((each) => each === best || !settings.includes(each))
+    this.shown = shown.map(({ variant }) => variant)
+    const others = shown.map(({ measured }) => measured)
+    const rows = shown.map(({ variant: { title, change, option }, measured }) => ({
       title,
       change,
-      totals: others[i]?.totals ?? null,
+      ...(option && { option }),
+      totals: measured?.totals ?? null,
     }))
     return {
       untilUs: playhead.us,

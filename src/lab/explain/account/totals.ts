@@ -1,10 +1,11 @@
 // The totals of a run for the table of reruns, the choice of its columns, and what the table says about each action.
 
+import { sum } from 'd3-array'
 import type { World } from '../../../engine/world.ts'
 import { assessOutcome } from '../../../kit/outcome/measure.ts'
-import { MIN_SILENCE_US } from '../../../kit/outcome/stalls.ts'
+import { findLongestOutage } from '../../../kit/outcome/outages.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
-import { isRequestHarm, listTopics } from './harms.ts'
+import { dateOf, isRequestHarm, listTopics } from './harms.ts'
 import {
   type Account,
   type ActionAccount,
@@ -17,30 +18,40 @@ import {
   VIOLATION,
 } from './picture.ts'
 
-const OUTAGE: Column = { topic: 'longestOutageMs', title: 'longest outage' }
+const OUTAGE: Column = { topic: 'outageMs', title: 'longest outage' }
 const LATENCY: Column = { topic: 'p50Ms', title: 'p50 latency' }
 const MAIN_COLUMNS = 2
 /** A setting costs something if a total is this many times as high. */
-const MIN_COST_RATIO = 1.2
+export const MIN_COST_RATIO = 1.2
 
 export interface Measured {
   readonly totals: Totals
+  /** Without the harm before the first fault, such as a slow first election. */
+  readonly sinceFault: Totals
   /** The harms that occurred, most severe first. */
   readonly harms: readonly Column[]
 }
 
-export function measureTotals(sim: Sim, world: World): Measured {
+export function measureTotals(sim: Sim, world: World, firstFaultUs: number): Measured {
   const assessment = assessOutcome(sim, world)
-  const { clientOutage, p50Ms } = assessment.outcome
-  const longestOutageMs = clientOutage?.durationMs ?? assessment.outcome.longestOutageMs
-  const violations = { id: VIOLATION, title: 'violations', count: world.violations.length }
+  const { outageMs, p50Ms } = assessment.outcome
+  const cases = world.violations.map(({ row, atUs }) => ({ row, atUs, count: 1 }))
+  const violations = { id: VIOLATION, title: 'violations', count: cases.length, cases }
   const topics = [violations, ...listTopics(assessment)].filter(({ count }) => count > 0)
   return {
     totals: {
       ...Object.fromEntries(topics.map(({ id, count }) => [id, count])),
-      // Under load, a few milliseconds can pass between any two answers.
-      longestOutageMs: (longestOutageMs ?? 0) * 1000 < MIN_SILENCE_US ? 0 : longestOutageMs,
+      outageMs: outageMs ?? 0,
       p50Ms,
+    },
+    sinceFault: {
+      ...Object.fromEntries(
+        topics.map(({ id, cases }) => [
+          id,
+          sum(cases, (each) => (dateOf(each) >= firstFaultUs ? each.count : 0)),
+        ]),
+      ),
+      outageMs: findLongestOutage(assessment.outages, firstFaultUs)?.durationMs ?? 0,
     },
     harms: topics.map(({ id, title }) => ({ topic: id, title })),
   }
@@ -52,7 +63,7 @@ export function chooseColumns(runs: readonly Measured[], rows: readonly RerunRow
   const harms = [...new Map(runs.flatMap((each) => each.harms).map((each) => [each.topic, each])).values()]
   const [worst = [], ...others] = harms.map((each) => [each])
   const isData = ([each]: readonly Column[]) => !isRequestHarm(each!.topic)
-  const outage = runs.some(({ totals }) => totals.longestOutageMs) ? [OUTAGE] : []
+  const outage = runs.some(({ totals }) => totals.outageMs) ? [OUTAGE] : []
   const all = [worst, others.filter(isData), outage, others.filter((each) => !isData(each)), LATENCY].flat(2)
   const shown = all.slice(0, MAIN_COLUMNS)
   const changed = rows.find(({ change }) => 'settings' in change)?.totals

@@ -28,6 +28,7 @@ export function pictureView(world: World, before: NodeView | null, samples?: Gau
     settings: world.settings,
     broken: world.broken,
     faults: world.faults,
+    interventions: world.interventions,
     before,
     inFlight: world.inFlight(),
     durableDisk(id) {

@@ -159,6 +159,23 @@ export function listComparisons(
   return all.filter(({ sides }, i) => all.findIndex((each) => each.sides[1].name === sides[1].name) === i)
 }
 
+/** Every option that is not selected, starting with those of `listComparisons`. */
+export function listOtherOptions(
+  sandbox: Sandbox,
+  place: Place,
+  current: Settings,
+  actions: readonly SandboxAction[],
+): SettingOption[] {
+  const settings = withDesign(current, place)
+  const all = [
+    ...listComparisons(sandbox, place, current, actions).map(({ sides }) => sides[1]),
+    ...(sandbox.controls?.(settings, place.scenario.topology) ?? [])
+      .filter(({ isWorkload }) => !isWorkload)
+      .flatMap(({ options }) => options.filter((option) => !isChosen(option, settings))),
+  ]
+  return all.filter(({ name }, i) => all.findIndex((each) => each.name === name) === i)
+}
+
 function listContrasts(
   { options, contrast }: SettingControl,
   current: SettingOption,

@@ -2,13 +2,10 @@
 
 import type { World } from '../../../engine/world.ts'
 import { count, duration, type Metric, percentile, share } from '../../../kit/metrics/metric.ts'
-import { listTimedRequests } from '../../../kit/outcome/manualMode.ts'
-import { clientTimeoutUs, type MeasuredOutcome, measureOutcome } from '../../../kit/outcome/measure.ts'
+import { type Assessment, assessOutcome, type MeasuredOutcome } from '../../../kit/outcome/measure.ts'
 import { DATA_HARMS } from '../../../kit/outcome/outcome.ts'
-import { errorFraction, requestStatus } from '../../../kit/outcome/requests.ts'
-import { findLongestWait, findStalls, lengthUs } from '../../../kit/outcome/stalls.ts'
+import { errorFraction, groupByStatus, requestStatus } from '../../../kit/outcome/requests.ts'
 import { detailMetrics, harmTitle } from '../../../kit/outcome/text.ts'
-import { measureTraffic } from '../../../kit/outcome/traffic.ts'
 import type { ComparisonRules } from '../../../kit/sandbox/sandbox.ts'
 import { storyOf } from '../../../kit/story/story.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
@@ -31,7 +28,7 @@ export function measureFigures(
   const { trace } = timeline
   const start = timeline.at(trace.rowAt(fromUs - 1), Math.max(0, fromUs - 1), 'firstFault')
   const end = timeline.at(playhead.row, playhead.us)
-  const [before, after] = [measureOutcome(sim, start), measureOutcome(sim, end)]
+  const [before, after] = [assessOutcome(sim, start), assessOutcome(sim, end)]
   const latencies = rules.latenciesBetween?.(start.truth, end.truth)
   const countNotes = (note: string) =>
     storyOf(end, trace, playhead.us).count(note, ({ row, atUs }) => atUs >= fromUs && row <= playhead.row)
@@ -41,6 +38,7 @@ export function measureFigures(
     ...measureDetails(before, after, rules),
     ...Object.entries(rules.measure?.(start, end) ?? {}).map(([id, metric]) => ({ id, ...metric })),
     ...(latencies ? subtractTraffic(before, after, latencies) : measureHistory(sim, end, fromUs)),
+    measureOutage(after, fromUs),
   ]
 }
 
@@ -70,22 +68,9 @@ function measureDetails(
   })
 }
 
-/** The wait of a request that is already pending at `fromUs` counts as an outage only from then. */
 function measureHistory(sim: Sim, world: World, fromUs: number): Figure[] {
   const recent = world.history.filter(
     ({ completedUs, abandonedUs }) => (completedUs ?? abandonedUs ?? Infinity) > fromUs,
-  )
-  const history = recent.map((operation) =>
-    operation.invokedUs < fromUs ? { ...operation, invokedUs: fromUs } : operation,
-  )
-  const timeoutUs = sim.outcome?.(world).timeoutUs ?? clientTimeoutUs(world.settings)
-  const timed = listTimedRequests(history, world.interventions, world.nowUs)
-  const traffic = measureTraffic(history, world.nowUs, timeoutUs, sim.isAnswer, timed)
-  // As in the outcome, a long wait is an outage even if it ends just within the client timeout.
-  const stalls = findStalls(traffic.silences, world.interventions)
-  const outageUs = Math.max(
-    traffic.longestOutageUs,
-    lengthUs(findLongestWait(traffic, stalls, world.interventions)),
   )
   // A request that a fault delayed can end in a valid refusal, such as a register that was already set.
   const listAnswersUs = (f?: string) =>
@@ -99,12 +84,11 @@ function measureHistory(sim: Sim, world: World, fromUs: number): Figure[] {
   return [
     ...serviceFigures(
       answersUs.length,
-      traffic.errors.count,
+      groupByStatus(recent, sim.isAnswer).failed.length,
       latencies,
       sim.isAnswer ? 'successes and declines' : 'successes',
     ),
     ...['read', 'write'].map((f) => latencyOfKind(f, percentile(listAnswersUs(f), 0.5))),
-    outageFigure(outageUs),
   ]
 }
 
@@ -118,7 +102,6 @@ function subtractTraffic(
   return [
     ...serviceFigures(after.succeeded - before.succeeded, after.failed - before.failed, latencies),
     latencyOfKind('write', latencies.writeP50Us),
-    outageFigure((after.longestOutageMs ?? 0) * 1000),
   ]
 }
 
@@ -146,8 +129,12 @@ function latencyOfKind(kind: string, us: number | null): Figure {
   return { id: `${kind}P50Ms`, ...metric, none: 'no successes' }
 }
 
-function outageFigure(us: number): Figure {
-  return { id: 'longestOutageMs', ...duration('longest outage', us) }
+/** An outage that had begun by `fromUs` counts only from then. */
+function measureOutage({ outages }: Assessment, fromUs: number): Figure {
+  const lengthsUs = outages.map(({ atMs, durationMs }) =>
+    Math.round(durationMs * 1000 - Math.max(0, fromUs - atMs * 1000)),
+  )
+  return { id: 'outageMs', ...duration('longest outage', Math.max(0, ...lengthsUs)) }
 }
 
 /** A cumulative count can decrease, as when a write that seemed lost reappears, so the result is clamped to 0. */

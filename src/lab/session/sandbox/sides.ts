@@ -15,7 +15,7 @@ import { retimeTriggers } from './triggers.ts'
 
 const FIGURE_COUNT = 3
 /** These fill the places that a choice's own figures leave, so that its costs show too. */
-const DEFAULT_FIGURES = ['errorRate', 'p50Ms', 'lostWrites', 'longestOutageMs']
+const DEFAULT_FIGURES = ['errorRate', 'p50Ms', 'lostWrites', 'outageMs']
 
 export function findFirstFaultUs({ place, document }: Recording, playhead: Playhead): number | undefined {
   return listActions(place, document).find(

@@ -4,6 +4,7 @@ import { max } from 'd3-array'
 import { scaleLinear } from 'd3-scale'
 import { line } from 'd3-shape'
 import { type ReactNode, use } from 'react'
+import { describeOutage } from '../../../kit/outcome/text.ts'
 import type { Vitals } from '../../../kit/pictures/requestPicture.ts'
 import { findBottleneck } from '../../figures/board/live.ts'
 import { formatCount, formatSpan } from '../../figures/flow/labels.ts'
@@ -35,7 +36,7 @@ export function BottleneckCaption({ children }: { readonly children: ReactNode }
 
 export function VitalsStrip() {
   const vitals = use(VitalsContext)
-  const { p99Us = [], errorRates = [], goalUs = 0 } = vitals ?? {}
+  const { p99Us = [], errorRates = [], goalUs = 0, outage = null } = vitals ?? {}
   return (
     <section className="design-vitals" aria-label="Charts" translate="no">
       <Trend title="p99" values={p99Us} minTop={goalUs} limit={goalUs} format={formatSpan} />
@@ -45,6 +46,7 @@ export function VitalsStrip() {
         minTop={MIN_ERROR_AXIS}
         limit={HIGH_ERROR_RATE}
         format={formatShare}
+        outage={outage}
       />
       <TypicalRequest vitals={vitals} />
     </section>
@@ -64,9 +66,10 @@ interface TrendProps {
   /** Higher values are shown in red. */
   readonly limit: number
   readonly format: (value: number) => string
+  readonly outage?: Vitals['outage']
 }
 
-function Trend({ title, values, minTop, limit, format }: TrendProps) {
+function Trend({ title, values, minTop, limit, format, outage }: TrendProps) {
   const latest = values.at(-1) ?? null
   const peak = max(values, (value) => value) ?? 0
   const x = scaleLinear([0, Math.max(MIN_POINTS, values.length - 1)], [0, 100])
@@ -82,12 +85,16 @@ function Trend({ title, values, minTop, limit, format }: TrendProps) {
       <figcaption>
         {title} <b>{latest === null ? '–' : format(latest)}</b>
       </figcaption>
+      {outage && <p className="vitals-outage">{describeOutage(outage)}</p>}
       <svg
         viewBox="0 0 100 100"
         preserveAspectRatio="none"
         role="img"
         aria-label={`${title}, recent peak ${format(peak)}`}
       >
+        {outage && (
+          <rect x={x(outage.points[0])} width={x(outage.points[1]) - x(outage.points[0])} height={100} />
+        )}
         <path d={path(values) ?? undefined} />
       </svg>
     </figure>

@@ -14,7 +14,7 @@ const SHORT_TITLES: Readonly<Record<string, string>> = {
   conflictingReads: 'conflicts',
   errors: 'failed',
   slow: 'late',
-  longestOutageMs: 'outage',
+  outageMs: 'outage',
   p50Ms: 'p50',
 }
 

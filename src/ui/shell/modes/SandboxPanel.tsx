@@ -42,13 +42,14 @@ export function SandboxPanel({ sandbox, experiment: { accounts, reruns, collisio
     () => selectLines({ ...furthest, ...(table && { reruns: table }) }),
     [furthest, table],
   )
-  // The alternative is chosen from the faults alone, so it would pose as the fix for an unrelated race.
+  const alternative = table?.rows.find(({ option }) => option)?.option ?? sandbox.alternatives[0]
+  // Until the reruns are in, the alternative is chosen from the faults alone, so it would pose as the fix for an unrelated race.
   const hasBrokenInvariant = drill?.requirement.steps !== undefined
-  const canCompare = !hasBrokenInvariant && sandbox.alternatives.length > 0 && furthest.actions.length > 0
+  const canCompare = !hasBrokenInvariant && alternative !== undefined && furthest.actions.length > 0
   const compare = async () => {
     await writeAddress(workspace)
     addHistoryEntry(workspace)
-    await workspace.lab.compare(sandbox.alternatives[0]!)
+    await workspace.lab.compare(alternative!)
   }
   if (collision) return <Collision {...collision} />
   return (
@@ -65,7 +66,7 @@ export function SandboxPanel({ sandbox, experiment: { accounts, reruns, collisio
       <div className="sandbox-next">
         {canCompare && (
           <button type="button" className="primary" onClick={compare}>
-            {`Side by side with ${sandbox.alternatives[0]!.name}`}
+            {`Side by side with ${alternative.name}`}
           </button>
         )}
         <FindFailure className={canCompare ? 'btn' : 'primary'} />

@@ -23,9 +23,9 @@ test('overlapping faults get no single culprit', async () => {
   const [first, second, third] = account.actions
   const outages = account.reruns.rows
     .filter(({ change }) => change.without)
-    .map(({ totals }) => totals.longestOutageMs)
+    .map(({ totals }) => totals.outageMs)
   expect(outages).toHaveLength(4)
-  for (const ms of outages) expect(ms).toBeLessThan(account.reruns.totals.longestOutageMs / 2)
+  for (const ms of outages) expect(ms).toBeLessThan(account.reruns.totals.outageMs / 2)
   expect([first, second, third].every(({ control }) => control.untilUs === account.untilUs)).toBe(true)
 })
 
@@ -38,9 +38,9 @@ test('a setting shows both its gain and its cost', async () => {
   const account = await accountOf('replication', '2500 trigger afterAck; 8000')
   const { columns, totals, rows } = account.reruns
   const changed = rows.find(({ change }) => change.settings).totals
-  expect(columns.map(({ topic }) => topic)).toEqual(['lostWrites', 'longestOutageMs'])
+  expect(columns.map(({ topic }) => topic)).toEqual(['lostWrites', 'outageMs'])
   expect([totals.lostWrites, changed.lostWrites]).toEqual([1, undefined])
-  expect(changed.longestOutageMs).toBeGreaterThan(totals.longestOutageMs)
+  expect(changed.outageMs).toBeGreaterThan(totals.outageMs)
   expect(findLine(account, 'lostWrites').causes).toMatchObject({
     actions: [account.actions[0].id],
     settings: ['acks'],

@@ -1,0 +1,41 @@
+// Why a request failed or waited, recorded by the server that decided it. A failure's cause travels back to the user in
+// the replies' `$meta`. No handler acts on a cause; the observer turns it into a reason.
+
+import type { NodeId } from '../../../src/kit/index.ts'
+import type { Answer, FailureReason } from './messages.ts'
+
+export type Resource = 'workers' | 'threads'
+
+export interface Cause {
+  /** Besides the failures: a wait for a resource, for the rate limiter, for the server's own work, or for a call. */
+  readonly why: FailureReason | 'queued' | 'delayed' | 'work' | 'call'
+  readonly node: NodeId
+  readonly atUs: number
+  /** What `node` had run out of at `atUs`. */
+  readonly resource?: Resource | undefined
+  /** The server that `node` called or, if it made no call, the component. */
+  readonly callee?: string
+  /** The limiter that had admitted the request without counting it. */
+  readonly failedOpen?: NodeId
+}
+
+export interface CallFailure {
+  /** What the caller reports in turn. */
+  readonly why: FailureReason
+  readonly cause: Cause
+}
+
+export interface Wait extends Cause {
+  readonly waitUs: number
+}
+
+/** Shorter waits explain no timeout, and are too common to record. */
+const MIN_WAIT_US = 10_000
+
+export function isLongestWait(job: { readonly wait: Wait | null }, waitUs: number): boolean {
+  return waitUs > (job.wait?.waitUs ?? MIN_WAIT_US)
+}
+
+export function withCause(answer: Answer, cause: Cause): Answer {
+  return { ...answer, $meta: Object.freeze({ call: 0, job: 0, ...answer.$meta, cause }) }
+}
