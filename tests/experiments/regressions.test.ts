@@ -133,7 +133,7 @@ test.each([
   await lab.seek({ us: 5_000_000 })
   await lab.inject({ kind: 'crash', node })
   await lab.seek({ us: 7_000_000 })
-  expect((await lab.account()).summary.reason.text).toContain(`calls ${node}`)
+  expect((await lab.account()).summary.reason.text).toContain(`reach ${node}`)
 })
 
 test('jobs that wait for a Kafka broker are not put down to their consumers', async () => {

@@ -1,7 +1,7 @@
 // Recounts a load run from its trace and final state. It assumes the designs of load.test.ts: one chain whose
 // `db` has a free worker for every request, so the cause of each piece of work is the request's arrival.
 
-import type { Fields, Recorded, Step } from './recorded.ts'
+import { countNotes, type Fields, type Recorded, type Step } from './recorded.ts'
 
 export interface Request {
   readonly ask: Fields
@@ -133,7 +133,7 @@ export function recountJobs(run: Recorded, requests: readonly Request[]) {
     ...recountStore(run, requests, open),
     details: {
       backlog: new Set(open.map(keyOf)).size - dead.length,
-      deadLetters: process === 'queue' ? dead.length : null,
+      deadLetters: process === 'queue' ? countNotes(run.steps, 'setAside') : null,
     },
   }
 }

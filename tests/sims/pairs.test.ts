@@ -133,8 +133,8 @@ test('only the AP side loses a write when the partition heals', async () => {
 test('a crashed replica stalls only synchronous writes', async () => {
   const loaded = await loadPair('replication/versus')
   const [sync, async] = [0, 1].map((side) => measureSide(loaded, side, '1', [crash('n3')], 4 * S))
-  expect(sync.longestOutageMs).toBeGreaterThan(S / 2)
-  expect(async.longestOutageMs).toBe(0)
+  expect(sync.outageMs).toBeGreaterThan(S / 2)
+  expect(async.outageMs).toBe(0)
 })
 
 test('the total is never wrong under 2PC, and a saga repairs it after a bank’s crash', async () => {

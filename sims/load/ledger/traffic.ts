@@ -19,7 +19,6 @@ import type { FlowOutcome, Outage } from '../../../src/kit/outcome/outcome.ts'
 import type { Silence } from '../../../src/kit/outcome/stalls.ts'
 import { MIN_SILENCE_US } from '../../../src/kit/outcome/stalls.ts'
 import type { Traffic } from '../../../src/kit/outcome/traffic.ts'
-import { explainCause, type RecentReasons } from '../observer/reasons.ts'
 import type { Cause } from '../parts/causes.ts'
 import { listFlows } from '../parts/flows.ts'
 import { type Hop, hopsIn } from '../parts/hops.ts'
@@ -29,6 +28,7 @@ import type { NodeView, WorldView } from '../system.ts'
 import { type ClassTally, recordResult, recordSent } from './batches.ts'
 import { addLatency, latencyAtUs } from './histogram.ts'
 import { dropGapsBefore, noOutages, type Outages, recordAnswer, recordBadWait } from './outages.ts'
+import { explainCause, type RecentReasons } from './reasons.ts'
 
 interface Pending extends EventRef {
   readonly request: number

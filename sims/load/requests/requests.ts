@@ -20,11 +20,11 @@ import type {
   TimeShare,
 } from '../../../src/kit/pictures/requestPicture.ts'
 import { S } from '../../../src/kit/util/time.ts'
+import { REASONS } from '../parts/failureWords.ts'
 import { listFlows } from '../parts/flows.ts'
 import { NO_FLOW } from '../parts/requestMetadata.ts'
 import type { LoadSystem } from '../system.ts'
 import { listRecentResults } from '../view/charts.ts'
-import { REASONS } from '../view/words.ts'
 import { findRequest, listEnded, recentlyEndedRequests } from './find.ts'
 import { addHops, type Request } from './hops.ts'
 import { listSpans } from './spans.ts'

@@ -2,7 +2,7 @@
 
 import { milliseconds } from '../../../src/kit/index.ts'
 import type { RequestQueryContext, RequestSpan } from '../../../src/kit/pictures/requestPicture.ts'
-import { REASONS } from '../view/words.ts'
+import { REASONS } from '../parts/failureWords.ts'
 import type { Hop, Request } from './hops.ts'
 
 export function listSpans(context: RequestQueryContext, { users, hops, endedUs }: Request): RequestSpan[] {

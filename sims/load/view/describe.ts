@@ -2,8 +2,8 @@
 
 import { describeMessages, hueOf, milliseconds, pluralize } from '../../../src/kit/index.ts'
 import { withProtocolMessages } from '../database/protocols.ts'
+import { REASONS } from '../parts/failureWords.ts'
 import type { Ask, LoadMessage } from '../parts/messages.ts'
-import { REASONS } from './words.ts'
 
 const attempt = {
   mark: 'request',

@@ -1,7 +1,6 @@
 // Finds the periods in which most requests of one class failed. Requests are dated by when they were sent, because
 // successes come back sooner than timeouts.
 
-import { greatest } from 'd3-array'
 import type { Intervention } from '../../engine/intervention.ts'
 import type { Outage, OutageScope, RunOutcome } from './outcome.ts'
 import {
@@ -94,7 +93,7 @@ export function findOutages(classes: readonly RequestClass[], nowUs: number): Ou
 /** Ignores the outages that had ended by `sinceUs`. */
 export function findLongestOutage(outages: readonly Outage[], sinceUs = 0): Outage | undefined {
   const recent = outages.filter(({ atMs, durationMs }) => (atMs + durationMs) * 1000 > sinceUs)
-  return greatest(recent, ({ durationMs }) => durationMs)
+  return recent.sort((a, b) => b.durationMs - a.durationMs)[0]
 }
 
 function toOutage(period: Period, scope: OutageScope = {}): Outage {

@@ -23,8 +23,7 @@ function record(
 
 const statusOf = (rows: number[][], index = rows.length - 1) =>
   groupStatusOf(GAUGES, { rows, everyUs: EVERY_US }, rows[index]!, index * EVERY_US)
-const headlineOf = (rows: number[][]) =>
-  describeClients([statusOf(rows)], { faults: [] }, []).text
+const headlineOf = (rows: number[][]) => describeClients([statusOf(rows)], { faults: [] }, []).text
 
 test.each([
   ['Requests are succeeding', record([5, 20, 20, 0])],

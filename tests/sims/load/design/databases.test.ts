@@ -166,7 +166,7 @@ describe('a hot shard', () => {
   test('a crashed primary affects only the keys of its shard', () => {
     const line = 'users (200 rps, 100k keys) -> db (async, manual failover, 4 shards)'
     const down = run(line, 2, crashAt(0.5, 'db-s1-1'))
-    expect(down.outcome.harms[0]?.explanation).toMatch(/no primary for shard 1 of db/)
+    expect(down.outcome.harms[0]?.explanation).toMatch(/shard 1 of db has no primary/)
     expectNear(failuresBetween(down, 5), (3 * 200) / 4, 0.35)
   })
 })

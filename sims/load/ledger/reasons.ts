@@ -7,7 +7,9 @@ import { canTalk, haltedStatusOf, type NodeId, pluralize } from '../../../src/ki
 import type { RecordedReason } from '../../../src/kit/outcome/findings.ts'
 import { describeShard } from '../database/availability.ts'
 import { listShards } from '../database/status.ts'
+import type { Truth } from '../observer/observer.ts'
 import type { Cause, Resource } from '../parts/causes.ts'
+import { REASONS } from '../parts/failureWords.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { activeJobCount, type Job } from '../parts/jobs.ts'
 import type { RequestId } from '../parts/receipts.ts'
@@ -16,8 +18,6 @@ import { findExhausted, type ServiceMemory, type Waiting } from '../protocol/com
 import { listOutages } from '../stream/outages.ts'
 import { clusterOf } from '../stream/status.ts'
 import type { NodeView, ServerName, WorldView } from '../system.ts'
-import { REASONS } from '../view/words.ts'
-import type { Truth } from './observer.ts'
 
 type View = WorldView & { readonly truth: Truth }
 type Server = NodeView<ServerName>
