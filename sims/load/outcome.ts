@@ -9,7 +9,7 @@ import {
   type OutcomeView,
   pluralize,
 } from '../../src/kit/index.ts'
-import { backlog } from './backlog/findings.ts'
+import { backlog, OLD_JOB_TEXT } from './backlog/findings.ts'
 import { explainDeclines } from './data/declines.ts'
 import { databaseDetails } from './database/findings.ts'
 import { checkInvariants } from './invariants/index.ts'
@@ -54,7 +54,7 @@ export function outcome(view: View): Findings {
       ...recoveryDetails(view),
       ...droppedCalls(view),
       ...appliedFailures(audited.appliedFailures),
-      ...undeliveredChanges(nodes),
+      ...undeliveredChanges(view),
       p99OverGoal(view, traffic.p99Us),
     ],
   }
@@ -128,11 +128,16 @@ function appliedFailures(value: number): Detail[] {
     : [{ id: 'appliedFailures', title: 'failed requests that wrote data', value, isNeutral: true }]
 }
 
-function undeliveredChanges(nodes: readonly NodeView[]): Detail[] {
+function undeliveredChanges({ nodes, truth }: View): Detail[] {
   if (!nodes.some((node) => hasAsyncCall(node, 'changes'))) return []
   const counts = nodes.flatMap((node) => countUndelivered(node) ?? [])
   const value = counts.length === 0 ? null : counts.reduce((a, b) => a + b, 0)
-  return [{ id: 'undeliveredChanges', title: 'captured changes not yet delivered', value }]
+  const harm = {
+    ...truth.ledger.lateChanges.incidents,
+    title: `changes that waited over ${OLD_JOB_TEXT}`,
+    describe: (n: number) => `${pluralize(n, 'captured change')} undelivered for more than ${OLD_JOB_TEXT}`,
+  }
+  return [{ id: 'undeliveredChanges', title: 'captured changes not yet delivered', value, harm }]
 }
 
 function queuedRequests(nodes: readonly NodeView[]): Detail {

@@ -58,3 +58,8 @@ function without(faults: Faults, isOver: (fault: ActiveFault) => boolean): Fault
 function newActiveFault(id: string, sinceUs: number, command: Command): ActiveFault {
   return { id, sinceUs, command }
 }
+
+/** `interventions` must be in time order. */
+export function faultsAt(interventions: readonly Intervention[], us: number): Faults {
+  return interventions.filter(({ atUs }) => atUs <= us).reduce(faultsAfter, [])
+}

@@ -110,6 +110,19 @@ describe('a harm', () => {
     expect(outcome.harms[0].count).toBeGreaterThanOrEqual(before.outcome.harms[0].count)
   })
 
+  test('counts captured changes that wait too long, once each', async () => {
+    const design = [
+      'u: users [rate=10/s, writes=100%, arrivals=even]',
+      'db: database',
+      's: service',
+      'u -> db',
+      'db ~> s',
+    ]
+    const { outcome, reason } = await runDesign(design, '1000 crash s; 9000')
+    expect(outcome.harms).toMatchObject([{ kind: 'undeliveredChanges', count: expect.closeTo(30, -1) }])
+    expect(reason.text).toMatch(/reach s\b/)
+  })
+
   test('of failed requests has the error rate’s denominator', async () => {
     const { outcome } = await runFile('thread-limit', 4_000)
     const [failed, of] = outcome.harms[0].text.match(/\d+/g)
@@ -147,6 +160,13 @@ describe('a reason', () => {
   test('follows a limiter that fails open to the server that overflows', async () => {
     const { reason } = await runFile('fail-open', 5_000)
     expect(reason).toMatchObject({ text: expect.stringMatching(/^l fails open/), exhausted: { node: 'api' } })
+  })
+
+  test('names a fault that was healed before the calls timed out', async () => {
+    const design = ['u: users [rate=80/s]', 'api: service', 'db: database', 'u -> api -> db']
+    const { reason } = await runDesign(design, '1000 mute db; 1900 heal; 4000')
+    expect(reason.text).toMatch(/reach db/)
+    expect(reason.atUs).toBeLessThan(1_900_000)
   })
 
   test('is dated by the incident, not by its fix', async () => {

@@ -15,6 +15,7 @@ import type { Audited } from '../ledger/partitions.ts'
 import type { Truth } from '../observer/observer.ts'
 import { isQueue } from '../parts/roles.ts'
 import type { LoadSystem, NodeView } from '../system.ts'
+import { explainShortage, isSaturated } from './shortage.ts'
 import {
   explainPoisonJob,
   explainStraggler,
@@ -29,7 +30,7 @@ type Readers = readonly (readonly Subscription[])[]
 
 /** A working queue always holds a few jobs. */
 const DRAINED_SHARE = 0.1
-const LIMIT = `${OLD_JOB_US / 1_000_000} s`
+export const OLD_JOB_TEXT = `${OLD_JOB_US / 1_000_000} s`
 
 export function backlog({ nodes, nowUs }: View, { backlogs }: Audited, jobs: UnprocessedJobs): Detail[] {
   const limitsUs = nodes.map((node) => (isQueue(node) ? findWaitLimitUs(node, nodes) : 0))
@@ -52,8 +53,9 @@ export function backlog({ nodes, nowUs }: View, { backlogs }: Audited, jobs: Unp
       ...old.map((job) => toIncident(job, { nodes, nowUs }, limitsUs, readers, old.length)),
     ]),
     count,
-    title: `jobs that waited over ${LIMIT}`,
-    describe: (n: number) => `${pluralize(n, 'accepted job')} unprocessed for more than ${LIMIT}${perGroup}`,
+    title: `jobs that waited over ${OLD_JOB_TEXT}`,
+    describe: (n: number) =>
+      `${pluralize(n, 'accepted job')} unprocessed for more than ${OLD_JOB_TEXT}${perGroup}`,
     explanation: explainStalledJobs(nodes, old, readers),
     now:
       old.length === 0 && jobs.waiting.length <= DRAINED_SHARE * peak
@@ -84,8 +86,11 @@ function toIncident(
 function explainStalledJobs(nodes: readonly NodeView[], old: readonly QueuedJob[], readers: Readers): string {
   const explainPoison = ({ accepted, at }: QueuedJob) => explainPoisonJob(nodes[accepted.node]!, at)
   if (old[0] && old.every(explainPoison)) return explainPoison(old[0])!
-  const [stall] = (old[0] ? readers[old[0].accepted.node]! : []).flatMap((each) =>
-    listStalls({ nodes }, each),
-  )
-  return stall ? `${stall.text}.` : 'A queue accepts jobs whether or not its consumers keep up.'
+  const consumers = old[0] ? readers[old[0].accepted.node]! : []
+  const [stall] = consumers.flatMap((each) => listStalls({ nodes }, each))
+  if (stall) return `${stall.text}.`
+  const busy = consumers.find(isSaturated)
+  return busy
+    ? `${explainShortage(busy, undefined)}.`
+    : 'A queue accepts jobs whether or not its consumers keep up.'
 }

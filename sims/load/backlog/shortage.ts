@@ -27,6 +27,10 @@ export function explainShortage({ source, group, workers }: Subscription, lag: G
   return `${where}${group} has idle workers, but each partition is processed one record at a time`
 }
 
+export function isSaturated({ workers }: Subscription): boolean {
+  return workers.some(isBusy) && workers.every((worker) => !worker.up || isBusy(worker))
+}
+
 function isBusy(worker: NodeView<'worker'>): boolean {
   const { threads } = boxPlan(worker)
   const { memory } = worker

@@ -6,7 +6,7 @@ import type { WorldView } from '../system.ts'
 import { latestLeader } from './findings.ts'
 import { countNeeded, leaderTitle, type ShardStatus } from './status.ts'
 
-type View = WorldView & { readonly truth: Truth }
+type View = Pick<WorldView, 'nodes' | 'faults'> & { readonly truth: Truth }
 
 export function describeShard(view: View, shard: ShardStatus): Status | null {
   const { name, plan, leader } = shard

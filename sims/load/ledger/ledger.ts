@@ -17,6 +17,7 @@ import {
 import type { Resend } from '../parts/resends.ts'
 import { isDatabase, isKafka, isQueue, isReplicated, isWriteBack } from '../parts/roles.ts'
 import type { Call } from '../protocol/call/callState.ts'
+import type { Capture } from '../protocol/changes/feed.ts'
 import { keyField } from '../protocol/components/store.ts'
 import { POISON_SIZE } from '../protocol/queue/messages.ts'
 import type { Takeover } from '../stream/state.ts'
@@ -26,6 +27,7 @@ import { type Disasters, recordWipe, surveyTables, watchTable } from './disaster
 import { addEntry, type Entries, type Fact, noEntries } from './entries.ts'
 import { type JobRef, listHeldJobs } from './heldJobs.ts'
 import { addLatency } from './histogram.ts'
+import { type LateChanges, recordLateChanges } from './lateChanges.ts'
 import { findOverwriteRow } from './partitions.ts'
 import { addRecentWrite, mayBeOverwritten, noRecentWrites, type RecentWrites } from './recentWrites.ts'
 import { freshShard, type ShardRecord, watchShard } from './shards.ts'
@@ -61,6 +63,7 @@ export interface Ledger {
   readonly history: History | null
   readonly staleReads: Incidents
   readonly deadLetters: Incidents
+  readonly lateChanges: LateChanges
   /**
    * Outdated reads, keyed by request and kept until the request ends. `outdatedNumbers` is a bitset of their request
    * numbers modulo `OUTDATED_BITS`, which spares most requests the lookup.
@@ -105,6 +108,7 @@ export function emptyLedger(nodes: readonly NodeView[]): Ledger {
     history: emptyHistory(nodes),
     staleReads: noIncidents(),
     deadLetters: noIncidents(),
+    lateChanges: { incidents: noIncidents(), positions: {} },
     outdatedReads: {},
     outdatedNumbers: [],
     outdatedCount: 0,
@@ -128,6 +132,7 @@ type Receipt = UserReceipt | DataReceipt | Proposal | Takeover
 /** The parts of a node's memory that report to the ledger. Reading a missing field is faster than testing with `in`. */
 interface Reporter {
   readonly receipts?: Receipts<Receipt>
+  readonly capture?: Capture | null
   readonly tries?: { readonly resends: Receipts<Resend> }
 }
 
@@ -158,6 +163,8 @@ export function updateLedger(ledger: Ledger, world: WorldView, index: number): v
   }
   if (process === 'worker' && world.broken?.deletesFirst) recordReleases(ledger, world, index)
   const home = ledger.homes[index]!
+  const capture = (memory as Reporter | null)?.capture
+  if (capture) recordLateChanges(ledger.lateChanges, ledger.tally, world, world.nodes[index]!, home, capture)
   const shard = ledger.shards[home] ?? null
   if (shard !== null && process !== 'failoverManager')
     watchShard(shard, world, index, (fact) => append(ledger, world, home, fact))

@@ -15,6 +15,8 @@ export interface Cause {
   readonly resource?: Resource | undefined
   /** The server that `node` called or, if it made no call, the component. */
   readonly callee?: string
+  /** For a wait or a timeout, how long it took. */
+  readonly waitUs?: number
   /** The limiter that had admitted the request without counting it. */
   readonly failedOpen?: NodeId
 }

@@ -160,9 +160,15 @@ function onAnswer<Memory extends CallerMemory>(
 /** These are noticed by the caller. Any other failure without a cause of its own was decided by the server. */
 const CONNECTION_FAILURES: readonly FailureReason[] = ['timeout', 'noLeader', 'refused', 'reset']
 
-function findCause(why: FailureReason, { counts, to }: Hop, { server }: CallAttempt, ctx: LoadCtx): Cause {
+function findCause(
+  why: FailureReason,
+  { counts, to }: Hop,
+  { server, sentUs }: CallAttempt,
+  ctx: LoadCtx,
+): Cause {
   const atUs = ctx.now()
-  if (CONNECTION_FAILURES.includes(why)) return { why, node: ctx.id, atUs, callee: to[server]! }
+  if (CONNECTION_FAILURES.includes(why))
+    return { why, node: ctx.id, atUs, callee: to[server]!, waitUs: atUs - sentUs }
   // A shared counter only applies its caller's limit.
   return { why, node: counts && why === 'limit' ? ctx.id : to[server]!, atUs }
 }

@@ -43,6 +43,7 @@ interface PendingChange {
   readonly position: number
   readonly hop: number
   readonly change: Change
+  readonly readUs: number
 }
 
 interface Feed {
@@ -135,7 +136,7 @@ function readChanges(feed: Feed, log: ChangeLog, ctx: LoadCtx): void {
       ...(key > 0 && { key, writes: true }),
       ...(jobs !== 1 && { jobs }),
     }
-    feed.pending.push(Object.freeze({ position: feed.next, hop, change }))
+    feed.pending.push(Object.freeze({ position: feed.next, hop, change, readUs: ctx.now() }))
   }
 }
 
