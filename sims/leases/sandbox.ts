@@ -66,6 +66,8 @@ export const sandbox: Sandbox<LeasesSystem> = {
       id: 'beforeWrite',
       title: () => 'Pause the lock holder just before its write',
       fire: ({ code, node }) => (code === 'looks' ? { kind: 'pause', node } : null),
+      // A worker that does not check its lease finishes its work without a note.
+      fireOnTimer: (timer, node) => (timer === 'work' ? { kind: 'pause', node } : null),
     },
   ],
 }

@@ -18,6 +18,7 @@ import { longestOf } from './observer/spans.ts'
 import { openSpans, type Truth } from './observer/truth.ts'
 import { recover } from './protocol/recovery.ts'
 import { isAnswered } from './protocol/requests.ts'
+import { isReader } from './protocol/saga/saga.ts'
 import type { TransactionSettings } from './settings.ts'
 import type { NodeView, TransactionsSystem } from './system.ts'
 
@@ -106,6 +107,15 @@ function measureLockedRows(truth: Truth) {
   return { ...count('rows locked now', rows) }
 }
 
+/** An audit runs as a saga too, but interrupting it does no harm. `name` is a saga's id or one of its steps, as in "c1.2/1". */
+function isAudit(name: string, nodes: readonly NodeView[]): boolean {
+  const [tx = name] = name.split('/')
+  return nodes.some((node) => {
+    const saga = node.process === 'coordinator' ? node.memory?.sagas[tx] : undefined
+    return saga !== undefined && isReader(saga)
+  })
+}
+
 export const sandbox: Sandbox<TransactionsSystem> = {
   guarantee: describeGuarantee,
   pair,
@@ -140,10 +150,12 @@ export const sandbox: Sandbox<TransactionsSystem> = {
         isSaga(settings)
           ? 'Crash the orchestrator between two steps'
           : `Crash the coordinator after the ${settings.protocol === 'threePhase' ? 'pre-commit' : 'votes'}`,
-      fire: (note) =>
+      fire: (note, _, readWorld) =>
         crashIf(
           (note.code === 'decides' && note.fields.outcome === 'commit') ||
-            (note.code === 'asksStep' && note.fields.step === 2),
+            (note.code === 'asksStep' &&
+              note.fields.step === 2 &&
+              !isAudit(note.fields.tx, readWorld().nodes)),
           note.node,
         ),
     },
@@ -151,7 +163,11 @@ export const sandbox: Sandbox<TransactionsSystem> = {
       id: 'afterYes',
       title: (settings) =>
         isSaga(settings) ? 'Crash a service as it runs its step' : 'Crash a participant as it votes',
-      fire: ({ code, node }) => crashIf(code === 'votesYes' || code === 'does', node),
+      fire: (note, _, readWorld) =>
+        crashIf(
+          note.code === 'votesYes' || (note.code === 'does' && !isAudit(note.fields.name, readWorld().nodes)),
+          note.node,
+        ),
     },
   ],
 }

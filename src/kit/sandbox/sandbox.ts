@@ -183,8 +183,10 @@ export interface Trigger<S extends SystemTypes = AnySystem> {
   title(settings: SettingsOf<S>): string
   /** Whether the trigger is offered for this topology. Default: always. */
   appliesTo?(nodes: readonly ScenarioNode[]): boolean
-  /** Returns the command to inject after this note, or null if the note does not match. */
-  fire(note: StoryNote<S>, nodes: readonly ScenarioNode[]): Command | null
+  /** Returns the command to inject after this note, or null. `readWorld` replays the run to the note, so call it last. */
+  fire(note: StoryNote<S>, nodes: readonly ScenarioNode[], readWorld: () => WorldView<S>): Command | null
+  /** The same for a timer that leaves no note. Adding a note instead would change the fingerprints of released runs. */
+  fireOnTimer?(timer: string, node: string): Command | null
 }
 
 export function crashIf(isMoment: boolean, node: string): Command | null {

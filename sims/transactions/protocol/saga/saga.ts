@@ -52,7 +52,7 @@ function partsFor(parts: readonly Part[], ctx: SiteCtx): readonly Part[] {
   )
 }
 
-function isReader({ parts }: Saga): boolean {
+export function isReader({ parts }: Saga): boolean {
   return parts.every(({ ops }) => ops.every(({ kind }) => kind === 'read'))
 }
 
