@@ -2,7 +2,7 @@
 // every node in its place.
 
 import assert from 'node:assert/strict'
-import { pairs } from 'd3-array'
+import { cross, pairs } from 'd3-array'
 import { polygonContains } from 'd3-polygon'
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -14,10 +14,11 @@ import { createLocalLab } from '../../../src/lab/remote/local.ts'
 import { createDefaultSession } from '../../../src/lab/session/defaultSession.ts'
 import {
   areaOutside,
-  type Box,
   centre,
   meetsBox,
   overlap,
+  type Point,
+  type Segment,
   type Size,
 } from '../../../src/ui/figures/shared/geometry.ts'
 import { SMALLEST_TEXT_PX } from '../../../src/ui/figures/stage/fit.ts'
@@ -28,6 +29,7 @@ import { buildScene } from '../../../src/ui/figures/stage/scene.ts'
 import { lineLink } from '../../design/frozen.ts'
 import { someStories, tries } from '../../effort.ts'
 import { isStory } from '../../isStory.ts'
+import { play } from '../../practice/play.ts'
 
 const DESKTOP = { width: 1012, height: 670 }
 const LAPTOP = { width: 960, height: 450 }
@@ -116,25 +118,40 @@ describe.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%i servers and two clients', (server
   })
 })
 
+test.each(['quorum/versus', 'transactions/versus'])('%s: a partition is one wall at any size', async (id) => {
+  const lab = createLocalLab(SIMS)
+  const ids = (await lab.open(id)).frame.cluster.nodes.map((node) => node.id)
+  const sizes = cross([366, 616, 700], [180, 280, 340, 460], (width, height) => ({ width, height }))
+  for (let mask = 1; mask < 2 ** (ids.length - 1); mask++) {
+    const side = ids.filter((_, i) => (mask >> i) & 1)
+    const { cluster } = (await play(lab, `cut ${side.join(' ')}`)).frame
+    for (const size of sizes) {
+      const plan = planFor(cluster, size)
+      assert.equal(plan.walls[0]!.lines.length, 1, `${side} at ${size.width}×${size.height}`)
+      checkWall(plan, side)
+    }
+    await lab.undo()
+  }
+})
+
+function crosses(one: Segment, other: Segment): boolean {
+  const isLeft = ({ from, to }: Segment, { x, y }: Point) =>
+    (to.x - from.x) * (y - from.y) > (to.y - from.y) * (x - from.x)
+  return (
+    isLeft(one, other.from) !== isLeft(one, other.to) && isLeft(other, one.from) !== isLeft(other, one.to)
+  )
+}
+
 function checkWall({ walls, boxes, density }: StagePlan, side: readonly string[]): void {
   assert.equal(walls.length, 1)
   const { lines } = walls[0]!
-  const sideOf = (box: Box) => {
-    const { x, y } = centre(box)
-    if (lines[0]!.length > 2)
-      return lines.some((line) =>
-        polygonContains(
-          line.map((p) => [p.x, p.y]),
-          [x, y],
-        ),
-      )
-    const [a, b] = [lines[0]![0]!, lines[0]![1]!]
-    return (b.x - a.x) * (y - a.y) > (b.y - a.y) * (x - a.x)
-  }
-  const near = sideOf(boxes.get(side[0]!)!)
+  const from = centre(boxes.get(side.find((id) => walls[0]!.picture.sides.flat().includes(id))!)!)
   for (const [id, box] of boxes) {
+    // A client that cannot reach the other side anyway is on neither.
+    if (!walls[0]!.picture.sides.flat().includes(id)) continue
+    const crossings = lines.flatMap(segmentsOf).filter((edge) => crosses(edge, { from, to: centre(box) }))
     assert.equal(
-      sideOf(box) === near,
+      crossings.length % 2 === 0,
       side.includes(id),
       `${id} is on the wrong side of the wall around ${side}`,
     )

@@ -128,7 +128,7 @@ function Link({ link, route, openRoute, cutShare }: LinkView) {
 }
 
 function pathOfWall({ lines }: WallView): string {
-  return lines.map((line) => `${pathOf(...line)}${line.length > 2 ? 'Z' : ''}`).join('')
+  return lines.map((line) => `${pathOf(...line)}${line[0] === line.at(-1) ? 'Z' : ''}`).join('')
 }
 
 function Wall({ wall, onHeal }: { readonly wall: WallView; readonly onHeal: Props['onHeal'] }) {

@@ -17,6 +17,8 @@ export interface LayoutProblem {
   readonly kinds: readonly ('client' | 'coordinator' | 'server')[]
   readonly pairs: readonly (readonly [number, number])[]
   readonly partitions: readonly (readonly [Group, Group])[]
+  /** Set if a wall in one piece matters more than the detail of the cards. */
+  readonly needsWholeWalls?: boolean
   readonly regions: readonly Group[]
   /** Each node's position from the cluster definition, in coordinates from 0 to 100, or null. */
   readonly places: readonly (Point | null)[]
@@ -149,7 +151,8 @@ function layoutCost(arrangement: Arrangement, problem: LayoutProblem): number {
   let cost = shapeCost(arrangement, problem) + positionCost(points, problem)
   for (const [a, b] of pairs) cost += arrowCost(a, b, boxes, points) * Math.min(1, 8 / pairs.length)
   if (pairs.length <= MAX_UNCROSSED_PAIRS) cost += COST.crossing * countCrossings(points, pairs)
-  for (const sides of partitions) cost += partitionCost(sides, boxes)
+  for (const sides of partitions)
+    cost += partitionCost(sides, boxes) * (problem.needsWholeWalls ? COST.density : 1)
   for (const region of regions) {
     const others = boxes.filter((_, node) => !region.includes(node))
     if (

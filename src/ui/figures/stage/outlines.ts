@@ -20,6 +20,8 @@ const DIRECTIONS: readonly Point[] = [0, 90, 15, -15, 75, 105, 30, -30, 60, 120,
   y: Math.sin((degrees * Math.PI) / 180),
 }))
 const MIN_DIVIDER_GAP_PX = 14
+/** A stepped wall also passes between the smallest cards. */
+const MIN_STEP_GAP_PX = 5
 /**
  * The paddings to try, widest first. A wider outline around one side of a partition leaves room to draw the blocked
  * messages.
@@ -103,7 +105,7 @@ export function segmentsOf(points: readonly Point[]): Segment[] {
 
 /**
  * Returns the path of the line that marks a network partition. It runs straight across the stage if possible. Otherwise
- * it is an outline around one side or, as a last resort, a separate outline around each card of the smaller side.
+ * it is an outline around one side, a stepped line or, as a last resort, an outline around each card of the smaller side.
  */
 export function traceWall(a: readonly Box[], b: readonly Box[], stage: Box): Point[][] {
   const divider = findDivider(a, b)
@@ -113,9 +115,49 @@ export function traceWall(a: readonly Box[], b: readonly Box[], stage: Box): Poi
   }
   const [small, large] = a.length <= b.length ? [a, b] : [b, a]
   if (canEnclose(small, large)) return [surround(small, large)]
-  return canEnclose(large, small)
-    ? [surround(large, small)]
+  if (canEnclose(large, small)) return [surround(large, small)]
+  const steps = findSteps(a, b, stage)
+  return steps
+    ? [steps]
     : small.map((box) => surround([box], [...large, ...small.filter((other) => other !== box)]))
+}
+
+/** A line across the stage that turns in the gaps between rows, or between columns, of cards. */
+function findSteps(a: readonly Box[], b: readonly Box[], stage: Box): Point[] | undefined {
+  const flip = ({ x, y, w, h }: Box): Box => ({ x: y, y: x, w: h, h: w })
+  const down = (one: readonly Box[], other: readonly Box[], area: Box) =>
+    stepDown(one, other, area) ?? stepDown(other, one, area)
+  return down(a, b, stage) ?? down(a.map(flip), b.map(flip), flip(stage))?.map(({ x, y }) => ({ x: y, y: x }))
+}
+
+/** Undefined unless each row of cards has all of `left` before all of `right`. */
+function stepDown(left: readonly Box[], right: readonly Box[], stage: Box): Point[] | undefined {
+  const rows = groupIntoRows([...left, ...right])
+  const points: Point[] = []
+  for (const [i, { boxes, top, bottom }] of rows.entries()) {
+    const end = Math.max(...boxes.filter((box) => left.includes(box)).map(({ x, w }) => x + w))
+    const start = Math.min(...boxes.filter((box) => right.includes(box)).map(({ x }) => x))
+    if (start - end < MIN_STEP_GAP_PX) return undefined
+    const x = Math.max(stage.x, Math.min(stage.x + stage.w, (start + end) / 2))
+    const [above, below] = [rows[i - 1], rows[i + 1]]
+    points.push(
+      { x, y: above ? (above.bottom + top) / 2 : stage.y },
+      { x, y: below ? (bottom + below.top) / 2 : stage.y + stage.h },
+    )
+  }
+  return points
+}
+
+function groupIntoRows(boxes: readonly Box[]): { boxes: Box[]; top: number; bottom: number }[] {
+  const rows: ReturnType<typeof groupIntoRows> = []
+  for (const box of boxes.toSorted((one, other) => one.y - other.y)) {
+    if (box.y - (rows.at(-1)?.bottom ?? -Infinity) >= MIN_STEP_GAP_PX)
+      rows.push({ boxes: [], top: box.y, bottom: box.y })
+    const row = rows.at(-1)!
+    row.boxes.push(box)
+    row.bottom = Math.max(row.bottom, box.y + box.h)
+  }
+  return rows
 }
 
 /** Outlines the cards, with padding that reaches at most halfway to the nearest other card. */

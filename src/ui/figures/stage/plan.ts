@@ -114,7 +114,7 @@ function createPlan(
   const sizes = Object.fromEntries(DENSITIES.map((each) => [each, nodes.map((node) => cardSize(node, each))]))
   const { isLarge, minTextPx } = options
   const room = { size, sizes, hasRegions: regions.length > 0, isLarge, minTextPx } as unknown as Room
-  const arrangement = arrangeForRoom(cluster, walls, room, options)
+  const arrangement = keepWallsWhole(arrangeForRoom(cluster, walls, room, options), cluster, walls, room)
   const { density, zoom } = fit(arrangement, room)
   const cards = boxesOf(arrangement, room)
   const boxes = new Map(nodes.map(({ id }, i) => [id, cards[i]!]))
@@ -175,27 +175,54 @@ function listRegions({ map }: ClusterPicture): (readonly [string, string[]])[] {
 
 /** Nodes are rearranged for a partition only if no wall would otherwise fit between the partition's two sides. */
 function chooseArrangement(cluster: ClusterPicture, walls: readonly WallPicture[], room: Room): Arrangement {
-  const { nodes, hints, links, map } = cluster
-  const indices = (ids: readonly string[]) =>
-    ids.map((id) => nodes.findIndex((node) => node.id === id)).filter((i) => i >= 0)
-  const toGroups = ([a, b]: WallPicture['sides']) => [indices(a), indices(b)] as const
-  const problem: LayoutProblem = {
-    room,
-    kinds: nodes.map(({ glyph }) => (glyph === 'client' || glyph === 'coordinator' ? glyph : 'server')),
-    pairs: (hints?.pairs ?? links.map(({ a, b }) => [a, b]))
-      .map(indices)
-      .flatMap(([a, b]) => (a === undefined || b === undefined ? [] : [[a, b] as const])),
-    partitions: (hints?.partitions ?? [])
-      .filter((sides) => isPartition({ sides, isOneWay: false }, nodes))
-      .map(toGroups),
-    regions: listRegions(cluster).map(([, ids]) => indices(ids)),
-    places: nodes.map(({ id }) => map?.nodes.find((node) => node.id === id)?.place ?? null),
-  }
+  const problem = describeLayout(cluster, room)
   const usual = cached(arrangements, problem, () => arrangeNodes(problem))
-  const partitions = walls.map(({ sides }) => toGroups(sides))
+  const partitions = walls.map(({ sides }) => toGroups(cluster, sides))
   const boxes = boxesOf(usual, room)
   if (partitions.every((sides) => hasRoomForWall(sides, boxes))) return usual
   return cached(arrangements, [problem, partitions], () => rearrangeNodes(usual, { ...problem, partitions }))
+}
+
+/** A wall that fits at the typical size may not at the actual one. In pieces, it would read as several partitions. */
+function keepWallsWhole(
+  arrangement: Arrangement,
+  cluster: ClusterPicture,
+  walls: readonly WallPicture[],
+  room: Room,
+): Arrangement {
+  const partitions = walls.map(({ sides }) => toGroups(cluster, sides))
+  const boxes = boxesOf(arrangement, room)
+  const pick = (side: readonly number[]) => side.map((node) => boxes[node]!)
+  const { area } = fit(arrangement, room)
+  if (partitions.every(([a, b]) => traceWall(pick(a), pick(b), area).length === 1)) return arrangement
+  return rearrangeNodes(arrangement, { ...describeLayout(cluster, room), partitions, needsWholeWalls: true })
+}
+
+function findIndices({ nodes }: ClusterPicture, ids: readonly string[]): number[] {
+  return ids.map((id) => nodes.findIndex((node) => node.id === id)).filter((i) => i >= 0)
+}
+
+function toGroups(
+  cluster: ClusterPicture,
+  [a, b]: WallPicture['sides'],
+): LayoutProblem['partitions'][number] {
+  return [findIndices(cluster, a), findIndices(cluster, b)]
+}
+
+function describeLayout(cluster: ClusterPicture, room: Room): LayoutProblem {
+  const { nodes, hints, links, map } = cluster
+  return {
+    room,
+    kinds: nodes.map(({ glyph }) => (glyph === 'client' || glyph === 'coordinator' ? glyph : 'server')),
+    pairs: (hints?.pairs ?? links.map(({ a, b }) => [a, b]))
+      .map((ids) => findIndices(cluster, ids))
+      .flatMap(([a, b]) => (a === undefined || b === undefined ? [] : [[a, b] as const])),
+    partitions: (hints?.partitions ?? [])
+      .filter((sides) => isPartition({ sides, isOneWay: false }, nodes))
+      .map((sides) => toGroups(cluster, sides)),
+    regions: listRegions(cluster).map(([, ids]) => findIndices(cluster, ids)),
+    places: nodes.map(({ id }) => map?.nodes.find((node) => node.id === id)?.place ?? null),
+  }
 }
 
 function createRouter(
