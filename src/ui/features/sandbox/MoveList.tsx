@@ -2,6 +2,7 @@
 // the list when a move removes its row.
 
 import { AlarmClock, Copy } from 'lucide-react'
+import { pluralize } from '../../../kit/system/words.ts'
 import type { ManualPicture, WaitingMessage } from '../../../lab/run/frame.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
 import { useWorkspace } from '../../state/workspace.ts'
@@ -16,7 +17,9 @@ export function MoveList({ manual }: { readonly manual: ManualPicture }) {
     <div className="moves">
       <header>
         <h3 id="moves-messages">
-          {manual.messages.length === 0 ? 'No messages in flight' : 'Messages in flight'}
+          {manual.messages.length === 0
+            ? 'No messages in flight'
+            : `${pluralize(manual.messages.length, 'message')} in flight`}
         </h3>
         <button
           type="button"
