@@ -193,3 +193,28 @@ test('Share warns about a local link and offers a candidate file without the not
   await expect(page.locator('body')).toContainText('Does it hold?')
   await expect(page.locator('body')).not.toContainText(/SECRET|FUTURE/)
 })
+
+for (const link of ['#/raft/sandbox-2?dice=2&t=3000ms', '#/raft/leader-dies-2?dice=2&t=400ms'])
+  test(`${link}: two windows open at the playhead`, async ({ page }) => {
+    await openLab(page, link)
+    const { row, atUs } = await moment(page)
+    await button(page, 'More').click()
+    const [room] = await Promise.all([
+      page.waitForEvent('popup'),
+      page.getByText('Present in two windows').click(),
+    ])
+    await expect(room.locator('.area-stage')).toBeVisible()
+    expect(await moment(page)).toMatchObject({ row, atUs })
+    await expect.poll(() => moment(room)).toMatchObject({ row, atUs })
+    await button(page, 'Stop presenting').click()
+  })
+
+for (const link of ['#/raft/sandbox-2?dice=2&t=3000ms', '#/raft/leader-dies-2?dice=2', '#/load/shop?dice=2'])
+  test(`${link}: Escape clears the selection, and then leaves the enlarged view`, async ({ page }) => {
+    await openLab(page, link)
+    const enlarged = page.locator('html[data-presenting]')
+    await press(page, 'm', '1', 'Escape')
+    await expect(enlarged).toHaveCount(1)
+    await press(page, 'Escape')
+    await expect(enlarged).toHaveCount(0)
+  })

@@ -140,8 +140,8 @@ export interface Lab {
    * title form one undo step.
    */
   setStory(story: OwnStory | null, title?: string, isTyping?: boolean): Promise<LabState>
-  /** Seeks to the story's opening event and resets the story's question to unanswered. */
-  rehearse(): Promise<LabState>
+  /** Seeks to the story's opening event, unless `from` is 'playhead', and resets a question that is still ahead. */
+  rehearse(from?: 'start' | 'playhead'): Promise<LabState>
   /** Computes a question's answer from the run, using the question's `probe`. Returns null if it has none. */
   probe(question: OwnQuestion): Promise<ProbeResult | null>
   /** Returns the story's steps, speaker notes and correct answer, for the presenter. */

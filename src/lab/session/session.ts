@@ -340,9 +340,10 @@ export class Session extends TopologyEditor {
     this.setStory(story, 'Save what happened as a story')
   }
 
-  rehearse(): void {
-    if (!this.branches.isHanded) this.prediction = UNANSWERED
-    this.seek({ to: 'opening' })
+  rehearse(from: 'start' | 'playhead' = 'start'): void {
+    const isAhead = from === 'start' || this.playhead.row <= (this.recording.telling.predict?.row ?? -1)
+    if (isAhead && !this.branches.isHanded) this.prediction = UNANSWERED
+    this.seek(from === 'start' ? { to: 'opening' } : this.playhead)
   }
 
   /** Sets the error to display until it is dismissed. Null clears it. */

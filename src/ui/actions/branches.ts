@@ -31,7 +31,8 @@ export function branchKeys(workspace: Workspace): readonly Action[] {
   const current = branches.find(({ isCurrent }) => isCurrent)
   // In a lesson, a branch is an experiment to cancel. Anywhere else it is the user's work, or the run of a talk.
   const isLesson = !isSandbox && !isOwnStory && presentationStore.get().talk === null
-  const isFree = isLesson && workspace.view.get().selection === null
+  const { selection, isPresenting } = workspace.view.get()
+  const isFree = isLesson && selection === null && !(isPresenting && current?.id === MAIN)
   const home = action({
     id: 'branch.home',
     title: 'Back to the main line',

@@ -10,7 +10,8 @@ export function enlargeAction({ view, prefs }: Workspace): Action {
   return action({
     id: 'page.enlarge',
     title: 'Enlarge for presenting',
-    keys: ['m'],
+    // Every other use of Escape comes earlier in the list of actions.
+    keys: isPresenting ? ['m'] : ['m', 'Escape'],
     also: 'layout projector',
     group: 'Page',
     isOn: !isPresenting,

@@ -105,7 +105,7 @@ function HandOver() {
     <div className="author-foot">
       <p className="muted">They get the run and the question. Your notes stay with you.</p>
       <p className="acts">
-        <button type="button" className="primary" onClick={() => present(workspace)}>
+        <button type="button" className="primary" onClick={() => present(workspace, 'start')}>
           Present
         </button>
         <button type="button" className="btn" onClick={() => void copy()}>

@@ -4,6 +4,7 @@ import { useCallback } from 'react'
 import type { Tools } from '../../../lab/session/sandbox/tools.ts'
 import { type Action, action } from '../../actions/action.ts'
 import { useModeCommands } from '../../actions/modeCommands.ts'
+import { enlargeAction } from '../../actions/presenting.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { focusAccount } from './WhatHappened.tsx'
 
@@ -12,13 +13,14 @@ interface Props {
   readonly onStep: (by: 1 | -1) => void
   /** Further commands of the mode. */
   readonly extra?: readonly Action[]
-  /** Called for Escape when there is no tool to put down. */
-  readonly onEscape?: () => void
+  /** Called for Escape when there is no tool to put down. Returns whether it had something to close. */
+  readonly onEscape?: () => boolean
 }
 
 export function Keys({ tools, onStep, extra, onEscape }: Props) {
-  const { lab, view, player } = useWorkspace()
+  const workspace = useWorkspace()
   const list = useCallback(() => {
+    const { lab, view, player } = workspace
     const make = (id: string, title: string, key: string, run: () => void) =>
       action({ id, title, keys: [key], run, group: 'Playback' })
     const steps = [
@@ -28,14 +30,17 @@ export function Keys({ tools, onStep, extra, onEscape }: Props) {
       ...(extra ?? []),
     ]
     const cancel = make('tool.cancel', 'Put the tool down', 'Escape', () => {
-      if (tools.getSnapshot().context.tool === 'select' && view.get().traced === null) onEscape?.()
+      const { context, value } = tools.getSnapshot()
+      const { traced, selection, isPresenting } = view.get()
+      const isIdle = context.tool === 'select' && value === 'ready' && traced === null
+      if (isIdle && !onEscape?.() && selection === null && isPresenting) enlargeAction(workspace).run()
       tools.send({ type: 'CANCEL' })
       view.set({ selection: null, traced: null })
     })
     // While a search is running or a node's local view is shown, Escape stops the search or leaves the local view
     // instead of cancelling the tool.
     return lab.getState().seen === null && view.get().search === null ? [...steps, cancel] : steps
-  }, [lab, view, player, tools, onStep, extra, onEscape])
+  }, [workspace, tools, onStep, extra, onEscape])
   useModeCommands(list)
   return null
 }

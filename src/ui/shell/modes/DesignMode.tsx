@@ -338,9 +338,11 @@ function DesignKeys(props: Pick<ComponentProps<typeof Keys>, 'tools' | 'onStep'>
       action({ id, title, keys, run, group: 'Build' })
     const onEscape = () => {
       const { selection, selectedFlow, isRecording } = editor.store.get()
-      if (board.store.get().zoomed !== null) board.zoomInto(null)
+      const { zoomed } = board.store.get()
+      if (zoomed !== null) board.zoomInto(null)
       else if (selection !== null) editor.select(null)
       else editor.selectFlow(isRecording ? selectedFlow : null)
+      return zoomed !== null || selection !== null || selectedFlow !== null
     }
     const extra = [
       make('heal.undo', 'Undo', ['Mod+z'], editor.undo),

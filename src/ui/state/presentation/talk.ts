@@ -26,13 +26,13 @@ export const presentationStore = createStore({
 
 presentationStore.subscribe(() => writeTabValue(KEY, presentationStore.get().talk))
 
-/** Starts presenting from the beginning of the story, with its question unanswered. */
-export function present({ lab, player, view }: Workspace): void {
+/** Starts presenting what is on screen, or the story from its start. A question that is still ahead is asked again. */
+export function present({ lab, player, view }: Workspace, from: 'start' | 'playhead' = 'playhead'): void {
   player.pause()
   const { placement, unparsedText, designView, revealed } = view.get()
   view.set({ ...OPENING_VIEW, placement, unparsedText, designView, revealed })
-  void lab.compare(null)
-  void lab.rehearse()
+  if (from === 'start') void lab.compare(null)
+  void lab.rehearse(from)
   beginTalk()
 }
 
