@@ -19,7 +19,6 @@ import type { RunOutcome } from '../../kit/outcome/outcome.ts'
 import type { PlacementQuery, PlacingPicture } from '../../kit/pictures/placement.ts'
 import type { RequestReport, RequestSelector, Vitals } from '../../kit/pictures/requestPicture.ts'
 import type { TextReading } from '../../kit/topology/topology.ts'
-import type { Result } from '../../kit/util/result.ts'
 import type { Account, Moment, RerunTable } from '../explain/account/picture.ts'
 import type { ExportedFile, Format } from '../explain/export/format.ts'
 import type { ImpactPicture } from '../explain/impact/picture.ts'
@@ -34,7 +33,7 @@ import type { Target } from '../run/timeline/seek.ts'
 import type { Step } from '../session/branches.ts'
 import type { ComparisonTarget } from '../session/comparison.ts'
 import type { LessonLength } from '../session/lessonLength.ts'
-import type { OwnPuzzle, PracticePicture, PuzzleGoal } from '../session/practice/picture.ts'
+import type { OwnPuzzle, PracticePicture, PuzzleGoal, PuzzleLink } from '../session/practice/picture.ts'
 import type { SandboxEdit, SandboxPicture } from '../session/sandbox/picture.ts'
 import type {
   DesignEdit,
@@ -166,7 +165,7 @@ export interface Lab {
   /** The goals that a puzzle starting at the playhead can have. */
   puzzleGoals(): Promise<readonly PuzzleGoal[]>
   /** A link to the open puzzle without the player's moves, or to a new puzzle that starts at the playhead. */
-  puzzleLink(own?: OwnPuzzle): Promise<Result<string>>
+  puzzleLink(own?: OwnPuzzle): Promise<PuzzleLink>
   /**
    * Computes key placement for a hypothetical cluster, scheme or change. Returns null if the system does not place
    * keys.

@@ -25,7 +25,7 @@ import type {
   Vitals,
 } from '../../kit/pictures/requestPicture.ts'
 import type { Sim } from '../../kit/system/sim.ts'
-import { formatThousands, type Result } from '../../kit/util/result.ts'
+import { formatThousands } from '../../kit/util/result.ts'
 import type { Account, Moment, RerunTable } from '../explain/account/picture.ts'
 import type { ExportedFile, Format } from '../explain/export/format.ts'
 import type { ImpactPicture } from '../explain/impact/picture.ts'
@@ -51,7 +51,7 @@ import { cardsOf } from './cards.ts'
 import type { Comparison } from './comparison.ts'
 import { composeLabState } from './compose.ts'
 import type { Explainer } from './explainer.ts'
-import type { OwnPuzzle, PracticePicture, PuzzleGoal } from './practice/picture.ts'
+import type { OwnPuzzle, PracticePicture, PuzzleGoal, PuzzleLink } from './practice/picture.ts'
 import { horizonOf, UNANSWERED } from './prediction.ts'
 import { Recordings } from './recordings.ts'
 import { redactChain, redactState } from './redaction.ts'
@@ -218,10 +218,17 @@ export class SessionQueries {
     return listGoals(this.recording.place.sim, this.world())
   }
 
-  async puzzleLink(own?: OwnPuzzle): Promise<Result<string>> {
+  async puzzleLink(own?: OwnPuzzle): Promise<PuzzleLink> {
     const { createSharedPuzzle } = await import('./practice/practice.ts')
     const puzzle = await createSharedPuzzle(this.recording, this.playhead, own)
-    return puzzle.ok ? { ok: true, value: await writeLink(puzzle.value, this.sims) } : puzzle
+    if (!puzzle.ok) return puzzle
+    const { codeOf } = await import('./practice/ownPuzzle.ts')
+    const { own: shared } = puzzle.value.puzzle!
+    return {
+      ok: true,
+      value: await writeLink(puzzle.value, this.sims),
+      ...(shared && { code: codeOf(shared) }),
+    }
   }
 
   /**

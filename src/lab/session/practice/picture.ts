@@ -1,5 +1,7 @@
 // Display data for practice tasks and puzzles. It is plain data and does not depend on the playhead.
 
+import type { Result } from '../../../kit/util/result.ts'
+
 interface TaskPicture {
   readonly id: string
   readonly scenario: string
@@ -63,3 +65,6 @@ export interface OwnPuzzle {
   readonly goal: string
   readonly faults: number
 }
+
+/** A user's puzzle also has a code, which the title of every attempt at it shows. */
+export type PuzzleLink = Result<string> & { readonly code?: string }

@@ -31,7 +31,7 @@ export function SetPuzzleDialog() {
 function Form({ goals }: { readonly goals: readonly PuzzleGoal[] }) {
   const [goal, setGoal] = useState(goals[0]!.id)
   const [faults, setFaults] = useState(2)
-  const { link, error } = usePuzzleLink(goal, faults)
+  const { link, code, error } = usePuzzleLink(goal, faults)
   return (
     <>
       <div className="line-form">
@@ -58,7 +58,11 @@ function Form({ goals }: { readonly goals: readonly PuzzleGoal[] }) {
           </select>
         </label>
       </div>
-      {error === null ? <LinkField label="The puzzle" link={link} isFirst /> : <p role="alert">{error}</p>}
+      {error === null ? (
+        <LinkField label={`Puzzle ${code}`} link={link} isFirst />
+      ) : (
+        <p role="alert">{error}</p>
+      )}
     </>
   )
 }

@@ -8,7 +8,7 @@ import { useWorkspace } from '../../state/workspace.ts'
 export function usePuzzleLink(
   goal?: string,
   faults = 0,
-): { readonly link: string; readonly error: string | null } {
+): { readonly link: string; readonly code: string; readonly error: string | null } {
   const { lab } = useWorkspace()
   const result = useAnswer(
     () => lab.puzzleLink(goal === undefined ? undefined : { goal, faults }),
@@ -16,6 +16,7 @@ export function usePuzzleLink(
   )
   return {
     link: result?.ok ? toAbsoluteLink(result.value) : '',
+    code: result?.code ?? '',
     error: result?.ok === false ? result.error : null,
   }
 }

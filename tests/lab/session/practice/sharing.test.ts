@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { SIMS } from '../../../../src/app/registry.ts'
+import { SANDBOXES } from '../../../../src/catalog/index.ts'
 import { readRun, writeLink } from '../../../../src/document/links/link.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
 import { ATTACKS } from '../../../practice/attacks.ts'
@@ -93,6 +94,32 @@ test('a solution to an altered puzzle is refused, or has another code', async ()
   ).not.toBeNull()
   const puzzle = { ...document.puzzle, own: { ...document.puzzle.own, faults: 5 } }
   expect((await judgeAltered({ puzzle })).code).not.toBe((await student.judge()).code)
+})
+
+const DEFAULT_GOAL_ATTACKS = {
+  replication: 'trigger afterAck',
+  isolation: 'trigger beforeCommit, db restart',
+}
+
+test.each(SANDBOXES)(
+  '$id: the default goal can be reached, and the author sees the code',
+  async ({ id, system }) => {
+    const { lab } = await open(id)
+    const { nodes } = (await lab.seek({ us: 2_000_000 })).frame.cluster
+    const [goal] = await lab.puzzleGoals()
+    const { value, code } = await lab.puzzleLink({ goal: goal.id, faults: 2 })
+    const student = await open(value)
+    expect(await student.judge()).toMatchObject({ code, parts: [{ met: null }] })
+    const client = nodes.find(({ glyph }) => glyph === 'client').id
+    await play(student.lab, `${DEFAULT_GOAL_ATTACKS[system] ?? `cut ${client}`}, at 12000`)
+    expect(isSolved(await student.judge())).toBe(true)
+  },
+)
+
+test('the default goal is what a disabled rule breaks', async () => {
+  const { id, breaks } = SIMS.find((sim) => sim.id === 'raft').rules[0]
+  const { lab } = await open(`#/raft/sandbox?dice=2&off=${id}`)
+  expect((await lab.puzzleGoals())[0].id).toBe(`violate:${breaks}`)
 })
 
 test('a goal that is met without any move is refused', async () => {
