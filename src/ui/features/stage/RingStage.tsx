@@ -53,6 +53,7 @@ function RingAndCards({ model, ...props }: FigureProps & { readonly model: RingM
     prefersCards: isSandbox,
     needsCardParts,
     isLarge,
+    isCompared,
   })
   const isShown = (each: Pane) => size.width > 0 && (layout.kind !== 'single' || pane === each)
   const onSelect = handlers?.onSelect

@@ -3,10 +3,12 @@
 import { memo, useMemo } from 'react'
 import type { RingFeaturedPicture, RingKeyPicture } from '../../../kit/pictures/ringPicture.ts'
 import { distance, type Size } from '../shared/geometry.ts'
+import { SIZES, useSizes } from '../shared/sizes.ts'
 import { useSubjectMarker } from '../shared/subject.ts'
 import { arcAt, CIRCLE } from './arcs.ts'
 import type { RingModel } from './model.ts'
 import { colorOf } from './nodeColor.ts'
+import { pressable } from './pressable.ts'
 import { RingKeys } from './RingKeys.tsx'
 import { arcPath, pointAt, type RingGeometry, ringGeometry, traceArcs, viewBoxOf } from './ringGeometry.ts'
 import './stageRing.css'
@@ -23,7 +25,7 @@ export type LayerProps = Omit<CircleProps, 'size'> & RingGeometry
 export const Circle = memo(function Circle({ size, ...props }: CircleProps) {
   const { picture, totals } = props.model
   const { arcs, keys, lookup } = picture
-  const layer = { ...props, ...ringGeometry(picture, size) }
+  const layer = { ...props, ...ringGeometry(picture, size, useSizes().small > SIZES.small) }
   const sought = keys[lookup?.key ?? -1]
   return (
     <svg
@@ -126,14 +128,12 @@ function Nodes({ model: { picture }, radius, badges, badgeRadius, onPress }: Lay
     const { id } = picture.nodes[node]!
     const position = pointAt(radius, at)
     return (
-      // biome-ignore lint/a11y/noStaticElementInteractions: the node's card is the accessible control
       <g
         key={`${id} ${at}`}
         className="stage-ring-node"
-        data-pressable={onPress && true}
         {...colorOf(picture, node)}
         {...mark(`ring/${id}`)}
-        onClick={() => onPress?.(id)}
+        {...pressable(id, onPress)}
       >
         <path d={`M${position.x} ${position.y}L${center.x} ${center.y}`} />
         <circle cx={center.x} cy={center.y} r={badgeRadius} />

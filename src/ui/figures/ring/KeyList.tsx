@@ -6,24 +6,26 @@ import { useSubjectMarker } from '../shared/subject.ts'
 import { hasNewPrimary, listDots } from './holdings.ts'
 import { listsReplicas } from './namedKeys.ts'
 import { colorOf } from './nodeColor.ts'
+import { type OnPress, pressable } from './pressable.ts'
 import { isRebalance } from './ringGeometry.ts'
 
 interface Props {
   readonly picture: RingPicture
   readonly keys: readonly RingKeyPicture[]
+  readonly onPress?: OnPress
 }
 
-export function KeyList({ picture, keys }: Props) {
+export function KeyList({ picture, keys, onPress }: Props) {
   return (
     <ul className="key-list" data-dense={listsReplicas(picture) || undefined} aria-label="Where each key is">
       {keys.map((key) => (
-        <KeyRow key={key.key} picture={picture} entry={key} />
+        <KeyRow key={key.key} picture={picture} entry={key} onPress={onPress} />
       ))}
     </ul>
   )
 }
 
-function KeyRow({ picture, entry }: { readonly picture: RingPicture; readonly entry: RingKeyPicture }) {
+function KeyRow({ picture, entry, onPress }: Omit<Props, 'keys'> & { readonly entry: RingKeyPicture }) {
   const mark = useSubjectMarker()
   const { keys, nodes, lookup } = picture
   const { owners, ownersBefore, held } = entry
@@ -39,7 +41,12 @@ function KeyRow({ picture, entry }: { readonly picture: RingPicture; readonly en
       <span data-changed={hasNewPrimary(picture, entry) || undefined}>{entry.key}</span>
       {names.length > 0 && <small>{`${names.join(names.every((id) => id.length === 1) ? '' : ' ')}→`}</small>}
       {[...new Set([...owners, ...others])].map((node) => (
-        <b key={node} data-absent={!held.includes(node) || undefined} {...colorOf(picture, node)}>
+        <b
+          key={node}
+          data-absent={!held.includes(node) || undefined}
+          {...colorOf(picture, node)}
+          {...pressable(nodes[node]!.id, onPress)}
+        >
           {nodes[node]!.id}
         </b>
       ))}

@@ -6,6 +6,7 @@ import { useSubjectMarker } from '../shared/subject.ts'
 import type { RingModel } from './model.ts'
 import { hasReplicas } from './namedKeys.ts'
 import { colorOf } from './nodeColor.ts'
+import { type OnPress, pressable } from './pressable.ts'
 import { useIsAbout } from './subjects.ts'
 import './nodeBars.css'
 
@@ -23,9 +24,10 @@ interface Props {
   readonly featured: RingFeaturedPicture | undefined
   /** Without cards, the bars show each node's share of the ring, and other columns only as a step's subject. */
   readonly isAlone: boolean
+  readonly onPress?: OnPress
 }
 
-export function NodeBars({ model: { picture, shares }, featured, isAlone }: Props) {
+export function NodeBars({ model: { picture, shares }, featured, isAlone, onPress }: Props) {
   const [mark, isAbout] = [useSubjectMarker(), useIsAbout()]
   const members = picture.nodes.flatMap(({ id, isMember }, index) => (isMember ? [{ id, index }] : []))
   const counts = [
@@ -42,7 +44,7 @@ export function NodeBars({ model: { picture, shares }, featured, isAlone }: Prop
       <div aria-hidden="true">
         <span />
         {members.map(({ id, index }) => (
-          <b key={id} {...colorOf(picture, index)}>
+          <b key={id} {...colorOf(picture, index)} {...pressable(id, onPress)}>
             {id}
           </b>
         ))}

@@ -63,9 +63,14 @@ export function StageRing(props: StageRingProps) {
           </div>
         )}
         {hasNamedKeys(picture) ? (
-          hasList && <KeyList picture={picture} keys={listed} />
+          hasList && <KeyList picture={picture} keys={listed} onPress={props.onPress} />
         ) : (
-          <NodeBars model={props.model} featured={featured} isAlone={props.isAlone ?? false} />
+          <NodeBars
+            model={props.model}
+            featured={featured}
+            isAlone={props.isAlone ?? false}
+            onPress={props.onPress}
+          />
         )}
         <ul className="stage-ring-notes" aria-label="Keys">
           {arcs !== null && rule?.[1] && (

@@ -9,6 +9,7 @@ import { angleOf, onCircle } from './polar.ts'
 
 export const MAX_BADGES = 36
 const MIN_LABELED_PX = 180
+const MAX_LABEL_PX = 22
 /** More arcs than this are narrower than a pixel, and slow to draw. */
 const MAX_DRAWN_ARCS = 2048
 
@@ -71,11 +72,11 @@ export function viewBoxOf({ width, height }: Size): string {
   return `${-width / 2} ${-height / 2} ${width} ${height}`
 }
 
-export function ringGeometry(picture: RingPicture, { width, height }: Size): RingGeometry {
+export function ringGeometry(picture: RingPicture, { width, height }: Size, isLarge = false): RingGeometry {
   const { keys, arcs } = picture
   const side = Math.min(width, height)
   const isNamed = keys.length > 0 && hasNamedKeys(picture)
-  const labelPx = !isNamed || side < MIN_LABELED_PX ? 0 : side < 440 ? 12 : 15
+  const labelPx = !isNamed || side < MIN_LABELED_PX ? 0 : chooseLabelPx({ width, height }, isLarge)
   const nodeRadius = Math.max(12, Math.min(30, side / 19))
   const dotRadius = Math.round(isNamed ? 6 + side / 70 : 3 + side / 190) / 2
   const stepPx = 2 * dotRadius + 1
@@ -93,6 +94,13 @@ export function ringGeometry(picture: RingPicture, { width, height }: Size): Rin
   }
   const clearancePx = Math.max(nodeRadius * 0.7, isNamed ? (copies - 0.4) * stepPx : 0)
   return { radius, labelPx, dots, ...placeBadges(arcs, radius, nodeRadius, clearancePx) }
+}
+
+/** Enlarged names grow with the ring, as far as the width beside it allows. */
+function chooseLabelPx({ width, height }: Size, isLarge: boolean): number {
+  const usualPx = Math.min(width, height) < 440 ? 12 : 15
+  const fittingPx = Math.round(Math.min(height / 18, width / 28, MAX_LABEL_PX))
+  return isLarge ? Math.max(usualPx, fittingPx) : usualPx
 }
 
 /** Virtual nodes are drawn `clearancePx` pixels inside the ring, so that they do not cover any keys. */

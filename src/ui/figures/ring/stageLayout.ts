@@ -17,6 +17,8 @@ export interface LayoutNeeds {
   /** Set if a lesson's step is about a part of a card, which the smallest cards leave out. */
   readonly needsCardParts?: boolean
   readonly isLarge: boolean
+  /** Half a stage is too small to share between the ring and the cards. */
+  readonly isCompared?: boolean
 }
 
 const MIN_BESIDE_WIDTH_PX = 720
@@ -35,6 +37,7 @@ export function chooseRingLayout(
   needs: LayoutNeeds,
 ): RingLayout {
   if (hasNoCards(cluster)) return { kind: 'alone' }
+  if (needs.isCompared) return { kind: 'single' }
   const { width, height } = size
   const isNamed = hasNamedKeys(ring)
   if (width < MIN_BESIDE_WIDTH_PX) {
