@@ -2,7 +2,10 @@
 
 import { type RefObject, useState } from 'react'
 import { Header, Menu, MenuItem, MenuSection, Popover } from 'react-aria-components'
+import type { LabState } from '../../lab/session/state.ts'
 import { formatShortcut } from '../base/keys.ts'
+import { labelProse } from '../state/nodeLabels.ts'
+import { useWorkspace } from '../state/workspace.ts'
 import type { Action } from './action.ts'
 
 export interface ActionMenuProps {
@@ -14,7 +17,10 @@ export interface ActionMenuProps {
   readonly isTitled?: boolean
 }
 
-export function ActionMenu({ anchor, label, actions, onClose, isTitled = false }: ActionMenuProps) {
+export function ActionMenu({ anchor, onClose, isTitled = false, ...props }: ActionMenuProps) {
+  const state = useWorkspace().lab.getState()
+  const label = isTitled ? labelProse(state, props.label) : props.label
+  const actions = props.actions.map((each) => withNodeLabels(state, each))
   const run = (id: string) => {
     onClose()
     actions.find((action) => action.id === id)?.run()
@@ -58,6 +64,13 @@ export function ActionMenu({ anchor, label, actions, onClose, isTitled = false }
       </Menu>
     </Popover>
   )
+}
+
+/** Pages and settings name no nodes, and their titles may contain a word that is also an id. */
+function withNodeLabels(state: LabState, action: Action): Action {
+  if (action.group === 'Page' || action.group === 'Build') return action
+  const [title, scope, why] = labelProse(state, [action.title, action.scope, action.why] as const)
+  return { ...action, title, why, ...(scope !== undefined && { scope }) }
 }
 
 /**

@@ -4,24 +4,8 @@
 import { designOf } from '../../../design/support.ts'
 import type { Place } from '../../../document/document.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'
+import { mapProse } from './prose.ts'
 
-/** Only these fields are rewritten. Others may hold identifiers that commands and scripts depend on. */
-const PROSE_FIELDS = new Set([
-  'also',
-  'ask',
-  'detail',
-  'endTitle',
-  'explanation',
-  'help',
-  'how',
-  'mechanism',
-  'reason',
-  'say',
-  'says',
-  'text',
-  'title',
-])
-const COMMAND_FIELDS = new Set(['do', 'command'])
 const IDENTIFIER = /[\p{L}\p{N}_]+(?:-[\p{L}\p{N}_]+)*/gu
 
 type Labels = ReadonlyMap<string, string>
@@ -34,7 +18,9 @@ export function applyLabels<T>(place: Place, value: T): T {
   if (scenario.design === undefined) return value
   if (!labelsByScenario.has(scenario)) labelsByScenario.set(scenario, collectLabels(place))
   const labels = labelsByScenario.get(scenario)!
-  return labels.size === 0 ? value : (rewrite(value, true, labels) as T)
+  return labels.size === 0
+    ? value
+    : mapProse(value, (text) => text.replace(IDENTIFIER, (word) => labels.get(word) ?? word))
 }
 
 function collectLabels({ sim, scenario }: Place): Labels {
@@ -44,18 +30,5 @@ function collectLabels({ sim, scenario }: Place): Labels {
   const named = [...components.map(({ name, label }) => ({ id: name, label })), ...scenario.topology]
   return new Map(
     named.flatMap(({ id, label }) => (label === undefined || words.has(id) ? [] : [[id, label]])),
-  )
-}
-
-function rewrite(value: unknown, isProse: boolean, labels: Labels): unknown {
-  if (typeof value === 'string')
-    return isProse ? value.replace(IDENTIFIER, (word) => labels.get(word) ?? word) : value
-  if (typeof value !== 'object' || value === null) return value
-  if (Array.isArray(value)) return value.map((item) => rewrite(item, isProse, labels))
-  return Object.fromEntries(
-    Object.entries(value).map(([key, field]) => [
-      key,
-      COMMAND_FIELDS.has(key) ? field : rewrite(field, PROSE_FIELDS.has(key), labels),
-    ]),
   )
 }

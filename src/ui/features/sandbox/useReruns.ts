@@ -3,6 +3,7 @@
 import { useEffect, useState } from 'react'
 import type { Account, RerunTable } from '../../../lab/explain/account/picture.ts'
 import type { LabState } from '../../../lab/session/state.ts'
+import { labelProse } from '../../state/nodeLabels.ts'
 import { usePlaying } from '../../state/player.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 
@@ -44,7 +45,8 @@ export function useReruns(account: Account | null): Reruns {
     let isCurrent = true
     const runSlice = async (): Promise<void> => {
       const table = await lab.rerun(job.untilUs)
-      if (isCurrent) return table === null ? runSlice() : setDone({ ...job, table })
+      if (isCurrent)
+        return table === null ? runSlice() : setDone({ ...job, table: labelProse(lab.getState(), table) })
     }
     // The lab reports its own errors.
     runSlice().catch(() => {})
