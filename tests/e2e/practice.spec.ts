@@ -1,6 +1,11 @@
 // Puzzles, practice tasks and manual mode, played from the page.
 
+import { SIMS } from '../../src/app/registry.ts'
+import { PUZZLES } from '../../src/catalog/puzzles.ts'
 import { practiceLink } from '../../src/document/links/stockLink.ts'
+import { createLocalLab } from '../../src/lab/remote/local.ts'
+import { ATTACKS } from '../practice/attacks.ts'
+import { play } from '../practice/play.ts'
 import { findings } from './axe.ts'
 import { expect, labState, node, openLab, press, ready, settled, test } from './page.ts'
 
@@ -86,9 +91,14 @@ test('a message is delivered on the stage, and a teacher sets a puzzle from ther
   await button(page, 'More').click()
   await page.getByText('Set a puzzle').click()
   await page.getByRole('combobox', { name: 'Faults' }).selectOption('3')
-  const field = page.getByRole('textbox', { name: 'The puzzle' })
+  const field = page.getByRole('textbox', { name: /^Puzzle \w+/ })
   await expect(field).toHaveValue(/x=/)
+  const title = await page
+    .getByRole('dialog')
+    .getByText(/^Puzzle \w+/)
+    .innerText()
   await page.goto(await field.inputValue())
+  await expect(page.getByRole('heading', { name: title })).toBeVisible()
   await expect(page.locator('.puzzle-panel')).toContainText('3 faults left')
   await expect(page.locator('.moves-messages li')).toHaveCount(count - 1)
 })
@@ -143,4 +153,41 @@ test('a task that allows an option offers it on the stage', async ({ page }) => 
   await page.getByRole('menuitem', { name: /coalescing/ }).click()
   await move(page, 'See what happens')
   await expect(solved(page)).toBeVisible()
+})
+
+test('on a phone, every message in flight is counted, and scrolls into view below the stage', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 })
+  await openLab(page, practiceLink('raft/intro', 'forgotten-vote'))
+  await move(page, /^Fire n1/)
+  await move(page, /^Fire n2/)
+  const list = page.getByRole('list', { name: /^4 / })
+  await expect(list.getByRole('listitem')).toHaveCount(4)
+  expect(await list.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBe(0)
+  await list.getByRole('button', { name: /^Drop/ }).last().click()
+  await expect(page.locator('.moves-messages li')).toHaveCount(3)
+  await expect(page.locator('.area-stage')).toBeInViewport({ ratio: 1 })
+})
+
+test('every puzzle calls its nodes what its stage calls them', async ({ page }) => {
+  test.slow()
+  const found: string[] = []
+  for (const { scenario, id } of PUZZLES) {
+    const lab = createLocalLab(SIMS)
+    await lab.open(scenario)
+    const { nodes } = (await lab.practise(id)).frame.cluster
+    const ids = nodes.filter((each) => each.label && each.label !== each.id).map((each) => each.id)
+    if (ids.length === 0) continue
+    const raw = new RegExp(`.{0,20}(?<![Tt]he |\\w)(${ids.join('|')})(?![\\w=]).{0,20}`, 'g')
+    for (const step of ATTACKS[`${scenario.split('/')[0]}/${id}`].split(',')) {
+      await play(lab, step)
+      await page.evaluate((link) => window.netsplit?.lab.open(link).then(() => {}), await lab.link())
+      if (page.url() === 'about:blank') await openLab(page, await lab.link())
+      await settled(page)
+      const texts = await page.locator('.stage-caption, .lab-side, .transport').allInnerTexts()
+      found.push(...(texts.join('\n').match(raw) ?? []).map((text) => `${id}: ${text}`))
+    }
+  }
+  expect([...new Set(found)]).toEqual([])
 })

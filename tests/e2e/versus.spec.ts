@@ -2,7 +2,7 @@
 
 import { stockLink } from '../../src/document/links/stockLink.ts'
 import { findings } from './axe.ts'
-import { expect, labState, openLab, test } from './page.ts'
+import { expect, labState, openLab, press, settled, test } from './page.ts'
 
 const side = (page, i) => page.locator(`.area-stage [data-side="${i}"]`)
 const figures = (page) => Promise.all([0, 1].map((i) => side(page, i).locator('dd').allTextContents()))
@@ -87,4 +87,70 @@ test('on a phone the sides stack, and search finds a pair', async ({ page }) => 
   const [first, second] = [await side(page, 0).boundingBox(), await side(page, 1).boundingBox()]
   expect(second.y).toBeGreaterThanOrEqual(first.y + first.height - 1)
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
+})
+
+async function followSuggestion(page, link, untilUs) {
+  await openLab(page, link)
+  await page.locator('.versus-bar .primary').click()
+  await expect(page.locator('.versus-bar .primary')).toHaveCount(0)
+  await page.evaluate((us) => window.netsplit.lab.seek({ us }).then(() => {}), untilUs)
+  await settled(page)
+}
+
+const listFaultCounts = async (page) => {
+  const { frame, compare } = await labState(page)
+  return [frame.faults.length, compare.frame.faults.length]
+}
+
+test('a node that is down on only one side is restarted from there, by keyboard', async ({ page }) => {
+  await followSuggestion(page, '#/transactions/versus?dice=2&t=3000ms', 7_500_000)
+  await side(page, 1).locator('[data-key="node k2"]').press('Enter')
+  await expect(page.getByRole('menuitem').first()).toBeFocused()
+  await page.keyboard.press('Enter')
+  await expect.poll(() => listFaultCounts(page)).toEqual([1, 0])
+})
+
+test('each side has its own marks and caption', async ({ page }) => {
+  await followSuggestion(page, '#/replication/versus?dice=2&t=3000ms', 7_500_000)
+  const [own, other] = await page.evaluate(async () => {
+    const { lab } = window.netsplit
+    return [await lab.account(), await lab.comparedAccount()].map(({ actions }) =>
+      actions.flatMap(({ consequences }) => consequences).filter(({ tone }) => tone === 'harm'),
+    )
+  })
+  await expect(page.locator('[data-lane="0"] .timeline-harm')).toHaveCount(own.length)
+  await expect(page.locator('[data-lane="1"] .timeline-harm')).toHaveCount(other.length)
+  const loss = other.find(({ topic }) => topic === 'lostWrites')
+  await page.evaluate((us) => window.netsplit.lab.seek({ us }).then(() => {}), loss.atUs + 1)
+  await page.getByRole('button', { name: 'Back', exact: true }).click()
+  await expect(side(page, 1).locator('.stage-caption')).toContainText(loss.text)
+  await expect(side(page, 0).locator('.stage-caption')).not.toContainText(loss.text)
+  expect(await findings(page)).toEqual([])
+})
+
+test('each side of a design draws its own components', async ({ page }) => {
+  await openLab(page, stockLink('load/own'))
+  await page.evaluate(async () => {
+    const { lab } = window.netsplit
+    await lab.setLine('users -> api -> postgres (async, 2 replicas)')
+    await lab.compare((await lab.sandbox()).alternatives.find(({ name }) => name === 'Semi-sync'))
+  })
+  await expect(side(page, 0).locator('.board')).toContainText(/\basync/)
+  await expect(side(page, 1).locator('.board')).toContainText(/semi-sync/i)
+  await expect(side(page, 1).locator('.board')).not.toContainText(/\basync/)
+})
+
+test('enlarged, the ring fills its side, and mod N’s chips take the tools', async ({ page }) => {
+  await page.setViewportSize({ width: 1920, height: 1080 })
+  await followSuggestion(page, '#/hashing/versus?dice=2&t=2000ms', 6_000_000)
+  await press(page, 'm')
+  const widthOf = async (locator) => (await locator.boundingBox()).width
+  const ring = side(page, 0).locator('circle.stage-ring-halo')
+  await expect.poll(async () => (await widthOf(ring)) / (await widthOf(side(page, 0)))).toBeGreaterThan(0.45)
+  expect(
+    Number(await page.locator('.ring-key-name').first().getAttribute('font-size')),
+  ).toBeGreaterThanOrEqual(20)
+  await page.getByRole('button', { name: 'Crash', exact: true }).click()
+  await side(page, 1).locator('.key-list b').first().click()
+  await expect.poll(() => listFaultCounts(page)).toEqual([1, 1])
 })

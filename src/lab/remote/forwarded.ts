@@ -101,6 +101,7 @@ export const QUERIES = [
   'sandbox',
   'script',
   'tradeoff',
+  'comparedAccount',
   'comparedMoments',
   'tryLoad',
   'why',

@@ -148,7 +148,7 @@ export interface Lab {
   /** Returns the event list's lines for the trace rows in [from, to). */
   feed(from: number, to: number): Promise<readonly FeedLine[]>
   /** Returns the actions available at the playhead for a node, or the global actions if `node` is null. */
-  menu(node: string | null): Promise<readonly MenuItem[]>
+  menu(node: string | null, isCompared?: boolean): Promise<readonly MenuItem[]>
   /** Returns the causal chain behind an event, a message or a node's field, as of the playhead. */
   why(asked: WhyQuery): Promise<Chain>
   /**
@@ -186,11 +186,13 @@ export interface Lab {
   outcome(): Promise<RunOutcome>
   /** What happened up to the playhead. With `reruns`, the call also waits for the table of reruns. */
   account(options?: { readonly reruns?: boolean }): Promise<Account>
+  /** The same for the second side of a comparison. Null if there is none. */
+  comparedAccount(): Promise<Account | null>
   /** Runs one slice of the reruns. Resolves to their table once they have reached `untilUs`, and to null until then. */
   rerun(untilUs: number): Promise<RerunTable | null>
   /** Opens a row of that table as a branch. */
   openRerun(index: number, untilUs: number): Promise<LabState>
-  /** The next or previous line of the account, or null if there is none nearby. */
+  /** The next or previous line of either side's account, or null if there is none nearby. */
   findKeyEvent(step: 1 | -1): Promise<Moment | null>
   /** Replaces the story with the "What happened" summary up to the playhead. This change can be undone. */
   saveAccountAsStory(): Promise<LabState>

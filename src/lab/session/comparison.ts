@@ -1,6 +1,8 @@
 // Compares the current run with another run at the same moment. The other run is either a branch or the current run
 // with different settings or rules. The point of divergence is found by comparing their traces.
 
+import type { Design } from '../../design/design.ts'
+import { designOf } from '../../design/support.ts'
 import { listedInterventions, type Place, type RunDocument } from '../../document/document.ts'
 import type { Trace } from '../../engine/trace.ts'
 import type { Intervention } from '../../kit/engineTypes.ts'
@@ -13,11 +15,12 @@ import { settingText } from '../../kit/system/settingText.ts'
 import type { SidePicture } from '../explain/tradeoff.ts'
 import { differencesOf, divergenceCauseText } from '../explain/why/differences.ts'
 import { problemWithStart } from '../run/document/checks.ts'
-import type { FeedLine, Frame } from '../run/frame.ts'
+import type { FeedLine, Frame, RunInfo } from '../run/frame.ts'
 import type { Recording } from '../run/recording/recording.ts'
 import { firstDifferenceUs } from '../run/timeline/difference.ts'
 import type { Playhead } from '../run/timeline/seek.ts'
 import type { Branches } from './branches.ts'
+import type { Explainer } from './explainer.ts'
 import type { Recordings } from './recordings.ts'
 import type { Choice } from './sandbox/controls.ts'
 import type { Sides } from './sandbox/sides.ts'
@@ -44,6 +47,9 @@ export interface ComparisonPicture {
   readonly against: ComparisonTarget
   /** The other run at the same moment. */
   readonly frame: Frame
+  /** The other run's stored design, which an option can have changed. */
+  readonly design: Design | null
+  readonly bands: RunInfo['bands']
   /**
    * The first event at which the runs diverge, with each run's description of it. Null if they match as far as they are
    * recorded.
@@ -81,6 +87,7 @@ export class Comparison {
   private found = EMPTY_SCAN
   private sides: Sides | null = null
   private choice: Choice | undefined
+  private loadedExplainer: Explainer | null = null
 
   constructor(
     name: string,
@@ -117,6 +124,19 @@ export class Comparison {
     return this.other.seek({ us }, { row: -1, us: 0 })
   }
 
+  /** The other run has its own, because an explainer caches what it has read from one run. */
+  async explainer(): Promise<Explainer> {
+    this.loadedExplainer ??= await (await import('./explainer.ts')).Explainer.load(this.other)
+    return this.loadedExplainer
+  }
+
+  /** The time of the other run's nearest key event after or before the playhead's microsecond. */
+  async findKeyEventUs({ us }: Playhead, step: 1 | -1): Promise<number | undefined> {
+    const explainer = await this.explainer()
+    const { row } = this.playheadAt({ row: -1, us: step === 1 ? us : Math.max(0, us - 1) })
+    return explainer.findLine(this.other, { row, us }, step)?.atUs
+  }
+
   picture(
     mine: Recording,
     playhead: Playhead,
@@ -144,6 +164,8 @@ export class Comparison {
       name: this.name,
       against: this.against,
       frame,
+      design: designOf(other.place.scenario) ?? null,
+      bands: other.info().bands,
       parting: row === null ? null : this.parting(mine, row),
       consequences: isBrief ? [] : compareMetrics(here, frame),
       sides: [describe(own, mine, playhead), describe(theirs, other, there)],
@@ -169,7 +191,7 @@ export class Comparison {
   }
 
   /** If the current document has changed, recomputes the other run and resets the divergence point. */
-  private keepUp(mine: Recording, branches: Branches): void {
+  keepUp(mine: Recording, branches: Branches): void {
     if (branches.document === this.beside) return
     this.beside = branches.document
     this.found = EMPTY_SCAN

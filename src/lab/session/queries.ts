@@ -144,8 +144,10 @@ export class SessionQueries {
     return this.withLabels(this.recording.feed(from, Math.min(to, (this.curtain?.row ?? to) + 1)))
   }
 
-  menu(node: string | null): readonly MenuItem[] {
-    return this.withLabels(menuFor(this.recording.place.sim, this.world(), node))
+  menu(node: string | null, isCompared = false): readonly MenuItem[] {
+    const other = isCompared ? this.otherSide() : null
+    const world = other ? other.recording.world(other.playheadAt(this.playhead)) : this.world()
+    return this.withLabels(menuFor(this.recording.place.sim, world, node))
   }
 
   /** Returns the causal chain of an event, a message or a field's value at the playhead. */
@@ -171,7 +173,7 @@ export class SessionQueries {
   /** Traces one request up to the playhead, or up to a later time that the user has already seen. */
   async request(which: RequestSelector, untilUs?: number, isCompared = false): Promise<RequestReport> {
     const [explainer, playhead] = [await this.explainer(), this.playheadAt(untilUs)]
-    const other = isCompared && this.curtain === null ? this.comparison : null
+    const other = isCompared ? this.otherSide() : null
     return other
       ? explainer.request(other.recording, which, other.playheadAt(playhead))
       : explainer.request(this.recording, which, playhead)
@@ -294,6 +296,11 @@ export class SessionQueries {
     return (await this.explainer()).account(this.recording, this.playhead, reruns && this.curtain === null)
   }
 
+  async comparedAccount(): Promise<Account | null> {
+    const other = this.otherSide()
+    return other && (await other.explainer()).account(other.recording, other.playheadAt(this.playhead))
+  }
+
   /** Runs one slice of the account's reruns. Returns their table once they have reached `untilUs`, and null until then. */
   async rerun(untilUs: number): Promise<RerunTable | null> {
     return (await this.explainer()).rerun(this.recording, this.playheadAt(untilUs), RERUN_SLICE_EVENTS)
@@ -301,10 +308,13 @@ export class SessionQueries {
 
   async findKeyEvent(step: 1 | -1): Promise<Moment | null> {
     const explainer = await this.explainer()
+    const otherUs = await this.otherSide()?.findKeyEventUs(this.playhead, step)
     // Looking ahead may extend the recording.
     this.shown = null
     const line = explainer.findLine(this.recording, this.playhead, step, this.curtain?.atUs)
-    return line && { row: line.row, atUs: line.atUs }
+    if (otherUs === undefined || (line !== null && step * line.atUs <= step * otherUs))
+      return line && { row: line.row, atUs: line.atUs }
+    return { row: this.recording.seek({ us: otherUs }, this.playhead).row, atUs: otherUs }
   }
 
   /**
@@ -434,6 +444,13 @@ export class SessionQueries {
 
   private drawnDocument(): RunDocument {
     return withCanvas(this.document, this.branches.canvas)
+  }
+
+  /** The comparison, unless it would give away the answer to an open question. */
+  private otherSide(): Comparison | null {
+    if (this.comparison === null || this.curtain !== null) return null
+    this.comparison.keepUp(this.recording, this.branches)
+    return this.comparison
   }
 
   private withLabels<T>(value: T): T {

@@ -3,6 +3,7 @@
 
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { MenuItem as Offer } from '../../lab/run/frame.ts'
+import { frameOfSide } from '../state/sides.ts'
 import type { Selection } from '../state/view.ts'
 import { visibleStateOf } from '../state/visibleState.ts'
 import { useLab, useView, useWorkspace, type Workspace } from '../state/workspace.ts'
@@ -13,7 +14,7 @@ import { flightOf, nodeOf } from './names.ts'
 import { holdPlayback } from './playback.ts'
 
 export function titleOf({ lab }: Workspace, target: Selection): string {
-  const { frame } = visibleStateOf(lab.getState())
+  const frame = frameOfSide(visibleStateOf(lab.getState()), target.isCompared)
   if (target.kind === 'node') return `${target.id}: ${nodeOf(frame, target.id)?.caption ?? 'gone'}`
   if (target.kind === 'link') return `Link ${target.a}–${target.b}`
   return flightOf(frame, target.id)?.line ?? 'A message that has arrived'
@@ -30,7 +31,7 @@ export function ThingMenu() {
 
   useEffect(() => {
     setItems([])
-    if (target?.kind === 'node') void workspace.lab.menu(target.id).then(setItems)
+    if (target?.kind === 'node') void workspace.lab.menu(target.id, target.isCompared).then(setItems)
   }, [workspace, target])
   useLayoutEffect(() => {
     if (menu !== null) workspace.player.pause()

@@ -4,7 +4,9 @@
 import type { Command, Link, MessageAct } from '../../kit/engineTypes.ts'
 import type { FlightPicture } from '../../kit/pictures/picture.ts'
 import type { Frame, MenuItem } from '../../lab/run/frame.ts'
+import type { LabState } from '../../lab/session/state.ts'
 import { listLinks, type StageLink } from '../base/selectable.ts'
+import { frameOfSide, listAffectedFrames } from '../state/sides.ts'
 import type { FaultForm, Selection } from '../state/view.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
@@ -40,10 +42,37 @@ export function actionsOn(
   target: Selection,
   items: readonly MenuItem[],
 ): readonly Action[] {
-  if (target.kind === 'node') return nodeActions(workspace, target.id, items)
-  if (target.kind === 'link') return linkActions(workspace, target)
-  const flight = flightOf(workspace.lab.getState().frame, target.id)
+  const state = workspace.lab.getState()
+  const frame = frameOfSide(state, target.isCompared)
+  if (target.kind === 'node') {
+    const repairs = listOtherSideRepairs(state, target).map(({ title, command }) =>
+      action({
+        id: `node.repair.${target.id}`,
+        title,
+        full: `${title}: ${target.id}`,
+        group: 'Heal and undo',
+        run: () => inject(workspace, command),
+      }),
+    )
+    return nodeActions(workspace, frame, target.id, items).toSpliced(1, 0, ...repairs)
+  }
+  if (target.kind === 'link') return linkActions(workspace, frame, target)
+  const flight = flightOf(frame, target.id)
   return flight === null ? arrowActions(workspace, target.id) : messageActions(workspace, flight)
+}
+
+/** Side by side, the restart or resume that a node needs only on the side that the user did not pick. */
+export function listOtherSideRepairs(
+  state: LabState,
+  target: Selection,
+): { readonly title: string; readonly command: Command }[] {
+  const frames = listAffectedFrames(state)
+  if (target.kind !== 'node' || frames.length < 2) return []
+  const other = target.isCompared ? 0 : 1
+  const [here, there] = [frames[1 - other]!, frames[other]!].map((frame) => nodeOf(frame, target.id)?.status)
+  if (here === there || (there !== 'crashed' && there !== 'paused')) return []
+  const [verb, kind] = there === 'crashed' ? ['Restart', 'restart' as const] : ['Resume', 'resume' as const]
+  return [{ title: `${verb} (${state.compare!.sides[other].name})`, command: { kind, node: target.id } }]
 }
 
 /**
@@ -61,8 +90,12 @@ function arrowActions(workspace: Workspace, id: number): readonly Action[] {
   ]
 }
 
-function nodeActions(workspace: Workspace, id: string, items: readonly MenuItem[]): readonly Action[] {
-  const { frame } = workspace.lab.getState()
+function nodeActions(
+  workspace: Workspace,
+  frame: Frame,
+  id: string,
+  items: readonly MenuItem[],
+): readonly Action[] {
   const node = nodeOf(frame, id)
   if (node === null) return []
   const isDown = node.status === 'crashed'
@@ -92,7 +125,7 @@ function nodeActions(workspace: Workspace, id: string, items: readonly MenuItem[
           why: downWhy,
           scope: 'Stops; its clock keeps running',
         }),
-    isolateAction(workspace, id),
+    isolateAction(workspace, frame, id),
     ...systemActions(workspace, items, id),
     make('wipe', 'Crash and wipe its disk', put({ kind: 'crash', node: id, loseDisk: true }), {
       full: `Crash ${id} and lose its disk`,
@@ -136,8 +169,7 @@ function cut(workspace: Workspace, id: string, way: 'both' | 'out' | 'in'): () =
     inject(workspace, { kind: 'cut', name, links: linksBetween(workspace.lab.getState().frame, [id], way) })
 }
 
-function isolateAction(workspace: Workspace, id: string): Action {
-  const { frame } = workspace.lab.getState()
+function isolateAction(workspace: Workspace, frame: Frame, id: string): Action {
   const wall = frame.cluster.walls.find(
     (each) => !each.isOneWay && each.sides.some((side) => side.join() === id),
   )
@@ -188,10 +220,9 @@ function runMenuItem(workspace: Workspace, item: MenuItem): void {
   workspace.view.set({ dialog: { kind: 'choice', item } })
 }
 
-function linkActions(workspace: Workspace, target: StageLink): readonly Action[] {
+function linkActions(workspace: Workspace, frame: Frame, target: StageLink): readonly Action[] {
   const { a, b } = target
   const { forth, back, both } = listLinks(target)
-  const { frame } = workspace.lab.getState()
   const link = frame.cluster.links.find((each) => forth[0]!.includes(each.a) && forth[0]!.includes(each.b))
   const cutWhy = (links: readonly Link[]) => (areCut(frame, links) ? ALREADY_CUT : null)
   const make = (kind: string, title: string, run: () => void, more: Partial<Action> = {}) =>
@@ -267,10 +298,12 @@ export function worldActions(workspace: Workspace): readonly Action[] {
 }
 
 export function everyNodeAction(workspace: Workspace): readonly Action[] {
-  return servers(workspace.lab.getState().frame).flatMap((node) => nodeActions(workspace, node.id, []))
+  return servers(workspace.lab.getState().frame).flatMap(({ id }) =>
+    actionsOn(workspace, { kind: 'node', id }, []),
+  )
 }
 
 /** "Heal all" leaves manual mode on. */
-export function canHeal({ faults, manual }: Frame): boolean {
-  return faults.some(({ id }) => id !== manual?.fault)
+export function canHeal(state: LabState): boolean {
+  return listAffectedFrames(state).some(({ faults, manual }) => faults.some(({ id }) => id !== manual?.fault))
 }

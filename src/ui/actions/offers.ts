@@ -16,7 +16,7 @@ function targets({ lab, view }: Workspace): { readonly node: string | null; read
 export function offersKeyOf(workspace: Workspace): string {
   const { row, fingerprint } = workspace.lab.getState().frame
   const { node, client } = targets(workspace)
-  return [row, fingerprint, node, client].join(' ')
+  return [row, fingerprint, node, client, workspace.view.get().selection?.isCompared].join(' ')
 }
 
 /** Caches the most recently fetched actions, because several components need the same ones. */
@@ -34,7 +34,12 @@ export function fetchOffers(workspace: Workspace): Promise<Offers> {
 async function fetchMenus(workspace: Workspace, of: string): Promise<Offers> {
   const { lab } = workspace
   const { node, client } = targets(workspace)
-  const menuOf = (id: string | null) => (id === null ? Promise.resolve([]) : lab.menu(id))
-  const [onSelection, items, onAnything] = await Promise.all([menuOf(node), menuOf(client), lab.menu(null)])
+  const menuOf = (id: string | null, isCompared?: boolean) =>
+    id === null ? Promise.resolve([]) : lab.menu(id, isCompared)
+  const [onSelection, items, onAnything] = await Promise.all([
+    menuOf(node, workspace.view.get().selection?.isCompared),
+    menuOf(client),
+    lab.menu(null),
+  ])
   return { of, onSelection, onClient: client === null ? null : { id: client, items }, onAnything }
 }

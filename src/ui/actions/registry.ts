@@ -1,9 +1,11 @@
 // The central list of commands. Keyboard shortcuts, the shortcut help, the palette, toolbars and menus all read it, so
 // that no command is available in only one place.
 
+import { group } from 'd3-array'
 import { glossaryLink } from '../base/glossaryLink.ts'
 import { goTo } from '../state/history/goTo.ts'
 import type { Offers } from '../state/offers.ts'
+import { listAffectedFrames } from '../state/sides.ts'
 import { MAX_LANE_SPAN_US, MIN_LANE_SPAN_US } from '../state/view.ts'
 import { MY_WORK_LINK } from '../state/work/myWork.ts'
 import type { Workspace } from '../state/workspace.ts'
@@ -70,7 +72,13 @@ export function actionFor(key: string, actions: readonly Action[]): Action | nul
 }
 
 function healActions(workspace: Workspace): readonly Action[] {
-  const { frame, canUndo, canRedo, lastAction } = workspace.lab.getState()
+  const state = workspace.lab.getState()
+  const { canUndo, canRedo, lastAction } = state
+  // A trigger's fault has one id on both sides, even if it hit different nodes.
+  const faults = group(
+    listAffectedFrames(state).flatMap((frame) => frame.faults),
+    ({ id }) => id,
+  )
   const make = (id: string, title: string, keys: readonly string[], why: string | null, run: () => void) =>
     action({ id: `heal.${id}`, title, keys, why, run, group: 'Heal and undo' })
   const stopAnd = (verb: () => Promise<unknown>) => () => {
@@ -78,7 +86,7 @@ function healActions(workspace: Workspace): readonly Action[] {
     void verb()
   }
   return [
-    make('all', 'Heal all', ['h'], canHeal(frame) ? null : 'there is no fault', () =>
+    make('all', 'Heal all', ['h'], canHeal(state) ? null : 'there is no fault', () =>
       inject(workspace, { kind: 'heal' }),
     ),
     make(
@@ -95,9 +103,9 @@ function healActions(workspace: Workspace): readonly Action[] {
       canRedo ? null : 'nothing to redo',
       stopAnd(() => workspace.lab.redo()),
     ),
-    ...frame.faults.map((fault) =>
-      make(`one.${fault.id}`, `Heal: ${fault.title}`, [], null, () =>
-        inject(workspace, { kind: 'heal', fault: fault.id }),
+    ...[...faults].map(([fault, same]) =>
+      make(`one.${fault}`, `Heal: ${[...new Set(same.map(({ title }) => title))].join(', ')}`, [], null, () =>
+        inject(workspace, { kind: 'heal', fault }),
       ),
     ),
   ]

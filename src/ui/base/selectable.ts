@@ -2,9 +2,14 @@
 
 export type StageItem =
   /** With `servers`, `id` names a component that has several. */
-  | { readonly kind: 'node'; readonly id: string; readonly servers?: readonly string[] }
-  | StageLink
-  | { readonly kind: 'message'; readonly id: number }
+  (
+    | { readonly kind: 'node'; readonly id: string; readonly servers?: readonly string[] }
+    | StageLink
+    | { readonly kind: 'message'; readonly id: number }
+  ) & {
+    /** Set if the user picked it on the second side of a comparison, where it can be in another state. */
+    readonly isCompared?: true
+  }
 
 export interface StageLink {
   readonly kind: 'link'

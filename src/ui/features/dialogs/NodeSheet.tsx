@@ -13,7 +13,7 @@ export function NodeSheet({ target }: { target: Selection }) {
   useLab()
   const [items, setItems] = useState<readonly MenuItem[]>([])
   useEffect(() => {
-    if (target.kind === 'node') void workspace.lab.menu(target.id).then(setItems)
+    if (target.kind === 'node') void workspace.lab.menu(target.id, target.isCompared).then(setItems)
   }, [workspace, target])
   return (
     <DialogFrame title={titleOf(workspace, target)} kind="sheet">

@@ -10,7 +10,8 @@ import { Interventions } from './Interventions.tsx'
 export function Faults() {
   const workspace = useWorkspace()
   const { onAnything } = useOffers()
-  const hasFaults = useLabPart(({ frame }) => canHeal(frame))
+  const hasFaults = useLabPart(canHeal)
+  const hasChips = useLabPart((state) => canHeal({ ...state, compare: null }))
   return (
     <>
       <section className="faults" aria-label="Faults">
@@ -29,7 +30,7 @@ export function Faults() {
             </button>
           )}
         </div>
-        {hasFaults ? <Chips /> : <p className="muted">None. Select a node and press X, or choose a fault.</p>}
+        {hasChips ? <Chips /> : <p className="muted">None. Select a node and press X, or choose a fault.</p>}
       </section>
       <Interventions />
     </>

@@ -3,6 +3,7 @@
 import { type MouseEvent, memo } from 'react'
 import { SLOT_STATES, SLOT_US, type SlotState } from '../../../lab/run/frame.ts'
 import type { LabState } from '../../../lab/session/state.ts'
+import { frameOfSide } from '../../state/sides.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 
 const MAX_CLIENTS = 4
@@ -13,9 +14,6 @@ const SLOT_TITLES: Readonly<Record<SlotState, string>> = {
   failed: 'failed',
   wrong: 'stale, lost or wrong',
 }
-
-const frameOf = (state: LabState, isCompared: boolean) =>
-  (isCompared && state.compare ? state.compare : state).frame
 
 export function ClientCells({ isCompared = false }: { readonly isCompared?: boolean }) {
   const count = useLabPart(({ frame }) => Math.min(MAX_CLIENTS, frame.clientStatus.length))
@@ -36,13 +34,13 @@ const Row = memo(function Row({
   readonly isCompared: boolean
 }) {
   const { lab, view } = useWorkspace()
-  const clientOf = (state: LabState) => frameOf(state, isCompared).clientStatus[index]
+  const clientOf = (state: LabState) => frameOfSide(state, isCompared).clientStatus[index]
   const name = useLabPart((state) => clientOf(state)?.name)
   const slots = useLabPart((state) => clientOf(state)?.slots.join(' ') ?? '').split(' ') as SlotState[]
   const mixed = useLabPart((state) => clientOf(state)?.mixedSlots?.join(' ') ?? '').split(' ')
   const summary = [...new Set(slots)].map((slot) => SLOT_TITLES[slot]).join(', ')
   const trace = ({ target, currentTarget }: MouseEvent) => {
-    const { atUs, clientStatus } = frameOf(lab.getState(), isCompared)
+    const { atUs, clientStatus } = frameOfSide(lab.getState(), isCompared)
     const pressed = [...currentTarget.children].indexOf(target as Element)
     const slot = (slots[pressed] ?? 'idle') === 'idle' ? findWorstSlot(slots) : pressed
     const fromUs = (Math.floor(atUs / SLOT_US) - (slots.length - 1 - slot)) * SLOT_US

@@ -18,6 +18,7 @@ import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import type { StageHandlers } from '../stage/figureProps.ts'
 import { StageView } from '../stage/StageView.tsx'
+import { SideCaption } from './Caption.tsx'
 import { ClientCells } from './ClientCells.tsx'
 import { type OpenMenu, type Toolbox, useToolState } from './useTools.ts'
 
@@ -59,7 +60,12 @@ function chooseHints({ database, settings, manual }: Frame): Hints {
   return settings.workloadEveryUs === 0 ? BY_HAND_HINTS : DATABASE_HINTS
 }
 
-const drawCells = (isOther: boolean) => <ClientCells isCompared={isOther} />
+const drawFooter = (isOther: boolean) => (
+  <>
+    <ClientCells isCompared={isOther} />
+    <SideCaption isCompared={isOther} />
+  </>
+)
 
 export function Scene({ toolbox }: { readonly toolbox: Toolbox }) {
   const box = useRef<HTMLDivElement>(null)
@@ -71,7 +77,7 @@ export function Scene({ toolbox }: { readonly toolbox: Toolbox }) {
     <>
       <Hint actor={toolbox.actor} />
       <CollisionSubject>
-        <StageView ref={box} handlers={handlers} tool={tool} footer={drawCells}>
+        <StageView ref={box} handlers={handlers} tool={tool} footer={drawFooter}>
           <ToolOverlay toolbox={toolbox} box={box} stroke={stroke} />
         </StageView>
       </CollisionSubject>

@@ -59,7 +59,7 @@ export const Toolbar = memo(function Toolbar({ actor, sandbox, hasRequests = tru
   const { requests = [], triggers = [], incidents = [] } = sandbox ?? {}
   const workspace = useWorkspace()
   const current = useToolState(actor).context.tool
-  const hasFaults = useLabPart(({ frame }) => canHeal(frame))
+  const hasFaults = useLabPart(canHeal)
   const isManual = useLabPart(({ frame }) => frame.manual !== undefined)
   const hasManualMode = useLabPart(canGoManual)
   const isDesignWithRegions = useLabPart(({ frame }) => frame.flow !== null && hasRegions(frame.cluster.map))

@@ -2,7 +2,7 @@
 
 import { group } from 'd3-array'
 import { split } from '../../../kit/chaos/partitions.ts'
-import type { Command } from '../../../kit/engineTypes.ts'
+import type { Command, Link } from '../../../kit/engineTypes.ts'
 import type { Frame, MenuItem, RunInfo } from '../../../lab/run/frame.ts'
 import type { SandboxEdit } from '../../../lab/session/sandbox/picture.ts'
 import { areCut, linksBetween, nodeOf } from '../../actions/names.ts'
@@ -183,19 +183,18 @@ function isolationChoices({ frame }: Scene, node: string): Choice[] {
 function linkChoices(scene: Scene, target: StageLink): Choice[] {
   const { a, b } = target
   const { both: links, forth, back } = listLinks(target)
-  const affects = (kind: Command['kind']) => (command: Command) =>
-    command.kind === kind &&
-    'links' in command &&
-    command.links !== 'all' &&
-    command.links.some((link) => links.some(([from, to]) => link[0] === from && link[1] === to))
-  const healing = heal('Heal', findFaults(scene, affects('cut')), 'crash')
+  const covers = (others: readonly Link[] | 'all') =>
+    others !== 'all' && others.some((link) => links.some(([from, to]) => link[0] === from && link[1] === to))
+  const cuts = scene.frame.cluster.walls.filter((wall) => covers(wall.links)).map(({ fault }) => fault)
+  const delays = findFaults(scene, (command) => command.kind === 'latency' && covers(command.links))
+  const healing = heal('Heal', cuts, 'crash')
   if (healing !== null) return [healing]
   const us = slowUs(SLOW_LINK, scene)
   return [
     choice('Cut the link', { kind: 'cut', name: `${a}–${b} cut`, links }, 'crash'),
     choice(`Cut only ${a} → ${b}`, { kind: 'cut', name: `${a}→${b} cut`, links: forth }),
     choice(`Cut only ${b} → ${a}`, { kind: 'cut', name: `${b}→${a} cut`, links: back }),
-    heal('Restore the link’s speed', findFaults(scene, affects('latency')), 'slow') ??
+    heal('Restore the link’s speed', delays, 'slow') ??
       choice(
         `Slow the link to ${us / 1000} ms`,
         { kind: 'latency', links, latency: { kind: 'constant', us } },

@@ -5,6 +5,7 @@ import { type Account, NO_HARM } from '../../../lab/explain/account/picture.ts'
 import type { Lab } from '../../../lab/remote/lab.ts'
 import type { SandboxPicture } from '../../../lab/session/sandbox/picture.ts'
 import type { LabState } from '../../../lab/session/state.ts'
+import { labelProse } from '../../state/nodeLabels.ts'
 import type { Player } from '../../state/player.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 
@@ -23,6 +24,8 @@ export interface Accounts {
   readonly tree: LabState['tree'] | null
 }
 
+const NO_ACCOUNTS: Accounts = { atPlayhead: NO_ACCOUNT, furthest: NO_ACCOUNT, tree: null }
+
 /** Returns the sandbox controls for the current system, or null while they are loading. */
 export function useSandboxPicture(isReady = true): SandboxPicture | null {
   const { lab } = useWorkspace()
@@ -39,25 +42,25 @@ export function useSandboxPicture(isReady = true): SandboxPicture | null {
   return loaded?.system === system ? loaded.picture : null
 }
 
-export function useAccounts(isReady = true): Accounts {
+/** With `isCompared`, the accounts of a comparison's second side. */
+export function useAccounts(isReady = true, isCompared = false): Accounts {
   const { lab, player } = useWorkspace()
-  const [accounts, setAccounts] = useState<Accounts>({
-    atPlayhead: NO_ACCOUNT,
-    furthest: NO_ACCOUNT,
-    tree: null,
-  })
-  useEffect(
-    () =>
-      !isReady
-        ? undefined
-        : followAccount(lab, player, (atPlayhead, tree) =>
-            setAccounts(({ furthest, tree: before }) => {
-              const isRewound = tree === before && isBefore(atPlayhead, furthest)
-              return { atPlayhead, furthest: isRewound ? furthest : atPlayhead, tree }
-            }),
-          ),
-    [lab, player, isReady],
-  )
+  const [accounts, setAccounts] = useState(NO_ACCOUNTS)
+  const target = useLabPart(({ compare }) => (isCompared ? JSON.stringify(compare?.against) : ''))
+  useEffect(() => {
+    if (!isReady || target === undefined) return
+    const fetch = async () => (isCompared ? ((await lab.comparedAccount()) ?? NO_ACCOUNT) : lab.account())
+    const stop = followAccount(lab, player, fetch, (atPlayhead, tree) =>
+      setAccounts(({ furthest, tree: before }) => {
+        const isRewound = tree === before && isBefore(atPlayhead, furthest)
+        return { atPlayhead, furthest: isRewound ? furthest : atPlayhead, tree }
+      }),
+    )
+    return () => {
+      stop()
+      setAccounts(NO_ACCOUNTS)
+    }
+  }, [lab, player, isReady, isCompared, target])
   return accounts
 }
 
@@ -73,10 +76,12 @@ function isBefore(a: Account, b: Account): boolean {
 function followAccount(
   lab: Lab,
   player: Player,
+  fetch: () => Promise<Account>,
   show: (account: Account, tree: LabState['tree']) => void,
 ): () => void {
   let asked = { tree: undefined as unknown, place: '', atMs: 0 }
   let isWaiting = false
+  let isStopped = false
   const refresh = () => {
     const { tree, frame } = lab.getState()
     const place = `${frame.row} ${frame.atUs}`
@@ -86,15 +91,17 @@ function followAccount(
     if (isWaiting || (tree === asked.tree && (place === asked.place || !isDue))) return
     asked = { tree, place, atMs: performance.now() }
     isWaiting = true
-    void lab.account().then((account) => {
+    void fetch().then((account) => {
+      if (isStopped) return
       isWaiting = false
-      show(account, lab.getState().tree)
+      show(labelProse(lab.getState(), account), lab.getState().tree)
       refresh()
     })
   }
   const stops = [lab.subscribe(refresh), player.subscribe(refresh)]
   refresh()
   return () => {
+    isStopped = true
     for (const stop of stops) stop()
   }
 }

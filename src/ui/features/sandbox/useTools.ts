@@ -3,10 +3,13 @@
 import { useMemo, useRef, useState, useSyncExternalStore } from 'react'
 import { createTools, type Tool, type Tools } from '../../../lab/session/sandbox/tools.ts'
 import type { LabState } from '../../../lab/session/state.ts'
+import { listOtherSideRepairs } from '../../actions/faults.ts'
 import { nodeOf } from '../../actions/names.ts'
 import { changeRun, holdPlayback } from '../../actions/playback.ts'
 import { nameWithRegion } from '../../actions/regions.ts'
 import { isGroup, type StageItem } from '../../base/selectable.ts'
+import { labelNodes } from '../../state/nodeLabels.ts'
+import { frameOfSide, listAffectedFrames, sharesActions } from '../../state/sides.ts'
 import { useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { type Choice, findMessage, listChoices, mergeChoices, partitionOf } from './commands.ts'
 
@@ -55,23 +58,29 @@ export function useToolState(actor: Tools): ReturnType<Tools['getSnapshot']> {
  * Fetches the menu entries for a target. The frame is read before the lab is queried, because pausing can move the
  * playhead past a message's arrival.
  */
-async function fetchChoices(
-  workspace: Workspace,
+export async function fetchChoices(
+  workspace: Pick<Workspace, 'lab'>,
   target: StageItem,
   latencyUs: number,
 ): Promise<readonly Choice[]> {
   const { lab } = workspace
-  const { frame, run } = lab.getState()
+  const state = lab.getState()
+  const frame = frameOfSide(state, target.isCompared)
   if (isGroup(target)) {
-    const servers = target.servers.map(async (id) => ({
+    const { servers: ids, ...side } = target
+    const servers = ids.map(async (id) => ({
       name: nameServer(frame, id),
-      choices: await fetchChoices(workspace, { kind: 'node', id }, latencyUs),
+      choices: await fetchChoices(workspace, { ...side, kind: 'node', id }, latencyUs),
     }))
     return mergeChoices(await Promise.all(servers))
   }
   // Only a node needs the items. Every target waits for the lab, so that a click cannot overtake an earlier one.
-  const items = await lab.menu(target.kind === 'node' ? target.id : null)
-  return listChoices({ frame, run, latencyUs }, target, items)
+  const items = await lab.menu(target.kind === 'node' ? target.id : null, target.isCompared)
+  const repairs = listOtherSideRepairs(state, target).map(({ title, command }) => ({
+    title,
+    does: { commands: [command] },
+  }))
+  return listChoices({ frame, run: state.run, latencyUs }, target, items).toSpliced(1, 0, ...repairs)
 }
 
 function nameServer({ flow, cluster }: LabState['frame'], id: string): string {
@@ -110,13 +119,14 @@ async function showMenu(
   setMenu({ target, title, choices, close, choose })
 }
 
-function describe({ frame, compare }: LabState, target: StageItem): string {
+function describe(state: LabState, target: StageItem): string {
+  const frame = frameOfSide(state, target.isCompared)
   if (target.kind === 'link') return `Link ${target.a}–${target.b}`
   if (target.kind === 'node') {
     const { label = target.id, role } = nodeOf(frame, target.id) ?? {}
     const name = frame.flow === null ? label : nameWithRegion(target.id, frame.cluster.map)
-    // A node can have another role on the other side.
-    return role && compare === null ? `${name}, ${role}` : name
+    // A branch's side offers the first side's actions, and a node can have another role there.
+    return role && (state.compare === null || sharesActions(state)) ? `${name}, ${role}` : name
   }
   const message = findMessage(frame, target.id)
   return message ? `${message.caption}, ${message.from} to ${message.to}` : 'Message'
@@ -139,17 +149,21 @@ export async function sendRequest(
   action: string,
   target: StageItem,
 ): Promise<unknown> {
-  const items = target.kind === 'node' ? await lab.menu(target.id) : []
+  const items = target.kind === 'node' ? await lab.menu(target.id, target.isCompared) : []
   const item = items.find(({ id }) => id === action)
   if (item !== undefined) return lab.inject(item.command)
   const isClient = target.kind === 'node' && nodeOf(lab.getState().frame, target.id)?.glyph === 'client'
   return view.set({
-    notice: isClient ? `${target.id} cannot do that now` : 'Requests come from clients. Pick one',
+    notice: isClient
+      ? `${labelNodes(lab.getState(), target.id)} cannot do that now`
+      : 'Requests come from clients. Pick one',
   })
 }
 
 function partition(workspace: Workspace, side: readonly string[]): void {
-  const cut = partitionOf(workspace.lab.getState().frame, side)
-  if (cut === null) workspace.view.set({ notice: 'There is no working link between those two sides' })
+  const [cut] = listAffectedFrames(workspace.lab.getState()).flatMap(
+    (frame) => partitionOf(frame, side) ?? [],
+  )
+  if (cut === undefined) workspace.view.set({ notice: 'There is no working link between those two sides' })
   else changeRun(workspace, () => workspace.lab.inject(cut))
 }

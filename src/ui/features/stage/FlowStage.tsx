@@ -26,7 +26,7 @@ export function FlowStage(props: FigureProps) {
 }
 
 /** Undefined for a run without a board, such as a lesson. */
-function useRunningBoard(): Board | undefined {
+function useRunningBoard(isCompared: boolean): Board | undefined {
   const { lab } = useWorkspace()
   const canvas = useLabPart(({ board }) => board.canvas)
   const stored = useLabPart(({ board, line }) => (line?.isOwn ? board.design : null))
@@ -43,11 +43,18 @@ function useRunningBoard(): Board | undefined {
   const startsOnBoard = useLabPart(({ scenario }) => !scenario.id.endsWith('/sandbox')) && stored !== null
   const isDrawn = Object.keys(canvas.positions).length + canvas.notes.length + canvas.groups.length > 0
   const design = own && (startsOnBoard || isDrawn || own.components.length > MAX_UNARRANGED) ? own : undefined
-  return useMemo(() => design && { design, canvas }, [design, canvas])
+  // As text, because every frame brings a new copy, and the layout must not be redone for each.
+  const compared = useLabPart(({ compare }) =>
+    isCompared && compare?.design ? JSON.stringify(compare.design) : null,
+  )
+  return useMemo(
+    () => design && { design: compared === null ? design : JSON.parse(compared), canvas },
+    [design, compared, canvas],
+  )
 }
 
 function LiveFlow(props: FigureProps) {
-  const board = useRunningBoard()
+  const board = useRunningBoard(props.isCompared === true)
   const [zoomed, setZoomed] = useState<string | null>(null)
   const figure = useLiveFigure(props)
   if (zoomed !== null)

@@ -6,6 +6,7 @@ import type { LabState } from '../../../lab/session/state.ts'
 import { Boundary } from '../../base/Boundary.tsx'
 import { formatDuration } from '../../base/format.ts'
 import { lazyView } from '../../base/lazy.ts'
+import type { StageItem } from '../../base/selectable.ts'
 import { usePageLayout } from '../../base/usePageLayout.ts'
 import { DATABASE_MARKS } from '../../figures/database/databaseMarks.tsx'
 import { FLOW_MARKS } from '../../figures/flow/flowMarks.tsx'
@@ -14,6 +15,7 @@ import { NO_SUBJECTS, SubjectContext } from '../../figures/shared/subject.ts'
 import { LegendContext, listCardMarks } from '../../figures/stage/cardMarks.tsx'
 import { findNetworkFault } from '../../figures/stage/scene.ts'
 import { usePlaying } from '../../state/player.ts'
+import { sharesActions } from '../../state/sides.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
 import { ClusterStage } from './ClusterStage.tsx'
 import type { FigureProps, StageHandlers } from './figureProps.ts'
@@ -42,7 +44,8 @@ interface Props {
 export const StageView = memo(function StageView({ handlers, ref, tool, footer, children }: Props) {
   const selecting = useSelectingHandlers()
   const own = handlers ?? selecting
-  const shared = useMemo(() => withoutMessages(own), [own])
+  const isShared = useLabPart(sharesActions)
+  const shared = useMemo(() => forSecondSide(own, isShared), [own, isShared])
   const selected = useViewPart((view) => view.selection)
   const legend = useLabPart(({ sim }) => sim.legend)
   const figure = useRef<HTMLDivElement>(null)
@@ -55,6 +58,7 @@ export const StageView = memo(function StageView({ handlers, ref, tool, footer, 
             {(frame, isOther) => (
               <Figure
                 frame={frame}
+                isCompared={isOther}
                 handlers={isOther ? shared : own}
                 selected={isOther && selected?.kind === 'message' ? null : selected}
               />
@@ -69,12 +73,13 @@ export const StageView = memo(function StageView({ handlers, ref, tool, footer, 
   )
 })
 
-/** Both sides have the same nodes, links and faults. Messages are each side's own. */
-function withoutMessages({ onSelect, onMenu, ...rest }: StageHandlers): StageHandlers {
+/** Both sides have the same nodes and links. Messages are each side's own. */
+function forSecondSide({ onSelect, onMenu, ...rest }: StageHandlers, isShared: boolean): StageHandlers {
+  const mark = (item: StageItem): StageItem => (isShared ? { ...item, isCompared: true } : item)
   return {
     ...rest,
-    ...(onSelect && { onSelect: (item) => item?.kind === 'message' || onSelect(item) }),
-    ...(onMenu && { onMenu: (item, place) => item.kind === 'message' || onMenu(item, place) }),
+    ...(onSelect && { onSelect: (item) => item?.kind === 'message' || onSelect(item && mark(item)) }),
+    ...(onMenu && { onMenu: (item, place) => item.kind === 'message' || onMenu(mark(item), place) }),
   }
 }
 

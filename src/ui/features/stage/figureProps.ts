@@ -8,6 +8,8 @@ export type StageHandlers = Pick<StageProps, 'onSelect' | 'onMenu' | 'onHeal'>
 
 export interface FigureProps {
   readonly frame: Frame
+  /** Set on the second side of a comparison. */
+  readonly isCompared?: boolean
   /** Null for a static figure, which is not interactive and does not follow the playhead. */
   readonly handlers: StageHandlers | null
   readonly selected: StageItem | null

@@ -1,5 +1,5 @@
 // The clock and timeline of the playback bar. Leaders, user actions and failures are marked on the part of the timeline
-// that has already been played.
+// that has already been played. In a comparison, the first side's marks are above the track and the second's below.
 
 import { type CSSProperties, memo, useRef } from 'react'
 import type { Account } from '../../../lab/explain/account/picture.ts'
@@ -8,6 +8,7 @@ import { formatSeconds, formatSimTime } from '../../base/format.ts'
 import { useBox } from '../../figures/shared/useBox.ts'
 import { useSlider } from '../../figures/shared/useSlider.ts'
 import { useFurthestSeenUs } from '../../state/hooks/useFurthestSeenUs.ts'
+import { labelProse } from '../../state/nodeLabels.ts'
 import { useMoment } from '../../state/player.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 
@@ -24,10 +25,11 @@ const share = (us: number, endUs: number): string => `${(100 * us) / endUs}%`
 
 interface Props {
   readonly account?: Marked | undefined
+  readonly otherAccount?: Marked | undefined
   readonly hasClock?: boolean
 }
 
-export function Timeline({ account = NO_ACCOUNT, hasClock = true }: Props) {
+export function Timeline({ account = NO_ACCOUNT, otherAccount, hasClock = true }: Props) {
   const { player } = useWorkspace()
   const box = useRef<HTMLDivElement>(null)
   const { width } = useBox(box)
@@ -36,6 +38,7 @@ export function Timeline({ account = NO_ACCOUNT, hasClock = true }: Props) {
   // A story is short and finite, so it fills the whole axis and uses a more precise clock.
   const storyUs = useLabPart(({ isSandbox, run }) => (isSandbox ? null : run.endUs))
   const isLocalView = useLabPart(({ seen }) => seen !== null)
+  const hasSides = useLabPart(({ compare }) => compare !== null) && otherAccount !== undefined && !isLocalView
   const format = storyUs === null ? formatSeconds : formatSimTime
   const endUs = storyUs ?? (Math.floor(seenUs / AXIS_STEP_US + 0.1) + 1) * AXIS_STEP_US
   const slider = useSlider(box, {
@@ -52,9 +55,11 @@ export function Timeline({ account = NO_ACCOUNT, hasClock = true }: Props) {
           {format(atUs)}
         </time>
       )}
+      {hasSides && <SideNames />}
       <div
         ref={box}
         className="timeline"
+        data-has-sides={hasSides || undefined}
         role="slider"
         tabIndex={0}
         aria-label="Time"
@@ -69,6 +74,7 @@ export function Timeline({ account = NO_ACCOUNT, hasClock = true }: Props) {
           style={{ clipPath: `inset(-30px ${share(endUs - seenUs, endUs)} -30px -12px)` }}
         >
           <Marks account={isLocalView ? NO_ACCOUNT : account} endUs={endUs} widthPx={width} />
+          {hasSides && <Marks account={otherAccount} endUs={endUs} widthPx={width} isCompared />}
         </div>
         <i className="timeline-thumb" style={{ left: share(atUs, endUs) }} />
       </div>
@@ -76,12 +82,30 @@ export function Timeline({ account = NO_ACCOUNT, hasClock = true }: Props) {
   )
 }
 
-const Marks = memo(function Marks(props: { account: Marked; endUs: number; widthPx: number }) {
-  const { account, endUs, widthPx } = props
-  const bands = useLabPart(({ run }) => run.bands)
+function SideNames() {
+  const first = useLabPart(({ compare }) => compare?.sides[0].name)
+  const second = useLabPart(({ compare }) => compare?.sides[1].name)
+  return (
+    <div className="timeline-sides" aria-hidden>
+      <span>{first}</span>
+      <span>{second}</span>
+    </div>
+  )
+}
+
+interface MarksProps {
+  readonly account: Marked
+  readonly endUs: number
+  readonly widthPx: number
+  readonly isCompared?: boolean
+}
+
+const Marks = memo(function Marks({ account, endUs, widthPx, isCompared = false }: MarksProps) {
+  const { lab } = useWorkspace()
+  const bands = useLabPart(({ run, compare }) => (isCompared && compare ? compare : run).bands)
   const at = (us: number): CSSProperties => ({ left: share(us, endUs) })
   return (
-    <>
+    <div className="timeline-lane" data-lane={Number(isCompared)}>
       {bands.map(({ fromUs, untilUs, hue, label }) => (
         <span
           key={`${label} ${fromUs}`}
@@ -89,7 +113,9 @@ const Marks = memo(function Marks(props: { account: Marked; endUs: number; width
           data-hue={hue ?? undefined}
           style={{ ...at(fromUs), width: share(untilUs - fromUs, endUs) }}
         >
-          {((untilUs - fromUs) / endUs) * widthPx > MIN_LABELED_PX && <small>{label}</small>}
+          {((untilUs - fromUs) / endUs) * widthPx > MIN_LABELED_PX && (
+            <small>{labelProse(lab.getState(), label)}</small>
+          )}
         </span>
       ))}
       {account.actions.map((each) => {
@@ -101,6 +127,6 @@ const Marks = memo(function Marks(props: { account: Marked; endUs: number; width
         .map(({ atUs }, i) => (
           <i key={i} className="timeline-harm" style={at(atUs)} />
         ))}
-    </>
+    </div>
   )
 })

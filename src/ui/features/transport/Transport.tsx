@@ -62,6 +62,8 @@ export function SpeedButton() {
 interface FullProps {
   /** The "What happened" summary. Its actions and failures are marked on the timeline. */
   readonly account?: Account
+  /** The same for the second side of a comparison. */
+  readonly otherAccount?: Account
   readonly onStep: (step: 1 | -1) => void
   readonly isStopped?: boolean
   /** Takes the place of the seed. */
@@ -70,6 +72,7 @@ interface FullProps {
 
 export const FullTransport = memo(function FullTransport({
   account,
+  otherAccount,
   onStep,
   isStopped = false,
   children,
@@ -83,7 +86,7 @@ export const FullTransport = memo(function FullTransport({
       <button type="button" className="btn" onClick={() => onStep(1)}>
         <StepForward size={18} aria-hidden /> Next
       </button>
-      <Timeline account={account} />
+      <Timeline account={account} otherAccount={otherAccount} />
       <SpeedButton />
       {children ?? (account && <Seed />)}
     </Transport>

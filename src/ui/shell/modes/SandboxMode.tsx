@@ -13,7 +13,7 @@ import { ActionsButton } from '../../actions/Menus.tsx'
 import { lazyView } from '../../base/lazy.ts'
 import { DocumentTitle } from '../../features/header/DocumentTitle.tsx'
 import { Header } from '../../features/header/Header.tsx'
-import { Caption } from '../../features/sandbox/Caption.tsx'
+import { Caption, SideAccounts } from '../../features/sandbox/Caption.tsx'
 import { Keys } from '../../features/sandbox/Keys.tsx'
 import { ManualPanel, MoveCaption, MoveTransport } from '../../features/sandbox/Manual.tsx'
 import { listSandboxMenu } from '../../features/sandbox/menu.ts'
@@ -21,7 +21,7 @@ import { RunLimit } from '../../features/sandbox/RunLimit.tsx'
 import { Scene } from '../../features/sandbox/Scene.tsx'
 import { Toolbar } from '../../features/sandbox/Toolbar.tsx'
 import { useExperiment } from '../../features/sandbox/useExperiment.ts'
-import { useSandboxPicture } from '../../features/sandbox/useSandbox.ts'
+import { useAccounts, useSandboxPicture } from '../../features/sandbox/useSandbox.ts'
 import { useToolbox } from '../../features/sandbox/useTools.ts'
 import { StageView } from '../../features/stage/StageView.tsx'
 import { FullTransport } from '../../features/transport/Transport.tsx'
@@ -62,6 +62,7 @@ function Experiment({ sandbox }: { readonly sandbox: SandboxPicture }) {
   const isTracing = useViewPart((view) => view.traced !== null)
   const isWriting = useIsWriting()
   const isCompared = useLabPart(({ compare }) => compare !== null)
+  const others = useAccounts(isCompared, true)
   const wantsEditor = useViewPart((view) => view.isEditingCluster)
   const isEditing = useLabPart(canEditCluster) && wantsEditor
   const manual = useLabPart(({ frame }) => frame.manual)
@@ -84,7 +85,7 @@ function Experiment({ sandbox }: { readonly sandbox: SandboxPicture }) {
         isManual && !isWriting ? (
           <MoveTransport />
         ) : (
-          <FullTransport account={accounts.furthest} onStep={step} />
+          <FullTransport account={accounts.furthest} otherAccount={others.furthest} onStep={step} />
         )
       }
     >
@@ -97,7 +98,9 @@ function Experiment({ sandbox }: { readonly sandbox: SandboxPicture }) {
         <>
           <Keys tools={toolbox.actor} onStep={step} />
           <Toolbar actor={toolbox.actor} sandbox={sandbox} />
-          <Scene toolbox={toolbox} />
+          <SideAccounts value={[accounts.atPlayhead, others.atPlayhead]}>
+            <Scene toolbox={toolbox} />
+          </SideAccounts>
           {isManual && <MoveCaption />}
           {!isCompared && !isManual && (
             <Caption account={captioned} onWhy={() => workspace.view.set({ traced: 'why' })} />

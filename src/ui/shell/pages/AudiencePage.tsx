@@ -13,7 +13,7 @@ import { HELLO_MS, listen, type Move, post } from '../../features/present/messag
 import { Options } from '../../features/present/Options.tsx'
 import { PastChart } from '../../features/present/PastChart.tsx'
 import { type ClickerKeys, PAGE_KEYS, useClicker } from '../../features/present/useClicker.ts'
-import { Caption as EventCaption } from '../../features/sandbox/Caption.tsx'
+import { Caption as EventCaption, SideAccounts, SideCaption } from '../../features/sandbox/Caption.tsx'
 import { useAccounts } from '../../features/sandbox/useSandbox.ts'
 import { StageView, WATCH_ONLY } from '../../features/stage/StageView.tsx'
 import { Caption, StepTransport } from '../../features/transport/Transport.tsx'
@@ -88,6 +88,7 @@ function Slide({ cue, onMove }: Props) {
   const title = useLabPart(({ scenario }) => scenario.title)
   const hasSteps = useLabPart(({ isSandbox, isOwnStory }) => !isSandbox || isOwnStory)
   const hasRequirements = useLabPart(isChallenge)
+  const isCompared = useLabPart(({ compare }) => compare !== null)
   const hasChart = useLabPart(({ frame }) => frame.flow !== null)
   const hasQuestion = useLabPart(
     ({ run, frame }) => run.predict !== null && (run.predict.row === frame.row || cue.ending !== null),
@@ -142,9 +143,9 @@ function Slide({ cue, onMove }: Props) {
         )
       }
     >
-      <StageView handlers={WATCH_ONLY} />
+      {!hasSteps && isCompared ? <CaptionedSides /> : <StageView handlers={WATCH_ONLY} />}
       {hasChart && <PastChart />}
-      {!hasSteps && <LatestEvent />}
+      {!hasSteps && !isCompared && <LatestEvent />}
       <KeyFigures hasClock />
     </Shell>
   )
@@ -158,6 +159,16 @@ function FollowUp({ question, findings }: NonNullable<Cue['followUp']>) {
         <p key={text}>{text}</p>
       ))}
     </section>
+  )
+}
+
+const drawCaption = (isOther: boolean) => <SideCaption isCompared={isOther} />
+
+function CaptionedSides() {
+  return (
+    <SideAccounts value={[useAccounts().atPlayhead, useAccounts(true, true).atPlayhead]}>
+      <StageView handlers={WATCH_ONLY} footer={drawCaption} />
+    </SideAccounts>
   )
 }
 
