@@ -169,6 +169,19 @@ describe('a reason', () => {
     expect(reason.atUs).toBeLessThan(1_900_000)
   })
 
+  test('of a stale read tells a refill before a queued write from a missed invalidation', async () => {
+    const { outcome } = await runFile('stale-cause', 3_000)
+    expect(outcome.harms[0].explanation).toMatch(/^c .*refilled.*queued write[^.]*\.$/)
+    const design = [
+      'u: users [rate=60/s, keys=3, routing=round-robin]',
+      'c: cache * 2',
+      'db: database',
+      'u -> c',
+      'c -> db',
+    ]
+    expect((await runDesign(design, '3000')).outcome.harms[0].explanation).not.toMatch(/queued/)
+  })
+
   test('is dated by the incident, not by its fix', async () => {
     const design = ['u: users [rate=100/s]', 'api: service [workers=1, service-time=20ms]', 'u -> api']
     const { reason, account } = await runDesign(design, '8000 degrade api slower=0.1; 12000')

@@ -129,6 +129,14 @@ export function mayBeAcknowledged(entries: Entries, n: number, beforeRow: number
   return archive !== null || recent.some(isAcknowledgment)
 }
 
+/** When the request's job was last enqueued, or 0 if that entry has been packed. */
+export function findEnqueuedUs(entries: Entries, { n, size }: RequestId): number {
+  const { recent = [] } = entries.partitions[partitionOf(entries, n)] ?? {}
+  return (
+    recent.findLast(({ fact }) => fact.kind === 'enqueued' && fact.n === n && fact.size === size)?.atUs ?? 0
+  )
+}
+
 type Row = readonly [
   shape: number,
   rowStep: number,

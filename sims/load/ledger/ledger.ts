@@ -274,7 +274,11 @@ function recordRead(
     ledger.shards[store]?.newest ?? asProcess(world.nodes[store]!, 'store').disk
   const newer = ledger.backingStores[node]!.find((store) => (versionsAt(store)[name] ?? 0) > version)
   if (newer === undefined) return
-  const mechanism = describeStaleRead(world, world.nodes[node]!, ledger.shards[newer] ?? null, read)
+  const mechanism = describeStaleRead(world, world.nodes[node]!, ledger.shards[newer] ?? null, {
+    key,
+    version,
+    enqueuedUs: ledger.recentWrites[newer]!.enqueuedUs[key],
+  })
   add(ledger.outdatedNumbers, read.n % OUTDATED_BITS)
   const { row, nowUs: atUs } = world
   ledger.outdatedReads[requestKey(read)] = { n: read.n, node, key, version, row, atUs, mechanism }
@@ -339,5 +343,5 @@ function recordCrash(ledger: Ledger, world: WorldView, index: number): void {
 function append(ledger: Ledger, { row, nowUs }: WorldView, node: number, fact: Fact): void {
   addEntry(ledger.entries, { row, atUs: nowUs }, node, fact)
   const writes = ledger.recentWrites[node]!
-  if (writes !== null && fact.kind === 'stored') addRecentWrite(writes, fact, row)
+  if (writes !== null && fact.kind === 'stored') addRecentWrite(writes, ledger.entries, fact, row)
 }

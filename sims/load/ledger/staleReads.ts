@@ -10,6 +10,8 @@ import type { ShardRecord } from './shards.ts'
 interface Read {
   readonly key: number
   readonly version: number
+  /** When the newer write was enqueued, if it came through a queue. */
+  readonly enqueuedUs: number | undefined
 }
 
 /** `shard` is the replicated shard that has the newer version, or null for an unreplicated store. */
@@ -39,7 +41,7 @@ function describeCacheHit(
   { nodes }: WorldView,
   cache: NodeView<'cache'>,
   shard: ShardRecord | null,
-  { key, version }: Read,
+  { key, version, enqueuedUs = Number.POSITIVE_INFINITY }: Read,
 ): string {
   const { entries } = cache.memory!
   const { box } = boxPlan(cache)
@@ -50,6 +52,8 @@ function describeCacheHit(
   const writer = nodes.find(({ id }) => id === bypass?.from)
   if (writer && bypass!.version > version && box in boxPlan(writer).calls)
     return `A write bypassed ${box} without invalidating its entry, so ${box} kept serving the old value.`
+  if ((entries.purgedUs[key] ?? -1) >= enqueuedUs)
+    return `${box} dropped the key for a write, but was refilled before the queued write was stored.`
   return version < floorOf(entries, key)
     ? `A late fill put the old value back into ${box} after the write had invalidated it.`
     : `The server of ${box} that answered had not heard of the write, so it served the old value.`

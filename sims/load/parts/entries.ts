@@ -19,12 +19,14 @@ export interface Entries {
   list: (Entry | null)[]
   /** For each key, the latest written version that the cache knows of. */
   floors: Record<number, number>
+  /** For each key, when a write without a version last passed. Only the observer reads this. */
+  purgedUs: Record<number, number>
 }
 
 export type MissReason = 'absent' | 'stale' | 'written' | 'longTail'
 
 export function noEntries(): Entries {
-  return { order: emptyLru(), list: [], floors: {} }
+  return { order: emptyLru(), list: [], floors: {}, purgedUs: {} }
 }
 
 export function floorOf({ floors }: Entries, key: number): number {

@@ -230,6 +230,7 @@ function onCallsDone(memory: CacheMemory, at: number, ctx: LoadCtx): void {
   if (key !== undefined && job.why === '' && job.found === null && cachePlan(ctx).isUnversioned)
     cacheResponse(memory, at, key, ctx)
   const { why, cause, found } = job
+  if (key !== undefined && writes && found === null) memory.entries.purgedUs[key] = ctx.now()
   finishRequest(memory, at, ctx)
   if (key === undefined) return
   if (writes) return afterWrite(memory, key, why !== '', job.from === null, ctx)
@@ -333,6 +334,7 @@ function invalidate(
 ): void {
   const entry = entryOf(memory.entries, key)
   raiseFloor(memory.entries, key, version)
+  if (version === 0) memory.entries.purgedUs[key] = ctx.now()
   if (entry === null || (entry.version >= version && !cachePlan(ctx).isUnversioned)) return
   drop(memory.entries, key)
   ctx.note('invalidates', key, version)
