@@ -21,10 +21,10 @@ import {
 } from './reasonText.ts'
 
 /** The latest reason for each kind of cause. */
-export type RecentReasons = Record<string, { readonly untilUs: number; readonly reason: RecordedReason }>
+export type RecentReasons = Record<string, { readonly atUs: number; readonly reason: RecordedReason }>
 
 /** Following a request searches queues, so the failures of this long with the same cause share one reason. */
-const SAMPLE_US = 20_000
+const SAMPLE_US = 100_000
 /** A flow can return to a component, so a chain of calls is followed only this far. */
 const MAX_DEPTH = 12
 /** A wait explains a call if it takes up this share of it. */
@@ -37,9 +37,10 @@ export function explainCause(
   request: RequestId,
 ): RecordedReason {
   const key = `${cause.why} ${cause.node} ${cause.callee}`
-  if (world.nowUs >= (recent[key]?.untilUs ?? 0))
+  const latestUs = recent[key]?.atUs ?? Number.NEGATIVE_INFINITY
+  if (world.nowUs - latestUs >= SAMPLE_US || latestUs < world.disturbedUs)
     recent[key] = Object.freeze({
-      untilUs: world.nowUs + SAMPLE_US,
+      atUs: world.nowUs,
       reason: follow(world as WorldView & View, cause, request, 0),
     })
   return recent[key]!.reason
@@ -78,10 +79,8 @@ function findWait(server: Server, request: RequestId | null, nowUs: number): Wai
     return { why: 'queued', ...since(queued), resource: findExhausted(server.memory!, boxPlan(server)) }
   const held = delayed.find(({ waiting }) => isAsked(waiting))
   if (held) return { why: 'delayed', ...since(held.waiting) }
-  const job = least(
-    jobs.list.filter((each) => each !== null).filter((each) => !each.isDetached && matches(each)),
-    ({ atUs }) => atUs,
-  )
+  const isOpen = (each: Job | null): each is Job => each !== null && !each.isDetached && matches(each)
+  const job = request ? jobs.list.find(isOpen) : least(jobs.list.filter(isOpen), ({ atUs }) => atUs)
   const wait = job ? findJobWait(server, job, nowUs) : null
   return wait && job!.isUncounted ? { ...wait, failedOpen: server.id } : wait
 }

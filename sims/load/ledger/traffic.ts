@@ -174,10 +174,7 @@ export function recordFailure(
   cause: Cause | null,
 ): void {
   const reason = cause && explainCause(tally.reasons, world, cause, request)
-  recordIncident(incidents, world, reason && `${reason.text}.`, {
-    request: request.n,
-    ...(reason && { reason }),
-  })
+  recordIncident(incidents, world, null, reason ? { request: request.n, reason } : { request: request.n })
 }
 
 export function abandonRequests(tally: Tally, node: number, nowUs: number): void {

@@ -2,6 +2,7 @@
 // the replies' `$meta`. No handler acts on a cause; the observer turns it into a reason.
 
 import type { NodeId } from '../../../src/kit/index.ts'
+import { callEpoch } from './epochs.ts'
 import type { Answer, FailureReason } from './messages.ts'
 
 export type Resource = 'workers' | 'threads'
@@ -38,6 +39,7 @@ export function isLongestWait(job: { readonly wait: Wait | null }, waitUs: numbe
   return waitUs > (job.wait?.waitUs ?? MIN_WAIT_US)
 }
 
+/** Completes a new reply. */
 export function withCause(answer: Answer, cause: Cause): Answer {
-  return { ...answer, $meta: Object.freeze({ call: 0, job: 0, ...answer.$meta, cause }) }
+  return Object.assign(answer, { $meta: { call: callEpoch(answer), job: 0, cause } })
 }

@@ -4,11 +4,12 @@ import type { World } from '../../engine/world.ts'
 import type { Sim } from '../system/sim.ts'
 import { pluralize } from '../system/words.ts'
 import { formatThousands } from '../util/result.ts'
-import { countCause, sumCauses, summarizeCauses } from './causes.ts'
+import { type CauseCounts, countCause, sumCauses, summarizeCauses } from './causes.ts'
 import {
   type Detail,
   type Findings,
   findLatestUs,
+  type Incident,
   type Incidents,
   incidentsAt,
   type OutcomeView,
@@ -224,7 +225,7 @@ function toHarm({ kind, incidents, describe }: HarmRecord): Harm {
 }
 
 function explainAll({ count, explanation, otherCauses, events = [] }: Incidents): string | null {
-  if (!explanation) return explanation
+  if (!explanation) return summarizeCauses(countReasons(events), count) || null
   if (otherCauses)
     return summarizeCauses({ [explanation]: count - sumCauses(otherCauses), ...otherCauses }, count)
   const causes = events.flatMap((each) =>
@@ -234,6 +235,13 @@ function explainAll({ count, explanation, otherCauses, events = [] }: Incidents)
     (causes.includes(explanation) ? causes : [explanation, ...causes]).reduce(countCause, {}),
     count,
   )
+}
+
+function countReasons(events: readonly Incident[]): CauseCounts {
+  const counts: Record<string, number> = {}
+  for (const { reason, streak } of events)
+    if (reason) counts[`${reason.text}.`] = (counts[`${reason.text}.`] ?? 0) + (streak?.count ?? 1)
+  return counts
 }
 
 function toMs(us: number | null): number | null {

@@ -216,8 +216,7 @@ export class AccountBuilder {
   private toHarmLine(group: HarmGroup): Consequence {
     const { topic, count, first, row, atUs } = group
     const { reason, loss, request } = this.findTypical(group)
-    const explanation =
-      isRequestHarm(topic.id) || first.reason ? null : (first.explanation ?? topic.explanation)
+    const explanation = isRequestHarm(topic.id) ? null : (first.explanation ?? topic.explanation)
     const sentences = [loss, reason?.text].flatMap((text) =>
       text && text !== explanation ? toSentence(text) : [],
     )
