@@ -31,6 +31,19 @@ interface PendingCall {
 
 const BACKGROUND_VERBS: readonly Verb[] = ['recordOn', 'rerun']
 
+/** Commands that leave nothing to store. Code is stored as it is typed, and the others only change what is shown. */
+const NON_EDITS: readonly Verb[] = [
+  'setCode',
+  'seek',
+  'branch',
+  'compare',
+  'openRerun',
+  'rehearse',
+  'seeAs',
+  'setPresenting',
+]
+const EDITS: readonly Verb[] = [...MOVES, ...UPDATES].filter((verb) => !NON_EDITS.includes(verb))
+
 /** A call that takes longer than this sets `isSlow`. */
 const SLOW_MS = 5_000
 
@@ -164,6 +177,8 @@ export function createLab(carry: Carrier, renew: () => void = () => {}, gate?: C
       return () => listeners.delete(listener)
     },
     isBusy: () => queue.length > 0 || (current !== null && !BACKGROUND_VERBS.includes(current.call.verb)),
+    isEditing: () =>
+      [current, ...queue].some((pending) => pending !== null && EDITS.includes(pending.call.verb)),
     settled: async () => void (await latest),
     open: (text, options = {}) =>
       open([

@@ -57,6 +57,8 @@ export interface Lab {
   subscribe(listener: () => void): () => void
   /** True while any call is pending. */
   isBusy(): boolean
+  /** True while a command that edits the session is pending. */
+  isEditing(): boolean
   /** Resolves once all calls made so far have completed. */
   settled(): Promise<void>
   /** Opens a link (`#/raft/two-leaders?seed=7`), a scenario id, or the text of a saved run. */

@@ -5,6 +5,7 @@ import { fileText } from '../../document/links/fileText.ts'
 import { FORMAT_TITLES, FORMATS, type Format } from '../../lab/explain/export/format.ts'
 import { linkHere, openLink } from '../state/openLink.ts'
 import { routeStore } from '../state/route.ts'
+import { findOpenRecord } from '../state/work/autosave.ts'
 import { library, loadMyWork } from '../state/work/myWork.ts'
 import { createId } from '../state/work/record.ts'
 import type { Workspace } from '../state/workspace.ts'
@@ -41,24 +42,33 @@ export function saveActions(workspace: Workspace): readonly Action[] {
     id: 'page.keep',
     title: 'Save to My work',
     group: 'Page',
-    run: () => void saveToMyWork(workspace).then(() => workspace.view.set({ notice: 'Saved in My work' })),
+    run: () => async () => {
+      if (await saveToMyWork(workspace)) workspace.view.set({ notice: 'Saved in My work' })
+    },
   })
   return [keep, ...asFiles]
 }
 
-/** A design, cluster or story becomes a document that follows its edits. Any other run is saved as it is now. */
-async function saveToMyWork(workspace: Workspace): Promise<void> {
+/**
+ * A design, cluster or story becomes a document that follows its edits. Any other run is saved as it is now. Resolves to
+ * whether it has been stored.
+ */
+async function saveToMyWork(workspace: Workspace): Promise<boolean> {
   const { kind } = await workspace.lab.describeWork()
-  await (kind === 'run' || workspace.parent ? saveSnapshot(workspace) : workspace.lab.keep())
+  if (kind === 'run' || workspace.parent) return saveSnapshot(workspace)
+  const record = findOpenRecord((await workspace.lab.keep()).session)
+  return record !== undefined && library.confirm(record)
 }
 
-export async function saveSnapshot(workspace: Workspace): Promise<void> {
+export async function saveSnapshot(workspace: Workspace): Promise<boolean> {
   const [{ title, about }, link] = await Promise.all([
     workspace.lab.describeWork(),
     linkHere(workspace),
     loadMyWork(),
   ])
-  library.save({ id: createId(), revision: null }, title, { kind: 'run', about, link })
+  return library.confirm(
+    library.save({ id: createId(), revision: null }, title, { kind: 'run', about, link }),
+  )
 }
 
 export function openFileAction(workspace: Workspace): Action {
@@ -95,6 +105,7 @@ function chooseFile(workspace: Workspace): void {
 export async function openFile(workspace: Workspace, file: File | undefined): Promise<void> {
   if (file === undefined) return
   const { view } = workspace
+  view.set({ notice: '' })
   if (file.size > MAX_WORK_FILE_BYTES)
     return view.set({ notice: `${file.name} is larger than the limit of 200 MB` })
   const bytes = new Uint8Array(await file.arrayBuffer())
@@ -104,10 +115,10 @@ export async function openFile(workspace: Workspace, file: File | undefined): Pr
   if (!decoded.ok) return view.set({ notice: `${file.name}: ${decoded.error}` })
   const text = decoded.value
   if (text.trim() === '') return view.set({ notice: `${file.name} is empty` })
-  if (WORK_FILE.test(text))
-    return view.set({
-      notice: await (await import('../state/work/importFile.ts')).importWorkFile(file.name, text),
-    })
+  if (WORK_FILE.test(text)) {
+    const { importWorkFile } = await import('../state/work/importFile.ts')
+    return importWorkFile(file.name, text, (notice) => view.set({ notice }))
+  }
   if (importStore.get().request !== null || DIAGRAM_FILE.test(file.name) || isImportable(text))
     return openImport(text, { title: file.name.replace(/(?:\.\w+)+$/, '') })
   if (file.size > MAX_BYTES) view.set({ notice: `${file.name} is too large to be a saved run` })

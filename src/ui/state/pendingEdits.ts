@@ -1,22 +1,26 @@
 // An editor turns a gesture into several calls to the lab. Opening something else waits for them, so that an edit is
-// neither lost nor applied to the next document.
+// neither lost nor applied to the next document. Leaving the page asks first.
 
-interface Editor {
-  finish(): Promise<unknown>
-  /** True while an edit is on screen that the lab does not have yet. */
-  isBusy(): boolean
-}
+import { createStore } from '../base/store.ts'
 
-const editors = new Map<'design' | 'cluster' | 'story', Editor>()
+type EditorName = 'design' | 'cluster' | 'story'
 
-export function registerEditor(name: 'design' | 'cluster' | 'story', editor: Editor): void {
-  editors.set(name, editor)
+const editors = new Map<EditorName, () => Promise<unknown>>()
+
+/** The number of edits that the user has made and the lab has not confirmed. */
+export const pendingEdits = createStore({ count: 0 })
+
+export function registerEditor(name: EditorName, finish: () => Promise<unknown>): void {
+  editors.set(name, finish)
 }
 
 export async function finishEdits(): Promise<void> {
-  await Promise.allSettled([...editors.values()].map((editor) => editor.finish()))
+  await Promise.allSettled([...editors.values()].map((finish) => finish()))
 }
 
-export function hasPendingEdits(): boolean {
-  return [...editors.values()].some((editor) => editor.isBusy())
+/** Counts an edit as pending until its promise settles. */
+export function trackEdit<T>(edit: Promise<T>): Promise<T> {
+  const add = (change: number): void => pendingEdits.set({ count: pendingEdits.get().count + change })
+  add(1)
+  return edit.finally(() => add(-1))
 }

@@ -59,6 +59,7 @@ async function arrive(workspace: Workspace, home: string): Promise<void> {
   if (getEntryKey() !== key) return
   const record =
     route.page === 'design' ? findRecent(isDesign) : library.find({ id: route.id!, revision: null })
+  if (!record && route.page === 'work' && library.store.get().hasReadFailed) return show(route)
   if (record) recentDocuments.add(record.id)
   else if (route.page === 'work') workspace.view.set({ notice: 'This document is not saved in this browser' })
   const address = findAddress(record, route)

@@ -8,10 +8,11 @@ import { openDB } from 'idb'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { SIMS } from '../../../src/app/registry.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
+import { importInto } from '../../../src/ui/state/work/importFile.ts'
 import { Library } from '../../../src/ui/state/work/library.ts'
 import { migrate } from '../../../src/ui/state/work/migration.ts'
-import { toWorkFile } from '../../../src/ui/state/work/record.ts'
-import { addMissing, readWorkFile } from '../../../src/ui/state/work/workFile.ts'
+import { createRecord, toWorkFile } from '../../../src/ui/state/work/record.ts'
+import { readWorkFile } from '../../../src/ui/state/work/workFile.ts'
 
 const read = (name) => readFileSync(`tests/ui/work/testdata/${name}`, 'utf8')
 const PROFILE = JSON.parse(read('profile-22bdbbec9.json'))
@@ -141,10 +142,8 @@ test('an import overwrites nothing, doubles nothing, and takes no link to anothe
   const base = tab.save(fresh('a'), 'Mine', run('#/raft/own?seed=1'))
   const text = await toWorkFile(tab.store.get().documents).text()
   tab.save(base, 'Mine', run('#/raft/own?seed=2'))
-  const { records } = (await readWorkFile(text)).value
-  expect([addMissing(tab, records), addMissing(tab, records), tab.store.get().documents.length]).toEqual([
-    1, 0, 2,
-  ])
+  const importCount = async () => (await importInto(tab, text, () => {})).value.addedCount
+  expect([await importCount(), await importCount(), tab.store.get().documents.length]).toEqual([1, 0, 2])
   expect((await readWorkFile(text.replace('#/raft', 'other:'))).value).toMatchObject({
     records: [],
     unreadable: [{}],
@@ -152,6 +151,55 @@ test('an import overwrites nothing, doubles nothing, and takes no link to anothe
   for (const bad of [text.slice(0, -9), text.replace('"version":2', '"version":3'), 'null'])
     expect((await readWorkFile(bad)).ok).toBe(false)
   await tab.flush()
+})
+
+const exportOf = (count) =>
+  toWorkFile(Array.from({ length: count }, (_, n) => createRecord(`Draft ${n}`, code(`${n}`)))).text()
+
+test('an import is one transaction, reports progress, and ends only once everything is stored', async () => {
+  const [tab, text, progress] = [await openTab(), await exportOf(250), []]
+  const transaction = vi.spyOn(IDBDatabase.prototype, 'transaction')
+  const result = await importInto(tab, text, (doneCount, totalCount) =>
+    progress.push([doneCount / totalCount, tab.isWriting, tab.store.get().documents.length]),
+  )
+  expect([result.value.addedCount, tab.isWriting]).toEqual([250, false])
+  expect(transaction).toHaveBeenCalledOnce()
+  expect(progress).toEqual([0, 0.4, 0.8].map((share) => [share, true, 0]))
+  expect(Object.keys(await listStored())).toHaveLength(250)
+})
+
+test('an import that fails halfway adds nothing, and can be repeated', async () => {
+  const [tab, text] = [await openTab(), await exportOf(250)]
+  const full = failWrites(({ title }) => title === 'Draft 150')
+  expect((await importInto(tab, text, () => {})).ok).toBe(false)
+  expect([list(tab), await listStored(), tab.isWriting]).toEqual([{}, {}, false])
+  full.mockRestore()
+  expect((await importInto(tab, text, () => {})).value.addedCount).toBe(250)
+})
+
+test('two tabs that import one file at once store it once', async () => {
+  const [tabs, text] = [[await openTab(), await openTab()], await exportOf(3)]
+  await Promise.all(tabs.map((tab) => importInto(tab, text, () => {})))
+  expect((await openTab()).store.get().documents).toHaveLength(3)
+})
+
+test('a save is confirmed only if it is in storage', async () => {
+  const tab = await openTab()
+  failWrites(({ id }) => id === 'big')
+  const saved = ['big', 'small'].map((id) => tab.save(fresh(id), id, code(id)))
+  expect(await Promise.all(saved.map((document) => tab.confirm(document)))).toEqual([false, true])
+})
+
+test('a failed read is reported, and the next one finds the documents', async () => {
+  const first = await openTab()
+  await first.confirm(first.save(fresh('a'), 'Mine', code('1')))
+  vi.spyOn(IDBObjectStore.prototype, 'getAll').mockImplementationOnce(() => {
+    throw new DOMException('', 'UnknownError')
+  })
+  const tab = await openTab()
+  expect(tab.store.get().hasReadFailed).toBe(true)
+  await tab.load()
+  expect([tab.store.get().hasReadFailed, list(tab)]).toEqual([false, { Mine: '1' }])
 })
 
 test('a profile of the release 22bdbbec9 migrates whole', async () => {

@@ -3,7 +3,7 @@
 
 import { useState } from 'react'
 import type { OwnStory, StoryMoment } from '../../../document/ownStory.ts'
-import { registerEditor } from '../../state/pendingEdits.ts'
+import { registerEditor, trackEdit } from '../../state/pendingEdits.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { EMPTY_STORY } from './edits.ts'
 
@@ -25,12 +25,10 @@ export function useDraft(): Draft {
   const change: Draft['change'] = (title, changed, isTyping = false) => {
     const next = { ...story, ...changed }
     setUnsent(next)
-    let isSent = false
-    const sent = lab.setStory(next, title, isTyping).then(() => {
-      isSent = true
-      setUnsent((latest) => (latest === next ? null : latest))
-    })
-    registerEditor('story', { finish: () => sent, isBusy: () => !isSent })
+    const sent = trackEdit(lab.setStory(next, title, isTyping)).then(() =>
+      setUnsent((latest) => (latest === next ? null : latest)),
+    )
+    registerEditor('story', () => sent)
   }
   return { story, here: useLabPart((state) => state.here), change }
 }

@@ -7,7 +7,7 @@ import type { Lab } from '../../../lab/remote/lab.ts'
 import type { LineEdit, LineProblem } from '../../../lab/session/state.ts'
 import { createStore } from '../../base/store.ts'
 import { announceConversion } from '../../state/conversion.ts'
-import { registerEditor } from '../../state/pendingEdits.ts'
+import { registerEditor, trackEdit } from '../../state/pendingEdits.ts'
 import type { Workspace } from '../../state/workspace.ts'
 import { EMPTY } from './edits.ts'
 
@@ -83,9 +83,8 @@ export class Sketch {
     if (line === this.line) return null
     const edit = { ...details, line }
     this.store.set({ unsent: [...this.store.get().unsent, edit] })
-    void this.inTurn(() =>
-      this.send(edit).finally(() => this.store.set({ unsent: this.store.get().unsent.slice(1) })),
-    )
+    const dequeue = (): void => this.store.set({ unsent: this.store.get().unsent.slice(1) })
+    void trackEdit(this.inTurn(() => this.send(edit).finally(dequeue)))
     return null
   }
 
@@ -135,9 +134,6 @@ const sketches = new WeakMap<Lab, Sketch>()
 export function sketchOf({ lab, view }: Pick<Workspace, 'lab' | 'view'>): Sketch {
   const sketch = sketches.get(lab) ?? new Sketch({ lab, view })
   sketches.set(lab, sketch)
-  registerEditor('cluster', {
-    finish: () => sketch.settled(),
-    isBusy: () => sketch.store.get().unsent.length > 0,
-  })
+  registerEditor('cluster', () => sketch.settled())
   return sketch
 }

@@ -17,6 +17,7 @@ import { openImport } from '../../actions/openImport.ts'
 import type { StageItem } from '../../base/selectable.ts'
 import { createStore } from '../../base/store.ts'
 import { announceConversion } from '../../state/conversion.ts'
+import { trackEdit } from '../../state/pendingEdits.ts'
 import { setUnparsedText } from '../../state/work/autosave.ts'
 import type { Workspace } from '../../state/workspace.ts'
 import {
@@ -43,7 +44,6 @@ export interface EditorState {
   /** Pressing or drawing a connection adds a step to the selected flow. */
   readonly isRecording: boolean
   readonly dropTarget: StageItem | null
-  readonly isBusy: boolean
   /** Asks the Text panel to open at its first error. The panel resets it. */
   readonly revealsTextError: boolean
 }
@@ -74,7 +74,6 @@ export class Editor {
     selectedFlow: null,
     isRecording: false,
     dropTarget: null,
-    isBusy: false,
     revealsTextError: false,
   })
   /** Set by the Text panel. Applies what was typed, and resolves to the line of the first error, or null. */
@@ -130,7 +129,7 @@ export class Editor {
   /** Applies an edit. Resolves to an error message if it is rejected, otherwise null. */
   tryEdit({ title, isTyping = false, apply, select, canvas }: Edit): Promise<string | null> {
     const { board: shown, selectedFlow } = this.store.get()
-    return this.enqueue(async () => {
+    return this.enqueueEdit(async () => {
       const { board } = this.store.get()
       if (board === null) return this.showText()
       const edited = apply(board.design, carryFlow(selectedFlow, (shown ?? board).design, board.design) ?? '')
@@ -158,7 +157,7 @@ export class Editor {
 
   /** Replaces the whole board. The run restarts only if the design differs. An unrelated design inherits no faults. */
   async replace(board: Board, title: string, isUnrelated = false): Promise<void> {
-    const refusal = await this.enqueue(async () => {
+    const refusal = await this.enqueueEdit(async () => {
       const isSame = isSameJson(board.design, this.store.get().board?.design) && !this.isOutdated
       return isSame
         ? this.commitCanvas(board.canvas, { title })
@@ -203,15 +202,15 @@ export class Editor {
     return NOT_CONVERTIBLE
   }
 
+  private enqueueEdit(task: () => Promise<string | null>): Promise<string | null> {
+    return trackEdit(this.enqueue(task))
+  }
+
   /** Runs tasks one at a time. An idle editor starts at once, so that a dropped box is never drawn at its old place. */
   private enqueue(task: () => Promise<string | null>): Promise<string | null> {
     const run = async () => {
-      try {
-        while (this.isOpen && !isSameJson(this.seen, this.observe())) await this.catchUp()
-        return this.isOpen ? await task() : CLOSED
-      } finally {
-        this.store.set({ isBusy: false })
-      }
+      while (this.isOpen && !isSameJson(this.seen, this.observe())) await this.catchUp()
+      return this.isOpen ? task() : CLOSED
     }
     const result = this.queue?.then(run) ?? run()
     const release = () => {
@@ -307,7 +306,7 @@ export class Editor {
       findRenames(this.store.get().board?.design ?? board.design, board.design),
     )
     const isUnrelated = isReplaced || draft?.isUnrelated === true
-    this.store.set({ isBusy: true, draftError: null })
+    this.store.set({ draftError: null })
     this.show(model, board.canvas, select)
     if (
       model.problem !== null ||
@@ -334,7 +333,7 @@ export class Editor {
   }
 
   private async travel(direction: 'undo' | 'redo'): Promise<void> {
-    await this.enqueue(async () => {
+    await this.enqueueEdit(async () => {
       const { lab, player } = this.workspace
       const { versions, at } = lab.getState().tree!
       const { model } = this.store.get()

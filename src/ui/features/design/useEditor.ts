@@ -14,10 +14,7 @@ export const EditorContext = createContext<Editor | null>(null)
 export function getEditor(workspace: Workspace): Editor {
   if (latest?.isOpen) return latest
   const editor = new Editor(workspace)
-  registerEditor('design', {
-    finish: async () => editor.isOpen && editor.flushText().then(() => editor.sync()),
-    isBusy: () => editor.store.get().isBusy,
-  })
+  registerEditor('design', async () => editor.isOpen && editor.flushText().then(() => editor.sync()))
   latest = editor
   return editor
 }

@@ -3,8 +3,10 @@
 import { Check, Pencil } from 'lucide-react'
 import { useState } from 'react'
 import { useStore } from '../../base/store.ts'
+import { pendingEdits } from '../../state/pendingEdits.ts'
 import { keepAs, useOpenRecord } from '../../state/work/autosave.ts'
 import { library } from '../../state/work/myWork.ts'
+import type { WorkRecord } from '../../state/work/schema.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { TitleField } from './TitleField.tsx'
 
@@ -12,7 +14,6 @@ import { TitleField } from './TitleField.tsx'
 export function DocumentTitle({ fallback }: { readonly fallback: string }) {
   const workspace = useWorkspace()
   const record = useOpenRecord()
-  const { failure } = useStore(library.store)
   const [mode, setMode] = useState<'idle' | 'editing' | 'focused'>('idle')
   const title = record?.title ?? fallback
   return (
@@ -37,11 +38,18 @@ export function DocumentTitle({ fallback }: { readonly fallback: string }) {
           <span>{title}</span> <Pencil size={14} aria-hidden />
         </button>
       )}
-      {record && failure === null && (
-        <span className="bar-progress page-label">
-          <Check size={14} aria-hidden /> Saved
-        </span>
-      )}
+      {record && <SaveStatus record={record} />}
     </>
+  )
+}
+
+function SaveStatus({ record }: { readonly record: WorkRecord }) {
+  const { failure, unsaved } = useStore(library.store)
+  const isSaved = useStore(pendingEdits).count === 0 && !unsaved.includes(record)
+  if (!isSaved && failure !== null) return null
+  return (
+    <span className="bar-progress page-label save-status" data-saved={isSaved}>
+      {isSaved && <Check size={14} aria-hidden />} {isSaved ? 'Saved' : 'Saving…'}
+    </span>
   )
 }

@@ -9,7 +9,7 @@ import { useCodeLink } from '../../state/code/lastExercise.ts'
 import { DESIGN_LINK, MY_WORK_LINK } from '../../state/work/myWork.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { Logo } from './Logo.tsx'
-import { SaveFailure } from './WorkAlerts.tsx'
+import { StorageAlert } from './WorkAlerts.tsx'
 import './pageBar.css'
 
 const SandboxLinks = lazyView(async () => (await import('./SandboxLinks.tsx')).SandboxLinks)
@@ -87,7 +87,7 @@ export function PageBar({ section = 'Learn', title: heading, onDesign, children 
           )}
         </div>
       </header>
-      <SaveFailure />
+      <StorageAlert needsDocuments={section === 'My work' || section === 'Design' || section === 'Code'} />
     </>
   )
 }

@@ -1,9 +1,11 @@
-// The bars under the header that concern saved work: a save that failed, and earlier work on the run that was opened.
+// The bars under the header that concern saved work: a read or write that failed, and earlier work on the run that was opened.
 
 import { X } from 'lucide-react'
 import { useState } from 'react'
 import { download } from '../../actions/files.ts'
 import { useStore } from '../../base/store.ts'
+import { goTo } from '../../state/history/goTo.ts'
+import { routeOf } from '../../state/route.ts'
 import { isChallenge } from '../../state/view.ts'
 import { bindingStore } from '../../state/work/autosave.ts'
 import { documentLink, library } from '../../state/work/myWork.ts'
@@ -15,27 +17,39 @@ const FAILURES = {
   unavailable: 'This browser does not let the page store data.',
 }
 
-export function SaveFailure() {
+/** `needsDocuments` is false on pages that work without the stored documents. */
+export function StorageAlert({ needsDocuments }: { readonly needsDocuments: boolean }) {
   const workspace = useWorkspace()
-  const { failure, unsaved } = useStore(library.store)
-  if (failure === null || unsaved.length === 0) return null
+  const { failure, pending, unsaved, hasReadFailed } = useStore(library.store)
+  const hasWriteFailed = failure !== null && pending.length > 0
+  if (!hasWriteFailed && !(hasReadFailed && needsDocuments)) return null
   return (
     <div className="work-alert" data-failed role="alert">
       <p>
-        <b>Your latest changes are not saved.</b> {FAILURES[failure]}
+        <b>{hasWriteFailed ? 'Your latest changes are not saved.' : 'Your saved work could not be read.'}</b>{' '}
+        {hasWriteFailed && FAILURES[failure]}
       </p>
-      <button
-        type="button"
-        className="primary"
-        onClick={() => download(workspace, 'netsplit-unsaved.json', toWorkFile(unsaved))}
-      >
-        Download them
-      </button>
-      <button type="button" className="btn" onClick={() => library.flush()}>
+      {hasWriteFailed && unsaved.length > 0 && (
+        <button
+          type="button"
+          className="primary"
+          onClick={() => download(workspace, 'netsplit-unsaved.json', toWorkFile(unsaved))}
+        >
+          Download them
+        </button>
+      )}
+      <button type="button" className={hasWriteFailed ? 'btn' : 'primary'} onClick={retry}>
         Try again
       </button>
     </div>
   )
+}
+
+async function retry(): Promise<void> {
+  await Promise.all([library.load(), library.flush()])
+  const route = routeOf(location.hash)
+  // The address still names the document that could not be opened.
+  if (route.page === 'work' && route.id !== null) goTo(location.hash)
 }
 
 /** A challenge or a candidate's link always opens as it was given, so work on it would otherwise seem lost. */

@@ -17,12 +17,14 @@ import {
 import { useState } from 'react'
 import { pluralize } from '../../../kit/system/words.ts'
 import { download } from '../../actions/files.ts'
+import { useStore } from '../../base/store.ts'
 import { documentLink, library } from '../../state/work/myWork.ts'
 import { toWorkFile } from '../../state/work/record.ts'
 import type { Content, WorkRecord } from '../../state/work/schema.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { TitleField } from '../header/TitleField.tsx'
 import { freezeItemsOf } from '../setList/savedSetLists.ts'
+import { TIME_FORMAT } from './timeFormat.ts'
 
 const KINDS: Readonly<Record<Content['kind'], readonly [name: string, Icon: LucideIcon]>> = {
   design: ['Design', Workflow],
@@ -37,9 +39,9 @@ const KINDS: Readonly<Record<Content['kind'], readonly [name: string, Icon: Luci
 
 const PAGE_SIZE = 20
 const MIN_FILTERED_COUNT = 8
-const TIME_FORMAT = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' })
 
-export function DocumentList({ documents }: { readonly documents: readonly WorkRecord[] }) {
+export function DocumentList() {
+  const { documents, pending, hasReadFailed } = useStore(library.store)
   const [query, setQuery] = useState('')
   const [limit, setLimit] = useState(PAGE_SIZE)
   // A deleted document keeps its row, with Undo, until the user leaves the page.
@@ -66,7 +68,7 @@ export function DocumentList({ documents }: { readonly documents: readonly WorkR
           onChange={({ target }) => setQuery(target.value)}
         />
       )}
-      {found.length === 0 && (
+      {found.length === 0 && !hasReadFailed && (
         <p className="soft">
           {wanted
             ? 'No document matches.'
@@ -75,7 +77,13 @@ export function DocumentList({ documents }: { readonly documents: readonly WorkR
       )}
       <ul className="work-rows">
         {found.slice(0, limit).map((record) => (
-          <Row key={record.id} record={record} isDeleted={isGone(record)} onDelete={() => remove(record)} />
+          <Row
+            key={record.id}
+            record={record}
+            isDeleted={isGone(record)}
+            isPending={pending.some(({ id }) => id === record.id)}
+            onDelete={() => remove(record)}
+          />
         ))}
       </ul>
       {found.length > limit && (
@@ -98,10 +106,11 @@ function describe(content: Content): string {
 interface RowProps {
   readonly record: WorkRecord
   readonly isDeleted: boolean
+  readonly isPending: boolean
   readonly onDelete: () => void
 }
 
-function Row({ record, isDeleted, onDelete }: RowProps) {
+function Row({ record, isDeleted, isPending, onDelete }: RowProps) {
   const workspace = useWorkspace()
   const [mode, setMode] = useState<'idle' | 'renaming' | 'focused'>('idle')
   const { id, title, content, editedMs } = record
@@ -113,7 +122,9 @@ function Row({ record, isDeleted, onDelete }: RowProps) {
   if (isDeleted)
     return (
       <li>
-        <p className="work-name soft" id={`deleted-${id}`}>{`Deleted “${title}”`}</p>
+        <p className="work-name soft" id={`deleted-${id}`}>
+          {isPending ? `Deleting “${title}”…` : `Deleted “${title}”`}
+        </p>
         <button
           type="button"
           className="btn framed"

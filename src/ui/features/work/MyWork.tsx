@@ -14,21 +14,20 @@ import { useWorkspace } from '../../state/workspace.ts'
 import { AppearanceButton } from '../header/AppearanceButton.tsx'
 import { PageBar } from '../header/PageBar.tsx'
 import { SetListEditor } from '../setList/SetListEditor.tsx'
+import { Backup, exportAll } from './Backup.tsx'
 import { DocumentList } from './DocumentList.tsx'
 import './work.css'
 
 export function MyWork() {
   const workspace = useWorkspace()
-  const { documents, damaged } = useStore(library.store)
+  const { documents, damaged, hasReadFailed } = useStore(library.store)
   const [isLoaded, setLoaded] = useState(false)
   // The set list's menu has every document and lesson, so it is rendered after the list has been painted.
   const isListShown = useDeferredValue(isLoaded)
   const hasWork = documents.length > 0
+  const canExport = hasWork && !hasReadFailed
   useEffect(() => void loadMyWork().then(() => setLoaded(true)), [])
   useEffect(() => void (isListShown && fetchCatalogue(workspace)), [workspace, isListShown])
-  // Otherwise the browser may evict the documents when space is short. Firefox asks the user, so the request waits
-  // until they visit this page.
-  useEffect(() => void (hasWork && navigator.storage?.persist().catch(() => {})), [hasWork])
   return (
     <div className="work-page">
       <PageBar section="My work">
@@ -41,20 +40,16 @@ export function MyWork() {
             <button type="button" className="btn" onClick={openFileAction(workspace).run}>
               <FileUp size={18} aria-hidden /> Import
             </button>
-            <button
-              type="button"
-              className="btn"
-              disabled={!hasWork}
-              onClick={() => download(workspace, 'netsplit-work.json', toWorkFile(documents))}
-            >
+            <button type="button" className="btn" disabled={!canExport} onClick={() => exportAll(workspace)}>
               <FileDown size={18} aria-hidden /> Export all
             </button>
             <a className="primary" href={stockLink(DESIGN_SCENARIO)}>
               <Plus size={18} aria-hidden /> New design
             </a>
           </header>
+          {canExport && <Backup editedMs={documents[0]!.editedMs} />}
           {damaged.length > 0 && <DamagedRecords damaged={damaged} />}
-          {(isLoaded || hasWork) && <DocumentList documents={documents} />}
+          {(isLoaded || hasWork) && <DocumentList />}
         </div>
         {isListShown && <SetListEditor />}
       </main>

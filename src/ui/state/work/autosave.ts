@@ -4,6 +4,7 @@
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 import type { LabState } from '../../../lab/session/state.ts'
 import { createStore, useStore } from '../../base/store.ts'
+import { pendingEdits } from '../pendingEdits.ts'
 import type { View } from '../view.ts'
 import { useLabPart, useWorkspace, type Workspace } from '../workspace.ts'
 import type { DocumentRef } from './library.ts'
@@ -40,6 +41,11 @@ export function bind(workspace: Workspace, opened: LabState, document: SessionDo
 export function startAutosave(workspace: Workspace): void {
   const { lab, view } = workspace
   for (const source of [lab, view]) source.subscribe(() => saveEdits(workspace))
+  addEventListener('beforeunload', (event) => {
+    // A field applies its text when it loses the focus.
+    document.querySelector<HTMLElement>('input:focus, textarea:focus')?.blur()
+    if (pendingEdits.get().count > 0 || lab.isEditing() || library.isWriting) event.preventDefault()
+  })
   let announced: WorkRecord | null = null
   library.store.subscribe(() => {
     const { conflictCopy } = library.store.get()
@@ -97,7 +103,7 @@ export async function keepAs({ lab }: Workspace, title?: string): Promise<void> 
     library.write({ type: 'rename', id: record.id, title: title.slice(0, MAX_TITLE_LENGTH) })
 }
 
-function findOpenRecord(session: number): WorkRecord | undefined {
+export function findOpenRecord(session: number): WorkRecord | undefined {
   const { binding } = bindingStore.get()
   return binding?.session === session ? library.find(binding.document) : undefined
 }

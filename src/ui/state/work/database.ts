@@ -1,11 +1,15 @@
 // Reads and writes My work in IndexedDB, one record per document.
 
-import { type IDBPDatabase, openDB } from 'idb'
+import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb'
 import { isRecord, type Stored } from './change.ts'
 import { parseRecord } from './schema.ts'
 
 const NAME = 'netsplit'
 const STORE = 'documents'
+/** The number of records between two reports of progress. */
+const BATCH_SIZE = 100
+
+type Store = IDBPObjectStore<unknown, [typeof STORE], typeof STORE, 'readonly' | 'readwrite'>
 
 /** A browser may close an idle connection, and an open one blocks upgrades, so each operation opens its own. */
 async function withDatabase<T>(use: (database: IDBPDatabase) => Promise<T>): Promise<T> {
@@ -19,12 +23,17 @@ function toStored(id: string, value: unknown): Stored | undefined {
   return record?.id === id ? record : { id, unreadable: value }
 }
 
+function toValue(stored: Stored): unknown {
+  return isRecord(stored) ? stored : stored.unreadable
+}
+
+async function listStored(store: Store): Promise<Stored[]> {
+  const [ids, values] = await Promise.all([store.getAllKeys(), store.getAll()])
+  return ids.flatMap((id, index) => toStored(String(id), values[index]) ?? [])
+}
+
 export function readAll(): Promise<Stored[]> {
-  return withDatabase(async (database) => {
-    const { store } = database.transaction(STORE)
-    const [ids, values] = await Promise.all([store.getAllKeys(), store.getAll()])
-    return ids.flatMap((id, index) => toStored(String(id), values[index]) ?? [])
-  })
+  return withDatabase((database) => listStored(database.transaction(STORE).store))
 }
 
 export function readOne(id: string): Promise<Stored | undefined> {
@@ -40,10 +49,39 @@ export function update(
     const { store, done } = database.transaction(STORE, 'readwrite')
     const write = async (): Promise<Stored | undefined> => {
       const next = change(toStored(id, await store.get(id)))
-      await (next ? store.put(isRecord(next) ? next : next.unreadable, next.id) : store.delete(id))
+      await (next ? store.put(toValue(next), next.id) : store.delete(id))
       return next
     }
     const [next] = await Promise.all([write(), done])
     return next
+  })
+}
+
+export type ProgressListener = (doneCount: number, totalCount: number) => void
+
+/** Reads every record and adds those that `select` returns: all of them or none. Resolves once they are committed. */
+export function addAll(
+  select: (stored: readonly Stored[]) => readonly Stored[],
+  onProgress: ProgressListener,
+): Promise<readonly Stored[]> {
+  return withDatabase(async (database) => {
+    const transaction = database.transaction(STORE, 'readwrite', { durability: 'strict' })
+    const { store } = transaction
+    const write = async (): Promise<readonly Stored[]> => {
+      const added = select(await listStored(store))
+      for (let start = 0; start < added.length; start += BATCH_SIZE) {
+        onProgress(start, added.length)
+        const batch = added.slice(start, start + BATCH_SIZE)
+        await Promise.all(batch.map(async (each) => store.put(toValue(each), each.id)))
+      }
+      return added
+    }
+    const abort = (error: unknown): never => {
+      // A failed request aborts its transaction, but an exception does not.
+      if (transaction.error === null) transaction.abort()
+      throw transaction.error ?? error
+    }
+    const [added] = await Promise.all([write().catch(abort), transaction.done])
+    return added
   })
 }

@@ -1,22 +1,64 @@
 // Imports a file that My work, or My runs of an earlier release, has exported.
 
 import { pluralize } from '../../../kit/system/words.ts'
+import { formatThousands, type Result } from '../../../kit/util/result.ts'
+import { isRecord } from './change.ts'
+import type { ProgressListener } from './database.ts'
+import { classifyFailure, type Library } from './library.ts'
 import { library, loadMyWork } from './myWork.ts'
 import type { WorkRecord } from './schema.ts'
-import { addMissing, readWorkFile, setAsideMissing } from './workFile.ts'
+import { findMissing, readWorkFile } from './workFile.ts'
 
-/** Returns the notice to show. */
-export async function importWorkFile(name: string, text: string): Promise<string> {
-  const [file] = await Promise.all([readWorkFile(text), loadMyWork()])
-  if (!file.ok) return `${name} cannot be imported: ${file.error}`
+const FAILURES = {
+  full: 'this browser’s storage is full',
+  unavailable: 'this browser does not let the page store data',
+}
+
+interface ImportCounts {
+  readonly addedCount: number
+  readonly unreadableCount: number
+}
+
+/** Imports the file, and reports its progress and result through `say`. */
+export async function importWorkFile(
+  name: string,
+  text: string,
+  say: (notice: string) => void,
+): Promise<void> {
+  await loadMyWork()
+  const result = await importInto(library, text, (doneCount, totalCount) =>
+    say(`Importing ${formatThousands(doneCount)} of ${formatThousands(totalCount)}…`),
+  )
+  say(result.ok ? describeImport(name, result.value) : `${name} cannot be imported: ${result.error}`)
+}
+
+/** Resolves once everything is stored. After a failure, nothing is. */
+export async function importInto(
+  target: Library,
+  text: string,
+  onProgress: ProgressListener,
+): Promise<Result<ImportCounts>> {
+  const file = await readWorkFile(text)
+  if (!file.ok) return file
   const { records, unreadable } = file.value
-  const count = addMissing(library, records.map(markImported))
-  setAsideMissing(library, unreadable)
+  const marked = { records: records.map(markImported), unreadable }
+  try {
+    const added = await target.addAll((existing) => findMissing(existing, marked), onProgress)
+    return {
+      ok: true,
+      value: { addedCount: added.filter(isRecord).length, unreadableCount: unreadable.length },
+    }
+  } catch (error) {
+    return { ok: false, error: FAILURES[classifyFailure(error)] }
+  }
+}
+
+function describeImport(name: string, { addedCount, unreadableCount }: ImportCounts): string {
   const added =
-    count === 0
+    addedCount === 0
       ? `Everything readable in ${name} is already in My work`
-      : `${pluralize(count, 'document')} added to My work`
-  return unreadable.length === 0 ? added : `${added}. ${unreadable.length} cannot be read`
+      : `${pluralize(addedCount, 'document')} added to My work`
+  return unreadableCount === 0 ? added : `${added}. ${unreadableCount} cannot be read`
 }
 
 function markImported(record: WorkRecord): WorkRecord {

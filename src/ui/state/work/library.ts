@@ -3,6 +3,7 @@
 
 import { createStore } from '../../base/store.ts'
 import { applyChange, type Change, enqueue, findTarget, isRecord, type Stored } from './change.ts'
+import type { ProgressListener } from './database.ts'
 import { createId, createRecord, type Damaged } from './record.ts'
 import type { Content, WorkRecord } from './schema.ts'
 
@@ -12,13 +13,19 @@ export interface DocumentRef {
   readonly revision: string | null
 }
 
+export type StorageFailure = 'full' | 'unavailable'
+
 export interface LibraryState {
   /** Most recently edited first. */
   readonly documents: readonly WorkRecord[]
   readonly damaged: readonly Damaged[]
   readonly unsaved: readonly WorkRecord[]
+  /** The writes that have not been committed. */
+  readonly pending: readonly Change[]
   /** Why the latest write failed, or null if every write has succeeded. */
-  readonly failure: 'full' | 'unavailable' | null
+  readonly failure: StorageFailure | null
+  /** True if storage could not be read, so that `documents` may be incomplete. */
+  readonly hasReadFailed: boolean
   /** The latest copy that this tab made because another tab had changed the same document. */
   readonly conflictCopy: WorkRecord | null
 }
@@ -26,33 +33,45 @@ export interface LibraryState {
 /** A lesson needs no storage, so the first load leaves it out. */
 const loadDatabase = () => import('./database.ts')
 
+export function classifyFailure(error: unknown): StorageFailure {
+  return (error as Error | null)?.name === 'QuotaExceededError' ? 'full' : 'unavailable'
+}
+
 export class Library {
   readonly store = createStore<LibraryState>({
     documents: [],
     damaged: [],
     unsaved: [],
+    pending: [],
     failure: null,
+    hasReadFailed: false,
     conflictCopy: null,
   })
-  /** Called with the id of each record that this tab has written. */
-  onWrite: (id: string) => void = () => {}
-  private readonly stored = new Map<string, Stored>()
+  /** Called with the id of each record that this tab has written, or with null after it has written many. */
+  onWrite: (id: string | null) => void = () => {}
+  private stored = new Map<string, Stored>()
   /** The writes of the current attempt that have not succeeded, and those made since it began. */
   private writing: readonly Change[] = []
   private waiting: readonly Change[] = []
-  private queue: Promise<void> = Promise.resolve()
+  private queue: Promise<unknown> = Promise.resolve()
+  private importCount = 0
 
   get pending(): readonly Change[] {
     return [...this.writing, ...this.waiting]
   }
 
-  /** If storage cannot be read, the list is empty, and the first write reports the failure. */
+  get isWriting(): boolean {
+    return this.pending.length > 0 || this.importCount > 0
+  }
+
+  /** Reads every record. Never rejects: see `hasReadFailed`. */
   load(): Promise<void> {
     return this.inTurn(async () => {
-      for (const stored of await loadDatabase()
+      const all = await loadDatabase()
         .then(({ readAll }) => readAll())
-        .catch(() => []))
-        this.stored.set(stored.id, stored)
+        .catch(() => null)
+      if (all !== null) this.stored = new Map(all.map((stored) => [stored.id, stored]))
+      this.store.set({ hasReadFailed: all === null })
     })
   }
 
@@ -114,13 +133,38 @@ export class Library {
           await this.commit(change)
         } catch (error) {
           failedIds.add(change.id)
-          failure = (error as Error | null)?.name === 'QuotaExceededError' ? 'full' : 'unavailable'
+          failure = classifyFailure(error)
         }
       }
       this.waiting = this.pending.reduce(enqueue, [])
       this.writing = []
       this.store.set({ failure })
     })
+  }
+
+  /** Attempts every pending write, and resolves to whether this document is then in storage. */
+  async confirm(document: DocumentRef): Promise<boolean> {
+    await this.flush()
+    const record = this.find(document)
+    return record !== undefined && !this.store.get().unsaved.includes(record)
+  }
+
+  /**
+   * Stores what `select` returns for the existing records, in one transaction. Unlike other writes, these are listed
+   * only once they are committed, and a failure rejects.
+   */
+  async addAll(
+    select: (existing: readonly Stored[]) => readonly Stored[],
+    onProgress: ProgressListener,
+  ): Promise<readonly Stored[]> {
+    this.importCount++
+    return this.inTurn(async () => {
+      const { addAll } = await loadDatabase()
+      const added = await addAll((stored) => select([...stored, ...this.store.get().unsaved]), onProgress)
+      for (const each of added) this.stored.set(each.id, each)
+      this.onWrite(null)
+      return added
+    }).finally(() => this.importCount--)
   }
 
   private async commit(change: Change): Promise<void> {
@@ -138,14 +182,16 @@ export class Library {
     else this.stored.set(id, stored)
   }
 
-  private inTurn(task: () => Promise<void>): Promise<void> {
-    this.queue = this.queue.then(task).then(() => this.publish())
-    return this.queue
+  private inTurn<T>(task: () => Promise<T>): Promise<T> {
+    const result = this.queue.then(task).finally(() => this.publish())
+    this.queue = result.catch(() => {})
+    return result
   }
 
   private publish(): void {
+    const { pending } = this
     const all = new Map(this.stored)
-    for (const change of this.pending) {
+    for (const change of pending) {
       const id = findTarget(change, all.values())
       const next = applyChange(change, all.get(id))
       if (next === undefined) all.delete(id)
@@ -154,6 +200,7 @@ export class Library {
     const documents = [...all.values()].filter(isRecord).sort((a, b) => b.editedMs - a.editedMs)
     this.store.set({
       documents,
+      pending,
       damaged: [...all.values()].flatMap((stored) => (isRecord(stored) ? [] : stored)),
       unsaved: documents.filter((record) => record !== this.stored.get(record.id)),
     })

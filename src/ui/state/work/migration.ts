@@ -1,19 +1,12 @@
 // Moves the documents of earlier releases from `localStorage` into My work.
 
 import { EXERCISES } from '../../../catalog/exercises.ts'
-import { isRecord, type Stored } from './change.ts'
+import { isRecord } from './change.ts'
 import { readAll } from './database.ts'
 import type { Library } from './library.ts'
 import { toRecord } from './myRuns.ts'
 import { EARLIER_KEY } from './myWork.ts'
-import {
-  addMissing,
-  hasEqual,
-  holdsUnreadable,
-  readWorkFile,
-  setAsideMissing,
-  type WorkFile,
-} from './workFile.ts'
+import { findMissing, readWorkFile, type WorkFile } from './workFile.ts'
 
 const DRAFT_PREFIX = 'netsplit.draft.v1.'
 
@@ -22,15 +15,13 @@ export async function migrate(library: Library, storage: Storage): Promise<void>
   const keys = Object.keys(storage).filter((key) => EARLIER_KEY.test(key))
   const texts = keys.map((key) => storage.getItem(key) ?? '')
   const files = await Promise.all(keys.map((key, index) => convert(key, texts[index]!)))
-  for (const { records, unreadable } of files) {
-    addMissing(library, records)
-    setAsideMissing(library, unreadable)
-  }
+  for (const file of files) addMissing(library, file)
   await library.flush()
   const stored = await readAll()
   keys.forEach((key, index) => {
     // A tab of an earlier release may have written the key again in the meantime.
-    if (holdsAll(stored, files[index]!) && storage.getItem(key) === texts[index]) storage.removeItem(key)
+    if (findMissing(stored, files[index]!).length === 0 && storage.getItem(key) === texts[index])
+      storage.removeItem(key)
   })
 }
 
@@ -50,10 +41,10 @@ async function convert(key: string, text: string): Promise<WorkFile> {
   return record === null ? whole : { records: [record], unreadable: [] }
 }
 
-function holdsAll(stored: readonly Stored[], { records, unreadable }: WorkFile): boolean {
-  const documents = stored.filter(isRecord)
-  return (
-    records.every((record) => hasEqual(documents, record)) &&
-    unreadable.every((value) => holdsUnreadable(stored, value))
-  )
+/** Ordinary writes, unlike an import, leave the documents available even if storage refuses them. */
+function addMissing(library: Library, file: WorkFile): void {
+  const { documents, damaged } = library.store.get()
+  for (const entry of findMissing([...documents, ...damaged], file))
+    if (isRecord(entry)) library.add(entry)
+    else library.write({ type: 'setAside', ...entry })
 }

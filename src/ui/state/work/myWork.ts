@@ -1,7 +1,6 @@
 // The page's one library of documents: its start-up, its contact with other tabs, and what this tab last worked on.
 
 import { once } from '../../../kit/util/once.ts'
-import { hasPendingEdits } from '../pendingEdits.ts'
 import { createTabList, readTabValue, takeTabValue, writeTabValue } from '../tabStorage.ts'
 import type { Change } from './change.ts'
 import { Library } from './library.ts'
@@ -32,11 +31,9 @@ export function hasPendingWrites(): boolean {
 /** Resolves once the documents can be listed. Never rejects. */
 export const loadMyWork = once(async (): Promise<void> => {
   const channel = new BroadcastChannel('netsplit.work')
-  channel.onmessage = ({ data }: MessageEvent<string>) => void library.refresh(data)
+  channel.onmessage = ({ data }: MessageEvent<string | null>) =>
+    void (data === null ? library.load() : library.refresh(data))
   library.onWrite = (id) => channel.postMessage(id)
-  addEventListener('beforeunload', (event) => {
-    if (library.store.get().failure !== null || hasPendingEdits()) event.preventDefault()
-  })
   // A reload aborts open transactions, so pending writes cross it in the tab's storage, which is synchronous. A page
   // that returns from the back/forward cache still has them.
   const takePending = (): readonly Change[] => takeTabValue<Change[]>(PENDING_KEY) ?? []

@@ -1,12 +1,10 @@
-// Reads an exported file of any version, and merges it into My work.
+// Reads an exported file of any version, and finds what My work lacks of it.
 
 import * as v from 'valibot'
 import { quoted, type Result } from '../../../kit/util/result.ts'
-import { isSameJson } from '../../../kit/util/sameJson.ts'
 import { isRecord, type Stored } from './change.ts'
-import type { Library } from './library.ts'
 import { readMyRuns } from './myRuns.ts'
-import { createId, FILE_VERSION } from './record.ts'
+import { createId, type Damaged, FILE_VERSION } from './record.ts'
 import { parseRecord, type WorkRecord } from './schema.ts'
 
 export interface WorkFile {
@@ -39,27 +37,30 @@ export async function readWorkFile(text: string): Promise<Result<WorkFile>> {
   return { ok: true, value: { records: records.filter((record) => record !== null), unreadable } }
 }
 
-export function hasEqual(documents: readonly WorkRecord[], { title, content }: WorkRecord): boolean {
-  const withoutFlag = (given: WorkRecord['content']) => ({ ...given, isImported: false })
-  return documents.some(
-    (each) => each.title === title && isSameJson(withoutFlag(each.content), withoutFlag(content)),
-  )
+/** Returns the entries of a file that `existing` lacks, under ids that overwrite nothing. */
+export function findMissing(existing: readonly Stored[], { records, unreadable }: WorkFile): Stored[] {
+  const known = new Set(existing.map(identify))
+  const ids = new Set(existing.map(({ id }) => id))
+  const revisions = new Set(existing.filter(isRecord).map(({ revision }) => revision))
+  const withFreeId = (record: WorkRecord): WorkRecord => {
+    const isTaken = ids.has(record.id) || revisions.has(record.revision)
+    ids.add(record.id)
+    revisions.add(record.revision)
+    return isTaken ? { ...record, id: createId(), revision: createId() } : record
+  }
+  const damaged = unreadable.map((value): Damaged => ({ id: createId(), unreadable: value }))
+  return [...records, ...damaged]
+    .filter((entry) => !known.has(identify(entry)))
+    .map((entry) => (isRecord(entry) ? withFreeId(entry) : entry))
 }
 
-/** Adds the records that the library lacks, without overwriting anything. Returns how many it added. */
-export function addMissing(library: Library, records: readonly WorkRecord[]): number {
-  const { documents } = library.store.get()
-  const missing = records.filter((record) => !hasEqual(documents, record))
-  for (const record of missing) library.add(record)
-  return missing.length
+/** The same for entries with the same title and content, whatever their ids, times and order of fields. */
+function identify(entry: Stored): string {
+  const value = isRecord(entry) ? [entry.title, { ...entry.content, isImported: false }] : entry.unreadable
+  return JSON.stringify([isRecord(entry), value], sortFields)
 }
 
-export function holdsUnreadable(stored: readonly Stored[], value: unknown): boolean {
-  return stored.some((each) => !isRecord(each) && isSameJson(each.unreadable, value))
-}
-
-export function setAsideMissing(library: Library, unreadable: readonly unknown[]): void {
-  for (const value of unreadable)
-    if (!holdsUnreadable(library.store.get().damaged, value))
-      library.write({ type: 'setAside', id: createId(), unreadable: value })
+function sortFields(_key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
 }
