@@ -12,6 +12,7 @@ import {
 } from '../lab/tools/search/types.ts'
 import { BadInput } from './badInput.ts'
 import { type BreakQuestion, findFailure } from './breakSearch.ts'
+import { printLine } from './output.ts'
 import { INTERRUPTED, interruptibly, progressLine } from './progress.ts'
 import type { TopologyOptions } from './topology.ts'
 
@@ -33,7 +34,7 @@ export async function runBreakCommand(source: string, options: BreakOptions): Pr
   const line = progressLine()
   const onFailure = (failure: FailureFound) => {
     line.end()
-    if (!options.json) console.log(describeFailure(failure).join('\n'))
+    if (!options.json) printLine(describeFailure(failure).join('\n'))
   }
   const { result, isStopped } = await interruptibly(async (signal) => ({
     result: await findFailure(source, {
@@ -44,7 +45,7 @@ export async function runBreakCommand(source: string, options: BreakOptions): Pr
     }),
     isStopped: signal.aborted,
   })).finally(() => line.end())
-  console.log(
+  printLine(
     options.json ? JSON.stringify(withoutDocuments(result)) : describeEnding(result, isStopped).join('\n'),
   )
   if (result.found) return 1

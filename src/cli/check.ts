@@ -12,6 +12,7 @@ import { BadInput } from './badInput.ts'
 import { HeapBudget } from './checkMemory.ts'
 import { type CheckOptions, firstTimedOption, judgeOptions } from './checkOptions.ts'
 import { textFrom } from './files.ts'
+import { printLine } from './output.ts'
 import { operationNames, printVerdict } from './printVerdict.ts'
 import { type ProgressLine, progressLine } from './progress.ts'
 
@@ -109,7 +110,7 @@ function printJson(file: string, report: Report, read: ReadHistory, consistency:
     realTime: usesRealTime(consistency),
     notes: notes.map((note) => renderCheckMessage(note, operationNames(read))),
   }
-  console.log(jsonOf(result))
+  printLine(jsonOf(result))
 }
 
 /** The line number of each operation in the evidence, by operation id. */

@@ -10,6 +10,7 @@ import { type DesignSupport, designsOf } from '../design/support.ts'
 import { DESIGN_SCENARIO } from '../document/links/stockLink.ts'
 import type { Notice } from '../kit/topology/grammar.ts'
 import { BadInput } from './badInput.ts'
+import { printError } from './output.ts'
 export interface DesignFile {
   /** The name to use in error messages. */
   readonly file: string
@@ -79,19 +80,19 @@ function locate({ file, text }: DesignFile, offset: number): string {
 export function printGuesses({ kinds, arrows, flows }: Guesses): void {
   const quote = JSON.stringify
   for (const { label, role, product, reason, details } of kinds.filter(({ mergedInto }) => !mergedInto))
-    console.error(
+    printError(
       `guess: ${quote(label)}: ${[product ?? (role === 'store' ? 'database' : role), ...details].join(', ')} (${reason})`,
     )
   for (const { from, to, mode, isReversed, reason } of arrows)
     if (reason !== '')
-      console.error(
+      printError(
         `guess: ${quote(from)} -> ${quote(to)}: ${mode}${isReversed ? ', reversed' : ''} (${reason})`,
       )
-  for (const { flow, isKept } of flows) if (isKept) console.error(`guess: flow ${quote(flow.name)}`)
+  for (const { flow, isKept } of flows) if (isKept) printError(`guess: flow ${quote(flow.name)}`)
 }
 
 export function printNotices(notices: readonly Notice[]): void {
-  for (const { severity, text } of notices) console.error(`${severity}: ${text}`)
+  for (const { severity, text } of notices) printError(`${severity}: ${text}`)
 }
 
 export function mergeNotices(first: readonly Notice[], second: readonly Notice[]): Notice[] {

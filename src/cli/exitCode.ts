@@ -3,6 +3,7 @@
 import { CommanderError } from 'commander'
 import { isRunTooLarge } from '../engine/stateSize.ts'
 import { BadInput } from './badInput.ts'
+import { printError } from './output.ts'
 import { CodeStuck } from './watchdog.ts'
 
 /** EX_SOFTWARE from sysexits.h. Exit code 1 is not used, because it means that a guarantee was violated. */
@@ -15,9 +16,9 @@ const EXIT_INTERNAL_ERROR = 70
 export function printErrorAndGetExitCode(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2
   if (error instanceof BadInput || error instanceof CodeStuck || isRunTooLarge(error)) {
-    process.stderr.write(`${error.message}\n`)
+    printError(error.message)
     return error instanceof CodeStuck ? 3 : 2
   }
-  process.stderr.write(`netsplit itself failed: ${error instanceof Error ? error.stack : String(error)}\n`)
+  printError(`netsplit itself failed: ${error instanceof Error ? error.stack : String(error)}`)
   return EXIT_INTERNAL_ERROR
 }

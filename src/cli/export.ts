@@ -14,6 +14,7 @@ import { createInterventionLookup } from '../lab/run/words/narrate.ts'
 import { BadInput, unwrapInput } from './badInput.ts'
 import { untilUs } from './choices.ts'
 import { describeFileError } from './files.ts'
+import { printError, writeOutput } from './output.ts'
 import { nameFor, readSource, runToPlayhead, specOf, withChanges } from './source.ts'
 import type { LoadedRun, TopologyOptions } from './topology.ts'
 import { needsWorker, runInWorker } from './workers.ts'
@@ -35,10 +36,10 @@ export async function exportTo(source: string, options: ExportOptions): Promise<
   if (needsWorker(changed)) return runInWorker('export', source, options)
   const document = withRecomputedFingerprint(changed)
   const { text } = exportRun(recordForExport(document, options), format)
-  if (options.out === undefined) process.stdout.write(text)
+  if (options.out === undefined) writeOutput(text)
   else write(options.out, text)
   if (!divergesFromLink(given, document, options)) return 0
-  process.stderr.write(`differs: the link was made where the fingerprint was ${given.fingerprint}\n`)
+  printError(`differs: the link was made where the fingerprint was ${given.fingerprint}`)
   return 1
 }
 

@@ -5,6 +5,7 @@ import type { GradedRequirement, Scorecard } from '../lab/tools/grade/types.ts'
 import { type GradeQuestion, gradeDocument } from './gradeDesign.ts'
 import { type ExerciseOptions, gradeExercise } from './gradeExercise.ts'
 import { formatSteps } from './harmSteps.ts'
+import { printLine } from './output.ts'
 import { INTERRUPTED, interruptibly, progressLine } from './progress.ts'
 import { loadRunDocument } from './source.ts'
 
@@ -20,7 +21,7 @@ export async function grade(source: string, options: GradeOptions): Promise<numb
   if (scorecard === null) return INTERRUPTED
   // Drop the run documents from the JSON output, since the links contain the same runs.
   const withoutDocuments = (key: string, value: unknown) => (key === 'document' ? undefined : value)
-  console.log(
+  printLine(
     options.json ? JSON.stringify(scorecard, withoutDocuments) : describeScorecard(scorecard).join('\n'),
   )
   return scorecard.passed ? 0 : 1

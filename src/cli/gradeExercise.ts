@@ -6,6 +6,7 @@ import { type CodeGrade, gradeCode } from '../lab/tools/pool/gradeCode.ts'
 import { describeFailure } from './break.ts'
 import type { CodeFile } from './codeInput.ts'
 import { COMMAND } from './command.ts'
+import { printError, printLine } from './output.ts'
 import { INTERRUPTED, interruptibly, progressLine } from './progress.ts'
 import { withRunners } from './runners.ts'
 
@@ -19,8 +20,7 @@ export async function gradeExercise(document: RunDocument, { code, json }: Exerc
   const { scenario: exercise, at, added } = document
   const { source } = scenarioOf(SYSTEMS.loaded(), document).sim.code!.program
   const previous = at !== null || added.length > 0 ? document : undefined
-  if (document.code === undefined)
-    console.error('Grading the starter code. Pass your own with --code <file>.')
+  if (document.code === undefined) printError('Grading the starter code. Pass your own with --code <file>.')
   const line = progressLine()
   const grade = await interruptibly((signal) =>
     withRunners((runners) =>
@@ -32,9 +32,7 @@ export async function gradeExercise(document: RunDocument, { code, json }: Exerc
     ),
   ).finally(() => line.end())
   if (grade.verdict === 'cancelled') return INTERRUPTED
-  console.log(
-    json ? JSON.stringify(toJson(exercise, grade)) : describeGrade(exercise, grade, code).join('\n'),
-  )
+  printLine(json ? JSON.stringify(toJson(exercise, grade)) : describeGrade(exercise, grade, code).join('\n'))
   return grade.verdict === 'passed' ? 0 : 1
 }
 

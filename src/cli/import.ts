@@ -12,6 +12,7 @@ import {
   printNotices,
 } from './designInput.ts'
 import { textFrom } from './files.ts'
+import { printError, printLine } from './output.ts'
 export interface ImportOptions {
   readonly json?: boolean
   readonly mermaid?: boolean
@@ -26,10 +27,10 @@ export async function importCommand(file: string, { json, mermaid, page }: Impor
   const problem = await findRunProblem(source, imported)
   const notices = mergeNotices(imported.notices, (await loadDesignSupport()).describe(board.design).notices)
   printGuesses(guesses)
-  for (const load of loads) console.error(`load: ${load.name}: ${describeLoad(load)}`)
+  for (const load of loads) printError(`load: ${load.name}: ${describeLoad(load)}`)
   printNotices(notices)
-  if (problem !== null) console.error(`warning: the design cannot run yet: ${problem}`)
-  if (json) console.log(JSON.stringify({ ...board, format, guesses, loads, notices, problem }))
-  else console.log((mermaid ? toMermaid(board) : printBoard(board)).trimEnd())
+  if (problem !== null) printError(`warning: the design cannot run yet: ${problem}`)
+  if (json) printLine(JSON.stringify({ ...board, format, guesses, loads, notices, problem }))
+  else printLine((mermaid ? toMermaid(board) : printBoard(board)).trimEnd())
   return 0
 }

@@ -13,6 +13,7 @@ import {
 import { quoted } from '../kit/util/result.ts'
 import { findKnee } from '../lab/explain/knee.ts'
 import { BadInput } from './badInput.ts'
+import { printLine } from './output.ts'
 import { type ChangeOptions, loadRunDocument, specOf } from './source.ts'
 
 export interface KneeOptions extends ChangeOptions {
@@ -24,7 +25,7 @@ export async function knee(name: string, options: KneeOptions): Promise<number> 
   const found = findKnee(SYSTEMS.loaded(), document)
   if (found === null)
     throw new BadInput(`${quoted(name)} has no request rate to vary. ${NO_FIXED_RATE} Try load/own.`)
-  if (options.json) console.log(JSON.stringify(found))
+  if (options.json) printLine(JSON.stringify(found))
   else print(found, specOf(document).settings)
   return 0
 }
@@ -34,8 +35,8 @@ function print(found: Knee, { goalUs }: Settings): void {
   const widthOf = (column: number) => Math.max(9, ...rows.map((cells) => cells[column]!.length + 1))
   for (const cells of rows) {
     const numbers = cells.slice(0, -1).map((cell, column) => cell.padStart(widthOf(column)))
-    console.log(`${numbers.join(' ')}  ${cells.at(-1)}`)
+    printLine(`${numbers.join(' ')}  ${cells.at(-1)}`)
   }
-  console.log(`\n${describeKnee(found).join('\n')}`)
-  if (typeof goalUs === 'number') console.log(describeLatencyGoal(found, goalUs))
+  printLine(`\n${describeKnee(found).join('\n')}`)
+  if (typeof goalUs === 'number') printLine(describeLatencyGoal(found, goalUs))
 }

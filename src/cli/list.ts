@@ -3,6 +3,7 @@
 import { SIMS } from '../app/registry.ts'
 import { EXERCISE_TITLES } from '../kit/code/titles.ts'
 import { listScenarios } from '../kit/system/listed.ts'
+import { printLine } from './output.ts'
 
 export function list(options: { readonly json?: boolean }): number {
   const systems = SIMS.map((sim) => ({
@@ -14,21 +15,21 @@ export function list(options: { readonly json?: boolean }): number {
   }))
   const exercises = Object.entries(EXERCISE_TITLES).map(([id, { title, blurb }]) => ({ id, title, blurb }))
   if (options.json) {
-    console.log(JSON.stringify({ systems, exercises }))
+    printLine(JSON.stringify({ systems, exercises }))
     return 0
   }
   for (const system of systems) {
-    console.log(`${system.sim}: ${system.title}`)
-    console.log('\n  scenarios')
-    for (const { id, title } of system.scenarios) console.log(`    ${id.padEnd(28)} ${title}`)
-    console.log('\n  settings (--set key=value); scenarios override these defaults')
+    printLine(`${system.sim}: ${system.title}`)
+    printLine('\n  scenarios')
+    for (const { id, title } of system.scenarios) printLine(`    ${id.padEnd(28)} ${title}`)
+    printLine('\n  settings (--set key=value); scenarios override these defaults')
     for (const { key, default: value, title } of system.settings)
-      console.log(`    ${key.padEnd(28)} ${String(value).padEnd(10)} ${title}`)
-    console.log('\n  rule switches (--switch id)')
+      printLine(`    ${key.padEnd(28)} ${String(value).padEnd(10)} ${title}`)
+    printLine('\n  rule switches (--switch id)')
     for (const { id, title, breaks } of system.rules)
-      console.log(`    ${id.padEnd(28)} ${title}; breaks ${breaks}`)
+      printLine(`    ${id.padEnd(28)} ${title}; breaks ${breaks}`)
   }
-  console.log('code: Write your own protocol\n\n  exercises (task <id>, then grade <id> --code <file>)')
-  for (const { id, title, blurb } of exercises) console.log(`    ${id.padEnd(28)} ${title}. ${blurb}`)
+  printLine('code: Write your own protocol\n\n  exercises (task <id>, then grade <id> --code <file>)')
+  for (const { id, title, blurb } of exercises) printLine(`    ${id.padEnd(28)} ${title}. ${blurb}`)
   return 0
 }

@@ -13,6 +13,7 @@ import { COMMAND } from './command.ts'
 import { printErrorAndGetExitCode } from './exitCode.ts'
 import { textFrom } from './files.ts'
 import { allowLongRuns } from './heap.ts'
+import { escapeControls, printError } from './output.ts'
 import { tuneV8 } from './v8Tuning.ts'
 
 export async function main(args: readonly string[]): Promise<void> {
@@ -94,7 +95,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .description('Break a distributed system. Ask it why.')
     .version(about.version)
     .exitOverride()
-    .configureOutput({ outputError: (text, write) => write(`${text}${hintFor(text)}`) })
+    .configureOutput({ outputError: (text, write) => write(`${escapeControls(text)}${hintFor(text)}`) })
     .addHelpText('after', HELP)
     .hook('preAction', (_, command) => readFileOptions(command))
   const define = (usage: string, description: string, shared: readonly (keyof typeof OPTIONS)[] = []) =>
@@ -277,7 +278,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
 /** EPIPE is not a failure: it means that a reader such as `head` has had enough. */
 function exitOnOutputError(error: NodeJS.ErrnoException): void {
   if (error.code !== 'EPIPE') {
-    console.error(`standard output cannot be written: ${error.message}`)
+    printError(`standard output cannot be written: ${error.message}`)
     process.exitCode = 2
   }
   process.exit()

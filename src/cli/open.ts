@@ -13,6 +13,7 @@ import { writeLink } from '../document/links/link.ts'
 import { quoted } from '../kit/util/result.ts'
 import { BadInput } from './badInput.ts'
 import { type CodeFile, withCodeFile } from './codeInput.ts'
+import { printLine } from './output.ts'
 import { documentFrom } from './source.ts'
 
 export interface OpenOptions {
@@ -54,9 +55,7 @@ export async function open(source: string | undefined, options: OpenOptions): Pr
   const server = await startServer(port)
   if (server === null) await requireSameBuild(port)
   const address = `http://${HOST}:${server ? (server.address() as AddressInfo).port : port}/${fragment}`
-  console.log(
-    server ? `Netsplit is at ${address}\nPress Ctrl-C to stop.` : `Netsplit is already at ${address}`,
-  )
+  printLine(server ? `Netsplit is at ${address}\nPress Ctrl-C to stop.` : `Netsplit is already at ${address}`)
   if (options.browser) showInBrowser(address)
   if (server !== null) await serveUntilInterrupted(server)
   return 0

@@ -8,6 +8,7 @@ import type { Report } from '../check/report.ts'
 import { textOf } from '../check/values.ts'
 import type { Broken, LongestOrder } from '../check/verdict.ts'
 import { pluralize } from '../kit/system/words.ts'
+import { printLine } from './output.ts'
 
 const MAX_ORDER_LINES = 10
 const MAX_EVIDENCE_OPERATIONS = 40
@@ -22,26 +23,25 @@ export function printVerdict({ verdict, notes }: Report, read: ReadHistory): voi
     ? [consistency, 'transaction']
     : [`${consistency} (${model} model)`, 'operation']
   const size = `${pluralize(operations, unit)} on ${pluralize(keys, 'key')}, ${pluralize(steps, 'step')}`
-  console.log(`${subject}: ${LABELS[verdict.verdict]} (${size})`)
-  if (verdict.verdict === 'undecided') console.log(`  Reason: ${renderCheckMessage(verdict.why, nameOf)}.`)
+  printLine(`${subject}: ${LABELS[verdict.verdict]} (${size})`)
+  if (verdict.verdict === 'undecided') printLine(`  Reason: ${renderCheckMessage(verdict.why, nameOf)}.`)
   if (verdict.verdict === 'broken') printEvidence(verdict, read, nameOf)
-  for (const note of notes) console.log(`  Note: ${renderCheckMessage(note, nameOf)}.`)
+  for (const note of notes) printLine(`  Note: ${renderCheckMessage(note, nameOf)}.`)
 }
 
 function printEvidence({ anomaly, evidence }: Broken, { history }: ReadHistory, nameOf: NameOf): void {
   const { claim, operations, context, isShortest, longest } = evidence
-  if (anomaly !== undefined) console.log(`  Anomaly: ${describeAnomaly(anomaly)}`)
-  console.log(`  ${renderCheckMessage(claim, nameOf)}${isShortest ? ' (minimal counterexample)' : ''}:`)
+  if (anomaly !== undefined) printLine(`  Anomaly: ${describeAnomaly(anomaly)}`)
+  printLine(`  ${renderCheckMessage(claim, nameOf)}${isShortest ? ' (minimal counterexample)' : ''}:`)
   for (const { id, reason } of operations.slice(0, MAX_EVIDENCE_OPERATIONS)) {
-    console.log(`    ${nameOf(id)}: ${renderCheckMessage(reason, nameOf)}`)
+    printLine(`    ${nameOf(id)}: ${renderCheckMessage(reason, nameOf)}`)
     const values = valuesOf(history[id]!)
-    if (values !== null && !reason.params.includes(textOf(history[id]!.output)))
-      console.log(`      ${values}`)
+    if (values !== null && !reason.params.includes(textOf(history[id]!.output))) printLine(`      ${values}`)
   }
   const omitted = operations.length - MAX_EVIDENCE_OPERATIONS
-  if (omitted > 0) console.log(`    (${omitted} more; --json lists them all)`)
+  if (omitted > 0) printLine(`    (${omitted} more; --json lists them all)`)
   if (longest !== null && context.length > 0 && context.length <= MAX_EVIDENCE_OPERATIONS)
-    console.log(`  No placement of these related operations fixes it: ${context.map(nameOf).join(', ')}`)
+    printLine(`  No placement of these related operations fixes it: ${context.map(nameOf).join(', ')}`)
   if (longest !== null) printLongest(longest, nameOf)
 }
 
@@ -53,13 +53,13 @@ function valuesOf({ f, outcome, input, output }: HistoryOperation): string | nul
 }
 
 function printLongest({ placed, stuck, isLongest }: LongestOrder, nameOf: NameOf): void {
-  if (placed.length > 0) console.log(`  Longest valid order${isLongest ? '' : ' found'}:`)
+  if (placed.length > 0) printLine(`  Longest valid order${isLongest ? '' : ' found'}:`)
   const omitted = placed.length - MAX_ORDER_LINES
-  if (omitted > 0) console.log(`    (${pluralize(omitted, 'earlier operation')} omitted)`)
+  if (omitted > 0) printLine(`    (${pluralize(omitted, 'earlier operation')} omitted)`)
   for (const { id, state } of placed.slice(-MAX_ORDER_LINES))
-    console.log(`    ${nameOf(id)}, then the value is ${state}`)
-  console.log(`  Cannot come ${placed.length > 0 ? 'next' : 'first'}:`)
-  for (const { id, reason } of stuck) console.log(`    ${nameOf(id)}: ${renderCheckMessage(reason, nameOf)}`)
+    printLine(`    ${nameOf(id)}, then the value is ${state}`)
+  printLine(`  Cannot come ${placed.length > 0 ? 'next' : 'first'}:`)
+  for (const { id, reason } of stuck) printLine(`    ${nameOf(id)}: ${renderCheckMessage(reason, nameOf)}`)
 }
 
 /**

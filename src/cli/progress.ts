@@ -1,6 +1,7 @@
 // Progress indicators, shown only when standard error is a terminal.
 
 import { Presets, SingleBar } from 'cli-progress'
+import { escapeControls } from './output.ts'
 
 export interface Bar {
   update(done: number): void
@@ -32,7 +33,10 @@ export interface ProgressLine {
 export function progressLine(): ProgressLine {
   const { stderr } = process
   if (!stderr.isTTY) return { say() {}, end() {} }
-  return { say: (text) => stderr.write(`\r\u001b[K${text}`), end: () => stderr.write('\r\u001b[K') }
+  return {
+    say: (text) => stderr.write(`\r\u001b[K${escapeControls(text)}`),
+    end: () => stderr.write('\r\u001b[K'),
+  }
 }
 
 /** The exit code that shells report after Ctrl-C. */

@@ -6,6 +6,7 @@ import { scenarioOf } from '../document/document.ts'
 import { divergenceText } from '../document/links/marks.ts'
 import { createWorld } from '../engine/world.ts'
 import { measureOutcome } from '../kit/outcome/measure.ts'
+import { printLine } from './output.ts'
 import { accountOf, printAccount, printReport, reportOf } from './report.ts'
 import { nameFor, readSource, runToPlayhead, specOf, withChanges } from './source.ts'
 import type { TopologyOptions } from './topology.ts'
@@ -26,13 +27,13 @@ export async function replay(
   const isSame = expected === null || expected === report.fingerprint
   if (options.json) {
     const account = await accountOf({ sim, scenario }, document, world, options)
-    console.log(JSON.stringify({ ...report, account, expected, same: isSame }))
+    printLine(JSON.stringify({ ...report, account, expected, same: isSame }))
   } else {
     await printAccount({ sim, scenario }, document, world, options)
     printReport(report, measureOutcome(sim, world))
-    if (!isSame) console.log(`  differs: the link was made where the fingerprint was ${expected}`)
+    if (!isSame) printLine(`  differs: the link was made where the fingerprint was ${expected}`)
     if (!isSame && document.marks.length > 0)
-      console.log(`  ${divergenceText(document.marks, marks, report.events)}`)
+      printLine(`  ${divergenceText(document.marks, marks, report.events)}`)
   }
   return isSame && report.violations.length === 0 ? 0 : 1
 }

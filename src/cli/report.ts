@@ -14,6 +14,7 @@ import { fill, milliseconds } from '../kit/system/words.ts'
 import { type Account, NO_HARM } from '../lab/explain/account/picture.ts'
 import { formatAccount } from '../lab/explain/account/text.ts'
 import { formatSteps } from './harmSteps.ts'
+import { printLine } from './output.ts'
 
 export interface Report {
   readonly scenario: string
@@ -96,10 +97,10 @@ export async function printAccount(
   const account = await accountOf(place, document, world, options)
   if (account.actions.every(({ isPlanned }) => isPlanned) && !options.reruns) return
   // A recording has a size limit, which the run itself does not.
-  console.log(
+  printLine(
     `What happened${account.untilUs < world.nowUs ? ` in the first ${milliseconds(account.untilUs)} ms` : ''}`,
   )
-  for (const line of formatAccount(account)) console.log(line)
+  for (const line of formatAccount(account)) printLine(line)
 }
 
 /**
@@ -107,16 +108,16 @@ export async function printAccount(
  * data.
  */
 export function printReport(report: Report, measured: MeasuredOutcome): void {
-  console.log(`${report.scenario}, seed ${report.seed}`)
-  for (const line of outcomeLines(measured)) console.log(`  ${line}`)
+  printLine(`${report.scenario}, seed ${report.seed}`)
+  for (const line of outcomeLines(measured)) printLine(`  ${line}`)
   if (report.violations.length === 0 && !report.outcome.harms.some(({ steps }) => steps))
-    console.log(`  ${describeNoViolation(report.outcome.harms.length > 0)}`)
+    printLine(`  ${describeNoViolation(report.outcome.harms.length > 0)}`)
   for (const { invariant, event, atUs, sentence } of report.violations)
-    console.log(`  broken: ${invariant} at event ${event}, ${milliseconds(atUs)} ms: ${sentence}`)
-  console.log(
+    printLine(`  broken: ${invariant} at event ${event}, ${milliseconds(atUs)} ms: ${sentence}`)
+  printLine(
     `  ${report.events} event${report.events === 1 ? '' : 's'} in ${milliseconds(report.simulatedUs)} ms of simulated time`,
   )
-  console.log(`  fingerprint ${report.fingerprint}`)
+  printLine(`  fingerprint ${report.fingerprint}`)
 }
 
 function outcomeLines(measured: MeasuredOutcome): string[] {
@@ -165,7 +166,7 @@ export function printEvents(sim: Sim, trace: Trace): void {
     const message =
       trace.message(row) < 0 ? trace.label(row) : sim.describe(trace.messageAt(trace.message(row)).message)
     const what = sentences.length > 0 ? nameRowKeys(sentences.join('; ')) : message
-    console.log(
+    printLine(
       `${milliseconds(trace.atUs(row)).padStart(9)} ms  ${node.padEnd(4)} ${trace.kind(row).padEnd(12)} ${what}`,
     )
   }

@@ -13,6 +13,7 @@ import { milliseconds } from '../kit/system/words.ts'
 import { eventsOf } from '../lab/explain/export/events.ts'
 import { createInterventionLookup } from '../lab/run/words/narrate.ts'
 import { untilUs } from './choices.ts'
+import { printLine } from './output.ts'
 import { accountOf, printAccount, printEvents, printReport, reportOf } from './report.ts'
 import { loadRun, specOf } from './source.ts'
 import type { TopologyOptions } from './topology.ts'
@@ -52,7 +53,7 @@ export async function run(name: string, options: RunOptions): Promise<number> {
     )
     const narrated = { sim, trace, interventionOf, landmarkOf: () => null }
     const components = designsOf(sim)?.listComponents(scenario, world.truth)
-    console.log(
+    printLine(
       JSON.stringify({
         ...report,
         account: await accountOf({ sim, scenario }, document, world, options),
@@ -64,7 +65,7 @@ export async function run(name: string, options: RunOptions): Promise<number> {
   } else {
     if (options.events) printEvents(sim, trace)
     for (const { row, text } of tellsStory ? sentencesOf(scenario, storyOf(world, trace, endUs)) : [])
-      console.log(`${milliseconds(row < 0 ? 0 : trace.atUs(row)).padStart(9)} ms  ${text}`)
+      printLine(`${milliseconds(row < 0 ? 0 : trace.atUs(row)).padStart(9)} ms  ${text}`)
     await printAccount({ sim, scenario }, document, world, options)
     printReport(report, measureOutcome(sim, world))
   }

@@ -23,6 +23,7 @@ import { changesFrom, seedFrom } from './choices.ts'
 import { isExerciseName, loadExercise, unknownExercise } from './codeInput.ts'
 import { isDesignFile, mergeNotices, printNotices } from './designInput.ts'
 import { textFrom } from './files.ts'
+import { printError } from './output.ts'
 import {
   applyTopologyOptions,
   type LoadedRun,
@@ -129,7 +130,7 @@ export async function withChanges(run: LoadedRun, options: ChangeOptions): Promi
     broken: [...new Set([...document.broken, ...broken])],
   }
   for (const warning of describeCappedSettings(scenarioOf(SYSTEMS.loaded(), changed), changed))
-    console.error(`warning: ${warning}`)
+    printError(`warning: ${warning}`)
   const notices = mergeNotices(noticesOf(changed), importNotices)
   printNotices(notices)
   return { document: changed, notices }

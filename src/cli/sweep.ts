@@ -14,6 +14,7 @@ import type { CodeFile } from './codeInput.ts'
 import { COMMAND } from './command.ts'
 import type { DesignFile } from './designInput.ts'
 import { textFrom } from './files.ts'
+import { printLine } from './output.ts'
 import { INTERRUPTED, interruptibly, progressBar } from './progress.ts'
 import { describeNoViolation } from './report.ts'
 import { isSystem, loadRunDocument, nameFor } from './source.ts'
@@ -118,7 +119,7 @@ function withCommands(answer: SweepAnswer, target: string, options: SweepOptions
 }
 
 function report(answer: SweepAnswer, { json }: Pick<SweepOptions, 'json'>): number {
-  console.log(json ? JSON.stringify(answer) : describeSweep(answer).join('\n'))
+  printLine(json ? JSON.stringify(answer) : describeSweep(answer).join('\n'))
   if (!answer.whole) return INTERRUPTED
   return answer.violations.length > 0 || answer.stuck.length > 0 ? 1 : 0
 }

@@ -4,6 +4,7 @@ import { TABLES } from '../app/systems.ts'
 import { isWithinTolerance, type TableRow } from '../kit/metrics/table.ts'
 import { quoted } from '../kit/util/result.ts'
 import { BadInput } from './badInput.ts'
+import { printLine } from './output.ts'
 
 export interface TableOptions {
   readonly short?: boolean
@@ -16,7 +17,7 @@ export async function table(id: string, options: TableOptions): Promise<number> 
     throw new BadInput(`unknown table: ${quoted(id)}; try ${Object.keys(TABLES).join(', ')}`)
   const { title, source, rows } = await load()
   const found = collectTableRows(rows(options.short ? 'short' : 'full'))
-  if (options.json) console.log(JSON.stringify({ id, title, source, rows: found }))
+  if (options.json) printLine(JSON.stringify({ id, title, source, rows: found }))
   else print(title, source, found)
   return found.every(isWithinTolerance) ? 0 : 1
 }
@@ -34,7 +35,7 @@ function collectTableRows(rows: Iterable<TableRow>): readonly TableRow[] {
 }
 
 function print(title: string, source: string, rows: readonly TableRow[]): void {
-  console.log(`${title}\n  published: ${source}`)
+  printLine(`${title}\n  published: ${source}`)
   const cells = rows.map((row) => [
     row.label,
     `${figure(row.measured)}`,
@@ -46,7 +47,7 @@ function print(title: string, source: string, rows: readonly TableRow[]): void {
   const table = [['', 'measured', 'published', 'allowed', '', ''], ...cells]
   const widths = table[0]!.map((_, i) => Math.max(...table.map((row) => row[i]!.length)))
   for (const row of table)
-    console.log(
+    printLine(
       `  ${row.map((cell, i) => (i === 0 ? cell.padEnd(widths[i]!) : cell.padStart(widths[i]!))).join('  ')}`.trimEnd(),
     )
 }

@@ -3,12 +3,13 @@
 import type { Exercise } from '../kit/code/exercise.ts'
 import { loadExercise } from './codeInput.ts'
 import { COMMAND } from './command.ts'
+import { printLine } from './output.ts'
 
 type TaskOptions = Readonly<Partial<Record<'starter' | 'hints' | 'solution' | 'json', boolean>>>
 
 export async function task(name: string, options: TaskOptions): Promise<number> {
   const { exercise } = (await loadExercise(name)).sim.code!
-  console.log(selectText(exercise, options).trimEnd())
+  printLine(selectText(exercise, options).trimEnd())
   return 0
 }
 

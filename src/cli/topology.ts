@@ -27,6 +27,7 @@ import {
   printGuesses,
   toDesignFile,
 } from './designInput.ts'
+import { printError } from './output.ts'
 export interface TopologyOptions {
   readonly cluster?: string | undefined
   readonly design?: DesignInput | undefined
@@ -63,7 +64,7 @@ export async function withDesignFile(document: RunDocument, source: DesignFile):
   const imported = await importFile(source)
   const { format, board, guesses, notices } = imported
   printGuesses(guesses)
-  if (format !== 'design' && format !== 'json') console.error((await loadDesignSupport()).print(board.design))
+  if (format !== 'design' && format !== 'json') printError((await loadDesignSupport()).print(board.design))
   const problem = await findRunProblem(source, imported)
   if (problem !== null) throw new BadInput(problem)
   return { document: withBoard(document, board, source.file), notices }

@@ -3,6 +3,7 @@
 import { SYSTEMS } from '../app/systems.ts'
 import { scenarioOf } from '../document/document.ts'
 import { REPLAY_CHECKS, runUninterrupted } from '../lab/tools/batch/replayChecks.ts'
+import { printLine } from './output.ts'
 import { reportOf } from './report.ts'
 import { loadRunDocument, specOf } from './source.ts'
 import type { TopologyOptions } from './topology.ts'
@@ -27,12 +28,11 @@ export async function verify(name: string, options: VerifyOptions): Promise<numb
     fingerprint: go(spec, endUs).fingerprint(),
   }))
   const isSame = ways.every((one) => one.fingerprint === fingerprint)
-  if (options.json)
-    console.log(JSON.stringify({ ...reportOf(sim, scenario, seed, first), same: isSame, ways }))
+  if (options.json) printLine(JSON.stringify({ ...reportOf(sim, scenario, seed, first), same: isSame, ways }))
   else {
-    console.log(`${scenario.id}, seed ${seed}: ${first.rows} events, fingerprint ${fingerprint}`)
+    printLine(`${scenario.id}, seed ${seed}: ${first.rows} events, fingerprint ${fingerprint}`)
     for (const one of ways)
-      console.log(`  ${one.fingerprint === fingerprint ? 'same' : `DIFFERS ${one.fingerprint}`}  ${one.way}`)
+      printLine(`  ${one.fingerprint === fingerprint ? 'same' : `DIFFERS ${one.fingerprint}`}  ${one.way}`)
   }
   return isSame ? 0 : 1
 }

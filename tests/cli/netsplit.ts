@@ -1,7 +1,6 @@
 // Runs the command line inside the test process, which saves a second of startup per command. Tests of signals, heap
 // limits and worker threads need a real process: see spawn.ts.
 
-import { format } from 'node:util'
 import { vi } from 'vitest'
 import { runCommand } from '../../src/cli/main.ts'
 
@@ -21,25 +20,21 @@ export function netsplit(args: readonly string[]): Promise<CommandResult> {
 }
 
 async function runCaptured(args: readonly string[]): Promise<CommandResult> {
-  const stopOut = capture(process.stdout, 'log')
-  const stopErr = capture(process.stderr, 'error')
+  const stopOut = capture(process.stdout)
+  const stopErr = capture(process.stderr)
   const status = await runCommand(args)
   return { status, out: stopOut(), err: stopErr() }
 }
 
-/** Returns a function that ends the capture and returns the text. Vitest's console bypasses the stream. */
-function capture(stream: NodeJS.WriteStream, method: 'log' | 'error'): () => string {
+/** Returns a function that ends the capture and returns the text. */
+function capture(stream: NodeJS.WriteStream): () => string {
   let text = ''
   const write = vi.spyOn(stream, 'write').mockImplementation((chunk) => {
     text += chunk
     return true
   })
-  const print = vi.spyOn(console, method).mockImplementation((...values) => {
-    text += `${format(...values)}\n`
-  })
   return () => {
     write.mockRestore()
-    print.mockRestore()
     return text
   }
 }
