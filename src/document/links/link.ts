@@ -30,7 +30,7 @@ import { readDraft, writeDraft } from './draft.ts'
 import { readMarks } from './marks.ts'
 import { isPackedBySides, unpackInterventions } from './pack.ts'
 import { normalizePastedText } from './pasted.ts'
-import { ownPartOf, payloadOf, readPayload, writePayload } from './payload.ts'
+import { NO_PAYLOAD, ownPartOf, payloadOf, readPayload, writePayload } from './payload.ts'
 import { readSavedRun } from './savedRun.ts'
 
 /**
@@ -51,6 +51,8 @@ const VERSION = 9
 /** The result of reading a link. `family` holds the other branches, if the link has any. */
 export interface LinkReadResult extends DocumentReadResult {
   readonly family?: LinkBranchTree
+  /** Set if the link has lost its compressed part, or its design, cluster or code. A newer link is never damaged. */
+  readonly isDamaged?: true
 }
 
 /** Optional data that a link carries in addition to the run. */
@@ -145,7 +147,9 @@ async function readFragment(
   const problems = unknownParameterProblems(query)
   const isLatest = isName || query.size === 0
   const stock = stockDocument(place, readDice(query.get('dice'), isLatest ? LATEST_DICE : 1, problems))
-  const payload = await readPayload(query.get('x'), problems)
+  const decoded = await readPayload(query.get('x'))
+  if (decoded === null) problems.push(DAMAGED)
+  const payload = decoded ?? NO_PAYLOAD
   const line = query.get('line') ?? payload.own.line ?? null
   const unchecked = {
     ...stock,
@@ -171,23 +175,44 @@ async function readFragment(
   }
   const branches = listDifferences(payload.family).map((difference) => ({ ...unchecked, ...difference }))
   await loadGrammarsFor(sims, place.scenario.id, [unchecked, ...branches])
-  const { document, problem } = readDocument(unchecked, sims)
+  const { document, problem, isUnread, isSubstitute } = readDocument(unchecked, sims)
   if (problem !== null) problems.push(problem)
   // The branches do not depend on the canvas or the draft, so they survive damage to those.
   const runProblem = problem && readDocument({ ...unchecked, canvas: null, draft: null }, sims).problem
   const family = readBranchTree(payload.family, document, runProblem, sims, problems)
+  const isIncomplete = isCutOff(query, decoded !== null, unchecked.draft !== null)
+  const isDamaged = (isIncomplete || decoded === null || isUnread || isSubstitute) && !isNewer(query.get('v'))
   return {
     document,
-    problem: problems.length === 0 ? null : summarizeProblems(problems),
+    problem: isIncomplete ? INCOMPLETE : problems.length === 0 ? null : summarizeProblems(problems),
     ...(family !== null && { family }),
+    ...(isDamaged && { isDamaged }),
   }
+}
+
+const INCOMPLETE = 'this link is incomplete: copy the whole link again'
+const DAMAGED = 'this link is damaged, so its faults and any design are missing: copy it again'
+
+/** Whether the link ends where a written one cannot. A cut in the plain parameters looks like a link typed by hand. */
+function isCutOff(query: URLSearchParams, isPayloadRead: boolean, isDraftRead: boolean): boolean {
+  const [key, value = ''] = [...query].at(-1) ?? []
+  if (key === 'see') return !isDraftRead
+  if (key === 'f') return /^[0-9a-f]{0,15}$/.test(value)
+  if (key === 'x') return !isPayloadRead
+  // Marks are always followed by the version.
+  return key === 'w' && !query.has('v')
+}
+
+function isNewer(version: string | null): boolean {
+  return version !== null && !(/^\d{1,6}$/.test(version) && Number(version) <= VERSION)
 }
 
 /** Error messages for a newer link version and for unknown parameters, so that nothing is silently ignored. */
 function unknownParameterProblems(query: URLSearchParams): string[] {
   const version = query.get('v')
-  const isNewer = version !== null && !(/^\d{1,6}$/.test(version) && Number(version) <= VERSION)
-  const newer = isNewer ? [`v is ${quoted(version)}: links up to version ${VERSION} are understood`] : []
+  const newer = isNewer(version)
+    ? [`v is ${quoted(version)}: links up to version ${VERSION} are understood`]
+    : []
   const strange = [...new Set(query.keys())].filter((key) => !KEYS.includes(key))
   return [...newer, ...strange.map((key) => `unknown part of the link: ${quoted(key)}; it was left out`)]
 }

@@ -3,7 +3,6 @@
 // validated here.
 
 import type { Json } from '../../engine/json.ts'
-import { quoted } from '../../kit/util/result.ts'
 import type { RunDocument } from '../document.ts'
 import { type LinkBranchTree, packBranchTree } from './branchTree.ts'
 import { fromBase64Url, packJson, parseJsonBytes, unpackJson } from './codec.ts'
@@ -21,7 +20,7 @@ interface Payload {
   >
 }
 
-const NO_PAYLOAD: Payload = { planned: {}, added: [], disabled: [], family: null, own: {} }
+export const NO_PAYLOAD: Payload = { planned: {}, added: [], disabled: [], family: null, own: {} }
 
 /**
  * Topology text longer than this goes into the compressed payload. Such text would be unreadable in a URL, where
@@ -72,15 +71,13 @@ export async function writePayload(payload: readonly Json[]): Promise<string> {
   return `z${await packJson(payload)}`
 }
 
-/** Decodes the payload. On failure, adds a message to `problems` and returns an empty payload. */
-export async function readPayload(text: string | null, problems: string[]): Promise<Payload> {
+/** Returns null if the payload cannot be decoded. */
+export async function readPayload(text: string | null): Promise<Payload | null> {
   if (text === null) return NO_PAYLOAD
   const value = await decodePayloadText(text)
-  if (Array.isArray(value) && Array.isArray(value[0])) return readParts(value as [unknown[], ...unknown[]])
-  problems.push(
-    `the interventions in x cannot be read: ${quoted(text)}; its faults and any design are missing, so copy the whole link again`,
-  )
-  return NO_PAYLOAD
+  return Array.isArray(value) && Array.isArray(value[0])
+    ? readParts(value as [unknown[], ...unknown[]])
+    : null
 }
 
 /** Fills in defaults for the trailing parts, which older links omit. */
