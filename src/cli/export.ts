@@ -15,7 +15,7 @@ import { BadInput, unwrapInput } from './badInput.ts'
 import { untilUs } from './choices.ts'
 import { describeFileError } from './files.ts'
 import { printError, writeOutput } from './output.ts'
-import { nameFor, readSource, runToPlayhead, specOf, withChanges } from './source.ts'
+import { matchesRecording, nameFor, readSource, runToPlayhead, specOf, withChanges } from './source.ts'
 import type { LoadedRun, TopologyOptions } from './topology.ts'
 import { needsWorker, runInWorker } from './workers.ts'
 
@@ -87,7 +87,7 @@ function divergesFromLink(given: RunDocument, document: RunDocument, options: Ex
   const { cluster, design, code, seed, until, set, switch: rules } = options
   const isAsGiven =
     (cluster ?? design ?? code ?? seed ?? until) === undefined && set.length === 0 && rules.length === 0
-  return isAsGiven && given.fingerprint !== null && given.fingerprint !== document.fingerprint
+  return isAsGiven && !matchesRecording(given, document.fingerprint)
 }
 
 function write(file: string, text: string): void {

@@ -8,7 +8,7 @@ import { createWorld } from '../engine/world.ts'
 import { measureOutcome } from '../kit/outcome/measure.ts'
 import { printLine } from './output.ts'
 import { accountOf, printAccount, printReport, reportOf } from './report.ts'
-import { nameFor, readSource, runToPlayhead, specOf, withChanges } from './source.ts'
+import { matchesRecording, nameFor, readSource, runToPlayhead, specOf, withChanges } from './source.ts'
 import type { TopologyOptions } from './topology.ts'
 import { needsWorker, runInWorker } from './workers.ts'
 
@@ -24,7 +24,7 @@ export async function replay(
 
   const report = reportOf(sim, scenario, document.seed, world)
   const expected = document.fingerprint
-  const isSame = expected === null || expected === report.fingerprint
+  const isSame = matchesRecording(document, report.fingerprint)
   if (options.json) {
     const account = await accountOf({ sim, scenario }, document, world, options)
     printLine(JSON.stringify({ ...report, account, expected, same: isSame }))

@@ -15,8 +15,9 @@ import {
 import { readRun } from '../document/links/link.ts'
 import { markedAt, markOf } from '../document/links/marks.ts'
 import { DESIGN_SCENARIO } from '../document/links/stockLink.ts'
-import type { World } from '../engine/world.ts'
+import { createWorld, type World } from '../engine/world.ts'
 import { quoted } from '../kit/util/result.ts'
+import { reachesFingerprint } from '../lab/run/document/sharedMoment.ts'
 import { BadInput } from './badInput.ts'
 import { describeCappedSettings } from './cappedSettings.ts'
 import { changesFrom, seedFrom } from './choices.ts'
@@ -140,6 +141,12 @@ export function specOf(document: RunDocument) {
   return specOfRun(scenarioOf(SYSTEMS.loaded(), document), document)
 }
 
+/** Whether the document was recorded from this run, which has `fingerprint` at the document's playhead. */
+export function matchesRecording(document: RunDocument, fingerprint: string | null): boolean {
+  if (document.fingerprint === null || document.fingerprint === fingerprint) return true
+  return reachesFingerprint(createWorld(specOf(document)), document)
+}
+
 /**
  * Runs a fresh world to the document's playhead, or to the end of the scenario if there is no playhead. Returns the
  * intermediate fingerprints (marks) taken along the way.
@@ -148,8 +155,8 @@ export function runToPlayhead(world: World, document: RunDocument): readonly str
   const row = document.at?.row ?? null
   const untilUs = document.at?.us ?? scenarioOf(SYSTEMS.loaded(), document).scenario.durationUs
   const marks: string[] = []
-  while ((row === null || world.row < row) && world.step(row === null ? untilUs : undefined))
+  while ((row === null || world.row < row) && world.step(untilUs))
     if (world.rows === markedAt(marks.length)) marks.push(markOf(world.fingerprint()))
-  if (row === null) world.advanceTo(untilUs)
+  if (row === null || world.row < row) world.advanceTo(untilUs)
   return marks
 }

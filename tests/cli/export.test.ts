@@ -104,3 +104,13 @@ test.each([
   expect([status, out]).toEqual([2, ''])
   expect(err).toContain(named)
 })
+
+test('a run whose time was edited is still the same run', async () => {
+  const run = JSON.parse(await exported(LINK, 'run'))
+  const file = join(folder, 'earlier.json')
+  writeFileSync(file, JSON.stringify({ ...run, at: { us: 300_000, row: 5000 } }))
+  const { status, out } = await netsplit(['replay', file, '--json'])
+  const earlier = JSON.parse(await exported(LINK.replace('900ms', '300ms'), 'run'))
+  expect([status, JSON.parse(out)]).toMatchObject([0, { same: true, fingerprint: earlier.fingerprint }])
+  await exported(file, 'run')
+})

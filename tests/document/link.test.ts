@@ -143,9 +143,10 @@ test('100 interventions fit into 2,000 characters', async () => {
 test('invalid compressed data, and data that expands too far, is reported', async () => {
   const bomb = toBase64Url(deflateRawSync(Buffer.from(`[[${' '.repeat(2_000_000)}]]`)))
   for (const packed of ['AAAA', 'q1ZKyU9OzFOyUg', bomb])
-    expect((await read(`#/ping/pings?x=z${packed}`)).problem).toMatch(
-      /^the interventions in x cannot be read/,
-    )
+    expect(await read(`#/ping/pings?x=z${packed}`)).toMatchObject({
+      isDamaged: true,
+      problem: expect.any(String),
+    })
 })
 
 describe('bad input is a sentence that names the thing and the value', () => {
@@ -171,15 +172,15 @@ describe('bad input is a sentence that names the thing and the value', () => {
     ['#/ping/pings?t=9999s', 't is 9999s: it must be a time up to 600s, like 3400ms'],
     ['#/ping/pings?t=5ms&e=x', 'e is x: it must be the number of an event'],
     ['#/ping/pings?seed=', 'seed is empty: it must have 1 to 100 characters'],
-    ['#/ping/pings?f=123', 'f is 123: it must be a fingerprint of 16 hex digits'],
-    ['#/ping/pings?w=ab', 'w is ab: it must be marks of 3 characters each'],
+    ['#/ping/pings?f=123&v=3', 'f is 123: it must be a fingerprint of 16 hex digits'],
+    ['#/ping/pings?w=ab&v=3', 'w is ab: it must be marks of 3 characters each'],
     ['#/ping/pings?v=10', 'v is 10: links up to version 9 are understood'],
     ['#/ping/pings?dice=3', 'dice is 3: it must be 1 or 2'],
     ['#/ping/pings?v=two', 'v is two: links up to version 9 are understood'],
     ['#/ping/pings?gravity=9', 'unknown part of the link: gravity; it was left out'],
     [
-      '#/ping/pings?x=zAAAA',
-      'the interventions in x cannot be read: zAAAA; its faults and any design are missing, so copy the whole link again',
+      '#/ping/pings?x=zAAAA&v=3',
+      'this link is damaged, so its faults and any design are missing: copy it again',
     ],
     [
       '#/ping/pings?set=beatUs:5&t=noon&off=gravity',

@@ -4,6 +4,7 @@
 import { describe, expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import type { RunDocument } from '../../src/document/document.ts'
+import { readRun } from '../../src/document/links/link.ts'
 import { markedAt } from '../../src/document/links/marks.ts'
 import { userInterventionId } from '../../src/document/links/pack.ts'
 import { stockLink } from '../../src/document/links/stockLink.ts'
@@ -287,5 +288,46 @@ describe('a branch in a link', () => {
     const { trouble, run, branches } = (await open(`#/ping/pings?x=${x}`, [pingSim])).getState()
     expect(trouble?.sentence).toBe('The branches in x cannot be read: they were left out.')
     expect([run.interventions.filter(({ isPlanned }) => !isPlanned).length, branches.length]).toEqual([1, 1])
+  })
+})
+
+describe('a shared link that was changed on the way', () => {
+  async function share() {
+    const lab = await open('raft/sandbox-2')
+    await lab.seek({ us: 500_000 })
+    await lab.inject({ kind: 'crash', node: 'n1' })
+    await lab.seek({ us: 3_000_000 })
+    return { lab, link: await lab.link() }
+  }
+
+  test('has the same problem wherever it is cut, from its fingerprint on', async () => {
+    const { link } = await share()
+    const [from, to] = [link.indexOf('&f=') + '&f='.length, link.lastIndexOf('&v=')]
+    const cuts = Array.from({ length: to - from }, (_, n) => link.slice(0, from + n))
+    // A link that ends with a whole fingerprint is one of version 1.
+    const detectable = cuts.filter((cut) => !/&f=\w{16}&?$/.test(cut))
+    const problems = await Promise.all(detectable.map(async (cut) => (await readRun(cut, SIMS)).problem))
+    expect([...new Set(problems)]).toEqual([expect.any(String)])
+  })
+
+  test.each([
+    ['1000ms', 1_000_000],
+    ['1000ms&e=200', 1_000_000],
+    ['5000ms&e=200', 5_000_000],
+  ])('opens the same run at t=%s', async (time, us) => {
+    const { lab, link } = await share()
+    const { trouble, frame } = (await open(link.replace('t=3000ms', `t=${time}`))).getState()
+    expect([trouble, frame.atUs, frame.fingerprint]).toEqual([
+      null,
+      us,
+      (await lab.seek({ us })).frame.fingerprint,
+    ])
+  })
+
+  test('still reports another run, even at an earlier time', async () => {
+    const { link } = await share()
+    const edited = link.replace('t=3000ms', 't=1000ms')
+    for (const other of [`${edited}&seed=other`, edited.replace(/&f=\w+/, `&f=${'0'.repeat(16)}`)])
+      expect((await open(other)).getState().trouble).not.toBeNull()
   })
 })

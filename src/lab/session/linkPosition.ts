@@ -1,8 +1,15 @@
 // Seeks to the position stored in a link, and checks whether the replayed run differs from the run that was originally
 // shared.
 
-import type { DocumentReadResult, RunDocument, SavedMoment } from '../../document/document.ts'
+import {
+  type DocumentReadResult,
+  type RunDocument,
+  type SavedMoment,
+  specOfRun,
+} from '../../document/document.ts'
 import { divergenceText } from '../../document/links/marks.ts'
+import { createWorld } from '../../engine/world.ts'
+import { reachesFingerprint } from '../run/document/sharedMoment.ts'
 import type { Recording } from '../run/recording/recording.ts'
 import type { Playhead } from '../run/timeline/seek.ts'
 
@@ -38,12 +45,15 @@ function seekToSavedMoment(recording: Recording, at: SavedMoment | null, from: P
 
 /** Describes where the replayed run diverges from the run that was originally shared. Returns null if they match. */
 function describeVersionMismatch(
-  { fingerprint, marks }: RunDocument,
+  document: RunDocument,
   recording: Recording,
   playhead: Playhead,
 ): string | null {
+  const { fingerprint, marks } = document
   const isChecked = fingerprint !== null
   if (isChecked && fingerprint === recording.world(playhead).fingerprint()) return null
+  if (isChecked && reachesFingerprint(createWorld(specOfRun(recording.place, document)), document))
+    return null
   const events = isChecked ? playhead.row + 1 : recording.timeline.rows
   if (isChecked && marks.length === 0)
     return `this run was recorded with another version and differs here, at or before event ${events}`
