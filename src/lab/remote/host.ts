@@ -87,12 +87,14 @@ export class Host {
   }
 
   private async open(text: string, request: OpenRequest): Promise<Answer> {
-    const { id, kept = null, isApart, isDocument, board, trusted } = request
+    const { id, kept = null, isApart, isDocument, isStored, foldsLiveChanges, board, trusted } = request
     const before = this.session
     try {
       const sims = await this.registry.of(text)
       const read = await readRun(text, sims)
       const reading = board ? await withBoard(sims, read.document, board) : read
+      if (isStored && reading.isDamaged)
+        return this.keep(before ?? (await this.begin()), reading.problem!, text, { isDamaged: true })
       if (reading.isUnread && before !== null) return this.keep(before, reading.problem ?? '', text)
       const isReused = before !== null && !isApart && !kept && canReuseSession(before, reading)
       const restored = isReused ? null : await restoreSession(sims, reading, text, kept)
@@ -100,7 +102,9 @@ export class Host {
       if (held) return { value: held, state: before?.state ?? emptyState() }
       if (isReused) before.open(reading, text)
       else this.session = Object.assign(restored ?? new Session(sims, reading, text), { id })
-      if (isDocument && !restored) this.session!.keep()
+      // What could be read of a document must neither replace it nor be saved beside it, until the user edits it.
+      if (isDocument && !restored && reading.problem === null) this.session!.keep()
+      if (foldsLiveChanges) this.session!.foldLiveChanges()
       return { value: null, state: await stateOf(this.session!) }
     } catch (error) {
       const reason = `this run cannot be opened: ${messageOf(error)}`
@@ -109,9 +113,14 @@ export class Host {
   }
 
   /** Reports a failed `open` and leaves the previous session open. */
-  private keep(session: Session, reason: string, text: string): Promise<Answer> {
+  private keep(
+    session: Session,
+    reason: string,
+    text: string,
+    details: Partial<InputProblem> = {},
+  ): Promise<Answer> {
     this.session = session
-    return this.recover(session, { ...toInputProblem(reason, text), isKept: true })
+    return this.recover(session, { ...toInputProblem(reason, text), ...details, isKept: true })
   }
 
   /**

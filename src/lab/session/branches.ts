@@ -201,8 +201,13 @@ export class Branches {
   continueEdit(title: string, document: RunDocument): boolean {
     const { current } = this
     if (this.lastTitle !== title || this.canRedo || this.version.after?.branch !== current.id) return false
-    this.amend({ branches: withBranchReplaced(this.all, { ...current, document }) })
+    this.replaceRun(document)
     return true
+  }
+
+  /** Replaces the current run without an undo step. */
+  replaceRun(document: RunDocument): void {
+    this.amend({ branches: withBranchReplaced(this.all, { ...this.current, document }) })
   }
 
   /** Edits the design or cluster. While presenting, the document gets the edit without the presentation's faults. */

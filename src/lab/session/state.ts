@@ -230,6 +230,10 @@ export interface OpenOptions {
   readonly isApart?: boolean
   /** The run is the user's document from the start. */
   readonly isDocument?: boolean
+  /** The link comes from My work. It is refused if it is damaged. */
+  readonly isStored?: boolean
+  /** Runs the latest design and load from the start, instead of replaying their live changes. */
+  readonly foldsLiveChanges?: boolean
   /** Replaces the run's design, and drops its interventions. A design that cannot run becomes a draft. */
   readonly board?: Board
   /** Unless this is set, any code in the run must first pass the lab's `CodeGate`. */

@@ -24,13 +24,13 @@ import { CODE_API_VERSION, type CodeProblem } from '../../kit/code/program.ts'
 import { LATEST_GRAMMAR } from '../../kit/topology/grammar.ts'
 import type { Refusal, TextReading } from '../../kit/topology/topology.ts'
 import { isSameJson } from '../../kit/util/sameJson.ts'
-import { topologyRecipe } from '../run/document/recipes.ts'
+import { topologyRecipe, withLiveChangesFolded } from '../run/document/recipes.ts'
 import type { Target } from '../run/timeline/seek.ts'
 import type { Step } from './branches.ts'
 import { SessionEditor } from './editor.ts'
 import type { DesignEdit, LineEdit, LineProblem, LoadEdit } from './state.ts'
 import { applyRenamesToStory } from './story/renames.ts'
-import { type DraftEdit, isSameCanvas } from './tree.ts'
+import { type DraftEdit, isSameCanvas, MAIN } from './tree.ts'
 
 const CHANGE_LOAD = 'Change the load'
 
@@ -67,6 +67,16 @@ export abstract class TopologyEditor extends SessionEditor {
     if (isContinued && branches.continueEdit(CHANGE_LOAD, planned.document)) this.computeEdit()
     else this.edit(CHANGE_LOAD, () => planned.document as never)
     this.standOn(planned.focus!)
+  }
+
+  /** Runs the latest design and load from the start. A story, or a run as a candidate received it, keeps its timing. */
+  foldLiveChanges(): void {
+    const { branches, document } = this
+    if (branches.story !== null || (branches.isHanded && branches.current.id === MAIN)) return
+    const folded = withLiveChangesFolded(stockPlaceOf(this.sims, document), document)
+    if (folded === document) return
+    branches.replaceRun(folded)
+    this.recompute({ row: -1, us: 0 })
   }
 
   setCode(source: string): void {

@@ -3,24 +3,47 @@
 import type { Board } from '../../design/canvas.ts'
 import { DESIGN_SCENARIO, stockLink } from '../../document/links/stockLink.ts'
 import type { LabState } from '../../lab/session/state.ts'
+import { getEntryKey } from './history/entry.ts'
+import { redirectTo } from './history/goTo.ts'
 import { claimEntry, findVisitOf, type Visit } from './history/visit.ts'
 import { opened, openLink } from './openLink.ts'
 import { routeStore } from './route.ts'
 import { hasCanvas, isChallenge, type View } from './view.ts'
 import { bindingStore } from './work/autosave.ts'
-import { library, loadMyWork } from './work/myWork.ts'
+import { library, loadMyWork, MY_WORK_LINK } from './work/myWork.ts'
 import type { RunContent, WorkRecord } from './work/schema.ts'
 import type { Workspace } from './workspace.ts'
 
-/** `entry` is the key of the history entry to use, as in `Opening`. */
-export function openDocument(
+/** `entry` is the key of the history entry to use, as in `Opening`. A document whose link is damaged is set aside. */
+export async function openDocument(
+  workspace: Workspace,
+  record: WorkRecord,
+  content: RunContent,
+  entry?: string,
+): Promise<LabState> {
+  const state = await openContent(workspace, record, content, entry)
+  if (!state.trouble?.isDamaged) return state
+  // The bare record would be read as a document again.
+  library.write({
+    type: 'setAside',
+    id: record.id,
+    revision: record.revision,
+    unreadable: { damaged: record },
+  })
+  workspace.lab.dismiss()
+  workspace.view.set({ notice: `“${record.title}” is damaged and cannot be opened` })
+  if (entry === getEntryKey()) redirectTo(MY_WORK_LINK)
+  return state
+}
+
+function openContent(
   workspace: Workspace,
   { id, revision, origin = '' }: WorkRecord,
   { kind, link, revealed = [], unparsedText, interview }: RunContent,
   entry?: string,
 ): Promise<LabState> {
   // A saved run is a bookmark: experiments on it do not change it.
-  if (kind === 'run') return openLink(workspace, link, { entry })
+  if (kind === 'run') return openLink(workspace, link, { entry, isStored: true })
   const earlier = findVisitOf(revision)
   const view: Partial<View> = {
     unparsedText: unparsedText ?? null,
@@ -32,6 +55,7 @@ export function openDocument(
     entry,
     view,
     visit,
+    isStored: true,
     isRewound: true,
     document: { id, revision, origin },
   })

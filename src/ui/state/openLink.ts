@@ -32,7 +32,9 @@ export interface Opening {
   readonly board?: Board
   readonly view?: Partial<View>
   readonly isTrusted?: boolean
-  /** Starts a restored session at its opening instead of its playhead. */
+  /** The link comes from My work. */
+  readonly isStored?: boolean
+  /** Starts at the opening instead of the playhead, with the latest design and load. */
   readonly isRewound?: boolean
 }
 
@@ -59,7 +61,7 @@ export const opened = createStore({ state: null as LabState | null, isOpening: f
 /** Resolves to the lab's state, which has the previous `session` if the run could not be opened. */
 export async function openLink(workspace: Workspace, text: string, opening: Opening = {}): Promise<LabState> {
   const { lab, view, player } = workspace
-  const { visit, board, isTrusted = false } = opening
+  const { visit, board, isTrusted = false, isStored = false, isRewound = false } = opening
   const mine = ++latest
   player.pause()
   view.set({ dialog: null, menu: null })
@@ -73,14 +75,16 @@ export async function openLink(workspace: Workspace, text: string, opening: Open
     isApart: true,
     isDocument: Boolean(opening.document?.revision),
     isTrusted,
+    isStored,
+    foldsLiveChanges: isRewound,
   }
   let state = await lab.open(text.replace(PRACTICE_PARAMETER, ''), { ...request, ...(board && { board }) })
-  if (state.session === session || state.status !== 'ready') {
+  if (state.session === session || state.status !== 'ready' || state.trouble?.isDamaged) {
     if (mine === latest) keepSession(workspace, opening)
     return state
   }
   const see = visit?.see ?? readViewParameters(text)
-  if (mine === latest && opening.isRewound) state = await lab.seek({ to: 'opening' })
+  if (mine === latest && isRewound) state = await lab.seek({ to: 'opening' })
   if (mine === latest && !visit) state = await startTask(lab, text, state)
   if (mine === latest) state = await restoreTrial(lab, see, state)
   // A built-in lesson is the only run that can do without the user's documents.
@@ -88,7 +92,7 @@ export async function openLink(workspace: Workspace, text: string, opening: Open
   if (mine !== latest) return state
   applyView(workspace, text, see, state, { ...visit?.view, ...opening.view })
   adoptSession(workspace, state, opening)
-  const isFresh = FRESH_LINK.test(text) || opening.isRewound || board !== undefined
+  const isFresh = FRESH_LINK.test(text) || isRewound || board !== undefined
   const isLive = SANDBOX.test(text) || isDesigning(view.get(), state)
   if (isLive && isFresh && state.draft === null && !state.isOwnStory) player.play()
   return state
@@ -101,7 +105,8 @@ export function adoptSession(
   { entry, document, origin }: Opening = {},
 ): void {
   // A document whose link opened only in part must not be overwritten with that part.
-  bind(workspace, state, (state.trouble === null && document) || createDocument(origin ?? state.origin))
+  const isWhole = state.trouble === null || state.work !== null
+  bind(workspace, state, (isWhole && document) || createDocument(origin ?? state.origin))
   void workspace.lab.setPresenting(presentationStore.get().talk !== null)
   if (state.isSandbox) setSandboxSpeed(workspace)
   opened.set({ state, isOpening: false })

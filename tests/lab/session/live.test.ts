@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import type { Lab } from '../../../src/lab/remote/lab.ts'
+import { toStoredSession } from '../../../src/lab/session/storedSession.ts'
 import { boardOf } from '../../design/text/boards.ts'
 import { openLab } from '../../document/shop.ts'
 
@@ -235,4 +236,39 @@ test('an edit after rewinding names the later edit that it brings forward', asyn
     true,
     [],
   ])
+})
+
+const reopen = async (link: string, options = {}) =>
+  (await openLab('#load/own')).open(link, {
+    isApart: true,
+    isDocument: true,
+    foldsLiveChanges: true,
+    ...options,
+  })
+const timesOf = ({ run }) => run.interventions.map(({ atUs, do: { kind } }) => [kind, atUs])
+const countServers = ({ frame }) => frame.flow.boxes.filter(({ box }) => box === 'api').length
+
+test('a document opens with its latest design and load, and its link replays them', async () => {
+  const lab = await run('users: users\napi: service\nusers -> api')
+  await edit(lab, 'users: users\napi: service * 4\nusers -> api')
+  await lab.setLoad(400)
+  await lab.inject({ kind: 'crash', node: serversOf(lab, 'api')[3]! })
+  const { link } = lab.getState().work!
+  for (const kept of [null, toStoredSession(lab.getState())]) {
+    const state = await reopen(link, { kept })
+    expect([state.trouble, countServers(state), state.frame.flow!.loads![0]!.value]).toEqual([null, 4, 400])
+    expect(timesOf(state)).toEqual([
+      ['plan', 0],
+      ['crash', 2 * S],
+    ])
+  }
+  expect(countServers((await openLab(link)).getState())).toBe(1)
+})
+
+test('a document whose only live change is its load opens with that load, unless it is a story', async () => {
+  const lab = await run(FLOWS)
+  await lab.setLoad(400)
+  expect(timesOf(await reopen(lab.getState().work!.link))).toEqual([['plan', 0]])
+  const { work } = await lab.setStory({ title: 'Mine', notes: '', learnt: '', steps: [], question: null })
+  expect(timesOf(await reopen(work!.link))).toEqual([['plan', 2 * S]])
 })

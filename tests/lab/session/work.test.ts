@@ -119,3 +119,25 @@ test('a candidate’s answer makes a document, whose origin is the link or file 
     work: null,
   })
 })
+
+test('a stored link that is damaged is refused, and one that opens in part is no document yet', async () => {
+  const lab = await writeStory()
+  const { session, work } = lab.getState()
+  const options = { isApart: true, isDocument: true, isStored: true }
+  for (const link of [work.link.slice(0, -20), work.link.replace('x=z', 'x=zz')])
+    expect(await lab.open(link, options)).toMatchObject({ session, trouble: { isDamaged: true } })
+  for (const link of [`${work.link}&set=gravity:9`, work.link.replace(/x=z.*/, 'x=y&v=99')]) {
+    const state = await lab.open(link, options)
+    expect([state.work, state.trouble.isDamaged]).toEqual([null, undefined])
+  }
+})
+
+test('the lab is editing from an edit’s call to its answer, but not while it seeks', async () => {
+  const lab = await open('raft/own')
+  void lab.seek({ us: 1000 })
+  expect(lab.isEditing()).toBe(false)
+  const edit = lab.setLine('n*7 + c1')
+  expect(lab.isEditing()).toBe(true)
+  await edit
+  expect(lab.isEditing()).toBe(false)
+})

@@ -117,6 +117,18 @@ export function withRestart(stock: Place, document: RunDocument): RunDocument {
   return design && startDesign ? produce(document, topologyRecipe(stock, { design })) : document
 }
 
+/** Like `withRestart`, but the latest load also applies from the start if the design has not changed. */
+export function withLiveChangesFolded(stock: Place, document: RunDocument): RunDocument {
+  if (document.startDesign) return withRestart(stock, document)
+  const added = foldLiveChanges(document.added, true)
+  if (isSameJson(added, document.added)) return document
+  return {
+    ...document,
+    added,
+    disabled: document.disabled.filter((id) => added.some((one) => one.id === id)),
+  }
+}
+
 /** Changes the initial settings and disabled rules. Only settings that differ from the scenario's are stored. */
 export function startRecipe({ sim, scenario }: Place, { settings = {}, broken }: StartChange): Recipe {
   const stock = startSettings(sim, scenario, {})

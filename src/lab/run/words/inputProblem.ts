@@ -7,6 +7,8 @@ export interface InputProblem {
   readonly original: string
   /** Set if nothing was opened and the previous run is still shown. */
   readonly isKept?: true
+  /** Set if a stored link was refused because it is damaged. */
+  readonly isDamaged?: true
   /** Set for a refused action. It has no input to recover, so the message expires. */
   readonly isTransient?: true
 }

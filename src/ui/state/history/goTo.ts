@@ -16,6 +16,12 @@ export function goTo(hash: string): void {
   dispatchEvent(new HashChangeEvent('hashchange'))
 }
 
+/** Shows another address in place of the current entry. */
+export function redirectTo(hash: string): void {
+  history.replaceState(null, '', hash)
+  dispatchEvent(new HashChangeEvent('hashchange'))
+}
+
 export function followLink(event: MouseEvent): void {
   const link = event.target instanceof Element ? event.target.closest('a[href^="#"]') : null
   if (link === null || event.defaultPrevented || event.ctrlKey || event.metaKey || event.shiftKey) return

@@ -15,7 +15,13 @@ export type Change =
       readonly baseRevision: string | null
     }
   | { readonly type: 'rename'; readonly id: string; readonly title: string }
-  | { readonly type: 'setAside'; readonly id: string; readonly unreadable: unknown }
+  /** `revision` is that of the document that it replaces, if any. */
+  | {
+      readonly type: 'setAside'
+      readonly id: string
+      readonly revision?: string
+      readonly unreadable: unknown
+    }
   | { readonly type: 'remove'; readonly id: string }
 
 export function isRecord(stored: Stored | undefined): stored is WorkRecord {
@@ -33,7 +39,10 @@ export function findTarget(change: Change, all: Iterable<Stored>): string {
 /** Returns what to store, or undefined to delete. A save that would overwrite someone else's edit returns a copy. */
 export function applyChange(change: Change, stored: Stored | undefined): Stored | undefined {
   if (change.type === 'remove') return undefined
-  if (change.type === 'setAside') return { id: change.id, unreadable: change.unreadable }
+  if (change.type === 'setAside')
+    return isRecord(stored) && stored.revision !== change.revision
+      ? stored
+      : { id: change.id, unreadable: change.unreadable }
   if (change.type === 'rename') return isRecord(stored) ? withTitle(stored, change.title) : stored
   const { record, baseRevision } = change
   if (stored === undefined) return record
