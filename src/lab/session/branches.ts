@@ -41,6 +41,7 @@ export interface BranchPicture {
   /** The time at which the branch diverges from the current branch; `MAX_SAFE_INTEGER` if it never does. */
   readonly partsUs: number
   readonly isCurrent: boolean
+  readonly isRerun?: true
 }
 
 /** A branch that was evicted from the visible list. */
@@ -180,7 +181,7 @@ export class Branches {
     const edited = produce(current.document, recipe)
     if (edited === current.document) return false
     const document = { ...edited, v: versionOf(edited) }
-    const changed = { ...(current.canvas && { canvas: current.canvas }), ...drawn, isScratch }
+    const changed = { ...(current.canvas && { canvas: current.canvas }), ...drawn, isScratch, isRerun: false }
     const wasSeen = playhead.us < this.tree.visits[current.id]!.seenUs
     if (
       current.id === MAIN ||
@@ -253,7 +254,7 @@ export class Branches {
   saveCurrent(): void {
     const { current } = this
     const branches = current.isScratch
-      ? withBranchReplaced(this.all, { ...current, isScratch: false })
+      ? withBranchReplaced(this.all, { ...current, isScratch: false, isRerun: false })
       : this.all
     this.amend({ branches, saved: current.id })
   }
@@ -270,6 +271,16 @@ export class Branches {
   startOver(playhead: Playhead, document: RunDocument): void {
     this.fork(this.newBranch('Start over', MAIN, 0, document), playhead, 'run')
     this.saveCurrent()
+  }
+
+  /** Shows a rerun as a child of the user's run, which stays the document. */
+  openRerun(title: string, playhead: Playhead, document: RunDocument): void {
+    const { id, parent, isRerun, canvas } = this.current
+    const branch = this.newBranch(title, isRerun ? parent! : id, playhead.us, {
+      ...document,
+      v: versionOf(document),
+    })
+    this.fork({ ...branch, ...(canvas && { canvas }), isScratch: true, isRerun: true }, playhead, 'run')
   }
 
   /** Records the playhead position after the latest edit, so that redo can return to it. */
@@ -377,6 +388,7 @@ export class Branches {
       seenUs,
       partsUs,
       isCurrent: id === this.tree.current,
+      ...(branch.isRerun && { isRerun: true }),
     }
   }
 

@@ -163,7 +163,8 @@ export class Session extends TopologyEditor {
     const variant = (await this.explainer()).variant(this.recording, this.playheadAt(untilUs), index)
     if (variant === undefined) return this.refuseAction(`there is no rerun ${index}`)
     const title = applyLabels(this.recording.place, variant.title)
-    this.edit(title, () => structuredClone(variant.document) as never, 'list')
+    this.branches.openRerun(title, this.playhead, structuredClone(variant.document))
+    this.computeEdit()
     this.seek({ us: untilUs })
   }
 

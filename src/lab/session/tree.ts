@@ -29,8 +29,10 @@ export interface Branch {
   readonly document: RunDocument
   /** Kept outside `document`, which identifies the recording, so that moving a box never recomputes the run. */
   readonly canvas?: Canvas
-  /** Set for a branch that was made while presenting. It is not part of the user's document. */
+  /** Set for a rerun, or a branch that was made while presenting. It is not part of the user's document. */
   readonly isScratch?: boolean
+  /** Set for a row of the table of reruns, until the user edits it. */
+  readonly isRerun?: boolean
 }
 
 /** Separates a document's canvas from its run, as a branch stores them. */

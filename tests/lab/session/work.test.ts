@@ -141,3 +141,15 @@ test('the lab is editing from an edit’s call to its answer, but not while it s
   await edit
   expect(lab.isEditing()).toBe(false)
 })
+
+test('a rerun is marked, and becomes the document only when it is edited', async () => {
+  const lab = await open('raft/own')
+  await lab.setLine('n*3 + c1')
+  const { work, tree } = await lab.inject(crash('n1'))
+  const current = () => lab.getState().branches.find(({ isCurrent }) => isCurrent)
+  await lab.seek({ us: 2_000_000 })
+  expect((await lab.openRerun(0, 2_000_000)).work).toEqual(work)
+  expect(current()).toMatchObject({ isRerun: true, parent: tree.current })
+  await lab.inject(crash('n2'))
+  expect([current().isRerun, (await reopen(lab)).crashed]).toEqual([undefined, ['n2']])
+})

@@ -4,7 +4,9 @@ import type { RerunTable as Table, Totals } from '../../../lab/explain/account/p
 import { formatTotal } from '../../../lab/explain/account/sentences.ts'
 import { changeRun } from '../../actions/playback.ts'
 import { formatSeconds } from '../../base/format.ts'
-import { useWorkspace } from '../../state/workspace.ts'
+import { addHistoryEntry } from '../../state/history/visit.ts'
+import { writeAddress } from '../../state/openLink.ts'
+import { useWorkspace, type Workspace } from '../../state/workspace.ts'
 import type { Reruns } from './useReruns.ts'
 
 const SHORT_TITLES: Readonly<Record<string, string>> = {
@@ -18,6 +20,12 @@ const SHORT_TITLES: Readonly<Record<string, string>> = {
   p50Ms: 'p50',
 }
 
+async function openRerun(workspace: Workspace, index: number, untilUs: number): Promise<void> {
+  await writeAddress(workspace)
+  addHistoryEntry(workspace)
+  await workspace.lab.openRerun(index, untilUs)
+}
+
 export function RerunTable({ table, isStale, isRunning, start }: Reruns) {
   const workspace = useWorkspace()
   const button = start && (
@@ -27,7 +35,7 @@ export function RerunTable({ table, isStale, isRunning, start }: Reruns) {
   )
   if (!table?.rows.length || (start && isStale)) return button
   const open = (index: number) =>
-    isStale || changeRun(workspace, () => workspace.lab.openRerun(index, table.untilUs))
+    isStale || changeRun(workspace, () => openRerun(workspace, index, table.untilUs))
   return (
     <div className="rerun-table" aria-busy={isStale}>
       <table translate="no">

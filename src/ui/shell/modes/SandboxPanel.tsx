@@ -8,6 +8,7 @@ import { lazyView } from '../../base/lazy.ts'
 import { DrillOutcome } from '../../features/challenge/DrillOutcome.tsx'
 import { FindFailure } from '../../features/find/FindFailure.tsx'
 import { BrokenInvariants } from '../../features/sandbox/LiveOutcome.tsx'
+import { RerunLabel } from '../../features/sandbox/RerunLabel.tsx'
 import { RerunTable } from '../../features/sandbox/RerunTable.tsx'
 import { Settings } from '../../features/sandbox/Settings.tsx'
 import { Summary } from '../../features/sandbox/Summary.tsx'
@@ -54,6 +55,7 @@ export function SandboxPanel({ sandbox, experiment: { accounts, reruns, collisio
   if (collision) return <Collision {...collision} />
   return (
     <>
+      <RerunLabel />
       {drill ? (
         <DrillOutcome {...drill} />
       ) : (

@@ -1,0 +1,27 @@
+// Names the rerun that is on screen, and leads back to the user's own run.
+
+import { ArrowLeft } from 'lucide-react'
+import { changeRun } from '../../actions/playback.ts'
+import { useLabPart, useWorkspace } from '../../state/workspace.ts'
+
+export function RerunLabel() {
+  const workspace = useWorkspace()
+  const rerun = useLabPart(({ branches }) => branches.find(({ isCurrent, isRerun }) => isCurrent && isRerun))
+  if (rerun === undefined) return null
+  const leave = (): void => {
+    changeRun(workspace, () => workspace.lab.branch(rerun.parent!))
+    // The pressed button disappears.
+    document.querySelector<HTMLElement>('.sandbox-tools button')?.focus()
+  }
+  return (
+    <section className="rerun-label" aria-label="Rerun">
+      <p>
+        <span className="soft">Rerun</span> <b>{rerun.name}</b>
+      </p>
+      {/* biome-ignore lint/a11y/noAutofocus: the row that had the focus is gone */}
+      <button key={rerun.id} type="button" className="btn framed" autoFocus onClick={leave}>
+        <ArrowLeft size={16} aria-hidden /> Back to your run
+      </button>
+    </section>
+  )
+}
