@@ -19,6 +19,7 @@ import {
   evictedBranchIds,
   hasSameBoard,
   MAIN,
+  START_OVER,
   splitCanvas,
   type Tree,
   type Version,
@@ -269,7 +270,7 @@ export class Branches {
 
   /** Starts an unrelated run as a child of the main branch at time 0, regardless of which branch is current. */
   startOver(playhead: Playhead, document: RunDocument): void {
-    this.fork(this.newBranch('Start over', MAIN, 0, document), playhead, 'run')
+    this.fork(this.newBranch(START_OVER, MAIN, 0, document), playhead, 'run')
     this.saveCurrent()
   }
 

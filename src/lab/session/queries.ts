@@ -212,7 +212,7 @@ export class SessionQueries {
   /** Returns the story's practice tasks and the current run's progress on the active task. */
   async practice(): Promise<PracticePicture> {
     const { practiceOf } = await import('./practice/practice.ts')
-    return practiceOf(this.recording)
+    return practiceOf(this.recording, this.branches.whole)
   }
 
   async puzzleGoals(): Promise<readonly PuzzleGoal[]> {

@@ -12,6 +12,8 @@ import { isSameJson } from '../../kit/util/sameJson.ts'
 import type { Playhead } from '../run/timeline/seek.ts'
 
 export const MAIN = 'main'
+/** The title of the edit that opens a run unrelated to the previous one. */
+export const START_OVER = 'Start over'
 /**
  * Limit on the total number of branches, visible or evicted. Above this limit, the oldest evicted branch without a
  * user-given name is deleted.

@@ -36,6 +36,8 @@ export interface PuzzlePicture extends TaskPicture {
   readonly left: readonly string[]
   readonly controls: TaskControlsPicture
   readonly moves: number
+  /** False if any of the moves came with a link. Only the player's own win counts as progress. */
+  readonly isOwnAttempt: boolean
   readonly toBeat: number | null
   /** Error message if the run breaks the task's limits, in which case no goal counts as met. Otherwise null. */
   readonly excess: string | null

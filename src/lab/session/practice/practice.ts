@@ -7,15 +7,18 @@ import type { Result } from '../../../kit/util/result.ts'
 import { findRest, groupMoves } from '../../run/document/moves.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
+import type { Tree } from '../tree.ts'
 import { CHANGED_START, measureUsage } from './allowance.ts'
 import { listTaskControls } from './controls.ts'
+import { isOwnAttempt } from './ownAttempt.ts'
 import { codeOf, createOwnPuzzle } from './ownPuzzle.ts'
 import type { OwnPuzzle, PracticePicture, PuzzlePicture } from './picture.ts'
 import { findEvidence, findPuzzle, type Puzzle, type Run } from './puzzle.ts'
 
 const lessonOf = ({ lesson, scenario }: Practice) => lesson ?? scenario
 
-export async function practiceOf(run: Run): Promise<PracticePicture> {
+/** Without the session's `tree`, no attempt counts as the player's own. */
+export async function practiceOf(run: Run, tree?: Tree): Promise<PracticePicture> {
   const { sim, scenario } = run.place
   const all = (await sim.practice?.()) ?? []
   const lesson = all.find((one) => one.scenario === scenario.id)?.lesson ?? scenario.id
@@ -26,11 +29,17 @@ export async function practiceOf(run: Run): Promise<PracticePicture> {
   return {
     lesson,
     tasks: offered.map(({ id, scenario, task }) => ({ id, scenario, task })),
-    current: puzzle && judge(run, puzzle),
+    current: puzzle && {
+      ...judge(run, puzzle),
+      isOwnAttempt: tree !== undefined && isOwnAttempt(run, puzzle, tree),
+    },
   }
 }
 
-function judge({ place, document, timeline }: Run, { practice, start, isIntact }: Puzzle): PuzzlePicture {
+function judge(
+  { place, document, timeline }: Run,
+  { practice, start, isIntact }: Puzzle,
+): Omit<PuzzlePicture, 'isOwnAttempt'> {
   const {
     id,
     scenario,

@@ -47,7 +47,7 @@ export function Exits({ practice: { tasks, lesson }, puzzle, isWon }: Props) {
       <nav className="puzzle-exits" aria-label="Leave">
         {isTask ? <a href={stockLink(lesson)}>Back to the lesson</a> : <a href={PUZZLES_LINK}>All puzzles</a>}
         {next && !isWon && <a href={linkTo(next)}>Skip</a>}
-        <NextChapter isSolved={isWon} />
+        <NextChapter isSolved={isWon && puzzle.isOwnAttempt} />
       </nav>
     </>
   )

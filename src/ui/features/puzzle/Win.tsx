@@ -5,7 +5,7 @@ import { useEffect, useRef } from 'react'
 import type { PuzzlePicture } from '../../../lab/session/practice/picture.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
 import { updateProgress } from '../../state/progress/storage.ts'
-import { useLabPart, useWorkspace } from '../../state/workspace.ts'
+import { useWorkspace } from '../../state/workspace.ts'
 import { findCard, recordWin } from '../practice/campaign.ts'
 
 export function Win({ puzzle }: { readonly puzzle: PuzzlePicture }) {
@@ -13,8 +13,7 @@ export function Win({ puzzle }: { readonly puzzle: PuzzlePicture }) {
   const { parts, explanation, fixes, tried, moves } = puzzle
   const withLabels = useNodeLabels()
   const card = findCard(puzzle)
-  // A link to someone else's solution has no undo history.
-  const isOwnWin = useLabPart(({ canUndo }) => canUndo) && tried === null
+  const isOwnWin = puzzle.isOwnAttempt && tried === null
   useEffect(() => {
     if (card && isOwnWin) updateProgress((progress) => recordWin(progress, card, moves))
   }, [card, isOwnWin, moves])

@@ -41,7 +41,43 @@ test('a shared puzzle has the score to beat and none of the moves, also after a 
 test('a link to a solution is judged by replay', async () => {
   const { lab, judge } = await win()
   const reader = await open(await lab.link())
-  expect(await reader.judge()).toEqual(await judge())
+  expect(await reader.judge()).toEqual({ ...(await judge()), isOwnAttempt: false })
+})
+
+test('a solution from a link is not the reader’s own, until they play it from the start', async () => {
+  const { lab, judge } = await win()
+  await lab.tryFix(0)
+  await lab.undo()
+  expect((await judge()).isOwnAttempt).toBe(true)
+  const link = await lab.link()
+  const reader = await open(link)
+  const isOwn = async () => (await reader.judge()).isOwnAttempt
+  const edits = [
+    () => reader.lab.tryFix(0),
+    () => reader.lab.undo(),
+    () => reader.lab.renameBranch(reader.lab.getState().tree.current, 'Mine'),
+    () => play(reader.lab, 'n1 crash'),
+  ]
+  for (const edit of edits) {
+    await edit()
+    expect(await isOwn()).toBe(false)
+  }
+  const { current } = reader.lab.getState().tree
+  await reader.lab.practise('forgotten-vote')
+  const start = reader.lab.getState().frame
+  await play(reader.lab, ATTACKS['raft/forgotten-vote'])
+  expect(await isOwn()).toBe(true)
+  await reader.lab.branch(current)
+  expect(await isOwn()).toBe(false)
+  await reader.lab.seek({ row: start.row })
+  await play(reader.lab, ATTACKS['raft/forgotten-vote'])
+  expect(await isOwn()).toBe(true)
+})
+
+test('a shared puzzle without its solution can be won', async () => {
+  const friend = await open((await (await win()).lab.puzzleLink()).value)
+  await play(friend.lab, ATTACKS['raft/forgotten-vote'])
+  expect((await friend.judge()).isOwnAttempt).toBe(true)
 })
 
 test('leaving manual mode is not a way to win', async () => {
