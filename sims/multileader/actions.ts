@@ -24,7 +24,7 @@ const KEYS: ReadonlyMap<string, string | null> = new Map([
 ])
 
 export function parseOrder(order: kit.Order): Result<Task> {
-  const { name, key = KEYS.get(name) ?? 'x', value = null, ...rest } = order
+  const { name, key = KEYS.get(name) ?? 'x', value = null, hasPriority: _, ...rest } = order
   const error =
     findNameProblem(name, Object.keys(rest)) ?? findKeyProblem(name, key) ?? findValueProblem(name, value)
   return error === null ? { ok: true, value: { op: name, key, arg: value } as Task } : { ok: false, error }

@@ -2,7 +2,15 @@
 // time, and retries with the same request number. A write first reads the latest version, then writes the next version
 // with a unique tag. A retry is therefore idempotent, and a delayed duplicate cannot overwrite a later write.
 
-import { type NodeId, type Order, scheduleNextOperation, uniqueWriteValue } from '../../../src/kit/index.ts'
+import {
+  claimPriority,
+  mustYield,
+  type NodeId,
+  type Order,
+  passPriority,
+  scheduleNextOperation,
+  uniqueWriteValue,
+} from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'
 import type { CachedRead, ClientCtx, ClientMemory, ClientState as State, Task } from './clientState.ts'
 import { withoutTable } from './directory.ts'
@@ -63,8 +71,9 @@ export const client: Process<object, ClientMemory> = {
 
   onOrder(state, order, ctx) {
     const task = taskOf(order, ctx)
-    if (task === null) ctx.note('orderUnknown', order.name)
-    else accept(state, task, ctx)
+    if (task === null) return ctx.note('orderUnknown', order.name)
+    claimPriority(state.memory, order, state.memory.task !== null)
+    accept(state, task, ctx)
   },
 }
 
@@ -174,6 +183,7 @@ function accept(state: State, task: Task, ctx: ClientCtx): void {
   if (memory.task === null) return begin(state, task, ctx)
   memory.queue.push(task)
   ctx.note('queued', task.f, task.key, memory.queue.length)
+  if (mustYield(memory) && memory.task.attempts > 0) onRetry(state, ctx)
 }
 
 function begin(state: State, task: Task, ctx: ClientCtx): void {
@@ -316,7 +326,7 @@ function onRetry(state: State, ctx: ClientCtx): void {
   const { memory } = state
   const { task } = memory
   if (task === null) return
-  if (task.attempts >= ctx.settings.clientRetries) {
+  if (mustYield(memory) || task.attempts >= ctx.settings.clientRetries) {
     const outcome = isWrite(task) ? 'unknown' : 'fail'
     ctx.note('gaveUp', task.f, task.key, outcome)
     return end(state, outcome, null, 0, '', ctx)
@@ -343,6 +353,7 @@ function end(
   memory.finished = { operation: task.operation, names, version, tag }
   memory.shards = task.nodes?.length ?? memory.shards
   memory.task = null
+  passPriority(memory)
   const next = memory.queue.shift()
   if (next !== undefined) begin(state, next, ctx)
 }

@@ -1,6 +1,6 @@
 // A client's state: its cluster view and the operation in progress. None of it survives a crash.
 
-import type { NodeId, NodeState } from '../../../src/kit/index.ts'
+import type { NodeId, NodeState, PriorityMemory } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
 import type { View } from './layout.ts'
 
@@ -51,7 +51,7 @@ export interface CachedRead {
   readonly untilUs: number
 }
 
-export interface ClientMemory {
+export interface ClientMemory extends PriorityMemory {
   view: View | null
   /** Partition owners that were looked up in the directory, keyed by "p" plus the partition number. */
   located: Readonly<Record<string, NodeId>>

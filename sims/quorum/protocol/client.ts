@@ -5,11 +5,15 @@
 // safe, because a repeated Put carries the same version.
 
 import {
+  claimPriority,
   drawOperation,
   type Json,
+  mustYield,
   type NodeId,
   type NodeState,
   type Order,
+  type PriorityMemory,
+  passPriority,
   scheduleNextOperation,
   uniqueWriteValue,
 } from '../../../src/kit/index.ts'
@@ -67,7 +71,7 @@ export interface Answer {
   readonly stores: number
 }
 
-export interface ClientMemory {
+export interface ClientMemory extends PriorityMemory {
   /** The session name: the client's id, plus the boot time after a restart. */
   readonly session: string
   /** The sequence number of the latest operation. */
@@ -148,6 +152,7 @@ export const client: Process<ClientDisk, ClientMemory> = {
     const task = taskOf(order)
     if (task === null) return ctx.note('orderUnknown', order.name)
     if (ctx.group('replica').some((node) => node === order.to)) state.memory.coordinator = String(order.to)
+    claimPriority(state.memory, order, state.memory.task !== null)
     startOrQueue(state, task, ctx)
   },
 }
@@ -346,7 +351,7 @@ function fail(state: State, from: NodeId, { need, copies }: QuorumInfo, ctx: Cli
 function onReplyTimeout(state: State, ctx: ClientCtx): void {
   const { memory } = state
   if (memory.task === null) return
-  if (memory.untried > 0) return failOver(memory, ctx)
+  if (memory.untried > 0 && !mustYield(memory)) return failOver(memory, ctx)
   const outcome = memory.stage === 'putting' ? 'unknown' : 'fail'
   ctx.note('gaveUp', memory.coordinator, memory.task.op, memory.task.key, outcome)
   end(state, outcome, memory.isRefused ? REFUSED : null, null, ctx)
@@ -367,6 +372,7 @@ function end(
   memory.operation = -1
   memory.task = null
   memory.stage = 'idle'
+  passPriority(memory)
   const next = memory.queue.shift()
   if (next !== undefined) begin(state, next, ctx)
 }

@@ -111,9 +111,9 @@ export const client: Process<ClientDisk, ClientMemory> = {
     const task = taskOf(order)
     if (task === null) return ctx.note('orderUnknown', order.name)
     const to = ctx.group('server').find((server) => server === order.to)
-    if (to !== undefined && memory.task !== null) return requester.accept(memory, { ...task, to }, ctx)
+    if (to !== undefined && memory.task !== null) return requester.accept(memory, { ...task, to }, ctx, order)
     if (to !== undefined) setPreferredServer(memory, task, to)
-    requester.accept(memory, task, ctx)
+    requester.accept(memory, task, ctx, order)
   },
 }
 

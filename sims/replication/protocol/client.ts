@@ -96,7 +96,7 @@ export const client: Process<ClientDisk, ClientMemory> = {
   onOrder({ memory }, order, ctx) {
     const task = taskOf(order, ctx)
     if (task === null) ctx.note('orderUnknown', order.name)
-    else requester.accept(memory, task, ctx)
+    else requester.accept(memory, task, ctx, order)
   },
 }
 

@@ -2,8 +2,12 @@
 // its request counter so that no id is reused.
 
 import {
+  claimPriority,
+  mustYield,
   type NodeId,
   type NodeState,
+  type PriorityMemory,
+  passPriority,
   scheduleNextOperation,
   type Order as Told,
 } from '../../../src/kit/index.ts'
@@ -15,7 +19,7 @@ export interface ClientDisk {
   readonly n: number
 }
 
-export interface ClientMemory {
+export interface ClientMemory extends PriorityMemory {
   /** The request in progress, or null when idle. */
   wish: TransactionRequest | null
   request: string
@@ -51,8 +55,9 @@ export const client: Process<ClientDisk, ClientMemory> = {
 
   onOrder(state, order, ctx) {
     const wish = parseOrder(order, ctx)
-    if (wish === null) ctx.note('orderUnknown', order.name)
-    else accept(state, wish, ctx)
+    if (wish === null) return ctx.note('orderUnknown', order.name)
+    claimPriority(state.memory, order, state.memory.wish !== null)
+    accept(state, wish, ctx)
   },
 }
 
@@ -68,6 +73,7 @@ function accept(state: State, wish: TransactionRequest, ctx: ClientCtx): void {
   if (memory.wish === null) return begin(state, wish, ctx)
   memory.queue.push(wish)
   ctx.note('queued', memory.queue.length)
+  if (mustYield(memory) && memory.attempts > 1) onRetry(state, ctx)
 }
 
 function begin(state: State, wish: TransactionRequest, ctx: ClientCtx): void {
@@ -114,7 +120,7 @@ function sendRequest(memory: ClientMemory, wish: TransactionRequest, ctx: Client
 function onRetry(state: State, ctx: ClientCtx): void {
   const { memory } = state
   if (memory.wish === null) return
-  if (memory.attempts > ctx.settings.clientRetries) {
+  if (mustYield(memory) || memory.attempts > ctx.settings.clientRetries) {
     ctx.note('gaveUp', memory.request, memory.attempts)
     return end(state, memory.wish.f === 'audit' ? 'fail' : 'unknown', null, ctx)
   }
@@ -150,6 +156,7 @@ function end(
   ctx.clearTimer('retry')
   memory.finished = { operation: memory.operation, request: memory.request }
   memory.wish = null
+  passPriority(memory)
   const next = memory.queue.shift()
   if (next !== undefined) begin(state, next, ctx)
 }

@@ -4,7 +4,8 @@
 // and handles the replies.
 
 import type { Json, Scalar } from '../../engine/json.ts'
-import type { Ctx, Message, NodeId, Outcome, Request } from '../../engine/process.ts'
+import type { Ctx, Message, NodeId, Order, Outcome, Request } from '../../engine/process.ts'
+import type { PriorityMemory } from './priority.ts'
 import { RetryLoop } from './retryLoop.ts'
 import { drawOperation, scheduleNextOperation, uniqueWriteValue } from './workload.ts'
 
@@ -18,7 +19,7 @@ interface AnyTask {
 }
 
 /** The client state common to all systems. Each system may extend it. */
-export interface RequesterMemory<Task> {
+export interface RequesterMemory<Task> extends PriorityMemory {
   /** The session id. It is the node id, with the boot time appended if the client has restarted. */
   readonly clientId: string
   sequenceNum: number
@@ -110,8 +111,8 @@ export class Requester<Task extends AnyTask, Memory extends RequesterMemory<Task
   }
 
   /** Starts the task, or queues it if an operation is already in progress. */
-  accept(memory: Memory, task: Task, ctx: Ctx<ClientDisk, M>): void {
-    this.loop.accept(memory, task, ctx)
+  accept(memory: Memory, task: Task, ctx: Ctx<ClientDisk, M>, order?: Order): void {
+    this.loop.accept(memory, task, ctx, order)
   }
 
   end(memory: Memory, outcome: Outcome, result: Json, ctx: Ctx<ClientDisk, M>): void {

@@ -2,9 +2,10 @@
 // give up after `clientRetries` retries. It owns the `retry` timer.
 
 import type { Json } from '../../engine/json.ts'
-import type { Ctx, Outcome } from '../../engine/process.ts'
+import type { Ctx, Order, Outcome } from '../../engine/process.ts'
+import { claimPriority, mustYield, type PriorityMemory, passPriority } from './priority.ts'
 
-export interface RetryingMemory<Task> {
+export interface RetryingMemory<Task> extends PriorityMemory {
   task: Task | null
   /** The history id of the operation in progress. */
   operation: number
@@ -35,11 +36,14 @@ export class RetryLoop<Client, Task, C extends LoopCtx> {
     this.hooks = hooks
   }
 
-  accept(client: Client, task: Task, ctx: C): void {
+  /** `order` is absent for the workload's tasks. */
+  accept(client: Client, task: Task, ctx: C, order?: Order): void {
     const memory = this.hooks.memoryOf(client)
+    if (order) claimPriority(memory, order, memory.task !== null)
     if (memory.task === null) return this.begin(client, task, ctx)
     memory.queue.push(task)
     this.hooks.onQueued(client, task, ctx)
+    if (mustYield(memory) && memory.attempts > 1) this.hooks.giveUp(client, memory.task, ctx)
   }
 
   attempt(client: Client, ctx: C): void {
@@ -54,9 +58,10 @@ export class RetryLoop<Client, Task, C extends LoopCtx> {
   }
 
   onTimeout(client: Client, ctx: C): void {
-    const { task, attempts } = this.hooks.memoryOf(client)
+    const memory = this.hooks.memoryOf(client)
+    const { task, attempts } = memory
     if (task === null) return
-    if (attempts > Number(ctx.settings.clientRetries ?? Number.POSITIVE_INFINITY))
+    if (mustYield(memory) || attempts > Number(ctx.settings.clientRetries ?? Number.POSITIVE_INFINITY))
       return this.hooks.giveUp(client, task, ctx)
     this.hooks.beforeRetry(client, task, ctx)
     this.attempt(client, ctx)
@@ -68,6 +73,7 @@ export class RetryLoop<Client, Task, C extends LoopCtx> {
     ctx.clearTimer('retry')
     this.hooks.onCompleted?.(client)
     memory.task = null
+    passPriority(memory)
     const next = memory.queue.shift()
     if (next !== undefined) this.begin(client, next, ctx)
   }

@@ -86,7 +86,7 @@ export function retryingClient<S extends SystemTypes, Task>(
     onOrder(state, order, ctx) {
       const task = spec.parseOrder(order, ctx)
       if (task === null) return ctx.note('orderUnknown', order.name)
-      loop.accept(state, task, ctx)
+      loop.accept(state, task, ctx, order)
     },
   }
 }

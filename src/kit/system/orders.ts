@@ -19,7 +19,7 @@ type Table<T> = Readonly<Record<string, T>>
 
 /** Builds a command validator. `table` is keyed by process, then command name, then field. */
 export function checkOrders(table: Table<Table<Table<FieldCheck>>>): NonNullable<Sim['orderProblem']> {
-  return (node, { name, ...fields }, topology) => {
+  return (node, { name, hasPriority: _, ...fields }, topology) => {
     const orders = table[node.process] ?? {}
     const names = Object.keys(orders)
     if (names.length === 0)

@@ -4,7 +4,7 @@
 import { isManualMode } from '../../../engine/faultsInForce.ts'
 import { PERSISTENT } from '../../../engine/intervention.ts'
 import { mergePlan } from '../../../engine/plan.ts'
-import type { Plan } from '../../../engine/process.ts'
+import type { Order, Plan } from '../../../engine/process.ts'
 import type { World } from '../../../engine/world.ts'
 import {
   cutInboundLinks,
@@ -107,13 +107,20 @@ function nodeMenu(
  * Returns the system-specific menu items for a node. Each item sends a command to that node or to another node, and is
  * offered only if the recipient is up.
  */
-function tellItems({ actions }: Sim, world: World, node: NodeView): MenuItem[] {
-  return actions.flatMap((action) => {
+function tellItems(sim: Sim, world: World, node: NodeView): MenuItem[] {
+  return sim.actions.flatMap((action) => {
     const told = action.to === undefined ? node : world.nodes.find(({ process }) => process === action.to)
     if (told === undefined || !told.up || !action.appliesTo(node)) return []
-    const order = withDistinctValue(action.order(node, world.history), world)
+    const order = withPriority(withDistinctValue(action.order(node, world.history), world), sim, world, told)
     return [item(action.id, action.title, { kind: 'tell', node: told.id, order }, action.key ?? null)]
   })
+}
+
+/** The user's request goes before the workload's, unless the system rejects that. */
+function withPriority(order: Order, sim: Sim, { settings, nodes }: World, node: NodeView): Order {
+  if (node.process !== 'client' || !settings.workloadEveryUs) return order
+  const urgent = { ...order, hasPriority: true }
+  return sim.orderProblem?.(node, urgent, nodes) ? order : urgent
 }
 
 /** In manual mode, a server's menu offers the read and the write of an idle client, addressed to that server. */

@@ -326,7 +326,7 @@ function orderPredicate(order: Order, names: Names): string {
  * Formats a client or operator command without system-specific wording, such as "write x=7", "read x at n1" or
  * "timeout".
  */
-function orderText({ name, key, value, to, by, voters, ...rest }: Order): string {
+function orderText({ name, key, value, to, by, voters, hasPriority: _, ...rest }: Order): string {
   const about = key === undefined ? value : value === undefined ? key : `${key}=${value}`
   const others = Object.values(rest).filter((part) => typeof part !== 'object')
   const where = to === undefined ? undefined : `at ${to}`
