@@ -103,9 +103,9 @@ function chooseFile(workspace: Workspace): void {
 }
 
 export async function openFile(workspace: Workspace, file: File | undefined): Promise<void> {
-  if (file === undefined) return
   const { view } = workspace
   view.set({ notice: '' })
+  if (file === undefined) return
   if (file.size > MAX_WORK_FILE_BYTES)
     return view.set({ notice: `${file.name} is larger than the limit of 200 MB` })
   const bytes = new Uint8Array(await file.arrayBuffer())

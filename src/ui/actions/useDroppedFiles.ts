@@ -20,7 +20,6 @@ export function useDroppedFiles(workspace: Workspace): void {
     const onDrop = (event: DragEvent) => {
       if (!hasFiles(event)) return
       event.preventDefault()
-      view.set({ notice: '' })
       void openFile(workspace, event.dataTransfer?.files[0])
     }
     addEventListener('dragover', onOver)

@@ -62,7 +62,11 @@ function useReading(input: Input) {
       clearTimeout(timer)
     }
   }, [lab, input])
-  return { reading: result?.reading ?? null, isPending: result?.input !== input }
+  return {
+    reading: result?.reading ?? null,
+    isPending: result?.input !== input,
+    isOfEarlierFile: result?.input.request !== input.request,
+  }
 }
 
 export function ImportDialog({ request }: { readonly request: ImportRequest }) {
@@ -70,8 +74,12 @@ export function ImportDialog({ request }: { readonly request: ImportRequest }) {
   const [input, setInput] = useState<Input>({ request, text: request.text })
   if (input.request !== request) setInput({ request, text: request.text })
   const { text } = input
-  const setText = (typed: string) => setInput({ request, text: typed })
-  const { reading, isPending } = useReading(input)
+  const setText = (typed: string): void => {
+    // The notice is about a file that could not be read, which this text replaces.
+    workspace.view.set({ notice: '' })
+    setInput({ request, text: typed })
+  }
+  const { reading, isPending, isOfEarlierFile } = useReading(input)
   const notice = useViewPart((view) => view.notice)
   const imported = reading?.ok ? reading.value : null
   const close = () => importStore.set({ request: null, ...(text !== request.text && { unused: text }) })
@@ -116,7 +124,7 @@ export function ImportDialog({ request }: { readonly request: ImportRequest }) {
           </select>
         )}
       </div>
-      {reading?.ok === false && <Failure refusal={reading} onFix={setText} />}
+      {reading?.ok === false && !notice && !isOfEarlierFile && <Failure refusal={reading} onFix={setText} />}
       <footer className="import-footer" aria-busy={isPending}>
         <p role="status">
           {notice ||
