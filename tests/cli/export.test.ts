@@ -90,7 +90,7 @@ test.each([
     'unknown format: xml; try run, jsonl, edn, history, knossos, elle, shiviz',
   ],
   [['raft/nope', '--as', 'edn'], 'raft/nope'],
-  [['#/raft/leader-dies?x=!!!', '--as', 'edn'], 'x'],
+  [['#/raft/leader-dies?x=!!!', '--as', 'edn'], 'incomplete'],
   [[broken, '--as', 'edn'], 'not complete JSON'],
   [[folder, '--as', 'edn'], 'is a directory'],
   [['no-such-run.json', '--as', 'edn'], 'no-such-run.json: there is no such file'],

@@ -15,12 +15,16 @@ function createFile(name: string, text: string): string {
   return join(folder, name)
 }
 
-const diagram = createFile('shop.mmd', `flowchart LR\n  users --> a["${LABEL}"]\n  a --> db\n`)
+// An overloaded component is named in a warning and in the account.
+const design = createFile(
+  'design.txt',
+  `design 4\nusers: users [rate=600/s]\napi: service ${JSON.stringify(LABEL)}\nusers -> api\n`,
+)
 
 test.each([
-  ['an imported label', ['import', diagram]],
-  ['a label in Mermaid', ['import', diagram, '--mermaid']],
-  ['a label in JSON', ['import', diagram, '--json']],
+  ['an imported label', ['import', design]],
+  ['a label in JSON', ['import', design, '--json']],
+  ['a label in the account', ['run', design, '--until', '1s', '--reruns']],
   ['a seed', ['run', 'raft/leader-dies', '--seed', LABEL, '--until', '10ms']],
   ['an export', ['export', 'raft/leader-dies', '--seed', LABEL, '--until', '10ms', '--as', 'run']],
   ['bad input', ['run', LABEL]],

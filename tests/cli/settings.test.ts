@@ -8,10 +8,10 @@ import { run } from '../../src/cli/run.ts'
 afterEach(() => vi.restoreAllMocks())
 
 async function capture(command: () => number | Promise<number>) {
-  const log = vi.spyOn(console, 'log').mockImplementation(() => {})
-  const error = vi.spyOn(console, 'error').mockImplementation(() => {})
+  const log = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
+  const error = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
   expect(await command()).toBe(0)
-  return { out: log.mock.calls.join('\n'), warnings: error.mock.calls.flat() }
+  return { out: log.mock.calls.join(''), warnings: error.mock.calls.flat() }
 }
 
 test.each([

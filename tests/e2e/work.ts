@@ -1,6 +1,6 @@
 // What the tests of saved work share.
 
-import type { Page } from '@playwright/test'
+import type { FileChooser, Page } from '@playwright/test'
 import { stockLink } from '../../src/document/links/stockLink.ts'
 import { component } from './canvas.ts'
 import { expect, openLab, ready, settled } from './page.ts'
@@ -51,7 +51,11 @@ export async function download(page: Page, name: string | RegExp): Promise<strin
   return (await Promise.all([page.waitForEvent('download'), button.click()]))[0].path()
 }
 
-export async function upload(page: Page, name: string, path: string): Promise<void> {
+export async function upload(
+  page: Page,
+  name: string,
+  file: Parameters<FileChooser['setFiles']>[0],
+): Promise<void> {
   const button = page.getByRole('button', { name, exact: true })
-  await (await Promise.all([page.waitForEvent('filechooser'), button.click()]))[0].setFiles(path)
+  await (await Promise.all([page.waitForEvent('filechooser'), button.click()]))[0].setFiles(file)
 }

@@ -238,13 +238,12 @@ test('an edit after rewinding names the later edit that it brings forward', asyn
   ])
 })
 
-const reopen = async (link: string, options = {}) =>
-  (await openLab('#load/own')).open(link, {
-    isApart: true,
-    isDocument: true,
-    foldsLiveChanges: true,
-    ...options,
-  })
+async function reopen(link: string, options = {}) {
+  const lab = await openLab('#load/own')
+  await lab.open(link, { isApart: true, isDocument: true, foldsLiveChanges: true, ...options })
+  return lab.seek({ us: 1000 })
+}
+
 const timesOf = ({ run }) => run.interventions.map(({ atUs, do: { kind } }) => [kind, atUs])
 const countServers = ({ frame }) => frame.flow.boxes.filter(({ box }) => box === 'api').length
 

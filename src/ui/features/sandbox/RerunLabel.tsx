@@ -4,6 +4,11 @@ import { ArrowLeft } from 'lucide-react'
 import { changeRun } from '../../actions/playback.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 
+/** The row that had the focus is gone, and the label may be scrolled out of view. */
+function takeFocus(element: HTMLElement | null): void {
+  element?.focus()
+}
+
 export function RerunLabel() {
   const workspace = useWorkspace()
   const rerun = useLabPart(({ branches }) => branches.find(({ isCurrent, isRerun }) => isCurrent && isRerun))
@@ -14,12 +19,11 @@ export function RerunLabel() {
     document.querySelector<HTMLElement>('.sandbox-tools button')?.focus()
   }
   return (
-    <section className="rerun-label" aria-label="Rerun">
+    <section key={rerun.id} className="rerun-label" aria-label="Rerun" tabIndex={-1} ref={takeFocus}>
       <p>
         <span className="soft">Rerun</span> <b>{rerun.name}</b>
       </p>
-      {/* biome-ignore lint/a11y/noAutofocus: the row that had the focus is gone */}
-      <button key={rerun.id} type="button" className="btn framed" autoFocus onClick={leave}>
+      <button type="button" className="btn framed" onClick={leave}>
         <ArrowLeft size={16} aria-hidden /> Back to your run
       </button>
     </section>
