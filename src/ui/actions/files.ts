@@ -42,7 +42,7 @@ export function saveActions(workspace: Workspace): readonly Action[] {
     id: 'page.keep',
     title: 'Save to My work',
     group: 'Page',
-    run: () => async () => {
+    run: async () => {
       if (await saveToMyWork(workspace)) workspace.view.set({ notice: 'Saved in My work' })
     },
   })
