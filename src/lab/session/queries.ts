@@ -211,8 +211,11 @@ export class SessionQueries {
 
   /** Returns the story's practice tasks and the current run's progress on the active task. */
   async practice(): Promise<PracticePicture> {
-    const { practiceOf } = await import('./practice/practice.ts')
-    return practiceOf(this.recording, this.branches.whole)
+    const [{ practiceOf }, { listLineage }] = await Promise.all([
+      import('./practice/practice.ts'),
+      import('./lineage.ts'),
+    ])
+    return practiceOf(this.recording, listLineage(this.branches.whole))
   }
 
   async puzzleGoals(): Promise<readonly PuzzleGoal[]> {

@@ -3,13 +3,15 @@
 import type { RunDocument } from '../../../document/document.ts'
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 import { groupMoves } from '../../run/document/moves.ts'
-import { START_OVER, type Tree } from '../tree.ts'
 import { measureUsage } from './allowance.ts'
 import type { Puzzle, Run } from './puzzle.ts'
 
 /** True if the player's edits lead to the current run from the puzzle's start, so that every move is theirs. */
-export function isOwnAttempt({ place }: Run, { practice, start }: Puzzle, tree: Tree): boolean {
-  const lineage = listLineage(tree)
+export function isOwnAttempt(
+  { place }: Run,
+  { practice, start }: Puzzle,
+  lineage: readonly RunDocument[],
+): boolean {
   const isStart = (document: RunDocument): boolean => isSameJson(listChanges(document), listChanges(start))
   // In manual mode, a move after rewinding replaces all later ones in the same edit.
   const isFirstMove = (document: RunDocument): boolean =>
@@ -20,19 +22,4 @@ export function isOwnAttempt({ place }: Run, { practice, start }: Puzzle, tree: 
 
 function listChanges({ added, planned, disabled, settings, broken }: RunDocument): readonly unknown[] {
   return [added, planned, disabled, settings, broken]
-}
-
-/** Lists the current run and those from which it was edited. The last is the one that was opened. */
-function listLineage({ versions, at, current }: Tree): RunDocument[] {
-  const lineage: RunDocument[] = []
-  let branch = current
-  for (let index = at; index >= 0; index--) {
-    const { branches, title, of, before, after } = versions[index]!
-    if (index > 0 && (of === null || after?.branch !== branch)) continue
-    const document = branches.find(({ id }) => id === branch)?.document
-    if (document !== undefined) lineage.push(document)
-    if (before === null || title === START_OVER) break
-    branch = before.branch
-  }
-  return lineage
 }

@@ -7,7 +7,6 @@ import type { Result } from '../../../kit/util/result.ts'
 import { findRest, groupMoves } from '../../run/document/moves.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
-import type { Tree } from '../tree.ts'
 import { CHANGED_START, measureUsage } from './allowance.ts'
 import { listTaskControls } from './controls.ts'
 import { isOwnAttempt } from './ownAttempt.ts'
@@ -17,8 +16,8 @@ import { findEvidence, findPuzzle, type Puzzle, type Run } from './puzzle.ts'
 
 const lessonOf = ({ lesson, scenario }: Practice) => lesson ?? scenario
 
-/** Without the session's `tree`, no attempt counts as the player's own. */
-export async function practiceOf(run: Run, tree?: Tree): Promise<PracticePicture> {
+/** `lineage` is the run's history, newest first. Without it, no attempt counts as the player's own. */
+export async function practiceOf(run: Run, lineage: readonly RunDocument[] = []): Promise<PracticePicture> {
   const { sim, scenario } = run.place
   const all = (await sim.practice?.()) ?? []
   const lesson = all.find((one) => one.scenario === scenario.id)?.lesson ?? scenario.id
@@ -31,7 +30,7 @@ export async function practiceOf(run: Run, tree?: Tree): Promise<PracticePicture
     tasks: offered.map(({ id, scenario, task }) => ({ id, scenario, task })),
     current: puzzle && {
       ...judge(run, puzzle),
-      isOwnAttempt: tree !== undefined && isOwnAttempt(run, puzzle, tree),
+      isOwnAttempt: isOwnAttempt(run, puzzle, lineage),
     },
   }
 }
