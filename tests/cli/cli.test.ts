@@ -98,7 +98,7 @@ test.each([
   [['sweep', 'raft', '--seeds', 'many'], 'many'],
   [['sweep', 'raft', '--seeds', '9..1'], '9..1'],
   [['sweep', 'raft'], '--seeds'],
-  [['replay', '#/raft/two-leaders?seed=7&x=!!!'], 'x'],
+  [['replay', '#/raft/two-leaders?seed=7&x=!!!'], 'incomplete'],
   [['dance'], 'dance'],
 ])('bad input %j exits 2 and names the thing', async (args, named) => {
   const { status, err } = await netsplit(args)

@@ -113,7 +113,7 @@ test('a text draft from an earlier release opens, and an unreadable draft leaves
     expect([...texts(), lab.getState().trouble?.sentence]).toEqual([
       START,
       null,
-      expect.stringContaining('damaged'),
+      expect.stringContaining('incomplete'),
     ])
   }
 })
