@@ -31,8 +31,8 @@ const CASES: readonly {
   { what: 'a time that is none', hash: '#/raft/leader-dies?t=soon', names: ['t is', 'soon'] },
   { what: 'an event that is none', hash: '#/raft/leader-dies?t=100ms&e=first', names: ['e is', 'first'] },
   { what: 'a fingerprint that is none', hash: '#/raft/leader-dies?t=100ms&f=xyz', names: ['f is', 'xyz'] },
-  { what: 'a mangled link', hash: '#/raft/leader-dies?x=%%%zzz???', names: ['interventions in x'] },
-  { what: 'a link cut short', hash: LONG, names: ['interventions in x', 'zpVTBT'] },
+  { what: 'a mangled link', hash: '#/raft/leader-dies?x=%%%zzz???', names: ['damaged'] },
+  { what: 'a link cut short', hash: LONG, names: ['incomplete'] },
   {
     what: 'a run of another version',
     hash: '#/raft/leader-dies?t=100ms&e=20&f=0123456789abcdef',
@@ -72,7 +72,7 @@ test('a link that a person shortened by one letter is named too, and the next go
   const link = await page.evaluate(() => window.netsplit.link())
   await page.goto('about:blank')
   await openLab(page, link.slice(0, -6))
-  await expect(page.getByRole('alert').locator('p')).toContainText('interventions in x')
+  await expect(page.getByRole('alert').locator('p')).toContainText('incomplete')
   await page.evaluate((whole) => {
     location.hash = whole
   }, link)
