@@ -31,7 +31,7 @@ const CASES: readonly {
   { what: 'a time that is none', hash: '#/raft/leader-dies?t=soon', names: ['t is', 'soon'] },
   { what: 'an event that is none', hash: '#/raft/leader-dies?t=100ms&e=first', names: ['e is', 'first'] },
   { what: 'a fingerprint that is none', hash: '#/raft/leader-dies?t=100ms&f=xyz', names: ['f is', 'xyz'] },
-  { what: 'a mangled link', hash: '#/raft/leader-dies?x=%%%zzz???', names: ['damaged'] },
+  { what: 'a mangled link', hash: '#/raft/leader-dies?x=%%%zzz???&v=3', names: ['damaged'] },
   { what: 'a link cut short', hash: LONG, names: ['incomplete'] },
   {
     what: 'a run of another version',

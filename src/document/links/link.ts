@@ -198,7 +198,7 @@ function isCutOff(query: URLSearchParams, isPayloadRead: boolean, isDraftRead: b
   const [key, value = ''] = [...query].at(-1) ?? []
   if (key === 'see') return !isDraftRead
   if (key === 'f') return /^[0-9a-f]{0,15}$/.test(value)
-  if (key === 'x') return !isPayloadRead && /^([zj][\w-]*)?$/.test(value)
+  if (key === 'x') return !isPayloadRead
   // Marks are always followed by the version.
   return key === 'w' && !query.has('v')
 }
