@@ -124,7 +124,7 @@ export interface Choice {
  * 3. Each control's selected option against a contrasting one.
  * Only the controls that are relevant to `actions` count, unless the user changed none of those.
  */
-export function listComparisons(
+function listComparisons(
   sandbox: Sandbox,
   place: Place,
   current: Settings,
