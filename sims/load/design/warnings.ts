@@ -17,7 +17,7 @@ import { exp } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { checkChangedKeyspaces } from './changeKeyspace.ts'
 import { countUnits, hasStrictSync } from './databases.ts'
-import { callOptionsInEffect, distanceUs, type Wired } from './defaults.ts'
+import { callOptionsInEffect, type Wired } from './defaults.ts'
 import { type Estimates, totalOf } from './demand.ts'
 import { hasFlows } from './flowCalls.ts'
 import { checkCapture, findFlowWarnings } from './flowWarnings.ts'
@@ -240,12 +240,8 @@ const checkOptions: Rule = ({ component, label, incoming, outgoing, wired: { des
   ]
 }
 
-/** A primary sends a replica at most this many entries per round trip. */
-const ENTRIES_PER_ROUND_TRIP = 64
-
-const checkReplication: Rule = ({ component, label, estimates, wired: { design } }) => {
-  const { replication, regions, shards } = databaseOf(component)
-  const writes = estimates.demandOf(component).writes / shards
+const checkReplication: Rule = ({ component, label, estimates }) => {
+  const { replication, regions } = databaseOf(component)
   if (replication.protocol === 'quorum') {
     const { n, r, w } = replication
     return [
@@ -259,11 +255,7 @@ const checkReplication: Rule = ({ component, label, estimates, wired: { design }
       replication.nodes < 3 && `${label} needs a majority, so with fewer than 3 nodes it survives no crash.`,
     ]
   if (replication.protocol === 'none') return []
-  const farthestUs = Math.max(0, ...regions.map((region) => distanceUs(design, regions[0]!, region)))
-  const shipped = (ENTRIES_PER_ROUND_TRIP * S) / (2 * farthestUs)
   return [
-    writes >= shipped &&
-      `A primary of ${label} gets ${formatRate(writes)} of writes and can ship ${formatRate(shipped)} to its farthest replica, which falls behind. Add shards.`,
     replication.mode === 'semi-sync' &&
       !component.options.semiSyncTimeoutUs &&
       replication.replicas === 1 &&

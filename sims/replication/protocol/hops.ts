@@ -14,11 +14,10 @@ import {
   targetsOf,
 } from './state.ts'
 
-/**
- * Maximum entries per Append. The observers assume that one event changes at most this many entries at the end of a
- * log.
- */
-const MAX_ENTRIES = 64
+/** An Append repeats every unacknowledged entry, so that a lost or overtaken one costs no round trip. */
+const MAX_UNACKNOWLEDGED_ENTRIES = 16_384
+/** A silent follower is probably down, so it gets only the start of what it lacks. */
+const MAX_PROBE_ENTRIES = 64
 
 /**
  * The highest index that may be sent. The primary may send entries whose replication delay has passed. Other replicas
@@ -70,8 +69,8 @@ export function sendTo(state: State, to: NodeId, ctx: ReplicaCtx): void {
   const hop = hopTo(state, to, ctx)
   const prevIndex = hop.next - 1
   const room = Math.max(0, sendableIndex(state, ctx) - prevIndex)
-  const entries = entriesAfter(disk.log, prevIndex, Math.min(MAX_ENTRIES, room))
   if (hop.match >= hop.sent) hop.heardUs = ctx.now()
+  const entries = entriesAfter(disk.log, prevIndex, Math.min(windowOf(hop, ctx), room))
   hop.sent = Math.max(hop.sent, prevIndex + entries.length)
   ctx.send(to, {
     type: 'Append',
@@ -82,6 +81,11 @@ export function sendTo(state: State, to: NodeId, ctx: ReplicaCtx): void {
     length: isFirst(state, ctx.id) ? disk.log.length : memory.firstLength,
     commitIndex: memory.commitIndex,
   })
+}
+
+function windowOf({ heardUs }: Hop, ctx: ReplicaCtx): number {
+  const isSilent = ctx.now() - heardUs > ctx.settings.heartbeatUs + 2 * ctx.farthestUs
+  return isSilent ? MAX_PROBE_ENTRIES : MAX_UNACKNOWLEDGED_ENTRIES
 }
 
 /** Returns the follower's progress record. A new record assumes that the follower is up to date. */
