@@ -78,6 +78,7 @@ export const hosted: HostedProtocol<Disk, Memory> = {
   settings: (roundTripUs) => ({
     ...defaultsOf(settings),
     batchIntervalUs: 4_000,
+    sendAfterAckUs: 1_000,
     heartbeatUs: 100_000,
     leaseUs: 300_000 + 2 * roundTripUs,
   }),

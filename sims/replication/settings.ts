@@ -205,6 +205,8 @@ export type ReplicationSettings = SettingsFrom<typeof settings> & {
    * system design.
    */
   readonly batchIntervalUs?: number
+  /** The least time from acknowledging an async write to sending it. Also set only in a design. */
+  readonly sendAfterAckUs?: number
   /** A longer lease for the primary alone, which sets how long a failover takes. Also set only in a design. */
   readonly primaryLeaseUs?: number
   /** Lets the replicas renew the primary's lease while the master is unreachable. Also set only in a design. */

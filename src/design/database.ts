@@ -40,10 +40,6 @@ export interface Database {
 export const PRIMARY_MODES: readonly ReplicationMode[] = ['async', 'semi-sync', 'sync']
 const DEFAULT_REPLICAS = 2
 const DEFAULT_NODES = 3
-/**
- * The default replication lag. Without a lag, asynchronous replication could not lose writes, because messages that
- * were already sent survive a crash.
- */
 const DEFAULT_LAG_US = 50_000
 
 /** Short enough that a caller's default timeout hides a failover. */

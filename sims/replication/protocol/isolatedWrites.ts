@@ -10,7 +10,7 @@ import { countSharedEntries, findConflictingWrites, resolve } from './conflicts.
 import { idOf } from './log.ts'
 import { appendItem, cellOf, displayValue, frozenCopy, isExecuted } from './machine.ts'
 import type { HandedOver, HandedWrite, Handover, Request } from './messages.ts'
-import { shipNew } from './replication.ts'
+import { shipNew } from './shipping.ts'
 import {
   configurationOf,
   type IsolatedWrite,

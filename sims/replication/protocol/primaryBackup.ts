@@ -4,6 +4,7 @@
 // (rpl_semi_sync_source_timeout).
 
 import { commit } from './apply.ts'
+import { shipAfterAck } from './shipping.ts'
 import {
   configurationOf,
   durableLength,
@@ -32,6 +33,7 @@ export function onBackupProgress(state: State, ctx: ReplicaCtx): void {
   const index = Math.min(durableLength(state, ctx), storedBy(state, acks, ctx))
   if (index <= memory.commitIndex) return
   ctx.note('committed', index, acks, countBackupCopies(state, index, ctx))
+  shipAfterAck(state, index, ctx)
   commit(state, index, ctx)
 }
 

@@ -24,9 +24,10 @@ import { leaveFailsafe, onFailsafeTick, onLeaseGrant, onLeaseRequest } from './f
 import { acceptWaitingWritesLocally, handOver, onHandedOver, onHandover } from './isolatedWrites.ts'
 import type { ReplicationMessage } from './messages.ts'
 import { onBackupProgress, onFallbackTimer } from './primaryBackup.ts'
-import { onAppend, onAppended, onShipTimer } from './replication.ts'
+import { onAppend, onAppended } from './replication.ts'
 import { onRequest } from './requests.ts'
 import { onVolume, readVolume } from './sharedVolume.ts'
+import { onShipTimer } from './shipping.ts'
 import {
   type Disk,
   flush,

@@ -25,45 +25,6 @@ import {
 
 // Sender side.
 
-/** Sends the primary's newest entry, immediately or after the configured replication delay. */
-export function shipNew(state: State, ctx: ReplicaCtx): void {
-  const { disk, memory } = state
-  const index = disk.log.length
-  const atUs = scheduleShipment(state, ctx)
-  if (atUs === ctx.now() && memory.toShip.length === 0) memory.shippable = index
-  else memory.toShip.push({ index, atUs })
-  if (memory.toShip.length === 1) ctx.setTimer('ship', atUs - ctx.now())
-  sendNewEntries(state, ctx)
-}
-
-/**
- * Returns the time at which to send a new entry. The batch interval is only a minimum gap between batches, so it does
- * not delay a write on an idle primary. An entry joins the batch closest to its unbatched send time, so batching does
- * not change the mean replication lag.
- */
-function scheduleShipment({ memory }: State, ctx: ReplicaCtx): number {
-  const { acks, shipDelayUs, batchIntervalUs = 0 } = ctx.settings
-  const dueUs = ctx.now() + shipDelayUs
-  // With async replication, entries that are waiting for a batch can be lost in a crash, so the batch interval is
-  // capped at the configured lag.
-  const intervalUs = acks === 'none' ? Math.min(batchIntervalUs, shipDelayUs) : batchIntervalUs
-  if (intervalUs === 0) return dueUs
-  const latestUs = memory.latestBatchUs ?? -intervalUs
-  const joinsLatest = latestUs > ctx.now() && dueUs <= latestUs + intervalUs / 2
-  memory.latestBatchUs = joinsLatest ? latestUs : Math.max(dueUs, latestUs + intervalUs)
-  return memory.latestBatchUs
-}
-
-/** Sends the entries whose replication delay has passed. */
-export function onShipTimer(state: State, ctx: ReplicaCtx): void {
-  const { memory } = state
-  while (memory.toShip.length > 0 && memory.toShip[0]!.atUs <= ctx.now())
-    memory.shippable = memory.toShip.shift()!.index
-  if (memory.toShip.length > 0) ctx.setTimer('ship', memory.toShip[0]!.atUs - ctx.now())
-  ctx.note('ships', memory.shippable)
-  sendNewEntries(state, ctx)
-}
-
 export function onAppended(state: State, from: NodeId, m: Appended, ctx: ReplicaCtx): void {
   if (m.epoch > state.disk.epoch) return onHigherEpoch(state, from, m.epoch, ctx)
   const hop = state.memory.hops[from]

@@ -6,7 +6,7 @@ import { acceptIsolatedWrite } from './isolatedWrites.ts'
 import { cellOf, displayValue, isExecuted } from './machine.ts'
 import type { Request } from './messages.ts'
 import { startFallbackTimer } from './primaryBackup.ts'
-import { shipNew } from './replication.ts'
+import { shipNew } from './shipping.ts'
 import {
   configurationOf,
   isCutOff,

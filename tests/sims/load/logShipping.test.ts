@@ -36,3 +36,29 @@ test('a distant replica catches up under load', () => {
   const lengthOf = (id: string): number => (node(id).state.disk as unknown as Disk).log.length
   expect(lengthOf('db-1') - lengthOf('db-2')).toBeLessThan(WRITES_PER_S * 0.15)
 })
+
+const wipeAt = (second: number): Fault => [second, { kind: 'crash', node: 'db-1', loseDisk: true }]
+
+/** The writes that are lost with the primary's disk, over ten seeds. */
+function countLosses(options: string): number {
+  const runs = Array.from({ length: 10 }, (_, i) => run(inOneRegion(options), 1, [wipeAt(0.2)], i))
+  return runs.reduce((sum, { outcome }) => sum + outcome.lostWrites!, 0)
+}
+
+test.each(['0ms', '1ms'])('async with lag=%s loses the last millisecond with the primary’s disk', (lag) => {
+  const expected = 10 * WRITES_PER_S * 0.001
+  const lost = countLosses(`replication=async, lag=${lag}`)
+  expect(lost).toBeGreaterThan(expected / 3)
+  expect(lost).toBeLessThan(expected * 3)
+})
+
+test('async acknowledges first even if the disk is slower than the lag', () => {
+  const slow: Fault = [0.05, { kind: 'slowDisk', node: 'db-1', syncUs: 7_000 }]
+  const crashes = Array.from({ length: 7 }, (_, i) => wipeAt(0.2 + i / 1000))
+  const runs = crashes.map((crash) => run(inOneRegion('replication=async, lag=5ms'), 1, [slow, crash]))
+  expect(runs.some(({ outcome }) => outcome.lostWrites! > 0)).toBe(true)
+})
+
+test('semi-sync loses nothing with the primary’s disk', () => {
+  expect(countLosses('replication=semi-sync')).toBe(0)
+})
