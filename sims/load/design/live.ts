@@ -2,18 +2,19 @@
 // nodes may differ only in the plan fields that the processes read anew, or in the number of interchangeable servers.
 
 import { group } from 'd3-array'
-import type { Design } from '../../../src/design/index.ts'
-import { boxPlan, type CallPlan } from '../../../src/design/plan.ts'
+import { type Design, findComponent } from '../../../src/design/index.ts'
+import { type BoxPlan, boxPlan, type CallPlan, type HopPlan } from '../../../src/design/plan.ts'
 import type { Join, Reconfiguration } from '../../../src/engine/intervention.ts'
 import { mergePlan } from '../../../src/engine/plan.ts'
 import { isSameJson, type Json, type Plan, type ScenarioNode } from '../../../src/kit/index.ts'
 import { nodesOfDesign } from './compile.ts'
 
 type Node = ScenarioNode & { readonly plan: Plan }
+type Ids = readonly string[]
 
 const ID_LISTS = ['resetsCallers', 'origins', 'to', 'local']
 const LIVE_FIELDS = new Set([
-  ...['workers', 'threads', 'places', 'order', 'limit', 'burst', 'limiter', 'undelayed', 'byUser'],
+  ...['workers', 'workUs', 'threads', 'places', 'order', 'limit', 'burst', 'limiter', 'undelayed', 'byUser'],
   ...['ttlUs', 'oneFill', 'beta', 'visibleUs', 'mostReceives'],
   ...['resetsCallers', 'origins', 'isRemoved', 'hasJoined'],
 ])
@@ -25,6 +26,7 @@ const LIVE_CALL_FIELDS = new Set([
 ])
 /** A call with one of these fields refers to its servers by position, or leaves them to an autoscaler. */
 const FIXED_SERVER_FIELDS = ['weights', 'groups', 'streams', 'on', 'off', 'ownsKeys']
+const SPEED_OPTIONS = ['serviceUs', 'capacity']
 const SCALABLE = ['service', 'worker', 'balancer', 'cache']
 
 /** Returns null if the edit needs a restart. `earlier` lists the changes that the run has had since its `start`. */
@@ -34,10 +36,11 @@ export function planReconfiguration(
   edited: Design,
 ): Omit<Reconfiguration, 'name'> | null {
   const first = compile(start)
-  const wanted = keepFirstIds(compile(edited), first)
+  const current = earlier.reduce(reconfigure, first)
+  const wanted = keepRunningIds(compile(edited), current)
   const joins = listJoins(earlier.at(-1)?.joins ?? [], first, wanted)
-  if (joins === null || start.slice !== edited.slice) return null
-  const running = [...earlier, { joins, plans: [] }].reduce(reconfigure, first)
+  if (joins === null || start.slice !== edited.slice || !hasSameSpeeds(start, edited)) return null
+  const running = reconfigure(current, { joins, plans: [] })
   const changes: { readonly id: string; readonly plan: Plan }[] = []
   for (const node of running) {
     const own = wanted.find(({ id }) => id === node.id)
@@ -60,29 +63,54 @@ function compile(design: Design): readonly Node[] {
   return nodes.ok ? (nodes.value as readonly Node[]) : []
 }
 
-/** A lone server is "api" and the first of several is "api1". A running server keeps the id that it has. */
-function keepFirstIds(nodes: readonly Node[], running: readonly Node[]): readonly Node[] {
-  const renames = new Map(
-    nodes.flatMap((node) => {
-      const old = findSibling(node, running)
-      return old !== undefined && findSibling(node, nodes) === node ? [[node.id, old.id]] : []
-    }),
+/** The time per request follows from the workers if the capacity is stated, and in a quorum. Nothing else may change it. */
+function hasSameSpeeds(start: Design, edited: Design): boolean {
+  return start.components.every(({ name, options }) =>
+    SPEED_OPTIONS.every((key) => options[key] === findComponent(edited, name)?.options[key]),
   )
-  const rename = (id: string) => renames.get(id) ?? id
+}
+
+/** A design numbers its servers region by region, and a lone one not at all. A running server keeps the id that it has. */
+function keepRunningIds(nodes: readonly Node[], running: readonly Node[]): readonly Node[] {
+  const ids = matchServers(nodes, running)
+  const rename = (id: string) => ids.get(id) ?? id
   const renameLists = (key: string, value: Json) =>
     ID_LISTS.includes(key) && Array.isArray(value) ? value.map(rename) : value
   return nodes.map((node) => ({
     ...node,
     id: rename(node.id),
+    ...(node.label !== undefined && { label: relabel(node, rename(node.id)) }),
     plan: JSON.parse(JSON.stringify(node.plan), renameLists),
   }))
 }
 
+/** Pairs the servers of each region with the running ones, in order. The rest get the next free numbers. */
+function matchServers(nodes: readonly Node[], running: readonly Node[]): Map<string, string> {
+  const ids = new Map<string, string>()
+  for (const [box, servers] of group(nodes.filter(isScalable), (node) => boxPlan(node).box)) {
+    const unmatched = running.filter((node) => boxPlan(node).box === box)
+    let count = unmatched.length
+    for (const { id, region } of servers) {
+      const at = unmatched.findIndex((node) => node.region === region)
+      ids.set(id, at < 0 ? `${box}${++count}` : unmatched.splice(at, 1)[0]!.id)
+    }
+  }
+  return ids
+}
+
+function relabel(node: Node, id: string): string {
+  const numberIn = (each: string) => each.slice(boxPlan(node).box.length)
+  return `${node.label!.slice(0, node.label!.length - numberIn(node.id).length).trim()} ${numberIn(id)}`.trim()
+}
+
+function isScalable({ process, plan: { election, scaled, managed } }: Node): boolean {
+  return SCALABLE.includes(process) && (election ?? scaled ?? managed) === undefined
+}
+
 /** Finds the first of the servers that can stand in for this one. */
 function findSibling(node: Node, nodes: readonly Node[]): Node | undefined {
-  const { box, election, scaled, managed } = node.plan
-  if (!SCALABLE.includes(node.process) || (election ?? scaled ?? managed) !== undefined) return undefined
-  return nodes.find((each) => each.plan.box === box && each.region === node.region)
+  if (!isScalable(node)) return undefined
+  return nodes.find((each) => each.plan.box === node.plan.box && each.region === node.region)
 }
 
 /** Lists every server that has joined or must join, or returns null if one cannot. */
@@ -116,16 +144,57 @@ function isSameServer(a: Node, b: Node): boolean {
 
 function diffPlan(from: Plan, to: Plan): Plan | null {
   const [before, after] = [boxPlan({ plan: from }).calls, boxPlan({ plan: to }).calls]
-  const own = diffFields(
-    { ...from, calls: Object.keys(before) },
-    { ...to, calls: Object.keys(after) },
+  const fields = diffFields(
+    { ...from, hops: [], calls: Object.keys(before) },
+    { ...to, hops: [], calls: Object.keys(after) },
     LIVE_FIELDS,
   )
-  if (own === null) return null
+  const hops = fields && diffHops(boxPlan({ plan: from }), boxPlan({ plan: to }))
+  if (hops === null) return null
+  const own = { ...fields, ...hops }
   const calls = Object.entries(before).map(([box, call]) => [box, diffCall(call, after[box]!)] as const)
   if (calls.some(([, change]) => change === null)) return null
   const changed = calls.filter(([, change]) => Object.keys(change!).length > 0)
   return changed.length === 0 ? own : { ...own, calls: Object.fromEntries(changed) }
+}
+
+/** A hop lists its servers and their legs by position in the call's `to`. Only those of new servers may be added. */
+function diffHops(from: BoxPlan, wanted: BoxPlan): Plan | null {
+  const before = from.hops ?? []
+  const after = (wanted.hops ?? []).map((hops, leg) =>
+    hops.map((hop, i) =>
+      reorderHop(hop, before[leg]?.[i], from.calls[hop.box]!.to, wanted.calls[hop.box]!.to),
+    ),
+  )
+  const known = after.map((hops) => hops.map((hop) => truncateHop(hop, from.calls[hop.box]!.to.length)))
+  if (!isSameHops(before, known)) return null
+  return isSameHops(before, after) ? {} : { hops: after as unknown as Json }
+}
+
+function isSameHops(a: BoxPlan['hops'], b: BoxPlan['hops']): boolean {
+  return JSON.stringify(a) === JSON.stringify(b)
+}
+
+/** A removed server keeps what the `running` hop says about it. */
+function reorderHop(hop: HopPlan, running: HopPlan | undefined, runningIds: Ids, wantedIds: Ids): HopPlan {
+  const sources = [...new Set([...runningIds, ...wantedIds])].map((id, i) =>
+    wantedIds.includes(id) ? { ...hop, at: wantedIds.indexOf(id) } : { ...running, at: i },
+  )
+  return {
+    ...hop,
+    ...(hop.servers && {
+      servers: sources.flatMap(({ servers, at }, i) => (servers?.includes(at) ? i : [])),
+    }),
+    ...(hop.legs && { legs: sources.map(({ legs, at }) => legs?.[at] ?? -1) }),
+  }
+}
+
+function truncateHop(hop: HopPlan, serverCount: number): HopPlan {
+  return {
+    ...hop,
+    ...(hop.servers && { servers: hop.servers.filter((i) => i < serverCount) }),
+    ...(hop.legs && { legs: hop.legs.slice(0, serverCount) }),
+  }
 }
 
 /** Callers know a server by its position in `to`, so that list only grows. */

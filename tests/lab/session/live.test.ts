@@ -271,3 +271,74 @@ test('a document whose only live change is its load opens with that load, unless
   const { work } = await lab.setStory({ title: 'Mine', notes: '', learnt: '', steps: [], question: null })
   expect(timesOf(await reopen(work!.link))).toEqual([['plan', 2 * S]])
 })
+
+async function expectLiveEdit(lab: Lab, text: string): Promise<void> {
+  const { atUs } = lab.getState().frame
+  expect((await edit(lab, text)).frame.atUs).toBe(atUs)
+  await playFor(lab, 1.5)
+}
+
+const calleesOf = (lab: Lab, caller: string) =>
+  flowOf(lab).wires.flatMap(({ from, to, perS }) => (from === caller && perS > 0 ? to : []))
+
+test('servers join and leave their own region, and a running server never moves', async () => {
+  const design = (servers: string) => `
+    users: users in eu
+    bots: users in us
+    api: service "Order API" * ${servers}
+    users -> api
+    bots -> api`
+  const lab = await run(design('2 in eu, us'))
+  const steps = [
+    ['3 in eu, us', ['api1', 'api3'], ['api2']],
+    ['5 in eu, us', ['api1', 'api3', 'api4'], ['api2', 'api5']],
+    ['4 in eu(1), us(3)', ['api1'], ['api2', 'api5', 'api6']],
+    ['4 in eu, us', ['api1', 'api3'], ['api2', 'api5']],
+  ] as const
+  for (const [servers, inEu, inUs] of steps) {
+    await expectLiveEdit(lab, design(servers))
+    expect([calleesOf(lab, 'users'), calleesOf(lab, 'bots')]).toEqual([inEu, inUs])
+  }
+  const labels = flowOf(lab).boxes.map(({ node, label = node }) => label)
+  expect([new Set(labels).size, (await lab.outcome()).failed]).toEqual([labels.length, 0])
+  await expectLinkToReplay(lab)
+})
+
+test('a new server gets the flows and return visits of its own component', async () => {
+  const design = (count: number) => `
+    users: users
+    lb: balancer
+    catalog: service * ${count}
+    orders: service * ${count}
+    db: database
+    flow Browse from users [rate=120/s] { users -> lb -> catalog }
+    flow Any from users [rate=1/s] { users -> lb -> catalog; lb -> orders }
+    flow Buy from users [rate=20/s] { users -> lb -> orders -> db -> orders }`
+  const lab = await run(design(1))
+  for (const count of [3, 2, 4]) {
+    await expectLiveEdit(lab, design(count))
+    const sharesOf = (name: string, totalPerS: number) =>
+      ratesTo(lab, name).map((perS) => Math.round((perS * count) / totalPerS))
+    expect(sharesOf('catalog', 120)).toEqual(new Array(count).fill(1))
+    expect(sharesOf('orders', 20)).toEqual(new Array(2 * count).fill(1))
+  }
+  expect((await lab.outcome()).failed).toBe(0)
+  await expectLinkToReplay(lab)
+})
+
+test.each([
+  ['replication=quorum', 'replication=quorum, service-time=9ms'],
+  ['capacity=800/s', 'capacity=900/s'],
+])('with %s, workers change live, but the speed does not', async (options, faster) => {
+  const design = (workers: number) => `
+    users: users [rate=300/s]
+    db: database [${options}, workers=${workers}]
+    users -> db`
+  const lab = await run(design(2), 4)
+  await expectLiveEdit(lab, design(7))
+  await playFor(lab, 1)
+  expect(failedPerS(lab)).toBe(0)
+  await expectLinkToReplay(lab)
+  const { frame } = await edit(lab, design(7).replace(options, faster))
+  expect(frame.atUs).toBeLessThanOrEqual(S)
+})
