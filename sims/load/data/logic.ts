@@ -66,7 +66,7 @@ export function keyOfStep(data: RequestData, step: DataStep): number {
 
 export function accessOfStep(data: RequestData, step: DataStep, key: number): Access | undefined {
   const { operation, by, min, max, ttlUs, rangeSize } = step
-  const { request: writer, id, revision: expected = 0 } = data
+  const { request: writer, id, revision: expected = 0, $meta } = data
   if (operation === 'publish') return undefined
   if (operation === 'read') return { operation, value: 0, writer }
   if (operation === 'id') return { operation: 'increment', value: 0, writer, by: rangeSize }
@@ -86,7 +86,7 @@ export function accessOfStep(data: RequestData, step: DataStep, key: number): Ac
     value: valueToWrite(data, step, table),
     writer,
     ...(id !== undefined && { id }),
-    ...(operation === 'update' && { expected }),
+    ...(operation === 'update' && { expected, ...($meta && { $meta }) }),
     ...(ttlUs > 0 && { ttlUs }),
   }
 }
@@ -118,7 +118,7 @@ export function reactTo(reply: Reply, data: RequestData, step: DataStep): Reacti
   if (data.revision === NO_REVISION) return isRefused ? { verdict: 'declined' } : { revision: 0 }
   const reaction = reactToWrite(reply, data, step)
   if (data.action !== 'pay' || reaction === 'conflict' || row?.writer !== data.request) return reaction
-  return { ...reaction, ...(step.isAtProvider ? { isCharged: true } : { revision: row.revision }) }
+  return { ...reaction, ...(step.isAtProvider ? { isCharged: true } : rememberRow(row)) }
 }
 
 function reactToWrite({ row, isRefused }: Reply, data: RequestData, step: DataStep): Reaction {
@@ -140,18 +140,23 @@ const isKeyedById = (key: number): boolean => tableOf(key) === 'code' || tableOf
 /** A retry that finds its earlier write goes on with the id of that write. */
 const idOf = ({ id }: Row): Partial<RequestData> => (id === undefined ? {} : { id })
 
+/** What a later update expects to find. */
+function rememberRow({ revision, writer }: Row): Partial<RequestData> {
+  return { revision, $meta: { writer } }
+}
+
 function reactToRead(row: Row | undefined, data: RequestData, step: DataStep): Reaction {
   if (step.isAtProvider) return row?.writer === data.request ? { isCharged: true, wasFoundCharged: true } : {}
   if (row === undefined) return { revision: 0 }
   const key = keyOfStep(data, step)
-  const { value, revision, writer } = row
+  const { value, writer } = row
   const table = tableOf(key)
   if (table === 'stock' && Number(value) <= 0)
     return step.precedesKeyedWrite ? { revision: NO_REVISION } : { verdict: 'declined' }
   if (table === 'stock' || table === 'counter' || table === 'online' || holdsPosts(table))
-    return { value, revision }
+    return { value, ...rememberRow(row) }
   if (writer === data.request)
-    return { ...idOf(row), ...(value === PENDING ? { revision } : { verdict: 'confirmed' }) }
+    return { ...idOf(row), ...(value === PENDING ? rememberRow(row) : { verdict: 'confirmed' }) }
   return isKeyedById(key) ? 'conflict' : { verdict: 'declined' }
 }
 

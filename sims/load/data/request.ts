@@ -2,7 +2,7 @@
 
 import type { ActionId } from '../../../src/design/actions.ts'
 import { REQUESTS_PER_SENDER } from '../../../src/design/rowKeys.ts'
-import type { Value } from './rows.ts'
+import type { LastRead, Value } from './rows.ts'
 
 export interface RequestData {
   readonly action: ActionId
@@ -15,6 +15,7 @@ export interface RequestData {
   /** The subject's value as last read, and the revision of the last row read. */
   readonly value?: Value
   readonly revision?: number
+  readonly $meta?: LastRead
   /** In a job of a fan-out, the follower whose feed it updates. */
   readonly follower?: number
   /** Set once the payment provider has responded to a charge. */

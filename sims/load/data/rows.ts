@@ -17,6 +17,11 @@ export interface Row {
   readonly expiresUs?: number
 }
 
+/** A row that is evicted or lost starts again from revision 1, so only its writer tells it from its successor. */
+export interface LastRead {
+  readonly writer: number
+}
+
 /** One operation, as a store receives it. */
 export interface Access {
   readonly operation: 'read' | 'write' | 'insert' | 'update' | 'increment' | 'append'
@@ -26,6 +31,7 @@ export interface Access {
   readonly id?: number
   /** The revision that a conditional update expects, which is 0 for no row. */
   readonly expected?: number
+  readonly $meta?: LastRead
   readonly by?: number
   readonly min?: number
   readonly max?: number
@@ -68,12 +74,15 @@ export function applyAccess(stored: Row | undefined, access: Access, wallUs: num
   })
 }
 
-function nextValue(
-  row: Row | undefined,
-  { operation, value, expected, by = 1, min, max }: Access,
-): Value | null {
+function isUnchanged(row: Row | undefined, { expected, $meta }: Access): boolean {
+  if (row === undefined) return expected === 0
+  return row.revision === expected && row.writer === ($meta ?? row).writer
+}
+
+function nextValue(row: Row | undefined, access: Access): Value | null {
+  const { operation, value, by = 1, min, max } = access
   if (operation === 'insert') return row === undefined ? value : null
-  if (operation === 'update') return (row?.revision ?? 0) === expected ? value : null
+  if (operation === 'update') return isUnchanged(row, access) ? value : null
   if (operation === 'append') return appendTo(row?.value, value)
   if (operation !== 'increment') return value
   const sum = Number(row?.value ?? value) + by

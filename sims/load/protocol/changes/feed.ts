@@ -79,7 +79,11 @@ export function recordChange({ n, size, about }: Job, identity: string, ctx: Loa
   if (!hopsIn(ctx, legOf(about)).some((hop) => hop.asyncMode === 'changes')) return null
   const record = [hashOf(identity), n, size, about!.key ?? 0, flow, about!.jobs ?? 1] as const
   const data = about!.tags?.data
-  if (data) return isIdSource(about!.key!) ? null : Object.freeze([...record, legOf(about), data] as const)
+  if (data) {
+    // A replicated log stores the record as text, in which `$meta` would be hashed.
+    const { $meta: _, ...stored } = data
+    return isIdSource(about!.key!) ? null : Object.freeze([...record, legOf(about), stored] as const)
+  }
   return Object.freeze(legOf(about) === flow ? record : ([...record, legOf(about)] as const))
 }
 

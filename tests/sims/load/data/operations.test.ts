@@ -95,6 +95,34 @@ test('an expired row counts as absent', () => {
   expect(applyAccess(lock, rival, 10)).toEqual({ value: 2, writer: 2, revision: 2 })
 })
 
+const RESTARTS = [0.5, 1, 1.5, 2].flatMap((second) => [
+  [second, { kind: 'crash', node: 'db', loseDisk: true }],
+  [second + 0.001, { kind: 'restart', node: 'db' }],
+])
+
+test.each([
+  ['evicted', 'cache [entries=1]', []],
+  ['expired', 'cache [ttl=20ms]', []],
+  ['lost with a cache', 'cache', RESTARTS],
+  ['lost with a disk', 'database [service-time=1ms]', RESTARTS],
+])('an update conflicts if the row that it read was %s and written again', (_, store, faults) => {
+  const text = `api: service [workers=99]; db: ${store}; slow: service [workers=99, service-time=200ms]
+    flow f from users [rate=150/s, keys=${faults.length > 0 ? 40 : 2}, action=count] { users -> api -> db.read; api -> slow; api -> db.update }`
+  const { pages, latest } = run(text, 3, faults).world.truth.ledger.history
+  const [readWriters, lastWriters, overwritten] = [new Map(), new Map(), []]
+  for (const { kind, key, access, result, isRefused } of [...pages.flat(), ...latest]) {
+    if (kind !== 'accessed' || isRefused || result === null) continue
+    const { operation, writer } = access
+    if (operation === 'read') readWriters.set(writer, result.writer)
+    else {
+      if (readWriters.has(writer)) overwritten.push([readWriters.get(writer), lastWriters.get(key)])
+      lastWriters.set(key, writer)
+    }
+  }
+  expect(overwritten.length).toBeGreaterThan(0)
+  expect(overwritten.filter(([read, replaced]) => read !== replaced)).toEqual([])
+})
+
 describe.each([
   'database [shards=2]',
   replicated('quorum'),
