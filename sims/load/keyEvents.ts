@@ -34,6 +34,7 @@ export const keyEvents: AccountHooks<LoadSystem>['events'] = {
   takenOut: true,
   takenBack: true,
   visibleAgain: true,
+  requeued: true,
   sessionOver: true,
   polledTooLate: true,
   assigns: true,

@@ -80,6 +80,7 @@ export interface LoadSystem {
     | 'power'
     | 'renew'
     | 'snapshot'
+    | 'persist'
     | 'archive'
     | 'backupRetry'
     | 'next'

@@ -104,6 +104,11 @@ export const hosted: HostedProtocol<Disk, Memory> = {
   log: {
     entriesOn: ({ log }) => log,
     termAt: ({ log }, index) => epochAt(log, index),
+    truncated: (disk, length) => ({
+      ...disk,
+      log: disk.log.slice(0, length),
+      committed: Math.min(disk.committed, length),
+    }),
     applied: ({ machine }) => machine.applied,
     session: ({ machine }, id) => machine.sessions[id],
     leaderTerm: (state, id) => (state.memory.isActive && isFirst(state, id) ? state.disk.epoch : 0),

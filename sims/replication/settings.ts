@@ -215,6 +215,8 @@ export type ReplicationSettings = SettingsFrom<typeof settings> & {
   readonly strictSync?: boolean
   /** Lets a primary serve until it hears of a newer epoch, so that there can be two. Also set only in a design. */
   readonly leaseless?: boolean
+  /** Keeps a primary that restarts before it is replaced, even with a shorter log, as in Redis. Also set only in a design. */
+  readonly keepsRestartedPrimary?: boolean
   /** Keeps a crashed replica's log readable. Needs `acks: 'all'`. Also set only in a design. */
   readonly sharedVolume?: boolean
 }

@@ -65,6 +65,8 @@ export interface CallPlan {
   readonly only?: 'reads' | 'writes'
   /** Set if the callee is a cache, in which case a hit or miss determines which later calls are made. */
   readonly cache?: CacheCall
+  /** Set if the callee is a cache whose entries only expire. */
+  readonly skipsInvalidation?: true
   /**
    * A bitmask of lookaside caches. This call is skipped on a hit in any of them. If they all miss, the call's reply
    * fills them.
@@ -244,6 +246,8 @@ export interface BoxPlan extends AdmissionPlan, WorkPlan {
   readonly needsTarget?: true
   /** Set if the data is on a storage service, and not on the server's own disk. */
   readonly sharedStorage?: true
+  /** Set if a database acknowledges writes from memory, and saves them only this often. */
+  readonly persistIntervalUs?: number
   /** The most reads and writes per second that one key takes. */
   readonly keyReadLimit?: number
   readonly keyWriteLimit?: number
@@ -255,6 +259,8 @@ export interface TakePlan {
   readonly from: readonly NodeId[]
   /** The interval at which a worker extends the visibility timeout of its jobs, or 0 for never. */
   readonly extendUs: number
+  /** Set if the queue notices a crash of the worker, because its connection closes. */
+  readonly isConnected?: true
   /** The offset commit interval for a log. Omitted for a queue without partitions. */
   readonly commitUs?: number
   /** The log's session timeout, if it is not the default. */
@@ -280,6 +286,8 @@ export interface QueuePlan {
   readonly sessionUs: number
   /** Enables cooperative rebalancing, in which members give up only the partitions that move. */
   readonly isCooperative: boolean
+  /** The jobs of a consumer whose connection has closed are delivered again at once. */
+  readonly requeueOnDisconnect?: true
   /** A new consumer group skips the initial rebalance delay. */
   readonly startsAssigned?: true
   /**
@@ -296,10 +304,10 @@ export interface CachePlan extends BoxPlan {
   /** The maximum number of entries, or 0 for no limit. */
   readonly size: number
   /**
-   * The write policy: invalidate the old value (cache-aside), store the new value (write-through), or store the new
-   * value and flush it to the origin later (write-back).
+   * The write policy: invalidate the old value (cache-aside), store the new value (write-through), store the new
+   * value and flush it to the origin later (write-back), or keep the old value until it expires (TTL only).
    */
-  readonly policy: 'aside' | 'through' | 'back'
+  readonly policy: 'aside' | 'through' | 'back' | 'ttl'
   /** Request coalescing: concurrent misses for a key share one fetch. */
   readonly oneFill: boolean
   /**

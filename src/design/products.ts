@@ -125,8 +125,9 @@ export const PRODUCTS: readonly Product[] = [
       serviceUs: 14, // 72,000 SET/s in `redis-benchmark`, without pipelining.
       failoverUs: 30 * S, // Sentinel's `down-after-milliseconds`.
       servesWithoutLease: true, // `min-replicas-to-write` is 0.
+      persistIntervalUs: 60 * S, // `appendonly no`, and the shortest of the default save points.
     },
-    note: 'As a cache, it has no replicas and restarts empty. As a database, it runs with Sentinel and appendfsync always.',
+    note: 'As a cache, it has no replicas and restarts empty. As a database, it runs with Sentinel and takes a snapshot every minute, as Redis does from 10,000 changes a minute. For appendfsync everysec, set the persist interval to 1 s. For always, remove it and raise the service time.',
   },
   {
     id: 'kafka',
@@ -137,7 +138,7 @@ export const PRODUCTS: readonly Product[] = [
       brokers: 3,
       brokerSessionUs: 9 * S, // `broker.session.timeout.ms`.
     },
-    note: 'The throughput limit of a broker is not simulated.',
+    note: 'min.insync.replicas is 2 unless you set it, whereas Kafka’s default is 1. The throughput limit of a broker is not simulated.',
   },
   {
     id: 'sqs',
@@ -154,9 +155,10 @@ export const PRODUCTS: readonly Product[] = [
     kind: 'queue',
     options: {
       leaseRenewal: true,
+      requeueOnDisconnect: true,
       visibilityUs: 60 * S, // The heartbeat timeout.
     },
-    note: 'The visibility timeout stands for the heartbeat timeout: a crashed consumer is a lost host, which closes no connection.',
+    note: 'The visibility timeout stands for the heartbeat timeout, which detects a paused or partitioned consumer. It is also the delay before a failed job is retried.',
   },
   {
     id: 'nginx',

@@ -41,7 +41,7 @@ import {
   text,
   wholeNumber,
 } from './shape.ts'
-import { DESIGN_VERSION } from './version.ts'
+import { DESIGN_VERSION, READABLE_VERSIONS } from './version.ts'
 
 const MAX_REGIONS = 60
 const NAME_ADVICE = `Use up to ${MAX_NAME_LENGTH} letters, digits and hyphens, beginning with a letter`
@@ -86,7 +86,7 @@ const distance = fields({
   us: wholeNumber(0, MAX_DISTANCE_US),
 })
 const schema = fields({
-  version: v.picklist([3, DESIGN_VERSION], `Use ${DESIGN_VERSION}`),
+  version: v.picklist(READABLE_VERSIONS, `Use ${DESIGN_VERSION}`),
   components: listOf(component, MAX_NODES),
   connections: listOf(connection, MAX_CONNECTIONS),
   flows: listOf(
@@ -110,7 +110,7 @@ export function checkDesign(data: unknown): Result<Design> {
   const design = (flows.length === 0 ? rest : shaped.value) as Design
   const [error] = findErrors(design)
   if (error !== undefined) return { ok: false, error }
-  const components = rest.version === 3 ? design.components.map(migrateProduct) : design.components
+  const components = design.components.map((each) => migrateProduct(each, rest.version))
   return { ok: true, value: normalize({ ...design, version: DESIGN_VERSION, components }) }
 }
 

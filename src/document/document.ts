@@ -40,10 +40,10 @@ export interface SavedMoment {
 export interface RunDocument extends TopologyPart {
   /**
    * The lowest format version that can represent this document: 3 with a custom `line`, 4 with a story or a handout,
-   * 5 with a `grammar`, 6 with a `canvas` or `code`, 7 with a `design` or a `draft`, and 8 with a `puzzle`, manual
-   * mode or a live change of the design. Version 6 held version 3 designs.
+   * 5 with a `grammar`, 6 with a `canvas` or `code`, 7 with a cluster's `draft`, 8 with a `puzzle` or manual mode,
+   * and 9 with a `design` or the draft of one. Version 6 held version 3 designs, and 7 and 8 held version 4.
    */
-  readonly v: 2 | 3 | 4 | 5 | 6 | 7 | 8
+  readonly v: 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9
   readonly sim: string
   readonly scenario: string
   /** How the design is drawn. It never affects the run, and is omitted if it is empty. */
@@ -159,8 +159,9 @@ export function withDraft(document: RunDocument, draft: Draft | null): RunDocume
 export function versionOf(document: Partial<RunDocument>): RunDocument['v'] {
   const { line, grammar, design, canvas, code, draft, story, handout, puzzle, added = [] } = document
   const hasNewCommand = added.some(({ do: { kind } }) => ['manual', 'timer', 'reconfigure'].includes(kind))
-  if (puzzle || document.startDesign || hasNewCommand) return 8
-  if ((design ?? draft) !== undefined) return 7
+  if (design !== undefined || typeof draft === 'object') return 9
+  if (puzzle || hasNewCommand) return 8
+  if (draft !== undefined) return 7
   if ((canvas ?? code) !== undefined) return 6
   if (grammar !== undefined) return 5
   return (story ?? handout) !== undefined ? 4 : line === undefined ? 2 : 3

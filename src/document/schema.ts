@@ -141,7 +141,7 @@ const mark = v.pipe(v.string(), v.regex(/^[\w-]{3}$/, '3 characters'))
 const moved = v.strictObject({ atUs: timeUs, after: v.exactOptional(count) })
 
 export const documentSchema = v.object({
-  v: v.picklist([1, 2, 3, 4, 5, 6, 7, 8]),
+  v: v.picklist([1, 2, 3, 4, 5, 6, 7, 8, 9]),
   sim: name,
   scenario: name,
   line: v.exactOptional(v.pipe(v.string(), v.maxLength(MAX_LINE_LENGTH))),

@@ -6,6 +6,7 @@ import { DELIVER, HELD, ORDER, SERVED, TIMER } from './eventQueue.ts'
 import { countTimer, countUnsent, countWrites } from './faultImpact.ts'
 import { faultsAfter, isManualMode, isOn } from './faultsInForce.ts'
 import type { Command, Intervention } from './intervention.ts'
+import type { Json } from './json.ts'
 import { applyMessageCommand, interceptOnCutLinks, releaseHeld, takeOut } from './messageFaults.ts'
 import { monotonicUs, type Node, nodeOf } from './node.ts'
 import { abandonOperations } from './operations.ts'
@@ -142,7 +143,8 @@ function lift(world: World, command: Command): void {
  */
 function crash(world: World, id: string, command: Of<'crash'>, node: Node): void {
   if (node.up) countWrites(world, id, node, losePower(node.diskState, node.state.disk))
-  if (command.loseDisk && !node.code.hasRemoteDisk?.(node.plan)) wipe(node)
+  if (node.up && node.code.isInMemory?.(node.plan)) replaceDisk(node, node.code.savedDisk!(node.state))
+  if (command.loseDisk && !node.code.hasRemoteDisk?.(node.plan)) replaceDisk(node, node.code.format(true))
   if (!node.up) return
   node.code.onCrash?.(node.state, node.ctx)
   for (const waiting of node.outbox) countUnsent(world, id, node, waiting)
@@ -160,8 +162,8 @@ function crash(world: World, id: string, command: Of<'crash'>, node: Node): void
   abandonOperations(world, node)
 }
 
-function wipe(node: Node): void {
-  node.state = { disk: copyDiskRecord(node.code.format(true)), memory: node.state.memory }
+function replaceDisk(node: Node, disk: Json): void {
+  node.state = { disk: copyDiskRecord(disk), memory: node.state.memory }
   Object.assign(node.diskState, freshDisk())
 }
 

@@ -179,6 +179,9 @@ export interface Process<Disk, Memory, M extends Message = Message, S extends Sy
   onRefused?(from: NodeId, message: M, ctx: Ctx<Disk, M, S>, disk: Readonly<Disk>): void
   /** True if the node's disk is a separate storage service, which survives a crash with `loseDisk`. */
   hasRemoteDisk?(plan: Plan): boolean
+  /** True if the node only saves its data now and then. Its syncs take no time, and `savedDisk` survives a crash. */
+  isInMemory?(plan: Plan): boolean
+  savedDisk?(state: NodeState<Disk, Memory>): Disk
 }
 
 /** A process with its state types erased, as the engine sees it. */

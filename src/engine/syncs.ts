@@ -24,7 +24,8 @@ function beginSync(world: World, node: Node): void {
   const disk = node.diskState
   disk.syncing = disk.asked
   const u = node.draw(world.streams, 'sync')
-  const durationUs = node.isLying ? 0 : node.syncUs >= 0 ? node.syncUs : sample(world.sync, u)
+  const isInstant = node.isLying || node.code.isInMemory?.(node.plan) === true
+  const durationUs = isInstant ? 0 : node.syncUs >= 0 ? node.syncUs : sample(world.sync, u)
   if (node.isLying || node.syncUs >= 0) countFaultySync(world, node)
   const { queue } = world
   const slot = queue.allocate()

@@ -29,7 +29,7 @@ const fingerprintOf = async (...args: string[]) => (await json('run', ...args, '
 test('every way to pass a design gives the run that the page has', SLOW, async () => {
   const { frame } = await (await openShop()).seek({ us: 1_000_000 })
   const saved = (await netsplit(['export', ...SHOP, '--as', 'run', '--until', '1s'])).out
-  expect(JSON.parse(saved)).toMatchObject({ v: 7, design, canvas })
+  expect(JSON.parse(saved)).toMatchObject({ v: 9, design, canvas })
   for (const source of [
     SHOP,
     [SHOP_FILE],
@@ -91,7 +91,7 @@ test('a diagram runs with its guesses shown, and imports as text with the same r
   const file = save('a.mmd', 'flowchart LR\n  n1(["users"]) --> n2["api"] --> n3[("Orders")]\n')
   const { status, err } = await netsplit(['run', file, '--until', '1s'])
   expect(status).toBe(0)
-  expect(err).toMatch(/guess: "Orders": database[\s\S]*design 4/)
+  expect(err).toMatch(/guess: "Orders": database[\s\S]*design 5/)
   const { out } = await netsplit(['import', file])
   expect(await fingerprintOf(save('a.txt', out))).toBe(await fingerprintOf(file))
   expect((await netsplit(['import', SHOP_FILE, '--mermaid'])).out).toMatch(/^flowchart/)
@@ -127,8 +127,8 @@ test.each([
   const inline = await exported('--cluster', text)
   expect(inline).toEqual(await exported('--design', save('same.txt', text)))
   expect(JSON.parse(inline.out)).toMatchObject({
-    v: 7,
-    design: { version: 4 },
+    v: 9,
+    design: { version: 5 },
     fingerprint: expect.any(String),
   })
 })

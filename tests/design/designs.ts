@@ -27,10 +27,11 @@ export function need<T>(result: { ok: true; value: T } | { ok: false; error: str
   return result.value
 }
 
-export function valuesOf(spec: OptionSpec): readonly OptionValue[] {
+/** Grammar 2 has no spelling for newer choices. */
+export function valuesOf(spec: OptionSpec, isLegacy = false): readonly OptionValue[] {
   if (spec.type === 'region') return REGIONS
   return spec.choices.length > 0
-    ? spec.choices.map(({ value }) => value)
+    ? spec.choices.flatMap(({ value, spellings }) => (isLegacy && spellings.length === 0 ? [] : value))
     : [0, spec.min, spec.max, ...AMOUNTS[spec.type as NumberType]]
 }
 
@@ -41,6 +42,7 @@ function apply(design: Design, [what = 0, a = 0, b = 0, c = 0]: readonly number[
   const { name } = component
   const call = pick(design.connections, a)
   if (what < 8 || call === undefined) return edit.connect(design, name, pick(design.components, b).name)
+  const isLegacy = design.version === undefined
   const option = pick(
     componentOptions(component).filter(({ since }) => design.version === 3 || !since),
     b,
@@ -67,8 +69,8 @@ function apply(design: Design, [what = 0, a = 0, b = 0, c = 0]: readonly number[
       ),
     () => edit.setSlice(design, pick([1, 1, 1, 10], b)),
     () => edit.setOption(design, name, 'replication', pick(['none', 'async', 'sync', 'raft', 'quorum'], b)),
-    () => edit.setOption(design, name, option.key, pick([null, ...valuesOf(option)], c)),
-    () => edit.setOption(design, name, option.key, pick(valuesOf(option), c)),
+    () => edit.setOption(design, name, option.key, pick([null, ...valuesOf(option, isLegacy)], c)),
+    () => edit.setOption(design, name, option.key, pick(valuesOf(option, isLegacy), c)),
     () => edit.setConnectionOption(design, call.from, call.to, callOption.key, pick(valuesOf(callOption), c)),
   ]
   return pick(edits, what)()

@@ -6,7 +6,7 @@ import { need } from './designs.ts'
 
 /** Exactly the boxes, arrows and options of the text, as if drawn by hand: nothing is completed or resolved. */
 export function draw(text: string): Design {
-  return { ...need(parseDesign(text)).design, version: 4 }
+  return { ...need(parseDesign(text)).design, version: 5 }
 }
 
 export const SHOP: Design = {

@@ -1,9 +1,9 @@
-// Version 3 designs open with today's products, and keep what their authors chose.
+// Older designs open with today's products, and keep what their authors chose.
 
 import { expect, test } from 'vitest'
 import { sim } from '../../sims/load/sim.ts'
 import type { Options } from '../../src/design/design.ts'
-import { findProduct, PRODUCTS } from '../../src/design/products.ts'
+import { findProduct } from '../../src/design/products.ts'
 import { checkDesign } from '../../src/design/schema.ts'
 import { findPlace, stockDocument } from '../../src/document/document.ts'
 import { readRun, writeFile } from '../../src/document/links/link.ts'
@@ -35,7 +35,7 @@ const RELEASED: Readonly<Record<string, Options>> = {
   'client-devices': { ...MANAGED, serviceUs: 1_000 },
 }
 
-const designOf = (type: string, version = 4) =>
+const designOf = (type: string, version = 5) =>
   boardOf(`design ${version}; u: users; it: ${type}; u -> it`).design
 
 function storedIn(version: number, type: string, own: Options = {}) {
@@ -66,27 +66,45 @@ test.each([{ serviceUs: 200 }, { capacity: 5_000 }])(
       replication: 'async',
       failoverUs: 30_000_000,
       servesWithoutLease: true,
+      persistIntervalUs: 60_000_000,
       ...own,
     })
   },
 )
 
-test('version 4 keeps the old values, which are then a choice', () => {
-  for (const { id } of PRODUCTS) expect(optionsOf(storedIn(4, id))).toEqual(RELEASED[id])
+test.each([
+  ['redis [as=database]', { persistIntervalUs: 60_000_000 }],
+  ['rabbitmq', { requeueOnDisconnect: true }],
+  ['redis', {}],
+  ['nginx', {}],
+])('a version 4 %s keeps its values, which were a choice, and gains %o', (type, added) => {
+  expect(optionsOf(storedIn(4, type))).toEqual({ ...RELEASED[type], ...added })
+  expect(designOf(type, 4)).toEqual(designOf(type))
 })
 
-test('a version 6 run file is migrated, and so is its draft', async () => {
-  const old = storedIn(3, 'mongodb')
-  const draft = { design: old, canvas: { positions: {}, notes: [], groups: [] } }
-  const file = writeFile({
-    ...stockDocument(findPlace([sim], 'load/own')!),
-    v: 6,
-    design: old,
-    draft,
-  } as never)
-  const design = designOf('mongodb')
-  expect(await readRun(file, [sim])).toMatchObject({
-    problem: null,
-    document: { v: 7, design, draft: { design } },
-  })
+test('version 5 keeps the old values, which are then a choice', () => {
+  for (const type of Object.keys(RELEASED)) expect(optionsOf(storedIn(5, type))).toEqual(RELEASED[type])
 })
+
+test.each([
+  [6, 3, 'mongodb'],
+  [7, 4, 'sqs'],
+  [8, 4, 'sqs'],
+])(
+  'a version %i run file with a version %i design is migrated, and so is its draft',
+  async (v, version, type) => {
+    const old = storedIn(version, type)
+    const draft = { design: old, canvas: { positions: {}, notes: [], groups: [] } }
+    const file = writeFile({
+      ...stockDocument(findPlace([sim], 'load/own')!),
+      v,
+      design: old,
+      draft,
+    } as never)
+    const design = designOf(type)
+    expect(await readRun(file, [sim])).toMatchObject({
+      problem: null,
+      document: { v: 9, design, draft: { design } },
+    })
+  },
+)

@@ -30,7 +30,7 @@ test('a valid design is returned unchanged', () => {
 })
 
 test.each([
-  ['version', 5, /version 5.*Update/],
+  ['version', 6, /version 6.*Update/],
   ['version', undefined, /^design.version is missing/],
   ['flow', [], /design.flow is not a known field. Did you mean “flows”/],
   ['slice', 0.5, /design.slice is 0.5. Use a whole number/],

@@ -32,7 +32,7 @@ test('every value of every option of every kind is read back', () => {
     for (const spec of optionsOfKind(kind).filter(({ since }) => !since)) {
       const added = need(edit.addComponent(EMPTY_LEGACY_DESIGN, kind))
       const base = spec.modes ? need(edit.setOption(added, name, 'replication', spec.modes[0]!)) : added
-      for (const edited of valuesOf(spec).map((each) => edit.setOption(base, name, spec.key, each))) {
+      for (const edited of valuesOf(spec, true).map((each) => edit.setOption(base, name, spec.key, each))) {
         if (!edited.ok) continue
         const text = serializeDesign(edited.value)
         expect(parse(text), text).toEqual(edited.value)

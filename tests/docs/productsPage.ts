@@ -50,6 +50,7 @@ const SOURCES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     workers: REDIS_BENCHMARK,
     serviceUs: REDIS_BENCHMARK,
     failoverUs: 'https://github.com/redis/redis/blob/0a5d2b8f74c8/sentinel.conf',
+    persistIntervalUs: 'https://github.com/redis/redis/blob/001730cb9656/redis.conf',
     servesWithoutLease:
       'https://github.com/redis/docs/blob/29031cd883e9/content/operate/oss_and_stack/management/sentinel.md',
   },
@@ -61,6 +62,7 @@ const SOURCES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   sqs: { visibilityUs: 'https://docs.aws.amazon.com/cli/v1/reference/sqs/change-message-visibility.html' },
   rabbitmq: {
     leaseRenewal: 'https://github.com/rabbitmq/rabbitmq-website/blob/1a13ec2222a6/docs/confirms.md',
+    requeueOnDisconnect: 'https://github.com/rabbitmq/rabbitmq-website/blob/1a13ec2222a6/docs/confirms.md',
     visibilityUs: 'https://rabbitmq.com/docs/heartbeats',
   },
   nginx: {

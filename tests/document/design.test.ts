@@ -20,14 +20,14 @@ const shop = withCanvas(withTopology(stock, { design }), canvas)
 const legacy = withTopology(stock, { line: 'users -> api', grammar: 2 })
 
 test.each([
-  ['a design and its canvas', 8, 7, shop],
-  ['a design alone', 8, 7, withCanvas(shop)],
+  ['a design and its canvas', 10, 9, shop],
+  ['a design alone', 10, 9, withCanvas(shop)],
   ['a canvas on the stock design', 7, 6, withCanvas(stock, canvas)],
   ['a canvas on free text', 7, 6, withCanvas(legacy, canvas)],
-  ['a design in a challenge', 8, 7, withTopology(stockOf('load/url-shortener'), { design })],
+  ['a design in a challenge', 10, 9, withTopology(stockOf('load/url-shortener'), { design })],
 ])('%s survives a version %i link and a version %i file', async (_, linkVersion, fileVersion, document) => {
   const link = await writeLink(document, [sim])
-  expect([document.v, link.slice(-4)]).toEqual([fileVersion, `&v=${linkVersion}`])
+  expect([document.v, link.slice(link.lastIndexOf('&'))]).toEqual([fileVersion, `&v=${linkVersion}`])
   for (const text of [link, writeFile(document)])
     expect(await readRun(text, [sim])).toEqual({ document, problem: null })
 })
@@ -56,7 +56,7 @@ test.each([7, 'x', { ...canvas, notes: [{}] }, { ...canvas, positions: { api: { 
 
 test.each([
   ['text', 'users -> api', /design/],
-  ['a later version', { ...design, version: 5 }, /version/],
+  ['a later version', { ...design, version: 6 }, /version/],
   ['a missing component', { ...design, components: design.components.slice(1) }, /shoppers/],
   [
     'too many servers',

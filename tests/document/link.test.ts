@@ -174,9 +174,9 @@ describe('bad input is a sentence that names the thing and the value', () => {
     ['#/ping/pings?seed=', 'seed is empty: it must have 1 to 100 characters'],
     ['#/ping/pings?f=123&v=3', 'f is 123: it must be a fingerprint of 16 hex digits'],
     ['#/ping/pings?w=ab&v=3', 'w is ab: it must be marks of 3 characters each'],
-    ['#/ping/pings?v=10', 'v is 10: links up to version 9 are understood'],
+    ['#/ping/pings?v=11', 'v is 11: links up to version 10 are understood'],
     ['#/ping/pings?dice=3', 'dice is 3: it must be 1 or 2'],
-    ['#/ping/pings?v=two', 'v is two: links up to version 9 are understood'],
+    ['#/ping/pings?v=two', 'v is two: links up to version 10 are understood'],
     ['#/ping/pings?gravity=9', 'unknown part of the link: gravity; it was left out'],
     [
       '#/ping/pings?x=zAAAA&v=3',

@@ -144,7 +144,7 @@ test('Share offers a picture, Mermaid and a file, with histories behind More', a
   expect(await save('SVG')).toMatch(/<svg.*>orders</s)
   expect(await save('PNG')).toMatch(/^.PNG/)
   expect(await save('Download')).toMatch(/^flowchart LR\n.*"orders"/s)
-  expect(await save('Design file')).toMatch(/^design 4\n.*orders: postgres/s)
+  expect(await save('Design file')).toMatch(/^design 5\n.*orders: postgres/s)
   expect(await findings(page)).toEqual([])
   const advanced = [button(page, 'History (EDN)'), page.locator('p', { hasText: /^Fingerprint/ })]
   for (const each of advanced) await expect(each).toBeHidden()

@@ -81,7 +81,7 @@ test('a drawing dropped on a lesson opens as a design, and its link restores it'
   await importButton(page).click()
   await expect(component(page, 'Orders-DB')).toBeVisible()
   await expect(page.getByText('<b>Refunds</b>').first()).toBeVisible()
-  await expect(page).toHaveURL(/load\/own.*v=8/)
+  await expect(page).toHaveURL(/load\/own.*v=10/)
   const board = await boardOf(page)
   expect(Object.keys(board.canvas.positions)).toHaveLength(3)
   await page.reload()

@@ -19,7 +19,7 @@ for (const id of ['flash-sale', 'short-codes', 'messaging', 'timelines', 'dispat
       .first()
       .click()
     await expect(component(page, 'lb')).toBeVisible()
-    await expect(page).toHaveURL(/v=8/)
+    await expect(page).toHaveURL(/v=10/)
     const answer = await designOf(page)
     await page.reload()
     await ready(page)

@@ -2,6 +2,7 @@
 
 import type { ActionId } from '../../../src/design/actions.ts'
 import type { Component, Options } from '../../../src/design/design.ts'
+import { HEADER } from '../../../src/design/text/detect.ts'
 import { MS } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import type { Challenge, Drill, Given, Limit, Requirement } from '../grade/challenge.ts'
@@ -119,7 +120,7 @@ export function designText(
       `flow ${JSON.stringify(name)} from users [rate=${rate}/s, ${keys ? `keys=${keys}, ` : ''}action=${action}] {\n  users -> lb -> ${paths[i]!.replaceAll('; ', '\n  ')}\n}`,
   )
   return [
-    'design 4',
+    HEADER,
     'users: users',
     'lb: balancer',
     service('api'),

@@ -9,6 +9,7 @@ import { dropTable, isForAgent, onAgentMessage } from '../protocol/backup/agent.
 import { advanceJob } from '../protocol/call/call.ts'
 import type { LoadCtx, Versions } from '../protocol/call/callState.ts'
 import type { Capture } from '../protocol/changes/feed.ts'
+import { type PersistingMemory, withPersistInterval } from '../protocol/components/persistence.ts'
 import { defineService, type ServiceMemory } from '../protocol/components/service.ts'
 import type { DatabaseName, Process } from '../system.ts'
 import { createReplicaAgent, followLog, logMarker, type ReplicaAgent } from './backups.ts'
@@ -17,7 +18,7 @@ import { fail, type Host, needsLeader, type Operation, onReply, startOperation }
 import { isProtocolMessage, PROTOCOLS, type Protocol, prefixed } from './protocols.ts'
 import { Scope } from './scope.ts'
 
-export interface DatabaseMemory extends ServiceMemory, Leadership {
+export interface DatabaseMemory extends ServiceMemory, Leadership, PersistingMemory {
   protocol: unknown
   /** Requests whose service time ended in this event. */
   processed: number[]
@@ -149,7 +150,10 @@ function afterEvent(event: Host): void {
 const { replication, raft, quorum } = PROTOCOLS
 
 export const databaseProcesses = {
-  replica: host('replica', replication, replication.server),
+  replica: withPersistInterval(host('replica', replication, replication.server), {
+    save: (disk) => replication.log!.entriesOn(disk).length,
+    rollBack: replication.log!.truncated!,
+  }),
   failoverManager: host('failoverManager', replication, replication.manager!),
   raftNode: host('raftNode', raft, raft.server),
   quorumNode: host('quorumNode', quorum, quorum.server),

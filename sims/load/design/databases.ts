@@ -105,6 +105,7 @@ export function buildShard(component: Component, index: number, design: Design):
       ...(options.sharedStorage === true && settingsOf(replication).acks === 'all' && { sharedVolume: true }),
       // Sync stands for Multi-AZ, where the provider fences the old primary.
       ...(options.servesWithoutLease === true && options.replication !== 'sync' && { leaseless: true }),
+      ...(keepsRestartedPrimary(component) && { keepsRestartedPrimary: true }),
     },
     ...(options.replication === 'sync' && options.waitsForStandby === true && { hasSyncStandby: true }),
   }
@@ -113,6 +114,11 @@ export function buildShard(component: Component, index: number, design: Design):
 /** Released designs without a product have no failover time, and must replay unchanged. */
 export function hasStrictSync({ options }: Component): boolean {
   return options.waitsForStandby === true && 'failoverUs' in options
+}
+
+/** Without a lease, nothing checks the log of a primary that comes back, and its replicas copy whatever it had saved. */
+function keepsRestartedPrimary({ options }: Component): boolean {
+  return options.replication === 'async' && Boolean(options.servesWithoutLease && options.persistIntervalUs)
 }
 
 function fallbackOf({ options: { replication, semiSyncTimeoutUs } }: Component): Settings {

@@ -168,6 +168,7 @@ export function optionsInEffect(component: Component, wired: Wired): Options {
     ...(!isQueueKind(kind) && { autoHealthChecks: true, panicMode: false }),
     ...BY_KIND[kind],
     ...productDefaults(kind),
+    ...(kind === 'cdn' && cdnDefaults(options, wired.design)),
     ...(kind === 'users' && workloadDefaults(options)),
     ...(kind === 'log' && streamOptionsOf(options)),
     ...(kind === 'store' && databaseDefaults(component)),
@@ -184,6 +185,11 @@ export function optionsInEffect(component: Component, wired: Wired): Options {
   else if ('workers' in all)
     all.capacity = Number(((Number(all.workers) * S) / Number(all.serviceUs)).toPrecision(6))
   return all
+}
+
+/** A write passes through a CDN without purging it, unless the design asks for invalidation. Grammar 2 runs as released. */
+function cdnDefaults({ broadcastInvalidation }: Options, { version }: Design): Options {
+  return broadcastInvalidation || version === undefined ? {} : { writePolicy: 'ttl' }
 }
 
 export function isAutoscaled({ options }: Component): boolean {

@@ -176,7 +176,7 @@ export class Estimates {
   hitRateOf(cache: Component, demand: Demand = this.demandOf(cache)): number {
     const entries = this.number(cache, 'entries') * cache.count || demand.keys
     const expiries = S / this.number(cache, 'ttlUs')
-    const writes = (cache.options.writePolicy ?? 'aside') === 'aside' ? demand.writes : 0
+    const writes = optionsInEffect(cache, this.wired).writePolicy === 'aside' ? demand.writes : 0
     const reachable = keyShares(demand.keys)
       .slice(0, entries)
       .reduce(

@@ -34,6 +34,12 @@ const REQUIREMENTS: readonly Requirement[] = [
   [['burst', 'perUser', 'algorithm', 'undelayed', 'sharedLimit'], (all) => all.rateLimit, 'set “Rate limit”'],
   [['undelayed'], (all) => all.algorithm === 'leaky', 'choose the leaky bucket algorithm'],
   [['flushUs'], (all) => all.writePolicy === 'back', 'choose the write-back policy'],
+  [['broadcastInvalidation'], (all) => all.writePolicy !== 'ttl', 'choose another write policy'],
+  [
+    ['persistIntervalUs'],
+    (all) => all.replication !== 'raft' && all.replication !== 'quorum',
+    'choose a primary with replicas, or no replication',
+  ],
   [['restoreRate'], (all) => all.snapshotIntervalUs, 'set “Snapshot interval”'],
   [['replayRate'], (all) => all.archiveIntervalUs, 'set “Log archive interval”'],
   [['waitsForStandby'], (all) => all.replication === 'sync', 'choose sync replication'],

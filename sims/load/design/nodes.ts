@@ -124,6 +124,7 @@ function buildPlan(component: Component, region: string | null, wired: Wired): P
     ...pickOptionalFields(component),
     ...(isCacheKind(kind) && !hasFlows(wired.design) && describeOrigins(component, wired)),
     ...(isManaged(component) && { managed: true }),
+    ...describePersistence(component),
     ...(kind === 'log' &&
       optionsInEffect(component, wired).startsAssigned === true && { startsAssigned: true }),
     ...(hasBrokers(component) && { stream: buildStream(component, wired) }),
@@ -144,6 +145,7 @@ function buildPlan(component: Component, region: string | null, wired: Wired): P
 function pickOptionalFields({ options }: Component): Plan {
   const { hitRate, latencyUs, versionCheck, sharedStorage, keyReadLimit, keyWriteLimit } = options
   return {
+    ...(options.requeueOnDisconnect && { requeueOnDisconnect: true }),
     ...(sharedStorage && { sharedStorage }),
     ...(keyReadLimit && { keyReadLimit }),
     ...(keyWriteLimit && { keyWriteLimit }),
@@ -151,6 +153,13 @@ function pickOptionalFields({ options }: Component): Plan {
     ...(hitRate !== undefined && { hitRate }),
     ...(latencyUs !== undefined && { latencyUs }),
   }
+}
+
+/** Raft and quorums are only correct if their servers keep what they acknowledge, and a provider keeps it too. */
+function describePersistence(component: Component): Plan {
+  const { persistIntervalUs, replication } = component.options
+  const isDurable = replication === 'raft' || replication === 'quorum' || isManaged(component)
+  return persistIntervalUs && !isDurable ? { persistIntervalUs } : {}
 }
 
 function describeProxying(component: Component, { design, wires }: Wired): Plan {
@@ -252,6 +261,7 @@ function buildCall(wire: Wire, region: string | null, wired: Wired): CallPlan {
     ...(canResend(options[0]!) && !('retryBudget' in options[0]!) && { isUnbudgeted: true }),
     ...(findLeaseWire(from, wires) === wire && { lease: options[0]!.leaseOnly ? 'only' : 'also' }),
     ...(cache && { cache }),
+    ...(targets[0]!.options.writePolicy === 'ttl' && { skipsInvalidation: true }),
     ...(keyspace && { keyspace }),
     ...(unlessHit && { unlessHit }),
     ...(onlyIfDown && { onlyIfDown }),
@@ -266,6 +276,7 @@ function buildTake(wire: Wire, wired: Wired): Json {
   const stream = hasBrokers(from) && buildStream(from, wired)
   return {
     ...toPlan({ ...TAKE_DEFAULTS }, options),
+    ...(from.options.requeueOnDisconnect && { isConnected: true }),
     ...(from.kind === 'log' && {
       commitUs: options.commitUs!,
       ...(sessionUs !== undefined &&

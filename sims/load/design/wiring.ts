@@ -168,7 +168,8 @@ function readsRowsOf({ data: wanted }: Call, { data }: Call): boolean {
 /** True if the cache's options require the cache, rather than its caller, to call the origin. */
 export function needsInline({ options }: Component): boolean {
   return (
-    (options.writePolicy ?? 'aside') !== 'aside' ||
+    options.writePolicy === 'through' ||
+    options.writePolicy === 'back' ||
     [options.coalescing, options.earlyRefresh, options.broadcastInvalidation].includes(true)
   )
 }

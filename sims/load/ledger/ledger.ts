@@ -30,7 +30,7 @@ import { addLatency } from './histogram.ts'
 import { type LateChanges, recordLateChanges } from './lateChanges.ts'
 import { findOverwriteRow } from './partitions.ts'
 import { addRecentWrite, mayBeOverwritten, noRecentWrites, type RecentWrites } from './recentWrites.ts'
-import { freshShard, type ShardRecord, watchShard } from './shards.ts'
+import { freshShard, NOT_YET_SAVED, type ShardRecord, watchShard } from './shards.ts'
 import { describeStaleRead } from './staleReads.ts'
 import { surveyDestroyed, surveyTakeover } from './streams.ts'
 import {
@@ -333,6 +333,7 @@ function recordCrash(ledger: Ledger, world: WorldView, index: number): void {
   append(ledger, world, index, {
     kind: 'surveyed',
     ...(node.process === 'store' && surveyTables([node])),
+    ...(boxPlan(node).persistIntervalUs && { explanation: NOT_YET_SAVED }),
     // A crash can undo a bad delete that was not synced yet.
     ...(ledger.disasters[index]?.status === 'dropped' && { isFailover: true }),
     versions,

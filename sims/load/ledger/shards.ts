@@ -72,7 +72,13 @@ export function watchShard(
   const state = { disk: node.disk, memory: node.memory.protocol }
   const term = protocol.log?.leaderTerm(state, node.id) ?? 0
   if (term > record.term || (term > 0 && term === record.term && !record.isLeading)) {
-    if (record.leader >= 0) add({ ...survey(world, node, true), ...(shard.settings.leaseless && { term }) })
+    const isRolledBack = record.leader === index && shard.settings.keepsRestartedPrimary
+    if (record.leader >= 0)
+      add({
+        ...survey(world, node, true),
+        ...(shard.settings.leaseless && { term }),
+        ...(isRolledBack && { explanation: NOT_YET_SAVED }),
+      })
     if (record.leader >= 0 && record.leader !== index) record.failovers++
     Object.assign(record, { leader: index, term })
   }
@@ -165,7 +171,7 @@ function survey(world: WorldView, server: Server, isFailover: boolean): Extract<
     isFailover,
     ...(log && surveyTables(world.nodes.filter(({ id }) => ids.includes(id)))),
     fate: isFailover ? `${server.id} took over without it` : `no copy was left when ${server.id} crashed`,
-    explanation: explainLoss(world, shard, isFailover),
+    explanation: explainLoss(world, server, isFailover),
   }
 }
 
@@ -182,12 +188,14 @@ function lastOfEachTerm(log: Log, disk: unknown): (readonly [string, number])[] 
   return last
 }
 
-function explainLoss(
-  { nodes, faults }: WorldView,
-  { protocol, settings, members }: ShardPlan,
-  isFailover: boolean,
-): string {
+export const NOT_YET_SAVED =
+  'The database acknowledges writes from memory, so a crash loses those since its last save.'
+
+function explainLoss({ nodes, faults }: WorldView, server: Server, isFailover: boolean): string {
+  const { shard, persistIntervalUs } = boxPlan(server)
+  const { protocol, settings, members } = shard!
   const down = nodes.filter(({ id, up }) => !up && members.includes(id)).map(({ id }) => id)
+  if (persistIntervalUs && (down.length === members.length || settings.acks !== 'none')) return NOT_YET_SAVED
   const lying = down.filter((id) => hasFault({ faults }, 'lyingDisk', id) && !hasDiskWipe({ faults }, id))
   if (!isFailover && lying.length === 1 && down.length === 1 && settings.acks === 'none')
     return `The disk of ${lying[0]} ignored fsync, and async replication had not yet made a durable copy elsewhere.`

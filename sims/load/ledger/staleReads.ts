@@ -1,6 +1,6 @@
 // Describes a stale read from what the server and the ledger recorded. Only reruns say which fault it needed.
 
-import { boxPlan } from '../../../src/design/plan.ts'
+import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
 import { leaderTermOf, type Server } from '../database/status.ts'
 import { entryOf, floorOf } from '../parts/entries.ts'
 import { keyField } from '../protocol/components/store.ts'
@@ -48,6 +48,8 @@ function describeCacheHit(
   const writtenUs = shard?.writtenUs[keyField(key)] ?? Number.POSITIVE_INFINITY
   if ((entryOf(entries, key)?.asOfUs ?? 0) > writtenUs)
     return `${box} was filled from a replica that did not have the write yet, and kept serving the old value.`
+  if (cachePlan(cache).policy === 'ttl')
+    return `A write does not invalidate ${box}, so it served the old value until its TTL expired.`
   const bypass = shard?.bypasses[keyField(key)]
   const writer = nodes.find(({ id }) => id === bypass?.from)
   if (writer && bypass!.version > version && box in boxPlan(writer).calls)

@@ -21,6 +21,10 @@ export function push<T extends object>(fifo: Fifo<T>, item: T): void {
   fifo.items.push(Object.freeze(item) as T)
 }
 
+export function pushFront<T extends object>(fifo: Fifo<T>, item: T): void {
+  fifo.items.splice(fifo.head, 0, Object.freeze(item) as T)
+}
+
 /** Removes and returns the oldest item. The queue must not be empty. */
 export function takeOldest<T>(fifo: Fifo<T>): T {
   const item = fifo.items[fifo.head]!

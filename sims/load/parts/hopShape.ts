@@ -34,6 +34,7 @@ export function withEveryField<Hop extends CallPlan & FlowHopPlan>(hop: Hop): Ho
     only: undefined,
     cache: undefined,
     unlessHit: undefined,
+    skipsInvalidation: undefined,
     onlyIfDown: undefined,
     step: undefined,
     share: undefined,

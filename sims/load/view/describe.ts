@@ -108,6 +108,11 @@ const own = describeMessages<LoadMessage>(
       details: (m) => `#${m.n}`,
       arrival: (m, from, to) => `${from} asks ${to} to extend the visibility timeout of job ${m.n}`,
     },
+    Close: {
+      mark: 'refusal',
+      label: 'connection closed',
+      arrival: (_m, from, to) => `${to} learns that the connection of ${from} has closed`,
+    },
     Done: {
       mark: 'reply',
       label: 'job done',

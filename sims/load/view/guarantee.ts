@@ -38,6 +38,7 @@ function describeInvariants(nodes: readonly Node[]): string {
 function describeWrites(nodes: readonly Node[], shards: readonly ShardPlan[]): string | null {
   if (nodes.some((node) => node.process === 'cache' && cachePlan(node).policy === 'back'))
     return 'A cache crash can lose acknowledged writes.'
+  if (nodes.some((node) => boxPlan(node).persistIntervalUs)) return 'A crash can lose acknowledged writes.'
   if (shards.some(({ settings }) => settings.acks === 'none'))
     return 'A failover can lose acknowledged writes.'
   const streams = nodes.filter(({ process }) => process === 'controller').map(streamPlan)

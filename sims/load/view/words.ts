@@ -57,6 +57,8 @@ export const notes = {
   'givenAgain(request, worker, attempt)': '{node} redelivers job {request} to {worker} (attempt {attempt})',
   'visibleAgain(request, worker, attempt)':
     '{worker} did not finish job {request} within the visibility timeout, so {node} makes it visible again',
+  'requeued(request, worker, attempt)':
+    'The connection of {worker} has closed, so {node} requeues job {request}',
   'setAside(request, attempts)': '{node} dead-letters job {request} after delivering it {attempts:times}',
   'knownJob(request)': '{node} recognizes the idempotency key of job {request} and ignores the duplicate',
   'knownKey(request)': '{node} recognizes the idempotency key of request {request} and ignores the duplicate',
@@ -120,6 +122,7 @@ const ownWords = defineWords({
     ejected: 'outlier ejection',
     breaker: 'circuit breaker',
     visibleAgain: 'visibility timeout',
+    requeued: 'automatic requeueing',
     setAside: 'dead-letter queue',
     knownJob: 'idempotency key',
     rebalances: 'rebalance',
@@ -132,6 +135,7 @@ const ownWords = defineWords({
     save: 'The cache flushes its dirty entries',
     changes: '{node} saves its change data capture position and retries failed deliveries',
     again: 'A backoff or hedging delay ends',
+    persist: '{node} saves its data to disk',
     snapshot: 'A snapshot is due',
     archive: '{node} asks for new log entries to archive',
     backupRetry: '{node} continues its pending snapshots and restores',

@@ -71,6 +71,8 @@ export interface Choice {
   readonly rule: ReplicationSettings['failover']
   /** The replica that the operator asked to promote, or null. */
   readonly wanted: NodeId | null
+  /** Keeps the old primary if it can lead, even if its log is behind. */
+  readonly keepsPrimary?: boolean
   /**
    * The deliberately injected failover bug, if any. With 'most', the replica that is furthest behind is promoted. With
    * 'enough', the first replica to reply is promoted.
@@ -88,7 +90,7 @@ export function nextPrimary(base: Configuration, fenced: Fenced, choice: Choice)
   if (leftOut === 'enough') return Object.keys(fenced)[0] ?? null
   if (leftOut === 'most') return furthest(Object.keys(fenced), fenced, -1)
   // Under every failover rule, prefer the old primary if no other replica's log is ahead of the old primary's.
-  if (isAble(old) && isBest(old, able, fenced)) return old
+  if (isAble(old) && (choice.keepsPrimary || isBest(old, able, fenced))) return old
   if (rule === 'byHand') return null
   if (rule === 'fastest') return able[0] ?? null
   return furthest(

@@ -353,7 +353,8 @@ function decide(state: State, ctx: MasterCtx): void {
   const obstacle = obstacleTo(state, base, change, ctx)
   if (obstacle !== null) return ctx.note('waits', obstacle, Object.keys(change.fenced).length)
   const rule = disk.isRecovering ? 'caughtUp' : settings.failover
-  const choice = { rule, wanted: memory.wanted, leftOut: brokenRule(ctx) }
+  const keepsPrimary = settings.keepsRestartedPrimary === true && !disk.isRecovering
+  const choice = { rule, wanted: memory.wanted, keepsPrimary, leftOut: brokenRule(ctx) }
   const primary = isForcing(state) ? memory.wanted : nextPrimary(base, change.fenced, choice)
   if (primary === null) return ctx.note('waits', 'hand', 0)
   const { fenced, joining, leaving } = change

@@ -61,8 +61,9 @@ export const CACHE_OPTIONS = forKinds(
           'write-back|write-behind|writeback',
           'A write is acknowledged first and stored later',
         ],
+        ['ttl', 'TTL only', '', 'A write leaves the entry until it expires'],
       ],
-      { basicFor: ['cache'] },
+      { basicFor: ['cache', 'cdn'] },
     ),
     numberOption(
       'flushUs',

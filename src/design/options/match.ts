@@ -215,7 +215,7 @@ export function formatValue(spec: Pick<OptionSpec, 'type' | 'choices' | 'zero'>,
 /** Formats an option in its standard spelling, which `matchOptions` parses back to the same value. */
 export function formatOption(spec: OptionSpec, value: OptionValue): string {
   const choice = spec.choices.find((each) => each.value === value)
-  if (choice !== undefined) return choice.spellings[0]!
+  if (choice !== undefined) return choice.spellings[0] ?? choice.title
   if (value === 0 && spec.zero) return spec.zero[1].split('|')[0]!
   const amount = typeof value === 'number' ? formatQuantity(spec.type as NumberType, value) : String(value)
   const spelling = spec.spellings[0]!

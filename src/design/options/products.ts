@@ -77,6 +77,14 @@ export const PRODUCT_OPTIONS = forKinds(
       { since: 4 },
     ),
     numberOption(
+      'persistIntervalUs',
+      'Persist interval',
+      'time',
+      'persists every #',
+      'Writes are acknowledged from memory and saved this often, as in Redis. A crash loses the rest. Without it, each write is synced first',
+      { since: 5, min: 100 * MS, max: 3_600 * S, zero: ['none', 'syncs every write'] },
+    ),
+    numberOption(
       'keyReadLimit',
       'Read limit per key',
       'rate',
@@ -98,6 +106,13 @@ export const PRODUCT_OPTIONS = forKinds(
       ['lease renewal'],
       'Live consumers keep extending the visibility timeout, so a slow job is not redelivered',
       { since: 3, kinds: ['queue'] },
+    ),
+    switchOption(
+      'requeueOnDisconnect',
+      'Requeue on disconnect',
+      ['requeues on disconnect'],
+      'A consumer’s crash closes its connection, and its unfinished jobs are redelivered at once',
+      { since: 5, kinds: ['queue'] },
     ),
     switchOption(
       'startsAssigned',
@@ -131,10 +146,12 @@ const DEFAULTS = {
   failoverUs: DEFAULT_FAILOVER_US,
   servesWithoutLease: false,
   sharedStorage: false,
+  persistIntervalUs: 0,
   keyReadLimit: 0,
   keyWriteLimit: 0,
   nextServer: false,
   leaseRenewal: false,
+  requeueOnDisconnect: false,
   startsAssigned: true,
   maxEjected: MAX_EJECTED,
 }

@@ -13,6 +13,7 @@ export interface Choice {
   readonly value: string | boolean
   readonly title: string
   readonly help: string
+  /** Empty for a choice that is newer than the frozen grammar 2 reader. */
   readonly spellings: readonly string[]
 }
 
@@ -43,7 +44,7 @@ export interface OptionSpec {
   /** True if the value is divided by N when the design runs at 1:N scale. `max` then applies to the scaled value. */
   readonly isSliced?: true
   /** Marks an option that the frozen grammar 2 reader must not recognize. Every new option needs it. */
-  readonly since?: 3 | 4
+  readonly since?: 3 | 4 | 5
 }
 
 type Extras = Partial<Omit<OptionSpec, 'key' | 'title' | 'help' | 'type' | 'spellings' | 'choices'>>
@@ -74,7 +75,7 @@ export function choiceOption(
     value,
     title: name,
     help,
-    spellings: spellings.split('|'),
+    spellings: spellings === '' ? [] : spellings.split('|'),
   }))
   return { key, title, help: '', type: 'choice', spellings: [], choices: all, ...BOUNDS, ...extras }
 }

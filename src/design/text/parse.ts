@@ -19,7 +19,7 @@ import {
 import type { Kind } from '../kinds.ts'
 import { FLOW_OPTIONS } from '../options/flows.ts'
 import { checkDesign } from '../schema.ts'
-import { DESIGN_VERSION } from '../version.ts'
+import { DESIGN_VERSION, READABLE_VERSIONS } from '../version.ts'
 import { HEADER } from './detect.ts'
 import {
   applyChanges,
@@ -147,8 +147,8 @@ function checkHeader(root: TextNode): void {
   const first = root.children.find(({ type }) => type !== 'Comment') ?? root
   if (first.type !== 'Header')
     fail(first, `Design text starts with the line “${HEADER}”`, insertAt(0, `${HEADER}\n`, `Add ${HEADER}`))
-  // Text omits what a product brings, so version 3 needs no migration.
-  if (!['3', String(DESIGN_VERSION)].includes(childOf(first, 'Quantity')?.text ?? ''))
+  // Text omits what a product brings, so an older version needs no migration.
+  if (!READABLE_VERSIONS.map(String).includes(childOf(first, 'Quantity')?.text ?? ''))
     fail(
       first,
       `${quote(first.text)} is not supported. This version of Netsplit reads “${HEADER}”`,

@@ -43,10 +43,11 @@ import { readSavedRun } from './savedRun.ts'
  * - Version 7 added a design, its canvas and source code, all in `x`.
  * - Version 8 has version 4 designs.
  * - Version 9 added manual mode, puzzles and live changes of a design, all in `x`.
+ * - Version 10 has version 5 designs.
  * `v` is omitted if a link uses none of `see`, `w`, branches or the features of version 4 and later.
  */
 const KEYS = ['line', 'grammar', 'seed', 'dice', 'set', 'off', 'on', 't', 'e', 'see', 'f', 'w', 'x', 'v']
-const VERSION = 9
+const VERSION = 10
 
 /** The result of reading a link. `family` holds the other branches, if the link has any. */
 export interface LinkReadResult extends DocumentReadResult {
@@ -99,8 +100,8 @@ export async function writeLink(
 /** The lowest link version that can represent the run and its branches. */
 function earliestVersion(document: RunDocument, family: LinkBranchTree | null): number {
   const runs = [document, ...(family?.branches.map((branch) => branch.document) ?? [])]
+  if (runs.some((run) => versionOf(run) === 9)) return 10
   if (runs.some((run) => versionOf(run) === 8)) return 9
-  if (runs.some(({ design, draft }) => design !== undefined || typeof draft === 'object')) return 8
   if (runs.some(({ canvas, code }) => (canvas ?? code) !== undefined)) return 7
   if (runs.some(({ grammar }) => grammar !== undefined)) return 6
   if (ownPartOf(document) !== null || runs.some(({ added }) => isPackedBySides(added))) return 5

@@ -69,6 +69,8 @@ interface HostedLog<Disk, Memory> {
   }[]
   /** Returns the term or epoch of the entry at a 1-based index, or 0 if there is no such entry. */
   termAt(disk: Disk, index: number): number
+  /** Returns a copy of the disk with only the first entries. Omitted if the protocol cannot survive that. */
+  truncated?(disk: Disk, length: number): Disk
   /** Returns the number of entries that the server has applied. */
   applied(memory: Memory): number
   /** Returns the latest write that the server has executed for this session. */

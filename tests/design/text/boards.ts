@@ -10,7 +10,7 @@ import { PRODUCTS, setProduct } from '../../../src/design/products.ts'
 import { parseBoard } from '../../../src/design/text/parse.ts'
 import { anyDesign, need, valuesOf } from '../designs.ts'
 
-export const SHOP = `design 4
+export const SHOP = `design 5
 shoppers: users
 api: service * 4 [workers=8] @ 240,80
 db: postgres [replication=sync]
@@ -111,7 +111,7 @@ function decorate([plain, seed, text]: [Design, number, string]): Design {
   const design = chosen.ok ? chosen.value : plain
   return {
     ...design,
-    version: 4,
+    version: 5,
     components: design.components.map((component, i) => ({
       ...component,
       ...((seed + i) % 3 === 0 && { label: text }),

@@ -213,8 +213,8 @@ describe('errors', () => {
   })
 
   test('the header is required', () => {
-    expect(parseBoard(SHOP.replace('design 4\n', ''))).toMatchObject({ suggestion: SHOP })
-    expect(parseBoard('design 5')).toMatchObject({ error: expect.stringContaining('not supported') })
+    expect(parseBoard(SHOP.replace('design 5\n', ''))).toMatchObject({ suggestion: SHOP })
+    expect(parseBoard('design 6')).toMatchObject({ error: expect.stringContaining('not supported') })
   })
 
   test('each statement reports its own problem', () => {

@@ -7,7 +7,7 @@ import { applyChanges } from '../../../src/design/text/problem.ts'
 import { updateText } from '../../../src/design/text/update.ts'
 import { anyBoard, boardOf } from './boards.ts'
 
-const TEXT = `design 4
+const TEXT = `design 5
 # Front
 u:    users
 api:  service*2  # stateless

@@ -47,7 +47,7 @@ test('a link, a file and a handout restore the board and the run', async () => {
     expect(state.frame.fingerprint).toBe(await lab.fingerprint())
     expect(documentOf(state)).toEqual(documentOf(lab.getState()))
   }
-  expect(JSON.parse((await lab.candidateFile()).text)).toMatchObject({ v: 7, design, canvas })
+  expect(JSON.parse((await lab.candidateFile()).text)).toMatchObject({ v: 9, design, canvas })
 })
 
 test('opening the same run with another drawing leaves the document alone', async () => {

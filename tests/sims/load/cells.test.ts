@@ -12,6 +12,7 @@ import {
   nextVisible,
   noCells,
   remove,
+  requeueJobsOf,
   take,
 } from '../../../sims/load/protocol/queue/cells.ts'
 
@@ -79,4 +80,13 @@ test('ten thousand jobs later only those that are open are remembered', () => {
   addCell(cells)
   expect([cellAt(cells, 10_000)?.at, cells.waiting, cells.inFlight]).toEqual([10_000, 1, 0])
   expect(cells.list.length).toBeLessThan(200)
+})
+
+test('the jobs of a consumer that disconnects go back to the front, in order', () => {
+  const cells = withJobs(4)
+  for (const consumer of [0, 1, 0]) take(cells, 30 * S, consumer)
+  requeueJobsOf(cells, 0)
+  expect([cells.waiting, cells.inFlight]).toEqual([3, 1])
+  expect([1, 2, 3].map(() => take(cells, 31 * S, 1).at)).toEqual([0, 2, 3])
+  expect([expireNext(cells, 30 * S)?.at, expireNext(cells, 30 * S)]).toEqual([1, null])
 })

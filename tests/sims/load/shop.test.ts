@@ -42,7 +42,7 @@ test.each(['1', '2'])('retries keep the shop down after an overload has ended (s
 
 test('the database is the bottleneck, and the API is the next', () => {
   const search = (design: Design) =>
-    findKnee([sim], { ...stockDocument({ sim, scenario: shop }), v: 7, design })!
+    findKnee([sim], { ...stockDocument({ sim, scenario: shop }), v: 9, design })!
   const first = search(shop.design)
   const next = search(need(setOption(shop.design, 'postgres', 'workers', 32)))
   expect([first.bottleneck.box, next.bottleneck.box]).toEqual(['postgres', 'api'])

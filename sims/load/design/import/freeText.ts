@@ -81,7 +81,7 @@ function correctComponent(component: Component, source: Source, corrections: Not
   const { options } = correction ?? component
   const named = { ...component, ...(product && { product: product.id }), options }
   // The migration adds the product's timing and limits. What the text states wins.
-  return { ...named, options: { ...migrateProduct(named).options, ...options } }
+  return { ...named, options: { ...migrateProduct(named, 3).options, ...options } }
 }
 
 /** The product is in the name, or given as the type: "orders (DynamoDB)" or "orders:dynamodb". */

@@ -15,6 +15,7 @@ import { completeDesign, impliesElection } from '../../../../src/design/legacy/g
 import { parseDesign } from '../../../../src/design/legacy/grammar2/parse.ts'
 import { SCALING_OPTIONS } from '../../../../src/design/options/servers.ts'
 import { CALL_DEFAULTS } from '../../../../src/design/planDefaults.ts'
+import { DESIGN_VERSION } from '../../../../src/design/version.ts'
 import { S } from '../../../../src/kit/util/time.ts'
 import {
   canResend,
@@ -43,7 +44,7 @@ export function resolveDesign(legacy: Design): Design {
   const design = withZoneDistances(legacy)
   const wired = { design, wires: wireDesign(design) }
   return {
-    version: 4,
+    version: DESIGN_VERSION,
     ...design,
     components: design.components.map((each) => ({
       ...each,

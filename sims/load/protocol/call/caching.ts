@@ -98,6 +98,7 @@ function invalidate(
   ctx: LoadCtx,
 ): void {
   const plan = plansOf(ctx)[call.box]!
+  if (plan.skipsInvalidation) return
   const servers = plan.choose === 'key' ? [route(call, plan, key, ctx)] : call.usable
   for (const server of servers)
     if (server >= 0) ctx.send(plan.to[server]!, { type: 'Invalidate', key: keyIn(keyspace, key), version })

@@ -1,6 +1,6 @@
 // A cache in front of a store. It serves valid entries and fetches the rest from the store. Writes pass through the
-// cache, which either invalidates the old value (cache-aside), stores the new value (write-through), or flushes the new
-// value later (write-back).
+// cache, which either invalidates the old value (cache-aside), stores the new value (write-through), flushes the new
+// value later (write-back), or keeps the old value until it expires (TTL only).
 //
 // A lookaside cache makes no calls. It only reports a miss, and its caller reads the origin and fills the cache.
 //
@@ -254,6 +254,7 @@ function onCallsDone(memory: CacheMemory, at: number, ctx: LoadCtx): void {
  */
 function cacheResponse(memory: CacheMemory, at: number, key: number, ctx: LoadCtx): void {
   const { about, atUs } = memory.jobs.list[at]!
+  if (about!.writes && cachePlan(ctx).policy === 'ttl') return
   if (about!.writes || about!.tags?.data) return drop(memory.entries, key)
   const entry = { version: 0, asOfUs: atUs, tookUs: ctx.now() - atUs, isUnsaved: false }
   memory.jobs.list[at]!.found = entry
@@ -320,6 +321,7 @@ function writeDirectly(memory: CacheMemory, at: number, key: number, ctx: LoadCt
 function onWriteAcknowledged(memory: CacheMemory, key: number, entry: Entry, ctx: LoadCtx): void {
   const { policy, tellsOthers } = cachePlan(ctx)
   const { version } = entry
+  if (policy === 'ttl') return
   if (tellsOthers) for (const other of ctx.peers) ctx.send(other, { type: 'Invalidate', key, version })
   if (policy === 'aside') return invalidate(memory, { key, version }, ctx)
   const isNewest = version >= floorOf(memory.entries, key)
@@ -352,7 +354,7 @@ function afterWrite(
   ctx: LoadCtx,
 ): void {
   if (isOwn && !hasFailed) addReceipt(memory.receipts, { kind: 'flushed', key }, ctx)
-  if (!hasFailed) return
+  if (!hasFailed || cachePlan(ctx).policy === 'ttl') return
   if (isOwn) markDirty(memory, key, ctx)
   else if (entryOf(memory.entries, key)?.isUnsaved !== true) drop(memory.entries, key)
 }

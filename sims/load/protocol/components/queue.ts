@@ -4,7 +4,7 @@
 
 import { type QueuePlan, queuePlan } from '../../../../src/design/plan.ts'
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
-import { jobEpoch } from '../../parts/epochs.ts'
+import { callEpoch, jobEpoch } from '../../parts/epochs.ts'
 import { isSubscribed, legAtConsumer } from '../../parts/hops.ts'
 import type { Ask } from '../../parts/messages.ts'
 import { noReceipts, type Receipts } from '../../parts/receipts.ts'
@@ -20,11 +20,19 @@ import {
   nextDueUs,
   nextVisible,
   remove,
+  requeueJobsOf,
   take,
 } from '../queue/cells.ts'
 import { acceptJobs, cellsFrom, emptyDisk, type QueueDisk } from '../queue/disk.ts'
 import { idOf, jobIndexOf, queuesOf } from '../queue/ids.ts'
-import { type Extend, type JobDone, jobDeliveryOf, POLL_US, type Take } from '../queue/messages.ts'
+import {
+  type Close,
+  type Extend,
+  type JobDone,
+  jobDeliveryOf,
+  POLL_US,
+  type Take,
+} from '../queue/messages.ts'
 
 /** A consumer of the queue. `room` is the number of additional jobs that it can accept. */
 interface QueueConsumer {
@@ -36,6 +44,8 @@ interface QueueConsumer {
   room: number
   /** The time of the consumer's last poll. */
   askedUs: number
+  /** The boot time of the consumer's process, which identifies its connection. */
+  connectionUs: number
 }
 
 export interface QueueMemory {
@@ -78,7 +88,8 @@ export const queue: Process<QueueDisk, QueueMemory> = {
 
   onMessage(state, from, m, ctx) {
     if (m.type === 'Ask') put(state, from, m, ctx)
-    else if (m.type === 'Take') onTake(state.memory, from, m, ctx)
+    else if (m.type === 'Take') onTake(state, from, m, ctx)
+    else if (m.type === 'Close') onClose(state, from, m, ctx)
     else if (m.type === 'Done' && isOnDisk(state.disk, m, ctx)) onDone(state, from, m.job, ctx)
     else if (m.type === 'Extend' && isOnDisk(state.disk, m, ctx)) onExtend(state.memory, m.job, ctx)
     else if (m.type === 'Check') ctx.send(from, { type: 'Alive', round: m.round })
@@ -106,7 +117,7 @@ export const queue: Process<QueueDisk, QueueMemory> = {
 
 function consumersOf({ calls }: QueuePlan): QueueConsumer[] {
   return Object.values(calls).flatMap(({ to }, call) =>
-    to.map((id, server) => ({ id, call, server, round: 0, room: 0, askedUs: 0 })),
+    to.map((id, server) => ({ id, call, server, round: 0, room: 0, askedUs: 0, connectionUs: 0 })),
   )
 }
 
@@ -119,12 +130,31 @@ function put({ disk, memory }: State, from: NodeId, ask: Ask, ctx: QueueCtx): vo
   ctx.send(from, replyTo(ask, ''))
 }
 
-function onTake({ takers }: QueueMemory, from: NodeId, { round, more }: Take, ctx: QueueCtx): void {
-  const taker = takers.find(({ id }) => id === from)
-  if (taker === undefined || round < taker.round) return
+function onTake(state: State, from: NodeId, m: Take, ctx: QueueCtx): void {
+  const { round, more } = m
+  const taker = state.memory.takers.find(({ id }) => id === from)
+  if (taker === undefined || round < taker.round || callEpoch(m) < taker.connectionUs) return
+  // A new connection means that the old one is gone, even if the message that closed it was lost.
+  if (queuePlan(ctx).requeueOnDisconnect && callEpoch(m) > taker.connectionUs)
+    disconnect(state, taker, callEpoch(m), ctx)
   taker.room = round > taker.round ? more : taker.room + more
   taker.round = round
   taker.askedUs = ctx.now()
+}
+
+function onClose(state: State, from: NodeId, m: Close, ctx: QueueCtx): void {
+  const taker = state.memory.takers.find(({ id }) => id === from)
+  if (taker !== undefined && callEpoch(m) >= taker.connectionUs)
+    disconnect(state, taker, callEpoch(m) + 1, ctx)
+}
+
+/** Requeues the consumer's jobs, and from then on ignores its connections from before `nextUs`. */
+function disconnect({ disk, memory }: State, taker: QueueConsumer, nextUs: number, ctx: QueueCtx): void {
+  Object.assign(taker, { room: 0, connectionUs: nextUs })
+  for (const { at, receives } of requeueJobsOf(memory.cells, memory.takers.indexOf(taker))) {
+    memory.calls[taker.call]!.servers[taker.server]!.bad++
+    ctx.note('requeued', disk.jobs[at]!.n, taker.id, receives)
+  }
 }
 
 /** Whether the job is still on disk. A newer job that reuses a lost job's id does not count as that job. */

@@ -1,5 +1,5 @@
 // A service that reads and writes keys. Each write increments its key's version. A write is synced to disk before the
-// reply is sent, so a crash cannot lose an acknowledged write.
+// reply is sent, so a crash cannot lose an acknowledged write, unless the store has a persist interval.
 
 import { boxPlan } from '../../../../src/design/plan.ts'
 import { applyAccess, type Row } from '../../data/rows.ts'
@@ -18,9 +18,10 @@ import { advanceJob } from '../call/call.ts'
 import type { LoadCtx, Versions } from '../call/callState.ts'
 import { advanceFeeds, type Capture } from '../changes/feed.ts'
 import { appendToOutbox, outboxOf } from '../changes/outbox.ts'
+import { type PersistingMemory, withPersistInterval } from './persistence.ts'
 import { defineService, finishRequest, type ServiceMemory } from './service.ts'
 
-export interface StoreMemory extends ServiceMemory {
+export interface StoreMemory extends ServiceMemory, PersistingMemory {
   /** The contents of the disk, including writes that are not synced yet. */
   versions: Record<string, number>
   /** `writes` is the number of writes since boot, and `written` is the latest write. */
@@ -51,7 +52,7 @@ const base = defineService<StoreMemory>(
   }),
 )
 
-export const store: Process<Versions, StoreMemory> = {
+const durableStore: Process<Versions, StoreMemory> = {
   ...base,
 
   boot(disk, ctx) {
@@ -76,6 +77,11 @@ export const store: Process<Versions, StoreMemory> = {
     publishChanges(state.memory, timer === 'changes', ctx)
   },
 }
+
+export const store: Process<Versions, StoreMemory> = withPersistInterval(durableStore, {
+  save: (disk: Versions): Versions => Object.freeze({ ...disk }),
+  rollBack: (_disk, saved) => ({ ...saved }),
+})
 
 function publishChanges(memory: StoreMemory, isTick: boolean, ctx: LoadCtx): void {
   if (boxPlan(ctx).capturesChanges) advanceFeeds(memory, outboxOf(memory.versions, ctx), isTick, ctx)

@@ -97,6 +97,14 @@ export const worker: Process<Versions, WorkerMemory> = {
     keepExtending(ctx)
     takeMore(state, ctx)
   },
+
+  onCrash(state, ctx) {
+    base.onCrash!(state, ctx)
+    const { sources, tries } = state.memory
+    for (const { box, queue } of sources)
+      if (workerPlan(ctx).takes[box]!.isConnected)
+        ctx.sendAtOnce(queue, stamp({ type: 'Close' }, tries.bootUs))
+  },
 }
 
 function sourcesOf(ctx: LoadCtx): Source[] {
@@ -120,7 +128,7 @@ function takeMore(state: State, ctx: LoadCtx): void {
     const more = free - source.asked
     if (more <= 0) continue
     source.asked += more
-    ctx.send(source.queue, { type: 'Take', round: source.round, more })
+    ctx.send(source.queue, stamp({ type: 'Take', round: source.round, more }, memory.tries.bootUs))
   }
   for (const consumer of memory.consumers) advanceConsumer(consumer, isOn(memory, ctx), ctx)
   if (memory.consumers.length > 0) consume(state, ctx)

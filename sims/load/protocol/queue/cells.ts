@@ -2,7 +2,7 @@
 // visibility timeout, and becomes visible again unless it is deleted by then. A job that was delivered too many times
 // is dead-lettered.
 
-import { emptyFifo, type Fifo, lengthOf, push, takeOldest } from '../../parts/fifo.ts'
+import { emptyFifo, type Fifo, lengthOf, push, pushFront, takeOldest } from '../../parts/fifo.ts'
 import { NO_FLOW } from '../../parts/requestMetadata.ts'
 
 /** A job that is waiting or in flight. Cells are frozen, so a change replaces the cell. */
@@ -123,6 +123,18 @@ export function expireNext(cells: Cells, nowUs: number): Cell | null {
   return cell
 }
 
+/** Returns a consumer's jobs in flight to the front of their lines, oldest first. */
+export function requeueJobsOf(cells: Cells, consumer: number): Cell[] {
+  const held = cells.list.filter(
+    (cell): cell is Cell => cell !== null && cell.dueUs > 0 && cell.by === consumer,
+  )
+  for (const cell of held.toReversed()) {
+    cells.inFlight--
+    show(cells, { ...cell, dueUs: 0 }, pushFront)
+  }
+  return held
+}
+
 /** When the next visibility timeout expires; null if no job is in flight. */
 export function nextDueUs(cells: Cells): number | null {
   const { taken } = cells
@@ -138,8 +150,8 @@ function isSame(now: Cell | null, then: Cell): boolean {
   return now !== null && now.receives === then.receives && now.dueUs === then.dueUs
 }
 
-function show(cells: Cells, cell: Cell): void {
-  push(lineOf(cells, cell.leg), cell)
+function show(cells: Cells, cell: Cell, insert: typeof push = push): void {
+  insert(lineOf(cells, cell.leg), cell)
   cells.waiting++
   cells.list[cell.at - cells.first] = cell
 }

@@ -6,7 +6,7 @@ import type { RequestMetadata } from '../../parts/messages.ts'
 import type { Stored } from './disk.ts'
 
 /** A poll: the consumer has room for `more` additional jobs. */
-export interface Take {
+export interface Take extends Stamped {
   readonly type: 'Take'
   /**
    * The polling round, identified by the time at which the consumer last reset its polls. A poll from a later round
@@ -72,13 +72,18 @@ export interface JobDone extends Stamped {
   readonly job: number
 }
 
+/** The operating system of a crashed consumer closes its connection. */
+export interface Close extends Stamped {
+  readonly type: 'Close'
+}
+
 /**
  * The long-poll duration, after which a consumer polls again. SQS allows 20 s. With a shorter duration, a consumer
  * notices a restarted queue sooner, and a queue notices a lost consumer sooner.
  */
 export const POLL_US = 1_000_000
 
-export type QueueMessage = Take | JobDelivery | Extend | JobDone
+export type QueueMessage = Take | JobDelivery | Extend | JobDone | Close
 
 /** A special `size` that marks a poison message, which fails on every attempt. */
 export const POISON_SIZE = -1

@@ -1,6 +1,7 @@
 // The design and timeline of the backup lesson, and the moments that its steps describe.
 
 import type { Design } from '../../../../src/design/index.ts'
+import { DESIGN_VERSION } from '../../../../src/design/version.ts'
 import { duration, MS, type NarratedMoment, type Plan, withFields } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
 import { agentOn } from '../../ledger/disasters.ts'
@@ -15,7 +16,7 @@ export const FAILURE_MS = 7_820
 export const RESTORE_MS = 8_820
 
 export const DESIGN: Design = {
-  version: 4,
+  version: DESIGN_VERSION,
   components: [
     {
       name: 'users',

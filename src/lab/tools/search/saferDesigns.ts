@@ -64,6 +64,18 @@ const REMEDIES: readonly Remedy[] = [
     title: 'write-through',
     appliesTo: hasOption('writePolicy', 'back'),
   },
+  {
+    key: 'writePolicy',
+    value: 'aside',
+    title: 'invalidation on write',
+    appliesTo: ({ kind, options }) => (options.writePolicy ?? (kind === 'cdn' && 'ttl')) === 'ttl',
+  },
+  {
+    key: 'persistIntervalUs',
+    value: 0,
+    title: 'a sync for every write',
+    appliesTo: ({ options }) => Boolean(options.persistIntervalUs),
+  },
 ]
 
 /**

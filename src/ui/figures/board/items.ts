@@ -7,6 +7,7 @@ import { type Component, type Design, findComponent, labelOf, type Options } fro
 import { isQueueKind, type Kind, nounOf } from '../../../design/kinds.ts'
 import { formatQuantity } from '../../../design/options/quantity.ts'
 import { findProduct } from '../../../design/products.ts'
+import { hasBrokers, streamOptionsOf } from '../../../design/stream.ts'
 import { formatTitle } from '../flow/graph.ts'
 import type { Box } from '../shared/geometry.ts'
 import { LINE_PX, measureLines, TEXT_PX, TITLE_PX, wrapText } from './text.ts'
@@ -92,6 +93,7 @@ export function measureCard(component: Component, groups: readonly Group[], isLa
   const details = [
     product,
     isStore && describeReplication(component),
+    hasBrokers(component) && `min ISR ${streamOptionsOf(component.options).minInsyncReplicas}`,
     describeFailover(component),
     describeRegions(component, groups),
     'managerRegion' in component.options && `manager in ${component.options.managerRegion}`,

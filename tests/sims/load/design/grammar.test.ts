@@ -74,7 +74,7 @@ test('new free text is stored as the design that the importer makes of it', asyn
   const typed = 'users(20 rps) -> load balancer\nload balancer -> api:80 x2'
   await lab.setLine(typed)
   const [link, { text }] = [await lab.link(), await lab.export('run')]
-  expect(JSON.parse(text)).toMatchObject({ v: 7, design: need(await lab.importDesign(typed)).board.design })
+  expect(JSON.parse(text)).toMatchObject({ v: 9, design: need(await lab.importDesign(typed)).board.design })
   for (const saved of [link, text])
     expect(await (await opened(saved)).fingerprint()).toBe(await lab.fingerprint())
 })

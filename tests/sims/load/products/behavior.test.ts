@@ -42,14 +42,30 @@ const detectionS = (type: string) => outageS(balanced(type, 'rate=200/s'), 15, c
 const failedWithThreeDown = (type: string) =>
   outageS(balanced(type, 'rate=50/s'), 20, crashAt(0.1, ...servers(3)))
 
-/** The only consumer crashes with the only job, and is back a second later. */
-function redeliveryS(type: string): number {
+/** The only consumer crashes with the only job, and by default is back a second later. */
+function redeliveryS(type: string, faults = [...crashAt(1, 'worker'), ...restartAt(2, 'worker')]): number {
   const design = `it: ${type}; worker: service [service-time=5s, distribution=constant]
     flow f from users [rate=0/s] { users -> it -> worker }`
   const ask: Fault = [0.5, { kind: 'tell', node: 'users', order: { name: 'ask' } }]
-  const { world, requests } = run(design, 2, [ask, ...crashAt(1, 'worker'), ...restartAt(2, 'worker')])
+  const { world, requests } = run(design, 2, [ask, ...faults])
   while (requests('worker') < 2 && world.nowUs < 90 * S) world.advanceTo(world.nowUs + S / 2)
   return world.nowUs / S - 1
+}
+
+/** One of two consumers fails for good with the only job. */
+function handoverS(type: string, kind: 'crash' | 'pause'): number {
+  const design = `it: ${type}; worker: service * 2 [service-time=5s, distribution=constant]
+    flow f from users [rate=0/s] { users -> it -> worker }`
+  const ask: Fault = [0.5, { kind: 'tell', node: 'users', order: { name: 'ask' } }]
+  const { world, requests } = run(design, 1, [ask, [1, { kind, node: 'worker2' }]])
+  while (requests('worker') < 2 && world.nowUs < 90 * S) world.advanceTo(world.nowUs + S / 2)
+  return world.nowUs / S - 1
+}
+
+/** For how many seconds before a crash of these servers at 70.5 s the acknowledged writes are lost. */
+function unsavedS(type: string, nodes = ['it']): number {
+  const faults = [...crashAt(70.5, ...nodes), ...restartAt(71, ...nodes)]
+  return run(stored(type, SLOWLY), 75, faults).outcome.lostWrites! / 20
 }
 
 const ROWS: readonly Row[] = [
@@ -246,6 +262,32 @@ const ROWS: readonly Row[] = [
   [REDIS, 'loses unreplicated writes', lostInFailover, 1, 15],
   [REDIS, 'keeps serving without Sentinel and a replica', failuresWithoutManagerAndReplica, 0, 0],
   [REDIS, 'accepts doomed writes for a whole partition', splitBrainS, 70, 80],
+  [
+    REDIS,
+    'loses what came after the last snapshot if every server crashes',
+    (type) => unsavedS(type, ['it-1', 'it-2', 'it-3']),
+    9,
+    12,
+  ],
+  [
+    REDIS,
+    'rolls its replicas back if it restarts before Sentinel reacts',
+    (type) => unsavedS(type, ['it-1']),
+    9,
+    12,
+  ],
+  [REDIS, 'loses nothing with a replica', (type) => unsavedS(type, ['it-2']), 0, 0],
+  ['redis [as=database, replication=none]', 'loses what came after its last snapshot', unsavedS, 9, 12],
+  ['redis [as=database, replication=none, persist-interval=1s]', 'loses up to a second', unsavedS, 0.1, 1],
+  ['redis [as=database, replication=none, persist-interval=none]', 'loses nothing', unsavedS, 0, 0],
+  [
+    REDIS,
+    'does not wait for its disk',
+    (type) =>
+      p50Ms(run(stored(type, SLOWLY), 3, [[0.5, { kind: 'slowDisk', node: 'it-1', syncUs: S / 10 }]])),
+    1,
+    3,
+  ],
   ['cassandra', 'needs no failover', failoverS, 0, 0.5],
   ['cassandra', 'loses no quorum write', lostInFailover, 0, 0],
 
@@ -273,7 +315,29 @@ const ROWS: readonly Row[] = [
   ['kafka', 'fences a broker after 9 s', failoverS, 7, 10],
   ['kafka', 'loses no acks=all record', lostInFailover, 0, 0],
   ['sqs', 'redelivers after 30 s', redeliveryS, 29, 31],
-  ['rabbitmq', 'redelivers after the 60 s heartbeat timeout', redeliveryS, 59, 61],
+  ['rabbitmq', 'redelivers as soon as a crashed consumer is back', redeliveryS, 1, 1.5],
+  [
+    'rabbitmq',
+    'redelivers to a new connection if it missed the end of the old one',
+    (type) =>
+      redeliveryS(type, [cut(0.9, ['it'], ['worker']), ...crashAt(1, 'worker'), [2, { kind: 'heal' }]]),
+    1,
+    1.5,
+  ],
+  [
+    'rabbitmq',
+    'gives a crashed consumer’s job to another at once',
+    (type) => handoverS(type, 'crash'),
+    0,
+    0.5,
+  ],
+  [
+    'rabbitmq',
+    'waits for the 60 s heartbeat timeout of a hung consumer',
+    (type) => handoverS(type, 'pause'),
+    59,
+    61,
+  ],
 
   ['gateway', 'adds about 1 ms', latencyMs, 1, 5],
   ['provider', 'takes tens of milliseconds', latencyMs, 50, 100],

@@ -56,7 +56,11 @@ function simulateRedis({ perS, seconds, victim }: RedisCase): Experience {
   const faults: Fault[] = victim
     ? [[1, { kind: 'crash', node: victim === 'primary' ? 'it-1' : 'it-manager' }]]
     : []
-  return simulate(stored('redis [as=database, replicas=1]', `rate=${perS}/s, writes=100%`), seconds, faults)
+  return simulate(
+    stored('redis [as=database, replicas=1, persist-interval=none]', `rate=${perS}/s, writes=100%`),
+    seconds,
+    faults,
+  )
 }
 
 function compare(title: string, metric: Metric, real: Experience, simulated: Experience): void {

@@ -38,6 +38,13 @@ test('a card shows the failover time only where a failover can happen', () => {
   )
 })
 
+test('a Kafka card shows the minimum of in-sync replicas that is in effect', () => {
+  const minimumOf = (type: string) =>
+    /ISR (\d)/.exec(measureCard(designOf(`it: ${type}`).components[1]!, []).details.join())?.[1]
+  const types = ['kafka', 'kafka [min-insync-replicas=3]', 'kafka * 1', 'log']
+  expect(types.map(minimumOf)).toEqual(['2', '3', '1', undefined])
+})
+
 const MANAGER_LOSSES: readonly Fault[] = [
   ...crashAt(1, MANAGER),
   [1, { kind: 'pause', node: MANAGER }],

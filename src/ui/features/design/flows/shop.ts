@@ -4,6 +4,7 @@ import type { Board } from '../../../../design/canvas.ts'
 import { type Component, type Hop, normalize, type Options } from '../../../../design/design.ts'
 import type { Kind } from '../../../../design/kinds.ts'
 import { findProduct, productOptions } from '../../../../design/products.ts'
+import { DESIGN_VERSION } from '../../../../design/version.ts'
 
 function component(name: string, kind: Kind, count = 1): Component {
   return { name, kind, count, placement: [], options: {} }
@@ -30,7 +31,7 @@ const CHECKOUT: readonly Hop[] = [
 
 export const SHOP: Board = {
   design: normalize({
-    version: 4,
+    version: DESIGN_VERSION,
     components: [
       component('Shoppers', 'users'),
       product('Gateway', 'gateway'),
