@@ -261,7 +261,8 @@ function buildCall(wire: Wire, region: string | null, wired: Wired): CallPlan {
     ...(canResend(options[0]!) && !('retryBudget' in options[0]!) && { isUnbudgeted: true }),
     ...(findLeaseWire(from, wires) === wire && { lease: options[0]!.leaseOnly ? 'only' : 'also' }),
     ...(cache && { cache }),
-    ...(targets[0]!.options.writePolicy === 'ttl' && { skipsInvalidation: true }),
+    ...(targets[0]!.kind === 'cache' &&
+      targets[0]!.options.writePolicy === 'ttl' && { skipsInvalidation: true }),
     ...(keyspace && { keyspace }),
     ...(unlessHit && { unlessHit }),
     ...(onlyIfDown && { onlyIfDown }),
