@@ -159,7 +159,9 @@ export function withDraft(document: RunDocument, draft: Draft | null): RunDocume
 export function versionOf(document: Partial<RunDocument>): RunDocument['v'] {
   const { line, grammar, design, canvas, code, draft, story, handout, puzzle, added = [] } = document
   const hasNewCommand = added.some(({ do: { kind } }) => ['manual', 'timer', 'reconfigure'].includes(kind))
+  const hasPriority = added.some(({ do: command }) => command.kind === 'tell' && command.order.hasPriority)
   if (design !== undefined || typeof draft === 'object') return 9
+  if (hasPriority || puzzle?.own?.goal === 'failedRequest') return 9
   if (puzzle || hasNewCommand) return 8
   if (draft !== undefined) return 7
   if ((canvas ?? code) !== undefined) return 6
