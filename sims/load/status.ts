@@ -75,6 +75,6 @@ function describeLongestQueue(view: View): Status[] {
     return [stuck(`${node.id} is saturated, and works only on requests that their callers have given up on`)]
   const resource = findExhausted(node.memory!, boxPlan(node))
   // A paused server cannot use the room that a live change has made.
-  if (resource === undefined) return []
+  if (resource === null) return []
   return [{ ...stuck(describeQueue(view, node, resource)), exhausted: { node: node.id, resource } }]
 }

@@ -2,7 +2,6 @@
 // figure, is not exported here. The system imports such items directly from the defining file, as the other layers do.
 
 export type { Distribution } from '../engine/distribution.ts'
-export { faultsAt } from '../engine/faultsInForce.ts'
 export { firstWhere } from '../engine/firstWhere.ts'
 export type { Command, Intervention } from '../engine/intervention.ts'
 export type { Json, Scalar } from '../engine/json.ts'

@@ -41,9 +41,12 @@ const PROSE_FIELDS = new Set([
   'way',
 ])
 
-/** The output of `--json` without its prose; null if the command printed nothing. */
+/** Fields that the output has gained since the release. */
+const NEWER_FIELDS = new Set(['outage', 'outageMs'])
+
+/** The output of `--json` without its prose and newer fields; null if the command printed nothing. */
 export function stableFieldsOf(output: string): unknown {
   return output === ''
     ? null
-    : JSON.parse(output, (key, value) => (PROSE_FIELDS.has(key) ? undefined : value))
+    : JSON.parse(output, (key, value) => (PROSE_FIELDS.has(key) || NEWER_FIELDS.has(key) ? undefined : value))
 }

@@ -1,8 +1,8 @@
 // The outcome as users get it: from the scripting handle, a comparison, a caption and the command line.
 
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { netsplit, sweep } from '../../src/cli/api.ts'
-import { run } from '../../src/cli/run.ts'
+import { netsplit as runCommand } from '../cli/netsplit.ts'
 
 async function opened(scenario, ms) {
   const handle = netsplit()
@@ -11,12 +11,9 @@ async function opened(scenario, ms) {
   return handle
 }
 
-async function printed(scenario, options) {
-  const log = vi.spyOn(console, 'log').mockImplementation(() => {})
-  const code = await run(scenario, { set: [], switch: [], ...options })
-  const text = log.mock.calls.join('\n')
-  log.mockRestore()
-  return { code, text }
+async function printed(scenario, ...options) {
+  const { status, out } = await runCommand(['run', scenario, ...options])
+  return { code: status, text: out }
 }
 
 test('`run` reports a lost write without an all-clear, and still exits 0', async () => {
@@ -27,7 +24,7 @@ test('`run` reports a lost write without an all-clear, and still exits 0', async
 })
 
 test('the handle and `run --json` give the same outcome', async () => {
-  const { outcome } = JSON.parse((await printed('replication/acked-and-lost', { json: true })).text)
+  const { outcome } = JSON.parse((await printed('replication/acked-and-lost', '--json')).text)
   expect(outcome).toMatchObject({ requests: 3, succeeded: 3, failed: 0, lostWrites: 1, duplicateWrites: 0 })
   expect(await (await opened('replication/acked-and-lost', 1500)).outcome()).toEqual(outcome)
 })

@@ -27,7 +27,7 @@ export function nodeOf({ nodes }: Pick<View, 'nodes'>, id: NodeId): NodeView {
 export function describeReason(view: View, cause: Cause): RecordedReason {
   const { node, resource, failedOpen, atUs } = cause
   const text = describeCause(view, cause)
-  const isOverload = failedOpen !== undefined && resource !== undefined
+  const isOverload = failedOpen !== undefined && Boolean(resource)
   return {
     text: isOverload
       ? `${boxPlan(nodeOf(view, failedOpen)).box} fails open, and ${text[0]!.toLowerCase()}${text.slice(1)}`
@@ -46,7 +46,7 @@ function describeCause(view: View, cause: Cause): string {
     case 'expired':
     case 'full':
       if (hangs) return describeHang(node)
-      if (resource === undefined)
+      if (!resource)
         return describeGroup(view, node) ?? describeRejection(node, why === 'full' ? why : 'expired')
       return describeQueue(view, node as Server, resource, why === 'full')
     case 'delayed':

@@ -3,7 +3,7 @@
 
 import { least } from 'd3-array'
 import { boxPlan } from '../../../src/design/plan.ts'
-import { faultsAt } from '../../../src/kit/index.ts'
+import { faultsAt } from '../../../src/engine/faultsInForce.ts'
 import type { RecordedReason } from '../../../src/kit/outcome/findings.ts'
 import type { Cause, Wait } from '../parts/causes.ts'
 import type { Job } from '../parts/jobs.ts'

@@ -13,7 +13,7 @@ export interface Cause {
   readonly node: NodeId
   readonly atUs: number
   /** What `node` had run out of at `atUs`. */
-  readonly resource?: Resource | undefined
+  readonly resource?: Resource | null
   /** The server that `node` called or, if it made no call, the component. */
   readonly callee?: string
   /** For a wait or a timeout, how long it took. */

@@ -45,8 +45,10 @@ export interface Waiting<M = Ask | Check> {
   readonly ask: M
   readonly from: NodeId
   readonly atUs: number
-  /** Set if it had to queue: what had run out, and when. */
-  readonly shortage?: { readonly resource: Resource | undefined; readonly atUs: number }
+  /** Set if it had to queue: what had run out, or null if the server hung. */
+  readonly resource?: Resource | null
+  /** When it joined the queue, if it was delayed first. */
+  readonly queuedUs?: number
 }
 
 export interface ServiceMemory extends CallerMemory {
@@ -239,7 +241,7 @@ function refuse<Memory extends ServiceMemory>(
 ): void {
   memory.refused++
   ctx.note('refused', waiting.ask.n, why)
-  const resource = why === 'full' ? findExhausted(memory, boxPlan(ctx)) : undefined
+  const resource = why === 'full' ? findExhausted(memory, boxPlan(ctx)) : null
   ctx.send(
     waiting.from,
     withCause(replyTo(waiting.ask, why), { why, node: ctx.id, atUs: ctx.now(), resource }),
@@ -255,20 +257,20 @@ function enqueue<Memory extends ServiceMemory>(
 ): void {
   if (lengthOf(memory.queue) === 0 && hasRoom(memory, ctx)) return serve(memory, waiting, kind, ctx)
   const { ask, from, atUs } = waiting
-  const shortage = { resource: findExhausted(memory, boxPlan(ctx)), atUs: ctx.now() }
-  push(memory.queue, { ask, from, atUs, shortage })
+  const queued = { ask, from, atUs, resource: findExhausted(memory, boxPlan(ctx)) }
+  push(memory.queue, atUs === ctx.now() ? queued : { ...queued, queuedUs: ctx.now() })
   if (ask.type === 'Check') memory.checks++
 }
 
 /** True if a worker is free and the thread limit allows another request. */
 function hasRoom(memory: ServiceMemory, ctx: LoadCtx): boolean {
   const plan = boxPlan(ctx)
-  return !plan.hangs && findExhausted(memory, plan) === undefined
+  return !plan.hangs && findExhausted(memory, plan) === null
 }
 
-export function findExhausted({ workers, jobs }: ServiceMemory, plan: BoxPlan): Resource | undefined {
+export function findExhausted({ workers, jobs }: ServiceMemory, plan: BoxPlan): Resource | null {
   if (plan.workers > 0 && workers.idle.length === 0) return 'workers'
-  return plan.threads > 0 && activeJobCount(jobs) >= plan.threads ? 'threads' : undefined
+  return plan.threads > 0 && activeJobCount(jobs) >= plan.threads ? 'threads' : null
 }
 
 /** Runs after every event and serves as many queued requests as capacity allows. */
@@ -289,7 +291,7 @@ function serveWaiting<Memory extends ServiceMemory>(
 
 function serve<Memory extends ServiceMemory>(
   memory: Memory,
-  { ask, from, atUs, shortage }: Waiting,
+  { ask, from, atUs, resource, queuedUs = atUs }: Waiting,
   kind: ServiceHooks<Memory>,
   ctx: LoadCtx,
 ): void {
@@ -301,11 +303,22 @@ function serve<Memory extends ServiceMemory>(
     ctx.note('expired', job.n, nowUs - atUs)
     return ctx.send(
       from,
-      withCause(replyTo(ask, 'expired'), { why: 'expired', node: ctx.id, atUs, ...shortage }),
+      withCause(replyTo(ask, 'expired'), {
+        why: 'expired',
+        node: ctx.id,
+        atUs: queuedUs,
+        resource: resource ?? null,
+      }),
     )
   }
   if (isLongestWait(job, nowUs - atUs))
-    job.wait = { why: shortage ? 'queued' : 'delayed', node: ctx.id, atUs, waitUs: nowUs - atUs, ...shortage }
+    job.wait = {
+      why: resource === undefined ? 'delayed' : 'queued',
+      node: ctx.id,
+      atUs: queuedUs,
+      waitUs: nowUs - atUs,
+      resource: resource ?? null,
+    }
   const plan = boxPlan(ctx)
   const at = addJob(memory.jobs, job)
   if (plan.errors > 0 && ctx.random('error') < plan.errors) job.why = 'error'

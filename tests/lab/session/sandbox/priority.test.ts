@@ -33,6 +33,12 @@ async function open(system: string) {
   }
 }
 
+test('a run with such a request has the newest version', async () => {
+  const { lab, request } = await open('raft')
+  await request()
+  expect((await lab.moment()).v).toBe(9)
+})
+
 describe.each(SYSTEMS)('%s', (system) => {
   test.each([
     ['after its first attempt', 0, 1],
