@@ -1,5 +1,6 @@
-// Every screen of a lesson is readable and shows its subject: on a laptop, and for core lessons on a phone too. The first
-// lessons are also checked with axe. An opening screen has a budget of words and controls. LONG=1 takes every story.
+// Every screen of a lesson is readable and shows its subject: on a laptop, and for core lessons on a phone too, where no
+// text on the stage may be cut off. The first lessons are also checked with axe. An opening screen has a budget of words
+// and controls. NIGHTLY=1 takes every story on the laptop.
 
 import { SIMS } from '../../src/app/registry.ts'
 import { CHAPTERS, CORE_LESSONS } from '../../src/catalog/course.ts'
@@ -46,17 +47,17 @@ for (const [{ name, viewport }, colorScheme, stories] of [
       await page.emulateMedia({ colorScheme })
       await openLesson(page, id)
       expect.soft(await findings(page)).toEqual([])
-      expect.soft(await walkLesson(page, 'ArrowRight')).toEqual([])
+      expect.soft(await walkLesson(page, 'ArrowRight', { checksText: name === PHONE.name })).toEqual([])
       expect.soft(await findings(page)).toEqual([])
     })
 
 for (const { title, lessons } of CHAPTERS.slice(1))
-  test(`the lessons of “${title}” are readable on ${PHONE.name}`, async ({ page }) => {
+  test(`the lessons of “${title}” are readable on ${PHONE.name}, with no text cut off`, async ({ page }) => {
     test.slow()
     await page.setViewportSize(PHONE.viewport)
-    for (const id of someStories(lessons, 0)) {
+    for (const id of lessons) {
       await openLesson(page, id)
-      expect.soft(await walkLesson(page, 'ArrowRight'), id).toEqual([])
+      expect.soft(await walkLesson(page, 'ArrowRight', { checksText: true }), id).toEqual([])
     }
   })
 

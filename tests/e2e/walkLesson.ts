@@ -3,6 +3,7 @@
 
 import type { Page } from '@playwright/test'
 import { stockLink } from '../../src/document/links/stockLink.ts'
+import { listCutText } from './cutText.ts'
 import { expect, openLab, settled, whileTransparent } from './page.ts'
 import { type StageCheck, stageCheck } from './screens.ts'
 import { listSubjectProblems } from './subjects.ts'
@@ -19,24 +20,23 @@ export async function openLesson(page: Page, id: string): Promise<void> {
 export async function walkLesson(
   page: Page,
   key: 'ArrowRight' | 'PageDown',
-  { checksSubjects = true } = {},
+  { checksSubjects = true, checksText = false } = {},
 ): Promise<readonly string[]> {
-  const checkSubjects = await page.evaluateHandle<StageCheck>(
-    checksSubjects ? `(${listSubjectProblems})` : '(() => [])',
-  )
+  const chosen = [checksSubjects && listSubjectProblems, checksText && listCutText].filter(Boolean)
+  const checkMore = await page.evaluateHandle<StageCheck>(`(() => [${chosen}].flatMap((check) => check()))`)
   const checkStage = await stageCheck(page)
-  return whileTransparent(page, () => page.evaluate(walk, { key, checkStage, checkSubjects }))
+  return whileTransparent(page, () => page.evaluate(walk, { key, checkStage, checkMore }))
 }
 
 /** Runs in the page. */
 async function walk({
   key,
   checkStage,
-  checkSubjects,
+  checkMore,
 }: {
   key: string
   checkStage: StageCheck
-  checkSubjects: StageCheck
+  checkMore: StageCheck
 }): Promise<string[]> {
   const { lab } = window.netsplit
   const find = (selector: string) => document.querySelector<HTMLElement>(selector)
@@ -93,7 +93,7 @@ async function walk({
     // A figure is drawn one frame after its box has been measured, so wait for frames in which nothing was loading.
     for (let quietFrames = 0; quietFrames < 3; quietFrames = isLoading() ? 0 : quietFrames + 1)
       await new Promise(requestAnimationFrame)
-    const found = [...checkParts(), ...checkStep(), ...checkNext(), ...checkStage(), ...checkSubjects()]
+    const found = [...checkParts(), ...checkStep(), ...checkNext(), ...checkStage(), ...checkMore()]
     problems.push(...found.map((problem) => `${find('.bar-progress')?.textContent}: ${problem}`))
     if (find(lastScreen)) return problems
     await advance()

@@ -14,9 +14,10 @@ import { LegendContext } from './cardMarks.tsx'
 import { cardSize, isPlainClient } from './cardSize.ts'
 import { adaptToLesson } from './lessonCluster.ts'
 import { MomentContext } from './moment.ts'
-import { expandCard, planStage, type StagePlan } from './plan.ts'
+import { expandCard, growCards, planStage, type StagePlan } from './plan.ts'
 import { stopsOf } from './roving.ts'
 import { buildScene } from './scene.ts'
+import { type CardRef, useCardGrowth } from './useCardGrowth.ts'
 import { type GestureHandlers, type ThingProps, useStageGestures } from './useStageGestures.ts'
 import { Wires } from './Wires.tsx'
 import './stage.css'
@@ -61,7 +62,9 @@ interface DrawingProps extends Omit<StageProps, 'atUs'> {
 }
 
 const Drawing = memo(function Drawing(props: DrawingProps) {
-  const { cluster, plan, box, selected = null, onSelect, onHeal } = props
+  const { cluster, box, selected = null, onSelect, onHeal } = props
+  const [growthPx, cardRef] = useCardGrowth()
+  const plan = useMemo(() => growCards(props.plan, growthPx), [props.plan, growthPx])
   const subjects = use(SubjectContext)
   const scene = useMemo(
     () => buildScene(cluster, plan, selected, subjects),
@@ -96,6 +99,7 @@ const Drawing = memo(function Drawing(props: DrawingProps) {
       {cluster.nodes.map((node) => (
         <Card
           key={node.id}
+          ref={cardRef}
           node={node}
           plan={plan}
           isSelected={isSameStageItem({ kind: 'node', id: node.id }, selected)}
@@ -107,6 +111,7 @@ const Drawing = memo(function Drawing(props: DrawingProps) {
 })
 
 interface CardProps {
+  readonly ref: CardRef
   readonly node: NodePicture
   readonly plan: StagePlan
   readonly isSelected: boolean
@@ -114,7 +119,7 @@ interface CardProps {
 }
 
 /** A node's card. When selected, it expands and may cover its neighbors. */
-function Card({ node, plan, isSelected, handlers }: CardProps) {
+function Card({ ref, node, plan, isSelected, handlers }: CardProps) {
   const legend = use(LegendContext)
   const mark = useSubjectMarker()
   const density = isSelected ? 'full' : plan.density
@@ -124,6 +129,7 @@ function Card({ node, plan, isSelected, handlers }: CardProps) {
   return (
     // biome-ignore lint/a11y/useAriaPropsSupportedByRole: both roles take a label
     <div
+      ref={ref}
       className={isPlainClient(node) && density !== 'tiny' ? 'card client' : 'card'}
       style={{ left: x, top: y, width, minHeight: height, transform }}
       {...mark(node.id)}

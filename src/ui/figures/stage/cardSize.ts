@@ -22,13 +22,13 @@ const CLIENT: Readonly<Record<Density, Size>> = {
 /** The combined height of the padding, border, header and status line. */
 const FRAME_HEIGHT = 54
 const LINE_HEIGHT = { log: 42, title: 17, row: 21, text: 18 }
-const PADDING_X = 20
+const PADDING_X = { full: 20, compact: 14 }
 const MAX_DISCARDED = 2
 /** How far the tags on a card's top edge extend above the card. */
 export const TAG_OVERHANG_PX = 12
 
-export function contentWidth(density: Density): number {
-  return CARD_WIDTH[density] - PADDING_X
+export function contentWidth(density: keyof typeof PADDING_X): number {
+  return CARD_WIDTH[density] - PADDING_X[density]
 }
 
 /** A client with no `parts` to display is drawn as an icon with a caption instead of a card. */

@@ -79,6 +79,20 @@ export function planStage(cluster: ClusterPicture, size: Size, options: PlanOpti
   )
 }
 
+/** The extra height of cards, by node id and density: "n1 compact". */
+export type Growth = Readonly<Record<string, number>>
+
+/** Cards grow downward, except at the bottom of the stage. */
+export function growCards(plan: StagePlan, growthPx: Growth): StagePlan {
+  const { density, walls, stage } = plan
+  const extraPx = (id: string) => growthPx[`${id} ${density}`] ?? 0
+  if (![...plan.boxes.keys()].some(extraPx)) return plan
+  const boxes = new Map(
+    [...plan.boxes].map(([id, box]) => [id, clampInto({ ...box, h: box.h + extraPx(id) }, stage)]),
+  )
+  return { ...plan, boxes, ...createRouter(boxes, walls, stage) }
+}
+
 /**
  * Returns the box of a card expanded to full detail. The card is scaled so that it stays readable at any zoom level.
  */
