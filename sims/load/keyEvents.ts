@@ -1,11 +1,12 @@
-// The notes that are key events of a design, for "What happened".
+// The notes that are key events of a design, for "What happened". Start-up is no news: the first leader of a database,
+// the first assignment of partitions, and the first holder of a lease.
 
 import type { AccountHooks } from '../../src/kit/index.ts'
 import type { LoadSystem } from './system.ts'
 
 /** The notes of the protocols that a database runs, under their prefixed codes. */
 const DATABASE_EVENTS: AccountHooks['events'] = {
-  'raft elected': true,
+  'raft elected': ({ term }) => term !== 1,
   'raft steppedDown': true,
   'replication fences': ({ why }) => why !== 'replication first',
   'replication leaseOut': true,
@@ -37,8 +38,9 @@ export const keyEvents: AccountHooks<LoadSystem>['events'] = {
   requeued: true,
   sessionOver: true,
   polledTooLate: true,
-  assigns: true,
-  acquires: true,
+  assigns: ({ generation }) => generation > 1,
+  // Each proposal raises the token by the number of servers.
+  acquires: ({ token, servers }) => token >= 2 * servers,
   losesLease: true,
   fenced: true,
   knownKey: true,

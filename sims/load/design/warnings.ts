@@ -13,7 +13,7 @@ import {
   warning,
 } from '../../../src/design/index.ts'
 import { hasBrokers } from '../../../src/design/stream.ts'
-import { exp } from '../../../src/kit/index.ts'
+import { exp, pluralize } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { checkChangedKeyspaces } from './changeKeyspace.ts'
 import { countUnits, hasStrictSync } from './databases.ts'
@@ -95,7 +95,7 @@ function checkPartitions({ from, targets: [consumer] }: Wire, estimates: Estimat
   return (
     isTighter &&
     demand >= perS &&
-    `${labelOf(from)} gets ${formatRate(demand)}, but ${labelOf(consumer!)} can process ${formatRate(perS)} from ${partitions} partitions. Add partitions.`
+    `${labelOf(from)} gets ${formatRate(demand)}, but ${labelOf(consumer!)} can process ${formatRate(perS)} from ${pluralize(partitions, 'partition')}. Add partitions.`
   )
 }
 

@@ -49,9 +49,11 @@ export const notes = {
   'breaker(box, state)': 'For calls from {node} to {box}, {state:reason}',
   'ejected(server, errors, ejectUs)':
     '{node} ejects {server} for {ejectUs:ms} after it fails {errors:times} in a row',
-  'takenOut(server, checks)': '{node} marks {server} unhealthy after {checks} failed health checks',
-  'takenBack(server, checks)': '{node} marks {server} healthy after {checks} successful health checks',
-  'usable(usable, servers)': '{node} now routes to {usable} of {servers} servers',
+  'takenOut(server, checks)':
+    '{node} marks {server} unhealthy after it fails its health check {checks:times}',
+  'takenBack(server, checks)':
+    '{node} marks {server} healthy after it passes its health check {checks:times}',
+  'usable(usable, servers)': '{node} now routes to {usable} of {servers:servers}',
   'deleted(request, worker)': '{worker} completed job {request}, so {node} deletes it',
   'deletedBefore(request, worker)': '{worker} completed job {request}, which {node} had already removed',
   'givenAgain(request, worker, attempt)': '{node} redelivers job {request} to {worker} (attempt {attempt})',
@@ -76,30 +78,31 @@ export const notes = {
   'redirects(request)': '{node} is not the primary or leader, so it turns request {request} away',
   'switches(server)': '{node} switches to the new primary or leader, {server}',
   'resends(request, server, previous, isRejected)': '{node} sends request {request} to {server} instead',
-  'snapshots(rows, position)': '{node} stores a snapshot of {rows} rows, at log position {position}',
+  'snapshots(rows, position)': '{node} stores a snapshot of {rows:rows}, at log position {position}',
   'archives(position)': '{node} archives the log up to position {position}',
   keepsBackup: '{node} refuses a snapshot of a database that has lost its data, and keeps the older backup',
   dropsTable: '{node} applies DROP TABLE, which removes every row',
   'ignoresDrop(why)': '{node} does not run the delete itself: {why:reason}',
-  'restoreStarts(rows, writes)': '{node} starts to restore {rows} rows and replay {writes} archived writes',
+  'restoreStarts(rows, writes)':
+    '{node} starts to restore {rows:rows} and replay {writes:writes} from the archive',
   'ignoresRestore(obstacle)': '{node} does not start a restore: {obstacle:reason}',
   goesOffline: '{node} takes the table offline for a restore',
   loadsBackup: '{node} brings the restored table online',
   restoreEnds: '{node} has completed the restore',
-  'acquires(token)': '{node} acquires the lease with token {token}',
+  'acquires(token, servers)': '{node} acquires the lease with token {token}',
   losesLease: '{node} no longer holds the lease, so it stands by',
   'fenced(request, token, highest)':
     '{node} rejects the write of request {request}: its token {token} is older than token {highest}',
   'rebalances(box, worker)': '{worker} joins consumer group {box}, so {node} starts a rebalance',
-  'assigns(box, consumers, partitions)':
-    'The rebalance completes: {node} assigns {partitions} partitions to {consumers} consumers in {box}',
+  'assigns(box, consumers, partitions, generation)':
+    'The rebalance completes: {node} assigns {partitions:partitions} to {consumers:consumers} in {box}',
   'sessionOver(worker, box, sessionUs)':
     '{node} removes {worker} from consumer group {box} after {sessionUs:ms} without a heartbeat',
   'polledTooLate(queue)': '{node} exceeds the maximum poll interval and loses its partitions of {queue}',
   'scalesUp(before, servers, desired)':
-    '{node} scales up from {before} to {servers} servers; utilization calls for {desired}',
+    '{node} scales up from {before} to {servers:servers}; utilization calls for {desired}',
   'scalesDown(before, servers, desired)':
-    '{node} scales down from {before} to {servers} servers; utilization calls for {desired}',
+    '{node} scales down from {before} to {servers:servers}; utilization calls for {desired}',
   'starts(startUs)': '{node} is starting and will be ready in {startUs:ms}',
   started: '{node} is ready for traffic',
   stops: '{node} is draining: it finishes its active requests before it stops',

@@ -70,19 +70,23 @@ function formatParam(
 /** The singular and plural noun for each count format, such as `{0:entries}`. */
 const PLURAL_FORMS: Readonly<Record<string, readonly [one: string, several: string]>> = {
   charges: ['charge', 'charges'],
+  consumers: ['consumer', 'consumers'],
   entries: ['entry', 'entries'],
   events: ['event', 'events'],
   hints: ['hint', 'hints'],
   keys: ['key', 'keys'],
   lines: ['line', 'lines'],
   nodes: ['node', 'nodes'],
+  partitions: ['partition', 'partitions'],
   replicas: ['replica', 'replicas'],
   rows: ['row', 'rows'],
+  servers: ['server', 'servers'],
   sites: ['site', 'sites'],
   steps: ['step', 'steps'],
   transactions: ['transaction', 'transactions'],
   versions: ['version', 'versions'],
   votes: ['vote', 'votes'],
+  writes: ['write', 'writes'],
 }
 
 /** Formats a count with its noun: "1 record", "3 records". */

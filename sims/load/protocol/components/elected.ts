@@ -36,7 +36,7 @@ export function withLeaderElection<Memory extends ServiceMemory>(
     const lease = state.memory.lease!
     if (term === lease.term) return
     if (term === 0) ctx.note('losesLease')
-    else ctx.note('acquires', term)
+    else ctx.note('acquires', term, boxPlan(ctx).election!.members.length)
     lease.token = term || lease.token
     setTerm(lease, term, ctx)
     base.onPlan!(state, ctx)
