@@ -14,6 +14,12 @@ export type Callers = ReadonlyMap<string, CallerMemory | null>
 
 const MAX_DOTS = 100
 const MAX_SLOTS = 16
+/**
+ * A queue length or open call count of at least this value counts as a backlog. Smaller values are normal in a healthy
+ * system.
+ */
+export const BACKLOG = 10
+export const SATURATED_LOAD = 0.97
 
 /** Rounds up to 1, 2, 5, 10, 20 and so on. */
 export function roundSampleRatio(ratio: number): number {

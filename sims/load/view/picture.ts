@@ -23,12 +23,13 @@ import { describeStorage, describeTable } from './backups.ts'
 import { describeClusters } from './brokers.ts'
 import { describeFloor, isBackedBy, listEntries, listStored, type ShownEntry } from './cacheEntries.ts'
 import { drawCard } from './cards.ts'
+import { markOverloadedConsumers } from './consumers.ts'
 import { describeDatabases } from './databases.ts'
 import { describeFlows } from './flowStats.ts'
 import { boxBetween, cacheBetween, gaugeOffsetsOf, gauges, usersBetween, wireBetween } from './gauges.ts'
 import { describeLimiter, hasOwnLimiter } from './limiterGauge.ts'
 import { logBox } from './logBox.ts'
-import { type Callers, describeOccupancy, indexCallers } from './occupancy.ts'
+import { BACKLOG, type Callers, describeOccupancy, indexCallers, SATURATED_LOAD } from './occupancy.ts'
 import { queueBox } from './queueBox.ts'
 import { isOff, powerText, scalerBox } from './scalerBox.ts'
 
@@ -39,12 +40,6 @@ const MIN_FAILING_SHARE = 0.05
 const MAX_CELLS = 20
 const MAX_ENTRIES = 3
 const MAX_COUNTED_REQUESTS = 50
-/**
- * A queue length or open call count of at least this value counts as a backlog. Smaller values are normal in a healthy
- * system.
- */
-const BACKLOG = 10
-const SATURATED_LOAD = 0.97
 
 export const GLYPHS: Readonly<Record<string, readonly [Glyph, string]>> = {
   users: ['client', 'u'],
@@ -162,13 +157,26 @@ function flowOf(view: PictureView): FlowPicture {
   )
   const callers = indexCallers(view)
   const databases = [...describeDatabases(view), ...describeClusters(view)]
+  const boxes = view.nodes.map((node, i) => boxOf(view, node, at.get(i)!, lately, callers))
+  const offsetOf = (id: string) => at.get(view.nodes.findIndex((node) => node.id === id))!
   return {
-    boxes: view.nodes.map((node, i) => boxOf(view, node, at.get(i)!, lately, callers)),
+    boxes: markOverloadedConsumers(boxes, { view, ...readTrends(lately, offsetOf) }),
     ...(databases.length > 0 && { databases }),
     ...describeFlows(view.nodes, lately),
     wires: places.wires.map((place) => wireOf(view, place, lately)),
     hopUs: (latencyMinUs + latencyMaxUs) / 2,
     ...(isInOutage(view) && { isOutage: true }),
+  }
+}
+
+function readTrends({ before, now, seconds }: RecentGauges, offsetOf: (node: string) => number) {
+  const read = (row: readonly number[], node: string) => boxBetween([], row, offsetOf(node))
+  return {
+    growthPerS: (node: string) => (read(now, node).waiting - read(before, node).waiting) / seconds,
+    isSteady(node: string) {
+      const { came, served } = boxBetween(before, now, offsetOf(node))
+      return read(before, node).came > 0 && served > came / 2
+    },
   }
 }
 

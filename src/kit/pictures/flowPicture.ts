@@ -28,6 +28,17 @@ export interface PartitionLag {
   readonly isStalled: boolean
 }
 
+/** The jobs that wait for one server in the queues and logs that it consumes. */
+export interface ConsumerBacklog {
+  readonly count: number
+  /** Over the last second. Negative while the backlog shrinks. */
+  readonly growthPerS: number
+  /** The partitions that the server reads. 0 for a queue. */
+  readonly partitions: number
+  /** False if the server has idle workers, so that something else limits it. */
+  readonly isSaturated: boolean
+}
+
 /** A message. An `abandoned` mark is a timeout if it is from the caller, and otherwise a reply that came too late. */
 export interface WireMark {
   readonly kind: RequestKind | 'reply' | 'failure'
@@ -217,8 +228,10 @@ export interface BoxPicture {
   readonly hitRate?: number
   /** Utilization from 0 to 1; null if it does not apply. */
   readonly load: number | null
-  /** Set if all of the node's workers are busy and a queue has built up. */
+  /** Set if all of the node's workers are busy and a queue has built up, or if it has a `backlog`. */
   readonly isOverloaded?: true
+  /** Set on a consumer that cannot keep up. */
+  readonly backlog?: ConsumerBacklog
   /** For users who send only a few requests on command, the number sent so far. */
   readonly sent?: number
   /** For users, the failure rate over the last second: "25% failing". */

@@ -6,7 +6,8 @@ import { line } from 'd3-shape'
 import { type ReactNode, use } from 'react'
 import { describeOutage } from '../../../kit/outcome/text.ts'
 import type { Vitals } from '../../../kit/pictures/requestPicture.ts'
-import { findBottleneck } from '../../figures/board/live.ts'
+import { pluralize } from '../../../kit/system/words.ts'
+import { type Bottleneck, findBottleneck } from '../../figures/board/live.ts'
 import { formatCount, formatSpan } from '../../figures/flow/labels.ts'
 import { Request } from '../../figures/request/Request.tsx'
 import { useWorkspace } from '../../state/workspace.ts'
@@ -26,12 +27,20 @@ export function BottleneckCaption({ children }: { readonly children: ReactNode }
     ({ arrangement }) => arrangement.cards.find(({ name }) => name === bottleneck?.component)?.label,
   )
   if (bottleneck === null || label === undefined) return children
-  const { server, perS, capacityPerS } = bottleneck
   return (
     <div className="stage-caption" data-bottleneck={bottleneck.component} translate="no">
-      <p>{`${server ?? label} gets ${formatCount(perS)} req/s and can serve ${formatCount(capacityPerS)}.`}</p>
+      <p>{describeBottleneck(bottleneck, label)}</p>
     </div>
   )
+}
+
+function describeBottleneck(
+  { server, perS, capacityPerS, unit, partitions }: Bottleneck,
+  label: string,
+): string {
+  const limit = `can ${unit === 'jobs' ? 'process' : 'serve'} ${formatCount(capacityPerS)}`
+  const source = partitions === null ? '' : ` from ${pluralize(partitions, 'partition')}`
+  return `${server ?? label} gets ${formatCount(perS)} ${unit}/s and ${limit}${source}.`
 }
 
 export function VitalsStrip() {

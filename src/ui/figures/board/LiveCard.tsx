@@ -22,6 +22,7 @@ const IDLE: CardStatus = {
   load: '',
   alarm: null,
   queued: 0,
+  behind: 0,
   backlog: undefined,
   isOverloaded: false,
   badges: [],
@@ -73,10 +74,10 @@ export function LiveCard({ card, status = IDLE, p99Us, children, ...attributes }
 
 function chooseLine(
   { kind, noun, isLarge }: Card,
-  { load, alarm, queued, backlog, isOverloaded }: CardStatus,
+  { load, alarm, queued, behind, backlog, isOverloaded }: CardStatus,
   p99Us?: number,
 ) {
-  const queue = `${formatCount(queued)} queued`
+  const queue = behind > 0 ? `${formatCount(behind)} behind` : `${formatCount(queued)} queued`
   if (alarm !== null || isOverloaded) return { text: alarm ?? queue, isWarning: true }
   // Jobs that wait out their visibility timeout are a backlog too.
   if (backlog && (isLarge || queued === 0)) return { text: backlog, isWarning: false }

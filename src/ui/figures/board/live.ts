@@ -13,6 +13,8 @@ export interface CardStatus {
   readonly load: string
   readonly alarm: string | null
   readonly queued: number
+  /** The jobs that wait for a consumer that cannot keep up. */
+  readonly behind: number
   /** A queue's second count, such as "37 in flight". */
   readonly backlog: string | undefined
   readonly isOverloaded: boolean
@@ -44,6 +46,7 @@ export function readBoard(flow: FlowPicture, cluster: ClusterPicture): LiveBoard
       load: database?.summary ?? describeLoad(views),
       alarm: findAlarm(views, database),
       queued: sum(views, ({ box }) => box.waiting?.count),
+      behind: sum(views, ({ box }) => box.backlog?.count),
       backlog: views.find(({ box }) => box.shape === 'queue')?.box.says[1],
       isOverloaded: views.some(({ box }) => box.isOverloaded),
       badges: [...new Set(views.flatMap(({ badges }) => badges))],
@@ -79,33 +82,50 @@ export function toTarget({ cards }: LiveBoard, item: StageItem): StageItem {
   return servers.length === 1 ? { kind: 'node', id: servers[0]! } : { ...item, servers }
 }
 
-interface Bottleneck {
+export interface Bottleneck {
   readonly component: string
   /** Set if the component's other servers keep up. */
   readonly server: string | null
   readonly perS: number
   readonly capacityPerS: number
+  /** What is served. A consumer's jobs arrive at its queue or log. */
+  readonly unit: 'req' | 'jobs'
+  /** Set if a consumer has idle workers, but no further partitions to give them. */
+  readonly partitions: number | null
 }
 
 /** The overloaded component or server whose requests exceed its capacity by the largest factor. */
 export function findBottleneck({ cards }: LiveBoard): Bottleneck | null {
-  const candidates = [...cards].flatMap(([component, { servers }]) => {
-    const measure = (own: readonly BoxPicture[], server: string | null): Bottleneck => ({
-      component,
-      server,
-      perS: sum(own, ({ perS }) => perS),
-      capacityPerS: sum(own, ({ workers, serviceUs }) =>
-        workers && serviceUs ? (workers.of * 1e6) / serviceUs : 0,
-      ),
-    })
+  const candidates = [...cards].flatMap(([component, { servers }]): Bottleneck | Bottleneck[] => {
     const overloaded = servers.filter(({ isOverloaded }) => isOverloaded)
     if (overloaded.length === 0) return []
-    const whole = measure(
-      servers.filter(({ status }) => status === 'up'),
-      null,
-    )
-    return whole.perS > whole.capacityPerS ? whole : overloaded.map((box) => measure([box], box.node))
+    // A consumer without a partition adds no capacity.
+    const isSpare = ({ perS, backlog }: BoxPicture) =>
+      !perS && !backlog && overloaded.some((box) => box.backlog)
+    const whole = measureDemand(servers.filter((box) => box.status === 'up' && !isSpare(box)))
+    return whole.perS > whole.capacityPerS
+      ? { component, server: null, ...whole }
+      : overloaded.map((box): Bottleneck => ({ component, server: box.node, ...measureDemand([box]) }))
   })
   const exceeded = candidates.filter(({ perS, capacityPerS }) => capacityPerS > 0 && perS > capacityPerS)
   return greatest(exceeded, ({ perS, capacityPerS }) => perS / capacityPerS) ?? null
+}
+
+function measureDemand(servers: readonly BoxPicture[]): Omit<Bottleneck, 'component' | 'server'> {
+  return {
+    perS: sum(servers, ({ perS = 0, backlog }) => perS + (backlog?.growthPerS ?? 0)),
+    capacityPerS: sum(servers, measureCapacity),
+    unit: servers.some(({ backlog }) => backlog) ? 'jobs' : 'req',
+    partitions: servers.every(lacksPartitions) ? sum(servers, ({ backlog }) => backlog!.partitions) : null,
+  }
+}
+
+function measureCapacity({ workers, serviceUs, backlog, perS = 0 }: BoxPicture): number {
+  if (backlog?.isSaturated === false) return perS
+  return workers && serviceUs ? (workers.of * 1e6) / serviceUs : 0
+}
+
+function lacksPartitions({ backlog, workers, threads }: BoxPicture): boolean {
+  if (backlog === undefined || backlog.isSaturated || backlog.partitions === 0) return false
+  return backlog.partitions < Math.min(workers?.of ?? 0, threads?.of ?? Infinity)
 }
