@@ -35,7 +35,7 @@ export function BoardPreview({ board }: { readonly board: Board }) {
       {arrows.map((arrow) => (
         <g key={arrow.key}>
           <ArrowLine arrow={arrow} color="var(--edge)" isBold={false} />
-          <ArrowLabel arrow={arrow} />
+          <ArrowLabel label={arrow.label} />
         </g>
       ))}
     </svg>

@@ -9,9 +9,11 @@ import { formatCount } from '../flow/labels.ts'
 import { spotAt } from '../flow/polyline.ts'
 import { Hatched } from '../glyphs/Hatch.tsx'
 import { pathOf } from '../shared/geometry.ts'
-import type { Arrow } from './arrows.ts'
+import { type Arrow, placeNote } from './arrows.ts'
 import { type ArrowStatus, type LiveBoard, listServers } from './live.ts'
-import { ArrowLabel, ArrowLine, TextLines } from './Shapes.tsx'
+import { ArrowLabel, ArrowLine } from './Shapes.tsx'
+
+const BREAKER_STATES = { open: 'open', half: 'half-open' }
 
 interface Props {
   readonly arrow: Arrow
@@ -29,7 +31,7 @@ export function describeArrow(
     `Connection from ${from} to ${to}`,
     { sync: '', async: 'asynchronous', implied: 'implied' }[style],
     ...policies,
-    status?.breaker ? { open: 'open', half: 'half-open' }[status.breaker] : '',
+    status?.breaker ? BREAKER_STATES[status.breaker] : '',
     describeFault(status),
   ]
 }
@@ -39,11 +41,17 @@ function describeFault(status: ArrowStatus | undefined): string {
 }
 
 export function LiveArrow({ arrow, status, color, isDimmed = false }: Props) {
-  const { way, middle, label } = arrow
+  const { way } = arrow
   const { breaker, cut = 'none', overloadPerS = null } = status ?? {}
   const fault = describeFault(status)
-  const note = fault || (overloadPerS === null ? '' : `${formatCount(overloadPerS)}/s`)
-  const isLabelBelow = label !== null && label.y > middle.y
+  const rate = overloadPerS === null ? '' : `${formatCount(overloadPerS)}/s`
+  // While its breaker is not closed, an arrow says so instead of listing its policies.
+  const label = isDimmed || breaker ? null : arrow.label
+  const note = [breaker && `breaker ${BREAKER_STATES[breaker]}`, fault || rate].filter(Boolean).join('\n')
+  const placed = useMemo(
+    () => (note ? placeNote({ ...arrow, label }, note.split('\n')) : null),
+    [arrow, label, note],
+  )
   return (
     <>
       <path d={pathOf(...way.points)} className="flow-hit" />
@@ -52,7 +60,7 @@ export function LiveArrow({ arrow, status, color, isDimmed = false }: Props) {
         color={color ?? (overloadPerS === null ? 'currentColor' : 'var(--verdict-broken)')}
         isBold={color !== undefined}
       />
-      {(!isDimmed || breaker) && <ArrowLabel arrow={arrow} breaker={breaker} />}
+      <ArrowLabel label={label} />
       {fault && (
         <svg className="fig board-fault" role="presentation">
           <Hatched>
@@ -60,9 +68,9 @@ export function LiveArrow({ arrow, status, color, isDimmed = false }: Props) {
           </Hatched>
         </svg>
       )}
-      {note && (
+      {placed && (
         <g className="board-arrow-note">
-          <TextLines lines={[note]} x={middle.x} y={middle.y + (isLabelBelow ? -29 : 12)} />
+          <ArrowLabel label={placed} color="var(--verdict-broken)" />
         </g>
       )}
     </>

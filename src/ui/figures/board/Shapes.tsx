@@ -101,20 +101,17 @@ export function ArrowLine({
   )
 }
 
-/** An arrow's policies. While its breaker is not closed, the label says so instead. */
 export function ArrowLabel({
-  arrow: { label, middle },
-  breaker,
+  label,
+  color = 'var(--ink-2)',
 }: {
-  readonly arrow: Arrow
-  readonly breaker?: 'open' | 'half' | undefined
+  readonly label: Arrow['label']
+  readonly color?: string
 }) {
-  const lines = breaker ? ['breaker', breaker === 'open' ? 'open' : 'half-open'] : label?.lines
-  if (lines === undefined) return null
-  const { x, y, w, h } = label ?? { ...middle, w: 0, h: -3 * LINE_PX }
+  if (label === null) return null
   return (
-    <g fontSize={TEXT_PX} textAnchor="middle" fill={breaker ? 'var(--verdict-broken)' : 'var(--ink-2)'}>
-      <TextLines lines={lines} x={x + w / 2} y={y + (h - lines.length * LINE_PX) / 2} />
+    <g className="board-arrow-label" fontSize={TEXT_PX} textAnchor="middle" fill={color}>
+      <TextLines lines={label.lines} x={label.x + label.w / 2} y={label.y - 1} />
     </g>
   )
 }

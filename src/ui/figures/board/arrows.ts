@@ -2,23 +2,32 @@
 
 import type { Flow } from '../../../design/design.ts'
 import { type Polyline, spotAt } from '../flow/polyline.ts'
-import { type Box, boxAt, enclose, type Point } from '../shared/geometry.ts'
-import { createLabelSpace, pickCheapest } from '../shared/labelPlacement.ts'
-import { abbreviate, type Link } from './items.ts'
+import { type Box, boxAt, enclose, overlap, type Point } from '../shared/geometry.ts'
+import { createLabelSpace, type LabelSpace, pickCheapest } from '../shared/labelPlacement.ts'
+import type { Link } from './items.ts'
 import { avoids, findPath, type Path, type Port, type Target, tracePath } from './paths.ts'
-import { LINE_PX, measureLines } from './text.ts'
+import { LINE_PX, measureLines, stackWords } from './text.ts'
+
+type Label = Box & { readonly lines: readonly string[] }
 
 export interface Arrow extends Link {
   readonly key: string
   readonly path: Path
   readonly way: Polyline
   readonly middle: Point
-  readonly label: (Box & { readonly lines: readonly string[] }) | null
+  /** Null without policies, or if cards leave them no room. */
+  readonly label: Label | null
+  /** The cards and notes of the board, which are drawn over arrows. */
+  readonly covers: readonly Box[]
 }
 
 const PORT_PITCH_PX = 14
 const BADGE_PX = 18
 const LINE_COST = 40
+/** How far a label is from its arrow. Any further, and it would seem to belong to another. */
+const LABEL_DISTANCES_PX = [12, 34, 52]
+/** Enough to clear the cards at both ends of a short arrow. */
+const NOTE_DISTANCES_PX = [...LABEL_DISTANCES_PX, 72, 96]
 
 /** During a drag, pass the arrows from before it as `settled`: only those whose ends have moved are routed again. */
 export function routeArrows(
@@ -53,6 +62,7 @@ export function routeArrows(
       way,
       middle: spotAt(way, 0.45).at,
       label: null,
+      covers: boxes,
     }
   })
   return placeLabels(arrows, boxes)
@@ -93,15 +103,40 @@ function placeLabels(arrows: Arrow[], boxes: readonly Box[]): Arrow[] {
   }
   return arrows.map((arrow) => {
     if (isDone(arrow)) return arrow
-    const short = abbreviate(arrow.policies)
-    const forms = [arrow.policies, short, [short.join(', ')]]
-    const choices = [12, 34].flatMap((awayPx) =>
-      forms.flatMap((lines) => listLabelBoxes(arrow.way, lines, awayPx).map((box) => ({ box, is: lines }))),
-    )
-    const { box, is: lines } = pickCheapest(space, choices)!
-    space.boxes.push(box)
-    return { ...arrow, label: { ...box, lines } }
+    const { policies } = arrow
+    const forms = [policies, stackWords(policies), [policies.join(', ')]]
+    const label = chooseLabel(space, listLabels(arrow.way, forms, LABEL_DISTANCES_PX), boxes)
+    if (label !== null) space.boxes.push(label)
+    return { ...arrow, label }
   })
+}
+
+/** Places text that comes and goes during a run, such as a fault, clear of the cards and of the arrow's own label. */
+export function placeNote({ way, label, covers }: Arrow, lines: readonly string[]): Label {
+  const space = createLabelSpace(enclose(covers, 200))
+  space.boxes.push(...covers, ...(label ? [label] : []))
+  const labels = listLabels(way, [lines, stackWords(lines)], NOTE_DISTANCES_PX)
+  return chooseLabel(space, labels, covers) ?? labels[0]!
+}
+
+function chooseLabel(space: LabelSpace, labels: readonly Label[], covers: readonly Box[]): Label | null {
+  const visible = labels.filter((label) => covers.every((box) => overlap(label, box) === 0))
+  return (
+    pickCheapest(
+      space,
+      visible.map((box) => ({ box, is: box })),
+    )?.is ?? null
+  )
+}
+
+function listLabels(
+  way: Polyline,
+  forms: readonly Label['lines'][],
+  distancesPx: readonly number[],
+): Label[] {
+  return distancesPx.flatMap((awayPx) =>
+    forms.flatMap((lines) => listLabelBoxes(way, lines, awayPx).map((box) => ({ ...box, lines }))),
+  )
 }
 
 function listLabelBoxes(way: Polyline, lines: readonly string[], awayPx: number): Box[] {

@@ -5,9 +5,9 @@ import { type EdgeLabel, Graph, type GraphLabel, layout, type NodeLabel } from '
 import type { Group } from '../../../design/canvas.ts'
 import { enclose } from '../shared/geometry.ts'
 import { compact } from './compact.ts'
-import { abbreviate, type Card, type Link } from './items.ts'
+import type { Card, Link } from './items.ts'
 import { centerOn } from './space.ts'
-import { LINE_PX, measureLines } from './text.ts'
+import { LINE_PX, measureLines, stackWords } from './text.ts'
 
 interface Spacing {
   readonly rankdir: 'LR' | 'TB'
@@ -77,7 +77,7 @@ function runDagre(
     }
   }
   for (const { from, to, policies } of links) {
-    const labelPx = measureLines(abbreviate(policies))
+    const labelPx = measureLines(stackWords(policies))
     const extraPx = Math.max(0, (isVertical ? policies.length * LINE_PX : labelPx) + 14 - spacing.ranksep)
     const size = isVertical ? { width: 1, height: extraPx } : { width: extraPx, height: 1 }
     graph.setEdge(`component ${from}`, `component ${to}`, { ...size, labelpos: 'c' })

@@ -31,3 +31,8 @@ export function wrapText(text: string, widthPx: number, sizePx = TEXT_PX, maxLin
   })
   return lines.length > maxLines ? [...lines.slice(0, maxLines - 1), `${lines[maxLines - 1]}…`] : lines
 }
+
+/** The narrowest form of a label, with a line for each word. */
+export function stackWords(lines: readonly string[]): string[] {
+  return lines.flatMap((line) => line.split(' '))
+}
