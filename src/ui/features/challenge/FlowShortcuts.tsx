@@ -1,13 +1,11 @@
-// Buttons above the canvas that open a flow's steps, because a challenge's requirements push the flows out of sight.
+// Buttons that open a flow's steps, because a challenge's requirements push the flows out of sight.
 
 import { useEditor, useEditorPart } from '../design/useEditor.ts'
 
-export function FlowShortcuts({ onOpen }: { readonly onOpen: () => void }) {
+export function FlowShortcuts() {
   const editor = useEditor()
   const flows = useEditorPart(({ model }) => model?.design.flows)
   const open = (name: string) => {
-    onOpen()
-    editor.select(null)
     editor.selectFlow(name)
     requestAnimationFrame(() => document.querySelector('.design-flow')?.scrollIntoView({ block: 'start' }))
   }

@@ -3,7 +3,6 @@
 import { use, useEffect, useLayoutEffect, useRef } from 'react'
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 import { lazyView } from '../../base/lazy.ts'
-import { NARROW_PX } from '../../figures/board/arrange.ts'
 import { toTarget } from '../../figures/board/live.ts'
 import { useBox } from '../../figures/shared/useBox.ts'
 import { useLabPart, useViewPart } from '../../state/workspace.ts'
@@ -20,12 +19,15 @@ import './board/board.css'
 
 const ZoomedComponent = lazyView(async () => (await import('../stage/FlowStage.tsx')).ZoomedComponent)
 
+/** The smallest zoom at which a card's title is 12 px high. The text lists the whole design, so the canvas need not. */
+const READABLE_ZOOM = 0.8
+
 interface Props {
   readonly toolbox: Toolbox
-  readonly bar: HTMLElement | null
+  readonly isBesideText: boolean
 }
 
-export function DesignCanvas({ toolbox, bar }: Props) {
+export function DesignCanvas({ toolbox, isBesideText }: Props) {
   const board = useBoard()
   const surface = useRef<HTMLDivElement>(null)
   const room = useBox(surface)
@@ -34,8 +36,8 @@ export function DesignCanvas({ toolbox, bar }: Props) {
   const { tool } = useToolState(toolbox.actor).context
   const stroke = useStroke(surface, toolbox.actor, tool === 'partition' || zoomed !== null)
   useLayoutEffect(() => {
-    if (room.width > 0) board.setNarrow(room.width < NARROW_PX)
-  }, [board, room.width])
+    if (room.width > 0) board.setRoom(room, isBesideText)
+  }, [board, room, isBesideText])
   useLayoutEffect(() => board.store.set({ isBreaking: tool !== 'select' }), [board, tool])
   useEffect(() => {
     if (!isRunning) toolbox.actor.send({ type: 'TAKE', tool: 'select' })
@@ -49,7 +51,10 @@ export function DesignCanvas({ toolbox, bar }: Props) {
           {zoomed !== null ? (
             <Zoomed component={zoomed} toolbox={toolbox} />
           ) : (
-            room.width > 0 && room.height > 0 && <Whiteboard surface={surface} room={room} bar={bar} />
+            room.width > 0 &&
+            room.height > 0 && (
+              <Whiteboard surface={surface} room={room} minFitZoom={isBesideText ? READABLE_ZOOM : 0} />
+            )
           )}
         </CollisionSubject>
         <ToolOverlay toolbox={toolbox} box={surface} stroke={stroke} />

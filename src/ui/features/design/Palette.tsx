@@ -116,6 +116,7 @@ function Item({ title, icon, adds }: Entry) {
       type="button"
       className="btn"
       aria-label={`Add: ${title}`}
+      title={title}
       {...{ onPointerDown, onPointerMove, onPointerUp }}
       onPointerCancel={cancel}
       onClick={({ detail }) => {
@@ -125,7 +126,7 @@ function Item({ title, icon, adds }: Entry) {
       }}
     >
       {icon}
-      {title}
+      <span className="design-palette-title">{title}</span>
       {at !== null && (
         <span className="design-dragged" style={{ left: at.x, top: at.y }}>
           {icon}

@@ -1,4 +1,4 @@
-// The bar under the header during a mock interview: the phases with their budgets, and the clock.
+// The bar of a mock interview, under the header or at the top of the side panel: the phases with their budgets, and the clock.
 
 import { Pause, Play } from 'lucide-react'
 import { PHASES } from '../../state/interview/schema.ts'

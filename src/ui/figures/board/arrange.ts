@@ -3,7 +3,7 @@
 
 import type { Board, Canvas, Group } from '../../../design/canvas.ts'
 import { findComponent, regionsOf } from '../../../design/design.ts'
-import { type Box, centre, enclose, type Point } from '../shared/geometry.ts'
+import { type Box, centre, enclose, type Point, type Size } from '../shared/geometry.ts'
 import { findParent, layOutCards } from './autoLayout.ts'
 import {
   type Arrangement,
@@ -12,6 +12,7 @@ import {
   type Frame,
   hasLargeCards,
   type Link,
+  listItems,
   listLinks,
   measureCard,
   measureNote,
@@ -51,6 +52,15 @@ export function arrange(board: Board, isNarrow = false): Arrangement {
     }),
   )
   return { cards, frames, notes: placeNotes(canvas, [...cards, ...frames], scale) }
+}
+
+/** True if the board can be drawn larger in `room` when its automatic layout runs from top to bottom. */
+export function fitsBetterNarrow(board: Board, room: Size): boolean {
+  const measureZoom = (isNarrow: boolean) => {
+    const { w, h } = enclose(listItems(arrange(board, isNarrow)), 0)
+    return Math.min(1, room.width / w, room.height / h)
+  }
+  return measureZoom(true) > measureZoom(false)
 }
 
 /** Stores every position. A frame's members are the cards whose centers it covers. */
@@ -99,14 +109,16 @@ function isCrowded(cards: readonly Card[]): boolean {
   return cards.filter((card, i) => !isFree(card, cards.slice(0, i))).length > Math.max(2, cards.length / 5)
 }
 
-let lastLayout = { key: '', centers: [] as Point[] }
+/** The last layout in each direction: wide, then narrow. */
+const lastLayouts = [0, 1].map(() => ({ key: '', centers: [] as Point[] }))
 
 /** Most edits change no size and no connection, so the last layout is usually still valid. */
 function layOutCached(...input: Parameters<typeof layOutCards>): Card[] {
-  const [cards, ...rest] = input
-  const key = JSON.stringify([cards.map(({ name, w, h }) => [name, w, h]), rest])
-  if (key !== lastLayout.key) lastLayout = { key, centers: layOutCards(...input).map(centre) }
-  return cards.map((card, i) => centerOn(card, lastLayout.centers[i]!))
+  const [cards, links, groups, isNarrow] = input
+  const key = JSON.stringify([cards.map(({ name, w, h }) => [name, w, h]), links, groups])
+  const last = lastLayouts[Number(isNarrow)]!
+  if (key !== last.key) Object.assign(last, { key, centers: layOutCards(...input).map(centre) })
+  return cards.map((card, i) => centerOn(card, last.centers[i]!))
 }
 
 function placeCards(

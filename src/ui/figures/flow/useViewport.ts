@@ -24,6 +24,7 @@ export function useViewport(layout: Pick<Layout, 'bounds' | 'zoom'>, room: Size,
       viewport,
       isMoved,
       move,
+      lookAt: (at: Point, to: number) => move(lookAt(at, to)),
       fit: () => setMoved(null),
       zoomBy: (factor: number) =>
         move(lookAt(middle, Math.max(Math.min(0.5, layout.zoom), Math.min(MAX_ZOOM, zoom * factor)))),

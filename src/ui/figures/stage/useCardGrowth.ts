@@ -1,9 +1,9 @@
 // Measures how far wrapped text has made cards taller than planned, so that arrows still end at their edges.
 
-import { useMemo, useState } from 'react'
+import { type RefCallback, useMemo, useState } from 'react'
 import type { Growth } from './plan.ts'
 
-export type CardRef = (card: HTMLElement) => () => void
+export type CardRef = RefCallback<HTMLElement>
 
 export function useCardGrowth(): readonly [Growth, CardRef] {
   const [growthPx, setGrowthPx] = useState<Growth>({})
@@ -14,6 +14,7 @@ export function useCardGrowth(): readonly [Growth, CardRef] {
       setGrowthPx((old) => ((old[key] ?? 0) === px ? old : { ...old, [key]: px }))
     }
     return (card) => {
+      if (card === null) return
       const observer = new ResizeObserver(() => measure(card))
       observer.observe(card)
       return () => observer.disconnect()

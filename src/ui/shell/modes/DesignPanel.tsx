@@ -1,13 +1,15 @@
 // The Design page's side panel. It shows what the user did last: an edit's properties, or a fault's consequences.
 
-import { memo, useEffect, useState } from 'react'
+import { memo, useState } from 'react'
 import { ToggleButton, ToggleButtonGroup } from 'react-aria-components'
 import { CHALLENGES_LINK } from '../../../document/links/stockLink.ts'
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
 import type { SandboxPicture } from '../../../lab/session/sandbox/picture.ts'
 import { lazyView } from '../../base/lazy.ts'
+import { Brief } from '../../features/challenge/Brief.tsx'
 import { ChallengePanel } from '../../features/challenge/ChallengePanel.tsx'
 import { useIsRunning } from '../../features/design/board/live.tsx'
+import { DocumentButtons } from '../../features/design/DocumentButtons.tsx'
 import { Properties } from '../../features/design/Properties.tsx'
 import { LaterChanges, RemoveFaults, useFaultCount } from '../../features/design/Status.tsx'
 import { useEditor, useEditorPart } from '../../features/design/useEditor.ts'
@@ -15,6 +17,9 @@ import type { Experiment } from '../../features/sandbox/useExperiment.ts'
 import { useLabPart, useViewPart } from '../../state/workspace.ts'
 import { SandboxPanel } from './SandboxPanel.tsx'
 
+const InterviewBar = lazyView(
+  async () => (await import('../../features/interview/InterviewBar.tsx')).InterviewBar,
+)
 const InterviewPanel = lazyView(
   async () => (await import('../../features/interview/InterviewPanel.tsx')).InterviewPanel,
 )
@@ -23,18 +28,16 @@ interface Props {
   readonly challenge: ChallengeBrief | null
   readonly sandbox: SandboxPicture | null
   readonly experiment: Experiment
-  /** Each increment returns to the Design tab. */
-  readonly overviewRequests: number
+  /** Opens the panel on a phone. */
+  readonly onShowTask: () => void
 }
 
-export function DesignPanel({ challenge, sandbox, experiment, overviewRequests }: Props) {
+export function DesignPanel({ challenge, sandbox, experiment, onShowTask }: Props) {
   const editor = useEditor()
   const faults = useFaultCount()
   const [chosen, choose] = useState({ isRun: faults > 0, faults })
   if (faults !== chosen.faults) choose({ isRun: chosen.isRun || faults > chosen.faults, faults })
-  useEffect(() => {
-    if (overviewRequests > 0) choose((old) => ({ ...old, isRun: false }))
-  }, [overviewRequests])
+  const isMock = useViewPart(({ interview }) => Boolean(interview))
   const isEditing = useEditorPart(({ selection, isRecording }) => selection !== null || isRecording)
   const isRunning = useIsRunning()
   const isRun = experiment.collision !== null || (chosen.isRun && !isEditing && isRunning)
@@ -42,9 +45,14 @@ export function DesignPanel({ challenge, sandbox, experiment, overviewRequests }
     choose({ isRun, faults })
     if (isRun) editor.selectFlow(editor.store.get().selectedFlow)
   }
+  const showTask = () => {
+    show(false)
+    onShowTask()
+  }
   const { result } = experiment.accounts.atPlayhead.summary
   return (
     <>
+      {isMock && <InterviewBar onShowTask={showTask} />}
       <ToggleButtonGroup
         className="choices design-tabs"
         aria-label="Side panel"
@@ -89,7 +97,10 @@ const DesignDetails = memo(function DesignDetails({ challenge }: Pick<Props, 'ch
     <>
       {!isOverview && <LaterChanges />}
       {isOverview && isMock && challenge && <InterviewPanel guide={challenge.guide!} />}
+      {isOverview && <Brief challenge={challenge} />}
+      {isOverview && !challenge && <DocumentButtons />}
       <Properties brief={challenge && <ChallengePanel brief={challenge} />} />
+      {isOverview && challenge && <DocumentButtons />}
       {isOverview && !challenge && !isCandidate && (
         <a className="text-button" href={CHALLENGES_LINK}>
           Take a graded challenge

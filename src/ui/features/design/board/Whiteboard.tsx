@@ -2,7 +2,6 @@
 
 import { ReactFlow, type ReactFlowProps, ViewportPortal } from '@xyflow/react'
 import { type MouseEvent, type RefObject, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
-import { createPortal } from 'react-dom'
 import { isTyping } from '../../../base/keys.ts'
 import { NEW_FRAME } from '../../../figures/board/arrange.ts'
 import { type Arrow, routeArrows } from '../../../figures/board/arrows.ts'
@@ -10,15 +9,16 @@ import { listItems, listLinks } from '../../../figures/board/items.ts'
 import { withBoxes } from '../../../figures/board/moves.ts'
 import { centerOn } from '../../../figures/board/space.ts'
 import { MAX_ZOOM } from '../../../figures/flow/useViewport.ts'
+import { ZoomButtons } from '../../../figures/flow/ZoomButtons.tsx'
 import { boxAt, enclose, type Point, type Size } from '../../../figures/shared/geometry.ts'
 import { labelOperations } from '../flows/describeOperation.ts'
 import { useEditorPart } from '../useEditor.ts'
 import { Arrows } from './Arrows.tsx'
-import { BoardBar } from './BoardBar.tsx'
 import { addFrame, addNote } from './commands.ts'
 import { type BoardController, parseKey } from './controller.ts'
 import { applyChanges, toNode } from './flowNodes.ts'
 import { type ItemNode, MIN_FRAME, NODE_TYPES } from './Nodes.tsx'
+import { SelectionTools } from './SelectionTools.tsx'
 import { useBoard, useBoardPart } from './useBoard.ts'
 import { focusItem, listStops, useBoardKeys } from './useBoardKeys.ts'
 import { useBoardViewport } from './useBoardViewport.ts'
@@ -53,12 +53,12 @@ const toPoint = ({ clientX, clientY }: MouseEvent): Point => ({ x: clientX, y: c
 export function Whiteboard({
   surface,
   room,
-  bar,
+  minFitZoom,
 }: {
   readonly surface: RefObject<HTMLElement | null>
   readonly room: Size
-  /** The element below the canvas that holds its buttons. */
-  readonly bar: HTMLElement | null
+  /** A board that does not fit at this zoom is shown in part. */
+  readonly minFitZoom: number
 }) {
   const board = useBoard()
   const selected = useBoardPart((state) => state.selected)
@@ -69,7 +69,7 @@ export function Whiteboard({
     () => listItems(shown).map((item) => toNode(item, selected.includes(item.key))),
     [shown, selected],
   )
-  const port = useBoardViewport(surface, room, settled)
+  const port = useBoardViewport(surface, room, settled, minFitZoom)
   const pointer = useRef<Point | null>(null)
   const handlers = useMemo(() => createHandlers(board, pointer), [board])
   useBoardKeys(settled, pointer)
@@ -116,7 +116,8 @@ export function Whiteboard({
           </ViewportPortal>
         </ReactFlow>
       </div>
-      {bar && createPortal(<BoardBar port={port} />, bar)}
+      <SelectionTools />
+      <ZoomButtons port={port} />
     </>
   )
 }

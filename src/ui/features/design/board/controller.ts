@@ -4,11 +4,11 @@
 import type { Canvas } from '../../../../design/canvas.ts'
 import type { StageItem } from '../../../base/selectable.ts'
 import { createStore } from '../../../base/store.ts'
-import { arrange, toCanvas } from '../../../figures/board/arrange.ts'
+import { arrange, fitsBetterNarrow, NARROW_PX, toCanvas } from '../../../figures/board/arrange.ts'
 import { type Arrangement, type Item, listItems } from '../../../figures/board/items.ts'
 import type { LiveBoard } from '../../../figures/board/live.ts'
 import { type Boxes, dropItems } from '../../../figures/board/moves.ts'
-import type { Point } from '../../../figures/shared/geometry.ts'
+import type { Point, Size } from '../../../figures/shared/geometry.ts'
 import type { Editor, EditorState } from '../editor.ts'
 
 export interface BoardState {
@@ -66,6 +66,7 @@ export class BoardController {
   /** Applies the fault tool to a component or a connection or, with the Select tool, opens its menu. The canvas sets this. */
   strike: (item: StageItem) => void = () => {}
   private board: EditorState['board'] = null
+  private textRoom: Size | null = null
   private selection: StageItem | null = null
 
   constructor(editor: Editor) {
@@ -74,7 +75,10 @@ export class BoardController {
     this.follow()
   }
 
-  setNarrow(isNarrow: boolean): void {
+  /** Beside the text the canvas can have any shape, so the automatic layout runs whichever way fits it better. */
+  setRoom(room: Size, isBesideText: boolean): void {
+    this.textRoom = isBesideText ? room : null
+    const isNarrow = this.chooseDirection() ?? room.width < NARROW_PX
     if (isNarrow === this.isNarrow) return
     this.isNarrow = isNarrow
     this.rearrange()
@@ -125,11 +129,16 @@ export class BoardController {
     const { board, selection } = this.editor.store.get()
     if (board !== this.board) {
       this.board = board
+      this.isNarrow = this.chooseDirection() ?? this.isNarrow
       this.rearrange()
     }
     if (selection === this.selection) return
     this.selection = selection
     this.store.set({ selected: selection ? [toKey(selection)] : [] })
+  }
+
+  private chooseDirection(): boolean | null {
+    return this.board && this.textRoom && fitsBetterNarrow(this.board, this.textRoom)
   }
 
   private rearrange(): void {

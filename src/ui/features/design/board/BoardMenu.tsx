@@ -1,35 +1,25 @@
-// The bar under the whiteboard. It offers every command to users without a keyboard or without a mouse.
+// The whiteboard's menu. It offers every command to users without a keyboard or without a mouse.
 
-import { Ellipsis } from 'lucide-react'
-import { memo, useRef, useState } from 'react'
+import { EllipsisVertical } from 'lucide-react'
+import { useRef, useState } from 'react'
 import { ActionMenu } from '../../../actions/ActionMenu.tsx'
 import { type Action, action } from '../../../actions/action.ts'
-import type { Card, Frame } from '../../../figures/board/items.ts'
+import type { Card } from '../../../figures/board/items.ts'
 import { listWithContents, withBoxes } from '../../../figures/board/moves.ts'
 import { frameAround } from '../../../figures/board/space.ts'
-import { ZoomButtons } from '../../../figures/flow/ZoomButtons.tsx'
 import { copySelection, duplicateSelection, getLastCopy, paste } from './clipboard.ts'
-import { addFrame, deleteItems, placeServers, tidyBoard, updateFrame } from './commands.ts'
+import { addFrame, deleteItems, tidyBoard } from './commands.ts'
 import type { BoardController } from './controller.ts'
 import { useBoard, useBoardPart } from './useBoard.ts'
 
-const HINTS = { zone: 'Drag to draw the zone', select: 'Drag around the items to select' }
-
-export const BoardBar = memo(function BoardBar({ port }: Parameters<typeof ZoomButtons>[0]) {
+/** `more` follows the whiteboard's own commands. */
+export function BoardMenu({ more }: { readonly more: readonly Action[] }) {
   const board = useBoard()
+  const isZoomed = useBoardPart(({ zoomed }) => zoomed !== null)
   const [isOpen, setOpen] = useState(false)
   const anchor = useRef<HTMLButtonElement>(null)
   return (
-    <div className="board-bar">
-      <SelectionTools />
-      <button
-        type="button"
-        className="btn"
-        title="Arrange everything automatically"
-        onClick={() => tidyBoard(board)}
-      >
-        Tidy
-      </button>
+    <>
       <button
         ref={anchor}
         type="button"
@@ -40,57 +30,17 @@ export const BoardBar = memo(function BoardBar({ port }: Parameters<typeof ZoomB
         aria-expanded={isOpen}
         onClick={() => setOpen(true)}
       >
-        <Ellipsis size={16} aria-hidden />
+        <EllipsisVertical size={16} aria-hidden />
       </button>
-      <ZoomButtons port={port} />
       {isOpen && (
         <ActionMenu
           anchor={anchor}
           label="Canvas actions"
-          actions={listActions(board)}
+          actions={[...(isZoomed ? [] : listActions(board)), ...more]}
           onClose={() => setOpen(false)}
         />
       )}
-    </div>
-  )
-})
-
-function SelectionTools() {
-  const board = useBoard()
-  const tool = useBoardPart((state) => state.tool)
-  const count = useBoardPart(({ selected }) => selected.length)
-  const frame = useBoardPart(({ arrangement, selected }) =>
-    arrangement.frames.find(({ key }) => key === selected.join()),
-  )
-  if (tool !== null || count > 1)
-    return (
-      <p className="board-selection" aria-live="polite">
-        {tool ? HINTS[tool] : `${count} selected`}
-      </p>
-    )
-  if (frame === undefined) return null
-  return (
-    <div className="board-selection">
-      <select
-        aria-label="Frame type"
-        value={frame.kind}
-        onChange={({ target }) => updateFrame(board, frame.key, { kind: target.value as Frame['kind'] })}
-      >
-        <option value="zone">Zone</option>
-        <option value="region">Region</option>
-        <option value="group">Group</option>
-      </select>
-      {frame.canPlace && (
-        <button
-          type="button"
-          className="btn framed"
-          title="Restarts the run"
-          onClick={() => placeServers(board, frame)}
-        >
-          Run servers here
-        </button>
-      )}
-    </div>
+    </>
   )
 }
 
@@ -124,6 +74,7 @@ function listActions(board: BoardController): Action[] {
     offer(only?.type === 'frame' && contents.length > 0, 'Fit the frame to its contents', [], () =>
       board.change('Resize', (current) => withBoxes(current, new Map([[only!.key, frameAround(contents)]]))),
     ),
+    offer(true, 'Tidy the layout', [], () => tidyBoard(board)),
     offer(true, 'Select all', ['Mod+a'], board.selectAll),
     offer(true, 'Select an area', [], () => {
       board.select([])
