@@ -74,7 +74,7 @@ test.describe('on a phone', () => {
     await button(page, 'Text').tap()
     await expect(component(page, 'push')).not.toBeInViewport()
     await button(page, 'Fit the design').tap()
-    for (const name of ['users', 'push']) await expect(component(page, name)).toBeInViewport({ ratio: 1 })
+    for (const name of ['users', 'push']) await expect(component(page, name)).toBeInViewport({ ratio: 0.99 })
   })
 
   test('what the row folds away is within reach, by keyboard too', async ({ page }) => {

@@ -54,10 +54,10 @@ test.each([
 })
 
 test('a consumer with idle workers is the bottleneck if it has too few partitions', async () => {
-  const consumer = 'service * 3 [workers=8, service-time=50ms, distribution=constant]'
+  const consumer = 'service * 3 [workers=8, service-time=50ms]'
   const bottleneck = findBottleneck((await run(consuming('kafka [partitions=1]', consumer))).live)
   expect(bottleneck).toMatchObject({ component: 'mail', server: null, partitions: 1 })
-  expect(bottleneck.capacityPerS).toBeCloseTo(20, -1)
+  expect(bottleneck.capacityPerS).toBeCloseTo(20, 0)
 })
 
 test('a consumer that keeps up, is down, or waits for a failed dependency is not overloaded', async () => {

@@ -110,7 +110,7 @@ export function ArrowLabel({
 }) {
   if (label === null) return null
   return (
-    <g className="board-arrow-label" fontSize={TEXT_PX} textAnchor="middle" fill={color}>
+    <g fontSize={TEXT_PX} textAnchor="middle" fill={color} color={color}>
       <TextLines lines={label.lines} x={label.x + label.w / 2} y={label.y - 1} />
     </g>
   )

@@ -173,12 +173,11 @@ export function listLinks(design: Design, calls: readonly { from: string; to: st
   return [...drawn, ...implied.map(({ from, to }): Link => ({ from, to, style: 'implied', policies: [] }))]
 }
 
-/** A number and its unit are joined by a no-break space. */
 function listPolicies({ timeoutUs, retries, breakerThreshold }: Options): string[] {
   const ms = Number(timeoutUs) / 1000
   return [
-    timeoutUs ? `timeout ${ms < 1000 ? `${ms}\u00a0ms` : `${ms / 1000}\u00a0s`}` : '',
-    retries ? `${retries}\u00a0${retries === 1 ? 'retry' : 'retries'}` : '',
+    timeoutUs ? `timeout ${ms < 1000 ? `${ms} ms` : `${ms / 1000} s`}` : '',
+    retries ? `${retries} ${retries === 1 ? 'retry' : 'retries'}` : '',
     breakerThreshold ? 'breaker' : '',
   ].filter(Boolean)
 }

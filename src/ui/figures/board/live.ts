@@ -120,9 +120,14 @@ function measureDemand(servers: readonly BoxPicture[]): Omit<Bottleneck, 'compon
   }
 }
 
-function measureCapacity({ workers, serviceUs, backlog, perS = 0 }: BoxPicture): number {
-  if (backlog?.isSaturated === false) return perS
-  return workers && serviceUs ? (workers.of * 1e6) / serviceUs : 0
+function measureCapacity(server: BoxPicture): number {
+  const { workers, serviceUs, backlog, load, perS = 0 } = server
+  if (!workers || !serviceUs) return 0
+  if (backlog === undefined || backlog.isSaturated) return (workers.of * 1e6) / serviceUs
+  if (!lacksPartitions(server)) return perS
+  // A record takes the mean service time, which is steadier than one second's, plus its measured wait for callees.
+  const waitUs = (1e6 * Math.max(0, backlog.partitions - load! * workers.of)) / perS
+  return (backlog.partitions * 1e6) / (serviceUs + waitUs)
 }
 
 function lacksPartitions({ backlog, workers, threads }: BoxPicture): boolean {

@@ -32,7 +32,7 @@ export function wrapText(text: string, widthPx: number, sizePx = TEXT_PX, maxLin
   return lines.length > maxLines ? [...lines.slice(0, maxLines - 1), `${lines[maxLines - 1]}…`] : lines
 }
 
-/** The narrowest form of a label, with a line for each word. */
+/** The narrowest form of a label, with a line for each word. A number stays with its unit. */
 export function stackWords(lines: readonly string[]): string[] {
-  return lines.flatMap((line) => line.split(' '))
+  return lines.flatMap((line) => line.split(/(?<!\d) /))
 }
