@@ -30,6 +30,7 @@ for (const [layout, viewport] of [
     await openLab(page, stockLink('load/own'))
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
     await expect(page.locator('html')).toHaveAttribute('data-scale', 'large')
+    if (viewport.width === 390) await button(page, 'Faults').click()
     for (const each of [component(page, 'api'), button(page, 'Add: Cache'), button(page, 'Crash')])
       await expect(each).toBeInViewport({ ratio: 0.99 })
 
