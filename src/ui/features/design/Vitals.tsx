@@ -7,6 +7,7 @@ import { type ReactNode, use } from 'react'
 import { describeOutage } from '../../../kit/outcome/text.ts'
 import type { Vitals } from '../../../kit/pictures/requestPicture.ts'
 import { pluralize } from '../../../kit/system/words.ts'
+import { formatDuration } from '../../base/format.ts'
 import { type Bottleneck, findBottleneck } from '../../figures/board/live.ts'
 import { formatCount, formatSpan } from '../../figures/flow/labels.ts'
 import { Request } from '../../figures/request/Request.tsx'
@@ -92,14 +93,14 @@ function Trend({ title, values, minTop, limit, format, outage }: TrendProps) {
   return (
     <figure data-high={(latest ?? 0) > limit || undefined}>
       <figcaption>
-        {title} <b>{latest === null ? '–' : format(latest)}</b>
+        {title} {outage && <small>{`${formatDuration(outage.durationMs * 1000)} outage`}</small>}{' '}
+        <b>{latest === null ? '–' : format(latest)}</b>
       </figcaption>
-      {outage && <p className="vitals-outage">{describeOutage(outage)}</p>}
       <svg
         viewBox="0 0 100 100"
         preserveAspectRatio="none"
         role="img"
-        aria-label={`${title}, recent peak ${format(peak)}`}
+        aria-label={`${title}, recent peak ${format(peak)}${outage ? `. ${describeOutage(outage)}` : ''}`}
       >
         {outage && (
           <rect x={x(outage.points[0])} width={x(outage.points[1]) - x(outage.points[0])} height={100} />
