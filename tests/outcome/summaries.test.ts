@@ -67,6 +67,17 @@ describe('an outage', () => {
     expect(outcome.flows[1].outageMs).toBe(0)
   })
 
+  test.each([1, 2, 3, 4])('is not found in a steady half of errors, on seed %i', async (seed) => {
+    const design = 'design 5\nu: users [rate=100/s, writes=30%]\napi: service * 4\nu -> api'
+    const faults = '3000 degrade api1 errors=1; 3000 degrade api2 errors=0.5; 3000 degrade api3 errors=0.5'
+    const { outcome, reason } = await describeRun(
+      await runExperiment('load', `seed ${seed}; ${design}; ${faults}; 13000 heal; 16000`),
+    )
+    expect(outcome.failed / 1000).toBeCloseTo(0.5, 0)
+    expect(outcome.outageMs).toBe(0)
+    expect(reason.text).toMatch(/^api /)
+  })
+
   test('ends at a recovery, so two are not added up', async () => {
     const steps = '1000 crash a; 5000 heal; 7000 crash a; 10000 heal; 12000'
     const { outcome } = await runDesign(['u: users [rate=30/s]', 'a: service', 'u -> a'], steps)
@@ -108,6 +119,13 @@ describe('a harm', () => {
     expect(outcome.details.backlog).toBeLessThan(3)
     expect(Math.abs(outcome.details.peakBacklog - before.outcome.details.backlog)).toBeLessThan(5)
     expect(outcome.harms[0].count).toBeGreaterThanOrEqual(before.outcome.harms[0].count)
+  })
+
+  test('of a backlog does not suggest that requests fail', async () => {
+    const design = ['u: users [rate=20/s]', 'q: queue', 'w: service', 'db: database', 'u -> q -> w -> db']
+    const { outcome, now } = await runDesign(design, '1000 crash db; 9000')
+    expect(outcome.failed).toBe(0)
+    expect(now).toEqual({ text: expect.stringContaining(String(outcome.details.backlog)), isOver: false })
   })
 
   test('counts captured changes that wait too long, once each', async () => {

@@ -53,6 +53,12 @@ function describeCause(view: View, cause: Cause): string {
       return `${box} delays requests ${boxPlan(node).limit > 0 ? 'to keep its rate limit' : 'by its latency'}`
     case 'work':
       return `${boxPlan(node).slower > 1 ? node.id : box} takes too long to process requests`
+    case 'error': {
+      const isShared = view.nodes.some(
+        (each) => each !== node && boxPlan(each).box === box && boxPlan(each).errors > 0,
+      )
+      return `${isShared ? box : node.id} returns errors`
+    }
     case 'limit':
       return `${box} rejects requests over its rate limit`
     case 'pool':

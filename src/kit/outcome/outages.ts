@@ -1,8 +1,10 @@
 // Finds the periods in which most requests of one class failed. Requests are dated by when they were sent, because
 // successes come back sooner than timeouts.
 
+import { firstWhere } from '../../engine/firstWhere.ts'
 import type { Intervention } from '../../engine/intervention.ts'
 import type { Outage, OutageScope, RunOutcome } from './outcome.ts'
+import { errorFraction } from './requests.ts'
 import {
   findLongest,
   findLongestWait,
@@ -34,6 +36,8 @@ export interface RequestClass {
   readonly batches: readonly Batch[]
 }
 
+type Batches = RequestClass['batches']
+
 interface Period extends Span {
   readonly isOngoing: boolean
 }
@@ -46,6 +50,14 @@ const SPARSE_OUTAGE_US = 2_000_000
 const RECOVERY_US = 1_000_000
 /** Failures that are further apart say nothing about the time between them. */
 const MAX_GAP_US = 5_000_000
+/** A lead of this many standard deviations is never chance. */
+const MIN_DEVIATIONS = 4
+/** A smaller lead needs this share of failures, and either `SPARSE_OUTAGE_US` or few failures before and after it. */
+const CLEAR_SHARE = 0.6
+const NOISY_SHARE = 0.3
+const NEARBY_US = 2_000_000
+/** A class was spared only if its share of failures is this much lower. */
+const MIN_CONTRAST = 0.25
 
 /** A client that waits sends nothing else, so a time without any answer is an outage even if few requests met it. */
 export function listOutages(
@@ -75,10 +87,12 @@ export function findBlackout(traffic: Traffic, interventions: readonly Intervent
 
 /** Each outage names only as much of its class as tells it from the classes that were still served. */
 export function findOutages(classes: readonly RequestClass[], nowUs: number): Outage[] {
-  const all = classes.map((each) => ({ ...each, periods: findPeriods(each.batches, nowUs) }))
-  return all.flatMap(({ scope, periods }) =>
-    periods.map((period) => {
-      const spared = all.filter((other) => wasServed(other.batches, other.periods, period))
+  return classes.flatMap(({ scope, batches }) => {
+    const source = classes.filter((other) => isSameSource(scope, other.scope)).map((other) => other.batches)
+    const periods = findPeriods(batches, nowUs).filter((period) => !isChance(batches, source, period))
+    return periods.map((period) => {
+      const maxShare = Math.min(0.5, measureFailedShare([batches], period)! - MIN_CONTRAST)
+      const spared = classes.filter((other) => (measureFailedShare([other.batches], period) ?? 1) < maxShare)
       return toOutage(
         period,
         narrowScope(
@@ -86,8 +100,8 @@ export function findOutages(classes: readonly RequestClass[], nowUs: number): Ou
           spared.map((other) => other.scope),
         ),
       )
-    }),
-  )
+    })
+  })
 }
 
 /** Ignores the outages that had ended by `sinceUs`. */
@@ -150,22 +164,55 @@ function isStillFailing(later: readonly Batch[]): boolean {
   return later.reduce((lead, { failed, pending, succeeded }) => lead + failed + pending - succeeded, 0) >= 0
 }
 
-function wasServed(batches: readonly Batch[], own: readonly Span[], period: Span): boolean {
-  const { fromUs, untilUs } = period
-  const overlapUs = (each: Span) =>
-    Math.max(0, Math.min(each.untilUs, untilUs) - Math.max(each.fromUs, fromUs))
+/**
+ * Where about half of all requests fail, any short time can have a majority of failures. `source` has the reads and the
+ * writes of the class's flow.
+ */
+function isChance(batches: Batches, source: readonly Batches[], span: Span): boolean {
+  const { fromUs, untilUs } = span
+  const { failed, succeeded } = countRequests(batches, span)
+  const lead = failed - succeeded
+  if (lead > 0 && lead * lead >= MIN_DEVIATIONS * MIN_DEVIATIONS * (failed + succeeded)) return false
+  if (succeeded === 0 && lengthUs(span) >= RECOVERY_US) return false
+  if (lengthUs(span) >= SPARSE_OUTAGE_US && measureFailedShare(source, span)! >= CLEAR_SHARE) return false
+  const sides = [
+    { fromUs: fromUs - NEARBY_US, untilUs: fromUs - 1 },
+    { fromUs: untilUs, untilUs: untilUs + NEARBY_US },
+  ]
   return (
-    2 * own.reduce((sum, each) => sum + overlapUs(each), 0) < lengthUs(period) &&
-    batches.some(
-      (each) => each.sentUs < untilUs && each.lastSentUs > fromUs && (each.answeredUs ?? untilUs) < untilUs,
-    )
+    failed < CLEAR_SHARE * (failed + succeeded) ||
+    sides.some((side) => (measureFailedShare([batches], side) ?? 0) > NOISY_SHARE)
   )
 }
 
-function narrowScope({ operation, ...source }: OutageScope, spared: readonly OutageScope[]): OutageScope {
-  const isSameSource = ({ flow, client }: OutageScope) => flow === source.flow && client === source.client
-  return {
-    ...(!spared.every(isSameSource) && source),
-    ...(operation && spared.some(isSameSource) && { operation }),
+function measureFailedShare(classes: readonly Batches[], span: Span): number | null {
+  const counts = classes.map((batches) => countRequests(batches, span))
+  const total = (kind: 'failed' | 'succeeded') => counts.reduce((sum, each) => sum + each[kind], 0)
+  return errorFraction(total('succeeded'), total('failed'))
+}
+
+/** Counts the requests that were sent in the span. A batch that reaches beyond it counts in proportion. */
+function countRequests(
+  batches: readonly Batch[],
+  { fromUs, untilUs }: Span,
+): Pick<Batch, 'failed' | 'succeeded'> {
+  const counts = { failed: 0, succeeded: 0 }
+  const first = firstWhere(batches.length, (i) => batches[i]!.lastSentUs >= fromUs)
+  for (let i = first; i < batches.length && batches[i]!.sentUs <= untilUs; i++) {
+    const { sentUs, lastSentUs, failed, succeeded, answeredUs } = batches[i]!
+    const share = (Math.min(lastSentUs, untilUs) - Math.max(sentUs, fromUs) + 1) / (lastSentUs - sentUs + 1)
+    counts.failed += share * failed
+    // A request that had to wait for the end of the span was not served in it.
+    if ((answeredUs ?? untilUs) < untilUs) counts.succeeded += share * succeeded
   }
+  return counts
+}
+
+function narrowScope({ operation, ...source }: OutageScope, spared: readonly OutageScope[]): OutageScope {
+  const isOwn = (other: OutageScope) => isSameSource(source, other)
+  return { ...(!spared.every(isOwn) && source), ...(operation && spared.some(isOwn) && { operation }) }
+}
+
+function isSameSource(a: OutageScope, b: OutageScope): boolean {
+  return a.flow === b.flow && a.client === b.client
 }

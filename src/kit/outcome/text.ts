@@ -67,8 +67,8 @@ export function describeService(outcome: RunOutcome): string {
 }
 
 /** "Outage of 4.0 s for writes of checkout". */
-export function describeOutage(outage: Outage): string {
-  return `Outage of ${formatDuration(outage.durationMs * 1000)}${formatScope(outage)}`
+export function describeOutage(outage: Outage, noun = 'Outage'): string {
+  return `${noun} of ${formatDuration(outage.durationMs * 1000)}${formatScope(outage)}`
 }
 
 function formatScope({ flow, client, operation }: OutageScope): string {

@@ -36,7 +36,12 @@ export function describeClients(
     describeOngoing(ongoing, clients) ?? describeTrouble(clients) ?? describeUncertainty(clients, world)
   if (trouble !== null) return { text: trouble, isOver: false }
   const longest = findLongestOutage(outages)
-  return { text: longest ? `${describeOutage(longest)}, now over` : 'Requests are succeeding', isOver: true }
+  if (longest === undefined) return { text: 'Requests are succeeding', isOver: true }
+  const hasLater = outages.some(({ atMs }) => atMs > longest.atMs + longest.durationMs)
+  return {
+    text: `${describeOutage(longest, hasLater ? 'Longest outage' : 'Outage')}, now over`,
+    isOver: true,
+  }
 }
 
 /** Null if the clients have been without any answer for about as long, which says more. */

@@ -10,15 +10,18 @@ const MIN_SHARE = 0.1
 const RECENT_US = 1_000_000
 
 /**
- * `topics` holds each topic's periods, most severe topic first. A drained backlog ranks last, as do anomalous reads that
- * began before any fault.
+ * `topics` holds each topic's periods, most severe topic first. A backlog ranks last if it has drained or more requests
+ * have failed, as do anomalous reads that began before any fault.
  */
 export function findWorstTopic(
   topics: readonly (readonly HarmGroup[])[],
   faultRows: readonly number[],
 ): readonly HarmGroup[] | undefined {
-  const isMinor = ([first]: readonly HarmGroup[]) =>
-    first!.topic.now?.isOver || (READ_HARMS.includes(first!.topic.id) && first!.row < (faultRows[0] ?? -1))
+  const failed = topics.find(([first]) => first!.topic.id === 'errors')?.[0]?.topic.count ?? 0
+  const isMinor = ([first]: readonly HarmGroup[]) => {
+    const { id, now, count } = first!.topic
+    return now ? now.isOver || count < failed : READ_HARMS.includes(id) && first!.row < (faultRows[0] ?? -1)
+  }
   return topics.find((each) => !isMinor(each)) ?? topics[0]
 }
 

@@ -5,6 +5,7 @@ import type { Example } from './example.ts'
 import { type Moment, NO_HARM, type Reason, type Summary, VIOLATION } from './picture.ts'
 
 const MAX_WORDS = 40
+const SOME_SUCCEED = { text: 'Some requests still succeed', isOver: false }
 
 export interface Worst extends Moment, Pick<Example, 'reason' | 'request'> {
   readonly topic: string
@@ -25,7 +26,7 @@ export function summarize(worst: Worst | null, status: Status | null, clients: S
   const example = { row, atUs, ...(request && { request }) }
   if (now === null || status?.tone !== 'stuck') return { result, reason, now, example }
   // Clients can be served while a part of the system is stuck, because their latest requests avoided it.
-  if (clients!.isOver) return summarize(worst, status, { text: 'Some requests still succeed', isOver: false })
+  if (clients!.isOver) return summarize(worst, status, worst.now?.isOver === false ? worst.now : SOME_SUCCEED)
   if (isCurrent) return { result, reason, now, example }
   const longer = { text: `${now.text}. ${status.text}`, isOver: false }
   const fits = countWords([text, reason?.text ?? '', longer.text]) <= MAX_WORDS - 3
