@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test'
 import { stockLink } from '../../src/document/links/stockLink.ts'
 import { findings } from './axe.ts'
 import { button, component } from './canvas.ts'
-import { expect, openLab, statusOf, test } from './page.ts'
+import { expect, openLab, test } from './page.ts'
 import { DESKTOP, LAPTOP, PHONE } from './screens.ts'
 
 const MIN_CARD_PX = 100
@@ -86,7 +86,7 @@ test.describe('on a phone', () => {
     for (const key of ['Enter', 'Tab', 'ArrowRight', 'Enter']) await page.keyboard.press(key)
     await expect(button(page, 'Faults')).toBeFocused()
     await component(page, 'db').tap()
-    await expect.poll(() => statusOf(page, 'db')).toBe('crashed')
+    await expect(component(page, 'db')).toContainText('crashed')
 
     await button(page, 'Canvas actions').tap()
     await page.getByRole('menuitem', { name: /charts/ }).tap()

@@ -141,7 +141,7 @@ export interface Lab {
    * title form one undo step.
    */
   setStory(story: OwnStory | null, title?: string, isTyping?: boolean): Promise<LabState>
-  /** Seeks to the story's opening event, unless `from` is 'playhead', and resets a question that is still ahead. */
+  /** Seeks to the story's opening event, unless `from` is 'playhead' and the user wrote no question. Resets a question that is ahead. */
   rehearse(from?: 'start' | 'playhead'): Promise<LabState>
   /** Computes a question's answer from the run, using the question's `probe`. Returns null if it has none. */
   probe(question: OwnQuestion): Promise<ProbeResult | null>

@@ -342,9 +342,11 @@ export class Session extends TopologyEditor {
   }
 
   rehearse(from: 'start' | 'playhead' = 'start'): void {
-    const isAhead = from === 'start' || this.playhead.row <= (this.recording.telling.predict?.row ?? -1)
+    // An author's playhead can be past the question, and would give the answer away.
+    const isRewound = from === 'start' || Boolean(this.document.story?.question)
+    const isAhead = isRewound || this.playhead.row <= (this.recording.telling.predict?.row ?? -1)
     if (isAhead && !this.branches.isHanded) this.prediction = UNANSWERED
-    this.seek(from === 'start' ? { to: 'opening' } : this.playhead)
+    this.seek(isRewound ? { to: 'opening' } : this.playhead)
   }
 
   /** Sets the error to display until it is dismissed. Null clears it. */
