@@ -189,10 +189,9 @@ function endAttempt<Memory extends CallerMemory>(
   const why = toResponse(cause)
   const waitUs = nowUs - one.sentUs
   if (isLongestWait(job, waitUs))
-    job.wait = {
-      ...(origin ?? { why: 'call', node: ctx.id, atUs: nowUs, callee: plan.to[one.server]! }),
-      waitUs,
-    }
+    job.wait = origin
+      ? { ...origin, waitUs }
+      : { why: 'call', node: ctx.id, atUs: nowUs, callee: plan.to[one.server]!, waitUs }
   discardAttempt(memory, call, one, ctx)
   if (call.driver !== null) endCall(memory, one, why, ctx)
   // A rejection by a shared rate limit counter is a valid reply, not a failure.
