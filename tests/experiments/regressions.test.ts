@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
+import { listLines } from '../../src/lab/explain/account/picture.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 import { open, play } from '../lab/explain/account/runs.ts'
 import { runExperiment } from './experiment.ts'
@@ -143,6 +144,8 @@ test('jobs that wait for a Kafka broker are not put down to their consumers', as
   await lab.seek({ us: 5_000_000 })
   for (const node of ['kafka-1', 'kafka-2']) await lab.inject({ kind: 'crash', node })
   await lab.seek({ us: 20_000_000 })
-  const { result, reason } = (await lab.account()).summary
-  expect([result.topic, reason.text]).toEqual(['backlog', expect.stringContaining('kafka')])
+  const account = await lab.account()
+  expect(listLines(account).find(({ topic }) => topic === 'backlog').mechanism).toContain('kafka')
+  // More requests have failed than jobs have waited.
+  expect(account.summary.result.topic).toBe('errors')
 })
