@@ -343,7 +343,7 @@ export class Session extends TopologyEditor {
 
   rehearse(from: 'start' | 'playhead' = 'start'): void {
     // An author's playhead can be past the question, and would give the answer away.
-    const isRewound = from === 'start' || Boolean(this.document.story?.question)
+    const isRewound = from === 'start' || Boolean(this.branches.story?.question)
     const isAhead = isRewound || this.playhead.row <= (this.recording.telling.predict?.row ?? -1)
     if (isAhead && !this.branches.isHanded) this.prediction = UNANSWERED
     this.seek(isRewound ? { to: 'opening' } : this.playhead)
