@@ -11,7 +11,7 @@ const QUICK_FILES: readonly string[] = [
   'tests/{architecture,catalog,dataDriven,determinism,suites}.test.ts',
   'tests/docs/pages.test.ts',
   // Module tests, which include the fingerprints and the stored formats
-  'tests/{engine,check,kit,design,document,lab,ui,cli,sims,outcome,paper}/**/*.test.{ts,tsx}',
+  'tests/{engine,check,kit,design,document,lab,ui,cli,sims,outcome,paper,questions}/**/*.test.{ts,tsx}',
   // The core lessons on their own seeds, and fixed bugs of the account
   'tests/stories/core.test.ts',
   'tests/experiments/regressions.test.ts',

@@ -12,6 +12,9 @@ export const catalog: Catalog = {
     order: 20,
   },
   glossary,
+  families: [
+    { id: 'quorum/availability', title: 'Quorum availability', lessons: ['quorum/fast-or-consistent'] },
+  ],
   successors: {
     'quorum/answer-or-refuse': 'quorum/sloppy-quorum',
     'quorum/older-wins': 'multileader/intro',

@@ -139,5 +139,6 @@ export const sim = defineSim<QuorumSystem>({
   },
   measurement: { metrics },
   practice: () => import('./practice.ts').then(({ practice }) => practice),
+  families: () => import('./questions/index.ts').then(({ families }) => families),
   ...withOwn(scenarios, own),
 })

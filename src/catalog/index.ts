@@ -20,6 +20,7 @@ export const CATALOGS: readonly Catalog[] = [
 export const currentLessonId = mergeSuccessors(CATALOGS)
 export const GLOSSARY = mergeGlossary(CATALOGS)
 export const TERMS = GLOSSARY.flatMap(({ terms }) => terms)
+export const FAMILIES = CATALOGS.flatMap(({ families = [] }) => families)
 export const LESSON_TOPICS = Object.entries(BY_PATH)
   .flatMap(([path, { topic }]) =>
     topic === undefined ? [] : [{ ...topic, system: path.split('/').at(-2)! }],

@@ -173,6 +173,7 @@ export {
   withFields,
 } from './story/claims.ts'
 export { clientRows, requestLatencyRow } from './story/clientRows.ts'
+export type { Family } from './story/family.ts'
 export {
   crash,
   cut,

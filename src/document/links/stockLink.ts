@@ -33,7 +33,9 @@ export const DESIGN_SCENARIO = 'load/own'
 /** The design that opens until the user has one of their own. */
 export const SHOP_SCENARIO = 'load/shop'
 
-export const CHALLENGES_LINK = '#/gallery/design'
+export const PRACTICE_LINK = '#/practice'
+
+export const CHALLENGES_LINK = '#/practice/design'
 
 export const PUZZLES_LINK = '#/puzzles'
 

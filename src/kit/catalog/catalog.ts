@@ -10,6 +10,16 @@ export interface Catalog {
   readonly glossary?: readonly Topic[]
   /** Scenario ids appended to other systems' glossary terms, by term id. */
   readonly termStories?: Readonly<Record<string, readonly string[]>>
+  readonly families?: readonly FamilyCard[]
+}
+
+/** A family of generated questions, as the study plan sees it. */
+export interface FamilyCard {
+  readonly id: string
+  /** The topic: "Quorum availability". */
+  readonly title: string
+  /** The lessons that end with one of its questions. The first teaches it, and decides its chapter. */
+  readonly lessons: readonly [string, ...string[]]
 }
 
 interface LessonTopic {

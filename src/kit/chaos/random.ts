@@ -18,3 +18,10 @@ export function createRandomSource(seed: string, stream: string): RandomSource {
 export function drawOne<T>(seed: string, stream: string, offered: readonly T[]): T | undefined {
   return offered[Math.floor(createStreams(seed).draw(stream) * offered.length)]
 }
+
+/** Picks `count` different items, and keeps their order. */
+export function pickSome<T>(random: RandomSource, from: readonly T[], count: number): T[] {
+  const rest = [...from]
+  while (rest.length > count) rest.splice(random.integer(0, rest.length - 1), 1)
+  return rest
+}

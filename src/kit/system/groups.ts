@@ -48,6 +48,7 @@ import type { RingPicture } from '../pictures/ringPicture.ts'
 import type { TablePicture } from '../pictures/tablePicture.ts'
 import type { HoldPicture, TransactionsPicture } from '../pictures/transactionsPicture.ts'
 import type { Sandbox } from '../sandbox/sandbox.ts'
+import type { Family } from '../story/family.ts'
 import type { Practice } from '../story/practice.ts'
 import type { Scenario, ScenarioNode } from '../story/scenario.ts'
 import type { Grammar } from '../topology/grammar.ts'
@@ -96,6 +97,8 @@ export interface SimInfo {
   readonly kit?: ClusterKit
   /** Practice tasks based on the system's stories. Loaded on demand. */
   readonly practice?: () => Promise<readonly Practice[]>
+  /** The families of generated questions. Loaded on demand. */
+  readonly families?: () => Promise<readonly Family[]>
   readonly scenarios: readonly Scenario[]
   /**
    * Additional stories. The registry adds them to `scenarios` when a link or file refers to one of them, or when all

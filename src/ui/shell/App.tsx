@@ -41,6 +41,7 @@ const InterviewPage = lazyView(
   async () => (await import('../features/interview/InterviewPage.tsx')).InterviewPage,
   Waiting,
 )
+const ReviewPage = lazyView(async () => (await import('./pages/ReviewPage.tsx')).ReviewPage, Waiting)
 const SetListPage = lazyView(async () => (await import('./pages/SetListPage.tsx')).SetListPage, Waiting)
 const ReviewDialog = lazyView(async () => (await import('../features/code/ReviewDialog.tsx')).ReviewDialog)
 
@@ -61,7 +62,7 @@ export function App({ workspace }: { workspace: Workspace }) {
 }
 
 /**
- * Renders the page for the current route. The audience window and incident pages omit the lab's shortcuts, menus and
+ * Renders the page for the current route. The audience window, incidents and questions omit the lab's shortcuts, menus and
  * dialogs. A replay page renders those itself.
  */
 function Routed({ route, entry }: { route: Route; entry: string }) {
@@ -88,6 +89,7 @@ function Routed({ route, entry }: { route: Route; entry: string }) {
       replay: 'Replay · ',
       interview: 'Mock interview · ',
       diagnose: 'Diagnose an incident · ',
+      review: 'Questions · ',
     }
     document.title = `${own[route.page]}Netsplit`
   }, [route.page, title, isSpeaker, isHome])
@@ -98,6 +100,8 @@ function Routed({ route, entry }: { route: Route; entry: string }) {
         <ReplayPage key={entry} query={route.query} />
       ) : route.page === 'diagnose' ? (
         <DiagnosePage key={entry} path={route.path} />
+      ) : route.page === 'review' ? (
+        <ReviewPage key={entry} path={route.path} />
       ) : (
         <Page route={route} isHome={isHome} />
       )}

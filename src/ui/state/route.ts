@@ -18,7 +18,7 @@ export type Route =
   | { readonly page: 'set'; readonly link: string }
   | { readonly page: 'replay'; readonly query: string }
   /** `path` is the rest of the URL after the page name. */
-  | { readonly page: 'diagnose' | 'interview'; readonly path: string }
+  | { readonly page: 'diagnose' | 'interview' | 'review'; readonly path: string }
 
 export function routeOf(hash: string): Route {
   const [, page, at = ''] = /^#\/(gallery|glossary|audience|work|design|puzzles)(?:\/(.*))?$/.exec(hash) ?? []
@@ -29,9 +29,9 @@ export function routeOf(hash: string): Route {
   if (page === 'design') return { page }
   if (page === 'puzzles') return { page, chapter: at || null }
   if (/^#\/set(\?|$)/.test(hash)) return { page: 'set', link: hash }
-  const [, name, rest = ''] = /^#\/(replay|diagnose|interview)([/?].*)?$/.exec(hash) ?? []
+  const [, name, rest = ''] = /^#\/(replay|diagnose|interview|review)([/?].*)?$/.exec(hash) ?? []
   if (name === 'replay') return { page: name, query: rest.slice(1) }
-  if (name === 'diagnose' || name === 'interview') return { page: name, path: rest }
+  if (name === 'diagnose' || name === 'interview' || name === 'review') return { page: name, path: rest }
   return { page: 'lab', text: hash === '' || hash === '#' || hash === '#/' ? null : hash }
 }
 

@@ -18,6 +18,7 @@ import type { Result } from '../../../kit/util/result.ts'
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 import { loadRandomDesigns } from '../batch/anyCluster.ts'
 import { generateIncident } from '../diagnose/generate.ts'
+import { generateQuestion } from '../questions/generate.ts'
 import { runAttempt } from '../search/attempt.ts'
 import { reportNothing } from '../search/effort.ts'
 import { PREVIOUS_ATTEMPT } from '../search/exercise.ts'
@@ -77,6 +78,7 @@ export class SearchHost {
   private async dispatch(sims: readonly Sim[], task: Task): Promise<Result<unknown>> {
     if (task.name === 'options') return listOptions(sims, task.subject)
     if (task.name === 'incident') return generateIncident(sims, task)
+    if (task.name === 'question') return generateQuestion(this.registry, task)
     if (task.name === 'submission') return readSubmission(sims, task.exercise, task.source)
     if (task.name === 'hiddenState') {
       const { document } = task.subject
@@ -146,6 +148,7 @@ function readSubmission(sims: readonly Sim[], exercise: string, source: string):
 
 async function loadSystem(registry: Registry, task: Task): Promise<readonly Sim[]> {
   if (task.name === 'incident') return registry.of(task.system)
+  if (task.name === 'question') return []
   if (task.name === 'challenge') return registry.of(task.challenge)
   if (task.name === 'submission') return registry.of(task.exercise)
   if ('design' in task) return registry.of(task.design.challenge)

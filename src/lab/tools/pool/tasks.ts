@@ -7,6 +7,7 @@ import type { TrialResult } from '../../../kit/challenge/grader.ts'
 import type { CodeProblem } from '../../../kit/code/program.ts'
 import type { Incident, IncidentId } from '../diagnose/incident.ts'
 import type { GradeRequest, Scorecard } from '../grade/types.ts'
+import type { Question, QuestionId } from '../questions/question.ts'
 import type { Meter } from '../search/replay.ts'
 import type { NeededAttempt, Recheck } from '../search/safer.ts'
 import type { Budget } from '../search/space.ts'
@@ -86,6 +87,7 @@ export interface Tasks {
     readonly args: IncidentId
     readonly reply: Incident
   }
+  readonly question: { readonly args: QuestionId; readonly reply: Question }
   readonly challenge: { readonly args: { readonly challenge: string }; readonly reply: ChallengeBrief | null }
   /** Lists the titles of the runs needed to grade this design. */
   readonly trials: { readonly args: { readonly design: GradeRequest }; readonly reply: readonly string[] }

@@ -56,7 +56,7 @@ export function Header({ onDesign, section = null, title, progress = null, menu,
   )
   return (
     <>
-      <PageBar section={isCode ? 'Code' : section} title={heading} onDesign={onDesign}>
+      <PageBar section={isCode ? 'Practice' : section} title={heading} onDesign={onDesign}>
         {children}
         <button type="button" className="btn page-label" onClick={() => openDialog(workspace, 'share')}>
           Share

@@ -2,22 +2,26 @@
 
 import { FolderOpen, Search } from 'lucide-react'
 import { useState } from 'react'
-import { stockLink } from '../../../document/links/stockLink.ts'
+import { PRACTICE_LINK, stockLink } from '../../../document/links/stockLink.ts'
 import { formatShortcut } from '../../base/keys.ts'
 import { lazyView } from '../../base/lazy.ts'
-import { useCodeLink } from '../../state/code/lastExercise.ts'
 import { DESIGN_LINK, MY_WORK_LINK } from '../../state/work/myWork.ts'
-import { useWorkspace } from '../../state/workspace.ts'
+import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { Logo } from './Logo.tsx'
 import { StorageAlert } from './WorkAlerts.tsx'
 import './pageBar.css'
 
 const SandboxLinks = lazyView(async () => (await import('./SandboxLinks.tsx')).SandboxLinks)
 
-const SECTIONS = { Learn: '#/gallery', Sandbox: stockLink('raft/sandbox-2'), Design: DESIGN_LINK }
+const SECTIONS = {
+  Learn: '#/gallery',
+  Practice: PRACTICE_LINK,
+  Sandbox: stockLink('raft/sandbox-2'),
+  Design: DESIGN_LINK,
+}
 
 interface Props {
-  readonly section?: keyof typeof SECTIONS | 'Code' | 'My work' | null
+  readonly section?: keyof typeof SECTIONS | 'My work' | null
   /** Replaces the Design link's navigation, to return to the design on screen. */
   readonly onDesign?: (() => void) | undefined
   readonly title?: React.ReactNode
@@ -28,11 +32,11 @@ interface Props {
 export function PageBar({ section = 'Learn', title: heading, onDesign, children }: Props) {
   const { view } = useWorkspace()
   const [isHovered, setHovered] = useState(false)
-  const links = { ...SECTIONS, Code: useCodeLink() }
-  const link = (title: keyof typeof links) => (
+  const isCode = useLabPart(({ code }) => code !== null) && section === 'Practice'
+  const link = (title: keyof typeof SECTIONS) => (
     <a
       className="btn"
-      href={links[title]}
+      href={SECTIONS[title]}
       aria-current={title === section || undefined}
       onClick={(event) => {
         setHovered(false)
@@ -54,6 +58,7 @@ export function PageBar({ section = 'Learn', title: heading, onDesign, children 
           </a>
           <nav aria-label="Sections">
             {link('Learn')}
+            {link('Practice')}
             <div
               onPointerEnter={({ pointerType }) => setHovered(pointerType === 'mouse')}
               onPointerLeave={() => setHovered(false)}
@@ -62,7 +67,6 @@ export function PageBar({ section = 'Learn', title: heading, onDesign, children 
               {isHovered && section !== 'Sandbox' && <SandboxLinks onFollow={() => setHovered(false)} />}
             </div>
             {link('Design')}
-            {link('Code')}
           </nav>
         </div>
         <div className="bar-title">{heading}</div>
@@ -87,7 +91,7 @@ export function PageBar({ section = 'Learn', title: heading, onDesign, children 
           )}
         </div>
       </header>
-      <StorageAlert needsDocuments={section === 'My work' || section === 'Design' || section === 'Code'} />
+      <StorageAlert needsDocuments={section === 'My work' || section === 'Design' || isCode} />
     </>
   )
 }

@@ -38,10 +38,12 @@ interface Props {
   readonly tool?: string
   /** Drawn below each side of a comparison. */
   readonly footer?: (isOther: boolean) => ReactNode
+  /** Leaves parts of the frame out of the picture. */
+  readonly trim?: (frame: Frame) => Frame
   readonly children?: ReactNode
 }
 
-export const StageView = memo(function StageView({ handlers, ref, tool, footer, children }: Props) {
+export const StageView = memo(function StageView({ handlers, ref, tool, footer, trim, children }: Props) {
   const selecting = useSelectingHandlers()
   const own = handlers ?? selecting
   const isShared = useLabPart(sharesActions)
@@ -57,7 +59,7 @@ export const StageView = memo(function StageView({ handlers, ref, tool, footer, 
           <SideBySide footer={footer}>
             {(frame, isOther) => (
               <Figure
-                frame={frame}
+                frame={trim?.(frame) ?? frame}
                 isCompared={isOther}
                 handlers={isOther ? shared : own}
                 selected={isOther && selected?.kind === 'message' ? null : selected}

@@ -1,0 +1,14 @@
+// A generated question, as the page receives it.
+
+export interface QuestionId {
+  readonly family: string
+  readonly seed: string
+}
+
+export interface Question extends QuestionId {
+  readonly version: number
+  /** A link to the run. Its story has the question, the options and the measured answer. */
+  readonly link: string
+  readonly script: readonly string[]
+  readonly unusedParts: readonly string[]
+}
