@@ -4,13 +4,13 @@ export interface Chapter {
   readonly title: string
   /** Scenario ids. */
   readonly lessons: readonly string[]
-  /** The exercise that ends the chapter. */
-  readonly task: {
+  /** The puzzle or design challenge that ends the chapter. */
+  readonly capstone: {
     readonly title: string
     readonly scenario: string
-    /** One of the scenario's practice tasks. Omit it for a design challenge. */
-    readonly practice?: string
-    /** The chapter's task in an earlier release. Having solved it still counts. */
+    /** One of the scenario's puzzles. Omit it for a design challenge. */
+    readonly puzzle?: string
+    /** The chapter's capstone in an earlier release. Having solved it still counts. */
     readonly replaces?: string
   }
 }
@@ -25,10 +25,10 @@ export const CHAPTERS: readonly Chapter[] = [
       'hashing/intro-2',
       'transactions/2pc-vs-saga-2',
     ],
-    task: {
+    capstone: {
       title: 'Lose an acknowledged write',
       scenario: 'replication/acked-and-lost',
-      practice: 'lose-a-write',
+      puzzle: 'lose-a-write',
     },
   },
   {
@@ -41,7 +41,7 @@ export const CHAPTERS: readonly Chapter[] = [
       'load/stays-down',
       'load/hanging-friend',
     ],
-    task: { title: 'A home page that stays up', scenario: 'load/home-page' },
+    capstone: { title: 'A home page that stays up', scenario: 'load/home-page' },
   },
   {
     title: 'Caching and sharding',
@@ -53,7 +53,7 @@ export const CHAPTERS: readonly Chapter[] = [
       'hashing/celebrity',
       'hashing/latest-posts',
     ],
-    task: { title: 'A news feed', scenario: 'load/timelines', replaces: 'load/url-shortener' },
+    capstone: { title: 'A news feed', scenario: 'load/timelines', replaces: 'load/url-shortener' },
   },
   {
     title: 'Replication and quorums',
@@ -66,7 +66,7 @@ export const CHAPTERS: readonly Chapter[] = [
       'multileader/intro',
       'multileader/cart',
     ],
-    task: { title: 'Cause a write conflict', scenario: 'quorum/conflict-at-heal', practice: 'two-carts' },
+    capstone: { title: 'Cause a write conflict', scenario: 'quorum/conflict-at-heal', puzzle: 'two-carts' },
   },
   {
     title: 'Consensus and coordination',
@@ -80,7 +80,7 @@ export const CHAPTERS: readonly Chapter[] = [
       'gossip/intro-2',
       'gossip/slow-or-dead',
     ],
-    task: { title: 'A job that runs on one server', scenario: 'load/singleton-job' },
+    capstone: { title: 'A job that runs on one server', scenario: 'load/singleton-job' },
   },
   {
     title: 'Transactions',
@@ -91,7 +91,7 @@ export const CHAPTERS: readonly Chapter[] = [
       'transactions/one-says-no',
       'transactions/unknown-payment',
     ],
-    task: { title: 'A payment system', scenario: 'load/charges', replaces: 'load/payments' },
+    capstone: { title: 'A payment system', scenario: 'load/charges', replaces: 'load/payments' },
   },
   {
     title: 'Events and messaging',
@@ -104,7 +104,7 @@ export const CHAPTERS: readonly Chapter[] = [
       'kafka/rebalance',
       'transactions/no-conductor-2',
     ],
-    task: { title: 'A job queue', scenario: 'load/job-queue' },
+    capstone: { title: 'A job queue', scenario: 'load/job-queue' },
   },
   {
     title: 'Famous outages',
@@ -116,7 +116,7 @@ export const CHAPTERS: readonly Chapter[] = [
       'load/outage-gitlab-2017',
       'kafka/outage-jepsen-2013',
     ],
-    task: { title: 'A flash sale', scenario: 'load/flash-sale' },
+    capstone: { title: 'A flash sale', scenario: 'load/flash-sale' },
   },
 ]
 

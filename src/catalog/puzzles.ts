@@ -1,4 +1,4 @@
-// The campaign, in order. Each puzzle is a practice task of its scenario.
+// The campaign, in order. Each puzzle is defined in its system's `practice.ts`.
 
 export interface PuzzleCard {
   readonly scenario: string

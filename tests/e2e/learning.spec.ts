@@ -39,7 +39,9 @@ test('a course leads from one story to the next, and what was played is marked a
   await expect(page.getByRole('link', { name: 'Continue · Raft' })).toBeVisible()
 })
 
-test('progress from an earlier release continues with the chapter task, which leads on', async ({ page }) => {
+test('progress from an earlier release continues with the chapter puzzle, which leads on', async ({
+  page,
+}) => {
   await page.addInitScript(() => {
     const ids =
       'raft/intro replication/cap-intro replication/sync-vs-async hashing/intro-2 transactions/2pc-vs-saga'
@@ -52,7 +54,7 @@ test('progress from an earlier release continues with the chapter task, which le
     })
   })
   await page.goto('./')
-  await page.getByRole('link', { name: /^Continue · Practice/ }).click()
+  await page.getByRole('link', { name: /^Continue · Puzzle/ }).click()
   await expect(page.getByRole('link', { name: 'Skip to the next chapter' })).toBeVisible()
   await page.evaluate(async () => {
     await window.netsplit.lab.seek({ us: 440_000 })
@@ -64,7 +66,7 @@ test('progress from an earlier release continues with the chapter task, which le
   await expect(page).toHaveURL(/load\/busy/)
   await settled(page)
   await page.getByRole('link', { name: 'Netsplit home' }).click()
-  await expect(page.getByText('5 of 50 lessons, 1 of 8 tasks')).toBeVisible()
+  await expect(page.getByText('5 of 50 lessons, 1 of 8 puzzles and challenges')).toBeVisible()
 })
 
 test('progress is erased, brought back, saved and loaded', async ({ page }) => {
@@ -110,7 +112,7 @@ test('without storage the gallery says so, and offers a file', async ({ page }) 
   await expect(page.getByRole('button', { name: 'Save progress' })).toBeVisible()
 })
 
-test('a link to an unknown practice task opens the lesson', async ({ page }) => {
+test('a link to an unknown puzzle opens the lesson', async ({ page }) => {
   await page.goto('./#/replication/acked-and-lost?dice=2&practice=nothing')
   await expect(page.locator('.lesson-next')).toBeVisible()
 })

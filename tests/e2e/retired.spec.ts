@@ -1,4 +1,4 @@
-// Retired lessons and challenges still open and lead to their successors, which offer their practice tasks.
+// Retired lessons and challenges still open and lead to their successors, which offer their puzzles.
 
 import { expect, labState, openLab, press, test } from './page.ts'
 
@@ -12,18 +12,18 @@ test('a retired lesson leads to its successor, in another system too', async ({ 
   await expect.poll(() => scenarioOf(page)).toBe('multileader/intro')
 })
 
-test('a lesson offers the tasks of the lessons that it replaced, and they lead back to it', async ({
+test('a lesson offers the puzzles of the lessons that it replaced, and they lead back to it', async ({
   page,
 }) => {
   await openLab(page, '#/transactions/deadlock-found')
   await page.evaluate(() => window.netsplit.lab.predict('skip').then(() => {}))
-  const offer = page.getByRole('link', { name: 'Practice' })
+  const offer = page.getByRole('link', { name: 'Try a puzzle' })
   await expect(async () => {
     if (!(await offer.isVisible())) await press(page, 'ArrowRight')
     await expect(offer).toBeVisible({ timeout: 500 })
   }).toPass({ intervals: [0] })
   await offer.click()
-  await expect(page.getByRole('heading', { name: 'Practice' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Puzzle' })).toBeVisible()
   expect(await labState(page)).toMatchObject({
     task: 'no-deadlock',
     scenario: { id: 'transactions/deadlock' },

@@ -1,7 +1,7 @@
 // The page reports success only for what is stored, and opens what was stored as it stands.
 
 import type { Page } from '@playwright/test'
-import { practiceLink, stockLink } from '../../src/document/links/stockLink.ts'
+import { puzzleLink, stockLink } from '../../src/document/links/stockLink.ts'
 import { createRecord, toWorkFile } from '../../src/ui/state/work/record.ts'
 import { findings } from './axe.ts'
 import { button, component, field } from './canvas.ts'
@@ -191,7 +191,7 @@ test('a rerun is labeled, and Back returns to the user’s run', async ({ page }
 test('someone else’s solution is not progress, even in a chapter’s task', async ({ page }) => {
   const readTasks = () =>
     page.evaluate(() => JSON.parse(localStorage['netsplit.progress'] ?? '{}').tasks ?? [])
-  await openLab(page, practiceLink('replication/acked-and-lost', 'lose-a-write'))
+  await openLab(page, puzzleLink('replication/acked-and-lost', 'lose-a-write'))
   await expect(button(page, 'See what happens')).toBeVisible()
   const solution = await page.evaluate(async () => {
     const { lab } = window.netsplit

@@ -20,7 +20,7 @@ import {
 const CURRENT = SIMS.flatMap(({ scenarios }) => scenarios)
   .filter(({ isRetired }) => !isRetired)
   .map(({ id }) => id)
-const FIRST_TASK = 'replication/acked-and-lost:lose-a-write'
+const FIRST_PUZZLE = 'replication/acked-and-lost:lose-a-write'
 
 function afterLessons(count: number): Progress {
   return CORE_LESSONS.slice(0, count).reduce((all, id) => recordOutcome(all, id, 'played'), EMPTY_PROGRESS)
@@ -40,15 +40,15 @@ test('no lesson comes before the one that it builds on', () => {
   expect(lessons.filter(({ id, after = id }) => place(id) < place(after)).map(({ id }) => id)).toEqual([])
 })
 
-test.each(CHAPTERS)('$title leads through its task to the next chapter', async (chapter) => {
-  const { scenario, practice } = chapter.task
+test.each(CHAPTERS)('$title leads through its capstone to the next chapter', async (chapter) => {
+  const { scenario, puzzle } = chapter.capstone
   const task = findStepAfter(chapter.lessons.at(-1)!)!
   expect(task.link).toContain(scenario)
   expect(findStepAfter(task.id)?.id).toBe(CHAPTERS[CHAPTERS.indexOf(chapter) + 1]?.lessons[0])
   const lab = createLocalLab(SIMS)
   await lab.open(scenario)
-  if (practice === undefined) expect((await lab.challenge())?.id).toBe(scenario)
-  else expect((await lab.practice())?.tasks.map(({ id }) => id)).toContain(practice)
+  if (puzzle === undefined) expect((await lab.challenge())?.id).toBe(scenario)
+  else expect((await lab.practice())?.tasks.map(({ id }) => id)).toContain(puzzle)
 })
 
 test('a retired lesson has a current successor, and an appendix lesson has no next step', () => {
@@ -65,12 +65,12 @@ test('a retired lesson has a current successor, and an appendix lesson has no ne
 test('Continue opens the first unfinished step, and defers skipped tasks', () => {
   const resume = (progress: Progress) => findStepToResume(progress)?.id
   expect(resume(EMPTY_PROGRESS)).toBe(CORE_LESSONS[0])
-  expect(resume(afterLessons(5))).toBe(FIRST_TASK)
-  expect(resume(recordTask(afterLessons(5), FIRST_TASK))).toBe(CORE_LESSONS[5])
+  expect(resume(afterLessons(5))).toBe(FIRST_PUZZLE)
+  expect(resume(recordTask(afterLessons(5), FIRST_PUZZLE))).toBe(CORE_LESSONS[5])
   expect(resume(afterLessons(6))).toBe(CORE_LESSONS[6])
   const all = afterLessons(CORE_LESSONS.length)
-  const tasks = STEPS.filter(({ kind }) => kind === 'task').map(({ id }) => id)
-  expect(resume(recordTask(all, tasks.at(-1)!))).toBe(FIRST_TASK)
+  const tasks = STEPS.filter(({ kind }) => kind !== 'lesson').map(({ id }) => id)
+  expect(resume(recordTask(all, tasks.at(-1)!))).toBe(FIRST_PUZZLE)
   expect(resume({ ...all, tasks })).toBeUndefined()
 })
 
@@ -83,13 +83,15 @@ test.each([
 })
 
 test('solved tasks survive later lessons and a round trip through a file', () => {
-  const progress = recordOutcome(recordTask(EMPTY_PROGRESS, FIRST_TASK), 'raft/intro', 'right')
-  expect(parse(serialize(progress))?.tasks).toEqual([FIRST_TASK])
+  const progress = recordOutcome(recordTask(EMPTY_PROGRESS, FIRST_PUZZLE), 'raft/intro', 'right')
+  expect(parse(serialize(progress))?.tasks).toEqual([FIRST_PUZZLE])
   expect(parse('{"netsplit":"progress","version":1,"tasks":[7,"a/b"]}')?.tasks).toEqual(['a/b'])
 })
 
 test('a solved task still counts after its chapter gets a new one', () => {
-  const solved = STEPS.filter(({ kind, id }) => kind === 'task' && id !== 'load/charges').map(({ id }) => id)
+  const solved = STEPS.filter(({ kind, id }) => kind !== 'lesson' && id !== 'load/charges').map(
+    ({ id }) => id,
+  )
   const progress = { ...afterLessons(CORE_LESSONS.length), tasks: solved }
   expect(findStepToResume(progress)?.id).toBe('load/charges')
   expect(findStepToResume(recordTask(progress, 'load/payments'))).toBeNull()

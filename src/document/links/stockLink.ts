@@ -12,9 +12,9 @@ export function stockLink(scenario: string, seed: string | null = null, dice: Di
   return `#/${scenario}?${seeded}dice=${dice}${scenario.startsWith('load/') ? `&grammar=${LATEST_GRAMMAR}` : ''}`
 }
 
-/** The link that starts one of a scenario's practice tasks. */
-export function practiceLink(scenario: string, task: string): string {
-  return `${stockLink(scenario)}&practice=${task}`
+/** The link that starts one of a scenario's puzzles. */
+export function puzzleLink(scenario: string, puzzle: string): string {
+  return `${stockLink(scenario)}&practice=${puzzle}`
 }
 
 /** The link to a scenario with one protocol rule disabled from the start. */
@@ -39,7 +39,7 @@ export const CHALLENGES_LINK = '#/practice/design'
 
 export const PUZZLES_LINK = '#/puzzles'
 
-/** The task id of every puzzle that a user sets. */
+/** The id of every puzzle that a user sets. */
 export const OWN_PUZZLE = 'own'
 
 /**

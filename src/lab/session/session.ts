@@ -233,7 +233,7 @@ export class Session extends TopologyEditor {
   async practise(task: string): Promise<void> {
     const { openPuzzle } = await import('./practice/practice.ts')
     const document = await openPuzzle(this.recording, task)
-    if (document === null) return this.refuse(`${this.document.scenario} has no task ${task}`, task)
+    if (document === null) return this.refuse(`${this.document.scenario} has no puzzle ${task}`, task)
     this.open({ document, problem: null }, task)
   }
 

@@ -4,8 +4,8 @@ import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 
 /**
- * Returns the action that switches to or from the variant. Null if the scenario has no variant, or during a practice
- * task, because the variant would reveal the answer.
+ * Returns the action that switches to or from the variant. Null if the scenario has no variant, or during a puzzle,
+ * because the variant would reveal the answer.
  */
 export function contrastAction({ lab, player }: Workspace): Action | null {
   const { scenario, isContrast, task } = lab.getState()

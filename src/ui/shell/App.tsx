@@ -28,7 +28,7 @@ import { Trouble } from './Trouble.tsx'
 
 const Waiting = () => <Loading text="Loading the page…" />
 const Gallery = lazyView(async () => (await import('../features/gallery/Gallery.tsx')).Gallery, Waiting)
-const Campaign = lazyView(async () => (await import('../features/practice/Campaign.tsx')).Campaign, Waiting)
+const Campaign = lazyView(async () => (await import('../features/puzzle/Campaign.tsx')).Campaign, Waiting)
 const MyWork = lazyView(async () => (await import('../features/work/MyWork.tsx')).MyWork, Waiting)
 const Glossary = lazyView(async () => (await import('../features/glossary/Glossary.tsx')).Glossary, Waiting)
 const AudiencePage = lazyView(async () => (await import('./pages/AudiencePage.tsx')).AudiencePage, Waiting)

@@ -44,8 +44,8 @@ let latest = 0
 /** Matches the link of a custom cluster that has not been edited yet. */
 const UNEDITED_CLUSTER_LINK = /\/own(\?dice=\d+(&grammar=\d+)?)?$/
 
-/** Matches the parameter that `practiceLink` adds. */
-const PRACTICE_PARAMETER = /&practice=([\w-]+)/
+/** Matches the parameter that `puzzleLink` adds. */
+const PUZZLE_PARAMETER = /&practice=([\w-]+)/
 
 const SANDBOX = /^#\/\w+\/(sandbox|versus)/
 
@@ -78,14 +78,14 @@ export async function openLink(workspace: Workspace, text: string, opening: Open
     isStored,
     foldsLiveChanges: isRewound,
   }
-  let state = await lab.open(text.replace(PRACTICE_PARAMETER, ''), { ...request, ...(board && { board }) })
+  let state = await lab.open(text.replace(PUZZLE_PARAMETER, ''), { ...request, ...(board && { board }) })
   if (state.session === session || state.status !== 'ready' || state.trouble?.isDamaged) {
     if (mine === latest) keepSession(workspace, opening)
     return state
   }
   const see = visit?.see ?? readViewParameters(text)
   if (mine === latest && isRewound) state = await lab.seek({ to: 'opening' })
-  if (mine === latest && !visit) state = await startTask(lab, text, state)
+  if (mine === latest && !visit) state = await startPuzzle(lab, text, state)
   if (mine === latest) state = await restoreTrial(lab, see, state)
   // A built-in lesson is the only run that can do without the user's documents.
   if (state.isSandbox || state.isHanded || state.isOwnStory) await loadMyWork()
@@ -148,13 +148,13 @@ function applyView(
   })
 }
 
-async function startTask(lab: Workspace['lab'], text: string, state: LabState): Promise<LabState> {
-  const task = PRACTICE_PARAMETER.exec(text)?.[1]
-  if (task === undefined || state.trouble !== null) return state
+async function startPuzzle(lab: Workspace['lab'], text: string, state: LabState): Promise<LabState> {
+  const puzzle = PUZZLE_PARAMETER.exec(text)?.[1]
+  if (puzzle === undefined || state.trouble !== null) return state
   const { tasks } = await lab.practice()
   const isStillOpen = lab.getState().session === state.session
-  const exists = tasks.some(({ id, scenario }) => id === task && scenario === state.scenario.id)
-  return isStillOpen && exists ? lab.practise(task) : state
+  const exists = tasks.some(({ id, scenario }) => id === puzzle && scenario === state.scenario.id)
+  return isStillOpen && exists ? lab.practise(puzzle) : state
 }
 
 /** Shows a linked run as the trial that it came from, unless the lesson now has a different run under that option. */

@@ -19,7 +19,7 @@ const NAMES: Readonly<Record<keyof Allowance, readonly [one: string, several: st
 }
 /** The id of the intervention that leaves manual mode after an attack has been replayed against a fix. */
 export const END_OF_REPLAY = 'replayed'
-export const CHANGED_START = 'Something that belongs to the task was changed.'
+export const CHANGED_START = 'Something that belongs to the puzzle was changed.'
 const KINDS = Object.keys(NAMES) as readonly (keyof Allowance)[]
 
 interface Usage {
@@ -51,7 +51,7 @@ export function measureUsage(
     return { mine, left, excess: CHANGED_START }
   const kind = KINDS.find((each) => used[each] > (allowed[each] ?? 0))
   const excess =
-    kind && `That takes ${usageText(kind, used[kind])}, and the task allows ${allowed[kind] ?? 'none'}.`
+    kind && `That takes ${usageText(kind, used[kind])}, and the puzzle allows ${allowed[kind] ?? 'none'}.`
   return { mine, left, excess: excess ?? null }
 }
 

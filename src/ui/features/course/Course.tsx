@@ -9,7 +9,7 @@ import { PUZZLES_LINK, stockLink } from '../../../document/links/stockLink.ts'
 import { Thumb } from '../../figures/thumbs/Thumb.tsx'
 import { countOf, type Progress } from '../../state/progress/progress.ts'
 import { useProgress } from '../progress/useProgress.ts'
-import { findStepToResume, isDone, listSteps, STEPS, type Step, taskStep } from './steps.ts'
+import { capstoneStep, findStepToResume, isDone, listSteps, STEPS, type Step } from './steps.ts'
 import './course.css'
 
 /** `children` are shown below the chapters. */
@@ -27,7 +27,7 @@ export function Course({ children }: { readonly children: React.ReactNode }) {
             </h3>
             {index === 0 && <Cards chapter={chapter} progress={progress} />}
             <ol className="chapter-steps">
-              {(index === 0 ? [taskStep(chapter.task)] : listSteps(chapter)).map((step) => (
+              {(index === 0 ? [capstoneStep(chapter.capstone)] : listSteps(chapter)).map((step) => (
                 <li key={step.id}>
                   <a href={step.link} data-kind={step.kind} aria-current={step.id === next?.id && 'step'}>
                     <Mark kind={step.kind} isComplete={isDone(step, progress)} />
@@ -55,7 +55,7 @@ function Header({ progress, next }: { progress: Progress; next: Step | null }) {
         The course
       </h2>
       <p className="soft">
-        {`${lessons} of ${CORE_LESSONS.length} lessons, ${done - lessons} of ${CHAPTERS.length} tasks`}
+        {`${lessons} of ${CORE_LESSONS.length} lessons, ${done - lessons} of ${CHAPTERS.length} puzzles and challenges`}
       </p>
       <div className="course-meter" aria-hidden>
         {STEPS.map((step) => (
@@ -112,7 +112,7 @@ function Exercises({ chapter, progress }: { chapter: Chapter; progress: Progress
     <li key={id}>
       <a href={stockLink(id)} className="soft" data-kind="exercise" title={blurb}>
         {progress.tasks?.includes(id) ? (
-          <Mark kind="task" isComplete />
+          <Mark kind="challenge" isComplete />
         ) : (
           <Code className="step-mark" size={18} aria-hidden />
         )}
@@ -125,6 +125,6 @@ function Exercises({ chapter, progress }: { chapter: Chapter; progress: Progress
 function Mark({ kind, isComplete }: { kind: Step['kind']; isComplete: boolean }) {
   if (isComplete)
     return <CircleCheck className="step-mark step-done" size={18} role="img" aria-label="Done:" />
-  const Icon = kind === 'task' ? Flag : Circle
+  const Icon = kind === 'lesson' ? Circle : Flag
   return <Icon className="step-mark" size={18} aria-hidden />
 }

@@ -1,4 +1,4 @@
-// The link from a chapter's task to the next chapter. It also records that the task was solved.
+// The link from a chapter's capstone to the next chapter. It also records that the capstone was solved.
 
 import { useEffect } from 'react'
 import { recordTask } from '../../state/progress/progress.ts'
@@ -7,16 +7,16 @@ import { useLabPart } from '../../state/workspace.ts'
 import { COURSE_LINK, findStepAfter, STEPS } from './steps.ts'
 import './nextChapter.css'
 
-/** Returns the id of the chapter task that is open, or null. Interview candidates are not taking the course. */
-export function useChapterTask(): string | null {
+/** Returns the id of the capstone that is open, or null. Interview candidates are not taking the course. */
+export function useCapstone(): string | null {
   return useLabPart(({ scenario, task, isHanded }) => {
     const id = task === null ? scenario.id : `${scenario.id}:${task}`
-    return !isHanded && STEPS.some((step) => step.kind === 'task' && step.id === id) ? id : null
+    return !isHanded && STEPS.some((step) => step.kind !== 'lesson' && step.id === id) ? id : null
   })
 }
 
 export function NextChapter({ isSolved = false }: { readonly isSolved?: boolean }) {
-  const id = useChapterTask()
+  const id = useCapstone()
   useEffect(() => {
     if (isSolved && id !== null) updateProgress((progress) => recordTask(progress, id))
   }, [id, isSolved])

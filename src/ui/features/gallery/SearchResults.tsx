@@ -18,7 +18,7 @@ export function SearchResults({ found, places: { named, others } }: Props) {
     <>
       <Places title="Go to" places={named} />
       <Groups found={found} />
-      <Places title="Practice" places={others} />
+      <Places title="Pages and puzzles" places={others} />
     </>
   )
 }

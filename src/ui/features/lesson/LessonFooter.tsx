@@ -18,9 +18,9 @@ import { setListPosition } from '../../state/setList/position.ts'
 import { useLabPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { LessonText } from '../glossary/LessonText.tsx'
 import { PredictionVerdict } from '../panels/Result.tsx'
-import { PracticeButton } from '../practice/PracticeButton.tsx'
 import { Caption, StepTransport } from '../transport/Transport.tsx'
 import { moveInLesson } from './navigation.ts'
+import { PuzzleButton } from './PuzzleButton.tsx'
 import { useCompletion } from './useCompletion.ts'
 
 const NextLessonLabel = lazyView(
@@ -75,7 +75,7 @@ export function LessonFooter({
       canGoOn={!isHeld && (!isLast || place?.nextTitle !== null)}
       isNextSecondary={isHeld || (isQuestion && hasOptions)}
       nextRef={nextRef}
-      followUps={isLast && phase !== 'followUp' && ending === null && <PracticeButton />}
+      followUps={isLast && phase !== 'followUp' && ending === null && <PuzzleButton />}
       nextLabel={
         isOwnEnd ? (
           <span>{ending.label}</span>

@@ -11,7 +11,7 @@ function findNext(id: string): { readonly link: string; readonly label: string }
   if (successor !== id) return { link: stockLink(successor), label: 'Open the new lesson' }
   const step = findStepAfter(id)
   if (step === null) return { link: `#/gallery/${id.split('/')[0]}`, label: 'All lessons' }
-  return { link: step.link, label: step.kind === 'lesson' ? 'Next lesson' : 'Chapter task' }
+  return { link: step.link, label: step.kind === 'lesson' ? 'Next lesson' : `Chapter ${step.kind}` }
 }
 
 export function findNextLessonLink(storyId: string): string {

@@ -27,7 +27,7 @@ export function RunSettings() {
 
 function VariantSection() {
   const { scenario, isContrast, task } = useLab()
-  // The variant would give away the solution to a practice task.
+  // The variant would give away the solution to a puzzle.
   if (scenario.contrast === null || task !== null) return null
   return (
     <section aria-labelledby="contrast-title">

@@ -1,28 +1,27 @@
-// Where the player can go from a puzzle or a practice task.
+// Where the player can go from a puzzle.
 
 import { PUZZLES } from '../../../catalog/puzzles.ts'
 import { PUZZLES_LINK, stockLink } from '../../../document/links/stockLink.ts'
 import type { PracticePicture, PuzzlePicture } from '../../../lab/session/practice/picture.ts'
 import { openDialog } from '../../actions/build.ts'
 import { useWorkspace } from '../../state/workspace.ts'
-import { NextChapter, useChapterTask } from '../course/NextChapter.tsx'
-import { findCard, linkTo } from '../practice/campaign.ts'
+import { NextChapter, useCapstone } from '../course/NextChapter.tsx'
+import { findCard, linkTo } from './campaign.ts'
 
 interface Props {
-  readonly practice: PracticePicture
+  readonly puzzles: PracticePicture
   readonly puzzle: PuzzlePicture
   readonly isWon: boolean
 }
 
-export function Exits({ practice: { tasks, lesson }, puzzle, isWon }: Props) {
+export function Exits({ puzzles: { tasks: offered, lesson }, puzzle, isWon }: Props) {
   const workspace = useWorkspace()
-  const isChapterTask = useChapterTask() !== null
+  const isCapstone = useCapstone() !== null
   const card = findCard(puzzle)
-  const isTask = !card && puzzle.code === null
+  const isFromLesson = !card && puzzle.code === null
   const next = card
     ? PUZZLES[PUZZLES.indexOf(card) + 1]
-    : isTask && tasks[tasks.findIndex(({ id }) => id === puzzle.id) + 1]
-  const nextLabel = card ? 'Next puzzle' : 'Next task'
+    : isFromLesson && offered[offered.findIndex(({ id }) => id === puzzle.id) + 1]
   return (
     <>
       {isWon && (
@@ -38,14 +37,18 @@ export function Exits({ practice: { tasks, lesson }, puzzle, isWon }: Props) {
             Share
           </button>
           {next && (
-            <a className={isChapterTask ? 'btn outlined' : 'primary'} href={linkTo(next)}>
-              {nextLabel}
+            <a className={isCapstone ? 'btn outlined' : 'primary'} href={linkTo(next)}>
+              Next puzzle
             </a>
           )}
         </footer>
       )}
       <nav className="puzzle-exits" aria-label="Leave">
-        {isTask ? <a href={stockLink(lesson)}>Back to the lesson</a> : <a href={PUZZLES_LINK}>All puzzles</a>}
+        {isFromLesson ? (
+          <a href={stockLink(lesson)}>Back to the lesson</a>
+        ) : (
+          <a href={PUZZLES_LINK}>All puzzles</a>
+        )}
         {next && !isWon && <a href={linkTo(next)}>Skip</a>}
         <NextChapter isSolved={isWon && puzzle.isOwnAttempt} />
       </nav>

@@ -1,17 +1,17 @@
-// The side panel of a puzzle or a practice task: the player's moves, and then the win.
+// The side panel of a puzzle: the player's moves, and then the win.
 
 import { useEffect, useMemo, useState } from 'react'
 import { pluralize } from '../../../kit/system/words.ts'
 import { isAction, selectLines } from '../../../lab/explain/account/picture.ts'
 import type { PracticePicture, PuzzlePicture } from '../../../lab/session/practice/picture.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
-import { findCard } from '../practice/campaign.ts'
 import { MoveList } from '../sandbox/MoveList.tsx'
 import { useAccounts } from '../sandbox/useSandbox.ts'
 import { WhatHappened } from '../sandbox/WhatHappened.tsx'
+import { findCard } from './campaign.ts'
 import { Exits } from './Exits.tsx'
+import { PuzzleControls } from './PuzzleControls.tsx'
 import { findNextStop, findUnmetPart } from './progress.ts'
-import { TaskControls } from './TaskControls.tsx'
 import { Win } from './Win.tsx'
 import './puzzle.css'
 
@@ -19,11 +19,11 @@ import './puzzle.css'
 const MIN_RUN_ON_US = 1_000_000
 
 interface Props {
-  readonly practice: PracticePicture
+  readonly puzzles: PracticePicture
   readonly puzzle: PuzzlePicture
 }
 
-export function PuzzlePanel({ practice, puzzle }: Props) {
+export function PuzzlePanel({ puzzles, puzzle }: Props) {
   const { player } = useWorkspace()
   const isMet = useLabPart(({ frame }) => findUnmetPart(puzzle.parts, frame.row) === undefined)
   const isWon = puzzle.excess === null && (isMet || puzzle.tried !== null)
@@ -40,7 +40,7 @@ export function PuzzlePanel({ practice, puzzle }: Props) {
       ) : (
         <Attempt puzzle={puzzle} hintCount={hintCount} onHint={() => setHintCount(hintCount + 1)} />
       )}
-      <Exits practice={practice} puzzle={puzzle} isWon={isWon} />
+      <Exits puzzles={puzzles} puzzle={puzzle} isWon={isWon} />
     </div>
   )
 }
@@ -71,7 +71,7 @@ function Attempt({ puzzle, hintCount, onHint }: AttemptProps) {
         <MoveList manual={manual} />
       ) : (
         <LiveAttempt puzzle={puzzle}>
-          <TaskControls {...controls} />
+          <PuzzleControls {...controls} />
         </LiveAttempt>
       )}
       <div className="puzzle-status" aria-live="polite">

@@ -6,7 +6,7 @@ import type { PuzzlePicture } from '../../../lab/session/practice/picture.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
 import { updateProgress } from '../../state/progress/storage.ts'
 import { useWorkspace } from '../../state/workspace.ts'
-import { findCard, recordWin } from '../practice/campaign.ts'
+import { findCard, recordWin } from './campaign.ts'
 
 export function Win({ puzzle }: { readonly puzzle: PuzzlePicture }) {
   const { lab } = useWorkspace()

@@ -1,4 +1,4 @@
-// A task's progress at the playhead. The lab knows the outcome of the whole run, but the user sees only what has happened
+// A puzzle's progress at the playhead. The lab knows the outcome of the whole run, but the user sees only what has happened
 // so far.
 
 import type { PartPicture } from '../../../lab/session/practice/picture.ts'

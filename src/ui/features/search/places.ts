@@ -6,7 +6,7 @@ import { PUZZLES } from '../../../catalog/puzzles.ts'
 import { PUZZLES_LINK, stockLink } from '../../../document/links/stockLink.ts'
 import { GUIDED_CHALLENGES, type GuidedChallenge, interviewLink } from '../../state/interview/address.ts'
 import { keywordsOf, stem, wordsOf } from '../glossary/tokenize.ts'
-import { linkTo } from '../practice/campaign.ts'
+import { linkTo } from '../puzzle/campaign.ts'
 
 export interface Place {
   readonly title: string

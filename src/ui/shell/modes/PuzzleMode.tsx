@@ -1,12 +1,11 @@
-// The workspace mode for a puzzle or a practice task: the goal above the sandbox's stage, and the player's moves beside it.
+// The workspace mode for a puzzle: the goal above the sandbox's stage, and the player's moves beside it.
 
 import { useCallback, useEffect } from 'react'
 import { PUZZLES } from '../../../catalog/puzzles.ts'
 import type { PracticePicture, PuzzlePicture } from '../../../lab/session/practice/picture.ts'
 import type { SandboxPicture } from '../../../lab/session/sandbox/picture.ts'
 import { Header } from '../../features/header/Header.tsx'
-import { findCard } from '../../features/practice/campaign.ts'
-import { usePractice } from '../../features/practice/usePractice.ts'
+import { findCard } from '../../features/puzzle/campaign.ts'
 import { PuzzlePanel } from '../../features/puzzle/PuzzlePanel.tsx'
 import { Caption } from '../../features/sandbox/Caption.tsx'
 import { Keys } from '../../features/sandbox/Keys.tsx'
@@ -18,6 +17,7 @@ import { useAccounts, useSandboxPicture } from '../../features/sandbox/useSandbo
 import { useToolbox } from '../../features/sandbox/useTools.ts'
 import { stepThroughAccount } from '../../features/sandbox/WhatHappened.tsx'
 import { FullTransport } from '../../features/transport/Transport.tsx'
+import { usePuzzles } from '../../state/hooks/usePuzzles.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { Loading } from '../Loading.tsx'
 import { Shell } from '../Shell.tsx'
@@ -26,22 +26,22 @@ import { SandboxMode } from './SandboxMode.tsx'
 export function PuzzleMode() {
   const { player } = useWorkspace()
   const session = useLabPart((state) => state.session)
-  const [sandbox, practice] = [useSandboxPicture(), usePractice()]
+  const [sandbox, puzzles] = [useSandboxPicture(), usePuzzles()]
   useEffect(() => player.pause, [player])
-  if (sandbox === null || practice === null) return <Loading text="Loading the puzzle…" />
-  const { current } = practice
-  // A link can name a task that no longer exists. Its run still opens.
+  if (sandbox === null || puzzles === null) return <Loading text="Loading the puzzle…" />
+  const { current } = puzzles
+  // A link can name a puzzle that no longer exists. Its run still opens.
   if (current === null) return <SandboxMode />
-  return <Game key={`${session} ${current.id}`} sandbox={sandbox} practice={practice} puzzle={current} />
+  return <Game key={`${session} ${current.id}`} sandbox={sandbox} puzzles={puzzles} puzzle={current} />
 }
 
 interface Props {
   readonly sandbox: SandboxPicture
-  readonly practice: PracticePicture
+  readonly puzzles: PracticePicture
   readonly puzzle: PuzzlePicture
 }
 
-function Game({ sandbox, practice, puzzle }: Props) {
+function Game({ sandbox, puzzles, puzzle }: Props) {
   const workspace = useWorkspace()
   const toolbox = useToolbox(sandbox.latencyUs)
   const isManual = useLabPart(({ frame }) => frame.manual !== undefined)
@@ -53,7 +53,7 @@ function Game({ sandbox, practice, puzzle }: Props) {
     <Shell
       mode="sandbox"
       header={<Header section="Learn" title={<h1>{titleOf(puzzle)}</h1>} />}
-      side={<PuzzlePanel practice={practice} puzzle={puzzle} />}
+      side={<PuzzlePanel puzzles={puzzles} puzzle={puzzle} />}
       transport={isManual ? <MoveTransport /> : <FullTransport onStep={step} />}
     >
       <p className="puzzle-goal">
@@ -74,5 +74,5 @@ function LiveCaption() {
 function titleOf(puzzle: PuzzlePicture): string {
   const card = findCard(puzzle)
   if (card) return `Puzzle ${PUZZLES.indexOf(card) + 1}: ${card.title}`
-  return puzzle.code === null ? 'Practice' : `Puzzle ${puzzle.code}`
+  return puzzle.code === null ? 'Puzzle' : `Puzzle ${puzzle.code}`
 }

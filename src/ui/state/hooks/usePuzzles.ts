@@ -1,11 +1,11 @@
-// Fetches the practice tasks for the current run. They do not depend on the playhead, so they are fetched once per run.
+// Fetches the puzzles of the current run. They do not depend on the playhead, so they are fetched once per run.
 
 import { useEffect, useState } from 'react'
 import type { PracticePicture } from '../../../lab/session/practice/picture.ts'
-import { useLabPart, useWorkspace } from '../../state/workspace.ts'
+import { useLabPart, useWorkspace } from '../workspace.ts'
 
-/** Returns the state of the practice tasks, or null until it has loaded. */
-export function usePractice(): PracticePicture | null {
+/** Returns the state of the puzzles, or null until it has loaded. */
+export function usePuzzles(): PracticePicture | null {
   const { lab } = useWorkspace()
   const run = useLabPart((state) => state.run)
   const key = useLabPart(({ session, task }) => `${session} ${task}`)

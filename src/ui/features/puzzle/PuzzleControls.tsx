@@ -1,11 +1,11 @@
-// The settings and safety rules that a practice task lets the user change.
+// The settings and safety rules that a puzzle lets the user change.
 
 import type { ReactNode } from 'react'
 import type { TaskControlsPicture } from '../../../lab/session/practice/picture.ts'
 import { useLabPart } from '../../state/workspace.ts'
 import { RuleControl, SettingControl } from '../settings/Controls.tsx'
 
-export function TaskControls({ settings, rules, hasOptions }: TaskControlsPicture) {
+export function PuzzleControls({ settings, rules, hasOptions }: TaskControlsPicture) {
   const sim = useLabPart((state) => state.sim)
   const settingControls = sim.settings.map((spec) => ({
     id: spec.key,
@@ -13,7 +13,7 @@ export function TaskControls({ settings, rules, hasOptions }: TaskControlsPictur
   }))
   const ruleControls = sim.rules.map((rule) => ({ id: rule.id, control: <RuleControl rule={rule} /> }))
   return (
-    <div className="task-controls">
+    <div className="puzzle-controls">
       {settings !== null && <Shortlist items={settingControls} first={settings} more="More settings" />}
       {rules !== null && <Shortlist items={ruleControls} first={rules} more="More safety rules" />}
       {hasOptions && <p className="soft">Pick a component on the stage to change one of its options.</p>}

@@ -1,8 +1,8 @@
-// Puzzles, practice tasks and manual mode, played from the page.
+// Puzzles and manual mode, played from the page.
 
 import { SIMS } from '../../src/app/registry.ts'
 import { PUZZLES } from '../../src/catalog/puzzles.ts'
-import { practiceLink } from '../../src/document/links/stockLink.ts'
+import { puzzleLink } from '../../src/document/links/stockLink.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 import { ATTACKS } from '../practice/attacks.ts'
 import { play } from '../practice/play.ts'
@@ -103,12 +103,12 @@ test('a message is delivered on the stage, and a teacher sets a puzzle from ther
   await expect(page.locator('.moves-messages li')).toHaveCount(count - 1)
 })
 
-test('a task is offered at the end of a lesson, and solved in real time', async ({ page }) => {
+test('a puzzle is offered at the end of a lesson, and solved in real time', async ({ page }) => {
   await openLab(page)
   await move(page, 'Kill the leader')
   await move(page, /It survives, and takes effect once/)
   while (!(await page.locator('.tradeoff').isVisible())) await press(page, 'PageDown')
-  await page.getByRole('link', { name: 'Practice' }).click()
+  await page.getByRole('link', { name: 'Try a puzzle' }).click()
   await move(page, 'See what happens')
   await expect(solved(page)).toHaveCount(0)
   await move(page, 'Start over')
@@ -125,7 +125,7 @@ test('a task is offered at the end of a lesson, and solved in real time', async 
   await expect(page.locator('.lesson-next')).toBeVisible()
 })
 
-test('a task is solved by keyboard alone, with a setting', async ({ page }) => {
+test('a puzzle is solved by keyboard alone, with a setting', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 657 })
   await openLab(page, '#/replication/acked-and-lost?dice=2&practice=keep-the-write')
   const setting = page.getByRole('combobox', { name: 'Acknowledge a write after' })
@@ -147,8 +147,8 @@ test('search finds a puzzle', async ({ page }) => {
   await expect(page.getByRole('heading', { name: 'Puzzle 24: Figure 8' })).toBeVisible()
 })
 
-test('a task that allows an option offers it on the stage', async ({ page }) => {
-  await openLab(page, practiceLink('load/stampede', 'ask-once'))
+test('a puzzle that allows an option offers it on the stage', async ({ page }) => {
+  await openLab(page, puzzleLink('load/stampede', 'ask-once'))
   await node(page, 'cache').click()
   await page.getByRole('menuitem', { name: /coalescing/ }).click()
   await move(page, 'See what happens')
@@ -159,7 +159,7 @@ test('on a phone, every message in flight is counted, and scrolls into view belo
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 664 })
-  await openLab(page, practiceLink('raft/intro', 'forgotten-vote'))
+  await openLab(page, puzzleLink('raft/intro', 'forgotten-vote'))
   await move(page, /^Fire n1/)
   await move(page, /^Fire n2/)
   const list = page.getByRole('list', { name: /^4 / })

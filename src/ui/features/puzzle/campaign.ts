@@ -1,23 +1,23 @@
-// The user's place in the campaign. Progress lists a solved task by its id, and again with ":par" if it met par.
+// The user's place in the campaign. Progress lists a solved puzzle by its id, and again with ":par" if it met par.
 
 import { PUZZLES, type PuzzleCard } from '../../../catalog/puzzles.ts'
-import { practiceLink } from '../../../document/links/stockLink.ts'
+import { puzzleLink } from '../../../document/links/stockLink.ts'
 import { type Progress, recordTask } from '../../state/progress/progress.ts'
 
-interface TaskRef {
+interface PuzzleId {
   readonly scenario: string
   readonly id: string
 }
 
-export function findCard({ scenario, id }: TaskRef): PuzzleCard | undefined {
+export function findCard({ scenario, id }: PuzzleId): PuzzleCard | undefined {
   return PUZZLES.find((card) => card.scenario === scenario && card.id === id)
 }
 
-export function linkTo({ scenario, id }: TaskRef): string {
-  return practiceLink(scenario, id)
+export function linkTo({ scenario, id }: PuzzleId): string {
+  return puzzleLink(scenario, id)
 }
 
-export function statusOf({ scenario, id }: TaskRef, { tasks = [] }: Progress): 'par' | 'solved' | 'open' {
+export function statusOf({ scenario, id }: PuzzleId, { tasks = [] }: Progress): 'par' | 'solved' | 'open' {
   if (tasks.includes(`${scenario}:${id}:par`)) return 'par'
   return tasks.includes(`${scenario}:${id}`) ? 'solved' : 'open'
 }
