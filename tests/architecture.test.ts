@@ -54,6 +54,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@dagrejs/dagre',
     '@codemirror',
     '@lezer/highlight',
+    'ical-generator',
     'idb',
     'modern-screenshot',
     'valibot',

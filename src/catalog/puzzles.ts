@@ -9,6 +9,8 @@ export interface PuzzleCard {
   readonly isManual: boolean
   /** The title of the course's chapter that teaches it. */
   readonly chapter: string
+  /** The core lesson that it uses. */
+  readonly lesson: string
 }
 
 type Row = readonly [scenario: string, id: string, title: string, par: number, mode: 'manual' | 'live']
@@ -48,6 +50,21 @@ const BY_CHAPTER: Readonly<Record<string, readonly Row[]>> = {
   ],
 }
 
+/** For the scenarios that are not core lessons themselves. */
+const LESSON_OF: Readonly<Record<string, string>> = {
+  'replication/acked-and-lost': 'replication/sync-vs-async',
+  'quorum/conflict-at-heal': 'quorum/sloppy-quorum',
+  'quorum/new-then-old': 'quorum/fast-or-consistent',
+  'transactions/coordinator-dies': 'transactions/2pc-vs-saga-2',
+  'transactions/undo-first': 'transactions/unknown-payment',
+  'transactions/three-phase': 'transactions/one-says-no',
+  'events/offset-first': 'events/offset-after',
+  'leases/server-restarts': 'leases/two-holders',
+  'raft/deaf-follower': 'raft/split-vote',
+  'paxos/power-failure': 'paxos/intro',
+  'raft/figure-8': 'raft/leader-dies-2',
+}
+
 export const PUZZLES: readonly PuzzleCard[] = Object.entries(BY_CHAPTER).flatMap(([chapter, rows]) =>
   rows.map(([scenario, id, title, par, mode]) => ({
     scenario,
@@ -56,5 +73,6 @@ export const PUZZLES: readonly PuzzleCard[] = Object.entries(BY_CHAPTER).flatMap
     par,
     isManual: mode === 'manual',
     chapter,
+    lesson: LESSON_OF[scenario] ?? scenario,
   })),
 )

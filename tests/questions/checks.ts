@@ -3,7 +3,6 @@
 import { describe, expect, test } from 'vitest'
 import { SYSTEMS } from '../../src/app/systems.ts'
 import { readRun } from '../../src/document/links/link.ts'
-import type { Family } from '../../src/kit/story/family.ts'
 import { chooseDraw, indexOfAnswer, toQuestion } from '../../src/lab/tools/questions/generate.ts'
 import { runDraw } from '../../src/lab/tools/questions/runs.ts'
 import { IS_LONG, IS_NIGHTLY } from '../effort.ts'
@@ -36,7 +35,7 @@ function readShown(setup) {
 }
 
 /** `rule` answers from the variables alone, as a textbook would. It shares no code with the family. */
-export function checkFamily<V>(family: Family<V, any>, rule: (variables: V) => string): void {
+export function checkFamily(family, rule) {
   describe(family.id, () => {
     const cache = new Map()
     const drawOf = (seed) => cache.get(seed) ?? cache.set(seed, generate(family, seed)).get(seed)

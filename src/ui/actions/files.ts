@@ -121,16 +121,17 @@ export async function openFile(workspace: Workspace, file: File | undefined): Pr
   }
   if (importStore.get().request !== null || DIAGRAM_FILE.test(file.name) || isImportable(text))
     return openImport(text, { title: file.name.replace(/(?:\.\w+)+$/, '') })
-  if (file.size > MAX_BYTES) view.set({ notice: `${file.name} is too large to be a saved run` })
-  else if (await tryImportProgress(text)) view.set({ notice: `Progress loaded from ${file.name}` })
+  const progress = await tryImportProgress(file.name, text)
+  if (progress !== null) view.set({ notice: progress })
+  else if (file.size > MAX_BYTES) view.set({ notice: `${file.name} is too large to be a saved run` })
   else if (await openText(workspace, text)) await saveToMyWork(workspace.parent ?? workspace)
 }
 
-/** Imports the text if it is a progress file. Returns true if it was imported. */
-async function tryImportProgress(text: string): Promise<boolean> {
-  if (!text.includes('progress')) return false
-  const { importProgress } = await import('../state/progress/storage.ts')
-  return importProgress(text)
+/** Returns what was loaded, or null if the text is not a progress file. */
+async function tryImportProgress(name: string, text: string): Promise<string | null> {
+  if (!text.includes('progress')) return null
+  const { importProgressFile } = await import('../state/study/progressFile.ts')
+  return importProgressFile(name, text)
 }
 
 /** Opens a saved run or a scenario id from any page. Resolves to whether it opened without a problem. */

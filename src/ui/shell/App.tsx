@@ -29,6 +29,7 @@ import { Trouble } from './Trouble.tsx'
 const Waiting = () => <Loading text="Loading the page…" />
 const Gallery = lazyView(async () => (await import('../features/gallery/Gallery.tsx')).Gallery, Waiting)
 const Campaign = lazyView(async () => (await import('../features/puzzle/Campaign.tsx')).Campaign, Waiting)
+const Practice = lazyView(async () => (await import('../features/practice/Practice.tsx')).Practice, Waiting)
 const MyWork = lazyView(async () => (await import('../features/work/MyWork.tsx')).MyWork, Waiting)
 const Glossary = lazyView(async () => (await import('../features/glossary/Glossary.tsx')).Glossary, Waiting)
 const AudiencePage = lazyView(async () => (await import('./pages/AudiencePage.tsx')).AudiencePage, Waiting)
@@ -84,6 +85,7 @@ function Routed({ route, entry }: { route: Route; entry: string }) {
       work: 'My work · ',
       glossary: 'Glossary · ',
       gallery: 'Lessons · ',
+      practice: 'Practice · ',
       puzzles: 'Puzzles · ',
       audience: 'Audience · ',
       replay: 'Replay · ',
@@ -121,6 +123,8 @@ function Page({ route, isHome }: { route: Route; isHome: boolean }) {
         <Gallery system={route.system} />
       ) : route.page === 'glossary' ? (
         <Glossary named={route.term} />
+      ) : route.page === 'practice' ? (
+        <Practice section={route.section} />
       ) : route.page === 'puzzles' ? (
         <Campaign chapter={route.chapter} />
       ) : route.page === 'work' ? (

@@ -12,6 +12,8 @@ export type Route =
   /** `id` is the document to open, or null for the list. */
   | { readonly page: 'work'; readonly id: string | null }
   | { readonly page: 'design' }
+  /** `section` names one of the lists, or is null for the plan. */
+  | { readonly page: 'practice'; readonly section: string | null }
   /** `chapter` is the number of the chapter to scroll to, or null for the top of the page. */
   | { readonly page: 'puzzles'; readonly chapter: string | null }
   | { readonly page: 'audience'; readonly talk: string }
@@ -21,7 +23,11 @@ export type Route =
   | { readonly page: 'diagnose' | 'interview' | 'review'; readonly path: string }
 
 export function routeOf(hash: string): Route {
-  const [, page, at = ''] = /^#\/(gallery|glossary|audience|work|design|puzzles)(?:\/(.*))?$/.exec(hash) ?? []
+  const [, page, at = ''] =
+    /^#\/(gallery|glossary|audience|work|design|puzzles|practice)(?:\/(.*))?$/.exec(hash) ?? []
+  if (page === 'practice' && at === 'puzzles') return { page: at, chapter: null }
+  if (page === 'practice' || (page === 'gallery' && at === 'design'))
+    return { page: 'practice', section: at || null }
   if (page === 'gallery') return { page, system: at || null }
   if (page === 'glossary') return { page, term: at || null }
   if (page === 'audience') return { page, talk: at }

@@ -20,7 +20,7 @@ import {
   withoutInterventions,
   withoutLater,
 } from '../../run/document/recipes.ts'
-import { isSandbox, SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
+import { createNoOp, isSandbox, SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
 import type { Recording } from '../../run/recording/recording.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
 import { listTriggers, loadSandbox, meanLatencyUs } from './controls.ts'
@@ -119,12 +119,9 @@ function leaveScript(recording: Recording, playhead: Playhead): PlannedEdit | st
   const here = currentTiming(world)
   const thinkUs = Math.max(MIN_THINK_US, THINK_LATENCIES * meanLatencyUs(world.settings))
   const isIdle = world.settings.workloadEveryUs === 0
-  // The start of the sandbox is marked by an intervention, and every intervention needs a command. If the workload is
-  // already on, use a no-op command that assigns a setting its current value.
-  const { key } = place.sim.settings[0]!
   const marker: Command = isIdle
     ? { kind: 'set', key: 'workloadEveryUs', value: thinkUs }
-    : { kind: 'set', key, value: world.settings[key]! }
+    : createNoOp(place.sim, world.settings)
   const starts = (isIdle ? world.group('client') : []).map(
     (node, i): Intervention => ({
       id: `${SANDBOX_ID}-${i + 1}`,

@@ -1,7 +1,7 @@
 // Generates the question that a family and a seed identify. Its answer is measured, and is the same on other seeds.
 
 import { group } from 'd3-array'
-import { withStory } from '../../../document/document.ts'
+import { type RunDocument, specOfRun, withStory } from '../../../document/document.ts'
 import { writeLink } from '../../../document/links/link.ts'
 import type { OwnStory } from '../../../document/ownStory.ts'
 import type { Registry } from '../../../document/registry.ts'
@@ -9,6 +9,7 @@ import { createRandomSource, type RandomSource } from '../../../kit/chaos/random
 import type { Family, Measurement } from '../../../kit/story/family.ts'
 import { quoted, type Result } from '../../../kit/util/result.ts'
 import { MS } from '../../../kit/util/time.ts'
+import { createNoOp, isSandbox, SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
 import type { Question, QuestionId } from './question.ts'
 import { buildDraw, type Draw, runDraw } from './runs.ts'
 
@@ -78,9 +79,17 @@ export async function toQuestion(draw: MeasuredDraw): Promise<Question> {
     seed: document.seed,
     version: family.version,
     link: await writeLink(withStory(document, toStory(draw), null), [place.sim]),
+    sandboxLink: await writeLink(toSandbox(draw), [place.sim]),
     script: setup.script ?? [],
     unusedParts: setup.unusedParts ?? [],
   }
+}
+
+function toSandbox({ place, document, setup, measured }: MeasuredDraw): RunDocument {
+  const us = measured.atUs ?? setup.endMs * MS
+  const marker = { id: SANDBOX_ID, atUs: us, do: createNoOp(place.sim, specOfRun(place, document).settings) }
+  const added = isSandbox(document, place.scenario) ? document.added : [...document.added, marker]
+  return { ...document, added, at: { us, row: null } }
 }
 
 function toStory(draw: MeasuredDraw): OwnStory {

@@ -9,6 +9,8 @@ export interface Question extends QuestionId {
   readonly version: number
   /** A link to the run. Its story has the question, the options and the measured answer. */
   readonly link: string
+  /** The same run without the question, at the moment of the answer. */
+  readonly sandboxLink: string
   readonly script: readonly string[]
   readonly unusedParts: readonly string[]
 }

@@ -1,8 +1,7 @@
-// The link from a chapter's capstone to the next chapter. It also records that the capstone was solved.
+// The link from a chapter's capstone to the next chapter. It also records a solved capstone or challenge.
 
 import { useEffect } from 'react'
-import { recordTask } from '../../state/progress/progress.ts'
-import { updateProgress } from '../../state/progress/storage.ts'
+import { recordSolved } from '../../state/study/storage.ts'
 import { useLabPart } from '../../state/workspace.ts'
 import { COURSE_LINK, findStepAfter, STEPS } from './steps.ts'
 import './nextChapter.css'
@@ -17,9 +16,10 @@ export function useCapstone(): string | null {
 
 export function NextChapter({ isSolved = false }: { readonly isSolved?: boolean }) {
   const id = useCapstone()
+  const solved = useLabPart(({ scenario, task, isHanded }) => (task === null && !isHanded ? scenario.id : id))
   useEffect(() => {
-    if (isSolved && id !== null) updateProgress((progress) => recordTask(progress, id))
-  }, [id, isSolved])
+    if (isSolved && solved !== null) recordSolved(solved)
+  }, [solved, isSolved])
   if (id === null) return null
   const next = findStepAfter(id)
   const label = isSolved ? 'Next chapter' : 'Skip to the next chapter'

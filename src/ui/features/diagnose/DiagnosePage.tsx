@@ -12,6 +12,7 @@ import { useFocusIfLost } from '../../base/useFocusIfLost.ts'
 import { useEntryState } from '../../state/history/entry.ts'
 import { goTo } from '../../state/history/goTo.ts'
 import { startSearchPool } from '../../state/searchPool.ts'
+import { logActivity } from '../../state/study/storage.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { PageBar } from '../header/PageBar.tsx'
 import { ANY_SYSTEM, incidentLink, nextSeed, parseIncidentAddress, resolveSystem } from './address.ts'
@@ -49,7 +50,7 @@ export function DiagnosePage({ path }: { readonly path: string }) {
   }, [system, seed])
   return (
     <div className="incident">
-      <PageBar>
+      <PageBar section="Practice">
         <ActionsButton label={`System: ${title}`} className="btn incident-system" actions={listSystems}>
           <span>{title}</span> <ChevronDown size={14} aria-hidden />
         </ActionsButton>
@@ -105,6 +106,10 @@ function Puzzle({ incident, nextLink }: PuzzleProps) {
   const [pointer, setPointer] = useState<Pointer | null>(null)
   const heading = useRef<HTMLHeadingElement>(null)
   useFocusIfLost(heading)
+  const answer = (chosen: string): void => {
+    logActivity({ kind: 'incident', id: incident.system, seed, isCorrect: chosen === solution.choice })
+    setChoice(chosen)
+  }
   return (
     <main className="incident-body">
       <div className="incident-brief">
@@ -125,7 +130,7 @@ function Puzzle({ incident, nextLink }: PuzzleProps) {
         solution={choice === null ? null : solution}
       />
       {choice === null ? (
-        <Question components={components} onAnswer={setChoice} />
+        <Question components={components} onAnswer={answer} />
       ) : (
         <Debrief
           nextLink={nextLink}

@@ -11,7 +11,8 @@ import { useLab, useWorkspace, type Workspace } from '../../state/workspace.ts'
 const READING_TIME_MS = 2_200
 const INTRO = 'This is a live Raft cluster, simulated in your browser. Will the write survive a crash?'
 
-export function Demo() {
+/** `children` are shown beside the button. */
+export function Demo({ children }: { readonly children: React.ReactNode }) {
   const workspace = useWorkspace()
   const state = useLab()
   const { frame, run, press, scenario } = state
@@ -39,9 +40,12 @@ export function Demo() {
       <p className="home-caption soft" aria-live="polite">
         {isAtOpening(state) ? INTRO : run.beats.findLast(({ row }) => row <= frame.row)?.say}
       </p>
-      <button type="button" className="primary" onClick={act}>
-        <Icon size={18} aria-hidden /> {label}
-      </button>
+      <div className="home-buttons">
+        <button type="button" className="primary" onClick={act}>
+          <Icon size={18} aria-hidden /> {label}
+        </button>
+        {children}
+      </div>
     </>
   )
 }

@@ -1,6 +1,6 @@
-// The front page: what Netsplit is, a Raft cluster to break, and the course.
+// The front page: what Netsplit is, a Raft cluster to break, the learner's day, and the course.
 
-import { CHALLENGES_LINK, PUZZLES_LINK, stockLink } from '../../../document/links/stockLink.ts'
+import { PRACTICE_LINK } from '../../../document/links/stockLink.ts'
 import { Notice } from '../../actions/Notice.tsx'
 import { lazyView } from '../../base/lazy.ts'
 import { PageBar } from '../header/PageBar.tsx'
@@ -9,6 +9,7 @@ import { Demo } from './Demo.tsx'
 import './home.css'
 
 const Course = lazyView(async () => (await import('../course/Course.tsx')).Course)
+const HomeDay = lazyView(async () => (await import('../study/HomeDay.tsx')).HomeDay)
 const PairLinks = lazyView(async () => (await import('./PairLinks.tsx')).PairLinks)
 
 export function Home({ alert }: { alert: React.ReactNode }) {
@@ -18,7 +19,11 @@ export function Home({ alert }: { alert: React.ReactNode }) {
       <main>
         <div className="home-pitch">
           <h1>Learn distributed systems by breaking them.</h1>
-          <Demo />
+          <Demo>
+            <a className="btn framed" href={PRACTICE_LINK}>
+              Prepare for an interview
+            </a>
+          </Demo>
           <nav className="home-pairs" aria-label="Side by side">
             <PairLinks />
           </nav>
@@ -28,15 +33,8 @@ export function Home({ alert }: { alert: React.ReactNode }) {
           <StageView />
         </div>
         <div className="home-course">
-          <Course>
-            <p className="home-more">
-              You can also <a href={PUZZLES_LINK}>break protocols in puzzles</a>,{' '}
-              <a href="#/gallery/appendix">browse the appendix</a>,{' '}
-              <a href={CHALLENGES_LINK}>design a system and get it graded</a>,{' '}
-              <a href={stockLink('code/echo')}>write your own protocol</a>, or{' '}
-              <a href="#/diagnose">diagnose an incident</a>.
-            </p>
-          </Course>
+          <HomeDay />
+          <Course>{null}</Course>
         </div>
       </main>
       <Notice />

@@ -11,6 +11,7 @@ import { LocalLinkWarning } from '../../actions/LocalLinkWarning.tsx'
 import { toAbsoluteLink } from '../../actions/links.ts'
 import { type Interview, PHASES } from '../../state/interview/schema.ts'
 import { openLink } from '../../state/openLink.ts'
+import { logActivity } from '../../state/study/storage.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { ResultMark } from '../panels/Result.tsx'
 import { writeDebriefLink } from './link.ts'
@@ -37,11 +38,15 @@ const DISCOVERIES: Readonly<Record<Discovery, string>> = {
 
 const formatNumber = (value: number): string => value.toLocaleString('en-US')
 
-export function Debrief({ guide, interview }: StepProps) {
+/** `isShared` is set for a debrief from a link, which may be someone else's. */
+export function Debrief({ guide, interview, isShared = false }: StepProps & { readonly isShared?: boolean }) {
   const { challenge, answers, board, summary } = interview
   const verdicts = useVerdicts(challenge, answers)
   const graded = useScorecard(challenge, board)
   const lessons = listLessons(guide, interview, verdicts, graded?.ok ? graded.value : null)
+  const isMeasured =
+    (!board || graded !== null) && answers.every(({ prediction }, i) => !prediction || verdicts[i])
+  useLoggedMisses(interview, isMeasured && !isShared ? lessons : null)
   return (
     <div className="interview-task interview-debrief">
       <StepHeading>Debrief</StepHeading>
@@ -68,6 +73,14 @@ export function Debrief({ guide, interview }: StepProps) {
       <NextSteps {...{ guide, interview }} canOpen={graded?.ok === true} />
     </div>
   )
+}
+
+function useLoggedMisses(interview: Interview, missed: string[] | null): void {
+  // The time taken tells two attempts at one seed apart.
+  const seed = `${interview.seed} ${computeRemainingMs(interview)}`
+  useEffect(() => {
+    if (missed !== null) logActivity({ kind: 'mock', id: interview.challenge, seed, missed })
+  }, [interview.challenge, seed, missed?.join()])
 }
 
 function Section({

@@ -24,7 +24,7 @@ export function InterviewDesk() {
   const Step = interview?.phase === 'ask' ? Ask : interview?.phase === 'estimate' ? Estimate : Debrief
   return (
     <div className="lab">
-      <PageBar section="Design" title={<DocumentTitle fallback="Mock interview" />} />
+      <PageBar section="Practice" title={<DocumentTitle fallback="Mock interview" />} />
       <InterviewBar />
       <main className="interview-desk">
         <Boundary what="the interview">{guide && interview && <Step {...{ guide, interview }} />}</Boundary>

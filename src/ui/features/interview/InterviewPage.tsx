@@ -30,7 +30,7 @@ export function InterviewPage({ path }: { readonly path: string }) {
   useEffect(() => void readInterviewLink(path).then(setRead), [path])
   return (
     <div className="lab">
-      <PageBar section="Design" title={<h1>Mock interview</h1>} />
+      <PageBar section="Practice" title={<h1>Mock interview</h1>} />
       <main className="interview-desk">
         {read && (read.ok ? <Content destination={read.value} /> : <Refusal error={read.error} />)}
       </main>
@@ -53,7 +53,7 @@ function Content({ destination }: { readonly destination: Destination }) {
   if (brief === null) return <progress aria-label="Loading the interview" />
   if (!brief.ok) return <Refusal error={brief.error} />
   if (destination.kind === 'start') return <Start {...destination} title={brief.value.title} />
-  return <Debrief guide={brief.value.guide!} interview={destination.interview} />
+  return <Debrief guide={brief.value.guide!} interview={destination.interview} isShared />
 }
 
 function Start({

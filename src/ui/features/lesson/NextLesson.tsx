@@ -1,17 +1,19 @@
 // Where the end of a lesson leads. It is loaded lazily, together with the catalog.
 
+import { useEffect } from 'react'
+import { findFamily } from '../../../catalog/families.ts'
 import { currentLessonId } from '../../../catalog/index.ts'
 import { stockLink } from '../../../document/links/stockLink.ts'
-import { useLabPart } from '../../state/workspace.ts'
-import { findStepAfter } from '../course/steps.ts'
+import { roundLink } from '../../state/study/address.ts'
+import { prepareQuestion } from '../../state/study/prepare.ts'
+import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 
-/** A retired lesson leads to its successor, a core lesson to the next step, and any other to the appendix. */
+/** A retired lesson leads to its successor, a core lesson to its question, and any other to the list of lessons. */
 function findNext(id: string): { readonly link: string; readonly label: string } {
   const successor = currentLessonId(id)
   if (successor !== id) return { link: stockLink(successor), label: 'Open the new lesson' }
-  const step = findStepAfter(id)
-  if (step === null) return { link: `#/gallery/${id.split('/')[0]}`, label: 'All lessons' }
-  return { link: step.link, label: step.kind === 'lesson' ? 'Next lesson' : `Chapter ${step.kind}` }
+  if (findFamily(id)) return { link: roundLink({ kind: 'lesson', lesson: id }), label: 'One question' }
+  return { link: `#/gallery/${id.split('/')[0]}`, label: 'All lessons' }
 }
 
 export function findNextLessonLink(storyId: string): string {
@@ -20,5 +22,10 @@ export function findNextLessonLink(storyId: string): string {
 
 export function NextLessonLabel() {
   const id = useLabPart(({ scenario }) => scenario.id)
+  const workspace = useWorkspace()
+  useEffect(() => {
+    const family = findFamily(id)
+    if (family) void prepareQuestion(workspace, family.id)
+  }, [workspace, id])
   return <span>{findNext(id).label}</span>
 }

@@ -3,8 +3,7 @@
 import { useEffect } from 'react'
 import { findLessonPosition } from '../../state/lesson.ts'
 import { outcomeOf } from '../../state/progress/completion.ts'
-import { type Outcome, recordOutcome } from '../../state/progress/progress.ts'
-import { updateProgress } from '../../state/progress/storage.ts'
+import type { Outcome } from '../../state/progress/progress.ts'
 import { readTabValue, writeTabValue } from '../../state/tabStorage.ts'
 import { useLabPart } from '../../state/workspace.ts'
 
@@ -22,7 +21,7 @@ export function useCompletion(isLastScreen: boolean): void {
     if (outcome !== null) outcomes[id] = outcome
     const final = outcomes[id]
     if (isLastScreen && final !== undefined) {
-      updateProgress((progress) => recordOutcome(progress, id, final))
+      void import('../../state/study/storage.ts').then(({ recordLesson }) => recordLesson(id, final))
       delete outcomes[id]
     }
     writeTabValue(KEY, outcomes)

@@ -4,33 +4,45 @@ import { useRef, useState } from 'react'
 import { fileText } from '../../../document/links/fileText.ts'
 import { download } from '../../actions/files.ts'
 import { useStore } from '../../base/store.ts'
-import { countOf, type Outcome, serialize } from '../../state/progress/progress.ts'
-import { erase, importProgress, progressStore, undoErase } from '../../state/progress/storage.ts'
+import { countOf, type Outcome } from '../../state/progress/progress.ts'
+import { progressStore } from '../../state/progress/storage.ts'
+import {
+  erase,
+  erasedStore,
+  importProgressFile,
+  undoErase,
+  writeProgressFile,
+} from '../../state/study/progressFile.ts'
+import { discardDamaged, studyStore } from '../../state/study/storage.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { OUTCOME_LABELS, OutcomeMark } from './OutcomeMark.tsx'
 import { useProgress } from './useProgress.ts'
 import './progress.css'
 
-/** The maximum size of a progress file. A file with progress for all lessons is about 1% of this size. */
-const MAX_BYTES = 1_000_000
+/** More than browsers let a page store. An answer takes about 130 bytes. */
+const MAX_BYTES = 10_000_000
 const OUTCOMES: readonly Outcome[] = ['right', 'wrong', 'played']
 
-export function ProgressSummary() {
+/** `hasCounts` adds the legend of the marks that the course puts on lessons. */
+export function ProgressSummary({ hasCounts = true }: { readonly hasCounts?: boolean }) {
   const workspace = useWorkspace()
-  const { progress, isKept, erased } = useStore(progressStore)
+  const { progress, isKept: isProgressKept } = useStore(progressStore)
+  const { study, isKept: isStudyKept, damaged } = useStore(studyStore)
+  const { erased } = useStore(erasedStore)
   const { stories, tasks = [] } = useProgress()
-  const isAny = countOf(progress) + tasks.length > 0
-  const [trouble, setTrouble] = useState('')
+  const isAny = countOf(progress) + tasks.length + study.log.length > 0 || study.plan !== null
+  const [status, setStatus] = useState('')
   const save = () =>
     download(
       workspace,
       'netsplit-progress.json',
-      new Blob([serialize(progress)], { type: 'application/json' }),
+      new Blob([writeProgressFile()], { type: 'application/json' }),
     )
   return (
     <div className="kept">
-      {isAny && <Counts outcomes={Object.values(stories)} />}
-      {isAny && !isKept && (
+      {damaged !== null && <DamagedRecord text={damaged} />}
+      {isAny && hasCounts && <Counts outcomes={Object.values(stories)} />}
+      {isAny && !(isProgressKept && isStudyKept) && (
         <p className="soft">This browser does not keep your progress. Save it as a file before you leave.</p>
       )}
       <p className="kept-acts">
@@ -39,7 +51,7 @@ export function ProgressSummary() {
             Save progress
           </button>
         )}
-        <LoadProgressButton say={setTrouble} />
+        <LoadProgressButton say={setStatus} />
         {isAny && (
           <button type="button" className="btn" onClick={erase}>
             Erase
@@ -52,9 +64,26 @@ export function ProgressSummary() {
         )}
       </p>
       <p role="status" className="soft">
-        {trouble}
+        {status}
       </p>
     </div>
+  )
+}
+
+function DamagedRecord({ text }: { readonly text: string }) {
+  const workspace = useWorkspace()
+  const save = () =>
+    download(workspace, 'netsplit-damaged-study.txt', new Blob([text], { type: 'text/plain' }))
+  return (
+    <p className="kept-damaged" role="alert">
+      Your study record could not be read in full, so a copy was set aside.
+      <button type="button" className="btn framed" onClick={save}>
+        Download the copy
+      </button>
+      <button type="button" className="btn" onClick={discardDamaged}>
+        Discard it
+      </button>
+    </p>
   )
 }
 
@@ -73,8 +102,7 @@ function Counts({ outcomes }: { outcomes: readonly Outcome[] }) {
   )
 }
 
-/** `say` is called with an error message, or with an empty string if the file loaded. */
-function LoadProgressButton({ say }: { say: (trouble: string) => void }) {
+function LoadProgressButton({ say }: { say: (status: string) => void }) {
   const input = useRef<HTMLInputElement>(null)
   return (
     <>
@@ -88,7 +116,7 @@ function LoadProgressButton({ say }: { say: (trouble: string) => void }) {
         aria-label="Saved progress"
         hidden
         onChange={({ target }) => {
-          void importProgressFile(target.files?.[0]).then(say)
+          void loadFile(target.files?.[0]).then(say)
           // Reset the input so that the same file can be chosen again.
           target.value = ''
         }}
@@ -97,10 +125,10 @@ function LoadProgressButton({ say }: { say: (trouble: string) => void }) {
   )
 }
 
-/** Imports a progress file. Returns an error message, or an empty string on success. */
-async function importProgressFile(file: File | undefined): Promise<string> {
+/** Imports a progress file. Returns a sentence that says what happened. */
+async function loadFile(file: File | undefined): Promise<string> {
   if (file === undefined) return ''
   const bytes = file.size > MAX_BYTES ? new ArrayBuffer(0) : await file.arrayBuffer()
   const text = fileText(new Uint8Array(bytes))
-  return text.ok && importProgress(text.value) ? '' : `${file.name} is not saved progress.`
+  return (text.ok && importProgressFile(file.name, text.value)) || `${file.name} is not saved progress.`
 }

@@ -22,7 +22,7 @@ export function Campaign({ chapter }: { readonly chapter: string | null }) {
   useScrollToHeading(chapter === null ? null : `puzzles-${chapter}`, true)
   return (
     <div className="campaign">
-      <PageBar />
+      <PageBar section="Practice" />
       <main>
         <header>
           <h1>Puzzles</h1>

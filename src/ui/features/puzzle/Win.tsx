@@ -4,7 +4,6 @@ import { Check, X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import type { PuzzlePicture } from '../../../lab/session/practice/picture.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
-import { updateProgress } from '../../state/progress/storage.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { findCard, recordWin } from './campaign.ts'
 
@@ -15,7 +14,7 @@ export function Win({ puzzle }: { readonly puzzle: PuzzlePicture }) {
   const card = findCard(puzzle)
   const isOwnWin = puzzle.isOwnAttempt && tried === null
   useEffect(() => {
-    if (card && isOwnWin) updateProgress((progress) => recordWin(progress, card, moves))
+    if (card && isOwnWin) recordWin(card, moves)
   }, [card, isOwnWin, moves])
   const verdict = useRef<HTMLDivElement>(null)
   const index = tried?.index

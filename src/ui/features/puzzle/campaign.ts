@@ -3,6 +3,8 @@
 import { PUZZLES, type PuzzleCard } from '../../../catalog/puzzles.ts'
 import { puzzleLink } from '../../../document/links/stockLink.ts'
 import { type Progress, recordTask } from '../../state/progress/progress.ts'
+import { updateProgress } from '../../state/progress/storage.ts'
+import { recordSolved } from '../../state/study/storage.ts'
 
 interface PuzzleId {
   readonly scenario: string
@@ -22,7 +24,7 @@ export function statusOf({ scenario, id }: PuzzleId, { tasks = [] }: Progress): 
   return tasks.includes(`${scenario}:${id}`) ? 'solved' : 'open'
 }
 
-export function recordWin(progress: Progress, { scenario, id, par }: PuzzleCard, moves: number): Progress {
-  const solved = recordTask(progress, `${scenario}:${id}`)
-  return moves <= par ? recordTask(solved, `${scenario}:${id}:par`) : solved
+export function recordWin({ scenario, id, par }: PuzzleCard, moves: number): void {
+  recordSolved(`${scenario}:${id}`)
+  if (moves <= par) updateProgress((progress) => recordTask(progress, `${scenario}:${id}:par`))
 }

@@ -5,20 +5,17 @@ import { isTyping } from '../../base/keys.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { LessonText } from '../glossary/LessonText.tsx'
 import { ResultMark } from '../panels/Result.tsx'
-
-export type Choice = number | 'skip'
+import type { Attempt } from './useAttempt.ts'
 
 interface Props {
   readonly script: readonly string[]
-  readonly choice: Choice | null
-  /** Whether the run has reached the moment that shows the answer. */
-  readonly isRevealed: boolean
-  readonly onChoose: (choice: Choice) => void
+  readonly attempt: Attempt
   /** Shown with the answer. */
   readonly children: ReactNode
 }
 
-export function QuestionPanel({ script, choice, isRevealed, onChoose, children }: Props) {
+export function QuestionPanel({ script, attempt, children }: Props) {
+  const { choice, isRevealed, choose: onChoose } = attempt
   const { question, options } = useLabPart(({ run }) => run.predict)!
   const answer = useLabPart(({ prediction }) => (isRevealed ? prediction?.answer : null))
   const heading = useRef<HTMLHeadingElement>(null)
@@ -55,11 +52,6 @@ export function QuestionPanel({ script, choice, isRevealed, onChoose, children }
               {text}
             </button>
           ),
-      )}
-      {choice === null && (
-        <button type="button" className="btn review-skip" onClick={() => onChoose('skip')}>
-          I don’t know
-        </button>
       )}
       <div className="review-reason" aria-live="polite">
         {isRevealed && (

@@ -98,6 +98,7 @@ interface StepProps {
   readonly onNext: () => void
   readonly canGoBack?: boolean
   readonly canGoOn?: boolean
+  readonly backLabel?: ReactNode
   readonly nextLabel: ReactNode
   /**
    * De-emphasizes the Next button. Set while a question is open, because choosing an option is then the main action.
@@ -115,7 +116,11 @@ export function StepTransport({ canGoBack = true, canGoOn = true, ...props }: St
   return (
     <Transport kind="steps">
       <button type="button" className="btn lesson-back" aria-disabled={!canGoBack} onClick={props.onBack}>
-        <ArrowLeft size={20} aria-hidden /> Back
+        {props.backLabel ?? (
+          <>
+            <ArrowLeft size={20} aria-hidden /> Back
+          </>
+        )}
       </button>
       <div className="transport-caption">{props.children}</div>
       <div className="transport-forward">

@@ -1,78 +1,112 @@
 // The page of a generated question. The learner predicts from the paused stage, and then the run plays.
 
+import { RotateCcw } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
-import type { Question } from '../../../lab/tools/questions/question.ts'
+import { PRACTICE_LINK } from '../../../document/links/stockLink.ts'
+import type { Result } from '../../../kit/util/result.ts'
+import { Notice } from '../../actions/Notice.tsx'
 import { LessonText } from '../../features/glossary/LessonText.tsx'
 import { PageBar } from '../../features/header/PageBar.tsx'
-import { parseQuestionAddress, questionLink } from '../../features/review/address.ts'
-import { takeQuestion } from '../../features/review/prepare.ts'
-import { type Choice, QuestionPanel } from '../../features/review/QuestionPanel.tsx'
+import { Explanation } from '../../features/review/Explanation.tsx'
+import { type OpenQuestion, openQuestion } from '../../features/review/openQuestion.ts'
+import { QuestionPanel } from '../../features/review/QuestionPanel.tsx'
 import { trimFrame } from '../../features/review/trim.ts'
+import { type Attempt, useAttempt } from '../../features/review/useAttempt.ts'
 import { StageView, WATCH_ONLY } from '../../features/stage/StageView.tsx'
 import { Caption, StepTransport } from '../../features/transport/Transport.tsx'
-import { getEntryKey, writeEntry } from '../../state/history/entry.ts'
-import { goTo } from '../../state/history/goTo.ts'
-import { openLink } from '../../state/openLink.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
-import { Loading } from '../Loading.tsx'
 import { Shell } from '../Shell.tsx'
+import '../../features/lesson/lesson.css'
 import '../../features/review/review.css'
 
+/** `path` is the part of the address after `#/review`. */
 export function ReviewPage({ path }: { readonly path: string }) {
   const workspace = useWorkspace()
-  const [question, setQuestion] = useState<Question | null>(null)
+  const [opened, setOpened] = useState<Result<OpenQuestion> | null>(null)
   useEffect(() => {
-    const address = parseQuestionAddress(path)
-    if (!address.ok) return
-    void takeQuestion(workspace, address.value.family, address.value.seed).then(async (found) => {
-      await openLink(workspace, found.link, { entry: getEntryKey(), view: { isInspecting: false } })
-      await workspace.lab.seek({ to: 'opening' })
-      writeEntry({}, questionLink(found))
-      setQuestion(found)
-    })
+    openQuestion(workspace, path).then(setOpened, ({ message }: Error) =>
+      setOpened({ ok: false, error: message.replace(/^./, (letter) => letter.toUpperCase()) }),
+    )
   }, [workspace, path])
-  return question ? <Asked question={question} /> : <Loading />
+  if (opened?.ok) return <Workspace open={opened.value} />
+  return (
+    <div className="lab">
+      <Bar />
+      <main className="lab-waiting" aria-busy={opened === null}>
+        <h1 className={opened ? 'strong' : 'vh'}>{opened ? 'This question cannot be opened' : 'Question'}</h1>
+        {opened && <p role="alert">{opened.error}</p>}
+        {opened ? (
+          <a href={`${PRACTICE_LINK}/questions`}>All questions</a>
+        ) : (
+          <progress aria-label="Preparing the question" />
+        )}
+      </main>
+    </div>
+  )
 }
 
-function Asked({ question }: { readonly question: Question }) {
-  const { lab, player } = useWorkspace()
-  const [choice, setChoice] = useState<Choice | null>(null)
-  const next = useRef<HTMLButtonElement>(null)
-  const isRevealed = useLabPart(({ run, frame }) => frame.row >= run.beats.at(-1)!.row) && choice !== null
-  const caption = useLabPart(({ run }) => run.beats.at(isRevealed ? -1 : 0)!.say)
-  const choose = async (chosen: Choice) => {
-    setChoice(chosen)
-    const { run } = await lab.predict(chosen)
-    player.playTo({ ...run.beats.at(-1)!, playMs: 3000 })
-  }
+function Bar({ title }: { readonly title?: string }) {
   return (
-    <Shell
-      mode="lesson"
-      header={<PageBar section="Practice" />}
-      keepsSide
-      side={
-        <div className="lesson-panel">
-          <QuestionPanel script={question.script} choice={choice} isRevealed={isRevealed} onChoose={choose}>
-            {null}
-          </QuestionPanel>
-        </div>
+    <PageBar section="Practice" title={title && <h1>{title}</h1>}>
+      {false}
+    </PageBar>
+  )
+}
+
+function Workspace({ open }: { readonly open: OpenQuestion }) {
+  const attempt = useAttempt(open)
+  return (
+    <>
+      <Shell
+        mode="lesson"
+        header={<Bar title={open.title} />}
+        keepsSide
+        side={
+          <div className="lesson-panel">
+            <QuestionPanel script={open.question.script} attempt={attempt}>
+              <Explanation {...open} />
+            </QuestionPanel>
+          </div>
+        }
+        transport={<Footer attempt={attempt} />}
+      >
+        <StageView
+          handlers={WATCH_ONLY}
+          trim={(frame) => trimFrame(frame, open.question, attempt.choice === null)}
+        />
+      </Shell>
+      <Notice />
+    </>
+  )
+}
+
+function Footer({ attempt }: { readonly attempt: Attempt }) {
+  const { choice, isAtAnswer, isRevealed, nextLabel } = attempt
+  const caption = useLabPart(({ run }) => run.beats.at(isAtAnswer ? -1 : 0)!.say)
+  const next = useRef<HTMLButtonElement>(null)
+  // The options are disabled once one is chosen.
+  useEffect(() => {
+    if (choice !== null) next.current!.focus()
+  }, [choice])
+  return (
+    <StepTransport
+      backLabel={
+        <>
+          <RotateCcw size={20} aria-hidden /> Replay
+        </>
       }
-      transport={
-        <StepTransport
-          onBack={() => {}}
-          onNext={() => goTo(`#/review/${question.family}`)}
-          nextRef={next}
-          nextLabel="Next"
-        >
-          <Caption text={caption}>
-            <p role="status">
-              <LessonText text={caption} />
-            </p>
-          </Caption>
-        </StepTransport>
-      }
+      canGoBack={isRevealed}
+      onBack={() => isRevealed && attempt.replay()}
+      nextRef={next}
+      nextLabel={<span>{nextLabel}</span>}
+      isNextSecondary={!isRevealed}
+      onNext={() => (choice === null ? attempt.choose('skip') : attempt.next())}
     >
-      <StageView handlers={WATCH_ONLY} trim={(frame) => trimFrame(frame, question, choice === null)} />
-    </Shell>
+      <Caption text={caption}>
+        <p role="status">
+          <LessonText text={caption} />
+        </p>
+      </Caption>
+    </StepTransport>
   )
 }

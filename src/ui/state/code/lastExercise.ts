@@ -1,4 +1,4 @@
-// The exercise that the Code link opens: the one that the user worked on last.
+// The exercise that the list of exercises continues with: the one that the user worked on last.
 
 import { stockLink } from '../../../document/links/stockLink.ts'
 import { createStore, useStore } from '../../base/store.ts'

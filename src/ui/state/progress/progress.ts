@@ -9,7 +9,7 @@ export interface Progress {
   readonly course: string | null
   /** Keyed by scenario id. */
   readonly stories: Readonly<Record<string, Outcome>>
-  /** The ids of the solved chapter tasks. */
+  /** The ids of the solved puzzles, challenges and code exercises. */
   readonly tasks?: readonly string[]
 }
 
@@ -50,8 +50,9 @@ export function countOf({ stories }: Progress, ids: readonly string[] = Object.k
   return ids.filter((id) => stories[id] !== undefined).length
 }
 
-export function serialize(progress: Progress): string {
-  return JSON.stringify({ netsplit: 'progress', version: VERSION, ...progress })
+/** Only a file has `study`. Earlier releases ignore it. */
+export function serialize(progress: Progress, study?: object): string {
+  return JSON.stringify({ netsplit: 'progress', version: VERSION, ...progress, study })
 }
 
 /** Returns null if the text is not a progress file of this version. */
@@ -66,7 +67,7 @@ export function parse(text: string): Progress | null {
   }
 }
 
-function parseJson(text: string): Readonly<Record<string, unknown>> | null {
+export function parseJson(text: string): Readonly<Record<string, unknown>> | null {
   try {
     return JSON.parse(text)
   } catch {

@@ -1,19 +1,17 @@
 // Persists progress in localStorage, shared by all tabs. If storage is blocked, progress lasts until the page closes.
 
 import { createStore } from '../../base/store.ts'
-import { EMPTY_PROGRESS, merge, type Progress, parse, serialize } from './progress.ts'
+import { EMPTY_PROGRESS, type Progress, parse, serialize } from './progress.ts'
 
 const KEY = 'netsplit.progress'
 
-export interface StoredProgress {
+interface StoredProgress {
   readonly progress: Progress
   /** Whether the browser is persisting the progress. */
   readonly isKept: boolean
-  /** The progress that the user most recently erased in this tab, kept for undo. */
-  readonly erased: Progress | null
 }
 
-export const progressStore = createStore<StoredProgress>({ ...load(EMPTY_PROGRESS), erased: null })
+export const progressStore = createStore<StoredProgress>(load(EMPTY_PROGRESS))
 
 window.addEventListener('storage', ({ key }) => {
   if (key === KEY || key === null) progressStore.set(load(progressStore.get().progress))
@@ -29,19 +27,8 @@ export function updateProgress(how: (progress: Progress) => Progress): void {
   progressStore.set({ progress, isKept: store(progress) })
 }
 
-export function erase(): void {
-  progressStore.set({ erased: progressStore.get().progress })
-  updateProgress(() => EMPTY_PROGRESS)
-}
-
-export function undoErase(): void {
-  const { erased } = progressStore.get()
-  if (erased !== null) updateProgress((since) => merge(erased, since))
-  progressStore.set({ erased: null })
-}
-
 /** Loads the saved progress. Falls back to the in-memory progress, `unkept`, if storage cannot be read. */
-function load(unkept: Progress): Pick<StoredProgress, 'progress' | 'isKept'> {
+function load(unkept: Progress): StoredProgress {
   try {
     return { progress: parse(localStorage.getItem(KEY) ?? '') ?? EMPTY_PROGRESS, isKept: true }
   } catch {
@@ -56,11 +43,4 @@ function store(progress: Progress): boolean {
   } catch {
     return false
   }
-}
-
-/** Merges the progress from an exported file. Returns false if the text is not a progress file. */
-export function importProgress(text: string): boolean {
-  const found = parse(text)
-  if (found !== null) updateProgress((progress) => merge(progress, found))
-  return found !== null
 }

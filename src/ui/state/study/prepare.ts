@@ -2,8 +2,8 @@
 
 import { requestTask } from '../../../lab/tools/pool/tasks.ts'
 import type { Question } from '../../../lab/tools/questions/question.ts'
-import { startSearchPool } from '../../state/searchPool.ts'
-import type { Workspace } from '../../state/workspace.ts'
+import { startSearchPool } from '../searchPool.ts'
+import type { Workspace } from '../workspace.ts'
 
 /** A few seeds give no question whose answer holds on other seeds. */
 const MAX_SEEDS = 3

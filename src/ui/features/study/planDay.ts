@@ -1,0 +1,89 @@
+// Plans one day within its minutes. No schedule is stored, so a missed day or a new date needs no repair.
+
+import { toDay } from '../../state/study/days.ts'
+import { type Entry, listEntries, type Study } from '../../state/study/record.ts'
+import { chooseMock, listExercises } from './exercises.ts'
+import { type Item, MINUTES, sumMinutes } from './item.ts'
+import { chooseLessons, listRequiredLessons } from './lessons.ts'
+import { findMorning, type Morning } from './morning.ts'
+import { findPlacement } from './placement.ts'
+import { alternateChapters, type Learner, listDue } from './topics.ts'
+
+/** While there are lessons to take, review gets at most this share of a day, unless there are more misses. */
+const REVIEW_SHARE = 1 / 3
+const MOCK_EVERY_DAYS = 7
+const MAX_EXERCISES = 2
+
+/** Empty without a plan, and after the interview. */
+export function planDay(learner: Learner, today: number): Item[] {
+  const { plan } = learner.study
+  if (plan === null) return []
+  const morning = findMorning(learner, plan, today)
+  if (morning.interviewDay !== null && today > morning.interviewDay) return []
+  const isLearning = morning.lessonDays > 0 && listRequiredLessons(morning).length > 0
+  const due = listDue(morning.topics, today, morning.interviewDay)
+  const misses = due.filter(({ miss }) => miss !== null).length
+  const share = isLearning ? Math.floor(plan.minutesPerDay * REVIEW_SHARE) : due.length
+  const reviewMinutes = Math.min(due.length, Math.max(misses, share)) * MINUTES.question
+  const others = planWork(learner.study, morning, isLearning, Math.max(0, plan.minutesPerDay - reviewMinutes))
+  const asked = due.slice(0, Math.floor((plan.minutesPerDay - sumMinutes(others)) / MINUTES.question))
+  const families = alternateChapters(asked).map(({ family }) => family.id)
+  const review: Item = { kind: 'review', families, minutes: families.length * MINUTES.question }
+  return families.length > 0 ? [review, ...others] : others
+}
+
+/** Everything but the review. */
+function planWork(study: Study, morning: Morning, isLearning: boolean, minutes: number): Item[] {
+  let left = minutes
+  const take = (items: readonly Item[], limit = items.length): Item[] =>
+    items.filter((item) => {
+      if (limit === 0 || item.minutes > left) return false
+      limit--
+      left -= item.minutes
+      return true
+    })
+  const placement = take(
+    needsPlacement(study, morning) ? [{ kind: 'placement', minutes: MINUTES.placement }] : [],
+  )
+  const mock = take(needsMock(morning, isLearning) ? [chooseMock(morning, isLearning ? 0 : left)] : [])
+  const slots = Math.floor((left - (mock.length > 0 ? 0 : reserveForExercise(left))) / MINUTES.lesson)
+  const lessons = take(chooseLessons(morning, slots))
+  const ids = lessons.flatMap((item) => (item.kind === 'lesson' ? item.id : []))
+  return [...placement, ...lessons, ...take(listExercises(morning, ids), MAX_EXERCISES), ...mock]
+}
+
+/** An exercise may take at most half of the time that it shares with lessons. */
+function reserveForExercise(minutes: number): number {
+  return [MINUTES.challenge, MINUTES.puzzle].find((length) => 2 * length <= minutes) ?? 0
+}
+
+function needsPlacement(study: Study, { plan, today }: Morning): boolean {
+  const { next, lastDay } = findPlacement(study)
+  return plan.hasPlacement && (next !== null || lastDay === today)
+}
+
+function needsMock({ today, plan, interviewDay }: Morning, isLearning: boolean): boolean {
+  const isWeekOver = (today - toDay(plan.startDate) + 1) % MOCK_EVERY_DAYS === 0
+  return !isLearning || isWeekOver || (interviewDay !== null && interviewDay - today <= 1)
+}
+
+export function listToday(study: Study, today: number): Entry[] {
+  return study.log.filter(({ date }) => toDay(date) >= today)
+}
+
+/** The first answer that each of the review's topics got today. */
+export function listReviewAnswers(families: readonly string[], study: Study, today: number) {
+  const answers = listEntries({ ...study, log: listToday(study, today) }, 'question')
+  return families.map((family) => ({ family, isCorrect: answers.find(({ id }) => id === family)?.isCorrect }))
+}
+
+export function isDone(item: Item, study: Study, today: number): boolean {
+  if (item.kind === 'placement') return findPlacement(study).next === null
+  if (item.kind === 'review')
+    return listReviewAnswers(item.families, study, today).every(({ isCorrect }) => isCorrect !== undefined)
+  const wanted = item.kind === 'lesson' || item.kind === 'mock' ? item.kind : 'solved'
+  // Any mock interview will do.
+  return listToday(study, today).some(
+    ({ kind, id }) => kind === wanted && (id === item.id || kind === 'mock'),
+  )
+}
