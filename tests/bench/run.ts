@@ -27,6 +27,7 @@ import * as mvcc from './mvcc.bench.ts'
 import * as opening from './opening.bench.ts'
 import * as placement from './placement.bench.ts'
 import * as protocols from './protocols.bench.ts'
+import * as questions from './questions.bench.ts'
 import * as raft from './raft.bench.ts'
 import * as requests from './requests.bench.ts'
 import * as ring from './ring.bench.ts'
@@ -63,6 +64,7 @@ const BENCHES: Readonly<Record<string, { readonly measure: (args: readonly strin
   ring,
   step,
   lessons,
+  questions,
   sandbox,
   design,
   work,

@@ -1,7 +1,7 @@
 // The Code section: finding an exercise, editing, running and grading.
 
 import { findings } from './axe.ts'
-import { button, echoWith, editor, openExercise, results, run, runningSource, write } from './codePage.ts'
+import { openEditor,  button, echoWith, editor, openExercise, results, run, runningSource, write } from './codePage.ts'
 import { expect, labState, moment, node, openLab, test } from './page.ts'
 
 const GRADING = { timeout: 90_000 }
@@ -9,16 +9,14 @@ const GRADING = { timeout: 90_000 }
 test('the navigation, the course and the palette lead to the exercises', async ({ page }) => {
   await openLab(page, '#/')
   await expect(page.getByRole('link', { name: /^Code: / })).toHaveCount(8)
-  await page.getByRole('link', { name: 'Code', exact: true }).click()
+  await openEditor(page)
   await expect(button(page, 'Exercise: Echo')).toBeVisible()
   await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('code leader')
   await page.getByText('Code exercise: Leader election').click()
   await expect(button(page, 'Exercise: Leader election')).toBeVisible()
-  await expect(page.getByRole('link', { name: 'Code', exact: true })).toHaveAttribute(
-    'href',
-    /leader-election/,
-  )
+  await openEditor(page)
+  await expect(button(page, 'Exercise: Leader election')).toBeVisible()
 })
 
 test('Run keeps the faults, and starting over keeps the code', async ({ page }) => {

@@ -31,3 +31,10 @@ export async function run(page: Page, source: string): Promise<void> {
   await expect.poll(() => runningSource(page)).toBe(source)
   await settled(page)
 }
+
+/** Opens the exercise that the user worked on last, from the navigation. */
+export async function openEditor(page: Page): Promise<void> {
+  await page.getByRole('link', { name: 'Practice', exact: true }).click()
+  await page.getByRole('link', { name: /^Code Write/ }).click()
+  await page.getByRole('link', { name: 'Open the editor' }).click()
+}

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs'
 import { SYSTEMS } from '../../src/app/systems.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
-import { button, echoWith, editor, openExercise, results, run, runningSource, write } from './codePage.ts'
+import { openEditor,  button, echoWith, editor, openExercise, results, run, runningSource, write } from './codePage.ts'
 import { expect, openLab, test, visitor } from './page.ts'
 
 const [MINE, THEIRS] = [echoWith('// mine'), echoWith('// theirs')]
@@ -144,7 +144,7 @@ test('an exercise opens offline after a visit to another page', async ({ browser
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null)
   await page.context().setOffline(true)
   await page.reload()
-  await page.getByRole('link', { name: 'Code', exact: true }).click()
+  await openEditor(page)
   await run(page, MINE)
   await page.context().close()
 })

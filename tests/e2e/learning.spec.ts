@@ -28,7 +28,7 @@ test('a course leads from one story to the next, and what was played is marked a
   page,
 }) => {
   await playFirstLesson(page)
-  await page.getByRole('button', { name: 'Next lesson' }).click()
+  for (const name of ['One question', 'I don’t know', 'Next lesson']) await page.getByRole('button', { name }).click({ timeout: 30_000 })
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/hashing/i)
   // Navigate inside the page. If `goto` crosses the lesson's `replaceState`, Chromium reloads the lesson's URL.
   await page.getByRole('link', { name: 'Learn', exact: true }).click()
@@ -95,7 +95,7 @@ test('progress is erased, brought back, saved and loaded', async ({ page }) => {
   await expect(course.getByRole('status')).toHaveText('run.json is not saved progress.')
   await field.setInputFiles({ name: 'mine.json', mimeType: 'application/json', buffer: await readFile(file) })
   await expect(count).toBeVisible()
-  await expect(course.getByRole('status')).toBeEmpty()
+  await expect(course.getByRole('status')).toHaveText('Progress loaded from mine.json')
 })
 
 test('without storage the gallery says so, and offers a file', async ({ page }) => {

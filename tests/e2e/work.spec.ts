@@ -6,7 +6,7 @@ import { ownLink, stockLink } from '../../src/document/links/stockLink.ts'
 import { SHOP } from '../design/import/samples.ts'
 import { findings } from './axe.ts'
 import { button, component, field, pointOnWire } from './canvas.ts'
-import { echoWith, editor, openExercise, runningSource, write } from './codePage.ts'
+import { openEditor,  echoWith, editor, openExercise, runningSource, write } from './codePage.ts'
 import { drop } from './drop.ts'
 import { expect, labState, moment, openLab, press, ready, settled, test } from './page.ts'
 import {
@@ -274,7 +274,7 @@ test('a profile of the release 22bdbbec9 opens whole', { tag: '@main' }, async (
     await openLab(page, `#/work/${id}`)
     expect((await page.evaluate(() => window.netsplit.seek(3000))).fingerprint).toBe(fingerprint)
   }
-  await link(page, 'Code').click()
+  await openEditor(page)
   await expect.poll(() => runningSource(page)).toBe(items['netsplit.draft.v1.code/broadcast'])
   await link(page, 'Design').click()
   await expect(button(page, 'Rename: Shop')).toBeVisible()
