@@ -10,6 +10,18 @@ export const catalog: Catalog = {
     sandboxId: 'raft/sandbox-2',
     order: 10,
   },
+  families: [
+    {
+      id: 'raft/election',
+      title: 'Leader election',
+      lessons: ['raft/intro', 'raft/leader-dies-2', 'raft/split-vote'],
+    },
+    {
+      id: 'raft/partition',
+      title: 'Partitioned leaders',
+      lessons: ['raft/two-leaders', 'raft/outage-cloudflare-2020'],
+    },
+  ],
   successors: {
     'raft/first-election': 'raft/intro',
     'raft/first-failover': 'raft/leader-dies-2',

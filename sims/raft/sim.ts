@@ -237,6 +237,7 @@ export const sim = defineSim<RaftSystem>({
     leadership: { without: 'no working leader', isByMajority: true, electorate },
   },
   practice: () => import('./practice.ts').then(({ practice }) => practice),
+  families: () => import('./questions/index.ts').then(({ families }) => families),
   ...withOwn([leaderDies, firstFailover], own),
   moreScenarios: () => import('./scenarios/more.ts').then(({ moreScenarios }) => moreScenarios),
 })
