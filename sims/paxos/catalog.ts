@@ -9,6 +9,7 @@ export const catalog: Catalog = {
     question: 'How do nodes agree without a leader?',
     order: 15,
   },
+  families: [{ id: 'paxos/value', title: 'Paxos ballots', lessons: ['paxos/intro'] }],
   glossary: [
     {
       title: 'Paxos',

@@ -97,6 +97,7 @@ export const sim = kit.defineSim<System>({
     ],
   },
   practice: () => import('./practice.ts').then(({ practice }) => practice),
+  families: () => import('./questions/index.ts').then(({ families }) => families),
   ...kit.withOwn([intro, adopt, duel, powerFailure], {
     title: 'Build a Paxos cluster and break it',
     kit: {
