@@ -9,5 +9,12 @@ export const catalog: Catalog = {
     question: 'Can two clients hold the same lock?',
     order: 80,
   },
+  families: [
+    {
+      id: 'leases/pause',
+      title: 'Leases and fencing',
+      lessons: ['leases/two-holders', 'leases/fencing-token'],
+    },
+  ],
   glossary,
 }

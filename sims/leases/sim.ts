@@ -151,5 +151,6 @@ export const sim = defineSim<LeasesSystem>({
   },
   measurement: { metrics },
   practice: () => import('./practice.ts').then(({ practice }) => practice),
+  families: () => import('./questions/index.ts').then(({ families }) => families),
   ...withOwn(scenarios, own),
 })
