@@ -9,6 +9,13 @@ export const catalog: Catalog = {
     question: 'How does a cluster know who is alive?',
     order: 85,
   },
+  families: [
+    {
+      id: 'gossip/suspicion',
+      title: 'Failure detection',
+      lessons: ['gossip/slow-or-dead', 'gossip/intro-2'],
+    },
+  ],
   glossary: [
     {
       title: 'Membership',

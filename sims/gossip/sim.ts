@@ -142,6 +142,7 @@ export const sim = kit.defineSim<System>({
     ],
   },
   practice: () => import('./practice.ts').then(({ practice }) => practice),
+  families: () => import('./questions/index.ts').then(({ families }) => families),
   ...kit.withOwn([intro, brokenLink, slowOrDead, staleRegistry, retiredIntro], {
     title: 'Build a gossip cluster and break it',
     kit: {
