@@ -9,6 +9,13 @@ export const catalog: Catalog = {
     question: 'Is a message processed exactly once?',
     order: 70,
   },
+  families: [
+    {
+      id: 'events/offsets',
+      title: 'Consumer offsets',
+      lessons: ['events/offset-after', 'events/exactly-once', 'events/projector-stops'],
+    },
+  ],
   glossary,
   successors: {
     'events/own-write': 'events/projector-stops',

@@ -109,5 +109,6 @@ export const sim = defineSim<EventsSystem>({
   },
   measurement: { levels: lagLevels, metrics },
   practice: () => import('./practice.ts').then(({ practice }) => practice),
+  families: () => import('./questions/index.ts').then(({ families }) => families),
   ...withOwn(scenarios, own),
 })
