@@ -22,7 +22,7 @@ export function findNextQuestion(round: Round, learner: Learner, today: number):
     case 'topic':
       return { family: round.family, title: FAMILIES.find(({ id }) => id === round.family)!.title }
     case 'lesson':
-      return { family: findFamily(round.lesson)!.id, title: 'Check what you learned' }
+      return findNextQuestion({ kind: 'topic', family: findFamily(round.lesson)!.id }, learner, today)
     case 'mixed':
       return { family: chooseMixed(learner, today), title: 'Mixed questions' }
     case 'today':

@@ -7,7 +7,7 @@ import type { Result } from '../../../kit/util/result.ts'
 import { Notice } from '../../actions/Notice.tsx'
 import { LessonText } from '../../features/glossary/LessonText.tsx'
 import { PageBar } from '../../features/header/PageBar.tsx'
-import { Explanation } from '../../features/review/Explanation.tsx'
+import { FurtherLinks } from '../../features/review/FurtherLinks.tsx'
 import { type OpenQuestion, openQuestion } from '../../features/review/openQuestion.ts'
 import { QuestionPanel } from '../../features/review/QuestionPanel.tsx'
 import { trimFrame } from '../../features/review/trim.ts'
@@ -64,7 +64,7 @@ function Workspace({ open }: { readonly open: OpenQuestion }) {
         side={
           <div className="lesson-panel">
             <QuestionPanel script={open.question.script} attempt={attempt}>
-              <Explanation {...open} />
+              <FurtherLinks {...open} />
             </QuestionPanel>
           </div>
         }
