@@ -9,6 +9,11 @@ export const catalog: Catalog = {
     question: 'What can concurrent transactions get wrong?',
     order: 45,
   },
+  families: [
+    { id: 'isolation/increments', title: 'Lost updates', lessons: ['isolation/lost-update'] },
+    { id: 'isolation/write-skew', title: 'Write skew', lessons: ['isolation/write-skew'] },
+    { id: 'isolation/durability', title: 'Commit durability', lessons: ['isolation/crash-recovery'] },
+  ],
   termStories: {
     isolation: ['isolation/read-skew', 'isolation/write-skew'],
     overselling: ['isolation/write-skew'],

@@ -99,6 +99,7 @@ export const sim = defineSim<System>({
     }),
   },
   measurement: { metrics },
+  families: () => import('./questions/index.ts').then(({ families }) => families),
   ...withOwn([lostUpdate, readSkew, writeSkew, crashRecovery], {
     title: 'Run your own transactions',
     kit: {
