@@ -12,6 +12,15 @@ export const catalog: Catalog = {
     question: 'Block, or compensate?',
     order: 50,
   },
+  families: [
+    {
+      id: 'transactions/blocking',
+      title: 'Two-phase commit',
+      lessons: ['transactions/one-says-no', 'transactions/2pc-vs-saga-2'],
+    },
+    { id: 'transactions/payment', title: 'Idempotency keys', lessons: ['transactions/unknown-payment'] },
+    { id: 'transactions/outbox', title: 'Transactional outbox', lessons: ['transactions/no-conductor-2'] },
+  ],
   successors: {
     'transactions/orchestrator-dies': 'transactions/2pc-vs-saga-2',
     'transactions/lost-either-way': 'transactions/unknown-payment',

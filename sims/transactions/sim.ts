@@ -202,5 +202,6 @@ export const sim = defineSim<TransactionsSystem>({
   },
   measurement: { metrics },
   practice: () => import('./practice.ts').then(({ practice }) => practice),
+  families: () => import('./questions/index.ts').then(({ families }) => families),
   ...withOwn(scenarios, own),
 })
