@@ -14,6 +14,11 @@ export const catalog: Catalog = {
   glossary,
   families: [
     { id: 'quorum/availability', title: 'Quorum availability', lessons: ['quorum/fast-or-consistent'] },
+    {
+      id: 'quorum/partition',
+      title: 'Network partitions',
+      lessons: ['quorum/cap-intro', 'quorum/sloppy-quorum'],
+    },
   ],
   successors: {
     'quorum/answer-or-refuse': 'quorum/sloppy-quorum',

@@ -2,5 +2,6 @@
 
 import type { Family } from '../../../src/kit/index.ts'
 import { availability } from './availability.ts'
+import { partition } from './partition.ts'
 
-export const families = [availability] as readonly Family[]
+export const families = [availability, partition] as readonly Family[]
