@@ -12,6 +12,18 @@ export const catalog: Catalog = {
     order: 30,
   },
   glossary,
+  families: [
+    {
+      id: 'replication/lost-write',
+      title: 'Lost writes',
+      lessons: ['replication/sync-vs-async', 'replication/old-primary', 'replication/outage-github-2018'],
+    },
+    {
+      id: 'replication/read-your-writes',
+      title: 'Read your writes',
+      lessons: ['replication/read-your-writes'],
+    },
+  ],
   keywords: {
     'replication/outage-github-2018': 'GitHub, 2018, outage, postmortem, incident, MySQL, Orchestrator',
   },

@@ -197,5 +197,6 @@ export const sim = defineSim<ReplicationSystem>({
   },
   measurement: { metrics, leadership: { without: 'no primary', isByMajority: false } },
   practice: () => import('./practice.ts').then(({ practice }) => practice),
+  families: () => import('./questions/index.ts').then(({ families }) => families),
   ...withOwn(scenarios, own),
 })
