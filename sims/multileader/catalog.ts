@@ -64,4 +64,11 @@ export const catalog: Catalog = {
       ],
     },
   ],
+  families: [
+    {
+      id: 'multileader/merge',
+      title: 'Conflict resolution',
+      lessons: ['multileader/intro', 'multileader/cart'],
+    },
+  ],
 }

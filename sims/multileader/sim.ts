@@ -151,6 +151,7 @@ export const sim = kit.defineSim<System>({
     describeOrder,
     waits: ['retry'],
   },
+  families: () => import('./questions/index.ts').then(({ families }) => families),
   ...kit.withOwn([intro, concurrent, cart, balance], {
     title: 'Build a multi-leader database and break it',
     kit: {
