@@ -48,6 +48,15 @@ export const catalog: Catalog = {
       ],
     },
   ],
+  families: [
+    {
+      id: 'kafka/durability',
+      title: 'Kafka durability',
+      lessons: ['kafka/acks', 'kafka/outage-jepsen-2013'],
+    },
+    { id: 'kafka/ordering', title: 'Kafka ordering', lessons: ['kafka/ordering'] },
+    { id: 'kafka/rebalance', title: 'Consumer rebalancing', lessons: ['kafka/rebalance'] },
+  ],
   keywords: { 'kafka/outage-jepsen-2013': 'Jepsen, Aphyr, 2013, outage, postmortem, incident, data loss' },
   termStories: { 'consumer-group': ['kafka/rebalance'] },
 }

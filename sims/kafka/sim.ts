@@ -124,6 +124,7 @@ export const sim = kit.defineSim<System>({
     }),
   },
   practice: () => import('./practice.ts').then(({ practice }) => practice),
+  families: () => import('./questions/index.ts').then(({ families }) => families),
   ...kit.withOwn([acks, ordering, rebalance, outageJepsen], {
     title: 'Build a Kafka cluster and break it',
     kit: {
