@@ -42,7 +42,7 @@ function explain({ isSloppy, w, r, near, isBobNear }: Variables): string {
     : 'A strict quorum counts only home replicas.'
   const sides = isBobNear ? 'They share a side.' : 'The write cannot cross the partition.'
   const bobs = count(isBobNear ? near : listFar(near))
-  return `${rule} Alice has ${count(near)} of those and needs W = ${w}; Bob has ${bobs} and needs R = ${r}. ${sides}`
+  return `${rule} Alice reaches ${count(near)} and needs W = ${w}; Bob reaches ${bobs} and needs R = ${r}. ${sides}`
 }
 
 function classify({ history: [, write, read] }: Story): string | undefined {

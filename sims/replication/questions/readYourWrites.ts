@@ -80,6 +80,7 @@ export const readYourWrites: kit.Family<Variables, ReplicationSystem> = {
           kit.read('load', WRITE_MS + delayMs, reader, 'comment', { to: isPinned(variables) ? 'n1' : 'n2' }),
         ],
       },
+      unusedNodes: ['Manager'],
       unusedParts: UNUSED_PARTS,
       askMs: WRITE_MS - 10,
       endMs: WRITE_MS + Math.max(lagMs, delayMs) + 100,

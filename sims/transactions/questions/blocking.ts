@@ -115,6 +115,7 @@ export const blocking: Family<Variables, TransactionsSystem> = {
         without: ['first', 'second'],
         add: [...earlier, order('alice', ORDER_MS, 'c1'), crash('crash', crashMs, FAULTS[fault].node)],
       },
+      unusedNodes: stockVote === 'no' ? [] : ['c2'],
       unusedParts: TIMERS,
       askMs: crashMs,
       endMs: ORDER_MS + 250,

@@ -3,6 +3,7 @@
 import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
 import type { RandomSource } from '../chaos/random.ts'
 import type { RunOutcome } from '../outcome/outcome.ts'
+import type { Unused } from '../pictures/unused.ts'
 import type { Change, Story } from './scenario.ts'
 
 export interface Family<Variables = unknown, S extends SystemTypes = AnySystem> {
@@ -18,13 +19,11 @@ export interface Family<Variables = unknown, S extends SystemTypes = AnySystem> 
   measure(story: Story<S>, outcome: RunOutcome): Measurement
 }
 
-export interface QuestionSetup<S extends SystemTypes = AnySystem> {
+export interface QuestionSetup<S extends SystemTypes = AnySystem> extends Unused {
   readonly scenario: string
   /** Cluster text or design text, which replaces the scenario's nodes. */
   readonly topology?: string
   readonly change: Change<S>
-  /** The titles of card parts that the question does not need, such as "election timer". */
-  readonly unusedParts?: readonly string[]
   /** The stage is paused at this time while the learner predicts. */
   readonly askMs: number
   readonly endMs: number

@@ -18,6 +18,7 @@ import type {
   SystemTypes,
 } from '../../engine/systemTypes.ts'
 import type { BoardPlace, ClusterNode } from '../cluster/cluster.ts'
+import type { Unused } from '../pictures/unused.ts'
 import type { NamedNote } from '../system/notes.ts'
 import type { Grammar } from '../topology/grammar.ts'
 import type { LessonEnding } from './ending.ts'
@@ -215,7 +216,7 @@ export interface Interview {
   readonly asks: readonly { readonly question: string; readonly answer: string }[]
 }
 
-export interface Scenario<S extends SystemTypes = AnySystem> {
+export interface Scenario<S extends SystemTypes = AnySystem> extends Unused {
   /** The system's id followed by a name that reads well in a link: "raft/two-leaders". */
   readonly id: string
   readonly sim: string
@@ -243,10 +244,6 @@ export interface Scenario<S extends SystemTypes = AnySystem> {
    */
   readonly seedOfDice1?: string
   readonly topology: readonly ScenarioNode[]
-  /** Nodes that play no part in the lesson. They still run, but are drawn only in the sandbox or if they fail. */
-  readonly unusedNodes?: readonly string[]
-  /** The titles of card parts that the lesson does not explain, such as "lease". They are drawn only in the sandbox. */
-  readonly unusedParts?: readonly string[]
   /** The topology as text, for systems that can be built from text. */
   readonly line?: string
   /** The grammar version of `line`. Defaults to 1. */

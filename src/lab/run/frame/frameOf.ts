@@ -12,6 +12,7 @@ import type {
   NodePicture,
   OperationPicture,
 } from '../../../kit/pictures/picture.ts'
+import { withoutUnused } from '../../../kit/pictures/unused.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'
 import type { PictureView, Sim } from '../../../kit/system/sim.ts'
 import { fill } from '../../../kit/system/words.ts'
@@ -137,26 +138,13 @@ function stageOf(
   const earlierRow = windowStart(narrated, world, steps)
   // Before the first event no node has started, so everything would count as changed.
   const earlier = earlierRow < 0 ? [] : recentPast.cardsAt(earlierRow)
-  const marked = nodes.map((node, i) => withoutUnused(markChanges(node, earlier[i]), source))
+  const marked = nodes.map((node, i) => withoutUnused(markChanges(node, earlier[i]), source.isSandbox ? {} : source.scenario))
   return {
     nodes: withRecentEvents(marked, source),
     arrows: manual
       ? toArrows(manual.messages)
       : withFullCaptions(arrowsOf(narrated, world, steps, wrong), narrated, recentPast),
     hints: source.isSandbox ? sandboxHintsOf(source) : layoutHintsOf(source),
-  }
-}
-
-function withoutUnused(node: NodePicture, { scenario, isSandbox }: FrameSource): NodePicture {
-  const { unusedNodes = [], unusedParts = [] } = scenario
-  if (isSandbox || unusedNodes.length + unusedParts.length === 0) return node
-  const { headline, parts, ...rest } = node
-  const isHealthy = node.status === 'up' && node.badges.length === 0
-  return {
-    ...rest,
-    ...(headline && !unusedParts.includes(headline.title) && { headline }),
-    ...(parts && { parts: parts.filter(({ title }) => !unusedParts.includes(title)) }),
-    ...(isHealthy && unusedNodes.includes(node.id) && { isUnused: true }),
   }
 }
 

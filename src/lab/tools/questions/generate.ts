@@ -81,6 +81,7 @@ export async function toQuestion(draw: MeasuredDraw): Promise<Question> {
     link: await writeLink(withStory(document, toStory(draw), null), [place.sim]),
     sandboxLink: await writeLink(toSandbox(draw), [place.sim]),
     script: setup.script ?? [],
+    unusedNodes: setup.unusedNodes ?? [],
     unusedParts: setup.unusedParts ?? [],
   }
 }
