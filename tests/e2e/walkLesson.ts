@@ -82,7 +82,9 @@ async function walk({
   const untried = [...(ending?.control.options.keys() ?? [])]
   const advance = () => {
     if (find('.lesson-control') && untried.length > 0) return lab.openTrial(untried.shift()!)
-    if (find('.lesson-interview')) return find('.lesson-interview .btn.framed')!.click()
+    if (find('.lesson-interview'))
+      return (find('.model-answer > [aria-expanded=false]') ??
+        find('.lesson-interview > div > .btn'))!.click()
     return document.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }))
   }
   const loading =

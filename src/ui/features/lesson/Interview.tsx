@@ -1,6 +1,8 @@
-// The last page of a core lesson: a model answer, and a follow-up question that opens as an experiment.
+// The last page of a core lesson: an interview question with its model answer on request, and a follow-up question
+// that opens as an experiment.
 
 import { FlaskConical } from 'lucide-react'
+import { useId, useState } from 'react'
 import type { EndingCard } from '../../../lab/session/state.ts'
 import { findLessonPosition } from '../../state/lesson.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
@@ -15,14 +17,7 @@ export function Interview({ question, answer, followUp }: EndingCard) {
       <div>
         <small>The interviewer asks</small>
         <h2>{question}</h2>
-        <small>A model answer</small>
-        <blockquote>
-          {answer.map((sentence) => (
-            <p key={sentence}>
-              <LessonText text={sentence} />
-            </p>
-          ))}
-        </blockquote>
+        <ModelAnswer key={question} answer={answer} />
         <small>The follow-up question</small>
         <h2>{followUp.question}</h2>
         <button type="button" className="btn framed" onClick={() => moveInLesson(workspace, 'FOLLOW_UP')}>
@@ -30,6 +25,37 @@ export function Interview({ question, answer, followUp }: EndingCard) {
         </button>
       </div>
     </section>
+  )
+}
+
+/** Hidden at first, so that the learner answers before reading. The button stays, and so keeps the focus. */
+function ModelAnswer({ answer }: Pick<EndingCard, 'answer'>) {
+  const [isShown, setShown] = useState(false)
+  const id = useId()
+  return (
+    <div className="model-answer">
+      <button
+        type="button"
+        className="btn framed"
+        aria-expanded={isShown}
+        aria-controls={id}
+        onClick={() => setShown(!isShown)}
+      >
+        {isShown ? 'Hide the model answer' : 'Show a model answer'}
+      </button>
+      {!isShown && <small>Answer aloud first.</small>}
+      <div id={id} aria-live="polite">
+        {isShown && (
+          <blockquote>
+            {answer.map((sentence) => (
+              <p key={sentence}>
+                <LessonText text={sentence} />
+              </p>
+            ))}
+          </blockquote>
+        )}
+      </div>
+    </div>
   )
 }
 
