@@ -1,4 +1,4 @@
-// A system joins the appendix and the glossary from its own folder, without pulling its code into the page.
+// A system joins the Learn page and the glossary from its own folder, without pulling its code into the page.
 
 import { expect, test } from 'vitest'
 import { listLessons } from '../dev/thumbnails/generate.ts'

@@ -1,12 +1,12 @@
-// This system's entries in the appendix and the glossary.
+// This system's entries on the Learn page and in the glossary.
 
 import type { Catalog } from '../../src/kit/catalog/index.ts'
 import { glossary } from './catalog/glossary.ts'
 
 export const catalog: Catalog = {
+  chapter: 'Events and messaging',
   topic: {
     title: 'Event streams',
-    question: 'Is a message processed exactly once?',
     order: 70,
   },
   families: [

@@ -1,12 +1,12 @@
-// This system's entries in the appendix and the glossary.
+// This system's entries on the Learn page and in the glossary.
 
 import type { Catalog } from '../../src/kit/catalog/index.ts'
 
 export const catalog: Catalog = {
+  chapter: 'Consensus and coordination',
   topic: {
     title: 'Gossip and failure detection',
     sandbox: 'Gossip (SWIM)',
-    question: 'How does a cluster know who is alive?',
     order: 85,
   },
   families: [

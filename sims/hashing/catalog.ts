@@ -1,13 +1,18 @@
-// This system's entries in the appendix and the glossary.
+// This system's entries on the Learn page and in the glossary.
 
 import type { Catalog } from '../../src/kit/catalog/index.ts'
 import { glossary } from './catalog/glossary.ts'
 
 export const catalog: Catalog = {
+  chapter: 'Caching and sharding',
+  otherChapters: {
+    'Load and overload': ['hashing/slow-shard'],
+    'Replication and quorums': ['hashing/same-host'],
+    Transactions: ['hashing/two-posts'],
+  },
   topic: {
     title: 'Consistent hashing',
     pair: 'Ring vs mod N',
-    question: 'Add a node. Which keys move?',
     order: 40,
   },
   glossary,

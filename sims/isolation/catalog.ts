@@ -1,12 +1,12 @@
-// This system's entries in the appendix and the glossary.
+// This system's entries on the Learn page and in the glossary.
 
 import type { Catalog } from '../../src/kit/catalog/index.ts'
 
 export const catalog: Catalog = {
+  chapter: 'Transactions',
   topic: {
     title: 'Isolation levels',
     sandboxId: 'isolation/sandbox-2',
-    question: 'What can concurrent transactions get wrong?',
     order: 45,
   },
   families: [

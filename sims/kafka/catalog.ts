@@ -1,9 +1,10 @@
-// This system's entries in the appendix and the glossary.
+// This system's entries on the Learn page and in the glossary.
 
 import type { Catalog } from '../../src/kit/catalog/index.ts'
 
 export const catalog: Catalog = {
-  topic: { title: 'Kafka', question: 'What if a broker or a consumer dies?', order: 72 },
+  chapter: 'Events and messaging',
+  topic: { title: 'Kafka', order: 72 },
   glossary: [
     {
       title: 'Kafka',

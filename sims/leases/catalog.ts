@@ -1,12 +1,12 @@
-// This system's entries in the appendix and the glossary.
+// This system's entries on the Learn page and in the glossary.
 
 import type { Catalog } from '../../src/kit/catalog/index.ts'
 import { glossary } from './catalog/glossary.ts'
 
 export const catalog: Catalog = {
+  chapter: 'Consensus and coordination',
   topic: {
     title: 'Distributed locks',
-    question: 'Can two clients hold the same lock?',
     order: 80,
   },
   families: [

@@ -1,12 +1,17 @@
-// This system's entries in the appendix and the glossary.
+// This system's entries on the Learn page and in the glossary.
 
 import type { Catalog } from '../../src/kit/catalog/index.ts'
 import { glossary } from './catalog/glossary.ts'
 
 export const catalog: Catalog = {
+  chapter: 'Load and overload',
+  otherChapters: {
+    'Caching and sharding': ['load/cold-cache', 'load/celebrity-post'],
+    'Consensus and coordination': ['load/leader-vs-balancer'],
+    'Events and messaging': ['load/seen-again', 'load/poison'],
+  },
   topic: {
     title: 'Load and resilience',
-    question: 'Why do healthy systems overload?',
     order: 60,
   },
   successors: { 'load/fast-failure': 'load/slow-one' },

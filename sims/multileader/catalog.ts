@@ -1,11 +1,11 @@
-// This system's entries in the appendix and the glossary.
+// This system's entries on the Learn page and in the glossary.
 
 import type { Catalog } from '../../src/kit/catalog/index.ts'
 
 export const catalog: Catalog = {
+  chapter: 'Replication and quorums',
   topic: {
     title: 'Multi-leader and CRDTs',
-    question: 'What if two regions write at once?',
     order: 35,
   },
   termStories: {

@@ -1,12 +1,12 @@
-// This system's entries in the appendix and the glossary.
+// This system's entries on the Learn page and in the glossary.
 
 import type { Catalog } from '../../src/kit/catalog/index.ts'
 
 export const catalog: Catalog = {
+  chapter: 'Consensus and coordination',
   topic: {
     title: 'Paxos',
     sandboxId: 'paxos/sandbox-2',
-    question: 'How do nodes agree without a leader?',
     order: 15,
   },
   families: [{ id: 'paxos/value', title: 'Paxos ballots', lessons: ['paxos/intro'] }],

@@ -1,14 +1,17 @@
-// This system's entries in the appendix and the glossary.
+// This system's entries on the Learn page and in the glossary.
 
 import type { Catalog } from '../../src/kit/catalog/index.ts'
 import { glossary } from './catalog/glossary.ts'
 
 export const catalog: Catalog = {
+  chapter: 'Replication and quorums',
+  otherChapters: {
+    'Five big ideas': ['quorum/two-operations', 'quorum/not-uptime'],
+  },
   topic: {
     title: 'Quorums (leaderless)',
     sandboxId: 'quorum/sandbox-2',
     pair: 'CP vs AP',
-    question: 'How many replicas must answer?',
     order: 20,
   },
   glossary,

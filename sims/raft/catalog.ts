@@ -1,12 +1,12 @@
-// This system's entries in the appendix and the glossary.
+// This system's entries on the Learn page and in the glossary.
 
 import type { Catalog } from '../../src/kit/catalog/index.ts'
 import { glossary } from './catalog/glossary.ts'
 
 export const catalog: Catalog = {
+  chapter: 'Consensus and coordination',
   topic: {
     title: 'Raft',
-    question: 'How is a leader elected?',
     sandboxId: 'raft/sandbox-2',
     order: 10,
   },

@@ -1,14 +1,17 @@
-// This system's entries in the appendix and the glossary.
+// This system's entries on the Learn page and in the glossary.
 
 import type { Catalog } from '../../src/kit/catalog/index.ts'
 import { glossary } from './catalog/glossary.ts'
 
 export const catalog: Catalog = {
+  chapter: 'Replication and quorums',
+  otherChapters: {
+    'Five big ideas': ['replication/latency'],
+  },
   topic: {
     title: 'Primary and replicas',
     sandboxId: 'replication/sandbox-2',
     pair: 'Sync vs async',
-    question: 'Can failover lose a write?',
     order: 30,
   },
   glossary,

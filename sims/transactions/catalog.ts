@@ -1,15 +1,15 @@
-// This system's entries in the appendix and the glossary.
+// This system's entries on the Learn page and in the glossary.
 
 import type { Catalog } from '../../src/kit/catalog/index.ts'
 import { glossary } from './catalog/glossary.ts'
 
 export const catalog: Catalog = {
+  chapter: 'Transactions',
   topic: {
     title: '2PC vs sagas',
     sandbox: '2PC and sagas',
     sandboxId: 'transactions/sandbox-2',
     pair: '2PC vs saga',
-    question: 'Block, or compensate?',
     order: 50,
   },
   families: [

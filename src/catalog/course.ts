@@ -1,4 +1,4 @@
-// The course: its chapters and their core lessons, in order. Every other lesson belongs to the appendix.
+// The course: its chapters and their core lessons, in order. Each system's catalog gives its other lessons a chapter.
 
 export interface Chapter {
   readonly title: string

@@ -27,6 +27,12 @@ export const LESSON_TOPICS = Object.entries(BY_PATH)
   )
   .sort((a, b) => a.order - b.order)
 
+/** Returns the title of the chapter that a lesson deepens. For a system's id, it is that system's main chapter. */
+export function findChapterTitle(id: string): string | undefined {
+  const { chapter, otherChapters = {} } = BY_PATH[`../../sims/${id.split('/')[0]}/catalog.ts`] ?? {}
+  return Object.keys(otherChapters).find((title) => otherChapters[title]!.includes(id)) ?? chapter
+}
+
 export const SANDBOXES = LESSON_TOPICS.map(({ system, title, sandbox = title, sandboxId }) => ({
   id: sandboxId ?? `${system}/sandbox`,
   system,

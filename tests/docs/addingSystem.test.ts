@@ -10,7 +10,7 @@ import { IS_NIGHTLY } from '../effort.ts'
 
 const GENERATED = /^(\.git|node_modules|dist|test-results|playwright-report)$/
 /** Tests that look at all systems at once. */
-const SHARED = 'tests/architecture tests/catalog tests/ui/course tests/ui/glossary tests/ui/topics'
+const SHARED = 'tests/architecture tests/catalog tests/ui/course tests/ui/glossary tests/ui/deeper'
 /** Tests with one case per system or story. */
 const PER_SYSTEM = 'tests/stories tests/sims/scenarios tests/sims/sweep tests/lab/run/document/contrast'
 

@@ -139,7 +139,7 @@ const STATES: readonly State[] = [
   {
     name: 'the gallery',
     show: async (page) => {
-      await page.goto('./#/gallery')
+      await page.goto('./#/gallery/appendix')
       await expect(page.getByRole('heading', { name: 'Raft', exact: true })).toBeVisible()
     },
   },

@@ -102,6 +102,7 @@ test('a misspelled system is named, with a suggestion', async ({ page }) => {
 test('a link without a seed draws one, also when the page’s code is already loaded', async ({ page }) => {
   await page.goto('./#/gallery')
   for (let visit = 0; visit < 2; visit++) {
+    await page.getByRole('searchbox').fill('incident')
     await page.getByRole('link', { name: 'Diagnose an incident' }).first().click()
     await expect(page.locator('.incident main:not([aria-busy])')).toBeVisible({ timeout: 30_000 })
     await page.getByRole('link', { name: 'Learn' }).click()

@@ -11,7 +11,7 @@ const TAKEAWAY = '.lesson-caption > b'
 
 const inspect = (page: Page) => page.getByRole('switch', { name: 'Inspect' })
 
-test('Tab and Enter lead through story, prediction, variant and trade-off back to the appendix', {
+test('Tab and Enter lead through story, prediction, variant and trade-off back to Learn', {
   tag: '@main',
 }, async ({ page }) => {
   await openLab(page, `#/${STORY}`)

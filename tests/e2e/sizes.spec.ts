@@ -83,7 +83,7 @@ test('on a desktop every control is at least 24 px', async ({ page }) => {
   }
   await openLab(page, SANDBOX)
   expect.soft(await tooSmall(page, 24), 'sandbox').toEqual([])
-  await page.goto('./#/gallery')
+  await page.goto('./#/gallery/appendix')
   await expect(page.getByRole('heading', { name: 'Raft', exact: true })).toBeVisible()
   expect.soft(await tooSmall(page, 24), 'gallery').toEqual([])
 })
@@ -145,7 +145,7 @@ test('nothing scrolls sideways at any width from 320 px on', async ({ page }) =>
   await page.goto('./#/raft/nowhere?x=zzz')
   await expect(page.getByRole('alert')).toBeVisible()
   await expectNoneWide('a bad link')
-  await page.goto('./#/gallery')
+  await page.goto('./#/gallery/appendix')
   await expect(page.getByRole('heading', { name: 'Raft', exact: true })).toBeVisible()
   await expectNoneWide('the gallery')
 })

@@ -51,7 +51,7 @@ test.each(CHAPTERS)('$title leads through its capstone to the next chapter', asy
   else expect((await lab.practice())?.tasks.map(({ id }) => id)).toContain(puzzle)
 })
 
-test('a retired lesson has a current successor, and an appendix lesson has no next step', () => {
+test('a retired lesson has a current successor, and a lesson outside the course has no next step', () => {
   for (const id of CATALOGS.flatMap(({ successors = {} }) => Object.keys(successors))) {
     expect(CURRENT).not.toContain(id)
     expect(CURRENT).toContain(currentLessonId(id))

@@ -185,7 +185,7 @@ test.each([
   expect(inPalette(query)[0].id).toMatch(link)
 })
 
-test('a term lists its lessons in the course before those in the appendix', () => {
+test('a term lists its lessons in the course before the others', () => {
   for (const { title } of TERMS) {
     const inCourse =
       search(catalogue, title)

@@ -1,7 +1,11 @@
-// Types for a system's entries in the appendix and the glossary. The page loads them without the system's code.
+// Types for a system's entries on the Learn page and in the glossary. The page loads them without the system's code.
 
 export interface Catalog {
-  /** The system's section of the appendix. Default: the system's title and description. */
+  /** The title of the chapter whose "Go deeper" list has the system's lessons that are not in the course. */
+  readonly chapter?: string
+  /** The ids of the lessons that deepen another chapter instead, by its title. */
+  readonly otherChapters?: Readonly<Record<string, readonly string[]>>
+  /** How the system and its sandbox are listed. Default: the system's title, without a sandbox. */
   readonly topic?: LessonTopic
   /** Maps a retired lesson's id to the id of the lesson that replaces it, which inherits its progress. */
   readonly successors?: Readonly<Record<string, string>>
@@ -30,7 +34,6 @@ interface LessonTopic {
   readonly sandboxId?: string
   /** The title of `<system>/versus`, if the system has a pair. */
   readonly pair?: string
-  readonly question: string
   /** The sort key. Topics are listed in ascending order of it. */
   readonly order: number
 }

@@ -1,6 +1,6 @@
 // The course with the user's progress: Start or Continue, the first chapter as cards, and the others as lists.
 
-import { ArrowRight, Circle, CircleCheck, Code, Flag, Puzzle } from 'lucide-react'
+import { ArrowRight, Code, Flag, Puzzle } from 'lucide-react'
 import { CHAPTERS, type Chapter, CORE_LESSONS } from '../../../catalog/course.ts'
 import { EXERCISES } from '../../../catalog/exercises.ts'
 import { PUZZLES } from '../../../catalog/puzzles.ts'
@@ -9,11 +9,17 @@ import { PUZZLES_LINK, stockLink } from '../../../document/links/stockLink.ts'
 import { Thumb } from '../../figures/thumbs/Thumb.tsx'
 import { countOf, type Progress } from '../../state/progress/progress.ts'
 import { useProgress } from '../progress/useProgress.ts'
+import { DoneMark, LessonMark } from './marks.tsx'
 import { capstoneStep, findStepToResume, isDone, listSteps, STEPS, type Step } from './steps.ts'
 import './course.css'
 
-/** `children` are shown below the chapters. */
-export function Course({ children }: { readonly children: React.ReactNode }) {
+interface Props {
+  /** Shown below the chapters. */
+  readonly children: React.ReactNode
+  readonly renderAfterChapter?: (chapter: Chapter) => React.ReactNode
+}
+
+export function Course({ children, renderAfterChapter }: Props) {
   const progress = useProgress()
   const next = findStepToResume(progress)
   return (
@@ -30,7 +36,7 @@ export function Course({ children }: { readonly children: React.ReactNode }) {
               {(index === 0 ? [capstoneStep(chapter.capstone)] : listSteps(chapter)).map((step) => (
                 <li key={step.id}>
                   <a href={step.link} data-kind={step.kind} aria-current={step.id === next?.id && 'step'}>
-                    <Mark kind={step.kind} isComplete={isDone(step, progress)} />
+                    <StepMark step={step} progress={progress} />
                     {step.title}
                   </a>
                 </li>
@@ -38,6 +44,7 @@ export function Course({ children }: { readonly children: React.ReactNode }) {
               <Puzzles chapter={chapter} />
               <Exercises chapter={chapter} progress={progress} />
             </ol>
+            {renderAfterChapter?.(chapter)}
           </li>
         ))}
       </ol>
@@ -82,7 +89,7 @@ function Cards({ chapter, progress }: { chapter: Chapter; progress: Progress }) 
           <a key={id} href={stockLink(id)}>
             <Thumb scenario={id} />
             <b>
-              {progress.stories[id] !== undefined && <Mark kind="lesson" isComplete />}
+              {progress.stories[id] !== undefined && <LessonMark outcome={progress.stories[id]} />}
               {name}
             </b>
             <p className="soft">{question}</p>
@@ -111,20 +118,14 @@ function Exercises({ chapter, progress }: { chapter: Chapter; progress: Progress
   return EXERCISES.filter((each) => each.chapter === chapter.title).map(({ id, title, blurb }) => (
     <li key={id}>
       <a href={stockLink(id)} className="soft" data-kind="exercise" title={blurb}>
-        {progress.tasks?.includes(id) ? (
-          <Mark kind="challenge" isComplete />
-        ) : (
-          <Code className="step-mark" size={18} aria-hidden />
-        )}
+        {progress.tasks?.includes(id) ? <DoneMark /> : <Code className="step-mark" size={18} aria-hidden />}
         {`Code: ${title}`}
       </a>
     </li>
   ))
 }
 
-function Mark({ kind, isComplete }: { kind: Step['kind']; isComplete: boolean }) {
-  if (isComplete)
-    return <CircleCheck className="step-mark step-done" size={18} role="img" aria-label="Done:" />
-  const Icon = kind === 'lesson' ? Circle : Flag
-  return <Icon className="step-mark" size={18} aria-hidden />
+function StepMark({ step, progress }: { step: Step; progress: Progress }) {
+  if (step.kind === 'lesson') return <LessonMark outcome={progress.stories[step.id]} />
+  return isDone(step, progress) ? <DoneMark /> : <Flag className="step-mark" size={18} aria-hidden />
 }

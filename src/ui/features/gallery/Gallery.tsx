@@ -1,8 +1,7 @@
-// The lesson catalog: search first, then the course, the appendix, the challenges and the sandboxes.
+// The Learn page: search first, then the course with each chapter's further lessons, and the sandboxes.
 
 import { useState } from 'react'
-import { PUZZLES_LINK } from '../../../document/links/stockLink.ts'
-import type { GallerySection } from '../../../lab/session/state.ts'
+import type { Chapter } from '../../../catalog/course.ts'
 import { Notice } from '../../actions/Notice.tsx'
 import { glossaryLink } from '../../base/glossaryLink.ts'
 import { useCatalogue } from '../../state/hooks/useCatalogue.ts'
@@ -13,18 +12,20 @@ import { PageBar } from '../header/PageBar.tsx'
 import { ProgressSummary } from '../progress/ProgressSummary.tsx'
 import { findPlaces } from '../search/places.ts'
 import { search } from '../search/search.ts'
-import { Lessons } from './Lessons.tsx'
+import { type DeeperGroup, findDestination, listDeeperGroups } from './deeper.ts'
+import { GoDeeper } from './GoDeeper.tsx'
 import { Sandboxes } from './Sandboxes.tsx'
 import { SearchResults, summarizeResults } from './SearchResults.tsx'
-import { findSectionId, groupByTopic, type TopicSection } from './topics.ts'
 import './gallery.css'
 
-/** `system` is the section to scroll to. If it is null, the page starts at the top. */
+/** `system` is the section, system or lesson to scroll to. If it is null, the page starts at the top. */
 export function Gallery({ system }: { readonly system: string | null }) {
   const catalogue = useCatalogue()
   const [query, setQuery] = useState('')
   const found = query.trim() === '' ? null : search(catalogue, query)
-  useScrollToHeading(system === null ? null : `group-${findSectionId(system)}`, catalogue.length > 0)
+  const groups = listDeeperGroups(catalogue)
+  const destination = system === null ? null : findDestination(groups, system)
+  useScrollToHeading(destination?.heading ?? null, catalogue.length > 0)
   return (
     <div className="gallery">
       <PageBar>
@@ -46,7 +47,7 @@ export function Gallery({ system }: { readonly system: string | null }) {
         {catalogue.length === 0 && <progress aria-label="Loading the lessons" />}
         {catalogue.length > 0 &&
           (found === null ? (
-            <Browse catalogue={catalogue} />
+            <Browse groups={groups} open={destination?.open ?? []} />
           ) : (
             <SearchResults found={found} places={findPlaces(query)} />
           ))}
@@ -56,88 +57,30 @@ export function Gallery({ system }: { readonly system: string | null }) {
   )
 }
 
-const PAGE_SECTIONS = [
-  { id: 'appendix', title: 'Appendix' },
-  { id: 'design', title: 'Design challenges' },
-  { id: 'own', title: 'Sandboxes' },
-]
+interface BrowseProps {
+  readonly groups: readonly DeeperGroup[]
+  /** The titles of the chapters whose "Go deeper" lists start open. */
+  readonly open: readonly string[]
+}
 
-function Browse({ catalogue }: { catalogue: readonly GallerySection[] }) {
-  const topics = groupByTopic(catalogue)
-  const challenges = catalogue.flatMap(({ scenarios }) => scenarios.filter(({ design }) => design !== null))
+function Browse({ groups, open }: BrowseProps) {
+  const renderDeeper = ({ title }: Chapter) => (
+    <GoDeeper groups={groups.filter(({ chapter }) => chapter === title)} isOpen={open.includes(title)} />
+  )
   return (
     <>
       <nav className="contents" aria-label="Contents">
-        <SectionLinks sections={PAGE_SECTIONS} />
-        <a className="btn" href={PUZZLES_LINK}>
-          Puzzles
-        </a>
-        <a className="btn" href="#/diagnose">
-          Diagnose an incident
+        <a className="btn" href="#/gallery/own">
+          Sandboxes
         </a>
         <a className="btn" href={glossaryLink()}>
           Glossary
         </a>
       </nav>
-      <Course>
+      <Course renderAfterChapter={renderDeeper}>
         <ProgressSummary />
       </Course>
-      <Section id="appendix" title="Appendix" question="Every lesson outside the course, by system.">
-        <nav className="contents" aria-label="Topics">
-          <SectionLinks sections={topics} />
-        </nav>
-      </Section>
-      {topics.map((topic) => (
-        <Topic key={topic.id} {...topic} />
-      ))}
-      <Section id="design" title="Design challenges" question="Draw a system and get it graded.">
-        <Lessons cards={challenges} />
-      </Section>
-      <Section
-        id="own"
-        title="Sandboxes"
-        question="Break a running system, change its cluster, or ask your own question."
-      >
-        <Sandboxes />
-      </Section>
+      <Sandboxes />
     </>
-  )
-}
-
-function SectionLinks({ sections }: { sections: readonly Pick<TopicSection, 'id' | 'title'>[] }) {
-  return sections.map(({ id, title }) => (
-    <a key={id} className="btn" href={`#/gallery/${id}`}>
-      {title}
-    </a>
-  ))
-}
-
-function Topic({ lessons, traps, ...heading }: TopicSection) {
-  return (
-    <Section {...heading}>
-      <Lessons cards={lessons} isCompact />
-      {traps.length > 0 && (
-        <details>
-          <summary>Implementation traps ({traps.length})</summary>
-          <Lessons cards={traps} isCompact />
-        </details>
-      )}
-    </Section>
-  )
-}
-
-type SectionProps = React.PropsWithChildren<Pick<TopicSection, 'id' | 'title' | 'question'>>
-
-function Section({ id, title, question, children }: SectionProps) {
-  return (
-    <section className="group" aria-labelledby={`group-${id}`}>
-      <header>
-        <h2 id={`group-${id}`} tabIndex={-1}>
-          {title}
-        </h2>
-        <p className="soft">{question}</p>
-      </header>
-      {children}
-    </section>
   )
 }

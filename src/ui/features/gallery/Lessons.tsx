@@ -1,4 +1,4 @@
-// Lessons as cards, or as a compact list of titles. A challenge or sandbox has a description in place of a picture.
+// Lessons as cards. A challenge or sandbox has a description in place of a picture.
 
 import { isSandboxId, stockLink } from '../../../document/links/stockLink.ts'
 import type { ScenarioCard } from '../../../lab/session/state.ts'
@@ -7,26 +7,20 @@ import { interviewLink, isGuided } from '../../state/interview/address.ts'
 import { OutcomeMark } from '../progress/OutcomeMark.tsx'
 import { useProgress } from '../progress/useProgress.ts'
 
-export function Lessons({
-  cards,
-  isCompact = false,
-}: {
-  cards: readonly ScenarioCard[]
-  isCompact?: boolean
-}) {
+export function Lessons({ cards }: { readonly cards: readonly ScenarioCard[] }) {
   const { stories } = useProgress()
   return (
-    <ul className={isCompact ? 'lesson-list' : 'lesson-cards'}>
+    <ul className="lesson-cards">
       {cards.map(({ id, title, blurb, minutes, design }) => (
         <li key={id}>
           <a href={stockLink(id)} title={blurb}>
-            {!isCompact && hasPicture(id, design) && <Thumb scenario={id} />}
+            {hasPicture(id, design) && <Thumb scenario={id} />}
             <h3>
               {stories[id] !== undefined && <OutcomeMark outcome={stories[id]} />}
               {title}
             </h3>
           </a>
-          {!isCompact && <p className="muted">{hasPicture(id, design) ? `${minutes} min` : blurb}</p>}
+          <p className="muted">{hasPicture(id, design) ? `${minutes} min` : blurb}</p>
           {isGuided(id) && (
             <a className="text-button" href={interviewLink(id)} title={title}>
               Mock interview
