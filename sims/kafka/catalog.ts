@@ -37,7 +37,7 @@ export const catalog: Catalog = {
         {
           names: 'topic partition',
           says: 'One of the ordered logs that make up a Kafka topic. Records in different partitions have no order.',
-          also: 'Kafka partition, record key',
+          also: 'Kafka partition, record key, message ordering, out of order, Kinesis, Pulsar',
           stories: 'kafka: ordering',
         },
         {

@@ -5,8 +5,10 @@ import { mergeGlossary, mergeSuccessors } from './merge.ts'
 import { dataStructures } from './notSimulated/dataStructures.ts'
 import { networking } from './notSimulated/networking.ts'
 import { operations } from './notSimulated/operations.ts'
+import { products } from './notSimulated/products.ts'
 import { protocols } from './notSimulated/protocols.ts'
 import { storage } from './notSimulated/storage.ts'
+import type { Term } from './term.ts'
 
 const BY_PATH = import.meta.glob<Catalog>(['../../sims/*/catalog.ts', '!../../sims/skeleton/*'], {
   import: 'catalog',
@@ -15,12 +17,18 @@ const BY_PATH = import.meta.glob<Catalog>(['../../sims/*/catalog.ts', '!../../si
 
 export const CATALOGS: readonly Catalog[] = [
   ...Object.values(BY_PATH),
-  { glossary: [storage, dataStructures, protocols, networking, operations] },
+  { glossary: [storage, dataStructures, protocols, networking, operations, products] },
 ]
 export const currentLessonId = mergeSuccessors(CATALOGS)
 export const GLOSSARY = mergeGlossary(CATALOGS)
 export const TERMS = GLOSSARY.flatMap(({ terms }) => terms)
 export const FAMILIES = CATALOGS.flatMap(({ families = [] }) => families)
+
+/** Lists the concepts that a product is built on. */
+export function listConceptsOf({ uses }: Term): readonly Term[] {
+  return uses.flatMap((id) => TERMS.find((term) => term.id === id) ?? [])
+}
+
 export const LESSON_TOPICS = Object.entries(BY_PATH)
   .flatMap(([path, { topic }]) =>
     topic === undefined ? [] : [{ ...topic, system: path.split('/').at(-2)! }],

@@ -11,9 +11,11 @@ export interface Term {
   readonly says: string
   /** Ids of the scenarios that illustrate the term. */
   readonly stories: readonly string[]
+  /** Ids of the terms that a product is built on. */
+  readonly uses: readonly string[]
 }
 
-export function parseTerm({ names, says, also, stories = '' }: TermDefinition): Term {
+export function parseTerm({ names, says, also, stories = '', uses = '' }: TermDefinition): Term {
   const [first = ''] = splitList(names)
   return {
     id: first
@@ -26,6 +28,7 @@ export function parseTerm({ names, says, also, stories = '' }: TermDefinition): 
     also: splitList(also),
     says,
     stories: stories.split('; ').flatMap(parseStories),
+    uses: splitList(uses),
   }
 }
 

@@ -142,6 +142,8 @@ test('the palette ranks a term’s first lesson first, but after commands of tha
   for (const [typed, first] of [
     ['CAP', /^Open: CAP theorem: consistency or/],
     ['consistant hashing', /^Open: .*hashing/],
+    ['partition by timestamp', /^Look up: Range sharding/],
+    ['clock skew', /^Open: /],
     ['crash', /^Crash/],
   ] as const) {
     await page.getByRole('searchbox').fill(typed)

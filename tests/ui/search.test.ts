@@ -6,6 +6,7 @@ import { CORE_LESSONS } from '../../src/catalog/course.ts'
 import { currentLessonId, TERMS } from '../../src/catalog/index.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 import { action } from '../../src/ui/actions/action.ts'
+import { findCommandsAlone } from '../../src/ui/features/search/commands.ts'
 import { findPaletteResults } from '../../src/ui/features/search/paletteResults.ts'
 import { findPlaces } from '../../src/ui/features/search/places.ts'
 import { search } from '../../src/ui/features/search/search.ts'
@@ -111,7 +112,7 @@ test.each([
   ['TrueTime', 'truetime'],
   ['LSM', 'lsm-tree'],
   ['B-tree', 'b-tree'],
-  ['btree vs lsm', 'lsm-tree'],
+  ['btree vs lsm', 'b-tree'],
   ['Bloom filter', 'bloom-filter'],
   ['what are bloom filters', 'bloom-filter'],
   ['blom filter', 'bloom-filter'],
@@ -144,7 +145,7 @@ test.each([
   expect(findIds(query)).toEqual([])
 })
 
-test.each(['zzz', 'rite', 'merge sort', 'event loop', 'CSRF token', '((('])('"%s" finds nothing', (query) => {
+test.each(['zzz', 'rite', 'git merge', 'event loop', 'CSRF token', '((('])('"%s" finds nothing', (query) => {
   expect(search(catalogue, query)).toEqual([])
 })
 
@@ -162,6 +163,70 @@ test('commands come last outside a run, and first in a run if the query names th
   expect(inPalette('CAP', true).at(-1)).toBe(commands[2])
 })
 
+test.each([
+  ['partition by timestamp', 'term.range-sharding'],
+  ['adding a node moves all the keys', 'term.rebalancing'],
+  ['resharding without downtime', 'term.rebalancing'],
+  ['user doesn’t see their own update', 'term.read-your-writes'],
+  ['two primaries at the same time', 'term.split-brain'],
+  ['consumer is falling behind', 'term.consumer-lag'],
+  ['p99 is high', 'term.tail-latency'],
+  ['eventual consistency vs strong consistency', 'term.eventual-consistency'],
+  ['cache is out of date', 'open.load/late-fill'],
+  ['cache expires and database gets hammered', 'open.load/stampede'],
+  ['how to make retries safe', 'open.transactions/unknown-payment'],
+])('"%s" has %s among its first three results', (query, id) => {
+  expect(
+    inPalette(query)
+      .slice(0, 3)
+      .map((entry) => entry.id),
+  ).toContain(id)
+})
+
+test('a product is not simulated, and leads to the lessons of the concepts that it uses', () => {
+  expect(inPalette('CockroachDB')[0]?.scope).toMatch(/^Not simulated/)
+  expect(findIds('CockroachDB')).toEqual(expect.arrayContaining(['raft/intro', 'hashing/latest-posts']))
+  const ids = TERMS.map(({ id }) => id)
+  expect(ids).toEqual(expect.arrayContaining(TERMS.flatMap(({ uses }) => uses)))
+})
+
+const FAULTS = [
+  'Cut: Leader alone (n1)',
+  'Cut n3 off',
+  'Crash n1',
+  'Heal all',
+  'Skew the clock of n1…',
+  'Duplicate messages everywhere…',
+  'Leave out a rule: Ignores idempotency keys',
+].map((title) =>
+  action({ id: title, title, group: 'Break', scope: 'A partition, by timestamps', run: () => {} }),
+)
+const amongFaults = (query: string) =>
+  findPaletteResults({ catalogue, commands: FAULTS, isInRun: true }, query)
+
+test.each(['partition by timestamp', 'partition', 'leader', 'clock skew', 'idempotency keys', 'lea'])(
+  'in a run, Enter after "%s" opens a topic and injects no fault',
+  (query) => {
+    expect(amongFaults(query)[0]?.id).toMatch(/^(open|term)\./)
+  },
+)
+
+test.each([
+  ['crash n1', 'Crash n1'],
+  ['heal', 'Heal all'],
+  ['cut n3 off', 'Cut n3 off'],
+  ['cut leader', 'Cut: Leader alone (n1)'],
+  ['skew the clock', 'Skew the clock of n1…'],
+])('in a run, Enter after "%s" runs "%s", also before the topics have loaded', (query, id) => {
+  expect(amongFaults(query)[0]?.id).toBe(id)
+  expect(findCommandsAlone(FAULTS, query)[0]?.id).toBe(id)
+})
+
+test('a fault that only mentions the query stays in sight, but is not offered before the topics have loaded', () => {
+  expect(amongFaults('leader').slice(0, 5)).toContain(FAULTS[0])
+  expect(findCommandsAlone(FAULTS, 'leader')).toEqual([])
+})
+
 test('the palette accepts the verb that its entries start with', () => {
   expect(inPalette('open two leaders', true)[0]?.id).toBe(`open.${currentLessonId('raft/two-leaders')}`)
   expect(inPalette('Look up: trie')[0]?.id).toBe('term.trie')
@@ -170,12 +235,17 @@ test('the palette accepts the verb that its entries start with', () => {
 test.each([
   ['CP vs AP', /^#\/\w+\/versus/],
   ['ring or mod N', /^#\/hashing\/versus/],
-  ['puzzles', /^#\/puzzles$/],
+  ['puzzles', /^#\/practice\/puzzles$/],
+  ['study plan', /^#\/practice$/],
+  ['prepare for an interview', /^#\/practice$/],
+  ['questions', /^#\/practice\/questions$/],
+  ['quiz me', /^#\/practice\/questions$/],
+  ['code', /^#\/practice\/code$/],
   ['kafka puzzle', /^#\/kafka.*practice=/],
   ['incidents', /^#\/diagnose$/],
   ['diagnose raft', /^#\/diagnose\/raft$/],
   ['embedding', /see=share:embed/],
-  ['mock interview', /^#\/interview\/flash-sale$/],
+  ['mock interview', /^#\/practice\/design$/],
   ['news feed interview', /^#\/interview\/timelines$/],
   ['iframe', /see=share:embed/],
   ['raft sandbox', /^#\/raft\/sandbox/],

@@ -10,7 +10,7 @@ export const glossary: readonly Topic[] = [
       {
         names: 'sharding',
         says: 'Splitting data across nodes to spread storage and load.',
-        also: 'shard, horizontal partitioning, data partition, scale writes, partitioning',
+        also: 'shard, horizontal partitioning, data partition, scale writes, partitioning, scale a database',
         stories:
           'hashing: intro, node-joins, latest-posts, partition-key, slow-shard, two-posts, directory-down',
       },
@@ -41,7 +41,7 @@ export const glossary: readonly Topic[] = [
       {
         names: 'range sharding',
         says: 'Adjacent keys share a shard. Range queries are cheap, but sequential keys can create a hot shard.',
-        also: 'range partitioning, split a shard, Bigtable, HBase, time series',
+        also: 'range partitioning, split a shard, Bigtable, HBase, time series, partition by timestamp',
         stories: 'hashing: latest-posts',
       },
       {

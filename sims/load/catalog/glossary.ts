@@ -16,7 +16,7 @@ export const glossary: readonly Topic[] = [
       {
         names: 'load balancer, load balancing',
         says: 'Distributes requests across servers with a policy such as round robin, random or least connections.',
-        also: 'round robin, least connections, least request, power of two choices, reverse proxy, IP hash, session affinity, stateless servers, horizontal scaling, scale out',
+        also: 'round robin, least connections, least request, power of two choices, reverse proxy, IP hash, session affinity, stateless servers, horizontal scaling, scale out, nginx, HAProxy, Envoy',
         stories: 'load: slow-one, two-random, one-line, leader-vs-balancer',
       },
       {

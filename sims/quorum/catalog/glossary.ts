@@ -10,7 +10,7 @@ export const glossary: readonly Topic[] = [
       {
         names: 'quorum (R + W > N)',
         says: 'Of a key’s N replicas, W must acknowledge a write and R must answer a read. If R + W > N, the two sets overlap.',
-        also: 'Dynamo, DynamoDB, key-value store, Cassandra, Riak, preference list, leaderless replication, R+W>N, read quorum, write quorum, quorum, NWR, leaderless',
+        also: 'Dynamo, DynamoDB, key-value store, Cassandra, Riak, preference list, leaderless replication, R+W>N, read quorum, write quorum, quorum, NWR, leaderless, ScyllaDB',
         stories: 'quorum: fast-or-consistent, two-operations, new-then-old, sloppy-quorum',
       },
       {

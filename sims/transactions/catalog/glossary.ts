@@ -136,7 +136,7 @@ export const glossary: readonly Topic[] = [
       {
         names: 'exactly once',
         says: 'At-least-once delivery plus deduplication: a message may arrive twice, but takes effect once.',
-        also: 'at least once, at most once, delivery semantics, effectively once',
+        also: 'at least once, at most once, delivery semantics, effectively once, duplicate messages',
         stories: 'events: exactly-once, offset-after, one-record; transactions: asked-twice',
       },
       {

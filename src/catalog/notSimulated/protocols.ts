@@ -9,7 +9,7 @@ export const protocols: Topic = {
     {
       names: 'TrueTime',
       says: 'Spanner’s clock API, which returns an interval containing the true time. Commits wait out that uncertainty, so timestamps follow real-time order.',
-      also: 'Spanner, commit wait, atomic clock, external consistency',
+      also: 'commit wait, atomic clock, external consistency',
     },
     {
       names: 'hybrid logical clock',

@@ -24,7 +24,7 @@ export const storage: Topic = {
     {
       names: 'SQL vs NoSQL',
       says: 'Relational databases offer joins, constraints and flexible queries. Key-value, document and wide-column stores typically give up some of these for simpler sharding or flexible schemas.',
-      also: 'SQL, NoSQL, relational database, document database, wide-column store, MongoDB',
+      also: 'SQL, NoSQL, relational database, document database, wide-column store',
     },
     {
       names: 'primary key, foreign key',

@@ -57,4 +57,6 @@ export interface TermDefinition {
    * stories is labeled "Not simulated".
    */
   readonly stories?: string
+  /** For a product: the ids of the terms that it is built on, `raft, mvcc`. Search shows their lessons. */
+  readonly uses?: string
 }

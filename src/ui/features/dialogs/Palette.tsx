@@ -12,7 +12,7 @@ import { useCatalogue } from '../../state/hooks/useCatalogue.ts'
 import { isAwaitingCandidateAnswer } from '../../state/player.ts'
 import { isHome, routeStore } from '../../state/route.ts'
 import { useOffers, useWorkspace } from '../../state/workspace.ts'
-import { findCommands } from '../search/commands.ts'
+import { findCommands, findCommandsAlone } from '../search/commands.ts'
 import { paletteActions } from './paletteActions.ts'
 
 const useSearch = lazyValue(() => import('../search/paletteResults.ts'))
@@ -33,7 +33,7 @@ export function Palette() {
   const catalogue = isAwaitingCandidateAnswer(workspace.lab.getState()) ? [] : all
   const find = (typed: string) =>
     search?.findPaletteResults({ catalogue, commands, isInRun: isRunShown() }, typed) ??
-    findCommands(commands, typed)
+    findCommandsAlone(commands, typed)
   return (
     <Finder
       title="Search"
@@ -46,7 +46,9 @@ export function Palette() {
 
 function isRunShown(): boolean {
   const { route } = routeStore.get()
-  return !isHome(route) && !['gallery', 'glossary', 'work', 'interview'].includes(route?.page ?? '')
+  return (
+    !isHome(route) && !['gallery', 'practice', 'glossary', 'work', 'interview'].includes(route?.page ?? '')
+  )
 }
 
 export function ComparePalette() {

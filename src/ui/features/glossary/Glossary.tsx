@@ -1,9 +1,10 @@
 // The glossary page: each term's definition, related names and lessons.
 
 import { useState } from 'react'
-import { GLOSSARY } from '../../../catalog/index.ts'
+import { GLOSSARY, listConceptsOf } from '../../../catalog/index.ts'
 import { isSimulated, type Term } from '../../../catalog/term.ts'
 import { stockLink } from '../../../document/links/stockLink.ts'
+import { glossaryLink } from '../../base/glossaryLink.ts'
 import { useCatalogue } from '../../state/hooks/useCatalogue.ts'
 import { useScrollToHeading } from '../../state/hooks/useScrollToHeading.ts'
 import { PageBar } from '../header/PageBar.tsx'
@@ -95,6 +96,7 @@ function Entry({ term, titles, isAsked }: EntryProps) {
       </h3>
       <p>{says}</p>
       {related !== '' && <p className="muted">Related: {related}</p>}
+      <Concepts term={term} />
       {isSimulated(term) ? (
         <details open={isAsked}>
           <summary>{count}</summary>
@@ -110,5 +112,21 @@ function Entry({ term, titles, isAsked }: EntryProps) {
         <p className="strong">Not simulated</p>
       )}
     </li>
+  )
+}
+
+function Concepts({ term }: Pick<EntryProps, 'term'>) {
+  const concepts = listConceptsOf(term)
+  if (concepts.length === 0) return null
+  return (
+    <p className="muted">
+      Built on:{' '}
+      {concepts.map(({ id, title }, index) => (
+        <span key={id}>
+          {index > 0 && ', '}
+          <a href={glossaryLink(id)}>{title}</a>
+        </span>
+      ))}
+    </p>
   )
 }

@@ -1,7 +1,9 @@
-// Matches a query to glossary terms by name or keyword. Tolerates prefixes, plurals, missing hyphens and typos.
+// Matches a query to glossary terms by name or keyword. Tolerates prefixes, plurals, missing hyphens, typos and
+// whole sentences.
 
 import { TERMS } from '../../../catalog/index.ts'
 import type { Term } from '../../../catalog/term.ts'
+import { createRanker } from './rank.ts'
 import { keywordsOf, stem, wordsOf } from './tokenize.ts'
 
 export interface TermLookup {
@@ -29,7 +31,13 @@ const NAMES: readonly Name[] = [false, true].flatMap((isKeyword) =>
   ),
 )
 
-/** The minimum query length for prefix matching. Shorter prefixes match too much. */
+export const rankTerms = createRanker(TERMS, ({ names, also, says }) => ({
+  names,
+  keywords: also,
+  text: says,
+}))
+
+/** The minimum query length for anything but an exact match. Shorter queries match too much. */
 const MIN_PREFIX_LENGTH = 3
 
 export function lookUp(sought: string): TermLookup {
@@ -40,10 +48,13 @@ export function lookUp(sought: string): TermLookup {
     const named = NAMES.filter((name) => name.whole === exact)
     if (named.length > 0) return { terms: termsOf(named), by: 'name' }
   }
+  if (whole.length < MIN_PREFIX_LENGTH) return { terms: [], by: 'guess' }
+  const compared = matchComparison(sought)
+  if (compared.length > 0) return { terms: termsOf(compared), by: 'guess' }
   const begun = matchPrefixes(words, whole)
   if (begun.length > 0) return { terms: termsOf(begun), by: 'beginning' }
   const near = matchMisspellings(whole)
-  return { terms: termsOf(near.length > 0 ? near : matchContainedNames(words)), by: 'guess' }
+  return { terms: near.length > 0 ? termsOf(near) : rankTerms(sought).map(({ item }) => item), by: 'guess' }
 }
 
 /**
@@ -61,29 +72,23 @@ function termsOf(names: readonly Name[]): readonly Term[] {
   return [...new Set(names.map(({ term }) => term))]
 }
 
+/** Returns both sides of "Raft vs Paxos", or nothing unless each side is a name. */
+function matchComparison(sought: string): readonly Name[] {
+  const sides = sought
+    .split(/\s(?:vs\.?|versus|or)\s/i)
+    .map((side) => keywordsOf(side).join(''))
+    .map((whole) => NAMES.find((name) => name.whole === whole))
+  return sides.every((name) => name !== undefined) ? sides : []
+}
+
 /**
  * Finds names by prefix: each query word must be a prefix of some word in the name. Names that start with the query
  * come first.
  */
 function matchPrefixes(words: readonly string[], whole: string): readonly Name[] {
-  if (whole.length < MIN_PREFIX_LENGTH) return []
   const found = NAMES.filter((name) => words.every((word) => name.words.some((own) => own.startsWith(word))))
   const isBegun = (name: Name) => name.whole.startsWith(whole)
   return [...found.filter(isBegun), ...found.filter((name) => !isBegun(name))]
-}
-
-/**
- * Returns the names contained in a query such as "Raft vs Paxos", longest first. A one-word keyword counts only if the
- * rest of the query is understood too, so that "merge sort" does not find conflict resolution.
- */
-function matchContainedNames(words: readonly string[]): readonly Name[] {
-  const found = NAMES.filter((name) => name.words.every((own) => words.includes(own)))
-  const isUnderstood = words.every((word) => found.some((name) => name.words.includes(word)))
-  const isPartOfAnother = ({ words: own }: Name) =>
-    found.some((other) => other.words.length > own.length && own.every((word) => other.words.includes(word)))
-  return found
-    .filter((name) => !isPartOfAnother(name) && (isUnderstood || !name.isKeyword || name.words.length > 1))
-    .sort((a, b) => b.words.length - a.words.length)
 }
 
 /**

@@ -6,16 +6,11 @@ function normalize(text: string): string {
   return text.normalize('NFD').replace(/\p{M}/gu, '').replaceAll('’', "'").toLowerCase()
 }
 
-function hasWords(text: string | readonly string[], query: string): boolean {
+function hasWords(text: string, query: string): boolean {
   return normalize(query)
     .trim()
     .split(/\s+/)
     .every((word) => text.includes(word))
-}
-
-/** Whether the title contains every query word: as a whole word if `isWhole` is set, otherwise anywhere. */
-export function matchesTitle({ full }: Pick<Action, 'full'>, query: string, isWhole = false): boolean {
-  return hasWords(isWhole ? normalize(full).split(/[^\w'-]+/) : normalize(full), query)
 }
 
 /** Returns the matching commands. Title matches rank first, so "cut n3 off" finds that exact command. */
@@ -23,5 +18,13 @@ export function findCommands(all: readonly Action[], query: string): readonly Ac
   const matches = all.filter(({ full, group, scope = '', id, also = '' }) =>
     hasWords(normalize(`${full} ${group} ${scope} ${id} ${also}`), query),
   )
-  return [...new Set([...matches.filter((command) => matchesTitle(command, query)), ...matches])]
+  return [...new Set([...matches.filter(({ full }) => hasWords(normalize(full), query)), ...matches])]
+}
+
+/** Until the topics have loaded, a fault is listed only by its verb, so that "leader" and Enter does not cut it off. */
+export function findCommandsAlone(all: readonly Action[], query: string): readonly Action[] {
+  const verb = normalize(query).trim().split(' ')[0]!
+  return findCommands(all, query).filter(
+    ({ group, full }) => group !== 'Break' || normalize(full).startsWith(verb),
+  )
 }

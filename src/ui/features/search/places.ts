@@ -3,7 +3,7 @@
 import { EXERCISES } from '../../../catalog/exercises.ts'
 import { PAIRS, SANDBOXES } from '../../../catalog/index.ts'
 import { PUZZLES } from '../../../catalog/puzzles.ts'
-import { PUZZLES_LINK, stockLink } from '../../../document/links/stockLink.ts'
+import { stockLink } from '../../../document/links/stockLink.ts'
 import { GUIDED_CHALLENGES, type GuidedChallenge, interviewLink } from '../../state/interview/address.ts'
 import { keywordsOf, stem, wordsOf } from '../glossary/tokenize.ts'
 import { linkTo } from '../puzzle/campaign.ts'
@@ -41,9 +41,27 @@ const INTERVIEW_TOPICS: Readonly<Record<GuidedChallenge, string>> = {
 
 const INCIDENT = 'incident diagnose on-call troubleshoot'
 
+const PRACTICE_PAGES: readonly Entry[] = [
+  entry(
+    'practice study plan interview',
+    'Study plan',
+    '#/practice',
+    'prepare preparation schedule today review',
+  ),
+  entry(
+    'practice question quiz flashcard',
+    'Questions',
+    '#/practice/questions',
+    'interview test me myself yourself',
+  ),
+  entry('practice puzzle', 'All puzzles', '#/practice/puzzles'),
+  entry('practice challenge mock interview', 'Design challenges and mock interviews', '#/practice/design'),
+  entry('practice code coding exercise', 'Code exercises', '#/practice/code', 'write implement own'),
+]
+
 const ENTRIES: readonly Entry[] = [
+  ...PRACTICE_PAGES,
   ...PAIRS.map(({ id, title }) => entry('pair side compare', `Side by side: ${title}`, stockLink(id))),
-  entry('puzzle', 'All puzzles', PUZZLES_LINK),
   ...PUZZLES.map((card) =>
     entry('puzzle', `Puzzle: ${card.title}`, linkTo(card), card.scenario.split('/')[0]),
   ),
