@@ -38,7 +38,7 @@ test('stories are found by their words, and where there are none that is said', 
   const course = page.getByRole('region', { name: 'The course' })
   await expect(course).toBeVisible()
   await field.fill('seat last')
-  await expect(page.locator('.group h2')).toHaveText(['Lessons'])
+  await expect(page.locator('.group h2').first()).toHaveText('Lessons')
   await expect(page.locator('a[href*="transactions/seat-reserved"]')).toBeVisible()
   await expect(course).toBeHidden()
   await field.fill('zzz')

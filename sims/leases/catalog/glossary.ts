@@ -10,7 +10,7 @@ export const glossary: readonly Topic[] = [
       {
         names: 'distributed lock',
         says: 'Mutual exclusion across machines: only one client may hold the lock at a time.',
-        also: 'Redlock, Redis lock, ZooKeeper lock, etcd lock, mutex, leader lock, unlock, lock, locking',
+        also: 'Redlock, Chubby, Redis lock, ZooKeeper lock, etcd lock, mutex, leader lock, unlock, lock, locking',
         stories:
           'leases: two-holders, fencing-token, holder-dies, anothers-lock, server-restarts, look-at-the-clock',
       },

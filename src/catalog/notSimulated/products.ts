@@ -31,6 +31,12 @@ export const products: Topic = {
       uses: 'sharding, asynchronous-replication, gossip',
     },
     {
+      names: 'Aurora',
+      says: 'Amazon’s MySQL and PostgreSQL service. The writer sends its log to six storage copies in three zones and waits for four. Read replicas share that storage.',
+      also: 'Amazon Aurora',
+      uses: 'quorum, read-replica, failover',
+    },
+    {
       names: 'sharding middleware',
       says: 'A layer that routes SQL queries to the shards of an ordinary database, as Vitess does for MySQL and Citus for PostgreSQL.',
       also: 'Vitess, Citus',

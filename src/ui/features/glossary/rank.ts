@@ -36,6 +36,8 @@ type Counts = ReadonlyMap<string, number>
 const WEIGHTS = { names: 1, keywords: 0.85, text: 0.6 }
 /** More than half, so that one word of two is not enough: "merge sort" is not about merging conflicts. */
 const MIN_COVERAGE = 0.55
+/** Two words are rarely a coincidence, so they need less. Long queries have words that nothing uses. */
+const MIN_COVERAGE_OF_SEVERAL = 0.35
 /** Results that score far below the best one are noise. */
 const MIN_SHARE_OF_BEST = 0.6
 
@@ -92,7 +94,7 @@ function isRelevant(entry: Entry<unknown>, shares: Shares, counts: Counts): bool
   const isNamed = findPhrases(entry, shares).some(
     ({ roots, isName }) => isName || roots.length > 1 || counts.get(roots[0]!) === 1,
   )
-  return isNamed || coverage >= MIN_COVERAGE
+  return isNamed || coverage >= (matched.length > 1 ? MIN_COVERAGE_OF_SEVERAL : MIN_COVERAGE)
 }
 
 function scoreOf(entry: Entry<unknown>, shares: Shares): number {

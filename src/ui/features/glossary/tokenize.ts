@@ -38,7 +38,8 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map(
     'spike burst surge',
     'overload overwhelm hammer',
     'lose lost loss disappear vanish',
-    'write update',
+    'update edit',
+    'charge bill',
     'read see',
     'timestamp time date',
     'choose pick',
@@ -60,7 +61,7 @@ const FILLER_WORDS = new Set(
     'is are was be been has have do does doesnt dont can cant should will not get gets go goes keeps make',
     'what whats how why when which who if happens to of in on at by for from with without about into across',
     'and or but vs versus explain design system work works difference between algorithm pattern protocol',
-    'use using handle avoid prevent fix solve deal problem issue best way',
+    'use using handle avoid prevent fix solve deal problem issue best way after before while still everything take takes',
   ].flatMap((line) => line.split(' ')),
 )
 
