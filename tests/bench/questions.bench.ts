@@ -17,7 +17,8 @@ export async function measure(): Promise<readonly Figure[]> {
     for (const _ of families) next.push(await timeNext(page))
     const linked: number[] = []
     for (const { id } of families) linked.push(await page.evaluate(timeQuestion, `#/review/${id}?seed=bench`))
-    const format = (times: number[]) => `${median(times).toFixed(0)} ms median, ${Math.max(...times).toFixed(0)} ms at most`
+    const format = (times: number[]) =>
+      `${median(times).toFixed(0)} ms median, ${Math.max(...times).toFixed(0)} ms at most`
     return [
       below('Next question, to the painted stage, median', median(next), MAX_NEXT_MS, 'ms'),
       told('… at most', `${Math.max(...next).toFixed(0)} ms`),
@@ -41,6 +42,9 @@ async function timeQuestion(link: string | null): Promise<number> {
   if (link === null) document.querySelector<HTMLElement>('.lesson-next')!.click()
   else location.hash = link
   do await paint()
-  while ([before, null].includes(document.querySelector('#ask-title')) || document.querySelector('.stage-waiting'))
+  while (
+    [before, null].includes(document.querySelector('#ask-title')) ||
+    document.querySelector('.stage-waiting')
+  )
   return performance.now() - beginMs
 }

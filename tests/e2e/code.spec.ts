@@ -1,7 +1,17 @@
 // The Code section: finding an exercise, editing, running and grading.
 
 import { findings } from './axe.ts'
-import { openEditor,  button, echoWith, editor, openExercise, results, run, runningSource, write } from './codePage.ts'
+import {
+  button,
+  echoWith,
+  editor,
+  openEditor,
+  openExercise,
+  results,
+  run,
+  runningSource,
+  write,
+} from './codePage.ts'
 import { expect, labState, moment, node, openLab, test } from './page.ts'
 
 const GRADING = { timeout: 90_000 }

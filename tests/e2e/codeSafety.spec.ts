@@ -3,7 +3,17 @@
 import { writeFileSync } from 'node:fs'
 import { SYSTEMS } from '../../src/app/systems.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
-import { openEditor,  button, echoWith, editor, openExercise, results, run, runningSource, write } from './codePage.ts'
+import {
+  button,
+  echoWith,
+  editor,
+  openEditor,
+  openExercise,
+  results,
+  run,
+  runningSource,
+  write,
+} from './codePage.ts'
 import { expect, openLab, test, visitor } from './page.ts'
 
 const [MINE, THEIRS] = [echoWith('// mine'), echoWith('// theirs')]

@@ -28,7 +28,8 @@ test('a course leads from one story to the next, and what was played is marked a
   page,
 }) => {
   await playFirstLesson(page)
-  for (const name of ['One question', 'I don’t know', 'Next lesson']) await page.getByRole('button', { name }).click({ timeout: 30_000 })
+  for (const name of ['One question', 'I don’t know', 'Next lesson'])
+    await page.getByRole('button', { name }).click({ timeout: 30_000 })
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/hashing/i)
   // Navigate inside the page. If `goto` crosses the lesson's `replaceState`, Chromium reloads the lesson's URL.
   await page.getByRole('link', { name: 'Learn', exact: true }).click()

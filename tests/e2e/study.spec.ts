@@ -36,7 +36,7 @@ async function answer(page: Page, isRight: boolean): Promise<string> {
 /** Returns the families that were asked. */
 async function playRound(page: Page, isRight: (index: number) => boolean): Promise<string[]> {
   const asked: string[] = []
-  for (let isLast = false; !isLast; ) {
+  for (let isLast = false; !isLast;) {
     asked.push(await answer(page, isRight(asked.length)))
     isLast = await button(page, 'Back to Today').isVisible()
     await page.keyboard.press('Enter')
@@ -58,7 +58,9 @@ for (const viewport of [
   { width: 1366, height: 657 },
   { width: 390, height: 844 },
 ])
-  test(`from the home page through the placement and three days, by keyboard, at ${viewport.width} px`, async ({ browser }) => {
+  test(`from the home page through the placement and three days, by keyboard, at ${viewport.width} px`, async ({
+    browser,
+  }) => {
     test.setTimeout(300_000)
     const page = await visitor(browser, { viewport, timezoneId: 'America/Los_Angeles' })
     // Late in the evening, UTC is already on the next day.
@@ -107,7 +109,10 @@ for (const viewport of [
     await page.context().close()
   })
 
-test('a link replays its question, hides the answer until one is given, and counts it once @main', async ({ page, context }) => {
+test('a link replays its question, hides the answer until one is given, and counts it once @main', async ({
+  page,
+  context,
+}) => {
   await page.goto(QUESTION)
   await expect(page).toHaveURL(/seed=\d+&v=1$/, GENERATING)
   await expect(page.locator('#ask-title')).toBeVisible()
@@ -141,7 +146,10 @@ test('a link to another version or an unknown topic says why it cannot be opened
   await expect(page.getByRole('alert')).toContainText('quorum/availability')
 })
 
-test('two tabs keep each other’s answers, and the progress file, erase and undo include them', async ({ page, context }) => {
+test('two tabs keep each other’s answers, and the progress file, erase and undo include them', async ({
+  page,
+  context,
+}) => {
   await page.goto('./#/practice')
   await button(page, 'Make my plan').click()
   const tabs = [await context.newPage(), await context.newPage()]
@@ -164,7 +172,9 @@ test('two tabs keep each other’s answers, and the progress file, erase and und
   await button(page, 'Undo erase').click()
   expect(await readStudy(page)).toEqual(study)
   await button(page, 'Erase').click()
-  await page.getByLabel('Saved progress').setInputFiles({ name: 'mine.json', mimeType: 'application/json', buffer })
+  await page
+    .getByLabel('Saved progress')
+    .setInputFiles({ name: 'mine.json', mimeType: 'application/json', buffer })
   await expect(rows(page).first()).toBeVisible()
   expect(await readStudy(page)).toEqual(study)
 })
@@ -174,11 +184,16 @@ test('released progress opens whole beside a damaged study record, which is set 
     '{"netsplit":"progress","version":1,"course":null,"stories":{"raft/intro":"right","replication/cap-intro":"wrong","load/busy":"played"},"tasks":["replication/acked-and-lost:lose-a-write","load/home-page","code/echo"]}'
   const damaged = '{"version":1,"plan":null,"log":[{"kind":"quest'
   await page.goto('./#/glossary')
-  await page.evaluate((items) => void Object.assign(localStorage, items), { 'netsplit.progress': progress, 'netsplit.study': damaged })
+  await page.evaluate((items) => void Object.assign(localStorage, items), {
+    'netsplit.progress': progress,
+    'netsplit.study': damaged,
+  })
   await page.goto('./#/practice')
   await page.reload()
   for (const name of ['Puzzles', 'Design', 'Code'])
-    await expect(page.getByRole('main').getByRole('link', { name: new RegExp(`^${name} .* 1 of \\d+$`) })).toBeVisible()
+    await expect(
+      page.getByRole('main').getByRole('link', { name: new RegExp(`^${name} .* 1 of \\d+$`) }),
+    ).toBeVisible()
   await page.getByRole('checkbox').uncheck()
   await button(page, 'Make my plan').click()
   await expect(rows(page).first()).toContainText('Review: 2 questions')

@@ -6,7 +6,7 @@ import { ownLink, stockLink } from '../../src/document/links/stockLink.ts'
 import { SHOP } from '../design/import/samples.ts'
 import { findings } from './axe.ts'
 import { button, component, field, pointOnWire } from './canvas.ts'
-import { openEditor,  echoWith, editor, openExercise, runningSource, write } from './codePage.ts'
+import { echoWith, editor, openEditor, openExercise, runningSource, write } from './codePage.ts'
 import { drop } from './drop.ts'
 import { expect, labState, moment, openLab, press, ready, settled, test } from './page.ts'
 import {

@@ -16,20 +16,36 @@ const ids = FAMILIES.map(({ id }) => id).sort()
 
 test('the catalog lists every family, and each has been through the checks', async () => {
   const families = await Promise.all((await SYSTEMS.all()).map((sim) => sim.families?.() ?? []))
-  expect(families.flat().map(({ id }) => id).sort()).toEqual(ids)
+  expect(
+    families
+      .flat()
+      .map(({ id }) => id)
+      .sort(),
+  ).toEqual(ids)
   const folder = 'tests/questions/__snapshots__'
-  const pinned = readdirSync(folder).map((name) => readFileSync(`${folder}/${name}`, 'utf8')).join()
+  const pinned = readdirSync(folder)
+    .map((name) => readFileSync(`${folder}/${name}`, 'utf8'))
+    .join()
   expect(ids.filter((id) => !pinned.includes(`\`${id} >`))).toEqual([])
 })
 
 test('every core lesson ends with a question, and chapters 1 to 7 teach enough families for a placement', () => {
   expect(CORE_LESSONS.filter((id) => findFamily(id) === undefined)).toEqual([])
-  expect(CHAPTERS.flatMap(listFamilies).map(({ id }) => id).sort()).toEqual(ids)
-  for (const chapter of CHAPTERS.slice(0, 7)) expect(listFamilies(chapter).length, chapter.title).toBeGreaterThan(2)
+  expect(
+    CHAPTERS.flatMap(listFamilies)
+      .map(({ id }) => id)
+      .sort(),
+  ).toEqual(ids)
+  for (const chapter of CHAPTERS.slice(0, 7))
+    expect(listFamilies(chapter).length, chapter.title).toBeGreaterThan(2)
 })
 
 test('the plan refers only to core lessons and to challenges that exist', async () => {
-  const named = [...ESSENTIAL_LESSONS, ...PUZZLES.map(({ lesson }) => lesson), ...FAMILIES.flatMap(({ lessons }) => lessons)]
+  const named = [
+    ...ESSENTIAL_LESSONS,
+    ...PUZZLES.map(({ lesson }) => lesson),
+    ...FAMILIES.flatMap(({ lessons }) => lessons),
+  ]
   expect(named.filter((id) => !CORE_LESSONS.includes(id))).toEqual([])
   const load = (await SYSTEMS.all()).find(({ id }) => id === 'load')!
   const challenges = load.scenarios.filter(({ id }) => id in load.challenges!)

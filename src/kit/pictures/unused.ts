@@ -9,7 +9,10 @@ export interface Unused {
   readonly unusedParts?: readonly string[]
 }
 
-export function withoutUnused(node: NodePicture, { unusedNodes = [], unusedParts = [] }: Unused): NodePicture {
+export function withoutUnused(
+  node: NodePicture,
+  { unusedNodes = [], unusedParts = [] }: Unused,
+): NodePicture {
   if (unusedNodes.length + unusedParts.length === 0) return node
   const { headline, parts, ...rest } = node
   const isHealthy = node.status === 'up' && node.badges.length === 0

@@ -46,15 +46,16 @@ export class Learner {
   }
 
   playRound(kind, isRight) {
-    for (let next; (next = findNextQuestion({ kind }, this, this.today)); )
-      this.answer(next.family, isRight(next.family), kind === 'placement')
+    const next = findNextQuestion({ kind }, this, this.today)
+    if (next) this.answer(next.family, isRight(next.family), kind === 'placement').playRound(kind, isRight)
   }
 
   /** `isRight` answers for a family. */
   do(item, isRight) {
     if (item.kind === 'placement') return this.playRound('placement', isRight)
     if (item.kind === 'review') return this.playRound('today', isRight)
-    if (item.kind === 'mock') return this.log({ kind: 'mock', id: item.id, missed: isRight() ? [] : ['kafka/acks'] })
+    if (item.kind === 'mock')
+      return this.log({ kind: 'mock', id: item.id, missed: isRight() ? [] : ['kafka/acks'] })
     if (item.kind === 'lesson') {
       const { id } = findFamily(item.id)
       return this.finishLesson(item.id, isRight(id)).answer(id, isRight(id))

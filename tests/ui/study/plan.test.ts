@@ -14,11 +14,14 @@ import { measureKnowledge } from '../../../src/ui/features/study/meters.ts'
 import { isDone } from '../../../src/ui/features/study/planDay.ts'
 import { findDueDay, listTopics } from '../../../src/ui/features/study/topics.ts'
 import { toDate, toDay } from '../../../src/ui/state/study/days.ts'
-import { RAW_TEXT } from '../../experiments/experiment.ts'
 import { tries } from '../../effort.ts'
+import { RAW_TEXT } from '../../experiments/experiment.ts'
 import { Learner, START } from './learner.ts'
 
-const settings = fc.record({ days: fc.option(fc.integer({ min: 0, max: 60 })), minutes: fc.integer({ min: 15, max: 120 }) })
+const settings = fc.record({
+  days: fc.option(fc.integer({ min: 0, max: 60 })),
+  minutes: fc.integer({ min: 15, max: 120 }),
+})
 const day = fc.record({
   skipped: fc.constantFrom(0, 0, 0, 1, 4),
   change: fc.option(settings, { freq: 2 }).map((each) => (each && each.minutes % 4 === 0 ? each : null)),
@@ -30,8 +33,13 @@ function listOpenMisses({ study: { log } }) {
   const latest = new Map()
   for (const { kind, id, missed, date, isCorrect = false } of log) {
     const lessons = kind === 'lesson' ? [id] : (missed ?? [])
-    for (const family of FAMILIES.filter((each) => each.id === id || each.lessons.some((one) => lessons.includes(one))))
-      latest.set(family.id, { date, isMiss: !isCorrect || (latest.get(family.id)?.date === date && latest.get(family.id).isMiss) })
+    for (const family of FAMILIES.filter(
+      (each) => each.id === id || each.lessons.some((one) => lessons.includes(one)),
+    ))
+      latest.set(family.id, {
+        date,
+        isMiss: !isCorrect || (latest.get(family.id)?.date === date && latest.get(family.id).isMiss),
+      })
   }
   return [...latest].flatMap(([id, { isMiss }]) => (isMiss ? id : []))
 }
@@ -39,33 +47,41 @@ function listOpenMisses({ study: { log } }) {
 test('whatever a learner does, each day fits, misses return, and nothing follows the interview', async () => {
   let returned = 0
   await fc.assert(
-    fc.property(settings, fc.boolean(), fc.array(day, { minLength: 5, maxLength: 20 }), fc.nat(), (first, hasPlacement, days, seed) => {
-      const learner = new Learner().setPlan(first.days, first.minutes, hasPlacement)
-      const random = createRandomSource(String(seed), 'answers')
-      for (const { skipped, change, items: limit } of days) {
-        learner.today += skipped
-        if (change) learner.setPlan(change.days, change.minutes, hasPlacement)
-        const { interviewDate, minutesPerDay } = learner.study.plan
-        const interviewDay = interviewDate === null ? null : toDay(interviewDate)
-        const [misses, morning] = [listOpenMisses(learner), learner.plan()]
-        expect(sumMinutes(morning)).toBeLessThanOrEqual(minutesPerDay)
-        for (const topic of interviewDay === null ? [] : listTopics(learner))
-          expect(findDueDay(topic, interviewDay) ?? 0).toBeLessThanOrEqual(interviewDay)
-        const isOver = interviewDay !== null && learner.today > interviewDay
-        expect(morning.length === 0).toBe(isOver)
-        if (!isOver && misses.length <= minutesPerDay) {
-          expect(learner.list('review')).toEqual(expect.arrayContaining(misses))
-          returned += misses.length
+    fc.property(
+      settings,
+      fc.boolean(),
+      fc.array(day, { minLength: 5, maxLength: 20 }),
+      fc.nat(),
+      (first, hasPlacement, days, seed) => {
+        const learner = new Learner().setPlan(first.days, first.minutes, hasPlacement)
+        const random = createRandomSource(String(seed), 'answers')
+        for (const { skipped, change, items: limit } of days) {
+          learner.today += skipped
+          if (change) learner.setPlan(change.days, change.minutes, hasPlacement)
+          const { interviewDate, minutesPerDay } = learner.study.plan
+          const interviewDay = interviewDate === null ? null : toDay(interviewDate)
+          const [misses, morning] = [listOpenMisses(learner), learner.plan()]
+          expect(sumMinutes(morning)).toBeLessThanOrEqual(minutesPerDay)
+          for (const topic of interviewDay === null ? [] : listTopics(learner))
+            expect(findDueDay(topic, interviewDay) ?? 0).toBeLessThanOrEqual(interviewDay)
+          const isOver = interviewDay !== null && learner.today > interviewDay
+          expect(morning.length === 0).toBe(isOver)
+          if (!isOver && misses.length <= minutesPerDay) {
+            expect(learner.list('review')).toEqual(expect.arrayContaining(misses))
+            returned += misses.length
+          }
+          const items = learner.doDay(() => random.unit() < 0.6, limit)
+          expect(sumMinutes(items)).toBeLessThanOrEqual(minutesPerDay)
+          expect(learner.plan(), 'the day stays the same while the learner works').toEqual(items)
+          expect(items.slice(0, limit).filter((item) => !isDone(item, learner.study, learner.today))).toEqual(
+            [],
+          )
+          for (const item of items)
+            expect(JSON.stringify(describeItem(item, learner.study, learner.today))).not.toMatch(RAW_TEXT)
+          learner.today++
         }
-        const items = learner.doDay(() => random.unit() < 0.6, limit)
-        expect(sumMinutes(items)).toBeLessThanOrEqual(minutesPerDay)
-        expect(learner.plan(), 'the day stays the same while the learner works').toEqual(items)
-        expect(items.slice(0, limit).filter((item) => !isDone(item, learner.study, learner.today))).toEqual([])
-        for (const item of items)
-          expect(JSON.stringify(describeItem(item, learner.study, learner.today))).not.toMatch(RAW_TEXT)
-        learner.today++
-      }
-    }),
+      },
+    ),
     { seed: 92, numRuns: tries(240) },
   )
   expect(returned).toBeGreaterThan(500)
@@ -89,7 +105,10 @@ test.each([
 ])('in %i days of %i minutes, every studied topic comes back', (days, minutes) => {
   const learner = new Learner().setPlan(days, minutes)
   const plans = follow(learner, days)
-  const taught = plans.slice(0, -1).flat().flatMap((item) => (item.kind === 'lesson' ? findFamily(item.id).id : []))
+  const taught = plans
+    .slice(0, -1)
+    .flat()
+    .flatMap((item) => (item.kind === 'lesson' ? findFamily(item.id).id : []))
   expect(taught.length).toBeGreaterThan(5)
   expect(plans.flat().flatMap((item) => item.families ?? [])).toEqual(expect.arrayContaining(taught))
 })
@@ -159,19 +178,28 @@ test('progress from before the plan counts: wrong and skipped lessons are due at
   expect(learner.list('review')).not.toContain(right)
   learner.today++
   expect(learner.list('review')).toContain(right)
-  expect(follow(learner, 12).flat().filter(({ id }) => id in stories)).toEqual([])
+  expect(
+    follow(learner, 12)
+      .flat()
+      .filter(({ id }) => id in stories),
+  ).toEqual([])
 })
 
 test('a meter counts the latest answers, and leads to a miss before an untried topic', () => {
   const [first, second, third] = listFamilies(CHAPTERS[1]).map(({ id }) => id)
-  const learner = new Learner().answer(first, false).answer(first, true).answer(second, true).answer(third, false)
+  const learner = new Learner()
+    .answer(first, false)
+    .answer(first, true)
+    .answer(second, true)
+    .answer(third, false)
   const meters = measureKnowledge(learner)
   expect(meters[1]).toMatchObject({ known: 2, weakest: third })
   expect(meters.map(({ isTried }) => isTried)).toEqual(CHAPTERS.map((_, index) => index === 1))
 })
 
 test('the calendar has one all-day event per day before the interview, with ids that survive a new plan', () => {
-  const write = (days) => writeCalendar(new Learner().setPlan(days, 45).study.plan, START, 'https://example.org/#/practice')
+  const write = (days) =>
+    writeCalendar(new Learner().setPlan(days, 45).study.plan, START, 'https://example.org/#/practice')
   const read = (text, field) => text.match(new RegExp(`^${field}.*`, 'gm'))
   const dates = [0, 1, 2].map((offset) => `DTSTART;VALUE=DATE:${toDate(START + offset).replaceAll('-', '')}`)
   expect(read(write(3), 'DTSTART')).toEqual(dates)

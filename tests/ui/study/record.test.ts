@@ -5,7 +5,13 @@ import { parseReviewAddress, questionLink } from '../../../src/ui/state/study/ad
 import { getToday, toDate } from '../../../src/ui/state/study/days.ts'
 import { EMPTY_STUDY, mergeStudy, readStudy, writeStudy } from '../../../src/ui/state/study/record.ts'
 
-const plan = { startDate: '2027-03-01', interviewDate: null, minutesPerDay: 30, hasPlacement: true, changedAtMs: 5 }
+const plan = {
+  startDate: '2027-03-01',
+  interviewDate: null,
+  minutesPerDay: 30,
+  hasPlacement: true,
+  changedAtMs: 5,
+}
 const answer = (seed, atMs, isCorrect = true) => ({
   ...{ kind: 'question', id: 'quorum/availability', v: 1, seed, isCorrect, isPlacement: false },
   ...{ date: '2027-03-01', atMs },
@@ -15,7 +21,12 @@ test('two records merge by union, in either order, with the later plan and the f
   const a = { plan, log: [answer('1', 1, false), answer('3', 3)] }
   const b = { plan: { ...plan, minutesPerDay: 60, changedAtMs: 9 }, log: [answer('2', 2), answer('1', 4)] }
   const merged = { plan: b.plan, log: [a.log[0], b.log[0], a.log[1]] }
-  for (const study of [mergeStudy(a, b), mergeStudy(b, a), mergeStudy(merged, merged), mergeStudy(merged, EMPTY_STUDY)])
+  for (const study of [
+    mergeStudy(a, b),
+    mergeStudy(b, a),
+    mergeStudy(merged, merged),
+    mergeStudy(merged, EMPTY_STUDY),
+  ])
     expect(study).toEqual(merged)
 })
 
@@ -24,16 +35,22 @@ test('a record reads back whole', () => {
   expect(readStudy(JSON.parse(JSON.stringify(writeStudy(study))))).toEqual({ study, isDamaged: false })
 })
 
-test.each([null, 7, {}, { version: 2, plan: null, log: [] }, { version: 1, plan: null, log: 'x' }])('%j is damaged', (value) => {
-  expect(readStudy(value)).toEqual({ study: EMPTY_STUDY, isDamaged: true })
-})
+test.each([null, 7, {}, { version: 2, plan: null, log: [] }, { version: 1, plan: null, log: 'x' }])(
+  '%j is damaged',
+  (value) => {
+    expect(readStudy(value)).toEqual({ study: EMPTY_STUDY, isDamaged: true })
+  },
+)
 
 test('the valid parts of a damaged record are kept', () => {
   const good = answer('1', 1)
   const log = [null, good, { ...good, date: 'Tuesday' }]
   expect(readStudy({ version: 1, plan, log })).toEqual({ study: { plan, log: [good] }, isDamaged: true })
   const study = { plan: null, log: [good] }
-  expect(readStudy({ version: 1, plan: { ...plan, minutesPerDay: 0 }, log: [good] })).toEqual({ study, isDamaged: true })
+  expect(readStudy({ version: 1, plan: { ...plan, minutesPerDay: 0 }, log: [good] })).toEqual({
+    study,
+    isDamaged: true,
+  })
 })
 
 test('a day is the date on the user’s own clock', () => {
@@ -43,7 +60,11 @@ test('a day is the date on the user’s own clock', () => {
 test('a question’s link reads back, whatever its seed', () => {
   const link = questionLink({ family: 'quorum/availability', seed: 'a&b=ü?', version: 1 })
   const round = { kind: 'topic', family: 'quorum/availability' }
-  expect(parseReviewAddress(link.replace('#/review', '')).value).toEqual({ round, seed: 'a&b=ü?', version: '1' })
+  expect(parseReviewAddress(link.replace('#/review', '')).value).toEqual({
+    round,
+    seed: 'a&b=ü?',
+    version: '1',
+  })
 })
 
 test.each([

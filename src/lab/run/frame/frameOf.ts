@@ -138,7 +138,9 @@ function stageOf(
   const earlierRow = windowStart(narrated, world, steps)
   // Before the first event no node has started, so everything would count as changed.
   const earlier = earlierRow < 0 ? [] : recentPast.cardsAt(earlierRow)
-  const marked = nodes.map((node, i) => withoutUnused(markChanges(node, earlier[i]), source.isSandbox ? {} : source.scenario))
+  const marked = nodes.map((node, i) =>
+    withoutUnused(markChanges(node, earlier[i]), source.isSandbox ? {} : source.scenario),
+  )
   return {
     nodes: withRecentEvents(marked, source),
     arrows: manual

@@ -15,7 +15,7 @@ import './course.css'
 
 interface Props {
   /** Shown below the chapters. */
-  readonly children: React.ReactNode
+  readonly children?: React.ReactNode
   readonly renderAfterChapter?: (chapter: Chapter) => React.ReactNode
 }
 

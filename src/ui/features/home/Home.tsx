@@ -34,7 +34,7 @@ export function Home({ alert }: { alert: React.ReactNode }) {
         </div>
         <div className="home-course">
           <HomeDay />
-          <Course>{null}</Course>
+          <Course />
         </div>
       </main>
       <Notice />

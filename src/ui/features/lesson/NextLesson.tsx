@@ -13,7 +13,7 @@ function findNext(id: string): { readonly link: string; readonly label: string }
   const successor = currentLessonId(id)
   if (successor !== id) return { link: stockLink(successor), label: 'Open the new lesson' }
   if (findFamily(id)) return { link: roundLink({ kind: 'lesson', lesson: id }), label: 'One question' }
-  return { link: `#/gallery/${id.split('/')[0]}`, label: 'All lessons' }
+  return { link: `#/gallery/${id}`, label: 'All lessons' }
 }
 
 export function findNextLessonLink(storyId: string): string {

@@ -9,7 +9,9 @@ export function FurtherLinks({ question, round }: OpenQuestion) {
   const [lesson] = FAMILIES.find(({ id }) => id === question.family)!.lessons
   return (
     <p className="review-links">
-      {(round.kind !== 'lesson' || round.lesson !== lesson) && <a href={stockLink(lesson)}>{`Lesson: ${SYLLABUS.get(lesson)![0]}`}</a>}
+      {(round.kind !== 'lesson' || round.lesson !== lesson) && (
+        <a href={stockLink(lesson)}>{`Lesson: ${SYLLABUS.get(lesson)![0]}`}</a>
+      )}
       <a href={`${question.sandboxLink}&see=view:sandbox`}>Open in sandbox</a>
     </p>
   )

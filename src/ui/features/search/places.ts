@@ -1,10 +1,11 @@
 // Finds what is neither a lesson nor a term: pairs, puzzles, exercises, incidents, mock interviews and pages.
 
+import { CHALLENGE_TITLES } from '../../../catalog/challenges.ts'
 import { EXERCISES } from '../../../catalog/exercises.ts'
 import { PAIRS, SANDBOXES } from '../../../catalog/index.ts'
 import { PUZZLES } from '../../../catalog/puzzles.ts'
 import { stockLink } from '../../../document/links/stockLink.ts'
-import { GUIDED_CHALLENGES, type GuidedChallenge, interviewLink } from '../../state/interview/address.ts'
+import { GUIDED_CHALLENGES, interviewLink } from '../../state/interview/address.ts'
 import { keywordsOf, stem, wordsOf } from '../glossary/tokenize.ts'
 import { linkTo } from '../puzzle/campaign.ts'
 
@@ -28,15 +29,6 @@ const toWords = (text: string): readonly string[] => wordsOf(text).map(stem)
 
 function entry(kind: string, title: string, link: string, also = ''): Entry {
   return { title, link, kindWords: toWords(kind), words: toWords(`${kind} ${title} ${also}`) }
-}
-
-const INTERVIEW_TOPICS: Readonly<Record<GuidedChallenge, string>> = {
-  'load/flash-sale': 'flash sale',
-  'load/short-codes': 'URL shortener',
-  'load/messaging': 'chat system',
-  'load/timelines': 'news feed',
-  'load/dispatch': 'ride dispatch',
-  'load/charges': 'payment system',
 }
 
 const INCIDENT = 'incident diagnose on-call troubleshoot'
@@ -69,7 +61,7 @@ const ENTRIES: readonly Entry[] = [
   ...GUIDED_CHALLENGES.map((id) =>
     entry(
       'mock interview rehearse',
-      `Mock interview: ${INTERVIEW_TOPICS[id]}`,
+      `Mock interview: ${CHALLENGE_TITLES[id]}`,
       interviewLink(id),
       'timed practice',
     ),
