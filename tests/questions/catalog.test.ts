@@ -7,10 +7,10 @@ import { SYSTEMS } from '../../src/app/systems.ts'
 import { CHALLENGE_TITLES } from '../../src/catalog/challenges.ts'
 import { CHAPTERS, CORE_LESSONS } from '../../src/catalog/course.ts'
 import { findFamily, listFamilies } from '../../src/catalog/families.ts'
+import { LESSONS_BY_IMPORTANCE } from '../../src/catalog/importance.ts'
 import { FAMILIES } from '../../src/catalog/index.ts'
 import { PUZZLES } from '../../src/catalog/puzzles.ts'
 import { chooseDraw, generateQuestion } from '../../src/lab/tools/questions/generate.ts'
-import { ESSENTIAL_LESSONS } from '../../src/ui/features/study/lessons.ts'
 
 const ids = FAMILIES.map(({ id }) => id).sort()
 
@@ -42,7 +42,7 @@ test('every core lesson ends with a question, and chapters 1 to 7 teach enough f
 
 test('the plan refers only to core lessons and to challenges that exist', async () => {
   const named = [
-    ...ESSENTIAL_LESSONS,
+    ...LESSONS_BY_IMPORTANCE,
     ...PUZZLES.map(({ lesson }) => lesson),
     ...FAMILIES.flatMap(({ lessons }) => lessons),
   ]

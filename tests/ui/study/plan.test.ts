@@ -4,12 +4,12 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { CHAPTERS, CORE_LESSONS } from '../../../src/catalog/course.ts'
 import { findFamily, listFamilies } from '../../../src/catalog/families.ts'
+import { LESSONS_BY_IMPORTANCE } from '../../../src/catalog/importance.ts'
 import { FAMILIES } from '../../../src/catalog/index.ts'
 import { createRandomSource } from '../../../src/kit/chaos/random.ts'
 import { writeCalendar } from '../../../src/ui/features/study/calendar.ts'
 import { describeItem } from '../../../src/ui/features/study/describe.ts'
 import { sumMinutes } from '../../../src/ui/features/study/item.ts'
-import { ESSENTIAL_LESSONS } from '../../../src/ui/features/study/lessons.ts'
 import { measureKnowledge } from '../../../src/ui/features/study/meters.ts'
 import { isDone } from '../../../src/ui/features/study/planDay.ts'
 import { findDueDay, listTopics } from '../../../src/ui/features/study/topics.ts'
@@ -125,7 +125,7 @@ test('six weeks cover the course in their first two thirds, with exercises and m
 test('the night before has the most important lessons and a mock interview', () => {
   const learner = new Learner().setPlan(1, 90)
   const lessons = learner.list('lesson')
-  expect(lessons.toSorted()).toEqual(ESSENTIAL_LESSONS.slice(0, lessons.length).sort())
+  expect(lessons.toSorted()).toEqual(LESSONS_BY_IMPORTANCE.slice(0, lessons.length).sort())
   expect(learner.list('mock')).toHaveLength(1)
   expect(sumMinutes(learner.plan())).toBeGreaterThan(80)
 })

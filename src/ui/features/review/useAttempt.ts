@@ -24,7 +24,7 @@ export interface Attempt {
   choose(choice: Choice): Promise<void>
   replay(): Promise<void>
   /** Skips to the answer, or from there to what follows. */
-  next(): void
+  next(): Promise<void>
 }
 
 export function useAttempt(open: OpenQuestion): Attempt {
@@ -56,7 +56,9 @@ export function useAttempt(open: OpenQuestion): Attempt {
       await lab.seek({ to: 'opening' })
       play()
     },
-    next() {
+    async next() {
+      // The answer may still be on its way to the lab.
+      await lab.settled()
       if (!isRevealed) return player.seek({ row: lab.getState().run.beats.at(-1)!.row })
       // A round is one history entry, so that Back leaves it.
       return exit ? goTo(exit.link) : redirectTo(roundLink(open.round))

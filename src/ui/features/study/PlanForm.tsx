@@ -41,7 +41,7 @@ export function PlanForm({ onClose }: { readonly onClose: () => void }) {
   return (
     <form className="today plan-form" aria-label="Your plan" onSubmit={submit}>
       <fieldset className="plan-presets">
-        <legend>When is your interview?</legend>
+        <legend>How much time do you have?</legend>
         {PRESETS.map((preset) => (
           <button
             key={preset.title}

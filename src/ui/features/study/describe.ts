@@ -1,7 +1,6 @@
 // The words and links of a day's plan.
 
 import { FAMILIES } from '../../../catalog/index.ts'
-import { joinWithAnd } from '../../../kit/explain/obstacles.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import { roundLink } from '../../state/study/address.ts'
 import { formatDay, toDay } from '../../state/study/days.ts'
@@ -56,9 +55,10 @@ function describeReview(families: readonly string[], study: Study, today: number
   return `${families.length - wrong.length} right${again}`
 }
 
+/** Many titles contain "and" themselves. */
 function nameSome(titles: readonly string[]): string {
   const more = titles.length - MAX_NAMED_TOPICS
-  return more > 0 ? `${titles.slice(0, MAX_NAMED_TOPICS).join(', ')} and ${more} more` : joinWithAnd(titles)
+  return (more > 1 ? [...titles.slice(0, MAX_NAMED_TOPICS), `${more} more`] : titles).join(' · ')
 }
 
 function describeReason(reason: Reason, today: number): string {

@@ -2,41 +2,16 @@
 
 import { CORE_LESSONS } from '../../../catalog/course.ts'
 import { findChapter } from '../../../catalog/families.ts'
+import { LESSONS_BY_IMPORTANCE } from '../../../catalog/importance.ts'
 import { SYLLABUS } from '../../../catalog/syllabus.ts'
 import { stockLink } from '../../../document/links/stockLink.ts'
 import { type Item, MINUTES, type Reason } from './item.ts'
 import type { Morning } from './morning.ts'
 
-/** Most important first. The other lessons follow in the order of the course. */
-export const ESSENTIAL_LESSONS: readonly string[] = [
-  'quorum/cap-intro',
-  'replication/sync-vs-async',
-  'hashing/intro-2',
-  'load/busy',
-  'load/stampede',
-  'hashing/latest-posts',
-  'transactions/unknown-payment',
-  'events/offset-after',
-  'load/stays-down',
-  'isolation/lost-update',
-  'quorum/fast-or-consistent',
-  'hashing/celebrity',
-  'load/edge-of-window',
-  'kafka/ordering',
-  'replication/read-your-writes',
-  'load/late-fill',
-  'raft/intro',
-  'transactions/2pc-vs-saga-2',
-  'transactions/no-conductor-2',
-  'leases/two-holders',
-]
-
-const BY_IMPORTANCE = [...new Set([...ESSENTIAL_LESSONS, ...CORE_LESSONS])]
-
 /** A miss makes its lesson required again, even in a chapter that the placement skipped. */
 export function listRequiredLessons(morning: Morning): string[] {
   const { finished, optional } = morning
-  return BY_IMPORTANCE.filter(
+  return LESSONS_BY_IMPORTANCE.filter(
     (id) => !finished.has(id) && (!optional.has(findChapter(id)!) || findMiss(morning, id) !== undefined),
   )
 }

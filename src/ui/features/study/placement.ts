@@ -1,7 +1,9 @@
 // The placement: one question per chapter, and a second if it was right. Two right answers make the chapter optional.
 
+import { sort } from 'd3-array'
 import { CHAPTERS, type Chapter } from '../../../catalog/course.ts'
 import { listFamilies } from '../../../catalog/families.ts'
+import { LESSONS_BY_IMPORTANCE } from '../../../catalog/importance.ts'
 import { toDay } from '../../state/study/days.ts'
 import { type EntryOf, listEntries, type Study } from '../../state/study/record.ts'
 
@@ -31,10 +33,11 @@ function placeChapter(
   chapter: Chapter,
   answers: readonly EntryOf<'question'>[],
 ): { chapter: Chapter; next?: string; passedDay?: number } {
-  const ids = listFamilies(chapter).map(({ id }) => id)
+  const families = sort(listFamilies(chapter), ({ lessons }) => LESSONS_BY_IMPORTANCE.indexOf(lessons[0]))
+  const ids = families.map(({ id }) => id)
   const [first, second] = answers.filter(({ id }) => ids.includes(id))
   if (first === undefined) return { chapter, next: ids[0]! }
   if (!first.isCorrect) return { chapter }
-  if (second === undefined) return { chapter, next: ids[Math.floor(ids.length / 2)]! }
+  if (second === undefined) return { chapter, next: ids[1]! }
   return { chapter, ...(second.isCorrect && { passedDay: toDay(second.date) }) }
 }
