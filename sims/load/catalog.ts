@@ -16,6 +16,18 @@ export const catalog: Catalog = {
   },
   successors: { 'load/fast-failure': 'load/slow-one' },
   glossary,
+  families: [
+    { id: 'load/goodput', title: 'Capacity and bottlenecks', lessons: ['load/busy'] },
+    { id: 'load/balancing', title: 'Load balancing', lessons: ['load/slow-one'] },
+    { id: 'load/queue-wait', title: 'Queueing delay', lessons: ['load/longer-queue'] },
+    { id: 'load/rate-limit', title: 'Rate limiting', lessons: ['load/edge-of-window'] },
+    {
+      id: 'load/retries',
+      title: 'Retry amplification',
+      lessons: ['load/stays-down', 'load/outage-dynamodb-2015'],
+    },
+    { id: 'load/threads', title: 'Thread exhaustion', lessons: ['load/hanging-friend'] },
+  ],
   keywords: {
     'load/flash-sale': 'Ticketmaster, ticket booking, inventory, e-commerce, orders, checkout',
     'load/short-codes': 'TinyURL, Bitly, unique id generator',

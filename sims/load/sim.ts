@@ -191,6 +191,7 @@ export const sim = defineSim<LoadSystem>({
   } satisfies DesignSupport,
   challenges,
   practice: () => import('./practice.ts').then(({ practice }) => practice),
+  families: () => import('./questions/index.ts').then(({ families }) => families),
   scenarios,
   moreScenarios: () => import('./scenarios/more.ts').then(({ moreScenarios }) => moreScenarios),
 })
