@@ -16,6 +16,14 @@ export const catalog: Catalog = {
     order: 40,
   },
   glossary,
+  families: [
+    {
+      id: 'hashing/keys-moved',
+      title: 'Consistent hashing',
+      lessons: ['hashing/intro-2', 'hashing/uneven-ring'],
+    },
+    { id: 'hashing/fan-out', title: 'Shard keys', lessons: ['hashing/latest-posts', 'hashing/celebrity'] },
+  ],
   successors: {
     'hashing/node-fails': 'hashing/intro-2',
     'hashing/weights': 'hashing/uneven-ring',

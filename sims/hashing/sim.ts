@@ -104,5 +104,6 @@ export const sim = defineSim<HashingSystem>({
   },
   measurement: { metrics },
   practice: () => import('./practice.ts').then(({ practice }) => practice),
+  families: () => import('./questions/index.ts').then(({ families }) => families),
   ...withOwn(scenarios, own),
 })
