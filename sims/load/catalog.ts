@@ -27,6 +27,11 @@ export const catalog: Catalog = {
       lessons: ['load/stays-down', 'load/outage-dynamodb-2015'],
     },
     { id: 'load/threads', title: 'Thread exhaustion', lessons: ['load/hanging-friend'] },
+    { id: 'load/stampede', title: 'Cache stampedes', lessons: ['load/stampede'] },
+    { id: 'load/cache-loss', title: 'Cache outages', lessons: ['load/stampede', 'load/outage-slack-2022'] },
+    { id: 'load/late-fill', title: 'Cache invalidation', lessons: ['load/late-fill'] },
+    { id: 'load/write-policy', title: 'Cache write policies', lessons: ['load/write-policies'] },
+    { id: 'load/backups', title: 'Backups and RPO', lessons: ['load/backups', 'load/outage-gitlab-2017'] },
   ],
   keywords: {
     'load/flash-sale': 'Ticketmaster, ticket booking, inventory, e-commerce, orders, checkout',

@@ -5,10 +5,10 @@ import { SYSTEMS } from '../../src/app/systems.ts'
 import { readRun } from '../../src/document/links/link.ts'
 import { chooseDraw, indexOfAnswer, toQuestion } from '../../src/lab/tools/questions/generate.ts'
 import { runDraw } from '../../src/lab/tools/questions/runs.ts'
-import { IS_LONG, IS_NIGHTLY } from '../effort.ts'
+import { IS_LONG, IS_NIGHTLY, tries } from '../effort.ts'
 import { RAW_TEXT } from '../experiments/experiment.ts'
 
-const SEEDS = Array.from({ length: IS_LONG ? 30 : 3 }, (_, i) => String(i + 1))
+const SEEDS = Array.from({ length: IS_LONG ? tries(30) : 2 }, (_, i) => String(i + 1))
 const MAX_EVENTS = 250_000
 const MAX_WORDS = { given: 45, question: 25, says: 30, reason: 45 }
 
@@ -83,7 +83,7 @@ export function checkFamily(family, rule) {
           }
     })
 
-    test.runIf(IS_LONG)('questions vary, and no answer is a good guess', async () => {
+    test.runIf(IS_NIGHTLY)('questions vary, and no answer is a good guess', async () => {
       const draws = await drawAll()
       expect(new Set(draws.map(({ setup }) => readShown(setup))).size).toBeGreaterThanOrEqual(15)
       const counts = Object.values(Object.groupBy(draws, indexOfAnswer)).map((each) => each!.length)

@@ -53,6 +53,7 @@ export const keysMoved: Family<Variables, HashingSystem> = {
     return {
       ...STAGE,
       // A share needs many keys. Routes are easier to follow with the twelve named ones.
+      unusedNodes: ['dir', 'Alice'],
       topology: [...nodes, asks === 'share' ? 'dir' : 'dir(named)', 'Alice:client'].join(' + '),
       change: {
         settings: { ...QUIET_STORE, scheme, tokens, posts: 600, chunkKeys: 50, bytesPerSecond: 100_000_000 },

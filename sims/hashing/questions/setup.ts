@@ -6,7 +6,7 @@ export const START_MS = 100
 
 export const STAGE = {
   scenario: 'hashing/own',
-  unusedParts: WITHOUT_DIRECTORY.unusedParts,
+  ...WITHOUT_DIRECTORY,
   askMs: START_MS - 10,
 }
 

@@ -4,7 +4,7 @@ import { type Family, type Intervention, MS, pluralize, restart, tell } from '..
 import { measureRecovery } from '../ledger/restores.ts'
 import { isMostlySuccessful } from '../scenarios/measure.ts'
 import type { LoadSystem, Story } from '../system.ts'
-import { ownDesign } from './cacheSetup.ts'
+import { sandboxWith } from './setup.ts'
 
 export interface Variables {
   readonly disaster: 'dropTable' | 'primaryDisk' | 'allDisks'
@@ -47,7 +47,7 @@ export const backups: Family<Variables, LoadSystem> = {
       ...(hasReplica ? ['replication=sync', 'replicas=1'] : []),
     ]
     return {
-      ...ownDesign(`
+      ...sandboxWith(`
         users: users [rate=4/s, arrivals=evenly-spaced, writes=100%, keys=10000]
         db: database [${options.join(', ')}, service-time=1ms, distribution=constant]
         users -> db [timeout=200ms]`),

@@ -3,7 +3,7 @@
 import { type Family, percent } from '../../../src/kit/index.ts'
 import { degrade, serverStatsOf } from '../scenarios/measure.ts'
 import type { LoadSystem, Story } from '../system.ts'
-import { ASK_S, CONSTANT_WORK, drawUntil, EVEN_ARRIVALS, isClearOf, sandboxWith } from './overloadSetup.ts'
+import { ASK_S, CONSTANT_WORK, drawUntil, EVEN_ARRIVALS, isClearOf, sandboxWith } from './setup.ts'
 
 export interface Variables {
   readonly routing: 'round-robin' | 'least-connections'

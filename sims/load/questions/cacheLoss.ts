@@ -3,7 +3,7 @@
 import { crash, type Family, percent } from '../../../src/kit/index.ts'
 import { isMostlySuccessful, requestStatsOf, serverStatsOf } from '../scenarios/measure.ts'
 import type { LoadSystem, Story } from '../system.ts'
-import { ownDesign } from './cacheSetup.ts'
+import { sandboxWith } from './setup.ts'
 
 export interface Variables {
   readonly hitPercent: number
@@ -46,7 +46,7 @@ export const cacheLoss: Family<Variables, LoadSystem> = {
     const demandPercent = Math.round((100 * busyPercent) / missPercent)
     const serviceUs = Math.round((10_000 * demandPercent) / RATE)
     return {
-      ...ownDesign(`
+      ...sandboxWith(`
         users: users [rate=${RATE}/s, arrivals=evenly-spaced, writes=0%, keys=1, health-check=100ms, unhealthy-threshold=1]
         cache: cache [hit-rate=${hitPercent}%]
         db: database [workers=1, service-time=${serviceUs}us, distribution=constant, queue-size=10]

@@ -4,7 +4,7 @@ import { crash, type Family } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { plan, requestStatsOf } from '../scenarios/measure.ts'
 import type { LoadSystem, Story } from '../system.ts'
-import { CONSTANT_WORK, drawUntil, EVEN_ARRIVALS, isClearOf, sandboxWith } from './overloadSetup.ts'
+import { CONSTANT_WORK, drawUntil, EVEN_ARRIVALS, isClearOf, sandboxWith } from './setup.ts'
 
 export interface Variables {
   readonly ratePerS: number

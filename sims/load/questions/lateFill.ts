@@ -3,7 +3,7 @@
 import { type Family, heal, type Intervention, MS } from '../../../src/kit/index.ts'
 import { entryOf } from '../parts/entries.ts'
 import type { LoadSystem, Story } from '../system.ts'
-import { formatMs, ownDesign, sendRequest } from './cacheSetup.ts'
+import { formatMs, sandboxWith, sendRequest } from './setup.ts'
 
 export interface Variables {
   readonly invalidation: 'none' | 'delete' | 'versioned'
@@ -39,7 +39,7 @@ export const lateFill: Family<Variables, LoadSystem> = {
     const fill = `At ${fillMs} ms, the response with v0 reaches the cache.`
     const write = `At ${WRITE_MS} ms, writer updates k1 to v1.`
     return {
-      ...ownDesign(`
+      ...sandboxWith(`
         reader: users [rate=0/s, writes=0%, keys=1, auto-health-checks=off]
         cache: cache [ttl=${ttlMs}ms, write-policy=${policy}, version-check=${invalidation === 'versioned' ? 'on' : 'off'}]
         db: database [service-time=1ms, distribution=constant]

@@ -4,7 +4,7 @@ import type { Family } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { plan, requestStatsOf, serverStatsOf } from '../scenarios/measure.ts'
 import type { LoadSystem, Story } from '../system.ts'
-import { ASK_S, CONSTANT_WORK, drawUntil, EVEN_ARRIVALS, isClearOf, sandboxWith } from './overloadSetup.ts'
+import { ASK_S, CONSTANT_WORK, drawUntil, EVEN_ARRIVALS, isClearOf, sandboxWith } from './setup.ts'
 
 export interface Variables {
   readonly capacityPerS: number

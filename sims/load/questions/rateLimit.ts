@@ -3,7 +3,7 @@
 import { type Family, MS } from '../../../src/kit/index.ts'
 import { serverAt } from '../scenarios/measure.ts'
 import type { LoadSystem, Story } from '../system.ts'
-import { CONSTANT_WORK, finalMemoryOf, sandboxWith, sendRequests } from './overloadSetup.ts'
+import { CONSTANT_WORK, finalMemoryOf, sandboxWith, sendRequests } from './setup.ts'
 
 export interface Variables {
   readonly algorithm: 'fixed-window' | 'sliding-log' | 'token-bucket'

@@ -3,7 +3,7 @@
 import { type Family, joinWithAnd, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import { degrade } from '../scenarios/measure.ts'
 import type { LoadSystem } from '../system.ts'
-import { CONSTANT_WORK, drawUntil, finalMemoryOf, sandboxWith, sendRequests } from './overloadSetup.ts'
+import { CONSTANT_WORK, drawUntil, finalMemoryOf, sandboxWith, sendRequests } from './setup.ts'
 
 export interface Variables {
   /** For each of `LAYERS`. */

@@ -3,7 +3,7 @@
 import { type Family, MS } from '../../../src/kit/index.ts'
 import { plan, serverAt } from '../scenarios/measure.ts'
 import type { LoadSystem, Story } from '../system.ts'
-import { formatMs, ownDesign, sendRequest } from './cacheSetup.ts'
+import { formatMs, sandboxWith, sendRequest } from './setup.ts'
 
 export interface Variables {
   readonly rate: number
@@ -48,7 +48,7 @@ export const stampede: Family<Variables, LoadSystem> = {
     // One request per cache stores the key before the traffic starts, so that the run has only one stampede.
     const warmUp = Array.from({ length: caches }, (_, i) => sendRequest(`warm-${i}`, 1, 'users'))
     return {
-      ...ownDesign(`
+      ...sandboxWith(`
         users: users [rate=0/s, arrivals=evenly-spaced, writes=0%, keys=1, routing=round-robin, auto-health-checks=off]
         cache: cache * ${caches} [ttl=${expiryMs}ms, coalescing=${isCoalescing ? 'on' : 'off'}]
         db: database [service-time=${queryMs}ms, distribution=constant, queue-size=200]

@@ -13,7 +13,7 @@ import {
   finalMemoryOf,
   isClearOf,
   sandboxWith,
-} from './overloadSetup.ts'
+} from './setup.ts'
 
 export interface Variables {
   readonly ratePerS: number

@@ -2,7 +2,7 @@
 
 import { crash, type Family, pluralize } from '../../../src/kit/index.ts'
 import type { LoadSystem } from '../system.ts'
-import { formatMs, ownDesign, sendRequest } from './cacheSetup.ts'
+import { formatMs, sandboxWith, sendRequest } from './setup.ts'
 
 export interface Variables {
   readonly policy: 'cache-aside' | 'write-through' | 'write-back'
@@ -35,7 +35,7 @@ export const writePolicy: Family<Variables, LoadSystem> = {
     const flush =
       policy === 'write-back' ? ` It flushes an entry ${formatMs(flushMs)} after it becomes dirty.` : ''
     return {
-      ...ownDesign(`
+      ...sandboxWith(`
         writer: users [rate=0/s, writes=100%, keys=1]
         api: service [service-time=1ms, distribution=constant]
         cache: cache [write-policy=${policy}, flush-interval=${flushMs}ms]

@@ -1,6 +1,6 @@
 // The study plan, for learners who keep to it and for learners who do not.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { CHAPTERS, CORE_LESSONS } from '../../../src/catalog/course.ts'
 import { findFamily, listFamilies } from '../../../src/catalog/families.ts'

@@ -1,4 +1,4 @@
-// What the questions about overload share: their design text, their draws, and reading the end of a run.
+// What the load system's questions share: their design text, their draws, and reading the end of a run.
 
 import { HEADER } from '../../../src/design/text/detect.ts'
 import { type Intervention, type RandomSource, tell } from '../../../src/kit/index.ts'
@@ -35,8 +35,16 @@ export function isClearOf(demand: number, limit: number): boolean {
   return demand <= 0.8 * limit || demand >= 1.5 * limit
 }
 
+export function sendRequest(id: string, atMs: number, users: string): Intervention {
+  return tell(id, atMs, users, { name: 'ask' })
+}
+
 export function sendRequests(id: string, atMs: number, count: number): Intervention[] {
-  return Array.from({ length: count }, (_, i) => tell(`${id}-${i + 1}`, atMs, 'users', { name: 'ask' }))
+  return Array.from({ length: count }, (_, i) => sendRequest(`${id}-${i + 1}`, atMs, 'users'))
+}
+
+export function formatMs(ms: number): string {
+  return ms < 1000 ? `${ms} ms` : `${ms / 1000} s`
 }
 
 /** The final state of a server that is up. */
