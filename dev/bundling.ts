@@ -147,6 +147,7 @@ function workerChunkName(id: string, graph: Rolldown.ChunkingContext): string | 
   if (isNeededBy('src/app/worker.ts')) return 'start'
   if (/@lezer\/(common|lr)\//.test(path)) return 'parser'
   const system = systemOf(path)
+  if (path.includes(`sims/${system}/questions/`)) return `questions-${system}`
   if (system === 'load' || path.startsWith('src/design/')) return designChunkName(isNeededBy)
   if (system !== undefined) {
     // A design runs the protocols of other systems, without their lessons, observers and pictures.

@@ -2,8 +2,12 @@
 
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
+import { SYSTEMS } from '../../src/app/systems.ts'
+import { someStories } from '../effort.ts'
 import { findings } from './axe.ts'
+import { listCutText } from './cutText.ts'
 import { expect, labState, settled, test, visitor } from './page.ts'
+import { LAPTOP, PHONE, stageProblems } from './screens.ts'
 import { LAST_SCREEN } from './walkLesson.ts'
 
 const QUESTION = './#/review/quorum/availability'
@@ -203,3 +207,29 @@ test('released progress opens whole beside a damaged study record, which is set 
   expect(await readFile(await file.path(), 'utf8')).toBe(`${damaged}\n`)
   expect(await page.evaluate(() => localStorage['netsplit.progress'])).toBe(progress)
 })
+
+for (const { name, use } of [LAPTOP, PHONE])
+  test(`every family’s question and answer fit ${name}`, async ({ browser }) => {
+    test.setTimeout(600_000)
+    const page = await visitor(browser, use)
+    const families = (await Promise.all((await SYSTEMS.all()).map((sim) => sim.families?.() ?? []))).flat()
+    const problems: string[] = []
+    for (const { id } of someStories(families, name === PHONE.name ? 1 : 3)) {
+      await page.goto(`./#/review/${id}?seed=1`)
+      for (const step of ['question', 'answer']) {
+        if (step === 'answer') await answer(page, false)
+        else await expect(page.locator('#ask-title')).toBeFocused(GENERATING)
+        await expect(page.locator('.stage-waiting')).toHaveCount(0)
+        await settled(page)
+        if (process.env.SHOTS)
+          await page.screenshot({
+            path: `${process.env.SHOTS}/${use.viewport.width}-${step}-${id.replace('/', '-')}.png`,
+          })
+        const found = [...(await stageProblems(page)), ...(await page.evaluate(listCutText))]
+        problems.push(...found.map((problem) => `${id}, ${step}: ${problem}`))
+      }
+      await page.goto('./#/practice/questions')
+    }
+    expect(problems).toEqual([])
+    await page.context().close()
+  })

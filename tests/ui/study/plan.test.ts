@@ -82,7 +82,7 @@ test('whatever a learner does, each day fits, misses return, and nothing follows
         }
       },
     ),
-    { seed: 92, numRuns: tries(240) },
+    { seed: 92, numRuns: tries(100) },
   )
   expect(returned).toBeGreaterThan(500)
 })

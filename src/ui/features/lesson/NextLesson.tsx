@@ -5,7 +5,6 @@ import { findFamily } from '../../../catalog/families.ts'
 import { currentLessonId } from '../../../catalog/index.ts'
 import { stockLink } from '../../../document/links/stockLink.ts'
 import { roundLink } from '../../state/study/address.ts'
-import { prepareQuestion } from '../../state/study/prepare.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 
 /** A retired lesson leads to its successor, a core lesson to its question, and any other to the list of lessons. */
@@ -25,7 +24,10 @@ export function NextLessonLabel() {
   const workspace = useWorkspace()
   useEffect(() => {
     const family = findFamily(id)
-    if (family) void prepareQuestion(workspace, family.id)
+    if (family)
+      void import('../../state/study/prepare.ts').then(({ prepareQuestion }) =>
+        prepareQuestion(workspace, family.id),
+      )
   }, [workspace, id])
   return <span>{findNext(id).label}</span>
 }

@@ -23,6 +23,8 @@ interface Context {
 
 export interface OpenQuestion extends Context {
   readonly question: Question
+  /** The lab's session that has its run. */
+  readonly session: number
 }
 
 /** Resolves to null if the page has moved on. */
@@ -46,7 +48,9 @@ export async function openQuestion(workspace: Workspace, path: string): Promise<
   const context = readEntry<Context>('review') ?? { round, title: next.title }
   writeEntry({ review: context }, questionLink(question))
   const problem = await showRun(workspace, question, entry)
-  return problem === null ? { ok: true, value: { ...context, question } } : { ok: false, error: problem }
+  if (getEntryKey() !== entry) return null
+  if (problem !== null) return { ok: false, error: problem }
+  return { ok: true, value: { ...context, question, session: workspace.lab.getState().session } }
 }
 
 /** Returns what went wrong, or null. After Back or a reload, an answered question opens at its answer. */

@@ -80,7 +80,7 @@ function usePreparedNext(open: OpenQuestion): void {
     for (const isCorrect of [true, false]) {
       const log = [...study.log, { ...toActivity(open, isCorrect), date: toDate(today), atMs: Date.now() }]
       const next = findNextQuestion(open.round, { study: { ...study, log }, progress }, today)
-      if (next !== null) void prepareQuestion(workspace, next.family)
+      if (next !== null) prepareQuestion(workspace, next.family)
     }
   }, [workspace, open])
 }

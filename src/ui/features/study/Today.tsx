@@ -68,6 +68,6 @@ function Row({ title, note, link, minutes, isFinished }: Line & { minutes: numbe
 function usePreparedQuestion(family: string | null | undefined): void {
   const workspace = useWorkspace()
   useEffect(() => {
-    if (family) void prepareQuestion(workspace, family)
+    if (family) prepareQuestion(workspace, family)
   }, [workspace, family])
 }

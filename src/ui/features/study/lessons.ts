@@ -16,27 +16,39 @@ export function listRequiredLessons(morning: Morning): string[] {
   )
 }
 
+export interface LessonQueue {
+  /** Every required lesson, the next one first. */
+  readonly lessons: readonly Item[]
+  /** How many to take today, at most `slots`. */
+  readonly quota: number
+  /** Whether the quota finishes them all before the interview. */
+  readonly isAhead: boolean
+}
+
 /** `slots` is the number of lessons that fit today. */
-export function chooseLessons(morning: Morning, slots: number): Item[] {
-  if (slots === 0) return []
+export function queueLessons(morning: Morning, slots: number): LessonQueue {
   const days = Math.max(1, morning.lessonDays)
   const required = listRequiredLessons(morning)
   const urgent = required.filter((id) => findMiss(morning, id)?.miss.source === 'mock')
-  const kept = required.slice(0, slots * days)
-  const ordered = new Set([...urgent, ...CORE_LESSONS.filter((id) => kept.includes(id))])
-  const count = Number.isFinite(days) ? Math.ceil(kept.length / days) : slots
-  return [...ordered].slice(0, count).map((id) => {
-    const reason = findMiss(morning, id)
-    const title = SYLLABUS.get(id)![0]
-    return {
-      kind: 'lesson',
-      id,
-      title,
-      link: stockLink(id),
-      minutes: MINUTES.lesson,
-      ...(reason && { reason }),
-    }
-  })
+  const kept = required.slice(0, Math.max(1, slots) * days)
+  const ordered = new Set([...urgent, ...CORE_LESSONS.filter((id) => kept.includes(id)), ...required])
+  return {
+    lessons: [...ordered].map((id) => toItem(morning, id)),
+    quota: Number.isFinite(days) ? Math.min(slots, Math.ceil(kept.length / days)) : slots,
+    isAhead: Number.isFinite(days) && kept.length === required.length,
+  }
+}
+
+function toItem(morning: Morning, id: string): Item {
+  const [title, reason] = [SYLLABUS.get(id)![0], findMiss(morning, id)]
+  return {
+    kind: 'lesson',
+    id,
+    title,
+    link: stockLink(id),
+    minutes: MINUTES.lesson,
+    ...(reason && { reason }),
+  }
 }
 
 /** The open miss in the topic that this lesson teaches. */

@@ -4,15 +4,17 @@ import { toDay } from '../../state/study/days.ts'
 import { type Entry, listEntries, type Study } from '../../state/study/record.ts'
 import { chooseMock, listExercises } from './exercises.ts'
 import { type Item, MINUTES, sumMinutes } from './item.ts'
-import { chooseLessons, listRequiredLessons } from './lessons.ts'
+import { listRequiredLessons, queueLessons } from './lessons.ts'
 import { findMorning, type Morning } from './morning.ts'
 import { findPlacement } from './placement.ts'
 import { alternateChapters, type Learner, listDue } from './topics.ts'
 
-/** While there are lessons to take, review gets at most this share of a day, unless there are more misses. */
-const REVIEW_SHARE = 1 / 3
+/** Review goes first up to this share of a day, or further if there are more misses. It also gets any time left over. */
+const REVIEW_SHARE = { learning: 1 / 3, rehearsing: 1 / 2 }
+/** A plan that is ahead of schedule leaves at most this share of a day free, and takes later lessons early. */
+const MAX_FREE_SHARE = 1 / 3
+const INTERVIEW_DAY_MINUTES = 15
 const MOCK_EVERY_DAYS = 7
-const MAX_EXERCISES = 2
 
 /** Empty without a plan, and after the interview. */
 export function planDay(learner: Learner, today: number): Item[] {
@@ -23,10 +25,17 @@ export function planDay(learner: Learner, today: number): Item[] {
   const isLearning = morning.lessonDays > 0 && listRequiredLessons(morning).length > 0
   const due = listDue(morning.topics, today, morning.interviewDay)
   const misses = due.filter(({ miss }) => miss !== null).length
-  const share = isLearning ? Math.floor(plan.minutesPerDay * REVIEW_SHARE) : due.length
+  const share = Math.floor(plan.minutesPerDay * REVIEW_SHARE[isLearning ? 'learning' : 'rehearsing'])
   const reviewMinutes = Math.min(due.length, Math.max(misses, share)) * MINUTES.question
-  const others = planWork(learner.study, morning, isLearning, Math.max(0, plan.minutesPerDay - reviewMinutes))
-  const asked = due.slice(0, Math.floor((plan.minutesPerDay - sumMinutes(others)) / MINUTES.question))
+  // The day of the interview has only a short review, unless the plan began that day.
+  const isWarmUp = today === morning.interviewDay && morning.lessonDays === 0 && due.length > 0
+  const minutes = isWarmUp
+    ? Math.min(plan.minutesPerDay, Math.max(misses, INTERVIEW_DAY_MINUTES))
+    : plan.minutesPerDay
+  const others = isWarmUp
+    ? []
+    : planWork(learner.study, morning, isLearning, Math.max(0, minutes - reviewMinutes))
+  const asked = due.slice(0, Math.floor((minutes - sumMinutes(others)) / MINUTES.question))
   const families = alternateChapters(asked).map(({ family }) => family.id)
   const review: Item = { kind: 'review', families, minutes: families.length * MINUTES.question }
   return families.length > 0 ? [review, ...others] : others
@@ -47,9 +56,24 @@ function planWork(study: Study, morning: Morning, isLearning: boolean, minutes: 
   )
   const mock = take(needsMock(morning, isLearning) ? [chooseMock(morning, isLearning ? 0 : left)] : [])
   const slots = Math.floor((left - (mock.length > 0 ? 0 : reserveForExercise(left))) / MINUTES.lesson)
-  const lessons = take(chooseLessons(morning, slots))
-  const ids = lessons.flatMap((item) => (item.kind === 'lesson' ? item.id : []))
-  return [...placement, ...lessons, ...take(listExercises(morning, ids), MAX_EXERCISES), ...mock]
+  const queue = queueLessons(morning, slots)
+  const lessons = take(queue.lessons, queue.quota)
+  const candidates = listExercises(
+    morning,
+    lessons.flatMap((item) => (item.kind === 'lesson' ? item.id : [])),
+  )
+  const exercises = take(candidates, 1)
+  const spareMinutes = queue.isAhead ? left - Math.floor(morning.plan.minutesPerDay * MAX_FREE_SHARE) : left
+  lessons.push(
+    ...take(queue.lessons.slice(lessons.length), Math.max(0, Math.floor(spareMinutes / MINUTES.lesson))),
+  )
+  exercises.push(
+    ...take(
+      candidates.filter((each) => each !== exercises[0]),
+      1,
+    ),
+  )
+  return [...placement, ...lessons, ...exercises, ...mock]
 }
 
 /** An exercise may take at most half of the time that it shares with lessons. */

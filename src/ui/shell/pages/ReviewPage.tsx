@@ -28,20 +28,33 @@ export function ReviewPage({ path }: { readonly path: string }) {
       setOpened({ ok: false, error: message.replace(/^./, (letter) => letter.toUpperCase()) }),
     )
   }, [workspace, path])
-  if (opened?.ok) return <Workspace open={opened.value} />
+  // When the learner leaves, the lab opens the next run before this page is replaced.
+  const session = useLabPart((state) => state.session)
+  if (opened?.ok && opened.value.session === session) return <Workspace open={opened.value} />
   return (
     <div className="lab">
       <Bar />
-      <main className="lab-waiting" aria-busy={opened === null}>
-        <h1 className={opened ? 'strong' : 'vh'}>{opened ? 'This question cannot be opened' : 'Question'}</h1>
-        {opened && <p role="alert">{opened.error}</p>}
-        {opened ? (
-          <a href={`${PRACTICE_LINK}/questions`}>All questions</a>
-        ) : (
-          <progress aria-label="Preparing the question" />
-        )}
-      </main>
+      {opened?.ok === false ? <Refusal error={opened.error} /> : <Waiting />}
     </div>
+  )
+}
+
+function Waiting() {
+  return (
+    <main className="lab-waiting" aria-busy>
+      <h1 className="vh">Question</h1>
+      <progress aria-label="Preparing the question" />
+    </main>
+  )
+}
+
+function Refusal({ error }: { readonly error: string }) {
+  return (
+    <main className="lab-waiting">
+      <h1 className="strong">This question cannot be opened</h1>
+      <p role="alert">{error}</p>
+      <a href={`${PRACTICE_LINK}/questions`}>All questions</a>
+    </main>
   )
 }
 

@@ -14,13 +14,12 @@ const drawSeed = (): string => String(1 + Math.floor(Math.random() * 999_999))
 const fresh = new Map<string, Promise<Question>>()
 let latest: Question | null = null
 
-export function prepareQuestion(workspace: Workspace, family: string): Promise<Question> {
-  if (!fresh.has(family)) {
-    const question = generateFresh(workspace, family)
-    fresh.set(family, question)
-    question.catch(() => fresh.delete(family))
-  }
-  return fresh.get(family)!
+/** A failure is reported only when the question is taken, which tries again. */
+export function prepareQuestion(workspace: Workspace, family: string): void {
+  if (fresh.has(family)) return
+  const question = generateFresh(workspace, family)
+  fresh.set(family, question)
+  question.catch(() => fresh.delete(family))
 }
 
 /** Without a seed, returns a question that the learner has not seen. */
@@ -30,7 +29,10 @@ export async function takeQuestion(
   seed: string | null,
 ): Promise<Question> {
   if (latest?.family === family && latest.seed === seed) return latest
-  const question = seed === null ? prepareQuestion(workspace, family) : generate(workspace, family, seed)
+  const question =
+    seed === null
+      ? (fresh.get(family) ?? generateFresh(workspace, family))
+      : generate(workspace, family, seed)
   if (seed === null) fresh.delete(family)
   latest = await question
   return latest
