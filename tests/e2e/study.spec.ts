@@ -2,7 +2,6 @@
 
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
-import { SYSTEMS } from '../../src/app/systems.ts'
 import { someStories } from '../effort.ts'
 import { findings } from './axe.ts'
 import { listCutText } from './cutText.ts'
@@ -208,13 +207,18 @@ test('released progress opens whole beside a damaged study record, which is set 
   expect(await page.evaluate(() => localStorage['netsplit.progress'])).toBe(progress)
 })
 
-for (const { name, use } of [LAPTOP, PHONE])
+for (const { name, viewport, hasTouch } of [LAPTOP, PHONE])
   test(`every family’s question and answer fit ${name}`, async ({ browser }) => {
     test.setTimeout(600_000)
-    const page = await visitor(browser, use)
-    const families = (await Promise.all((await SYSTEMS.all()).map((sim) => sim.families?.() ?? []))).flat()
+    const page = await visitor(browser, { viewport, hasTouch })
+    await page.goto('./#/practice/questions')
+    const topics = page.locator('.practice-topics a')
+    await expect(topics.nth(23)).toBeAttached()
+    const families = await topics.evaluateAll((links) =>
+      links.map(({ hash }) => hash.replace('#/review/', '')),
+    )
     const problems: string[] = []
-    for (const { id } of someStories(families, name === PHONE.name ? 1 : 3)) {
+    for (const id of someStories(families, name === PHONE.name ? 1 : 3)) {
       await page.goto(`./#/review/${id}?seed=1`)
       for (const step of ['question', 'answer']) {
         if (step === 'answer') await answer(page, false)
@@ -223,7 +227,7 @@ for (const { name, use } of [LAPTOP, PHONE])
         await settled(page)
         if (process.env.SHOTS)
           await page.screenshot({
-            path: `${process.env.SHOTS}/${use.viewport.width}-${step}-${id.replace('/', '-')}.png`,
+            path: `${process.env.SHOTS}/${viewport.width}-${step}-${id.replace('/', '-')}.png`,
           })
         const found = [...(await stageProblems(page)), ...(await page.evaluate(listCutText))]
         problems.push(...found.map((problem) => `${id}, ${step}: ${problem}`))

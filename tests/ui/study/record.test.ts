@@ -1,7 +1,8 @@
 // The study record merges without loss, and keeps what it can of a damaged one.
 
 import { expect, test } from 'vitest'
-import { parseReviewAddress, questionLink } from '../../../src/ui/state/study/address.ts'
+import { parseReviewAddress } from '../../../src/ui/features/review/parseAddress.ts'
+import { questionLink } from '../../../src/ui/state/study/address.ts'
 import { getToday, toDate } from '../../../src/ui/state/study/days.ts'
 import { EMPTY_STUDY, mergeStudy, readStudy, writeStudy } from '../../../src/ui/state/study/record.ts'
 

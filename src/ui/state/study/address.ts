@@ -1,10 +1,6 @@
 // The addresses under `#/review`. A question has its own, `#/review/quorum/availability?seed=7&v=1`, and the others
 // start a round of questions.
 
-import { findFamily } from '../../../catalog/families.ts'
-import { FAMILIES } from '../../../catalog/index.ts'
-import { quoted, type Result } from '../../../kit/util/result.ts'
-import { nearest } from '../../../kit/util/suggestions.ts'
 import type { Question } from '../../../lab/tools/questions/question.ts'
 
 /** What decides the next question. */
@@ -13,16 +9,6 @@ export type Round =
   | { readonly kind: 'topic'; readonly family: string }
   | { readonly kind: 'lesson'; readonly lesson: string }
 
-export interface ReviewAddress {
-  readonly round: Round
-  /** Null for a fresh question. */
-  readonly seed: string | null
-  /** Null for the family's current version. */
-  readonly version: string | null
-}
-
-const MAX_SEED_LENGTH = 100
-
 export function roundLink(round: Round): string {
   if (round.kind === 'lesson') return `#/review/lesson/${round.lesson}`
   return `#/review/${round.kind === 'topic' ? round.family : round.kind}`
@@ -30,36 +16,4 @@ export function roundLink(round: Round): string {
 
 export function questionLink({ family, seed, version }: Question): string {
   return `#/review/${family}?seed=${encodeURIComponent(seed)}&v=${version}`
-}
-
-/** `path` is the part after `#/review`. */
-export function parseReviewAddress(path: string): Result<ReviewAddress> {
-  const [written = '', ...rest] = path.split('?')
-  const name = written.replace(/^\/+|\/+$/g, '').toLowerCase()
-  const query = new URLSearchParams(rest.join('?'))
-  const [round, seed, keys] = [parseRound(name), query.get('seed'), [...query.keys()]]
-  const refuse = (error: string) => ({ ok: false, error }) as const
-  if (round === null) {
-    const [similar] = nearest(
-      name,
-      FAMILIES.map(({ id }) => id),
-      1,
-    )
-    return refuse(`Unknown topic ${quoted(name)}. Did you mean ${quoted(similar!)}?`)
-  }
-  const allowed = round.kind === 'topic' ? ['seed', 'v'] : []
-  const stray = keys.find((key, index) => !allowed.includes(key) || keys.indexOf(key) !== index)
-  if (stray !== undefined)
-    return refuse(`Unexpected ${quoted(stray)}. A link to a topic takes one seed and one v.`)
-  if (seed === '' || (seed?.length ?? 0) > MAX_SEED_LENGTH)
-    return refuse(`The seed must have 1 to ${MAX_SEED_LENGTH} characters, as in seed=7.`)
-  return { ok: true, value: { round, seed, version: query.get('v') } }
-}
-
-function parseRound(name: string): Round | null {
-  const kind = name || 'mixed'
-  if (kind === 'today' || kind === 'placement' || kind === 'mixed') return { kind }
-  if (FAMILIES.some(({ id }) => id === name)) return { kind: 'topic', family: name }
-  const lesson = /^lesson\/(.+)/.exec(name)?.[1]
-  return lesson !== undefined && findFamily(lesson) ? { kind: 'lesson', lesson } : null
 }
