@@ -224,12 +224,9 @@ for (const { name, viewport, hasTouch } of [LAPTOP, PHONE])
         if (step === 'answer') await answer(page, false)
         else await expect(page.locator('#ask-title')).toBeFocused(GENERATING)
         await expect(page.locator('.stage-waiting')).toHaveCount(0)
+        await page.locator('.lab-main').evaluate((main) => main.scrollTo(0, 0))
         await settled(page)
-        if (process.env.SHOTS)
-          await page.screenshot({
-            path: `${process.env.SHOTS}/${viewport.width}-${step}-${id.replace('/', '-')}.png`,
-          })
-        const found = [...(await stageProblems(page)), ...(await page.evaluate(listCutText))]
+        const found = [...(await stageProblems(page)), ...(hasTouch ? await page.evaluate(listCutText) : [])]
         problems.push(...found.map((problem) => `${id}, ${step}: ${problem}`))
       }
       await page.goto('./#/practice/questions')

@@ -60,3 +60,8 @@ export function describeRegion(region: string | null): string {
 }
 
 export { formatDuration, formatSeconds }
+
+/** Keeps a duration's number and unit on one line. */
+export function joinUnits(text: string): string {
+  return text.replace(/(\d) (m?s)\b/g, '$1\u00a0$2')
+}

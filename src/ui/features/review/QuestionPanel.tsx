@@ -1,6 +1,7 @@
 // A generated question: its options, and once the run has played, the answer and how to work it out.
 
 import { type ReactNode, useEffect, useRef } from 'react'
+import { joinUnits } from '../../base/format.ts'
 import { isTyping } from '../../base/keys.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { LessonText } from '../glossary/LessonText.tsx'
@@ -18,20 +19,30 @@ export function QuestionPanel({ script, attempt, children }: Props) {
   const { choice, isRevealed, choose: onChoose } = attempt
   const { question, options } = useLabPart(({ run }) => run.predict)!
   const answer = useLabPart(({ prediction }) => (isRevealed ? prediction?.answer : null))
+  const given = useLabPart(({ run }) => run.beats[0]!.say)
+  const reason = useRef<HTMLDivElement>(null)
+  // On a phone, the stage and the reason do not fit together.
+  useEffect(() => {
+    const shown = isRevealed ? reason.current : choice !== null && document.querySelector('.area-stage')
+    if (shown) shown.scrollIntoView({ block: 'nearest' })
+  }, [choice, isRevealed])
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => heading.current?.focus({ preventScroll: true }), [])
   useNumberKeys(choice === null ? options.length : 0, onChoose)
   return (
     <section className="lesson-question review-question" aria-labelledby="ask-title">
+      <p className="review-given" data-shown={isRevealed || undefined}>
+        {joinUnits(given)}
+      </p>
       {script.length > 0 && (
         <ol className="review-script">
           {[...script.entries()].map(([index, line]) => (
-            <li key={index}>{line}</li>
+            <li key={index}>{joinUnits(line)}</li>
           ))}
         </ol>
       )}
       <h2 id="ask-title" ref={heading} tabIndex={-1}>
-        <LessonText text={question} />
+        <LessonText text={joinUnits(question)} />
       </h2>
       {options.map(
         (text, index) =>
@@ -53,7 +64,7 @@ export function QuestionPanel({ script, attempt, children }: Props) {
             </button>
           ),
       )}
-      <div className="review-reason" aria-live="polite">
+      <div ref={reason} className="review-reason" aria-live="polite">
         {isRevealed && (
           <>
             <Reason verdict={choice === answer ? 'Correct.' : choice === 'skip' ? '' : 'Not quite.'} />
@@ -69,7 +80,7 @@ function Reason({ verdict }: { readonly verdict: string }) {
   const reason = useLabPart(({ run }) => run.learnt) ?? ''
   return (
     <p>
-      <b className="strong">{verdict}</b> <LessonText text={reason} />
+      <b className="strong">{verdict}</b> <LessonText text={joinUnits(reason)} />
     </p>
   )
 }

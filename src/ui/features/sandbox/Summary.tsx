@@ -3,6 +3,7 @@
 import type { OutcomeFigure } from '../../../kit/sandbox/sandbox.ts'
 import type { Summary as RunSummary } from '../../../lab/explain/account/picture.ts'
 import { formatReason, toSentence } from '../../../lab/explain/account/sentences.ts'
+import { joinUnits } from '../../base/format.ts'
 import { showCollision } from '../../state/hooks/useCollision.ts'
 import { useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { ClientCells } from './ClientCells.tsx'
@@ -33,7 +34,7 @@ export function Summary({ summary, figures }: Props) {
             )}
           </p>
         )}
-        {now && <p className="soft">{toSentence(now.text).replace(/(\d) (m?s)\b/g, '$1\u00a0$2')}</p>}
+        {now && <p className="soft">{joinUnits(toSentence(now.text))}</p>}
       </section>
       <section className="client-status" aria-label="Clients">
         <ClientCells />

@@ -176,14 +176,19 @@ function Queue({ title, lines, items, total, widthPx, isUntitled = false, empty 
   const fitsAll = total === countFitting(items, widthPx, lines, titlePx, false)
   const shown = fitsAll ? items : items.slice(0, countFitting(items, widthPx, lines, titlePx, true))
   const roomPx = widthPx - CHIP_EXTRA_PX - (total > shown.length ? MORE_PX : 0)
+  const heading = total === 0 ? (empty ?? `${title}: none`) : title
+  const isTight =
+    total === 0
+      ? textWidth(heading, FONT_PX) > widthPx
+      : shown.some(({ text }) => dataWidth(text, FONT_PX) > roomPx)
   return (
     <div
       className="card-queue"
-      data-tight={shown.some(({ text }) => dataWidth(text, FONT_PX) > roomPx) || undefined}
+      data-tight={isTight || undefined}
       {...usePartAttributes(title)}
       style={{ '--lines': lines } as React.CSSProperties}
     >
-      {hasTitle && <span className="card-title">{total === 0 ? (empty ?? `${title}: none`) : title}</span>}
+      {hasTitle && <span className="card-title">{heading}</span>}
       {shown.map((item, i) => (
         <span key={i} className="card-value" {...marksOf(item)}>
           <span>{item.text}</span>

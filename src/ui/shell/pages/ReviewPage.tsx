@@ -5,6 +5,7 @@ import { useEffect, useRef, useState } from 'react'
 import { PRACTICE_LINK } from '../../../document/links/stockLink.ts'
 import type { Result } from '../../../kit/util/result.ts'
 import { Notice } from '../../actions/Notice.tsx'
+import { joinUnits } from '../../base/format.ts'
 import { LessonText } from '../../features/glossary/LessonText.tsx'
 import { PageBar } from '../../features/header/PageBar.tsx'
 import { FurtherLinks } from '../../features/review/FurtherLinks.tsx'
@@ -117,7 +118,7 @@ function Footer({ attempt }: { readonly attempt: Attempt }) {
     >
       <Caption text={caption}>
         <p role="status">
-          <LessonText text={caption} />
+          <LessonText text={joinUnits(caption)} />
         </p>
       </Caption>
     </StepTransport>
