@@ -1,5 +1,6 @@
 // Practice tasks based on the Raft lessons.
 
+import type { NarratedMoment } from '../../src/kit/index.ts'
 import { holdsUntilGoal, MS, violationGoal } from '../../src/kit/index.ts'
 import { invariants } from './guarantees.ts'
 import { isServer, leads, termsOf } from './scenarios/cluster.ts'
@@ -21,12 +22,15 @@ function isSplitVote(story: Story, term: number): boolean {
   return story.count('candidate', isInTerm) >= 3 && story.count('elected', isInTerm) === 0
 }
 
-/** The first time that a leader steps down because of a server that does not win the next election. */
-function findDisruption(story: Story): StoryNote<'steppedDown'> | null {
-  return story.first('steppedDown', ({ atUs, fields }) => {
+/** The first time that a leader steps down for a candidate that does not win the next election. */
+function findDisruption(story: Story): NarratedMoment | null {
+  // The leader may hear of the new term from any server.
+  const findCandidate = (term: number) => story.first('candidate', ({ fields }) => fields.term === term)?.node
+  const deposed = story.first('steppedDown', ({ atUs, fields }) => {
     const successor = story.first('elected', ({ fields: { term } }) => term >= fields.term)
-    return successor !== null && successor.atUs > atUs && successor.node !== fields.from
+    return successor !== null && successor.atUs > atUs && successor.node !== findCandidate(fields.term)
   })
+  return deposed && { ...deposed, fields: { candidate: findCandidate(deposed.fields.term) } }
 }
 
 const findOldCommit = (story: Story) => story.first('committed', ({ fields }) => fields.term === 2)
@@ -451,7 +455,7 @@ export const practice: readonly Practice[] = [
       {
         missing: 'No follower has deposed the leader and then lost the election.',
         at: findDisruption,
-        say: '{node} steps down because of {from}, which does not win the election.',
+        say: '{node} steps down because of {candidate}, which does not win the election.',
       },
     ],
     hints: [

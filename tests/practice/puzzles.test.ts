@@ -67,6 +67,22 @@ describe.each(PUZZLES.map((card) => [nameOf(card), card]))('%s', (name, { scenar
   })
 })
 
+test('a leader that hears of a new term secondhand is deposed by the candidate, not by the messenger', async () => {
+  const lab = createLocalLab(SIMS)
+  await lab.open('raft/deaf-follower')
+  await lab.practise('keep-the-leader')
+  await lab.inject({
+    kind: 'cut',
+    name: 'n1–n4',
+    links: [
+      ['n1', 'n4'],
+      ['n4', 'n1'],
+    ],
+  })
+  await lab.seek({ us: 2_000_000 })
+  expect((await lab.practice()).current.parts[0].met.says).toMatch(/^n1 .* n4\b/)
+})
+
 async function record(lab) {
   const { document } = await readRun(await lab.link(), SIMS)
   const timeline = new Timeline(specOfRun(scenarioOf(SIMS, document), document))
