@@ -38,7 +38,8 @@ const versionText = (version: number) =>
   version >= 1e7 ? `v${Math.floor(version / 1e7) + 1}.${version % 1e7}` : `v${version}`
 const countBusy = ({ memory }: PictureNode<ServerName>) =>
   memory?.workers.jobs.filter((job) => job >= 0).length
-const countQueued = ({ memory }: PictureNode<ServerName>) => memory?.queue.items.filter(Boolean).length
+const countQueued = ({ memory }: PictureNode<ServerName>) =>
+  memory?.queue.items.filter((each) => each?.ask.type === 'Ask').length
 const countJobs = ({ memory }: PictureNode<'queue'>, isTaken: boolean) =>
   memory?.cells.list.filter((cell) => cell !== null && cell.dueUs > 0 === isTaken).length
 

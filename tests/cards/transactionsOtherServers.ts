@@ -7,9 +7,9 @@ type Card = ReturnType<Oracle>
 type Rows = [string, Value][]
 
 /** The first entry of each key, for as many keys as fit. */
-function latest(rows: Rows) {
+function latest(rows: Rows, count = 2) {
   const unique = rows.filter(([key], i) => rows.findIndex((row) => row[0] === key) === i)
-  return { rows: Object.fromEntries(unique.slice(0, 2)) }
+  return { rows: Object.fromEntries(unique.slice(0, count)) }
 }
 
 export function provider(node: Node): Card {
@@ -25,7 +25,7 @@ export function provider(node: Node): Card {
       key,
       `${amount > 0 ? `$${amount} ` : ''}${words[standing] ?? standing}`,
     ])
-  return { 'charges by idempotency key': latest(charges) }
+  return { 'charges by idempotency key': latest(charges, charges.length) }
 }
 
 export function raftServer({ disk, memory }: Node): Card {

@@ -14,10 +14,10 @@ import {
 } from '../../../src/kit/index.ts'
 import { TABLE_KEY } from '../database/backups.ts'
 import { PROTOCOLS } from '../database/protocols.ts'
-import { lengthOf } from '../parts/fifo.ts'
 import { listFlows } from '../parts/flows.ts'
 import { countOf } from '../parts/lru.ts'
 import { partsFor } from '../protocol/components/log.ts'
+import { queuedRequestCount } from '../protocol/components/service.ts'
 import { keyField } from '../protocol/components/store.ts'
 import { committedOffsetOf } from '../protocol/queue/coordinator.ts'
 import type { PictureNode, PictureView, ServerName } from '../system.ts'
@@ -101,7 +101,7 @@ function drawWork(node: PictureNode<ServerName>): NodePart[] {
   if (workers === 0) return []
   return [
     counterPart('busy workers', memory && `${memory.workers.busy}/${workers}`),
-    counterPart('queued', memory && lengthOf(memory.queue)),
+    counterPart('queued', memory && queuedRequestCount(memory)),
   ]
 }
 

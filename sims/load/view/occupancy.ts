@@ -4,6 +4,7 @@ import { type BoxPlan, boxPlan } from '../../../src/design/plan.ts'
 import type { BoxPicture, RequestKind, RequestLine } from '../../../src/kit/pictures/flowPicture.ts'
 import { callEpoch } from '../parts/epochs.ts'
 import { activeJobCount, type Job } from '../parts/jobs.ts'
+import type { Ask } from '../parts/messages.ts'
 import { timerOf } from '../parts/work.ts'
 import { findAttempt } from '../protocol/call/attempts.ts'
 import type { CallerMemory } from '../protocol/call/transmit.ts'
@@ -58,8 +59,12 @@ export function classifyJob(callers: Callers, job: Job): RequestKind {
   return job.try > 1 ? 'retry' : 'request'
 }
 
-function classifyWaiting(callers: Callers, { ask, from }: Waiting): RequestKind {
-  if (ask.type === 'Check') return 'request'
+/** Health checks wait in the same queue, but do not count toward its size. */
+function isRequest(waiting: Waiting): waiting is Waiting<Ask> {
+  return waiting.ask.type === 'Ask'
+}
+
+function classifyWaiting(callers: Callers, { ask, from }: Waiting<Ask>): RequestKind {
   if (isAbandoned(callers, from, ask.c, callEpoch(ask))) return 'abandoned'
   return ask.try > 1 ? 'retry' : 'request'
 }
@@ -87,7 +92,7 @@ export function describeOccupancy(
   const { queue, workers, jobs } = memory
   const sinceUs = (oldest?: { atUs: number }) =>
     oldest ? nowUs - node.clock.monotonicUs + oldest.atUs : null
-  const waiting = queue.items.slice(queue.head) as Waiting[]
+  const waiting = (queue.items.slice(queue.head) as Waiting[]).filter(isRequest)
   const slots = workers.jobs.slice(0, Math.min(MAX_SLOTS, plan.workers)).map((at, worker) => {
     const job = jobs.list[at]
     const { setUs = nowUs, dueUs = nowUs } = node.timers[timerOf(worker)] ?? {}

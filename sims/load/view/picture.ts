@@ -14,10 +14,10 @@ import type {
 import type { Glyph } from '../../../src/kit/pictures/picture.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { auditLedger } from '../ledger/partitions.ts'
-import { lengthOf } from '../parts/fifo.ts'
 import { isKafka, isReplicated } from '../parts/roles.ts'
 import type { Call } from '../protocol/call/callState.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
+import { queuedRequestCount } from '../protocol/components/service.ts'
 import type { PictureNode, PictureView } from '../system.ts'
 import { describeStorage, describeTable } from './backups.ts'
 import { describeClusters } from './brokers.ts'
@@ -245,7 +245,7 @@ function boxOf(
   const { memory } = node
   const { came, busyUs } = boxBetween(lately.before, lately.now, at)
   const load = plan.workers === 0 ? null : busyUs / S / lately.seconds / plan.workers
-  const waiting = lengthOf(memory.queue)
+  const waiting = queuedRequestCount(memory)
   const usage = load === null ? rate(came, lately) : `${percent(load)} busy`
   const isStandby = memory.lease?.term === 0
   // A cache's status line has no room for both its request rate and a backlog of open calls.

@@ -48,6 +48,7 @@ export function providerCard({ disk: { log }, memory, syncedLengths }: Node): Dr
       isVolatile,
     })
   }
+  const total = new Set(log.map(({ key }) => key)).size
   const card = log.slice(-RECENT_RECORDS).findLast((record) => record.card !== '')?.card
   const paid = memory === null || card === undefined ? null : takenFrom(memory, card)
   return {
@@ -57,7 +58,7 @@ export function providerCard({ disk: { log }, memory, syncedLengths }: Node): Dr
     role: 'payment provider',
     caption: memory === null ? 'crashed' : 'payment provider',
     value: `$${paid ?? 0}`,
-    parts: [tablePart('charges by idempotency key', CHARGE_LINES, rows)],
+    parts: [{ ...tablePart('charges by idempotency key', CHARGE_LINES, rows), total }],
     detail: paid === null ? null : `${card} has paid $${paid} in total`,
   }
 }

@@ -72,8 +72,12 @@ export interface ServiceMemory extends CallerMemory {
 }
 
 /** The number of requests in the server: delayed, queued, being processed or waiting for calls. */
-export function activeRequestCount({ delayed, queue, checks, jobs }: ServiceMemory): number {
-  return delayed.length + lengthOf(queue) - checks + activeJobCount(jobs)
+export function queuedRequestCount({ queue, checks }: ServiceMemory): number {
+  return lengthOf(queue) - checks
+}
+
+export function activeRequestCount(memory: ServiceMemory): number {
+  return memory.delayed.length + queuedRequestCount(memory) + activeJobCount(memory.jobs)
 }
 
 /** Hooks that let each kind of component customize request handling. */
@@ -226,7 +230,7 @@ function enter<Memory extends ServiceMemory>(
   ctx: LoadCtx,
 ): void {
   const { places } = boxPlan(ctx)
-  const isFull = lengthOf(memory.queue) - memory.checks >= places && !hasRoom(memory, ctx)
+  const isFull = queuedRequestCount(memory) >= places && !hasRoom(memory, ctx)
   if (isFull && ctx.broken.dropsSilently === true) return
   if (isFull && ctx.broken.unbounded !== true) return refuse(memory, waiting, 'full', kind, ctx)
   enqueue(memory, waiting, kind, ctx)
