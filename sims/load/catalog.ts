@@ -37,7 +37,7 @@ export const catalog: Catalog = {
     'load/flash-sale': 'Ticketmaster, ticket booking, inventory, e-commerce, orders, checkout',
     'load/short-codes': 'TinyURL, Bitly, unique id generator',
     'load/charges': 'Stripe, PayPal, ledger',
-    'load/messaging': 'WhatsApp, Messenger, Slack',
+    'load/messaging': 'WhatsApp, Messenger, Slack, chat app',
     'load/photos': 'Instagram',
     'load/timelines': 'Twitter, Facebook, newsfeed',
     'load/autocomplete': 'typeahead',

@@ -32,7 +32,7 @@ export {
 } from './account/reachability.ts'
 export type { FaultPlan, Step } from './chaos/faultPlan.ts'
 export { between, isolateFromServers } from './chaos/partitions.ts'
-export type { RandomSource } from './chaos/random.ts'
+export { pickSome, type RandomSource } from './chaos/random.ts'
 export { forClients, nextRead, nextValue, READ, WRITE } from './client/actions.ts'
 export { claimPriority, mustYield, type PriorityMemory, passPriority } from './client/priority.ts'
 export { type ClientDisk, freshRequesterMemory, Requester, type RequesterMemory } from './client/requester.ts'

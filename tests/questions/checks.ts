@@ -1,8 +1,10 @@
 // The checks that every family of generated questions must pass.
 
+import { createHash } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
 import { SYSTEMS } from '../../src/app/systems.ts'
 import { readRun } from '../../src/document/links/link.ts'
+import { createRandomSource } from '../../src/kit/chaos/random.ts'
 import { chooseDraw, indexOfAnswer, toQuestion } from '../../src/lab/tools/questions/generate.ts'
 import { runDraw } from '../../src/lab/tools/questions/runs.ts'
 import { IS_LONG, IS_NIGHTLY, tries } from '../effort.ts'
@@ -50,9 +52,16 @@ export function checkFamily(family, rule) {
 
     test('a released link replays the same question; a change needs a new version', async () => {
       const draw = await drawOf('1')
-      expect(`${runDraw(draw).fingerprint} ${JSON.stringify(draw.variables)}`).toMatchSnapshot(
-        `v${family.version}`,
-      )
+      const random = createRandomSource('1', 'pinned')
+      const builds = Array.from({ length: 50 }, () => family.build(family.draw(random)))
+      const runs = builds.map(({ scenario, topology, change, options }) => [
+        scenario,
+        topology,
+        change,
+        options,
+      ])
+      const hash = createHash('sha256').update(JSON.stringify(runs)).digest('hex').slice(0, 12)
+      expect(`${runDraw(draw).fingerprint} ${hash}`).toMatchSnapshot(`v${family.version}`)
     })
 
     test('every question is a valid run, short, and cheap to generate', async () => {

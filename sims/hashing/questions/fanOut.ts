@@ -1,4 +1,4 @@
-// How many shards a query, a stream of inserts or a hot key keeps busy.
+// How many shards a query, a stream of updates or a hot key keeps busy.
 
 import {
   type Family,
@@ -14,7 +14,7 @@ import { viewOf } from '../scenarios/cluster.ts'
 import type { HashingSystem, Story } from '../system.ts'
 import { QUIET_STORE, STAGE, START_MS } from './setup.ts'
 
-type Workload = 'latest' | 'author' | 'inserts' | 'hotKey'
+type Workload = 'latest' | 'author' | 'updates' | 'hotKey'
 type ShardKey = 'post' | 'user' | 'day'
 
 export interface Variables {
@@ -27,21 +27,22 @@ export interface Variables {
 }
 
 const POSTS = 120
+const POSTS_PER_DAY = 12
 /** Enough for hashing to reach every node. */
 const REQUESTS = 60
 const KEY_NAMES = { post: 'post ID', user: 'user ID', day: 'day' }
 const SHARD_KEYS: Record<Workload, readonly ShardKey[]> = {
   latest: ['post', 'user', 'day'],
   author: ['post', 'user', 'day'],
-  // Consecutive posts share an author in this data set, which would make inserts by user ID look clustered.
-  inserts: ['post', 'post', 'day'],
+  // Consecutive posts share an author in this data set, which would make updates by user ID look clustered.
+  updates: ['post', 'post', 'day'],
   hotKey: ['post'],
 }
 
 const QUESTIONS = {
   latest: 'Alice queries today’s posts, which are those from ID 108 on. How many nodes must she ask?',
   author: 'Alice queries all the posts of one user. How many nodes must she ask?',
-  inserts: `Alice adds ${REQUESTS} new posts today. How many nodes take the writes?`,
+  updates: `Today’s posts, which are those from ID 108 on, get ${REQUESTS} likes. How many nodes take the writes?`,
   hotKey: `One post goes viral, and is read ${REQUESTS} times. How many nodes serve those reads?`,
 }
 
@@ -56,8 +57,8 @@ export const fanOut: Family<Variables, HashingSystem> = {
       'latest',
       'author',
       'author',
-      'inserts',
-      'inserts',
+      'updates',
+      'updates',
       'hotKey',
       'hotKey',
     ] as const)
@@ -104,7 +105,11 @@ export const fanOut: Family<Variables, HashingSystem> = {
     listBusyNodes(story).length in nameCounts(nodes),
   measure(story) {
     const [busy, { history }] = [listBusyNodes(story), story]
-    const work = history[0]!.f === 'query' ? 'The query' : `The ${pluralize(history.length, history[0]!.f)}`
+    const { f } = history[0]!
+    const work =
+      f === 'query'
+        ? 'The query'
+        : `The ${pluralize(history.length, f)}${f === 'write' ? ', which each read the post first,' : ''}`
     return {
       answer: nameCounts(viewOf(story).now.members.length)[busy.length]!,
       says: `${work} went ${busy.length === 1 ? 'only ' : ''}to ${joinWithAnd(busy)}.`,
@@ -119,8 +124,8 @@ function listRequests(workload: Workload): Intervention[] {
       tell('query', START_MS, 'Alice', { name: 'query', of: workload === 'latest' ? 'recent' : 'user:07' }),
     ]
   return Array.from({ length: REQUESTS }, (_, i) =>
-    workload === 'inserts'
-      ? write(`write-${i}`, START_MS + 10 * i, 'Alice', postName(POSTS + i), 1)
+    workload === 'updates'
+      ? write(`write-${i}`, START_MS + 10 * i, 'Alice', postName(POSTS - 1 - (i % POSTS_PER_DAY)), 1)
       : read(`read-${i}`, START_MS + 10 * i, 'Alice', celebrityKeyOf(POSTS)),
   )
 }
@@ -133,10 +138,10 @@ function explain({ workload, shardKey, scheme, readFrom }: Variables): string {
   if (workload === 'hotKey')
     return `Virtual nodes spread keys, not requests, so a hot key stays on its three replicas. ${readFrom === 'any' ? 'They share the reads, and the other nodes cannot help.' : 'Only the primary takes reads here, so it becomes a hot shard.'}`
   if (shardKey === (workload === 'author' ? 'user' : 'day'))
-    return `All these posts have the same ${KEY_NAMES[shardKey]}, which is the shard key, so one node owns them under either hash or range sharding. ${workload === 'inserts' ? 'That makes it a hot shard.' : 'The query goes straight to it.'}`
+    return `All these posts have the same ${KEY_NAMES[shardKey]}, which is the shard key, so one node owns them under either hash or range sharding. ${workload === 'updates' ? 'That makes it a hot shard.' : 'The query goes straight to it.'}`
   if (workload === 'author' || shardKey === 'user')
     return `The query does not filter on the shard key, the ${KEY_NAMES[shardKey]}, so any node could hold a match. It has to ask them all: scatter-gather.`
   if (scheme === 'ranges')
-    return `Range sharding keeps consecutive IDs together, and the newest are all in the last range. ${workload === 'inserts' ? 'Sequential inserts therefore make it a hot shard.' : 'One node can answer the range query.'}`
-  return `Hashing scatters consecutive IDs over all the nodes. ${workload === 'inserts' ? 'That spreads the writes, at the cost of range queries.' : 'A range query has to ask them all: scatter-gather.'}`
+    return `Range sharding keeps consecutive IDs together, and the newest are all in the last range. ${workload === 'updates' ? 'Writes to new posts therefore make it a hot shard.' : 'One node can answer the range query.'}`
+  return `Hashing scatters consecutive IDs over all the nodes. ${workload === 'updates' ? 'That spreads the writes, at the cost of range queries.' : 'A range query has to ask them all: scatter-gather.'}`
 }

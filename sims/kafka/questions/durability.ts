@@ -1,7 +1,7 @@
 // What happens to a record when its leader crashes, by acks, min.insync.replicas and unclean leader election.
 
-import { pickSome } from '../../../src/kit/chaos/random.ts'
 import * as kit from '../../../src/kit/index.ts'
+import { pickSome } from '../../../src/kit/index.ts'
 import { controllerOf } from '../protocol/metadata.ts'
 import { ACKS_TEXT } from '../settings.ts'
 import type { Story, System } from '../system.ts'

@@ -113,7 +113,7 @@ export const glossary: readonly Topic[] = [
       {
         names: 'cold cache',
         says: 'An empty cache, for example after a restart. Reads go to the database until it warms up.',
-        also: 'cache warming, warm up, cache restart, empty cache, cold start',
+        also: 'cache warming, warm up, cache restart, empty cache, cold start, cache dies, cache outage',
         stories: 'load: cold-cache; hashing: cache-dies',
       },
       {

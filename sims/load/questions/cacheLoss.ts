@@ -54,7 +54,7 @@ export const cacheLoss: Family<Variables, LoadSystem> = {
       change: { add: [crash('crash', CRASH_S * 1000, 'cache')] },
       askMs: CRASH_S * 1000 - 1,
       endMs: END_S * 1000,
-      given: `The cache has a ${hitPercent}% hit rate, and its misses keep the database ${busyPercent}% busy. The database rejects what it cannot serve, and nobody retries.`,
+      given: `The cache’s hit rate is ${hitPercent}%, and its misses keep the database ${busyPercent}% busy. The database rejects what it cannot serve, and nobody retries.`,
       question: 'The cache goes down. Once all reads go to the database, how many of them succeed?',
       options: OPTIONS.map(({ text }) => text),
       reason: `The database served only the ${missPercent}% of reads that missed. Without the cache, it needs ${busyPercent}% ÷ ${missPercent / 100} = ${demandPercent}% of its capacity. ${

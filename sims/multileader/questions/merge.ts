@@ -1,7 +1,7 @@
 // What a shopping cart holds after two regions edit it concurrently, under each conflict resolution strategy.
 
-import { pickSome } from '../../../src/kit/chaos/random.ts'
 import * as kit from '../../../src/kit/index.ts'
+import { pickSome } from '../../../src/kit/index.ts'
 import { cellOf, itemsOf } from '../protocol/resolution.ts'
 import { CART } from '../protocol/writes.ts'
 import { partition } from '../scenarios/shared.ts'

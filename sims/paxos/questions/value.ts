@@ -1,7 +1,7 @@
 // Which value a ballot chooses after two earlier ballots were interrupted.
 
-import { pickSome } from '../../../src/kit/chaos/random.ts'
 import * as kit from '../../../src/kit/index.ts'
+import { pickSome } from '../../../src/kit/index.ts'
 import { replay } from '../protocol/acceptor.ts'
 import { TIMING } from '../scenarios/common.ts'
 import type { System } from '../system.ts'

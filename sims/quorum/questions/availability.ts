@@ -1,7 +1,14 @@
 // Which of a write and a read still succeeds when some replicas are down.
 
-import { pickSome } from '../../../src/kit/chaos/random.ts'
-import { crash, type Family, numberedNodes, read, STEADY_LATENCY, write } from '../../../src/kit/index.ts'
+import {
+  crash,
+  type Family,
+  numberedNodes,
+  pickSome,
+  read,
+  STEADY_LATENCY,
+  write,
+} from '../../../src/kit/index.ts'
 import type { QuorumSystem } from '../system.ts'
 
 export interface Variables {

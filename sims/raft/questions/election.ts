@@ -1,6 +1,5 @@
 // Whether the first server to time out wins the election, given who is up and who has the last entry.
 
-import { pickSome } from '../../../src/kit/chaos/random.ts'
 import {
   between,
   crash,
@@ -10,6 +9,7 @@ import {
   joinWithAnd,
   MS,
   nodeNamed,
+  pickSome,
   pluralize,
   STEADY_LATENCY,
   write,

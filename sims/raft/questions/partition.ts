@@ -1,6 +1,5 @@
 // What a client of the old leader gets during a partition.
 
-import { pickSome } from '../../../src/kit/chaos/random.ts'
 import {
   between,
   by,
@@ -9,6 +8,7 @@ import {
   type Intervention,
   joinWithAnd,
   MS,
+  pickSome,
   read,
   STEADY_LATENCY,
   write,

@@ -1,7 +1,7 @@
 // Whether a write is acknowledged before the primary crashes, and whether it survives the failover.
 
-import { pickSome } from '../../../src/kit/chaos/random.ts'
 import * as kit from '../../../src/kit/index.ts'
+import { pickSome } from '../../../src/kit/index.ts'
 import { valueAt } from '../scenarios/cluster.ts'
 import type { ReplicationSystem, Story } from '../system.ts'
 import { QUIET, UNUSED_PARTS } from './setup.ts'

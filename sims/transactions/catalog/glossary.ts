@@ -122,7 +122,7 @@ export const glossary: readonly Topic[] = [
       {
         names: 'idempotency key',
         says: 'A unique ID sent with every attempt of a request, so the server applies it only once.',
-        also: 'idempotency, idempotent, request ID, dedup, deduplication, duplicate request, unique constraint, exactly-once payment',
+        also: 'idempotency, idempotent, request ID, dedup, deduplication, duplicate request, unique constraint, exactly-once payment, charging a customer twice, double charge',
         stories:
           'transactions: asked-twice, asked-while-under-way, name-taken, unknown-payment, no-such-charge; events: exactly-once, offset-after; raft: leader-dies; replication: chain',
       },

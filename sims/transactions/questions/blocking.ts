@@ -78,7 +78,7 @@ function measureEnd(story: Story, outcome: 'commit' | 'abort'): Measurement {
   const answer = ANSWERS[outcome]
   const told = story.last(outcome === 'commit' ? 'commits' : 'aborts', by('courier'))
   if (told === null) return { answer, says: 'Courier timed out, aborted on its own and released its lock.' }
-  const source = told.params.includes('k1') ? 'Checkout' : 'another participant'
+  const source = told.fields.from === 'k1' ? 'Checkout' : 'another participant'
   const verb = outcome === 'commit' ? 'committed' : 'aborted'
   return {
     answer,

@@ -27,7 +27,7 @@ export interface QuestionSetup<S extends SystemTypes = AnySystem> extends Unused
   /** The stage is paused at this time while the learner predicts. */
   readonly askMs: number
   readonly endMs: number
-  /** The caption below the stage: the settings and faults that the answer depends on. */
+  /** The settings and faults that the answer depends on. */
   readonly given: string
   /** What is about to happen, in order, if one sentence cannot say it. */
   readonly script?: readonly string[]

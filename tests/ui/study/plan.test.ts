@@ -159,6 +159,20 @@ test('two right answers make a chapter optional, until one of its topics is miss
   expect(learner.list('lesson')[0]).toBe(listFamilies(CHAPTERS[0])[1].lessons[0])
 })
 
+test('a candidate who passes the placement designs from the first day', () => {
+  const plans = follow(new Learner().setPlan(14, 45, true), 13)
+  for (const items of plans)
+    expect(items.some(({ kind }) => kind === 'mock' || kind === 'challenge')).toBe(true)
+  expect(plans.flat().filter(({ kind }) => kind === 'puzzle')).toEqual([])
+})
+
+test('a meter is full once every topic that its chapter lists is right', () => {
+  const learner = new Learner()
+  for (const { id } of listFamilies(CHAPTERS[3])) learner.answer(id, true)
+  const { known, topics } = measureKnowledge(learner)[3]
+  expect([known, topics]).toEqual([learner.study.log.length, learner.study.log.length])
+})
+
 test('a miss in a mock interview brings its question, its lesson and its puzzle forward', () => {
   const learner = new Learner().setPlan(42, 45)
   const lesson = 'transactions/unknown-payment'

@@ -1,7 +1,9 @@
-// The link from a chapter's capstone to the next chapter. It also records a solved capstone or challenge.
+// The link from a chapter's capstone to the next chapter, or from any solved exercise to the day's plan. It also records a solved capstone or challenge.
 
 import { useEffect } from 'react'
-import { recordSolved } from '../../state/study/storage.ts'
+import { PRACTICE_LINK } from '../../../document/links/stockLink.ts'
+import { useStore } from '../../base/store.ts'
+import { recordSolved, studyStore } from '../../state/study/storage.ts'
 import { useLabPart } from '../../state/workspace.ts'
 import { COURSE_LINK, findStepAfter, STEPS } from './steps.ts'
 import './nextChapter.css'
@@ -20,6 +22,14 @@ export function NextChapter({ isSolved = false }: { readonly isSolved?: boolean 
   useEffect(() => {
     if (isSolved && solved !== null) recordSolved(solved)
   }, [solved, isSolved])
+  const isHanded = useLabPart((state) => state.isHanded)
+  const hasPlan = useStore(studyStore).study.plan !== null
+  if (isSolved && hasPlan && !isHanded)
+    return (
+      <a className="next-chapter primary" href={PRACTICE_LINK}>
+        Back to Today
+      </a>
+    )
   if (id === null) return null
   const next = findStepAfter(id)
   const label = isSolved ? 'Next chapter' : 'Skip to the next chapter'

@@ -4,6 +4,8 @@ import { PUZZLES } from '../../../catalog/puzzles.ts'
 import { PUZZLES_LINK, stockLink } from '../../../document/links/stockLink.ts'
 import type { PracticePicture, PuzzlePicture } from '../../../lab/session/practice/picture.ts'
 import { openDialog } from '../../actions/build.ts'
+import { useStore } from '../../base/store.ts'
+import { studyStore } from '../../state/study/storage.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { NextChapter, useCapstone } from '../course/NextChapter.tsx'
 import { findCard, linkTo } from './campaign.ts'
@@ -17,6 +19,7 @@ interface Props {
 export function Exits({ puzzles: { tasks: offered, lesson }, puzzle, isWon }: Props) {
   const workspace = useWorkspace()
   const isCapstone = useCapstone() !== null
+  const hasPlan = useStore(studyStore).study.plan !== null
   const card = findCard(puzzle)
   const isFromLesson = !card && puzzle.code === null
   const next = card
@@ -37,7 +40,7 @@ export function Exits({ puzzles: { tasks: offered, lesson }, puzzle, isWon }: Pr
             Share
           </button>
           {next && (
-            <a className={isCapstone ? 'btn outlined' : 'primary'} href={linkTo(next)}>
+            <a className={isCapstone || hasPlan ? 'btn outlined' : 'primary'} href={linkTo(next)}>
               Next puzzle
             </a>
           )}

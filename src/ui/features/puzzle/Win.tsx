@@ -2,10 +2,14 @@
 
 import { Check, X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
+import type { PuzzleCard } from '../../../catalog/puzzles.ts'
 import type { PuzzlePicture } from '../../../lab/session/practice/picture.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
+import { recordTask } from '../../state/progress/progress.ts'
+import { updateProgress } from '../../state/progress/storage.ts'
+import { recordSolved } from '../../state/study/storage.ts'
 import { useWorkspace } from '../../state/workspace.ts'
-import { findCard, recordWin } from './campaign.ts'
+import { findCard } from './campaign.ts'
 
 export function Win({ puzzle }: { readonly puzzle: PuzzlePicture }) {
   const { lab } = useWorkspace()
@@ -68,4 +72,9 @@ function Verdict({ parts, acts }: Pick<PuzzlePicture, 'parts'> & { readonly acts
       </span>
     </p>
   )
+}
+
+function recordWin({ scenario, id, par }: PuzzleCard, moves: number): void {
+  recordSolved(`${scenario}:${id}`)
+  if (moves <= par) updateProgress((progress) => recordTask(progress, `${scenario}:${id}:par`))
 }

@@ -2,9 +2,7 @@
 
 import { PUZZLES, type PuzzleCard } from '../../../catalog/puzzles.ts'
 import { puzzleLink } from '../../../document/links/stockLink.ts'
-import { type Progress, recordTask } from '../../state/progress/progress.ts'
-import { updateProgress } from '../../state/progress/storage.ts'
-import { recordSolved } from '../../state/study/storage.ts'
+import type { Progress } from '../../state/progress/progress.ts'
 
 interface PuzzleId {
   readonly scenario: string
@@ -22,9 +20,4 @@ export function linkTo({ scenario, id }: PuzzleId): string {
 export function statusOf({ scenario, id }: PuzzleId, { tasks = [] }: Progress): 'par' | 'solved' | 'open' {
   if (tasks.includes(`${scenario}:${id}:par`)) return 'par'
   return tasks.includes(`${scenario}:${id}`) ? 'solved' : 'open'
-}
-
-export function recordWin({ scenario, id, par }: PuzzleCard, moves: number): void {
-  recordSolved(`${scenario}:${id}`)
-  if (moves <= par) updateProgress((progress) => recordTask(progress, `${scenario}:${id}:par`))
 }

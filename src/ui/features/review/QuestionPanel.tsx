@@ -31,17 +31,17 @@ export function QuestionPanel({ script, attempt, children }: Props) {
   useNumberKeys(choice === null ? options.length : 0, onChoose)
   return (
     <section className="lesson-question review-question" aria-labelledby="ask-title">
-      <p className="review-given" data-shown={isRevealed || undefined}>
-        {joinUnits(given)}
+      <p id="ask-given">
+        <LessonText text={joinUnits(given)} />
       </p>
       {script.length > 0 && (
-        <ol className="review-script">
+        <ol id="ask-script" className="review-script">
           {[...script.entries()].map(([index, line]) => (
             <li key={index}>{joinUnits(line)}</li>
           ))}
         </ol>
       )}
-      <h2 id="ask-title" ref={heading} tabIndex={-1}>
+      <h2 id="ask-title" ref={heading} tabIndex={-1} aria-describedby="ask-given ask-script">
         <LessonText text={joinUnits(question)} />
       </h2>
       {options.map(

@@ -62,7 +62,7 @@ export function PlanForm({ onClose }: { readonly onClose: () => void }) {
             checked={hasPlacement}
             onChange={({ target }) => setPlacement(target.checked)}
           />
-          Start with about ten questions, and skip what I know
+          Start with 7 to 14 questions, and skip what I know
         </label>
       )}
       <p className="plan-buttons">

@@ -4,7 +4,7 @@ import { FAMILIES } from '../../../catalog/index.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import { roundLink } from '../../state/study/address.ts'
 import { formatDay, toDay } from '../../state/study/days.ts'
-import type { Plan, Study } from '../../state/study/record.ts'
+import { listEntries, type Plan, type Study } from '../../state/study/record.ts'
 import type { Item, Reason } from './item.ts'
 import { findPlacement } from './placement.ts'
 import { listReviewAnswers } from './planDay.ts'
@@ -20,7 +20,7 @@ export interface Line {
 
 export function describeItem(item: Item, study: Study, today: number): Line {
   if (item.kind === 'placement')
-    return { title: 'Placement: about 10 questions', note: describePlacement(study), link: roundLink(item) }
+    return { title: 'Placement: 7 to 14 questions', note: describePlacement(study), link: roundLink(item) }
   if (item.kind === 'review') {
     const title = `Review: ${pluralize(item.families.length, 'question')}`
     return { title, note: describeReview(item.families, study, today), link: roundLink({ kind: 'today' }) }
@@ -36,9 +36,10 @@ export function describeItem(item: Item, study: Study, today: number): Line {
 function describePlacement(study: Study): string {
   const { next, passed } = findPlacement(study)
   if (next !== null) return 'Skips the chapters that you know'
-  return passed.size === 0
-    ? 'The plan covers every chapter'
-    : `The plan skips ${nameSome([...passed.keys()].map(({ title }) => title))}`
+  const answers = listEntries(study, 'question').filter(({ isPlacement }) => isPlacement)
+  const score = `${answers.filter(({ isCorrect }) => isCorrect).length} of ${answers.length} right`
+  const skipped = nameSome([...passed.keys()].map(({ title }) => title))
+  return `${score}. The plan ${passed.size === 0 ? 'covers every chapter' : `skips ${skipped}`}`
 }
 
 function describeReview(families: readonly string[], study: Study, today: number): string {

@@ -2,6 +2,7 @@
 
 import { least } from 'd3-array'
 import { CHAPTERS, type Chapter } from '../../../catalog/course.ts'
+import { findFamily, listFamilies } from '../../../catalog/families.ts'
 import { type Learner, listTopics, type Topic } from './topics.ts'
 
 export interface ChapterKnowledge {
@@ -16,13 +17,11 @@ export interface ChapterKnowledge {
 export function measureKnowledge(learner: Learner): ChapterKnowledge[] {
   const all = listTopics(learner)
   return CHAPTERS.flatMap((chapter) => {
-    const topics = all.filter(({ family }) => family.lessons.some((id) => chapter.lessons.includes(id)))
-    // A topic from another chapter counts here only once its lesson here is finished.
-    const counted = topics.filter(({ family }) =>
-      chapter.lessons.some(
-        (id) => id === family.lessons[0] || (family.lessons.includes(id) && learner.progress.stories[id]),
-      ),
-    )
+    const [taught, borrowed] = [listFamilies(chapter), chapter.lessons.map(findFamily)]
+    const topics = all.filter(({ family }) => (taught.length > 0 ? taught : borrowed).includes(family))
+    // The outages teach no topics of their own. One that they borrow counts once its lesson there is finished.
+    const finished = chapter.lessons.filter((id) => learner.progress.stories[id]).map(findFamily)
+    const counted = topics.filter(({ family }) => taught.length > 0 || finished.includes(family))
     const weakest = least(topics, rateStrength)?.family.id
     if (weakest === undefined) return []
     const known = counted.filter(({ isKnown }) => isKnown).length
@@ -37,6 +36,6 @@ export function measureKnowledge(learner: Learner): ChapterKnowledge[] {
 }
 
 /** A wrong answer is weaker than none. */
-export function rateStrength({ isKnown, streak }: Topic): number {
+function rateStrength({ isKnown, streak }: Topic): number {
   return isKnown === null ? 0 : isKnown ? 1 + streak : -1
 }

@@ -3,7 +3,7 @@
 import type { Chapter } from '../../../catalog/course.ts'
 import { toDay } from '../../state/study/days.ts'
 import { listEntries, type Plan } from '../../state/study/record.ts'
-import { findPlacement } from './placement.ts'
+import { findPlacement, PLACED_CHAPTERS } from './placement.ts'
 import { type Learner, listTopics, type Topic } from './topics.ts'
 
 /** Lessons take this share of the days. The rest are for review and mock interviews. */
@@ -22,6 +22,8 @@ export interface Morning {
   readonly mocks: readonly string[]
   /** Includes today's placement, which takes effect at once. */
   readonly optional: ReadonlySet<Chapter>
+  /** The placement skipped most chapters, so design work need not wait for lessons. */
+  readonly isAdvanced: boolean
 }
 
 export function findMorning(learner: Learner, plan: Plan, today: number): Morning {
@@ -34,6 +36,7 @@ export function findMorning(learner: Learner, plan: Plan, today: number): Mornin
     ...listEntries(study, 'solved'),
   ]
   const isNewToday = (id: string) => firstTimes.some((each) => each.id === id && toDay(each.date) >= today)
+  const optional = new Set(findPlacement(study).passed.keys())
   return {
     today,
     plan,
@@ -44,6 +47,7 @@ export function findMorning(learner: Learner, plan: Plan, today: number): Mornin
       [...Object.keys(progress.stories), ...(progress.tasks ?? [])].filter((id) => !isNewToday(id)),
     ),
     mocks: listEntries(study, 'mock').flatMap(({ id, date }) => (toDay(date) < today ? id : [])),
-    optional: new Set(findPlacement(study).passed.keys()),
+    optional,
+    isAdvanced: optional.size > PLACED_CHAPTERS.length / 2,
   }
 }

@@ -14,7 +14,7 @@ const REVIEW_SHARE = { learning: 1 / 3, rehearsing: 1 / 2 }
 /** A plan that is ahead of schedule leaves at most this share of a day free, and takes later lessons early. */
 const MAX_FREE_SHARE = 1 / 3
 const INTERVIEW_DAY_MINUTES = 15
-const MOCK_EVERY_DAYS = 7
+const WEEK_DAYS = 7
 
 /** Empty without a plan, and after the interview. */
 export function planDay(learner: Learner, today: number): Item[] {
@@ -58,9 +58,13 @@ function planWork(study: Study, morning: Morning, isLearning: boolean, minutes: 
   const slots = Math.floor((left - (mock.length > 0 ? 0 : reserveForExercise(left))) / MINUTES.lesson)
   const queue = queueLessons(morning, slots)
   const lessons = take(queue.lessons, queue.quota)
-  const candidates = listExercises(
+  const all = listExercises(
     morning,
     lessons.flatMap((item) => (item.kind === 'lesson' ? item.id : [])),
+  )
+  // A challenge would give away today's mock interview on the same design.
+  const candidates = all.filter(
+    (item) => !mock.some((each) => 'id' in each && 'id' in item && each.id === item.id),
   )
   const exercises = take(candidates, 1)
   const spareMinutes = queue.isAhead ? left - Math.floor(morning.plan.minutesPerDay * MAX_FREE_SHARE) : left
@@ -86,9 +90,10 @@ function needsPlacement(study: Study, { plan, today }: Morning): boolean {
   return plan.hasPlacement && (next !== null || lastDay === today)
 }
 
-function needsMock({ today, plan, interviewDay }: Morning, isLearning: boolean): boolean {
-  const isWeekOver = (today - toDay(plan.startDate) + 1) % MOCK_EVERY_DAYS === 0
-  return !isLearning || isWeekOver || (interviewDay !== null && interviewDay - today <= 1)
+function needsMock({ today, plan, interviewDay, isAdvanced }: Morning, isLearning: boolean): boolean {
+  const day = today - toDay(plan.startDate)
+  const isTurn = isAdvanced ? day % 2 === 0 : day % WEEK_DAYS === WEEK_DAYS - 1
+  return !isLearning || isTurn || (interviewDay !== null && interviewDay - today <= 1)
 }
 
 export function listToday(study: Study, today: number): Entry[] {

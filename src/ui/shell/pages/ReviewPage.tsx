@@ -44,7 +44,8 @@ function Waiting() {
   return (
     <main className="lab-waiting" aria-busy>
       <h1 className="vh">Question</h1>
-      <progress aria-label="Preparing the question" />
+      <p>Simulating a question…</p>
+      <progress aria-label="Simulating" />
     </main>
   )
 }
@@ -96,7 +97,7 @@ function Workspace({ open }: { readonly open: OpenQuestion }) {
 
 function Footer({ attempt }: { readonly attempt: Attempt }) {
   const { choice, isAtAnswer, isRevealed, nextLabel } = attempt
-  const caption = useLabPart(({ run }) => run.beats.at(isAtAnswer ? -1 : 0)!.say)
+  const caption = useLabPart(({ run }) => (isAtAnswer ? run.beats.at(-1)!.say : ''))
   const next = useRef<HTMLButtonElement>(null)
   // The options are disabled once one is chosen.
   useEffect(() => {
