@@ -21,8 +21,9 @@ test('the URL shortener is built by mouse, loses a write with async, and passes 
 }) => {
   test.slow()
   await openLab(page, '#/')
-  await page.getByRole('link', { name: /design a system/ }).click()
-  await expect(page.getByRole('region', { name: 'Design challenges' }).getByRole('listitem')).toHaveCount(17)
+  await page.getByRole('link', { name: 'Prepare for an interview' }).click()
+  await page.getByRole('link', { name: /Graded challenges/ }).click()
+  await expect(page.getByRole('main').getByRole('listitem')).toHaveCount(17)
   await page.getByRole('link', { name: 'Scale short-link redirects' }).click()
   await expect(page.getByRole('heading', { name: 'Requirements' })).toBeVisible()
   const thresholds = page.getByRole('complementary').getByText(/at most 250 ms p99/)

@@ -86,12 +86,12 @@ test('the debrief explains the mechanism, points at the evidence and replays the
   await expect(page).toHaveURL(/#\/quorum/)
 })
 
-test('the home page leads to an incident whose link has a seed, and Back leads home', async ({ page }) => {
-  await page.goto('./')
-  await page.getByRole('link', { name: 'diagnose an incident' }).click()
+test('Practice leads to an incident whose link has a seed, and Back returns', async ({ page }) => {
+  await page.goto('./#/practice')
+  await page.getByRole('link', { name: /^Incidents/ }).click()
   await expect(page).toHaveURL(/#\/diagnose\/any\?seed=\d+&v=2$/)
   await page.goBack()
-  await expect(page.getByRole('button', { name: 'Kill the leader' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Prepare for an interview' })).toBeVisible()
 })
 
 test('a misspelled system is named, with a suggestion', async ({ page }) => {

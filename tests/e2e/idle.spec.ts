@@ -111,7 +111,7 @@ test('no request goes to another origin, and none at all once the page is idle',
   await page.getByRole('menuitem', { name: /^Lose messages everywhere/ }).click()
   await page.getByRole('button', { name: 'Lose them' }).click()
   await page.getByRole('link', { name: 'Learn', exact: true }).click()
-  await expect(page.getByRole('heading', { name: 'Raft', exact: true })).toBeVisible()
+  await expect(page.getByText(/^Go deeper/).first()).toBeVisible()
   await page
     .locator(`a[href="${stockLink('raft/two-leaders')}"]`)
     .first()
