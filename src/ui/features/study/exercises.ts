@@ -8,7 +8,7 @@ import { PUZZLES } from '../../../catalog/puzzles.ts'
 import { SYLLABUS } from '../../../catalog/syllabus.ts'
 import { puzzleLink, stockLink } from '../../../document/links/stockLink.ts'
 import { GUIDED_CHALLENGES, interviewLink, isGuided } from '../../state/interview/address.ts'
-import { type Item, MINUTES } from './item.ts'
+import { type Assignment, MINUTES } from './item.ts'
 import type { Morning } from './morning.ts'
 
 /** Longer puzzles are about a protocol's internals, which interviews do not ask for. */
@@ -16,13 +16,13 @@ const MAX_PAR = 5
 const FULL_MOCK_MINUTES = 45
 
 interface Candidate {
-  readonly item: Item
+  readonly item: Assignment
   /** 0 if it uses today's lessons, 1 if it follows up on a miss, 2 for other challenges, and 3 for other puzzles. */
   readonly rank: number
 }
 
 /** Best first. `lessons` are today's. Exercises of equal rank take turns, so that a hard one does not block the plan. */
-export function listExercises(morning: Morning, lessons: readonly string[]): Item[] {
+export function listExercises(morning: Morning, lessons: readonly string[]): Assignment[] {
   const candidates = [
     ...listChallenges(morning, lessons),
     ...listPuzzles(morning, lessons),
@@ -87,7 +87,7 @@ function listFurtherChallenges({ isAdvanced, lessonDays, finished }: Morning): C
 }
 
 /** The mock interview that the learner took longest ago, at full length if `minutes` allow. */
-export function chooseMock({ mocks }: Morning, minutes: number): Item {
+export function chooseMock({ mocks }: Morning, minutes: number): Assignment {
   const id = least(GUIDED_CHALLENGES, (each) => mocks.lastIndexOf(each))!
   const length = minutes >= FULL_MOCK_MINUTES ? FULL_MOCK_MINUTES : MINUTES.mock
   return { kind: 'mock', id, title: CHALLENGE_TITLES[id]!, link: interviewLink(id), minutes: length }

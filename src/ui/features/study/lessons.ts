@@ -5,7 +5,7 @@ import { findChapter } from '../../../catalog/families.ts'
 import { LESSONS_BY_IMPORTANCE } from '../../../catalog/importance.ts'
 import { SYLLABUS } from '../../../catalog/syllabus.ts'
 import { stockLink } from '../../../document/links/stockLink.ts'
-import { type Item, MINUTES, type Reason } from './item.ts'
+import { type Assignment, MINUTES, type Reason } from './item.ts'
 import type { Morning } from './morning.ts'
 
 /** A miss makes its lesson required again, even in a chapter that the placement skipped. */
@@ -18,7 +18,7 @@ export function listRequiredLessons(morning: Morning): string[] {
 
 export interface LessonQueue {
   /** Every required lesson, the next one first. */
-  readonly lessons: readonly Item[]
+  readonly lessons: readonly Assignment[]
   /** How many to take today, at most `slots`. */
   readonly quota: number
   /** Whether the quota finishes them all before the interview. */
@@ -39,7 +39,7 @@ export function queueLessons(morning: Morning, slots: number): LessonQueue {
   }
 }
 
-function toItem(morning: Morning, id: string): Item {
+function toItem(morning: Morning, id: string): Assignment {
   const [title, reason] = [SYLLABUS.get(id)![0], findMiss(morning, id)]
   return {
     kind: 'lesson',

@@ -3,7 +3,7 @@
 import { toDay } from '../../state/study/days.ts'
 import { type Entry, listEntries, type Study } from '../../state/study/record.ts'
 import { chooseMock, listExercises } from './exercises.ts'
-import { type Item, MINUTES, sumMinutes } from './item.ts'
+import { type Assignment, Budget, type Item, MINUTES, sumMinutes } from './item.ts'
 import { listRequiredLessons, queueLessons } from './lessons.ts'
 import { findMorning, type Morning } from './morning.ts'
 import { findPlacement } from './placement.ts'
@@ -43,41 +43,33 @@ export function planDay(learner: Learner, today: number): Item[] {
 
 /** Everything but the review. */
 function planWork(study: Study, morning: Morning, isLearning: boolean, minutes: number): Item[] {
-  let left = minutes
-  const take = (items: readonly Item[], limit = items.length): Item[] =>
-    items.filter((item) => {
-      if (limit === 0 || item.minutes > left) return false
-      limit--
-      left -= item.minutes
-      return true
-    })
-  const placement = take(
-    needsPlacement(study, morning) ? [{ kind: 'placement', minutes: MINUTES.placement }] : [],
-  )
-  const mock = take(needsMock(morning, isLearning) ? [chooseMock(morning, isLearning ? 0 : left)] : [])
-  const slots = Math.floor((left - (mock.length > 0 ? 0 : reserveForExercise(left))) / MINUTES.lesson)
-  const queue = queueLessons(morning, slots)
-  const lessons = take(queue.lessons, queue.quota)
-  const all = listExercises(
-    morning,
-    lessons.flatMap((item) => (item.kind === 'lesson' ? item.id : [])),
-  )
+  const budget = new Budget(minutes)
+  const placement: Item[] = needsPlacement(study, morning)
+    ? [{ kind: 'placement', minutes: MINUTES.placement }]
+    : []
+  const first = budget.take(placement, 1)
+  const mocks = needsMock(morning, isLearning) ? [chooseMock(morning, isLearning ? 0 : budget.minutes)] : []
+  const last = budget.take(mocks, 1)
+  return [...first, ...planLessonsAndExercises(morning, budget, last[0]), ...last]
+}
+
+/** The day's share of the lessons, one exercise, further lessons, and then a second exercise. */
+function planLessonsAndExercises(
+  morning: Morning,
+  budget: Budget,
+  mock: Assignment | undefined,
+): Assignment[] {
+  const countSlots = (reserved: number) => Math.floor((budget.minutes - reserved) / MINUTES.lesson)
+  const queue = queueLessons(morning, countSlots(mock ? 0 : reserveForExercise(budget.minutes)))
+  const lessons = budget.take(queue.lessons, queue.quota)
+  const lessonIds = lessons.map(({ id }) => id)
   // A challenge would give away today's mock interview on the same design.
-  const candidates = all.filter(
-    (item) => !mock.some((each) => 'id' in each && 'id' in item && each.id === item.id),
-  )
-  const exercises = take(candidates, 1)
-  const spareMinutes = queue.isAhead ? left - Math.floor(morning.plan.minutesPerDay * MAX_FREE_SHARE) : left
-  lessons.push(
-    ...take(queue.lessons.slice(lessons.length), Math.max(0, Math.floor(spareMinutes / MINUTES.lesson))),
-  )
-  exercises.push(
-    ...take(
-      candidates.filter((each) => each !== exercises[0]),
-      1,
-    ),
-  )
-  return [...placement, ...lessons, ...exercises, ...mock]
+  const candidates = listExercises(morning, lessonIds).filter(({ id }) => id !== mock?.id)
+  const exercise = budget.take(candidates, 1)
+  const freeMinutes = queue.isAhead ? Math.floor(morning.plan.minutesPerDay * MAX_FREE_SHARE) : 0
+  const further = budget.take(queue.lessons.slice(lessons.length), countSlots(freeMinutes))
+  const others = candidates.filter((each) => !exercise.includes(each))
+  return [...lessons, ...further, ...exercise, ...budget.take(others, 1)]
 }
 
 /** An exercise may take at most half of the time that it shares with lessons. */
