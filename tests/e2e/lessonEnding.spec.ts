@@ -88,6 +88,10 @@ test('the keyboard moves the slider, opens the follow-up, goes back and goes on'
   await expect(page.locator('.tradeoff')).toBeVisible()
   await pressUntil(page, 'Enter', '.lesson-interview')
   await press(page, 'Enter')
+  await expect(page.locator('.review-question h2')).toBeFocused({ timeout: 30_000 })
+  await press(page, '1')
+  await expect(page.getByRole('button', { name: 'Next lesson' })).toBeFocused()
+  await press(page, 'Enter')
   await expect
     .poll(async () => (await labState(page)).scenario.id)
     .toBe(CORE_LESSONS[CORE_LESSONS.indexOf(LESSON) + 1])

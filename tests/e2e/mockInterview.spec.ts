@@ -93,6 +93,9 @@ test('a short interview survives a reload, and its debrief opens from a link and
   await friend.goto(await field(page, 'Link to this debrief').inputValue())
   await expectDebrief(friend)
   expect(await region(friend, 'Scorecard').innerText()).toBe(await region(page, 'Scorecard').innerText())
+  const readLog = (shown: Page) =>
+    shown.evaluate(() => JSON.parse(localStorage['netsplit.study'] ?? '{}').log)
+  expect(await readLog(friend)).toBeUndefined()
   await friend.context().close()
 
   await page.getByRole('link', { name: 'My work' }).click()
@@ -100,6 +103,10 @@ test('a short interview survives a reload, and its debrief opens from a link and
   await expect(region(page, 'Documents').getByRole('listitem')).toHaveCount(1)
   await page.getByRole('link', { name: /^Mock interview/ }).click()
   await expect(region(page, 'Estimates')).toContainText('Estimate: 35.')
+  await expectDebrief(page)
+  expect(await readLog(page)).toMatchObject([
+    { kind: 'mock', missed: expect.arrayContaining(['isolation/lost-update']) },
+  ])
   await button(page, 'Repeat with seed 7').click()
   await expect(field(page, 'Your question')).toBeVisible()
   await expect(page.getByRole('list', { name: 'Conversation' })).toBeEmpty()

@@ -20,7 +20,8 @@ async function move(page, name) {
 test('the first puzzle is won, fixed and shared without its solution', { tag: '@main' }, async ({ page }) => {
   await page.goto('./')
   await ready(page)
-  await page.getByRole('link', { name: /in puzzles/ }).click()
+  await page.getByRole('link', { name: 'Practice', exact: true }).click()
+  await page.getByRole('link', { name: /^Puzzles/ }).click()
   await page.getByRole('link', { name: 'Start', exact: true }).click()
   await move(page, 'Read')
   await node(page, 'n3').click()

@@ -234,3 +234,24 @@ for (const { name, viewport, hasTouch } of [LAPTOP, PHONE])
     expect(problems).toEqual([])
     await page.context().close()
   })
+
+test('a solved puzzle is ticked off, and leads back to the day', async ({ page }) => {
+  const stories = { 'replication/sync-vs-async': 'right' }
+  await page.addInitScript(
+    (text) => {
+      localStorage['netsplit.progress'] ??= text
+    },
+    JSON.stringify({ netsplit: 'progress', version: 1, course: null, stories }),
+  )
+  await page.goto('./#/practice')
+  await button(page, 'Make my plan').click()
+  await link(page, /^Puzzle: Lose an acknowledged write/).click()
+  await expect(page.locator('.puzzle-panel')).toBeVisible()
+  await page.evaluate(async () => {
+    await window.netsplit.lab.seek({ us: 440_000 })
+    await window.netsplit.lab.inject({ kind: 'crash', node: 'n1' })
+  })
+  await button(page, 'See what happens').click()
+  await link(page, 'Back to Today').click()
+  await expect(link(page, /^Done: Puzzle: Lose an acknowledged write/)).toBeVisible()
+})

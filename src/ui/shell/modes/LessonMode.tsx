@@ -10,6 +10,7 @@ import { useModeCommands } from '../../actions/modeCommands.ts'
 import { openInSandbox } from '../../actions/sandbox.ts'
 import { Boundary } from '../../base/Boundary.tsx'
 import { lazyView } from '../../base/lazy.ts'
+import { useFocusIfLost } from '../../base/useFocusIfLost.ts'
 import { Header } from '../../features/header/Header.tsx'
 import { useCounter } from '../../features/lesson/counter.ts'
 import { LessonFooter } from '../../features/lesson/LessonFooter.tsx'
@@ -56,6 +57,7 @@ export function LessonMode() {
   const next = useRef<HTMLButtonElement>(null)
   useLessonKeys(isWhyOpen, toggleWhy)
   useFocusReturn(next, phase)
+  useFocusIfLost(next, 'afterEnter')
   const hasPanel = phase !== 'tradeoff' && (needsInput || isWhyOpen || figure !== undefined)
   return (
     <Shell

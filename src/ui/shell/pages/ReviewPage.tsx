@@ -6,6 +6,7 @@ import { PRACTICE_LINK } from '../../../document/links/stockLink.ts'
 import type { Result } from '../../../kit/util/result.ts'
 import { Notice } from '../../actions/Notice.tsx'
 import { joinUnits } from '../../base/format.ts'
+import { useFocusRescue } from '../../base/useFocusIfLost.ts'
 import { LessonText } from '../../features/glossary/LessonText.tsx'
 import { PageBar } from '../../features/header/PageBar.tsx'
 import { FurtherLinks } from '../../features/review/FurtherLinks.tsx'
@@ -23,6 +24,7 @@ import '../../features/review/review.css'
 /** `path` is the part of the address after `#/review`. */
 export function ReviewPage({ path }: { readonly path: string }) {
   const workspace = useWorkspace()
+  useFocusRescue()
   const [opened, setOpened] = useState<Result<OpenQuestion> | null>(null)
   useEffect(() => {
     openQuestion(workspace, path).then(setOpened, ({ message }: Error) =>
