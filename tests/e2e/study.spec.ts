@@ -236,14 +236,8 @@ for (const { name, viewport, hasTouch } of [LAPTOP, PHONE])
   })
 
 test('a solved puzzle is ticked off, and leads back to the day', async ({ page }) => {
-  const stories = { 'replication/sync-vs-async': 'right' }
-  await page.addInitScript(
-    (text) => {
-      localStorage['netsplit.progress'] ??= text
-    },
-    JSON.stringify({ netsplit: 'progress', version: 1, course: null, stories }),
-  )
   await page.goto('./#/practice')
+  await page.getByRole('checkbox').uncheck()
   await button(page, 'Make my plan').click()
   await link(page, /^Puzzle: Lose an acknowledged write/).click()
   await expect(page.locator('.puzzle-panel')).toBeVisible()
