@@ -14,6 +14,13 @@ import { migrate } from '../../../src/ui/state/work/migration.ts'
 import { createRecord, toWorkFile } from '../../../src/ui/state/work/record.ts'
 import { readWorkFile } from '../../../src/ui/state/work/workFile.ts'
 
+// A write listens for the page entering the back/forward cache.
+beforeEach(() => {
+  const page = new EventTarget()
+  for (const name of ['addEventListener', 'removeEventListener']) vi.stubGlobal(name, page[name].bind(page))
+  return () => void vi.unstubAllGlobals()
+})
+
 const read = (name) => readFileSync(`tests/ui/work/testdata/${name}`, 'utf8')
 const PROFILE = JSON.parse(read('profile-22bdbbec9.json'))
 const code = (source) => ({ kind: 'code', exercise: 'code/echo', source })

@@ -46,15 +46,39 @@ export function update(
   change: (stored: Stored | undefined) => Stored | undefined,
 ): Promise<Stored | undefined> {
   return withDatabase(async (database) => {
-    const { store, done } = database.transaction(STORE, 'readwrite')
+    const transaction = database.transaction(STORE, 'readwrite')
+    const { store, done } = transaction
+    const wasReleased = releaseIfCached(transaction)
     const write = async (): Promise<Stored | undefined> => {
       const next = change(toStored(id, await store.get(id)))
       await (next ? store.put(toValue(next), next.id) : store.delete(id))
       return next
     }
-    const [next] = await Promise.all([write(), done])
-    return next
+    return Promise.all([write(), done]).then(
+      ([next]) => next,
+      (error) => (wasReleased() ? update(id, change) : Promise.reject(error)),
+    )
   })
+}
+
+/**
+ * WebKit freezes a page in the back/forward cache with its transaction still open, which blocks the next page. The
+ * transaction is aborted instead, and repeated if the page returns.
+ */
+function releaseIfCached(transaction: { abort(): void; readonly done: Promise<void> }): () => boolean {
+  let isReleased = false
+  const release = ({ persisted }: PageTransitionEvent): void => {
+    try {
+      if (persisted) transaction.abort()
+      isReleased = persisted
+    } catch {
+      // It is already committing, which needs no more script.
+    }
+  }
+  const stop = () => removeEventListener('pagehide', release)
+  addEventListener('pagehide', release)
+  transaction.done.then(stop, stop)
+  return () => isReleased
 }
 
 export type ProgressListener = (doneCount: number, totalCount: number) => void
