@@ -147,7 +147,7 @@ function workerChunkName(id: string, graph: Rolldown.ChunkingContext): string | 
   if (isNeededBy('src/app/worker.ts')) return 'start'
   if (/@lezer\/(common|lr)\//.test(path)) return 'parser'
   const system = systemOf(path)
-  if (path.includes(`sims/${system}/questions/`)) return `questions-${system}`
+  if (system !== undefined && path.includes('/questions/')) return `questions-${system}`
   if (system === 'load' || path.startsWith('src/design/')) return designChunkName(isNeededBy)
   if (system !== undefined) {
     // A design runs the protocols of other systems, without their lessons, observers and pictures.
@@ -171,10 +171,10 @@ function workerChunkName(id: string, graph: Rolldown.ChunkingContext): string | 
 function designChunkName(isNeededBy: (prefix: string) => boolean): string {
   if (isNeededBy('sims/load/sim.ts') || isNeededBy('sims/load/sandbox.ts') || isNeededBy('src/lab/'))
     return 'system-load'
-  if (isNeededBy('sims/load/scenarios/') || isNeededBy('sims/load/practice.ts')) return 'extras-load'
-  if (isNeededBy('sims/load/design/legacy/')) return 'grammars'
-  if (isNeededBy('sims/load/design/import/')) return 'importers'
-  if (isNeededBy('sims/load/challenges/') || isNeededBy('sims/load/grade/')) return 'challenges'
+  if (isNeededBy('sims/load/lessons/')) return 'extras-load'
+  if (isNeededBy('sims/load/compile/legacy/')) return 'grammars'
+  if (isNeededBy('sims/load/compile/import/')) return 'importers'
+  if (isNeededBy('sims/load/grade/')) return 'challenges'
   return 'views-load'
 }
 

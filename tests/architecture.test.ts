@@ -102,11 +102,14 @@ const SUBLAYERS = {
   'src/ui': ['base', 'state', 'figures', 'actions', 'features', 'shell'],
 }
 
+/** The folders of `sims/load`, lowest first. The files beside them define the system as a whole. */
+const LOAD_FOLDERS = ['model', 'compile', 'measure', 'view', 'grade', 'lessons']
+
 /** The only files through which a system may import another system. */
 const STANDS_ON: Readonly<Record<string, RegExp>> = {
   'sims/transactions/raft.ts': /^sims\/raft\//,
-  'sims/load/stream/kafka.ts': /^sims\/kafka\/hosted\.ts$/,
-  'sims/load/database/protocols.ts': /^sims\/\w+\/hosted\.ts$/,
+  'sims/load/model/kafka/kafka.ts': /^sims\/kafka\/hosted\.ts$/,
+  'sims/load/model/databases/protocols.ts': /^sims\/\w+\/hosted\.ts$/,
 }
 
 /** Only the sandbox may reach the interpreter. Cards are laid out from a program's syntax tree. */
@@ -215,6 +218,25 @@ describe.each(Object.entries(SUBLAYERS))('%s', (root, layers) => {
   })
 })
 
+describe('sims/load', () => {
+  const files = sources.filter(({ path }) => path.startsWith('sims/load/'))
+  const rank = (path: string) => LOAD_FOLDERS.indexOf(path.split('/')[2]!)
+
+  test('has only the known folders', () => {
+    const folders = readdirSync('sims/load').filter((name) => !name.includes('.'))
+    expect(folders.toSorted()).toEqual([...LOAD_FOLDERS, 'catalog'].toSorted())
+  })
+
+  test('a folder imports only those before it', () => {
+    const imports = files
+      .filter(({ path }) => rank(path) >= 0)
+      .flatMap((file) => importsOf(file).map((target): Arrow => [file.path, target]))
+      .filter(([, target]) => target.startsWith('sims/load/'))
+    expect(imports.length).toBeGreaterThan(300)
+    expect(imports.filter(([from, to]) => rank(from) < rank(to))).toEqual([])
+  })
+})
+
 test('inside a system no file and no folder imports itself by way of others', () => {
   const arrows = sources.filter(({ path }) => layerOf(path) === 'sims').flatMap(arrowsInSystem)
   expect(arrows.length).toBeGreaterThan(300)
@@ -253,7 +275,9 @@ test('every system uses the same file names for the same jobs', () => {
   )
   const missing = systems.flatMap((id) => {
     const names = readdirSync(`sims/${id}`)
-    return [...required, ...folders].filter((name) => !names.includes(name)).map((name) => `${id}/${name}`)
+    return [...required, ...(id === 'load' ? LOAD_FOLDERS : folders)]
+      .filter((name) => !names.includes(name))
+      .map((name) => `${id}/${name}`)
   })
   expect(systems.length).toBeGreaterThan(10)
   // Exercises are not lessons, and are listed in src/catalog/exercises.ts.

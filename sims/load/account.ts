@@ -1,12 +1,12 @@
 // How "What happened" reads a design.
 
 import { type AccountHooks, pluralize } from '../../src/kit/index.ts'
-import { leaderTitle, listShards } from './database/status.ts'
-import { keyEvents } from './keyEvents.ts'
-import { isKafka } from './parts/roles.ts'
-import { status } from './status.ts'
-import { clusterOf, listLed } from './stream/status.ts'
+import { leaderTitle, listShards } from './model/databases/status.ts'
+import { clusterOf, listLed } from './model/kafka/status.ts'
+import { isKafka } from './model/roles.ts'
 import type { LoadSystem } from './system.ts'
+import { keyEvents } from './view/keyEvents.ts'
+import { status } from './view/status.ts'
 
 export const account: AccountHooks<LoadSystem> = {
   events: keyEvents,

@@ -10,7 +10,7 @@ import type {
   ScenarioNode,
   Step,
 } from '../../src/kit/index.ts'
-import { nodesFromText, withJobDeduplication, withoutCacheFallback } from './design/builtIn.ts'
+import { nodesFromText, withJobDeduplication, withoutCacheFallback } from './compile/builtIn.ts'
 
 export const chaosTopologies: readonly (readonly ScenarioNode[])[] = [
   nodesFromText(`

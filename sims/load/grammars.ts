@@ -1,11 +1,11 @@
 // Loads the frozen grammars on demand. Documents are validated synchronously, so whoever receives one loads them first.
 
-type Grammars = typeof import('./design/legacy/read.ts')
+type Grammars = typeof import('./compile/legacy/read.ts')
 
 let loaded: Grammars | undefined
 
 export async function loadGrammars(): Promise<void> {
-  loaded ??= await import('./design/legacy/read.ts')
+  loaded ??= await import('./compile/legacy/read.ts')
 }
 
 export function frozenGrammars(): Grammars {

@@ -7,45 +7,45 @@ import { checkDesign } from '../../src/design/schema.ts'
 import type { DesignSupport } from '../../src/design/support.ts'
 import { printDesign } from '../../src/design/text/print.ts'
 import { defineSim } from '../../src/kit/index.ts'
-import { orderConflict, orderProblem } from './backupOrders.ts'
-import { underLoad } from './capacity/underLoad.ts'
-import { challenges } from './challenges/index.ts'
 import { chaosTopologies, faultPlans } from './chaos.ts'
-import { createBasisOf } from './database/protocols.ts'
-import { DATABASE_PROCESSES, databaseProcesses } from './database/server.ts'
-import { listShards } from './database/status.ts'
-import { nodesOfDesign } from './design/compile.ts'
-import { listComponents } from './design/components.ts'
-import { planReconfiguration } from './design/live.ts'
-import { measureLoads, planLoad } from './design/load.ts'
-import { describeDesign } from './design/model.ts'
+import { nodesOfDesign } from './compile/compile.ts'
+import { planReconfiguration } from './compile/live.ts'
+import { measureLoads, planLoad } from './compile/load.ts'
+import { describeDesign } from './compile/model.ts'
 import { faultProblem } from './faultProblem.ts'
+import { createGraderLoaders } from './grade/challenges/index.ts'
 import { frozenGrammars, loadGrammars } from './grammars.ts'
 import { invariants, rules } from './guarantees.ts'
-import { keyEvents } from './keyEvents.ts'
-import { observer } from './observer/observer.ts'
-import { outcome } from './outcome.ts'
-import { backupStorage } from './protocol/backup/storage.ts'
-import { withAutoscaling } from './protocol/components/autoscaled.ts'
-import { cache } from './protocol/components/cache.ts'
-import { withLeaderElection } from './protocol/components/elected.ts'
-import { log } from './protocol/components/log.ts'
-import { queue } from './protocol/components/queue.ts'
-import { scaler } from './protocol/components/scaler.ts'
-import { balancer, service } from './protocol/components/service.ts'
-import { store } from './protocol/components/store.ts'
-import { users } from './protocol/components/users.ts'
-import { worker } from './protocol/components/worker.ts'
+import { scenarios } from './lessons/index.ts'
+import { underLoad } from './measure/capacity/underLoad.ts'
+import { listComponents } from './measure/components.ts'
+import { gauges, requestGauges } from './measure/gauges.ts'
+import { observer } from './measure/observer/observer.ts'
+import { outcome } from './measure/outcome.ts'
+import { backupStorage } from './model/backups/storage.ts'
+import { cache } from './model/caching/cache.ts'
+import { createBasisOf } from './model/databases/protocols.ts'
+import { DATABASE_PROCESSES, databaseProcesses } from './model/databases/server.ts'
+import { listShards } from './model/databases/status.ts'
+import { store } from './model/databases/store.ts'
+import { withLeaderElection } from './model/election/elected.ts'
+import { broker } from './model/kafka/broker.ts'
+import { controller } from './model/kafka/controller.ts'
+import { log } from './model/logs/log.ts'
+import { queue } from './model/queues/queue.ts'
+import { worker } from './model/queues/worker.ts'
+import { withAutoscaling } from './model/scaling/autoscaled.ts'
+import { scaler } from './model/scaling/scaler.ts'
+import { balancer, service } from './model/servers/service.ts'
+import { users } from './model/users/users.ts'
 import { randomDesigns } from './randomDesigns.ts'
-import { scenarios } from './scenarios/index.ts'
 import { settings } from './settings.ts'
-import { broker } from './stream/broker.ts'
-import { controller } from './stream/controller.ts'
 import type { LoadSystem } from './system.ts'
+import { orderConflict, orderProblem } from './view/backupOrders.ts'
 import { comeback, timeCharts } from './view/charts.ts'
 import { arrival, describe, style } from './view/describe.ts'
 import { ending } from './view/ending.ts'
-import { gauges, requestGauges } from './view/gauges.ts'
+import { keyEvents } from './view/keyEvents.ts'
 import { metrics } from './view/metrics.ts'
 import { nodeActions } from './view/nodeActions.ts'
 import { picture } from './view/picture.ts'
@@ -160,7 +160,7 @@ export const sim = defineSim<LoadSystem>({
     picture,
     sampleTraffic,
     knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
-    requests: () => import('./requests/requests.ts').then(({ requests }) => requests),
+    requests: () => import('./view/requests/requests.ts').then(({ requests }) => requests),
     operation,
   },
   narration: {
@@ -183,15 +183,15 @@ export const sim = defineSim<LoadSystem>({
     loadGrammars,
     resolve: (text) => frozenGrammars().resolveText(text),
     importDesign: (text, corrections) =>
-      import('./design/import/importDesign.ts').then(({ importDesign }) => importDesign(text, corrections)),
+      import('./compile/import/importDesign.ts').then(({ importDesign }) => importDesign(text, corrections)),
     listComponents,
     measureLoads,
     planLoad,
     planReconfiguration,
   } satisfies DesignSupport,
-  challenges,
-  practice: () => import('./practice.ts').then(({ practice }) => practice),
-  families: () => import('./questions/index.ts').then(({ families }) => families),
+  challenges: createGraderLoaders(scenarios),
+  practice: () => import('./lessons/practice.ts').then(({ practice }) => practice),
+  families: () => import('./lessons/questions/index.ts').then(({ families }) => families),
   scenarios,
-  moreScenarios: () => import('./scenarios/more.ts').then(({ moreScenarios }) => moreScenarios),
+  moreScenarios: () => import('./lessons/more.ts').then(({ moreScenarios }) => moreScenarios),
 })

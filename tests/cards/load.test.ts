@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict'
 import { describe, expect, test } from 'vitest'
-import { nodesOfDesign } from '../../sims/load/design/compile.ts'
-import { importDesign } from '../../sims/load/design/import/importDesign.ts'
-import { isKafka } from '../../sims/load/parts/roles.ts'
+import { nodesOfDesign } from '../../sims/load/compile/compile.ts'
+import { importDesign } from '../../sims/load/compile/import/importDesign.ts'
+import { logOf } from '../../sims/load/model/kafka/state.ts'
+import { isKafka } from '../../sims/load/model/roles.ts'
 import { sim } from '../../sims/load/sim.ts'
-import { logOf } from '../../sims/load/stream/state.ts'
 import type { PictureNode, PictureView, ServerName } from '../../sims/load/system.ts'
 import { describeGuarantee } from '../../sims/load/view/guarantee.ts'
 import { boxPlan, cachePlan, queuePlan, usersPlan, workerPlan } from '../../src/design/plan.ts'
@@ -176,7 +176,7 @@ function expectCard(node: PictureNode, view: PictureView): Parts {
     case 'scaler':
       return { servers: node.memory?.servers ?? null, needed: node.memory?.wishes.at(-1)?.servers ?? null }
     case 'backup':
-      throw new Error('Backup storage is checked in tests/sims/load/backups')
+      throw new Error('Backup storage is checked in tests/sims/load/model/backups')
     case 'balancer': {
       const usable = node.memory?.calls[0]?.usable
       const items = usable ? ['api1', 'api2'].map((id, i) => (usable.includes(i) ? id : `${id} unused`)) : []

@@ -2,7 +2,7 @@
 
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
-import { moreScenarios } from '../../sims/load/scenarios/more.ts'
+import { moreScenarios } from '../../sims/load/lessons/more.ts'
 import { sim as load } from '../../sims/load/sim.ts'
 
 /** Runs a command in a new process, since other tests have loaded every system into this one. */

@@ -1,6 +1,6 @@
 // Nodes and links for tests that write a design or cluster in grammar 2.
 
-import { readNodes } from '../../sims/load/design/legacy/read.ts'
+import { readNodes } from '../../sims/load/compile/legacy/read.ts'
 import type { Design } from '../../src/design/design.ts'
 
 export function designNodes(text: string) {

@@ -2,8 +2,8 @@
 
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
-import { nodesOfDesign } from '../../sims/load/design/compile.ts'
-import { moreScenarios } from '../../sims/load/scenarios/more.ts'
+import { nodesOfDesign } from '../../sims/load/compile/compile.ts'
+import { moreScenarios } from '../../sims/load/lessons/more.ts'
 import { sim } from '../../sims/load/sim.ts'
 import { designOf } from '../../src/design/support.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'

@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { describeDesign } from '../../sims/load/design/model.ts'
+import { describeDesign } from '../../sims/load/compile/model.ts'
 import { checkCanvas } from '../../src/design/canvasSchema.ts'
 import { KINDS } from '../../src/design/kinds.ts'
 import { COMPONENT_GROUPS, CONNECTION_GROUPS } from '../../src/design/options/catalog.ts'

@@ -1,6 +1,6 @@
 // Generates the option reference of docs/design-text.md, with the defaults that the compiler uses.
 
-import { describeDesign } from '../../sims/load/design/model.ts'
+import { describeDesign } from '../../sims/load/compile/model.ts'
 import type { Kind } from '../../src/design/kinds.ts'
 import { COMPONENT_GROUPS, CONNECTION_GROUPS } from '../../src/design/options/catalog.ts'
 import type { OptionSpec } from '../../src/design/options/spec.ts'

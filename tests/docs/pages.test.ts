@@ -4,7 +4,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { describeDesign } from '../../sims/load/design/model.ts'
+import { describeDesign } from '../../sims/load/compile/model.ts'
 import { SIMS } from '../../src/app/registry.ts'
 import { TABLES } from '../../src/app/systems.ts'
 import { CONSISTENCIES } from '../../src/check/judge.ts'

@@ -1,8 +1,8 @@
 // Runs a design under chaos and recounts its harms without the ledger: from the messages that users and databases
 // received, and from the logs that are left at the end. The protocols' own observers check their guarantees meanwhile.
 
-import { settingsOfShard } from '../../sims/load/database/scope.ts'
-import { listShards } from '../../sims/load/database/status.ts'
+import { settingsOfShard } from '../../sims/load/model/databases/scope.ts'
+import { listShards } from '../../sims/load/model/databases/status.ts'
 import { sim } from '../../sims/load/sim.ts'
 import { sim as quorum } from '../../sims/quorum/sim.ts'
 import { sim as raft } from '../../sims/raft/sim.ts'

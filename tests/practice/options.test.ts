@@ -1,7 +1,7 @@
 // A task that asks for a changed option can be solved with an entry of the page's menus.
 
 import { expect, it } from 'vitest'
-import { practice } from '../../sims/load/practice.ts'
+import { practice } from '../../sims/load/lessons/practice.ts'
 import { SIMS } from '../../src/app/registry.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 import { LOAD } from './solutions/load.ts'

@@ -1,10 +1,10 @@
 // The generated questions on caches and backups, against textbook rules.
 
-import { backups } from '../../sims/load/questions/backups.ts'
-import { cacheLoss } from '../../sims/load/questions/cacheLoss.ts'
-import { lateFill } from '../../sims/load/questions/lateFill.ts'
-import { stampede } from '../../sims/load/questions/stampede.ts'
-import { writePolicy } from '../../sims/load/questions/writePolicy.ts'
+import { backups } from '../../sims/load/lessons/questions/backups.ts'
+import { cacheLoss } from '../../sims/load/lessons/questions/cacheLoss.ts'
+import { lateFill } from '../../sims/load/lessons/questions/lateFill.ts'
+import { stampede } from '../../sims/load/lessons/questions/stampede.ts'
+import { writePolicy } from '../../sims/load/lessons/questions/writePolicy.ts'
 import { checkFamily } from './checks.ts'
 
 checkFamily(stampede, ({ rate, queryMs, caches, isCoalescing }) =>

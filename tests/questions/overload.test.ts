@@ -1,11 +1,11 @@
 // The generated questions about overload, against textbook rules.
 
-import { balancing } from '../../sims/load/questions/balancing.ts'
-import { goodput } from '../../sims/load/questions/goodput.ts'
-import { queueWait } from '../../sims/load/questions/queueWait.ts'
-import { rateLimit } from '../../sims/load/questions/rateLimit.ts'
-import { retries } from '../../sims/load/questions/retries.ts'
-import { threads } from '../../sims/load/questions/threads.ts'
+import { balancing } from '../../sims/load/lessons/questions/balancing.ts'
+import { goodput } from '../../sims/load/lessons/questions/goodput.ts'
+import { queueWait } from '../../sims/load/lessons/questions/queueWait.ts'
+import { rateLimit } from '../../sims/load/lessons/questions/rateLimit.ts'
+import { retries } from '../../sims/load/lessons/questions/retries.ts'
+import { threads } from '../../sims/load/lessons/questions/threads.ts'
 import { checkFamily } from './checks.ts'
 
 checkFamily(

@@ -12,7 +12,7 @@ import { readCluster, writeCluster } from '../../src/kit/cluster/text.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
 import { serializeDesign } from '../design/printGrammar2.ts'
 import { IS_NIGHTLY } from '../effort.ts'
-import { modelOf } from './load/design/running.ts'
+import { modelOf } from './load/compile/running.ts'
 
 const LINES = readFileSync('tests/sims/testdata/typed-lines.tsv', 'utf8')
   .trim()

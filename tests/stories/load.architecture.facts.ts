@@ -1,6 +1,6 @@
 // What the lessons on leader election and on service chains say, sentence by sentence.
 
-import { busyUsAt } from '../../sims/load/parts/work.ts'
+import { busyUsAt } from '../../sims/load/model/servers/work.ts'
 import { always, type Fact, type Facts, type Moment } from './facts.ts'
 import { box, callOf, failed, isNear, planOf, said, took, who } from './loadMoments.ts'
 

@@ -1,8 +1,8 @@
 // What the stories of load say of rate limits and of caches, sentence by sentence.
 
-import { entryOf } from '../../sims/load/parts/entries.ts'
-import type { CacheMemory } from '../../sims/load/protocol/components/cache.ts'
-import type { StoreMemory } from '../../sims/load/protocol/components/store.ts'
+import type { CacheMemory } from '../../sims/load/model/caching/cache.ts'
+import { entryOf } from '../../sims/load/model/caching/entries.ts'
+import type { StoreMemory } from '../../sims/load/model/databases/store.ts'
 import type { CachePlan } from '../../src/design/plan.ts'
 import { always, type Fact, type Facts, type Moment } from './facts.ts'
 import { box, callOf, failed, isNear, planOf, said, waiting, who } from './loadMoments.ts'

@@ -1,8 +1,8 @@
 // What the stories of job queues and autoscaling say, sentence by sentence.
 
-import type { LogDisk, LogMemory } from '../../sims/load/protocol/components/log.ts'
-import type { QueueMemory } from '../../sims/load/protocol/components/queue.ts'
-import type { QueueDisk } from '../../sims/load/protocol/queue/disk.ts'
+import type { LogDisk, LogMemory } from '../../sims/load/model/logs/log.ts'
+import type { QueueDisk } from '../../sims/load/model/queues/disk.ts'
+import type { QueueMemory } from '../../sims/load/model/queues/queue.ts'
 import { always, type Fact, type Facts, type Moment } from './facts.ts'
 
 const S = 1_000_000

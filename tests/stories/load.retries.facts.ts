@@ -1,6 +1,6 @@
 // What the stories of load say of retries, deadlines, circuit breakers and pools, sentence by sentence.
 
-import { activeJobCount } from '../../sims/load/parts/jobs.ts'
+import { activeJobCount } from '../../sims/load/model/servers/jobs.ts'
 import { always, type Facts, type Moment } from './facts.ts'
 import {
   box,

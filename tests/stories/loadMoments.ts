@@ -1,8 +1,8 @@
 // How runs of load are asked whether a sentence is true of them. Failures are counted by what was noted, and times are taken from
 // the requests of the history: the stories read both off the totals that boxes keep.
 
-import type { ServiceMemory } from '../../sims/load/protocol/components/service.ts'
-import type { UsersMemory } from '../../sims/load/protocol/components/users.ts'
+import type { ServiceMemory } from '../../sims/load/model/servers/service.ts'
+import type { UsersMemory } from '../../sims/load/model/users/users.ts'
 import type { BoxPlan, CallPlan, UsersPlan } from '../../src/design/plan.ts'
 import type { Fact, Moment } from './facts.ts'
 

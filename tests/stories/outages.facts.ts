@@ -1,8 +1,8 @@
 // What the outage lessons say about their runs, one check per step, in order. What they say about the real events comes
 // from the cited reports, and sims/outages.test.ts runs every option of their questions.
 
-import { requestStatsOf } from '../../sims/load/scenarios/measure.ts'
-import { queueMoment } from '../../sims/load/scenarios/moments.ts'
+import { requestStatsOf } from '../../sims/load/lessons/measure.ts'
+import { queueMoment } from '../../sims/load/lessons/moments.ts'
 import { SIMS } from '../../src/app/registry.ts'
 import { findPlace } from '../../src/document/document.ts'
 import { always, type Fact, type Facts, type Moment } from './facts.ts'

@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { CHALLENGES } from '../../sims/load/challenges/index.ts'
+import { CHALLENGES } from '../../sims/load/grade/challenges/index.ts'
 import { type Board, EMPTY_CANVAS } from '../../src/design/canvas.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 import { SHOP } from '../../src/ui/features/design/flows/shop.ts'

@@ -1,7 +1,7 @@
 // The page's side of a challenge, over a real lab: grading that is overtaken, storage, and the session of a watched drill.
 
 import { afterEach, expect, test, vi } from 'vitest'
-import { resolveText } from '../../sims/load/design/legacy/resolve.ts'
+import { resolveText } from '../../sims/load/compile/legacy/resolve.ts'
 import { sim } from '../../sims/load/sim.ts'
 import { EMPTY_CANVAS } from '../../src/design/canvas.ts'
 import { registryWith } from '../../src/document/registry.ts'

@@ -1,7 +1,7 @@
 // The editor of the Design page over a real lab: gestures as edits, drafts, undo, and the fields of the panel.
 
 import { expect, test } from 'vitest'
-import { resolveText } from '../../sims/load/design/legacy/resolve.ts'
+import { resolveText } from '../../sims/load/compile/legacy/resolve.ts'
 import { type Canvas, EMPTY_CANVAS } from '../../src/design/canvas.ts'
 import { renameComponent, setConnectionOption } from '../../src/design/edit.ts'
 import { renameFlow, setFlowOption } from '../../src/design/flowEdits.ts'

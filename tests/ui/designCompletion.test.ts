@@ -3,7 +3,7 @@
 import { CompletionContext } from '@codemirror/autocomplete'
 import { EditorState } from '@codemirror/state'
 import { expect, test } from 'vitest'
-import { describeDesign } from '../../sims/load/design/model.ts'
+import { describeDesign } from '../../sims/load/compile/model.ts'
 import { complete } from '../../src/ui/features/design/text/completion.ts'
 import { boardOf, SHOP } from '../design/text/boards.ts'
 

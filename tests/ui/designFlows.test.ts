@@ -1,7 +1,7 @@
 // Editing request flows: the order of steps, their sentences, and what canvas edits do to them.
 
 import { expect, test } from 'vitest'
-import { describeDesign } from '../../sims/load/design/model.ts'
+import { describeDesign } from '../../sims/load/compile/model.ts'
 import type { Design } from '../../src/design/design.ts'
 import {
   addFlow,

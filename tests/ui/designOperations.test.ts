@@ -1,7 +1,7 @@
 // Editing data operations: the sentences and options of steps, and what other edits do to them.
 
 import { expect, test } from 'vitest'
-import { describeDesign } from '../../sims/load/design/model.ts'
+import { describeDesign } from '../../sims/load/compile/model.ts'
 import { copyItems, pasteItems } from '../../src/design/canvasEdits.ts'
 import type { Design } from '../../src/design/design.ts'
 import { toMermaid } from '../../src/design/export/mermaid.ts'

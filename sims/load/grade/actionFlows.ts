@@ -2,8 +2,8 @@
 
 import type { Design, Flow } from '../../../src/design/design.ts'
 import { actionOf } from '../../../src/design/operations.ts'
-import type { FixedFlow } from '../scenarios/designs/actions.ts'
 import type { FixedFlows } from './flowTraffic.ts'
+import type { FixedFlow } from './prompts/actions.ts'
 
 export function findFlow({ flows = [] }: Design, action: FixedFlow['action']): Flow | undefined {
   return flows.find((flow) => actionOf(flow) === action)

@@ -11,7 +11,7 @@ import {
 } from '../../../src/design/index.ts'
 import { formatThousands, joinWithAnd, type Scenario } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
-import { optionsInEffect } from '../design/defaults.ts'
+import { optionsInEffect } from '../compile/defaults.ts'
 import type { Challenge, Limit, Metric, Requirement } from './challenge.ts'
 import { serverOptionsOf } from './conditions.ts'
 import { MANAGED_NODES, UNIT_COSTS } from './cost.ts'

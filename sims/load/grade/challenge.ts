@@ -2,8 +2,8 @@
 
 import type { ActionId } from '../../../src/design/actions.ts'
 import type { Mistake, ModelAnswer, Options } from '../../../src/design/index.ts'
-import type { InvariantId } from '../invariants/index.ts'
-import type { FixedFlow } from '../scenarios/designs/actions.ts'
+import type { InvariantId } from '../measure/invariants/index.ts'
+import type { FixedFlow } from './prompts/actions.ts'
 
 export interface Challenge {
   readonly task: string

@@ -2,7 +2,7 @@
 
 import { type Cost, isManaged, type Kind, type UnitCost } from '../../../src/design/index.ts'
 import { hasBrokers } from '../../../src/design/stream.ts'
-import { listNodes } from '../design/databases.ts'
+import { listNodes } from '../compile/databases.ts'
 import { type GradedDesign, hasRole, isExternal } from './roles.ts'
 
 export const UNIT_COSTS: Readonly<Record<Exclude<Kind, 'users'>, UnitCost>> = {

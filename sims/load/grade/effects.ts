@@ -3,7 +3,7 @@
 import type { Measurement } from '../../../src/design/index.ts'
 import { boxPlan } from '../../../src/design/plan.ts'
 import { joinWithAnd } from '../../../src/kit/index.ts'
-import { type Fact, type LedgerEntry, unpack } from '../ledger/entries.ts'
+import { type Fact, type LedgerEntry, unpack } from '../measure/ledger/entries.ts'
 import type { Limit } from './challenge.ts'
 import { type Span, withFaults } from './facts.ts'
 import { isSameName } from './roles.ts'

@@ -3,11 +3,11 @@
 import { group } from 'd3-array'
 import { formatThousands, pluralize } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
-import { NETWORK } from '../data/population.ts'
-import { tableOf } from '../data/rows.ts'
-import { type Request, writesOf } from '../invariants/history.ts'
-import { gatherEvidence } from '../invariants/index.ts'
-import type { Evidence } from '../invariants/invariant.ts'
+import { type Request, writesOf } from '../measure/invariants/history.ts'
+import { gatherEvidence } from '../measure/invariants/index.ts'
+import type { Evidence } from '../measure/invariants/invariant.ts'
+import { NETWORK } from '../model/actions/population.ts'
+import { tableOf } from '../model/actions/rows.ts'
 import type { Run } from './run.ts'
 
 /** A job that has waited this long is stalled. */

@@ -5,7 +5,7 @@ import { DEFAULT_FAILOVER_US, failoverUsOf } from '../../../src/design/database.
 import { type Component, isQueueKind } from '../../../src/design/index.ts'
 import { hasBrokers, streamOptionsOf } from '../../../src/design/stream.ts'
 import { S } from '../../../src/kit/util/time.ts'
-import { ELECTION_SPREAD } from '../design/databases.ts'
+import { ELECTION_SPREAD } from '../compile/databases.ts'
 import type { Drill, Fault } from './challenge.ts'
 import { findTarget } from './faults.ts'
 import type { GradedDesign } from './roles.ts'

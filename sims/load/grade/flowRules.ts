@@ -5,9 +5,9 @@ import { ACTIONS } from '../../../src/design/actions.ts'
 import { type Design, type Flow, findComponent, type Hop } from '../../../src/design/design.ts'
 import { isQueueKind } from '../../../src/design/kinds.ts'
 import { actionOf } from '../../../src/design/operations.ts'
-import { connectionOf, reachableHops } from '../design/flowCalls.ts'
-import type { FixedFlow } from '../scenarios/designs/actions.ts'
+import { connectionOf, reachableHops } from '../compile/flowCalls.ts'
 import { findFlow } from './actionFlows.ts'
+import type { FixedFlow } from './prompts/actions.ts'
 import {
   findWeakness,
   followHops,

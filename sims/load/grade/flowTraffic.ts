@@ -16,7 +16,7 @@ import {
 import { actionOf } from '../../../src/design/operations.ts'
 import { FLOW_DEFAULTS, FLOW_OPTIONS } from '../../../src/design/options/flows.ts'
 import { isSameJson } from '../../../src/kit/index.ts'
-import { connectionOf, reachableHops } from '../design/flowCalls.ts'
+import { connectionOf, reachableHops } from '../compile/flowCalls.ts'
 import { listUsers } from './roles.ts'
 export interface FixedFlows {
   readonly flows: readonly Flow[]

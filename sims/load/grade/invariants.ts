@@ -2,9 +2,9 @@
 
 import type { Measurement } from '../../../src/design/index.ts'
 import { formatThousands, pluralize } from '../../../src/kit/index.ts'
-import { type InvariantId, listViolations } from '../invariants/index.ts'
-import { listSteps } from '../invariants/steps.ts'
-import { auditLedger, findLosses } from '../ledger/partitions.ts'
+import { type InvariantId, listViolations } from '../measure/invariants/index.ts'
+import { listSteps } from '../measure/invariants/steps.ts'
+import { auditLedger, findLosses } from '../measure/ledger/partitions.ts'
 import { describeFanOut, evidenceOf, STALLED_US } from './evidence.ts'
 import { type Finding, observeBacklog, reportErrors, type Span, withFaults } from './facts.ts'
 

@@ -5,7 +5,7 @@ import { type Design, type Flow, findComponent, type Hop } from '../../../src/de
 import { isQueueKind, isRouterKind } from '../../../src/design/kinds.ts'
 import { actionOf } from '../../../src/design/operations.ts'
 import { S } from '../../../src/kit/util/time.ts'
-import { connectionOf, reachableHops } from '../design/flowCalls.ts'
+import { connectionOf, reachableHops } from '../compile/flowCalls.ts'
 import { type GradedDesign, isExternal } from './roles.ts'
 
 /** No drill lasts long enough to see a record expire, so a shorter TTL is rejected outright. */

@@ -2,8 +2,8 @@
 
 import { type Component, isCacheKind, isQueueKind } from '../../../src/design/index.ts'
 import { parseDesign } from '../../../src/design/legacy/grammar2/parse.ts'
-import type { Wired } from '../design/defaults.ts'
-import { carriesRequests, downstreamOf, wiresTo } from '../design/wiring.ts'
+import type { Wired } from '../compile/defaults.ts'
+import { carriesRequests, downstreamOf, wiresTo } from '../compile/wiring.ts'
 import type { Challenge, Given, Role, Selector } from './challenge.ts'
 
 export interface GradedDesign extends Wired {

@@ -3,11 +3,11 @@
 // required components.
 
 import { type Component, isQueueKind, type Options } from '../../../src/design/index.ts'
-import { isReplicated } from '../design/databases.ts'
-import { routingDefaults } from '../design/defaults.ts'
-import { hasFlows, shareOfFlow } from '../design/flowCalls.ts'
-import { asyncModeOf, type Stop, wiresOfFlow } from '../design/wire.ts'
-import { carriesRequests, type Wire, wiresFrom } from '../design/wiring.ts'
+import { isReplicated } from '../compile/databases.ts'
+import { routingDefaults } from '../compile/defaults.ts'
+import { hasFlows, shareOfFlow } from '../compile/flowCalls.ts'
+import { asyncModeOf, type Stop, wiresOfFlow } from '../compile/wire.ts'
+import { carriesRequests, type Wire, wiresFrom } from '../compile/wiring.ts'
 import type { Operation, Route, Selector } from './challenge.ts'
 import {
   componentOf,

@@ -4,9 +4,9 @@ import { type Component, type Flow, findComponent, type Hop } from '../../../src
 import { isQueueKind } from '../../../src/design/kinds.ts'
 import { actionOf } from '../../../src/design/operations.ts'
 import { S } from '../../../src/kit/util/time.ts'
-import { GRACE_US, NETWORK } from '../data/population.ts'
-import { reachableHops } from '../design/flowCalls.ts'
-import { MAX_POST_AGE_US } from '../invariants/feeds.ts'
+import { reachableHops } from '../compile/flowCalls.ts'
+import { MAX_POST_AGE_US } from '../measure/invariants/feeds.ts'
+import { GRACE_US, NETWORK } from '../model/actions/population.ts'
 import { followHops, isShortLived, listCertainHops, listFeedHops, listRecordHops } from './records.ts'
 import type { GradedDesign } from './roles.ts'
 

@@ -3,14 +3,14 @@
 import { createDrillId } from '../../../src/design/index.ts'
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { Command, Intervention, World } from '../../../src/kit/index.ts'
-import { classifyJobs, dirtyCopies } from '../ledger/losses.ts'
-import { auditLedger } from '../ledger/partitions.ts'
-import type { Truth } from '../observer/observer.ts'
-import type { FailureReason } from '../parts/messages.ts'
-import { isServer } from '../parts/roles.ts'
-import { POISON_SIZE } from '../protocol/queue/messages.ts'
+import { classifyJobs, dirtyCopies } from '../measure/ledger/losses.ts'
+import { auditLedger } from '../measure/ledger/partitions.ts'
+import type { Truth } from '../measure/observer/observer.ts'
+import { type Mark, mark } from '../measure/window.ts'
+import { POISON_SIZE } from '../model/queues/messages.ts'
+import type { FailureReason } from '../model/requests/messages.ts'
+import { isServer } from '../model/roles.ts'
 import type { NodeView } from '../system.ts'
-import { type Mark, mark } from '../window.ts'
 
 export interface Request {
   readonly users: string

@@ -2,11 +2,11 @@
 
 import { counterPart, type DrawnNode, type NodePart, pluralize, tablePart } from '../../../src/kit/index.ts'
 import type { FlowDatabase, ReplicaPicture } from '../../../src/kit/pictures/flowPicture.ts'
-import { groupLagsOf } from '../backlog/lag.ts'
-import { listStalledPartitions } from '../backlog/stalls.ts'
-import { auditLedger, findLosses } from '../ledger/partitions.ts'
-import { kafka } from '../stream/kafka.ts'
-import { type Cluster, clusterOf, listClusters, listLed } from '../stream/status.ts'
+import { groupLagsOf } from '../measure/backlog/lag.ts'
+import { listStalledPartitions } from '../measure/backlog/stalls.ts'
+import { auditLedger, findLosses } from '../measure/ledger/partitions.ts'
+import { kafka } from '../model/kafka/kafka.ts'
+import { type Cluster, clusterOf, listClusters, listLed } from '../model/kafka/status.ts'
 import type { NodeView, PictureView } from '../system.ts'
 
 const TABLE_LINES = 4

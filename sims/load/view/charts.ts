@@ -5,11 +5,11 @@ import type { RecoveryGoal, Samples, TimeChart, TimeLine } from '../../../src/ki
 import { samplesPerPoint } from '../../../src/kit/metrics/timeCharts.ts'
 import type { Vitals } from '../../../src/kit/pictures/requestPicture.ts'
 import { S } from '../../../src/kit/util/time.ts'
-import { findOutageSince } from '../ledger/traffic.ts'
-import { percentileUs } from '../parts/latency.ts'
+import { boxBetween, cacheBetween, gaugeOffsetsOf, usersBetween, wireBetween } from '../measure/gauges.ts'
+import { findOutageSince } from '../measure/ledger/traffic.ts'
+import { percentileUs } from '../model/structures/latency.ts'
 import type { LoadSettings } from '../settings.ts'
 import type { NodeView, PictureView } from '../system.ts'
-import { boxBetween, cacheBetween, gaugeOffsetsOf, usersBetween, wireBetween } from './gauges.ts'
 
 /** The minimum number of reads for a hit rate chart. With fewer, the rate would be mostly noise. */
 const MIN_READS = 3

@@ -2,9 +2,9 @@
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { BoxPicture, ConsumerBacklog } from '../../../src/kit/pictures/flowPicture.ts'
-import { groupLagsOf } from '../backlog/lag.ts'
-import { listStalls, listSubscriptions, type Subscription } from '../backlog/stalls.ts'
-import { activeJobCount } from '../parts/jobs.ts'
+import { groupLagsOf } from '../measure/backlog/lag.ts'
+import { listStalls, listSubscriptions, type Subscription } from '../measure/backlog/stalls.ts'
+import { activeJobCount } from '../model/servers/jobs.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { BACKLOG, SATURATED_LOAD } from './occupancy.ts'
 

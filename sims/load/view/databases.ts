@@ -2,8 +2,10 @@
 
 import { canTalk, formatSeconds, milliseconds, pluralize } from '../../../src/kit/index.ts'
 import type { FlowDatabase, ReplicaPicture } from '../../../src/kit/pictures/flowPicture.ts'
-import { latestLeader, unreplicatedIn } from '../database/findings.ts'
-import { PROTOCOLS } from '../database/protocols.ts'
+import { latestLeader, unreplicatedIn } from '../measure/databaseFindings.ts'
+import { auditLedger, findLosses } from '../measure/ledger/partitions.ts'
+import { findOfflineStatus } from '../measure/ledger/restores.ts'
+import { PROTOCOLS } from '../model/databases/protocols.ts'
 import {
   countMatching,
   countNeeded,
@@ -13,9 +15,7 @@ import {
   modeTitle,
   type Server,
   type ShardStatus,
-} from '../database/status.ts'
-import { auditLedger, findLosses } from '../ledger/partitions.ts'
-import { findOfflineStatus } from '../ledger/restores.ts'
+} from '../model/databases/status.ts'
 import type { PictureView } from '../system.ts'
 import { OFFLINE_LABELS } from './backups.ts'
 

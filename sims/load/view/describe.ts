@@ -1,9 +1,9 @@
 // Display formats for each message type. Only retries are colored.
 
 import { describeMessages, hueOf, milliseconds, pluralize } from '../../../src/kit/index.ts'
-import { withProtocolMessages } from '../database/protocols.ts'
-import { REASONS } from '../parts/failureWords.ts'
-import type { Ask, LoadMessage } from '../parts/messages.ts'
+import { withProtocolMessages } from '../model/databases/protocols.ts'
+import { REASONS } from '../model/requests/failureWords.ts'
+import type { Ask, LoadMessage } from '../model/requests/messages.ts'
 
 const attempt = {
   mark: 'request',

@@ -2,7 +2,7 @@
 
 import type { Sim } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
-import { gaugeOffsetsOf, usersBetween } from './gauges.ts'
+import { gaugeOffsetsOf, usersBetween } from '../measure/gauges.ts'
 
 export const ending: NonNullable<Sim['ending']> = {
   afterUs: 30 * S,

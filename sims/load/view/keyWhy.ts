@@ -3,7 +3,7 @@
 import { type CachePlan, cachePlan } from '../../../src/design/plan.ts'
 import { nameKey } from '../../../src/design/rowKeys.ts'
 import { milliseconds, type WhyNotQuestion } from '../../../src/kit/index.ts'
-import type { MissReason } from '../parts/entries.ts'
+import type { MissReason } from '../model/caching/entries.ts'
 import type { PictureNode } from '../system.ts'
 
 export function whyMissed(node: PictureNode<'cache'>): readonly WhyNotQuestion[] {

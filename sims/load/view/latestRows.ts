@@ -2,13 +2,13 @@
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { Json } from '../../../src/kit/index.ts'
-import { nameKey, type Row, unlessExpired } from '../data/rows.ts'
-import { describeValue } from '../data/wording.ts'
-import { TABLE_KEY } from '../database/backups.ts'
-import { parsePayload } from '../database/payload.ts'
-import { PROTOCOLS } from '../database/protocols.ts'
-import type { History } from '../invariants/history.ts'
-import { keyField, rowField } from '../protocol/components/store.ts'
+import type { History } from '../measure/invariants/history.ts'
+import { nameKey, type Row, unlessExpired } from '../model/actions/rows.ts'
+import { describeValue } from '../model/actions/wording.ts'
+import { TABLE_KEY } from '../model/backups/replicated.ts'
+import { parsePayload } from '../model/databases/payload.ts'
+import { PROTOCOLS } from '../model/databases/protocols.ts'
+import { keyField, rowField } from '../model/databases/store.ts'
 import type { PictureNode } from '../system.ts'
 
 const MAX_ROWS = 3

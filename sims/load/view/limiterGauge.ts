@@ -4,8 +4,8 @@
 import { type BoxPlan, boxPlan } from '../../../src/design/plan.ts'
 import { MS } from '../../../src/kit/index.ts'
 import type { BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'
-import { admit, freshLimiter, type Limiter, type LimitRule, windowOf } from '../parts/limiter.ts'
-import { isCountedElsewhere } from '../parts/limits.ts'
+import { admit, freshLimiter, type Limiter, type LimitRule, windowOf } from '../model/limits/limiter.ts'
+import { isCountedElsewhere } from '../model/limits/limits.ts'
 import type { PictureNode, PictureView, ServerName } from '../system.ts'
 
 /** A per-user limit has one limiter for each user, so it is not drawn. */

@@ -2,8 +2,8 @@
 
 import { pluralize } from '../../../src/kit/index.ts'
 import type { BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'
-import { groupLagsOf } from '../backlog/lag.ts'
-import { listStalledPartitions } from '../backlog/stalls.ts'
+import { groupLagsOf } from '../measure/backlog/lag.ts'
+import { listStalledPartitions } from '../measure/backlog/stalls.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { sampleLine } from './occupancy.ts'
 

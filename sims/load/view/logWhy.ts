@@ -3,11 +3,11 @@
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { Fact, WhyNotQuestion } from '../../../src/kit/index.ts'
 import { isSlow, pluralize } from '../../../src/kit/index.ts'
-import { groupLagsOf } from '../backlog/lag.ts'
-import { explainShortage } from '../backlog/shortage.ts'
-import { listStalls, listSubscriptions } from '../backlog/stalls.ts'
-import { listOutages } from '../stream/outages.ts'
-import { clusterOf } from '../stream/status.ts'
+import { groupLagsOf } from '../measure/backlog/lag.ts'
+import { explainShortage } from '../measure/backlog/shortage.ts'
+import { listStalls, listSubscriptions } from '../measure/backlog/stalls.ts'
+import { listOutages } from '../model/kafka/outages.ts'
+import { clusterOf } from '../model/kafka/status.ts'
 import type { PictureNode, PictureView } from '../system.ts'
 
 export function whyBehind(

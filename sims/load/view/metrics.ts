@@ -2,11 +2,11 @@
 
 import { count, duration, harm, type Incidents, type Metric, share } from '../../../src/kit/index.ts'
 import { longestWait } from '../../../src/kit/metrics/responses.ts'
-import { oldestPendingUs } from '../ledger/traffic.ts'
-import { outcome } from '../outcome.ts'
-import { percentileUs } from '../parts/latency.ts'
+import { boxBetween, gaugeOffsetsOf, gauges, usersBetween } from '../measure/gauges.ts'
+import { oldestPendingUs } from '../measure/ledger/traffic.ts'
+import { outcome } from '../measure/outcome.ts'
+import { percentileUs } from '../model/structures/latency.ts'
 import type { PictureView } from '../system.ts'
-import { boxBetween, gaugeOffsetsOf, gauges, usersBetween } from './gauges.ts'
 
 export function metrics(view: PictureView): readonly Metric[] {
   return [...recentMetrics(view), ...runMetrics(view)]

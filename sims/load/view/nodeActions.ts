@@ -10,7 +10,7 @@ import {
   usersPlan,
 } from '../../../src/design/plan.ts'
 import type { Command, NodeAction, Plan } from '../../../src/kit/index.ts'
-import { leaderTermOf } from '../database/status.ts'
+import { leaderTermOf } from '../model/databases/status.ts'
 import type { NodeView } from '../system.ts'
 import { cacheActions, limiterActions } from './keyActions.ts'
 

@@ -2,13 +2,13 @@
 
 import { type BoxPlan, boxPlan } from '../../../src/design/plan.ts'
 import type { BoxPicture, RequestKind, RequestLine } from '../../../src/kit/pictures/flowPicture.ts'
-import { callEpoch } from '../parts/epochs.ts'
-import { activeJobCount, type Job } from '../parts/jobs.ts'
-import type { Ask } from '../parts/messages.ts'
-import { timerOf } from '../parts/work.ts'
-import { findAttempt } from '../protocol/call/attempts.ts'
-import type { CallerMemory } from '../protocol/call/transmit.ts'
-import type { Waiting } from '../protocol/components/service.ts'
+import { findAttempt } from '../model/calls/attempts.ts'
+import type { CallerMemory } from '../model/calls/transmit.ts'
+import { callEpoch } from '../model/requests/epochs.ts'
+import type { Ask } from '../model/requests/messages.ts'
+import { activeJobCount, type Job } from '../model/servers/jobs.ts'
+import type { Waiting } from '../model/servers/service.ts'
+import { timerOf } from '../model/servers/work.ts'
 import type { PictureNode, ServerName, WorldView } from '../system.ts'
 
 export type Callers = ReadonlyMap<string, CallerMemory | null>

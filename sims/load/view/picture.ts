@@ -13,11 +13,20 @@ import type {
 } from '../../../src/kit/pictures/flowPicture.ts'
 import type { Glyph } from '../../../src/kit/pictures/picture.ts'
 import { S } from '../../../src/kit/util/time.ts'
-import { auditLedger } from '../ledger/partitions.ts'
-import { isKafka, isReplicated } from '../parts/roles.ts'
-import type { Call } from '../protocol/call/callState.ts'
-import type { ServiceMemory } from '../protocol/components/service.ts'
-import { queuedRequestCount } from '../protocol/components/service.ts'
+import { describeFlows } from '../measure/flowStats.ts'
+import {
+  boxBetween,
+  cacheBetween,
+  gaugeOffsetsOf,
+  gauges,
+  usersBetween,
+  wireBetween,
+} from '../measure/gauges.ts'
+import { auditLedger } from '../measure/ledger/partitions.ts'
+import type { Call } from '../model/calls/callState.ts'
+import { isKafka, isReplicated } from '../model/roles.ts'
+import type { ServiceMemory } from '../model/servers/service.ts'
+import { queuedRequestCount } from '../model/servers/service.ts'
 import type { PictureNode, PictureView } from '../system.ts'
 import { describeStorage, describeTable } from './backups.ts'
 import { describeClusters } from './brokers.ts'
@@ -25,8 +34,6 @@ import { describeFloor, isBackedBy, listEntries, listStored, type ShownEntry } f
 import { drawCard } from './cards.ts'
 import { markOverloadedConsumers } from './consumers.ts'
 import { describeDatabases } from './databases.ts'
-import { describeFlows } from './flowStats.ts'
-import { boxBetween, cacheBetween, gaugeOffsetsOf, gauges, usersBetween, wireBetween } from './gauges.ts'
 import { describeLimiter, hasOwnLimiter } from './limiterGauge.ts'
 import { logBox } from './logBox.ts'
 import { BACKLOG, type Callers, describeOccupancy, indexCallers, SATURATED_LOAD } from './occupancy.ts'

@@ -1,9 +1,9 @@
 // Explains why a job is not done: no worker has room for it, or it was redelivered after its visibility timeout.
 
 import { milliseconds, pluralize, type WhyNotQuestion } from '../../../src/kit/index.ts'
-import { explainShortage } from '../backlog/shortage.ts'
-import { listSubscriptions } from '../backlog/stalls.ts'
-import type { Cell } from '../protocol/queue/cells.ts'
+import { explainShortage } from '../measure/backlog/shortage.ts'
+import { listSubscriptions } from '../measure/backlog/stalls.ts'
+import type { Cell } from '../model/queues/cells.ts'
 import type { PictureNode, PictureView } from '../system.ts'
 
 export function whyQueued(

@@ -2,7 +2,7 @@
 
 import { scalerPlan } from '../../../src/design/plan.ts'
 import type { BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'
-import type { ServiceMemory } from '../protocol/components/service.ts'
+import type { ServiceMemory } from '../model/servers/service.ts'
 import type { NodeView } from '../system.ts'
 
 export function scalerBox(node: NodeView<'scaler'>): Pick<BoxPicture, 'workers' | 'says'> {

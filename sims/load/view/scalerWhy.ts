@@ -4,9 +4,9 @@ import { scalerPlan } from '../../../src/design/plan.ts'
 import type { Fact, WhyNotQuestion } from '../../../src/kit/index.ts'
 import { pluralize } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
-import { lengthOf } from '../parts/fifo.ts'
-import { isServer } from '../parts/roles.ts'
-import type { ServiceMemory } from '../protocol/components/service.ts'
+import { isServer } from '../model/roles.ts'
+import type { ServiceMemory } from '../model/servers/service.ts'
+import { lengthOf } from '../model/structures/fifo.ts'
 import type { PictureNode, PictureView } from '../system.ts'
 
 export function whyScaled(view: PictureView, scaler: PictureNode<'scaler'>): readonly WhyNotQuestion[] {

@@ -8,7 +8,7 @@ import {
   pluralize,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
-import { lengthOf } from '../parts/fifo.ts'
+import { lengthOf } from '../model/structures/fifo.ts'
 import type { PictureNode, PictureView, ServerName } from '../system.ts'
 import { whyMissed } from './keyWhy.ts'
 import { whyBehind } from './logWhy.ts'

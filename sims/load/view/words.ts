@@ -1,9 +1,9 @@
 // Message templates for notes, failure reasons, timers and requests.
 
 import { defineWords, milliseconds, noteReader, type Operation } from '../../../src/kit/index.ts'
-import { withProtocolWords } from '../database/protocols.ts'
-import { REASONS } from '../parts/failureWords.ts'
-import { kafkaNotes } from '../stream/kafka.ts'
+import { withProtocolWords } from '../model/databases/protocols.ts'
+import { kafkaNotes } from '../model/kafka/kafka.ts'
+import { REASONS } from '../model/requests/failureWords.ts'
 import type { LoadSystem } from '../system.ts'
 
 export const notes = {

@@ -2,8 +2,8 @@
 
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { compileDesign } from '../../../sims/load/design/compile.ts'
-import { importDesign } from '../../../sims/load/design/import/importDesign.ts'
+import { compileDesign } from '../../../sims/load/compile/compile.ts'
+import { importDesign } from '../../../sims/load/compile/import/importDesign.ts'
 import { labelIn } from '../../../src/design/naming.ts'
 import { checkDesign } from '../../../src/design/schema.ts'
 import { IS_NIGHTLY } from '../../effort.ts'

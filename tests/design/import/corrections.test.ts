@@ -1,7 +1,7 @@
 // What helps to find and correct a wrong guess: the estimated loads, and the edit of a component's role.
 
 import { expect, test } from 'vitest'
-import { importDesign } from '../../../sims/load/design/import/importDesign.ts'
+import { importDesign } from '../../../sims/load/compile/import/importDesign.ts'
 import { GENERIC_PRODUCTS, roleOfComponent, setRole } from '../../../src/design/import/roleProducts.ts'
 import { KINDS } from '../../../src/design/kinds.ts'
 import { checkDesign } from '../../../src/design/schema.ts'

@@ -1,7 +1,7 @@
 // A diagram becomes the design that its author meant, every change is listed, and corrections override guesses.
 
 import { expect, test } from 'vitest'
-import { importDesign } from '../../../sims/load/design/import/importDesign.ts'
+import { importDesign } from '../../../sims/load/compile/import/importDesign.ts'
 import { sim } from '../../../sims/load/sim.ts'
 import type { Imported } from '../../../src/design/import/imported.ts'
 import { designsOf } from '../../../src/design/support.ts'
@@ -9,7 +9,7 @@ import { placeOf } from '../../../src/document/document.ts'
 import { createWorld } from '../../../src/engine/world.ts'
 import { measureOutcome } from '../../../src/kit/outcome/measure.ts'
 import { defaultSettings, worldSpec } from '../../../src/kit/system/worldSpec.ts'
-import { OWN } from '../../sims/load/design/running.ts'
+import { OWN } from '../../sims/load/compile/running.ts'
 import { need } from '../designs.ts'
 import { SHOP } from './samples.ts'
 

@@ -2,8 +2,8 @@
 
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { compileDesign } from '../../../sims/load/design/compile.ts'
-import { importDesign } from '../../../sims/load/design/import/importDesign.ts'
+import { compileDesign } from '../../../sims/load/compile/compile.ts'
+import { importDesign } from '../../../sims/load/compile/import/importDesign.ts'
 import { checkCanvas } from '../../../src/design/canvasSchema.ts'
 import type { Imported } from '../../../src/design/import/imported.ts'
 import { checkDesign } from '../../../src/design/schema.ts'

@@ -2,7 +2,7 @@
 
 import { deflateSync, strToU8, zlibSync } from 'fflate'
 import { expect, test } from 'vitest'
-import { importDesign } from '../../../sims/load/design/import/importDesign.ts'
+import { importDesign } from '../../../sims/load/compile/import/importDesign.ts'
 import type { Diagram } from '../../../src/design/import/diagram.ts'
 import { parseDrawio } from '../../../src/design/import/drawio.ts'
 import { readDrawioPng } from '../../../src/design/import/drawioPng.ts'

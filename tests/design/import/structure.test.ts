@@ -1,7 +1,7 @@
 // The structure of a diagram decides before its words, and before the way in which it happens to be written.
 
 import { expect, test } from 'vitest'
-import { importDesign } from '../../../sims/load/design/import/importDesign.ts'
+import { importDesign } from '../../../sims/load/compile/import/importDesign.ts'
 import type { Imported } from '../../../src/design/import/imported.ts'
 import { need } from '../designs.ts'
 import { arrow, box, excalidraw, vertex, words } from './samples.ts'

@@ -1,7 +1,7 @@
 // The Mermaid export keeps labels as text, and imports again with the same structure.
 
 import { expect, test } from 'vitest'
-import { importDesign } from '../../../sims/load/design/import/importDesign.ts'
+import { importDesign } from '../../../sims/load/compile/import/importDesign.ts'
 import { type Design, labelOf } from '../../../src/design/design.ts'
 import { toMermaid } from '../../../src/design/export/mermaid.ts'
 import { need } from '../designs.ts'

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { resolveText } from '../../../sims/load/design/legacy/resolve.ts'
+import { resolveText } from '../../../sims/load/compile/legacy/resolve.ts'
 import { EMPTY_CANVAS } from '../../../src/design/canvas.ts'
 import { checkCanvas } from '../../../src/design/canvasSchema.ts'
 import { isDesignText } from '../../../src/design/text/detect.ts'

@@ -1,7 +1,7 @@
 // The model answers are offered as examples, so each must also run well outside its challenge.
 
 import { expect, test } from 'vitest'
-import { CHALLENGES } from '../../../sims/load/challenges/index.ts'
+import { CHALLENGES } from '../../../sims/load/grade/challenges/index.ts'
 import { need } from '../../design/designs.ts'
 import { openLab } from '../../document/shop.ts'
 

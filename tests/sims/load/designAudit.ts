@@ -1,11 +1,11 @@
 // Runs one seed of `sweep load --chaos --any-cluster` and audits its recovery more strictly than the sweep, which is
 // satisfied by one successful request.
 
-import type { LogMemory } from '../../../sims/load/protocol/components/log.ts'
-import type { ServiceMemory } from '../../../sims/load/protocol/components/service.ts'
-import { committedOffsetOf } from '../../../sims/load/protocol/queue/coordinator.ts'
+import { own } from '../../../sims/load/lessons/own.ts'
+import { committedOffsetOf } from '../../../sims/load/model/logs/coordinator.ts'
+import type { LogMemory } from '../../../sims/load/model/logs/log.ts'
+import type { ServiceMemory } from '../../../sims/load/model/servers/service.ts'
 import { randomDesigns } from '../../../sims/load/randomDesigns.ts'
-import { own } from '../../../sims/load/scenarios/own.ts'
 import { sim } from '../../../sims/load/sim.ts'
 import type { NodeView } from '../../../src/engine/observer.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'

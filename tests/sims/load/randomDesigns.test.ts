@@ -1,7 +1,7 @@
 // Random designs under chaos: no violation, no exception and no lasting outage. DESIGNS=1000 runs more seeds.
 
 import { expect, test } from 'vitest'
-import { hashOf } from '../../../sims/load/parts/hash.ts'
+import { hashOf } from '../../../sims/load/model/structures/hash.ts'
 import { randomDesigns } from '../../../sims/load/randomDesigns.ts'
 import { nodesOf } from '../../../src/design/legacy/grammar1/nodes.ts'
 import { tries } from '../../effort.ts'

@@ -1,7 +1,7 @@
 // A mock interview's phases, clock, follow-ups, debrief and link.
 
 import { expect, test } from 'vitest'
-import { buildStartingDesign, FLASH_SALE } from '../../../sims/load/scenarios/designs/actions.ts'
+import { buildStartingDesign, FLASH_SALE } from '../../../sims/load/grade/prompts/actions.ts'
 import { CORE_LESSONS } from '../../../src/catalog/course.ts'
 import { SYLLABUS } from '../../../src/catalog/syllabus.ts'
 import { EMPTY_CANVAS } from '../../../src/design/canvas.ts'
@@ -31,7 +31,7 @@ import {
 } from '../../../src/ui/features/interview/review.ts'
 import { GUIDED_CHALLENGES, interviewLink } from '../../../src/ui/state/interview/address.ts'
 import type { Interview } from '../../../src/ui/state/interview/schema.ts'
-import { briefOf, runner } from '../../sims/load/grading.ts'
+import { briefOf, runner } from '../../sims/load/grade/grading.ts'
 
 const challenge = 'load/flash-sale'
 const guide = (await briefOf(challenge)).guide!

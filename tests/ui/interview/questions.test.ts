@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { ask, findDiscovery, findHelp, listRevealed } from '../../../src/ui/features/interview/questions.ts'
 import { GUIDED_CHALLENGES } from '../../../src/ui/state/interview/address.ts'
 import type { Exchange } from '../../../src/ui/state/interview/schema.ts'
-import { briefOf } from '../../sims/load/grading.ts'
+import { briefOf } from '../../sims/load/grade/grading.ts'
 
 const SHARED = {
   server: [

@@ -1,7 +1,7 @@
 // Puts the same load and faults on the real nginx, HAProxy and Redis and on their models: npm run test:products
 
-import type { Fault } from '../design/running.ts'
-import { run } from '../requestFlows/running.ts'
+import type { Fault } from '../compile/running.ts'
+import { run } from '../model/requestFlows/running.ts'
 import { balanced, failedShare, outageS, stored } from './measure.ts'
 import { type Experience, versionOf } from './programs.ts'
 import { PROXY_RATE, type ProxyCase, type ProxyName, runProxy } from './proxies.ts'

@@ -1,8 +1,8 @@
 // Small designs around one product, named `it`, and what their users experience.
 
 import { between } from '../../../../src/kit/chaos/partitions.ts'
-import type { Fault } from '../design/running.ts'
-import { run } from '../requestFlows/running.ts'
+import type { Fault } from '../compile/running.ts'
+import { run } from '../model/requestFlows/running.ts'
 import { S } from '../running.ts'
 
 type Run = ReturnType<typeof run>

@@ -1,0 +1,132 @@
+// The conditions, drills and design text that the challenges with actions share.
+
+import type { ActionId } from '../../../../src/design/actions.ts'
+import type { Component, Options } from '../../../../src/design/design.ts'
+import { HEADER } from '../../../../src/design/text/detect.ts'
+import { MS } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
+import type { Challenge, Drill, Given, Limit, Requirement } from '../challenge.ts'
+import { type ActionPrompt, SERVERS } from '../prompts/actions.ts'
+
+const describeServer = ({ workers, serviceUs }: Options): string =>
+  `${workers} workers, ${Number(serviceUs) / MS}ms`
+
+/** The drills are far shorter than the default timers of queues and logs. */
+export function conditionsOf({
+  flows,
+}: ActionPrompt): Pick<Challenge, 'flows' | 'workload' | 'servers' | 'sessionUs' | 'visibilityUs'> {
+  return {
+    flows,
+    workload: `users (${flows.reduce((sum, { rate }) => sum + rate, 0)} req/s)`,
+    servers: { service: describeServer(SERVERS.service), store: describeServer(SERVERS.store) },
+    sessionUs: 2 * S,
+    visibilityUs: 2 * S,
+  }
+}
+
+export function external({ name, kind, options }: Component, text: string): Given {
+  return { declaration: `${name}:${kind} (${describeServer(options)})`, options, text, isExternal: true }
+}
+
+export const LOST_RESPONSES: Drill = {
+  text: 'A service does its work, but 5% of its responses are lost.',
+  seconds: 4,
+  faults: [{ kind: 'lostResponses', share: 0.05, target: 'api', isWhole: true }],
+}
+
+export const BROKER_LOSS: Drill = {
+  text: 'A Kafka broker is destroyed, with its disk, just after it acknowledges a record.',
+  warmupS: 1,
+  seconds: 6,
+  faults: [{ kind: 'destroy', target: 'log' }],
+}
+
+export const NO_LOST_RECORDS: Limit = { metric: 'lostRecords', max: 0 }
+const NO_MISSING_RESULTS: Limit = { metric: 'missingResults', max: 0 }
+
+export function cacheLoss(limits: readonly Limit[], action?: ActionId): Requirement {
+  return {
+    id: 'cache',
+    title: 'Cache loss',
+    goal: 'Stay correct when a cache restarts empty',
+    drill: {
+      text: 'Every server of a cache crashes, and restarts empty half a second later.',
+      seconds: 4,
+      faults: [
+        { kind: 'crash', target: 'cache', isWhole: true, atS: 0.5, forS: 0.5, ...(action && { action }) },
+      ],
+    },
+    limits,
+  }
+}
+
+/** The drills for the parts that a design may add around a claim: several steps, a queue, a broker and a cache. */
+export function claimDrills(exclusive: Limit, exhaustive: Limit): Requirement[] {
+  return [
+    {
+      id: 'repeat',
+      title: 'Half-finished requests',
+      goal: 'Safely repeat a request that failed after its write',
+      drill: {
+        text: 'For half a second, a database applies writes but loses 20% of its responses, and push fails.',
+        seconds: 6,
+        faults: [
+          { kind: 'lostResponses', share: 0.2, target: 'database', isWhole: true, forS: 0.5 },
+          { kind: 'errors', share: 1, target: { name: 'push' }, isWhole: true, forS: 0.5 },
+        ],
+      },
+      limits: [exclusive, exhaustive, NO_MISSING_RESULTS],
+    },
+    {
+      id: 'broker',
+      title: 'Broker loss',
+      goal: 'Process every accepted request after the loss of a Kafka broker',
+      drill: BROKER_LOSS,
+      limits: [NO_MISSING_RESULTS, exclusive, { metric: 'errorRate', max: 0.05, afterS: 4.5 }],
+    },
+    cacheLoss([exclusive]),
+  ]
+}
+
+export function failover(action: ActionId): Drill {
+  return {
+    text: 'A database’s replicas fall half a second behind. Then its primary is destroyed, with its disk.',
+    seconds: 4.5,
+    faults: [{ kind: 'failover', target: 'database', action, forS: 0.5 }],
+  }
+}
+
+export const SECOND_SERVER_HINT =
+  'One server is a single point of failure. Give api two, behind a load balancer.'
+
+export const SEMI_SYNC = 'replication=semi-sync, replicas=2'
+export const ASYNC = 'replication=async, replicas=2'
+export const RAFT = 'replication=raft'
+export const PUSH_TEXT = 'push: service [workers=1000, service-time=15ms, managed, notifies-users]'
+
+export const service = (name: string, count = 2): string =>
+  `${name}: service * ${count} [workers=8, service-time=10ms]`
+export const database = (options: string, name = 'db'): string =>
+  `${name}: database [${['workers=4, service-time=5ms', options].filter(Boolean).join(', ')}]`
+
+/** Design text with a balancer, an API and retrying clients. Each of `paths` continues a flow from "users -> lb -> ". */
+export function designText(
+  { flows }: ActionPrompt,
+  declarations: readonly string[],
+  paths: readonly string[],
+): string {
+  const printed = flows.map(
+    ({ name, action, rate, keys }, i) =>
+      `flow ${JSON.stringify(name)} from users [rate=${rate}/s, ${keys ? `keys=${keys}, ` : ''}action=${action}] {\n  users -> lb -> ${paths[i]!.replaceAll('; ', '\n  ')}\n}`,
+  )
+  return [
+    HEADER,
+    'users: users',
+    'lb: balancer',
+    service('api'),
+    ...declarations,
+    'users -> lb [timeout=600ms, retries=2]',
+    'lb -> api [timeout=550ms]',
+    ...printed,
+  ].join('\n')
+}

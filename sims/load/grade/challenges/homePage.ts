@@ -1,0 +1,118 @@
+// The "home page" challenge: an optional dependency can still take its caller down, by tying up the caller's threads.
+
+import type { Challenge } from '../challenge.ts'
+
+const USERS = 'users (80 req/s)'
+const PAGE = '8 workers, 5ms, 40 threads'
+const CORE = 'core:service (8 workers, 10ms)'
+const RECS = 'recs:service (8 workers, 20ms)'
+const BREAKER = 'circuit breaker at 50%, breaker window 10, 1 probes'
+
+const design = (call: string) =>
+  `${USERS} -> page:service (${PAGE}) -> ${CORE}\npage -[parallel, ${call}]-> ${RECS}`
+
+export const challenge: Challenge = {
+  task: 'Render a personalized home page from core content and recommendations. Show recommendations while their service is healthy, stay up and fast when it hangs, and bring them back within seconds after an outage.',
+  workload: USERS,
+  servers: { service: PAGE },
+  givens: [
+    { declaration: CORE, text: 'Another team’s service for the core content', isExternal: true },
+    { declaration: RECS, text: 'Another team’s service for recommendations', isExternal: true },
+  ],
+  job: {
+    text: 'A service calls core and recs for every page. The call to recs may be optional.',
+    anyOf: [
+      [{ through: ['service', { name: 'core' }] }, { through: ['service', { name: 'recs' }], mayFail: true }],
+    ],
+  },
+  requirements: [
+    {
+      id: 'complete',
+      title: 'Peak load',
+      goal: 'Show recommendations at twice the usual traffic',
+      drill: {
+        text: 'Traffic doubles for 3 s.',
+        warmupS: 0.5,
+        seconds: 3,
+        faults: [{ kind: 'traffic', factor: 2 }],
+      },
+      limits: [
+        { metric: 'degraded', component: 'recs', max: 0.02 },
+        { metric: 'errorRate', max: 0.01 },
+      ],
+    },
+    {
+      id: 'hang',
+      title: 'Recommendations hang',
+      goal: 'Stay up and fast while recs hangs',
+      drill: {
+        text: 'recs stops responding.',
+        warmupS: 1,
+        seconds: 6,
+        faults: [{ kind: 'pause', target: { name: 'recs' } }],
+      },
+      limits: [
+        { metric: 'errorRate', max: 0.01 },
+        { metric: 'p99Ms', max: 250, afterS: 1 },
+      ],
+    },
+    {
+      id: 'recovery',
+      title: 'Recovery',
+      goal: 'Show recommendations again after a 2 s outage',
+      drill: {
+        text: 'recs fails every request for 2 s, then recovers.',
+        warmupS: 1,
+        seconds: 7,
+        faults: [{ kind: 'errors', share: 1, target: { name: 'recs' }, forS: 2 }],
+      },
+      limits: [
+        { metric: 'degraded', component: 'recs', max: 0.03, afterS: 5 },
+        { metric: 'errorRate', max: 0.01 },
+      ],
+    },
+  ],
+  budget: 25,
+  hints: [
+    'An optional call may fail without failing the page. The page still waits for it.',
+    'At 80 req/s and a 1 s timeout, a hung dependency holds 80 threads. A server has 40.',
+    'Shorten the wait with a timeout above the usual p99 of recs, or skip the call with a circuit breaker.',
+    'An open breaker keeps rejecting calls until it becomes half-open. The default is 10 s.',
+  ],
+  notSimulated: ['Fallback content, such as bestsellers', 'Loss of core or of your own service'],
+  answers: [
+    {
+      title: 'A short timeout',
+      line: design('optional, timeout 150ms'),
+      why: 'A hang holds about 12 threads, and recovery is immediate. During the hang every page waits 150 ms, and recs gets its full traffic.',
+    },
+    {
+      title: 'A circuit breaker and a bulkhead',
+      line: design(`optional, timeout 500ms, pool size 20, ${BREAKER}, half-open after 2s`),
+      why: 'The pool protects the threads until the breaker opens. After that only probes wait, and recs is left alone. Recommendations return up to 2 s late.',
+    },
+  ],
+  mistakes: [
+    {
+      title: 'Optional, with the default timeout',
+      line: design('optional'),
+      why: 'Each page waits a second for recs, by which time the user has given up.',
+      fails: ['hang'],
+      metric: 'errorRate',
+    },
+    {
+      title: 'A timeout close to the mean',
+      line: design('optional, timeout 30ms'),
+      why: 'The page is always fast, but often lacks recommendations although recs is healthy.',
+      fails: ['complete', 'recovery'],
+      metric: 'degraded',
+    },
+    {
+      title: 'A breaker that stays open too long',
+      line: design(`optional, timeout 150ms, ${BREAKER}`),
+      why: 'The breaker waits 10 s before it probes, so a short outage becomes a long one.',
+      fails: ['recovery'],
+      metric: 'degraded',
+    },
+  ],
+}

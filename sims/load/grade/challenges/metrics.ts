@@ -1,0 +1,138 @@
+// The metrics platform challenge. It needs a buffer between ingestion and storage, and has two consumers that each need
+// every sample.
+
+import type { Challenge } from '../challenge.ts'
+
+const HOSTS = 'hosts:users (60 req/s, 100% writes, 10000 keys)'
+const INGEST = `${HOSTS} -> ingest (4 workers, 2ms)`
+const ALERTS = 'alerts x2 (4 workers, 2ms)'
+const WRITER = 'writer x2 (4 workers, 2ms)'
+const SERIES = 'series:store (4 workers, 20ms)'
+
+const throughLog = (options: string) =>
+  `${INGEST} -> kafka (${options}) -> ${WRITER} -> ${SERIES}\nkafka -> ${ALERTS}`
+
+export const challenge: Challenge = {
+  task: 'Collect samples from a fleet of hosts, store them, and check each one against the alert rules. Hosts must not wait when traffic peaks or the database is down, and processing must resume soon after a consumer crashes.',
+  workload: HOSTS,
+  slice: 100,
+  servers: { service: '4 workers, 2ms', store: '4 workers, 20ms' },
+  givens: [{ declaration: 'alerts:service (4 workers, 2ms)', text: 'Evaluates the alert rules' }],
+  job: {
+    text: 'A service stores every sample in a database, and every sample reaches alerts.',
+    anyOf: [
+      [
+        { through: ['service', 'database'], mayQueue: true },
+        { through: [{ name: 'alerts' }], mayQueue: true },
+      ],
+    ],
+  },
+  requirements: [
+    {
+      id: 'burst',
+      title: 'Incident traffic',
+      goal: 'Accept five times the usual traffic',
+      drill: {
+        text: 'Traffic rises fivefold for 2 s.',
+        warmupS: 0.5,
+        seconds: 2,
+        faults: [{ kind: 'traffic', factor: 5 }],
+      },
+      limits: [
+        { metric: 'p99Ms', max: 50 },
+        { metric: 'errorRate', max: 0.01 },
+      ],
+    },
+    {
+      id: 'lag',
+      title: 'Consumer lag',
+      goal: 'Catch up after a 2 s burst',
+      drill: {
+        text: 'Traffic rises fivefold for 2 s, then returns to normal.',
+        warmupS: 0.5,
+        seconds: 9,
+        faults: [{ kind: 'traffic', factor: 5, forS: 2 }],
+      },
+      limits: [{ metric: 'jobDelayS', max: 2, afterS: 8 }],
+    },
+    {
+      id: 'storage',
+      title: 'Storage outage',
+      goal: 'Keep accepting samples quickly while the database is down for 2 s, and catch up',
+      drill: {
+        text: 'Every server of a database crashes, and restarts 2 s later.',
+        warmupS: 0.5,
+        seconds: 9,
+        faults: [{ kind: 'crash', target: 'database', isWhole: true, forS: 2 }],
+      },
+      limits: [
+        { metric: 'errorRate', max: 0.01 },
+        { metric: 'lostWrites', max: 0 },
+        { metric: 'jobDelayS', max: 2, afterS: 8 },
+        { metric: 'p99Ms', max: 50 },
+      ],
+    },
+    {
+      id: 'consumer',
+      title: 'Consumer crash',
+      goal: 'Resume storing and alerting when a consumer crashes',
+      drill: {
+        text: 'The busiest server of a consumer crashes and stays down.',
+        warmupS: 0.5,
+        seconds: 13,
+        faults: [{ kind: 'crash', target: 'consumer' }],
+      },
+      limits: [
+        { metric: 'jobDelayS', max: 10 },
+        { metric: 'lostWrites', max: 0 },
+      ],
+    },
+  ],
+  budget: 100,
+  hints: [
+    'A queue or an event log accepts samples while the database is slow or down.',
+    'The consumers of a queue compete for its jobs. Each consumer of a log gets every record.',
+    'A partition is processed in order, one record at a time, so the partition count limits how fast a backlog drains.',
+    'The partitions of a crashed consumer stall until its session times out. The default is 45 s.',
+  ],
+  notSimulated: [
+    'Dashboard queries, downsampling and retention',
+    'Loss of an application server that is not a consumer',
+    'Batching: each request is one sample',
+    'Duplicates: storing a sample twice is taken to be harmless',
+  ],
+  answers: [
+    {
+      title: 'One log with two consumer groups',
+      line: throughLog('12 partitions, session timeout 3s'),
+      why: 'Storage and alerting read the same log at their own pace, and each series stays in order. A crash stalls some partitions until the session times out.',
+    },
+    {
+      title: 'A queue for each consumer',
+      line: `${INGEST} -> (to-store:queue (visibility timeout 2s) + to-alert:queue (visibility timeout 2s))\nto-store -> ${WRITER} -> ${SERIES}\nto-alert -> ${ALERTS}`,
+      why: 'A crash delays only the samples in progress. Samples can be reordered, and each new consumer needs another queue.',
+    },
+  ],
+  mistakes: [
+    {
+      title: 'One queue for both consumers',
+      line: `${INGEST} -> queue (visibility timeout 2s) -> ${WRITER} -> ${SERIES}\nqueue -> ${ALERTS}`,
+      why: 'Each sample goes to storage or to alerting, never to both.',
+      fails: ['job'],
+    },
+    {
+      title: 'The default session timeout',
+      line: throughLog('12 partitions'),
+      why: 'The log waits 45 s before it reassigns the partitions of a crashed consumer.',
+      fails: ['consumer'],
+      metric: 'jobDelayS',
+    },
+    {
+      title: 'Too few partitions',
+      line: throughLog('2 partitions, session timeout 3s'),
+      why: 'Two partitions allow two writes at a time, however many servers there are.',
+      fails: ['lag', 'storage'],
+      metric: 'jobDelayS',
+    },
+  ],
+}

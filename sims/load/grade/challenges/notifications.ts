@@ -1,0 +1,117 @@
+// The notification service: a queue in front of a slow provider, redelivery, and idempotent sends.
+
+import type { Challenge } from '../challenge.ts'
+
+const USERS = 'users (30 req/s, 100% writes, 1000 keys)'
+const EMAIL = 'email:store (8 workers, 100ms)'
+
+const through = (queue: string, sender: string) => `${USERS} -> ${queue} -> sender ${sender} -> ${EMAIL}`
+
+export const challenge: Challenge = {
+  task: 'Accept notifications quickly and send each one exactly once through an email provider that is slow and sometimes down.',
+  workload: USERS,
+  slice: 100,
+  givens: [
+    {
+      declaration: EMAIL,
+      text: 'the provider. It sends 80 emails per second and honors idempotency keys',
+      isExternal: true,
+    },
+  ],
+  job: {
+    text: 'A service hands every notification to the provider.',
+    anyOf: [[{ through: ['service', { name: 'email' }], mayQueue: true }]],
+  },
+  requirements: [
+    {
+      id: 'burst',
+      title: 'Campaign',
+      goal: 'Absorb a burst above the provider’s capacity',
+      drill: {
+        text: 'Traffic rises fourfold for 2 s.',
+        warmupS: 1,
+        seconds: 13,
+        faults: [{ kind: 'traffic', factor: 4, forS: 2 }],
+      },
+      limits: [
+        { metric: 'p99Ms', max: 200 },
+        { metric: 'errorRate', max: 0.01 },
+        { metric: 'jobDelayS', max: 10 },
+      ],
+    },
+    {
+      id: 'outage',
+      title: 'Provider outage',
+      goal: 'Keep accepting during an outage, and catch up after it',
+      drill: {
+        text: 'The provider fails every request for 3 s.',
+        warmupS: 1,
+        seconds: 13,
+        faults: [{ kind: 'errors', share: 1, target: { name: 'email' }, forS: 3 }],
+      },
+      limits: [
+        { metric: 'jobDelayS', max: 10 },
+        { metric: 'errorRate', max: 0.01 },
+        { metric: 'lostWrites', max: 0 },
+      ],
+    },
+    {
+      id: 'server',
+      title: 'Server crash',
+      goal: 'Send each email once when an application server is lost',
+      drill: {
+        text: 'The busiest server of a service crashes, while a fifth of the provider’s responses are lost for 1 s.',
+        seconds: 13,
+        faults: [
+          { kind: 'crash', target: 'service' },
+          { kind: 'lostResponses', share: 0.2, target: { name: 'email' }, forS: 1 },
+        ],
+      },
+      limits: [
+        { metric: 'duplicateWrites', max: 0 },
+        { metric: 'lostWrites', max: 0 },
+        { metric: 'jobDelayS', max: 10 },
+        { metric: 'errorRate', max: 0.01, afterS: 4.5 },
+      ],
+    },
+  ],
+  budget: 70,
+  hints: [
+    'Callers should not wait for the provider. Put a queue in between.',
+    'A job that fails comes back after the visibility timeout. How long is that by default?',
+    'A sender that gets no response cannot tell whether the email went out. Idempotency keys make it safe to send again.',
+  ],
+  notSimulated: [
+    'Templates, user preferences and opt-outs',
+    'SMS and push channels',
+    'Priorities, and the order of emails',
+  ],
+  answers: [
+    {
+      title: 'Job queue',
+      line: through('queue (visibility timeout 3s)', 'x2 (idempotency keys)'),
+      why: 'Failed and abandoned jobs return after 3 s, and idempotency keys make redelivery harmless. Emails can go out in any order.',
+    },
+    {
+      title: 'Partitioned log behind an API',
+      line: through('lb -> api x2 -> kafka (24 partitions, session timeout 2s)', 'x2 (idempotency keys)'),
+      why: 'Each recipient’s emails stay in order. A failing email holds up its partition, and a crash stalls partitions until the session times out.',
+    },
+  ],
+  mistakes: [
+    {
+      title: 'No idempotency keys',
+      line: through('queue (visibility timeout 3s)', 'x2'),
+      why: 'A queue delivers at least once, so an email whose response was lost is sent again.',
+      fails: ['server'],
+      metric: 'duplicateWrites',
+    },
+    {
+      title: 'The default visibility timeout',
+      line: through('queue', 'x2 (idempotency keys)'),
+      why: 'A failed job stays hidden for 30 s before anybody tries it again.',
+      fails: ['outage', 'burst', 'server'],
+      metric: 'jobDelayS',
+    },
+  ],
+}

@@ -1,0 +1,118 @@
+// Photo sharing: blobs stored separately from metadata, cached views, and thumbnails generated in the background.
+
+import type { Challenge } from '../challenge.ts'
+
+const UPLOADERS = 'uploaders:users (15 req/s, 100% writes, 1000 keys)'
+const VIEWERS = 'viewers:users (100 req/s, 0% writes, 100 keys)'
+const BLOBS = 'blobs:store (12 workers, 50ms)'
+const THUMBNAILER = '(2 workers, 300ms)'
+
+const uploads = (thumbnails: string) =>
+  `${UPLOADERS} -> lb -> api x2 -> ${BLOBS}\napi -> db (primary + 2 replicas, semi-sync)\napi -> ${thumbnails} ${THUMBNAILER}`
+const QUEUED = uploads('queue -> thumbnailer x3')
+
+export const challenge: Challenge = {
+  task: 'Store each upload’s image and metadata, and generate its thumbnails. Uploads must be quick, their metadata must survive a database crash, and a photo that goes viral must not overload the blob store.',
+  workload: `${UPLOADERS}\n${VIEWERS}`,
+  slice: 100,
+  givens: [
+    { declaration: BLOBS, text: 'a managed object store', isExternal: true },
+    {
+      declaration: `thumbnailer ${THUMBNAILER}`,
+      text: 'resizes a photo. You choose how many servers it has',
+    },
+  ],
+  job: {
+    text: 'An upload is in blobs and in a database before it is acknowledged, and reaches thumbnailer. Views come from blobs, or from a cache in front of it.',
+    anyOf: [
+      [
+        { users: 'uploaders', through: ['service', { name: 'blobs' }] },
+        { users: 'uploaders', through: ['service', 'database'] },
+        { users: 'uploaders', through: [{ name: 'thumbnailer' }], mayQueue: true },
+        { users: 'viewers', through: [{ name: 'blobs' }] },
+      ],
+    ],
+  },
+  requirements: [
+    {
+      id: 'uploads',
+      title: 'Uploads',
+      goal: 'Acknowledge uploads quickly, and keep up with thumbnails',
+      drill: { text: 'Normal traffic runs for 12 s.', seconds: 12, faults: [] },
+      limits: [
+        { metric: 'p99Ms', users: 'uploaders', max: 500 },
+        { metric: 'errorRate', max: 0.01 },
+        { metric: 'jobDelayS', max: 4 },
+      ],
+    },
+    {
+      id: 'viral',
+      title: 'Viral photo',
+      goal: 'Serve four times the usual views, all of one photo',
+      drill: {
+        text: 'Views rise fourfold for 3 s, and all ask for one photo.',
+        seconds: 3,
+        faults: [{ kind: 'traffic', factor: 4, users: 'viewers', isOneKey: true }],
+      },
+      limits: [
+        { metric: 'p99Ms', users: 'viewers', max: 250 },
+        { metric: 'errorRate', max: 0.01 },
+      ],
+    },
+    {
+      id: 'primary',
+      title: 'Primary crash',
+      goal: 'Keep the metadata when a database server is lost',
+      drill: {
+        text: 'The database primary is destroyed, with its disk, just after an upload is acknowledged.',
+        seconds: 4,
+        faults: [{ kind: 'destroy', target: 'database' }],
+      },
+      limits: [
+        { metric: 'lostWrites', max: 0 },
+        { metric: 'errorRate', users: 'uploaders', max: 0.01, afterS: 2 },
+      ],
+    },
+  ],
+  budget: 160,
+  hints: [
+    'The uploader does not need to wait for thumbnails. Queue them.',
+    'A thumbnailer server finishes about 7 photos per second. How many do 15 uploads per second need?',
+    'Photos never change, so a CDN or a cache can serve almost every view.',
+    'Losing the metadata loses the photo. Use replication that waits for a second copy.',
+  ],
+  notSimulated: [
+    'File sizes and bandwidth',
+    'Direct uploads with presigned URLs',
+    'Consistency between images and metadata, such as orphaned blobs',
+    'Loss of an application server or a cache server',
+  ],
+  answers: [
+    {
+      title: 'CDN and a job queue',
+      line: `${QUEUED}\n${VIEWERS} -> cdn -> blobs`,
+      why: 'Views never touch a service. Whoever knows a photo’s address can see it.',
+    },
+    {
+      title: 'An image service with a cache',
+      line: `${UPLOADERS} -> api -> (${BLOBS} + db (raft, 3 nodes))\napi -> queue -> thumbnailer x3 ${THUMBNAILER}\n${VIEWERS} -> lb -> images x3 -> cache\nimages -> blobs`,
+      why: 'A service can check permissions on every view, but must be sized for the peak. Parallel writes are quicker, and can leave metadata without its image.',
+    },
+  ],
+  mistakes: [
+    {
+      title: 'Thumbnails during the upload',
+      line: `${uploads('thumbnailer x5')}\n${VIEWERS} -> cdn -> blobs`,
+      why: 'More thumbnailers do not shorten the time that one photo takes.',
+      fails: ['uploads', 'primary'],
+      metric: 'p99Ms',
+    },
+    {
+      title: 'Views straight from the blob store',
+      line: `${QUEUED}\n${VIEWERS} -> blobs`,
+      why: 'The blob store serves 240 req/s, and a viral photo brings 400.',
+      fails: ['viral'],
+      metric: 'p99Ms',
+    },
+  ],
+}

@@ -1,0 +1,103 @@
+// The rate limiter: enforcing a per-client quota across servers, without the limiter becoming a point of failure.
+
+import type { Challenge, Fault } from '../challenge.ts'
+
+const USERS = 'users (80 req/s, 20 distinct users)'
+const SCRAPER = 'scraper:users (10 req/s, 1 distinct user)'
+const FLOOD: Fault = { kind: 'traffic', factor: 25, users: 'scraper' }
+
+const behindLb = (rest: string) => `${USERS} -> lb\n${SCRAPER} -> lb\nlb -> ${rest}`
+const withCounter = (call: string) =>
+  behindLb(`limiter x2 (rate limit 20/s, per user) -> api x2\nlimiter -[${call}]-> redis`)
+
+export const challenge: Challenge = {
+  task: 'Hold every client to a quota of 20 req/s, however many servers it reaches. Clients within their quota must not notice an abuser or an outage of a shared counter, and must be served again within seconds when a limiter crashes.',
+  workload: `${USERS}\n${SCRAPER}`,
+  sharesEntry: true,
+  job: { text: 'A service handles every admitted request.', anyOf: [[{ through: ['service'] }]] },
+  requirements: [
+    {
+      id: 'abuse',
+      title: 'Abusive client',
+      goal: 'Enforce the quota without hurting others',
+      drill: { text: 'One client sends 250 req/s for 5 s.', warmupS: 1, seconds: 5, faults: [FLOOD] },
+      limits: [
+        { metric: 'goodput', users: 'scraper', max: 25, afterS: 1 },
+        { metric: 'goodput', users: 'scraper', min: 15, afterS: 1 },
+        { metric: 'errorRate', users: 'users', max: 0.01 },
+        { metric: 'p99Ms', users: 'users', max: 200 },
+      ],
+    },
+    {
+      id: 'limiter',
+      title: 'Limiter crash',
+      goal: 'Survive the loss of a server that enforces the limit',
+      drill: {
+        text: 'While one client floods the system, the busiest server with a rate limit crashes.',
+        warmupS: 1,
+        seconds: 7,
+        faults: [{ kind: 'crash', target: 'limiter' }, FLOOD],
+      },
+      limits: [
+        { metric: 'errorRate', users: 'users', max: 0.02, afterS: 4.5 },
+        { metric: 'goodput', users: 'scraper', max: 25, afterS: 4.5 },
+      ],
+    },
+    {
+      id: 'counter',
+      title: 'Counter outage',
+      goal: 'Keep serving without the shared counter',
+      drill: {
+        text: 'The store that holds the shared counters stops responding.',
+        warmupS: 1,
+        seconds: 3,
+        faults: [{ kind: 'pause', target: 'counter', isWhole: true }],
+      },
+      limits: [
+        { metric: 'errorRate', users: 'users', max: 0.01 },
+        { metric: 'p99Ms', users: 'users', max: 250 },
+      ],
+    },
+  ],
+  budget: 50,
+  hints: [
+    'One limit for everybody lets the abuser use up the allowance of the others. Limit per user.',
+    'A limit applies to each server separately. Divide the quota among them, or let rate limiters share a Redis.',
+    'If the counter is down, should requests fail? Make that call optional, with a short timeout.',
+  ],
+  notSimulated: [
+    'Abuse while a shared counter is down',
+    'Loss of an application server that enforces no limit',
+    'Identifying clients',
+    'Different quotas per plan or endpoint',
+    'Clients that honor Retry-After',
+  ],
+  answers: [
+    {
+      title: 'Shared counter that fails open',
+      line: withCounter('optional, timeout 50ms'),
+      why: 'The quota is exact for any number of limiters. It costs a round trip per request, and nothing is limited while Redis is down.',
+    },
+    {
+      title: 'Local limits',
+      line: behindLb('api x2 (rate limit 10/s, per user)'),
+      why: 'Each of two servers enforces half the quota, with no shared state. The quota shrinks when a server is lost.',
+    },
+  ],
+  mistakes: [
+    {
+      title: 'The full quota on every server',
+      line: behindLb('api x2 (rate limit 20/s, per user)'),
+      why: 'The balancer spreads the abuser over both servers, so it gets twice its quota.',
+      fails: ['abuse'],
+      metric: 'goodput',
+    },
+    {
+      title: 'Failing closed',
+      line: withCounter('timeout 50ms'),
+      why: 'Every request needs the counter, so its outage takes the API down.',
+      fails: ['counter'],
+      metric: 'errorRate',
+    },
+  ],
+}

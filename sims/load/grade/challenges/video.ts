@@ -1,0 +1,118 @@
+// Video streaming: caches near the viewers, and an origin that cannot handle the traffic if one of those caches fails.
+
+import type { Challenge } from '../challenge.ts'
+
+const EU = 'eu-viewers:users (60 req/s, 60 keys, in eu)'
+const US = 'us-viewers:users (60 req/s, 60 keys, in us)'
+const DISTANCE = 'eu -40ms- us'
+const STORAGE = 'storage:store (4 workers, 50ms, in us)'
+const COALESCING = 'request coalescing'
+
+export const challenge: Challenge = {
+  task: 'Serve video chunks to viewers in Europe and the US from an object store in the US that handles only 80 req/s. Most chunks must come from nearby, and the store must survive a premiere and the loss of a cache.',
+  workload: `${EU}\n${US}\n${DISTANCE}`,
+  homeRegion: 'us',
+  slice: 1000,
+  givens: [
+    { declaration: STORAGE, text: 'The object store. It is free, and cannot be scaled', isExternal: true },
+  ],
+  job: {
+    text: 'Every chunk comes from storage, or from a cache in front of it.',
+    anyOf: [[{ through: [{ name: 'storage' }] }]],
+  },
+  requirements: [
+    {
+      id: 'nearby',
+      title: 'Prime time',
+      goal: 'Serve three times the usual traffic from nearby',
+      drill: {
+        text: 'Traffic triples for 2 s.',
+        warmupS: 3,
+        seconds: 2,
+        faults: [{ kind: 'traffic', factor: 3 }],
+      },
+      limits: [
+        { metric: 'p50Ms', users: 'eu-viewers', max: 30 },
+        { metric: 'p50Ms', users: 'us-viewers', max: 30 },
+        { metric: 'errorRate', max: 0.01 },
+      ],
+    },
+    {
+      id: 'premiere',
+      title: 'Premiere',
+      goal: 'Protect the store when everybody starts the same new video',
+      drill: {
+        text: 'While every cache is empty, five times the usual traffic asks for one chunk.',
+        warmupS: 0,
+        seconds: 1,
+        faults: [{ kind: 'traffic', factor: 5, isOneKey: true }],
+      },
+      limits: [
+        { metric: 'requestRate', component: 'storage', max: 10 },
+        { metric: 'errorRate', max: 0.01 },
+      ],
+    },
+    {
+      id: 'cache',
+      title: 'Cache loss',
+      goal: 'Protect the store when a cache server is lost',
+      drill: {
+        text: 'The busiest server of a CDN or cache crashes and stays down.',
+        warmupS: 4,
+        seconds: 4,
+        faults: [{ kind: 'crash', target: 'cache' }],
+      },
+      limits: [
+        { metric: 'requestRate', component: 'storage', max: 25, afterS: 1 },
+        { metric: 'errorRate', max: 0.01, afterS: 1 },
+      ],
+    },
+  ],
+  budget: 40,
+  hints: [
+    'A round trip between the regions takes 80 ms, so each region needs a cache of its own.',
+    'Every miss for a chunk that is still being fetched fetches it again, unless the cache coalesces requests.',
+    'While a CDN is down, its viewers go to whatever is behind it.',
+    'Give them somewhere else to go: another server of the same CDN, or a second cache tier (an origin shield).',
+  ],
+  notSimulated: [
+    'Bandwidth, chunk sizes and adaptive bitrates',
+    'Uploads and transcoding',
+    'The long tail: every chunk fits in one cache',
+  ],
+  answers: [
+    {
+      title: 'Regional edges and an origin shield',
+      line: `${EU} -> eu-edge:cdn (in eu, ${COALESCING}) -> shield:cache (in us) -> ${STORAGE}\n${US} -> us-edge:cdn (in us, ${COALESCING}) -> shield\n${DISTANCE}`,
+      why: 'The shield has seen the misses of both edges, so it is warm when one of them fails. It also fetches each chunk only once for both regions.',
+    },
+    {
+      title: 'One CDN that fails over between regions',
+      line: `${EU} -> cdn x2 (1 in eu, 1 in us, ${COALESCING}) -> ${STORAGE}\n${US} -> cdn\n${DISTANCE}`,
+      why: 'Viewers whose location is down use the other one, which holds the same popular chunks. It is cheaper, but each location fetches every chunk itself.',
+    },
+  ],
+  mistakes: [
+    {
+      title: 'No request coalescing',
+      line: `${EU} -> cdn x2 (1 in eu, 1 in us) -> ${STORAGE}\n${US} -> cdn\n${DISTANCE}`,
+      why: 'Until the first response arrives, every request for the new chunk goes to the store: a cache stampede.',
+      fails: ['premiere'],
+      metric: 'requestRate',
+    },
+    {
+      title: 'Independent regional caches',
+      line: `${EU} -> eu-edge:cdn (in eu, ${COALESCING}) -> ${STORAGE}\n${US} -> us-edge:cdn (in us, ${COALESCING}) -> storage\n${DISTANCE}`,
+      why: 'When an edge fails, the store receives all of that region’s traffic.',
+      fails: ['cache'],
+      metric: 'requestRate',
+    },
+    {
+      title: 'Caching only next to the store',
+      line: `${EU} -> cdn x2 (in us, ${COALESCING}) -> ${STORAGE}\n${US} -> cdn\n${DISTANCE}`,
+      why: 'The store is protected, but every European request still crosses the Atlantic.',
+      fails: ['nearby'],
+      metric: 'p50Ms',
+    },
+  ],
+}

@@ -1,0 +1,23 @@
+// Lists the components of a run, and the number of requests that each has received.
+
+import type { ComponentTotal } from '../../../src/design/index.ts'
+import { designOf } from '../../../src/design/support.ts'
+import type { Scenario } from '../../../src/kit/index.ts'
+import { frozenGrammars } from '../grammars.ts'
+import type { Truth } from './observer/observer.ts'
+
+export function listComponents(scenario: Scenario, { requests }: Truth): ComponentTotal[] {
+  const { line = '', grammar, topology } = scenario
+  const resolved = grammar === 2 && !scenario.design ? frozenGrammars().resolveText(line) : null
+  const written = (resolved?.ok ? resolved.value : designOf(scenario))?.components ?? []
+  const totals = new Map<string, ComponentTotal>()
+  topology.forEach(({ process, plan }, i) => {
+    if (process === 'scaler' || process === 'backup') return
+    const name = String(plan!.box)
+    const kind =
+      written.find((each) => each.name === name)?.kind ??
+      (process === 'worker' ? 'service' : (process as ComponentTotal['kind']))
+    totals.set(name, { name, kind, requests: (totals.get(name)?.requests ?? 0) + (requests[i] ?? 0) })
+  })
+  return [...totals.values()]
+}

@@ -1,0 +1,116 @@
+// Builds and sends the request message of an open call.
+
+import { boxPlan, type CallPlan, cachePlan } from '../../../../src/design/plan.ts'
+import { keyIn, keyOutside } from '../../../../src/design/rowKeys.ts'
+import { leaseLineage, rowKeyOf, withStep } from '../actions/caller.ts'
+import type { DataMemory } from '../actions/events.ts'
+import { cacheKeyOf } from '../caching/caller.ts'
+import { assignSequence, streamIndexOf } from '../kafka/client.ts'
+import { buildSharedLimitRequest, type SharedLimitRequest } from '../limits/limits.ts'
+import { jobEpoch, stamp } from '../requests/epochs.ts'
+import type { Ask, RequestMetadata, Tags } from '../requests/messages.ts'
+import { type Draft, isWrite, withLeg, withMetadata } from '../requests/requestMetadata.ts'
+import type { Job, Jobs } from '../servers/jobs.ts'
+import type { Entry } from '../structures/agenda.ts'
+import { hashOf } from '../structures/hash.ts'
+import type { CallAttempt, CallAttempts } from './attempts.ts'
+import type { Call, LoadCtx } from './callState.ts'
+import { type Hop, hopsOf, isWriteHop } from './hops.ts'
+import { connectionOf } from './roles.ts'
+
+export interface CallerMemory extends DataMemory {
+  jobs: Jobs
+  tries: CallAttempts
+  calls: Call[]
+  /**
+   * Scheduled retries and hedges. For a retry, `of` is the job and `what` encodes the hop and the attempt number. For
+   * a hedge, `of` is the call number.
+   */
+  agenda: Entry[]
+}
+
+/**
+ * Returns the routing key for a request. Requests to a shared rate limit counter are routed by the limit key, so that
+ * all requests with the same limit key reach the shard that holds their counter.
+ */
+export function routingKey(job: Job, plan: Hop, ctx: LoadCtx): number {
+  const limit = sharedLimit(job, plan, ctx)
+  return limit === null
+    ? (rowKeyOf(job.about, plan) ?? originKeyOf(job, ctx) ?? job.size)
+    : hashOf(limit.whose)
+}
+
+function sharedLimit({ about, from }: Job, { counts }: CallPlan, ctx: LoadCtx): SharedLimitRequest | null {
+  return counts && from !== null && boxPlan(ctx).limit > 0
+    ? buildSharedLimitRequest(boxPlan(ctx), about, from)
+    : null
+}
+
+/** The request's key, outside the keyspace that it has in a cache. */
+function originKeyOf({ about }: Job, ctx: LoadCtx): number | undefined {
+  if (about?.key === undefined || about.tags === undefined) return about?.key
+  return keyOutside(about.key, cachePlan(ctx).keyspaces)
+}
+
+export function hopOf({ jobs }: CallerMemory, one: CallAttempt, ctx: LoadCtx): Hop {
+  return hopsOf(jobs.list[one.job]!, ctx)[one.hop]!
+}
+
+/** The metadata that the callee receives. In a flow, the hop sets the operation and extends the lineage. */
+export function metadataFor(job: Job, hop: Hop, ctx: LoadCtx, server = 0): RequestMetadata | null {
+  const { about } = job
+  if (about?.tags?.flow === undefined) return cacheKeyOf(about, hop)
+  const { operation, pathId = 0 } = hop
+  const key = rowKeyOf(about, hop) ?? originKeyOf(job, ctx)
+  const lineage = ((about.tags.lineage ?? 0) + pathId + leaseLineage(job, hop, ctx)) >>> 0
+  const tags: Draft<Tags> = Object.assign({}, withLeg(about.tags, hop.legs?.[server]))
+  tags.lineage = lineage
+  if (operation) tags.operation = operation
+  const { user, job: id, jobs, $meta } = about
+  const writes = key === undefined ? about.writes : isWriteHop(job, hop)
+  const own = {
+    key: key === undefined ? key : keyIn(hop.keyspace, key),
+    writes,
+    user,
+    job: id,
+    jobs,
+    tags,
+    $meta,
+  }
+  return withStep(own as RequestMetadata, hop)
+}
+
+export function transmit(memory: CallerMemory, one: CallAttempt, ctx: LoadCtx): void {
+  const call = memory.calls[one.call]!
+  const plan = hopOf(memory, one, ctx)
+  const job = memory.jobs.list[one.job]!
+  const nowUs = ctx.now()
+  // Attempt numbers propagate: an upstream retry counts as a retry in every downstream call too.
+  const nth = one.number + job.try - 1
+  const health = call.servers[one.server]!
+  health.active++
+  const batch = plan.takesBatches && (job.about as Partial<Ask>).batch
+  health.asked += batch?.length ?? 1
+  if (nth > 1) health.again++
+  const leftUs = !plan.deadline ? 0 : Math.min(one.dueUs, job.dueUs || one.dueUs) - nowUs
+  const plain: Ask = { type: 'Ask', n: job.n, c: one.c, try: nth, size: job.size, leftUs }
+  // A server that acts as a rate limit counter must not read or write the request's key, or apply the request's job.
+  const hasData = job.about?.key !== undefined || job.about?.job !== undefined
+  const about = plan.counts && hasData ? flowTagOf(job) : metadataFor(job, plan, ctx, one.server)
+  const request = stamp(withMetadata(plain, about, nowUs), memory.tries.bootUs, jobEpoch(about))
+  const extra =
+    sharedLimit(job, plan, ctx) ??
+    (batch && { batch }) ??
+    (call.driver !== null && (isWrite(about) || about?.tags?.swap !== undefined)
+      ? { connection: connectionOf(call.driver, one.c) }
+      : null)
+  const producer = call.producers?.[streamIndexOf(plan, plan.to[one.server])]
+  const header = producer && {
+    produce: assignSequence(producer, memory.tries, one, routingKey(job, plan, ctx)),
+  }
+  ctx.send(plan.to[one.server]!, extra === null && !header ? request : { ...request, ...extra, ...header })
+}
+
+function flowTagOf({ about }: Job): RequestMetadata | null {
+  return about?.tags?.flow === undefined ? null : { tags: { flow: about.tags.flow } }
+}

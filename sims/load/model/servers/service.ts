@@ -1,0 +1,370 @@
+// A component that serves requests. A request passes the rate limiter, waits in the queue and occupies a worker. The
+// server then calls its dependencies, and replies when those calls have completed. A load balancer is such a component
+// with no processing time of its own.
+
+import { type BoxPlan, boxPlan } from '../../../../src/design/plan.ts'
+import type { NodeId } from '../../../../src/kit/index.ts'
+import type { Process } from '../../system.ts'
+import { concludeAction } from '../actions/server.ts'
+import { emptyAttempts } from '../calls/attempts.ts'
+import { advanceJob, type OnCallsDone, onCallMessage, onCallTimer } from '../calls/call.ts'
+import { adaptCalls, callsOf, type LoadCtx, type Versions } from '../calls/callState.ts'
+import { hopsOf } from '../calls/hops.ts'
+import { needsCall } from '../calls/steps.ts'
+import type { CallerMemory } from '../calls/transmit.ts'
+import { type Lease, startLease, withToken } from '../election/lease.ts'
+import type { Decision } from '../limits/limiter.ts'
+import {
+  applyRateLimit,
+  isCountedElsewhere,
+  isKeyThrottled,
+  type Limits,
+  limitKeyOf,
+  noLimits,
+} from '../limits/limits.ts'
+import { isLongestWait, type Resource, withCause } from '../requests/causes.ts'
+import { stamp } from '../requests/epochs.ts'
+import type { Answer, Ask, Check, FailureReason } from '../requests/messages.ts'
+import { answerTo, replyTo, withFlow } from '../requests/requestMetadata.ts'
+import { nextDue, schedule } from '../structures/agenda.ts'
+import { emptyFifo, type Fifo, lengthOf, push, takeNewest, takeOldest } from '../structures/fifo.ts'
+import { activeJobCount, addJob, jobOf, noJobs, removeJob } from './jobs.ts'
+import {
+  assignWorker,
+  createWorkers,
+  release,
+  resizeWorkers,
+  timerOf,
+  type Workers,
+  workerOf,
+  workUs,
+} from './work.ts'
+
+/** A request or health check that is waiting to be served. */
+export interface Waiting<M = Ask | Check> {
+  readonly ask: M
+  readonly from: NodeId
+  readonly atUs: number
+  /** Set if it had to queue: what had run out, or null if the server hung. */
+  readonly resource?: Resource | null
+  /** When it joined the queue, if it was delayed first. */
+  readonly queuedUs?: number
+}
+
+export interface ServiceMemory extends CallerMemory {
+  /** The server's power state. Absent for a server that is always on. */
+  power?: 'off' | 'starting' | 'on' | 'stopping'
+  /** Absent unless the component elects a leader. */
+  lease?: Lease
+  limits: Limits
+  /** Requests that were admitted but are delayed until `atUs`. */
+  delayed: { readonly atUs: number; readonly waiting: Waiting<Ask> }[]
+  queue: Fifo<Waiting>
+  workers: Workers
+  /** The number of health checks in the queue. They do not count as requests. */
+  checks: number
+  // Running totals of requests: arrivals, and each outcome.
+  came: number
+  served: number
+  refused: number
+  failed: number
+  expired: number
+}
+
+/** The number of requests in the server: delayed, queued, being processed or waiting for calls. */
+export function queuedRequestCount({ queue, checks }: ServiceMemory): number {
+  return lengthOf(queue) - checks
+}
+
+export function activeRequestCount(memory: ServiceMemory): number {
+  return memory.delayed.length + queuedRequestCount(memory) + activeJobCount(memory.jobs)
+}
+
+/** Hooks that let each kind of component customize request handling. */
+export interface ServiceHooks<Memory> {
+  /** Called when the server's own work on the request is finished. */
+  readonly begin: OnCallsDone<Memory>
+  /** Called when the request's downstream calls have completed. */
+  readonly done: OnCallsDone<Memory>
+  /** Called when the request was rejected, or failed before any work began. */
+  readonly rejected?: (memory: Memory, waiting: Waiting<Ask>, ctx: LoadCtx) => void
+}
+
+const SERVICE: ServiceHooks<ServiceMemory> = {
+  begin: (memory, at, ctx) => advanceJob(memory, at, ctx, finishRequest),
+  done: finishRequest,
+}
+
+/**
+ * Defines the process of a component that serves requests. `besides` creates the memory fields that are specific to
+ * this kind of component.
+ */
+export function defineService<Memory extends ServiceMemory>(
+  name: string,
+  kind: ServiceHooks<Memory>,
+  besides: (disk: Versions, ctx: LoadCtx) => Omit<Memory, keyof ServiceMemory>,
+): Process<Versions, Memory> {
+  return {
+    name,
+
+    format: () => ({}),
+
+    boot(disk, ctx) {
+      const { scaled, election } = boxPlan(ctx)
+      const memory: ServiceMemory = {
+        ...(scaled !== undefined && { power: scaled.first.includes(ctx.id) ? 'on' : 'off' }),
+        ...(election !== undefined && { lease: startLease(boxPlan(ctx), ctx) }),
+        limits: noLimits(),
+        delayed: [],
+        queue: emptyFifo(),
+        workers: createWorkers(boxPlan(ctx).workers),
+        checks: 0,
+        jobs: noJobs(),
+        tries: emptyAttempts(ctx.now()),
+        calls: callsOf(ctx),
+        agenda: [],
+        came: 0,
+        served: 0,
+        refused: 0,
+        failed: 0,
+        expired: 0,
+      }
+      return { ...memory, ...besides(disk, ctx) } as Memory
+    },
+
+    onMessage({ memory }, from, message, ctx) {
+      if (message.type === 'Ask') onAsk(memory, from, message, kind, ctx)
+      else if (message.type === 'Check') enqueue(memory, { ask: message, from, atUs: ctx.now() }, kind, ctx)
+      else onCallMessage(memory, from, message, ctx, kind.done)
+      serveWaiting(memory, kind, ctx)
+    },
+
+    onTimer({ memory }, timer, ctx) {
+      const worker = workerOf(timer)
+      if (worker >= 0) onWorked(memory, worker, kind, ctx)
+      else if (timer === 'delay') enterDelayed(memory, kind, ctx)
+      else onCallTimer(memory, timer, ctx, kind.done)
+      serveWaiting(memory, kind, ctx)
+    },
+
+    onPlan({ memory }, ctx) {
+      resizeWorkers(memory.workers, boxPlan(ctx).workers)
+      adaptCalls(memory.calls, ctx)
+      serveWaiting(memory, kind, ctx)
+    },
+
+    onCrash: ({ memory }, ctx) => resetConnections(memory, ctx),
+
+    onRefused(from, message, ctx) {
+      if (message.type === 'Ask') closeConnection(from, replyTo(message, 'refused'), ctx)
+    },
+
+    hasRemoteDisk: (plan) => boxPlan({ plan }).sharedStorage === true,
+  }
+}
+
+function resetConnections({ delayed, queue, jobs }: ServiceMemory, ctx: LoadCtx): void {
+  for (const waiting of [...delayed.map((each) => each.waiting), ...queue.items])
+    if (waiting?.ask.type === 'Ask') closeConnection(waiting.from, replyTo(waiting.ask, 'reset'), ctx)
+  for (const job of jobs.list)
+    if (job?.from && !job.isDetached)
+      closeConnection(job.from, stamp(withFlow(answerTo(job, 'reset', 0), job.about), job.callEpoch), ctx)
+}
+
+function closeConnection(caller: NodeId, answer: Answer, ctx: LoadCtx): void {
+  if (boxPlan(ctx).resetsCallers?.includes(caller)) ctx.sendAtOnce(caller, answer)
+}
+
+export const service = defineService('service', SERVICE, () => ({}))
+export const balancer = defineService('balancer', SERVICE, () => ({}))
+
+// Admission control.
+
+function onAsk<Memory extends ServiceMemory>(
+  memory: Memory,
+  from: NodeId,
+  m: Ask,
+  kind: ServiceHooks<Memory>,
+  ctx: LoadCtx,
+): void {
+  const waiting = { ask: m, from, atUs: ctx.now() }
+  memory.came++
+  const decision = decide(memory, waiting, ctx)
+  if (decision === 'refused') return refuse(memory, waiting, 'limit', kind, ctx)
+  if (decision > 0) ctx.note('delayed', m.n, decision)
+  const delayUs = decision + (boxPlan(ctx).latencyUs ?? 0)
+  if (delayUs === 0) return enter(memory, waiting, kind, ctx)
+  schedule(memory.delayed, { atUs: ctx.now() + delayUs, waiting })
+  ctx.setTimer('delay', memory.delayed[0]!.atUs - ctx.now())
+}
+
+/**
+ * Applies the server's local rate limiter. If the limit is enforced through a shared counter instead, the request
+ * passes this check.
+ */
+function decide({ limits }: ServiceMemory, { ask, from }: Waiting<Ask>, ctx: LoadCtx): Decision {
+  const plan = boxPlan(ctx)
+  if (isKeyThrottled(limits, plan, ask, ctx.now())) return 'refused'
+  if (plan.limit === 0) return 0
+  const isShared = isCountedElsewhere(plan)
+  if (isShared && ctx.broken.countsLocally !== true) return 0
+  const whose = limitKeyOf(isShared ? plan.box : ctx.id, plan, ask, from)
+  return applyRateLimit(limits, whose, plan, ctx.broken.fixedWindow === true, ctx.now())
+}
+
+function enterDelayed<Memory extends ServiceMemory>(
+  memory: Memory,
+  kind: ServiceHooks<Memory>,
+  ctx: LoadCtx,
+): void {
+  const { delayed } = memory
+  for (let next = nextDue(delayed, ctx.now()); next !== null; next = nextDue(delayed, ctx.now()))
+    enter(memory, next.waiting, kind, ctx)
+  if (delayed.length > 0) ctx.setTimer('delay', delayed[0]!.atUs - ctx.now())
+}
+
+function enter<Memory extends ServiceMemory>(
+  memory: Memory,
+  waiting: Waiting<Ask>,
+  kind: ServiceHooks<Memory>,
+  ctx: LoadCtx,
+): void {
+  const { places } = boxPlan(ctx)
+  const isFull = queuedRequestCount(memory) >= places && !hasRoom(memory, ctx)
+  if (isFull && ctx.broken.dropsSilently === true) return
+  if (isFull && ctx.broken.unbounded !== true) return refuse(memory, waiting, 'full', kind, ctx)
+  enqueue(memory, waiting, kind, ctx)
+}
+
+function refuse<Memory extends ServiceMemory>(
+  memory: Memory,
+  waiting: Waiting<Ask>,
+  why: FailureReason,
+  kind: ServiceHooks<Memory>,
+  ctx: LoadCtx,
+): void {
+  memory.refused++
+  ctx.note('refused', waiting.ask.n, why)
+  const resource = why === 'full' ? findExhausted(memory, boxPlan(ctx)) : null
+  ctx.send(
+    waiting.from,
+    withCause(replyTo(waiting.ask, why), { why, node: ctx.id, atUs: ctx.now(), resource }),
+  )
+  kind.rejected?.(memory, waiting, ctx)
+}
+
+function enqueue<Memory extends ServiceMemory>(
+  memory: Memory,
+  waiting: Waiting,
+  kind: ServiceHooks<Memory>,
+  ctx: LoadCtx,
+): void {
+  if (lengthOf(memory.queue) === 0 && hasRoom(memory, ctx)) return serve(memory, waiting, kind, ctx)
+  const { ask, from, atUs } = waiting
+  const queued = { ask, from, atUs, resource: findExhausted(memory, boxPlan(ctx)) }
+  push(memory.queue, atUs === ctx.now() ? queued : { ...queued, queuedUs: ctx.now() })
+  if (ask.type === 'Check') memory.checks++
+}
+
+/** True if a worker is free and the thread limit allows another request. */
+function hasRoom(memory: ServiceMemory, ctx: LoadCtx): boolean {
+  const plan = boxPlan(ctx)
+  return !plan.hangs && findExhausted(memory, plan) === null
+}
+
+export function findExhausted({ workers, jobs }: ServiceMemory, plan: BoxPlan): Resource | null {
+  if (plan.workers > 0 && workers.idle.length === 0) return 'workers'
+  return plan.threads > 0 && activeJobCount(jobs) >= plan.threads ? 'threads' : null
+}
+
+/** Runs after every event and serves as many queued requests as capacity allows. */
+function serveWaiting<Memory extends ServiceMemory>(
+  memory: Memory,
+  kind: ServiceHooks<Memory>,
+  ctx: LoadCtx,
+): void {
+  const { queue } = memory
+  while (lengthOf(queue) > 0 && hasRoom(memory, ctx)) {
+    const waiting = boxPlan(ctx).order === 'newest' ? takeNewest(queue) : takeOldest(queue)
+    if (waiting.ask.type === 'Check') memory.checks--
+    serve(memory, waiting, kind, ctx)
+  }
+}
+
+// Processing requests.
+
+function serve<Memory extends ServiceMemory>(
+  memory: Memory,
+  { ask, from, atUs, resource, queuedUs = atUs }: Waiting,
+  kind: ServiceHooks<Memory>,
+  ctx: LoadCtx,
+): void {
+  if (ask.type === 'Check') return ctx.send(from, { type: 'Alive', round: ask.round })
+  const nowUs = ctx.now()
+  const job = jobOf(memory.lease === undefined ? ask : withToken(ask, memory.lease, boxPlan(ctx)), from, atUs)
+  if (job.dueUs > 0 && nowUs >= job.dueUs && ctx.broken.servesExpired !== true) {
+    memory.expired++
+    ctx.note('expired', job.n, nowUs - atUs)
+    return ctx.send(
+      from,
+      withCause(replyTo(ask, 'expired'), {
+        why: 'expired',
+        node: ctx.id,
+        atUs: queuedUs,
+        resource: resource ?? null,
+      }),
+    )
+  }
+  if (isLongestWait(job, nowUs - atUs))
+    job.wait = {
+      why: resource === undefined ? 'delayed' : 'queued',
+      node: ctx.id,
+      atUs: queuedUs,
+      waitUs: nowUs - atUs,
+      resource: resource ?? null,
+    }
+  const plan = boxPlan(ctx)
+  const at = addJob(memory.jobs, job)
+  if (plan.errors > 0 && ctx.random('error') < plan.errors) job.why = 'error'
+  if (plan.needsTarget && !hopsOf(job, ctx).some((hop) => needsCall(job, hop))) job.why = 'nobody'
+  if (job.why !== '') {
+    finishRequest(memory, at, ctx)
+    kind.rejected?.(memory, { ask, from, atUs }, ctx)
+  } else if (plan.workers === 0) kind.begin(memory, at, ctx)
+  else work(memory, at, plan, ctx)
+}
+
+function work(memory: ServiceMemory, at: number, plan: BoxPlan, ctx: LoadCtx): void {
+  const worker = assignWorker(memory.workers, at, ctx.now())
+  const job = memory.jobs.list[at]!
+  const { size, about } = job
+  // The steps of one request are different work, or a whole fan-out would be slow at once.
+  const seed = about?.tags?.data ? size ^ about.tags.lineage! : size
+  const waitUs = workUs(seed, plan.box, plan, ctx)
+  if (isLongestWait(job, waitUs)) job.wait = { why: 'work', node: ctx.id, atUs: ctx.now(), waitUs }
+  ctx.setTimer(timerOf(worker), waitUs)
+}
+
+function onWorked<Memory extends ServiceMemory>(
+  memory: Memory,
+  worker: number,
+  kind: ServiceHooks<Memory>,
+  ctx: LoadCtx,
+): void {
+  kind.begin(memory, release(memory.workers, worker, boxPlan(ctx).workers, ctx.now()), ctx)
+}
+
+/** Completes a request, successful or failed: counts its outcome and replies to the caller. */
+export function finishRequest(memory: ServiceMemory, at: number, ctx: LoadCtx): void {
+  const job = memory.jobs.list[at]!
+  const { from, why } = job
+  removeJob(memory.jobs, at)
+  if (why === '') memory.served++
+  else if (why === 'limit') memory.refused++
+  else memory.failed++
+  if (from === null) return
+  const answer = withFlow(answerTo(job, why, ctx.now()), job.about)
+  if (why === '' && job.about?.tags?.data) Object.assign(answer, concludeAction(memory, job, ctx))
+  const reply = stamp(answer, job.callEpoch)
+  ctx.send(from, job.cause === null ? reply : withCause(reply, job.cause))
+}

@@ -1,0 +1,81 @@
+// The worker pool and service times. A request's service time is derived from the request itself, so a slow request is
+// slow on every server and every retry. The `luck` option resamples the service time for a fraction of requests.
+
+import type { WorkPlan } from '../../../../src/design/plan.ts'
+import { ln } from '../../../../src/kit/index.ts'
+import { memoize } from '../../../../src/kit/util/memoize.ts'
+import type { Ctx, Timer } from '../../system.ts'
+import { hashOf, mix, unit } from '../structures/hash.ts'
+
+export interface Workers {
+  /** The index of the job that each worker is running, or -1 if the worker is idle. */
+  jobs: number[]
+  idle: number[]
+  busy: number
+  /** The total busy time of all workers, up to `sinceUs`. */
+  busyUs: number
+  sinceUs: number
+}
+
+export function createWorkers(workers: number): Workers {
+  const all = Array.from({ length: workers }, (_, i) => i)
+  return { jobs: all.map(() => -1), idle: all.reverse(), busy: 0, busyUs: 0, sinceUs: 0 }
+}
+
+/** Changes the number of workers. Removed workers finish their current job first. */
+export function resizeWorkers(workers: Workers, count: number): void {
+  while (workers.jobs.length < count) workers.jobs.push(-1)
+  workers.idle = workers.jobs.flatMap((job, i) => (job < 0 && i < count ? [i] : [])).reverse()
+}
+
+export function busyUsAt({ busy, busyUs, sinceUs }: Workers, nowUs: number): number {
+  return busyUs + busy * (nowUs - sinceUs)
+}
+
+/** Assigns the job to an idle worker, which must exist, and returns that worker's index. */
+export function assignWorker(workers: Workers, job: number, nowUs: number): number {
+  workers.busyUs = busyUsAt(workers, nowUs)
+  workers.sinceUs = nowUs
+  workers.busy++
+  const worker = workers.idle.pop()!
+  workers.jobs[worker] = job
+  return worker
+}
+
+/** Frees the worker and returns the index of the job that it has finished. */
+export function release(workers: Workers, worker: number, count: number, nowUs: number): number {
+  workers.busyUs = busyUsAt(workers, nowUs)
+  workers.sinceUs = nowUs
+  workers.busy--
+  const job = workers.jobs[worker]!
+  workers.jobs[worker] = -1
+  if (worker < count) workers.idle.push(worker)
+  return job
+}
+
+const names: Timer[] = []
+
+export function timerOf(worker: number): Timer {
+  names[worker] ??= `work ${worker + 1}`
+  return names[worker]
+}
+
+/** The worker that a timer belongs to, or -1 for any other timer. */
+export const workerOf = memoize((timer: string) =>
+  timer.startsWith('work ') ? Number(timer.slice('work '.length)) - 1 : -1,
+)
+
+const hashOfBox = memoize(hashOf)
+
+/** The request's service time quantile in [0, 1). It is independent for each component. */
+function serviceTimeQuantile(size: number, box: string): number {
+  return unit(mix(size ^ hashOfBox(box)))
+}
+
+export function workUs(size: number, box: string, plan: WorkPlan, ctx: Pick<Ctx<object>, 'random'>): number {
+  const { workUs: meanUs, spread, luck, slower } = plan
+  if (spread === 'constant') return Math.floor(meanUs * slower)
+  const draw = luck > 0 ? ctx.random('luck') : 1
+  const u = draw < luck ? draw / luck : serviceTimeQuantile(size, box)
+  return Math.floor(-ln(1 - u) * meanUs * slower + 0.5)
+}

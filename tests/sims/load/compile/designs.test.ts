@@ -1,0 +1,73 @@
+// The interview prompts: each starting design works until a fault is injected, and released links keep their runs.
+
+import { expect, test } from 'vitest'
+import { designs } from '../../../../sims/load/lessons/prompts.ts'
+import { sim } from '../../../../sims/load/sim.ts'
+import { placeOf } from '../../../../src/document/document.ts'
+import { createWorld } from '../../../../src/engine/world.ts'
+import type { Scenario } from '../../../../src/kit/index.ts'
+import { sentencesOf } from '../../../../src/kit/story/narration.ts'
+import { defaultSettings, worldSpec } from '../../../../src/kit/system/worldSpec.ts'
+import { told } from '../../running.ts'
+import { briefOf } from '../grade/grading.ts'
+import { memoryOf } from '../running.ts'
+
+test('there is one for each of the 22 prompts', () => {
+  expect(new Set(designs.map(({ id }) => id)).size).toBe(22)
+})
+
+test.each(designs)('$id works without faults, and has follow-up questions', async (scenario: Scenario) => {
+  const world = createWorld(worldSpec(sim, scenario, '1', defaultSettings(sim), [], []))
+  world.advanceTo(8_000_000)
+  const users = scenario.topology
+    .filter(({ process }) => process === 'users')
+    .map(({ id }) => memoryOf(world, id))
+  const failed = users.reduce((sum, memory) => sum + memory.failed, 0)
+  const inTime = users.reduce((sum, memory) => sum + memory.inTime, 0)
+  expect(inTime).toBeGreaterThan(30 * failed)
+  expect(world.violations).toEqual([])
+  if (scenario.isRetired) return
+  const { guide } = await briefOf(scenario.id)
+  expect((guide?.followUps ?? scenario.interview!.asks).length).toBeGreaterThanOrEqual(2)
+})
+
+test('the last step of a design reports the result of added load', () => {
+  const scenario: Scenario = designs.find(({ id }) => id === 'load/url-shortener')!
+  const add = [
+    {
+      id: 'load',
+      atUs: 6_000_000,
+      do: { kind: 'plan', name: 'users(1200/s)', nodes: ['users'], plan: { rate: 1200 } } as const,
+    },
+  ]
+  const { story } = told(sim, scenario, scenario.seed, { add })
+  expect(story.count('gaveUp')).toBeGreaterThan(500)
+  expect(sentencesOf(scenario, story).at(-1)!.text).toContain(
+    `and ${story.count('gaveUp').toLocaleString('en-US')} have failed`,
+  )
+})
+
+/** Never regenerate these: a link without a grammar must give the run that it always gave. */
+const RELEASED = {
+  'url-shortener': '2c90167e850ce748',
+  'rate-limiter': 'a0f19f4912e8fb24',
+  notifications: '89a44e565a615d4a',
+  chat: '01747df3364c5da8',
+  photos: 'b9cfea9fe9896b1a',
+  'news-feed': 'eafc998d40514548',
+  'api-gateway': 'c4e89b7230289569',
+  'job-queue': 'e483ff09f2e9b1b1',
+  autocomplete: 'ff76f50d9170bf11',
+  metrics: '19109ad3557d07f8',
+  orders: 'e334f94390fb43a2',
+  'ride-matching': '25746da1ed015631',
+  video: '518699eb14cc4770',
+  payments: '7073f7fe52adc04e',
+  'home-page': '46cc569085a6dddf',
+  'singleton-job': '07de7a753977c60e',
+}
+
+test.each(Object.entries(RELEASED))('%s keeps its released run in grammar 1', (name, fingerprint) => {
+  const { scenario } = placeOf({ sim, scenario: designs.find(({ id }) => id === `load/${name}`)! }, {})
+  expect(told(sim, scenario, scenario.seed).world.fingerprint()).toBe(fingerprint)
+})

@@ -1,0 +1,107 @@
+// Products behave like themselves, whether they are declared explicitly or named in free text.
+
+import { describe, expect, test } from 'vitest'
+import { compileDesign } from '../../../../sims/load/compile/compile.ts'
+import { importFreeText } from '../../../../sims/load/compile/import/freeText.ts'
+import { resolveText } from '../../../../sims/load/compile/legacy/resolve.ts'
+import { guessProduct, PRODUCTS, setProduct } from '../../../../src/design/products.ts'
+import { checkDesign } from '../../../../src/design/schema.ts'
+import { need } from '../../../design/designs.ts'
+import { designOf, run } from '../model/requestFlows/running.ts'
+import { crashAt } from './running.ts'
+
+type Run = ReturnType<typeof run>
+
+const WRITES = 'users (100% writes) -> '
+const writing = (type: string) => `it: ${type}; flow f from users { users -> it.write }`
+const balancing = (type: string) => `it: ${type}; api: service * 4; users -> it -> api`
+const THREE_DOWN = ['api1', 'api2', 'api3']
+
+/** Longer than a product's failover. */
+const SECONDS = 35
+const losesNothing = ({ outcome }: Run) => outcome.lostWrites === 0 && outcome.succeeded > 300
+const keepsServing = ({ outcome }: Run) => outcome.succeeded > 300
+const blocks = ({ outcome }: Run) => outcome.succeeded < 130
+
+describe.each([
+  ['postgres (primary + 1 replica, sync)', 'postgres [replication=sync, replicas=1]', 2, blocks],
+  ['mysql (primary + 1 replica, semi-sync)', 'mysql [replication=semi-sync, replicas=1]', 2, keepsServing],
+  ['mongodb (replica set)', 'mongodb', 1, losesNothing],
+  ['aurora (2 replicas)', 'aurora', 1, losesNothing],
+])('%s', (text, type, server, isRight) => {
+  const faults = crashAt(1, `${text.split(' ')[0]}-${server}`)
+
+  test('is corrected in free text, and keeps its old model in grammar 2', () => {
+    expect(isRight(run(need(importFreeText(WRITES + text)).design, SECONDS, faults))).toBe(true)
+    expect(isRight(run(need(resolveText(WRITES + text)), SECONDS, faults))).toBe(false)
+  })
+
+  test('behaves the same when declared', () => {
+    expect(isRight(run(writing(type), SECONDS, crashAt(1, `it-${server}`)))).toBe(true)
+  })
+})
+
+test.each(['dynamodb', 'dynamodb x3', 'orders (DynamoDB)', 's3', 'sqs -> worker'])(
+  '%s is one managed node that keeps its data through an outage',
+  (text) => {
+    const { design } = need(importFreeText(WRITES + text))
+    const { name: node, count } = design.components[1]!
+    const result = run(design, 5, [...crashAt(1, node), [2, { kind: 'restart', node }]])
+    expect([count, result.node(node).plan.managed, losesNothing(result)]).toEqual([1, true, true])
+  },
+)
+
+test('S3 serves a load that one server cannot, also in a slice', () => {
+  const text = 'users (2000/s) -> s3'
+  expect(run(need(resolveText(text)), 1).outcome.failed).toBeGreaterThan(500)
+  expect(run(need(importFreeText(text)).design, 1).outcome.failed).toBe(0)
+  expect(run(need(importFreeText('users (20k/s) -> s3; slice 1:100')).design, 1).outcome.failed).toBe(0)
+})
+
+test('RabbitMQ redelivers a slow job only in grammar 2', () => {
+  const text = 'users (0.1/s, 100% writes) -> rabbitmq -> worker x2 (40s, constant) -> db'
+  const { design } = need(importFreeText(text))
+  expect(run(need(resolveText(text)), 150).outcome.duplicateWrites).toBeGreaterThan(0)
+  expect(run(design, 150).outcome.duplicateWrites).toBe(0)
+})
+
+test.each([
+  ['haproxy', false],
+  ['envoy', true],
+])('with three of four servers down, %s panics: %s', (name, panics) => {
+  const text = `users (50/s) -> ${name} (health check every 1s) -> api x4`
+  for (const design of [need(importFreeText(text)).design, balancing(name)]) {
+    const failedBy = (second: number) => run(design, second, crashAt(0.1, ...THREE_DOWN)).outcome.failed
+    expect(failedBy(12) > failedBy(10)).toBe(panics)
+  }
+})
+
+test.each([
+  ['nginx -> api x4', 'nginx'],
+  ['orders:db (Redis)', 'redis [as=database, replication=default]'],
+])('%s in free text gets the options of %s', (text, type) => {
+  const { design } = need(importFreeText(`users -> ${text}`))
+  expect(design.components[1]!.options).toEqual(designOf(`it: ${type}`).components[1]!.options)
+})
+
+test.each(PRODUCTS)('$id shows its note, and can become any other product', ({ id, note }) => {
+  const design = designOf(`it: ${id}; users -> it`)
+  expect(
+    compileDesign(design)
+      .notices.map(({ text }) => text)
+      .join(),
+  ).toContain(note)
+  for (const other of PRODUCTS)
+    expect(need(checkDesign(need(setProduct(design, 'it', other.id))))).toEqual(
+      designOf(`it: ${other.id}; users -> it`),
+    )
+})
+
+test.each([
+  ['Aurora PostgreSQL', 'aurora'],
+  ['Orders (DynamoDB)', 'dynamodb'],
+  ['Kafka consumer', undefined],
+  ['Orders', undefined],
+])('the label %s names %s', (label, id) => {
+  expect(guessProduct(label)?.id).toBe(id)
+})
