@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
-import { listChoices } from '../../src/ui/features/sandbox/commands.ts'
+import { listChoices, mergeChoices } from '../../src/ui/features/sandbox/commands.ts'
 
 async function open(system: string, id: string) {
   const lab = createLocalLab(SIMS)
@@ -30,4 +30,16 @@ test.each([
 ])('%s: the tools that apply to a client', async (system, tools) => {
   const { list } = await open(system, 'c1')
   expect((await list()).flatMap(({ tool }) => tool ?? [])).toEqual(tools)
+})
+
+test('a component’s menu merges the same fault of its servers, and keeps a repair apart', async () => {
+  const { lab } = await open('raft', 'n1')
+  await lab.inject({ kind: 'crash', node: 'n3' })
+  const scene = { ...lab.getState(), latencyUs: 30_000 }
+  const servers = ['n1', 'n2', 'n3'].map((id) => ({
+    name: id,
+    choices: listChoices(scene, { kind: 'node', id }, []),
+  }))
+  const crashes = mergeChoices(servers).filter(({ tool }) => tool === 'crash')
+  expect(crashes.map(({ title }) => title)).toEqual(['Crash 2 servers', 'Crash n1', 'Crash n2', 'Restart n3'])
 })

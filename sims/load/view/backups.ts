@@ -79,7 +79,7 @@ export function drawStorage(node: Storage): NodePart[] {
   ]
 }
 
-export function describeStorage(view: PictureView, node: Storage): Pick<BoxPicture, 'backup' | 'says'> {
+export function describeStorage(view: PictureView, node: Storage): Pick<BoxPicture, 'backup' | 'lines'> {
   const { sources, archiveIntervalUs, snapshotIntervalUs } = storagePlan(node)
   const stored = summarize(node)
   const log = stored ? `${pluralize(stored.archived, 'write')}, to ${formatSpan(stored.asOfUs)}` : 'none yet'
@@ -93,7 +93,7 @@ export function describeStorage(view: PictureView, node: Storage): Pick<BoxPictu
   const status = isProtected
     ? 'paused until a restore'
     : `snapshot every ${formatInterval(snapshotIntervalUs)}`
-  return { backup, says: [node.up ? status : 'crashed'] }
+  return { backup, lines: [node.up ? { text: status } : { text: 'crashed', kind: 'crashed' }] }
 }
 
 function describeRestore(view: PictureView, node: Storage): BackupPicture['restore'] {

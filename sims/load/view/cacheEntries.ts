@@ -3,6 +3,7 @@
 import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
 import { nameRowKeys } from '../../../src/design/rowKeys.ts'
 import type { PartValue } from '../../../src/kit/index.ts'
+import type { EntryPicture } from '../../../src/kit/pictures/flowPicture.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import type { CacheMemory } from '../model/caching/cache.ts'
 import { entryOf, floorOf, isValid } from '../model/caching/entries.ts'
@@ -112,11 +113,15 @@ export function listStored(
   view: PictureView,
   store: number,
   shown: readonly (readonly ShownEntry[] | null)[],
-): PartValue[] {
+): EntryPicture[] {
   const node = view.nodes[store] as PictureNode<'store'>
   const { history } = view.truth.ledger
   // Rows have no color: green would vouch for a value that may have broken an invariant.
-  if (history) return listLatestRows(node, history).map(({ key, text }) => ({ text: `${key} = ${text}` }))
+  if (history)
+    return listLatestRows(node, history).map(({ key, text }) => ({
+      text: `${key} = ${text}`,
+      shortText: key,
+    }))
   const keys = shown.flatMap((entries, cache) =>
     isBackedBy(view, cache, store) ? entries!.map(({ key }) => key) : [],
   )

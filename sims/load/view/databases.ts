@@ -58,7 +58,10 @@ function describeShard(view: PictureView, shard: ShardStatus): readonly ReplicaP
     }
   })
   if (plan.manager === null) return servers
-  return [...servers, { node: plan.manager, role: 'failover manager', kind: 'manager', lag: null }]
+  return [
+    ...servers,
+    { node: plan.manager, role: 'failover manager', shortRole: 'manager', kind: 'manager', lag: null },
+  ]
 }
 
 /**

@@ -12,7 +12,7 @@ const MAX_BARS = 48
 export function logBox(
   log: NodeView<'log'>,
   view: PictureView,
-): Pick<BoxPicture, 'waiting' | 'queued' | 'says' | 'partitions' | 'warning'> {
+): Pick<BoxPicture, 'waiting' | 'queued' | 'lines' | 'partitions' | 'warning'> {
   const { groups, parts } = log.memory!
   const behind = groupLagsOf(log, view.nodes)
   const max = Math.max(0, ...behind.map(({ all }) => all))
@@ -29,10 +29,10 @@ export function logBox(
       lags.length <= MAX_BARS && { partitions: lags.map((lag, i) => ({ lag, isStalled: stalled.has(i) })) }),
     waiting: { count: max, of: null, tries: [] },
     queued: sampleLine(new Array(max).fill('request'), null),
-    says: [
-      `lag ${max}`,
-      isRebalancing ? 'rebalancing' : state,
-      ...(groups.length > 1 ? behind.map(({ box, all }) => `${box}: ${all}`) : []),
+    lines: [
+      { text: `lag ${max}` },
+      { text: isRebalancing ? 'rebalancing' : state, kind: 'detail' },
+      ...(groups.length > 1 ? behind.map(({ box, all }) => ({ text: `${box}: ${all}` })) : []),
     ],
   }
 }

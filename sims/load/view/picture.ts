@@ -9,6 +9,8 @@ import type {
   BoxSection,
   BoxShape,
   FlowPicture,
+  OutOfRotation,
+  StatusLine,
   WirePicture,
 } from '../../../src/kit/pictures/flowPicture.ts'
 import type { Glyph } from '../../../src/kit/pictures/picture.ts'
@@ -38,7 +40,7 @@ import { describeLimiter, hasOwnLimiter } from './limiterGauge.ts'
 import { logBox } from './logBox.ts'
 import { BACKLOG, type Callers, describeOccupancy, indexCallers, SATURATED_LOAD } from './occupancy.ts'
 import { queueBox } from './queueBox.ts'
-import { isOff, powerText, scalerBox } from './scalerBox.ts'
+import { describePower, isOff, scalerBox } from './scalerBox.ts'
 
 const HARM_SHOWN_US = 10_000_000
 /** Failure rates below this are not shown in the figure. */
@@ -98,13 +100,13 @@ export function picture(view: PictureView) {
   )
   const nodes = view.nodes.map((node, i): DrawnNode => {
     const [glyph, letter] = GLYPHS[node.process]!
-    const { says, cached, status } = flow.boxes[i]!
+    const { lines, cached, status } = flow.boxes[i]!
     const replica = replicas.get(node.id)
     const stale = cached?.newer && `${entries[i]![0]!.key} is stale: ${cached.newer}`
     const role = ROLES[node.process] ?? replica?.role ?? node.process
-    // The detail text normally shows the first line of `says`. If the role equals the node's id, the card shows that
+    // The detail text normally shows the first status line. If the role equals the node's id, the card shows that
     // line in place of the role, so the detail text uses the second line.
-    const usage = says[role === node.id ? 1 : 0]
+    const usage = lines[role === node.id ? 1 : 0]?.text
     const detail = stale || replica?.lag || (status === 'crashed' || node.process === 'queue' ? null : usage)
     return {
       ...PLAIN_NODE,
@@ -112,7 +114,7 @@ export function picture(view: PictureView) {
       glyph,
       letter,
       ...(role !== node.id && { role }),
-      caption: says[0] ?? '',
+      caption: lines[0]?.text ?? '',
       detail: (glyph !== 'client' && detail) || null,
     }
   })
@@ -240,30 +242,32 @@ function boxOf(
     ...(node.process === 'balancer' && { algorithms: nameAlgorithms(plan) }),
     ...(node.process === 'scaler' && { scales: scalerPlan(node).to }),
   }
-  if (isUnstarted(view, node)) return { ...common, status: 'off', says: ['not started'] }
+  if (isUnstarted(view, node)) return { ...common, status: 'off', lines: [{ text: 'not started' }] }
   if (node.process === 'backup') return { ...common, ...describeStorage(view, node) }
   if (node.memory === null)
-    return { ...common, ...(node.process !== 'users' && crashedServerParts(plan, view)), says: ['crashed'] }
+    return {
+      ...common,
+      ...(node.process !== 'users' && crashedServerParts(plan, view)),
+      lines: [{ text: 'crashed', kind: 'crashed' }],
+    }
   if (node.process === 'users') return { ...common, ...describeUsers(at, lately), ...countSent(node) }
   if (node.process === 'queue') return { ...common, ...queueBox(node, view.nodes, MAX_CELLS) }
   if (node.process === 'log') return { ...common, ...logBox(node, view) }
   if (node.process === 'scaler') return { ...common, ...scalerBox(node) }
-  if (node.process === 'failoverManager' || isKafka(node)) return { ...common, says: [] }
+  if (node.process === 'failoverManager' || isKafka(node)) return { ...common, lines: [] }
   const { memory } = node
   const { came, busyUs } = boxBetween(lately.before, lately.now, at)
   const load = plan.workers === 0 ? null : busyUs / S / lately.seconds / plan.workers
   const waiting = queuedRequestCount(memory)
-  const usage = load === null ? rate(came, lately) : `${percent(load)} busy`
+  const usage = load === null ? { text: rate(came, lately) } : describeShare(load, 'busy')
   const isStandby = memory.lease?.term === 0
   // A cache's status line has no room for both its request rate and a backlog of open calls.
   const isPiledUp = node.process === 'cache' && memory.calls.some(({ active }) => active >= BACKLOG)
   const hitRate = node.process === 'cache' ? measureHitRate(node, at, lately) : null
-  const says = [
-    ...(hitRate === null ? [] : [`${percent(hitRate)} hits`]),
-    ...(isPiledUp
-      ? []
-      : [powerText(memory) ?? (isStandby ? 'standby' : memory.lease ? `leader, ${usage}` : usage)]),
-    ...openCallsText(memory),
+  const lines = [
+    ...(hitRate === null ? [] : [describeShare(hitRate, 'hits')]),
+    ...(isPiledUp ? [] : [describePower(memory) ?? withLeaseRole(usage, memory)]),
+    ...describeOpenCalls(memory),
   ]
   return {
     ...common,
@@ -276,7 +280,7 @@ function boxOf(
     bucket: describeLimiter(node, view),
     ...describeTable(node),
     ...describeOccupancy(node, callers, view.nowUs),
-    says,
+    lines,
     load,
     perS: came / lately.seconds,
     ...(hitRate !== null && { hitRate }),
@@ -302,11 +306,11 @@ function crashedServerParts(
   }
 }
 
-function describeUsers(at: number, lately: RecentGauges): Pick<BoxPicture, 'says' | 'perS' | 'failing'> {
+function describeUsers(at: number, lately: RecentGauges): Pick<BoxPicture, 'lines' | 'perS' | 'failing'> {
   const { wanted, inTime, failed } = usersBetween(lately.before, lately.now, at)
   const share = failed / (inTime + failed)
   return {
-    says: [rate(wanted, lately)],
+    lines: [{ text: rate(wanted, lately) }],
     perS: wanted / lately.seconds,
     ...(share >= MIN_FAILING_SHARE && {
       failing: `${percent(inTime > 0 ? Math.min(share, 0.99) : share)} failing`,
@@ -331,10 +335,19 @@ function measureHitRate(
   return hits + misses === 0 ? null : hits / (hits + misses)
 }
 
-function openCallsText({ calls }: ServiceMemory): readonly string[] {
+function describeShare(share: number, noun: string): StatusLine {
+  return { text: `${percent(share)} ${noun}`, kind: 'percentage' }
+}
+
+function withLeaseRole(usage: StatusLine, { lease }: ServiceMemory): StatusLine {
+  if (!lease) return usage
+  return lease.term === 0 ? { text: 'standby' } : { ...usage, text: `leader, ${usage.text}` }
+}
+
+function describeOpenCalls({ calls }: ServiceMemory): readonly StatusLine[] {
   return calls
     .filter(({ active, detached }) => active > 0 && detached === null)
-    .map(({ active, box }) => `${active} awaiting ${box}`)
+    .map(({ active, box }) => ({ text: `${active} awaiting ${box}`, kind: 'calls' }))
 }
 
 function triesOf({ queue: { items, head } }: ServiceMemory): readonly number[] {
@@ -360,7 +373,7 @@ function wireOf(
     againPerS: again / lately.seconds,
     failedPerS: bad / lately.seconds,
     breaker: call === undefined || plan.breakAt === 0 ? null : breakerOf(call, server, plan, view.nowUs),
-    out: call === undefined ? null : outOfRotationText(call, server, view.nowUs),
+    out: call === undefined ? null : findOutOfRotation(call, server, view.nowUs),
     isOptional: plan.optional,
     ...(plan.asyncMode !== undefined && { isAsync: true }),
     ...((plan.onlyIfDown ?? 0) !== 0 && { isFallback: true }),
@@ -380,13 +393,13 @@ function breakerOf(
   return { state, says: nowUs < untilUs ? `open, probe in ${seconds(untilUs - nowUs)}` : 'open, probe due' }
 }
 
-function outOfRotationText({ servers, driver }: Call, server: number, nowUs: number): string | null {
+function findOutOfRotation({ servers, driver }: Call, server: number, nowUs: number): OutOfRotation | null {
   // A paused caller has not heard of a new server yet.
   const { isDown, isOff, outUntilUs = 0 } = servers[server] ?? {}
-  if (isOff) return 'stopped'
-  if (driver?.statuses[server] === 'silent') return 'not responding'
-  if (isDown) return 'unhealthy: failed checks'
-  return outUntilUs > nowUs ? `ejected, back in ${seconds(outUntilUs - nowUs)}` : null
+  if (isOff) return { reason: 'stopped' }
+  if (driver?.statuses[server] === 'silent') return { reason: 'silent' }
+  if (isDown) return { reason: 'unhealthy' }
+  return outUntilUs > nowUs ? { reason: 'ejected', remainingUs: outUntilUs - nowUs } : null
 }
 
 function rate(count: number, { seconds: s }: RecentGauges): string {

@@ -28,17 +28,17 @@ export function queueBox(
   queue: PictureNode<'queue'>,
   nodes: readonly NodeView[],
   maxCells: number,
-): Pick<BoxPicture, 'waiting' | 'queued' | 'says' | 'warning'> {
+): Pick<BoxPicture, 'waiting' | 'queued' | 'lines' | 'warning'> {
   const { cells } = queue.memory!
   const { dead } = queue.disk
   const redeliveries = countAwaitingRedelivery(queue, nodes)
   const ready = cells.list.filter((cell) => cell?.dueUs === 0)
   const next = ready.slice(0, maxCells)
-  const says = [
+  const counts = [
     [cells.waiting, 'waiting'],
     [redeliveries, 'to redeliver'],
     [cells.inFlight - redeliveries, 'in flight'],
-    [dead.length, 'dead letters'],
+    [dead.length, dead.length === 1 ? 'dead letter' : 'dead letters'],
   ] as const
   return {
     ...(redeliveries > cells.waiting && { warning: `${redeliveries} to redeliver` }),
@@ -50,8 +50,8 @@ export function queueBox(
       ],
       null,
     ),
-    says: says
+    lines: counts
       .filter(([count], i) => count > 0 || (i === 0 && redeliveries === 0))
-      .map(([count, what]) => `${count} ${count === 1 && what === 'dead letters' ? 'dead letter' : what}`),
+      .map(([count, what], i) => ({ text: `${count} ${what}`, ...(i > 0 && { kind: 'detail' }) })),
   }
 }

@@ -136,6 +136,8 @@ export interface ReplicaPicture {
   readonly node: string
   /** Role label: "primary", "replica", "leader", "follower", "candidate" or "failover manager". */
   readonly role: string
+  /** Used where the role is too long: "manager". */
+  readonly shortRole?: string
   readonly kind: 'leader' | 'follower' | 'manager'
   /** Replication lag, such as "70 ms behind"; null if the replica is up to date or lag does not apply. */
   readonly lag: string | null
@@ -149,6 +151,11 @@ export interface ReplicaPicture {
   readonly link?: 'stopped' | 'catch-up'
 }
 
+export interface EntryPicture extends PartValue {
+  /** Shown instead of a text that is too wide for its card. */
+  readonly shortText?: string
+}
+
 /** The contents of a database's backup storage. */
 export interface BackupPicture {
   /** A server of the database. */
@@ -157,6 +164,16 @@ export interface BackupPicture {
   readonly archive: string
   /** The restore in progress, or the result of the latest one. `progress` runs from 0 to 1. */
   readonly restore: { readonly progress: number; readonly lines: readonly string[] } | null
+}
+
+/** A short line under a node's name, such as "64% busy". */
+export interface StatusLine {
+  readonly text: string
+  /**
+   * Set on the lines that some figures treat differently: a `percentage` of the last second, the open `calls` to one
+   * component, a queue's `detail` besides its length, or a line that only repeats the node's status.
+   */
+  readonly kind?: 'percentage' | 'calls' | 'detail' | BoxPicture['status']
 }
 
 /** One node. Nodes with the same `box` belong to one component and are drawn as a group. */
@@ -204,7 +221,7 @@ export interface BoxPicture {
   /** The requests in a cache that wait for its origin. */
   readonly fetching?: RequestLine
   /** A database's versions of the keys that its caches show. */
-  readonly stored?: readonly PartValue[]
+  readonly stored?: readonly EntryPicture[]
   /** For a database with backups or after a bad delete: its row count, and why its table is unavailable. */
   readonly table?: {
     readonly rows: string
@@ -220,8 +237,8 @@ export interface BoxPicture {
     readonly says: string
     readonly note?: string
   } | null
-  /** Short status lines under the name, most important first: "64% busy", "151 awaiting db". */
-  readonly says: readonly string[]
+  /** Most important first. */
+  readonly lines: readonly StatusLine[]
   /** Requests per second that reached the server, or that users sent, over the last second. */
   readonly perS?: number
   /** A cache's share of hits over the last second. */
@@ -241,7 +258,7 @@ export interface BoxPicture {
    * version: "db has v4". Otherwise `note` may describe it: "k1 expires in 2.0 s".
    */
   readonly cached?: {
-    readonly entries: readonly PartValue[]
+    readonly entries: readonly EntryPicture[]
     readonly newer: string | null
     readonly note?: string
   }
@@ -250,6 +267,11 @@ export interface BoxPicture {
   /** For an autoscaler, the nodes that it starts and stops. */
   readonly scales?: readonly string[]
 }
+
+/** Why a caller sends no requests to a server. A `silent` server has not answered its database driver. */
+export type OutOfRotation =
+  | { readonly reason: 'stopped' | 'silent' | 'unhealthy' }
+  | { readonly reason: 'ejected'; readonly remainingUs: number }
 
 /** A connection from a calling node to its callee. */
 export interface WirePicture {
@@ -261,8 +283,8 @@ export interface WirePicture {
   /** Requests per second that failed or timed out. */
   readonly failedPerS: number
   readonly breaker: { readonly state: 'open' | 'half'; readonly says: string } | null
-  /** Why no requests are currently sent over this connection: "ejected, back in 9 s". Null if it is in use. */
-  readonly out: string | null
+  /** Null if the connection is in use. */
+  readonly out: OutOfRotation | null
   /** True if the caller can succeed even when this call fails. */
   readonly isOptional: boolean
   /** The caller does not wait: fire and forget, or change data capture. */

@@ -180,14 +180,14 @@ function pageActions(workspace: Workspace): readonly Action[] {
  * without a selection.
  */
 function needsSelection(workspace: Workspace): readonly Action[] {
-  const need = (keys: readonly string[], title: string, what: string) => {
-    const run = () => workspace.view.set({ notice: `${title.split(',')[0]}: select ${what} first` })
+  const need = (keys: readonly string[], title: string, what: string, name = title) => {
+    const run = () => workspace.view.set({ notice: `${name}: select ${what} first` })
     return action({ id: `need.${keys[0]}`, title, keys, group: 'Break', why: `select ${what} first`, run })
   }
   return [
-    need(['x'], 'Crash or restart the node, cut the link', 'a node or a link'),
+    need(['x'], 'Crash or restart the node, cut the link', 'a node or a link', 'Crash or restart the node'),
     need(['z'], 'Pause or resume the node', 'a node'),
-    need(['i'], 'Cut the node off, or heal the cut', 'a node'),
+    need(['i'], 'Cut the node off, or heal the cut', 'a node', 'Cut the node off'),
     need(['d'], 'Drop the message', 'a message'),
     need(['Shift+d'], 'Hold the message', 'a message'),
   ]

@@ -28,7 +28,7 @@ test('the wires of a group are one: rates add up, and a breaker says for how man
   const all = [
     aWire('a1', 'db', { breaker: open }),
     aWire('a2', 'db'),
-    aWire('a3', 'db', { out: 'taken out' }),
+    aWire('a3', 'db', { out: { reason: 'unhealthy' } }),
   ]
   expect(combineWires(all)).toMatchObject({
     perS: 600,

@@ -19,7 +19,7 @@ export function aBox(node: string, more: Partial<BoxPicture> = {}): BoxPicture {
     waiting: { count: 3, of: 100, tries: [1, 2, 1] },
     sections: ['work'],
     bucket: null,
-    says: ['64% busy'],
+    lines: [{ text: '64% busy', kind: 'percentage' }],
     load: 0.64,
     ...more,
   }

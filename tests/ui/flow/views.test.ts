@@ -1,12 +1,13 @@
 // What servers and routes show at one moment.
 
 import { expect, test } from 'vitest'
-import type { FlowPicture } from '../../../src/kit/pictures/flowPicture.ts'
+import type { FlowPicture, StatusLine } from '../../../src/kit/pictures/flowPicture.ts'
 import { listLinks } from '../../../src/ui/base/selectable.ts'
 import { buildGraph } from '../../../src/ui/figures/flow/graph.ts'
 import {
   describeRoute,
   describeServer,
+  describeStatus,
   labelRoute,
   listGroupLines,
   listServerLines,
@@ -23,6 +24,7 @@ function draw(flow: FlowPicture, cluster: Partial<Parameters<typeof buildViews>[
   return { layout, ...buildViews(layout, flow, { nodes: [], links: [], walls: [], ...cluster }) }
 }
 
+const EJECTED = { reason: 'ejected', remainingUs: 9_000_000 } as const
 const PAIR = aFlow(['users'], ['db'])
 const linesOfDb = (more: Parameters<typeof aBox>[1], wires = PAIR.wires) =>
   listServerLines(draw({ ...PAIR, wires, boxes: [PAIR.boxes[0]!, aBox('db', more)] }).servers.get('db')!)
@@ -33,9 +35,16 @@ test('a server says first why it is idle, then how busy it is', () => {
     '64% busy, 1,600 waiting',
     'queue full',
   ])
-  expect(linesOfDb({}, [aWire('users', 'db', { out: 'ejected, back in 9 s' })])[0]).toBe(
-    'ejected, back in 9 s',
-  )
+  expect(linesOfDb({}, [aWire('users', 'db', { out: EJECTED })])[0]).toBe('ejected, back in 9.0 s')
+})
+
+test('a card treats a line by its kind, whatever its text', () => {
+  const statusOf = (...lines: StatusLine[]) =>
+    describeStatus(draw({ ...PAIR, boxes: [PAIR.boxes[0]!, aBox('db', { lines })] }).servers.get('db')!)
+  const calls = { text: 'B', kind: 'calls' } as const
+  expect(statusOf({ text: 'A', kind: 'percentage' }, calls)).toBe('A (last 1 s), B')
+  expect(statusOf({ text: '5% busy' }, { text: '2 awaiting db' })).toBe('5% busy')
+  expect(statusOf(calls)).toBe('B')
 })
 
 test('a group sums up its servers', () => {
@@ -44,7 +53,7 @@ test('a group sums up its servers', () => {
     const { layout, servers } = draw({ ...flow, ...changed })
     return listGroupLines(layout.components[1]!, [...servers.values()].slice(1))
   }
-  const wires = [aWire('users', 'api1', { out: 'ejected, back in 9 s' })]
+  const wires = [aWire('users', 'api1', { out: EJECTED })]
   const boxes = flow.boxes.with(2, aBox('api2', { status: 'crashed', load: null }))
   expect(linesOf({ wires, boxes })).toEqual(['64% busy, 9 waiting', '1 ejected, 1 crashed'])
   const measuring = (...figures) => ({

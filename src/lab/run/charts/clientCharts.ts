@@ -43,7 +43,7 @@ export function clientCharts(history: readonly Operation[], untilUs: number): Ti
     title: 'latency',
     unit: 'us',
     lines: [
-      line('half', 'p50', 'plain', ({ waitsUs }) => percentile(waitsUs, 0.5)),
+      line('p50', 'p50', 'plain', ({ waitsUs }) => percentile(waitsUs, 0.5)),
       line('longest', 'max', 'strong', ({ waitsUs }) => percentile(waitsUs, 1)),
     ],
     goal: null,

@@ -102,7 +102,10 @@ export function frameOf(source: FrameSource): Frame {
     flow: picture.flow
       ? {
           ...withDistance(
-            { ...picture.flow, boxes: picture.flow.boxes.map((box) => withLabeledStatus(box, source)) },
+            {
+              ...picture.flow,
+              boxes: picture.flow.boxes.map((box) => ({ ...box, lines: applyLabels(source, box.lines) })),
+            },
             source.scenario,
           ),
           loads: designsOf(sim)?.measureLoads(world.nodes, designOf(source.scenario)?.slice ?? 1) ?? [],
@@ -226,10 +229,6 @@ function withLabels(cluster: ClusterPicture, { topology }: Scenario): ClusterPic
     return label === undefined ? node : { ...node, label }
   })
   return { ...cluster, nodes }
-}
-
-function withLabeledStatus<Box extends { readonly says?: unknown }>(box: Box, source: FrameSource): Box {
-  return box.says ? { ...box, says: applyLabels(source, box.says) } : box
 }
 
 function metricsAt(

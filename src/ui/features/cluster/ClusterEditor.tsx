@@ -39,9 +39,9 @@ export function ClusterTools() {
   useStopWhenPlaying()
   return (
     <fieldset className="cluster-tools" aria-label="Edit the cluster">
-      {addActions(workspace).map(({ id, title, run }) => (
+      {addActions(workspace).map(({ id, title, noun, run }) => (
         <button key={id} type="button" className="btn" aria-label={title} onClick={run}>
-          <Plus size={16} aria-hidden /> {title.slice('Add '.length)}
+          <Plus size={16} aria-hidden /> {noun}
         </button>
       ))}
       <ActionsButton label="Presets" actions={() => presetActions(workspace)}>

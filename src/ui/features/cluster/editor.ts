@@ -79,18 +79,17 @@ export async function finishEditing(workspace: Workspace): Promise<void> {
   startSandbox(workspace)
 }
 
-export function addActions(workspace: Workspace): readonly Action[] {
+export function addActions(workspace: Workspace): readonly (Action & { readonly noun: string })[] {
   const { kinds } = sketchOf(workspace).kit
   const keys = new Map([
     [kinds[0], 'n'],
     [kinds.find(({ isClient }) => isClient), 'c'],
   ])
-  return kinds.map((kind) =>
-    make(`Add ${kind.title.toLowerCase()}`, () => addNode(workspace, kind), {
-      also: 'node',
-      keys: keys.has(kind) ? [keys.get(kind)!] : [],
-    }),
-  )
+  return kinds.map((kind) => {
+    const noun = kind.title.toLowerCase()
+    const more = { also: 'node', keys: keys.has(kind) ? [keys.get(kind)!] : [] }
+    return { ...make(`Add ${noun}`, () => addNode(workspace, kind), more), noun }
+  })
 }
 
 export function presetActions(workspace: Workspace): readonly Action[] {

@@ -1,8 +1,8 @@
 // The event at the playhead: why it happened, and what it changed.
 
 import { useState } from 'react'
+import { milliseconds } from '../../../kit/system/words.ts'
 import type { FeedLine, FieldChange } from '../../../lab/run/frame.ts'
-import { formatSimTime } from '../../base/format.ts'
 import { useChain } from '../../state/hooks/useChain.ts'
 import { useLab, useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { formatField, nameField } from './stateFields.ts'
@@ -50,7 +50,7 @@ function groupIdenticalChanges(changes: readonly FieldChange[]) {
     const key = JSON.stringify([node, owner, before, after])
     const found = groups.get(key)
     const isNested = owner.includes('.')
-    if (found !== undefined && isNested) found.name += `, ${nameField(path).split(' ').at(-1)}`
+    if (found !== undefined && isNested) found.name += `, ${nameField(path.slice(owner.length + 1))}`
     else
       groups.set(isNested ? key : `${node} ${path}`, {
         name: `${node} ${nameField(path)}`,
@@ -148,7 +148,7 @@ function Link({ line, isHere, isTold, isDetailed, onGo }: LinkProps) {
           {line.text}
         </button>
       )}
-      <time className="data">{formatSimTime(line.atUs).replace(' ms', '')}</time>
+      <time className="data">{milliseconds(line.atUs)}</time>
       {isTold && (line.also.length > 0 || (isDetailed && line.rule !== null)) && (
         <p className="soft">
           {line.also.map((sentence) => (

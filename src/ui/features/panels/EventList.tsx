@@ -2,8 +2,8 @@
 // exposed through ARIA. Focus stays on the list itself, so focus is never lost during scrolling.
 
 import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { milliseconds } from '../../../kit/system/words.ts'
 import type { FeedLine } from '../../../lab/run/frame.ts'
-import { formatSimTime } from '../../base/format.ts'
 import { lineAfterKey, rowsInView } from './eventRows.ts'
 
 const ROW_HEIGHT_PX = matchMedia('(pointer: coarse)').matches ? 44 : 30
@@ -130,9 +130,7 @@ function Row({ i, topPx, isActive, list }: RowProps) {
       >
         why
       </span>
-      <time className="data muted">
-        {line === undefined ? '' : formatSimTime(line.atUs).replace(' ms', '')}
-      </time>
+      <time className="data muted">{line === undefined ? '' : milliseconds(line.atUs)}</time>
     </div>
   )
 }

@@ -3,10 +3,15 @@
 
 import { type ReactNode, useState } from 'react'
 import { fairShares, maxOverMean, type RingModel } from '../../figures/ring/model.ts'
-import { groupedNumberText, loadRatioText, percent, signedNumberText } from '../../figures/ring/numbers.ts'
+import {
+  bytesProgressText,
+  groupedNumberText,
+  loadRatioText,
+  percent,
+  signedNumberText,
+} from '../../figures/ring/numbers.ts'
 import { placeText } from '../../figures/ring/ringItems.ts'
 import { useView, useWorkspace } from '../../state/workspace.ts'
-import { placementFiguresOf } from './PlacementNumbers.tsx'
 
 interface Props {
   readonly here: RingModel
@@ -88,7 +93,12 @@ function summaryOf(model: RingModel): ReadonlyMap<string, string> {
     ['share of keys reassigned', moved === null ? 'none' : percent(moved)],
     ['minimum to rebalance', ideal === null ? 'none' : percent(ideal)],
     ['replicas created for it', `${groupedNumberText(totals.made)} of ${groupedNumberText(totals.copies)}`],
-    ['bytes moved', placementFiguresOf(model).find(([title]) => title === 'bytes moved')?.[1] ?? 'none'],
+    [
+      'bytes moved',
+      change === null || totals.bytes === null
+        ? 'none'
+        : bytesProgressText(totals.bytes.made, totals.bytes.all),
+    ],
     ['keys still moving', isMoving ? 'yes' : 'no'],
     ['max keys / fair share', fullest(maxOverMean(picture, 'keys'))],
     ['max recent requests / fair share', fullest(maxOverMean(picture, 'load'))],

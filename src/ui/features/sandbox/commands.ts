@@ -15,6 +15,8 @@ export interface Choice {
   /** Replaces the title before a server's name. */
   readonly verb?: string
   readonly tool?: 'crash' | 'slow'
+  /** Set if the entry ends a fault. */
+  readonly isRepair?: true
   readonly does: { readonly commands: readonly Command[] } | { readonly edit: SandboxEdit }
 }
 
@@ -38,7 +40,11 @@ function choice(title: string, command: Command, tool?: Choice['tool']): Choice 
 
 function heal(title: string, faults: readonly string[], tool?: Choice['tool']): Choice | null {
   const commands = faults.map((fault): Command => ({ kind: 'heal', fault }))
-  return commands.length === 0 ? null : { title, does: { commands }, ...(tool && { tool }) }
+  return commands.length === 0 ? null : { title, does: { commands }, isRepair: true, ...(tool && { tool }) }
+}
+
+function restart(node: string): Choice {
+  return { ...choice('Restart', { kind: 'restart', node }, 'crash'), isRepair: true }
 }
 
 export function findFaults(
@@ -86,7 +92,7 @@ export function mergeChoices(
   const entries = servers.flatMap(({ name, choices }) =>
     choices.flatMap((each) => (each.tool ? { name, ...each } : [])),
   )
-  return [...group(entries, ({ title }) => title).values()].flatMap((same) => {
+  return [...group(entries, ({ tool, isRepair }) => `${tool} ${isRepair}`).values()].flatMap((same) => {
     const { title, verb = title, tool } = same[0]!
     const commands = same.flatMap(({ does }) => ('commands' in does ? does.commands : []))
     const who = same.length === servers.length ? `all ${same.length}` : `${same.length} servers`
@@ -107,8 +113,7 @@ const SYSTEM_SLOW = 'slower'
  */
 function clientFaults(scene: Scene, node: string): Choice[] {
   const { database } = scene.frame
-  if (nodeOf(scene.frame, node)?.status === 'crashed')
-    return [choice('Restart', { kind: 'restart', node }, 'crash')]
+  if (nodeOf(scene.frame, node)?.status === 'crashed') return [restart(node)]
   if (database === undefined) return isolationChoices(scene, node)
   const slow = linkChoices(scene, { kind: 'link', a: node, b: database.node }).filter(
     ({ tool }) => tool === 'slow',
@@ -118,7 +123,7 @@ function clientFaults(scene: Scene, node: string): Choice[] {
 
 function serverFaults(scene: Scene, node: string, items: readonly MenuItem[]): Choice[] {
   const status = nodeOf(scene.frame, node)?.status
-  if (status === 'crashed') return [choice('Restart', { kind: 'restart', node }, 'crash')]
+  if (status === 'crashed') return [restart(node)]
   const isSlowing = (command: Command) =>
     (command.kind === 'slow' || (command.kind === 'degrade' && SYSTEM_SLOW in command.plan)) &&
     command.node === node
@@ -148,23 +153,26 @@ function serverFaults(scene: Scene, node: string, items: readonly MenuItem[]): C
 function oneWayCuts({ frame }: Scene, node: string): Choice[] {
   const cuts = [
     {
-      title: 'Block incoming messages',
+      direction: 'incoming',
       name: `${node} hears nothing`,
       links: linksBetween(frame, [node], 'in'),
     },
     {
-      title: 'Block outgoing messages',
+      direction: 'outgoing',
       name: `${node} not heard`,
       links: linksBetween(frame, [node], 'out'),
     },
   ]
-  return cuts.flatMap(({ title, name, links }) => {
+  return cuts.flatMap(({ direction, name, links }) => {
     const faults = frame.cluster.walls.filter((wall) => wall.isOneWay && String(wall.links) === String(links))
     const healing = heal(
-      title.replace('Block', 'Unblock'),
+      `Unblock ${direction} messages`,
       faults.map(({ fault }) => fault),
     )
-    return healing ?? (areCut(frame, links) ? [] : choice(title, { kind: 'cut', name, links }))
+    return (
+      healing ??
+      (areCut(frame, links) ? [] : choice(`Block ${direction} messages`, { kind: 'cut', name, links }))
+    )
   })
 }
 

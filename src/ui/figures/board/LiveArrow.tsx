@@ -47,11 +47,11 @@ export function LiveArrow({ arrow, status, color, isDimmed = false }: Props) {
   const rate = overloadPerS === null ? '' : `${formatCount(overloadPerS)}/s`
   // While its breaker is not closed, an arrow says so instead of listing its policies.
   const label = isDimmed || breaker ? null : arrow.label
-  const note = [breaker && `breaker ${BREAKER_STATES[breaker]}`, fault || rate].filter(Boolean).join('\n')
-  const placed = useMemo(
-    () => (note ? placeNote({ ...arrow, label }, note.split('\n')) : null),
-    [arrow, label, note],
-  )
+  const news = fault || rate
+  const placed = useMemo(() => {
+    const lines = [breaker ? `breaker ${BREAKER_STATES[breaker]}` : '', news].filter(Boolean)
+    return lines.length > 0 ? placeNote({ ...arrow, label }, lines) : null
+  }, [arrow, label, breaker, news])
   return (
     <>
       <path d={pathOf(...way.points)} className="flow-hit" />

@@ -23,7 +23,7 @@ const IDLE: CardStatus = {
   alarm: null,
   queued: 0,
   behind: 0,
-  backlog: undefined,
+  queueDetail: undefined,
   isOverloaded: false,
   badges: [],
 }
@@ -74,13 +74,13 @@ export function LiveCard({ card, status = IDLE, p99Us, children, ...attributes }
 
 function chooseLine(
   { kind, noun, isLarge }: Card,
-  { load, alarm, queued, behind, backlog, isOverloaded }: CardStatus,
+  { load, alarm, queued, behind, queueDetail, isOverloaded }: CardStatus,
   p99Us?: number,
 ) {
   const queue = behind > 0 ? `${formatCount(behind)} behind` : `${formatCount(queued)} queued`
   if (alarm !== null || isOverloaded) return { text: alarm ?? queue, isWarning: true }
   // Jobs that wait out their visibility timeout are a backlog too.
-  if (backlog && (isLarge || queued === 0)) return { text: backlog, isWarning: false }
+  if (queueDetail && (isLarge || queued === 0)) return { text: queueDetail, isWarning: false }
   if (!isLarge) return { text: load || noun, isWarning: false }
   // A queue's headline is its length.
   if (queued >= MIN_SHOWN_QUEUE && kind !== 'queue' && kind !== 'log')

@@ -16,7 +16,7 @@ export interface CardStatus {
   /** The jobs that wait for a consumer that cannot keep up. */
   readonly behind: number
   /** A queue's second count, such as "37 in flight". */
-  readonly backlog: string | undefined
+  readonly queueDetail: string | undefined
   readonly isOverloaded: boolean
   /** Faults other than a crash, such as "five times slower". */
   readonly badges: readonly string[]
@@ -47,7 +47,7 @@ export function readBoard(flow: FlowPicture, cluster: ClusterPicture): LiveBoard
       alarm: findAlarm(views, database),
       queued: sum(views, ({ box }) => box.waiting?.count),
       behind: sum(views, ({ box }) => box.backlog?.count),
-      backlog: views.find(({ box }) => box.shape === 'queue')?.box.says[1],
+      queueDetail: views.flatMap(({ box }) => box.lines).find(({ kind }) => kind === 'detail')?.text,
       isOverloaded: views.some(({ box }) => box.isOverloaded),
       badges: [...new Set(views.flatMap(({ badges }) => badges))],
     }

@@ -12,11 +12,11 @@ const CHARTS: Readonly<Record<StepChart, { readonly ids: readonly string[]; read
   lag: { ids: ['lag'], title: 'Lag' },
 }
 
-/** Lessons use these names in place of terms that they have not introduced. */
+/** Lessons use these names, by line id, in place of terms that they have not introduced. */
 const LINE_TITLES: Readonly<Record<string, string>> = {
-  offered: 'new',
-  goodput: 'succeeded',
-  errors: 'failed',
+  wanted: 'new',
+  inTime: 'succeeded',
+  failed: 'failed',
   p50: 'median',
   p99: 'p99 (slowest 1%)',
 }
@@ -27,7 +27,7 @@ export function selectChart({ charts }: TimeCharts, name: StepChart): TimeChart 
   const sources = charts.filter(({ id }) => ids.includes(id))
   const [main] = sources
   if (main === undefined) return null
-  const rename = (line: TimeLine) => (name === 'queue' ? main.title : (LINE_TITLES[line.title] ?? line.title))
+  const rename = (line: TimeLine) => (name === 'queue' ? main.title : (LINE_TITLES[line.id] ?? line.title))
   const lines = sources
     .flatMap((chart) => chart.lines)
     .filter(({ style, values }) => style === 'strong' || values.some(Boolean))

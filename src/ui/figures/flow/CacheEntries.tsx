@@ -30,8 +30,6 @@ export function CacheEntries({
     note,
   } = all.find((each) => each.newer !== null) ?? all[0] ?? {}
   const measurePx = (text: string) => (dataWidth(text, FONT_PX) + CHIP_EXTRA_PX) * (isLarge ? LARGE_SCALE : 1)
-  // A row that is too wide for its card keeps only its name.
-  const shorten = (text: string) => (measurePx(text) > widthPx ? text.split(' = ')[0] : text)
   let usedPx = 0
   const fitting = entries.filter(({ text }, i) => {
     usedPx += measurePx(text)
@@ -45,9 +43,9 @@ export function CacheEntries({
         {isEmpty && (
           <span className="flow-line">{['empty', boxes[0]?.cached?.note].filter(Boolean).join(', ')}</span>
         )}
-        {fitting.map(({ text, ...marks }) => (
+        {fitting.map(({ text, shortText = text, ...marks }) => (
           <span key={text} className="card-value" {...marksOf(marks)}>
-            {shorten(text)}
+            {measurePx(text) > widthPx ? shortText : text}
           </span>
         ))}
         {!isLarge && newer !== null && <span className="flow-line flow-warning">{newer}</span>}

@@ -101,7 +101,7 @@ function hasBacklog({ isOverloaded, waiting }: BoxPicture): boolean {
 }
 
 function Replica({ component, replica, region }: Props & { replica: ReplicaPicture; region: string | null }) {
-  const { node, role, kind, lag, isStale } = replica
+  const { node, role, shortRole = role, kind, lag, isStale } = replica
   const { components, servers } = useScene()
   const box = servers.get(node)?.box
   const duty = isStale ? 'stale' : role
@@ -113,7 +113,6 @@ function Replica({ component, replica, region }: Props & { replica: ReplicaPictu
     typeof box?.load === 'number' && box.status === 'up' ? `${Math.round(box.load * 100)}% busy` : ''
   const hasRegions = components.some((each) => each.servers.some((server) => server.region !== null))
   const where = hasRegions ? describeRegion(region) : null
-  const noun = kind === 'manager' ? role.split(' ').at(-1)! : role
   const spread = findRegion(component) === null && region
   return (
     <Server
@@ -123,7 +122,7 @@ function Replica({ component, replica, region }: Props & { replica: ReplicaPictu
       duty={[role, isStale && 'stale', where, lag, replica.duty].filter(Boolean).join(', ')}
       title={[node, where].filter(Boolean).join(' ')}
     >
-      <b>{noun[0]!.toUpperCase()}</b>
+      <b>{shortRole[0]!.toUpperCase()}</b>
       {component.form === 'ring' && !!box?.queued?.count && <Tray line={box.queued} width={56} height={11} />}
       {component.form === 'ring' && kind !== 'manager' && (
         <span className="flow-caption" data-stale={isStale} data-offline={box?.table?.warning ?? undefined}>
@@ -137,7 +136,7 @@ function Replica({ component, replica, region }: Props & { replica: ReplicaPictu
         </span>
       )}
       {component.form === 'ring' && kind === 'manager' && (
-        <span className="flow-caption flow-line">{`${noun} ${where ?? ''}`}</span>
+        <span className="flow-caption flow-line">{`${shortRole} ${where ?? ''}`}</span>
       )}
     </Server>
   )

@@ -1,7 +1,13 @@
 // Builds the text for servers, groups and routes, both on screen and for screen readers.
 
 import { mean, sum } from 'd3-array'
-import type { BoxPicture, FlowDatabase, RequestLine } from '../../../kit/pictures/flowPicture.ts'
+import type {
+  BoxPicture,
+  FlowDatabase,
+  OutOfRotation,
+  RequestLine,
+  StatusLine,
+} from '../../../kit/pictures/flowPicture.ts'
 import { withCommas } from '../shared/time.ts'
 import type { FlowComponent } from './graph.ts'
 import type { Route } from './routes.ts'
@@ -42,15 +48,31 @@ export function findHarm(views: readonly (ServerView | undefined)[]): string | u
     ?.box.warning
 }
 
+const OUT_STATES: Readonly<Record<OutOfRotation['reason'], string>> = {
+  stopped: 'stopped',
+  silent: 'not responding',
+  unhealthy: 'unhealthy',
+  ejected: 'ejected',
+}
+
+function describeOut(out: OutOfRotation): string {
+  const state = OUT_STATES[out.reason]
+  if (out.reason === 'ejected') return `${state}, back in ${(out.remainingUs / 1e6).toFixed(1)} s`
+  return out.reason === 'unhealthy' ? `${state}: failed checks` : state
+}
+
+function joinLines(lines: readonly StatusLine[]): string {
+  return lines.map(({ text }) => text).join(', ')
+}
+
 /** The status line of a card. It leaves out what the card's sections show, and names the window of a percentage. */
 export function describeStatus(view: ServerView): string {
-  const { says, sections, shape } = view.box
-  if (shape === 'queue' && view.box.status === 'up') return says.join(', ')
-  const [line = ''] = listServerLines({ ...view, box: { ...view.box, waiting: null } })
+  const { lines, sections, shape, status } = view.box
+  if (shape === 'queue' && status === 'up') return joinLines(lines)
+  const [top = { text: '' }] = rankLines({ ...view, box: { ...view.box, waiting: null } })
   const isShown = sections.includes('threads') || sections.includes('fetching')
-  const calls = isShown ? [] : says.filter((text) => text !== line && text.includes(' awaiting '))
-  if (!/% (busy|hits)$/.test(line)) return [line, ...calls].join(', ')
-  return [`${line} (last 1 s)`, ...calls].join(', ')
+  const calls = isShown ? [] : lines.filter((line) => line.kind === 'calls' && line !== top)
+  return joinLines([top.kind === 'percentage' ? { text: `${top.text} (last 1 s)` } : top, ...calls])
 }
 
 /** The one line of a server that is drawn as a row. */
@@ -62,21 +84,26 @@ export function describeRow(view: ServerView): string {
 }
 
 /** Returns a server's status lines, most important first, because small servers show only one. */
-export function listServerLines({ box, out, breaker }: ServerView): string[] {
-  const { status, says, waiting, bucket, shape } = box
-  if (status !== 'up') return [status === 'off' ? says[0]! : status]
-  if (box.sent !== undefined) return [`${box.sent} sent`]
-  const [first, ...others] = says
+export function listServerLines(view: ServerView): string[] {
+  return rankLines(view).map(({ text }) => text)
+}
+
+function rankLines({ box, out, breaker }: ServerView): StatusLine[] {
+  const { status, lines, waiting, bucket, shape, table } = box
+  if (status !== 'up') return [status === 'off' ? lines[0]! : { text: status }]
+  if (box.sent !== undefined) return [{ text: `${box.sent} sent` }]
+  const [first, ...others] = lines
   const queued = shape === 'queue' ? 0 : (waiting?.count ?? 0)
+  const tableState = table?.warning ? { text: table.warning } : first
   return [
-    out,
+    out && describeOut(out),
     breaker,
-    box.table && `${box.table.rows}, ${box.table.warning ?? first}`,
+    table && { ...tableState, text: `${table.rows}, ${tableState?.text}` },
     !box.sections.includes('limiter') && bucket?.says,
-    queued > 0 ? `${first}, ${withCommas(queued)} waiting` : !box.table && first,
+    queued > 0 ? `${first?.text}, ${withCommas(queued)} waiting` : !table && first,
     queued > 0 && queued === waiting?.of && 'queue full',
-    !box.threads && others.join(', '),
-  ].filter((line): line is string => Boolean(line))
+    !box.threads && joinLines(others),
+  ].flatMap((line) => (!line ? [] : typeof line === 'string' ? { text: line } : line))
 }
 
 /**
@@ -91,7 +118,7 @@ export function listGroupLines(
   const figures = [describeLoad(views), waiting > 0 && `${withCommas(waiting)} waiting`]
   const states = views.flatMap(({ box, out, breaker }) =>
     box.status === 'up'
-      ? (out?.split(/[,:]/)[0] ??
+      ? ((out && OUT_STATES[out.reason]) ??
         box.table?.warning ??
         (box.isStandby ? 'on standby' : breaker === null ? [] : 'behind a breaker'))
       : box.status,
@@ -109,8 +136,8 @@ export function findAlarm(views: readonly ServerView[], database: FlowDatabase |
     (boxes.length === 1 ? down[0] : tally(down)) ||
     boxes.find(({ failing }) => failing)?.failing ||
     tally(
-      views.flatMap(
-        ({ box, out }) => (box.status === 'up' && out !== 'stopped' && out?.split(/[,:]/)[0]) || [],
+      views.flatMap(({ box, out }) =>
+        box.status === 'up' && out && out.reason !== 'stopped' ? OUT_STATES[out.reason] : [],
       ),
     ) ||
     (!database?.isRoutine && database?.warning) ||
@@ -135,7 +162,7 @@ export function describeLoad(views: readonly ServerView[]): string {
     return `${percent(boxes[0]!.shape === 'store' ? Math.max(...loads) : mean(loads)!)} busy`
   if (boxes[0]?.sent !== undefined) return `${boxes[0].sent} sent`
   const rates = boxes.flatMap(({ perS }) => perS ?? [])
-  return rates.length > 0 ? `${formatCount(sum(rates))} req/s` : (boxes[0]?.says[0] ?? '')
+  return rates.length > 0 ? `${formatCount(sum(rates))} req/s` : (boxes[0]?.lines[0]?.text ?? '')
 }
 
 function tally(words: readonly string[]): string {
@@ -146,12 +173,12 @@ function tally(words: readonly string[]): string {
 
 /** Describes a server for screen readers, e.g. "db, store, 100% busy, 1 of 1 workers busy, 600 waiting, slow". */
 export function describeServer({ box, badges, out }: ServerView, role?: string): string {
-  const { node, shape, status, says, workers, waiting, bucket, cached } = box
+  const { node, shape, status, lines, workers, waiting, bucket, cached } = box
   return [
     node,
     role ?? shape,
-    status !== 'up' && !says.includes(status) && status,
-    ...says,
+    status !== 'up' && !lines.some(({ kind }) => kind === status) && status,
+    joinLines(lines),
     box.failing,
     box.warning,
     box.table?.rows,
@@ -165,7 +192,7 @@ export function describeServer({ box, badges, out }: ServerView, role?: string):
     box.queued?.abandoned && `${withCommas(box.queued.abandoned)} timed out`,
     box.threads && `${box.threads.used} of ${box.threads.of} threads in use`,
     cached?.newer && `${cached.entries[0]!.text} is stale, ${cached.newer}`,
-    out,
+    out && describeOut(out),
     ...badges,
   ]
     .filter(Boolean)
@@ -194,7 +221,7 @@ export function describeRoute(route: Route, { sum, cut, partly, disturbed }: Rou
     sum.againPerS >= 0.5 && `${formatCount(sum.againPerS)} retries`,
     sum.failedPerS >= 0.5 && `${formatCount(sum.failedPerS)} failures`,
     sum.breaker && `breaker ${sum.breaker.says}`,
-    sum.out,
+    sum.out && describeOut(sum.out),
     sum.isOptional && 'optional',
     cut !== 'none' && (partly ?? 'cut'),
     disturbed,

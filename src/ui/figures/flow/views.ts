@@ -12,8 +12,8 @@ export interface ServerView {
   readonly box: BoxPicture
   /** Faults other than the server's status, e.g. "five times slower" or "cut off". */
   readonly badges: readonly string[]
-  /** Why callers are not sending to this server, e.g. "ejected, back in 9 s". Null if the server is in use. */
-  readonly out: string | null
+  /** Null if any caller sends to this server. */
+  readonly out: WirePicture['out']
   /** The state of the circuit breakers in front of this server, or null if they are closed. */
   readonly breaker: string | null
   readonly retriesPerS: number

@@ -7,20 +7,21 @@ export function percent(share: number): string {
   return `${(share * 100).toFixed(1)} %`
 }
 
+function chooseByteUnit(bytes: number): { readonly name: string; readonly size: number } {
+  if (bytes < 1_000) return { name: 'B', size: 1 }
+  return bytes < 1_000_000 ? { name: 'kB', size: 1_000 } : { name: 'MB', size: 1_000_000 }
+}
+
 /** Formats a size, e.g. "240 kB" or "1.2 MB". */
 export function bytesText(bytes: number): string {
-  if (bytes < 1_000) return `${bytes} B`
-  if (bytes < 1_000_000) return `${withCommas(Math.round(bytes / 100) / 10)} kB`
-  return `${withCommas(Math.round(bytes / 100_000) / 10)} MB`
+  return bytesProgressText(bytes, bytes)
 }
 
 /** Formats progress, e.g. "60 of 250 kB", or just "250 kB" when complete. */
 export function bytesProgressText(bytes: number, of: number): string {
-  const all = bytesText(of)
-  if (bytes === of) return all
-  const [, unit = ''] = all.split(' ')
-  const units: Readonly<Record<string, number>> = { B: 1, kB: 1_000, MB: 1_000_000 }
-  return `${withCommas(Math.round((10 * bytes) / units[unit]!) / 10)} of ${all}`
+  const { name, size } = chooseByteUnit(of)
+  const format = (amount: number) => withCommas(Math.round((10 * amount) / size) / 10)
+  return `${bytes === of ? '' : `${format(bytes)} of `}${format(of)} ${name}`
 }
 
 /** Formats a multiple of the fair share, e.g. "1.23". */

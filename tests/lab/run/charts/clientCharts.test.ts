@@ -28,9 +28,9 @@ it('counts who was answered and who was not, and how long all have waited until 
       charts.flatMap(({ lines }) => lines.map(({ id, values }) => [id, values[us / everyUs - 1]])),
     )
   expect(everyUs).toBe(1000)
-  expect(at(10_000)).toEqual({ ok: 100, failed: 0, half: 10_000, longest: 10_000 })
-  expect(at(30_000)).toEqual({ ok: 0, failed: 0, half: null, longest: null })
-  expect(at(70_000)).toEqual({ ok: 0, failed: 100, half: 10_000, longest: 10_000 })
+  expect(at(10_000)).toEqual({ ok: 100, failed: 0, p50: 10_000, longest: 10_000 })
+  expect(at(30_000)).toEqual({ ok: 0, failed: 0, p50: null, longest: null })
+  expect(at(70_000)).toEqual({ ok: 0, failed: 100, p50: 10_000, longest: 10_000 })
   expect(at(120_000)).toMatchObject({ ok: 0, failed: 0, longest: 60_000 })
 })
 

@@ -28,7 +28,7 @@ test('the chart has the share of hits of the last second, the picture that of ea
     truth: world.truth,
   } as never
   const { flow } = picture(view)
-  expect(flow.boxes.find(({ node }) => node === 'cache1')?.says[0]).toBe(
+  expect(flow.boxes.find(({ node }) => node === 'cache1')?.lines[0]?.text).toBe(
     `${Math.round((100 * hits) / (hits + misses))}% hits`,
   )
 })

@@ -94,5 +94,5 @@ test('a stored row is not colored as if it were known to be right', () => {
   const text =
     'api: service; db: store; flow x from users [action=buy] { users -> api -> db.increment [by=-1] }'
   const [row] = playDesign(text, '2000').state.frame.flow!.boxes.flatMap(({ stored }) => stored ?? [])
-  expect(row).toEqual({ text: expect.stringContaining('stock') })
+  expect(row).toEqual({ text: expect.stringContaining('stock'), shortText: 'stock:item1' })
 })
