@@ -60,3 +60,4 @@ export type Scenario = kit.Scenario<System>
 export type Ending = NonNullable<Scenario['ending']>
 export type Story = kit.Story<System>
 export type Beat = kit.Beat<System>
+export type Claim = kit.Claim<System>

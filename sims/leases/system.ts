@@ -48,5 +48,6 @@ export type PictureView = kit.PictureView<LeasesSystem>
 export type Scenario = kit.Scenario<LeasesSystem>
 export type Story = kit.Story<LeasesSystem>
 export type Beat = kit.Beat<LeasesSystem>
+export type Claim = kit.Claim<LeasesSystem>
 export type Practice = kit.Practice<LeasesSystem>
 export type StoryNote<Code extends NoteCode = NoteCode> = kit.StoryNote<LeasesSystem, Code>

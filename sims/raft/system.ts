@@ -2,7 +2,6 @@
 
 import type { Target as TargetOf } from '../../src/kit/chaos/faultPlan.ts'
 import type * as kit from '../../src/kit/index.ts'
-import type { Claim as ClaimOf } from '../../src/kit/story/scenario.ts'
 import type { invariants } from './guarantees.ts'
 import type { Truth } from './observer/truth.ts'
 import type { ClientMemory } from './protocol/client.ts'
@@ -70,7 +69,7 @@ export type Scenario = kit.Scenario<RaftSystem>
 export type Story = kit.Story<RaftSystem>
 export type TradeoffRow = kit.TradeoffRow<Story>
 export type Beat = kit.Beat<RaftSystem>
-export type Claim = ClaimOf<RaftSystem>
+export type Claim = kit.Claim<RaftSystem>
 export type Practice = kit.Practice<RaftSystem>
 export type GoalPart = kit.GoalPart<RaftSystem>
 export type StoryNote<Code extends NoteCode = NoteCode> = kit.StoryNote<RaftSystem, Code>

@@ -5,7 +5,7 @@ import * as kit from '../../src/kit/index.ts'
 import type { System } from './system.ts'
 
 const stored = (story: kit.Story<System>) => story.first('stored', ({ fields }) => fields.value === 7)
-const answered = (story: kit.Story<System>) => story.first('answered', kit.by('c1'))
+export const answered = (story: kit.Story<System>) => story.first('answered', kit.by('c1'))
 
 export const powerCut: kit.Scenario<System> = {
   id: 'skeleton/power-cut',
@@ -51,15 +51,4 @@ export const powerCut: kit.Scenario<System> = {
     change: { rules: ['answersBeforeSync'] },
     claims: [kit.breaks('noLostWrite', 'the acknowledged write is lost')],
   },
-  claims: [
-    kit.guaranteesHold,
-    {
-      text: 'c1 is answered after the restart',
-      holds: (story) => (answered(story)?.atUs ?? 0) > 60 * kit.MS,
-    },
-    {
-      text: 'In the end n1 holds 7',
-      holds: (story) => kit.nodeNamed(story, 'n1', 'register').disk.value === 7,
-    },
-  ],
 }

@@ -192,6 +192,7 @@ export { type GoalPart, holdsUntilGoal, type Practice, violationGoal } from './s
 export { retire } from './story/retire.ts'
 export type {
   Beat,
+  Claim,
   NarratedMoment,
   Row,
   Scenario,

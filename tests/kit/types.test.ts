@@ -75,9 +75,9 @@ export function inStories(story: Story): unknown[] {
     story.follows('noFencing'),
     // @ts-expect-error misspelled rule
     story.follows('noFenceing'),
-    breaks('freed', '') satisfies Scenario['claims'][number],
+    breaks('freed', '') satisfies NonNullable<Scenario['contrast']>['claims'][number],
     // @ts-expect-error misspelled guarantee
-    breaks('fred', '') satisfies Scenario['claims'][number],
+    breaks('fred', '') satisfies NonNullable<Scenario['contrast']>['claims'][number],
   ]
 }
 

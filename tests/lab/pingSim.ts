@@ -119,7 +119,6 @@ export const ping: Scenario = {
     ],
     answer: () => 1,
   },
-  claims: [{ text: 'something is stored', holds: (story) => story.count('stored') > 0 }],
 }
 
 export const busy: Scenario = {

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { CHAPTERS } from '../../src/catalog/course.ts'
 import { findPlace } from '../../src/document/document.ts'
-import type { Change, Claim } from '../../src/kit/story/scenario.ts'
+import type { Change, Claim, Story } from '../../src/kit/story/scenario.ts'
 import { tries } from '../effort.ts'
 import { told } from './running.ts'
 
@@ -12,8 +12,9 @@ const SEEDS = Array.from({ length: Math.max(2, tries(10)) }, (_, i) => `outage-$
 
 describe.each(CHAPTERS.at(-1)!.lessons)('%s', (id) => {
   const { sim, scenario } = findPlace(SIMS, id)!
-  const [failure, cure] = [scenario.claims[0]!, scenario.contrast!.claims[0]!]
-  const shareOfSeeds = ({ holds }: Claim, change: Change) =>
+  const failure = (story: Story) => scenario.beats[0]!.at(story) !== null
+  const cure = scenario.contrast!.claims[0]!.holds
+  const shareOfSeeds = (holds: Claim['holds'], change: Change) =>
     SEEDS.filter((seed) => holds(told(sim, scenario, seed, change).story)).length / SEEDS.length
 
   test('the reported mechanism shows on most seeds', () => {

@@ -9,6 +9,7 @@ import type { Sim } from '../../src/kit/system/sim.ts'
 import { REPLAY_CHECKS, runUninterrupted } from '../../src/lab/tools/batch/replayChecks.ts'
 import { tries } from '../effort.ts'
 import { isStory } from '../isStory.ts'
+import type { Claims } from '../stories/claims.ts'
 import { EVERY_SIM } from './everySim.ts'
 import { specOf, told } from './running.ts'
 
@@ -20,6 +21,11 @@ const MIN_SEEDS = 2
 const MAX_WORDS = 25
 const MAX_BEATS = 15
 
+const CLAIMS: Claims = Object.assign(
+  {},
+  ...Object.values(import.meta.glob<Claims>('../stories/*.claims.ts', { eager: true, import: 'claims' })),
+)
+
 const all = EVERY_SIM.flatMap((sim) =>
   sim.scenarios.filter(isStory).map((scenario) => [scenario.id, sim, scenario] as const),
 )
@@ -30,10 +36,10 @@ function seedsOf(scenario: Scenario): readonly string[] {
   ]
 }
 
-function moreSeeds({ sim, claims, contrast }: Scenario): number {
+function moreSeeds({ id, sim, contrast }: Scenario): number {
   const count = sim === 'load' ? MORE_UNDER_LOAD : MORE_SEEDS
   // What usually holds may fail on one seed in ten: a few seeds cannot tell.
-  const needsAll = [...claims, ...(contrast?.claims ?? [])].some(({ isUsual }) => isUsual)
+  const needsAll = [...(CLAIMS[id] ?? []), ...(contrast?.claims ?? [])].some(({ isUsual }) => isUsual)
   return Number(process.env.SEEDS ?? (needsAll ? count : Math.max(MIN_SEEDS, tries(count))))
 }
 
@@ -82,8 +88,8 @@ describe.each(all)('%s', (_, sim, scenario) => {
   })
 
   test(`its claims hold on its seed and on seeds 1 to ${moreSeeds(scenario)}`, () => {
-    expect(scenario.claims.length).toBeGreaterThan(0)
-    expect(seedsThatFail(sim, scenario, scenario.claims)).toEqual([])
+    expect(CLAIMS[scenario.id].length).toBeGreaterThan(0)
+    expect(seedsThatFail(sim, scenario, CLAIMS[scenario.id])).toEqual([])
   })
 
   test('its beats come in order on its own seed, none is missing, and it opens before the second', () => {

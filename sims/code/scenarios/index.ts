@@ -63,6 +63,5 @@ export function createScenario({ id, nodes, workload }: ExerciseSpec): Scenario 
     opensAt: (story) => story.at(0),
     press: { label: 'Next', does: 'next' },
     beats: [{ at: (story) => story.at(0), say: 'Every node runs your class.' }],
-    claims: [],
   }
 }

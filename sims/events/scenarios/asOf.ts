@@ -6,14 +6,12 @@ import {
   balanceAt,
   balanceInLog,
   deposit,
-  guaranteesHold,
   logOf,
   MS,
   operation,
   read,
   requestNoteOf,
   STEADY_LATENCY,
-  shownAt,
   tell,
   topology,
   withdraw,
@@ -124,13 +122,4 @@ export const asOf: Scenario = {
     ],
     answer: (story) => (operation(story, 'c2', 0)?.result === 70 ? 1 : null),
   },
-  claims: [
-    guaranteesHold,
-    { text: 'c2 reads 70 at r2', holds: (story) => operation(story, 'c2', 0)?.result === 70 },
-    { text: 'c1 reads 120 at r1', holds: (story) => operation(story, 'c1', 4)?.result === 120 },
-    {
-      text: 'In the end r2 shows 120 too',
-      holds: (story) => shownAt(story, 'r2') === 120 && operation(story, 'c2', 1)?.result === 120,
-    },
-  ],
 }

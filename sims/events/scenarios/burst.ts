@@ -15,13 +15,13 @@ import {
 } from './cluster.ts'
 import { staleReads } from './tradeoffs.ts'
 
-const BURST_END_MS = 800
+export const BURST_END_MS = 800
 
 /** The latency limit for a fast write, which is one round trip plus one or two disk syncs. */
-const QUICK_US = 45 * MS
+export const QUICK_US = 45 * MS
 
 /** The largest number of events that r1 still had to fetch after receiving a batch. */
-function maxBacklog(story: Story): number {
+export function maxBacklog(story: Story): number {
   return story.notes
     .filter((note) => note.code === 'takes')
     .filter(({ node }) => node === 'r1')
@@ -32,8 +32,8 @@ function writesOf(story: Story) {
   return story.history.filter(({ f }) => f !== 'read')
 }
 
-const isCaughtUp = (story: Story) => offsetAt(story, 'r1') === logOf(story).length
-const last = (story: Story) => story.last('takes', ({ node }) => node === 'r1')
+export const isCaughtUp = (story: Story) => offsetAt(story, 'r1') === logOf(story).length
+export const last = (story: Story) => story.last('takes', ({ node }) => node === 'r1')
 
 export const burst: Scenario = {
   id: 'events/burst',
@@ -153,16 +153,4 @@ export const burst: Scenario = {
       pictureAt: (story) => story.intervention('over'),
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'r1 falls behind by more than 25 events', holds: (story) => maxBacklog(story) > 25 },
-    {
-      text: 'Every write is answered within 45 ms',
-      holds: (story) => story.history.every((one) => one.f === 'read' || tookUs(one) < QUICK_US),
-    },
-    {
-      text: 'It needs half a second more than the burst, and then has all',
-      holds: (story) => (last(story)?.atUs ?? 0) > (BURST_END_MS + 500) * MS && isCaughtUp(story),
-    },
-  ],
 }

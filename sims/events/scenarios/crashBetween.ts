@@ -188,11 +188,6 @@ export const offsetAfter: Scenario = {
       rows: [occurrences('Events applied twice', 'effectTwice'), ...balances],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'Event 1 takes effect twice', holds: (story) => story.count('effectTwice') === 1 },
-    { text: 'The read model shows $250', holds: (story) => shownAt(story, 'r1') === 250 },
-  ],
 }
 
 export const oneRecord: Scenario = {
@@ -259,12 +254,4 @@ export const oneRecord: Scenario = {
       rows: [occurrences('Events lost', 'effectLost'), ...balances],
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'r1 applies event 1 twice, and the first time is undone with its offset',
-      holds: (story) => story.count('applies', ({ fields }) => fields.upTo === 1) === 2,
-    },
-    { text: 'r1 shows 150', holds: (story) => shownAt(story, 'r1') === 150 },
-  ],
 }

@@ -7,7 +7,6 @@ import {
   by,
   deposit,
   drop,
-  guaranteesHold,
   isOk,
   LABELS,
   logOf,
@@ -164,13 +163,4 @@ export const exactlyOnce: Scenario = {
       ],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'Both are told', holds: (story) => isOk(story, 'c1', 0) && isOk(story, 'c2', 0) },
-    { text: 'Both ask twice', holds: (story) => story.count('retries') === 2 },
-    {
-      text: 'There is one event of each',
-      holds: (story) => eventsOf(story, 'c1') === 1 && eventsOf(story, 'c2') === 1,
-    },
-  ],
 }

@@ -16,7 +16,6 @@ import {
   requestNoteOf,
   STEADY_LATENCY,
   STOP_MS,
-  shownAt,
   tell,
   topology,
   withdraw,
@@ -34,7 +33,8 @@ function findWithdrawalAboveStaleRead(story: Story): StoryNote | null {
   return withdrawal !== null && isShort && balanceInLog(story, withdrawal.row) === 150 ? withdrawal : null
 }
 
-const resultOf = (story: Story, client: string, nth: number) => operation(story, client, nth)?.result ?? null
+export const resultOf = (story: Story, client: string, nth: number) =>
+  operation(story, client, nth)?.result ?? null
 
 export const projectorStops: Scenario = {
   id: 'events/projector-stops',
@@ -208,20 +208,4 @@ export const projectorStops: Scenario = {
       pictureAt: (story) => operation(story, 'c1', 1)?.completedRow ?? null,
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'Every write is done',
-      holds: (story) => isOk(story, 'c1', 0) && isOk(story, 'c2', 0) && isOk(story, 'c1', 2),
-    },
-    {
-      text: 'Alice reads $100 twice, which is old',
-      holds: (story) => resultOf(story, 'c1', 1) === 100 && story.count('staleRead') === 2,
-    },
-    { text: 'Bob reads $150 at the other model', holds: (story) => resultOf(story, 'c2', 1) === 150 },
-    {
-      text: 'In the end Read model A shows $30',
-      holds: (story) => shownAt(story, 'r1') === 30 && resultOf(story, 'c1', 4) === 30,
-    },
-  ],
 }

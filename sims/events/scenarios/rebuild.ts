@@ -13,15 +13,14 @@ import {
   read,
   requestNoteOf,
   STEADY_LATENCY,
-  shownAt,
   tell,
   topology,
 } from './cluster.ts'
 
 const EVENTS = 240
 
-const during = (story: Story) => Number(operation(story, 'c1', 1)?.result)
-const end = (story: Story) => story.first('rebuilt', by('r1'))
+export const during = (story: Story) => Number(operation(story, 'c1', 1)?.result)
+export const end = (story: Story) => story.first('rebuilt', by('r1'))
 
 function isRebuilding(story: Story, intervention: string): boolean {
   const row = story.intervention(intervention)
@@ -164,16 +163,4 @@ export const rebuild: Scenario = {
       pictureAt: (story) => operation(story, 'c1', 1)?.completedRow ?? null,
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'c1 reads less than half while it lasts', holds: (story) => during(story) < 400 },
-    {
-      text: 'It takes more than half a second, 2 ms for each event and the way for each 40',
-      holds: (story) => (end(story)?.atUs ?? 0) > 600 * MS && (end(story)?.atUs ?? 0) < 900 * MS,
-    },
-    {
-      text: 'In the end r1 and r2 show the same: 810',
-      holds: (story) => shownAt(story, 'r1') === 810 && shownAt(story, 'r2') === 810,
-    },
-  ],
 }

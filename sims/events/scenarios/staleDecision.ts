@@ -6,12 +6,9 @@ import {
   balanceAt,
   breaks,
   deposit,
-  guaranteesHold,
   inDollars,
-  isOk,
   logOf,
   MS,
-  operation,
   read,
   requestNoteOf,
   STEADY_LATENCY,
@@ -119,10 +116,4 @@ export const staleDecision: Scenario = {
       rows: [{ measure: (story) => count('Final balance', shownAt(story, 'r1')) }],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'c1 is rejected', holds: (story) => operation(story, 'c1', 2)?.result === 'refused' },
-    { text: 'c2 has its money', holds: (story) => isOk(story, 'c2', 0) },
-    { text: 'There are 20 left', holds: (story) => shownAt(story, 'r1') === 20 },
-  ],
 }

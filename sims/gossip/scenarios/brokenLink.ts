@@ -3,15 +3,7 @@
 import * as kit from '../../../src/kit/index.ts'
 import { findNote } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import {
-  falsePositivesRow,
-  firstFalsePositive,
-  LESSON,
-  loadRow,
-  probe,
-  staggerPeriods,
-  TIMING,
-} from './common.ts'
+import { falsePositivesRow, LESSON, loadRow, probe, staggerPeriods, TIMING } from './common.ts'
 
 const PROBE_MS = 50
 
@@ -29,7 +21,7 @@ const asksHelpers = (story: Story) =>
 const relayed = (story: Story) =>
   asksHelpers(story) && story.first('relays', (note) => isFirstProbe(note) && note.fields.member === 'n4')
 
-const confirmed = (story: Story) =>
+export const confirmed = (story: Story) =>
   relayed(story) && story.first('ackedIndirectly', (note) => isFirstProbe(note) && note.node === 'n1')
 
 const declaredDead = (story: Story) =>
@@ -145,11 +137,4 @@ export const brokenLink: Scenario = {
       pictureAt: (story) => (confirmed(story) ?? declaredDead(story))?.row ?? null,
     },
   },
-  claims: [
-    kit.guaranteesHold,
-    {
-      text: 'Nobody is declared dead',
-      holds: (story) => confirmed(story) !== null && firstFalsePositive(story) === null,
-    },
-  ],
 }

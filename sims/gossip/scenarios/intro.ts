@@ -14,7 +14,7 @@ import {
 } from './common.ts'
 import { introEnding } from './introEnding.ts'
 
-const SIZE = 6
+export const SIZE = 6
 const VICTIM = 'n6'
 
 const isSwim = (story: Story) => story.count('pingsAll') === 0
@@ -27,7 +27,7 @@ function detected(story: Story): kit.NarratedMoment | null {
 const unanswered = (story: Story) =>
   isSwim(story) && detected(story) ? findNote(story, 'noAck', { node: 'n1', member: VICTIM }) : null
 
-const knownBy = (story: Story, count: number) =>
+export const knownBy = (story: Story, count: number) =>
   detected(story) && findNote(story, 'spreads', { count, total: SIZE - 1 })
 
 /**
@@ -182,17 +182,6 @@ export const intro: Scenario = {
     },
   },
   ending: introEnding,
-  claims: [
-    kit.guaranteesHold,
-    {
-      text: 'n1 detects the crash, and all learn of it',
-      holds: (story) => knownBy(story, SIZE - 1) !== null,
-    },
-    {
-      text: 'A member sends at most two messages per period',
-      holds: ({ truth }) => truth.messages <= 2 * truth.periods,
-    },
-  ],
 }
 
 const { predict: _predict, contrast: _contrast, ending: _ending, ...run } = intro

@@ -197,12 +197,4 @@ export const slowOrDead: Scenario = {
     },
   },
   ending: slowOrDeadEnding,
-  claims: [
-    kit.guaranteesHold,
-    { text: 'The paused member refutes in time', holds: (story) => cleared(story) !== null },
-    {
-      text: 'Detecting the crash takes over a second',
-      holds: ({ truth }) => (truth.latestCrash?.detectedAfterUs ?? 0) > 1_000 * MS,
-    },
-  ],
 }

@@ -26,7 +26,7 @@ function failsBeforeDetection(story: Story): kit.NarratedMoment | null {
   return failed && failed.row < (story.first('spreads')?.row ?? -1) && allKnow(story) ? failed : null
 }
 
-function failsAfterDetection(story: Story): kit.NarratedMoment | null {
+export function failsAfterDetection(story: Story): kit.NarratedMoment | null {
   const known = allKnow(story)
   return known && isCaching(story) ? timesOut(story, known.atUs) : null
 }
@@ -162,11 +162,4 @@ export const staleRegistry: Scenario = {
       pictureAt: (story) => (failsAfterDetection(story) ?? refreshed(story))?.row ?? null,
     },
   },
-  claims: [
-    kit.guaranteesHold,
-    {
-      text: 'More than five requests go to n3, some after all members know',
-      holds: (story) => story.truth.misrouted.count > 5 && failsAfterDetection(story) !== null,
-    },
-  ],
 }

@@ -1,7 +1,7 @@
 // One of six caches fails and is removed. With hash mod N, nearly every key then maps to a different cache and misses.
 // With a ring, only the failed cache's keys miss. All misses go to the database.
 
-import { crash, guaranteesHold, isWaiting, MS, percent, share } from '../../../src/kit/index.ts'
+import { crash, isWaiting, MS, percent, share } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { cacheTopology, momentWithValues, orderDirectory } from './cluster.ts'
 import { keysMoved, routingEntries } from './tradeoffs.ts'
@@ -10,7 +10,7 @@ const GONE_MS = 800
 const SEEN_MS = GONE_MS + 200
 
 /** The cache miss rate in the 200 ms after the cache is removed. */
-function missShare(story: Story): number {
+export function missShare(story: Story): number {
   const since = ({ atUs }: { readonly atUs: number }) => atUs > GONE_MS * MS && atUs <= SEEN_MS * MS
   const misses = story.count('miss', since)
   return misses / (misses + story.count('hit', since))
@@ -112,8 +112,4 @@ export const cacheDies: Scenario = {
       ],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'More than three of ten reads miss', holds: (story) => missShare(story) > 0.3 },
-  ],
 }

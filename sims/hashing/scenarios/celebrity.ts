@@ -1,9 +1,8 @@
 // A hot key. Virtual nodes do not help, because a single key always maps to a single node.
 
-import { count, guaranteesHold, labelNodes, MS, nodeNamed } from '../../../src/kit/index.ts'
+import { count, labelNodes, MS } from '../../../src/kit/index.ts'
 import { celebrityKeyOf } from '../protocol/keys.ts'
 import { ownersOf } from '../protocol/layout.ts'
-import { evenness } from '../protocol/placement/measure.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
   busiestNodeShare,
@@ -13,14 +12,7 @@ import {
   SALT_MS,
   saltHotKey,
 } from './celebrityEnding.ts'
-import { busiestAt, busiestShare, layoutAt, set, topology, viewOf, WITHOUT_DIRECTORY } from './cluster.ts'
-
-/** The busiest node's request count divided by the mean. */
-function busiest(story: Story): number {
-  const { members } = viewOf(story).now
-  const served = members.map(({ id }) => nodeNamed(story, id, 'store').memory?.served ?? 0)
-  return evenness(served, members).maxOverMean
-}
+import { busiestAt, busiestShare, layoutAt, set, topology, WITHOUT_DIRECTORY } from './cluster.ts'
 
 /** The hot key and its only owner. Null if there is no hot key, or it has several copies or is not on a ring. */
 function hotKeyAt(story: Story, atMs: number) {
@@ -168,8 +160,4 @@ export const celebrity: Scenario = {
     },
   },
   ending: celebrityEnding,
-  claims: [
-    guaranteesHold,
-    { text: 'The busiest node serves twice the mean or more', holds: (story) => busiest(story) > 2 },
-  ],
 }

@@ -2,7 +2,7 @@
 // cache.
 
 import type { NarratedMoment } from '../../../src/kit/index.ts'
-import { guaranteesHold, MS, percent } from '../../../src/kit/index.ts'
+import { MS, percent } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { busiestShare, momentWithValues, set, topology } from './cluster.ts'
 
@@ -10,12 +10,12 @@ import { busiestShare, momentWithValues, set, topology } from './cluster.ts'
  * The first mitigation starts at `BEGIN_MS`, and each mitigation lasts `EACH_MS`. A new setting can take 200 ms to take
  * effect.
  */
-const BEGIN_MS = 400
+export const BEGIN_MS = 400
 const EACH_MS = 500
 const at = (remedy: number) => BEGIN_MS + remedy * EACH_MS
 
 /** The busiest node's share of requests while mitigation number `remedy` is in effect. */
-function during(story: Story, remedy: number): number {
+export function during(story: Story, remedy: number): number {
   return busiestShare(story, at(remedy) + 260, at(remedy + 1))
 }
 
@@ -101,20 +101,6 @@ export const celebrityHelped: Scenario = {
       say: 'With client caches, the busiest node serves {0}% of reads, but a read can be 150 ms stale.',
       about: 'ring/load',
       why: 'Each client fetches the hot key only once per TTL. Nothing tells it about a write in between.',
-    },
-  ],
-  claims: [
-    guaranteesHold,
-    { text: 'At first one node answers most', holds: (story) => busiestShare(story, 50, BEGIN_MS) > 0.7 },
-    { text: 'Under bounded loads one still does', holds: (story) => during(story, 0) > 0.7 },
-    {
-      text: 'With eight names the busiest answers less',
-      holds: (story) => during(story, 1) < during(story, 0),
-    },
-    { text: 'With three copies, any of them read, none does', holds: (story) => during(story, 2) < 0.6 },
-    {
-      text: 'With a cache in front a third reaches the node at most',
-      holds: (story) => during(story, 3) < 0.35,
     },
   ],
 }

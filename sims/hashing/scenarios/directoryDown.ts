@@ -1,22 +1,22 @@
 // A directory can place any key anywhere, but clients must look up each key's location. While the directory is down,
 // new lookups fail. With computed placement, clients do not notice the outage.
 
-import { count, crash, guaranteesHold, MS, nodeNamed, restart } from '../../../src/kit/index.ts'
+import { count, crash, MS, nodeNamed, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { latencies, topology } from './cluster.ts'
 import { RING, routingEntries } from './tradeoffs.ts'
 
 const DOWN_MS = 400
-const UP_MS = 900
-const END_MS = 1_300
+export const UP_MS = 900
+export const END_MS = 1_300
 
 /** Goodput in req/s: the rate of successful operations that began in a time range. */
-function rate(story: Story, fromMs: number, untilMs: number): number {
+export function rate(story: Story, fromMs: number, untilMs: number): number {
   return (latencies(story, fromMs, untilMs).length * 1_000) / (untilMs - fromMs)
 }
 
-const before = (story: Story) => rate(story, 50, DOWN_MS - 20)
-const meanwhile = (story: Story) => rate(story, DOWN_MS + 100, UP_MS - 100)
+export const before = (story: Story) => rate(story, 50, DOWN_MS - 20)
+export const meanwhile = (story: Story) => rate(story, DOWN_MS + 100, UP_MS - 100)
 
 export const directoryDown: Scenario = {
   id: 'hashing/directory-down',
@@ -103,15 +103,4 @@ export const directoryDown: Scenario = {
       ],
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'Not a quarter as much is answered while the directory is down',
-      holds: (story) => meanwhile(story) < before(story) / 4,
-    },
-    {
-      text: 'When it is back clients are answered again',
-      holds: (story) => rate(story, UP_MS + 150, END_MS) > 0,
-    },
-  ],
 }

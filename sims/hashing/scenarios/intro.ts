@@ -1,16 +1,7 @@
 // The first lesson. Uses twelve named keys to introduce hash mod N, the hash ring, clockwise lookup, adding a node, and
 // virtual nodes.
 
-import {
-  count,
-  guaranteesHold,
-  MS,
-  type NarratedMoment,
-  percent,
-  read,
-  share,
-  withFields,
-} from '../../../src/kit/index.ts'
+import { count, MS, type NarratedMoment, percent, read, share, withFields } from '../../../src/kit/index.ts'
 import { NAMED_KEYS_PLAN } from '../protocol/keys.ts'
 import { hashOf, type Layout, movesOfLayouts, placementOf } from '../protocol/layout.ts'
 import { isRing, ringShares } from '../protocol/placement/ring.ts'
@@ -70,7 +61,7 @@ function lookup(story: Story, phase: Phase): NarratedMoment | null {
   )
 }
 
-function movesBetween(story: Story, from: Phase, to: Phase) {
+export function movesBetween(story: Story, from: Phase, to: Phase) {
   const [before, after] = [settled(story, from), settled(story, to)]
   return before && after && movesOfLayouts(before.layout, after.layout)
 }
@@ -273,17 +264,6 @@ export const intro: Scenario = {
     },
   },
   ending: introEnding,
-  claims: [
-    guaranteesHold,
-    {
-      text: 'With hash mod N, a join moves three quarters of the keys',
-      holds: (story) => movesBetween(story, 'mod3', 'mod4')?.moved === 9,
-    },
-    {
-      text: 'On the ring, keys move only to the new node',
-      holds: (story) => movesBetween(story, 'ring3', 'ring4')?.flows.every(({ to }) => to === 'D') ?? false,
-    },
-  ],
 }
 
 const { predict: _predict, contrast: _contrast, ending: _ending, ...run } = intro

@@ -1,13 +1,13 @@
 // A node joins at peak load. Each key transfer occupies both nodes, and client requests queue up meanwhile.
 
-import { duration, guaranteesHold, MS } from '../../../src/kit/index.ts'
+import { duration, MS } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { join, latencies, mean, momentWithValues, topology } from './cluster.ts'
 
 const JOIN_MS = 400
 
 /** The mean latency during rebalancing divided by the mean latency before rebalancing. */
-function latencyRatio(story: Story): number {
+export function latencyRatio(story: Story): number {
   const begins = (story.first('announces')?.atUs ?? 0) / MS
   const ends = Math.max(
     begins + 60,
@@ -92,11 +92,4 @@ export const joinAtPeak: Scenario = {
       ],
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'While keys move, answers take more than twice as long',
-      holds: (story) => latencyRatio(story) > 2,
-    },
-  ],
 }

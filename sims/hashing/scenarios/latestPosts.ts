@@ -1,7 +1,7 @@
 // A query for the latest posts. Hashing spreads the posts over all nodes, so the query must visit every shard. Range
 // sharding keeps the posts together.
 
-import { guaranteesHold, labelNodes, MS } from '../../../src/kit/index.ts'
+import { labelNodes, MS } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { topology, WITHOUT_DIRECTORY } from './cluster.ts'
 import { latestPostsEnding } from './latestPostsEnding.ts'
@@ -9,11 +9,11 @@ import { HASH_SHARDING, latestOnOneShard, RANGE_SHARDING, shardsPerQuery } from 
 
 const ASK_MS = 100
 
-function shardsQueried(story: Story): number {
+export function shardsQueried(story: Story): number {
   return Number(story.first('asksAll')?.fields.shards)
 }
 
-function found(story: Story): unknown {
+export function found(story: Story): unknown {
   return story.history.find(({ f }) => f === 'query')?.result
 }
 
@@ -150,9 +150,4 @@ export const latestPosts: Scenario = {
     },
   },
   ending: latestPostsEnding,
-  claims: [
-    guaranteesHold,
-    { text: 'All six nodes are asked', holds: (story) => shardsQueried(story) === 6 },
-    { text: 'The latest tenth of 120 posts is found', holds: (story) => found(story) === 12 },
-  ],
 }

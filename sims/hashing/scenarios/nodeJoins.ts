@@ -1,8 +1,8 @@
 // A sixth node joins while clients read and write. The keys in the new node's arcs move to it in small batches. No
 // other key moves, and no read is stale meanwhile.
 
-import { guaranteesHold, MS, nodeNamed } from '../../../src/kit/index.ts'
-import { movesOfLayouts, placementOf } from '../protocol/layout.ts'
+import { MS } from '../../../src/kit/index.ts'
+import { movesOfLayouts } from '../protocol/layout.ts'
 import type { Scenario, Story } from '../system.ts'
 import { join, newOwners, topology, viewOf } from './cluster.ts'
 import { keysMoved, MOD_N, RING, routingEntries } from './tradeoffs.ts'
@@ -130,29 +130,4 @@ export const nodeJoins: Scenario = {
       rows: [keysMoved, routingEntries],
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'Keys move, and fewer than a third of them',
-      holds: (story) => {
-        const moves = story.first('changesHands')
-        const share = Number(moves?.fields.moved) / Number(moves?.fields.total)
-        return share > 0 && share < 1 / 3
-      },
-    },
-    {
-      text: 'In the end n6 keeps what the view gives it, and the others nothing of that',
-      holds: (story) => {
-        const { now } = viewOf(story)
-        const keys = Object.keys(nodeNamed(story, 'n6', 'store').disk.data)
-        const isElsewhere = (key: string) =>
-          story.nodes.some(({ id, process, disk }) => process === 'store' && id !== 'n6' && key in disk.data)
-        return keys.length > 0 && placementOf(now).members.length === 6 && !keys.some(isElsewhere)
-      },
-    },
-    {
-      text: 'The move ends',
-      holds: (story) => viewOf(story).was === null && viewOf(story).epoch === 3,
-    },
-  ],
 }

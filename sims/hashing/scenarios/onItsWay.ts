@@ -1,11 +1,11 @@
 // A read of a key that is being moved. The new owner can fetch the key from the old owner, wait for the key to arrive,
 // or wrongly report the key as missing.
 
-import { count, guaranteesHold, isWaiting, MS, type Row } from '../../../src/kit/index.ts'
+import { count, isWaiting, MS, type Row } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { join, latencies, topology } from './cluster.ts'
+import { join, topology } from './cluster.ts'
 
-const JOIN_MS = 300
+export const JOIN_MS = 300
 const NEW: ReadonlySet<string> = new Set(['n4', 'n5'])
 
 function isAsking({ history }: Story, client: unknown, row: Row): boolean {
@@ -16,10 +16,6 @@ function isAsking({ history }: Story, client: unknown, row: Row): boolean {
 function missed({ history }: Story): number {
   return history.filter(({ f, outcome, result }) => f === 'read' && outcome === 'ok' && result === null)
     .length
-}
-
-function slowest(story: Story): number {
-  return Math.max(...latencies(story, JOIN_MS, 1_300))
 }
 
 export const onItsWay: Scenario = {
@@ -105,9 +101,4 @@ export const onItsWay: Scenario = {
       rows: [{ measure: (story) => count('False “not found” responses', missed(story)) }],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'No read finds nothing', holds: (story) => missed(story) === 0 },
-    { text: 'Every read is answered', holds: (story) => Number.isFinite(slowest(story)) },
-  ],
 }

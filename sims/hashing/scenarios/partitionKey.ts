@@ -1,31 +1,31 @@
 // Three shard keys, tried in sequence in one run. For queries by user, sharding by region is too coarse and sharding by
 // post is too fine, so user is the right shard key. A different query would need a different shard key.
 
-import { guaranteesHold, MS, percent } from '../../../src/kit/index.ts'
+import { MS, percent } from '../../../src/kit/index.ts'
 import { allKeys } from '../protocol/keys.ts'
 import type { Scenario, Story } from '../system.ts'
 import { momentWithValues, set, topology, viewOf } from './cluster.ts'
 import { shardsPerQuery } from './tradeoffs.ts'
 
-const POST_MS = 400
-const USER_MS = 1_100
-const END_MS = 1_800
+export const POST_MS = 400
+export const USER_MS = 1_100
+export const END_MS = 1_800
 const POSTS = 100
 
 /** The number of shards contacted by each query that began in a time range. */
-function shardsQueried(story: Story, fromMs: number, untilMs: number): readonly number[] {
+export function shardsQueried(story: Story, fromMs: number, untilMs: number): readonly number[] {
   return story.notes
     .filter((note) => note.code === 'asksAll')
     .filter(({ atUs }) => atUs >= fromMs * MS && atUs < untilMs * MS)
     .map(({ fields }) => fields.shards)
 }
 
-function settledAt(story: Story, fromMs: number): number {
+export function settledAt(story: Story, fromMs: number): number {
   return (story.first('settles', undefined, fromMs * MS)?.atUs ?? story.endUs) / MS
 }
 
 /** The highest initial key count of any node, divided by the mean. */
-function fullestAtStart(story: Story): number {
+export function fullestAtStart(story: Story): number {
   const loaded = story.notes.filter((note) => note.code === 'loaded').map(({ fields }) => fields.count)
   return (Math.max(...loaded) * 6) / allKeys(POSTS).length
 }
@@ -130,36 +130,4 @@ export const partitionKey: Scenario = {
       rows: [shardsPerQuery],
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'By region, one node has more than three times the mean of the keys',
-      holds: (story) => fullestAtStart(story) > 3,
-    },
-    {
-      text: 'By region, a query asks one node',
-      holds: (story) => shardsQueried(story, 0, POST_MS).every((nodes) => nodes === 1),
-    },
-    {
-      text: 'By post, a query asks all six',
-      holds: (story) => {
-        const nodes = shardsQueried(story, settledAt(story, POST_MS) + 10, USER_MS)
-        return nodes.length > 0 && nodes.every((count) => count === 6)
-      },
-    },
-    {
-      text: 'By user, a query asks one',
-      holds: (story) => {
-        const nodes = shardsQueried(story, settledAt(story, USER_MS) + 10, END_MS)
-        return nodes.length > 0 && nodes.every((count) => count === 1)
-      },
-    },
-    {
-      text: 'Each change gives most keys to another node',
-      holds: (story) => {
-        const changes = story.notes.filter((note) => note.code === 'changesHands')
-        return changes.length === 2 && changes.every(({ fields }) => 2 * fields.moved > fields.total)
-      },
-    },
-  ],
 }

@@ -1,7 +1,7 @@
 // Eight nodes on three hosts, with three replicas per key. One host fails with all its disks. Whether a key survives
 // depends on whether replica placement took hosts into account.
 
-import { breaks, count, guaranteesHold, MS } from '../../../src/kit/index.ts'
+import { breaks, count, MS } from '../../../src/kit/index.ts'
 import { allKeys } from '../protocol/keys.ts'
 import { ownersOf } from '../protocol/layout.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -9,10 +9,10 @@ import { loseDisk, topology, viewOf } from './cluster.ts'
 import { failedRequests } from './tradeoffs.ts'
 
 const OPENS_MS = 150
-const DIE_MS = 250
+export const DIE_MS = 250
 const HOST_A = ['n1', 'n2', 'n3', 'n4']
 
-function gone(story: Story): number {
+export function gone(story: Story): number {
   const { now } = viewOf(story)
   const disks = story.nodes.filter((node) => node.process === 'store').map(({ disk }) => disk.data)
   return allKeys(now.posts).filter((key) => disks.every((data) => !(key in data))).length
@@ -124,15 +124,4 @@ export const sameHost: Scenario = {
       rows: [{ measure: (story) => count('Keys lost', gone(story)) }, failedRequests],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'No key is lost', holds: (story) => gone(story) === 0 },
-    {
-      text: 'Reads and writes are answered after the failure',
-      holds: ({ history }) =>
-        ['read', 'write'].every((f) =>
-          history.some((one) => one.f === f && one.outcome === 'ok' && one.invokedUs > DIE_MS * MS),
-        ),
-    },
-  ],
 }

@@ -1,7 +1,7 @@
 // One of six nodes is slow. A point read hits that node one time in six, but a scatter-gather query hits it every time.
 
 import type { Operation } from '../../../src/kit/index.ts'
-import { guaranteesHold, MS, percent, share } from '../../../src/kit/index.ts'
+import { MS, percent, share } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { latencies, momentWithValues, slow, topology } from './cluster.ts'
 import { HASH_SHARDING, latestOnOneShard, RANGE_SHARDING, shardsPerQuery } from './tradeoffs.ts'
@@ -18,8 +18,8 @@ function slowShare(story: Story, isMeant: (operation: Operation) => boolean): nu
   return times.filter((us) => us > 35 * MS).length / times.length
 }
 
-const queries = (story: Story) => slowShare(story, ({ f }) => f === 'query')
-const reads = (story: Story) => slowShare(story, ({ f }) => f === 'read')
+export const queries = (story: Story) => slowShare(story, ({ f }) => f === 'query')
+export const reads = (story: Story) => slowShare(story, ({ f }) => f === 'read')
 
 export const slowShard: Scenario = {
   id: 'hashing/slow-shard',
@@ -105,9 +105,4 @@ export const slowShard: Scenario = {
       rows: [{ measure: (story) => share('Slow queries', queries(story)) }, shardsPerQuery, latestOnOneShard],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'Every query is slow', holds: (story) => queries(story) === 1 },
-    { text: 'Fewer than half of the reads are', holds: (story) => reads(story) < 0.5 },
-  ],
 }

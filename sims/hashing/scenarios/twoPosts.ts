@@ -3,7 +3,7 @@
 // stays up or stays down.
 
 import type { Intervention } from '../../../src/kit/index.ts'
-import { count, crash, guaranteesHold, MS } from '../../../src/kit/index.ts'
+import { count, crash, MS } from '../../../src/kit/index.ts'
 import { postName } from '../protocol/keys.ts'
 import { listPartialWrites } from '../protocol/pairs.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -109,14 +109,4 @@ export const twoPosts: Scenario = {
       rows: [{ measure: (story) => count('Partially applied updates', halves(story), PAIRS) }],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'Some pairs are half done', holds: (story) => halves(story) > 0, isUsual: true },
-    {
-      text: 'Whoever was told OK has both posts written',
-      holds: ({ nodes, history }) =>
-        history.some(({ outcome }) => outcome === 'ok') &&
-        listPartialWrites(nodes, history).every(({ outcome }) => outcome !== 'ok'),
-    },
-  ],
 }

@@ -2,7 +2,7 @@
 // get replies, because a node forwards requests for keys it does not own.
 
 import { isolate } from '../../../src/kit/chaos/partitions.ts'
-import { guaranteesHold, MS } from '../../../src/kit/index.ts'
+import { MS } from '../../../src/kit/index.ts'
 import type { Scenario } from '../system.ts'
 import { join, topology } from './cluster.ts'
 
@@ -57,17 +57,6 @@ export const twoViews: Scenario = {
       about: 'n5>{node}: map {epoch}',
       hidesOtherMessages: true,
       why: 'Maps are numbered, so it does not matter who delivers one. Any node with a newer map can pass it on.',
-    },
-  ],
-  claims: [
-    guaranteesHold,
-    {
-      text: 'c2 learns of the new cluster map although the directory cannot reach it',
-      holds: (story) => story.first('learnsView', ({ node }) => node === 'c2', 200 * MS) !== null,
-    },
-    {
-      text: 'Every operation that ended was answered',
-      holds: ({ history }) => history.every(({ outcome }) => outcome === 'ok' || outcome === 'pending'),
     },
   ],
 }

@@ -1,6 +1,6 @@
 // Ten nodes with one token each. Hashing places the tokens at random, so the arcs are uneven.
 
-import { count, guaranteesHold, MS, withFields } from '../../../src/kit/index.ts'
+import { count, MS, withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { topology, viewOf } from './cluster.ts'
 import { extremesAt, fullest } from './ringBalance.ts'
@@ -122,8 +122,4 @@ export const unevenRing: Scenario = {
     },
   },
   ending: unevenRingEnding,
-  claims: [
-    guaranteesHold,
-    { text: 'The fullest node has more than one and a half shares', holds: (story) => fullest(story) > 1.5 },
-  ],
 }

@@ -207,5 +207,4 @@ export const crashRecovery: Scenario = {
     },
   },
   ending: crashRecoveryEnding,
-  claims: [guaranteesHold, claim('Alice’s transfer survives, and Bob’s withdrawal does not', survived)],
 }

@@ -180,5 +180,4 @@ export const lostUpdate: Scenario = {
     },
   },
   ending: lostUpdateEnding(SCRIPT),
-  claims: [guaranteesHold, claim('Both commit 11', bobCommits)],
 }

@@ -182,5 +182,4 @@ export const readSkew: Scenario = {
       pictureAt: secondRead,
     },
   },
-  claims: [guaranteesHold, claim('Alice’s total is 900', reports900)],
 }

@@ -14,7 +14,7 @@ import { listAborts } from '../outcome.ts'
 import type { Level, Row } from '../protocol/sql.ts'
 import { diskWith } from '../protocol/store/wal.ts'
 import type { Schema } from '../settings.ts'
-import type { Beat, Scenario, Story } from '../system.ts'
+import type { Beat, Claim, Scenario, Story } from '../system.ts'
 import { describeOperation } from '../view/picture.ts'
 
 type Client = 'alice' | 'bob'
@@ -119,7 +119,7 @@ export function inVariant(...beats: readonly Beat[]): Beat[] {
   return beats.map((beat) => ({ ...beat, isForChangedRuns: true }))
 }
 
-export function claim(text: string, finder: Finder): Scenario['claims'][number] {
+export function claim(text: string, finder: Finder): Claim {
   return { text, holds: (story) => finder(story) !== null }
 }
 

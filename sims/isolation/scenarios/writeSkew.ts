@@ -189,5 +189,4 @@ export const writeSkew: Scenario = {
     },
   },
   ending: writeSkewEnding(SCRIPT),
-  claims: [guaranteesHold, claim('Both bookings commit', bobCommits)],
 }

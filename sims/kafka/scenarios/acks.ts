@@ -212,8 +212,4 @@ export const acks: Scenario = {
     },
   },
   ending,
-  claims: [
-    kit.guaranteesHold,
-    { text: 'x=3 is acknowledged and lost', holds: (story) => lost(story) !== null },
-  ],
 }

@@ -192,5 +192,4 @@ export const ordering: Scenario = {
     },
   },
   ending,
-  claims: [kit.guaranteesHold, { text: 'x=2 overtakes x=1', holds: (story) => overtaken(story) !== null }],
 }

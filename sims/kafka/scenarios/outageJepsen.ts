@@ -34,10 +34,7 @@ const lesson = kit.outageLesson<System>({
     why: 'Jepsen tests databases by injecting faults and checking what their clients were told. This was a test, not a production outage.',
   },
   question: 'The producer already waits for all in-sync replicas (ISR). What would you change?',
-  failure: {
-    text: 'Records that only the leader had are acknowledged, then lost in an unclean election',
-    holds: (story) => story.count('electsUnclean') > 0 && story.count('lags') > 0 && lostCount(story) === 2,
-  },
+  fails: (story) => story.count('electsUnclean') > 0 && story.count('lags') > 0 && lostCount(story) === 2,
   steps: [
     {
       at: (story) => story.last('leavesIsr', ({ fields }) => fields.broker !== 'b1'),

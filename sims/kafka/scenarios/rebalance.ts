@@ -215,8 +215,4 @@ export const rebalance: Scenario = {
     },
   },
   ending,
-  claims: [
-    kit.guaranteesHold,
-    { text: 'y=2 is processed twice', holds: (story) => repeated(story) !== null },
-  ],
 }

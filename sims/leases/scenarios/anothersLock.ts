@@ -6,7 +6,6 @@ import {
   add,
   believesItHoldsLock,
   bothCounted,
-  breaks,
   enforceRule,
   faultOnHolder,
   guaranteesHold,
@@ -21,7 +20,7 @@ import { increments, occurrences, wastedWork } from './tradeoffs.ts'
 
 const RESUME_MS = 600
 
-const countWrongReleases = (story: Story) => story.count('deletes')
+export const countWrongReleases = (story: Story) => story.count('deletes')
 
 export const anothersLock: Scenario = {
   id: 'leases/anothers-lock',
@@ -122,19 +121,4 @@ export const anothersLock: Scenario = {
       rows: [occurrences('Locks taken from their holder', 'deletes'), wastedWork, increments],
     },
   },
-  claims: [
-    breaks('oneLease', 'w1 acquires the lock while w2’s lease is valid'),
-    {
-      text: 'w2 is rejected although it was never paused',
-      holds: (story) => noteAbout(story, 'isFenced', 'w2') !== null,
-    },
-    {
-      text: 'They take the lock from each other more than once',
-      holds: (story) => countWrongReleases(story) > 1,
-    },
-    {
-      text: 'Thanks to the tokens nothing is lost all the same',
-      holds: (story) => story.violations.every(({ invariant }) => invariant === 'oneLease'),
-    },
-  ],
 }

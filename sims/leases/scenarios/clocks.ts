@@ -7,9 +7,7 @@ import {
   add,
   believesItHoldsLock,
   bothCounted,
-  breaks,
   faultOnHolder,
-  finalFileValue,
   guaranteesHold,
   incrementRequestBeat,
   lostUpdate,
@@ -135,17 +133,6 @@ export const lookAtTheClock: Scenario = {
       rows: [increments, occurrences('Expired leases noticed', 'leaseOut')],
     },
   },
-  claims: [
-    breaks('noLostUpdate', 'w2’s update is lost'),
-    {
-      text: 'w1 had looked, and its lock was good for more than 200 ms',
-      holds: (story) => Number(noteAbout(story, 'looks', 'w1')?.fields.leftUs) > 200 * MS,
-    },
-    {
-      text: 'w2 looked as well, and the file counts one',
-      holds: (story) => noteAbout(story, 'looks', 'w2') !== null && finalFileValue(story) === 1,
-    },
-  ],
 }
 
 const SET_MS = 115
@@ -162,8 +149,6 @@ function earlyExpiry(story: Story): NarratedMoment | null {
   const ttlUs = granted.fields.ttlUs
   return lastedUs < ttlUs ? withFields({ row: over.row }, { worker: 'w1', lastedUs, ttlUs }) : null
 }
-
-const leaseLeftAtCheckUs = (story: Story) => Number(noteAbout(story, 'looks', 'w1')?.fields.leftUs)
 
 export const clockIsSet: Scenario = {
   id: 'leases/clock-is-set',
@@ -253,13 +238,4 @@ export const clockIsSet: Scenario = {
       rows: [doubleHolders, wastedWork, increments],
     },
   },
-  claims: [
-    guaranteesHold,
-    bothCounted,
-    {
-      text: 'w1 found its lock good for more than 100 ms',
-      holds: (story) => leaseLeftAtCheckUs(story) > 100 * MS,
-    },
-    { text: 'and was rejected', holds: (story) => noteAbout(story, 'isFenced', 'w1')?.fields.token === 33 },
-  ],
 }

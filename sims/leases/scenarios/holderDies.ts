@@ -8,7 +8,6 @@ import {
   faultOnHolder,
   guaranteesHold,
   incrementRequestBeat,
-  isOk,
   MS,
   nodeCommand,
   noteAbout,
@@ -22,7 +21,6 @@ const CRASH_MS = 130
 const SLOW_MS = 1_500
 const CALM_MS = 2_000
 
-const w2WaitUs = (story: Story) => waitUs(story, 'w2') ?? 0
 const leasesLost = (story: Story) => story.count('leaseOut', by('w2')) + story.count('hearsLost', by('w2'))
 const hasLostLease = (story: Story) => leasesLost(story) > 0
 
@@ -157,13 +155,4 @@ export const holderDies: Scenario = {
       ],
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'w2 waits for the dead for more than 800 ms',
-      holds: (story) => w2WaitUs(story) > 800 * MS,
-    },
-    { text: 'In the slow network nobody loses the lock', holds: (story) => !hasLostLease(story) },
-    { text: 'c1 is answered too, once it has asked again', holds: (story) => isOk(story, 'c1') },
-  ],
 }

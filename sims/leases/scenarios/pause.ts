@@ -3,18 +3,15 @@
 // Kleppmann 2016.
 
 import { labelNodes, withFields } from '../../../src/kit/index.ts'
-import type { Scenario, Story } from '../system.ts'
+import type { Claim, Scenario, Story } from '../system.ts'
 import {
   add,
   believesItHoldsLock,
   bothCounted,
-  breaks,
   enforceRule,
   faultOnHolder,
-  finalFileValue,
   guaranteesHold,
   incrementRequestBeat,
-  isOk,
   lostUpdate,
   MS,
   nodeCommand,
@@ -58,7 +55,7 @@ const COMMON: Pick<
 const lateWrite = (story: Story) => noteAbout(story, 'writes', 'w1', RESUME_MS * MS)
 
 /** Claim: w1 and w2 both believed that they held the lock when w2 acquired it. */
-const doubleHolderClaim: Scenario['claims'][number] = {
+export const doubleHolderClaim: Claim = {
   text: 'Worker A still believes it holds the lock, and sends its write',
   about: 'w1>file: token 33',
   why: 'Fencing does not change the worker. It still cannot notice its own pause, so the check has to happen where the write arrives.',
@@ -211,15 +208,6 @@ export const twoHolders: Scenario = {
       pictureAt: (story) => (lostUpdate(story, 'w1') ?? story.first('refusesToken'))?.row ?? null,
     },
   },
-  claims: [
-    breaks('noStaleWrite', 'the holder of 33 writes after the holder of 34'),
-    breaks('noLostUpdate', 'Worker B’s update is lost'),
-    doubleHolderClaim,
-    {
-      text: 'Both clients are told that it is done, and the file counts one',
-      holds: (story) => isOk(story, 'c1') && isOk(story, 'c2') && finalFileValue(story) === 1,
-    },
-  ],
 }
 
 export const fencingToken: Scenario = {
@@ -372,14 +360,4 @@ export const fencingToken: Scenario = {
       pictureAt: (story) => (story.first('refusesToken') ?? story.first('refusesVersion'))?.row ?? null,
     },
   },
-  claims: [
-    guaranteesHold,
-    doubleHolderClaim,
-    bothCounted,
-    {
-      text: 'Token 33 is rejected because of token 34',
-      holds: (story) =>
-        story.first('refusesToken')?.fields.token === 33 && story.first('refusesToken')?.fields.newest === 34,
-    },
-  ],
 }

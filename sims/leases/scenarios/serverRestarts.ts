@@ -5,9 +5,7 @@ import type { Row } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
   add,
-  bothCounted,
   breaks,
-  guaranteesHold,
   incrementRequestBeat,
   MS,
   nodeCommand,
@@ -19,9 +17,7 @@ import {
 import { doubleHolders, lockWait, wastedWork } from './tradeoffs.ts'
 
 const CRASH_MS = 120
-const BACK_MS = 160
-
-const releaseTimeUs = (story: Story) => noteAbout(story, 'isLetGo', 'w1')?.atUs ?? 0
+export const BACK_MS = 160
 
 /**
  * Returns the trace row of the lock server's crash, provided that w1 holds the lease at that time. Otherwise returns
@@ -131,22 +127,4 @@ export const serverRestarts: Scenario = {
       rows: [doubleHolders, wastedWork, lockWait],
     },
   },
-  claims: [
-    guaranteesHold,
-    bothCounted,
-    {
-      text: 'w1 is not disturbed',
-      holds: (story) =>
-        noteAbout(story, 'isFenced', 'w1') === null && noteAbout(story, 'hearsLost', 'w1') === null,
-    },
-    {
-      text: 'w2 acquires the lock only after w1 has released it',
-      holds: (story) =>
-        releaseTimeUs(story) > 0 && (noteAbout(story, 'holds', 'w2')?.atUs ?? 0) > releaseTimeUs(story),
-    },
-    {
-      text: 'That is sooner than a whole TTL after the restart',
-      holds: (story) => (noteAbout(story, 'holds', 'w2')?.atUs ?? 0) < (BACK_MS + 400) * MS,
-    },
-  ],
 }

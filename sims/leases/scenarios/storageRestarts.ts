@@ -1,13 +1,11 @@
 // Lesson: the storage uses the newest fencing token to reject old holders. The storage can crash, so that token must be
 // on disk, like the file itself.
 
-import type { Scenario, Story } from '../system.ts'
+import type { Scenario } from '../system.ts'
 import {
   add,
-  bothCounted,
   breaks,
   faultOnHolder,
-  guaranteesHold,
   MS,
   nodeCommand,
   noteAbout,
@@ -18,8 +16,6 @@ import { fencedWrites, increments } from './tradeoffs.ts'
 
 const RESUME_MS = 900
 const FIRST_TOKEN = 33
-
-const refused = (story: Story) => story.first('refusesToken')
 
 export const storageRestarts: Scenario = {
   id: 'leases/storage-restarts',
@@ -124,14 +120,4 @@ export const storageRestarts: Scenario = {
       rows: [increments, fencedWrites],
     },
   },
-  claims: [
-    guaranteesHold,
-    bothCounted,
-    {
-      text: 'w1 is rejected by a storage that has seen nobody since its crash',
-      holds: (story) =>
-        refused(story) !== null &&
-        story.count('reads', ({ atUs }) => atUs > 800 * MS && atUs < refused(story)!.atUs) === 0,
-    },
-  ],
 }

@@ -2,18 +2,13 @@
 
 import { S } from '../../../src/kit/util/time.ts'
 import { withDesign } from '../compile/builtIn.ts'
-import type { Scenario, Story } from '../system.ts'
-import { isMostlySuccessful } from './measure.ts'
+import type { Scenario } from '../system.ts'
 
 const DESIGN = `
   users: users [rate=100/s, keys=none]
   api: service
   db: database
   users -> api -> db`
-
-/** Check that the node exists first, because an edited design may have no node named "users". */
-const isHealthy = (story: Story) =>
-  story.nodes.some(({ id }) => id === 'users') && isMostlySuccessful(story, 1, 5, 0.99)
 
 export const own: Scenario = withDesign(DESIGN, {
   id: 'load/own',
@@ -36,5 +31,4 @@ export const own: Scenario = withDesign(DESIGN, {
       say: 'Watch the error rate and latency as you change the design, add load, or inject a fault.',
     },
   ],
-  claims: [{ text: 'At least 99% of requests succeed', holds: isHealthy }],
 })

@@ -63,7 +63,6 @@ function firstDraft({ id, title, blurb }: Prompt | ActionPrompt): Omit<Scenario,
         show: 'chart',
       },
     ],
-    claims: [{ text: 'Nearly all requests succeed', holds: isHealthy }],
   }
 }
 

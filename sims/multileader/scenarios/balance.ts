@@ -45,7 +45,7 @@ const aliceWithdrew = (story: Story) =>
 const bobWithdrew = (story: Story) =>
   aliceWithdrew(story) &&
   ifRegionsHold(story, firstReplyNote(story, 'Bob', 'withdraw $60'), BALANCE, '$20', '$10')
-const overdrawn = (story: Story) => bobWithdrew(story) && exchanged(story, '$50', '$60', '−$40')
+export const overdrawn = (story: Story) => bobWithdrew(story) && exchanged(story, '$50', '$60', '−$40')
 const timedOut = (story: Story) =>
   firstChangeNote(story, 'US', 'forwards', 'withdraw $60') &&
   firstChangeNote(story, 'Bob', 'gaveUp', 'withdraw $60')
@@ -207,11 +207,4 @@ export const balance = defineLesson('balance', {
       ],
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'No write is lost, but the account is overdrawn',
-      holds: (story) => overdrawn(story) !== null && story.count('writeLost') === 0,
-    },
-  ],
 })

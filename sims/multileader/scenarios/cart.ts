@@ -22,7 +22,7 @@ const removed = (story: Story) =>
   added(story) && ifRegionsHold(story, firstReplyNote(story, 'Alice', 'remove tea'), CART, 'empty', 'tea')
 const diverged = (story: Story) =>
   removed(story) && ifRegionsHold(story, firstReplyNote(story, 'Bob', 'add jam'), CART, 'empty', 'jam+tea')
-const readAs = (story: Story, items: string) =>
+export const readAs = (story: Story, items: string) =>
   diverged(story) && firstReplyNote(story, 'Alice', 'read cart', items)
 
 const united = (story: Story) =>
@@ -200,11 +200,4 @@ export const cart = defineLesson('cart', {
     },
   },
   ending,
-  claims: [
-    guaranteesHold,
-    {
-      text: 'The tea returns',
-      holds: (story) => readAs(story, 'jam+tea') !== null && story.count('resurrected') === 1,
-    },
-  ],
 })

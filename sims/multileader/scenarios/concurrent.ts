@@ -27,7 +27,7 @@ const diverged = (story: Story) =>
     'x=4',
   )
 
-const conflict = (story: Story) =>
+export const conflict = (story: Story) =>
   diverged(story) &&
   ifRegionsHold(
     story,
@@ -192,11 +192,4 @@ export const concurrent = defineLesson('concurrent', {
       pictureAt: (story) => story.first('answered', ({ fields }) => fields.change === 'read x')?.row ?? null,
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'Both writes are kept as siblings',
-      holds: (story) => conflict(story) !== null && story.count('writeLost') === 0,
-    },
-  ],
 })

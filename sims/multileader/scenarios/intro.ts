@@ -27,7 +27,7 @@ const replicated = (story: Story) =>
   ifRegionsHold(story, firstChangeNote(story, 'US', 'overwrites', 'x=2'), 'x', 'x=2')
 const isSkewed = (story: Story) => story.intervention('skew') !== null
 const discarded = (story: Story) => replicated(story) && firstChangeNote(story, 'US', 'discards', 'x=3')
-const readAs = (story: Story, value: string) =>
+export const readAs = (story: Story, value: string) =>
   ifRegionsHold(story, firstReplyNote(story, 'Bob', 'read x', value), 'x', value)
 
 export const intro = defineLesson('intro', {
@@ -200,11 +200,4 @@ export const intro = defineLesson('intro', {
     },
   },
   ending,
-  claims: [
-    guaranteesHold,
-    {
-      text: 'Bob’s acknowledged write is lost',
-      holds: (story) => story.count('writeLost') === 1 && readAs(story, 'x=2') !== null,
-    },
-  ],
 })

@@ -35,10 +35,6 @@ const SHARED = {
   rules: [],
   durationUs: 300 * kit.MS,
   press: { label: 'Next', does: 'next' },
-  claims: [
-    kit.guaranteesHold,
-    { text: 'Bob is told that x is already 1', holds: (story) => bobDeclined(story) !== null },
-  ],
 } satisfies Partial<Scenario>
 
 const onlyA2Knows = (story: Story) => whileHeld(story, faultAfterAliceAck(story, 'a3-restarts'), X1, 'a1,a2')

@@ -202,8 +202,4 @@ export const duel: Scenario = {
       pictureAt: (story) => (livelocked(story) ?? findNote(story, 'learns', { key: 'x' }))?.row ?? null,
     },
   },
-  claims: [
-    kit.guaranteesHold,
-    { text: 'Nothing is chosen until p1 crashes', holds: (story) => settledByCrash(story) !== null },
-  ],
 }

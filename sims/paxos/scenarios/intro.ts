@@ -21,7 +21,7 @@ function crashed(story: Story): kit.NarratedMoment | null {
   return crash && (acknowledged(story, 'x')?.row ?? Infinity) < crash.row ? crash : null
 }
 
-const chosenWithoutA3 = (story: Story) =>
+export const chosenWithoutA3 = (story: Story) =>
   crashed(story) && whileHeld(story, chosenByMajority(story, 'y'), ['y', 2], 'a1,a2')
 
 export const intro: Scenario = {
@@ -189,11 +189,4 @@ export const intro: Scenario = {
     },
   },
   ending,
-  claims: [
-    kit.guaranteesHold,
-    {
-      text: 'y is chosen without a3, in a ballot of its own',
-      holds: (story) => chosenWithoutA3(story) !== null && story.truth.ballotCount === 2,
-    },
-  ],
 }

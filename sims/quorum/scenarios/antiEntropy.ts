@@ -1,11 +1,11 @@
 // Anti-entropy: a node misses a write while it is down, no hint is stored, and the key is never read. Its peers detect
 // the stale value by comparing Merkle trees, and exchange only the leaf that differs.
 
-import { breaks, count, crash, guaranteesHold, MS, type Row, restart, write } from '../../../src/kit/index.ts'
+import { breaks, count, crash, MS, type Row, restart, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { finalValueAt, firstNoteAt, noteAfter, preloadedTopology, valueAtRow } from './store.ts'
 
-const RESTART_US = 800 * MS
+export const RESTART_US = 800 * MS
 
 /** The row at which n3 restarts with the stale value, provided that the run has no reads. Otherwise null. */
 function staleRestartRow(story: Story): Row | null {
@@ -142,19 +142,4 @@ export const antiEntropy: Scenario = {
       ],
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'n3 gets x=2 by anti-entropy',
-      holds: (story) => firstNoteAt(story, 'stored', 'n3', RESTART_US)?.fields.why === 'exchange',
-    },
-    {
-      text: 'Nobody has read x',
-      holds: (story) => story.history.every(({ f }) => f !== 'read'),
-    },
-    {
-      text: 'Only x was exchanged',
-      holds: (story) => story.count('stored', ({ fields }) => fields.why === 'exchange') === 1,
-    },
-  ],
 }

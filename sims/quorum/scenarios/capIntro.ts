@@ -19,7 +19,7 @@ import { countCopies, firstNoteAt, isTwoOfThree, topology, valueAtRow } from './
 
 const START_US = 90 * MS
 
-const partitionedRead = (story: Story) => operation(story, 'Alice', 1)
+export const partitionedRead = (story: Story) => operation(story, 'Alice', 1)
 
 function confirmedWrite(story: Story, value: number, copies: number): StoryNote<'writeDone'> | null {
   const isMeant = ({ row, fields }: StoryNote<'writeDone'>) =>
@@ -169,15 +169,4 @@ export const capIntro: Scenario = {
     },
   },
   ending,
-  claims: [
-    guaranteesHold,
-    {
-      text: 'Every request succeeds',
-      holds: ({ history }) => history.every(({ outcome }) => outcome === 'ok'),
-    },
-    {
-      text: 'Alice reads a stale value',
-      holds: (story) => partitionedRead(story)?.result === 1 && story.truth.wrong.length === 1,
-    },
-  ],
 }

@@ -2,29 +2,18 @@
 // With siblings, the next reader gets both carts and writes back their union. With last-write-wins (LWW), one update is
 // silently lost.
 
-import {
-  between,
-  clientRows,
-  count,
-  cut,
-  guaranteesHold,
-  heal,
-  MS,
-  operation,
-  read,
-  write,
-} from '../../../src/kit/index.ts'
+import { between, clientRows, count, cut, heal, MS, operation, read, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { countCopies, finalValueAt, firstNoteAt, preloadedTopology } from './store.ts'
 
 const MINORITY_SIDE = ['n1', 'n2', 'c1']
 const MAJORITY_SIDE = ['n3', 'n4', 'n5', 'c2', 'c3']
-const HEAL_US = 1_000 * MS
+export const HEAL_US = 1_000 * MS
 /** The cart's home replicas. */
-const COPIES = ['n2', 'n3', 'n4']
+export const COPIES = ['n2', 'n3', 'n4']
 
 const cartRead = (story: Story) => story.history.findLast(({ client, f }) => client === 'c3' && f === 'read')
-const isUnion = (value: unknown) => JSON.stringify(value) === '["bread","eggs","milk"]'
+export const isUnion = (value: unknown) => JSON.stringify(value) === '["bread","eggs","milk"]'
 
 const isBeforeHeal = ({ atUs }: StoryNote) => atUs < HEAL_US
 
@@ -171,27 +160,4 @@ export const conflictAtHeal: Scenario = {
     answer: (story) => (isUnion(cartRead(story)?.result) ? 1 : null),
   },
   contrast,
-  claims: [
-    guaranteesHold,
-    {
-      text: 'Both shoppers get an OK before the partition heals',
-      holds: (story) =>
-        ['c1', 'c2'].every((id) => {
-          const { outcome, completedUs } = operation(story, id) ?? {}
-          return outcome === 'ok' && (completedUs ?? HEAL_US) < HEAL_US
-        }),
-    },
-    {
-      text: 'c3 first gets two carts',
-      holds: (story) => firstNoteAt(story, 'merges', 'c3')?.fields.count === 2,
-    },
-    {
-      text: 'In the end the cart has bread, eggs and milk',
-      holds: (story) => isUnion(cartRead(story)?.result),
-    },
-    {
-      text: 'and so has every replica',
-      holds: (story) => COPIES.every((id) => isUnion(finalValueAt(story, id, 'y'))),
-    },
-  ],
 }

@@ -2,13 +2,12 @@
 // half a second slow. Ordered by wall clock, x=2 looks older and is discarded. Ordered by causal context, it supersedes
 // x=1.
 
-import { breaks, clientRows, guaranteesHold, MS, operation, read, write } from '../../../src/kit/index.ts'
+import { breaks, clientRows, MS, operation, read, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { at, finalValueAt, firstNoteAt, preloadedTopology } from './store.ts'
+import { at, firstNoteAt, preloadedTopology } from './store.ts'
 
-const COPIES = ['n1', 'n2', 'n3']
 const answerOf = (story: Story) => operation(story, 'c2', 1)
-const readBack = (story: Story) => operation(story, 'c2', 2)
+export const readBack = (story: Story) => operation(story, 'c2', 2)
 
 /** The note recorded when c2 reads x=1 to get its causal context, just before it writes x=2. */
 function findOverwriteStart(story: Story): StoryNote<'asked'> | null {
@@ -117,12 +116,4 @@ export const effectBeforeCause: Scenario = {
       rows: [clientRows.lostWrites, clientRows.staleReads],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'c2 reads 2', holds: (story) => readBack(story)?.result === 2 },
-    {
-      text: 'All replicas have 2',
-      holds: (story) => COPIES.every((id) => finalValueAt(story, id, 'x') === 2),
-    },
-  ],
 }

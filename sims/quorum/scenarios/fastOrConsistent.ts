@@ -4,7 +4,6 @@
 import {
   between,
   clientRows,
-  guaranteesHold,
   MS,
   operation,
   read,
@@ -27,7 +26,7 @@ import {
 
 const START_US = 90 * MS
 
-const readBack = (story: Story) => operation(story, 'c1', 1)
+export const readBack = (story: Story) => operation(story, 'c1', 1)
 
 function quorumWrite(story: Story): StoryNote<'writeDone'> | null {
   const done = firstNoteAt(story, 'writeDone', 'c1', 0, ({ row }) => countCopies(story, row, 'x', 2) >= 2)
@@ -185,8 +184,4 @@ export const fastOrConsistent: Scenario = {
     },
   },
   ending,
-  claims: [
-    guaranteesHold,
-    { text: 'Alice reads her own write', holds: (story) => readBack(story)?.result === 2 },
-  ],
 }

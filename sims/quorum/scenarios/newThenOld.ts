@@ -17,8 +17,8 @@ import {
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { at, countCopies, firstNoteAt, isTwoOfThree, preloadedTopology } from './store.ts'
 
-const firstRead = (story: Story) => operation(story, 'c2', 0)
-const secondRead = (story: Story) => operation(story, 'c3', 0)
+export const firstRead = (story: Story) => operation(story, 'c2', 0)
+export const secondRead = (story: Story) => operation(story, 'c3', 0)
 
 function dropMessageToN2(id: string, atMs: number, nth: number): Intervention {
   return at(id, atMs, { kind: 'message', act: 'drop', message: { from: 'n1', to: 'n2', nth } })
@@ -171,20 +171,4 @@ export const newThenOld: Scenario = {
       rows: [clientRows.staleReads, requestLatencyRow('Latency of c2’s read', 'c2')],
     },
   },
-  claims: [
-    { text: 'c2 reads 2', holds: (story) => firstRead(story)?.result === 2 },
-    { text: 'c3, who asks after that, reads 1', holds: (story) => secondRead(story)?.result === 1 },
-    {
-      text: 'c2 had its answer before c3 asked',
-      holds: (story) => (firstRead(story)?.completedUs ?? 1e12) < (secondRead(story)?.invokedUs ?? 0),
-    },
-    {
-      text: 'The write was not acknowledged until both had read',
-      holds: (story) => (operation(story, 'c1')?.completedUs ?? 0) > (secondRead(story)?.completedUs ?? 1e12),
-    },
-    {
-      text: 'Nothing that was promised broke: a quorum sees every finished write',
-      holds: (story) => story.violations.length === 0,
-    },
-  ],
 }

@@ -7,7 +7,6 @@ import {
   clientRows,
   count,
   cut,
-  guaranteesHold,
   type Intervention,
   MS,
   operation,
@@ -21,15 +20,16 @@ const MINORITY_SIDE = ['n1', 'c1']
 const MAJORITY_SIDE = ['n2', 'n3', 'n4', 'n5', 'c2', 'c3']
 const FROM_MS = 300
 const EVERY_MS = 80
-const READS = 25
+export const READS = 25
 
 const backgroundReads: readonly Intervention[] = Array.from({ length: READS }, (_, i) => [
   read(`c2-${i}`, FROM_MS + i * EVERY_MS, 'c2', 'x', { to: 'n2' }),
   read(`c3-${i}`, FROM_MS + 40 + i * EVERY_MS, 'c3', 'x', { to: 'n3' }),
 ]).flat()
 
-const completedOperations = (story: Story) => story.history.filter(({ outcome }) => outcome !== 'pending')
-const countSucceeded = (story: Story) =>
+export const completedOperations = (story: Story) =>
+  story.history.filter(({ outcome }) => outcome !== 'pending')
+export const countSucceeded = (story: Story) =>
   completedOperations(story).filter(({ outcome }) => outcome === 'ok').length
 const partitionedRead = (story: Story) => operation(story, 'c1')
 
@@ -143,13 +143,4 @@ export const notUptime: Scenario = {
       ],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'c1 is refused', holds: (story) => partitionedRead(story)?.outcome === 'fail' },
-    {
-      text: 'All other requests are answered: 50 of 51',
-      holds: (story) =>
-        countSucceeded(story) === 2 * READS && completedOperations(story).length === 2 * READS + 1,
-    },
-  ],
 }

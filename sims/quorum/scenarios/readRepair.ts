@@ -1,21 +1,11 @@
 // Read repair: a node misses a write while it is down. The next read goes to all three replicas and completes after two
 // replies. The stale replica's reply triggers a repair, which the client does not wait for.
 
-import {
-  breaks,
-  count,
-  crash,
-  guaranteesHold,
-  MS,
-  operation,
-  read,
-  restart,
-  write,
-} from '../../../src/kit/index.ts'
+import { breaks, count, crash, MS, operation, read, restart, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { finalValueAt, firstNoteAt, isAwaitingReply, preloadedTopology, valueAtRow } from './store.ts'
 
-const RESTART_US = 600 * MS
+export const RESTART_US = 600 * MS
 
 /** Returns the note that n2 sent c2's read to all three replicas while n3 still had the old value. */
 function findReadOfStaleReplica(story: Story): StoryNote<'coordinatesGet'> | null {
@@ -136,19 +126,4 @@ export const readRepair: Scenario = {
       ],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'c2 reads 2', holds: (story) => operation(story, 'c2')?.result === 2 },
-    {
-      text: 'n3 has x=1 until the read',
-      holds: (story) =>
-        firstNoteAt(story, 'stored', 'n3', RESTART_US, ({ fields }) => fields.why !== 'repair') === null,
-    },
-    {
-      text: 'n3 is repaired, and has x=2',
-      holds: (story) =>
-        firstNoteAt(story, 'stored', 'n3', RESTART_US)?.fields.why === 'repair' &&
-        finalValueAt(story, 'n3', 'x') === 2,
-    },
-  ],
 }

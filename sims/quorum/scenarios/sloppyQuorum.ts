@@ -15,21 +15,14 @@ import {
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { ending } from './sloppyQuorumEnding.ts'
-import {
-  finalValueAt,
-  firstNoteAt,
-  isTwoOfThree,
-  preloadedTopology,
-  valueAtRow,
-  withClientName,
-} from './store.ts'
+import { firstNoteAt, isTwoOfThree, preloadedTopology, valueAtRow, withClientName } from './store.ts'
 
 /** The two sides of the partition. The home replicas of x are n1, n2 and n3. */
 const READER_SIDE = ['n1', 'n2', 'c2']
 const WRITER_SIDE = ['n3', 'n4', 'n5', 'c1']
 const HEAL_US = 1_000 * MS
 
-const staleRead = (story: Story) => operation(story, 'c2', 0)
+export const staleRead = (story: Story) => operation(story, 'c2', 0)
 
 /** The acknowledgement of c1's write, if neither n1 nor n2 has the write at that point. Otherwise null. */
 function findSloppyAck(story: Story): StoryNote<'writeDone'> | null {
@@ -199,24 +192,4 @@ export const sloppyQuorum: Scenario = {
     },
   },
   ending,
-  claims: [
-    guaranteesHold,
-    {
-      text: 'x=2 is acknowledged before Bob asks',
-      holds: (story) =>
-        (operation(story, 'c1')?.completedUs ?? 1e12) < (staleRead(story)?.invokedUs ?? 0) &&
-        operation(story, 'c1')?.outcome === 'ok',
-    },
-    { text: 'Bob reads 1', holds: (story) => staleRead(story)?.result === 1 },
-    {
-      text: 'After the partition the hints are handed over, and Bob reads 2',
-      holds: (story) => story.count('hintHome') > 0 && operation(story, 'c2', 1)?.result === 2,
-    },
-    {
-      text: 'In the end all three replicas have 2, and no hint is left',
-      holds: (story) =>
-        ['n1', 'n2', 'n3'].every((id) => finalValueAt(story, id, 'x') === 2) &&
-        story.nodes.every(({ process, disk }) => process !== 'replica' || disk.hints.length === 0),
-    },
-  ],
 }

@@ -1,17 +1,7 @@
 // Refutes "a database is either CP or AP". During a partition, one client reads the same key twice: at level ONE it
 // gets a stale value at once, and at level QUORUM it gets an error. The choice is made per operation.
 
-import {
-  between,
-  clientRows,
-  cut,
-  guaranteesHold,
-  heal,
-  MS,
-  operation,
-  read,
-  write,
-} from '../../../src/kit/index.ts'
+import { between, clientRows, cut, heal, MS, operation, read, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { countCopies, firstNoteAt, isAwaitingReply, topology } from './store.ts'
 
@@ -19,9 +9,9 @@ const ALONE = ['n1', 'c1']
 const OTHERS = ['n2', 'n3', 'n4', 'n5', 'c2', 'c3']
 const HEAL_US = 1_600 * MS
 
-const quickRead = (story: Story) => operation(story, 'c1', 0)
+export const quickRead = (story: Story) => operation(story, 'c1', 0)
 const strongRead = (story: Story) => operation(story, 'c1', 1)
-const lateRead = (story: Story) => operation(story, 'c1', 2)
+export const lateRead = (story: Story) => operation(story, 'c1', 2)
 
 /** Finds the event in which the partitioned node n1 starts c1's read at level QUORUM. */
 function findQuorumReadStart(story: Story): StoryNote<'coordinatesGet'> | null {
@@ -174,17 +164,4 @@ export const twoOperations: Scenario = {
       strongRead(story)?.outcome === 'fail' && quickRead(story)?.outcome === 'ok' ? 2 : null,
   },
   contrast,
-  claims: [
-    guaranteesHold,
-    { text: 'The read at level ONE reads 1', holds: (story) => quickRead(story)?.result === 1 },
-    {
-      text: 'x=2 had been acknowledged before that',
-      holds: (story) => {
-        const done = operation(story, 'c2', 1)
-        return done?.outcome === 'ok' && done.completedUs! < (quickRead(story)?.invokedUs ?? 0)
-      },
-    },
-    { text: 'The read at level QUORUM is refused', holds: (story) => strongRead(story)?.outcome === 'fail' },
-    { text: 'After the partition it reads 2', holds: (story) => lateRead(story)?.result === 2 },
-  ],
 }

@@ -14,7 +14,7 @@ const OTHERS = ['n1', 'n2', 'n3', 'n4']
 
 const electionsAfterCut = (story: Story) => story.count('elected', ({ atUs }) => atUs > CUT_US)
 /** Finds each time that a leader steps down because of a higher term that originated at n5. */
-const depositions = (story: Story) =>
+export const depositions = (story: Story) =>
   story.notes
     .filter((note) => note.code === 'steppedDown')
     .filter(
@@ -148,14 +148,6 @@ export const asymmetricCut: Scenario = {
       rows: [leadersDeposed, slowestWrite],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'The leader is deposed at least five times', holds: (story) => depositions(story).length >= 5 },
-    {
-      text: 'n5 never wins',
-      holds: (story) => story.first('elected', ({ node }) => node === 'n5') === null,
-    },
-  ],
 }
 
 function switchOn(key: string): Intervention {

@@ -1,13 +1,13 @@
 // Lesson based on Figure 7 of the paper: a new leader has six followers whose logs have missing entries, extra entries,
 // or both.
 
-import { guaranteesHold, MS, nodeNamed } from '../../../src/kit/index.ts'
+import { MS, nodeNamed } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { diskWith, isServer, termsOf, timeout, violates } from './cluster.ts'
 import { tally } from './measures.ts'
 
 /** The term of each log entry in Figure 7 of the Raft paper: the leader first, then followers (a) to (f). */
-const LOGS: Readonly<Record<string, readonly number[]>> = {
+export const LOGS: Readonly<Record<string, readonly number[]>> = {
   n1: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
   n2: [1, 1, 1, 4, 4, 5, 5, 6, 6],
   n3: [1, 1, 1, 4],
@@ -17,7 +17,7 @@ const LOGS: Readonly<Record<string, readonly number[]>> = {
   n7: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
 }
 
-const NEW_LEADER = 'n1'
+export const NEW_LEADER = 'n1'
 /** The reason codes for refusing a vote because the candidate's log is out of date. */
 const STALE_LOG_REASONS: ReadonlySet<string> = new Set(['logTermBehind', 'logShorter'])
 
@@ -174,28 +174,4 @@ export const divergedLogs: Scenario = {
       ],
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'n1 wins with the votes of the older logs',
-      holds: (story) => story.first('elected')?.node === NEW_LEADER,
-    },
-    {
-      text: 'n4 and n5 refuse their votes',
-      holds: (story) =>
-        ['n4', 'n5'].every((id) => story.first('voteGranted', ({ node }) => node === id) === null),
-    },
-    {
-      text: 'All seven logs equal the leader’s in the end',
-      holds: (story) => {
-        const log = JSON.stringify(nodeNamed(story, NEW_LEADER, 'server').disk.log)
-        return story.nodes.every(({ disk }) => JSON.stringify(disk.log) === log)
-      },
-    },
-    {
-      text: 'The leader never removed an entry of its own',
-      holds: (story) =>
-        LOGS[NEW_LEADER]!.every((term, i) => termsOf(nodeNamed(story, NEW_LEADER, 'server'))[i] === term),
-    },
-  ],
 }

@@ -2,9 +2,9 @@
 // S5 led term 3, appended another entry only to its own log, and is down. Latencies are constant and elections are
 // triggered explicitly, so that the run matches the figure with any seed.
 
-import { between, crash, guaranteesHold, MS, nodeNamed, restart } from '../../../src/kit/index.ts'
+import { between, crash, MS, nodeNamed, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { diskWith, isServer, onLeader, servers, termsOf, timeout, violates } from './cluster.ts'
+import { diskWith, onLeader, servers, termsOf, timeout, violates } from './cluster.ts'
 import { tally } from './measures.ts'
 
 const LOGS: Readonly<
@@ -198,16 +198,4 @@ export const figure8: Scenario = {
       ],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'Index 2 is on a majority', holds: (story) => onMajority(story) !== null },
-    {
-      text: 'n1 never commits it',
-      holds: (story) => story.first('committed', ({ node }) => node === 'n1') === null,
-    },
-    {
-      text: 'It is gone from every log in the end',
-      holds: ({ nodes }) => nodes.filter(isServer).every((node) => termsOf(node)[1] === 3),
-    },
-  ],
 }

@@ -6,7 +6,6 @@ import {
   by,
   crash,
   cut,
-  guaranteesHold,
   heal,
   labelNodes,
   MS,
@@ -276,8 +275,4 @@ export const intro: Scenario = {
     },
   },
   ending,
-  claims: [
-    guaranteesHold,
-    { text: 'n3 loses its election, and x=2 survives on n2', holds: (story) => survives(story) !== null },
-  ],
 }

@@ -1,7 +1,7 @@
 // The leader crashes before it replies to a write. The entry was already in flight to the followers, so it survives.
 // The client retries with the same serial number, and the write takes effect once.
 
-import { crash, guaranteesHold, isWaiting, MS, operation, type Row, write } from '../../../src/kit/index.ts'
+import { crash, isWaiting, MS, operation, type Row, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { entry, isServer, n1Campaigns, onLeader, servers, stores, topology, violates } from './cluster.ts'
 import { duplicateWrites } from './measures.ts'
@@ -11,8 +11,7 @@ const INITIAL_DISK = {
   votedFor: null,
   log: [entry(1, 'x', 3, 1), entry(1, 'y', 2, 2), entry(2, 'x', 5, 3)],
 }
-const CRASH_US = 418 * MS
-const isX7 = (value: unknown) => value === 7
+export const CRASH_US = 418 * MS
 
 /** Finds the note that records a leader appending c1's first write while c1 is still waiting for the reply. */
 function firstWrite(story: Story): StoryNote<'proposed'> | null {
@@ -166,24 +165,6 @@ export const leaderDies: Scenario = {
       rows: [duplicateWrites],
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'Another server leads after the crash',
-      holds: (story) => story.first('elected', ({ node }) => node !== 'n1', CRASH_US) !== null,
-    },
-    {
-      text: 'c1 gets an OK in the end',
-      holds: ({ history }) => history.some(({ client, outcome }) => client === 'c1' && outcome === 'ok'),
-    },
-    {
-      text: 'x is 7 on every living server',
-      holds: ({ nodes }) =>
-        nodes.every(
-          ({ memory, process }) => memory === null || process !== 'server' || isX7(memory.machine.values.x),
-        ),
-    },
-  ],
 }
 
 /** The home page's demo: the same story on a new cluster, so that it starts in term 1 and has nothing else to explain. */

@@ -43,12 +43,9 @@ const lesson = kit.outageLesson<RaftSystem>({
   },
   question:
     'All three etcd servers will stay up, yet elections will interrupt writes. What would you change?',
-  failure: {
-    text: 'n1 starts an election, and its term deposes the healthy leader through n2',
-    holds: (story) =>
-      (candidacy(story)?.row ?? Number.NaN) < (deposition(story)?.row ?? -1) &&
-      story.count('elected', kit.by('n1')) === 0,
-  },
+  fails: (story) =>
+    (candidacy(story)?.row ?? Number.NaN) < (deposition(story)?.row ?? -1) &&
+    story.count('elected', kit.by('n1')) === 0,
   steps: [
     {
       at: (story) => story.intervention('cut'),

@@ -1,15 +1,7 @@
 // The leader crashes between replicating a deposit and replying. The deposit survives, so the client's retry would
 // repeat it without an idempotency key.
 
-import {
-  crash,
-  findNote,
-  guaranteesHold,
-  labelNodes,
-  MS,
-  type Row,
-  STEADY_LATENCY,
-} from '../../../src/kit/index.ts'
+import { crash, findNote, labelNodes, MS, type Row, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { leads, n1Campaigns, onLeader, servers, stores, timesOut, topology } from './cluster.ts'
 import { duplicateWrites } from './measures.ts'
@@ -203,11 +195,4 @@ export const retriedDeposit: Scenario = {
     },
   },
   ending,
-  claims: [
-    guaranteesHold,
-    {
-      text: 'The retry is recognized, and the balance is 110',
-      holds: (story) => recognized(story) !== null && findBalanceReply(story, 110) !== null,
-    },
-  ],
 }

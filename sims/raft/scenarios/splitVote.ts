@@ -224,18 +224,6 @@ export const splitVote: Scenario = {
     },
   },
   ending,
-  claims: [
-    guaranteesHold,
-    {
-      text: 'Nobody wins the term in which all four are candidates',
-      holds: (story) => {
-        const term = story.first('candidate', undefined, CRASH_US)?.fields.term
-        const candidates = story.count('candidate', ({ fields }) => fields.term === term)
-        return candidates === 4 && story.first('elected', ({ fields }) => fields.term === term) === null
-      },
-    },
-    { text: 'A later term has a leader', holds: (story) => leaderAfterCrash(story) !== null },
-  ],
 }
 
 function secondRound(story: Story) {

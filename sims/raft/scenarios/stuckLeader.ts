@@ -158,11 +158,6 @@ export const stuckLeader: Scenario = {
       ],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'n1 leads to the end, and commits nothing', holds: isStuck },
-    { text: 'The write is not answered', holds: ({ history }) => history[0]?.outcome !== 'ok' },
-  ],
 }
 
 function switchOn(key: string, atMs: number): Intervention {

@@ -9,7 +9,6 @@ import {
   labelNodes,
   MS,
   type NarratedMoment,
-  nodeNamed,
   operation,
   type Row,
   read,
@@ -28,7 +27,7 @@ const OPENS_US = 290 * MS
 const OLD_SIDE = ['n1', 'n2', 'c1', 'c3']
 const NEW_SIDE = ['n3', 'n4', 'n5', 'c2']
 
-function newLeader(story: Story) {
+export function newLeader(story: Story) {
   return story.first('elected', ({ node }) => NEW_SIDE.includes(node), CUT_US)
 }
 
@@ -81,7 +80,7 @@ function stuckWrite(story: Story): StoryNote | null {
   )
 }
 
-function readOfC1(story: Story) {
+export function readOfC1(story: Story) {
   return story.history.find(({ client, f }) => client === 'c1' && f === 'read')
 }
 
@@ -299,29 +298,4 @@ export const twoLeaders: Scenario = {
   },
   contrast,
   ending,
-  claims: [
-    guaranteesHold,
-    {
-      text: 'Both sides have a leader at the same time, in different terms',
-      holds: (story) => {
-        const elected = newLeader(story)
-        const deposed = story.first('steppedDown', ({ node }) => node === 'n1')
-        return elected !== null && deposed !== null && elected.atUs < deposed.atUs
-      },
-    },
-    {
-      text: 'What n1 accepts alone is not committed before the heal',
-      holds: (story) => story.first('committed', ({ node }) => node === 'n1', 1_400 * MS) === null,
-    },
-    { text: 'c1 is never told 5 after x=7', holds: (story) => readOfC1(story)?.result !== 5 },
-    {
-      text: 'In the end all five logs are the same',
-      holds: (story) => {
-        const log = JSON.stringify(nodeNamed(story, 'n3', 'server').disk.log)
-        return ['n1', 'n2', 'n4', 'n5'].every(
-          (id) => JSON.stringify(nodeNamed(story, id, 'server').disk.log) === log,
-        )
-      },
-    },
-  ],
 }

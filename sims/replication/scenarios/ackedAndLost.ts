@@ -19,12 +19,11 @@ import {
   onPrimary,
   requestOf,
   topology,
-  valueAt,
 } from './cluster.ts'
 
 const CRASH_US = 440 * MS
 
-function lateRead(story: Story) {
+export function lateRead(story: Story) {
   return operation(story, 'c2', 0)
 }
 
@@ -160,17 +159,4 @@ export const ackedAndLost: Scenario = {
       ],
     },
   },
-  claims: [
-    {
-      text: 'c1 got an OK for x=7',
-      holds: (story) => operation(story, 'c1', 1)?.outcome === 'ok',
-    },
-    { text: 'The acknowledged write is lost', holds: (story) => story.count('writeLost') === 1 },
-    { text: 'c2 reads 5', holds: (story) => lateRead(story)?.result === 5 },
-    {
-      text: 'No living replica has x=7',
-      holds: (story) => ['n2', 'n3'].every((id) => valueAt(story, id, 'x') === 5),
-    },
-    guaranteesHold,
-  ],
 }

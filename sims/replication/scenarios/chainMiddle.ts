@@ -15,7 +15,7 @@ import { completionWithValue, hasLoggedWrite, nothingLost, requestOf, topology, 
 const CRASH_US = 321_500
 const HEAD_CRASH_US = 310_500
 
-const secondWrite = (story: Story) => operation(story, 'c1', 1)
+export const secondWrite = (story: Story) => operation(story, 'c1', 1)
 
 /** Whether n2 crashes with a write that n3 does not have yet. */
 function crashesHoldingWrite(story: Story): boolean {
@@ -160,13 +160,4 @@ export const chainMiddle: Scenario = {
       rows: [{ ...requestLatencyRow('Write latency during the crash', 'c1', 1) }, clientRows.lostWrites],
     },
   },
-  claims: [
-    guaranteesHold,
-    nothingLost,
-    {
-      text: 'x is 7 at both ends of what is left',
-      holds: (story) => ['n1', 'n3'].every((id) => valueAt(story, id, 'x') === 7),
-    },
-    { text: 'c1 gets an OK', holds: (story) => secondWrite(story)?.outcome === 'ok' },
-  ],
 }

@@ -5,7 +5,7 @@ import { clientRows, count, guaranteesHold, MS, operation, read, write } from '.
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { appliedValueAt, completionWithValue, hasLoggedWrite, requestOf, topology } from './cluster.ts'
 
-const lateRead = (story: Story) => operation(story, 'c2', 0)
+export const lateRead = (story: Story) => operation(story, 'c2', 0)
 
 /** Finds the stale read that the head of the chain serves even though the newer write is already in its log. */
 function staleHeadRead(story: Story): StoryNote<'readHere'> | null {
@@ -131,9 +131,4 @@ export const chainReads: Scenario = {
       ],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'c2 reads 5, after x=7 was acknowledged', holds: (story) => lateRead(story)?.result === 5 },
-    { text: 'That is known to be stale', holds: (story) => story.count('staleRead') === 1 },
-  ],
 }

@@ -16,9 +16,9 @@ import type { Scenario, Story, StoryNote } from '../system.ts'
 import { nothingLost, onPrimary, topology } from './cluster.ts'
 
 const CUT_US = 250 * MS
-const CRASH_US = 460 * MS
+export const CRASH_US = 460 * MS
 
-function writeCompletedUs(story: Story): number {
+export function writeCompletedUs(story: Story): number {
   return operation(story, 'c1', 1)?.completedUs ?? Number.POSITIVE_INFINITY
 }
 
@@ -141,9 +141,4 @@ export const fallback: Scenario = {
       rows: [clientRows.lostWrites, requestLatencyRow('Write latency during the failure', 'c1', 1)],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'c1 gets an OK before n1 crashes', holds: (story) => writeCompletedUs(story) < CRASH_US },
-    { text: 'The acknowledged write is lost', holds: (story) => story.count('writeLost') === 1 },
-  ],
 }

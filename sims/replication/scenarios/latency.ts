@@ -3,7 +3,6 @@
 
 import {
   count,
-  guaranteesHold,
   isWaiting,
   MS,
   type NarratedMoment,
@@ -138,12 +137,4 @@ export const latency: Scenario = {
       ],
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'Every write takes at least 160 ms',
-      holds: (story) =>
-        latenciesUs(story, 'c1').length === 3 && latenciesUs(story, 'c1').every((us) => us >= 160 * MS),
-    },
-  ],
 }

@@ -13,7 +13,7 @@ import {
 import type { Scenario, Story } from '../system.ts'
 import { requestOf, topology } from './cluster.ts'
 
-const writersRead = (story: Story) => operation(story, 'c1', 1)
+export const writersRead = (story: Story) => operation(story, 'c1', 1)
 
 export const mineAndYours: Scenario = {
   id: 'replication/mine-and-yours',
@@ -126,12 +126,4 @@ export const mineAndYours: Scenario = {
       ],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'c1 reads its own 7', holds: (story) => writersRead(story)?.result === 7 },
-    {
-      text: 'c2 reads 5, after x=7 was acknowledged',
-      holds: (story) => operation(story, 'c2', 1)?.result === 5 && story.count('staleRead') === 1,
-    },
-  ],
 }

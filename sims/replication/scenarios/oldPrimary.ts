@@ -1,7 +1,7 @@
 // Lesson: a primary is paused, is replaced, and resumes unaware of the failover. It cannot serve clients even though
 // nobody has notified it, because its lease has expired and the other replicas are fenced.
 
-import { breaks, by, count, guaranteesHold, MS, operation, write } from '../../../src/kit/index.ts'
+import { breaks, by, count, MS, operation, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
   completionWithValue,
@@ -10,11 +10,10 @@ import {
   labeledTopology,
   onPrimary,
   requestOf,
-  valueAt,
 } from './cluster.ts'
 import { ending, PAUSE_US, RESUME_US } from './oldPrimaryEnding.ts'
 
-const answerOfN1 = (story: Story) =>
+export const answerOfN1 = (story: Story) =>
   story.first('answered', ({ node }) => node === 'n1', RESUME_US)?.row ?? null
 
 /** Whether n1 still considers itself the primary when it resumes, although n2 is already in a newer epoch. */
@@ -232,15 +231,4 @@ export const oldPrimary: Scenario = {
     },
   },
   ending,
-  claims: [
-    guaranteesHold,
-    { text: 'n1 answers nobody after the pause', holds: (story) => answerOfN1(story) === null },
-    {
-      text: 'Both writes are acknowledged, and in the end all hold x=9',
-      holds: (story) =>
-        operation(story, 'c1', 1)?.outcome === 'ok' &&
-        operation(story, 'c2', 0)?.outcome === 'ok' &&
-        ['n1', 'n2', 'n3'].every((id) => valueAt(story, id, 'x') === 9),
-    },
-  ],
 }

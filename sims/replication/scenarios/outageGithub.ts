@@ -39,10 +39,7 @@ const lesson = kit.outageLesson<ReplicationSystem>({
     why: 'The application and the MySQL primaries run on the US East Coast, with replicas on the West Coast. Orchestrator fails over automatically.',
   },
   question: 'The primary will end up on the wrong coast, with writes missing. What would you change?',
-  failure: {
-    text: 'The failover strands an acknowledged write, and moves the primary west',
-    holds: (story) => story.count('writeLost') > 0 && lastWrite(story)?.fields.server === 'n2',
-  },
+  fails: (story) => story.count('writeLost') > 0 && lastWrite(story)?.fields.server === 'n2',
   steps: [
     {
       at: (story) => story.intervention('cut'),

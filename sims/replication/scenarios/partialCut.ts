@@ -1,23 +1,11 @@
 // Lesson: a partial partition. Only the link between the primary and the master is down, so n1 still looks healthy to
 // every client.
 
-import {
-  between,
-  breaks,
-  clientRows,
-  cut,
-  guaranteesHold,
-  MS,
-  operation,
-  read,
-  write,
-} from '../../../src/kit/index.ts'
+import { between, breaks, clientRows, cut, MS, read, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { appliedValueAt, completionWithValue, onPrimary, requestOf, topology } from './cluster.ts'
 
-const CUT_US = 300 * MS
-
-const lateRead = (story: Story) => operation(story, 'c1', 1)
+export const CUT_US = 300 * MS
 
 /** Whether c1 sends its read after x=7 was acknowledged, while the old primary n1 still has x=5. */
 function isReplaced(story: Story): boolean {
@@ -128,9 +116,4 @@ export const partialCut: Scenario = {
       rows: [clientRows.staleReads],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'n2 or n3 is promoted', holds: (story) => story.first('promotes', undefined, CUT_US) !== null },
-    { text: 'c1 reads 7 in the end', holds: (story) => lateRead(story)?.result === 7 },
-  ],
 }

@@ -15,8 +15,8 @@ function countSucceeded(story: Story, fromUs: number, untilUs: number): number {
   ).length
 }
 
-const readPhaseCount = (story: Story) => countSucceeded(story, BEGIN_US, SHIFT_US)
-const isWriteThroughputInRange = (story: Story) => {
+export const readPhaseCount = (story: Story) => countSucceeded(story, BEGIN_US, SHIFT_US)
+export const isWriteThroughputInRange = (story: Story) => {
   const writing = countSucceeded(story, SHIFT_US, END_US)
   return writing >= 35 && writing <= 48
 }
@@ -141,15 +141,4 @@ export const readReplicas: Scenario = {
       ],
     },
   },
-  claims: [
-    {
-      text: 'More than 90 operations are answered while most are reads',
-      holds: (story) => readPhaseCount(story) > 90,
-    },
-    {
-      text: 'Between 35 and 48 are answered while most are writes',
-      holds: (story) => isWriteThroughputInRange(story),
-    },
-    { text: 'Some reads are stale', holds: (story) => story.count('staleRead') > 0 },
-  ],
 }

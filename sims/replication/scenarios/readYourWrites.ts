@@ -8,8 +8,7 @@ import { ending } from './readYourWritesEnding.ts'
 
 const LAG_US = 800 * MS
 
-const reload = (story: Story) => operation(story, 'c1', 1)
-const waitUs = (story: Story) => (reload(story)?.completedUs ?? 0) - (reload(story)?.invokedUs ?? 0)
+export const reload = (story: Story) => operation(story, 'c1', 1)
 
 export const readYourWrites: Scenario = {
   id: 'replication/read-your-writes',
@@ -137,13 +136,4 @@ export const readYourWrites: Scenario = {
     },
   },
   ending,
-  claims: [
-    guaranteesHold,
-    { text: 'Alice does not find her own comment', holds: (story) => reload(story)?.result === null },
-    { text: 'It is answered at once', holds: (story) => waitUs(story) < 40 * MS },
-    {
-      text: 'The answer is known to be stale, against read your writes',
-      holds: (story) => story.count('staleRead') === 1,
-    },
-  ],
 }

@@ -157,10 +157,4 @@ export const semiSync: Scenario = {
       rows: [clientRows.lostWrites],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'c1 got an OK', holds: (story) => operation(story, 'c1', 1)?.outcome === 'ok' },
-    { text: 'The acknowledged write is lost', holds: (story) => story.count('writeLost') === 1 },
-    { text: 'c2 reads 5', holds: (story) => operation(story, 'c2', 0)?.result === 5 },
-  ],
 }

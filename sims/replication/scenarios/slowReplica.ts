@@ -26,9 +26,9 @@ import {
 
 const CRASH_US = 900 * MS
 /** A latency threshold that separates the writes that wait for the slow disk from those that do not. */
-const SLOW_US = 65 * MS
+export const SLOW_US = 65 * MS
 
-const firstWriteLatenciesUs = (story: Story) => latenciesUs(story, 'c1').slice(0, 4)
+export const firstWriteLatenciesUs = (story: Story) => latenciesUs(story, 'c1').slice(0, 4)
 
 /** Returns the primary's backups if the primary must wait for all of them. Otherwise returns an empty list. */
 function waitsFor(story: Story, primary: string, row: Row): readonly string[] {
@@ -185,15 +185,4 @@ export const slowReplica: Scenario = {
       ],
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'Every write waits for the slow disk',
-      holds: (story) => firstWriteLatenciesUs(story).every((us) => us > SLOW_US),
-    },
-    {
-      text: 'The write after the crash waits until the failover manager has removed n3',
-      holds: (story) => (latenciesUs(story, 'c1')[4] ?? 0) > 150 * MS && isOk(story, 'c1', 4),
-    },
-  ],
 }

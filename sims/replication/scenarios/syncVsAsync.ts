@@ -8,7 +8,6 @@ import {
   crash,
   cut,
   guaranteesHold,
-  isOk,
   MS,
   operation,
   read,
@@ -46,7 +45,7 @@ function retriedOnSurvivor(story: Story): StoryNote<'completed'> | null {
   return story.node('n2', done.row, 'replica').memory?.configuration?.members.join() === 'n2' ? done : null
 }
 
-const finalRead = (story: Story) => operation(story, 'c1', 2)
+export const finalRead = (story: Story) => operation(story, 'c1', 2)
 const unsafeCrash = (story: Story) =>
   (acknowledged(story, 2, false)?.atUs ?? CRASH_US) < CRASH_US ? onPrimary(story, 'crash') : null
 
@@ -210,12 +209,4 @@ export const syncVsAsync: Scenario = {
     },
   },
   ending,
-  claims: [
-    guaranteesHold,
-    {
-      text: 'x=2 is acknowledged and then lost',
-      holds: (story) =>
-        isOk(story, 'c1', 1) && story.count('writeLost') === 1 && finalRead(story)?.result === 1,
-    },
-  ],
 }

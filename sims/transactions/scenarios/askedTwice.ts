@@ -1,8 +1,8 @@
 // Lesson: an order commits, but the reply is lost and the client retries.
 
-import { guaranteesHold, isOk, MS, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { MS, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { onMessage, order, paidOnce, requestSentBy, shop, topology, valueAt, valueIn } from './cluster.ts'
+import { onMessage, order, requestSentBy, shop, topology, valueAt, valueIn } from './cluster.ts'
 import { cardBalance, itemsLeft } from './tradeoffs.ts'
 
 /** Whether the reply was dropped after the decision, and the coordinator then received c1's retry. */
@@ -86,9 +86,4 @@ export const askedTwice: Scenario = {
       rows: [cardBalance, itemsLeft],
     },
   },
-  claims: [
-    guaranteesHold,
-    paidOnce,
-    { text: 'c1 is told', holds: (story) => isOk(story, 'c1', 0) && story.count('orderAgain') === 1 },
-  ],
 }

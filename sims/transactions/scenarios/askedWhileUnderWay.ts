@@ -1,9 +1,9 @@
 // Lesson: a client retries while its first request is still in progress. Storing the idempotency key before the work
 // stops the duplicate; checking first and storing the key last does not.
 
-import { breaks, guaranteesHold, isOk, MS, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { breaks, MS, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario } from '../system.ts'
-import { order, paidOnce, requestSentBy, shop, topology, valueAt, valueIn } from './cluster.ts'
+import { order, requestSentBy, shop, topology, valueAt, valueIn } from './cluster.ts'
 import { cardBalance, itemsLeft } from './tradeoffs.ts'
 
 export const askedWhileUnderWay: Scenario = {
@@ -79,12 +79,4 @@ export const askedWhileUnderWay: Scenario = {
       rows: [cardBalance, itemsLeft],
     },
   },
-  claims: [
-    guaranteesHold,
-    paidOnce,
-    {
-      text: 'c1 asked more than once, and is told that it is done',
-      holds: (story) => isOk(story, 'c1', 0) && story.count('retries') > 0,
-    },
-  ],
 }

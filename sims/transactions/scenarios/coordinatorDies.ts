@@ -2,21 +2,18 @@
 // cannot resolve the transaction by waiting or by asking each other. A second client is blocked because the stock row
 // is locked.
 
-import { by, crash, guaranteesHold, MS, operation, restart } from '../../../src/kit/index.ts'
+import { crash, MS, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
   firstAfter,
   isOf,
-  isSettled,
   LONG_TIMEOUTS,
   lastOf,
   order,
   requestSentBy,
   SHOP,
   shop,
-  tookUs,
   topology,
-  valueAt,
 } from './cluster.ts'
 import { longestInDoubt, splitDecisions } from './tradeoffs.ts'
 
@@ -27,8 +24,8 @@ const CRASH_MS = 97
  * The crash time in the scenario's variant, when the commit has been sent to one participant but not yet to the next.
  */
 const LATER_MS = 133
-const OTHER_MS = 300
-const BACK_MS = 1_200
+export const OTHER_MS = 300
+export const BACK_MS = 1_200
 
 const TX = 'c1.1'
 
@@ -40,8 +37,6 @@ function isBlocked(story: Story): boolean {
     (site) => story.node(site, row - 1, 'participant').memory?.tasks[TX]?.phase === 'prepared',
   )
 }
-
-const countYesVotes = (story: Story) => story.count('votesYes', isOf('c1.1'))
 
 export const coordinatorDies: Scenario = {
   id: 'transactions/coordinator-dies',
@@ -172,28 +167,4 @@ export const coordinatorDies: Scenario = {
       rows: [splitDecisions, longestInDoubt],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'All three had voted yes', holds: (story) => countYesVotes(story) === 3 },
-    {
-      text: 'None of them releases its locks before the coordinator is back',
-      holds: (story) =>
-        (story.first('aborts', isOf('c1.1'))?.atUs ?? 0) > BACK_MS * MS &&
-        story.count('commits', isOf('c1.1')) === 0,
-    },
-    {
-      text: 'In the end nothing is locked, and item and courier are taken together or not at all',
-      holds: (story) =>
-        isSettled(story) &&
-        5 - (valueAt(story, 'stock', 'item') ?? 0) === 50 - (valueAt(story, 'courier', 'slot') ?? 0),
-    },
-    {
-      text: 'c2, who came later, had to wait for the coordinator as well',
-      holds: (story) => (tookUs(operation(story, 'c2', 0)) ?? 0) > (BACK_MS - OTHER_MS) * MS,
-    },
-    {
-      text: 'c1 asked again when the coordinator was back',
-      holds: (story) => story.count('retries', by('c1')) > 0,
-    },
-  ],
 }

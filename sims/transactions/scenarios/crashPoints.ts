@@ -1,9 +1,9 @@
 // A run for each crash point of two-phase commit. Those that no other lesson covers have a short story.
 
-import { crash, guaranteesHold, MS, nodeNamed, restart, retire } from '../../../src/kit/index.ts'
+import { crash, MS, restart, retire } from '../../../src/kit/index.ts'
 import { CRASH_POINT_SETTINGS, CRASH_POINTS, type CrashPoint } from '../protocol/commit/crashPoints.ts'
 import type { Beat, Scenario, Story, StoryNote } from '../system.ts'
-import { firstAfter, isOf, isSettled, order, requestSentBy, SHOP, shop, topology } from './cluster.ts'
+import { firstAfter, isOf, order, requestSentBy, SHOP, shop, topology } from './cluster.ts'
 
 const ORDER_MS = 100
 const DOWNTIME_MS = 900
@@ -129,8 +129,6 @@ function scenarioAt(point: CrashPoint): Scenario {
   const retired = RETIRED_TEXTS[point.id]
   if (retired) return retire({ ...runAt(point), ...retired })
   const { title, blurb, question, died, meanwhile, back, end, learnt } = LESSON_TEXTS[point.id]!
-  const victim = victimOf(point)
-  const heldUp = SHOP.filter((site) => isExpectedToBlock(point, site))
   const beats: Beat[] = [
     {
       at: (story) => requestSentBy(story, 'order'),
@@ -159,21 +157,6 @@ function scenarioAt(point: CrashPoint): Scenario {
     rules: [],
     press: { label: 'Place the order', does: 'next' },
     beats,
-    claims: [
-      guaranteesHold,
-      {
-        text: `It is a ${point.outcome}`,
-        holds: (story) => story.count(point.outcome === 'commit' ? 'commits' : 'aborts', isOf(TX)) >= 2,
-      },
-      {
-        text: `Held up until ${victim} was back: ${heldUp.length === 0 ? 'nobody' : heldUp.join(', ')}`,
-        holds: (story) => SHOP.every((site) => isHeldUp(story, site) === isExpectedToBlock(point, site)),
-      },
-      {
-        text: 'In the end everyone is free',
-        holds: (story) => isSettled(story) && nodeNamed(story, victim).up,
-      },
-    ],
   }
 }
 

@@ -1,8 +1,8 @@
 // Lesson: the same two deadlocked transfers as in the lock timeout lesson, this time detected by probes.
 
-import { guaranteesHold, isOk, MS, operation, STEADY_LATENCY, tell } from '../../../src/kit/index.ts'
-import type { Scenario, Story } from '../system.ts'
-import { accountsTopology, isSettled, requestSentBy } from './cluster.ts'
+import { guaranteesHold, isOk, MS, STEADY_LATENCY, tell } from '../../../src/kit/index.ts'
+import type { Scenario } from '../system.ts'
+import { accountsTopology, requestSentBy } from './cluster.ts'
 import { confirmedRequests, longestLockWait, occurrences } from './tradeoffs.ts'
 
 function delayLink(id: string, from: string, to: string) {
@@ -16,15 +16,7 @@ function delayLink(id: string, from: string, to: string) {
 /** Each coordinator is far from one database, so the two transfers take their locks in opposite orders. */
 export const crossedLinkDelays = [delayLink('far-card', 'k1', 'card'), delayLink('far-stock', 'k2', 'stock')]
 
-const LOCK_TIMEOUT_US = 200 * MS
-
-/** The time from when the deadlock formed until its victim was aborted, or null if there was no victim. */
-function waitedUs(story: Story): number | null {
-  const [waits, givesWay] = [story.last('waitsForLock'), story.first('endsCircle')]
-  return waits === null || givesWay === null ? null : givesWay.atUs - waits.atUs
-}
-
-const secondTransferResult = (story: Story) => operation(story, 'c2', 0)?.result
+export const LOCK_TIMEOUT_US = 200 * MS
 
 export const deadlockFound: Scenario = {
   id: 'transactions/deadlock-found',
@@ -135,19 +127,4 @@ export const deadlockFound: Scenario = {
       rows: [confirmedRequests, longestLockWait, occurrences('Probes started', 'probes')],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'Each waits for a lock held by the other', holds: (story) => story.count('waitsForLock') === 2 },
-    {
-      text: 'c2.1 is aborted, because it began to wait last',
-      holds: (story) => story.count('endsCircle') === 1 && secondTransferResult(story) === 'deadlock',
-    },
-    { text: 'c1.1 is done', holds: (story) => isOk(story, 'c1', 0) },
-    { text: 'No lock times out', holds: (story) => story.count('lockTimeout') === 0 },
-    {
-      text: 'The deadlock lasts less than half as long as a timeout',
-      holds: (story) => (waitedUs(story) ?? LOCK_TIMEOUT_US) < LOCK_TIMEOUT_US / 2,
-    },
-    { text: 'In the end nothing is locked', holds: isSettled },
-  ],
 }

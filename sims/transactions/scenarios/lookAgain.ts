@@ -2,7 +2,6 @@
 // later ones either fail validation or, in the variant, wait for locks.
 
 import {
-  by,
   duration,
   guaranteesHold,
   isOk,
@@ -12,14 +11,13 @@ import {
   tell,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { accountsTopology, isSettled, order, requestSentBy, tookUs, valueAt } from './cluster.ts'
+import { accountsTopology, order, requestSentBy, tookUs } from './cluster.ts'
 import { confirmedRequests, longestLockWait } from './tradeoffs.ts'
 
 const TRANSFER = { name: 'transfer', from: 'a1', to: 'a2', amount: 10 } as const
 const CLIENTS = ['c1', 'c2', 'c3', 'c4'] as const
 const SECOND_TRY_MS = 400
 
-const conflicts = (story: Story) => story.count('rowLocked') + story.count('rowChanged')
 const firstConflict = (story: Story) =>
   story.notes.find((note) => note.code === 'rowLocked' || note.code === 'rowChanged') ?? null
 const isEarly = ({ node, atUs }: StoryNote) => node === 'stock' && atUs < SECOND_TRY_MS * MS
@@ -32,10 +30,10 @@ function firstVote(story: Story): StoryNote | null {
   if (worked === null || validates === null || validates.row < worked.row) return null
   return story.count('workedFreely', isEarly) === 4 ? validates : null
 }
-const countOutcomes = (story: Story, outcome: string) =>
+export const countOutcomes = (story: Story, outcome: string) =>
   CLIENTS.filter((client) => operation(story, client, 0)?.outcome === outcome).length
 /** The highest latency among the four clients' first transfers. NaN if any of them has not completed. */
-const slowestUs = (story: Story) =>
+export const slowestUs = (story: Story) =>
   Math.max(...CLIENTS.map((client) => tookUs(operation(story, client, 0)) ?? Number.NaN))
 
 export const lookAgain: Scenario = {
@@ -162,28 +160,4 @@ export const lookAgain: Scenario = {
       ],
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'One is done, and three are aborted',
-      holds: (story) =>
-        countOutcomes(story, 'ok') === 1 && countOutcomes(story, 'fail') === 3 && conflicts(story) >= 3,
-    },
-    {
-      text: 'Nobody waits for a lock, and all four are answered within 150 ms',
-      holds: (story) => story.count('waitsForLock') === 0 && slowestUs(story) < 150 * MS,
-    },
-    {
-      text: 'Asked again, it goes through, and an order beside it too',
-      holds: (story) => isOk(story, 'c2', 1) && isOk(story, 'c3', 1),
-    },
-    {
-      text: 'Alice has $80: two transfers, and none is lost',
-      holds: (story) => valueAt(story, 'stock', 'a1') === 80 && valueAt(story, 'card', 'a2') === 120,
-    },
-    {
-      text: 'c1 came first, and is done',
-      holds: (story) => story.count('isDone', by('c1')) === 1 && isSettled(story),
-    },
-  ],
 }

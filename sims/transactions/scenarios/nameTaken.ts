@@ -1,14 +1,13 @@
 // Lesson: the reply is lost, and a unique constraint deduplicates the retry. Nothing runs twice, but the retry gets an
 // error, so the client does not learn the result of its first request.
 
-import { guaranteesHold, isOk, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { isOk, MS, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
   beatsOnlyIf,
   firstAfter,
   onMessage,
   order,
-  paidOnce,
   requestSentBy,
   shop,
   topology,
@@ -103,12 +102,4 @@ export const nameTaken: Scenario = {
       rows: [confirmedRequests, itemsLeft],
     },
   },
-  claims: [
-    guaranteesHold,
-    paidOnce,
-    {
-      text: 'c1 does not know whether its order was placed',
-      holds: (story) => operation(story, 'c1', 0)?.outcome === 'unknown',
-    },
-  ],
 }

@@ -1,20 +1,18 @@
 // Lesson: a service crashes after it commits a change, but before its event is delivered. The outbox keeps the event.
 
-import { by, count, crash, guaranteesHold, isOk, MS, restart } from '../../../src/kit/index.ts'
+import { by, count, crash, isOk, MS, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
   beatsOnlyIf,
   FIXED_DELAYS,
   firstAfter,
   hasFixedDelays,
-  isSettled,
   isStep,
   onMessage,
   order,
   requestSentBy,
   SHOP_LABELS,
   topology,
-  valueAt,
   withLabels,
 } from './cluster.ts'
 import { noConductorEnding } from './noConductorEnding.ts'
@@ -170,12 +168,4 @@ export const noConductor: Scenario = {
     },
   },
   ending: noConductorEnding,
-  claims: [
-    guaranteesHold,
-    {
-      text: 'Both orders are reserved and paid for',
-      holds: (story) => valueAt(story, 'stock', 'item') === 3 && valueAt(story, 'card', 'c1') === 920,
-    },
-    { text: 'Alice gets her answer', holds: (story) => isOk(story, 'c1', 1) && isSettled(story) },
-  ],
 }

@@ -1,6 +1,6 @@
 // Lesson: a provider's "charge not found" is not final, because the charge request may still be in flight.
 
-import { breaks, guaranteesHold, isOk, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { breaks, isOk, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { beatsOnlyIf, onMessage, order, requestSentBy } from './cluster.ts'
 import { amountCharged, PROVIDER, providerTopology, REQUEST_MS } from './paid.ts'
@@ -106,13 +106,4 @@ export const noSuchCharge: Scenario = {
       rows: [confirmedRequests, chargedToClient, revenue],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'c1 pays once', holds: (story) => amountCharged(story, 'c1') === 40 },
-    {
-      text: 'psp knew of no charge when it was asked',
-      holds: (story) => story.count('looksUp', ({ fields }) => fields.status === 'none') === 1,
-    },
-    { text: 'c1 is told that all is done', holds: (story) => isOk(story, 'c1', 0) },
-  ],
 }

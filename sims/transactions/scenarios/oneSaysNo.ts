@@ -192,21 +192,4 @@ export const oneSaysNo: Scenario = {
     },
   },
   ending: oneSaysNoEnding,
-  claims: [
-    guaranteesHold,
-    { text: 'c1 has its order', holds: (story) => isOk(story, 'c1', 0) },
-    {
-      text: 'c2 is rejected, and has paid nothing',
-      holds: (story) =>
-        operation(story, 'c2', 0)?.outcome === 'fail' && valueAt(story, 'card', 'c2') === 1_000,
-    },
-    {
-      text: 'One item, one payment and one courier are gone',
-      holds: (story) =>
-        valueAt(story, 'stock', 'item') === 0 &&
-        valueAt(story, 'card', 'c1') === 960 &&
-        valueAt(story, 'courier', 'slot') === 49,
-    },
-    { text: 'Nobody holds a lock, and nobody is in doubt', holds: isSettled },
-  ],
 }

@@ -1,18 +1,16 @@
 // Lesson: a coordinator crash under Paxos Commit. The three coordinators act as acceptors and store the votes, so
 // another coordinator can finish the transaction.
 
-import { by, count, crash, guaranteesHold, isOk, MS, operation, restart } from '../../../src/kit/index.ts'
+import { by, count, crash, guaranteesHold, isOk, MS, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
   beatsOnlyIf,
   firstAfter,
   isOf,
-  isSettled,
   LONG_TIMEOUTS,
   order,
   requestSentBy,
   shop,
-  tookUs,
   topology,
 } from './cluster.ts'
 import { latencyOf, longestInDoubt } from './tradeoffs.ts'
@@ -20,12 +18,12 @@ import { latencyOf, longestInDoubt } from './tradeoffs.ts'
 const ORDER_MS = 50
 /** At this time all votes have been sent, and none has arrived. */
 const CRASH_MS = 97
-const OTHER_MS = 300
-const BACK_MS = 1_200
+export const OTHER_MS = 300
+export const BACK_MS = 1_200
 const TX = 'c1.1'
 
-const isFirstOrder = isOf(TX)
-const lastEndUs = (story: Story, code: 'commits' | 'aborts') =>
+export const isFirstOrder = isOf(TX)
+export const lastEndUs = (story: Story, code: 'commits' | 'aborts') =>
   story.last(code, isFirstOrder)?.atUs ?? BACK_MS * MS
 
 const goesAsScripted = (story: Story) =>
@@ -191,19 +189,4 @@ export const paxosCommit: Scenario = {
       pictureAt: (story) => story.at((BACK_MS - 1) * MS),
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'All had voted yes', holds: (story) => story.count('votesYes', isFirstOrder) === 3 },
-    {
-      text: 'All three committed while k1 was down',
-      holds: (story) =>
-        story.count('commits', isFirstOrder) === 3 && lastEndUs(story, 'commits') < BACK_MS * MS,
-    },
-    {
-      text: 'c2 was served while k1 was down',
-      holds: (story) => (tookUs(operation(story, 'c2', 0)) ?? BACK_MS * MS) < (BACK_MS - OTHER_MS) * MS,
-    },
-    { text: 'In the end c1 is told that it has it', holds: (story) => isOk(story, 'c1', 0) },
-    { text: 'In the end everything is free', holds: isSettled },
-  ],
 }

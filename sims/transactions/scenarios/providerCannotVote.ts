@@ -1,9 +1,9 @@
 // Lesson: two-phase commit with an external provider that cannot vote. The payment is authorized before the vote, and
 // captured or voided after the decision.
 
-import { by, guaranteesHold, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { by, guaranteesHold, MS, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { beatsOnlyIf, order, requestSentBy, shop, valueAt } from './cluster.ts'
+import { beatsOnlyIf, order, requestSentBy, shop } from './cluster.ts'
 import { amountCharged, providerTopology } from './paid.ts'
 import { longestLock, occurrences } from './tradeoffs.ts'
 
@@ -111,15 +111,4 @@ export const providerCannotVote: Scenario = {
       rows: [occurrences('Charges refunded', 'givesBack'), longestLock],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'The money is reserved', holds: (story) => story.count('keepsReady') === 1 },
-    { text: 'It is never charged', holds: (story) => story.count('takes') === 0 },
-    { text: 'It is released', holds: (story) => story.count('letsGo') === 1 },
-    {
-      text: 'c1 is told that nothing came of it',
-      holds: (story) => operation(story, 'c1', 0)?.outcome === 'fail',
-    },
-    { text: 'No item is gone', holds: (story) => valueAt(story, 'stock', 'item') === 5 },
-  ],
 }

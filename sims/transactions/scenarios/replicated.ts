@@ -1,28 +1,18 @@
 // Lesson: a coordinator crash with decisions stored in a Raft cluster. Another coordinator finishes the transaction
 // without manual intervention.
 
-import { by, count, crash, guaranteesHold, MS, operation, restart } from '../../../src/kit/index.ts'
+import { by, count, crash, guaranteesHold, MS, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import {
-  beatsOnlyIf,
-  isOf,
-  isSettled,
-  LONG_TIMEOUTS,
-  order,
-  requestSentBy,
-  shop,
-  tookUs,
-  topology,
-} from './cluster.ts'
+import { beatsOnlyIf, isOf, LONG_TIMEOUTS, order, requestSentBy, shop, topology } from './cluster.ts'
 import { latencyOf, longestInDoubt } from './tradeoffs.ts'
 
 /** Late enough that a Raft leader has been elected with any seed. */
 const ORDER_MS = 1_500
 const CRASH_MS = ORDER_MS + 47
-const OTHER_MS = ORDER_MS + 250
-const BACK_MS = ORDER_MS + 1_700
+export const OTHER_MS = ORDER_MS + 250
+export const BACK_MS = ORDER_MS + 1_700
 
-const lastEnded = (story: Story) => story.last('aborts', isOf('c1.1'))
+export const lastEnded = (story: Story) => story.last('aborts', isOf('c1.1'))
 
 const goesAsScripted = (story: Story) =>
   story.settings.place === 'replicated' &&
@@ -164,20 +154,4 @@ export const replicated: Scenario = {
       pictureAt: (story) => story.at((BACK_MS - 1) * MS),
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'All had voted yes',
-      holds: (story) => story.count('votesYes', isOf('c1.1')) === 3,
-    },
-    {
-      text: 'The doubt ended while k1 was down',
-      holds: (story) => (lastEnded(story)?.atUs ?? BACK_MS * MS) < BACK_MS * MS,
-    },
-    {
-      text: 'c2 was served while k1 was down',
-      holds: (story) => (tookUs(operation(story, 'c2', 0)) ?? BACK_MS * MS) < (BACK_MS - OTHER_MS) * MS,
-    },
-    { text: 'In the end everything is free', holds: isSettled },
-  ],
 }

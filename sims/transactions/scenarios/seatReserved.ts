@@ -1,7 +1,7 @@
 // Lesson: two sagas each check that the last seat is free, and book it in a later step. Without a semantic lock, the
 // seat is sold twice.
 
-import { breaks, by, guaranteesHold, isOk, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { breaks, by, isOk, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { beatsOnlyIf, order, requestSentBy, topology, valueAt } from './cluster.ts'
 import { occurrences, revenue } from './tradeoffs.ts'
@@ -114,17 +114,4 @@ export const seatReserved: Scenario = {
       rows: [occurrences('Bookings for the one seat', 'isDone'), revenue],
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'c1 has the seat, and none is left',
-      holds: (story) => isOk(story, 'c1', 0) && valueAt(story, 'stock', 'item') === 0,
-    },
-    {
-      text: 'c2 is rejected, and has paid nothing',
-      holds: (story) =>
-        operation(story, 'c2', 0)?.outcome === 'fail' && valueAt(story, 'card', 'c2') === 1_000,
-    },
-    { text: 'c2 had to wait for the semantic lock to go', holds: (story) => story.count('rowIsHeld') > 0 },
-  ],
 }

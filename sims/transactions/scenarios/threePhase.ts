@@ -12,11 +12,11 @@ const ORDER_MS = 50
  * halfway along their links.
  */
 const CUT_MS = ORDER_MS + 55
-const HEAL_MS = 1_500
+export const HEAL_MS = 1_500
 const COORDINATOR_SIDE = ['k1', 'stock', 'c1']
 const ISOLATED_SIDE = ['card', 'courier']
 
-const at = (story: Story, code: 'preCommits' | 'commits' | 'aborts', node: string) =>
+export const at = (story: Story, code: 'preCommits' | 'commits' | 'aborts', node: string) =>
   story.first(code, (note) => note.node === node && note.fields.tx === 'c1.1')
 
 const goesAsScripted = (story: Story) =>
@@ -174,18 +174,4 @@ export const threePhase: Scenario = {
       pictureAt: (story) => story.at((HEAL_MS - 1) * MS),
     },
   },
-  claims: [
-    {
-      text: 'Guarantee violated: the participants disagree',
-      holds: (story) => story.violations.some(({ invariant }) => invariant === 'ac1'),
-    },
-    {
-      text: 'The stock commits, and card and courier abort',
-      holds: (story) => at(story, 'commits', 'stock') !== null && at(story, 'commits', 'card') === null,
-    },
-    {
-      text: 'Nobody waited for the heal',
-      holds: (story) => (story.last('finishesAlone')?.atUs ?? HEAL_MS * MS) < HEAL_MS * MS,
-    },
-  ],
 }

@@ -1,12 +1,12 @@
 // Lesson: Paxos Commit without a majority of acceptors. The leader must wait, even though it has every vote.
 
-import { by, crash, guaranteesHold, isOk, MS, restart, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { by, crash, MS, restart, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { beatsOnlyIf, isOf, isSettled, order, paidOnce, requestSentBy, shop, topology } from './cluster.ts'
+import { beatsOnlyIf, isOf, order, requestSentBy, shop, topology } from './cluster.ts'
 import { itemsLeft, revenue, splitDecisions } from './tradeoffs.ts'
 
 const ORDER_MS = 50
-const BACK_MS = 1_200
+export const BACK_MS = 1_200
 /**
  * The time at which the leader crashes in the variant, where it notifies sites one at a time. By then it has sent the
  * outcome to only one site.
@@ -14,9 +14,9 @@ const BACK_MS = 1_200
 const DIES_MS = 133
 const TX = 'c1.1'
 
-const isFirstOrder = isOf(TX)
+export const isFirstOrder = isOf(TX)
 
-function endedUs(story: Story): readonly number[] {
+export function endedUs(story: Story): readonly number[] {
   return (['commits', 'aborts'] as const).flatMap((code) => {
     const first = story.first(code, isFirstOrder)
     return first === null ? [] : [first.atUs]
@@ -163,18 +163,4 @@ export const tooFewAcceptors: Scenario = {
       rows: [splitDecisions, itemsLeft, revenue],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'All had voted yes', holds: (story) => story.count('votesYes', isFirstOrder) === 3 },
-    {
-      text: 'Nobody ended it before a second acceptor was there',
-      holds: (story) => Math.min(...endedUs(story)) > BACK_MS * MS,
-    },
-    {
-      text: 'Then it is a commit everywhere',
-      holds: (story) => story.count('commits', isFirstOrder) === 3 && isOk(story, 'c1', 0),
-    },
-    paidOnce,
-    { text: 'In the end everything is free', holds: isSettled },
-  ],
 }

@@ -15,7 +15,6 @@ import {
   SHOP_LABELS,
   TIMERS,
   topology,
-  valueAt,
   votesInFlight,
   withLabels,
 } from './cluster.ts'
@@ -26,7 +25,7 @@ const [FIRST, SECOND] = ['c1.1', 'c1.2']
 /** Under 2PC, both votes are in flight at this time. In the saga, only step 1 has committed. */
 const CRASH_MS = 357
 
-const bobTimesOut = (story: Story) =>
+export const bobTimesOut = (story: Story) =>
   story.first('isRefused', ({ node, fields }) => node === 'c2' && fields.why === 'lockTimeout')
 const stockAborts = (story: Story) => firstAfter(story, 'back', 'aborts', isOf(SECOND))
 
@@ -207,12 +206,4 @@ export const twoPhaseVsSaga: Scenario = {
     },
   },
   ending: twoPhaseVsSagaEnding(CRASH_MS),
-  claims: [
-    guaranteesHold,
-    { text: 'Bob times out', holds: (story) => bobTimesOut(story) !== null },
-    {
-      text: 'Only the first order takes effect',
-      holds: (story) => valueAt(story, 'stock', 'item') === 2 && valueAt(story, 'card', 'c1') === 10,
-    },
-  ],
 }

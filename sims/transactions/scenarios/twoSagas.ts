@@ -1,8 +1,8 @@
 // Lesson: two sagas read the same account before either writes it. Without a semantic lock, one update is lost.
 
-import { guaranteesHold, isOk, MS, STEADY_LATENCY, tell } from '../../../src/kit/index.ts'
+import { MS, STEADY_LATENCY, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { accountsTopology, beatsOnlyIf, isOf, isSettled, requestSentBy, valueAt } from './cluster.ts'
+import { accountsTopology, beatsOnlyIf, isOf, requestSentBy, valueAt } from './cluster.ts'
 import { finalValue, latencyOf } from './tradeoffs.ts'
 
 const goesAsScripted = (story: Story) =>
@@ -104,16 +104,4 @@ export const twoSagas: Scenario = {
       rows: [finalValue('Alice’s balance ($)', 'stock', 'a1'), latencyOf('c2')],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'Alice has $115', holds: (story) => valueAt(story, 'stock', 'a1') === 115 },
-    {
-      text: 'Both are told that all is done',
-      holds: (story) => isOk(story, 'c1', 0) && isOk(story, 'c2', 0) && isSettled(story),
-    },
-    {
-      text: 'The second had to wait for the semantic lock to go',
-      holds: (story) => story.count('rowIsHeld') > 0,
-    },
-  ],
 }

@@ -1,7 +1,7 @@
 // Lesson: a compensation overtakes its step. The compensation must leave a tombstone, although there is nothing to undo
 // yet.
 
-import { guaranteesHold, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { MS, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { beatsOnlyIf, onMessage, order, requestSentBy, shop, topology, valueAt } from './cluster.ts'
 import { cardBalance, revenue } from './tradeoffs.ts'
@@ -116,13 +116,4 @@ export const undoFirst: Scenario = {
       rows: [cardBalance, revenue],
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'c1 is told that it was undone',
-      holds: (story) => operation(story, 'c1', 0)?.outcome === 'fail',
-    },
-    { text: 'c1 has all its money', holds: (story) => valueAt(story, 'card', 'c1') === 1_000 },
-    { text: 'The item is back', holds: (story) => valueAt(story, 'stock', 'item') === 5 },
-  ],
 }

@@ -1,6 +1,6 @@
 // Lesson: the card is charged, but the reply is lost. A retry is safe only with the same idempotency key.
 
-import { count, guaranteesHold, isOk, MS, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { count, isOk, MS, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
   beatsOnlyIf,
@@ -156,11 +156,4 @@ export const unknownPayment: Scenario = {
     },
   },
   ending: unknownPaymentEnding,
-  claims: [
-    guaranteesHold,
-    { text: 'c1 pays once', holds: (story) => amountCharged(story, 'c1') === 40 },
-    { text: 'The books say so too', holds: (story) => valueAt(story, 'card', 'c1') === 960 },
-    { text: 'The provider was asked twice', holds: (story) => story.count('keyKnown') === 1 },
-    { text: 'c1 is told that all is done', holds: (story) => isOk(story, 'c1', 0) },
-  ],
 }

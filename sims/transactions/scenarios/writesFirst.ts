@@ -1,15 +1,7 @@
 // Lesson: a site crashes just before charging a card. It logs its intent before calling the provider, because after a
 // crash the log is its only record of the charge.
 
-import {
-  breaks,
-  crash,
-  guaranteesHold,
-  MS,
-  operation,
-  restart,
-  STEADY_LATENCY,
-} from '../../../src/kit/index.ts'
+import { breaks, crash, MS, operation, restart, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { beatsOnlyIf, order, requestSentBy, valueAt } from './cluster.ts'
 import { amountCharged, providerTopology } from './paid.ts'
@@ -134,13 +126,4 @@ export const writesFirst: Scenario = {
       rows: [chargedToClient, revenue],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'psp was never asked for money', holds: (story) => story.count('takes') === 0 },
-    {
-      text: 'c1 is told that it was undone',
-      holds: (story) => operation(story, 'c1', 0)?.outcome === 'fail',
-    },
-    { text: 'The item is back', holds: (story) => valueAt(story, 'stock', 'item') === 5 },
-  ],
 }

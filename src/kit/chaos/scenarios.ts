@@ -37,7 +37,6 @@ export function chaosScenario(sim: Sim, topology: Scenario['topology'], settings
     opensAt: start,
     press: { label: 'Next', does: 'next' },
     beats: [{ at: start, say: 'The faults in this run were generated from a random seed.' }],
-    claims: [],
   }
 }
 

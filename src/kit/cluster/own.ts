@@ -113,12 +113,5 @@ function ownScenario(sim: string, own: OwnCluster, line = own.kit.presets[0]!.li
     opensAt,
     press: { label: 'Next', does: 'next' },
     beats: [{ at: opensAt, say: 'This cluster is yours. Change it, crash a node, or cut the network.' }],
-    claims: [
-      { text: 'Every guarantee holds', holds: ({ violations }) => violations.length === 0 },
-      {
-        text: 'Clients get answers',
-        holds: ({ history }) => history.some(({ outcome }) => outcome === 'ok'),
-      },
-    ],
   }
 }

@@ -26,8 +26,8 @@ interface Outage<S extends SystemTypes> extends Pick<Scenario<S>, Run> {
   /** What happened in reality. */
   readonly symptoms: Caption
   readonly question: string
-  /** The reported mechanism. Its steps are told only in runs that show it. */
-  readonly failure: { readonly text: string; readonly holds: (story: Story<S>) => boolean }
+  /** Whether a run shows the reported mechanism. Its steps are told only in such runs. */
+  readonly fails: (story: Story<S>) => boolean
   readonly steps: readonly Beat<S>[]
   readonly fix: Remedy<S> & {
     readonly intro: Caption
@@ -50,7 +50,7 @@ const lastRow = (story: Story) => story.at(story.endUs)
 
 export function outageLesson<S extends SystemTypes>(outage: Outage<S>): Omit<Scenario<S>, 'topology'> {
   const { id, title, blurb, learnt, question, settings, rules, interventions, durationUs } = outage
-  const { failure, fix } = outage
+  const { fails, fix } = outage
   const remedies = [fix, ...outage.alternatives]
   const opensAt = (story: Story<S>) => story.at(outage.opensUs)
   return {
@@ -64,33 +64,32 @@ export function outageLesson<S extends SystemTypes>(outage: Outage<S>): Omit<Sce
       at: opensAt,
       question,
       options: remedies.map(({ label, feedback }) => ({ text: label, feedback })),
-      answer: (story) => (failure.holds(story) ? 0 : null),
+      answer: (story) => (fails(story) ? 0 : null),
     },
     contrast: buildContrast(outage),
     ending: buildEnding(outage),
-    claims: [failure],
   }
 }
 
 function listSteps<S extends SystemTypes>(outage: Outage<S>, opensAt: Beat<S>['at']): Beat<S>[] {
-  const { symptoms, report, steps, failure, fix } = outage
+  const { symptoms, report, steps, fails, fix } = outage
   const onlyIf = (holds: (story: Story<S>) => boolean, step: Beat<S>): Beat<S> =>
     focus({ ...step, at: (story) => (holds(story) ? step.at(story) : null) })
   const opening = { ...symptoms, at: opensAt, source: report }
   return [
-    ...[opening, ...steps.slice(0, -1)].map((step) => onlyIf(failure.holds, step)),
-    onlyIf(failure.holds, { ...steps.at(-1)!, showsAnswer: true }),
+    ...[opening, ...steps.slice(0, -1)].map((step) => onlyIf(fails, step)),
+    onlyIf(fails, { ...steps.at(-1)!, showsAnswer: true }),
     onlyIf(fix.works, { ...fix.step, isForChangedRuns: true }),
   ]
 }
 
 function buildContrast<S extends SystemTypes>(outage: Outage<S>): NonNullable<Scenario<S>['contrast']> {
-  const { fix, failure, conclusion, rows, limits, report } = outage
+  const { fix, fails, conclusion, rows, limits, report } = outage
   const { say: text, ...details } = focus(fix.result)
   return {
     ...focus(fix.intro),
     change: fix.change,
-    claims: [{ ...details, text, holds: (story) => fix.works(story) && !failure.holds(story) }],
+    claims: [{ ...details, text, holds: (story) => fix.works(story) && !fails(story) }],
     tradeoff: {
       title: conclusion,
       sides: [{ name: 'Without the fix' }, { name: 'With the fix', summary: fix.label }],

@@ -23,6 +23,5 @@ export function retire<S extends SystemTypes>(run: RetiredRun<S>): Scenario<S> {
     minutes: 1,
     press: { label: 'Next', does: 'next' },
     beats: [{ at: run.opensAt, say: RETIRED_NOTICE }],
-    claims: [],
   }
 }

@@ -1,6 +1,5 @@
 // A scenario is data: a system, its topology, its interventions and its narration. The page, the command line and the
-// tests all use the same definition. Statements that the narration makes about the run are backed by claims, which run
-// as tests.
+// tests all use the same definition. tests/stories checks what the narration says about the run.
 
 import type { Command, Intervention } from '../../engine/intervention.ts'
 import type { Json, Scalar } from '../../engine/json.ts'
@@ -290,6 +289,4 @@ export interface Scenario<S extends SystemTypes = AnySystem> extends Unused {
     readonly tradeoff?: Tradeoff<Story<S>>
   }
   readonly ending?: LessonEnding<S>
-  /** Assertions about the run. They are tested with the scenario's own seed and with other seeds. */
-  readonly claims: readonly Claim<S>[]
 }

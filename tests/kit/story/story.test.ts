@@ -38,6 +38,6 @@ test('interventions and times have rows', () => {
   expect(story.history.map(({ f, outcome }) => [f, outcome])).toEqual([['write', 'ok']])
 })
 
-test.each(ping.claims.map((claim) => [claim.text, claim]))('%s', (_text, claim) => {
-  expect(claim.holds(story)).toBe(true)
+test('notes are counted by their code', () => {
+  expect(story.count('stored')).toBeGreaterThan(0)
 })

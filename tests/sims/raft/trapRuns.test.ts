@@ -25,29 +25,24 @@ test('every trap has a short run or a story that throws its switch', () => {
 })
 
 describe.each(trapScenarios)('$showsRule', (scenario) => {
-  const { beats, claims, interventions } = scenario
+  const { beats, interventions } = scenario
   const rule = sim.rules.find(({ id }) => id === scenario.showsRule)!
   const right = beats.filter(({ isForChangedRuns }) => isForChangedRuns !== true)
   const wrong = beats.filter(({ isForChangedRuns }) => isForChangedRuns === true)
 
-  test('with the rule, its claims hold and the right outcome is told', () => {
+  test('with the rule, every guarantee holds and the right outcome is told', () => {
     for (const seed of SEEDS) {
       const { story } = told(sim, scenario, seed)
-      expect(
-        claims.filter(({ holds }) => !holds(story)),
-        seed,
-      ).toEqual([])
+      expect(story.violations, seed).toEqual([])
       expect(saidOf(beats, story), seed).toEqual(right)
     }
   })
 
-  test('without it, no claim holds, the guarantee breaks, and it is told how', () => {
+  test('without it, the right outcome is missing, the guarantee breaks, and it is told how', () => {
     for (const seed of SEEDS) {
       const { story } = told(sim, scenario, seed, scenario.contrast!.change)
-      expect(
-        claims.filter(({ holds }) => holds(story)),
-        seed,
-      ).toEqual([])
+      // The right steps are hidden by the switch and the violation. Their events must be missing, too.
+      expect(right.at(-1)!.at({ ...story, follows: () => true, violations: [] }), seed).toBeNull()
       expect(
         story.violations.map(({ invariant }) => invariant),
         seed,

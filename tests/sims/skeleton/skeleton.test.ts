@@ -13,6 +13,7 @@ import { storyOf } from '../../../src/kit/story/story.ts'
 import { fill } from '../../../src/kit/system/words.ts'
 import { defaultSettings, startSettings, worldSpec } from '../../../src/kit/system/worldSpec.ts'
 import { trial } from '../../../src/lab/tools/batch/trial.ts'
+import { claims } from '../../stories/skeleton.claims.ts'
 
 const [powerCut] = sim.scenarios as [Scenario]
 
@@ -28,9 +29,12 @@ function storyFor(seed: string, rules: readonly string[]) {
 const SEEDS = [powerCut.seed, ...Array.from({ length: 50 }, (_, i) => `${i + 1}`)]
 
 describe('the story is true, on its seed and on fifty more', () => {
-  test.each(powerCut.claims.map((claim) => [claim.text, claim] as const))('%s', (_text, { holds }) => {
-    expect(SEEDS.filter((seed) => !holds(storyFor(seed, powerCut.rules)))).toEqual([])
-  })
+  test.each(claims['skeleton/power-cut']!.map((claim) => [claim.text, claim] as const))(
+    '%s',
+    (_text, { holds }) => {
+      expect(SEEDS.filter((seed) => !holds(storyFor(seed, powerCut.rules)))).toEqual([])
+    },
+  )
 
   test.each(powerCut.contrast!.claims.map((claim) => [claim.text, claim] as const))(
     'with one thing changed: %s',

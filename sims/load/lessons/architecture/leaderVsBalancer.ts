@@ -35,7 +35,7 @@ const electionChange = once(() => ({
 }))
 
 /** The utilization of each server that did any work in the seconds before the crash. */
-function utilizations(story: Story): number[] {
+export function utilizations(story: Story): number[] {
   return SERVERS.map((id) => serverStatsOf(story, id, 1, CRASH - 1)?.busy ?? 0).filter((busy) => busy > 0)
 }
 
@@ -190,11 +190,4 @@ export const leaderVsBalancer: Scenario = withDesign(design(''), {
       pictureAt: (story) => story.at((CRASH - 1) * S),
     },
   },
-  claims: [
-    { text: 'All three servers write', holds: (story) => utilizations(story).length === 3 },
-    {
-      text: 'The crash fails a third of the requests until lb removes the server',
-      holds: (story) => partialOutage(story) !== null && removal(story) !== null && recovery(story) !== null,
-    },
-  ],
 })

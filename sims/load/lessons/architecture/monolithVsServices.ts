@@ -206,8 +206,4 @@ export const monolithVsServices: Scenario = withDesign(DESIGN, {
       pictureAt: (story) => story.at(S),
     },
   },
-  claims: [
-    { text: '96% of requests succeed', holds: (story) => isAvailable(story, 96) },
-    { text: 'The p99 is more than three times the p50', holds: hasSlowTail },
-  ],
 })

@@ -175,11 +175,4 @@ export const backups: Scenario = {
     },
   },
   ending,
-  claims: [
-    { text: 'The delete empties every replica', holds: (story) => emptied(story) !== null },
-    {
-      text: 'The restore loses the writes since the snapshot',
-      holds: (story) => restoredWithLoss(story) !== null,
-    },
-  ],
 }

@@ -12,7 +12,6 @@ import {
   isMostlySuccessful,
   nodeAt,
   plan,
-  requestStatsOf,
   serverStatsOf,
 } from '../measure.ts'
 import { loadOn, successRate } from '../tradeoffRows.ts'
@@ -24,7 +23,7 @@ const DESIGN = `
   users -> cache -> db [deadline-propagation=off]`
 const GROWN = 15
 const CRASH = 25
-const END = 50
+export const END = 50
 
 /** The cache hit rate between `fromS` and `toS`, or null if there were no reads or the cache crashed. */
 function hitShare(story: Story, fromS: number, toS: number): number | null {
@@ -152,14 +151,4 @@ export const coldCache: Scenario = withDesign(DESIGN, {
       ],
     },
   },
-  claims: [
-    {
-      text: 'Nearly all requests succeed before the restart',
-      holds: (story) => isMostlySuccessful(story, 20, 24, 0.95),
-    },
-    {
-      text: 'Almost none succeed twenty seconds later',
-      holds: (story) => (requestStatsOf(story, END - 5, END)?.share ?? 1) < 0.05,
-    },
-  ],
 })

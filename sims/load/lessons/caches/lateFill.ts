@@ -236,11 +236,4 @@ export const lateFill: Scenario = withDesign(DESIGN, {
         'Set the TTL to the longest staleness that you can accept. It does not prevent the race, and a shorter TTL costs more misses.',
     },
   },
-  claims: [
-    { text: 'The second read returns the old value', holds: (story) => staleRead(story) !== null },
-    {
-      text: 'The cache serves an invalidated value',
-      holds: (story) => story.violations.some(({ invariant }) => invariant === 'fresh'),
-    },
-  ],
 })

@@ -31,7 +31,7 @@ const expiry = (story: Story): StoryNote<'miss'> | null =>
   story.first('miss', ({ fields }) => fields.cause === 'stale', OPEN * S)
 
 /** The number of database queries caused by the expiry, counted as the cache misses in the following second. */
-function queriesAfterExpiry(story: Story): number {
+export function queriesAfterExpiry(story: Story): number {
   const first = expiry(story)
   if (first === null) return 0
   return story.count('miss', ({ atUs }) => atUs >= first.atUs && atUs < first.atUs + 1 * S)
@@ -42,7 +42,7 @@ const didAllReachDatabase = (story: Story) =>
   Math.abs((serverStatsOf(story, 'db', OPEN, END)?.came ?? 0) - queriesAfterExpiry(story)) <= 3
 
 const refusal = (story: Story) => story.first('refused', ({ node }) => node === 'db', OPEN * S)
-const gaveUp = (story: Story) => requestStatsOf(story, OPEN, END)?.failed ?? 0
+export const gaveUp = (story: Story) => requestStatsOf(story, OPEN, END)?.failed ?? 0
 
 /** The row at which this many database workers are busy after the expiry. */
 const workersBusy = (story: Story, busy: number) =>
@@ -258,11 +258,4 @@ export const stampede: Scenario = withDesign(DESIGN, {
         'Yes: refresh popular keys before they expire. Keep coalescing for keys that are not cached at all, as after a restart.',
     },
   },
-  claims: [
-    {
-      text: 'About 100 requests query the same key',
-      holds: (story) => queriesAfterExpiry(story) > 60 && queriesAfterExpiry(story) < 140,
-    },
-    { text: 'Some requests fail', holds: (story) => gaveUp(story) > 10 },
-  ],
 })

@@ -56,7 +56,7 @@ function response(story: Story, round: Round, step: 'write' | 'read' | 'reread')
  * Returns the write from the given round of the lesson, if it was acknowledged under this cache policy. Only write-back
  * acknowledges a write before the database has it.
  */
-function acknowledged(story: Story, round: Round, policy: CachePlan['policy']) {
+export function acknowledged(story: Story, round: Round, policy: CachePlan['policy']) {
   const write = response(story, round, 'write')
   return write?.fields.policy === policy && (write.fields.stored === round) === (policy !== 'back')
     ? write
@@ -291,16 +291,6 @@ export const writePolicies: Scenario = withDesign(DESIGN, {
     },
     seedNote: 'Network delays vary. With other seeds, the write-back write takes 4 to 6 ms.',
   },
-  claims: [
-    { text: 'The write-through write survives', holds: (story) => readAfterCrash(story, 1, 1) !== null },
-    { text: 'The write-back write is lost', holds: (story) => lostWrite(story) !== null },
-    {
-      text: 'Write-back is more than three times as fast',
-      holds: (story) =>
-        3 * (acknowledged(story, 2, 'back')?.fields.tookMs ?? Infinity) <
-        (acknowledged(story, 1, 'through')?.fields.tookMs ?? 0),
-    },
-  ],
 })
 
 function secondWriteUs(story: Story): number | null {

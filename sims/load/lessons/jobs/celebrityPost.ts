@@ -1,7 +1,7 @@
 // Lesson: fan-out on write copies a post into each follower's timeline. Reads are fast, but one post from an account
 // with many followers delays all other posts.
 
-import { count, duration, guaranteesHold, type NarratedMoment, type Row } from '../../../../src/kit/index.ts'
+import { count, duration, type NarratedMoment, type Row } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
 import { withDesign } from '../../compile/builtIn.ts'
 import type { Scenario, Story } from '../../system.ts'
@@ -155,13 +155,4 @@ export const celebrityPost: Scenario = withDesign(DESIGN, {
       ],
     },
   },
-  claims: [
-    { text: 'The queue is nearly empty beforehand', holds: isKeepingUp },
-    {
-      text: 'The next post is delayed by more than 10 seconds',
-      holds: (story) => isLate(nextPost(story)),
-    },
-    { text: 'The backlog eventually drains', holds: (story) => backlogDrained(story) !== null },
-    guaranteesHold,
-  ],
 })

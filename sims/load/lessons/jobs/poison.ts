@@ -1,7 +1,7 @@
 // Lesson: the same poison message goes into a log and into a job queue. The log preserves order, so the poison message
 // blocks all later records in its partition.
 
-import { count, guaranteesHold } from '../../../../src/kit/index.ts'
+import { count } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
 import { withDesign } from '../../compile/builtIn.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
@@ -19,10 +19,10 @@ const DESIGN = `
   log -> reader
   jobs -> worker`
 const SENT = 10
-const END = 50
+export const END = 50
 
 /** The consumer lag of each partition at the end of the run, largest first. */
-function partitionLags(story: Story): readonly number[] {
+export function partitionLags(story: Story): readonly number[] {
   const { disk, memory } = nodeAt(story, 'log', story.at(END * S), 'log')
   const log = memory
   const next = disk.groups.reader?.next ?? []
@@ -30,7 +30,7 @@ function partitionLags(story: Story): readonly number[] {
 }
 
 const isStuck = (story: Story, min = 100) => (partitionLags(story)[0] ?? 0) >= min
-const isDeadLettered = (story: Story) => queueDisk(story).dead.length === 1
+export const isDeadLettered = (story: Story) => queueDisk(story).dead.length === 1
 
 /**
  * Returns the first redelivery of the poison message, provided that the queue has kept processing other jobs in the
@@ -138,13 +138,4 @@ export const poison: Scenario = withDesign(DESIGN, {
       ],
     },
   },
-  claims: [
-    { text: 'More than 100 records are blocked in the log', holds: (story) => isStuck(story) },
-    { text: 'They are all in one partition', holds: (story) => (partitionLags(story)[1] ?? 0) < 60 },
-    {
-      text: 'The job queue dead-letters the message and stays nearly empty',
-      holds: (story) => isDeadLettered(story) && (waitingAt(story, END) ?? 99) < 10,
-    },
-    guaranteesHold,
-  ],
 })

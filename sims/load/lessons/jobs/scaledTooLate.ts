@@ -2,7 +2,7 @@
 // 100%, and servers take time to start. After a spike, it keeps the extra servers until its stabilization window has
 // passed.
 
-import { count, guaranteesHold, type NarratedMoment, withFields } from '../../../../src/kit/index.ts'
+import { count, type NarratedMoment, withFields } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
 import { withDesign } from '../../compile/builtIn.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
@@ -15,11 +15,11 @@ const DESIGN = `
   users -> api [timeout=2s]`
 const WORK_S = 0.24
 const SPIKE = 55
-const CALM = 280
+export const CALM = 280
 const END = 600
 
 /** The seconds from the spike until fewer than one request per second fails, or null if that never happens. */
-function outageSeconds(story: Story): number | null {
+export function outageSeconds(story: Story): number | null {
   for (let second = SPIKE; second + 15 < CALM; second += 15)
     if (countFailures(story, second, second + 15) < 15) return second - SPIKE
   return null
@@ -180,19 +180,4 @@ export const scaledTooLate: Scenario = withDesign(DESIGN, {
       ],
     },
   },
-  claims: [
-    {
-      text: 'Many requests fail for at least 90 seconds',
-      holds: (story) => (outageSeconds(story) ?? 0) >= 90,
-    },
-    {
-      text: 'Nearly all requests succeed afterwards',
-      holds: (story) => isMostlySuccessful(story, CALM - 30, CALM),
-    },
-    {
-      text: 'Surplus servers keep running for at least four minutes',
-      holds: (story) => (story.first('scalesDown')?.atUs ?? 0) > (CALM + 240) * S,
-    },
-    guaranteesHold,
-  ],
 })

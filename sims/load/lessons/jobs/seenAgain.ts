@@ -1,7 +1,7 @@
 // Lesson: a queue cannot tell a slow worker from a dead one. When the visibility timeout expires, the queue redelivers
 // the job to another worker.
 
-import { count, guaranteesHold } from '../../../../src/kit/index.ts'
+import { count } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
 import { withDesign, withJobDeduplication } from '../../compile/builtIn.ts'
 import type { Scenario, Story } from '../../system.ts'
@@ -16,7 +16,7 @@ const DESIGN = `
   app -> jobs -> worker -> db`
 const END = 140
 
-function effects(story: Story): number {
+export function effects(story: Story): number {
   const db = nodeAt(story, 'db', story.at(END * S), 'store').memory
   return db?.effects ?? 0
 }
@@ -121,9 +121,4 @@ export const seenAgain: Scenario = withDesign(DESIGN, {
       ],
     },
   },
-  claims: [
-    { text: 'The job runs three times', holds: (story) => countDeliveries(story) === 3 },
-    { text: 'It takes effect once', holds: (story) => effects(story) === 1 },
-    guaranteesHold,
-  ],
 })

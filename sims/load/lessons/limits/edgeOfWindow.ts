@@ -24,7 +24,7 @@ const UNTIL = 1.1
 const END = 2
 
 /** The numbers of requests that the gateway has admitted and received up to the given second. */
-function gatewayCounts(story: Story, second: number): readonly [passed: number, came: number] {
+export function gatewayCounts(story: Story, second: number): readonly [passed: number, came: number] {
   const memory = nodeAt(story, 'gate', story.at(second * S), 'service').memory
   return [memory?.limits.passed ?? 0, memory?.came ?? 0]
 }
@@ -252,10 +252,4 @@ export const edgeOfWindow: Scenario = withDesign(DESIGN, {
         'No. In any interval it admits up to the bucket size plus the refill. Use a smaller bucket or a sliding log for a stricter limit.',
     },
   },
-  claims: [
-    {
-      text: 'Twenty requests are admitted within 200 ms',
-      holds: (story) => gatewayCounts(story, 1.15)[0] === 20,
-    },
-  ],
 })

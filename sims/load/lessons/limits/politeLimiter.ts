@@ -15,7 +15,7 @@ const DESIGN = `
 const FROM = 1
 /** The end of the burst, chosen so that it contains twenty requests one millisecond apart. */
 const UNTIL = 1.0205
-const END = 4
+export const END = 4
 
 const lastDelayed = (story: Story) => story.last('delayed', ({ node }) => node === 'gate')
 
@@ -25,7 +25,7 @@ function isIdle(story: Story, { row }: StoryNote): boolean {
   return memory !== null && memory.workers.busy <= 1 && memory.queue.items.length === 0
 }
 
-const meanMs = (story: Story) => Math.round((requestStatsOf(story, 0, END)?.meanUs ?? 0) / 1000)
+export const meanMs = (story: Story) => Math.round((requestStatsOf(story, 0, END)?.meanUs ?? 0) / 1000)
 
 export const politeLimiter: Scenario = withDesign(DESIGN, {
   id: 'load/polite-limiter',
@@ -135,8 +135,4 @@ export const politeLimiter: Scenario = withDesign(DESIGN, {
       ],
     },
   },
-  claims: [
-    { text: 'All twenty requests succeed', holds: (story) => requestStatsOf(story, 0, END)?.inTime === 20 },
-    { text: 'Mean latency is about one second', holds: (story) => Math.abs(meanMs(story) - 950) < 60 },
-  ],
 })

@@ -21,7 +21,7 @@ const END = 10
 const GATES = ['gate1', 'gate2', 'gate3'] as const
 
 /** The request rate at the service behind the gateways, in req/s. */
-function perS(story: Story): number {
+export function perS(story: Story): number {
   return Math.round((serverStatsOf(story, 'api', FROM, END)?.came ?? 0) / (END - FROM))
 }
 
@@ -114,11 +114,4 @@ export const threeGates: Scenario = withDesign(DESIGN, {
       rows: [loadOn('api', FROM, END), p50Latency, loadOn('counter', FROM, END)],
     },
   },
-  claims: [
-    { text: 'The service receives 150 req/s', holds: (story) => Math.abs(perS(story) - 150) <= 8 },
-    {
-      text: 'The rate limit is exceeded',
-      holds: (story) => story.violations.some(({ invariant }) => invariant === 'limitKept'),
-    },
-  ],
 })

@@ -49,10 +49,7 @@ export const outageDynamodb = withDesign(
       why: 'Storage servers ask a metadata service which partitions they hold. A new index feature had made those answers much larger, and capacity had not kept up.',
     },
     question: 'The network will recover, but metadata requests will keep timing out. What would you change?',
-    failure: {
-      text: 'Retries keep the metadata service overloaded long after the disruption',
-      holds: (story) => isMostlySuccessful(story, 1, CUT - 1) && isDown(story),
-    },
+    fails: (story) => isMostlySuccessful(story, 1, CUT - 1) && isDown(story),
     steps: [
       {
         at: (story) => story.first('again', undefined, CUT * S),

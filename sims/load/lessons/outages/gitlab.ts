@@ -47,10 +47,7 @@ export const outageGitlab = withDesign(
       why: 'GitLab ran one PostgreSQL primary and one standby replica. It also believed that it had daily backups.',
     },
     question: 'Someone is about to delete the primary’s data by mistake. What would limit the loss?',
-    failure: {
-      text: 'The restore loses six seconds of acknowledged writes',
-      holds: (story) => rpoUs(story) > 6 * S && Number(restored(story)?.fields.lost) > 50,
-    },
+    fails: (story) => rpoUs(story) > 6 * S && Number(restored(story)?.fields.lost) > 50,
     steps: [
       {
         at: (story) => story.intervention('wipe-db-2'),

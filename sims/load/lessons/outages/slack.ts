@@ -59,13 +59,10 @@ export const outageSlack = withDesign(DESIGN, {
       why: 'A starting client loads its channels and conversations, mostly from Memcached. The database, Vitess, is sized for the misses.',
     },
     question: 'The cache hit rate will collapse, and database queries will time out. What would you do then?',
-    failure: {
-      text: 'The database stays overloaded long after the last cache node is replaced',
-      holds: (story) =>
-        isMostlySuccessful(story, ROLLOUT - 3, ROLLOUT - 1) &&
-        fewSucceed(story, END - 4, END) &&
-        backlog(story, END) !== null,
-    },
+    fails: (story) =>
+      isMostlySuccessful(story, ROLLOUT - 3, ROLLOUT - 1) &&
+      fewSucceed(story, END - 4, END) &&
+      backlog(story, END) !== null,
     steps: [
       {
         at: (story) => story.intervention('in-cache3'),

@@ -14,7 +14,7 @@ const DESIGN = `
   users: users [rate=85/s, keys=none]
   api: service [workers=1, service-time=10ms, queue-size=10000]
   users -> api [timeout=10s]`
-const END = 60
+export const END = 60
 
 const BURST = 5
 
@@ -260,15 +260,4 @@ export const busy: Scenario = withDesign(DESIGN, {
         'Yes, by reducing variability. Paced, uniform work can run near full utilization. User traffic is neither, so it needs headroom.',
     },
   },
-  claims: [
-    { text: 'Every request succeeds', holds: (story) => requestStatsOf(story, 1, END)?.failed === 0 },
-    {
-      text: 'api has spare capacity',
-      holds: (story) => (serverStatsOf(story, 'api', 1, END)?.busy ?? 1) < 0.93,
-    },
-    {
-      text: 'Queueing takes at least 2.5 times as long as processing',
-      holds: (story) => (requestStatsOf(story, 1, END)?.meanUs ?? 0) > 35_000,
-    },
-  ],
 })

@@ -155,11 +155,4 @@ export const checksTooEager: Scenario = withDesign(DESIGN, {
       ],
     },
   },
-  claims: [
-    {
-      text: 'All servers are out of rotation at once, although all are up',
-      holds: (story) => story.violations.some(({ invariant }) => invariant === 'someServe'),
-    },
-    { text: 'More than 20% of requests still fail long after the spike', holds: isFlapping },
-  ],
 })

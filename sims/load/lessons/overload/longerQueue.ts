@@ -29,9 +29,9 @@ function queue(story: Story, fromS: number, toS: number): Queue | null {
   return { refused: api.refused / api.came, meanUs: Math.round(users.meanUs / users.share) }
 }
 
-const short = (story: Story) => queue(story, 1, LONGER)
+export const short = (story: Story) => queue(story, 1, LONGER)
 /** The statistics after the longer queue has filled up. */
-const long = (story: Story) => queue(story, FULL, END)
+export const long = (story: Story) => queue(story, FULL, END)
 
 function isOnlySlower(story: Story): boolean {
   const [before, after] = [short(story), long(story)]
@@ -242,11 +242,4 @@ export const longerQueue: Scenario = withDesign(DESIGN, {
         'When average traffic is below capacity, bursts are short, and callers can wait. Size the queue for the largest burst that drains in time.',
     },
   },
-  claims: [
-    {
-      text: 'The longer queue lowers the rejection rate by less than 10 percentage points',
-      holds: (story) => (short(story)?.refused ?? 1) - (long(story)?.refused ?? 0) < 0.1,
-    },
-    { text: 'Latency grows more than fivefold', holds: isOnlySlower },
-  ],
 })

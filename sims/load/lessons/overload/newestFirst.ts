@@ -117,8 +117,4 @@ export const newestFirst: Scenario = withDesign(DESIGN, {
       ],
     },
   },
-  claims: [
-    { text: 'With FIFO, almost every request times out', holds: isAllWorkWasted },
-    { text: 'With LIFO, most requests succeed', holds: isBetter },
-  ],
 })

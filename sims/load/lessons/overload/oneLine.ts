@@ -5,7 +5,7 @@ import { S } from '../../../../src/kit/util/time.ts'
 import { withDesign } from '../../compile/builtIn.ts'
 import { lengthOf } from '../../model/structures/fifo.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { captionMoment, plan, requestStatsOf, serverAt, serverStatsOf } from '../measure.ts'
+import { captionMoment, plan, requestStatsOf, serverAt } from '../measure.ts'
 import { meanLatency } from '../tradeoffRows.ts'
 
 const DESIGN = `
@@ -14,8 +14,8 @@ const DESIGN = `
   api: service * 8 [workers=1, service-time=20ms]
   users -> lb -> api`
 const SERVERS = idsOf({ name: 'api', count: 8 })
-const SHARED = 9
-const END = 16
+export const SHARED = 9
+export const END = 16
 
 /** The first sampled moment at which one server has a queue while another is idle, or null. */
 function unevenQueueMoment(story: Story) {
@@ -134,24 +134,13 @@ export const oneLine: Scenario = withDesign(DESIGN, {
       rows: [meanLatency(SHARED + 1, END)],
     },
   },
-  claims: [
-    { text: 'Requests wait while a server is idle', holds: (story) => unevenQueueMoment(story) !== null },
-    {
-      text: 'A shared queue cuts waiting time by more than 75%',
-      holds: (story) => (waitRatio(story) ?? 1) < 0.25,
-    },
-    {
-      text: 'The servers stay busy',
-      holds: (story) => (serverStatsOf(story, 'api1', SHARED, END)?.busy ?? 0) > 0.5,
-    },
-  ],
 })
 
 /**
  * The ratio of the wait in a shared queue to the wait in per-server queues. The wait is the latency minus the 20 ms
  * service time.
  */
-function waitRatio(story: Story): number | null {
+export function waitRatio(story: Story): number | null {
   const found = means(story)
   return found === null ? null : (found[1] - 20_000) / (found[0] - 20_000)
 }

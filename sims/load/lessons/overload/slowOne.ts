@@ -25,9 +25,9 @@ const DESIGN = `
 const SLOW = 4
 const END = 14
 
-const failed = (story: Story) => 1 - (requestStatsOf(story, SLOW + 2, END)?.share ?? 1)
+export const failed = (story: Story) => 1 - (requestStatsOf(story, SLOW + 2, END)?.share ?? 1)
 
-function slowServerShare(story: Story): number | null {
+export function slowServerShare(story: Story): number | null {
   const [api3, lb] = ['api3', 'lb'].map((id) => serverStatsOf(story, id, SLOW + 2, END))
   return api3 == null || lb == null || lb.came === 0 ? null : api3.came / lb.came
 }
@@ -234,14 +234,4 @@ export const slowOne: Scenario = withDesign(DESIGN, {
         'It sends the broken server more than its share. Combine it with outlier ejection, or count recent errors as load.',
     },
   },
-  claims: [
-    {
-      text: 'The slow server gets 10% of the traffic',
-      holds: (story) => Math.abs((slowServerShare(story) ?? 0) - 0.1) < 0.01,
-    },
-    {
-      text: 'Between 4% and 12% of requests fail',
-      holds: (story) => failed(story) > 0.04 && failed(story) < 0.12,
-    },
-  ],
 })

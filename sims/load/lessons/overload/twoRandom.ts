@@ -16,7 +16,7 @@ const TWO = 10
 const END = 18
 
 /** The mean latency in µs with random routing, and after the policy changes. */
-function means(story: Story): readonly [random: number, then: number] | null {
+export function means(story: Story): readonly [random: number, then: number] | null {
   const random = requestStatsOf(story, 2, TWO)
   const then = requestStatsOf(story, TWO + 1, END)
   return random === null || then === null ? null : [Math.round(random.meanUs), Math.round(then.meanUs)]
@@ -125,14 +125,4 @@ export const twoRandom: Scenario = withDesign(DESIGN, {
       ],
     },
   },
-  claims: [
-    {
-      text: 'Two choices cut mean latency by at least 30%',
-      holds: (story) => ratio(story) < 0.7,
-    },
-    {
-      text: 'Mean latency is under 3.5 times the service time',
-      holds: (story) => (means(story)?.[1] ?? Infinity) < 70_000,
-    },
-  ],
 })

@@ -20,7 +20,7 @@ const DESIGN = `
   users: users [rate=140/s, keys=none]
   db: database [workers=1, capacity=150/s, queue-size=10000]
   users -> db [retries=1, backoff=1s, retry-budget=10%]`
-const HANGS = 5
+export const HANGS = 5
 const RECOVERS = 15
 const END = 35
 
@@ -124,11 +124,4 @@ export const backoffNotEnough: Scenario = withDesign(DESIGN, {
       rows: [successRate(END - 10, END), loadOn('db', END - 10, END), retryCount],
     },
   },
-  claims: [
-    {
-      text: 'Nearly all requests succeed before the fault',
-      holds: (story) => isMostlySuccessful(story, 1, HANGS),
-    },
-    { text: 'The service stays down despite backoff and jitter', holds: isDown },
-  ],
 })

@@ -22,7 +22,7 @@ const DESIGN = `
   api: service [workers=8, service-time=5ms]
   shard: database * 10 shards [workers=2, service-time=10ms, routing=hash-by-key]
   users -> api [timeout=2s] -> shard [breaker-threshold=10%, breaker-open=5s]`
-const HANGS = 3
+export const HANGS = 3
 const END = 14
 
 const isMostlyRejected = (story: Story) => fewSucceed(story, END - 6, END, 0.5)
@@ -148,14 +148,4 @@ export const breakerTooWide: Scenario = withDesign(DESIGN, {
       rows: [successRate(END - 6, END), failedRequests],
     },
   },
-  claims: [
-    {
-      text: 'With a shared circuit breaker, fewer than half of the requests succeed',
-      holds: isMostlyRejected,
-    },
-    {
-      text: 'It opens only after the fault',
-      holds: (story) => (story.first('breaker')?.atUs ?? 0) > HANGS * S,
-    },
-  ],
 })

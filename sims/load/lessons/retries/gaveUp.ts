@@ -2,7 +2,6 @@
 // processing the abandoned request, which delays other requests until those time out too.
 
 import type { UsersPlan } from '../../../../src/design/plan.ts'
-import { percent } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
 import { withDesign } from '../../compile/builtIn.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
@@ -143,11 +142,4 @@ export const gaveUp: Scenario = withDesign(DESIGN, {
       rows: [successRate(FROM, END), finalQueue('db', END)],
     },
   },
-  claims: [
-    { text: 'db stays busy, but almost every request times out', holds: isAllWorkWasted },
-    {
-      text: 'Nearly all requests succeed at first',
-      holds: (story) => percent(requestStatsOf(story, 0, 1)?.share ?? 0) > 90,
-    },
-  ],
 })

@@ -26,7 +26,7 @@ const DESIGN = `
   stock: service [workers=4, service-time=10ms]
   recs: service [workers=4, service-time=20ms, queue-size=10000]
   users -> shop -> (stock + recs [share=30%, optional])`
-const HANGS = 4
+export const HANGS = 4
 const END = 14
 
 const isDown = (story: Story) => fewSucceed(story, HANGS + 4, END, 0.6)
@@ -260,11 +260,4 @@ export const hangingFriend: Scenario = withDesign(DESIGN, {
         'A circuit breaker stops the calls, but only after enough have failed. Keep the bulkhead to protect the threads until then.',
     },
   },
-  claims: [
-    {
-      text: 'Nearly all requests succeed before the fault',
-      holds: (story) => isMostlySuccessful(story, 1, HANGS),
-    },
-    { text: 'Fewer than 60% succeed afterwards', holds: isDown },
-  ],
 })

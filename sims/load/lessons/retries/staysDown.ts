@@ -3,7 +3,7 @@
 // ten-second database outage.
 
 import type { BoxPlan } from '../../../../src/design/plan.ts'
-import { breaks, formatThousands } from '../../../../src/kit/index.ts'
+import { formatThousands } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
 import { withDesign } from '../../compile/builtIn.ts'
 import type { Scenario, Story } from '../../system.ts'
@@ -25,7 +25,7 @@ const DESIGN = `
   users: users [rate=140/s, keys=none]
   db: database [workers=1, capacity=150/s, queue-size=10000]
   users -> db [retries=1, retry-budget=10%]`
-const HANGS = 5
+export const HANGS = 5
 const RECOVERS = 15
 const END = 35
 
@@ -268,12 +268,4 @@ export const staysDown: Scenario = withDesign(DESIGN, {
         'Not for a quick recovery. A retry budget stops the backlog from growing, and deadlines clear it. Use both.',
     },
   },
-  claims: [
-    {
-      text: 'Nearly all requests succeed before the fault',
-      holds: (story) => isMostlySuccessful(story, 1, HANGS),
-    },
-    { text: 'No request succeeds ten seconds after the fault', holds: isDown },
-    breaks('comesBack', 'the service does not recover after the fault is healed'),
-  ],
 })

@@ -143,8 +143,4 @@ export const tenSeconds: Scenario = withDesign(DESIGN, {
       ],
     },
   },
-  claims: [
-    { text: 'Requests keep failing for more than 100 seconds', holds: isLong },
-    { text: 'No request is retried', holds: (story) => story.count('again') === 0 },
-  ],
 })

@@ -17,7 +17,7 @@ const DESIGN = `
   users -> web [timeout=10s] -> orders [retries=3, retry-budget=10%]
   orders -> stock [retries=3, retry-budget=10%] -> db [retries=3, retry-budget=10%]`
 
-function requestsReceived(story: Story, box: string): number {
+export function requestsReceived(story: Story, box: string): number {
   const memory = story.nodes.filter(isServer).find(({ id }) => id === box)?.memory ?? null
   return memory?.came ?? 0
 }
@@ -138,8 +138,4 @@ export const threeLayers: Scenario = withDesign(DESIGN, {
       ],
     },
   },
-  claims: [
-    { text: 'db receives 64 calls', holds: (story) => requestsReceived(story, 'db') === 64 },
-    { text: 'The request still fails', holds: (story) => gaveUp(story) !== null },
-  ],
 })

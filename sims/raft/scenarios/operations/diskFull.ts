@@ -1,7 +1,7 @@
 // The disks of two followers fill up, one after the other. Writes stop only when the second is full, and resume after a
 // snapshot frees space.
 
-import { guaranteesHold, MS, type NarratedMoment, nodeNamed, tell, write } from '../../../../src/kit/index.ts'
+import { guaranteesHold, MS, type NarratedMoment, tell, write } from '../../../../src/kit/index.ts'
 import { lastLogIndex } from '../../protocol/log.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { isServer, n1Campaigns, topology } from '../cluster.ts'
@@ -13,7 +13,6 @@ import {
   followsQuorumRules,
   momentIf,
   n1LeadsAt,
-  valuesOf,
 } from '../moments.ts'
 
 const OPENS_MS = 190
@@ -169,20 +168,4 @@ export const diskFull: Scenario = {
       pictureAt: (story) => story.at(700 * MS),
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'With one full disk, x=4 is acknowledged within 100 ms',
-      holds: (story) => Number(findWriteAck(story, 4)?.fields.elapsedUs) < 100 * MS,
-    },
-    {
-      text: 'With two full disks, x=5 waits for the snapshot',
-      holds: (story) => answerAfterSnapshot(story) !== null,
-    },
-    {
-      text: 'n2 ends with x=5 and a log of one entry',
-      holds: (story) =>
-        valuesOf(story, 'n2')?.x === 5 && nodeNamed(story, 'n2', 'server').disk.log.length === 1,
-    },
-  ],
 }

@@ -2,7 +2,7 @@
 // rounds.
 
 import { cutInboundLinks } from '../../../../src/kit/chaos/partitions.ts'
-import { cut, guaranteesHold, heal, MS, operation, read, write } from '../../../../src/kit/index.ts'
+import { cut, heal, MS, operation, read, write } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { isCommitted, n1Campaigns, servers, topology, violates } from '../cluster.ts'
 import { readLatency, staleReads } from '../measures.ts'
@@ -175,17 +175,4 @@ export const followerReads: Scenario = {
       pictureAt: (story) => operation(story, 'c2')?.completedRow ?? null,
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'n3 is behind when it is asked, and returns the latest value',
-      holds: (story) => staleFollowerRequestsIndex(story) !== null && freshFromN3(story) !== null,
-    },
-    { text: 'The leader answers none of the five reads', holds: (story) => allAnswered(story) !== null },
-    {
-      text: 'Several reads share one heartbeat round',
-      holds: (story) => batch(story) !== null,
-      isUsual: true,
-    },
-  ],
 }

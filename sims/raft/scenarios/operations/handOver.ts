@@ -38,7 +38,7 @@ function successorCampaigns(story: Story): StoryNote<'candidate'> | null {
   return story.first('candidate', ({ fields }) => fields.why === 'handedOver')
 }
 
-function transferPause(story: Story): TimedMoment | null {
+export function transferPause(story: Story): TimedMoment | null {
   const begun = transferStart(story)
   if (begun === null || successorCampaigns(story) === null) return null
   return momentIf(pauseFrom(story, begun.atUs), ({ node }) => node === begun.fields.target)
@@ -53,7 +53,7 @@ function bothPauses(story: Story) {
   return crashed && transferred && withFields(crashed, { transferUs: transferred.fields.elapsedUs })
 }
 
-function isCrashTwiceAsLong(story: Story): boolean {
+export function isCrashTwiceAsLong(story: Story): boolean {
   const pauses = bothPauses(story)?.fields
   return pauses !== undefined && pauses.elapsedUs > 2 * pauses.transferUs
 }
@@ -187,12 +187,4 @@ export const handOver: Scenario = {
       pictureAt: (story) => story.intervention('crash'),
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'The transfer pauses commits for less than 80 ms',
-      holds: (story) => Number(transferPause(story)?.fields.elapsedUs) < 80 * MS,
-    },
-    { text: 'The crash pauses them more than twice as long', holds: isCrashTwiceAsLong },
-  ],
 }

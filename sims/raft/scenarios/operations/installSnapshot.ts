@@ -50,7 +50,7 @@ export function caughtUp(story: Story): Pick<StoryNote, 'row' | 'atUs'> | null {
   return installed(story) ?? caughtUpByEntries(story)
 }
 
-const sameValues: Claim = {
+export const sameValues: Claim = {
   text: 'n3 ends with the same values as n1',
   about: ['n3/applied', 'n1/applied'],
   holds: (story) =>
@@ -179,15 +179,4 @@ export const installSnapshot: Scenario = {
       ],
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'n3 catches up by one message, and stores no entry',
-      holds: (story) =>
-        story.count('snapshotInstalled') === 1 &&
-        story.count('chunkStored') === 0 &&
-        firstNoteAt(story, 'n3', 'appended') === null,
-    },
-    sameValues,
-  ],
 }

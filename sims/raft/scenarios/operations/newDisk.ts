@@ -5,7 +5,6 @@
 import {
   crash,
   cut,
-  guaranteesHold,
   heal,
   isolateFromServers,
   MS,
@@ -25,7 +24,6 @@ import {
   momentIf,
   n1LeadsAt,
   n1LeadsInitialVoters,
-  valuesOf,
 } from '../moments.ts'
 
 const OPENS_MS = 290
@@ -55,7 +53,7 @@ function n2IgnoresElection(story: Story): StoryNote<'barred'> | null {
   return story.first('barred', ({ atUs }) => atUs < BACK_MS * MS, candidate.atUs)
 }
 
-const replaced = (story: Story) =>
+export const replaced = (story: Story) =>
   findConfigurationCommit(story, (voters) => voters.includes('n4') && !voters.includes('n2'))
 
 export const newDisk: Scenario = {
@@ -182,13 +180,4 @@ export const newDisk: Scenario = {
       rows: [lostWrites, timeWithoutLeader(410 * MS)],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'Nobody is elected until n1 is back', holds: (story) => n2IgnoresElection(story) !== null },
-    {
-      text: 'n4 replaces n2, and has x=1',
-      holds: (story) => replaced(story) !== null && valuesOf(story, 'n4')?.x === 1,
-      isUsual: true,
-    },
-  ],
 }

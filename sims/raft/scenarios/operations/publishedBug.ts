@@ -3,7 +3,7 @@
 // and elections are triggered explicitly.
 
 import { split } from '../../../../src/kit/chaos/partitions.ts'
-import { by, cut, guaranteesHold, heal, MS, type Row, read, tell, write } from '../../../../src/kit/index.ts'
+import { by, cut, heal, MS, type Row, read, tell, write } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { servers, stores, timeout, violates, withSpares } from '../cluster.ts'
 import { lostWrites } from '../measures.ts'
@@ -236,12 +236,4 @@ export const publishedBug: Scenario = {
       rows: [lostWrites],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'n2 waits with the removal', holds: (story) => waits(story) !== null },
-    {
-      text: 'x=1 is overwritten before any client got an OK for it',
-      holds: (story) => overwritten(story, false) !== null,
-    },
-  ],
 }

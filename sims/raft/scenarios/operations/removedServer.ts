@@ -4,7 +4,6 @@
 import {
   by,
   cut,
-  guaranteesHold,
   heal,
   isolateFromServers,
   MS,
@@ -46,7 +45,7 @@ function n4ReturnsWithHigherTerm(story: Story): NarratedMoment | null {
   return term > leaderTerm ? withFields({ row }, { term, leaderTerm }) : null
 }
 
-function ignored(story: Story): StoryNote<'voteIgnored'> | null {
+export function ignored(story: Story): StoryNote<'voteIgnored'> | null {
   return story.first(
     'voteIgnored',
     ({ fields }) => fields.candidate === 'n4' && fields.why === 'heardLeader',
@@ -170,12 +169,4 @@ export const removedServer: Scenario = {
       rows: [leadersDeposed],
     },
   },
-  claims: [
-    guaranteesHold,
-    {
-      text: 'n4 starts at least five elections, and is ignored',
-      holds: (story) => story.count('candidate', by('n4')) >= 5 && ignored(story) !== null,
-    },
-    { text: 'n1 leads to the end', holds: isUndisturbed },
-  ],
 }

@@ -148,9 +148,4 @@ export const replaceServer: Scenario = {
       rows: [acknowledgedWrites],
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'After the crash nothing is committed', holds: isStuck },
-    { text: 'The write is not answered', holds: (story) => findWriteAck(story, 1) === null },
-  ],
 }

@@ -1,25 +1,19 @@
 // Two empty servers join a busy cluster while an existing server crashes. A learner does not count toward a majority
 // until it has caught up. Adding an empty server directly as a voter has the same effect as a second crash.
 
-import { crash, duration, guaranteesHold, MS, type Row, tell, withFields } from '../../../../src/kit/index.ts'
+import { crash, duration, MS, type Row, tell, withFields } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { diskWith, violates, withSpares } from '../cluster.ts'
-import {
-  findConfiguration,
-  findConfigurationCommit,
-  momentIf,
-  n1LeadsAt,
-  n1LeadsInitialVoters,
-} from '../moments.ts'
+import { findConfiguration, momentIf, n1LeadsAt, n1LeadsInitialVoters } from '../moments.ts'
 
 const OPENS_MS = 590
-const NOTICEABLE_US = 250 * MS
+export const NOTICEABLE_US = 250 * MS
 const disk = diskWith(1, Array(160).fill(1))
 
 /**
  * The longest interval without a commit, from the time at which the lesson opens (`OPENS_MS`) to the end of the run.
  */
-function longestPauseUs(story: Story): number {
+export function longestPauseUs(story: Story): number {
   const commits = story.notes.filter(({ code, atUs }) => code === 'committed' && atUs > OPENS_MS * MS)
   const times = [OPENS_MS * MS, ...commits.map(({ atUs }) => atUs), story.endUs]
   return times.reduce((max, atUs, i) => Math.max(max, atUs - (times[i - 1] ?? atUs)), 0)
@@ -149,12 +143,4 @@ export const threeBecomeFive: Scenario = {
       pictureAt: (story) => story.at(800 * MS),
     },
   },
-  claims: [
-    guaranteesHold,
-    { text: 'Commits never pause for 250 ms', holds: (story) => longestPauseUs(story) < NOTICEABLE_US },
-    {
-      text: 'A configuration of five voters is committed',
-      holds: (story) => findConfigurationCommit(story, (voters) => voters.length === 5) !== null,
-    },
-  ],
 }

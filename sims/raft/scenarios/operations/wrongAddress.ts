@@ -3,7 +3,7 @@
 
 import { cut, guaranteesHold, isolateFromServers, MS, tell, write } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { n1Campaigns, servers, violates, withSpares } from '../cluster.ts'
+import { n1Campaigns, servers, withSpares } from '../cluster.ts'
 import { acknowledgedWrites } from '../measures.ts'
 import {
   commitsNothing,
@@ -132,9 +132,4 @@ export const wrongAddress: Scenario = {
       rows: [acknowledgedWrites],
     },
   },
-  claims: [
-    violates('readyVoters', 'n2 becomes a voter before it has caught up'),
-    { text: 'The entry that adds n2 is never committed', holds: isStuck },
-    { text: 'The removal is refused', holds: (story) => removalRefused(story) !== null },
-  ],
 }

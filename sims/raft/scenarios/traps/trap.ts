@@ -45,10 +45,6 @@ export interface Trap {
   readonly right: readonly TrapCaption[]
   /** The captions shown after `before` in the run with the bug. */
   readonly wrong: readonly TrapCaption[]
-  /**
-   * A statement of what happens in the run without the bug. The events captioned in `right` are the evidence for it.
-   */
-  readonly outcome: string
   /** The consequence of the bug, used as the title of the comparison. */
   readonly conclusion: string
   /** The reason for the rule, offered at the first step of `right` and of `wrong`. */
@@ -127,7 +123,6 @@ export function scenarioOf(trap: Trap): Scenario {
   const guarantee = invariants.find(({ id }) => id === rule.breaks)!
   const broken = breaks(guarantee.id, CONSEQUENCES[guarantee.id] ?? `“${guarantee.title}”`)
 
-  const { before, right } = trap
   return {
     id: `raft/trap-${rule.id.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`,
     sim: 'raft',
@@ -156,10 +151,6 @@ export function scenarioOf(trap: Trap): Scenario {
         rows: HARM_ROWS[guarantee.id] ?? [],
       },
     },
-    claims: [
-      guaranteesHold,
-      { text: trap.outcome, holds: (story) => lastOf([...before, ...right], story) !== null },
-    ],
   }
 }
 
