@@ -4,7 +4,7 @@ import { type Place, specOfRun } from '../../src/document/document.ts'
 import type { Command } from '../../src/kit/engineTypes.ts'
 import type { Practice } from '../../src/kit/story/practice.ts'
 import type { Change } from '../../src/kit/story/scenario.ts'
-import { applyContrast } from '../../src/lab/run/document/contrast.ts'
+import { withChange } from '../../src/lab/run/document/contrast.ts'
 import { Timeline } from '../../src/lab/run/timeline/timeline.ts'
 import type { PracticePicture } from '../../src/lab/session/practice/picture.ts'
 import { practiceOf } from '../../src/lab/session/practice/practice.ts'
@@ -26,13 +26,10 @@ function asDeeds({ fromMs }: Practice, { settings = {}, rules = [], add = [] }: 
 
 /** What the run of a task comes to when this is done in it. */
 export async function judged(place: Place, practice: Practice, deeds: Change): Promise<Judged> {
-  const document = structuredClone(createStart(place, practice, { id: practice.id })) as Parameters<
-    typeof applyContrast
-  >[0]
-  applyContrast(document, asDeeds(practice, deeds))
-  const timeline = new Timeline(specOfRun(place, document as never))
+  const document = withChange(createStart(place, practice, { id: practice.id }), asDeeds(practice, deeds))
+  const timeline = new Timeline(specOfRun(place, document))
   timeline.extendTo(place.scenario.durationUs)
-  const { current } = await practiceOf({ place, document: document as never, timeline })
+  const { current } = await practiceOf({ place, document, timeline })
   if (current === null) throw new Error(`assertion failed: ${practice.id} is a task`)
   return current
 }

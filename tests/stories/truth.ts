@@ -3,7 +3,6 @@
 import type { Operation } from '../../src/engine/observer.ts'
 import { momentOf } from '../../src/kit/story/narration.ts'
 import type { NarratedMoment, Row, Scenario, Story } from '../../src/kit/story/scenario.ts'
-import { storyOf } from '../../src/kit/story/story.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
 import { Timeline } from '../../src/lab/run/timeline/timeline.ts'
 import { specOf } from '../sims/running.ts'
@@ -30,7 +29,7 @@ export function untrueIn(sim: Sim, scenario: Scenario, variant: Variant, facts: 
 export function runStory(sim: Sim, scenario: Scenario, seed: string, change: Variant['change']) {
   const timeline = new Timeline(specOf(sim, scenario, seed, change))
   timeline.extendTo(scenario.durationUs, MAX_ROWS)
-  return { timeline, story: storyOf(timeline.end, timeline.trace, timeline.endUs, (row) => timeline.at(row)) }
+  return { timeline, story: timeline.story() }
 }
 
 /** The captions of a lesson's follow-up experiment that are false in its run. */

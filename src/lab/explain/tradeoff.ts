@@ -1,13 +1,11 @@
 // Measures a lesson and its variant side by side. A live comparison shows its sides in the same form.
 
-import { produce } from 'immer'
 import { type Metric, metricText } from '../../kit/metrics/metric.ts'
 import { measureOutcome } from '../../kit/outcome/measure.ts'
 import { outcomeMetrics } from '../../kit/outcome/text.ts'
 import type { Story } from '../../kit/story/scenario.ts'
-import { storyOf } from '../../kit/story/story.ts'
 import type { Tradeoff, TradeoffSide } from '../../kit/story/tradeoff.ts'
-import { applyContrast, withoutContrast } from '../run/document/contrast.ts'
+import { withChange, withoutContrast } from '../run/document/contrast.ts'
 import type { Frame } from '../run/frame.ts'
 import { Recording } from '../run/recording/recording.ts'
 import { isStock } from '../run/timeline/difference.ts'
@@ -45,7 +43,7 @@ export function measureTradeoff({ place, document }: Recording): TradeoffPicture
     sides: [{ name: 'Original' }, { name: 'Variant' }],
   }
   const base = withoutContrast(document, place.scenario)
-  const variant = produce(base, (draft) => applyContrast(draft, contrast.change))
+  const variant = withChange(base, contrast.change)
   // The author's title states a conclusion that may not hold after the user's changes, so use it only for the
   // unmodified lesson.
   const title = isStock(place, base)
@@ -92,7 +90,7 @@ function measureColumn(recording: Recording, { rows, pictureAt }: Tradeoff<Story
   recording.extendTo(untilUs)
   recording.shortenTo(untilUs)
   const { timeline, telling } = recording
-  const story = storyOf(timeline.end, timeline.trace, timeline.endUs, (row) => timeline.at(row))
+  const story = timeline.story()
   const measured = measureOutcome(sim, timeline.end)
   const ranked = { ...measured, details: measured.details.filter(({ isNeutral }) => !isNeutral) }
   const figures = rows?.map(({ measure }) => measure(story, measured.outcome)) ?? outcomeMetrics(ranked)

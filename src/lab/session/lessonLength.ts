@@ -1,9 +1,8 @@
 // Counts the steps of a lesson's story and of its variant. The variant has to be run for that, so the page asks for the
 // count after the lesson has opened.
 
-import { produce } from 'immer'
 import { type Place, type RunDocument, stockDocument } from '../../document/document.ts'
-import { applyContrast } from '../run/document/contrast.ts'
+import { withChange } from '../run/document/contrast.ts'
 import type { Recordings } from './recordings.ts'
 
 export interface LessonLength {
@@ -17,6 +16,6 @@ export function measureLesson(place: Place, recordings: Recordings): LessonLengt
   const stock = stockDocument(place)
   return {
     story: countSteps(stock),
-    variant: contrast ? countSteps(produce(stock, (draft) => applyContrast(draft, contrast.change))) : 0,
+    variant: contrast ? countSteps(withChange(stock, contrast.change)) : 0,
   }
 }

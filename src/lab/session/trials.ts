@@ -1,16 +1,14 @@
 // A lesson's trials: the runs behind the options of its control, and behind its follow-up question. Each one changes
 // the unmodified lesson, so that what is said about it can be tested.
 
-import { produce } from 'immer'
 import { type Place, type RunDocument, stockDocument } from '../../document/document.ts'
 import type { Metric } from '../../kit/metrics/metric.ts'
 import { measureOutcome } from '../../kit/outcome/measure.ts'
 import type { LessonEnding } from '../../kit/story/ending.ts'
 import { sentencesOf } from '../../kit/story/narration.ts'
 import type { Beat, Change, Story } from '../../kit/story/scenario.ts'
-import { storyOf } from '../../kit/story/story.ts'
 import { isSameJson } from '../../kit/util/sameJson.ts'
-import { applyContrast } from '../run/document/contrast.ts'
+import { withChange } from '../run/document/contrast.ts'
 import { shareLayout } from '../run/frame/layoutHints.ts'
 import { Recording } from '../run/recording/recording.ts'
 import { type ResolvedStory, toSteps } from '../run/timeline/runInfo.ts'
@@ -63,13 +61,13 @@ function planTrials({ control, followUp }: LessonEnding): TrialPlan[] {
 function runTrial(place: Place, { id, title, change }: TrialPlan): Trial {
   const { sim, scenario } = place
   const { control, followUp } = scenario.ending!
-  const document = produce(stockDocument(place), (draft) => applyContrast(draft, change))
+  const document = withChange(stockDocument(place), change)
   // The lesson's own narration is not needed, and resolving it would replay parts of the run.
   const { predict: _predict, contrast: _contrast, ...bare } = scenario
   const recording = new Recording({ sim, scenario: { ...bare, beats: [] } }, document)
   shareLayout(recording.place.scenario, place)
   const { timeline, stockTelling } = recording
-  const story = storyOf(timeline.end, timeline.trace, timeline.endUs, (row) => timeline.at(row))
+  const story = timeline.story()
   const isFollowUp = id === 'followUp'
   const metric = isFollowUp ? null : control.measure(story, measureOutcome(sim, timeline.end).outcome)
   const written = isFollowUp ? followUp.steps : listControlSteps(control, story, stockTelling.openingRow)

@@ -2,7 +2,6 @@
 // any other edit, so links and undo include it. This module applies, removes and detects the change, and builds the
 // variant's narration.
 
-import type { Draft } from 'immer'
 import type { RunDocument } from '../../../document/document.ts'
 import { Trace } from '../../../engine/trace.ts'
 import { createWorld } from '../../../engine/world.ts'
@@ -27,13 +26,18 @@ export function hasContrast(document: RunDocument, { contrast }: Scenario): bool
   )
 }
 
-export function applyContrast(draft: Draft<RunDocument>, change: Change): void {
-  Object.assign(draft.settings, change.settings)
-  draft.broken = [...new Set([...draft.broken, ...(change.rules ?? [])])]
-  for (const id of change.without ?? []) draft.planned[id] = null
-  const ids = new Set((change.add ?? []).map(({ id }) => id))
-  const others = draft.added.filter(({ id }) => !ids.has(id))
-  draft.added = [...(structuredClone(change.add ?? []) as Draft<Intervention>[]), ...others]
+/** Returns the document with a change: a lesson's variant or trial, or the setup of a puzzle or question. */
+export function withChange(document: RunDocument, change: Change): RunDocument {
+  const { settings, rules = [], without = [], add = [] } = change
+  const others = document.added.filter(({ id }) => !add.some((one) => one.id === id))
+  return {
+    ...document,
+    settings: { ...document.settings, ...settings },
+    broken: [...new Set([...document.broken, ...rules])],
+    planned: { ...document.planned, ...Object.fromEntries(without.map((id) => [id, null])) },
+    // A later edit freezes the document, which must not freeze the scenario's own commands.
+    added: [...structuredClone(add), ...others],
+  }
 }
 
 /** Returns the document without the variant's change. Other edits are preserved. */

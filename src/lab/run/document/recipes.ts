@@ -12,7 +12,7 @@ import type { Scenario } from '../../../kit/story/scenario.ts'
 import { startSettings } from '../../../kit/system/worldSpec.ts'
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 import type { StartChange } from './checks.ts'
-import { applyContrast, withoutContrast } from './contrast.ts'
+import { withChange, withoutContrast } from './contrast.ts'
 import { loadTargetOf } from './liveCommands.ts'
 import { remapInterventions } from './remapInterventions.ts'
 
@@ -50,9 +50,7 @@ export function listRecipe(
 
 export function contrastRecipe(document: RunDocument, scenario: Scenario, isOn: boolean): Recipe {
   if (!isOn) return () => structuredClone(withoutContrast(document, scenario)) as never
-  return (draft) => {
-    if (scenario.contrast !== undefined) applyContrast(draft, scenario.contrast.change)
-  }
+  return () => withChange(document, scenario.contrast?.change ?? {}) as never
 }
 
 /** Replaces the design or cluster, and retains the interventions that still apply. */

@@ -2,11 +2,10 @@
 // hints come from the unmodified story and its variant, so that nodes keep their positions across steps, variants and
 // edits.
 
-import { produce } from 'immer'
 import { type Place, type RunDocument, specOfRun, stockDocument } from '../../../document/document.ts'
 import type { LayoutHints, WallPicture } from '../../../kit/pictures/picture.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'
-import { applyContrast } from '../document/contrast.ts'
+import { withChange } from '../document/contrast.ts'
 import { Timeline } from '../timeline/timeline.ts'
 import { wallOf } from './walls.ts'
 
@@ -64,7 +63,7 @@ function usualPartition(servers: readonly string[], clients: readonly string[]):
 function talkingPairs(place: Place): LayoutHints['pairs'] {
   const { contrast } = place.scenario
   const original = stockDocument(place)
-  const variant = contrast ? [produce(original, (draft) => applyContrast(draft, contrast.change))] : []
+  const variant = contrast ? [withChange(original, contrast.change)] : []
   const pairs = [original, ...variant].flatMap((document) => pairsIn(place, document))
   return [...new Map(pairs.map((pair) => [pair.join(' '), pair])).values()]
 }

@@ -11,7 +11,7 @@ import type { Timeline } from '../timeline/timeline.ts'
 /** Resolves the story's steps and question. The run must already be recorded up to the end of the story. */
 export function resolveStory(place: Place, document: RunDocument, timeline: Timeline): ResolvedStory {
   const { scenario } = place
-  const story = storyOf(timeline.end, timeline.trace, timeline.endUs, (row) => timeline.at(row))
+  const story = timeline.story()
   const telling = resolveScenarioStory(place, document, story, timeline)
   if (leavesScript(document)) return { ...telling, beats: [], predict: null, isPressTrue: false }
   const upTo = (row: number) => {

@@ -10,6 +10,8 @@ import { MAX_TRACE_ROWS } from '../../../engine/stateSize.ts'
 import { Trace, type TracePosition, type TraceSource } from '../../../engine/trace.ts'
 import { createWorld, type World } from '../../../engine/world.ts'
 import type { WorldSpec } from '../../../engine/worldSpec.ts'
+import type { Story } from '../../../kit/story/scenario.ts'
+import { storyOf } from '../../../kit/story/story.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { S } from '../../../kit/util/time.ts'
 import { type CheckpointInfo, checkpointSpacing, thinCheckpoints } from './checkpoints.ts'
@@ -225,6 +227,11 @@ export class Timeline implements TraceSource {
     if (!isOnTheWay) this.standAt(scratch, row, us)
     if (us !== undefined && us > scratch.nowUs) scratch.advanceTo(us)
     return scratch
+  }
+
+  /** Returns the run so far, as a lesson's steps and measures query it. */
+  story(): Story {
+    return storyOf(this.end, this.trace, this.endUs, (row) => this.at(row))
   }
 
   /**

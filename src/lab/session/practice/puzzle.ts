@@ -5,8 +5,7 @@ import { type Place, type RunDocument, stockDocument, withoutPlayhead } from '..
 import type { PuzzleRef } from '../../../document/puzzle.ts'
 import { fillCaption, momentOf } from '../../../kit/story/narration.ts'
 import type { GoalPart, Practice } from '../../../kit/story/practice.ts'
-import { storyOf } from '../../../kit/story/story.ts'
-import { applyContrast } from '../../run/document/contrast.ts'
+import { withChange } from '../../run/document/contrast.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
 import { readOwnPuzzle } from './ownPuzzle.ts'
 import type { Evidence } from './picture.ts'
@@ -40,9 +39,8 @@ export function createStart(place: Place, practice: Practice, puzzle: PuzzleRef)
   const { settings = {}, restores = [] } = fixes[puzzle.fix ?? -1] ?? {}
   const atUs = fromMs * 1000
   const later = isManual ? place.scenario.interventions.filter((one) => one.atUs >= atUs) : []
-  const document = produce(stockDocument(place), (draft) => {
-    applyContrast(draft, start)
-    applyContrast(draft, { without: later.map(({ id }) => id) })
+  const without = [...(start.without ?? []), ...later.map(({ id }) => id)]
+  const document = produce(withChange(stockDocument(place), { ...start, without }), (draft) => {
     if (isManual) draft.added.push({ id: MANUAL_ID, atUs, do: { kind: 'manual' } })
     Object.assign(draft.settings, settings)
     draft.broken = draft.broken.filter((rule) => !restores.includes(rule))
@@ -51,12 +49,11 @@ export function createStart(place: Place, practice: Practice, puzzle: PuzzleRef)
 }
 
 export function findEvidence(timeline: Timeline, { at, say }: Omit<GoalPart, 'missing'>): Evidence | null {
-  const { end, endUs, trace } = timeline
-  const moment = momentOf(at(storyOf(end, trace, endUs, (row) => timeline.at(row))))
+  const moment = momentOf(at(timeline.story()))
   if (moment === null) return null
   return {
     row: moment.row,
-    atUs: moment.row < 0 ? 0 : trace.atUs(moment.row),
+    atUs: moment.row < 0 ? 0 : timeline.trace.atUs(moment.row),
     says: fillCaption(say, moment),
   }
 }

@@ -1,6 +1,5 @@
 // Runs one draw of a family of questions, and reads the answer from the run.
 
-import { produce } from 'immer'
 import {
   findPlace,
   type Place,
@@ -19,7 +18,7 @@ import type { Family, Measurement, QuestionSetup } from '../../../kit/story/fami
 import { storyOf } from '../../../kit/story/story.ts'
 import { LATEST_GRAMMAR } from '../../../kit/topology/grammar.ts'
 import { MS } from '../../../kit/util/time.ts'
-import { applyContrast } from '../../run/document/contrast.ts'
+import { withChange } from '../../run/document/contrast.ts'
 
 export interface Draw {
   readonly family: Family
@@ -46,7 +45,7 @@ export async function buildDraw(
   const stock = findPlace(await registry.of(setup.scenario), setup.scenario)!
   const base = stockDocument(stock)
   const built = setup.topology ? withTopology(base, await readTopology(stock, setup.topology)) : base
-  const document = produce({ ...built, seed }, (draft) => applyContrast(draft, setup.change))
+  const document = withChange({ ...built, seed }, setup.change)
   return { family, variables, setup, place: placeOf(stock, document), document }
 }
 
