@@ -2,6 +2,8 @@
 
 import { MAX_NODES } from '../kit/topology/topology.ts'
 import type { Component, Options } from './design.ts'
+import { DATABASE_OPTIONS } from './options/data.ts'
+import { defaultsOf } from './options/spec.ts'
 
 export type ReplicationMode = 'none' | 'async' | 'semi-sync' | 'sync' | 'raft' | 'quorum'
 
@@ -37,11 +39,6 @@ export interface Database {
   readonly regions: readonly string[]
 }
 
-export const PRIMARY_MODES: readonly ReplicationMode[] = ['async', 'semi-sync', 'sync']
-const DEFAULT_REPLICAS = 2
-const DEFAULT_NODES = 3
-const DEFAULT_LAG_US = 50_000
-
 /** Short enough that a caller's default timeout hides a failover. */
 export const DEFAULT_FAILOVER_US = 500_000
 
@@ -64,28 +61,20 @@ export function modeOf(options: Options): ReplicationMode {
 export function replicationOf(options: Options): Replication {
   const mode = modeOf(options)
   if (mode === 'none') return { protocol: 'none' }
-  const nodes = Number(options.nodes ?? options.n ?? DEFAULT_NODES)
+  const all = { ...defaultsOf(DATABASE_OPTIONS, options), ...options }
+  const nodes = Number(all.nodes)
   if (mode === 'raft') return { protocol: 'raft', nodes }
-  if (mode === 'quorum') {
-    const n = Number(options.n ?? Math.min(DEFAULT_NODES, nodes))
-    const majority = Math.floor(n / 2) + 1
-    return {
-      protocol: 'quorum',
-      nodes,
-      n,
-      r: Number(options.r ?? majority),
-      w: Number(options.w ?? majority),
-    }
-  }
+  if (mode === 'quorum')
+    return { protocol: 'quorum', nodes, n: Number(all.n), r: Number(all.r), w: Number(all.w) }
   return {
     protocol: 'primary-replica',
     // What PostgreSQL calls synchronous replication is the semi-sync protocol.
-    mode: mode === 'sync' && options.waitsForStandby ? 'semi-sync' : mode,
-    replicas: Number(options.replicas ?? DEFAULT_REPLICAS),
-    lagUs: Number(options.lagUs ?? (mode === 'async' ? DEFAULT_LAG_US : 0)),
-    readFrom: options.readFrom === 'replicas' ? 'replicas' : 'primary',
-    failover: options.failover === 'manual' ? 'manual' : 'automatic',
-    managerRegion: options.managerRegion === undefined ? null : String(options.managerRegion),
+    mode: mode === 'sync' && all.waitsForStandby ? 'semi-sync' : mode,
+    replicas: Number(all.replicas),
+    lagUs: Number(all.lagUs),
+    readFrom: all.readFrom === 'replicas' ? 'replicas' : 'primary',
+    failover: all.failover === 'manual' ? 'manual' : 'automatic',
+    managerRegion: all.managerRegion === undefined ? null : String(all.managerRegion),
   }
 }
 

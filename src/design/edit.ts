@@ -4,7 +4,7 @@
 import { distanceBetween, MAX_DISTANCE_US } from '../kit/cluster/distances.ts'
 import { MAX_NODES } from '../kit/topology/topology.ts'
 import { formatThousands, quoted, type Result } from '../kit/util/result.ts'
-import { groupSizeOf, modeOf, PRIMARY_MODES, replicationOf } from './database.ts'
+import { groupSizeOf, modeOf, replicationOf } from './database.ts'
 import {
   type Component,
   type Connection,
@@ -25,6 +25,7 @@ import { repairFlows, replaceHops } from './flowRepair.ts'
 import { isQueueKind, type Kind, kindSpecOf } from './kinds.ts'
 import { checkLabel, checkName, hasLabel, labelIn, NAME, toName, toNames } from './naming.ts'
 import { componentOptions, connectionOptions, keepOptions } from './options/catalog.ts'
+import { PRIMARY_MODES } from './options/data.ts'
 import { formatValue } from './options/match.ts'
 import { checkValue, type OptionSpec } from './options/spec.ts'
 import { hasBrokers } from './stream.ts'

@@ -32,6 +32,8 @@ export interface OptionField {
   readonly text: string
   readonly isDefault: boolean
   readonly isBasic: boolean
+  /** The options with which this one is shown, once they are turned on. */
+  readonly shownWith: readonly string[]
 }
 
 export interface ComponentModel {

@@ -5,7 +5,14 @@ import { ACTIONS, type ActionId } from './actions.ts'
 import type { Flow, Hop, Options } from './design.ts'
 import { isCacheKind, isQueueKind, type Kind } from './kinds.ts'
 import { keepOptions } from './options/catalog.ts'
-import { choiceOption, forKinds, numberOption, type OptionSpec, switchOption } from './options/spec.ts'
+import {
+  choiceOption,
+  defaultsOf,
+  forKinds,
+  numberOption,
+  type OptionSpec,
+  switchOption,
+} from './options/spec.ts'
 
 export const OPERATIONS = {
   read: { title: 'Read', help: 'Loads the row', options: ['key', 'each'] },
@@ -55,68 +62,61 @@ export const HOP_OPTIONS: readonly OptionSpec[] = forKinds(
       [
         'subject',
         'Subject',
+        'The item, driver, code, conversation, user or payment that the request is about',
         Object.values(ACTIONS)
           .map(({ subject }) => subject)
           .join('|'),
-        'The item, driver, code, conversation, user or payment that the request is about',
       ],
       [
         'request',
         'Request',
-        'order|message|rider|idempotency key',
         'One row per request. A retry has the same key',
+        'order|message|rider|idempotency key',
       ],
       [
         'id',
         'Generated id',
-        'uuid',
         'The id that an earlier step generated. A retry of that step makes a new one',
+        'uuid',
       ],
     ]),
     choiceOption('each', 'For each', [
-      ['once', 'Once', 'none', 'No fan-out'],
-      ['followers', 'Follower', 'follower', 'One call or job for the feed of each of the author’s followers'],
+      ['once', 'Once', 'No fan-out', 'none'],
+      ['followers', 'Follower', 'One call or job for the feed of each of the author’s followers', 'follower'],
       [
         'followees',
         'Followee, except celebrities',
-        'followee',
         'Parallel reads of the posts of each ordinary author whom the reader follows',
+        'followee',
       ],
-      ['celebrities', 'Celebrity', 'celebrity', 'Parallel reads of the posts of each celebrity'],
+      ['celebrities', 'Celebrity', 'Parallel reads of the posts of each celebrity', 'celebrity'],
     ]),
-    numberOption('ttlUs', 'TTL', 'time', 'expiry', 'The row expires this long after the write', {
+    numberOption('ttlUs', 'TTL', 'time', 'The row expires this long after the write', {
+      default: 0,
       min: MS,
-      zero: ['none', 'no ttl'],
+      zero: 'none',
+      spellings: ['expiry', 'no ttl'],
     }),
     numberOption(
       'attempts',
       'Attempts',
       'count',
-      'tries',
       'After a conflict, repeats the preceding read or id step, up to this many attempts in all',
-      { min: 1, max: 50 },
+      { default: 1, min: 1, max: 50, spellings: ['tries'] },
     ),
     choiceOption('onDuplicate', 'On duplicate', [
-      ['continue', 'Continue', 'resume', 'If a retry finds its own row, it goes on with the next step'],
-      ['stop', 'Stop', 'skip', 'If a retry finds its own row, it is confirmed without the remaining steps'],
+      ['continue', 'Continue', 'If a retry finds its own row, it goes on with the next step', 'resume'],
+      ['stop', 'Stop', 'If a retry finds its own row, it is confirmed without the remaining steps', 'skip'],
     ]),
-    numberOption('by', 'By', 'count', 'amount', 'The amount to add', SIGNED),
-    numberOption(
-      'min',
-      'Minimum',
-      'count',
-      'floor',
-      'Declines the request if the result would be lower',
-      SIGNED,
-    ),
-    numberOption(
-      'max',
-      'Maximum',
-      'count',
-      'ceiling',
-      'Declines the request if the result would be higher',
-      SIGNED,
-    ),
+    numberOption('by', 'By', 'count', 'The amount to add', { ...SIGNED, default: 1, spellings: ['amount'] }),
+    numberOption('min', 'Minimum', 'count', 'Declines the request if the result would be lower', {
+      ...SIGNED,
+      spellings: ['floor'],
+    }),
+    numberOption('max', 'Maximum', 'count', 'Declines the request if the result would be higher', {
+      ...SIGNED,
+      spellings: ['ceiling'],
+    }),
     choiceOption(
       'generator',
       'Generator',
@@ -124,28 +124,26 @@ export const HOP_OPTIONS: readonly OptionSpec[] = forKinds(
         [
           'random',
           'Random',
-          'hash|uuid',
           'A random id, from a space that is scaled down so that collisions show',
+          'hash|uuid',
         ],
-        ['snowflake', 'Snowflake', 'timestamp', 'The server’s clock, its number and a sequence'],
+        ['snowflake', 'Snowflake', 'The server’s clock, its number and a sequence', 'timestamp'],
       ],
       { kinds: ['service'] },
     ),
     switchOption(
       'clockGuard',
       'Wait for the clock',
-      ['waits|wait'],
       'If the clock steps back, a Snowflake generator waits until it has caught up',
-      { kinds: ['service'] },
+      { kinds: ['service'], spellings: ['waits|wait'] },
     ),
-    numberOption(
-      'rangeSize',
-      'Range size',
-      'count',
-      'range|size',
-      'The number of ids that the caller leases at once',
-      { min: 1, max: 1_000_000, kinds: ['store'] },
-    ),
+    numberOption('rangeSize', 'Range size', 'count', 'The number of ids that the caller leases at once', {
+      default: 100,
+      min: 1,
+      max: 1_000_000,
+      kinds: ['store'],
+      spellings: ['range|size'],
+    }),
   ],
 )
 
@@ -160,19 +158,8 @@ export function hopOptions(operation: OperationId | undefined, callee: Kind): re
   return HOP_OPTIONS.filter(({ key, kinds }) => keys.includes(key) && kinds.includes(callee))
 }
 
-/** `min` and `max` have no default. */
 export function hopDefaults(action: ActionId | undefined): Options {
-  return {
-    key: 'subject',
-    each: 'once',
-    ttlUs: 0,
-    attempts: 1,
-    onDuplicate: 'continue',
-    by: action === 'buy' ? -1 : 1,
-    generator: 'random',
-    clockGuard: false,
-    rangeSize: 100,
-  }
+  return defaultsOf(HOP_OPTIONS, {}, action === 'buy' ? { by: -1 } : {})
 }
 
 /** A flow that names no action carries no data, unless one of its steps needs some. It then counts. */

@@ -381,6 +381,25 @@ export interface UsersPlan {
   readonly calls: Readonly<Record<string, CallPlan>>
 }
 
+/** The autoscaler's options, plus the startup time of a server. */
+export type Scaling = Omit<ScalerPlan, 'box' | 'to'> & Pick<ScaledPlan, 'startUs'>
+
+export interface BackupSchedule {
+  readonly snapshotIntervalUs: number
+  readonly archiveIntervalUs: number
+  readonly restoreRate: number
+  readonly replayRate: number
+}
+
+/** The plans in which an option can have a field. Run files contain the fields, so they cannot be renamed. */
+export interface OptionPlans {
+  readonly node: UsersPlan & CachePlan & QueuePlan
+  readonly call: CallPlan
+  readonly take: TakePlan
+  readonly scaler: Scaling
+  readonly backup: BackupSchedule
+}
+
 export function boxPlan(ctx: { readonly plan: Plan }): BoxPlan {
   return ctx.plan as unknown as BoxPlan
 }

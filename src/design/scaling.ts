@@ -2,18 +2,7 @@
 // running. An autoscaler node starts and stops the other servers.
 
 import type { Json, ScenarioNode } from '../kit/index.ts'
-import type { CallPlan, ScaledPlan, ScalerPlan } from './plan.ts'
-
-/** The autoscaler's options, plus the startup time of a server. */
-export type Scaling = Omit<ScalerPlan, 'box' | 'to'> & Pick<ScaledPlan, 'startUs'>
-
-export const SCALING_DEFAULTS: Scaling = {
-  min: 1,
-  target: 0.8,
-  lookUs: 15_000_000,
-  windowUs: 300_000_000,
-  startUs: 30_000_000,
-}
+import type { CallPlan, ScaledPlan, Scaling } from './plan.ts'
 
 type Calls = Readonly<Record<string, CallPlan>>
 

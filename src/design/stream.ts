@@ -2,10 +2,8 @@
 
 import type { NodeId, Plan } from '../kit/index.ts'
 import type { Component, Options } from './design.ts'
-
-const MAX_REPLICATION_FACTOR = 3
-/** Like the failover of a database, this is shortened to fit within the default call timeout. */
-const BROKER_SESSION_US = 500_000
+import { BROKER_OPTIONS, replicationFactorOf } from './options/brokers.ts'
+import { defaultsOf } from './options/spec.ts'
 
 export type StreamPlan = Omit<ReturnType<typeof streamOptionsOf>, 'brokers'> & {
   readonly brokers: readonly NodeId[]
@@ -29,19 +27,15 @@ export function hasBrokers({ options }: Pick<Component, 'options'>): boolean {
   return Number(options.brokers) > 0
 }
 
-export function replicationFactorOf({ brokers }: Options): number {
-  return Math.min(MAX_REPLICATION_FACTOR, Number(brokers) || MAX_REPLICATION_FACTOR)
-}
-
 export function streamOptionsOf(options: Options) {
-  const acks = options.acks === '1' ? ('1' as const) : ('all' as const)
+  const all = { ...defaultsOf(BROKER_OPTIONS, options), ...options }
   return {
-    brokers: Number(options.brokers ?? 0),
-    acks,
-    minInsyncReplicas: Number(options.minInsyncReplicas ?? Math.min(2, replicationFactorOf(options))),
-    uncleanElection: options.uncleanElection === true,
-    idempotence: Boolean(options.idempotence ?? acks === 'all'),
-    brokerSessionUs: Number(options.brokerSessionUs ?? BROKER_SESSION_US),
+    brokers: Number(all.brokers),
+    acks: all.acks as '1' | 'all',
+    minInsyncReplicas: Number(all.minInsyncReplicas),
+    uncleanElection: Boolean(all.uncleanElection),
+    idempotence: Boolean(all.idempotence),
+    brokerSessionUs: Number(all.brokerSessionUs),
   }
 }
 

@@ -44,7 +44,7 @@ function apply(design: Design, [what = 0, a = 0, b = 0, c = 0]: readonly number[
   if (what < 8 || call === undefined) return edit.connect(design, name, pick(design.components, b).name)
   const isLegacy = design.version === undefined
   const option = pick(
-    componentOptions(component).filter(({ since }) => design.version === 3 || !since),
+    componentOptions(component).filter(({ isInGrammar2 }) => isInGrammar2 || !isLegacy),
     b,
   )
   const callOption = pick(

@@ -29,7 +29,7 @@ test('parsing the text of any design gives that design', async () => {
 test('every value of every option of every kind is read back', () => {
   let checked = 0
   for (const { kind, name } of KINDS)
-    for (const spec of optionsOfKind(kind).filter(({ since }) => !since)) {
+    for (const spec of optionsOfKind(kind).filter(({ isInGrammar2 }) => isInGrammar2)) {
       const added = need(edit.addComponent(EMPTY_LEGACY_DESIGN, kind))
       const base = spec.modes ? need(edit.setOption(added, name, 'replication', spec.modes[0]!)) : added
       for (const edited of valuesOf(spec, true).map((each) => edit.setOption(base, name, spec.key, each))) {

@@ -1,11 +1,10 @@
 // Gives each database that takes snapshots a backup storage node, and rejects backup options that cannot work.
 
 import { type Component, type Design, labelOf, setOption } from '../../../src/design/index.ts'
-import { BACKUP_DEFAULTS } from '../../../src/design/options/backups.ts'
+import { BACKUP_TEMPLATE, nodeTemplateOf, toPlan } from '../../../src/design/planTemplates.ts'
 import type { ScenarioNode } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { countUnits, isReplicated, listNodes } from './databases.ts'
-import { planTemplateOf, toPlan } from './defaults.ts'
 import type { Problem } from './problem.ts'
 
 const SUGGESTED_SNAPSHOT_US = 10 * S
@@ -31,8 +30,8 @@ export function buildStorageNode(component: Component): ScenarioNode {
     process: 'backup',
     plan: {
       box: id,
-      ...planTemplateOf('balancer'),
-      ...toPlan(BACKUP_DEFAULTS, options),
+      ...nodeTemplateOf('balancer'),
+      ...toPlan('backup', BACKUP_TEMPLATE, options),
       managed: true,
       database: name,
       sources,

@@ -2,7 +2,7 @@
 
 import type { Design } from '../../../src/design/design.ts'
 import type { CallPlan } from '../../../src/design/plan.ts'
-import { CALL_DEFAULTS } from '../../../src/design/planDefaults.ts'
+import { CALL_TEMPLATE } from '../../../src/design/planTemplates.ts'
 import { HEADER } from '../../../src/design/text/detect.ts'
 import { parseBoard } from '../../../src/design/text/parse.ts'
 import { printDesign } from '../../../src/design/text/print.ts'
@@ -56,7 +56,7 @@ export function withDesign(source: string | Design, { adjustNodes, ...fields }: 
 
 /** Requests fail while a cache is down, instead of going to its origin. */
 export function withoutCacheFallback(nodes: Nodes): Nodes {
-  const { checkUs, fall, panic } = CALL_DEFAULTS
+  const { checkUs, fall, panic } = CALL_TEMPLATE
   return nodes.map((node) => {
     const calls = Object.entries(node.plan!.calls as unknown as Record<string, CallPlan>)
       .filter(([, call]) => call.onlyIfDown === undefined)

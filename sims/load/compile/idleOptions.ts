@@ -1,80 +1,42 @@
 // Warns about options that do nothing, because the feature that they configure is off.
 
-import { canFailOver, replicationOf } from '../../../src/design/database.ts'
 import {
   componentOptions,
   connectionOptions,
+  formatValue,
   type OptionSpec,
   type Options,
+  type OptionValue,
 } from '../../../src/design/index.ts'
 import { labelIn } from '../../../src/design/naming.ts'
+import { ALL_OPTIONS } from '../../../src/design/options/catalog.ts'
+import type { Requirement } from '../../../src/design/options/spec.ts'
 import { findProduct } from '../../../src/design/products.ts'
-import { callOptionsInEffect, canResend, optionsInEffect } from './defaults.ts'
+import { callOptionsInEffect, optionsInEffect } from './defaults.ts'
 import type { Rule } from './rule.ts'
 
-type Requirement = readonly [keys: readonly string[], isMet: (options: Options) => unknown, advice: string]
+/** An option is absent if it differs between the component's calls, and then it is on for some of them. */
+function isMet(value: OptionValue | undefined, wanted: Requirement[string]): boolean {
+  if (typeof wanted !== 'boolean') return wanted.includes(String(value))
+  return wanted ? value !== 0 && value !== false : !value
+}
 
-/** The interval is absent if it differs between the component's calls, and then some of them are checked. */
-const hasHealthChecks = ({ healthCheckUs }: Options) => healthCheckUs !== 0
-
-/** An option is reported under the first requirement that it misses. */
-const REQUIREMENTS: readonly Requirement[] = [
-  [
-    ['minServers', 'targetUtilization', 'startupUs', 'scaleIntervalUs', 'stabilizationUs'],
-    (all) => all.autoscaling,
-    'turn on “Autoscaling”',
-  ],
-  [['leaseUs', 'fencing'], (all) => all.leaderElection, 'turn on “Leader election”'],
-  [
-    ['acks', 'minInsyncReplicas', 'uncleanElection', 'idempotence', 'brokerSessionUs'],
-    (all) => all.brokers,
-    'set “Brokers”',
-  ],
-  [['thinkUs'], (all) => all.concurrentUsers, 'set “Concurrent users”'],
-  [['burst', 'perUser', 'algorithm', 'undelayed', 'sharedLimit'], (all) => all.rateLimit, 'set “Rate limit”'],
-  [['undelayed'], (all) => all.algorithm === 'leaky', 'choose the leaky bucket algorithm'],
-  [['flushUs'], (all) => all.writePolicy === 'back', 'choose the write-back policy'],
-  [['broadcastInvalidation'], (all) => all.writePolicy !== 'ttl', 'choose another write policy'],
-  [
-    ['persistIntervalUs'],
-    (all) => all.replication !== 'raft' && all.replication !== 'quorum',
-    'choose a primary with replicas, or no replication',
-  ],
-  [['restoreRate'], (all) => all.snapshotIntervalUs, 'set “Snapshot interval”'],
-  [['replayRate'], (all) => all.archiveIntervalUs, 'set “Log archive interval”'],
-  [['waitsForStandby'], (all) => all.replication === 'sync', 'choose sync replication'],
-  [['semiSyncTimeoutUs'], (all) => all.replication === 'semi-sync', 'choose semi-sync replication'],
-  [
-    ['servesWithoutLease'],
-    (all) => all.replication === 'async' || all.replication === 'semi-sync',
-    'choose async or semi-sync replication',
-  ],
-  [
-    ['failoverUs'],
-    (all) => canFailOver(replicationOf(all)),
-    'choose Raft, or replicas with automatic failover',
-  ],
-  [['unhealthyThreshold', 'healthyThreshold'], hasHealthChecks, 'set “Health check interval”'],
-  [['ejectUs', 'maxEjected'], (all) => all.ejectAfter, 'set “Outlier ejection”'],
-  [
-    ['panicThreshold', 'panicMode'],
-    (all) => hasHealthChecks(all) || all.ejectAfter,
-    'set “Health check interval” or “Outlier ejection”',
-  ],
-  [['backoffUs'], (all) => all.retries, 'set “Retries”'],
-  [['jitter'], (all) => all.backoffUs, 'set “Backoff”'],
-  [['retryBudget'], canResend, 'set “Retries” or “Hedge after”'],
-  [
-    ['breakerWindow', 'breakerOpenUs', 'breakerProbes', 'breakerPerServer'],
-    (all) => all.breakerThreshold,
-    'set “Circuit breaker”',
-  ],
-]
+function advise(key: string, wanted: Requirement[string]): string {
+  const spec = ALL_OPTIONS.find((each) => each.key === key)!
+  if (typeof wanted !== 'boolean')
+    return `set “${spec.title}” to ${wanted.map((value) => formatValue(spec, value)).join(' or ')}`
+  const [on, off] = spec.type === 'switch' ? ['turn on', 'turn off'] : ['set', 'remove']
+  return `${wanted ? on : off} “${spec.title}”`
+}
 
 function describeIdle(stated: readonly OptionSpec[], all: Options, subject: string): string[] {
-  return stated.flatMap(({ key, title }) => {
-    const [, , advice] = REQUIREMENTS.find(([keys, isMet]) => keys.includes(key) && !isMet(all)) ?? []
-    return advice === undefined ? [] : `“${title}” has no effect on ${subject} until you ${advice}.`
+  return stated.flatMap(({ title, needs = [{}] }) => {
+    const missing = needs.map((each) =>
+      Object.entries(each).find(([key, wanted]) => !isMet(all[key], wanted)),
+    )
+    if (missing.includes(undefined)) return []
+    const advice = missing.map((each) => advise(...each!)).join(', or ')
+    return `“${title}” has no effect on ${subject} until you ${advice}.`
   })
 }
 

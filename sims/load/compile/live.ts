@@ -4,6 +4,7 @@
 import { group } from 'd3-array'
 import { type Design, findComponent } from '../../../src/design/index.ts'
 import { type BoxPlan, boxPlan, type CallPlan, type HopPlan } from '../../../src/design/plan.ts'
+import { listLiveFields } from '../../../src/design/planTemplates.ts'
 import type { Join, Reconfiguration } from '../../../src/engine/intervention.ts'
 import { mergePlan } from '../../../src/engine/plan.ts'
 import { isSameJson, type Json, type Plan, type ScenarioNode } from '../../../src/kit/index.ts'
@@ -13,17 +14,8 @@ type Node = ScenarioNode & { readonly plan: Plan }
 type Ids = readonly string[]
 
 const ID_LISTS = ['resetsCallers', 'origins', 'to', 'local']
-const LIVE_FIELDS = new Set([
-  ...['workers', 'workUs', 'threads', 'places', 'order', 'limit', 'burst', 'limiter', 'undelayed', 'byUser'],
-  ...['ttlUs', 'oneFill', 'beta', 'visibleUs', 'mostReceives'],
-  ...['resetsCallers', 'origins', 'isRemoved', 'hasJoined'],
-])
-const LIVE_CALL_FIELDS = new Set([
-  ...['timeoutUs', 'tries', 'backoffUs', 'jitter', 'budget', 'isUnbudgeted', 'deadline', 'hedgeUs', 'pool'],
-  ...['breakAt', 'breakOf', 'openUs', 'breakEach', 'choose'],
-  ...['checkUs', 'fall', 'rise', 'ejectAfter', 'ejectUs', 'panic'],
-  ...['to', 'removed', 'local'],
-])
+const LIVE_FIELDS = new Set([...listLiveFields('node'), 'resetsCallers', 'origins', 'isRemoved', 'hasJoined'])
+const LIVE_CALL_FIELDS = new Set([...listLiveFields('call'), 'isUnbudgeted', 'to', 'removed', 'local'])
 /** A call with one of these fields refers to its servers by position, or leaves them to an autoscaler. */
 const FIXED_SERVER_FIELDS = ['weights', 'groups', 'streams', 'on', 'off', 'ownsKeys']
 const SPEED_OPTIONS = ['serviceUs', 'capacity']

@@ -115,7 +115,7 @@ const UNITS: Partial<Record<OptionField['type'], OptionField['unit']>> = {
 }
 
 function describeOption(spec: OptionSpec, kind: Kind, values: Options, written: Options): OptionField {
-  const { key, title, help, type, min, max, choices, zero, basicFor } = spec
+  const { key, title, help, type, min, max, choices, zero, basicFor, needs, isShownWithNeeds } = spec
   const value = values[key] ?? null
   return {
     key,
@@ -128,11 +128,12 @@ function describeOption(spec: OptionSpec, kind: Kind, values: Options, written: 
     min,
     max,
     choices: choices.map(({ spellings: _, ...choice }) => choice),
-    zero: zero?.[0] ?? null,
+    zero: zero ?? null,
     value,
     text: value === null ? describeUnset(key) : formatValue(spec, value),
     isDefault: !(key in written),
     isBasic: basicFor?.includes(kind) === true,
+    shownWith: isShownWithNeeds ? needs!.flatMap(Object.keys) : [],
   }
 }
 

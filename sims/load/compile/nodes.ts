@@ -13,9 +13,16 @@ import {
   pairsOf,
   regionsOf,
 } from '../../../src/design/index.ts'
+import { kindSpecOf } from '../../../src/design/kinds.ts'
 import { type CallPlan, type GroupPlan, MAX_EJECTED, type ShardPlan } from '../../../src/design/plan.ts'
-import { CALL_DEFAULTS, TAKE_DEFAULTS } from '../../../src/design/planDefaults.ts'
-import { SCALING_DEFAULTS, withScaler } from '../../../src/design/scaling.ts'
+import {
+  CALL_TEMPLATE,
+  nodeTemplateOf,
+  SCALER_TEMPLATE,
+  TAKE_TEMPLATE,
+  toPlan,
+} from '../../../src/design/planTemplates.ts'
+import { withScaler } from '../../../src/design/scaling.ts'
 import { hasBrokers, type ProducerPlan } from '../../../src/design/stream.ts'
 import type { Json, Plan, ScenarioNode } from '../../../src/kit/index.ts'
 import { buildStorageNode, hasBackups, storageIdOf } from './backups.ts'
@@ -27,12 +34,9 @@ import {
   distanceUs,
   isAutoscaled,
   optionsInEffect,
-  PROCESSES,
-  planTemplateOf,
   regionCountOf,
   roundTripUs,
   routingDefaults,
-  toPlan,
   type Wired,
 } from './defaults.ts'
 import { hasFlows } from './flowCalls.ts'
@@ -58,7 +62,7 @@ export function buildNodes(wired: Wired): readonly ScenarioNode[] {
   const distances = pairsOf(regions).map((between) => ({ between, us: distanceUs(design, ...between) }))
   const nodes: readonly ScenarioNode[] = design.components.flatMap((component) => {
     const isConsumer = wiresTo(wires, component).some(({ role }) => role === 'consume')
-    const process = isConsumer ? 'worker' : PROCESSES[component.kind]
+    const process = isConsumer ? 'worker' : kindSpecOf(component.kind).process
     const plans = new Map<string | null, Plan>()
     return listNodes(component).map(({ id, region, shard, isManager }) => {
       if (!plans.has(region)) plans.set(region, buildPlan(component, region, wired))
@@ -72,7 +76,7 @@ export function buildNodes(wired: Wired): readonly ScenarioNode[] {
   return design.components
     .filter(isAutoscaled)
     .reduce(
-      (all, { name, options }) => withScaler(all, name, toPlan({ ...SCALING_DEFAULTS }, options)),
+      (all, { name, options }) => withScaler(all, name, toPlan('scaler', SCALER_TEMPLATE, options)),
       nodes.concat(design.components.filter(hasBackups).map(buildStorageNode)) as readonly ScenarioNode[],
     )
 }
@@ -86,7 +90,7 @@ function hostNode(component: Component, index: number, isManager: boolean, plan:
   const shard = buildShard(component, index, design)
   const process = isManager ? 'failoverManager' : PROCESSES_OF_PROTOCOLS[shard.protocol]
   const own = isManager
-    ? { box: component.name, ...planTemplateOf('balancer'), calls: {} }
+    ? { box: component.name, ...nodeTemplateOf('balancer'), calls: {} }
     : shareWorkers(plan, shard)
   return { process, plan: { ...own, shard } as unknown as Plan }
 }
@@ -111,6 +115,7 @@ function idsOf(component: Component): string[] {
 
 function buildPlan(component: Component, region: string | null, wired: Wired): Plan {
   const { name, kind } = component
+  const options = optionsInEffect(component, wired)
   const calls = wiresFrom(wired.wires, component).map((wire) => [
     callKeyOf(wire),
     buildCall(wire, region, wired),
@@ -120,13 +125,11 @@ function buildPlan(component: Component, region: string | null, wired: Wired): P
     .map((wire) => [wire.from.name, buildTake(wire, wired)])
   return {
     box: name,
-    ...(toPlan(planTemplateOf(kind), optionsInEffect(component, wired)) as Plan),
-    ...pickOptionalFields(component),
+    ...toPlan('node', nodeTemplateOf(kind), options),
     ...(isCacheKind(kind) && !hasFlows(wired.design) && describeOrigins(component, wired)),
     ...(isManaged(component) && { managed: true }),
     ...describePersistence(component),
-    ...(kind === 'log' &&
-      optionsInEffect(component, wired).startsAssigned === true && { startsAssigned: true }),
+    ...(options.startsAssigned === true && { startsAssigned: true }),
     ...(hasBrokers(component) && { stream: buildStream(component, wired) }),
     ...describeDeduplication(component, wired),
     ...describeElection(component, wired),
@@ -135,23 +138,6 @@ function buildPlan(component: Component, region: string | null, wired: Wired): P
     ...buildFlowFields(component, wired),
     calls: Object.fromEntries(calls),
     ...(takes.length > 0 && { takes: Object.fromEntries(takes) }),
-  }
-}
-
-/**
- * Returns the optional configuration fields. Each is included only if it has an effect, so that designs that do not use
- * it get the same node configuration as under grammar version 1.
- */
-function pickOptionalFields({ options }: Component): Plan {
-  const { hitRate, latencyUs, versionCheck, sharedStorage, keyReadLimit, keyWriteLimit } = options
-  return {
-    ...(options.requeueOnDisconnect && { requeueOnDisconnect: true }),
-    ...(sharedStorage && { sharedStorage }),
-    ...(keyReadLimit && { keyReadLimit }),
-    ...(keyWriteLimit && { keyWriteLimit }),
-    ...(versionCheck === false && { versionCheck }),
-    ...(hitRate !== undefined && { hitRate }),
-    ...(latencyUs !== undefined && { latencyUs }),
   }
 }
 
@@ -238,10 +224,12 @@ function buildCall(wire: Wire, region: string | null, wired: Wired): CallPlan {
     !(isRouterKind(from.kind) && from.placement.length < 2)
   const local = servers.filter((server) => region !== null && server.region === region).map(({ id }) => id)
   const keyspace = findChangedKeyspaces(wire, wires)?.[0]
-  const configured = toPlan(
-    { ...CALL_DEFAULTS },
-    { ...routingDefaults(wire, design), ...own, ...options[0], ...(role === 'balanced' && { share: 1 }) },
-  )
+  const configured = toPlan('call', CALL_TEMPLATE, {
+    ...routingDefaults(wire, design),
+    ...own,
+    ...options[0],
+    ...(role === 'balanced' && { share: 1 }),
+  })
   return {
     ...configured,
     ownsKeys,
@@ -276,12 +264,11 @@ function buildTake(wire: Wire, wired: Wired): Json {
   const { sessionUs } = from.options
   const stream = hasBrokers(from) && buildStream(from, wired)
   return {
-    ...toPlan({ ...TAKE_DEFAULTS }, options),
-    ...(from.options.requeueOnDisconnect && { isConnected: true }),
+    ...toPlan('take', TAKE_TEMPLATE, { ...from.options, ...options }),
     ...(from.kind === 'log' && {
       commitUs: options.commitUs!,
       ...(sessionUs !== undefined &&
-        sessionUs !== planTemplateOf('log').sessionUs && { logSessionUs: sessionUs }),
+        sessionUs !== nodeTemplateOf('log').sessionUs && { logSessionUs: sessionUs }),
     }),
     ...(stream ? { from: [stream.controller], stream } : { from: idsOf(from) }),
   }

@@ -14,10 +14,11 @@ import {
   note,
   wordsOf,
 } from '../../../src/design/index.ts'
-import { CALL_DEFAULTS } from '../../../src/design/planDefaults.ts'
+import { IMPLIED_WORKLOAD } from '../../../src/design/options/servers.ts'
+import { CALL_TEMPLATE } from '../../../src/design/planTemplates.ts'
 import { findProduct, productOptions } from '../../../src/design/products.ts'
 import { joinWithAnd } from '../../../src/kit/index.ts'
-import { canResend, IMPLIED_WORKLOAD, optionsInEffect, type Wired } from './defaults.ts'
+import { canResend, optionsInEffect, type Wired } from './defaults.ts'
 import type { Estimates } from './demand.ts'
 import { formatRate } from './problem.ts'
 import { applyRules, namesOf, type Rule } from './rule.ts'
@@ -118,11 +119,11 @@ const explainBudgets: Rule = ({ name, label, outgoing, wired }) =>
     .flatMap(({ connections }) => connections)
     .filter(
       ({ from, options }) =>
-        from === name && canResend(options) && options.retryBudget === CALL_DEFAULTS.budget,
+        from === name && canResend(options) && options.retryBudget === CALL_TEMPLATE.budget,
     )
     .map(
       ({ to }) =>
-        `Calls from ${label} to ${labelOf(findComponent(wired.design, to)!)} have a retry budget of ${formatQuantity('share', CALL_DEFAULTS.budget)}, the default in free text. When most calls fail, few are retried.`,
+        `Calls from ${label} to ${labelOf(findComponent(wired.design, to)!)} have a retry budget of ${formatQuantity('share', CALL_TEMPLATE.budget)}, the default in free text. When most calls fail, few are retried.`,
     )
 
 const TELEMETRY =

@@ -1,13 +1,8 @@
 // Compiles and checks an event log that runs on Kafka brokers.
 
 import { type Component, type Design, labelOf, setOption } from '../../../src/design/index.ts'
-import {
-  checkStream,
-  hasBrokers,
-  replicationFactorOf,
-  type StreamPlan,
-  streamOptionsOf,
-} from '../../../src/design/stream.ts'
+import { replicationFactorOf } from '../../../src/design/options/brokers.ts'
+import { checkStream, hasBrokers, type StreamPlan, streamOptionsOf } from '../../../src/design/stream.ts'
 import { listNodes } from './databases.ts'
 import { distanceUs, optionsInEffect, type Wired } from './defaults.ts'
 import type { Problem } from './problem.ts'

@@ -9,12 +9,13 @@ import {
   formatOption,
   type Kind,
 } from '../../../src/design/index.ts'
+import { KINDS, kindSpecOf } from '../../../src/design/kinds.ts'
 import { formatThousands, joinWithAnd, type Scenario } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { optionsInEffect } from '../compile/defaults.ts'
 import type { Challenge, Limit, Metric, Requirement } from './challenge.ts'
 import { serverOptionsOf } from './conditions.ts'
-import { MANAGED_NODES, UNIT_COSTS } from './cost.ts'
+import { MANAGED_NODES } from './cost.ts'
 import { DEFAULT_DEADLINE_S } from './drill.ts'
 import { METRICS } from './metrics.ts'
 import { parseChallengeDesign } from './roles.ts'
@@ -102,9 +103,9 @@ export function writeBrief(challenge: Challenge, { id, title, line }: Scenario):
     budget: {
       limit: challenge.budget,
       unitCosts: [
-        ...Object.values(UNIT_COSTS),
+        ...KINDS.flatMap(({ unitCost }) => unitCost ?? []),
         ...(challenge.flows
-          ? [{ title: 'Managed database', cost: MANAGED_NODES * UNIT_COSTS.store.cost }]
+          ? [{ title: 'Managed database', cost: MANAGED_NODES * kindSpecOf('store').unitCost!.cost }]
           : []),
       ],
     },
@@ -129,7 +130,7 @@ function describeOptions(component: Component): string {
   ].join(', ')
 }
 
-function describeServer(challenge: Challenge, kind: Kind & keyof typeof UNIT_COSTS): string {
+function describeServer(challenge: Challenge, kind: Kind): string {
   const server: Component = {
     name: kind,
     kind,
@@ -142,5 +143,5 @@ function describeServer(challenge: Challenge, kind: Kind & keyof typeof UNIT_COS
     wires: [],
   })
   const options = { ...server.options, workers: workers!, serviceUs: serviceUs! }
-  return `${UNIT_COSTS[kind].title}: ${describeOptions({ ...server, options })} (${formatThousands(Math.round(Number(capacity)))} req/s)`
+  return `${kindSpecOf(kind).unitCost!.title}: ${describeOptions({ ...server, options })} (${formatThousands(Math.round(Number(capacity)))} req/s)`
 }

@@ -1,20 +1,10 @@
 // Computes the cost of a design. The units are the same in every challenge and are not real vendor prices.
 
-import { type Cost, isManaged, type Kind, type UnitCost } from '../../../src/design/index.ts'
+import { type Cost, isManaged } from '../../../src/design/index.ts'
+import { kindSpecOf } from '../../../src/design/kinds.ts'
 import { hasBrokers } from '../../../src/design/stream.ts'
 import { listNodes } from '../compile/databases.ts'
 import { type GradedDesign, hasRole, isExternal } from './roles.ts'
-
-export const UNIT_COSTS: Readonly<Record<Exclude<Kind, 'users'>, UnitCost>> = {
-  service: { title: 'Service server', cost: 10 },
-  store: { title: 'Database node', cost: 20 },
-  cache: { title: 'Cache server or rate limit counter', cost: 10 },
-  cdn: { title: 'CDN location', cost: 10 },
-  balancer: { title: 'Load balancer', cost: 5 },
-  limiter: { title: 'Rate limiter', cost: 5 },
-  queue: { title: 'Queue', cost: 10 },
-  log: { title: 'Event log', cost: 10 },
-}
 
 /** A managed log stands for a cluster of this size, so simulating its brokers costs no more. */
 const BROKERS_PER_LOG = 3
@@ -30,7 +20,7 @@ export function priceDesign(graded: GradedDesign): Cost {
     const units = isManagedStore
       ? MANAGED_NODES
       : Math.ceil(servers / (hasBrokers(component) ? BROKERS_PER_LOG : 1))
-    const { cost } = UNIT_COSTS[hasRole(graded, component, 'counter') ? 'cache' : component.kind]
+    const { cost } = kindSpecOf(hasRole(graded, component, 'counter') ? 'cache' : component.kind).unitCost!
     return [{ component: component.name, units, cost: units * cost }]
   })
   return { total: items.reduce((sum, { cost }) => sum + cost, 0), limit: graded.challenge.budget, items }

@@ -3,9 +3,8 @@
 import { memoize } from '../../kit/util/memoize.ts'
 import { MS, S } from '../../kit/util/time.ts'
 import { type Component, type Design, type Flow, findComponent } from '../design.ts'
-import { isQueueKind, isRouterKind } from '../kinds.ts'
+import { isQueueKind, isRouterKind, kindSpecOf } from '../kinds.ts'
 import { FLOW_DEFAULTS } from '../options/flows.ts'
-import { DEFAULTS } from '../planDefaults.ts'
 import { nameAt, toStops } from '../visits.ts'
 
 const TARGET_UTILIZATION = 0.5
@@ -60,8 +59,7 @@ function withWorkload(flow: Flow, flows: readonly Flow[], { options, label }: Co
 }
 
 function numberOf({ kind, options }: Component, key: 'workers' | 'serviceUs'): number {
-  const defaults = kind === 'service' || kind === 'store' ? DEFAULTS[kind]! : { workers: Infinity, workUs: 0 }
-  return Number(options[key] ?? defaults[key === 'serviceUs' ? 'workUs' : key])
+  return Number(options[key] ?? kindSpecOf(kind).defaults[key] ?? (key === 'workers' ? Infinity : 0))
 }
 
 /**

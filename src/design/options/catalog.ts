@@ -1,17 +1,17 @@
 // The catalog of design options, with each option's standard spelling, aliases and scope. The parser, the serializer,
-// the property panel and the reference page all read this one list. The default values are defined by the load system.
+// the compiler, the property panel and the reference page all read this one list.
 
 import { memoize } from '../../kit/util/memoize.ts'
-import { modeOf, PRIMARY_MODES, type ReplicationMode } from '../database.ts'
+import { modeOf, type ReplicationMode } from '../database.ts'
 import type { Component, Options } from '../design.ts'
-import { isQueueKind, type Kind } from '../kinds.ts'
+import { isQueueKind, type Kind, kindSpecOf } from '../kinds.ts'
 import { BACKUP_OPTIONS } from './backups.ts'
 import { BROKER_OPTIONS } from './brokers.ts'
 import { CALL_OPTIONS, CONSUMER_OPTIONS, ROUTING_OPTIONS } from './calls.ts'
-import { CACHE_OPTIONS, DATABASE_OPTIONS, ELECTION_OPTIONS, QUEUE_OPTIONS } from './data.ts'
+import { CACHE_OPTIONS, DATABASE_OPTIONS, ELECTION_OPTIONS, PRIMARY_MODES, QUEUE_OPTIONS } from './data.ts'
 import { PRODUCT_OPTIONS } from './products.ts'
 import { LIMIT_OPTIONS, SCALING_OPTIONS, SERVER_OPTIONS, USERS_OPTIONS } from './servers.ts'
-import type { OptionSpec } from './spec.ts'
+import { defaultsOf, type OptionSpec } from './spec.ts'
 
 export interface OptionGroup {
   readonly title: string
@@ -41,6 +41,8 @@ export const CONNECTION_GROUPS: readonly OptionGroup[] = [
 
 const COMPONENT_OPTIONS = COMPONENT_GROUPS.flatMap(({ options }) => options)
 
+export const ALL_OPTIONS = [...COMPONENT_OPTIONS, ...CALL_OPTIONS, ...CONSUMER_OPTIONS]
+
 export const optionsOfKind = memoize((kind: Kind): readonly OptionSpec[] =>
   COMPONENT_OPTIONS.filter(({ kinds }) => kinds.includes(kind)),
 )
@@ -53,6 +55,11 @@ export function componentOptions({
   options,
 }: Pick<Component, 'kind' | 'options'>): readonly OptionSpec[] {
   return optionsOfKind(kind).filter(({ modes }) => modes === undefined || modes.includes(modeOf(options)))
+}
+
+/** The defaults of a component's options, apart from those that depend on the rest of the design. */
+export function componentDefaults(component: Pick<Component, 'kind' | 'options'>): Options {
+  return defaultsOf(componentOptions(component), component.options, kindSpecOf(component.kind).defaults)
 }
 
 export function connectionOptions(caller: Kind): readonly OptionSpec[] {

@@ -1,43 +1,48 @@
 // The options of caches, databases and queues.
 
-import { MS } from '../../kit/util/time.ts'
-import { PRIMARY_MODES } from '../database.ts'
+import { MS, S } from '../../kit/util/time.ts'
+import type { ReplicationMode } from '../database.ts'
+import type { Options } from '../design.ts'
 import { LARGE_COUNT_BOUNDS } from './servers.ts'
 import { choiceOption, FROM_ONE, forKinds, numberOption, switchOption } from './spec.ts'
 
 export const CACHE_OPTIONS = forKinds(
   ['cache', 'cdn'],
   [
-    numberOption(
-      'ttlUs',
-      'TTL',
-      'time',
-      'ttl #|#|expires after #|expiry #|expiration #|max age #|time to live #',
-      'Time to live of an entry',
-      {
-        min: MS,
-        basicFor: ['cache', 'cdn'],
-      },
-    ),
-    numberOption(
-      'entries',
-      'Size',
-      'count',
-      '# entries|# keys|# items|size #|capacity #|max # entries',
-      'Entries per server, with LRU eviction',
-      {
-        ...LARGE_COUNT_BOUNDS,
-        zero: ['unlimited', 'unlimited entries'],
-        basicFor: ['cache', 'cdn'],
-      },
+    numberOption('ttlUs', 'TTL', 'time', 'Time to live of an entry', {
+      default: 60 * S,
+      plan: { node: 'ttlUs' },
+      isLive: true,
+      min: MS,
+      basicFor: ['cache', 'cdn'],
+      spellings: ['ttl #|#|expires after #|expiry #|expiration #|max age #|time to live #'],
+    }),
+    numberOption('entries', 'Size', 'count', 'Entries per server, with LRU eviction', {
+      ...LARGE_COUNT_BOUNDS,
+      default: 0,
+      plan: { node: 'size' },
+      zero: 'unlimited',
+      basicFor: ['cache', 'cdn'],
+      spellings: ['# entries|# keys|# items|size #|capacity #|max # entries', 'unlimited entries'],
+    }),
+    switchOption(
+      'versionCheck',
+      'Version check',
+      'Rejects a fill that is older than a write it has seen. A plain Redis or Memcached does not',
+      { default: true, plan: { node: 'versionCheck' }, spellings: ['version check', 'no version check'] },
     ),
     numberOption(
       'hitRate',
       'Hit rate',
       'share',
-      '# hit rate|#|# hits|# hit ratio|# cache hits|# cache hit rate|# cache hit ratio|# cached|# offload',
       'Upper limit on the share of reads that hit. It stands in for a long tail of keys that are never cached',
-      { derived: ['# miss rate|# miss|# misses|# miss ratio', (misses) => Number((1 - misses).toFixed(6))] },
+      {
+        plan: { node: 'hitRate' },
+        spellings: [
+          '# hit rate|#|# hits|# hit ratio|# cache hits|# cache hit rate|# cache hit ratio|# cached|# offload',
+        ],
+        derived: ['# miss rate|# miss|# misses|# miss ratio', (misses) => Number((1 - misses).toFixed(6))],
+      },
     ),
     choiceOption(
       'writePolicy',
@@ -46,61 +51,65 @@ export const CACHE_OPTIONS = forKinds(
         [
           'aside',
           'Cache-aside',
-          'cache-aside|look-aside|lookaside|write-around|read-through|invalidate on write',
           'A write invalidates the entry',
+          'cache-aside|look-aside|lookaside|write-around|read-through|invalidate on write',
         ],
         [
           'through',
           'Write-through',
-          'write-through|writethrough',
           'A write updates the database and the entry',
+          'write-through|writethrough',
         ],
         [
           'back',
           'Write-back',
-          'write-back|write-behind|writeback',
           'A write is acknowledged first and stored later',
+          'write-back|write-behind|writeback',
         ],
-        ['ttl', 'TTL only', '', 'A write leaves the entry until it expires'],
+        ['ttl', 'TTL only', 'A write leaves the entry until it expires'],
       ],
-      { basicFor: ['cache', 'cdn'] },
+      { isNamedByTitle: true, plan: { node: 'policy' }, basicFor: ['cache', 'cdn'] },
     ),
-    numberOption(
-      'flushUs',
-      'Flush interval',
-      'time',
-      'flush every #|saves every #|flush interval #',
-      'How often a write-back cache stores its writes',
-      { min: MS },
-    ),
-    switchOption(
-      'coalescing',
-      'Request coalescing',
-      [
+    numberOption('flushUs', 'Flush interval', 'time', 'How often a write-back cache stores its writes', {
+      name: 'flush-interval',
+      default: S,
+      plan: { node: 'saveUs' },
+      needs: [{ writePolicy: ['back'] }],
+      min: MS,
+      spellings: ['flush every #|saves every #|flush interval #'],
+    }),
+    switchOption('coalescing', 'Request coalescing', 'Concurrent misses share one fetch', {
+      plan: { node: 'oneFill' },
+      isLive: true,
+      spellings: [
         'request coalescing|one fill for all|coalescing|coalesce|single flight|singleflight|request collapsing',
       ],
-      'Concurrent misses share one fetch',
-    ),
-    switchOption(
-      'earlyRefresh',
-      'Early refresh',
-      ['early refresh|refresh ahead'],
-      'Refreshes an entry at random shortly before it expires',
-    ),
-    switchOption(
-      'versionCheck',
-      'Version check',
-      ['version check', 'no version check'],
-      'Rejects a fill that is older than a write it has seen. A plain Redis or Memcached does not',
-    ),
+    }),
+    switchOption('earlyRefresh', 'Early refresh', 'Refreshes an entry at random shortly before it expires', {
+      plan: { node: 'beta' },
+      toPlanValue: Number,
+      isLive: true,
+      spellings: ['early refresh|refresh ahead'],
+    }),
     switchOption(
       'broadcastInvalidation',
       'Broadcast invalidation',
-      ['broadcast invalidation|tells other caches'],
       'Notifies the other caches of every write',
+      {
+        plan: { node: 'tellsOthers' },
+        needs: [{ writePolicy: ['aside', 'through', 'back'] }],
+        spellings: ['broadcast invalidation|tells other caches'],
+      },
     ),
   ],
 )
+
+export const PRIMARY_MODES: readonly ReplicationMode[] = ['async', 'semi-sync', 'sync']
+const DEFAULT_NODES = 3
+
+const replicationFactorOf = ({ n, nodes = DEFAULT_NODES }: Options) =>
+  Number(n ?? Math.min(DEFAULT_NODES, Number(nodes)))
+const majorityOf = (options: Options) => Math.floor(replicationFactorOf(options) / 2) + 1
 
 const GROUP = { min: 1, max: 9 }
 const PRIMARY = { modes: PRIMARY_MODES }
@@ -113,100 +122,94 @@ export const DATABASE_OPTIONS = forKinds(
       'replication',
       'Replication',
       [
-        ['none', 'None', 'no replication|unreplicated|no replicas|standalone', 'One copy of each key'],
+        ['none', 'None', 'One copy of each key', 'no replication|unreplicated|no replicas|standalone'],
         [
           'async',
           'Async',
-          'async|asynchronous|async replication|asynchronous replication',
           'Fastest. Failover can lose writes',
+          'async|asynchronous|async replication|asynchronous replication',
         ],
         [
           'semi-sync',
           'Semi-sync',
-          'semi-sync|semisync|semi-synchronous|semi-sync replication|semi-synchronous replication',
           'Waits for one replica',
+          'semi-sync|semisync|semi-synchronous|semi-sync replication|semi-synchronous replication',
         ],
         [
           'sync',
           'Sync',
-          'sync|synchronous|sync replication|synchronous replication',
           'Waits for every live replica. PostgreSQL waits for one, and blocks if none is up',
+          'sync|synchronous|sync replication|synchronous replication',
         ],
         [
           'raft',
           'Raft',
-          'raft|consensus|raft replication|raft group',
           'A majority commits each write and elects the leader',
+          'raft|consensus|raft replication|raft group',
         ],
         [
           'quorum',
           'Quorum',
-          'quorum|leaderless|quorum replication|quorum reads writes|quorum writes|quorum reads',
           'Leaderless: writes go to W replicas, reads to R',
+          'quorum|leaderless|quorum replication|quorum reads writes|quorum writes|quorum reads',
         ],
       ],
       { basicFor: ['store'] },
     ),
-    numberOption(
-      'replicas',
-      'Replicas',
-      'count',
-      '# replicas|# standbys|# followers|# secondaries|# slaves',
-      'Replicas besides the primary',
-      {
-        ...PRIMARY,
-        min: 1,
-        max: 8,
-        bare: ['replicated|replication', 2],
-        basicFor: ['store'],
-      },
-    ),
-    numberOption('nodes', 'Nodes', 'count', '# nodes|# members', 'Nodes of one group', {
+    numberOption('replicas', 'Replicas', 'count', 'Replicas besides the primary', {
+      ...PRIMARY,
+      default: 2,
+      min: 1,
+      max: 8,
+      basicFor: ['store'],
+      spellings: ['# replicas|# standbys|# followers|# secondaries|# slaves'],
+      bare: ['replicated|replication', 2],
+    }),
+    numberOption('nodes', 'Nodes', 'count', 'Nodes of one group', {
       ...GROUP,
+      default: ({ n }) => n ?? DEFAULT_NODES,
       modes: ['raft', 'quorum'],
       basicFor: ['store'],
+      spellings: ['# nodes|# members'],
     }),
-    numberOption('n', 'Replication factor (N)', 'count', 'N=#', 'Replicas of each key', QUORUM),
+    numberOption('n', 'Replication factor (N)', 'count', 'Replicas of each key', {
+      ...QUORUM,
+      default: replicationFactorOf,
+      spellings: ['N=#'],
+    }),
     numberOption(
       'r',
       'Read quorum (R)',
       'count',
-      'R=#|read quorum #',
       'Replicas that must answer a read. By default a majority of N',
-      QUORUM,
+      { ...QUORUM, default: majorityOf, spellings: ['R=#|read quorum #'] },
     ),
     numberOption(
       'w',
       'Write quorum (W)',
       'count',
-      'W=#|write quorum #',
       'Replicas that must store a write. By default a majority of N',
-      QUORUM,
+      { ...QUORUM, default: majorityOf, spellings: ['W=#|write quorum #'] },
     ),
-    numberOption(
-      'shards',
-      'Shards',
-      'count',
-      '# shards|# partitions|sharded #|sharded # ways',
-      'Each shard holds a share of the keys',
-      {
-        min: 1,
-        max: 199,
-        bare: ['sharded|sharding|partitioned', 4],
-        isSliced: true,
-        basicFor: ['store'],
-      },
-    ),
+    numberOption('shards', 'Shards', 'count', 'Each shard holds a share of the keys', {
+      min: 1,
+      max: 199,
+      isSliced: true,
+      basicFor: ['store'],
+      spellings: ['# shards|# partitions|sharded #|sharded # ways'],
+      bare: ['sharded|sharding|partitioned', 4],
+    }),
     numberOption(
       'lagUs',
       'Replication lag',
       'time',
-      'replication lag #|lag #|replica lag #|replication delay #',
       'Delay before the primary ships a write. Semi-sync and sync have none by default',
       {
         ...PRIMARY,
+        default: ({ replication }) => (replication === 'async' ? 50 * MS : 0),
         max: 60_000 * MS,
         basicFor: ['store'],
+        spellings: ['replication lag #|lag #|replica lag #|replication delay #'],
       },
     ),
     choiceOption(
@@ -216,17 +219,17 @@ export const DATABASE_OPTIONS = forKinds(
         [
           'primary',
           'From the primary',
-          'reads from primary|primary reads|reads from leader|reads go to primary',
           'Always current',
+          'reads from primary|primary reads|reads from leader|reads go to primary',
         ],
         [
           'replicas',
           'From replicas',
-          'reads from replicas|replica reads|follower reads|reads from followers|reads go to replicas|reads on replicas',
           'Spreads the load. Reads can be stale',
+          'reads from replicas|replica reads|follower reads|reads from followers|reads go to replicas|reads on replicas',
         ],
       ],
-      PRIMARY,
+      { ...PRIMARY, needs: [{ replication: PRIMARY_MODES }], isShownWithNeeds: true },
     ),
     choiceOption(
       'failover',
@@ -235,30 +238,21 @@ export const DATABASE_OPTIONS = forKinds(
         [
           'automatic',
           'Automatic',
-          'automatic failover|auto failover|failover',
           'A manager promotes a replica',
+          'automatic failover|auto failover|failover',
         ],
-        ['manual', 'Manual', 'manual failover|no failover', 'Writes fail until you promote a replica'],
+        ['manual', 'Manual', 'Writes fail until you promote a replica', 'manual failover|no failover'],
       ],
       { ...PRIMARY, basicFor: ['store'] },
     ),
-    numberOption(
-      'managerRegion',
-      'Failover manager',
-      'region',
-      'failover manager in #',
-      'The region of the failover manager',
-      PRIMARY,
-    ),
-    switchOption(
-      'idempotencyKeys',
-      'Idempotency keys',
-      ['idempotency keys|idempotent|idempotency|idempotent writes|deduplication|dedupe'],
-      'A retried write takes effect once',
-      {
-        kinds: ['store', 'service'],
-      },
-    ),
+    numberOption('managerRegion', 'Failover manager', 'region', 'The region of the failover manager', {
+      ...PRIMARY,
+      spellings: ['failover manager in #'],
+    }),
+    switchOption('idempotencyKeys', 'Idempotency keys', 'A retried write takes effect once', {
+      kinds: ['store', 'service'],
+      spellings: ['idempotency keys|idempotent|idempotency|idempotent writes|deduplication|dedupe'],
+    }),
   ],
 )
 
@@ -268,25 +262,21 @@ export const ELECTION_OPTIONS = forKinds(
     switchOption(
       'leaderElection',
       'Leader election',
-      ['leader election|leader elected|singleton|active standby|active passive'],
       'One server holds a lease in a database and takes all requests. The others stand by',
+      { spellings: ['leader election|leader elected|singleton|active standby|active passive'] },
     ),
-    numberOption(
-      'leaseUs',
-      'Lease',
-      'time',
-      'lease #|# lease|lease ttl #',
-      'Time until a standby takes over',
-      {
-        min: 100 * MS,
-      },
-    ),
-    switchOption(
-      'fencing',
-      'Fencing tokens',
-      ['fencing tokens|fencing|fenced'],
-      'Databases reject the writes of an earlier lease holder',
-    ),
+    numberOption('leaseUs', 'Lease', 'time', 'Time until a standby takes over', {
+      default: 5 * S,
+      needs: [{ leaderElection: true }],
+      isShownWithNeeds: true,
+      min: 100 * MS,
+      spellings: ['lease #|# lease|lease ttl #'],
+    }),
+    switchOption('fencing', 'Fencing tokens', 'Databases reject the writes of an earlier lease holder', {
+      needs: [{ leaderElection: true }],
+      isShownWithNeeds: true,
+      spellings: ['fencing tokens|fencing|fenced'],
+    }),
   ],
 )
 
@@ -297,54 +287,73 @@ export const QUEUE_OPTIONS = forKinds(
       'visibilityUs',
       'Visibility timeout',
       'time',
-      'visibility timeout #|#|visibility #|redeliver after #',
       'Time until a queue redelivers an unfinished job',
       {
+        name: 'visibility-timeout',
+        default: 30 * S,
+        plan: { node: 'visibleUs' },
+        isLive: true,
         min: MS,
         basicFor: ['queue'],
+        spellings: ['visibility timeout #|#|visibility #|redeliver after #'],
       },
     ),
     numberOption(
       'deadLetterAfter',
       'Dead-letter after',
       'count',
-      'dead-letter after # attempts|aside after #|dead-letter after #|dlq after #|dlq after # attempts|dlq after # tries|dlq after # failures|max receives #',
       'Deliveries before a queue dead-letters a job',
       {
         ...FROM_ONE,
-        zero: ['unlimited', 'no dead-letter queue|no dlq'],
+        default: 0,
+        plan: { node: 'mostReceives' },
+        isLive: true,
+        zero: 'unlimited',
+        basicFor: ['queue'],
+        spellings: [
+          'dead-letter after # attempts|aside after #|dead-letter after #|dlq after #|dlq after # attempts|dlq after # tries|dlq after # failures|max receives #',
+          'no dead-letter queue|no dlq',
+        ],
         bare: ['dlq|dead-letter queue|dead-letter', 5],
         derived: ['dlq after # retries|dead-letter after # retries', (retries) => retries + 1],
-        basicFor: ['queue'],
       },
     ),
     numberOption(
       'partitions',
       'Partitions',
       'count',
-      '# partitions|# shards',
       'Each partition is processed in order by one consumer. Makes a queue a log',
       {
+        plan: { node: 'partitions' },
         min: 1,
         max: 1_000,
         isSliced: true,
         kinds: ['log'],
         basicFor: ['log'],
+        spellings: ['# partitions|# shards'],
       },
     ),
     numberOption(
       'sessionUs',
       'Session timeout',
       'time',
-      'session timeout #|session of #',
       'Silence after which a log’s consumer loses its partitions',
-      { min: MS },
+      {
+        name: 'session-timeout',
+        default: 45 * S,
+        plan: { node: 'sessionUs' },
+        min: MS,
+        spellings: ['session timeout #|session of #'],
+      },
     ),
     switchOption(
       'cooperative',
       'Cooperative rebalancing',
-      ['cooperative rebalancing|cooperative', 'eager rebalancing'],
       'A rebalance pauses only the partitions that move',
+      {
+        plan: { node: 'isCooperative' },
+        spellings: ['cooperative rebalancing|cooperative', 'eager rebalancing'],
+      },
     ),
   ],
 )

@@ -7,12 +7,15 @@ import { choiceOption, forKinds, type OptionSpec } from './spec.ts'
 export const FLOW_DEFAULTS = { rate: 100, writes: 0, keys: 100 } as const
 
 const ACTION = choiceOption('action', 'Action', [
-  ['none', 'None', 'off', 'Requests read or write a key, but carry no data'],
-  ...Object.entries(ACTIONS).map(([id, { title, help }]) => [id, title, title, help] as const),
+  ['none', 'None', 'Requests read or write a key, but carry no data', 'off'],
+  ...Object.entries(ACTIONS).map(([id, { title, help }]) => [id, title, help, title] as const),
 ])
 
 export const FLOW_OPTIONS: readonly OptionSpec[] = [
-  ...USERS_OPTIONS.filter(({ key }) => key in FLOW_DEFAULTS),
+  ...Object.entries(FLOW_DEFAULTS).map(([key, value]) => ({
+    ...USERS_OPTIONS.find((spec) => spec.key === key)!,
+    default: value,
+  })),
   ...forKinds(['users'], [ACTION]),
 ]
 

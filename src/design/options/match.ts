@@ -55,7 +55,7 @@ function valueFor({ type }: OptionSpec, spelling: string, { type: unit, value }:
 const formsBySpec = new WeakMap<OptionSpec, readonly Form[]>()
 
 function formsOf(spec: OptionSpec): readonly Form[] {
-  if (spec.since !== undefined) return []
+  if (!spec.isInGrammar2) return []
   const known = formsBySpec.get(spec)
   if (known !== undefined) return known
   const fixed = (spellings: readonly string[], match: Omit<Match, 'spec'>) =>
@@ -67,11 +67,11 @@ function formsOf(spec: OptionSpec): readonly Form[] {
         return value === null ? null : { spec, value: convert(value), ...(reported && { isAssumed: true }) }
       }),
     )
-  const { zero, bare, derived } = spec
+  const { bare, derived } = spec
   const forms = [
     ...(spec.type === 'region' ? [] : numeric(spec.spellings)),
     ...spec.choices.flatMap(({ spellings, value }) => fixed(spellings, { value })),
-    ...(zero ? fixed(zero[1].split('|'), { value: 0 }) : []),
+    ...fixed(spec.zeroSpellings, { value: 0 }),
     ...(bare ? fixed(bare[0].split('|'), { value: bare[1], isAssumed: true }) : []),
     ...(derived ? numeric(derived[0].split('|'), derived[1], derived[2]) : []),
   ]
@@ -209,14 +209,14 @@ function isClose(a: string, b: string): boolean {
 export function formatValue(spec: Pick<OptionSpec, 'type' | 'choices' | 'zero'>, value: OptionValue): string {
   if (typeof value !== 'number')
     return spec.choices.find((choice) => choice.value === value)?.title ?? String(value)
-  return value === 0 && spec.zero ? spec.zero[0] : formatQuantity(spec.type as NumberType, value)
+  return value === 0 && spec.zero ? spec.zero : formatQuantity(spec.type as NumberType, value)
 }
 
 /** Formats an option in its standard spelling, which `matchOptions` parses back to the same value. */
 export function formatOption(spec: OptionSpec, value: OptionValue): string {
   const choice = spec.choices.find((each) => each.value === value)
   if (choice !== undefined) return choice.spellings[0] ?? choice.title
-  if (value === 0 && spec.zero) return spec.zero[1].split('|')[0]!
+  if (value === 0 && spec.zero) return spec.zeroSpellings[0]!
   const amount = typeof value === 'number' ? formatQuantity(spec.type as NumberType, value) : String(value)
   const spelling = spec.spellings[0]!
   const isSingular = value === 1 && spec.type === 'count'

@@ -1,14 +1,15 @@
 // The options for the users component and for servers.
 
-import { MS } from '../../kit/util/time.ts'
-import type { Kind } from '../kinds.ts'
+import { MS, S } from '../../kit/util/time.ts'
+import { listKinds } from '../kinds.ts'
 import { choiceOption, FROM_ONE, forKinds, numberOption, switchOption } from './spec.ts'
 
 /** Higher rates take too long to simulate. */
 export const MAX_RATE = 20_000
 export const LARGE_COUNT_BOUNDS = { min: 1, max: 100_000, isSliced: true } as const
-export const SERVER_KINDS: readonly Kind[] = ['balancer', 'service', 'cache', 'store', 'cdn', 'limiter']
-const KINDS_WITH_WORKERS: readonly Kind[] = ['service', 'store']
+export const SERVER_KINDS = listKinds('router', 'server', 'cache', 'store')
+const KINDS_WITH_WORKERS = listKinds('server', 'store')
+export const IMPLIED_WORKLOAD = { keys: 100, writes: 0.1 }
 
 /**
  * Converts a median to the mean of an exponential distribution, whose median is ln 2 times its mean. Two significant
@@ -19,147 +20,131 @@ const toMeanUs = (medianUs: number): number => Number((medianUs / Math.LN2).toPr
 export const USERS_OPTIONS = forKinds(
   ['users'],
   [
-    numberOption(
-      'rate',
-      'Request rate',
-      'rate',
-      '#|rate #|load #|traffic #|peak #|throughput #',
-      'Open-loop request rate',
-      {
-        max: MAX_RATE,
-        isSliced: true,
-        basicFor: ['users'],
-      },
-    ),
-    numberOption(
-      'writes',
-      'Writes',
-      'share',
-      '# writes|write ratio #',
-      'Share of requests that write their key',
-      {
-        derived: ['# reads|read ratio #', (reads) => Number((1 - reads).toFixed(12))],
-        basicFor: ['users'],
-      },
-    ),
-    numberOption(
-      'keys',
-      'Keys',
-      'count',
-      '# keys|# distinct keys|# unique keys|keyspace #|# items',
-      'Distinct keys, with Zipf popularity',
-      {
-        ...LARGE_COUNT_BOUNDS,
-        zero: ['none', 'no keys'],
-        basicFor: ['users'],
-      },
-    ),
-    choiceOption('arrivals', 'Arrivals', [
-      ['random', 'Poisson', 'poisson|poisson arrivals', 'Independent random arrivals'],
+    numberOption('rate', 'Request rate', 'rate', 'Open-loop request rate', {
+      default: ({ concurrentUsers }) => (Number(concurrentUsers) > 0 ? 0 : 100),
+      plan: { node: 'rate' },
+      max: MAX_RATE,
+      isSliced: true,
+      basicFor: ['users'],
+      spellings: ['#|rate #|load #|traffic #|peak #|throughput #'],
+    }),
+    numberOption('writes', 'Writes', 'share', 'Share of requests that write their key', {
+      default: ({ keys }) => (keys === 0 ? 0 : IMPLIED_WORKLOAD.writes),
+      plan: { node: 'writes' },
+      basicFor: ['users'],
+      spellings: ['# writes|write ratio #'],
+      derived: ['# reads|read ratio #', (reads) => Number((1 - reads).toFixed(12))],
+    }),
+    numberOption('keys', 'Keys', 'count', 'Distinct keys, with Zipf popularity', {
+      ...LARGE_COUNT_BOUNDS,
+      default: IMPLIED_WORKLOAD.keys,
+      plan: { node: 'keys' },
+      zero: 'none',
+      basicFor: ['users'],
+      spellings: ['# keys|# distinct keys|# unique keys|keyspace #|# items', 'no keys'],
+    }),
+    choiceOption(
+      'arrivals',
+      'Arrivals',
       [
-        'even',
-        'Evenly spaced',
-        'evenly spaced|evenly|constant rate|steady',
-        'A fixed interval between requests',
+        ['random', 'Poisson', 'Independent random arrivals', 'poisson|poisson arrivals'],
+        [
+          'even',
+          'Evenly spaced',
+          'A fixed interval between requests',
+          'evenly spaced|evenly|constant rate|steady',
+        ],
       ],
-    ]),
+      { isNamedByTitle: true, plan: { node: 'arrivals' } },
+    ),
     numberOption(
       'concurrentUsers',
       'Concurrent users',
       'count',
-      '# concurrent users|# people|# concurrent|concurrency #|# virtual users|# connections|# concurrent connections',
       'Closed-loop users, who each wait for a response. They replace the default rate',
-      { ...FROM_ONE, isSliced: true, zero: ['none', 'open loop'] },
-    ),
-    numberOption(
-      'thinkUs',
-      'Think time',
-      'time',
-      'think time #|think #',
-      'Mean pause between a closed-loop user’s requests',
-    ),
-    numberOption(
-      'fanOut',
-      'Fan-out',
-      'count',
-      'fan-out #|# jobs each|fanout #|# jobs per request',
-      'Jobs that each request adds to a queue',
       {
-        min: 1,
-        max: 100_000,
+        ...FROM_ONE,
+        default: 0,
+        plan: { node: 'people' },
+        isSliced: true,
+        zero: 'none',
+        spellings: [
+          '# concurrent users|# people|# concurrent|concurrency #|# virtual users|# connections|# concurrent connections',
+          'open loop',
+        ],
       },
     ),
-    numberOption(
-      'distinctUsers',
-      'Distinct users',
-      'count',
-      '# distinct users|from # users|# unique users',
-      'Users that per-user rate limits tell apart',
-      {
-        ...LARGE_COUNT_BOUNDS,
-        zero: ['none', 'anonymous'],
-      },
-    ),
+    numberOption('thinkUs', 'Think time', 'time', 'Mean pause between a closed-loop user’s requests', {
+      name: 'think-time',
+      default: S,
+      plan: { node: 'thinkUs' },
+      needs: [{ concurrentUsers: true }],
+      spellings: ['think time #|think #'],
+    }),
+    numberOption('fanOut', 'Fan-out', 'count', 'Jobs that each request adds to a queue', {
+      default: 1,
+      plan: { node: 'jobs' },
+      min: 1,
+      max: 100_000,
+      spellings: ['fan-out #|# jobs each|fanout #|# jobs per request'],
+    }),
+    numberOption('distinctUsers', 'Distinct users', 'count', 'Users that per-user rate limits tell apart', {
+      ...LARGE_COUNT_BOUNDS,
+      default: 0,
+      plan: { node: 'users' },
+      zero: 'none',
+      spellings: ['# distinct users|from # users|# unique users', 'anonymous'],
+    }),
   ],
 )
 
 export const SERVER_OPTIONS = forKinds(SERVER_KINDS, [
-  numberOption(
-    'workers',
-    'Workers',
-    'count',
-    '# workers|# cores|# cpus|# vcpus|concurrency #',
-    'Requests that one server processes at once',
-    {
-      ...FROM_ONE,
-      // A third-party service is scaled by its provider, so assume ample workers.
-      bare: ['external|third party|3rd party', 1_000],
-      kinds: KINDS_WITH_WORKERS,
-      basicFor: ['service'],
-    },
-  ),
-  numberOption(
-    'serviceUs',
-    'Service time',
-    'time',
-    '#|service time #|latency #|processing time #|response time #|mean #|avg #|avg latency #|takes #|# per request|# per query|# per job|# per message',
-    'Mean time that a request occupies a worker',
-    {
-      min: 1,
-      kinds: KINDS_WITH_WORKERS,
-      basicFor: ['service'],
-      derived: ['p50 #|median #|p50 latency #|median latency #', toMeanUs, 'assumed'],
-    },
-  ),
-  numberOption(
-    'errors',
-    'Error rate',
-    'share',
-    '# errors|# error rate|# failures|# failure rate',
-    'Share of requests that fail at once',
-    {
-      kinds: ['service'],
-    },
-  ),
+  numberOption('workers', 'Workers', 'count', 'Requests that one server processes at once', {
+    ...FROM_ONE,
+    plan: { node: 'workers' },
+    isLive: true,
+    kinds: KINDS_WITH_WORKERS,
+    basicFor: ['service'],
+    spellings: ['# workers|# cores|# cpus|# vcpus|concurrency #'],
+    // A third-party service is scaled by its provider, so assume ample workers.
+    bare: ['external|third party|3rd party', 1_000],
+  }),
+  numberOption('serviceUs', 'Service time', 'time', 'Mean time that a request occupies a worker', {
+    name: 'service-time',
+    plan: { node: 'workUs' },
+    isLive: true,
+    min: 1,
+    kinds: KINDS_WITH_WORKERS,
+    basicFor: ['service'],
+    spellings: [
+      '#|service time #|latency #|processing time #|response time #|mean #|avg #|avg latency #|takes #|# per request|# per query|# per job|# per message',
+    ],
+    derived: ['p50 #|median #|p50 latency #|median latency #', toMeanUs, 'assumed'],
+  }),
+  numberOption('errors', 'Error rate', 'share', 'Share of requests that fail at once', {
+    default: 0,
+    plan: { node: 'errors' },
+    kinds: ['service'],
+    spellings: ['# errors|# error rate|# failures|# failure rate'],
+  }),
   numberOption(
     'latencyUs',
     'Latency',
     'time',
-    'latency #|response time #|overhead #|avg latency #',
     'Time that a balancer, cache, CDN or limiter adds to every request, whatever the load',
-    { kinds: SERVER_KINDS.filter((kind) => !KINDS_WITH_WORKERS.includes(kind)) },
-  ),
-  numberOption(
-    'capacity',
-    'Capacity',
-    'rate',
-    'capacity #|#|cap #|handles #|throughput #|# per server|# per instance|# per node|# per pod|# per shard',
-    'Throughput of one server. It replaces the service time',
     {
-      min: 0.001,
-      kinds: KINDS_WITH_WORKERS,
+      plan: { node: 'latencyUs' },
+      kinds: listKinds('router', 'cache'),
+      spellings: ['latency #|response time #|overhead #|avg latency #'],
     },
   ),
+  numberOption('capacity', 'Capacity', 'rate', 'Throughput of one server. It replaces the service time', {
+    min: 0.001,
+    kinds: KINDS_WITH_WORKERS,
+    spellings: [
+      'capacity #|#|cap #|handles #|throughput #|# per server|# per instance|# per node|# per pod|# per shard',
+    ],
+  }),
   choiceOption(
     'distribution',
     'Service time distribution',
@@ -167,113 +152,123 @@ export const SERVER_OPTIONS = forKinds(SERVER_KINDS, [
       [
         'exponential',
         'Exponential',
-        'exponential service time',
         'Some requests take much longer than the mean',
+        'exponential service time',
       ],
       [
         'constant',
         'Constant',
-        'constant service time|always the same|constant|deterministic',
         'Every request takes the mean',
+        'constant service time|always the same|constant|deterministic',
       ],
     ],
-    { kinds: KINDS_WITH_WORKERS },
+    { plan: { node: 'spread' }, kinds: KINDS_WITH_WORKERS },
   ),
   numberOption(
     'resampled',
     'Resampled attempts',
     'share',
-    '# resampled|# resampled attempts|# luck',
     'Share of attempts with a fresh service time. Otherwise a slow request is slow on retry too',
     {
+      default: 0,
+      plan: { node: 'luck' },
       kinds: KINDS_WITH_WORKERS,
+      spellings: ['# resampled|# resampled attempts|# luck'],
     },
   ),
-  numberOption(
-    'threads',
-    'Threads',
-    'count',
-    '# threads|max concurrency #|concurrency limit #|max # connections|thread pool #',
-    'Concurrency limit, including requests blocked on a call',
-    {
-      ...FROM_ONE,
-      zero: ['unlimited', 'unlimited threads'],
-    },
+  numberOption('threads', 'Threads', 'count', 'Concurrency limit, including requests blocked on a call', {
+    ...FROM_ONE,
+    default: 0,
+    plan: { node: 'threads' },
+    isLive: true,
+    zero: 'unlimited',
+    spellings: [
+      '# threads|max concurrency #|concurrency limit #|max # connections|thread pool #',
+      'unlimited threads',
+    ],
+  }),
+  numberOption('queueSize', 'Queue size', 'count', 'Requests that can wait. More are rejected', {
+    default: 100,
+    plan: { node: 'places' },
+    isLive: true,
+    max: 1_000_000,
+    spellings: ['queue size #|# places|queue #|backlog #|queue length #|queue depth #'],
+  }),
+  choiceOption(
+    'queueOrder',
+    'Queue order',
+    [
+      ['oldest', 'FIFO', 'Serves the oldest request first', 'fifo|oldest first'],
+      ['newest', 'LIFO', 'Serves the newest request first', 'lifo|newest first'],
+    ],
+    { isNamedByTitle: true, plan: { node: 'order' }, isLive: true },
   ),
-  numberOption(
-    'queueSize',
-    'Queue size',
-    'count',
-    'queue size #|# places|queue #|backlog #|queue length #|queue depth #',
-    'Requests that can wait. More are rejected',
-    {
-      max: 1_000_000,
-    },
-  ),
-  choiceOption('queueOrder', 'Queue order', [
-    ['oldest', 'FIFO', 'fifo|oldest first', 'Serves the oldest request first'],
-    ['newest', 'LIFO', 'lifo|newest first', 'Serves the newest request first'],
-  ]),
 ])
 
 export const LIMIT_OPTIONS = forKinds(SERVER_KINDS, [
-  numberOption(
-    'rateLimit',
-    'Rate limit',
-    'rate',
-    'rate limit #|at most #|limit #|max #|#|rate #|throttle #|rate limited #|rate limiter #',
-    'Requests that one server admits',
-    {
-      min: 0.001,
-      zero: ['unlimited', 'no rate limit'],
-      basicFor: ['limiter'],
-    },
-  ),
-  numberOption(
-    'burst',
-    'Burst size',
-    'count',
-    'burst #|bursts of #|burst size #|bucket size #',
-    'Requests admitted at once above the rate',
-    {
-      ...FROM_ONE,
-      basicFor: ['limiter'],
-    },
-  ),
-  switchOption(
-    'perUser',
-    'Per user',
-    ['per user|for each user|per client|per ip|per api key', 'for all users'],
-    'Each user has a separate limit',
-    {
-      basicFor: ['limiter'],
-    },
-  ),
+  numberOption('rateLimit', 'Rate limit', 'rate', 'Requests that one server admits', {
+    default: 0,
+    plan: { node: 'limit' },
+    isLive: true,
+    min: 0.001,
+    zero: 'unlimited',
+    basicFor: ['limiter'],
+    spellings: [
+      'rate limit #|at most #|limit #|max #|#|rate #|throttle #|rate limited #|rate limiter #',
+      'no rate limit',
+    ],
+  }),
+  numberOption('burst', 'Burst size', 'count', 'Requests admitted at once above the rate', {
+    ...FROM_ONE,
+    default: 10,
+    plan: { node: 'burst' },
+    isLive: true,
+    needs: [{ rateLimit: true }],
+    basicFor: ['limiter'],
+    spellings: ['burst #|bursts of #|burst size #|bucket size #'],
+  }),
+  switchOption('perUser', 'Per user', 'Each user has a separate limit', {
+    plan: { node: 'byUser' },
+    isLive: true,
+    needs: [{ rateLimit: true }],
+    basicFor: ['limiter'],
+    spellings: ['per user|for each user|per client|per ip|per api key', 'for all users'],
+  }),
   choiceOption(
     'algorithm',
     'Algorithm',
     [
-      ['bucket', 'Token bucket', 'token bucket', 'As in Envoy'],
-      ['gcra', 'GCRA', 'gcra|cell rate', 'The generic cell rate algorithm'],
-      ['leaky', 'Leaky bucket', 'leaky bucket', 'Delays bursts, as in nginx'],
-      ['fixed', 'Fixed window', 'fixed window', 'Counts requests per clock second'],
+      ['bucket', 'Token bucket', 'As in Envoy', 'token bucket'],
+      ['gcra', 'GCRA', 'The generic cell rate algorithm', 'gcra|cell rate'],
+      ['leaky', 'Leaky bucket', 'Delays bursts, as in nginx', 'leaky bucket'],
+      ['fixed', 'Fixed window', 'Counts requests per clock second', 'fixed window'],
       [
         'sliding',
         'Sliding window',
-        'sliding window|sliding window counter',
         'Also weighs in the previous window',
+        'sliding window|sliding window counter',
       ],
-      ['log', 'Sliding log', 'sliding log|sliding window log', 'Tracks every request of the last second'],
+      ['log', 'Sliding log', 'Tracks every request of the last second', 'sliding log|sliding window log'],
     ],
-    { basicFor: ['limiter'] },
+    {
+      isNamedByTitle: true,
+      plan: { node: 'limiter' },
+      isLive: true,
+      needs: [{ rateLimit: true }],
+      basicFor: ['limiter'],
+    },
   ),
   numberOption(
     'undelayed',
     'Undelayed burst',
     'count',
-    '# undelayed',
     'Burst requests that a leaky bucket does not delay. `no delay` admits all at once',
     {
+      default: 0,
+      plan: { node: 'undelayed' },
+      isLive: true,
+      needs: [{ rateLimit: true, algorithm: ['leaky'] }],
+      spellings: ['# undelayed'],
       bare: ['no delay|nodelay', 1_000_000_000],
     },
   ),
@@ -282,23 +277,21 @@ export const LIMIT_OPTIONS = forKinds(SERVER_KINDS, [
 export const SCALING_OPTIONS = forKinds(
   ['service'],
   [
-    switchOption(
-      'autoscaling',
-      'Autoscaling',
-      ['autoscaling'],
-      'Starts and stops servers to follow the load',
-      { since: 3 },
-    ),
+    switchOption('autoscaling', 'Autoscaling', 'Starts and stops servers to follow the load'),
     numberOption(
       'minServers',
       'Autoscale from',
       'count',
-      'autoscale from #|scales from #|min #|min # servers|min # instances|min # replicas',
       'Minimum and initial number of servers. The component’s count is the maximum',
       {
+        default: 1,
+        plan: { scaler: 'min' },
+        needs: [{ autoscaling: true }],
+        isShownWithNeeds: true,
         min: 1,
         max: 198,
         isSliced: true,
+        spellings: ['autoscale from #|scales from #|min #|min # servers|min # instances|min # replicas'],
         bare: ['autoscale|autoscaling|autoscaled|auto scaling|auto scale|asg|hpa', 1],
       },
     ),
@@ -306,31 +299,42 @@ export const SCALING_OPTIONS = forKinds(
       'targetUtilization',
       'Target utilization',
       'share',
-      'target utilization #|target #|target cpu #|cpu #',
       'Utilization that the autoscaler aims for',
-      { min: 0.01 },
+      {
+        default: 0.8,
+        plan: { scaler: 'target' },
+        needs: [{ autoscaling: true }],
+        isShownWithNeeds: true,
+        min: 0.01,
+        spellings: ['target utilization #|target #|target cpu #|cpu #'],
+      },
     ),
-    numberOption(
-      'startupUs',
-      'Startup time',
-      'time',
-      'startup time #|starts in #|startup #|cold start #|boot time #',
-      'Time until a new server takes traffic',
-    ),
-    numberOption(
-      'scaleIntervalUs',
-      'Evaluation interval',
-      'time',
-      'evaluate every #|looks every #',
-      'Time between scaling decisions',
-      { min: 10 * MS },
-    ),
+    numberOption('startupUs', 'Startup time', 'time', 'Time until a new server takes traffic', {
+      name: 'startup-time',
+      default: 30 * S,
+      plan: { scaler: 'startUs' },
+      needs: [{ autoscaling: true }],
+      isShownWithNeeds: true,
+      spellings: ['startup time #|starts in #|startup #|cold start #|boot time #'],
+    }),
+    numberOption('scaleIntervalUs', 'Evaluation interval', 'time', 'Time between scaling decisions', {
+      default: 15 * S,
+      plan: { scaler: 'lookUs' },
+      needs: [{ autoscaling: true }],
+      min: 10 * MS,
+      spellings: ['evaluate every #|looks every #'],
+    }),
     numberOption(
       'stabilizationUs',
       'Stabilization window',
       'time',
-      'stabilization window #|window of #|cooldown #',
       'How long load must stay low before scaling down',
+      {
+        default: 300 * S,
+        plan: { scaler: 'windowUs' },
+        needs: [{ autoscaling: true }],
+        spellings: ['stabilization window #|window of #|cooldown #'],
+      },
     ),
   ],
 )

@@ -11,9 +11,9 @@ export const GROUP_OPTIONS = forKinds(
   [],
   [
     choiceOption('style', 'Style', [
-      ['group', 'Group', 'group', 'A plain frame'],
-      ['zone', 'Zone', 'zone', 'Drawn as a zone. Place servers with “in”'],
-      ['region', 'Region', 'region', 'Drawn as a region. Place servers with “in”'],
+      ['group', 'Group', 'A plain frame', 'group'],
+      ['zone', 'Zone', 'Drawn as a zone. Place servers with “in”', 'zone'],
+      ['region', 'Region', 'Drawn as a region. Place servers with “in”', 'region'],
     ]),
   ],
 )

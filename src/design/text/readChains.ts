@@ -54,10 +54,11 @@ function isSameStep(stage: readonly Call[], connections: readonly Connection[]):
 }
 
 function addOptions(connection: Connection, call: Call, { kinds }: Scope): Connection {
-  const options = readOptions(call.options, connectionOptions(kinds.get(connection.from)!), describe(call))
-  for (const [key, value] of Object.entries(connection.options)) {
-    const node = call.options.get(optionName({ key }))
-    if (node && options[key] !== value)
+  const specs = connectionOptions(kinds.get(connection.from)!)
+  const options = readOptions(call.options, specs, describe(call))
+  for (const spec of specs.filter(({ key }) => key in connection.options)) {
+    const node = call.options.get(optionName(spec))
+    if (node && options[spec.key] !== connection.options[spec.key])
       fail(
         node,
         `${quote(node.text)} conflicts with an earlier value for ${describe(call)}. Keep only one`,

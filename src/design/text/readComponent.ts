@@ -14,7 +14,7 @@ import {
 import { isQueueKind, KINDS, type Kind, nounOf } from '../kinds.ts'
 import { kindOfName } from '../kindWords.ts'
 import { MAX_BROKERS } from '../options/brokers.ts'
-import { optionsOfKind } from '../options/catalog.ts'
+import { keepOptions, optionsOfKind } from '../options/catalog.ts'
 import { findProduct, guessProduct, PRODUCTS } from '../products.ts'
 import { hasBrokers } from '../stream.ts'
 import { type Fix, fail, failUnknown, insertAt, quote, remove, replaceWith } from './problem.ts'
@@ -120,15 +120,15 @@ function readComponentOptions(node: TextNode, { kind, product }: ComponentType):
     kind,
     nodes.has('replication') ? { ...own, replication: modeOf(own) } : own,
   )
-  const inherited = Object.entries(preset).filter(([key]) => !nodes.has(optionName({ key })))
-  const options = { ...Object.fromEntries(inherited), ...own }
+  const unstated = optionsOfKind(kind).filter((spec) => !nodes.has(optionName(spec)))
+  const options = { ...keepOptions(preset, unstated), ...own }
   if (kind === 'store') checkReplication(node, nodes, options)
   return options
 }
 
 function checkReplication(node: TextNode, nodes: OptionNodes, options: Options): void {
-  for (const { key, modes } of optionsOfKind('store')) {
-    const option = nodes.get(optionName({ key }))
+  for (const spec of optionsOfKind('store')) {
+    const [option, modes] = [nodes.get(optionName(spec)), spec.modes]
     if (!option || !modes || modes.includes(modeOf(options))) continue
     const fixes = nodes.has('replication')
       ? [remove(option)]

@@ -116,7 +116,7 @@ function readChoice(node: TextNode, spec: OptionSpec): OptionValue {
 }
 
 function readNumber(node: TextNode, spec: OptionSpec): number {
-  if (spec.zero && [spec.zero[0], 'off'].includes(node.text)) return 0
+  if (spec.zero && [spec.zero, 'off'].includes(node.text)) return 0
   const type = spec.type as NumberType
   const value = readQuantity(node, type, optionName(spec))
   if (checkValue(spec, value) === null) return value

@@ -12,9 +12,7 @@ export function printValue(spec: OptionSpec, value: OptionValue): string {
   const choice = spec.choices.find((each) => each.value === value)
   if (choice) return choiceName(spec, choice)
   if (typeof value !== 'number') return String(value)
-  return value === 0 && spec.zero && spec.min > 0
-    ? spec.zero[0]
-    : printQuantity(spec.type as NumberType, value)
+  return value === 0 && spec.zero && spec.min > 0 ? spec.zero : printQuantity(spec.type as NumberType, value)
 }
 
 export function printQuantity(type: NumberType, value: number): string {

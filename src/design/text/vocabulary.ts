@@ -7,25 +7,6 @@ import { findProduct, productOptions } from '../products.ts'
 
 export const IDENTIFIER = /^[\p{L}_][\p{L}\p{N}_]*(?:-[\p{L}\p{N}_]+)*$/u
 
-/** Options whose key is unclear without its unit. */
-const OPTION_NAMES: Readonly<Record<string, string>> = {
-  serviceUs: 'service-time',
-  thinkUs: 'think-time',
-  ejectUs: 'ejection-time',
-  hedgeUs: 'hedge-after',
-  failoverUs: 'failover-time',
-  startupUs: 'startup-time',
-  commitUs: 'commit-interval',
-  extendUs: 'extend-interval',
-  flushUs: 'flush-interval',
-  brokerSessionUs: 'broker-session-timeout',
-  sessionUs: 'session-timeout',
-  visibilityUs: 'visibility-timeout',
-}
-
-/** Options whose stored values are not the standard terms. Their choices are named after their titles. */
-const NAMED_BY_TITLE = ['routing', 'arrivals', 'queueOrder', 'algorithm', 'writePolicy']
-
 export function toKebabCase(text: string): string {
   return text
     .replace(/([a-z])([A-Z])/g, '$1-$2')
@@ -33,12 +14,12 @@ export function toKebabCase(text: string): string {
     .toLowerCase()
 }
 
-export function optionName({ key }: Pick<OptionSpec, 'key'>): string {
-  return OPTION_NAMES[key] ?? toKebabCase(key.replace(/Us$/, ''))
+export function optionName({ key, name }: OptionSpec): string {
+  return name ?? toKebabCase(key.replace(/Us$/, ''))
 }
 
-export function choiceName({ key, type }: OptionSpec, { title, value }: Choice): string {
-  return toKebabCase(type === 'switch' || NAMED_BY_TITLE.includes(key) ? title : String(value))
+export function choiceName({ type, isNamedByTitle }: OptionSpec, { title, value }: Choice): string {
+  return toKebabCase(type === 'switch' || isNamedByTitle ? title : String(value))
 }
 
 export function kindName(kind: Kind): string {

@@ -13,19 +13,18 @@ import {
 } from '../../../../src/design/index.ts'
 import { completeDesign, impliesElection } from '../../../../src/design/legacy/grammar2/complete.ts'
 import { parseDesign } from '../../../../src/design/legacy/grammar2/parse.ts'
-import { SCALING_OPTIONS } from '../../../../src/design/options/servers.ts'
-import { CALL_DEFAULTS } from '../../../../src/design/planDefaults.ts'
+import { IMPLIED_WORKLOAD, SCALING_OPTIONS, USERS_OPTIONS } from '../../../../src/design/options/servers.ts'
+import { defaultsOf } from '../../../../src/design/options/spec.ts'
+import { CALL_TEMPLATE } from '../../../../src/design/planTemplates.ts'
 import { DESIGN_VERSION } from '../../../../src/design/version.ts'
 import { S } from '../../../../src/kit/util/time.ts'
 import {
   canResend,
-  IMPLIED_WORKLOAD,
   LOOKUP_TIMEOUT_US,
   optionsInEffect,
   roundTripUs,
   routingDefaults,
   type Wired,
-  workloadDefaults,
 } from '../defaults.ts'
 import { carriesRequests, downstreamOf, wireDesign, wiresFrom } from '../wiring.ts'
 
@@ -107,13 +106,13 @@ function resolveCall(call: Connection, { design, wires }: Wired): Options {
   return {
     ...(extraUs > 0 && { timeoutUs: LOOKUP_TIMEOUT_US + extraUs }),
     ...call.options,
-    ...(canResend(call.options) && !hasBudget && { retryBudget: CALL_DEFAULTS.budget }),
+    ...(canResend(call.options) && !hasBudget && { retryBudget: CALL_TEMPLATE.budget }),
   }
 }
 
 function resolveWorkload(users: Component, wired: Wired): Options {
   const all = { ...impliedWorkload(users, wired), ...users.options }
-  const defaults = workloadDefaults(all)
+  const defaults = defaultsOf(USERS_OPTIONS, all)
   return Object.fromEntries(
     Object.entries(all).filter(([key, value]) => key in users.options || value !== defaults[key]),
   )

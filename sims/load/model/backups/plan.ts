@@ -1,9 +1,9 @@
 // The configuration of a database's backup storage node.
 
-import type { BACKUP_DEFAULTS } from '../../../../src/design/options/backups.ts'
+import type { BackupSchedule } from '../../../../src/design/plan.ts'
 import type { NodeId, Plan } from '../../../../src/kit/index.ts'
 
-export interface StoragePlan extends Readonly<typeof BACKUP_DEFAULTS> {
+export interface StoragePlan extends BackupSchedule {
   readonly database: string
   /** The servers of each shard. */
   readonly sources: readonly (readonly NodeId[])[]

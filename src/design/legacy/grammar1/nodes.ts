@@ -7,8 +7,10 @@ import { readTopology } from '../../../kit/topology/readTopology.ts'
 import type { Box, Mention, Span, Topology } from '../../../kit/topology/topology.ts'
 import { MAX_NODES } from '../../../kit/topology/topology.ts'
 import { idsOf } from '../../naming.ts'
-import { CALL_DEFAULTS, COMMIT_US, DEFAULTS, TAKE_DEFAULTS } from '../../planDefaults.ts'
-import { SCALING_DEFAULTS, type Scaling, withScaler } from '../../scaling.ts'
+import { COMMIT_US } from '../../options/calls.ts'
+import type { Scaling } from '../../plan.ts'
+import { CALL_TEMPLATE, nodeTemplateOf, SCALER_TEMPLATE, TAKE_TEMPLATE } from '../../planTemplates.ts'
+import { withScaler } from '../../scaling.ts'
 import { optionsFor, type ParsedOption, readOption } from './options.ts'
 
 export type Built =
@@ -25,6 +27,18 @@ const NAMES: Readonly<Record<string, readonly string[]>> = {
 }
 
 const KEYED_KINDS: ReadonlySet<string> = new Set(['cache', 'store'])
+
+/** The workload and the capacities are stated here, so that they stay as released if the defaults of designs change. */
+const SERVER = { ...nodeTemplateOf('service'), workers: 4, workUs: 20_000 }
+const DEFAULTS: Readonly<Record<string, Readonly<Record<string, Json>>>> = {
+  users: { ...nodeTemplateOf('users'), rate: 100, keys: 0, writes: 0 },
+  service: SERVER,
+  worker: SERVER,
+  queue: nodeTemplateOf('queue'),
+  store: { ...nodeTemplateOf('store'), workers: 8, workUs: 10_000 },
+  balancer: nodeTemplateOf('balancer'),
+  cache: nodeTemplateOf('cache'),
+}
 
 const BOX_KINDS = Object.keys(DEFAULTS)
 
@@ -88,7 +102,7 @@ function scalingsOf(
     const own = mentions.flatMap((mention, i) => (mention.box === name ? said[i]! : []))
     const fields = fieldsOf(own.filter(({ spec }) => spec.about === 'scaled'))
     if (Object.keys(fields).length === 0) return []
-    const scaling: Scaling = { ...SCALING_DEFAULTS, ...fields }
+    const scaling: Scaling = { ...SCALER_TEMPLATE, ...fields }
     const otherNodes = all.reduce((sum, box) => sum + box.count, 0) - count
     const suggested = Math.min(scaling.min + 8, MAX_NODES - otherNodes)
     if (scaling.min >= count)
@@ -172,9 +186,9 @@ function planOf(
   mentions.forEach((mention, i) => {
     const fields = (which: string) => fieldsOf(said[i]!.filter(({ spec }) => spec.about === which))
     // Calls to stores and caches are routed by key, because each server holds a different subset of the keys.
-    const choose = KEYED_KINDS.has(kinds.get(mention.box)!) ? 'key' : CALL_DEFAULTS.choose
+    const choose = KEYED_KINDS.has(kinds.get(mention.box)!) ? 'key' : CALL_TEMPLATE.choose
     const ownsKeys = kinds.get(mention.box) === 'store' || isLog(optionsOf(mention.box))
-    const wire = { ...CALL_DEFAULTS, choose, ownsKeys, ...asks, ...fields('asked') }
+    const wire = { ...CALL_TEMPLATE, choose, ownsKeys, ...asks, ...fields('asked') }
     if (mention.by === box.name) calls[mention.box] = { ...wire, to: idsAt(mention.box), step: mention.step }
     else if (mention.box === box.name && mention.by !== null && kinds.get(mention.by) === 'queue') {
       const { commitUs = COMMIT_US, ...take } = fields('takes')
@@ -182,7 +196,7 @@ function planOf(
       const source = optionsOf(mention.by)
       const { sessionUs } = fieldsOf(source)
       const session = sessionUs !== undefined && { logSessionUs: sessionUs }
-      takes[mention.by] = { ...TAKE_DEFAULTS, ...take, ...(isLog(source) && { commitUs, ...session }), from }
+      takes[mention.by] = { ...TAKE_TEMPLATE, ...take, ...(isLog(source) && { commitUs, ...session }), from }
     }
   })
   const chosen = about('users', 'cache', 'box', 'queue')

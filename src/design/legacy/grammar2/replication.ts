@@ -1,8 +1,9 @@
 // Converts the various descriptions of a replicated or sharded database into database options.
 
 import { note, ParseError } from '../../../kit/topology/grammar.ts'
-import { groupSizeOf, modeOf, PRIMARY_MODES, replicationOf } from '../../database.ts'
+import { groupSizeOf, modeOf, replicationOf } from '../../database.ts'
 import { impliedMode, optionsOfKind } from '../../options/catalog.ts'
+import { PRIMARY_MODES } from '../../options/data.ts'
 import { matchOptions } from '../../options/match.ts'
 import { type Bracket, checkRange, parseBracket, type Site, specFor } from './brackets.ts'
 import { type ComponentDraft, countServers, takeOptions } from './componentDraft.ts'

@@ -15,7 +15,7 @@ function shorthand(
   spellings: string,
   min = 1,
 ): OptionSpec {
-  return { ...numberOption(key, key, type, spellings, '', { min }), kinds }
+  return { ...numberOption(key, key, type, '', { min, spellings: [spellings] }), kinds }
 }
 
 const SERVERS =
@@ -49,12 +49,11 @@ export const SHORTHANDS: readonly OptionSpec[] = [
   ...forKinds(
     ['store'],
     [
-      switchOption(
-        'primary',
-        '',
-        ['primary|leader|master|writer|single leader|one primary|1 primary|1 leader|1 master|1 writer'],
-        '',
-      ),
+      switchOption('primary', '', '', {
+        spellings: [
+          'primary|leader|master|writer|single leader|one primary|1 primary|1 leader|1 master|1 writer',
+        ],
+      }),
     ],
   ),
 ]

@@ -6,21 +6,6 @@ import type { Design } from '../../../design/design.ts'
 import type { ComponentModel, OptionField } from '../../../design/model.ts'
 import { FLOW_DEFAULTS } from '../../../design/options/flows.ts'
 
-const BROKER_SETTINGS = ['acks', 'minInsyncReplicas', 'uncleanElection', 'idempotence', 'brokerSessionUs']
-
-/** Options whose defaults decide the result as soon as another option is turned on. */
-const DEPENDENTS: Readonly<Record<string, readonly string[]>> = {
-  replication: ['readFrom', 'failoverUs'],
-  brokers: BROKER_SETTINGS,
-  autoscaling: ['minServers', 'targetUtilization', 'startupUs'],
-  leaderElection: ['leaseUs', 'fencing'],
-  hedgeUs: ['retryBudget'],
-  retries: ['retryBudget', 'backoffUs', 'jitter'],
-  breakerThreshold: ['breakerWindow', 'breakerOpenUs'],
-  healthCheckUs: ['unhealthyThreshold', 'panicThreshold'],
-  ejectAfter: ['ejectUs', 'maxEjected'],
-}
-
 const CAPACITY_KEYS = ['workers', 'serviceUs']
 
 /** Omits the workload of users if the flows define it, and what the provider of a managed service decides. */
@@ -47,9 +32,7 @@ export function useShownOptions(fields: readonly OptionField[]) {
   const primary = fields.filter(
     ({ key, isBasic }) => isBasic || CAPACITY_KEYS.includes(key) || initial.includes(key),
   )
-  const keys = primary.flatMap(({ key, value }) => [key, ...((value && DEPENDENTS[key]) || [])])
-  return {
-    shown: fields.filter(({ key }) => keys.includes(key)),
-    more: fields.filter(({ key }) => !keys.includes(key)),
-  }
+  const isShown = (field: OptionField) =>
+    primary.includes(field) || primary.some(({ key, value }) => value && field.shownWith.includes(key))
+  return { shown: fields.filter(isShown), more: fields.filter((field) => !isShown(field)) }
 }

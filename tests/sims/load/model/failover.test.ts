@@ -6,12 +6,12 @@ import { route } from '../../../../sims/load/model/calls/choose.ts'
 import { freshHealth, recordOutlierResult, sweep } from '../../../../sims/load/model/calls/health.ts'
 import { mix } from '../../../../sims/load/model/structures/hash.ts'
 import type { CallPlan } from '../../../../src/design/plan.ts'
-import { CALL_DEFAULTS } from '../../../../src/design/planDefaults.ts'
+import { CALL_TEMPLATE } from '../../../../src/design/planTemplates.ts'
 import type { Command, Intervention } from '../../../../src/engine/intervention.ts'
 import type { World } from '../../../../src/engine/world.ts'
 import { memoryOf, running, S } from '../running.ts'
 
-const PLAN: CallPlan = { ...CALL_DEFAULTS, to: [], step: 0 }
+const PLAN: CallPlan = { ...CALL_TEMPLATE, to: [], step: 0 }
 
 function replay(name: string): World {
   const { line, seed, added } = JSON.parse(readFileSync(`tests/sims/load/runs/${name}.run.json`, 'utf8'))
