@@ -163,7 +163,7 @@ export function metrics(view: View): readonly Metric[] {
   return [
     { ...count('commits', countCommits(history)), insteadOf: 'writes answered' },
     { ...harm('anomalies', truth.wrong.length), insteadOf: 'stale reads' },
-    harm('acknowledged writes lost', findLostCommits(view).count),
+    { ...harm('acknowledged writes lost', findLostCommits(view).count), kind: 'lostWrites' },
     { ...count('aborts', listAborts(history).length), insteadOf: 'slowest write' },
     duration('lock wait', measureLockWaitUs(view)),
   ]

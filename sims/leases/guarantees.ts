@@ -18,7 +18,8 @@ export const invariants = defineGuarantees([
   {
     id: 'noStaleWrite',
     title: 'No older holder writes after a newer one',
-    formal: 'Fencing: the tokens of accepted writes never decrease.',
+    formal: 'Fencing',
+    statement: 'the tokens of accepted writes never decrease.',
     paper: KLEPPMANN,
     fields: ['worker', 'token', 'other', 'newest'],
     broken: '{worker} wrote with token {token}, after {other} had written with the newer token {newest}',
@@ -37,7 +38,8 @@ export const invariants = defineGuarantees([
   {
     id: 'noLostWrite',
     title: 'No acknowledged write is lost',
-    formal: 'Durability: the file never returns to a version before an acknowledged one.',
+    formal: 'Durability',
+    statement: 'the file never returns to a version before an acknowledged one.',
     paper: 'Gray and Reuter, ch. 1',
     fields: ['storage', 'version', 'acknowledged'],
     broken: '{storage} is back at version {version}, although version {acknowledged} was acknowledged',
@@ -45,7 +47,8 @@ export const invariants = defineGuarantees([
   {
     id: 'tokenStays',
     title: 'The newest token is durable',
-    formal: 'Fencing: the token on the storage’s disk is at least as new as any token it has served.',
+    formal: 'Fencing',
+    statement: 'the token on the storage’s disk is at least as new as any token it has served.',
     paper: KLEPPMANN,
     fields: ['storage', 'token', 'answered'],
     broken:

@@ -9,8 +9,9 @@ export const invariants = defineGuarantees([
   {
     id: 'freshReads',
     title: 'Reads return the latest acknowledged write',
-    formal:
-      'Regular register: with R + W > N, a read that begins after a write was acknowledged returns that write or a newer one.',
+    formal: 'Regular register',
+    statement:
+      'with R + W > N, a read that begins after a write was acknowledged returns that write or a newer one.',
     paper: 'Gifford 1979; Dynamo §4.5',
     fields: ['key', 'value', 'write', 'agoUs'],
     broken:
@@ -20,8 +21,9 @@ export const invariants = defineGuarantees([
   {
     id: 'noInversion',
     title: 'A later read never returns an older value',
-    formal:
-      'Atomic register: a read that begins after another has ended returns nothing older, if reads write back and R+W > N.',
+    formal: 'Atomic register',
+    statement:
+      'a read that begins after another has ended returns nothing older, if reads write back and R+W > N.',
     paper: 'Attiya, Bar-Noy and Dolev 1995',
     fields: ['key', 'value', 'other', 'client'],
     broken: 'A read of {key} returned {value}, after {client} had read {other}',
@@ -33,8 +35,8 @@ export const invariants = defineGuarantees([
   {
     id: 'strictQuorums',
     title: 'Every response has a quorum',
-    formal:
-      'Strict quorums: an operation is answered only if as many home replicas took part as it requires.',
+    formal: 'Strict quorums',
+    statement: 'an operation is answered only if as many home replicas took part as it requires.',
     paper: 'Gifford 1979; Dynamo §4.5',
     fields: ['client', 'need', 'copies', 'key'],
     broken: '{client} required {need} of the {copies} replicas of {key}, and was answered with fewer',
@@ -53,8 +55,9 @@ export const invariants = defineGuarantees([
   {
     id: 'noLostWrite',
     title: 'No acknowledged write is lost',
-    formal:
-      'Durability: only a write that knew of it replaces an acknowledged write. Under last write wins, one of two concurrent writes may be dropped.',
+    formal: 'Durability',
+    statement:
+      'only a write that knew of it replaces an acknowledged write. Under last write wins, one of two concurrent writes may be dropped.',
     paper: 'Dynamo §4.4, §4.6',
     fields: ['write', 'other', 'operation'],
     broken: 'The acknowledged write {write} is lost: the replicas now have {other}',
@@ -68,7 +71,8 @@ export const invariants = defineGuarantees([
   {
     id: 'forwardOnly',
     title: 'A replica never returns to an older version',
-    formal: 'Monotone copies: a node replaces a version only with a newer one.',
+    formal: 'Monotone copies',
+    statement: 'a node replaces a version only with a newer one.',
     paper: 'Dynamo §4.4',
     fields: ['replica', 'key', 'value', 'other'],
     broken: '{replica} replaced {key}={value} with {key}={other}, which is not newer',
@@ -76,7 +80,8 @@ export const invariants = defineGuarantees([
   {
     id: 'trueSiblings',
     title: 'Siblings are real conflicts',
-    formal: 'Causality: two writes are siblings only if neither writer could have seen the other write.',
+    formal: 'Causality',
+    statement: 'two writes are siblings only if neither writer could have seen the other write.',
     paper: 'Dynamo §4.4',
     fields: ['replica', 'key', 'value', 'other'],
     broken:
@@ -87,7 +92,8 @@ export const invariants = defineGuarantees([
   {
     id: 'repairs',
     title: 'Reads repair stale replicas',
-    formal: 'Read repair: without faults, every replica soon has the value that a read returned.',
+    formal: 'Read repair',
+    statement: 'without faults, every replica soon has the value that a read returned.',
     paper: 'Dynamo §5',
     fields: ['replica', 'key', 'value', 'latest'],
     broken: '{replica} still has {key}={value}, although a read has returned {latest}',
@@ -96,8 +102,8 @@ export const invariants = defineGuarantees([
   {
     id: 'converges',
     title: 'Replicas eventually converge',
-    formal:
-      'Eventual consistency: some time after the last fault, every acknowledged write is on all N replicas.',
+    formal: 'Eventual consistency',
+    statement: 'some time after the last fault, every acknowledged write is on all N replicas.',
     paper: 'Dynamo §4.7',
     fields: ['replica', 'key', 'value', 'latest'],
     broken:

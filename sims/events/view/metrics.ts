@@ -31,9 +31,11 @@ export function metrics(view: PictureView): readonly Metric[] {
   const lostWrites = lostCommands(truth.ledger, history).count
   return [
     harm('stale reads', stale.length, truth.reads),
-    { ...harm('events lost by read models', lost), insteadOf: 'acknowledged writes lost' },
+    { ...harm('events lost by read models', lost), kind: 'lostData', insteadOf: 'acknowledged writes lost' },
     { ...latencyPercentile('write p99', 0.99, writes), insteadOf: 'slowest write' },
-    ...(lostWrites > 0 ? [harm('writes lost from the log', lostWrites)] : []),
+    ...(lostWrites > 0
+      ? [{ ...harm('writes lost from the log', lostWrites), kind: 'lostWrites' as const }]
+      : []),
     harm('events applied twice', twice),
     harm('wrong reads', truth.wrong.length - stale.length),
     ...lagsIn(view).flatMap(lagMetrics),

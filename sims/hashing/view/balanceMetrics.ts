@@ -129,10 +129,11 @@ export function lossMetrics({ nodes }: PictureView, { now, was }: View): readonl
   const has = (id: string, key: string) => key in (stores.find((node) => node.id === id)?.disk.data ?? {})
   const keys = keysOf(layout)
   const lost = listLostKeys(nodes, layout).length
-  if (layout.copies === 1) return [harm('keys lost', lost)]
+  const keysLost: Metric = { ...harm('keys lost', lost), kind: 'lostData' }
+  if (layout.copies === 1) return [keysLost]
   const few = keys.filter((key) => {
     const owners = ownersOf(layout, key)
     return 2 * owners.filter((id) => has(id, key)).length <= owners.length
   })
-  return [harm('keys lost', lost), count('keys without a majority', few.length)]
+  return [keysLost, count('keys without a majority', few.length)]
 }

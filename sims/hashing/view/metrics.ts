@@ -69,7 +69,7 @@ function hits({ nodes, nowUs, truth }: PictureView): readonly Metric[] {
   const ratio = (found: number, of: number) => (of === 0 ? null : found / of)
   const database = nodes.find((node) => node.process === 'database')?.memory ?? null
   return [
-    share('hit ratio', ratio(totalOf(truth, 'hits'), totalOf(truth, 'reads'))),
+    { ...share('hit ratio', ratio(totalOf(truth, 'hits'), totalOf(truth, 'reads'))), kind: 'hitRate' },
     share(
       'recent hit ratio',
       ratio(

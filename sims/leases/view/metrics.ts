@@ -19,7 +19,11 @@ export function metrics(view: PictureView): readonly Metric[] {
   const waits = waitsIn(truth, nowUs)
   return [
     { ...count('double holders', overlap.count), insteadOf: 'stale reads' },
-    { ...harm('updates lost', outcome(view).lostWrites!.count), insteadOf: 'acknowledged writes lost' },
+    {
+      ...harm('updates lost', outcome(view).lostWrites!.count),
+      kind: 'lostWrites',
+      insteadOf: 'acknowledged writes lost',
+    },
     totalDurationMetric('time with double holders', overlap.count, overlap, nowUs),
     count('stale requests rejected', refused),
     { ...latencyPercentile('lock wait p50', 0.5, waits), insteadOf: 'slowest write' },

@@ -27,8 +27,12 @@ function recentMetrics(view: PictureView): readonly Metric[] {
   const waiting = boxes.map(({ at }) => boxBetween(before, now, at).waiting)
   return [
     { ...count('goodput (req/s)', perS('inTime')), insteadOf: 'writes answered' },
-    { ...count('errors (req/s)', perS('failed')), insteadOf: 'stale reads' },
-    { ...duration('p99 latency', percentileUs(latencies, 0.99)), insteadOf: 'acknowledged writes lost' },
+    { ...count('errors (req/s)', perS('failed')), kind: 'errors', insteadOf: 'stale reads' },
+    {
+      ...duration('p99 latency', percentileUs(latencies, 0.99)),
+      kind: 'p99',
+      insteadOf: 'acknowledged writes lost',
+    },
     { ...duration('p50 latency', percentileUs(latencies, 0.5)), insteadOf: 'slowest write' },
     { ...count('longest queue', Math.max(0, ...waiting)), insteadOf: 'messages per operation' },
   ]
@@ -41,9 +45,9 @@ function runMetrics(view: PictureView): readonly Metric[] {
   const oldestUs = oldestPendingUs(view.truth.ledger.tally)
   return [
     count('requests so far', finished + pending),
-    share('error rate', finished === 0 ? null : errors.count / finished),
+    { ...share('error rate', finished === 0 ? null : errors.count / finished), kind: 'errors' },
     longestWait({ tookUs: [], failedUs: [], waitingUs: oldestUs === null ? [] : [view.nowUs - oldestUs] }),
-    ...ifMeasured('writes lost', lostWrites),
+    ...ifMeasured('writes lost', lostWrites).map((lost): Metric => ({ ...lost, kind: 'lostWrites' })),
     ...ifMeasured('duplicate writes', duplicateWrites),
     ...ifMeasured('stale cache reads', staleReads),
   ]

@@ -22,7 +22,7 @@ export function metrics(view: PictureView): readonly Metric[] {
   const apart = keyPictures(view, replicasIn(view)).filter(({ isApart }) => isApart).length
   return [
     harm('stale reads', stale, truth.reads),
-    harm('acknowledged writes lost', truth.wrong.length - stale),
+    { ...harm('acknowledged writes lost', truth.wrong.length - stale), kind: 'lostWrites' },
     { ...latencyPercentile('write p50', 0.5, writes), insteadOf: 'slowest write' },
     latencyPercentile('write p99', 0.99, writes),
     ...sides(truth),

@@ -40,7 +40,9 @@ export function metrics(view: PictureView): readonly Metric[] {
       insteadOf: 'stale reads',
     },
     { ...count(isSaga ? 'sagas that failed' : 'aborted', aborted), insteadOf: 'acknowledged writes lost' },
-    ...(lost.count > 0 ? [harm('acknowledged commits lost', lost.count)] : []),
+    ...(lost.count > 0
+      ? [{ ...harm('acknowledged commits lost', lost.count), kind: 'lostWrites' as const }]
+      : []),
     ...(isSaga ? [] : [harm('inconsistent outcomes', parted)]),
     harm('oversold items', oversold(truth)),
     ...(view.nodes.some(isProvider) ? chargeMetrics(view) : []),

@@ -11,6 +11,8 @@ export interface Metric {
    */
   readonly amount: number | null
   readonly unit: 'us' | 'rowUs' | 'count' | 'share'
+  /** Set on the metrics that can serve as a run's key figures. `lostData` is any loss other than that of a write. */
+  readonly kind?: 'p99' | 'errors' | 'lostWrites' | 'lostData' | 'hitRate'
   /** If the amount is a count out of a total, this is the total: the 5 in "3 of 5". */
   readonly of?: number
   /** True if the amount is still growing, because the measured request is still pending. */
@@ -44,8 +46,6 @@ export function share(title: string, amount: number | null): Metric {
 export function harm(title: string, amount: number, of?: number): Metric {
   return { ...count(title, amount, of), isBroken: amount > 0 }
 }
-
-export const P99_TITLE = /p99/
 
 /** Returns the nearest-rank percentile, with `at` from 0 to 1; null if there are no values. */
 export function percentile(values: readonly number[], at: number): number | null {

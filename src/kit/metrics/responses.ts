@@ -32,7 +32,7 @@ export function answeredMetric(title: string, { tookUs, waitingUs, failedUs }: R
 }
 
 export function errorRate({ tookUs, failedUs }: ResponseTimes): Metric {
-  return share('error rate', errorFraction(tookUs.length, failedUs.length))
+  return { ...share('error rate', errorFraction(tookUs.length, failedUs.length)), kind: 'errors' }
 }
 
 /** The longest duration of any operation, whether answered, failed or still pending. */
@@ -54,7 +54,11 @@ export function longestWait({ waitingUs }: ResponseTimes): Metric {
  * Returns the nearest-rank latency percentile, with `at` from 0 to 1. A pending operation is included only if it has
  * already waited longer than the resulting percentile.
  */
-export function latencyPercentile(
+export function latencyPercentile(title: string, at: number, times: ResponseTimes): Metric {
+  return { ...measurePercentile(title, at, times), ...(at === 0.99 && { kind: 'p99' }) }
+}
+
+function measurePercentile(
   title: string,
   at: number,
   { tookUs, waitingUs, failedUs }: ResponseTimes,

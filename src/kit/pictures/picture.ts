@@ -286,6 +286,7 @@ export interface GuaranteePicture {
   readonly title: string
   /** Formal name: "Election Safety". */
   readonly formal: string
+  readonly statement?: string
   readonly paper: string
   /** Why the guarantee does not apply under the current settings; null if it applies. */
   readonly notMade: string | null

@@ -64,7 +64,10 @@ export interface InvariantSpec<Values = Settings> {
   readonly id: string
   /** The guarantee in plain language: "One leader per term". */
   readonly title: string
+  /** The formal name: "Election Safety". */
   readonly formal: string
+  /** The definition, shown after the formal name and a colon. */
+  readonly statement?: string
   readonly paper: string
   /** The names of the values that a violation reports. */
   readonly fields?: readonly string[]

@@ -40,9 +40,9 @@ describe('sentences', () => {
   })
 
   test('violations fill their sentences', () => {
-    for (const { broken, formal } of invariants) {
+    for (const { broken, statement } of invariants) {
       expect(fill(broken, ['a', 'b', 'c', 'd'], '', {})).not.toMatch(/[{}]/)
-      expect(formal.length).toBeGreaterThan(20)
+      expect(statement?.length).toBeGreaterThan(20)
     }
   })
 })

@@ -292,19 +292,13 @@ function chipsOf({
 const NO_EFFECT = 'no effect on this run'
 
 function guaranteePicturesOf(sim: Sim, world: World): GuaranteePicture[] {
-  return sim.invariants.map(({ id, title, formal, paper, broken, unless }) => {
+  return sim.invariants.map(({ id, title, formal, statement, paper, broken, unless }) => {
     const violation = world.violations.find(({ invariant }) => invariant === id)
     const notMade = unless?.(world.settings) ?? null
-    if (violation === undefined) return { id, title, formal, paper, notMade, broken: null }
+    const guarantee = { id, title, formal, ...(statement && { statement }), paper, notMade }
+    if (violation === undefined) return { ...guarantee, broken: null }
     const { row, atUs, params } = violation
-    return {
-      id,
-      title,
-      formal,
-      paper,
-      notMade,
-      broken: { row, atUs, detail: fill(broken, params, '', sim.words.reasons) },
-    }
+    return { ...guarantee, broken: { row, atUs, detail: fill(broken, params, '', sim.words.reasons) } }
   })
 }
 

@@ -1,7 +1,7 @@
 // Metrics up to the playhead: the metrics common to all systems, combined with the current system's own metrics.
 
 import type { Operation } from '../../../kit/engineTypes.ts'
-import { count, duration, harm, type Metric, P99_TITLE } from '../../../kit/metrics/metric.ts'
+import { count, duration, harm, type Metric } from '../../../kit/metrics/metric.ts'
 import {
   answeredMetric,
   errorRate,
@@ -54,7 +54,7 @@ export function generalMetrics(
       : [duration(leadership.without, leaderlessUs(reigns, 0, nowUs))]),
     answeredMetric('writes answered', writes),
     harm('stale reads', stale, reads.filter(({ outcome }) => outcome === 'ok').length),
-    harm('acknowledged writes lost', broken.length - stale),
+    { ...harm('acknowledged writes lost', broken.length - stale), kind: 'lostWrites' },
     maxLatency('slowest write', writes),
     count('messages per operation', history.length === 0 ? null : caused / history.length),
   ]
@@ -70,7 +70,7 @@ export function serviceMetrics(
   own: readonly Metric[],
 ): readonly Metric[] {
   const all = responseTimesOf(history, nowUs, isAnswer)
-  const hasP99 = own.some(({ title }) => P99_TITLE.test(title))
+  const hasP99 = own.some(({ kind }) => kind === 'p99')
   const general = [
     errorRate(all),
     longestWait(all),

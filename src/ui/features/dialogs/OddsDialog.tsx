@@ -46,8 +46,7 @@ function Futures({ side }: { readonly side: number | null }) {
   const { futures, isDone, problem, again } = useFutures(side)
   const { frame } = useLab()
   const odds = oddsOf(futures)
-  const titleOf = (id: string) =>
-    frame.promises.find((promise) => promise.id === id)?.formal.split(':')[0] ?? id
+  const titleOf = (id: string) => frame.promises.find((promise) => promise.id === id)?.formal ?? id
   return (
     <>
       <p className="muted" role="status">

@@ -37,16 +37,16 @@ function GuaranteeList({ promises, isHarmed }: { promises: readonly GuaranteePic
         Guarantees <span className={isWhole ? 'muted' : 'broken'}>{summary(promises, isHarmed)}</span>
       </h3>
       <ul className="promises">
-        {sorted.map(({ id, title, formal, paper, broken }) =>
+        {sorted.map(({ id, title, formal, statement, paper, broken }) =>
           broken === null ? (
-            <li key={id} title={`${formal}, ${paper}`}>
+            <li key={id} title={`${formal}${statement ? `: ${statement}` : ''}, ${paper}`}>
               {title}
-              <span className="vh"> holds ({formal.split(':')[0]})</span>
+              <span className="vh"> holds ({formal})</span>
             </li>
           ) : (
             <li key={id} className="broken">
               <span>
-                {title}: {broken.detail} <span className="muted">({formal.split(':')[0]})</span>
+                {title}: {broken.detail} <span className="muted">({formal})</span>
               </span>
               <button type="button" className="plain data" onClick={() => player.seek({ row: broken.row })}>
                 <span className="vh">Go to the violation: </span>

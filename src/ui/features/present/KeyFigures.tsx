@@ -1,6 +1,6 @@
 // The strip below the stage while presenting: the worst client-visible failure so far, and a few key metrics.
 
-import { type Metric, metricText, P99_TITLE } from '../../../kit/metrics/metric.ts'
+import { type Metric, metricText } from '../../../kit/metrics/metric.ts'
 import { formatSimTime } from '../../base/format.ts'
 import { useLab } from '../../state/workspace.ts'
 import { findWorstHarm } from '../lesson/harm.ts'
@@ -10,15 +10,17 @@ import { useSandboxPicture } from '../sandbox/useSandbox.ts'
 import '../sandbox/sandbox.css'
 import './present.css'
 
-/**
- * The kinds of metric to show, each as a list of title patterns in order of preference. One metric of each kind is
- * shown, if the system measures it.
- */
-const KINDS = [[P99_TITLE], [/^errors /, /^error/], [/writes lost/, /\blost\b/], [/^hit ratio/]]
+/** One metric of each group is shown, if the system measures it. A group lists its kinds in order of preference. */
+const GROUPS: readonly (readonly Metric['kind'][])[] = [
+  ['p99'],
+  ['errors'],
+  ['lostWrites', 'lostData'],
+  ['hitRate'],
+]
 
 function chooseMetrics(metrics: readonly Metric[]): Metric[] {
-  return KINDS.flatMap((titles) => {
-    const found = titles.flatMap((pattern) => metrics.filter(({ title }) => pattern.test(title)))
+  return GROUPS.flatMap((kinds) => {
+    const found = kinds.flatMap((wanted) => metrics.filter(({ kind }) => kind === wanted))
     return found.find(({ isBroken }) => isBroken) ?? found[0] ?? []
   })
 }
