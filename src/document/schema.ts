@@ -9,6 +9,7 @@ import type { Order, Plan } from '../engine/process.ts'
 import { MAX_LINE_LENGTH } from '../kit/topology/topology.ts'
 import { formatThousands } from '../kit/util/result.ts'
 import { MAX_MARKS } from './links/marks.ts'
+import { MAX_SEED_LENGTH } from './seed.ts'
 
 /** Runs are limited to ten simulated minutes, so that a corrupted time cannot start an hour of computation. */
 export const MAX_RUN_TIME_US = 600_000_000
@@ -146,7 +147,7 @@ export const documentSchema = v.object({
   scenario: name,
   line: v.exactOptional(v.pipe(v.string(), v.maxLength(MAX_LINE_LENGTH))),
   grammar: v.optional(v.picklist([1, 2]), 1),
-  seed: v.pipe(v.string(), v.minLength(1), v.maxLength(100)),
+  seed: v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_SEED_LENGTH)),
   // Runs saved before this field existed use random stream version 1.
   dice: v.optional(v.picklist([1, 2]), 1),
   settings: v.record(name, settingValue),

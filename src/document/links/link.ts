@@ -25,6 +25,7 @@ import {
   withoutPlayhead,
 } from '../document.ts'
 import { MAX_RUN_TIME_US } from '../schema.ts'
+import { findSeedProblem } from '../seed.ts'
 import { type LinkBranchTree, listDifferences, unpackBranchTree } from './branchTree.ts'
 import { readDraft, writeDraft } from './draft.ts'
 import { readMarks } from './marks.ts'
@@ -242,13 +243,9 @@ function readMarksParameter(text: string | null, problems: string[]): readonly s
 }
 
 function readSeed(text: string | null, problems: string[]): string | null {
-  if (text === null) return null
-  if (text.length > 0 && text.length <= 100) return text
-  problems.push(
-    text === ''
-      ? 'seed is empty: it must have 1 to 100 characters'
-      : `seed is ${quoted(text)}: it must have 1 to 100 characters`,
-  )
+  const problem = findSeedProblem(text)
+  if (problem === null) return text
+  problems.push(problem)
   return null
 }
 

@@ -6,8 +6,8 @@ import { useState } from 'react'
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
 import { useLabPart, useViewPart } from '../../state/workspace.ts'
 import { RevealForm } from './Clarifications.tsx'
+import { SkipChapter } from './exerciseExits.ts'
 import { Guide } from './Guide.tsx'
-import { NextChapter } from './NextChapter.ts'
 import { List, RequirementLines, Requirements } from './Requirements.tsx'
 import { loadHintCount, saveHintCount } from './storage.ts'
 import { useCost } from './useChallenge.ts'
@@ -37,7 +37,7 @@ export function ChallengePanel({ brief }: Props) {
           Answers and interview guide
         </button>
       )}
-      <NextChapter />
+      <SkipChapter />
       <Costs brief={brief} />
       <details className="design-more">
         <summary>What is fixed</summary>

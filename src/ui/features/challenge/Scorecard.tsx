@@ -10,7 +10,7 @@ import { useWorkspace } from '../../state/workspace.ts'
 import { useEditor } from '../design/useEditor.ts'
 import { ResultMark } from '../panels/Result.tsx'
 import type { Attempt } from './attempt.ts'
-import { NextChapter } from './NextChapter.ts'
+import { Solved } from './exerciseExits.ts'
 import { useIsStale } from './useChallenge.ts'
 import { watchDrill } from './watch.ts'
 
@@ -35,7 +35,7 @@ export function GradeStatus({ attempt }: { readonly attempt: Attempt }) {
         {error}
         {!progress && isStale && 'Out of date: the design has changed.'}
       </p>
-      {result?.card.passed && !progress && <NextChapter isSolved />}
+      {result?.card.passed && !progress && <Solved />}
       {result && !progress && isStale && (
         <button
           type="button"

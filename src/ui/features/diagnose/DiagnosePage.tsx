@@ -7,6 +7,7 @@ import type { Incident, IncidentId, Pointer } from '../../../lab/tools/diagnose/
 import { requestIncident } from '../../../lab/tools/pool/requestSearch.ts'
 import { action } from '../../actions/action.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
+import { CannotOpen, Simulating } from '../../base/ExerciseMessage.tsx'
 import { createStore, useStore } from '../../base/store.ts'
 import { useFocusIfLost } from '../../base/useFocusIfLost.ts'
 import { useEntryState } from '../../state/history/entry.ts'
@@ -56,7 +57,12 @@ export function DiagnosePage({ path }: { readonly path: string }) {
         </ActionsButton>
       </PageBar>
       {!address.ok && <Problem text={address.error} link="#/diagnose" />}
-      {address.ok && (seed === null ? <Simulating /> : <Loader key={path} {...address.value} seed={seed} />)}
+      {address.ok &&
+        (seed === null ? (
+          <Simulating noun="incident" />
+        ) : (
+          <Loader key={path} {...address.value} seed={seed} />
+        ))}
     </div>
   )
 }
@@ -74,7 +80,7 @@ function Loader({ system: chosen, seed, version }: IncidentId) {
     let isStale = false
     requestIncident(runners[0]!, system, seed, version).then(
       (next) => isStale || latest.set({ incident: next }),
-      ({ message }: Error) => isStale || setError(message.replace(/^./, (letter) => letter.toUpperCase())),
+      ({ message }: Error) => isStale || setError(message),
     )
     return () => {
       isStale = true
@@ -82,17 +88,7 @@ function Loader({ system: chosen, seed, version }: IncidentId) {
     }
   }, [workspace, system, seed, version, isLoaded])
   if (error !== null) return <Problem text={error} link={nextLink} />
-  return isLoaded ? <Puzzle incident={incident} nextLink={nextLink} /> : <Simulating />
-}
-
-function Simulating() {
-  return (
-    <main className="incident-message" aria-busy>
-      <h1>Diagnose an incident</h1>
-      <p role="status">Simulating the incident…</p>
-      <progress aria-label="Simulating" />
-    </main>
-  )
+  return isLoaded ? <Puzzle incident={incident} nextLink={nextLink} /> : <Simulating noun="incident" />
 }
 
 interface PuzzleProps {
@@ -145,10 +141,8 @@ function Puzzle({ incident, nextLink }: PuzzleProps) {
 
 function Problem({ text, link }: { readonly text: string; readonly link: string }) {
   return (
-    <main className="incident-message">
-      <h1>This incident cannot be opened</h1>
-      <p role="alert">{text}</p>
+    <CannotOpen noun="incident" error={text}>
       <a href={link}>Open another incident</a>
-    </main>
+    </CannotOpen>
   )
 }

@@ -1,5 +1,6 @@
 // Parses and builds incident URLs: `#/diagnose/raft?seed=7&v=2`. A link with a seed and no `v` is version 1.
 
+import { findSeedProblem, MAX_SEED_LENGTH } from '../../../document/seed.ts'
 import { drawOne } from '../../../kit/chaos/random.ts'
 import type { Result } from '../../../kit/util/result.ts'
 import { nearest } from '../../../kit/util/suggestions.ts'
@@ -34,7 +35,6 @@ const ROTATION = [
   'gossip',
 ]
 const VERSION_1_DEFAULT_SYSTEM = 'raft'
-const MAX_SEED_LENGTH = 100
 const MAX_QUOTED_LENGTH = 40
 
 const quote = (text: string): string =>
@@ -58,10 +58,8 @@ export function parseIncidentAddress(path: string, systems: readonly string[]): 
   if (unknownKey !== undefined)
     return refuse(`Unknown part of the link: ${quote(unknownKey)}. Did you mean “seed”?`)
   if (moreSeeds.length > 0) return refuse('The link has more than one seed. Keep one of them.')
-  if (seed !== null && (seed === '' || seed.length > MAX_SEED_LENGTH))
-    return refuse(
-      `The seed is ${quote(seed)}. It must have 1 to ${MAX_SEED_LENGTH} characters, as in seed=7.`,
-    )
+  const seedProblem = findSeedProblem(seed)
+  if (seedProblem !== null) return refuse(seedProblem)
   return { ok: true, value: { system, seed, version: version === '1' ? 1 : 2 } }
 }
 

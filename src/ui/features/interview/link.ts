@@ -3,14 +3,10 @@
 import * as v from 'valibot'
 import { packJson, unpackJson } from '../../../document/links/codec.ts'
 import { normalizePastedText } from '../../../document/links/pasted.ts'
+import { MAX_SEED_LENGTH } from '../../../document/seed.ts'
 import { quoted, type Result } from '../../../kit/util/result.ts'
 import { type GuidedChallenge, interviewLink, isGuided } from '../../state/interview/address.ts'
-import {
-  INTERVIEW_VERSION,
-  type Interview,
-  InterviewSchema,
-  MAX_SEED_LENGTH,
-} from '../../state/interview/schema.ts'
+import { INTERVIEW_VERSION, type Interview, InterviewSchema } from '../../state/interview/schema.ts'
 
 export type Destination =
   | { readonly kind: 'start'; readonly challenge: GuidedChallenge; readonly seed: string | null }

@@ -7,7 +7,7 @@ import { openDialog } from '../../actions/build.ts'
 import { useStore } from '../../base/store.ts'
 import { studyStore } from '../../state/study/storage.ts'
 import { useWorkspace } from '../../state/workspace.ts'
-import { NextChapter, useCapstone } from '../course/NextChapter.tsx'
+import { SkipChapter, Solved, useCapstone } from '../course/ExerciseExits.tsx'
 import { findCard, linkTo } from './campaign.ts'
 
 interface Props {
@@ -53,7 +53,7 @@ export function Exits({ puzzles: { tasks: offered, lesson }, puzzle, isWon }: Pr
           <a href={PUZZLES_LINK}>All puzzles</a>
         )}
         {next && !isWon && <a href={linkTo(next)}>Skip</a>}
-        <NextChapter isSolved={isWon && puzzle.isOwnAttempt} />
+        {isWon && puzzle.isOwnAttempt ? <Solved /> : <SkipChapter />}
       </nav>
     </>
   )

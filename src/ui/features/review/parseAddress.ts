@@ -2,6 +2,7 @@
 
 import { findFamily } from '../../../catalog/families.ts'
 import { FAMILIES } from '../../../catalog/index.ts'
+import { findSeedProblem } from '../../../document/seed.ts'
 import { quoted, type Result } from '../../../kit/util/result.ts'
 import { nearest } from '../../../kit/util/suggestions.ts'
 import type { Round } from '../../state/study/address.ts'
@@ -13,8 +14,6 @@ interface ReviewAddress {
   /** Null for the family's current version. */
   readonly version: string | null
 }
-
-const MAX_SEED_LENGTH = 100
 
 /** `path` is the part after `#/review`. */
 export function parseReviewAddress(path: string): Result<ReviewAddress> {
@@ -35,8 +34,8 @@ export function parseReviewAddress(path: string): Result<ReviewAddress> {
   const stray = keys.find((key, index) => !allowed.includes(key) || keys.indexOf(key) !== index)
   if (stray !== undefined)
     return refuse(`Unexpected ${quoted(stray)}. A link to a topic takes one seed and one v.`)
-  if (seed === '' || (seed?.length ?? 0) > MAX_SEED_LENGTH)
-    return refuse(`The seed must have 1 to ${MAX_SEED_LENGTH} characters, as in seed=7.`)
+  const seedProblem = findSeedProblem(seed)
+  if (seedProblem !== null) return refuse(seedProblem)
   return { ok: true, value: { round, seed, version: query.get('v') } }
 }
 

@@ -1,6 +1,6 @@
 // One attempt at a question: the learner answers, the run plays, and the answer is revealed.
 
-import { useEffect, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import { useEntryState } from '../../state/history/entry.ts'
 import { goTo, redirectTo } from '../../state/history/goTo.ts'
 import { roundLink } from '../../state/study/address.ts'
@@ -10,7 +10,7 @@ import type { Activity } from '../../state/study/record.ts'
 import { logActivity } from '../../state/study/storage.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { findExit, findNextQuestion } from '../study/round.ts'
-import { getLearner, useLearner } from '../study/useLearner.ts'
+import { getLearner, useLearner, useToday } from '../study/useLearner.ts'
 import type { Choice, OpenQuestion } from './openQuestion.ts'
 
 const PLAY_MS = 2_500
@@ -33,7 +33,8 @@ export function useAttempt(open: OpenQuestion): Attempt {
   const isAtAnswer = useLabPart(({ run, frame }) => choice !== null && frame.row >= run.beats.at(-1)!.row)
   const [isRevealed, setRevealed] = useState(false)
   if (isAtAnswer && !isRevealed) setRevealed(true)
-  const exit = findExit(open.round, useLearner(), getToday())
+  const [learner, today] = [useLearner(), useToday()]
+  const exit = useMemo(() => findExit(open.round, learner, today), [open, learner, today])
   const play = () => player.playTo({ ...lab.getState().run.beats.at(-1)!, playMs: PLAY_MS })
   usePreparedNext(open)
   return {

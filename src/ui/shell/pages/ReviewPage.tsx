@@ -5,6 +5,7 @@ import { useEffect, useRef, useState } from 'react'
 import { PRACTICE_LINK } from '../../../document/links/stockLink.ts'
 import type { Result } from '../../../kit/util/result.ts'
 import { Notice } from '../../actions/Notice.tsx'
+import { CannotOpen, Simulating } from '../../base/ExerciseMessage.tsx'
 import { joinUnits } from '../../base/format.ts'
 import { useFocusRescue } from '../../base/useFocusIfLost.ts'
 import { LessonText } from '../../features/glossary/LessonText.tsx'
@@ -28,7 +29,7 @@ export function ReviewPage({ path }: { readonly path: string }) {
   const [opened, setOpened] = useState<Result<OpenQuestion> | null>(null)
   useEffect(() => {
     openQuestion(workspace, path).then(setOpened, ({ message }: Error) =>
-      setOpened({ ok: false, error: message.replace(/^./, (letter) => letter.toUpperCase()) }),
+      setOpened({ ok: false, error: message }),
     )
   }, [workspace, path])
   // When the learner leaves, the lab opens the next run before this page is replaced.
@@ -37,28 +38,14 @@ export function ReviewPage({ path }: { readonly path: string }) {
   return (
     <div className="lab">
       <Bar />
-      {opened?.ok === false ? <Refusal error={opened.error} /> : <Waiting />}
+      {opened?.ok === false ? (
+        <CannotOpen noun="question" error={opened.error}>
+          <a href={`${PRACTICE_LINK}/questions`}>All questions</a>
+        </CannotOpen>
+      ) : (
+        <Simulating noun="question" />
+      )}
     </div>
-  )
-}
-
-function Waiting() {
-  return (
-    <main className="lab-waiting" aria-busy>
-      <h1 className="vh">Question</h1>
-      <p>Simulating a question…</p>
-      <progress aria-label="Simulating" />
-    </main>
-  )
-}
-
-function Refusal({ error }: { readonly error: string }) {
-  return (
-    <main className="lab-waiting">
-      <h1 className="strong">This question cannot be opened</h1>
-      <p role="alert">{error}</p>
-      <a href={`${PRACTICE_LINK}/questions`}>All questions</a>
-    </main>
   )
 }
 

@@ -2,12 +2,12 @@
 
 import * as v from 'valibot'
 import type { Board } from '../../../design/canvas.ts'
+import { MAX_SEED_LENGTH } from '../../../document/seed.ts'
 import { GUIDED_CHALLENGES } from './address.ts'
 
 export const INTERVIEW_VERSION = 1
 export const PHASES = ['ask', 'estimate', 'design', 'followUps', 'wrapUp'] as const
 export const MAX_TEXT_LENGTH = 2_000
-export const MAX_SEED_LENGTH = 100
 export const FOLLOW_UP_COUNT = 3
 
 const Text = v.pipe(v.string(), v.maxLength(MAX_TEXT_LENGTH))
