@@ -423,3 +423,6 @@ export function scalerPlan(ctx: { readonly plan: Plan }): ScalerPlan {
 export function usersPlan(ctx: { readonly plan: Plan }): UsersPlan {
   return ctx.plan as unknown as UsersPlan
 }
+
+/** This panic threshold is so low that unhealthy servers get traffic only when no server is healthy. */
+export const LAST_RESORT_PANIC = 0.005

@@ -31,21 +31,21 @@ test.each([
   ['users -> api -> mysql sharded by tenant_id (8 shards)', 'users -> api -> mysql (8 shards)'],
   ['users -> api -> kafka x3 -> worker', 'users -> api -> kafka -> worker'],
   ['users -> mongodb (replica set)', 'users -> mongodb (raft)'],
-  ['users -> aurora (2 replicas)', 'users -> aurora (sync)'],
+  ['users -> aurora (2 replicas)', 'users -> aurora (sync, 2 replicas)'],
   ['users -> postgres (sync)', 'users -> postgres (semi-sync)'],
 ])('%j runs as %j', async (text, meant) => {
   const [corrected, plain] = [await run(text), await run(meant)]
   expect(corrected.fingerprint).toBe(plain.fingerprint)
 })
 
-test.each(['sqs -> worker', 'lb (health check every 1s) -> api x4'])(
-  'the correction of %s keeps the fingerprint of a healthy run',
-  async (text) => {
-    const corrected = await run(`users -> ${text}`, '1s')
-    expect(corrected.said).toContain('warning: ')
-    expect(corrected.fingerprint).toBe((await runStored(`users -> ${text}`, '1s')).fingerprint)
-  },
-)
+test.each([
+  ['sqs -> worker', 'note: SQS'],
+  ['lb (health check every 1s) -> api x4', 'warning: '],
+])('the correction of %s is announced, and keeps the fingerprint of a healthy run', async (text, notice) => {
+  const corrected = await run(`users -> ${text}`, '1s')
+  expect(corrected.said).toContain(notice)
+  expect(corrected.fingerprint).toBe((await runStored(`users -> ${text}`, '1s')).fingerprint)
+})
 
 test.each([
   ...['--o', '--x', 'o--o', 'e1@-->'].map((arrow) => [

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { sim } from '../../sims/load/sim.ts'
 import type { Options } from '../../src/design/design.ts'
-import { findProduct } from '../../src/design/products.ts'
+import { findProduct } from '../../src/design/products/catalog.ts'
 import { checkDesign } from '../../src/design/schema.ts'
 import { findPlace, stockDocument } from '../../src/document/document.ts'
 import { readRun, writeFile } from '../../src/document/links/link.ts'

@@ -13,7 +13,7 @@ import { FORMATS } from '../../src/lab/explain/export/format.ts'
 import { boardOf } from '../design/text/boards.ts'
 import { designTextPage } from './designPage.ts'
 import { scenariosPage, systemsPage, withCode } from './pages.ts'
-import { importingPage } from './productsPage.ts'
+import { productsPage } from './productsPage.ts'
 
 const PAGES = [
   'README.md',
@@ -40,8 +40,8 @@ test('docs/design-text.md lists every option, and its example runs', async () =>
   expect(describeDesign(boardOf(example!).design).problem).toBeNull()
 })
 
-test('docs/importing.md lists every product', async () => {
-  await expect(importingPage()).toMatchFileSnapshot('../../docs/importing.md')
+test('docs/products.md lists every product', async () => {
+  await expect(productsPage()).toMatchFileSnapshot('../../docs/products.md')
 })
 
 test('docs/extending.md quotes the current code', async () => {

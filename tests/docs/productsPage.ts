@@ -1,7 +1,10 @@
-// Generates the product table of docs/importing.md, with the vendor documentation behind each row.
+// Generates the product tables of docs/products.md, with the vendor documentation behind each row.
 
+import type { Options } from '../../src/design/design.ts'
+import type { Kind } from '../../src/design/kinds.ts'
 import { optionsOfKind } from '../../src/design/options/catalog.ts'
-import { PRODUCTS, type Product } from '../../src/design/products.ts'
+import { findProduct, PRODUCT_FAMILIES } from '../../src/design/products/catalog.ts'
+import type { ProductFamily } from '../../src/design/products/family.ts'
 import { printValue } from '../../src/design/text/values.ts'
 import { optionName } from '../../src/design/text/vocabulary.ts'
 import { section, withGenerated } from './pages.ts'
@@ -10,12 +13,13 @@ const AURORA =
   'https://github.com/awsdocs/amazon-aurora-user-guide/blob/0dfaa41a89d9/doc_source/Concepts.AuroraHighAvailability.md'
 const DYNAMODB = 'https://github.com/awsdocs/amazon-dynamodb-developer-guide/blob'
 const KEY_LIMITS = `${DYNAMODB}/028b8fec2578/doc_source/bp-partition-key-design.md`
+const RDS_FAILOVER = 'https://docs.amazonaws.cn/en_us/AmazonRDS/latest/UserGuide/Concepts.MultiAZ.Failover.md'
 const NGINX =
   'https://github.com/nginx/nginx.org/blob/01697c8886bd/xml/en/docs/http/ngx_http_upstream_module.xml'
 const REDIS_BENCHMARK =
   'https://github.com/redis/docs/blob/18ed6ceb2598/content/operate/oss_and_stack/management/optimization/benchmarks/index.md'
 
-/** By product and option, the page that gives its value. */
+/** By product and option, the page that gives its value. A family's options are under its first product. */
 const SOURCES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   aurora: { sharedStorage: AURORA, failoverUs: AURORA },
   postgres: {
@@ -25,7 +29,7 @@ const SOURCES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   mysql: {
     semiSyncTimeoutUs: 'https://dev.mysql.com/doc/refman/8.0/en/replication-semisync-interface.html',
-    failoverUs: 'https://docs.amazonaws.cn/en_us/AmazonRDS/latest/UserGuide/Concepts.MultiAZ.Failover.md',
+    failoverUs: RDS_FAILOVER,
   },
   mongodb: {
     replication: 'https://raw.githubusercontent.com/mongodb/docs/v5.0/source/includes/5.0-default-wc.rst',
@@ -39,6 +43,12 @@ const SOURCES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   cassandra: {
     replication:
       'https://github.com/apache/cassandra/blob/0aad2e9e864d/doc/modules/cassandra/pages/architecture/dynamo.adoc',
+  },
+  rds: { failoverUs: RDS_FAILOVER },
+  cockroachdb: { replication: 'https://cockroachlabs.com/docs/stable/architecture/replication-layer' },
+  elasticsearch: {
+    replication: 'https://elastic.co/guide/en/elasticsearch/reference/7.6/docs-replication.html',
+    replicas: 'https://www.elastic.co/search-labs/blog/elasticsearch-index-number-of_replicas',
   },
   s3: {
     serviceUs:
@@ -82,18 +92,34 @@ const SOURCES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
 }
 
-export function importingPage(): string {
-  const header = ['| Product | Options, linked to their sources | Assumptions |', '|---|---|---|']
-  return withGenerated('docs/importing.md', [section('Products', [...header, ...PRODUCTS.map(rowOf)])])
+export function productsPage(): string {
+  return withGenerated('docs/products.md', PRODUCT_FAMILIES.map(describeFamily))
 }
 
-function rowOf({ id, kind, options, note }: Product): string {
-  const settings = [...new Set([...optionsOfKind(kind), ...optionsOfKind('store')])]
+function describeFamily(family: ProductFamily): string {
+  const shared = listSettings(family.kind, family.options, family.products[0]!.id)
+  const rows = family.products.map(({ id, options = {}, note = '' }) => {
+    const { title, names } = findProduct(id)!
+    const others = names.filter((name) => name !== id.replaceAll('-', ''))
+    const differences = [listSettings(family.kind, options, id), note].filter(Boolean).join('. ')
+    return `| ${title} | \`${id}\` | ${others.join(', ')} | ${differences} |`
+  })
+  return section(family.title, [
+    shared ? `${shared}. ${family.note}` : family.note,
+    '',
+    '| Product | Type | Other names | Differences |',
+    '|---|---|---|---|',
+    ...rows,
+  ])
+}
+
+function listSettings(kind: Kind, options: Options, id: string): string {
+  return [...new Set([...optionsOfKind(kind), ...optionsOfKind('store')])]
     .filter(({ key }) => key in options)
     .map((spec) => {
       const text = `\`${optionName(spec)}=${printValue(spec, options[spec.key]!)}\``
       const source = SOURCES[id]?.[spec.key]
       return source === undefined ? text : `[${text}](${source})`
     })
-  return `| \`${id}\` | ${settings.join(', ')} | ${note} |`
+    .join(', ')
 }

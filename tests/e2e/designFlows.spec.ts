@@ -1,7 +1,7 @@
 // Request flows on the Design page: built by mouse, keyboard and touch, broken in the sandbox, and shared.
 
 import type { Page } from '@playwright/test'
-import { findProduct } from '../../src/design/products.ts'
+import { findProduct } from '../../src/design/products/catalog.ts'
 import { stockLink } from '../../src/document/links/stockLink.ts'
 import { findings } from './axe.ts'
 import { button, centerOf, component, drag, field, handleOf, pointOnWire } from './canvas.ts'

@@ -11,7 +11,7 @@ import {
 import { labelIn } from '../../../src/design/naming.ts'
 import { ALL_OPTIONS } from '../../../src/design/options/catalog.ts'
 import type { Requirement } from '../../../src/design/options/spec.ts'
-import { findProduct } from '../../../src/design/products.ts'
+import { findProduct } from '../../../src/design/products/catalog.ts'
 import { callOptionsInEffect, optionsInEffect } from './defaults.ts'
 import type { Rule } from './rule.ts'
 

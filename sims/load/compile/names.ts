@@ -5,6 +5,7 @@ import {
   type Design,
   databaseOf,
   isCacheKind,
+  isManaged,
   isQueueKind,
   isUnnamedZone,
   type Notice,
@@ -26,7 +27,7 @@ const advise = ({ name }: Component, fact: string, option: string) => `${fact}. 
 const modeOf = ({ options }: Component) => options.replication ?? 'none'
 
 const checkServers: Check = (component) => {
-  if (component.count > 1 || hasBrokers(component)) return false
+  if (component.count > 1 || hasBrokers(component) || isManaged(component)) return false
   if (isQueueKind(component.kind)) return 'a queue or log is one durable node without replication'
   return component.kind === 'store'
     ? advise(component, 'it is one server', `(primary + 2 replicas)” or “${component.name} (4 shards)`)
@@ -35,6 +36,7 @@ const checkServers: Check = (component) => {
 
 const checkCopies: Check = (component, wires) => {
   const { kind } = component
+  if (isManaged(component)) return false
   if (kind === 'store')
     return modeOf(component) === 'none' && advise(component, 'it has no replicas', '(primary + 2 replicas)')
   if (isCacheKind(kind))

@@ -16,7 +16,7 @@ import {
 } from '../../../src/design/index.ts'
 import { IMPLIED_WORKLOAD } from '../../../src/design/options/servers.ts'
 import { CALL_TEMPLATE } from '../../../src/design/planTemplates.ts'
-import { findProduct, productOptions } from '../../../src/design/products.ts'
+import { findProduct, productOptions } from '../../../src/design/products/catalog.ts'
 import { joinWithAnd } from '../../../src/kit/index.ts'
 import { canResend, optionsInEffect, type Wired } from './defaults.ts'
 import type { Estimates } from './demand.ts'

@@ -15,7 +15,7 @@ import {
   withZoneDistances,
 } from '../../../src/design/index.ts'
 import { FLOW_DEFAULTS } from '../../../src/design/options/flows.ts'
-import { findProduct } from '../../../src/design/products.ts'
+import { findProduct } from '../../../src/design/products/catalog.ts'
 import { isSameJson, joinWithAnd } from '../../../src/kit/index.ts'
 import { distanceUs, optionsInEffect, type Wired } from '../compile/defaults.ts'
 import { hasFlows } from '../compile/flowCalls.ts'

@@ -9,7 +9,7 @@ import { actionOf, HOP_OPTIONS } from '../operations.ts'
 import { connectionOptions, optionsOfKind } from '../options/catalog.ts'
 import { formatOption } from '../options/match.ts'
 import type { OptionSpec } from '../options/spec.ts'
-import { findProduct } from '../products.ts'
+import { findProduct } from '../products/catalog.ts'
 import { printValue } from '../text/values.ts'
 import { optionName } from '../text/vocabulary.ts'
 

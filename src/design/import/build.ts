@@ -1,7 +1,6 @@
 // Builds the components and connections of an interpreted diagram.
 
 import { note } from '../../kit/topology/grammar.ts'
-import { modeOf } from '../database.ts'
 import {
   type Component,
   type Connection,
@@ -11,11 +10,11 @@ import {
   normalize,
   type Options,
 } from '../design.ts'
-import { type DesignEditResult, setCount, setOption, toIdentifier } from '../edit.ts'
-import { readBrokerOptions } from '../options/brokers.ts'
-import { componentOptions, connectionOptions, impliedMode, optionsOfKind } from '../options/catalog.ts'
+import { toIdentifier } from '../edit.ts'
+import { componentOptions, connectionOptions, optionsOfKind } from '../options/catalog.ts'
 import { formatOption } from '../options/match.ts'
-import { productOptions } from '../products.ts'
+import { findProduct } from '../products/catalog.ts'
+import { resolveComponent } from '../products/resolve.ts'
 import { readExportedCount, readSettings } from './exported.ts'
 import {
   type Graph,
@@ -33,7 +32,7 @@ import { readComponentOptions, readConnectionOptions, readCount } from './labelO
 import { chooseProduct, kindOfRole } from './roleProducts.ts'
 import { mention, nameOf } from './wording.ts'
 
-/** As a default service, a shared telemetry collector or a browser would be the design's bottleneck. */
+/** As a default service, a browser would be the design's bottleneck. */
 const LIGHTWEIGHT = { workers: 64, serviceUs: 1_000 }
 
 export interface Built {
@@ -84,89 +83,38 @@ function buildComponent(part: Part, name: string, graph: Graph): Built {
   const { label, role } = part
   const kind = kindOfRole(role)
   const exported = part.exported?.role === role ? part.exported : undefined
-  let product = exported ? exported.product : chooseProduct(`${label} ${part.icon ?? ''}`, role)
-  if (product?.options.replication === 'quorum' && linksFrom(graph, part).length > 0) {
-    graph.notices.push(
-      note(
-        `${mention(part)} runs as a generic database, because change data capture from ${product.title} is not simulated.`,
-      ),
-    )
-    product = undefined
-  }
-  const options = product ? productOptions(product) : {}
-  const plain = {
+  const productRole = isTelemetry(part) && role === 'service' ? 'telemetry' : role
+  const isClient = part.meaning === 'users' && linksTo(graph, part).some(({ from }) => isUsers(from))
+  const { component, remarks } = resolveComponent({
     name,
     ...(label !== name && { label }),
     kind,
-    ...(product && { product: product.id }),
-    count: 1,
+    product: exported ? exported.product : chooseProduct(`${label}, ${part.icon ?? ''}`, productRole),
+    count: part.count ?? (exported ? readExportedCount(exported.settings) : readCount(label, kind)),
     placement: [],
-    options,
-  }
-  const isClient = part.meaning === 'users' && linksTo(graph, part).some(({ from }) => isUsers(from))
-  const stated = {
-    ...((isTelemetry(part) || isClient) && role === 'service' && LIGHTWEIGHT),
-    ...part.options,
-    ...(!exported && product?.id === 'kafka' && readBrokerOptions(label)),
-    ...(exported ? readSettings(exported.settings, optionsOfKind(kind)) : readComponentOptions(label, kind)),
-  }
-  const report = (error: string) =>
-    graph.notices.push(note(`A setting of ${mention(part)} was not applied: ${error}.`))
-  return configure(
-    plain,
-    withReplication(options, stated),
-    part.count ?? (exported ? readExportedCount(exported.settings) : readCount(label, kind)),
-    report,
-  )
+    options: {
+      ...(isClient && role === 'service' && LIGHTWEIGHT),
+      ...part.options,
+      ...(exported
+        ? readSettings(exported.settings, optionsOfKind(kind))
+        : readComponentOptions(label, kind)),
+    },
+    text: exported ? '' : label,
+    hasChangeCapture: linksFrom(graph, part).length > 0,
+  })
+  graph.notices.push(...remarks.map((remark) => note(remark)))
+  return { component, details: listDetails(component) }
 }
 
-/** Puts the replication mode first, because it decides which other options apply. */
-function withReplication(inherited: Options, stated: Options): Options {
-  const mode = modeOf({ ...inherited, ...stated })
-  if (mode === 'raft' || mode === 'quorum') {
-    const { replicas, ...rest } = stated
-    return {
-      replication: mode,
-      ...rest,
-      ...(replicas !== undefined && { nodes: Math.max(3, Number(replicas) + 1) }),
-    }
-  }
-  const replication = mode === 'none' ? impliedMode(stated) : stated.replication
-  return replication ? { replication, ...stated } : stated
-}
-
-function configure(
-  plain: Component,
-  stated: Options,
-  count: number | undefined,
-  report: (error: string) => void,
-): Built {
-  let design = normalize({ ...EMPTY_DESIGN, components: [plain] })
-  const apply = (edited: DesignEditResult) => {
-    if (edited.ok) design = edited.value
-    else report(edited.error)
-  }
-  const isManaged = plain.options.managed === true
-  const isSized = count !== undefined || 'replication' in stated || 'shards' in stated
-  if (isManaged && isSized) report('one node stands for all servers of a managed service')
-  for (const [key, value] of Object.entries(stated))
-    if (!(isManaged && ['replication', 'replicas', 'readFrom', 'shards'].includes(key)))
-      apply(setOption(design, plain.name, key, value))
-  if (count !== undefined && !isManaged) apply(setCount(design, plain.name, count))
-  const component = design.components[0]!
-  // The hit rate is shown with the component's load, where it can be corrected.
-  const specs = componentOptions(component).filter(
-    ({ key }) =>
-      key !== 'hitRate' && key in component.options && component.options[key] !== plain.options[key],
-  )
-  const details = specs.map((spec) => formatOption(spec, component.options[spec.key]!))
-  return {
-    component,
-    details:
-      component.count > 1 && component.kind !== 'store'
-        ? [`${component.count} servers`, ...details]
-        : details,
-  }
+/** The hit rate is left out, because it is shown with the component's load, where it can be corrected. */
+function listDetails(component: Component): string[] {
+  const { kind, count, options, product } = component
+  const inherited = findProduct(product)?.options ?? {}
+  const own = componentOptions(component)
+    .filter(({ key }) => key !== 'hitRate' && key in options && options[key] !== inherited[key])
+    .map((spec) => formatOption(spec, options[spec.key]!))
+  if (count === 1 || (kind === 'store' && ('shards' in options || 'replication' in options))) return own
+  return [`${count} ${kind === 'store' ? 'shards' : 'servers'}`, ...own]
 }
 
 function buildConnection(

@@ -2,7 +2,7 @@
 
 import { formatThousands, quoted, type Result } from '../../kit/util/result.ts'
 import type { Bounds, Note } from '../canvas.ts'
-import type { Product } from '../products.ts'
+import type { Product } from '../products/family.ts'
 import type { ShapeRole } from './imported.ts'
 
 /** A 'junction' is a point at which lines meet, and 'external' is a box that is marked as someone else's system. */

@@ -5,7 +5,7 @@ import { KINDS } from '../kinds.ts'
 import { formatOption, matchOptions } from '../options/match.ts'
 import { tokenize } from '../options/quantity.ts'
 import { checkValue, type OptionSpec } from '../options/spec.ts'
-import { findProduct } from '../products.ts'
+import { findProduct } from '../products/catalog.ts'
 import type { DiagramNode } from './diagram.ts'
 import { roleOfComponent } from './roleProducts.ts'
 

@@ -1,6 +1,7 @@
 // The words that say what a shape is. Matching is exact, apart from case, spacing and plurals.
 
 import { KIND_WORDS } from '../kindWords.ts'
+import { PRODUCTS } from '../products/catalog.ts'
 import type { ShapeRole } from './imported.ts'
 
 /**
@@ -17,7 +18,7 @@ export interface Term {
   readonly isHead?: boolean
 }
 
-/** These add to the words of `KIND_WORDS`, and override them. Phrases are written without spaces. */
+/** These add to the words of `KIND_WORDS` and the product table, and override them. Phrases are written without spaces. */
 const WORDS: Partial<Record<Meaning, string>> = {
   users: `actor person shopper buyer seller rider driver player viewer admin administrator operator guest student teacher
     patient merchant employee staff passenger creator sensor laptop desktop cli mobileapp mobileapplication clientapp
@@ -30,10 +31,9 @@ const WORDS: Partial<Record<Meaning, string>> = {
   gateway: 'gateway apigateway apigw gw apim apimanagement gatewayservice bff router waf firewall 网关',
   balancer: 'ingresscontroller globalaccelerator mongos балансировщик 负载均衡',
   dns: 'dns route53',
-  service: `engine manager controller orchestrator agent adapter module fastapi springboot nestjs cloudrun ledger dataflow
-    vllm ollama gunicorn uvicorn laravel servicio serviço сервис 服务 서비스`,
+  service: `engine manager controller orchestrator agent adapter module ledger servicio serviço сервис 服务 서비스`,
   worker: `worker workerservice consumer consumerservice subscriber listener processor indexer relay job cron cronjob
-    scheduler timer airflow kafkaconnect kafkastream celery sidekiq flink spark etl`,
+    scheduler timer airflow kafkaconnect kafkastream celery sidekiq flink spark debezium etl`,
   cache: 'caching кэш 缓存 キャッシュ',
   store: `replica standby slave secondary follower readmodel datalake filesystem outbox datenbank basededatos
     bancodedados volume 存储 бд 数据库 データベース 데이터베이스`,
@@ -50,23 +50,9 @@ const WORDS: Partial<Record<Meaning, string>> = {
   note: 'legend',
 }
 
-const PRODUCT_NAMES: Partial<Record<Meaning, string>> = {
-  gateway: 'kong zuul apigee ocelot apisix appsync',
-  store: 'chroma chromadb faiss duckdb synapse',
-  'object-store': 's3 oss gcs minio r2 simplestorageservice',
-  queue: 'simplequeueservice',
-  log: 'simplenotificationservice',
-  worker: 'debezium',
-  provider: `stripe paypal adyen razorpay braintree plaid twilio sendgrid mailgun ses apns fcm openai anthropic claude
-    gemini groq bedrock auth0 okta cognito clerk slack googlemaps cloudinary resend postmark brevo revenuecat supabaseauth
-    firebaseauth mapbox algolia openrouter huggingface elevenlabs deepseek mercadopago mistral cohere perplexity vertexai gpt
-    chatgpt deepgram tavily serpapi telegram whatsapp discord wechat alipay facebook instagram twitter youtube spotify
-    reddit linkedin gmail googleoauth googledrive googlesheets googlecalendar github gitlab entra azuread
-    shopify salesforce hubspot zendesk jira notion airtable mailchimp onesignal vonage pusher klarna paystack vnpay
-    binance coinbase fedex dhl recaptcha rekognition textract`,
-  telemetry: `prometheus grafana loki tempo jaeger zipkin datadog sentry splunk newrelic cloudwatch cloudtrail xray
-    opentelemetry otel elk kibana logstash fluentd fluentbit filebeat promtail alertmanager pagerduty
-    applicationinsights appinsights azuremonitor loganalytics posthog mixpanel langfuse langsmith dynatrace`,
+/** Names that a diagram uses for tools around the system. Consul and Prometheus can also be its databases. */
+const TOOL_NAMES: Partial<Record<Meaning, string>> = {
+  telemetry: 'prometheus',
   tooling: `terraform jenkins githubactions gitlabci argocd helm ansible cloudformation codepipeline codebuild
     codedeploy ecr dockerhub eureka consul nacos iam kms acm certificatemanager keymanagementservice secretsmanager secretmanager
     keyvault certbot letsencrypt pgadmin phpmyadmin adminer mongoexpress redisinsight kafkaui kafdrop portainer flower flyway`,
@@ -77,12 +63,13 @@ function define(meaning: string, words: readonly string[], isProduct: boolean) {
 }
 
 const TERMS = new Map([
-  ...KIND_WORDS.flatMap(({ kind, words, products }) => [
-    ...define(kind, words, false),
-    ...define(kind, products, kind !== 'service'),
-  ]),
+  ...KIND_WORDS.flatMap(({ kind, words }) => define(kind, words, false)),
+  // What a service runs on says little about it: a "Lambda authorizer" is named by its last word.
+  ...PRODUCTS.flatMap(({ names, kind, family: { role } }) =>
+    define(role ?? kind, names, role !== undefined || kind !== 'service'),
+  ),
   ...Object.entries(WORDS).flatMap(([meaning, words]) => define(meaning, words.split(/\s+/), false)),
-  ...Object.entries(PRODUCT_NAMES).flatMap(([meaning, words]) => define(meaning, words.split(/\s+/), true)),
+  ...Object.entries(TOOL_NAMES).flatMap(([meaning, words]) => define(meaning, words.split(/\s+/), true)),
 ])
 // Alone, these are too ambiguous: "Audit log", "Elastic Beanstalk".
 for (const word of ['log', 'elastic', 'jobs', 'repository']) TERMS.delete(word)

@@ -15,7 +15,9 @@ import { isQueueKind, KINDS, type Kind, nounOf } from '../kinds.ts'
 import { kindOfName } from '../kindWords.ts'
 import { MAX_BROKERS } from '../options/brokers.ts'
 import { keepOptions, optionsOfKind } from '../options/catalog.ts'
-import { findProduct, guessProduct, PRODUCTS } from '../products.ts'
+import { findProduct, PRODUCTS } from '../products/catalog.ts'
+import { listNamedProducts } from '../products/names.ts'
+import { resolveComponent } from '../products/resolve.ts'
 import { hasBrokers } from '../stream.ts'
 import { type Fix, fail, failUnknown, insertAt, quote, remove, replaceWith } from './problem.ts'
 import { listOptions, type OptionNodes, readOptions, takeOption } from './readOptions.ts'
@@ -75,7 +77,8 @@ function failType(word: TextNode): never {
   const names = [...KIND_NAMES, ...PRODUCTS.map(({ id }) => id)]
   const text = readName(word)
   const kind = kindOfName(text)
-  const meant = guessProduct(text)?.id ?? findSimilar(text, names) ?? (kind ? kindName(kind) : undefined)
+  const meant =
+    listNamedProducts(text)[0]?.id ?? findSimilar(text, names) ?? (kind ? kindName(kind) : undefined)
   failUnknown(word, 'kind or product', names, meant)
 }
 
@@ -87,7 +90,7 @@ export function readComponent(node: TextNode): Component {
       fail(second, `${name} has a second ${noun}, ${quote(second.text)}. Keep only one`, remove(second))
   }
   const type = readType(node)
-  const { count, options } = readCount(node, type.kind, readComponentOptions(node, type))
+  const { count, options } = readCount(node, type, readComponentOptions(node, type))
   const label = childOf(node, 'String')
   if (label?.text === '""')
     fail(label, `The label of ${name} is empty. Write one, or remove the quotes`, remove(label))
@@ -143,7 +146,12 @@ function checkReplication(node: TextNode, nodes: OptionNodes, options: Options):
     )
 }
 
-function readCount(node: TextNode, kind: Kind, options: Options): Pick<Component, 'count' | 'options'> {
+function readCount(
+  node: TextNode,
+  type: ComponentType,
+  options: Options,
+): Pick<Component, 'count' | 'options'> {
+  const { kind } = type
   const clause = childOf(node, 'Count')
   const count = clause ? readInteger(childOf(clause, 'Quantity')!, 'count', 1, MAX_SERVERS) : 1
   const actual = serverCountOf({ kind, count, options })
@@ -156,6 +164,8 @@ function readCount(node: TextNode, kind: Kind, options: Options): Pick<Component
       remove(clause),
     )
   const isShards = childOf(clause, 'Keyword') !== undefined
+  const group = isShards ? null : readGroupSize(node, type, count, options)
+  if (group) return group
   const isSetByOptions = kind === 'store' && ('shards' in options || groupSizeOf(options) !== null)
   if (isSetByOptions || (kind === 'store' && count > 1 && !isShards))
     failDatabaseCount(node, clause, count, options)
@@ -173,6 +183,30 @@ function readCount(node: TextNode, kind: Kind, options: Options): Pick<Component
       replaceWith(clause, `* ${count}`),
     )
   return { count, options }
+}
+
+/** The count of a product that is always replicated is the size of its group, unless that takes a guess. */
+function readGroupSize(
+  node: TextNode,
+  { kind, product: id }: ComponentType,
+  count: number,
+  options: Options,
+): Pick<Component, 'count' | 'options'> | null {
+  const product = findProduct(id)
+  const isSized = ['replication', 'replicas', 'nodes', 'shards'].some((name) => listOptions(node).has(name))
+  if (kind !== 'store' || !product?.family.options.replication || isSized) return null
+  const { component, remarks } = resolveComponent({
+    name: product.id,
+    kind,
+    product,
+    count,
+    placement: [],
+    options,
+  })
+  const { nodes, replicas } = component.options
+  return remarks.length > 0
+    ? null
+    : { count, options: { ...options, ...(nodes && { nodes }), ...(replicas && { replicas }) } }
 }
 
 function readBrokerCount(

@@ -3,7 +3,7 @@
 import type { Options } from '../design.ts'
 import { KINDS, type Kind } from '../kinds.ts'
 import type { Choice, OptionSpec } from '../options/spec.ts'
-import { findProduct, productOptions } from '../products.ts'
+import { findProduct, productOptions } from '../products/catalog.ts'
 
 export const IDENTIFIER = /^[\p{L}_][\p{L}\p{N}_]*(?:-[\p{L}\p{N}_]+)*$/u
 

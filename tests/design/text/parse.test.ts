@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { KINDS } from '../../../src/design/kinds.ts'
 import { connectionOptions, optionsOfKind } from '../../../src/design/options/catalog.ts'
-import { PRODUCTS } from '../../../src/design/products.ts'
+import { PRODUCTS } from '../../../src/design/products/catalog.ts'
 import { isDesignText } from '../../../src/design/text/detect.ts'
 import { analyze, parseBoard } from '../../../src/design/text/parse.ts'
 import { choiceName, IDENTIFIER, optionName } from '../../../src/design/text/vocabulary.ts'

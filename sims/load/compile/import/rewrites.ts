@@ -1,12 +1,17 @@
 // Rewrites the spellings that the frozen reader misreads or refuses into ones that it understands.
 
+import type { Connection } from '../../../../src/design/design.ts'
 import { detectFormat } from '../../../../src/design/import/detect.ts'
 import { kindOfName } from '../../../../src/design/kindWords.ts'
 import { parseDesign } from '../../../../src/design/legacy/grammar2/parse.ts'
 import { MAX_LINE_LENGTH } from '../../../../src/kit/topology/topology.ts'
 
-/** The frozen reader cannot express "no retry budget", so this unlikely budget marks the calls that asked for it. */
-export const NO_BUDGET_MARKER = 0.987654
+const NO_BUDGET = String.raw`\b(?:(?:no|without(?: a)?|unlimited) (?:retry )?budget|retry budget:? (?:off|none))\b`
+/** The phrase with what sets it off: its own brackets, or one comma or conjunction. */
+const NO_BUDGET_OPTION = new RegExp(
+  String.raw` ?\( *${NO_BUDGET} *\)|\[ *${NO_BUDGET} *\]-|${NO_BUDGET} *, *(?=[^()[\]\n]*[)\]])|(?:, *| (?:and |with )?)${NO_BUDGET}`,
+  'gi',
+)
 
 interface Rewrite {
   readonly apply: (text: string) => string
@@ -33,34 +38,52 @@ const REWRITES: readonly Rewrite[] = [
       ),
     change: '“Sharded by” is read as sharding by the request’s key.',
   },
-  {
-    apply: (text) =>
-      text.replace(
-        /\b(?:(?:no|without(?: a)?|unlimited) (?:retry )?budget|retry budget:? (?:off|none))\b/gi,
-        `retry budget ${(NO_BUDGET_MARKER * 100).toFixed(4)}%`,
-      ),
-    change: 'The retry budget is turned off where the text says so.',
-  },
 ]
 
-/** Applies the rewrites that change how the text is read. Text that is still unreadable is returned as it is. */
-export function rewriteText(original: string): {
+export interface Rewritten {
   readonly text: string
   readonly changes: readonly string[]
-} {
-  const unchanged = { text: original, changes: [] }
+  /** The calls that the text gives no retry budget. The frozen reader has no words for that, so they are removed. */
+  readonly unbudgeted: readonly Connection[]
+}
+
+/** Applies the rewrites that change how the text is read. Text that is still unreadable is returned as it is. */
+export function rewriteText(original: string): Rewritten {
+  const unchanged = { text: original, changes: [], unbudgeted: [] }
   if (original.length > MAX_LINE_LENGTH) return unchanged
   const applyAll = (rewrites: readonly Rewrite[]) =>
     rewrites.reduce((text, { apply }) => apply(text), original)
-  const text = applyAll(REWRITES)
+  const toReadable = (rewrites: readonly Rewrite[]) => applyAll(rewrites).replace(NO_BUDGET_OPTION, '')
+  const text = toReadable(REWRITES)
   const meaning = text === original ? null : meaningOf(text)
   if (meaning === null) return unchanged
   const needed = REWRITES.reduce((kept, rewrite) => {
     const others = kept.filter((each) => each !== rewrite)
-    const without = applyAll(others)
+    const without = toReadable(others)
     return without === text || meaningOf(without) === meaning ? others : kept
   }, REWRITES)
-  return { text: applyAll(needed), changes: needed.map(({ change }) => change) }
+  const unbudgeted = findUnbudgeted(applyAll(needed))
+  if (unbudgeted === null) return unchanged
+  return { text: toReadable(needed), changes: needed.map(({ change }) => change), unbudgeted }
+}
+
+/**
+ * "No retry budget" applies to the calls that a budget in its place would apply to. Null if a budget cannot stand there,
+ * so that the reader reports the phrase.
+ */
+function findUnbudgeted(text: string): Connection[] | null {
+  const [without, withBudget] = [
+    text.replace(NO_BUDGET_OPTION, ''),
+    text.replace(new RegExp(NO_BUDGET, 'gi'), 'retry budget 0%'),
+  ]
+  if (without === text) return []
+  const [plain, budgeted] = [parseDesign(without), parseDesign(withBudget)]
+  if (!plain.ok || !budgeted.ok) return null
+  const calls = budgeted.value.design.connections
+  const found = plain.value.design.connections.filter(
+    ({ options }, i) => options.retryBudget !== calls[i]?.options.retryBudget,
+  )
+  return found.length > 0 ? found : null
 }
 
 function meaningOf(text: string): string | null {

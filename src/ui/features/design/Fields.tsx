@@ -3,7 +3,7 @@
 import { useId, useState } from 'react'
 import type { OptionValue } from '../../../design/design.ts'
 import type { OptionField } from '../../../design/model.ts'
-import { LAST_RESORT_PANIC } from '../../../design/products.ts'
+import { LAST_RESORT_PANIC } from '../../../design/plan.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { parseField } from './parseField.ts'
 

@@ -11,7 +11,7 @@ import {
 } from '../../../design/edit.ts'
 import { appendHop, rerouteFlows, sortHops } from '../../../design/flowEdits.ts'
 import { type Kind, nounOf } from '../../../design/kinds.ts'
-import { setProduct } from '../../../design/products.ts'
+import { setProduct } from '../../../design/products/edit.ts'
 import type { StageItem } from '../../base/selectable.ts'
 import type { Edit } from './editor.ts'
 

@@ -6,6 +6,8 @@ import { compileDesign } from '../../../../sims/load/compile/compile.ts'
 import { importFreeText } from '../../../../sims/load/compile/import/freeText.ts'
 import { resolveText } from '../../../../sims/load/compile/legacy/resolve.ts'
 import type { Design } from '../../../../src/design/design.ts'
+import { findProduct } from '../../../../src/design/products/catalog.ts'
+import { listNamedProducts } from '../../../../src/design/products/names.ts'
 import { checkDesign } from '../../../../src/design/schema.ts'
 import { need } from '../../../design/designs.ts'
 import { asReleased } from '../../../design/frozen.ts'
@@ -16,9 +18,19 @@ import { nodesOf } from './running.ts'
 const ACCEPTED = RELEASED.designs
   .filter(({ grammar2 }) => !grammar2[0]!.startsWith('refused'))
   .map(({ text }) => text)
-/** What a released text must mention for a correction to be in order. */
+/** What a released text must mention for a correction to be in order, apart from a product. */
 const CORRECTABLE =
-  /\bs3\b|sqs|dynamodb|aurora|rabbit|nginx|ha ?proxy|mongo.*replica|mysql.*semi-sync|postgres.*\bsync|debezium|checks every|healthcheck|99,5%|api:80|\[“|kafka|AZ-1/i
+  /mysql.*semi-sync|postgres.*\bsync|debezium|checks every|healthcheck|99,5%|api:80|\[“|AZ-1/i
+
+/** A single-primary database is the one server that grammar 2 makes of it, and so is a product without options. */
+function hasCorrectableProduct({ components }: Design): boolean {
+  return components.some(({ product: id }) => {
+    const product = findProduct(id)
+    return (
+      product && product.family !== findProduct('postgres')!.family && Object.keys(product.options).length > 0
+    )
+  })
+}
 
 function withoutFailoverTimes(design: Design): Design {
   const components = design.components.map(
@@ -31,14 +43,14 @@ function withoutFailoverTimes(design: Design): Design {
 }
 
 test('every other released design is uncorrected, and imports with the same nodes', () => {
-  const others = ACCEPTED.filter((text) => !CORRECTABLE.test(text))
-  expect(others.length).toBeGreaterThan(0.75 * ACCEPTED.length)
-  for (const text of others.filter((_, i) => IS_NIGHTLY || i % 4 === 0)) {
-    expect(
-      need(compileDesign(withoutFailoverTimes(asReleased(need(importFreeText(text)).design))).nodes),
-      text,
-    ).toEqual(nodesOf(text))
-  }
+  const sampled = ACCEPTED.filter((_, i) => IS_NIGHTLY || i % 4 === 0)
+  const others = sampled
+    .filter((text) => !CORRECTABLE.test(text))
+    .map((text) => ({ text, design: need(importFreeText(text)).design }))
+    .filter(({ design }) => !hasCorrectableProduct(design))
+  expect(others.length).toBeGreaterThan(0.6 * sampled.length)
+  for (const { text, design } of others)
+    expect(need(compileDesign(withoutFailoverTimes(asReleased(design))).nodes), text).toEqual(nodesOf(text))
 }, 120_000)
 
 test.each([
@@ -48,7 +60,8 @@ test.each([
   'api (queue size 10,5ms)',
   'api (1,500/s)',
   'db (sharded by user_id)',
-  'mongodb',
+  'mariadb x3',
+  'django x2 -> sqlite',
   'queue -> s3 uploader',
   'lb (health check every 1s) -> api x2',
   'lb (health check every 1s, panic threshold 50%) -> api x4',
@@ -85,14 +98,18 @@ const PIECES = [
   ...'|->|:80|,5| x3| --o |```|__proto__| in eu| sharded by id|, no retry budget| -> debezium|; slice 1:10'.split(
     '|',
   ),
-  ...['s3', 'dynamodb', 'mongodb', 'aurora', 'kafka', 'rabbitmq'].map((product) => ` ${product} `),
+  ...['s3', 'dynamodb', 'mongodb', 'aurora', 'kafka', 'rabbitmq', 'etcd', 'lambda', 'alb', 'sns'].map(
+    (product) => ` ${product} `,
+  ),
 ]
 
 test('mutated text never throws, and each design that runs can be stored', async () => {
   const numRuns = IS_NIGHTLY ? 10_000 : 500
   const original = fc.oneof(
     fc.constantFrom(...ACCEPTED),
-    fc.constantFrom(...ACCEPTED.filter((text) => CORRECTABLE.test(text))),
+    fc.constantFrom(
+      ...ACCEPTED.filter((text) => CORRECTABLE.test(text) || listNamedProducts(text).length > 0),
+    ),
   )
   const mutations = fc.array(fc.tuple(fc.nat(), fc.nat(2), fc.constantFrom(...PIECES)), {
     minLength: 1,

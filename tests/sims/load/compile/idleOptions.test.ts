@@ -1,7 +1,7 @@
 // An option that depends on another one warns until that one is set.
 
 import { expect, test } from 'vitest'
-import { PRODUCTS } from '../../../../src/design/products.ts'
+import { PRODUCTS } from '../../../../src/design/products/catalog.ts'
 import { warningsOf } from '../model/requestFlows/running.ts'
 
 const idleIn = (text: string) => warningsOf(text).filter((warning) => warning.includes('has no effect'))

@@ -4,7 +4,9 @@ import { describe, expect, test } from 'vitest'
 import { compileDesign } from '../../../../sims/load/compile/compile.ts'
 import { importFreeText } from '../../../../sims/load/compile/import/freeText.ts'
 import { resolveText } from '../../../../sims/load/compile/legacy/resolve.ts'
-import { guessProduct, PRODUCTS, setProduct } from '../../../../src/design/products.ts'
+import { chooseProduct } from '../../../../src/design/import/roleProducts.ts'
+import { PRODUCT_FAMILIES, PRODUCTS } from '../../../../src/design/products/catalog.ts'
+import { setProduct } from '../../../../src/design/products/edit.ts'
 import { checkDesign } from '../../../../src/design/schema.ts'
 import { need } from '../../../design/designs.ts'
 import { designOf, run } from '../model/requestFlows/running.ts'
@@ -78,30 +80,36 @@ test.each([
 
 test.each([
   ['nginx -> api x4', 'nginx'],
-  ['orders:db (Redis)', 'redis [as=database, replication=default]'],
+  ['orders:db (Redis)', 'redis [as=database]'],
 ])('%s in free text gets the options of %s', (text, type) => {
   const { design } = need(importFreeText(`users -> ${text}`))
   expect(design.components[1]!.options).toEqual(designOf(`it: ${type}`).components[1]!.options)
 })
 
-test.each(PRODUCTS)('$id shows its note, and can become any other product', ({ id, note }) => {
+/** Redis is left out, because a database that becomes Redis stays a database. */
+const FIRST_OF_EACH_FAMILY = PRODUCT_FAMILIES.map(
+  ({ products }) => products.find(({ id }) => id !== 'redis')!.id,
+).map((id) => [id, designOf(`it: ${id}; users -> it`)] as const)
+
+test.each(PRODUCTS)('$id shows its note, and can become a product of any family', ({ id, note }) => {
   const design = designOf(`it: ${id}; users -> it`)
   expect(
     compileDesign(design)
       .notices.map(({ text }) => text)
       .join(),
   ).toContain(note)
-  for (const other of PRODUCTS)
-    expect(need(checkDesign(need(setProduct(design, 'it', other.id))))).toEqual(
-      designOf(`it: ${other.id}; users -> it`),
-    )
+  for (const [other, declared] of FIRST_OF_EACH_FAMILY)
+    expect(need(checkDesign(need(setProduct(design, 'it', other)))), other).toEqual(declared)
 })
 
 test.each([
-  ['Aurora PostgreSQL', 'aurora'],
-  ['Orders (DynamoDB)', 'dynamodb'],
-  ['Kafka consumer', undefined],
-  ['Orders', undefined],
-])('the label %s names %s', (label, id) => {
-  expect(guessProduct(label)?.id).toBe(id)
+  ['Aurora PostgreSQL', 'store', 'aurora'],
+  ['Orders (DynamoDB)', 'store', 'dynamodb'],
+  ['Azure Cosmos DB', 'store', 'cosmosdb'],
+  ['postgres2', 'store', 'postgres'],
+  ['DB 2', 'store', undefined],
+  ['Kafka consumer', 'service', undefined],
+  ['Orders', 'service', undefined],
+] as const)('the label %s on a %s names %s', (label, role, id) => {
+  expect(chooseProduct(label, role)?.id).toBe(id)
 })

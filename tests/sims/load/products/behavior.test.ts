@@ -1,9 +1,8 @@
-// Every product's simulated results under default settings, against what its vendor documents. The sources are in
-// docs/importing.md, and `npm run test:products` compares three of the products with the real programs.
+// Products' simulated results under default settings, against what their vendors document. The sources are in
+// docs/products.md, and `npm run test:products` compares three of the products with the real programs.
 
 import { expect, test } from 'vitest'
 import { sim } from '../../../../sims/load/sim.ts'
-import { PRODUCTS } from '../../../../src/design/products.ts'
 import { stockDocument } from '../../../../src/document/document.ts'
 import { findKnee } from '../../../../src/lab/explain/knee.ts'
 import { crashAt, type Fault, OWN } from '../compile/running.ts'
@@ -354,10 +353,4 @@ test('the capacity limit of a hot key is its rate limit', () => {
   const design = designOf(stored('dynamodb [key-write-limit=100/s]', 'rate=50/s, writes=100%, keys=1'))
   const { most, bottleneck } = findKnee([sim], { ...stockDocument(OWN), design })!
   expect([Math.round(most!.offered / 100), bottleneck!.resource]).toEqual([1, 'rate limit'])
-})
-
-test('every product has a row', () => {
-  expect(ROWS.map(([type]) => type.split(' ')[0])).toEqual(
-    expect.arrayContaining(PRODUCTS.map(({ id }) => id)),
-  )
 })

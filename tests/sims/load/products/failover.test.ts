@@ -7,7 +7,7 @@ import { challenge as shortener } from '../../../../sims/load/grade/challenges/u
 import { submitText } from '../../../../sims/load/grade/submit.ts'
 import type { NodeView } from '../../../../sims/load/system.ts'
 import { setOption } from '../../../../src/design/edit.ts'
-import { setProduct } from '../../../../src/design/products.ts'
+import { setProduct } from '../../../../src/design/products/edit.ts'
 import { printDesign } from '../../../../src/design/text/print.ts'
 import { createRandomSource } from '../../../../src/kit/chaos/random.ts'
 import { measureCard } from '../../../../src/ui/figures/board/items.ts'

@@ -3,7 +3,7 @@
 import type { Board } from '../../../../design/canvas.ts'
 import { type Component, type Hop, normalize, type Options } from '../../../../design/design.ts'
 import type { Kind } from '../../../../design/kinds.ts'
-import { findProduct, productOptions } from '../../../../design/products.ts'
+import { findProduct, productOptions } from '../../../../design/products/catalog.ts'
 import { DESIGN_VERSION } from '../../../../design/version.ts'
 
 function component(name: string, kind: Kind, count = 1): Component {

@@ -6,7 +6,7 @@ import { type Component, type Design, findComponent, labelOf } from '../../../..
 import type { KindGuess, ShapeRole } from '../../../../design/import/imported.ts'
 import { GENERIC_PRODUCTS, roleOfComponent, setRole } from '../../../../design/import/roleProducts.ts'
 import { KINDS } from '../../../../design/kinds.ts'
-import { findProduct } from '../../../../design/products.ts'
+import { findProduct } from '../../../../design/products/catalog.ts'
 import { proposeFlowsIn } from '../flows/propose.ts'
 import { focusPanel, Notices } from '../panelParts.tsx'
 import { useEditor } from '../useEditor.ts'

@@ -8,7 +8,7 @@ import { challenge } from '../../../../../sims/load/grade/challenges/notificatio
 import { runDrill } from '../../../../../sims/load/grade/drill.ts'
 import { sim } from '../../../../../sims/load/sim.ts'
 import { type Design, setOption } from '../../../../../src/design/index.ts'
-import { setProduct } from '../../../../../src/design/products.ts'
+import { setProduct } from '../../../../../src/design/products/edit.ts'
 import { measureOutcome } from '../../../../../src/kit/outcome/measure.ts'
 import { requestGrade } from '../../../../../src/lab/tools/pool/requestGrade.ts'
 import { need } from '../../../../design/designs.ts'

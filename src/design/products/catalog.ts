@@ -1,0 +1,47 @@
+// The product table. Choosing a product copies its options into the component, but design text omits them, so a change
+// to a released product's options needs a migration.
+
+import type { Options } from '../design.ts'
+import type { Kind } from '../kinds.ts'
+import { componentOptions, keepOptions } from '../options/catalog.ts'
+import { DATA_FAMILIES } from './databases.ts'
+import type { Product, ProductFamily } from './family.ts'
+import { MESSAGING_FAMILIES } from './messaging.ts'
+import { SERVING_FAMILIES } from './serving.ts'
+
+export const PRODUCT_FAMILIES: readonly ProductFamily[] = [
+  ...DATA_FAMILIES,
+  ...MESSAGING_FAMILIES,
+  ...SERVING_FAMILIES,
+]
+
+/** If a label names two products, as "Aurora PostgreSQL" does, the earlier one wins. */
+export const PRODUCTS: readonly Product[] = PRODUCT_FAMILIES.flatMap((family) =>
+  family.products.map(({ id, title, names = id.replaceAll('-', ''), options, note }) => ({
+    id,
+    title,
+    names: names.match(/\S+/g) ?? [],
+    family,
+    kind: family.kind,
+    options: { ...family.options, ...options },
+    note: note === undefined ? family.note : `${family.note} ${note}`,
+  })),
+)
+
+export function findProduct(id: string | undefined): Product | undefined {
+  return PRODUCTS.find((product) => product.id === id)
+}
+
+/** A cache that can replicate its data, as Redis can, also serves as a database. */
+export function canServeAs(product: Product, kind: Kind): boolean {
+  return product.kind === kind || (kind === 'store' && 'replication' in product.options)
+}
+
+/** The product's options, overridden by `own`. Product options that `own` makes inapplicable are dropped. */
+export function productOptions({ kind, options }: Product, own: Options = {}): Options {
+  const specs = componentOptions({ kind, options: { ...options, ...own } })
+  const applicable = specs.filter(
+    ({ key }) => (key !== 'serviceUs' || !('capacity' in own)) && (key !== 'brokers' || !own.managed),
+  )
+  return { ...keepOptions(options, applicable), ...own }
+}

@@ -1,0 +1,180 @@
+// Turns what an input says about a component into the component. Free text, diagrams and the product picker all end here,
+// so a product and a count mean the same in each.
+
+import { S } from '../../kit/util/time.ts'
+import { groupSizeOf, modeOf, type ReplicationMode } from '../database.ts'
+import { type Component, EMPTY_DESIGN, labelOf, normalize, type Options } from '../design.ts'
+import { type DesignEditResult, setCount, setOption } from '../edit.ts'
+import { readBrokerOptions } from '../options/brokers.ts'
+import { impliedMode, optionsOfKind } from '../options/catalog.ts'
+import { formatOption } from '../options/match.ts'
+import type { OptionSpec } from '../options/spec.ts'
+import { productOptions } from './catalog.ts'
+import type { Product } from './family.ts'
+
+/** A component as an input describes it. Its options are only those that the input states. */
+export interface Description extends Omit<Component, 'product' | 'count'> {
+  readonly product: Product | undefined
+  readonly count: number | undefined
+  /** The words about the component, which can say more than the reader of the input understood. */
+  readonly text?: string
+  /** Its servers are in distant regions, rather than in the zones of one. */
+  readonly isMultiRegion?: boolean
+  readonly hasChangeCapture?: boolean
+}
+
+export interface Resolved {
+  readonly component: Component
+  /** What was guessed or could not be applied, as sentences. */
+  readonly remarks: readonly string[]
+}
+
+/** The options and count to apply on top of the product's. */
+interface Sizing {
+  readonly options: Options
+  readonly count?: number | undefined
+  readonly remarks: readonly string[]
+}
+
+/** These count the copies of the data, without saying how it is replicated. */
+const COPY_OPTIONS = ['replicas', 'nodes', 'n']
+const SHARDED = /(?<!\b(?:not|non|no)[ -])\b(?:sharded|sharding|partitioned (?:by|on))\b/i
+const MIN_MAJORITY_GROUP = 3
+const ASSUMED_SERVICE_US = 10_000
+
+export function resolveComponent(description: Description): Resolved {
+  const { name, label, kind, product, placement } = description
+  const usual = product ? productOptions({ ...product, kind }) : {}
+  const mode = chooseMode(usual, description)
+  if (product && mode === 'quorum' && modeOf(usual) === mode && description.hasChangeCapture)
+    return resolveAsGeneric(description, product)
+  const isManaged = usual.managed === true && mode === 'none' && !description.isMultiRegion
+  const sizing = isManaged ? sizeManaged(usual, description) : sizeServers(usual, mode, description)
+  const inherited = product ? productOptions({ ...product, kind }, toModeOption(mode, usual)) : {}
+  const plain = {
+    name,
+    ...(label !== undefined && { label }),
+    kind,
+    ...(product && { product: product.id }),
+    count: 1,
+    placement: [],
+    options: isManaged ? inherited : omit(inherited, ['managed']),
+  }
+  const { component, remarks } = configure(plain, sizing)
+  // A managed service that spans zones survives the loss of any one, so its node is in none of them.
+  const sites = isManaged && placement.length > 1 ? [] : placement
+  const [placed] = normalize({ ...EMPTY_DESIGN, components: [{ ...component, placement: sites }] }).components
+  return { component: placed!, remarks }
+}
+
+function resolveAsGeneric(description: Description, { title }: Product): Resolved {
+  const { component, remarks } = resolveComponent({ ...description, product: undefined })
+  const remark = `${titleOf(description)} runs as a generic database, because change data capture from ${title} is not simulated.`
+  return { component, remarks: [remark, ...remarks] }
+}
+
+/** The stated replication mode, or else the product's, or else the one that the other options need. */
+function chooseMode(
+  usual: Options,
+  { kind, options, count = 1, isMultiRegion }: Description,
+): ReplicationMode {
+  if (kind !== 'store' || 'replication' in options) return modeOf(options)
+  const mode = modeOf(usual)
+  const tuning = omit(options, COPY_OPTIONS)
+  if (usual.managed && !isMultiRegion) return impliedMode(tuning) ?? 'none'
+  if (mode === 'none') return impliedMode(options) ?? (usual.managed && count > 1 ? 'async' : 'none')
+  // Products that replicate synchronously within a region do so asynchronously between regions.
+  if (mode !== 'quorum' && ('lagUs' in options || (mode === 'sync' && isMultiRegion))) return 'async'
+  const fits = optionsOfKind(kind).every(
+    ({ key, modes }) => !(key in tuning) || !modes || modes.includes(mode),
+  )
+  if (fits || mode === 'quorum') return mode
+  // Raft has neither replica reads nor manual failover here, and semi-sync is the closest mode that has.
+  return impliedMode(tuning) === 'quorum' ? 'quorum' : 'semi-sync'
+}
+
+function toModeOption(replication: ReplicationMode, usual: Options): Options {
+  return replication === modeOf(usual) ? {} : { replication }
+}
+
+/** One node stands for all the servers, so it gets their total capacity if the input gives that of one. */
+function sizeManaged(usual: Options, description: Description): Sizing {
+  const { options: stated, count = 1 } = description
+  const sizes = ['replication', 'shards', ...COPY_OPTIONS]
+  const servers = 'shards' in stated ? Number(stated.shards) : count
+  const options: Record<string, Options[string]> = omit(stated, sizes)
+  if ('workers' in stated) options.workers = Number(stated.workers) * servers
+  if ('capacity' in stated) {
+    options.capacity = Number(stated.capacity) * servers
+    // With the product's ample workers, a low capacity would mean a service time of many seconds.
+    const workers = (options.capacity * Number(usual.serviceUs ?? ASSUMED_SERVICE_US)) / S
+    options.workers ??= Math.min(specOf('workers').max, Math.ceil(workers))
+  }
+  const isSized = count > 1 || sizes.some((key) => key in stated)
+  const remark = `${titleOf(description)} is a managed service, so one node stands for all its servers, shards and replicas.`
+  return { options, remarks: isSized ? [remark] : [] }
+}
+
+function sizeServers(usual: Options, mode: ReplicationMode, description: Description): Sizing {
+  const { kind, count, text = '' } = description
+  if (kind === 'store') return sizeDatabase(usual, mode, description)
+  const options = { ...(usual.brokers ? readBrokerOptions(text) : {}), ...description.options }
+  return { options, count: 'brokers' in options ? undefined : count, remarks: [] }
+}
+
+function sizeDatabase(usual: Options, mode: ReplicationMode, description: Description): Sizing {
+  const { product, count, text = '' } = description
+  const options = { ...toModeOption(mode, usual), ...toGroupOptions(mode, description.options) }
+  if ('shards' in options) return { options, count: mode === 'none' ? undefined : count, remarks: [] }
+  const size = groupSizeOf({ ...usual, ...options })
+  if (size !== null && count !== undefined && count > (product?.family.maxGroupSize ?? specOf('nodes').max)) {
+    const shards = Math.ceil(count / size)
+    const remark = `The ${count} servers of ${titleOf(description)} are read as ${shards} shards of ${size} nodes each.`
+    return { options: { ...options, shards }, remarks: [remark] }
+  }
+  if (!SHARDED.test(text) || (size === null && count !== undefined)) return { options, count, remarks: [] }
+  const spec = specOf('shards')
+  const shards = spec.bare![1]
+  const remark = `${titleOf(description)} is sharded without a count, so ${formatOption(spec, shards)} are assumed.`
+  return { options: { ...options, shards }, count, remarks: [remark] }
+}
+
+/** Raft and quorum groups have nodes instead of replicas, and need three for a majority to survive a crash. */
+function toGroupOptions(mode: ReplicationMode, stated: Options): Options {
+  if ((mode !== 'raft' && mode !== 'quorum') || !('replicas' in stated)) return stated
+  return { nodes: Math.max(MIN_MAJORITY_GROUP, Number(stated.replicas) + 1), ...omit(stated, ['replicas']) }
+}
+
+/** Applies the options as edits, which refuse what does not fit. The catalog lists an option after those that it needs. */
+function configure(plain: Component, { options, count, remarks: guesses }: Sizing): Resolved {
+  const { name, kind } = plain
+  const remarks = [...guesses]
+  let design = normalize({ ...EMPTY_DESIGN, components: [plain] })
+  const apply = (edited: DesignEditResult) => {
+    if (edited.ok) design = edited.value
+    else remarks.push(`A setting of ${titleOf(plain)} was not applied: ${edited.error}.`)
+  }
+  // A capacity takes precedence over a service time, and setting either clears the other.
+  const applicable = 'capacity' in options ? omit(options, ['serviceUs']) : options
+  for (const { key } of optionsOfKind(kind))
+    if (key in applicable) apply(setOption(design, name, key, applicable[key]!))
+  const [configured] = design.components as [Component]
+  if (count === undefined || count === configured.count) return { component: configured, remarks }
+  // The count of an unreplicated database is kept as written, so that a note can say that it means shards.
+  if (kind === 'store' && modeOf(configured.options) === 'none')
+    return { component: { ...configured, count }, remarks }
+  apply(setCount(design, name, count))
+  return { component: design.components[0]!, remarks }
+}
+
+function titleOf(component: Pick<Component, 'name' | 'label'>): string {
+  return `“${labelOf(component).split('\n')[0]}”`
+}
+
+function specOf(key: string): OptionSpec {
+  return optionsOfKind('store').find((spec) => spec.key === key)!
+}
+
+export function omit(options: Options, keys: readonly string[]): Record<string, Options[string]> {
+  return Object.fromEntries(Object.entries(options).filter(([key]) => !keys.includes(key)))
+}
