@@ -1,8 +1,10 @@
-// What must not compile. `tsc` fails if a line marked as an error is accepted. Each mistake follows its correct form.
+// Type tests of the kit, with this system as the example. They are here because `tsc` checks only the sources, and nothing
+// imports them. `tsc` fails if a line marked as an error is accepted. Each mistake follows its correct form.
 
-import { expect, expectTypeOf, test } from 'vitest'
-import type { LeaseSettings } from '../../sims/leases/settings.ts'
+import * as kit from '../../src/kit/index.ts'
+import type { LeaseSettings } from './settings.ts'
 import type {
+  Claim,
   Ctx,
   NodeView,
   PictureView,
@@ -12,12 +14,11 @@ import type {
   Story,
   StoryNote,
   WorldView,
-} from '../../sims/leases/system.ts'
-import { breaks } from '../../src/kit/story/claims.ts'
-import { commonSetting } from '../../src/kit/system/commonSettings.ts'
-import { describeMessages } from '../../src/kit/system/messages.ts'
-import type { NotesOf } from '../../src/kit/system/notes.ts'
-import { defaultsOf, defineSettings, type SettingsFrom, type Swarm } from '../../src/kit/system/settings.ts'
+} from './system.ts'
+
+/** Unlike mutual assignability, this tells `any` from other types, and readonly fields from mutable ones. */
+type IsEqual<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false
+type Assert<Condition extends true> = Condition
 
 export function inHandlers(
   ctx: Ctx<object>,
@@ -75,9 +76,9 @@ export function inStories(story: Story): unknown[] {
     story.follows('noFencing'),
     // @ts-expect-error misspelled rule
     story.follows('noFenceing'),
-    breaks('freed', '') satisfies NonNullable<Scenario['contrast']>['claims'][number],
+    kit.breaks('freed', '') satisfies Claim,
     // @ts-expect-error misspelled guarantee
-    breaks('fred', '') satisfies NonNullable<Scenario['contrast']>['claims'][number],
+    kit.breaks('fred', '') satisfies Claim,
   ]
 }
 
@@ -97,9 +98,9 @@ export function inSettings(ctx: Ctx<object>, world: WorldView, view: PictureView
     { clcok: 'wall' } satisfies Scenario['settings'],
     // @ts-expect-error choice that is not offered
     { clock: 'atomic' } satisfies Scenario['settings'],
-    { clock: ['wall'] } satisfies Swarm<LeaseSettings>,
+    { clock: ['wall'] } satisfies kit.Swarm<LeaseSettings>,
     // @ts-expect-error choice that is not offered
-    { clock: ['wall', 'atomic'] } satisfies Swarm<LeaseSettings>,
+    { clock: ['wall', 'atomic'] } satisfies kit.Swarm<LeaseSettings>,
   ]
 }
 
@@ -115,34 +116,31 @@ const MODE = {
 } as const
 
 // @ts-expect-error a default that is not offered
-defineSettings([{ ...MODE, default: 'semiSync' }])
-
-test('the specs give each setting its type and its default', () => {
-  const specs = defineSettings([
-    { ...MODE, default: 'sync' },
-    { key: 'hints', title: '', help: '', type: 'switch', default: true },
-    commonSetting('clientRetries', { default: 3 }),
-  ])
-  expectTypeOf<SettingsFrom<typeof specs>>().toEqualTypeOf<{
-    readonly mode: 'sync' | 'async'
-    readonly hints: boolean
-    readonly clientRetries: number
-  }>()
-  expectTypeOf<
-    Parameters<NonNullable<Process<object, object>['serviceUs']>>[1]
-  >().toEqualTypeOf<LeaseSettings>()
-  expect(defaultsOf(specs)).toEqual({ mode: 'sync', hints: true, clientRetries: 3 })
-})
+kit.defineSettings([{ ...MODE, default: 'semiSync' }])
 
 // @ts-expect-error a message without a row
-describeMessages<{ type: 'Ping' } | { type: 'Pong' }>({ Ping: { mark: 'request' } })
+kit.describeMessages<{ type: 'Ping' } | { type: 'Pong' }>({ Ping: { mark: 'request' } })
 
-test('a signature gives each field its type', () => {
-  expectTypeOf<StoryNote<'runsOut'>['fields']>().toEqualTypeOf<{
-    readonly worker: string
-    readonly token: number
-  }>()
-  type Notes = NotesOf<{ 'waits(us, why?)': string; idle: string }, { why: string }>
-  expectTypeOf<Notes['waits']['params']>().toEqualTypeOf<[number, (string | undefined)?]>()
-  expectTypeOf<Notes['idle']['params']>().toEqualTypeOf<[]>()
-})
+const SPECS = kit.defineSettings([
+  { ...MODE, default: 'sync' },
+  { key: 'hints', title: '', help: '', type: 'switch', default: true },
+  kit.commonSetting('clientRetries', { default: 3 }),
+])
+
+export type SpecsTypeTheSettings = [
+  Assert<
+    IsEqual<
+      kit.SettingsFrom<typeof SPECS>,
+      { readonly mode: 'sync' | 'async'; readonly hints: boolean; readonly clientRetries: number }
+    >
+  >,
+  Assert<IsEqual<Parameters<NonNullable<Process<object, object>['serviceUs']>>[1], LeaseSettings>>,
+]
+
+type Notes = kit.NotesOf<{ 'waits(us, why?)': string; idle: string }, { why: string }>
+
+export type SignaturesTypeTheFields = [
+  Assert<IsEqual<StoryNote<'runsOut'>['fields'], { readonly worker: string; readonly token: number }>>,
+  Assert<IsEqual<Notes['waits']['params'], [number, (string | undefined)?]>>,
+  Assert<IsEqual<Notes['idle']['params'], []>>,
+]
