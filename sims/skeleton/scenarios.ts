@@ -1,11 +1,11 @@
-// SKELETON: a lesson. A step is shown only if its `at` function finds a matching event in the run. Every claim is
-// checked by a test.
+// SKELETON: a lesson. A step is shown only if its `at` function finds a matching event in the run. Its facts file in
+// tests/stories checks what each step says.
 
 import * as kit from '../../src/kit/index.ts'
 import type { System } from './system.ts'
 
 const stored = (story: kit.Story<System>) => story.first('stored', ({ fields }) => fields.value === 7)
-export const answered = (story: kit.Story<System>) => story.first('answered', kit.by('c1'))
+const answered = (story: kit.Story<System>) => story.first('answered', kit.by('c1'))
 
 export const powerCut: kit.Scenario<System> = {
   id: 'skeleton/power-cut',

@@ -1,15 +1,16 @@
-// A lesson never states what its run does not show: every claim of every scenario, on its seed and on others; every
-// beat on its own seed; every prediction's answer read off the run; and the same run by every way to its end.
+// A lesson never states what its run does not show: its required steps, final facts and variant, on its seed and on
+// others; every beat on its own seed; every prediction's answer read off the run; and the same run by every way to its end.
 
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { World } from '../../src/engine/world.ts'
 import { momentOf, predictionOf } from '../../src/kit/story/narration.ts'
-import type { Change, Claim, Scenario, Story } from '../../src/kit/story/scenario.ts'
+import type { Change, Scenario } from '../../src/kit/story/scenario.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
 import { REPLAY_CHECKS, runUninterrupted } from '../../src/lab/tools/batch/replayChecks.ts'
 import { tries } from '../effort.ts'
 import { isStory } from '../isStory.ts'
-import type { Claims } from '../stories/claims.ts'
+import { factsOf } from '../stories/allFacts.ts'
+import { type SeedCheck, seedChecksOf, variantChecksOf } from '../stories/truth.ts'
 import { EVERY_SIM } from './everySim.ts'
 import { specOf, told } from './running.ts'
 
@@ -21,11 +22,6 @@ const MIN_SEEDS = 2
 const MAX_WORDS = 25
 const MAX_BEATS = 15
 
-const CLAIMS: Claims = Object.assign(
-  {},
-  ...Object.values(import.meta.glob<Claims>('../stories/*.claims.ts', { eager: true, import: 'claims' })),
-)
-
 const all = EVERY_SIM.flatMap((sim) =>
   sim.scenarios.filter(isStory).map((scenario) => [scenario.id, sim, scenario] as const),
 )
@@ -36,35 +32,37 @@ function seedsOf(scenario: Scenario): readonly string[] {
   ]
 }
 
-function moreSeeds({ id, sim, contrast }: Scenario): number {
-  const count = sim === 'load' ? MORE_UNDER_LOAD : MORE_SEEDS
+function moreSeeds(scenario: Scenario): number {
+  const count = scenario.sim === 'load' ? MORE_UNDER_LOAD : MORE_SEEDS
   // What usually holds may fail on one seed in ten: a few seeds cannot tell.
-  const needsAll = [...(CLAIMS[id] ?? []), ...(contrast?.claims ?? [])].some(({ isUsual }) => isUsual)
+  const checks = [...seedChecksOf(scenario, factsOf(scenario.id)), ...variantChecksOf(scenario)]
+  const needsAll = checks.some(({ isUsual }) => isUsual)
   return Number(process.env.SEEDS ?? (needsAll ? count : Math.max(MIN_SEEDS, tries(count))))
 }
 
-let lastStock: { readonly scenario: Scenario; readonly story: Story } | null = null
+type Run = ReturnType<typeof told>
+
+let lastStock: { readonly scenario: Scenario; readonly run: Run } | null = null
 
 /** Consecutive tests of a scenario share its unchanged run. Only the latest is kept, to bound memory. */
-function stockStory(sim: Sim, scenario: Scenario): Story {
-  if (lastStock?.scenario !== scenario)
-    lastStock = { scenario, story: told(sim, scenario, scenario.seed).story }
-  return lastStock.story
+function stockRun(sim: Sim, scenario: Scenario): Run {
+  if (lastStock?.scenario !== scenario) lastStock = { scenario, run: told(sim, scenario, scenario.seed) }
+  return lastStock.run
 }
 
 function seedsThatFail(
   sim: Sim,
   scenario: Scenario,
-  claims: readonly Claim[],
+  checks: readonly SeedCheck[],
   change?: Change,
 ): readonly string[] {
-  const failures = claims.map((): string[] => [])
+  const failures = checks.map((): string[] => [])
   for (const seed of seedsOf(scenario)) {
     const isStock = seed === scenario.seed && change === undefined
-    const story = isStock ? stockStory(sim, scenario) : told(sim, scenario, seed, change).story
-    for (const [i, { holds }] of claims.entries()) if (!holds(story)) failures[i]!.push(seed)
+    const run = isStock ? stockRun(sim, scenario) : told(sim, scenario, seed, change)
+    for (const [i, { holds }] of checks.entries()) if (!holds(run)) failures[i]!.push(seed)
   }
-  return claims.flatMap(({ text, isUsual }, i) => {
+  return checks.flatMap(({ text, isUsual }, i) => {
     const seeds = failures[i]!
     const isForgiven = isUsual && !seeds.includes(scenario.seed) && seeds.length <= moreSeeds(scenario) / 10
     return isForgiven ? [] : seeds.map((seed) => `seed ${seed}: ${text}`)
@@ -87,13 +85,14 @@ describe.each(all)('%s', (_, sim, scenario) => {
     end = endOf(runUninterrupted(specOf(sim, scenario, scenario.seed), scenario.durationUs))
   })
 
-  test(`its claims hold on its seed and on seeds 1 to ${moreSeeds(scenario)}`, () => {
-    expect(CLAIMS[scenario.id].length).toBeGreaterThan(0)
-    expect(seedsThatFail(sim, scenario, CLAIMS[scenario.id])).toEqual([])
+  test(`its facts hold on its seed and on seeds 1 to ${moreSeeds(scenario)}`, () => {
+    const checks = seedChecksOf(scenario, factsOf(scenario.id))
+    expect(checks.length).toBeGreaterThan(0)
+    expect(seedsThatFail(sim, scenario, checks)).toEqual([])
   })
 
   test('its beats come in order on its own seed, none is missing, and it opens before the second', () => {
-    const story = stockStory(sim, scenario)
+    const story = stockRun(sim, scenario).story
     const rowsOf = (isForChangedRuns: boolean) =>
       scenario.beats
         .filter((beat) => (beat.isForChangedRuns ?? false) === isForChangedRuns)
@@ -109,7 +108,7 @@ describe.each(all)('%s', (_, sim, scenario) => {
   const { predict } = scenario
   if (predict !== undefined)
     test('its question has one right answer, and feedback for every other', () => {
-      const asked = predictionOf(predict, stockStory(sim, scenario))
+      const asked = predictionOf(predict, stockRun(sim, scenario).story)
       expect(asked?.options[asked.answer]).toBeDefined()
       for (const feedback of asked?.feedback ?? []) expect(feedback.length).toBeGreaterThan(20)
     })
@@ -130,7 +129,8 @@ const withContrast = all.flatMap(([id, sim, scenario]) =>
   scenario.contrast === undefined ? [] : [[id, sim, scenario, scenario.contrast] as const],
 )
 
-test.each(withContrast)('the contrast of %s differs as it says', (_, sim, scenario, { claims, change }) => {
-  expect(claims.length).toBeGreaterThan(0)
-  expect(seedsThatFail(sim, scenario, claims, change)).toEqual([])
+test.each(withContrast)('the contrast of %s differs as it says', (_, sim, scenario, { change }) => {
+  const checks = variantChecksOf(scenario)
+  expect(checks.length).toBeGreaterThan(0)
+  expect(seedsThatFail(sim, scenario, checks, change)).toEqual([])
 })

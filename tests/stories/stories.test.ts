@@ -1,22 +1,13 @@
-// No story says anything untrue: of every sentence that a story shows it is written down what it says, and it is checked
-// in every run with one thing changed. The gate takes a part of them, `npm run test:stories` all.
+// No lesson says anything untrue: every sentence has a fact, which is checked in runs with one thing changed. LONG=1
+// takes a sample of those runs, and `npm run test:stories` takes all.
 
 import { describe, expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { isStory } from '../isStory.ts'
 import { EVERY_SIM } from '../sims/everySim.ts'
-import type { Facts } from './facts.ts'
-import { lessons } from './lessons.ts'
-import { textsOf, untrueIn, untrueInFollowUp } from './truth.ts'
+import { factsOf, LESSONS_WITH_FACTS } from './allFacts.ts'
+import { untrueIn, untrueInFollowUp } from './truth.ts'
 import { type Variant, variantsOf } from './variants.ts'
-
-/** By scenario, from all files beside this one whose name ends in `.facts.ts`. */
-const FACTS: Readonly<Record<string, Facts>> = Object.assign(
-  {},
-  ...Object.values(
-    import.meta.glob<Readonly<Record<string, Facts>>>('./*.facts.ts', { eager: true, import: 'facts' }),
-  ),
-)
 
 /** The gate takes every nth change, another one for each story, and always the run as it stands and its contrast. */
 const EVERY = process.env.STORIES === 'all' ? 1 : 16
@@ -26,7 +17,7 @@ const told = EVERY_SIM.flatMap((sim) =>
     id: scenario.id,
     sim,
     scenario,
-    facts: { ...lessons, ...FACTS[scenario.id] },
+    facts: factsOf(scenario.id),
   })),
 )
 
@@ -42,10 +33,8 @@ test('every story that one is led to says what it teaches, in a few words', () =
   expect(missing.map(({ id }) => id)).toEqual([])
 })
 
-test('what is taught in general is taught by a story, and names nothing of its run', () => {
-  const taught = new Set(told.map(({ scenario }) => scenario.learnt))
-  const wrong = Object.keys(lessons).filter((text) => !taught.has(text) || NODE_OR_VALUE.test(text))
-  expect(wrong).toEqual([])
+test('all facts belong to a lesson', () => {
+  expect(LESSONS_WITH_FACTS.filter((id) => !told.some((lesson) => lesson.id === id))).toEqual([])
 })
 
 function sampleOf(variants: readonly Variant[], nth: number): Variant[] {
@@ -53,8 +42,13 @@ function sampleOf(variants: readonly Variant[], nth: number): Variant[] {
 }
 
 describe.each(told.map((each, nth) => ({ ...each, nth })))('$id', ({ sim, scenario, facts, nth }) => {
-  test('of every sentence it is written down what it says', () => {
-    expect(textsOf(scenario).filter((text) => facts[text] === undefined)).toEqual([])
+  test('every sentence has a fact', () => {
+    const { beats, predict, ending, learnt = '' } = scenario
+    expect(facts.steps, 'steps').toHaveLength(beats.length)
+    expect(facts.question !== undefined, 'question').toBe(predict !== undefined)
+    expect(facts.feedback?.length, 'feedback').toBe(predict?.options.length)
+    expect(facts.followUp?.length, 'followUp').toBe(ending?.followUp.steps.length)
+    if (facts.takeaway === undefined) expect(learnt, 'a takeaway without a fact').not.toMatch(NODE_OR_VALUE)
   })
 
   if (scenario.ending)

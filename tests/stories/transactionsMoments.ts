@@ -4,7 +4,7 @@ import { type ProviderMemory, takenFrom } from '../../sims/transactions/protocol
 import type { Memory, Task } from '../../sims/transactions/protocol/state.ts'
 import type { Operation } from '../../src/engine/observer.ts'
 import type { StoryNote } from '../../src/kit/story/scenario.ts'
-import { always, type Fact, type Facts, type Moment } from './facts.ts'
+import type { Fact, Moment } from './facts.ts'
 
 export const SITES = ['stock', 'card', 'courier']
 
@@ -97,14 +97,5 @@ export const isBack =
 export const isPaidOnce: Fact = ({ story }) =>
   takenFrom(story.nodes.find(({ id }) => id === 'psp')!.memory, 'c1') === 40
 
-export const order: Facts = { 'Place the order': always }
-export const paying: Facts = {
-  ...order,
-  '{node} places an order, to be charged through the payment provider (psp).': (m) =>
-    asks(m) && paid(m) === 0,
-}
-export const atCrashPoint: Facts = {
-  ...order,
-  '{node} places an order: reserve an item, charge the card, and book a courier.': asks,
-  'All participants have staged their changes, so {node} asks them to vote.': (m) => isWorked(m, said(m, 0)),
-}
+export const asksToPay: Fact = (m) => asks(m) && paid(m) === 0
+export const areChangesStaged: Fact = (m) => isWorked(m, said(m, 0))

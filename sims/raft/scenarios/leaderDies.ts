@@ -37,7 +37,7 @@ function isRetriedOnce(story: Story): boolean {
   return isKnown && isAppliedOnce(story)
 }
 
-function isAppliedOnce(story: Story): boolean {
+export function isAppliedOnce(story: Story): boolean {
   return !story.violations.some(({ invariant }) => invariant === 'exactlyOnce')
 }
 

@@ -186,8 +186,3 @@ export function isSettled(story: Story): boolean {
 export function tookUs(one: Operation | null): number | null {
   return one === null || one.completedUs === null ? null : one.completedUs - one.invokedUs
 }
-
-export const paidOnce = {
-  text: 'One item is gone, and c1 has paid once',
-  holds: (story: Story) => valueAt(story, 'stock', 'item') === 4 && valueAt(story, 'card', 'c1') === 960,
-}

@@ -5,49 +5,34 @@ import { describe, expect, test } from 'vitest'
 import { client } from '../../../sims/skeleton/client.ts'
 import { register } from '../../../sims/skeleton/register.ts'
 import { sim } from '../../../sims/skeleton/sim.ts'
-import { Trace } from '../../../src/engine/trace.ts'
-import { createWorld } from '../../../src/engine/world.ts'
 import { momentOf } from '../../../src/kit/story/narration.ts'
 import type { Scenario } from '../../../src/kit/story/scenario.ts'
-import { storyOf } from '../../../src/kit/story/story.ts'
 import { fill } from '../../../src/kit/system/words.ts'
-import { defaultSettings, startSettings, worldSpec } from '../../../src/kit/system/worldSpec.ts'
+import { defaultSettings } from '../../../src/kit/system/worldSpec.ts'
 import { trial } from '../../../src/lab/tools/batch/trial.ts'
-import { claims } from '../../stories/skeleton.claims.ts'
+import { facts } from '../../stories/skeleton.facts.ts'
+import { seedChecksOf, variantChecksOf } from '../../stories/truth.ts'
+import { told } from '../running.ts'
 
 const [powerCut] = sim.scenarios as [Scenario]
 
-function storyFor(seed: string, rules: readonly string[]) {
-  const settings = startSettings(sim, powerCut, {})
-  const spec = worldSpec(sim, powerCut, seed, settings, rules, powerCut.interventions)
-  const trace = new Trace(spec.nodes.map(({ id }) => id))
-  const world = createWorld(spec, { trace })
-  world.advanceTo(powerCut.durationUs)
-  return storyOf(world, trace, powerCut.durationUs)
-}
+const storyFor = (seed: string, rules: readonly string[]) => told(sim, powerCut, seed, { rules }).story
 
 const SEEDS = [powerCut.seed, ...Array.from({ length: 50 }, (_, i) => `${i + 1}`)]
 
 describe('the story is true, on its seed and on fifty more', () => {
-  test.each(claims['skeleton/power-cut']!.map((claim) => [claim.text, claim] as const))(
-    '%s',
-    (_text, { holds }) => {
-      expect(SEEDS.filter((seed) => !holds(storyFor(seed, powerCut.rules)))).toEqual([])
-    },
-  )
+  test.each(seedChecksOf(powerCut, facts[powerCut.id]!))('$text', ({ holds }) => {
+    expect(SEEDS.filter((seed) => !holds(told(sim, powerCut, seed)))).toEqual([])
+  })
 
-  test.each(powerCut.contrast!.claims.map((claim) => [claim.text, claim] as const))(
-    'with one thing changed: %s',
-    (_text, { holds }) => {
-      const { rules = [] } = powerCut.contrast!.change
-      expect(SEEDS.filter((seed) => !holds(storyFor(seed, rules)))).toEqual([])
-    },
-  )
+  test.each(variantChecksOf(powerCut))('with one thing changed: $text', ({ holds }) => {
+    expect(SEEDS.filter((seed) => !holds(told(sim, powerCut, seed, powerCut.contrast!.change)))).toEqual([])
+  })
 
   test('every beat happens, in the order of the story, and the prediction has an answer', () => {
     const story = storyFor(powerCut.seed, powerCut.rules)
-    const told = powerCut.beats.filter(({ isForChangedRuns }) => isForChangedRuns !== true)
-    const rows = told.map(({ at }) => momentOf(at(story))?.row ?? null)
+    const shown = powerCut.beats.filter(({ isForChangedRuns }) => isForChangedRuns !== true)
+    const rows = shown.map(({ at }) => momentOf(at(story))?.row ?? null)
     expect(rows).not.toContain(null)
     expect(rows).toEqual([...rows].sort((a, b) => Number(a) - Number(b)))
     expect(powerCut.predict!.answer(story)).toBe(1)

@@ -15,7 +15,7 @@ const DESIGN = `
 const FROM = 1
 /** The end of the burst, chosen so that it contains twenty requests one millisecond apart. */
 const UNTIL = 1.0205
-export const END = 4
+const END = 4
 
 const lastDelayed = (story: Story) => story.last('delayed', ({ node }) => node === 'gate')
 
