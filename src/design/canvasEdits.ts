@@ -3,7 +3,7 @@
 import { distanceBetween } from '../kit/cluster/distances.ts'
 import { BETWEEN_ZONES_US } from '../kit/topology/regionText.ts'
 import type { Board, Canvas, Group, Point } from './canvas.ts'
-import { type Component, type Design, labelOf, normalize, regionsOf } from './design.ts'
+import { type Component, type Design, fullLabelOf, normalize, regionsOf } from './design.ts'
 import { type DesignEditResult, findFreeName, setDistance, setRegions } from './edit.ts'
 import { toName } from './naming.ts'
 
@@ -63,7 +63,7 @@ function findFreeLabel(label: string, taken: readonly string[]): string {
 function appendCopy(design: Design, component: Component): Design {
   const isFree = findFreeName(design, component.name) === component.name
   const name = isFree ? component.name : findFreeName(design, component.name.replace(/-\d+$/, ''))
-  const label = component.label && findFreeLabel(component.label, design.components.map(labelOf))
+  const label = component.label && findFreeLabel(component.label, design.components.map(fullLabelOf))
   return { ...design, components: [...design.components, { ...component, name, ...(label && { label }) }] }
 }
 

@@ -114,8 +114,19 @@ export function findComponent({ components }: Design, name: string): Component |
   return components.find((component) => component.name === name)
 }
 
-export function labelOf({ name, label = name }: Pick<Component, 'name' | 'label'>): string {
+/** The label as typed, for the card and for editing. It may have subtitles on further lines. */
+export function fullLabelOf({ name, label = name }: Pick<Component, 'name' | 'label'>): string {
   return label
+}
+
+/** The name to use in sentences and lists, which is always one line. */
+export function labelOf(component: Pick<Component, 'name' | 'label'>): string {
+  return titleOf(fullLabelOf(component))
+}
+
+export function titleOf(label: string): string {
+  const lines = label.split('\n')
+  return lines.find((line) => /[\p{L}\p{N}]/u.test(line)) ?? lines.join(' ')
 }
 
 export function regionsOf({ components }: Pick<Design, 'components'>): string[] {

@@ -23,6 +23,7 @@ export {
   type Connection,
   type Design,
   findComponent,
+  fullLabelOf,
   isElected,
   isManaged,
   labelOf,

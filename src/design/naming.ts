@@ -2,7 +2,14 @@
 
 import { MAX_NAME_LENGTH, nameProblem } from '../kit/topology/topology.ts'
 import { quoted } from '../kit/util/result.ts'
-import { type Component, type Design, findComponent, labelOf, MAX_LABEL_LENGTH } from './design.ts'
+import {
+  type Component,
+  type Design,
+  findComponent,
+  fullLabelOf,
+  labelOf,
+  MAX_LABEL_LENGTH,
+} from './design.ts'
 
 // Stored text depends on `NAME`, `toName` and `idsOf`, because the frozen grammars use them too.
 export const NAME = /^[\p{L}_][\p{L}\p{N}_]*(?:-[\p{L}\p{N}_]+)*$/u
@@ -57,7 +64,7 @@ export function toNames(design: Design, label: string): Pick<Component, 'name' |
 }
 
 export function hasLabel({ components }: Design, label: string): boolean {
-  return components.some((component) => labelOf(component).toLowerCase() === label.toLowerCase())
+  return components.some((component) => fullLabelOf(component).toLowerCase() === label.toLowerCase())
 }
 
 export function labelIn(design: Design, name: string): string {

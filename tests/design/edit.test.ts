@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { labelOf } from '../../src/design/design.ts'
+import { fullLabelOf } from '../../src/design/design.ts'
 import * as edit from '../../src/design/edit.ts'
 import { checkDesign } from '../../src/design/schema.ts'
 import { tries } from '../effort.ts'
@@ -29,10 +29,10 @@ test.each([
   `a${'𠮷'.repeat(40)}`,
 ])('the name %j stays as typed', (typed) => {
   const renamed = need(checkDesign(need(edit.renameComponent(SHOP, 'api', typed))))
-  expect(labelOf(renamed.components[1]!)).toBe(typed)
+  expect(fullLabelOf(renamed.components[1]!)).toBe(typed)
   expect(need(edit.renameComponent(renamed, renamed.components[1]!.name, 'api'))).toStrictEqual(SHOP)
   const added = need(checkDesign(need(edit.addComponent(renamed, 'service', typed))))
-  expect(labelOf(added.components.at(-1)!).replace(/[ -]2$/, '#')).toBe(`${typed}#`)
+  expect(fullLabelOf(added.components.at(-1)!).replace(/[ -]2$/, '#')).toBe(`${typed}#`)
 })
 
 test.each([

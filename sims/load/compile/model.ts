@@ -15,8 +15,8 @@ import {
   databaseOf,
   distanceBetween,
   formatValue,
+  fullLabelOf,
   type Kind,
-  labelOf,
   type OptionField,
   type OptionSpec,
   type Options,
@@ -46,7 +46,7 @@ export function describeDesign(design: Design): DesignModel {
         describeOption(
           spec,
           'users',
-          { ...FLOW_DEFAULTS, ...flow.options, action: actionOf(flow) ?? 'none' },
+          { ...FLOW_DEFAULTS, newKeys: false, ...flow.options, action: actionOf(flow) ?? 'none' },
           flow.options,
         ),
       ),
@@ -79,7 +79,7 @@ function describeComponent(component: Component, { wired, nodes }: Compiled): Co
   const values = { ...optionsInEffect(component, wired), ...options }
   return {
     name,
-    label: labelOf(component),
+    label: fullLabelOf(component),
     product,
     kind,
     count,

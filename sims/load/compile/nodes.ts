@@ -9,6 +9,7 @@ import {
   isManaged,
   isQueueKind,
   isRouterKind,
+  labelOf,
   locatedIn,
   pairsOf,
   regionsOf,
@@ -83,7 +84,9 @@ export function buildNodes(wired: Wired): readonly ScenarioNode[] {
 
 /** The second server of "Order API" is labeled "Order API 2". */
 function labelNode({ name, label }: Component, id: string): Pick<ScenarioNode, 'label'> {
-  return label === undefined ? {} : { label: `${label} ${id.slice(name.length).replace(/^-/, '')}`.trim() }
+  return label === undefined
+    ? {}
+    : { label: `${labelOf({ name, label })} ${id.slice(name.length).replace(/^-/, '')}`.trim() }
 }
 
 function hostNode(component: Component, index: number, isManager: boolean, plan: Plan, design: Design) {

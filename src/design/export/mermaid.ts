@@ -2,7 +2,7 @@
 
 import type { Board, Group } from '../canvas.ts'
 import { databaseOf } from '../database.ts'
-import { type Component, type Connection, type Flow, type Hop, labelOf, type Options } from '../design.ts'
+import { type Component, type Connection, type Flow, fullLabelOf, type Hop, type Options } from '../design.ts'
 import { rateOf } from '../flowRates.ts'
 import { isQueueKind, type Kind } from '../kinds.ts'
 import { actionOf, HOP_OPTIONS } from '../operations.ts'
@@ -71,7 +71,7 @@ function printNode(component: Component): string {
     ...describeOptions({ ...options, ...(shards > 1 && { shards }) }, optionsOfKind(kind), product?.options),
   ]
   const [open, close] = SHAPES[kind]
-  const label = labelOf(component)
+  const label = fullLabelOf(component)
   // A label that already ends in a line in parentheses would be mistaken for the settings.
   if (details.length === 0 && /\n\s*\(/.test(label)) details.push('defaults')
   const text = printText(details.length === 0 ? label : `${label}\n(${details.join(', ')})`)

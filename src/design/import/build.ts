@@ -6,7 +6,7 @@ import {
   type Connection,
   type Design,
   EMPTY_DESIGN,
-  labelOf,
+  fullLabelOf,
   normalize,
   type Options,
 } from '../design.ts'
@@ -66,7 +66,7 @@ function avoidServerIds(component: Component, others: readonly Component[]): Com
     { ...EMPTY_DESIGN, components: others },
     `${component.name.slice(0, 20)}-c${others.length}`,
   )
-  return { ...component, name, label: labelOf(component) }
+  return { ...component, name, label: fullLabelOf(component) }
 }
 
 /** Numbered arrows keep their order. Otherwise a caller checks its cache first, and publishes last. */

@@ -2,7 +2,14 @@
 
 import { note } from '../../kit/topology/grammar.ts'
 import { EMPTY_CANVAS } from '../canvas.ts'
-import { type Component, type Connection, type Design, type Flow, findComponent, labelOf } from '../design.ts'
+import {
+  type Component,
+  type Connection,
+  type Design,
+  type Flow,
+  findComponent,
+  fullLabelOf,
+} from '../design.ts'
 import { kindOfName } from '../kindWords.ts'
 import { FLOW_DEFAULTS } from '../options/flows.ts'
 import { type ArrowGuess, type Imported, type KindGuess, NO_GUESSES } from './imported.ts'
@@ -59,7 +66,7 @@ function guessKind(component: Component, inferred: readonly string[]): KindGuess
   return {
     id: name,
     name,
-    label: labelOf(component),
+    label: fullLabelOf(component),
     role: roleOfComponent(component),
     ...(product !== undefined && { product }),
     reason: isNamed

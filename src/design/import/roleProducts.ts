@@ -1,6 +1,6 @@
 // Converts between a shape's role and a component's kind and product.
 
-import { type Component, type Design, findComponent, labelOf } from '../design.ts'
+import { type Component, type Design, findComponent, fullLabelOf } from '../design.ts'
 import { type DesignEditResult, setKind } from '../edit.ts'
 import type { Kind } from '../kinds.ts'
 import { findProduct } from '../products/catalog.ts'
@@ -30,6 +30,6 @@ export function setRole(design: Design, name: string, role: ShapeRole): DesignEd
   const generic = setProduct(design, name, null)
   const retyped = generic.ok ? setKind(generic.value, name, kindOfRole(role)) : generic
   if (!retyped.ok) return retyped
-  const product = chooseProduct(labelOf(findComponent(design, name)!), role)
+  const product = chooseProduct(fullLabelOf(findComponent(design, name)!), role)
   return product ? setProduct(retyped.value, name, product.id) : retyped
 }

@@ -1,11 +1,10 @@
 // Shortens labels and lists them in sentences.
 
 import { quoted } from '../../kit/util/result.ts'
+import { titleOf } from '../design.ts'
 import type { Load } from './imported.ts'
 
-export function titleOf(label: string): string {
-  return label.split('\n').find((line) => /[\p{L}\p{N}]/u.test(line)) ?? label
-}
+export { titleOf }
 
 /** The title without its count and options. */
 export function nameOf(label: string): string {

@@ -168,7 +168,7 @@ function configure(plain: Component, { options, count, remarks: guesses }: Sizin
 }
 
 function titleOf(component: Pick<Component, 'name' | 'label'>): string {
-  return `“${labelOf(component).split('\n')[0]}”`
+  return `“${labelOf(component)}”`
 }
 
 function specOf(key: string): OptionSpec {

@@ -1,6 +1,7 @@
 // Shows a design's components under the names that the user typed. Systems write their sentences with identifiers,
 // because labels are not part of a run.
 
+import { titleOf } from '../../../design/design.ts'
 import { designOf } from '../../../design/support.ts'
 import type { Place } from '../../../document/document.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'
@@ -27,7 +28,10 @@ function collectLabels({ sim, scenario }: Place): Labels {
   // An identifier such as "queue" is left alone, because a sentence may use it as an ordinary word.
   const words = new Set(Object.values(sim.words.notes).join(' ').match(IDENTIFIER))
   const { components } = designOf(scenario)!
-  const named = [...components.map(({ name, label }) => ({ id: name, label })), ...scenario.topology]
+  const named = [
+    ...components.map(({ name, label }) => ({ id: name, label: label && titleOf(label) })),
+    ...scenario.topology,
+  ]
   return new Map(
     named.flatMap(({ id, label }) => (label === undefined || words.has(id) ? [] : [[id, label]])),
   )

@@ -3,7 +3,13 @@
 import type { Group } from '../../../design/canvas.ts'
 import { countPlaced, locationOf } from '../../../design/canvasEdits.ts'
 import { databaseOf, failoverUsOf } from '../../../design/database.ts'
-import { type Component, type Design, findComponent, labelOf, type Options } from '../../../design/design.ts'
+import {
+  type Component,
+  type Design,
+  findComponent,
+  fullLabelOf,
+  type Options,
+} from '../../../design/design.ts'
 import { isQueueKind, type Kind, nounOf } from '../../../design/kinds.ts'
 import { formatQuantity } from '../../../design/options/quantity.ts'
 import { findProduct } from '../../../design/products/catalog.ts'
@@ -83,7 +89,7 @@ export function hasLargeCards({ components }: Design): boolean {
 export function measureCard(component: Component, groups: readonly Group[], isLarge = false): Card {
   const { name, kind, count } = component
   const isStore = kind === 'store'
-  const title = formatTitle(labelOf(component), isStore ? databaseOf(component).shards : count, isStore)
+  const title = formatTitle(fullLabelOf(component), isStore ? databaseOf(component).shards : count, isStore)
   const titleLines = wrapText(title, CARD.maxTextPx, TITLE_PX, 4)
   const productTitle = (component.product && findProduct(component.product)?.title) || ''
   const isNamed = [productTitle, component.product ?? ''].some((word) =>
@@ -106,7 +112,7 @@ export function measureCard(component: Component, groups: readonly Group[], isLa
   return {
     type: 'component',
     key: `component ${name}`,
-    label: labelOf(component),
+    label: fullLabelOf(component),
     noun: nounOf(kind),
     ...{ name, kind, title, titleLines, product, details, isLarge, x: 0, y: 0 },
     w: roundUpToEven(textPx + CARD.paddingPx + (isLarge ? LARGE_CARD.widthPx : 0)),
