@@ -19,6 +19,8 @@ export type FlowPlan = {
   readonly load?: number
   readonly keys: number
   readonly writes: number
+  /** Set if each write creates a key, instead of overwriting one of `keys`. */
+  readonly newKeys?: boolean
   /** True if one of the flow's hops writes even for a read request. */
   readonly hasWriteHop: boolean
   readonly action?: ActionId

@@ -36,7 +36,9 @@ export function workloadOfFlow(design: Design, flow: Flow) {
   const action = actionOf(flow)
   const hasWriteHop = action ? ACTIONS[action].writes : hops.some(({ operation }) => operation === 'write')
   const keys = option('keys') || (hasWriteHop || action ? FLOW_DEFAULTS.keys : 0)
-  if (action === undefined) return { rate, keys, writes: option('writes'), hasWriteHop }
+  const newKeys = flow.options.newKeys === true
+  if (action === undefined)
+    return { rate, keys, writes: option('writes'), hasWriteHop, ...(newKeys && { newKeys }) }
   const awaitsPush = hasWriteHop && hops.some(({ to }) => findComponent(design, to)!.options.notifiesUsers)
   const isActionImplied = action !== flow.options.action
   return {

@@ -24,7 +24,7 @@ import {
   regionsOf,
 } from '../../../src/design/index.ts'
 import { actionOf } from '../../../src/design/operations.ts'
-import { FLOW_DEFAULTS, flowOptions } from '../../../src/design/options/flows.ts'
+import { flowOptions } from '../../../src/design/options/flows.ts'
 import { stopOf, toStops } from '../../../src/design/visits.ts'
 import { type Compiled, compileDesign } from './compile.ts'
 import { callOptionsInEffect, distanceUs, optionsInEffect, PER_CALL_OPTIONS, type Wired } from './defaults.ts'
@@ -46,7 +46,7 @@ export function describeDesign(design: Design): DesignModel {
         describeOption(
           spec,
           'users',
-          { ...FLOW_DEFAULTS, newKeys: false, ...flow.options, action: actionOf(flow) ?? 'none' },
+          { ...defaultsOf([spec]), ...flow.options, action: actionOf(flow) ?? 'none' },
           flow.options,
         ),
       ),

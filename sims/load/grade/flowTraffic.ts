@@ -65,7 +65,13 @@ function divideTraffic(design: Design, { options }: Component, flows: readonly F
     const share = rate === 0 ? shares[i]! : round(writes[i]! / rate)
     // A request with a write step is never checked for stale reads, so such a step could hide them.
     const hops = reads[i] === 0 ? flow.hops : flow.hops.map(withoutForcedWrite)
-    return { ...flow, hops, options: { ...flow.options, rate, writes: share, keys: options.keys! } }
+    // So could writes that never touch the keys that are read.
+    const overwrites = flow.options.newKeys === true && { newKeys: false }
+    return {
+      ...flow,
+      hops,
+      options: { ...flow.options, rate, writes: share, keys: options.keys!, ...overwrites },
+    }
   })
 }
 

@@ -2,7 +2,7 @@
 
 import { ACTIONS, type ActionId } from '../actions.ts'
 import { USERS_OPTIONS } from './servers.ts'
-import { choiceOption, forKinds, type OptionSpec } from './spec.ts'
+import { choiceOption, forKinds, type OptionSpec, switchOption } from './spec.ts'
 
 export const FLOW_DEFAULTS = { rate: 100, writes: 0, keys: 100 } as const
 
@@ -11,12 +11,19 @@ const ACTION = choiceOption('action', 'Action', [
   ...Object.entries(ACTIONS).map(([id, { title, help }]) => [id, title, help, title] as const),
 ])
 
+const NEW_KEYS = switchOption(
+  'newKeys',
+  'Writes create new keys',
+  'Each write creates a key, as an upload does, so it makes no copy stale. Reads stay on the existing keys',
+  { phrases: ['new keys', 'existing keys'] },
+)
+
 export const FLOW_OPTIONS: readonly OptionSpec[] = [
   ...Object.entries(FLOW_DEFAULTS).map(([key, value]) => ({
     ...USERS_OPTIONS.find((spec) => spec.key === key)!,
     default: value,
   })),
-  ...forKinds(['users'], [ACTION]),
+  ...forKinds(['users'], [NEW_KEYS, ACTION]),
 ]
 
 /** Whether requests draw their subject from the flow's keys. Other actions have a fixed population. */
@@ -26,5 +33,7 @@ export function drawsKeys(action: ActionId | undefined): boolean {
 
 /** The options that have an effect on a flow with this action. */
 export function flowOptions(action: ActionId | undefined): readonly OptionSpec[] {
-  return FLOW_OPTIONS.filter(({ key }) => (key === 'writes' ? !action : key !== 'keys' || drawsKeys(action)))
+  return FLOW_OPTIONS.filter(({ key }) =>
+    key === 'writes' || key === 'newKeys' ? !action : key !== 'keys' || drawsKeys(action),
+  )
 }

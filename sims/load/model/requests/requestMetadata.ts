@@ -2,6 +2,7 @@
 // the user. The reply carries the value that was found. Requests without metadata omit these fields, so they stay
 // small.
 
+import type { FlowPlan } from '../../../../src/design/flowPlan.ts'
 import type { UsersPlan } from '../../../../src/design/plan.ts'
 import { firstWhere } from '../../../../src/kit/index.ts'
 import type { Ctx } from '../../system.ts'
@@ -18,20 +19,25 @@ export interface FoundVersion {
   readonly isRefused?: true
 }
 
+/** New keys lie above any key that is read. They are random, like object names, so that senders need not coordinate. */
+const FIRST_NEW_KEY = 1_000_000
+const NEW_KEYS = 100_000_000
+
 /**
  * Draws a random key and user for the next request. Each attribute is drawn from a separate random stream, so that
  * drawing one does not affect the others.
  */
 export function drawRequestMetadata(
   { box, users, hotShare = 0 }: UsersPlan,
-  { keys, writes: share }: Pick<UsersPlan, 'keys' | 'writes'>,
+  { keys, writes: share, newKeys }: Pick<FlowPlan, 'keys' | 'writes' | 'newKeys'>,
   ctx: Pick<Ctx<object>, 'random'>,
 ): RequestMetadata | null {
   const user = users === 0 ? null : `${box} ${Math.floor(ctx.random('user') * users) + 1}`
   if (keys === 0) return user === null ? null : { user }
   const drawn = keyAt(ctx.random('key'), keys)
-  const key = hotShare > 0 && ctx.random('hot') < hotShare ? 1 : drawn
+  const existing = hotShare > 0 && ctx.random('hot') < hotShare ? 1 : drawn
   const writes = ctx.random('write') < share
+  const key = writes && newKeys ? FIRST_NEW_KEY + Math.floor(ctx.random('new key') * NEW_KEYS) : existing
   return user === null ? { key, writes } : { key, writes, user }
 }
 

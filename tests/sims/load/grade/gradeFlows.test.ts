@@ -62,6 +62,12 @@ test('the challenge sets the rate, the writes and the keys of every flow, and sa
   })
 })
 
+test('a flow cannot avoid stale reads by writing only new keys', async () => {
+  const { design, overrides } = await submit(READ + WRITE.replace('1/s', '1/s, new-keys'))
+  expect(design.flows![1]!.options.newKeys).toBeFalsy()
+  expect(overrides.join()).toContain('new keys')
+})
+
 test('a single flow carries both reads and writes', async () => {
   const [flow] = (await submit(WRITE)).design.flows!
   expect(flow!.options).toEqual({ rate: 150, writes: 0.05, keys: 200 })
