@@ -2,7 +2,7 @@
 
 import { SYSTEMS } from '../app/systems.ts'
 import type { Board } from '../design/canvas.ts'
-import { type Design, findComponent, labelOf } from '../design/design.ts'
+import { type Design, findComponent, labelOf, titleOf } from '../design/design.ts'
 import { detectFormat } from '../design/import/detect.ts'
 import type { PageChoice } from '../design/import/diagram.ts'
 import type { Guesses, Imported } from '../design/import/imported.ts'
@@ -53,7 +53,7 @@ export async function importFile(source: DesignFile, page?: PageChoice): Promise
 /** Returns the reason why the imported design cannot run, with its position in the source, or null. */
 export async function findRunProblem(
   source: DesignFile,
-  { format, board }: Imported,
+  { format, board, guesses }: Imported,
 ): Promise<string | null> {
   const { problem } = (await loadDesignSupport()).describe(board.design)
   if (problem === null) return null
@@ -61,7 +61,8 @@ export async function findRunProblem(
   let offset = source.text.indexOf(labelOf(findComponent(board.design, name) ?? { name }))
   if (format === 'design') {
     const parser = await import('../design/text/parse.ts')
-    const parsed = parser.parseBoard(source.text)
+    const { isolateDesign } = await import('../design/import/designText.ts')
+    const parsed = parser.parseBoard(isolateDesign(source.text, guesses.page))
     if (parsed.ok) offset = parser.locate(parsed.value.spans, problem).from
   }
   return `${locate(source, Math.max(0, offset))}: ${problem.error}`
@@ -78,7 +79,7 @@ function locate({ file, text }: DesignFile, offset: number): string {
 }
 
 export function printGuesses({ kinds, arrows, flows }: Guesses): void {
-  const quote = JSON.stringify
+  const quote = (label: string) => JSON.stringify(titleOf(label))
   for (const { label, role, product, reason, details } of kinds.filter(({ mergedInto }) => !mergedInto))
     printError(
       `guess: ${quote(label)}: ${[product ?? (role === 'store' ? 'database' : role), ...details].join(', ')} (${reason})`,

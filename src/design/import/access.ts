@@ -1,13 +1,16 @@
 // Reads from an arrow's label which requests take it: reads, writes or both.
 
+import type { Connection } from '../design.ts'
 import { type Graph, isActive, type Part } from './graph.ts'
 import type { AccessHint, AccessHints } from './routes.ts'
 
 const READS = /\b(?:reads?|get|select|fetch|retrieves?|lookup|search|download)\b/i
 const TRACKS = /\b(?:clicks?|track|page ?views?|impressions?)\b/i
+const OVERWRITES = /\b(?:overwrite|replace|update|edit)s?\b/i
+const UPLOADS = /\b(?:upload|create|add|new)s?\b/i
 const CHECKS = /verif|validat|authori[sz]|\bcheck/i
 const WRITES =
-  /\b(?:write|post|put|set|create|add|insert|upsert|update|delete|save|store|upload|persist|append|crud|created|updated|publish|emit|webhook)s?\b/i
+  /\b(?:write|post|put|set|create|add|insert|upsert|update|overwrite|replace|delete|save|store|upload|persist|append|crud|created|updated|publish|emit|webhook)s?\b/i
 
 function readLabel(label: string): ReturnType<AccessHint> {
   if (TRACKS.test(label)) return 'track'
@@ -22,8 +25,10 @@ export function createHints({ links }: Graph, names: ReadonlyMap<Part, string>):
   const byEnds = new Map(
     links.filter(isActive).map((link) => [`${names.get(link.from)} ${names.get(link.to)}`, link]),
   )
+  const textOn = ({ from, to }: Connection) => byEnds.get(`${from} ${to}`)?.label ?? ''
   return {
-    labeled: ({ from, to }) => readLabel(byEnds.get(`${from} ${to}`)?.label ?? ''),
-    urlPath: ({ from, to }) => /(?:^|\s)(\/\S+)/.exec(byEnds.get(`${from} ${to}`)?.label ?? '')?.[1],
+    labeled: (call) => readLabel(textOn(call)),
+    overwrites: (call) => OVERWRITES.test(textOn(call)) && !UPLOADS.test(textOn(call)),
+    urlPath: (call) => /(?:^|\s)(\/\S+)/.exec(textOn(call))?.[1],
   }
 }

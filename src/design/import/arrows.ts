@@ -1,8 +1,12 @@
 // Decides who calls whom. People draw responses, data flow and subscriptions with the same arrow as a call.
 
+import { note } from '../../kit/topology/grammar.ts'
+import { orientConsumers } from './consumers.ts'
 import {
+  CAPTURES,
   calleesOf,
   callersOf,
+  createLink,
   createPart,
   findOpposite,
   findReached,
@@ -23,16 +27,13 @@ import {
   reverse,
   setMode,
 } from './graph.ts'
-import { nameOf, shorten } from './wording.ts'
+import { mention, nameOf, shorten } from './wording.ts'
 
 const RESPONSE =
   /^(?:\d+\W+)?(?:res|resp|responses?|reply|returns?|results?|ack|200|(?:cache )?hit)\b|\bresponse$/i
 const CALLBACK = /webhook|callback/i
-const CONSUMES = /consum|subscri|\b(?:poll|pull|listen|dequeue|read|fetch|receive)|pop\b/i
-const PRODUCES = /publi|produc(?!t)|enqueue|emit|push|send|write/i
 const CHANGES = /\bcdc\b|debezium|binlog|\bwal\b|change|trigger|stream|event|notif|\betl\b|backup|snapshot/i
-const CAPTURES = /\bcdc\b|debezium|outbox (?:relay|poller|publisher)/i
-const NO_WAIT = /\basync|fire.and.forget|^(?:metrics|logs|traces|telemetry)$/i
+const NO_WAIT = /\basync|fire.and.forget|write.behind|^(?:metrics|logs|traces|telemetry)$/i
 const OBSERVES = /scrape|metrics|monitor/i
 const ON_FAILURE =
   /^(?:retr(?:y|ies)|requeue|on (?:failure|error)|fail(?:over|ed|ure)|fall ?back|disaster)\b/i
@@ -54,12 +55,21 @@ export function applyDirections({ links }: Graph): void {
 
 /** Points two-way links away from users and toward data, so that the order of their ends is no evidence for a kind. */
 export function orientByTier(graph: Graph): void {
+  const twoWay = graph.links.filter((each) => isActive(each) && each.heads !== 1)
+  const listNeighbors = (part: Part) => [...calleesOf(graph, part), ...callersOf(graph, part)]
   // A "Customer" with a database is a service.
-  const hasData = (part: Part) => [...calleesOf(graph, part), ...callersOf(graph, part)].some(isStore)
-  for (const link of graph.links.filter((each) => isActive(each) && each.heads !== 1)) {
+  const hasData = (part: Part) => listNeighbors(part).some(isStore)
+  for (const link of twoWay) {
     const { from, to } = link
     if (tierOf(from) > tierOf(to) && (isData(from) || !isUsers(to) || !hasData(to))) reverse(link, '')
   }
+  // A frontend that touches only a proxy is its client, unless users reach the frontend that way.
+  const reached = findReached(graph)
+  const isClient = (part: Part) =>
+    part.meaning === 'frontend' && !reached.has(part) && listNeighbors(part).length === 1
+  const hasBackend = (part: Part) => listNeighbors(part).some(({ meaning }) => meaning !== 'frontend')
+  for (const link of twoWay)
+    if (isProxy(link.from) && hasBackend(link.from) && isClient(link.to)) reverse(link, '')
 }
 
 export function interpretArrows(graph: Graph): void {
@@ -82,17 +92,11 @@ export function interpretArrows(graph: Graph): void {
   apply((link) => ignoreResponse(link, graph, depths))
   followDataFlow(graph)
   apply(readPush)
+  apply(addDelivery)
   addDevices(graph)
-  for (const rule of [
-    orientTelemetry,
-    orientConsumer,
-    addSubscription,
-    callFromBrowser,
-    orientRead,
-    ignoreCallback,
-    chooseMode,
-  ])
-    apply(rule)
+  apply(orientTelemetry)
+  orientConsumers(graph)
+  for (const rule of [addSubscription, callFromBrowser, orientRead, ignoreCallback, chooseMode]) apply(rule)
 }
 
 function ignoreImpossible(link: Link): void {
@@ -222,6 +226,16 @@ function readPush(link: Link, graph: Graph): void {
   else setMode(link, 'ignored', 'It is read as a response. Choose Async if it is a push')
 }
 
+/** A gateway subscribes to a broker for its clients, so its arrow back to them carries pushes as well as responses. */
+function addDelivery({ from: users, to, heads }: Link, graph: Graph): void {
+  if (!isUsers(users) || !(isProxy(to) || PUSH.test(to.label)) || calleesOf(graph, to).some(isUsers)) return
+  const broker = linksTo(graph, to).find((link) => isQueue(link.from))?.from
+  const isTwoWay = heads === 2 || graph.links.some((link) => link.from === to && link.to === users)
+  if (broker === undefined || !isTwoWay) return
+  graph.links.push(createLink(to, users))
+  graph.notices.push(note(`${mention(to)} pushes the messages from ${mention(broker)} to ${mention(users)}.`))
+}
+
 /** Users take no calls, so pushes go to a component that stands for their devices. */
 function addDevices(graph: Graph): void {
   for (const users of graph.parts.filter((part) => isUsers(part) && linksTo(graph, part).length > 0)) {
@@ -265,35 +279,6 @@ function orientTelemetry(link: Link, graph: Graph): void {
   const isShipped = isData(link.from) && linksTo(graph, link.from).some((other) => isTelemetry(other.from))
   if ((isData(link.from) && !isShipped) || (isQueue(link.from) && isExporter))
     setMode(link, 'ignored', 'Monitoring of databases, caches and queues is not simulated')
-}
-
-function orientConsumer(link: Link, graph: Graph): void {
-  const { from, to, label } = link
-  if (!isQueue(to) || from.role !== 'service') return
-  const [consumes, produces] = [CONSUMES.test(label), PRODUCES.test(label)]
-  const isUncalled =
-    linksTo(graph, from).length === 0 &&
-    !CAPTURES.test(from.label) &&
-    !/cron|schedul|beat|produc|publish/i.test(from.label)
-  const producers = linksTo(graph, to).filter((other) => other !== link)
-  const isUnread =
-    linksFrom(graph, to).every((other) => other.to.meaning !== 'worker') &&
-    linksFrom(graph, to).every(({ isReversed }) => isReversed) &&
-    producers.some((other) => linksTo(graph, other.from).length > 0)
-  if (consumes && (!produces || isUncalled)) reverse(link, 'The label says that it consumes from the queue')
-  else if (!produces && isUncalled && producers.length > 0 && (from.meaning === 'worker' || isUnread))
-    reverse(link, 'Nothing else gives it work, so it consumes from the queue')
-  else if (
-    !produces &&
-    isUnread &&
-    isNamedLikeConsumer(from) &&
-    producers.some((other) => !isNamedLikeConsumer(other.from))
-  )
-    reverse(link, 'The queue has no other consumer, and its name suggests one')
-}
-
-function isNamedLikeConsumer({ label }: Part): boolean {
-  return /notif|mail|analytic|audit|worker|consumer/i.test(label)
 }
 
 /** Services with two-way arrows to a broker that nothing else reads exchange messages with each other. */
@@ -370,9 +355,20 @@ function explainAsync({ from, to, label, isDotted }: Link, graph: Graph): string
   const needsResponse =
     ['cache', 'cdn', 'balancer'].includes(from.role) ||
     to.role === 'cache' ||
+    isMainDatabase(from, to, graph) ||
     /\b(?:read|quer|miss|sync\b|lookup|verif|validat|auth)/i.test(label)
   const isHouseStyle = graph.links.length > 2 && graph.links.every((other) => other.isDotted)
   return isDotted && !isHouseStyle && !needsResponse ? 'Drawn dotted' : null
+}
+
+/** Dots mark a side effect only beside a database that the service does wait for. */
+function isMainDatabase(service: Part, store: Part, graph: Graph): boolean {
+  const isRival = (other: Part) => other !== store && (other.role === 'store' || other.role === store.role)
+  return (
+    service.role === 'service' &&
+    isStore(store) &&
+    linksFrom(graph, service).every(({ to, isDotted }) => isDotted || !isRival(to))
+  )
 }
 
 export function ignoreDuplicates(graph: Graph): void {

@@ -14,6 +14,16 @@ export const OTHER_MERMAID_HEADER =
 
 export const EXCALIDRAW_TYPE = /"type"\s*:\s*"excalidraw/
 
+const FENCE = /^[ \t]*(?:`{3,}|~{3,})[^`\r\n]*$/gm
+
+/** The start and end offsets of each code block that holds design text. */
+export function findDesignBlocks(text: string): (readonly [from: number, to: number])[] {
+  const fences = [...text.matchAll(FENCE)]
+  return fences
+    .map(({ index, 0: fence }, i) => [index + fence.length, fences[i + 1]?.index ?? text.length] as const)
+    .filter((block, i) => i % 2 === 0 && isDesignText(text.slice(...block)))
+}
+
 /** Any JSON other than a drawing is 'json', including a saved run. Anything unrecognized is free text. */
 export function detectFormat(text: string): Format {
   const start = text.trimStart()
@@ -22,5 +32,6 @@ export function detectFormat(text: string): Format {
   if (/^(?:<|%3C)/.test(start) && /(?:<|%3C|&lt;)mx(?:file|GraphModel)/.test(start)) return 'drawio'
   if (isDesignText(start)) return 'design'
   const patterns = [FLOWCHART_HEADER, OTHER_MERMAID_HEADER, /^[ \t]*[`~]{3,9} ?mermaid/m]
-  return patterns.some((pattern) => pattern.test(start)) ? 'mermaid' : 'text'
+  if (patterns.some((pattern) => pattern.test(start))) return 'mermaid'
+  return findDesignBlocks(start).length > 0 ? 'design' : 'text'
 }

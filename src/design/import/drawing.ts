@@ -2,6 +2,7 @@
 // connects.
 
 import type { Result } from '../../kit/util/result.ts'
+import { followBranches, type Placed, TOUCH_PX, tailOf } from './branches.ts'
 import {
   type Diagram,
   type DiagramEdge,
@@ -15,7 +16,6 @@ import { combineFigures, type Figure, isText, type Line, type LineEnd } from './
 import { areaOf, centerOf, encloses, findLeast, gapBetween, project, toBounds } from './geometry.ts'
 import { mention } from './wording.ts'
 
-const TOUCH_PX = 20
 /** How far short of a shape an arrow may stop. */
 const REACH_PX = 70
 const MAX_ARROW_LABEL_LENGTH = 40
@@ -49,7 +49,8 @@ export function readDrawing(
   if (figures.filter(({ label }) => label !== '').length > MAX_SHAPES) return TOO_LARGE
   const targets = sortFigures(figures, lines)
   const remarks = [...file.remarks]
-  const joined = lines.flatMap((line) => join(line, targets, remarks) ?? [])
+  const placed = lines.flatMap((line) => place(line, targets) ?? [])
+  const joined = followBranches(placed).flatMap((each) => join(each, remarks) ?? [])
   const linked = new Set(joined.flatMap(({ start, end }) => [start, end]))
   const shapes = targets.shapes.filter((shape) => linked.has(shape) || isNamed(shape))
   const nodes = shapes.map(toNode)
@@ -110,7 +111,7 @@ function detachFromText(end: LineEnd, { byId }: Targets): LineEnd {
   return bound && isText(bound) ? { ...end, id: undefined, at: end.at ?? centerOf(bound.bounds) } : end
 }
 
-function join(line: Line, targets: Targets, remarks: string[]): Joined | null {
+function place(line: Line, targets: Targets): Placed | null {
   const [first, last] = [detachFromText(line.ends[0], targets), detachFromText(line.ends[1], targets)]
   const [boundStart, boundEnd] = [targets.byId.get(first.id), targets.byId.get(last.id)]
   const isWithin = ({ bounds }: Figure) =>
@@ -118,15 +119,19 @@ function join(line: Line, targets: Targets, remarks: string[]): Joined | null {
   // A loose stroke inside one shape is part of that shape's picture.
   if (boundStart === undefined && boundEnd === undefined && targets.shapes.some(isWithin)) return null
   const start = boundStart ?? findEnd(first, last, boundEnd, targets)
-  const end = boundEnd ?? findEnd(last, first, start, targets)
+  return { line, figures: [start, boundEnd ?? findEnd(last, first, start, targets)] }
+}
+
+function join({ line, figures }: Placed, remarks: string[]): Joined | null {
+  const [start, end] = figures
   if (start === undefined || end === undefined) {
     const known = start ?? end
     const name = line.label === '' ? 'A line' : `The line ${mention(line)}`
     remarks.push(`${name}${known ? ` at ${mention(known)}` : ''} leads to no shape, so it was left out.`)
     return null
   }
-  if (boundStart === undefined || boundEnd === undefined)
-    remarks.push(`A loose line was attached to the nearest shapes: ${mention(start, end)}.`)
+  if (line.ends.some(({ id }, side) => !figures[side]!.ids.some((each) => each === id)))
+    remarks.push(`A loose line was read as connecting ${mention(start)} and ${mention(end)}.`)
   return { line, start, end }
 }
 
@@ -154,8 +159,9 @@ function toNode({ ids, label, shape, icon, bounds }: Figure): DiagramNode {
   }
 }
 
-function toEdge({ line: { ends, isDotted }, start, end }: Joined, label: string): DiagramEdge {
-  const [from, to] = ends[0].hasHead && !ends[1].hasHead ? [end, start] : [start, end]
+function toEdge({ line, start, end }: Joined, label: string): DiagramEdge {
+  const { ends, isDotted } = line
+  const [from, to] = tailOf(line) === 0 ? [start, end] : [end, start]
   const heads = ends.filter(({ hasHead }) => hasHead).length as DiagramEdge['heads']
   return { from: from.ids[0]!, to: to.ids[0]!, label, isDotted, heads }
 }

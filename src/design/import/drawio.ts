@@ -7,7 +7,7 @@ import { type Diagram, MAX_ELEMENTS, type PageChoice, TOO_MANY_ELEMENTS } from '
 import { readDrawing } from './drawing.ts'
 import { childrenOf, readPage } from './drawioPages.ts'
 import type { Figure, Line, LineEnd } from './figures.ts'
-import { toCoordinate } from './geometry.ts'
+import { listElbowPaths, toCoordinate } from './geometry.ts'
 import { htmlToText, tidyText } from './plainText.ts'
 
 /** Also ends the walk through a damaged file whose parents form a cycle. */
@@ -154,25 +154,48 @@ function iconOf(style: Cell['style']): string | undefined {
   return tidyText(name.replace(/_|\d{2,3}x\d{2,3}/g, ' ')) || undefined
 }
 
+/** The point at which an edge leaves or enters its shape. By default it aims at the center. */
+function findPort(
+  { attributes, style }: Cell,
+  port: 'exit' | 'entry',
+  cells: ReadonlyMap<string | undefined, Cell>,
+): Point | undefined {
+  const shape = cells.get(port === 'exit' ? attributes.source : attributes.target)
+  if (shape === undefined || isEdge(shape)) return undefined
+  const { x, y, width, height } = toFigure(shape, listAncestors(shape, cells)).bounds
+  const shareOf = (axis: string) => toCoordinate(style.get(port + axis) ?? 0.5)
+  return { x: x + shareOf('X') * width, y: y + shareOf('Y') * height }
+}
+
 function toLine(cell: Cell, ancestors: readonly Cell[], cells: ReadonlyMap<string | undefined, Cell>): Line {
   const { attributes, style, geometry } = cell
   const toEnd = (end: 'source' | 'target', head: string): LineEnd => {
     const point = childrenOf(geometry, 'mxPoint').find((each) => each.attributes.as === `${end}Point`)
     const attached = cells.get(attributes[end])
-    // A line that ends on another line joins it. An attached end keeps a stale point from before it was attached.
-    const id = attached !== undefined && isEdge(attached) ? attached.attributes[end] : attached?.id
+    // An attached end keeps a stale point from before it was attached.
     return {
-      id,
+      id: attached?.id,
       at: attached === undefined ? point && locate(point, ancestors) : undefined,
       hasHead: head !== 'none',
     }
   }
   const labels = [cell, ...[...cells.values()].filter((each) => each.attributes.parent === cell.id)]
+  const ends = [
+    toEnd('source', style.get('startArrow') ?? 'none'),
+    toEnd('target', style.get('endArrow') ?? 'classic'),
+  ] as const
+  const waypoints = childrenOf(childrenOf(geometry, 'Array')[0], 'mxPoint').map((each) =>
+    locate(each, ancestors),
+  )
+  const start = ends[0].at ?? findPort(cell, 'exit', cells)
+  const end = ends[1].at ?? findPort(cell, 'entry', cells)
+  const corners = [start ?? [], waypoints, end ?? []].flat()
   return {
-    ends: [
-      toEnd('source', style.get('startArrow') ?? 'none'),
-      toEnd('target', style.get('endArrow') ?? 'classic'),
-    ],
+    id: cell.id,
+    ends,
+    paths: /orthogonal|elbow|segment/.test(style.get('edgeStyle') ?? '')
+      ? listElbowPaths(corners)
+      : [corners],
     label: tidyText(labels.map(({ label }) => label).join('\n')),
     isDotted: style.get('dashed') === '1',
   }

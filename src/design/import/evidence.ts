@@ -1,5 +1,6 @@
 // Weighs the evidence for what a shape is: its label, icon, outline, group and place among the arrows.
 
+import { CONSUMES } from './consumers.ts'
 import type { DiagramGroup } from './diagram.ts'
 import {
   calleesOf,
@@ -40,6 +41,7 @@ const ARROW_WORDS: readonly (readonly [Meaning, RegExp])[] = [
   ['cache', /\bcach(?:e|ing)\b/i],
 ]
 const FILES = /^(?=.*storage).*\b(?:image|photo|media|video|upload|asset|attachment|file)s?\b/is
+const LOG_NAME = /(?:\b|_)(?:log|LOG)$|Log$/
 const CLIENT_WORDS = /\b(?:apps?|web|mobile|console)\b/i
 
 const when = (holds: unknown, ...clue: Clue): Clue[] => (holds ? [clue] : [])
@@ -94,16 +96,22 @@ function readLabel({ label, shape }: Part): Clue[] {
   ]
 }
 
+/** On a shape that is named after people, a frontend's logo or subtitle only shows what they use. */
+function creditUsers(clues: readonly Clue[]): readonly Clue[] {
+  if (clues[0]?.[0] !== 'users' || clues[0][1] < WEIGHT.noun) return clues
+  return clues.map(([meaning, ...rest]) => [meaning === 'frontend' ? 'users' : meaning, ...rest])
+}
+
 /** `groups` enclose the shape, innermost first. */
 export function readAppearance(part: Part, groups: readonly DiagramGroup[]): Clue[] {
   const { id, label, shape, icon = '', bounds } = part
   if (shape === 'person') return [['users', Infinity, 'drawn as a person']]
   if (shape === 'note') return [['note', Infinity, 'drawn as a note']]
   const drawn = findTerm(icon)
-  const written = [
+  const written = creditUsers([
     ...readLabel(part),
     ...cite(drawn, /^ap[ip]$/.test(drawn?.text ?? '') ? WEIGHT.hint : WEIGHT.picture, 'the icon’s name'),
-  ]
+  ])
   const isVague = written.every(([, weight]) => weight < WEIGHT.noun)
   const outside = [part, ...groups].map((each) => OUTSIDE.exec(each.label)?.[0])
   const word = isVague || written[0]?.[0] === 'provider' ? outside.find(Boolean) : undefined
@@ -178,6 +186,7 @@ export function readPosition(part: Part, graph: Graph, groups: readonly DiagramG
       WEIGHT.place,
       'between a proxy and a service',
     ),
+    ...when(isConsumedLog(part, graph), 'log', WEIGHT.noun, 'named a log, with a producer and a consumer'),
     ...when(isSource && isQueue(part), 'service', WEIGHT.place, 'nothing publishes to it'),
     ...when(mayBeClient && isEntry, 'users', WEIGHT.outsider, 'it only points at the system’s entry'),
     ...when(
@@ -213,6 +222,16 @@ export function readPosition(part: Part, graph: Graph, groups: readonly DiagramG
     ),
     ...(isLeaf && isCalledByBackend ? readDependency(part, graph, groups) : []),
   ]
+}
+
+/** The word alone is no evidence, because an "Audit log" that nothing reads may as well be a table or a file. */
+function isConsumedLog(part: Part, graph: Graph): boolean {
+  const incoming = linksTo(graph, part)
+  const producers = incoming.filter(({ label }) => !CONSUMES.test(label)).map(({ from }) => from)
+  const consumers = [...calleesOf(graph, part), ...callersOf(graph, part)].filter(
+    (other) => other.role === 'service' && other.meaning !== 'telemetry' && !producers.includes(other),
+  )
+  return LOG_NAME.test(nameOf(part.label)) && producers.length > 0 && consumers.length > 0
 }
 
 /** Authors draw what is behind their own services, so a backend's dependency with nothing behind it may be a third party. */

@@ -66,7 +66,7 @@ export function parseExcalidraw(text: string): Result<Diagram> {
       [element, ...labels.filter(({ containerId }) => containerId === id)].map(textOf).join('\n'),
     )
     if (isBound(element) || (element.type === 'text' && label === '')) continue
-    if (isConnector(element)) lines.push(toLine(element, label))
+    if (isConnector(element)) lines.push(toLine(element, id, label))
     else figures.push(toFigure(element, id, label))
   }
   return readDrawing(figures, lines, { pages: [], page: 0, remarks: [] })
@@ -112,7 +112,7 @@ function isConnector(element: Element): boolean {
   )
 }
 
-function toLine(element: Element, label: string): Line {
+function toLine(element: Element, id: string, label: string): Line {
   const {
     type,
     startBinding,
@@ -123,6 +123,8 @@ function toLine(element: Element, label: string): Line {
   } = element
   const points = pointsOf(element)
   return {
+    id,
+    paths: [points],
     ends: [
       { id: startBinding?.elementId, at: points[0], hasHead: Boolean(startArrowhead) },
       { id: endBinding?.elementId, at: points.at(-1), hasHead: Boolean(endArrowhead) },

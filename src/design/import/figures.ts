@@ -26,14 +26,17 @@ export interface Figure {
 }
 
 export interface LineEnd {
-  /** The element that this end is attached to. */
+  /** The figure or line that this end is attached to. */
   readonly id: string | undefined
   readonly at: Point | undefined
   readonly hasHead: boolean
 }
 
 export interface Line {
+  readonly id: string
   readonly ends: readonly [LineEnd, LineEnd]
+  /** The line's course, as a list of corners. There are several if the file leaves the routing to the editor. */
+  readonly paths: readonly (readonly Point[])[]
   readonly label: string
   readonly isDotted: boolean
 }

@@ -56,6 +56,26 @@ export function project(point: Point, a: Point, b: Point): Point {
   return { x: a.x + share * dx, y: a.y + share * dy }
 }
 
+export function gapToPath(point: Point, path: readonly Point[]): number {
+  const gapTo = (corner: Point, i: number) =>
+    gapBetween(toBounds(point), toBounds(project(point, path[i]!, corner)))
+  return path.slice(1).reduce((least, corner, i) => Math.min(least, gapTo(corner, i)), Infinity)
+}
+
+/** The usual ways to join points at right angles: each leg turns at its start, halfway or at its end. */
+export function listElbowPaths(points: readonly Point[]): Point[][] {
+  return points.slice(1).flatMap((b, i) => {
+    const a = points[i]!
+    const [x, y] = [(a.x + b.x) / 2, (a.y + b.y) / 2]
+    return [
+      [a, { x: a.x, y: b.y }, b],
+      [a, { x: b.x, y: a.y }, b],
+      [a, { x, y: a.y }, { x, y: b.y }, b],
+      [a, { x: a.x, y }, { x: b.x, y }, b],
+    ]
+  })
+}
+
 /** The first item with the least measure below the limit. */
 export function findLeast<T>(
   items: readonly T[],

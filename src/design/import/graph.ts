@@ -41,6 +41,7 @@ export interface Graph {
 }
 
 export const PUSH = /push|notif|socket|\b(?:wss?|sse|sms|e-?mail)\b|real.?time|broadcast|signalr/i
+export const CAPTURES = /\bcdc\b|debezium|outbox (?:relay|poller|publisher)/i
 export const UNLABELED = 'Unlabeled'
 
 export function createPart(node: DiagramNode, role: ShapeRole = 'service'): Part {

@@ -4,6 +4,7 @@ import { type Notice, note } from '../../kit/topology/grammar.ts'
 import { MAX_NODES } from '../../kit/topology/topology.ts'
 import type { Result } from '../../kit/util/result.ts'
 import type { Canvas } from '../canvas.ts'
+import type { Flow } from '../design.ts'
 import { createHints } from './access.ts'
 import { ignoreDuplicates, interpretArrows } from './arrows.ts'
 import { auditArrows, auditShapes } from './audit.ts'
@@ -16,7 +17,7 @@ import { resolveJunctions } from './junctions.ts'
 import { layOut } from './layout.ts'
 import { fitTexts } from './limits.ts'
 import { rateFlows } from './proposeFlows.ts'
-import { mergeRepeats } from './repeats.ts'
+import { mergeBrokers, mergeRepeats } from './repeats.ts'
 import { mergeCopies, mergeReplicas, mergeTwins } from './replicas.ts'
 import { guessRoles, settleRoles } from './roles.ts'
 import { Routes } from './routes.ts'
@@ -33,6 +34,7 @@ export function interpretDiagram(drawn: Diagram): Result<Omit<Imported, 'format'
   const graph = toGraph(diagram, notices)
   guessRoles(graph, diagram.groups)
   const shapes = graph.parts
+  mergeBrokers(graph, diagram.groups)
   mergeRepeats(graph)
   mergeReplicas(graph)
   interpretArrows(graph)
@@ -61,7 +63,11 @@ export function interpretDiagram(drawn: Diagram): Result<Omit<Imported, 'format'
   }))
   const guesses = { kinds, groups, arrows, flows, pages: diagram.pages, page: diagram.page }
   notices.unshift(...explainPage(diagram), ...auditShapes(shapes, names, design), ...changes)
-  notices.push(...explainMoves(diagram, shapes), ...explainCanvas(diagram, board.canvas))
+  notices.push(
+    ...explainUploads(proposed),
+    ...explainMoves(diagram, shapes),
+    ...explainCanvas(diagram, board.canvas),
+  )
   return { ok: true, value: { board, guesses, notices } }
 }
 
@@ -107,6 +113,16 @@ function explainMoves({ groups }: Diagram, shapes: readonly Part[]): Notice[] {
         )
       : []
   })
+}
+
+function explainUploads(flows: readonly Flow[]): Notice[] {
+  return flows
+    .filter(({ options }) => options.newKeys)
+    .map(({ name }) =>
+      note(
+        `Each write in “${name}” uploads a new object. To overwrite objects, turn off “Writes create new keys”.`,
+      ),
+    )
 }
 
 function explainPage({ pages, page }: Diagram): Notice[] {

@@ -48,7 +48,10 @@ function traceFlows(routes: Routes): Flow[] {
     flows.push({
       name: nameRequest(request, findNamesake(request, requests, routes), routes, flows),
       from: path[0]!.from,
-      options: { writes },
+      options: {
+        writes,
+        ...(writes > 0 && calls.some((call) => routes.isUpload(call, calls)) && { newKeys: true }),
+      },
       hops: proposeHops(calls, routes, writes),
     })
   }

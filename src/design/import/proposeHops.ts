@@ -2,7 +2,7 @@
 
 import { type Connection, type Hop, MAX_HOPS } from '../design.ts'
 import { isQueueKind } from '../kinds.ts'
-import { chooseVisit, findStopsFrom, fromStops, nameAt, stopOf, visitAt } from '../visits.ts'
+import { chooseVisit, endOf, findStopsFrom, fromStops, nameAt, startOf, stopOf, visitAt } from '../visits.ts'
 import type { Routes } from './routes.ts'
 
 export function proposeHops(calls: readonly Connection[], routes: Routes, writes: number): Hop[] {
@@ -12,8 +12,9 @@ export function proposeHops(calls: readonly Connection[], routes: Routes, writes
   const chooseCalls = (stop: string, isBackground: boolean): Connection[] => {
     const own = calls.filter(({ from }) => from === nameAt(stop))
     if (isQueueKind(routes.get(nameAt(stop)).kind)) return chooseConsumers(own)
+    if (isBackground && isDelivery(hops, routes)) return own.filter((call) => routes.isPush(call))
     return visitAt(stop) === 1
-      ? own
+      ? own.filter((call) => isBackground || !awaitsDelivery(call, routes))
       : own.filter(
           (call) => isBackground && !(routes.isRoute(call) && visitAt(stop) > 2) && isRepeated(call, routes),
         )
@@ -34,11 +35,7 @@ export function proposeHops(calls: readonly Connection[], routes: Routes, writes
     for (const call of own) {
       if (hops.length >= MAX_HOPS) return
       // A later visit has already pushed the result.
-      if (
-        routes.get(call.to).product === 'client-devices' &&
-        hops.some((hop) => hop.from === call.from && hop.to === call.to)
-      )
-        continue
+      if (routes.isPush(call) && hops.some((hop) => hop.from === call.from && hop.to === call.to)) continue
       const to = stopOf(call.to, chooseVisit(hops, from, call.to))
       const isParallel = own.find(({ step }) => step === call.step) !== call
       const operation = routes.operationOf(call, writes, isBackground)
@@ -51,13 +48,38 @@ export function proposeHops(calls: readonly Connection[], routes: Routes, writes
   return hops
 }
 
+/** Whether the last hop brings a message that is on its way out to the users, rather than a request to handle. */
+function isDelivery(hops: readonly Hop[], routes: Routes): boolean {
+  const arrival = hops.at(-1)!
+  const { from, to, toVisit } = arrival
+  const own = routes.callsOf(to)
+  const pushes = own.some((call) => routes.isPush(call))
+  const isFromBroker = isQueueKind(routes.get(from).kind)
+  if (!own.some((call) => routes.isRoute(call))) {
+    // A server that gets its own message back has already stored it.
+    const publisher = hops.findLast((hop) => endOf(hop) === startOf(arrival))?.from
+    return pushes && isFromBroker && publisher === to
+  }
+  // A gateway's routes are for its other callers, if it has any, and for a provider's webhooks.
+  const hasOtherCallers = routes.design.connections.some((call) => call.to === to && call.from !== from)
+  if (pushes) return hasOtherCallers && routes.get(from).product !== 'provider'
+  return isFromBroker && toVisit !== undefined
+}
+
+/** A gateway that subscribes to a broker pushes what it gets from there, and not each request that it routes. */
+function awaitsDelivery(call: Connection, routes: Routes): boolean {
+  return (
+    routes.isPush(call) &&
+    routes.callsOf(call.from).some((each) => routes.isRoute(each)) &&
+    routes.design.connections.some(({ from, to }) => to === call.from && isQueueKind(routes.get(from).kind))
+  )
+}
+
 /** On a later visit, a gateway routes the request again, and a service records the result and pushes it. */
 function isRepeated(call: Connection, routes: Routes): boolean {
   // Publishing again would bring the same message back forever.
   if (isQueueKind(routes.get(call.to).kind)) return false
   return (
-    routes.isRoute(call) ||
-    routes.get(call.to).product === 'client-devices' ||
-    (!call.isAsync && routes.get(call.to).kind === 'store')
+    routes.isRoute(call) || routes.isPush(call) || (!call.isAsync && routes.get(call.to).kind === 'store')
   )
 }

@@ -54,7 +54,12 @@ function withWorkload(flow: Flow, flows: readonly Flow[], { options, label }: Co
     : (options.writes ?? flow.options.writes!)
   return {
     ...flow,
-    options: { rate, ...(writes !== 0 && { writes }), ...(Boolean(options.keys) && { keys: options.keys! }) },
+    options: {
+      rate,
+      ...(writes !== 0 && { writes }),
+      ...(Boolean(options.keys) && { keys: options.keys! }),
+      ...(flow.options.newKeys === true && { newKeys: true }),
+    },
   }
 }
 

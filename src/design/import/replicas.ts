@@ -163,6 +163,6 @@ function isCopy({ role, label, exported }: Part): boolean {
   const title = titleOf(label)
   if (exported || !/(?:\d|\b[A-CN])\s*(?:$|[(:])/.test(title)) return false
   if (role === 'store') return /shard|partition/i.test(title)
-  if (role === 'log' || role === 'cache') return /broker|node|shard|server/i.test(title)
+  if (role === 'cache') return /node|shard|server/i.test(title)
   return role === 'service' && /server|instance|node|pod|replica|worker|\w service/i.test(title)
 }

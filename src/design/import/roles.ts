@@ -22,6 +22,7 @@ import {
   UNLABELED,
 } from './graph.ts'
 import type { ShapeRole } from './imported.ts'
+import { bypassRegistries } from './registries.ts'
 import { findProductTerm, findTerm, type Meaning, stemOf } from './vocabulary.ts'
 import { mention, nameOf, titleOf } from './wording.ts'
 
@@ -46,6 +47,7 @@ export function guessRoles(graph: Graph, groups: readonly DiagramGroup[]): void 
   graph.parts.forEach(decide)
   applyDirections(graph)
   orientByTier(graph)
+  bypassRegistries(graph)
   for (const [i, part] of graph.parts.entries()) clues[i]!.push(...readPosition(part, graph, groups))
   graph.parts.forEach(decide)
   for (const part of graph.parts) reviewTelemetry(part, graph)

@@ -2,7 +2,7 @@
 // calls, and a read has no side effects.
 
 import { type Component, type Connection, type Design, labelOf } from '../design.ts'
-import { isQueueKind, isRouterKind } from '../kinds.ts'
+import { isCacheKind, isQueueKind, isRouterKind } from '../kinds.ts'
 import { measureDepths } from './graph.ts'
 import { findTerm, type Meaning, stemOf } from './vocabulary.ts'
 import { nameOf } from './wording.ts'
@@ -13,6 +13,8 @@ export type AccessHint = (connection: Connection) => Access | 'check' | 'track' 
 
 export interface AccessHints {
   readonly labeled?: AccessHint
+  /** Whether the arrow says that it changes existing data. */
+  readonly overwrites?: (connection: Connection) => boolean
   /** The URL path on the arrow, if it has one. */
   readonly urlPath?: (connection: Connection) => string | undefined
 }
@@ -117,6 +119,23 @@ export class Routes {
     return (this.accessOf(call) ?? access) === access
   }
 
+  /**
+   * Whether one of a request's `calls` writes to an object store behind a cache that the request bypasses. Such designs
+   * give each object a new name, because nothing would invalidate the old one.
+   */
+  isUpload(call: Connection, calls: readonly Connection[]): boolean {
+    if (!this.get(call.to).options.wholeObjects || this.guessAccess(call) === 'read') return false
+    if (calls.some((each) => this.hints.overwrites?.(each))) return false
+    const bypassed = this.design.components
+      .filter(({ name, kind }) => isCacheKind(kind) && calls.every(({ to }) => to !== name))
+      .map(({ name }) => name)
+    return measureDepths(bypassed, (name) => this.callsOf(name).map(({ to }) => to)).has(call.to)
+  }
+
+  isPush({ to }: Connection): boolean {
+    return this.get(to).product === 'client-devices'
+  }
+
   isData(name: string): boolean {
     return ['store', 'cache'].includes(this.get(name).kind)
   }
@@ -133,7 +152,7 @@ export class Routes {
     if (options.operations === 'reads') return 'read'
     if (options.operations === 'writes' || (isAsync && this.get(from).kind === 'store')) return 'write'
     if (this.meanings.get(to) === 'telemetry' || isQueueKind(this.get(from).kind)) return undefined
-    if (isQueueKind(this.get(to).kind) || this.get(to).product === 'client-devices') return 'write'
+    if (isQueueKind(this.get(to).kind) || this.isPush(call)) return 'write'
     if (isAsync && this.meanings.get(to) === 'worker') return 'write'
     if (this.get(from).kind === 'cdn' && this.isData(to)) return 'read'
     const title = this.get(to).kind === 'service' ? this.titleOf(to) : ''

@@ -257,10 +257,14 @@ test('a read causes a write if only reads reach the writer', () => {
   ])
 })
 
-test.each([null, 0])('the estimated loads match a run, with a hit rate limit of %s', (hitRate) => {
-  const { board, loads } = read('Users --> cdn --> gateway --> a & b; a --> db', {
-    hitRates: [{ id: 'cdn', hitRate }],
-  })
+test.each([
+  ['cdn', 0.7, 1],
+  ['cdn (40% hit rate)', 0.4, 0.4],
+  ['cdn (0% hit rate)', 0, 0],
+])('the estimated loads behind “%s” match a run', (label, minHitRate, maxHitRate) => {
+  const { board, loads } = read(`Users --> cdn["${label}"] --> gateway --> a & b; a --> db`)
+  expect(loads![1]!.hitRate).toBeGreaterThanOrEqual(minHitRate)
+  expect(loads![1]!.hitRate).toBeLessThanOrEqual(maxHitRate)
   const { scenario } = placeOf(OWN, { design: board.design })
   const world = createWorld(worldSpec(sim, scenario, '1', defaultSettings(sim), [], []))
   const countAt = (seconds: number) => {

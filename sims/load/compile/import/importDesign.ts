@@ -2,6 +2,7 @@
 
 import type { Board } from '../../../../src/design/canvas.ts'
 import { parseBoardJson } from '../../../../src/design/import/boardJson.ts'
+import { importDesignText } from '../../../../src/design/import/designText.ts'
 import { detectFormat, type Format, MAX_IMPORT_LENGTH } from '../../../../src/design/import/detect.ts'
 import { findPage, type PageChoice } from '../../../../src/design/import/diagram.ts'
 import { parseDrawio } from '../../../../src/design/import/drawio.ts'
@@ -11,7 +12,6 @@ import { interpretDiagram } from '../../../../src/design/import/interpret.ts'
 import { parseMermaid } from '../../../../src/design/import/mermaid.ts'
 import { reviseDesign } from '../../../../src/design/import/reviseDesign.ts'
 import { labelOf, type Notice, note, type Result, type TextReading } from '../../../../src/design/index.ts'
-import { parseBoard } from '../../../../src/design/text/parse.ts'
 import { compileDesign } from '../compile.ts'
 import { describeLookup } from '../notes.ts'
 import type { Wire } from '../wiring.ts'
@@ -31,10 +31,10 @@ function read(text: string, page?: PageChoice): Result<Imported> {
   if (text.length > MAX_IMPORT_LENGTH)
     return { ok: false, error: `This is too large to import: the limit is ${MAX_IMPORT_LENGTH / 1e6} MB` }
   const format = detectFormat(text)
+  if (format === 'design') return importDesignText(text, page)
   // The readers of formats with pages check the choice themselves.
   const found = findPage([], format === 'mermaid' || format === 'drawio' ? 0 : (page ?? 0))
   if (!found.ok) return found
-  if (format === 'design') return fromBoard(format, parseBoard(text))
   if (format === 'json') return fromBoard(format, parseBoardJson(text))
   if (format === 'text') return fromFreeText(text)
   return fromDiagram(format, text, page)
