@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { importDesign } from '../../../sims/load/compile/import/importDesign.ts'
-import { type Design, labelOf } from '../../../src/design/design.ts'
+import { type Design, fullLabelOf } from '../../../src/design/design.ts'
 import { toMermaid } from '../../../src/design/export/mermaid.ts'
 import { need } from '../designs.ts'
 import { AWKWARD_LABELS, boardOf, SHOP } from './boards.ts'
@@ -37,7 +37,7 @@ test.each([...AWKWARD_LABELS, 'API\n(v2)', '**x** fa:fa-car $$y$$', '%%{init: {}
     const text = `design 3\nu: users\napi: service ${literal}\nu -> api\ngroup ${literal} { api }\nnote ${literal}`
     expect(toMermaid(boardOf(text)).replaceAll('<br/>', '')).not.toMatch(/[<`&*$]|%%|fa:/)
     const { design, canvas } = reimport(text)
-    expect(design.components.map(labelOf)).toEqual(['u', label])
+    expect(design.components.map(fullLabelOf)).toEqual(['u', label])
     expect(canvas).toMatchObject({ notes: [{ text: label }], groups: [{ label }] })
   },
 )
