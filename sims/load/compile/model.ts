@@ -25,6 +25,7 @@ import {
 } from '../../../src/design/index.ts'
 import { actionOf } from '../../../src/design/operations.ts'
 import { flowOptions } from '../../../src/design/options/flows.ts'
+import { defaultsOf } from '../../../src/design/options/spec.ts'
 import { stopOf, toStops } from '../../../src/design/visits.ts'
 import { type Compiled, compileDesign } from './compile.ts'
 import { callOptionsInEffect, distanceUs, optionsInEffect, PER_CALL_OPTIONS, type Wired } from './defaults.ts'
