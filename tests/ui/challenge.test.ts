@@ -4,6 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { resolveText } from '../../sims/load/compile/legacy/resolve.ts'
 import { sim } from '../../sims/load/sim.ts'
 import { EMPTY_CANVAS } from '../../src/design/canvas.ts'
+import { EMPTY_DESIGN } from '../../src/design/design.ts'
 import { registryWith } from '../../src/document/registry.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 import { toStoredSession } from '../../src/lab/session/storedSession.ts'
@@ -113,7 +114,9 @@ test('a candidate gets the canvas of a challenge, and its cost follows the desig
   const state = await lab.open(await lab.link({ for: 'audience' }))
   const opensCanvas = isDesigning({ designView: null }, state)
   expect([state.isHanded, isChallenge(state), opensCanvas]).toEqual([true, true, true])
-  const [one, three] = await Promise.all([1, 3].map((n) => lab.priceDesign(`users -> api x${n}`)))
+  const [one, three] = await Promise.all(
+    [1, 3].map((n) => lab.priceDesign(toBoard(`users -> api x${n}`).design)),
+  )
   expect(three!.total).toBe(3 * one!.total)
-  expect(await lab.priceDesign('users ->')).toBeNull()
+  expect(await lab.priceDesign(EMPTY_DESIGN)).toBeNull()
 })

@@ -25,6 +25,11 @@ export function parseBuiltIn(statements: string): Design {
   return parsed.value.design
 }
 
+/** The complete text of a built-in design, as users see it. */
+export function designText(statements: string): string {
+  return printDesign(parseBuiltIn(statements))
+}
+
 /** Skips the compiler's checks, which would slow down loading the system. A test runs them. */
 function buildUnchecked(design: Design): Nodes {
   return buildNodes({ design, wires: wireDesign(design) })
@@ -35,8 +40,8 @@ export function nodesFromText(statements: string): Nodes {
 }
 
 /** Completes a scenario that runs this design. It is built on first use, because building them all delays every start. */
-export function withDesign(source: string | Design, { adjustNodes, ...fields }: ScenarioFields): Scenario {
-  const design = once(() => (typeof source === 'string' ? parseBuiltIn(source) : source))
+export function withDesign(statements: string, { adjustNodes, ...fields }: ScenarioFields): Scenario {
+  const design = once(() => parseBuiltIn(statements))
   const line = once(() => printDesign(design()))
   const nodes = once(() => adjustNodes?.(buildUnchecked(design())) ?? buildUnchecked(design()))
   return {

@@ -2,8 +2,8 @@
 
 import type { Design, Flow } from '../../../src/design/design.ts'
 import { actionOf } from '../../../src/design/operations.ts'
+import type { FixedFlow } from './challenge.ts'
 import type { FixedFlows } from './flowTraffic.ts'
-import type { FixedFlow } from './prompts/actions.ts'
 
 export function findFlow({ flows = [] }: Design, action: FixedFlow['action']): Flow | undefined {
   return flows.find((flow) => actionOf(flow) === action)
@@ -19,7 +19,7 @@ export function fixActionFlows(design: Design, fixed: readonly FixedFlow[]): Fix
       )
       return []
     }
-    const { name: _name, steps: _steps, ...options } = own
+    const { name: _name, ...options } = own
     if (flow.options.rate !== own.rate || (own.keys && flow.options.keys !== own.keys))
       overrides.push(
         `The flow “${flow.name}” runs with ${own.rate} req/s${own.keys ? ` and ${own.keys} keys` : ''}.`,

@@ -1,24 +1,24 @@
 // Writes the text of a challenge. Figures come from the challenge's data, so the text always matches what is graded.
 
 import { ACTIONS } from '../../../src/design/actions.ts'
+import { EMPTY_DESIGN } from '../../../src/design/design.ts'
 import {
   type ChallengeBrief,
   type Component,
   componentOptions,
   type Figure,
   formatOption,
-  type Kind,
 } from '../../../src/design/index.ts'
 import { KINDS, kindSpecOf } from '../../../src/design/kinds.ts'
+import { kindName } from '../../../src/design/text/vocabulary.ts'
 import { formatThousands, joinWithAnd, type Scenario } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { optionsInEffect } from '../compile/defaults.ts'
-import type { Challenge, Limit, Metric, Requirement } from './challenge.ts'
-import { serverOptionsOf } from './conditions.ts'
+import type { Challenge, Given, Limit, Metric, Requirement } from './challenge.ts'
 import { MANAGED_NODES } from './cost.ts'
 import { DEFAULT_DEADLINE_S } from './drill.ts'
 import { METRICS } from './metrics.ts'
-import { parseChallengeDesign } from './roles.ts'
+import { componentOf, parseStatements, serverOf } from './roles.ts'
 
 const PREPOSITIONS: Partial<Record<Metric, string>> = {
   degraded: 'without',
@@ -65,7 +65,7 @@ export function describeBudget({ budget }: Challenge) {
 
 export function writeBrief(challenge: Challenge, { id, title, line }: Scenario): ChallengeBrief {
   const { task, requirements, slice, givens = [], hints, notSimulated, answers, mistakes } = challenge
-  const groups = parseChallengeDesign(challenge.workload).components
+  const groups = parseStatements(challenge.workload).components
   const rate = groups.reduce((sum, { count, options }) => sum + count * Number(options.rate), 0)
   return {
     id,
@@ -86,8 +86,8 @@ export function writeBrief(challenge: Challenge, { id, title, line }: Scenario):
     givens: [
       describeServer(challenge, 'service'),
       describeServer(challenge, 'store'),
-      ...(challenge.servers?.cache === undefined ? [] : [`Cache server: ${challenge.servers.cache}`]),
-      ...givens.map((given) => `${given.declaration}: ${given.text}`),
+      ...(challenge.servers?.cache ? [`Cache server: ${describeOptions(serverOf(challenge, 'cache'))}`] : []),
+      ...givens.map(describeGiven),
       ...(challenge.homeRegion === undefined
         ? []
         : [`Components without a region run in ${challenge.homeRegion}`]),
@@ -130,18 +130,14 @@ function describeOptions(component: Component): string {
   ].join(', ')
 }
 
-function describeServer(challenge: Challenge, kind: Kind): string {
-  const server: Component = {
-    name: kind,
-    kind,
-    count: 1,
-    placement: [],
-    options: serverOptionsOf(challenge, kind),
-  }
-  const { workers, serviceUs, capacity } = optionsInEffect(server, {
-    design: parseChallengeDesign('users'),
-    wires: [],
-  })
+function describeServer(challenge: Challenge, kind: 'service' | 'store'): string {
+  const server = serverOf(challenge, kind)
+  const { workers, serviceUs, capacity } = optionsInEffect(server, { design: EMPTY_DESIGN, wires: [] })
   const options = { ...server.options, workers: workers!, serviceUs: serviceUs! }
   return `${kindSpecOf(kind).unitCost!.title}: ${describeOptions({ ...server, options })} (${formatThousands(Math.round(Number(capacity)))} req/s)`
+}
+
+function describeGiven(given: Given): string {
+  const component = componentOf(given)
+  return `${component.name} (${kindName(component.kind)}, ${describeOptions(component)}): ${given.text}`
 }

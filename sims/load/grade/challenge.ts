@@ -1,15 +1,14 @@
 // The format of a graded challenge. docs/challenges.md explains it with an example.
 
 import type { ActionId } from '../../../src/design/actions.ts'
-import type { Mistake, ModelAnswer, Options } from '../../../src/design/index.ts'
+import type { Mistake, ModelAnswer } from '../../../src/design/index.ts'
 import type { InvariantId } from '../measure/invariants/index.ts'
-import type { FixedFlow } from './prompts/actions.ts'
 
 export interface Challenge {
   readonly task: string
-  /** Design text that declares each group of users, and any distances between regions. */
+  /** Statements of design text that declare each group of users, and any distances between regions. */
   readonly workload: string
-  /** If set, the design needs one flow for each of these actions, and its text is in grammar 3. */
+  /** If set, the design needs one flow for each of these actions. */
   readonly flows?: readonly FixedFlow[]
   /**
    * If set, all groups of users make the same calls as the first group, so a design cannot wire the groups differently.
@@ -19,8 +18,8 @@ export interface Challenge {
   readonly homeRegion?: string
   /** The scale factor: the real system is this many times larger than the simulated one. */
   readonly slice?: number
-  /** The options applied to every server of each kind, as design text. Omitted kinds use the defaults. */
-  readonly servers?: Readonly<Partial<Record<'service' | 'store' | 'cache', string>>>
+  /** The options applied to every server of each kind, such as "workers=2, service-time=10ms". */
+  readonly servers?: Readonly<Partial<Record<ServerKind, string>>>
   /** The session timeout of logs that set none, if a drill is far shorter than the default. */
   readonly sessionUs?: number
   /** The same for the visibility timeout of queues. */
@@ -46,12 +45,20 @@ export interface Challenge {
   readonly mistakes: readonly (Mistake & { readonly metric?: Metric })[]
 }
 
+/** `cache` includes CDNs. */
+export type ServerKind = 'service' | 'store' | 'cache'
+
+export interface FixedFlow {
+  readonly name: string
+  readonly action: ActionId
+  readonly rate: number
+  readonly keys?: number
+}
+
 /** A component that the challenge provides. It is matched by name, and the challenge sets its capacity. */
 export interface Given {
-  /** The component in design notation, such as "thumbs:service (2 workers, 200ms)". */
+  /** The component in design text, such as "thumbs: service [workers=2, service-time=200ms]". */
   readonly declaration: string
-  /** Options that the notation cannot express. */
-  readonly options?: Options
   readonly text: string
   /**
    * Set if a third party runs the component. It then costs nothing, and can be selected only by name, not by role. Its

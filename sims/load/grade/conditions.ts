@@ -7,7 +7,6 @@ import {
   type Design,
   formatOption,
   isCacheKind,
-  type Kind,
   normalize,
   type Options,
   type Result,
@@ -31,7 +30,8 @@ import {
   hasRole,
   isSameName,
   listUsers,
-  parseChallengeDesign,
+  parseStatements,
+  serverOf,
 } from './roles.ts'
 
 /** Hardware options, which the challenge fixes and a design cannot choose. */
@@ -48,7 +48,7 @@ export interface Conditioned {
 
 export function applyConditions(challenge: Challenge, written: Wired): Result<Conditioned> {
   const overrides: string[] = []
-  const workload = parseChallengeDesign(challenge.workload)
+  const workload = parseStatements(challenge.workload)
   const matched = matchUsers(challenge, resolveSlice(challenge, written, overrides), workload, overrides)
   if (!matched.ok) return matched
   const before: GradedDesign = { challenge, design: matched.value, wires: wireDesign(matched.value) }
@@ -105,7 +105,7 @@ function matchUsers(
   if (isTaken || matched.includes(undefined) || needed.some((group) => !matched.includes(group)))
     return {
       ok: false,
-      error: `The traffic of this challenge comes from ${joinWithAnd(groups)}, but in the design it comes from ${joinWithAnd(own)}. Declare exactly: ${challenge.workload}`,
+      error: `The traffic of this challenge comes from ${joinWithAnd(groups)}, but in the design it comes from ${joinWithAnd(own)}. Use the challenge’s names`,
     }
   const rename = (name: string) => (own.includes(name) ? groupOf(name)! : name)
   for (const name of own) if (rename(name) !== name) overrides.push(`${name} runs as ${rename(name)}.`)
@@ -136,15 +136,6 @@ function follow(design: Design, group: Component, leader: string, overrides: str
   }
 }
 
-export function serverOptionsOf({ servers = {} }: Challenge, kind: Kind): Options {
-  const text = isCacheKind(kind)
-    ? servers.cache
-    : kind === 'service' || kind === 'store'
-      ? servers[kind]
-      : undefined
-  return text === undefined ? {} : parseChallengeDesign(`x:${kind} (${text})`).components[0]!.options
-}
-
 function fixComponent(component: Component, graded: GradedDesign, workload: Design): Component {
   const { challenge } = graded
   const { name, kind, options, label } = component
@@ -154,15 +145,12 @@ function fixComponent(component: Component, graded: GradedDesign, workload: Desi
   })
   if (kind === 'users') {
     const group = workload.components.find((each) => each.name === name)!
-    // Set `keys` and `writes` explicitly, because otherwise a cache or a replica in the design would imply a default
-    // workload.
-    const fixed = { keys: 0, writes: 0, ...group.options }
     return {
       ...group,
       ...(label && { label }),
       options: replace(
         USERS_OPTIONS.map(({ key }) => key),
-        fixed,
+        group.options,
       ),
     }
   }
@@ -180,11 +168,7 @@ function fixComponent(component: Component, graded: GradedDesign, workload: Desi
       options: replace(keys, componentOf(given).options),
     })
   }
-  const fixed = given
-    ? componentOf(given).options
-    : kind === 'store' && hasRole(graded, component, 'counter')
-      ? COUNTER
-      : serverOptionsOf(challenge, kind)
+  const fixed = given ? componentOf(given).options : fixedOptionsOf(component, graded)
   const { sessionUs, visibilityUs } = challenge
   const canFailOver = graded.wires.some(({ from, targets }) => from.name === name && targets[0]!.count > 1)
   const defaults = sessionUs !== undefined &&
@@ -198,6 +182,13 @@ function fixComponent(component: Component, graded: GradedDesign, workload: Desi
       ...replace([...HARDWARE, ...EFFECTS, ...listInheritedDetection(component)], fixed),
     },
   })
+}
+
+function fixedOptionsOf(component: Component, graded: GradedDesign): Options {
+  const { kind } = component
+  if (kind === 'store' && hasRole(graded, component, 'counter')) return COUNTER
+  if (isCacheKind(kind)) return serverOf(graded.challenge, 'cache').options
+  return kind === 'service' || kind === 'store' ? serverOf(graded.challenge, kind).options : {}
 }
 
 /** Failure detection that came with a product is no choice of the author, so a drill does not hold it against them. */

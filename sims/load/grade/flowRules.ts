@@ -7,7 +7,7 @@ import { isQueueKind } from '../../../src/design/kinds.ts'
 import { actionOf } from '../../../src/design/operations.ts'
 import { connectionOf, reachableHops } from '../compile/flowCalls.ts'
 import { findFlow } from './actionFlows.ts'
-import type { FixedFlow } from './prompts/actions.ts'
+import type { FixedFlow } from './challenge.ts'
 import {
   findWeakness,
   followHops,

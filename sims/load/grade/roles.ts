@@ -1,29 +1,28 @@
 // Selects the components of a design by their role.
 
 import { type Component, isCacheKind, isQueueKind } from '../../../src/design/index.ts'
-import { parseDesign } from '../../../src/design/legacy/grammar2/parse.ts'
+import { kindName } from '../../../src/design/text/vocabulary.ts'
+import { memoize } from '../../../src/kit/util/memoize.ts'
+import { parseBuiltIn } from '../compile/builtIn.ts'
 import type { Wired } from '../compile/defaults.ts'
 import { carriesRequests, downstreamOf, wiresTo } from '../compile/wiring.ts'
-import type { Challenge, Given, Role, Selector } from './challenge.ts'
+import type { Challenge, Given, Role, Selector, ServerKind } from './challenge.ts'
 
 export interface GradedDesign extends Wired {
   readonly challenge: Challenge
 }
 
-export function parseChallengeDesign(text: string) {
-  const parsed = parseDesign(text)
-  if (!parsed.ok) throw new Error(`assertion failed: ${text}: ${parsed.error}`)
-  return parsed.value.design
+/** Grading asks for the same few statements many times. */
+export const parseStatements = memoize(parseBuiltIn)
+
+export function componentOf({ declaration }: Given): Component {
+  return parseStatements(declaration).components[0]!
 }
 
-const declared = new WeakMap<Given, Component>()
-
-export function componentOf(given: Given): Component {
-  if (!declared.has(given)) {
-    const component = parseChallengeDesign(given.declaration).components[0]!
-    declared.set(given, { ...component, options: { ...component.options, ...given.options } })
-  }
-  return declared.get(given)!
+/** A server of this kind, with the options that the challenge fixes. */
+export function serverOf({ servers = {} }: Challenge, kind: ServerKind): Component {
+  const options = kind in servers ? `[${servers[kind]}]` : ''
+  return parseStatements(`server: ${kindName(kind)} ${options}`).components[0]!
 }
 
 export function findGiven({ givens = [] }: Challenge, { name, kind }: Component): Given | undefined {

@@ -3,6 +3,7 @@
 // required components.
 
 import { type Component, isQueueKind, type Options } from '../../../src/design/index.ts'
+import { kindName } from '../../../src/design/text/vocabulary.ts'
 import { isReplicated } from '../compile/databases.ts'
 import { routingDefaults } from '../compile/defaults.ts'
 import { hasFlows, shareOfFlow } from '../compile/flowCalls.ts'
@@ -100,7 +101,8 @@ function findMissing(graded: GradedDesign, through: readonly Selector[]): string
   if (missing === undefined) return 'No chain of calls takes all of them there.'
   if (typeof missing === 'string') return `The design uses no ${missing}.`
   const given = graded.challenge.givens!.find((each) => isSameName(componentOf(each).name, missing.name))!
-  return `Add it under that name: ${given.declaration}.`
+  const { name, kind } = componentOf(given)
+  return `Add a ${kindName(kind)} named ${name}.`
 }
 
 type Test = (component: Component) => boolean

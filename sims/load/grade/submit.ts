@@ -7,20 +7,21 @@ import { parseBoard } from '../../../src/design/text/parse.ts'
 import { printDesign } from '../../../src/design/text/print.ts'
 import { compileDesign } from '../compile/compile.ts'
 import type { Wired } from '../compile/defaults.ts'
-import { resolveText } from '../compile/legacy/resolve.ts'
+import { frozenGrammars } from '../grammars.ts'
 import type { Challenge } from './challenge.ts'
 import { applyConditions } from './conditions.ts'
+
 export interface Submitted extends Pick<Submission, 'line' | 'design' | 'overrides'> {
   readonly wired: Wired
 }
 
-/** Takes design text, or the grammar 2 text of a stored run or a model answer. */
+/** Takes design text, or the grammar 2 text of a stored run once the frozen grammars have loaded. */
 export function submitText(challenge: Challenge, text: string): TextReading<Submitted> {
   if (isDesignText(text)) {
     const board = parseBoard(text)
     return board.ok ? submitDesign(challenge, board.value.design) : board
   }
-  const design = resolveText(text)
+  const design = frozenGrammars().resolveText(text)
   return design.ok ? submitDesign(challenge, design.value) : design
 }
 

@@ -4,7 +4,7 @@
 import { type NarratedMoment, nodesRunning, withFields } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { withDesign } from '../compile/builtIn.ts'
-import { ACTION_PROMPTS, type ActionPrompt, buildStartingDesign } from '../grade/prompts/actions.ts'
+import { ACTION_PROMPTS } from '../grade/prompts/actions.ts'
 import { FLOWS } from '../grade/prompts/flows.ts'
 import type { Prompt } from '../grade/prompts/prompt.ts'
 import { REQUESTS } from '../grade/prompts/requests.ts'
@@ -13,10 +13,7 @@ import { nodeAt } from './measure.ts'
 
 const SECONDS = 8
 
-export const designs: readonly Scenario[] = [
-  ...ACTION_PROMPTS.map(actionDesignOf),
-  ...[...REQUESTS, ...FLOWS].map(designOf),
-]
+export const designs: readonly Scenario[] = [...ACTION_PROMPTS, ...REQUESTS, ...FLOWS].map(designOf)
 
 function designOf(prompt: Prompt): Scenario {
   const { design, lineInGrammar1: released, asks = [] } = prompt
@@ -32,11 +29,7 @@ function designOf(prompt: Prompt): Scenario {
   })
 }
 
-function actionDesignOf(prompt: ActionPrompt): Scenario {
-  return withDesign(buildStartingDesign(prompt), { ...firstDraft(prompt), interview: { asks: [] } })
-}
-
-function firstDraft({ id, title, blurb }: Prompt | ActionPrompt): Omit<Scenario, 'topology'> {
+function firstDraft({ id, title, blurb }: Prompt): Omit<Scenario, 'topology'> {
   return {
     id: `load/${id}`,
     sim: 'load',

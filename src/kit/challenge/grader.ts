@@ -11,7 +11,7 @@ import type { Cost, RequirementScore } from './score.ts'
 
 export interface Grader {
   readonly brief: ChallengeBrief
-  /** Takes a design, design text, or text in grammar 2. */
+  /** Takes a design, design text, or stored text in grammar 2, for which the system's frozen grammars must be loaded. */
   prepare(design: string | object): TextReading<Submission>
   /** A grader whose only drill is this follow-up of the interviewer's guide. */
   forFollowUp?(id: string): Grader | undefined

@@ -236,7 +236,7 @@ export interface Lab {
    * Returns a design's cost in the open challenge, and the values that grading overrides. Returns null if the design
    * cannot be graded.
    */
-  priceDesign(design: string | Design): Promise<PricedDesign | null>
+  priceDesign(design: Design): Promise<PricedDesign | null>
   /**
    * Returns the request rates (req/s) at which the system can be load-tested. The list is empty if the system has no
    * fixed request rate.

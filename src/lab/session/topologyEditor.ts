@@ -133,7 +133,7 @@ export abstract class TopologyEditor extends SessionEditor {
     return scenarios.filter(({ id }) => id in challenges).map(({ id, title }) => ({ id, title }))
   }
 
-  async priceDesign(submitted: string | Design): Promise<PricedDesign | null> {
+  async priceDesign(submitted: Design): Promise<PricedDesign | null> {
     const submission = (await this.loadGrader())?.prepare(submitted)
     if (!submission?.ok) return null
     const { cost, line, design, overrides } = submission.value

@@ -1,7 +1,8 @@
 // A mock interview's phases, clock, follow-ups, debrief and link.
 
 import { expect, test } from 'vitest'
-import { buildStartingDesign, FLASH_SALE } from '../../../sims/load/grade/prompts/actions.ts'
+import { parseBuiltIn } from '../../../sims/load/compile/builtIn.ts'
+import { FLASH_SALE } from '../../../sims/load/grade/prompts/actions.ts'
 import { CORE_LESSONS } from '../../../src/catalog/course.ts'
 import { SYLLABUS } from '../../../src/catalog/syllabus.ts'
 import { EMPTY_CANVAS } from '../../../src/design/canvas.ts'
@@ -36,7 +37,7 @@ import { briefOf, runner } from '../../sims/load/grade/grading.ts'
 const challenge = 'load/flash-sale'
 const guide = (await briefOf(challenge)).guide!
 const fresh = createInterview({ challenge, minutes: 15, seed: '7' })
-const board = { design: buildStartingDesign(FLASH_SALE), canvas: EMPTY_CANVAS }
+const board = { design: parseBuiltIn(FLASH_SALE.design), canvas: EMPTY_CANVAS }
 const listChosen = (seed: string) => chooseFollowUps(guide, { seed, replaced: [] }).map(({ id }) => id)
 const read = (link: string) => readInterviewLink(link.slice('#/interview'.length))
 

@@ -1,31 +1,37 @@
 // The conditions, drills and design text that the challenges with actions share.
 
 import type { ActionId } from '../../../../src/design/actions.ts'
-import type { Component, Options } from '../../../../src/design/design.ts'
-import { HEADER } from '../../../../src/design/text/detect.ts'
-import { MS } from '../../../../src/kit/index.ts'
+import { actionOf } from '../../../../src/design/operations.ts'
 import { S } from '../../../../src/kit/util/time.ts'
-import type { Challenge, Drill, Given, Limit, Requirement } from '../challenge.ts'
-import { type ActionPrompt, SERVERS } from '../prompts/actions.ts'
+import { designText, parseBuiltIn } from '../../compile/builtIn.ts'
+import type { Challenge, Drill, FixedFlow, Limit, Requirement } from '../challenge.ts'
+import { SERVERS } from '../prompts/actions.ts'
+import type { Prompt } from '../prompts/prompt.ts'
 
-const describeServer = ({ workers, serviceUs }: Options): string =>
-  `${workers} workers, ${Number(serviceUs) / MS}ms`
+export function listFixedFlows({ design }: Prompt): FixedFlow[] {
+  return parseBuiltIn(design).flows!.map((flow) => {
+    const { rate, keys } = flow.options
+    return {
+      name: flow.name,
+      action: actionOf(flow)!,
+      rate: Number(rate),
+      ...(keys && { keys: Number(keys) }),
+    }
+  })
+}
 
 /** The drills are far shorter than the default timers of queues and logs. */
-export function conditionsOf({
-  flows,
-}: ActionPrompt): Pick<Challenge, 'flows' | 'workload' | 'servers' | 'sessionUs' | 'visibilityUs'> {
+export function conditionsOf(
+  prompt: Prompt,
+): Pick<Challenge, 'flows' | 'workload' | 'servers' | 'sessionUs' | 'visibilityUs'> {
+  const flows = listFixedFlows(prompt)
   return {
     flows,
-    workload: `users (${flows.reduce((sum, { rate }) => sum + rate, 0)} req/s)`,
-    servers: { service: describeServer(SERVERS.service), store: describeServer(SERVERS.store) },
+    workload: `users: users [rate=${flows.reduce((sum, { rate }) => sum + rate, 0)}/s, keys=none]`,
+    servers: SERVERS,
     sessionUs: 2 * S,
     visibilityUs: 2 * S,
   }
-}
-
-export function external({ name, kind, options }: Component, text: string): Given {
-  return { declaration: `${name}:${kind} (${describeServer(options)})`, options, text, isExternal: true }
 }
 
 export const LOST_RESPONSES: Drill = {
@@ -102,31 +108,26 @@ export const SECOND_SERVER_HINT =
 export const SEMI_SYNC = 'replication=semi-sync, replicas=2'
 export const ASYNC = 'replication=async, replicas=2'
 export const RAFT = 'replication=raft'
-export const PUSH_TEXT = 'push: service [workers=1000, service-time=15ms, managed, notifies-users]'
 
-export const service = (name: string, count = 2): string =>
-  `${name}: service * ${count} [workers=8, service-time=10ms]`
+export const service = (name: string, count = 2): string => `${name}: service * ${count} [${SERVERS.service}]`
 export const database = (options: string, name = 'db'): string =>
-  `${name}: database [${['workers=4, service-time=5ms', options].filter(Boolean).join(', ')}]`
+  `${name}: database [${[SERVERS.store, options].filter(Boolean).join(', ')}]`
 
 /** Design text with a balancer, an API and retrying clients. Each of `paths` continues a flow from "users -> lb -> ". */
-export function designText(
-  { flows }: ActionPrompt,
+export function behindBalancer(
+  prompt: Prompt,
   declarations: readonly string[],
   paths: readonly string[],
 ): string {
-  const printed = flows.map(
+  const flows = listFixedFlows(prompt).map(
     ({ name, action, rate, keys }, i) =>
-      `flow ${JSON.stringify(name)} from users [rate=${rate}/s, ${keys ? `keys=${keys}, ` : ''}action=${action}] {\n  users -> lb -> ${paths[i]!.replaceAll('; ', '\n  ')}\n}`,
+      `flow ${JSON.stringify(name)} from users [rate=${rate}/s, ${keys ? `keys=${keys}, ` : ''}action=${action}] { users -> lb -> ${paths[i]} }`,
   )
-  return [
-    HEADER,
-    'users: users',
-    'lb: balancer',
-    service('api'),
-    ...declarations,
-    'users -> lb [timeout=600ms, retries=2]',
-    'lb -> api [timeout=550ms]',
-    ...printed,
-  ].join('\n')
+  return designText(`
+    users: users
+    lb: balancer
+    ${service('api')}
+    ${declarations.join('\n')}
+    users -> lb [timeout=600ms, retries=2] -> api [timeout=550ms]
+    ${flows.join('\n')}`)
 }

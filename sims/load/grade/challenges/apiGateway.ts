@@ -1,22 +1,35 @@
 // The API gateway: parallel calls, retries, and an optional dependency that must not take the page down.
 
+import { designText } from '../../compile/builtIn.ts'
 import type { Challenge } from '../challenge.ts'
 import { SERVER_CRASH } from './drills.ts'
 
-const USERS = 'users (80 req/s)'
-const BACKEND = '(8 workers, 30ms)'
+const USERS = 'users: users [rate=80/s, keys=none]'
+const GATEWAY = 'workers=4, service-time=5ms'
+const BACKEND = 'service [workers=8, service-time=30ms]'
 
-const gateway = (entry: string, prices: string, reviews: string) =>
-  `${USERS} ${entry} gateway x2 (5ms)\ngateway -> stock ${BACKEND}\ngateway -[parallel${prices}]-> prices ${BACKEND}\ngateway -[parallel, ${reviews}]-> reviews ${BACKEND}`
+const COMPONENTS = `
+  ${USERS}
+  lb: balancer
+  gateway: service * 2 [${GATEWAY}]
+  stock: ${BACKEND}
+  prices: ${BACKEND}
+  reviews: ${BACKEND}`
+
+const retryingPrices = (reviews: string) =>
+  designText(`
+    ${COMPONENTS}
+    users -> lb -> gateway
+    gateway -> (stock + prices [retries=1, retry-budget=10%] + reviews [${reviews}])`)
 
 export const challenge: Challenge = {
   task: 'Build a product page from three services that other teams run. The page needs stock and prices. It should include reviews, but must work without them.',
   workload: USERS,
-  servers: { service: '4 workers, 5ms' },
+  servers: { service: GATEWAY },
   givens: [
-    { declaration: `stock ${BACKEND}`, text: 'required', isExternal: true },
-    { declaration: `prices ${BACKEND}`, text: 'required', isExternal: true },
-    { declaration: `reviews ${BACKEND}`, text: 'may be left out of a page', isExternal: true },
+    { declaration: `stock: ${BACKEND}`, text: 'required', isExternal: true },
+    { declaration: `prices: ${BACKEND}`, text: 'required', isExternal: true },
+    { declaration: `reviews: ${BACKEND}`, text: 'may be left out of a page', isExternal: true },
   ],
   job: {
     text: 'For every page, a service of yours calls stock, prices and reviews. Only the call to reviews may be optional.',
@@ -90,30 +103,29 @@ export const challenge: Challenge = {
   answers: [
     {
       title: 'Short timeout, and retries in the gateway',
-      line: gateway('-> lb ->', ', 1 retry', 'optional, timeout 150ms'),
+      line: retryingPrices('optional, timeout=150ms'),
       why: 'It reacts at once and repeats only the failed call. While reviews hangs, every page waits 150 ms for it.',
     },
     {
       title: 'Circuit breaker, and retries in the client',
-      line: gateway(
-        '-[2 retries]-> lb ->',
-        '',
-        'optional, timeout 500ms, circuit breaker at 50%, breaker window 10',
-      ),
+      line: designText(`
+        ${COMPONENTS}
+        users -> lb [retries=2, retry-budget=10%] -> gateway
+        gateway -> (stock + prices + reviews [optional, timeout=500ms, breaker-threshold=50%, breaker-window=10])`),
       why: 'Once the breaker opens, pages do not wait at all and reviews gets no traffic. A client’s retry repeats all three calls.',
     },
   ],
   mistakes: [
     {
       title: 'Optional, with the default timeout',
-      line: gateway('-> lb ->', ', 1 retry', 'optional'),
+      line: retryingPrices('optional'),
       why: 'The gateway waits 1 s for reviews, and by then its own caller has given up.',
       fails: ['hang'],
       metric: 'errorRate',
     },
     {
       title: 'A timeout at the mean latency',
-      line: gateway('-> lb ->', ', 1 retry', 'optional, timeout 30ms'),
+      line: retryingPrices('optional, timeout=30ms'),
       why: 'Over a third of healthy calls take longer than the mean, so those pages lose their reviews.',
       fails: ['normal'],
       metric: 'degraded',

@@ -1,24 +1,41 @@
 // Autocomplete: in a scatter-gather query, the slowest shard sets the latency of every request.
 
+import { designText } from '../../compile/builtIn.ts'
 import type { Challenge } from '../challenge.ts'
 
-const USERS = 'users (60 req/s, 100 keys)'
+const USERS = 'users: users [rate=60/s, writes=0%, keys=100]'
 const SHARDS = ['trie-a', 'trie-b', 'trie-c', 'trie-d']
-const SHARD = '4 workers, 10ms'
-const API = 'api x2 (8 workers, 1ms)'
+const SHARD = 'workers=4, service-time=10ms'
+const API = 'workers=8, service-time=1ms'
 
-function queryShards(servers: number, call: string): string {
-  const arrow = (i: number) => `-[${call}${i > 0 ? ', parallel' : ''}]->`
-  return SHARDS.map((name, i) => `api ${arrow(i)} ${name} x${servers} (${SHARD})`).join('\n')
-}
+const queryShards = (servers: number, call: string) => `
+  ${SHARDS.map((name) => `${name}: service * ${servers} [${SHARD}]`).join('\n')}
+  api -> (${SHARDS.map((name) => `${name} [${call}]`).join(' + ')})`
+
+const cached = (call: string) =>
+  designText(`
+    ${USERS}
+    cdn: cdn
+    lb: balancer
+    api: service * 2 [${API}]
+    users -> cdn -> lb -> api
+    ${queryShards(1, call)}`)
+
+const replicated = (api: string, call: string) =>
+  designText(`
+    ${USERS}
+    lb: balancer
+    api: service * 2 [${api}]
+    users -> lb -> api
+    ${queryShards(2, call)}`)
 
 export const challenge: Challenge = {
   task: 'Suggest completions for every keystroke from an index with four shards. Stay fast when one server of a shard or service is slow or down. You may return partial results then, but not as a rule.',
   workload: USERS,
   slice: 1000,
-  servers: { service: '8 workers, 1ms' },
+  servers: { service: API },
   givens: SHARDS.map((name) => ({
-    declaration: `${name}:service (${SHARD})`,
+    declaration: `${name}: service [${SHARD}]`,
     text: 'One shard of the index. More servers are replicas of it',
   })),
   job: {
@@ -88,26 +105,26 @@ export const challenge: Challenge = {
   answers: [
     {
       title: 'Partial results behind a cache',
-      line: `${USERS} -> cdn -> lb -> ${API}\n${queryShards(1, 'optional, timeout 100ms')}`,
+      line: cached('optional, timeout=100ms'),
       why: 'The timeout caps the wait for a slow shard, and popular prefixes never reach the shards. It is cheap, but rare prefixes get incomplete results during a fault.',
     },
     {
       title: 'Replicated shards with hedged requests',
-      line: `${USERS} -> lb -> ${API}\n${queryShards(2, 'hedge after 30ms, retry budget 100%')}`,
+      line: replicated(API, 'hedge-after=30ms, retry-budget=100%'),
       why: 'A call that takes over 30 ms also goes to the other replica. Results are always complete, for twice as many index servers.',
     },
   ],
   mistakes: [
     {
       title: 'Replicas without hedging',
-      line: `${USERS} -> lb -> api x2 (8 workers, 1ms, health check every 1s)\n${queryShards(2, 'timeout 1s')}`,
+      line: replicated(`${API}, health-check=1s, panic-mode`, 'timeout=1s'),
       why: 'A slow replica still passes its health checks, so it gets half of the calls, and every such request waits for it.',
       fails: ['slow'],
       metric: 'p99Ms',
     },
     {
       title: 'A timeout close to the mean',
-      line: `${USERS} -> cdn -> lb -> ${API}\n${queryShards(1, 'optional, timeout 20ms')}`,
+      line: cached('optional, timeout=20ms'),
       why: 'Healthy shards often take longer than 20 ms, and each request has four chances to meet such a call.',
       fails: ['complete'],
       metric: 'degraded',

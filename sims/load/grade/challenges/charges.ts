@@ -6,10 +6,9 @@ import type { Challenge, Limit } from '../challenge.ts'
 import { CHARGES, PROVIDER } from '../prompts/actions.ts'
 import {
   BROKER_LOSS,
+  behindBalancer,
   conditionsOf,
   database,
-  designText,
-  external,
   failover,
   SECOND_SERVER_HINT,
   SEMI_SYNC,
@@ -17,9 +16,8 @@ import {
 } from './actions.ts'
 import { SERVER_CRASH } from './drills.ts'
 
-const PROVIDER_TEXT = 'provider: database [workers=1000, service-time=30ms, managed, charges-cards]'
 const design = (path: string, ...more: string[]): string =>
-  designText(CHARGES, [database(SEMI_SYNC), PROVIDER_TEXT, ...more], [path])
+  behindBalancer(CHARGES, [database(SEMI_SYNC), PROVIDER, ...more], [path])
 const ONCE: readonly Limit[] = [
   { metric: 'doubleCharges', max: 0 },
   { metric: 'missingCharges', max: 0 },
@@ -30,10 +28,11 @@ export const challenge: Challenge = {
   ...conditionsOf(CHARGES),
   task: `Charge cards through an external provider. Every confirmed payment must be charged exactly once, within ${GRACE_US / S} s, and then be marked as charged. Your database must know of every charge, confirmed or not.`,
   givens: [
-    external(
-      PROVIDER,
-      'A write is a charge. An insert is a charge with an idempotency key, which is the step’s key',
-    ),
+    {
+      declaration: PROVIDER,
+      text: 'A write is a charge. An insert is a charge with an idempotency key, which is the step’s key',
+      isExternal: true,
+    },
   ],
   job: { text: 'A service charges every payment at provider, and records it in a database.' },
   requirements: [

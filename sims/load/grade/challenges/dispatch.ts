@@ -6,15 +6,13 @@ import type { Challenge, Limit } from '../challenge.ts'
 import { DISPATCH, PUSH } from '../prompts/actions.ts'
 import {
   ASYNC,
+  behindBalancer,
   claimDrills,
   conditionsOf,
   database,
-  designText,
-  external,
   failover,
   LOST_RESPONSES,
   NO_LOST_RECORDS,
-  PUSH_TEXT,
   RAFT,
   SECOND_SERVER_HINT,
   SEMI_SYNC,
@@ -22,11 +20,11 @@ import {
 } from './actions.ts'
 import { SERVER_CRASH } from './drills.ts'
 
-const direct = (store: string, path: string): string => designText(DISPATCH, [database(store)], [path])
+const direct = (store: string, path: string): string => behindBalancer(DISPATCH, [database(store)], [path])
 const queued = (kind: string): string =>
-  designText(
+  behindBalancer(
     DISPATCH,
-    [`requests: ${kind}`, service('matcher'), database(SEMI_SYNC), PUSH_TEXT],
+    [`requests: ${kind}`, service('matcher'), database(SEMI_SYNC), PUSH],
     ['api -> requests.publish -> matcher -> db.read; matcher -> db.write; matcher -> push'],
   )
 const EXCLUSIVE: readonly Limit[] = [
@@ -38,10 +36,11 @@ export const challenge: Challenge = {
   ...conditionsOf(DISPATCH),
   task: `Each rider asks for the nearest driver. ${S / DRIVERS.everyUs} drivers come free per second, and maps show each for ${(DRIVERS.shown * DRIVERS.everyUs) / S} s, taken or not. Give every requested driver to exactly one rider, and decline the others.`,
   givens: [
-    external(
-      PUSH,
-      'Optional. If the flow calls it, riders learn the result from it, and the response only accepts the request',
-    ),
+    {
+      declaration: PUSH,
+      text: 'Optional. If the flow calls it, riders learn the result from it, and the response only accepts the request',
+      isExternal: true,
+    },
   ],
   job: { text: 'A service decides every request, and keeps the assignment in a database.' },
   requirements: [

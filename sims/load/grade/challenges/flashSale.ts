@@ -6,11 +6,10 @@ import type { Challenge, Limit } from '../challenge.ts'
 import { FLASH_SALE, PUSH } from '../prompts/actions.ts'
 import {
   ASYNC,
+  behindBalancer,
   claimDrills,
   conditionsOf,
   database,
-  designText,
-  external,
   failover,
   LOST_RESPONSES,
   NO_LOST_RECORDS,
@@ -20,7 +19,7 @@ import {
 } from './actions.ts'
 import { SERVER_CRASH } from './drills.ts'
 
-const design = (store: string, path: string): string => designText(FLASH_SALE, [database(store)], [path])
+const design = (store: string, path: string): string => behindBalancer(FLASH_SALE, [database(store)], [path])
 const DECREMENT = 'api -> db.increment [by=-1, min=0]'
 const EXACT: readonly Limit[] = [
   { metric: 'oversold', max: 0 },
@@ -31,10 +30,11 @@ export const challenge: Challenge = {
   ...conditionsOf(FLASH_SALE),
   task: `Every ${SALE.everyUs / S} s, ${SALE.items} new items go on sale with ${SALE.stock} units each, and buyers outnumber the units two to one. Never confirm more purchases than there are units, and never say “sold out” while a unit is left.`,
   givens: [
-    external(
-      PUSH,
-      'Optional. If the flow calls it, buyers learn the result from it, and the response only accepts the request',
-    ),
+    {
+      declaration: PUSH,
+      text: 'Optional. If the flow calls it, buyers learn the result from it, and the response only accepts the request',
+      isExternal: true,
+    },
   ],
   job: { text: 'A service decides every purchase, and keeps the stock in a database.' },
   requirements: [

@@ -1,15 +1,21 @@
 // The "home page" challenge: an optional dependency can still take its caller down, by tying up the caller's threads.
 
+import { designText } from '../../compile/builtIn.ts'
 import type { Challenge } from '../challenge.ts'
 
-const USERS = 'users (80 req/s)'
-const PAGE = '8 workers, 5ms, 40 threads'
-const CORE = 'core:service (8 workers, 10ms)'
-const RECS = 'recs:service (8 workers, 20ms)'
-const BREAKER = 'circuit breaker at 50%, breaker window 10, 1 probes'
+const USERS = 'users: users [rate=80/s, keys=none]'
+const PAGE = 'workers=8, service-time=5ms, threads=40'
+const CORE = 'core: service [workers=8, service-time=10ms]'
+const RECS = 'recs: service [workers=8, service-time=20ms]'
+const BREAKER = 'breaker-threshold=50%, breaker-window=10, breaker-probes=1'
 
 const design = (call: string) =>
-  `${USERS} -> page:service (${PAGE}) -> ${CORE}\npage -[parallel, ${call}]-> ${RECS}`
+  designText(`
+    ${USERS}
+    page: service [${PAGE}]
+    ${CORE}
+    ${RECS}
+    users -> page -> (core + recs [${call}])`)
 
 export const challenge: Challenge = {
   task: 'Render a personalized home page from core content and recommendations. Show recommendations while their service is healthy, stay up and fast when it hangs, and bring them back within seconds after an outage.',
@@ -83,12 +89,12 @@ export const challenge: Challenge = {
   answers: [
     {
       title: 'A short timeout',
-      line: design('optional, timeout 150ms'),
+      line: design('optional, timeout=150ms'),
       why: 'A hang holds about 12 threads, and recovery is immediate. During the hang every page waits 150 ms, and recs gets its full traffic.',
     },
     {
       title: 'A circuit breaker and a bulkhead',
-      line: design(`optional, timeout 500ms, pool size 20, ${BREAKER}, half-open after 2s`),
+      line: design(`optional, timeout=500ms, pool-size=20, ${BREAKER}, breaker-open=2s`),
       why: 'The pool protects the threads until the breaker opens. After that only probes wait, and recs is left alone. Recommendations return up to 2 s late.',
     },
   ],
@@ -102,14 +108,14 @@ export const challenge: Challenge = {
     },
     {
       title: 'A timeout close to the mean',
-      line: design('optional, timeout 30ms'),
+      line: design('optional, timeout=30ms'),
       why: 'The page is always fast, but often lacks recommendations although recs is healthy.',
       fails: ['complete', 'recovery'],
       metric: 'degraded',
     },
     {
       title: 'A breaker that stays open too long',
-      line: design(`optional, timeout 150ms, ${BREAKER}`),
+      line: design(`optional, timeout=150ms, ${BREAKER}`),
       why: 'The breaker waits 10 s before it probes, so a short outage becomes a long one.',
       fails: ['recovery'],
       metric: 'degraded',

@@ -1,20 +1,26 @@
 // The job queue: absorbing a burst, redelivery after a crash, and making at-least-once delivery safe.
 
+import { designText } from '../../compile/builtIn.ts'
 import type { Challenge } from '../challenge.ts'
 
-const USERS = 'users (20 req/s, 100% writes, 1000 keys)'
-const WORKER = '4 workers, 200ms'
+const USERS = 'users: users [rate=20/s, writes=100%, keys=1000]'
+const WORKER = 'workers=4, service-time=200ms'
+const QUEUE = 'visibility-timeout=2s, dead-letter-after=3'
+const IDEMPOTENT = 'database [idempotency-keys]'
 
-const design = (queue: string, workers: number, db: string) =>
-  `${USERS} -> jobs (${queue}) -> worker x${workers} (${WORKER}) -> ${db}`
-const QUEUE = 'visibility timeout 2s, dead-letter after 3 attempts'
-const DB = 'db (idempotency keys)'
+const design = (queue: string, servers: number, db: string) =>
+  designText(`
+    ${USERS}
+    jobs: queue [${queue}]
+    worker: service * ${servers} [${WORKER}]
+    db: ${db}
+    users -> jobs -> worker -> db`)
 
 export const challenge: Challenge = {
   task: 'Accept jobs quickly and run them in the background. Every valid job must finish soon after a burst or a worker crash, and store its result exactly once when the database’s responses are lost. Give up on a job that always fails.',
   workload: USERS,
   givens: [
-    { declaration: `worker:service (${WORKER})`, text: 'Runs the jobs, 20 per second on each server' },
+    { declaration: `worker: service [${WORKER}]`, text: 'Runs the jobs, 20 per second on each server' },
   ],
   job: {
     text: 'Every job runs on worker, and its result is stored in a database.',
@@ -105,33 +111,40 @@ export const challenge: Challenge = {
   answers: [
     {
       title: 'One queue and idempotent writes',
-      line: design(QUEUE, 3, DB),
+      line: design(QUEUE, 3, IDEMPOTENT),
       why: 'A short visibility timeout redelivers unfinished jobs soon, and idempotency keys make a second run harmless. The second run still repeats the work.',
     },
     {
       title: 'Separate stages with heartbeats',
-      line: `${USERS} -> jobs (visibility timeout 1s, dead-letter after 3 attempts)\njobs -[extend every 300ms]-> worker x3 (${WORKER}) -> results:queue (visibility timeout 1s) -> writer x2 -> ${DB}`,
+      line: designText(`
+        ${USERS}
+        jobs: queue [visibility-timeout=1s, dead-letter-after=3]
+        worker: service * 3 [${WORKER}]
+        results: queue [visibility-timeout=1s]
+        writer: service * 2
+        db: ${IDEMPOTENT}
+        users -> jobs -> worker [extend-interval=300ms] -> results -> writer -> db`),
       why: 'Heartbeats allow a visibility timeout shorter than a slow job. A failed write repeats only the cheap second stage, at the cost of another queue and two servers.',
     },
   ],
   mistakes: [
     {
       title: 'Redelivery without idempotency keys',
-      line: design(QUEUE, 3, 'db'),
+      line: design(QUEUE, 3, 'database'),
       why: 'Queues deliver at least once. A job whose write was applied but not confirmed is stored again.',
       fails: ['once'],
       metric: 'duplicateWrites',
     },
     {
       title: 'Workers sized for the average load',
-      line: design(QUEUE, 2, DB),
+      line: design(QUEUE, 2, IDEMPOTENT),
       why: 'The queue accepts the burst, but only 20 jobs per second are left to drain it.',
       fails: ['drain'],
       metric: 'jobDelayS',
     },
     {
       title: 'The default visibility timeout',
-      line: design('dead-letter after 3 attempts', 3, DB),
+      line: design('dead-letter-after=3', 3, IDEMPOTENT),
       why: 'Every unfinished job waits 30 s for its next attempt.',
       fails: ['crash', 'once', 'poison'],
       metric: 'jobDelayS',

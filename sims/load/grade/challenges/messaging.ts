@@ -6,13 +6,11 @@ import type { Challenge, Limit } from '../challenge.ts'
 import { MESSAGING, PUSH } from '../prompts/actions.ts'
 import {
   BROKER_LOSS,
+  behindBalancer,
   cacheLoss,
   conditionsOf,
   database,
-  designText,
-  external,
   failover,
-  PUSH_TEXT,
   SECOND_SERVER_HINT,
   SEMI_SYNC,
   service,
@@ -27,10 +25,10 @@ function design(kind: string, store: string, presence = 'db', ttl = ' [ttl=3s]')
     database(SEMI_SYNC),
     `outbox: ${kind}`,
     service('deliver'),
-    PUSH_TEXT,
+    PUSH,
     ...(presence === 'db' ? [] : [`${presence}: redis`]),
   ]
-  return designText(MESSAGING, parts, [
+  return behindBalancer(MESSAGING, parts, [
     `${store}; api -> outbox.publish -> deliver -> push`,
     `api -> ${presence}.write${ttl}`,
     `api -> ${presence}.read`,
@@ -44,10 +42,11 @@ export const challenge: Challenge = {
   ...conditionsOf(MESSAGING),
   task: `Deliver every acknowledged message within ${GRACE_US / S} s. In its conversation, it must be displayed after all messages that were acknowledged before it was sent. Online users send a heartbeat about once a second, and vanish without signing off. Their status must be right within ${GRACE_US / S} s.`,
   givens: [
-    external(
-      PUSH,
-      'Delivers a message. Recipients drop duplicates, and sort by id or sequence number if the message has one',
-    ),
+    {
+      declaration: PUSH,
+      text: 'Delivers a message. Recipients drop duplicates, and sort by id or sequence number if the message has one',
+      isExternal: true,
+    },
   ],
   job: { text: 'A service stores every message in a database, and delivers it through push.' },
   requirements: [

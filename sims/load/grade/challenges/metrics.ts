@@ -1,23 +1,37 @@
 // The metrics platform challenge. It needs a buffer between ingestion and storage, and has two consumers that each need
 // every sample.
 
+import { designText } from '../../compile/builtIn.ts'
 import type { Challenge } from '../challenge.ts'
 
-const HOSTS = 'hosts:users (60 req/s, 100% writes, 10000 keys)'
-const INGEST = `${HOSTS} -> ingest (4 workers, 2ms)`
-const ALERTS = 'alerts x2 (4 workers, 2ms)'
-const WRITER = 'writer x2 (4 workers, 2ms)'
-const SERIES = 'series:store (4 workers, 20ms)'
+const HOSTS = 'hosts: users [rate=60/s, writes=100%, keys=10000]'
+const SERVICE = 'workers=4, service-time=2ms'
+const DATABASE = 'workers=4, service-time=20ms'
+
+/** `buffer` declares what lies between ingest and the two consumers, and connects it. */
+const design = (buffer: string) =>
+  designText(`
+    ${HOSTS}
+    ingest: service [${SERVICE}]
+    ${buffer}
+    writer: service * 2 [${SERVICE}]
+    series: database [${DATABASE}]
+    alerts: service * 2 [${SERVICE}]
+    hosts -> ingest
+    writer -> series`)
 
 const throughLog = (options: string) =>
-  `${INGEST} -> kafka (${options}) -> ${WRITER} -> ${SERIES}\nkafka -> ${ALERTS}`
+  design(`
+    kafka: log [${options}, starts-assigned=off]
+    ingest -> kafka -> writer
+    kafka -> alerts`)
 
 export const challenge: Challenge = {
   task: 'Collect samples from a fleet of hosts, store them, and check each one against the alert rules. Hosts must not wait when traffic peaks or the database is down, and processing must resume soon after a consumer crashes.',
   workload: HOSTS,
   slice: 100,
-  servers: { service: '4 workers, 2ms', store: '4 workers, 20ms' },
-  givens: [{ declaration: 'alerts:service (4 workers, 2ms)', text: 'Evaluates the alert rules' }],
+  servers: { service: SERVICE, store: DATABASE },
+  givens: [{ declaration: `alerts: service [${SERVICE}]`, text: 'Evaluates the alert rules' }],
   job: {
     text: 'A service stores every sample in a database, and every sample reaches alerts.',
     anyOf: [
@@ -104,32 +118,40 @@ export const challenge: Challenge = {
   answers: [
     {
       title: 'One log with two consumer groups',
-      line: throughLog('12 partitions, session timeout 3s'),
+      line: throughLog('partitions=12, session-timeout=3s'),
       why: 'Storage and alerting read the same log at their own pace, and each series stays in order. A crash stalls some partitions until the session times out.',
     },
     {
       title: 'A queue for each consumer',
-      line: `${INGEST} -> (to-store:queue (visibility timeout 2s) + to-alert:queue (visibility timeout 2s))\nto-store -> ${WRITER} -> ${SERIES}\nto-alert -> ${ALERTS}`,
+      line: design(`
+        to-store: queue [visibility-timeout=2s]
+        to-alert: queue [visibility-timeout=2s]
+        ingest -> (to-store + to-alert)
+        to-store -> writer
+        to-alert -> alerts`),
       why: 'A crash delays only the samples in progress. Samples can be reordered, and each new consumer needs another queue.',
     },
   ],
   mistakes: [
     {
       title: 'One queue for both consumers',
-      line: `${INGEST} -> queue (visibility timeout 2s) -> ${WRITER} -> ${SERIES}\nqueue -> ${ALERTS}`,
+      line: design(`
+        queue: queue [visibility-timeout=2s]
+        ingest -> queue -> writer
+        queue -> alerts`),
       why: 'Each sample goes to storage or to alerting, never to both.',
       fails: ['job'],
     },
     {
       title: 'The default session timeout',
-      line: throughLog('12 partitions'),
+      line: throughLog('partitions=12'),
       why: 'The log waits 45 s before it reassigns the partitions of a crashed consumer.',
       fails: ['consumer'],
       metric: 'jobDelayS',
     },
     {
       title: 'Too few partitions',
-      line: throughLog('2 partitions, session timeout 3s'),
+      line: throughLog('partitions=2, session-timeout=3s'),
       why: 'Two partitions allow two writes at a time, however many servers there are.',
       fails: ['lag', 'storage'],
       metric: 'jobDelayS',

@@ -1,11 +1,19 @@
 // The notification service: a queue in front of a slow provider, redelivery, and idempotent sends.
 
+import { designText } from '../../compile/builtIn.ts'
 import type { Challenge } from '../challenge.ts'
 
-const USERS = 'users (30 req/s, 100% writes, 1000 keys)'
-const EMAIL = 'email:store (8 workers, 100ms)'
+const USERS = 'users: users [rate=30/s, writes=100%, keys=1000]'
+const EMAIL = 'workers=8, service-time=100ms'
+const IDEMPOTENT_EMAIL = `${EMAIL}, idempotency-keys`
 
-const through = (queue: string, sender: string) => `${USERS} -> ${queue} -> sender ${sender} -> ${EMAIL}`
+const queued = (queue: string, email: string) =>
+  designText(`
+    ${USERS}
+    queue: ${queue}
+    sender: service * 2
+    email: database [${email}]
+    users -> queue -> sender -> email`)
 
 export const challenge: Challenge = {
   task: 'Accept notifications quickly and send each one exactly once through an email provider that is slow and sometimes down.',
@@ -13,7 +21,7 @@ export const challenge: Challenge = {
   slice: 100,
   givens: [
     {
-      declaration: EMAIL,
+      declaration: `email: database [${EMAIL}]`,
       text: 'the provider. It sends 80 emails per second and honors idempotency keys',
       isExternal: true,
     },
@@ -89,26 +97,33 @@ export const challenge: Challenge = {
   answers: [
     {
       title: 'Job queue',
-      line: through('queue (visibility timeout 3s)', 'x2 (idempotency keys)'),
+      line: queued('queue [visibility-timeout=3s]', IDEMPOTENT_EMAIL),
       why: 'Failed and abandoned jobs return after 3 s, and idempotency keys make redelivery harmless. Emails can go out in any order.',
     },
     {
       title: 'Partitioned log behind an API',
-      line: through('lb -> api x2 -> kafka (24 partitions, session timeout 2s)', 'x2 (idempotency keys)'),
+      line: designText(`
+        ${USERS}
+        lb: balancer
+        api: service * 2
+        kafka: log [partitions=24, session-timeout=2s, starts-assigned=off]
+        sender: service * 2
+        email: database [${IDEMPOTENT_EMAIL}]
+        users -> lb -> api -> kafka -> sender -> email`),
       why: 'Each recipient’s emails stay in order. A failing email holds up its partition, and a crash stalls partitions until the session times out.',
     },
   ],
   mistakes: [
     {
       title: 'No idempotency keys',
-      line: through('queue (visibility timeout 3s)', 'x2'),
+      line: queued('queue [visibility-timeout=3s]', EMAIL),
       why: 'A queue delivers at least once, so an email whose response was lost is sent again.',
       fails: ['server'],
       metric: 'duplicateWrites',
     },
     {
       title: 'The default visibility timeout',
-      line: through('queue', 'x2 (idempotency keys)'),
+      line: queued('queue', IDEMPOTENT_EMAIL),
       why: 'A failed job stays hidden for 30 s before anybody tries it again.',
       fails: ['outage', 'burst', 'server'],
       metric: 'jobDelayS',

@@ -1,15 +1,31 @@
 // Photo sharing: blobs stored separately from metadata, cached views, and thumbnails generated in the background.
 
+import { designText } from '../../compile/builtIn.ts'
 import type { Challenge } from '../challenge.ts'
 
-const UPLOADERS = 'uploaders:users (15 req/s, 100% writes, 1000 keys)'
-const VIEWERS = 'viewers:users (100 req/s, 0% writes, 100 keys)'
-const BLOBS = 'blobs:store (12 workers, 50ms)'
-const THUMBNAILER = '(2 workers, 300ms)'
+const UPLOADERS = 'uploaders: users [rate=15/s, writes=100%, keys=1000]'
+const VIEWERS = 'viewers: users [rate=100/s, writes=0%, keys=100]'
+const BLOBS = 'blobs: database [workers=12, service-time=50ms]'
+const THUMBNAILER = 'workers=2, service-time=300ms'
 
-const uploads = (thumbnails: string) =>
-  `${UPLOADERS} -> lb -> api x2 -> ${BLOBS}\napi -> db (primary + 2 replicas, semi-sync)\napi -> ${thumbnails} ${THUMBNAILER}`
-const QUEUED = uploads('queue -> thumbnailer x3')
+const UPLOADS = `
+  ${UPLOADERS}
+  lb: balancer
+  api: service * 2
+  ${BLOBS}
+  db: database [replication=semi-sync, replicas=2]
+  uploaders -> lb -> api -> blobs
+  api -> db`
+
+const QUEUED_THUMBNAILS = `
+  queue: queue
+  thumbnailer: service * 3 [${THUMBNAILER}]
+  api -> queue -> thumbnailer`
+
+const VIEWS_FROM_CDN = `
+  ${VIEWERS}
+  cdn: cdn
+  viewers -> cdn -> blobs`
 
 export const challenge: Challenge = {
   task: 'Store each upload’s image and metadata, and generate its thumbnails. Uploads must be quick, their metadata must survive a database crash, and a photo that goes viral must not overload the blob store.',
@@ -18,7 +34,7 @@ export const challenge: Challenge = {
   givens: [
     { declaration: BLOBS, text: 'a managed object store', isExternal: true },
     {
-      declaration: `thumbnailer ${THUMBNAILER}`,
+      declaration: `thumbnailer: service [${THUMBNAILER}]`,
       text: 'resizes a photo. You choose how many servers it has',
     },
   ],
@@ -90,26 +106,46 @@ export const challenge: Challenge = {
   answers: [
     {
       title: 'CDN and a job queue',
-      line: `${QUEUED}\n${VIEWERS} -> cdn -> blobs`,
+      line: designText(UPLOADS + QUEUED_THUMBNAILS + VIEWS_FROM_CDN),
       why: 'Views never touch a service. Whoever knows a photo’s address can see it.',
     },
     {
       title: 'An image service with a cache',
-      line: `${UPLOADERS} -> api -> (${BLOBS} + db (raft, 3 nodes))\napi -> queue -> thumbnailer x3 ${THUMBNAILER}\n${VIEWERS} -> lb -> images x3 -> cache\nimages -> blobs`,
+      line: designText(`
+        ${UPLOADERS}
+        api: service
+        ${BLOBS}
+        db: database [replication=raft, nodes=3]
+        uploaders -> api -> (blobs + db)
+        ${QUEUED_THUMBNAILS}
+        ${VIEWERS}
+        lb: balancer
+        images: service * 3
+        cache: cache
+        viewers -> lb -> images -> cache
+        images -> blobs`),
       why: 'A service can check permissions on every view, but must be sized for the peak. Parallel writes are quicker, and can leave metadata without its image.',
     },
   ],
   mistakes: [
     {
       title: 'Thumbnails during the upload',
-      line: `${uploads('thumbnailer x5')}\n${VIEWERS} -> cdn -> blobs`,
+      line: designText(`
+        ${UPLOADS}
+        thumbnailer: service * 5 [${THUMBNAILER}]
+        api -> thumbnailer
+        ${VIEWS_FROM_CDN}`),
       why: 'More thumbnailers do not shorten the time that one photo takes.',
       fails: ['uploads', 'primary'],
       metric: 'p99Ms',
     },
     {
       title: 'Views straight from the blob store',
-      line: `${QUEUED}\n${VIEWERS} -> blobs`,
+      line: designText(`
+        ${UPLOADS}
+        ${QUEUED_THUMBNAILS}
+        ${VIEWERS}
+        viewers -> blobs`),
       why: 'The blob store serves 240 req/s, and a viral photo brings 400.',
       fails: ['viral'],
       metric: 'p99Ms',

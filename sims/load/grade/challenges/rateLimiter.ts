@@ -1,14 +1,33 @@
 // The rate limiter: enforcing a per-client quota across servers, without the limiter becoming a point of failure.
 
+import { designText } from '../../compile/builtIn.ts'
 import type { Challenge, Fault } from '../challenge.ts'
 
-const USERS = 'users (80 req/s, 20 distinct users)'
-const SCRAPER = 'scraper:users (10 req/s, 1 distinct user)'
+const USERS = 'users: users [rate=80/s, keys=none, distinct-users=20]'
+const SCRAPER = 'scraper: users [rate=10/s, keys=none, distinct-users=1]'
 const FLOOD: Fault = { kind: 'traffic', factor: 25, users: 'scraper' }
 
-const behindLb = (rest: string) => `${USERS} -> lb\n${SCRAPER} -> lb\nlb -> ${rest}`
+const BEHIND_BALANCER = `
+  ${USERS}
+  lb: balancer
+  ${SCRAPER}
+  users -> lb
+  scraper -> lb`
+
+const withLocalLimit = (limit: string) =>
+  designText(`
+    ${BEHIND_BALANCER}
+    api: service * 2 [rate-limit=${limit}, per-user]
+    lb -> api`)
+
 const withCounter = (call: string) =>
-  behindLb(`limiter x2 (rate limit 20/s, per user) -> api x2\nlimiter -[${call}]-> redis`)
+  designText(`
+    ${BEHIND_BALANCER}
+    limiter: limiter * 2 [rate-limit=20/s, per-user]
+    api: service * 2
+    redis: database [service-time=200us]
+    lb -> limiter -> redis [shared-limit, ${call}]
+    limiter -> api`)
 
 export const challenge: Challenge = {
   task: 'Hold every client to a quota of 20 req/s, however many servers it reaches. Clients within their quota must not notice an abuser or an outage of a shared counter, and must be served again within seconds when a limiter crashes.',
@@ -75,26 +94,26 @@ export const challenge: Challenge = {
   answers: [
     {
       title: 'Shared counter that fails open',
-      line: withCounter('optional, timeout 50ms'),
+      line: withCounter('optional, timeout=50ms'),
       why: 'The quota is exact for any number of limiters. It costs a round trip per request, and nothing is limited while Redis is down.',
     },
     {
       title: 'Local limits',
-      line: behindLb('api x2 (rate limit 10/s, per user)'),
+      line: withLocalLimit('10/s'),
       why: 'Each of two servers enforces half the quota, with no shared state. The quota shrinks when a server is lost.',
     },
   ],
   mistakes: [
     {
       title: 'The full quota on every server',
-      line: behindLb('api x2 (rate limit 20/s, per user)'),
+      line: withLocalLimit('20/s'),
       why: 'The balancer spreads the abuser over both servers, so it gets twice its quota.',
       fails: ['abuse'],
       metric: 'goodput',
     },
     {
       title: 'Failing closed',
-      line: withCounter('timeout 50ms'),
+      line: withCounter('timeout=50ms'),
       why: 'Every request needs the counter, so its outage takes the API down.',
       fails: ['counter'],
       metric: 'errorRate',

@@ -6,10 +6,10 @@ import type { Challenge, Limit } from '../challenge.ts'
 import { SHORT_CODES } from '../prompts/actions.ts'
 import {
   ASYNC,
+  behindBalancer,
   cacheLoss,
   conditionsOf,
   database,
-  designText,
   NO_LOST_RECORDS,
   RAFT,
   SECOND_SERVER_HINT,
@@ -18,7 +18,7 @@ import {
 import { SERVER_CRASH } from './drills.ts'
 
 const design = (path: string, ...more: string[]): string =>
-  designText(
+  behindBalancer(
     SHORT_CODES,
     [database(SEMI_SYNC), 'cache: cache', ...more],
     [path, 'api -> cache.read; api -> db.read'],

@@ -1,12 +1,18 @@
 // The "singleton job" challenge: one server is active, a standby takes over, and a write from the former leader arrives
 // late.
 
+import { designText } from '../../compile/builtIn.ts'
 import type { Challenge } from '../challenge.ts'
 
-const CLOCK = 'clock:users (2.5 req/s, evenly spaced, 100% writes, 1 keys)'
-const RUNNER = '1 worker, 200ms, constant service time'
+const CLOCK = 'clock: users [rate=2.5/s, writes=100%, keys=1, arrivals=evenly-spaced]'
+const RUNNER = 'workers=1, service-time=200ms, distribution=constant'
 
-const elected = (options: string) => `${CLOCK} -> runner x2 (${RUNNER}, leader election, ${options}) -> db`
+const elected = (options: string) =>
+  designText(`
+    ${CLOCK}
+    runner: service * 2 [${RUNNER}, leader-election, ${options}]
+    db: database
+    clock -> runner -> db`)
 
 /** The warm-up ends when a leader has been elected and is halfway through running the job. */
 const WARMUP_S = 2.5
@@ -14,7 +20,7 @@ const WARMUP_S = 2.5
 export const challenge: Challenge = {
   task: 'A clock triggers a job every 400 ms, and each run overwrites the previous result. One server must do all the runs. A standby must take over when it fails, though triggers may be missed meanwhile. A server that only seemed dead must not overwrite newer results.',
   workload: CLOCK,
-  givens: [{ declaration: `runner:service (${RUNNER})`, text: 'Runs the job' }],
+  givens: [{ declaration: `runner: service [${RUNNER}]`, text: 'Runs the job' }],
   job: {
     text: 'Every trigger reaches runner, and its result is stored in a database.',
     anyOf: [[{ through: [{ name: 'runner' }, 'database'], mayQueue: true }]],
@@ -74,33 +80,43 @@ export const challenge: Challenge = {
   answers: [
     {
       title: 'A lease with fencing tokens',
-      line: elected('lease 2s, fencing tokens'),
+      line: elected('lease=2s, fencing'),
       why: 'Each new lease holder gets a higher token, and the database rejects writes with a lower one. Triggers during the takeover are missed.',
     },
     {
       title: 'A log with one partition',
-      line: `${CLOCK} -> kafka (1 partitions, session timeout 2s) -> runner x2 (${RUNNER}) -> db (idempotency keys)`,
+      line: designText(`
+        ${CLOCK}
+        kafka: log [partitions=1, session-timeout=2s, starts-assigned=off]
+        runner: service * 2 [${RUNNER}]
+        db: database [idempotency-keys]
+        clock -> kafka -> runner -> db`),
       why: 'The consumer group assigns the partition to one runner. Its successor repeats the unfinished run, so the late write is a duplicate, and is ignored. No trigger is missed.',
     },
   ],
   mistakes: [
     {
       title: 'A load balancer with health checks',
-      line: `${CLOCK} -> lb -> runner x2 (${RUNNER}) -> db`,
+      line: designText(`
+        ${CLOCK}
+        lb: balancer
+        runner: service * 2 [${RUNNER}]
+        db: database
+        clock -> lb -> runner -> db`),
       why: 'Both runners are healthy, so they take turns. Load balancing is not leader election.',
       fails: ['single', 'zombie'],
       metric: 'activeServers',
     },
     {
       title: 'A lease without fencing tokens',
-      line: elected('lease 2s'),
+      line: elected('lease=2s'),
       why: 'The former leader’s last write arrives late, and overwrites its successor’s result.',
       fails: ['zombie'],
       metric: 'outdatedWrites',
     },
     {
       title: 'A lease that outlasts the delay',
-      line: elected('lease 15s'),
+      line: elected('lease=15s'),
       why: 'It avoids a second leader during this delay, but no standby can take over for 15 s after a crash.',
       fails: ['failover'],
       metric: 'errorRate',

@@ -7,9 +7,9 @@ import { GRACE_US, NETWORK } from '../../model/actions/population.ts'
 import type { Challenge, Limit } from '../challenge.ts'
 import { TIMELINES } from '../prompts/actions.ts'
 import {
+  behindBalancer,
   conditionsOf,
   database,
-  designText,
   NO_LOST_RECORDS,
   SECOND_SERVER_HINT,
   SEMI_SYNC,
@@ -22,12 +22,13 @@ const PUSH = `${STORE}; api -> jobs.publish [each=followers] -> fanout -> feeds.
 const PULL = 'api -> posts.read [each=celebrities]'
 const FAN_OUT = ['jobs: queue [visibility-timeout=2s]', service('fanout'), database('', 'feeds')]
 const REPLICAS = database(`${SEMI_SYNC}, read-from=replicas`, 'posts')
+const CACHE = 'rate-limit=800/s, burst=200'
 const FRESH: Limit = { metric: 'staleFeeds', max: 0 }
 const conditions = conditionsOf(TIMELINES)
 
 export const challenge: Challenge = {
   ...conditions,
-  servers: { ...conditions.servers, cache: 'rate limit 800/s, burst 200' },
+  servers: { ...conditions.servers, cache: CACHE },
   task: `Each of ${formatThousands(NETWORK.users)} users follows ${NETWORK.followees} others, and all follow ${NETWORK.celebrities} celebrities. A feed must contain every post that is ${GRACE_US / S} to ${MAX_POST_AGE_US / S} s old. A post goes to its author’s list, and a read loads the reader’s own feed, unless the step sets “For each”.`,
   job: {
     text: 'A service stores every post in a database, and serves the feeds. Authors do not wait for a fan-out.',
@@ -105,14 +106,14 @@ export const challenge: Challenge = {
   answers: [
     {
       title: 'Push ordinary posts, and pull celebrities from replicas',
-      line: designText(TIMELINES, [REPLICAS, ...FAN_OUT], [PUSH, STORE, `api -> feeds.read; ${PULL}`]),
+      line: behindBalancer(TIMELINES, [REPLICAS, ...FAN_OUT], [PUSH, STORE, `api -> feeds.read; ${PULL}`]),
       why: 'A post costs 50 appends and a read costs three lookups, however many followers a celebrity has.',
     },
     {
       title: 'Push ordinary posts, and pull celebrities from a cache',
-      line: designText(
+      line: behindBalancer(
         TIMELINES,
-        [database(SEMI_SYNC, 'posts'), 'cache: cache [rate-limit=800/s, burst=200]', ...FAN_OUT],
+        [database(SEMI_SYNC, 'posts'), `cache: cache [${CACHE}]`, ...FAN_OUT],
         [PUSH, STORE, `api -> feeds.read; api -> cache.read [each=celebrities]; ${PULL}`],
       ),
       why: 'Two hot keys are ideal for a cache, and each celebrity post invalidates only one.',
@@ -121,7 +122,7 @@ export const challenge: Challenge = {
   mistakes: [
     {
       title: 'Push everything',
-      line: designText(
+      line: behindBalancer(
         TIMELINES,
         [database(SEMI_SYNC, 'posts'), ...FAN_OUT],
         [PUSH, PUSH, 'api -> feeds.read'],
@@ -132,7 +133,7 @@ export const challenge: Challenge = {
     },
     {
       title: 'Pull everything',
-      line: designText(
+      line: behindBalancer(
         TIMELINES,
         [database('shards=6', 'posts')],
         [STORE, STORE, `api -> posts.read [each=followees]; ${PULL}`],

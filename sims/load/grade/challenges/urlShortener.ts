@@ -1,15 +1,35 @@
 // The URL shortener: caching a read-heavy workload, and replication that loses no acknowledged write.
 
+import { designText } from '../../compile/builtIn.ts'
 import type { Challenge } from '../challenge.ts'
 import { SERVER_CRASH } from './drills.ts'
 
-const USERS = 'users (150 req/s, 5% writes, 200 keys)'
+const USERS = 'users: users [rate=150/s, writes=5%, keys=200]'
+const DATABASE = 'workers=2, service-time=10ms'
+
+const cached = (replication: string) =>
+  designText(`
+    ${USERS}
+    lb: balancer
+    api: service * 3
+    cache: cache
+    db: database [${replication}, ${DATABASE}]
+    users -> lb -> api -> cache
+    api -> db`)
+
+const uncached = (replication: string) =>
+  designText(`
+    ${USERS}
+    lb: balancer
+    api: service * 3
+    db: database [${replication}, ${DATABASE}]
+    users -> lb -> api -> db`)
 
 export const challenge: Challenge = {
   task: 'Create short links and redirect visitors. Handle twice the usual traffic, survive the loss of any one server, and never lose a link.',
   workload: USERS,
   slice: 100,
-  servers: { store: '2 workers, 10ms' },
+  servers: { store: DATABASE },
   job: {
     text: 'A service stores every new link in a database before it answers, and looks up every redirect.',
     anyOf: [[{ through: ['service', 'database'] }]],
@@ -72,26 +92,26 @@ export const challenge: Challenge = {
   answers: [
     {
       title: 'Cache and semi-sync replication',
-      line: `${USERS} -> lb -> api x3 -> cache\napi -> db (primary + 2 replicas, semi-sync, 2 workers)`,
+      line: cached('replication=semi-sync, replicas=2'),
       why: 'The cache absorbs most reads. Each write waits for one replica, so a failover loses nothing.',
     },
     {
       title: 'Read replicas without a cache',
-      line: `${USERS} -> lb -> api x3 -> db (primary + 3 replicas, sync, reads from replicas, 2 workers)`,
+      line: uncached('replication=sync, replicas=3, read-from=replicas'),
       why: 'Replicas share the reads, so there is no cache to warm or lose. It needs another database node, and writes wait for every replica.',
     },
   ],
   mistakes: [
     {
       title: 'Async replication',
-      line: `${USERS} -> lb -> api x3 -> cache\napi -> db (primary + 2 replicas, async, 2 workers)`,
+      line: cached('replication=async, replicas=2'),
       why: 'Failover works, but the new primary lacks the last acknowledged writes.',
       fails: ['primary'],
       metric: 'lostWrites',
     },
     {
       title: 'Raft without a cache',
-      line: `${USERS} -> lb -> api x3 -> db (raft, 3 nodes, 2 workers)`,
+      line: uncached('replication=raft, nodes=3'),
       why: 'Replication adds no read capacity while the leader serves every request.',
       fails: ['peak'],
       metric: 'p99Ms',

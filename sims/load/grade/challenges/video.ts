@@ -1,12 +1,22 @@
 // Video streaming: caches near the viewers, and an origin that cannot handle the traffic if one of those caches fails.
 
+import { designText } from '../../compile/builtIn.ts'
 import type { Challenge } from '../challenge.ts'
 
-const EU = 'eu-viewers:users (60 req/s, 60 keys, in eu)'
-const US = 'us-viewers:users (60 req/s, 60 keys, in us)'
-const DISTANCE = 'eu -40ms- us'
-const STORAGE = 'storage:store (4 workers, 50ms, in us)'
-const COALESCING = 'request coalescing'
+const EU = 'eu-viewers: users in eu [rate=60/s, writes=0%, keys=60]'
+const US = 'us-viewers: users in us [rate=60/s, writes=0%, keys=60]'
+const DISTANCE = 'distance eu us 40ms'
+const STORAGE = 'storage: database in us [workers=4, service-time=50ms]'
+
+const oneCdn = (cdn: string) =>
+  designText(`
+    ${EU}
+    cdn: cdn * 2 ${cdn}
+    ${STORAGE}
+    ${US}
+    ${DISTANCE}
+    eu-viewers -> cdn -> storage
+    us-viewers -> cdn`)
 
 export const challenge: Challenge = {
   task: 'Serve video chunks to viewers in Europe and the US from an object store in the US that handles only 80 req/s. Most chunks must come from nearby, and the store must survive a premiere and the loss of a cache.',
@@ -83,33 +93,50 @@ export const challenge: Challenge = {
   answers: [
     {
       title: 'Regional edges and an origin shield',
-      line: `${EU} -> eu-edge:cdn (in eu, ${COALESCING}) -> shield:cache (in us) -> ${STORAGE}\n${US} -> us-edge:cdn (in us, ${COALESCING}) -> shield\n${DISTANCE}`,
+      line: designText(`
+        ${EU}
+        eu-edge: cdn in eu [coalescing]
+        shield: cache in us
+        ${STORAGE}
+        ${US}
+        us-edge: cdn in us [coalescing]
+        ${DISTANCE}
+        eu-viewers -> eu-edge -> shield -> storage
+        us-viewers -> us-edge -> shield`),
       why: 'The shield has seen the misses of both edges, so it is warm when one of them fails. It also fetches each chunk only once for both regions.',
     },
     {
       title: 'One CDN that fails over between regions',
-      line: `${EU} -> cdn x2 (1 in eu, 1 in us, ${COALESCING}) -> ${STORAGE}\n${US} -> cdn\n${DISTANCE}`,
+      line: oneCdn('in eu, us [coalescing]'),
       why: 'Viewers whose location is down use the other one, which holds the same popular chunks. It is cheaper, but each location fetches every chunk itself.',
     },
   ],
   mistakes: [
     {
       title: 'No request coalescing',
-      line: `${EU} -> cdn x2 (1 in eu, 1 in us) -> ${STORAGE}\n${US} -> cdn\n${DISTANCE}`,
+      line: oneCdn('in eu, us'),
       why: 'Until the first response arrives, every request for the new chunk goes to the store: a cache stampede.',
       fails: ['premiere'],
       metric: 'requestRate',
     },
     {
       title: 'Independent regional caches',
-      line: `${EU} -> eu-edge:cdn (in eu, ${COALESCING}) -> ${STORAGE}\n${US} -> us-edge:cdn (in us, ${COALESCING}) -> storage\n${DISTANCE}`,
+      line: designText(`
+        ${EU}
+        eu-edge: cdn in eu [coalescing]
+        ${STORAGE}
+        ${US}
+        us-edge: cdn in us [coalescing]
+        ${DISTANCE}
+        eu-viewers -> eu-edge -> storage
+        us-viewers -> us-edge -> storage`),
       why: 'When an edge fails, the store receives all of that region’s traffic.',
       fails: ['cache'],
       metric: 'requestRate',
     },
     {
       title: 'Caching only next to the store',
-      line: `${EU} -> cdn x2 (in us, ${COALESCING}) -> ${STORAGE}\n${US} -> cdn\n${DISTANCE}`,
+      line: oneCdn('in us [coalescing]'),
       why: 'The store is protected, but every European request still crosses the Atlantic.',
       fails: ['nearby'],
       metric: 'p50Ms',

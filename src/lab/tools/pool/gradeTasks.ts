@@ -2,7 +2,7 @@
 // links.
 
 import type { Canvas } from '../../../design/canvas.ts'
-import { designOf } from '../../../design/support.ts'
+import { designOf, designsOf } from '../../../design/support.ts'
 import {
   findPlace,
   type Place,
@@ -43,6 +43,7 @@ export async function runGradeTask(sims: readonly Sim[], task: GradeTask): Promi
   const { followUp } = task.design
   const selected = followUp === undefined ? grader : grader.forFollowUp?.(followUp)
   if (selected === undefined) return { ok: false, error: `${id} has no follow-up ${quoted(followUp!)}` }
+  if (task.design.design === undefined) await designsOf(place.sim)?.loadGrammars()
   const prepared = prepareOnce(place.sim, selected, task.design)
   if (!prepared.ok) return prepared
   const submission = prepared.value

@@ -4,6 +4,8 @@ import { sim } from '../../../../sims/load/sim.ts'
 import { completeDesign } from '../../../../src/design/legacy/grammar2/complete.ts'
 import { parseDesign } from '../../../../src/design/legacy/grammar2/parse.ts'
 import { designsOf } from '../../../../src/design/support.ts'
+import { isDesignText } from '../../../../src/design/text/detect.ts'
+import { parseBoard } from '../../../../src/design/text/parse.ts'
 import { placeOf } from '../../../../src/document/document.ts'
 import type { Command } from '../../../../src/engine/intervention.ts'
 import { createWorld } from '../../../../src/engine/world.ts'
@@ -20,8 +22,12 @@ export type Fault = readonly [second: number, command: Command]
 export const crashAt = (second: number, ...nodes: string[]) =>
   nodes.map((node): Fault => [second, { kind: 'crash', node }])
 
+/** `line` is design text or grammar 2. */
 export function run(line: string, seconds: number, faults: readonly Fault[] = [], seed = 1) {
-  const { scenario } = placeOf(OWN, { line, grammar: 2 })
+  const { scenario } = placeOf(
+    OWN,
+    isDesignText(line) ? { design: need(parseBoard(line)).design } : { line, grammar: 2 },
+  )
   const interventions = faults.map(([second, command], i) => ({ id: `i${i}`, atUs: second * S, do: command }))
   const world = createWorld(worldSpec(sim, scenario, String(seed), defaultSettings(sim), [], interventions))
   const advanceTo = (until: number) => {

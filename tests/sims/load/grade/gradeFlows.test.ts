@@ -3,7 +3,6 @@
 import { expect, test } from 'vitest'
 import { compileDesign } from '../../../../sims/load/compile/compile.ts'
 import { optionsInEffect } from '../../../../sims/load/compile/defaults.ts'
-import { resolveText } from '../../../../sims/load/compile/legacy/resolve.ts'
 import { CHALLENGES } from '../../../../sims/load/grade/challenges/index.ts'
 import { planFaultInjection } from '../../../../sims/load/grade/faults.ts'
 import { findBrokenRoute } from '../../../../sims/load/grade/routes.ts'
@@ -36,7 +35,7 @@ test.each(Object.keys(CHALLENGES) as Id[])(
     const { challenge } = await CHALLENGES[id]()
     for (const { line } of [...challenge.answers, ...challenge.mistakes]) {
       const text = unwrap(submitText(challenge, line))
-      const design = challenge.flows ? boardOf(line).design : unwrap(resolveText(line))
+      const design = boardOf(line).design
       const stored = unwrap(submitDesign(challenge, design))
       const nodes = unwrap(compileDesign(boardOf(text.line).design).nodes)
       expect(unwrap(compileDesign(stored.wired.design).nodes), line).toEqual(nodes)

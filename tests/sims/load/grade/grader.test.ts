@@ -18,7 +18,7 @@ import { requestChallenge, requestGrade } from '../../../../src/lab/tools/pool/r
 import { failuresOf, grade, runner } from './grading.ts'
 
 const ID = 'load/url-shortener'
-const USERS = shortener.workload
+const USERS = 'users (150 req/s, 5% writes, 200 keys)'
 const DB = 'db (primary + 2 replicas, semi-sync, 2 workers)'
 
 async function prepare(id: string, line: string) {
@@ -78,7 +78,7 @@ describe('the challenge sets the conditions, and says so', () => {
 
   test('other groups of users are an error', async () => {
     await expect(grade(ID, 'readers:users -> api; writers:users -> api -> db')).rejects.toThrow(
-      `Declare exactly: ${USERS}`,
+      'comes from users, but in the design it comes from readers and writers',
     )
   })
 })
@@ -98,10 +98,10 @@ test.each([
   [ID, 'users -> api -> lb -> (a-db + b-db)', 'not routed by key'],
   [ID, 'users -> api (round robin) -> db x3', 'not routed by key'],
   [ID, 'users -> lb -> (a + b); a -> a-db; b -> b-db', 'does not receive every write'],
-  ['load/notifications', 'users -> queue -> sender', 'Add it under that name: email:store'],
-  ['load/notifications', 'users -> api -> email:cache', 'Add it under that name: email:store'],
+  ['load/notifications', 'users -> queue -> sender', 'database named email'],
+  ['load/notifications', 'users -> api -> email:cache', 'database named email'],
   ['load/notifications', 'users -> queue -> sender -> email:store; queue -> sink', 'No chain of calls'],
-  ['load/api-gateway', 'users -> gateway -> (stock + prices)', 'Add it under that name: reviews'],
+  ['load/api-gateway', 'users -> gateway -> (stock + prices)', 'service named reviews'],
 ])('%s: %s does not do the job', async (id, line, reason) => {
   const { passed, runs, requirements } = await grade(id, line)
   expect([passed, runs, requirements[1]!.status]).toEqual([false, 0, 'skipped'])
@@ -148,7 +148,7 @@ describe('drills', () => {
   async function drill(line: string, fault: Fault, limit: Limit, more: Partial<Challenge> = {}) {
     const challenge: Challenge = {
       ...shortener,
-      workload: 'users (20 req/s, 50% writes, 50 keys)',
+      workload: 'users: users [rate=20/s, writes=50%, keys=50]',
       job: { text: '', anyOf: [[]] },
       requirements: [
         {
@@ -219,7 +219,7 @@ describe('drills', () => {
   })
 
   test('leaving out the region does not remove the distance', async () => {
-    const far = { workload: 'users (20 req/s, in eu)', homeRegion: 'us' }
+    const far = { workload: 'users: users in eu [rate=20/s, keys=none]', homeRegion: 'us' }
     const result = await drill('users -> lb -> api', { kind: 'poison' }, { metric: 'p50Ms', max: 50 }, far)
     expect(result.measured!.value).toBeGreaterThan(80)
   })

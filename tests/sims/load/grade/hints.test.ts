@@ -1,7 +1,8 @@
 // A candidate who does what the hints say, and nothing else, turns the starting design into one that passes.
 
 import { expect, test } from 'vitest'
-import { ACTION_PROMPTS, buildStartingDesign } from '../../../../sims/load/grade/prompts/actions.ts'
+import { parseBuiltIn } from '../../../../sims/load/compile/builtIn.ts'
+import { ACTION_PROMPTS } from '../../../../sims/load/grade/prompts/actions.ts'
 import { setConnectionOption, setCount, setKind, setOption } from '../../../../src/design/edit.ts'
 import {
   appendHop,
@@ -101,6 +102,6 @@ test.each(ACTION_PROMPTS)('the hints of $id lead to a pass', { timeout: 120_000 
   expect((await briefOf(id)).hints).toEqual(Object.keys(edits).map((words) => expect.stringContaining(words)))
   const design = Object.values(edits)
     .flat()
-    .reduce((edited, apply) => need(apply(edited)), buildStartingDesign(prompt))
+    .reduce((edited, apply) => need(apply(edited)), parseBuiltIn(prompt.design))
   expect(failuresOf(await grade(id, printDesign(design)))).toEqual([])
 })

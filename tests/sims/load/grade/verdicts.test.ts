@@ -40,9 +40,9 @@ async function listMisses(id, line, only) {
   )
 }
 
-for (const { id: name, flows } of ACTION_PROMPTS) {
+for (const { id: name } of ACTION_PROMPTS) {
   const id = `load/${name}`
-  const { answers, mistakes } = (await CHALLENGES[id]()).challenge
+  const { answers, mistakes, flows } = (await CHALLENGES[id]()).challenge
 
   describe.runIf(IS_NIGHTLY)(id, { timeout: 300_000 }, () => {
     test.each(answers)('passes on 20 other seeds: $title', async ({ line }) => {

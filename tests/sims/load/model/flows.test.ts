@@ -1,12 +1,11 @@
 // The answers to the follow-up questions in flows.ts hold in runs of the challenges' own designs.
 
 import { expect, test } from 'vitest'
-import { parseBuiltIn } from '../../../../sims/load/compile/builtIn.ts'
+import { designText } from '../../../../sims/load/compile/builtIn.ts'
 import { compileDesign } from '../../../../sims/load/compile/compile.ts'
 import { CHALLENGES } from '../../../../sims/load/grade/challenges/index.ts'
 import { FLOWS } from '../../../../sims/load/grade/prompts/flows.ts'
 import type { Command, Plan } from '../../../../src/kit/index.ts'
-import { serializeDesign } from '../../../design/printGrammar2.ts'
 import { type Fault, modelOf, run } from '../compile/running.ts'
 
 /** The starting design, then the model answers and the mistakes with these titles. */
@@ -16,7 +15,7 @@ async function findLines(id: string, ...titles: string[]): Promise<string[]> {
   return [startOf(id), ...lines]
 }
 
-const startOf = (id) => serializeDesign(parseBuiltIn(FLOWS.find((prompt) => prompt.id === id).design))
+const startOf = (id) => designText(FLOWS.find((prompt) => prompt.id === id).design)
 
 const pause = (node: string): Command => ({ kind: 'pause', node })
 const degrade = (node: string, plan: Plan): Command => ({ kind: 'degrade', name: 'degraded', node, plan })
@@ -44,7 +43,7 @@ test('autocomplete: one hung shard fails every uncached request, unless partial 
   const [start, cached] = await findLines('autocomplete', 'Partial results behind a cache')
   const hang: Fault = [0.001, pause('trie-c')]
   expect(measure(start, 3, hang).succeeded).toBe(0)
-  const partial = measure(cached!.replace('cdn -> ', ''), 3, hang)
+  const partial = measure(cached!.replace('users -> cdn', 'users -> lb').replace(/^cdn.*/gm, ''), 3, hang)
   expect(partial.failed).toBe(0)
   expect(partial.p50Ms).toBeGreaterThan(100)
   expect(measure(cached, 3, hang).p50Ms).toBeLessThan(10)
@@ -149,7 +148,7 @@ test('singleton-job: the standby idles until the leader pauses, whose late write
     'A lease with fencing tokens',
   )
   // The clock waits out the pause, so the only effect left is the late write.
-  const [, leased, fenced] = lines.map((line) => line.replace(') -> runner', ') -[timeout 30s]-> runner'))
+  const [, leased, fenced] = lines.map((line) => line.replace('clock -> runner', '$& [timeout=30s]'))
   expect(run(leased!, 5).memoryOf('runner2').workers.busyUs).toBe(0)
   const faults: Fault[] = [
     [2.5, pause('runner1')],
@@ -160,6 +159,6 @@ test('singleton-job: the standby idles until the leader pauses, whose late write
 })
 
 test.each(FLOWS)('$id: the starting design has no warning', ({ design }) => {
-  const { notices } = compileDesign(parseBuiltIn(design))
+  const { notices } = compileDesign(designText(design))
   expect(notices.filter(({ severity }) => severity === 'warning')).toEqual([])
 })

@@ -4,8 +4,8 @@ import type { EstimateBrief } from '../../../../../src/kit/challenge/brief.ts'
 import { formatThousands, joinWithAnd, MS } from '../../../../../src/kit/index.ts'
 import { estimateLoad } from '../../../../../src/kit/metrics/estimate.ts'
 import { S } from '../../../../../src/kit/util/time.ts'
-import type { Challenge } from '../../challenge.ts'
-import { type FixedFlow, SERVERS } from '../../prompts/actions.ts'
+import type { Challenge, FixedFlow } from '../../challenge.ts'
+import { serverOf } from '../../roles.ts'
 
 const SECONDS_PER_DAY = 86_400
 const ROW_BYTES = 1_000
@@ -15,7 +15,8 @@ const sumRates = (flows: readonly FixedFlow[]): number => flows.reduce((sum, { r
 export function listEstimates(challenge: Challenge): EstimateBrief[] {
   const flows = challenge.flows!
   const { name, rate } = flows[0]!
-  const { workers, serviceUs } = SERVERS.store
+  const { options } = serverOf(challenge, 'store')
+  const [workers, serviceUs] = [Number(options.workers), Number(options.serviceUs)]
   const daily = flows.map((flow) => `${formatThousands(flow.rate * SECONDS_PER_DAY)} “${flow.name}”`)
   const year = { usersADay: rate, requests: SECONDS_PER_DAY, bytes: ROW_BYTES, writes: 1, peak: 1, years: 1 }
   return [

@@ -2,7 +2,7 @@
 
 import { expect, test, vi } from 'vitest'
 import { compileDesign } from '../../../../../sims/load/compile/compile.ts'
-import { designText } from '../../../../../sims/load/grade/challenges/actions.ts'
+import { behindBalancer } from '../../../../../sims/load/grade/challenges/actions.ts'
 import { ACTION_PROMPTS } from '../../../../../sims/load/grade/prompts/actions.ts'
 import { sim } from '../../../../../sims/load/sim.ts'
 import { createWorld } from '../../../../../src/engine/world.ts'
@@ -19,7 +19,7 @@ const PRESENCE = ['api -> db.write [ttl=3s]', 'api -> db.read']
 async function explain(limit, parts, ...paths) {
   const [name, drill, metric] = limit.split(' ')
   const id = `load/${name}`
-  const text = designText(
+  const text = behindBalancer(
     ACTION_PROMPTS.find((each) => each.id === name),
     parts,
     paths,
