@@ -1,6 +1,6 @@
 // Builds the designs of built-in scenarios from design text. Their nodes are part of every stored run of the scenario.
 
-import type { Design } from '../../../src/design/design.ts'
+import { type Design, normalize } from '../../../src/design/design.ts'
 import type { CallPlan } from '../../../src/design/plan.ts'
 import { CALL_TEMPLATE } from '../../../src/design/planTemplates.ts'
 import { HEADER } from '../../../src/design/text/detect.ts'
@@ -8,6 +8,7 @@ import { parseBoard } from '../../../src/design/text/parse.ts'
 import { printDesign } from '../../../src/design/text/print.ts'
 import { type Json, once, type ScenarioNode } from '../../../src/kit/index.ts'
 import type { Scenario } from '../system.ts'
+import { stateCapacity } from '../../../src/design/builtInCapacity.ts'
 import { buildNodes } from './nodes.ts'
 import { wireDesign } from './wiring.ts'
 
@@ -19,10 +20,15 @@ interface ScenarioFields extends Omit<Scenario, 'topology'> {
 }
 
 /** `statements` is design text without its header. Throws if it is invalid. */
-export function parseBuiltIn(statements: string): Design {
+export function parseStatements(statements: string): Design {
   const parsed = parseBoard(`${HEADER}\n${statements}`)
   if (!parsed.ok) throw new Error(`assertion failed: ${statements}: ${parsed.error}`)
   return parsed.value.design
+}
+
+export function parseBuiltIn(statements: string): Design {
+  const design = parseStatements(statements)
+  return normalize({ ...design, components: design.components.map(stateCapacity) })
 }
 
 /** The complete text of a built-in design, as users see it. */

@@ -1,7 +1,6 @@
 // Writes the text of a challenge. Figures come from the challenge's data, so the text always matches what is graded.
 
 import { ACTIONS } from '../../../src/design/actions.ts'
-import { EMPTY_DESIGN } from '../../../src/design/design.ts'
 import {
   type ChallengeBrief,
   type Component,
@@ -13,12 +12,12 @@ import { KINDS, kindSpecOf } from '../../../src/design/kinds.ts'
 import { kindName } from '../../../src/design/text/vocabulary.ts'
 import { formatThousands, joinWithAnd, type Scenario } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
-import { optionsInEffect } from '../compile/defaults.ts'
+import { stateCapacity } from '../../../src/design/builtInCapacity.ts'
 import type { Challenge, Given, Limit, Metric, Requirement } from './challenge.ts'
 import { MANAGED_NODES } from './cost.ts'
 import { DEFAULT_DEADLINE_S } from './drill.ts'
 import { METRICS } from './metrics.ts'
-import { componentOf, parseStatements, serverOf } from './roles.ts'
+import { componentOf, serverOf, workloadOf } from './roles.ts'
 
 const PREPOSITIONS: Partial<Record<Metric, string>> = {
   degraded: 'without',
@@ -65,7 +64,7 @@ export function describeBudget({ budget }: Challenge) {
 
 export function writeBrief(challenge: Challenge, { id, title, line }: Scenario): ChallengeBrief {
   const { task, requirements, slice, givens = [], hints, notSimulated, answers, mistakes } = challenge
-  const groups = parseStatements(challenge.workload).components
+  const groups = workloadOf(challenge).components
   const rate = groups.reduce((sum, { count, options }) => sum + count * Number(options.rate), 0)
   return {
     id,
@@ -131,10 +130,11 @@ function describeOptions(component: Component): string {
 }
 
 function describeServer(challenge: Challenge, kind: 'service' | 'store'): string {
-  const server = serverOf(challenge, kind)
-  const { workers, serviceUs, capacity } = optionsInEffect(server, { design: EMPTY_DESIGN, wires: [] })
-  const options = { ...server.options, workers: workers!, serviceUs: serviceUs! }
-  return `${kindSpecOf(kind).unitCost!.title}: ${describeOptions({ ...server, options })} (${formatThousands(Math.round(Number(capacity)))} req/s)`
+  const server = stateCapacity(serverOf(challenge, kind))
+  // A design may choose its queue size, so the brief does not list one.
+  const { queueSize: _, ...options } = server.options
+  const capacityPerS = (Number(options.workers) * S) / Number(options.serviceUs)
+  return `${kindSpecOf(kind).unitCost!.title}: ${describeOptions({ ...server, options })} (${formatThousands(Math.round(capacityPerS))} req/s)`
 }
 
 function describeGiven(given: Given): string {

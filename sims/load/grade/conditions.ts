@@ -16,6 +16,7 @@ import {
 import { FLOW_DEFAULTS } from '../../../src/design/options/flows.ts'
 import { findProduct } from '../../../src/design/products/catalog.ts'
 import { isSameJson, joinWithAnd } from '../../../src/kit/index.ts'
+import { stateCapacity } from '../../../src/design/builtInCapacity.ts'
 import { distanceUs, optionsInEffect, type Wired } from '../compile/defaults.ts'
 import { hasFlows } from '../compile/flowCalls.ts'
 import { sliceDesign } from '../compile/slice.ts'
@@ -30,8 +31,8 @@ import {
   hasRole,
   isSameName,
   listUsers,
-  parseStatements,
   serverOf,
+  workloadOf,
 } from './roles.ts'
 
 /** Hardware options, which the challenge fixes and a design cannot choose. */
@@ -48,11 +49,13 @@ export interface Conditioned {
 
 export function applyConditions(challenge: Challenge, written: Wired): Result<Conditioned> {
   const overrides: string[] = []
-  const workload = parseStatements(challenge.workload)
+  const workload = workloadOf(challenge)
   const matched = matchUsers(challenge, resolveSlice(challenge, written, overrides), workload, overrides)
   if (!matched.ok) return matched
   const before: GradedDesign = { challenge, design: matched.value, wires: wireDesign(matched.value) }
-  const components = before.design.components.map((each) => fixComponent(each, before, workload))
+  const components = before.design.components.map((each) =>
+    stateCapacity(fixComponent(each, before, workload)),
+  )
   const fixed = normalize({ ...before.design, components, distances: workload.distances })
   const design = withZoneDistances(fixed)
   const after = { design, wires: wireDesign(design) }

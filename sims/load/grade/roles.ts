@@ -1,9 +1,9 @@
 // Selects the components of a design by their role.
 
-import { type Component, isCacheKind, isQueueKind } from '../../../src/design/index.ts'
+import { type Component, type Design, isCacheKind, isQueueKind } from '../../../src/design/index.ts'
 import { kindName } from '../../../src/design/text/vocabulary.ts'
 import { memoize } from '../../../src/kit/util/memoize.ts'
-import { parseBuiltIn } from '../compile/builtIn.ts'
+import { parseStatements } from '../compile/builtIn.ts'
 import type { Wired } from '../compile/defaults.ts'
 import { carriesRequests, downstreamOf, wiresTo } from '../compile/wiring.ts'
 import type { Challenge, Given, Role, Selector, ServerKind } from './challenge.ts'
@@ -13,16 +13,20 @@ export interface GradedDesign extends Wired {
 }
 
 /** Grading asks for the same few statements many times. */
-export const parseStatements = memoize(parseBuiltIn)
+const parse = memoize(parseStatements)
+
+export function workloadOf({ workload }: Challenge): Design {
+  return parse(workload)
+}
 
 export function componentOf({ declaration }: Given): Component {
-  return parseStatements(declaration).components[0]!
+  return parse(declaration).components[0]!
 }
 
 /** A server of this kind, with the options that the challenge fixes. */
 export function serverOf({ servers = {} }: Challenge, kind: ServerKind): Component {
   const options = kind in servers ? `[${servers[kind]}]` : ''
-  return parseStatements(`server: ${kindName(kind)} ${options}`).components[0]!
+  return parse(`server: ${kindName(kind)} ${options}`).components[0]!
 }
 
 export function findGiven({ givens = [] }: Challenge, { name, kind }: Component): Given | undefined {

@@ -6,13 +6,14 @@ import { briefOf, failuresOf, grade } from './grading.ts'
 
 const QUEUE = 'q: queue; w: service * 2; push: service'
 const KEYS = { ', idempotency-keys': '' }
+const FEEDS = 'feeds: database [workers=4, service-time=5ms, queue-size=100]'
 const DECREMENT = 'api -> db.increment [by=-1, min=0]'
 
 /** The challenge, replacements in its first answer, extra declarations, and each failure's metric or wording. */
 const CASES = [
   [
     'timelines',
-    { 'feeds: database [workers=4, service-time=5ms]': 'feeds: cache * 2 [entries=300]' },
+    { [FEEDS]: 'feeds: cache * 2 [entries=300]' },
     '',
     { job: 'room for 600' },
   ],
@@ -59,7 +60,7 @@ const CASES = [
   ['timelines', { 'posts.append': 'posts.write' }, '', { job: 'Use Append' }],
   [
     'timelines',
-    { 'feeds: database [workers=4, service-time=5ms]': 'feeds: cache [ttl=12s]' },
+    { [FEEDS]: 'feeds: cache [ttl=12s]' },
     '',
     { job: 'nothing rebuilds' },
   ],
@@ -130,7 +131,7 @@ const CASES = [
     { failover: 'lostRecords' },
   ],
   ['timelines', { 'semi-sync': 'async' }, '', { failover: 'lostRecords' }],
-  ['timelines', { 'feeds: database [workers=4, service-time=5ms]': 'feeds: redis' }, '', {}],
+  ['timelines', { [FEEDS]: 'feeds: redis' }, '', {}],
   [
     'timelines',
     { 'posts.read [each=celebrities]': 'hot.read [each=celebrities] -> posts.read' },
