@@ -1,5 +1,6 @@
 // Builds the designs of built-in scenarios from design text. Their nodes are part of every stored run of the scenario.
 
+import { stateCapacity } from '../../../src/design/builtInCapacity.ts'
 import { type Design, normalize } from '../../../src/design/design.ts'
 import type { CallPlan } from '../../../src/design/plan.ts'
 import { CALL_TEMPLATE } from '../../../src/design/planTemplates.ts'
@@ -8,7 +9,6 @@ import { parseBoard } from '../../../src/design/text/parse.ts'
 import { printDesign } from '../../../src/design/text/print.ts'
 import { type Json, once, type ScenarioNode } from '../../../src/kit/index.ts'
 import type { Scenario } from '../system.ts'
-import { stateCapacity } from '../../../src/design/builtInCapacity.ts'
 import { buildNodes } from './nodes.ts'
 import { wireDesign } from './wiring.ts'
 

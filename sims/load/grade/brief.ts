@@ -1,6 +1,7 @@
 // Writes the text of a challenge. Figures come from the challenge's data, so the text always matches what is graded.
 
 import { ACTIONS } from '../../../src/design/actions.ts'
+import { stateCapacity } from '../../../src/design/builtInCapacity.ts'
 import {
   type ChallengeBrief,
   type Component,
@@ -12,7 +13,6 @@ import { KINDS, kindSpecOf } from '../../../src/design/kinds.ts'
 import { kindName } from '../../../src/design/text/vocabulary.ts'
 import { formatThousands, joinWithAnd, type Scenario } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
-import { stateCapacity } from '../../../src/design/builtInCapacity.ts'
 import type { Challenge, Given, Limit, Metric, Requirement } from './challenge.ts'
 import { MANAGED_NODES } from './cost.ts'
 import { DEFAULT_DEADLINE_S } from './drill.ts'

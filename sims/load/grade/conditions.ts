@@ -1,6 +1,7 @@
 // Applies a challenge's fixed conditions to a design: the traffic, the capacity of each server, and external
 // components. Every overridden value is reported.
 
+import { stateCapacity } from '../../../src/design/builtInCapacity.ts'
 import {
   type Component,
   componentOptions,
@@ -16,7 +17,6 @@ import {
 import { FLOW_DEFAULTS } from '../../../src/design/options/flows.ts'
 import { findProduct } from '../../../src/design/products/catalog.ts'
 import { isSameJson, joinWithAnd } from '../../../src/kit/index.ts'
-import { stateCapacity } from '../../../src/design/builtInCapacity.ts'
 import { distanceUs, optionsInEffect, type Wired } from '../compile/defaults.ts'
 import { hasFlows } from '../compile/flowCalls.ts'
 import { sliceDesign } from '../compile/slice.ts'

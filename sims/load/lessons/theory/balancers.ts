@@ -19,17 +19,25 @@ export const balancers: Table = {
   *rows(effort) {
     const count = effort === 'full' ? 600_000 : 80_000
     for (const load of [0.75, 0.85]) {
-      yield timeRow(MANY, 'random', load, 1 / (1 - load), count)
-      yield timeRow(MANY, 'two choices', load, twoChoices(load), count, 0.03)
+      yield timeRow(MANY, 'random', 'random', load, 1 / (1 - load), count)
+      yield timeRow(MANY, 'two choices', 'power-of-two-choices', load, twoChoices(load), count, 0.03)
     }
-    yield timeRow(8, 'least busy, 8 threads', 0.75, 1 + erlangC(8, 0.75) / (8 * 0.25), count)
+    yield timeRow(
+      8,
+      'least connections, 8 threads',
+      'least-connections, threads=8',
+      0.75,
+      1 + erlangC(8, 0.75) / (8 * 0.25),
+      count,
+    )
     yield roundRobinRow()
   },
 }
 
 function timeRow(
   servers: number,
-  choice: string,
+  title: string,
+  routing: string,
   load: number,
   published: number,
   count: number,
@@ -37,13 +45,16 @@ function timeRow(
 ): TableRow {
   const rate = (1000 * servers * load) / WORK_MS
   const world = bench(
-    `users(${rate}/s, 1000s timeout) -> lb(${choice}) -> api*${servers}(1 worker, ${WORK_MS}ms, 1000000 places, 1000s timeout)`,
+    `users: users [rate=${rate}/s, keys=none]
+    lb: balancer [routing=${routing}, auto-health-checks=off]
+    api: service * ${servers} [workers=1, service-time=${WORK_MS}ms, queue-size=1000000]
+    users -> lb [timeout=1000s] -> api [timeout=1000s]`,
     '1',
   )
   const times = timesOf(world, count).map((us) => us / 1000 / WORK_MS)
   const { measured, allowed } = batchEstimate(times, mean)
   return {
-    label: `${servers} servers, ${100 * load} % busy, ${choice}`,
+    label: `${servers} servers, ${100 * load} % busy, ${title}`,
     measured,
     published,
     allowed: allowed + off * published,
@@ -60,7 +71,14 @@ function twoChoices(load: number): number {
 /** With round robin, a server that fails fast gets no more traffic than any other server. */
 function roundRobinRow(): TableRow {
   const faulty: TimedCommand = [0, { kind: 'degrade', name: 'faulty', node: 'api3', plan: { errors: 1 } }]
-  const world = bench('users(70/s) -> lb(by turns) -> api*10(1 worker, 100ms)', '1', [faulty])
+  const world = bench(
+    `users: users [rate=70/s, keys=none]
+    lb: balancer [routing=round-robin, auto-health-checks=off]
+    api: service * 10 [workers=1, service-time=100ms]
+    users -> lb -> api`,
+    '1',
+    [faulty],
+  )
   timesOf(world, 10_000)
   const { came } = memoryOf<ServiceMemory>(world, 'lb')
   return {

@@ -1,8 +1,8 @@
-// Builds a benchmark world from topology text. The network and disks take no time, so only the components are measured.
+// Builds a benchmark world from design text. The network and disks take no time, so only the components are measured.
 
-import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { type Command, createWorld, type World } from '../../../../src/kit/index.ts'
 import { defaultSettings, worldSpec } from '../../../../src/kit/system/worldSpec.ts'
+import { nodesFromText } from '../../compile/builtIn.ts'
 import { sim } from '../../sim.ts'
 
 export type TimedCommand = readonly [atUs: number, command: Command]
@@ -12,12 +12,12 @@ export type TimedCommand = readonly [atUs: number, command: Command]
  * by that index.
  */
 export function bench(
-  text: string,
+  statements: string,
   seed: string,
   commands: readonly TimedCommand[] = [],
   broken: readonly string[] = [],
 ): World {
-  const scenario = { ...sim.scenarios[0]!, topology: nodesFromLine(text) }
+  const scenario = { ...sim.scenarios[0]!, topology: nodesFromText(statements) }
   const settings = { ...defaultSettings(sim), latencyMinUs: 0, latencyMaxUs: 0 }
   const interventions = commands.map(([atUs, command], i) => ({ id: String(i), atUs, do: command }))
   return createWorld({ ...worldSpec(sim, scenario, seed, settings, broken, interventions), observer: null })

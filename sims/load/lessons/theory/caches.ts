@@ -21,11 +21,18 @@ export const caches: Table = {
     for (const size of [50, 100, 250]) yield lruRow(size, isFull ? 100 : 15, isFull ? 1 : 2)
     for (const second of [1, 10]) yield coldRow(second, (isFull ? 200 : 20) / second)
     const expiries = isFull ? 200 : 12
-    yield stampedeRow('queries when a hot key expires', '', 101, 3 * Math.sqrt(100 / expiries), expiries)
-    yield stampedeRow('with request coalescing', ', one fill for all', 1, 0, expiries)
+    yield stampedeRow(
+      'queries when a hot key expires',
+      'ttl=2s',
+      101,
+      3 * Math.sqrt(100 / expiries),
+      expiries,
+    )
+    yield stampedeRow('with request coalescing', 'ttl=2s, coalescing', 1, 0, expiries)
     yield stampedeRow(
       'with early refresh, beta 1.5',
-      ', early refresh',
+      // Early refresh begins about four seconds before expiry, so it needs a longer TTL.
+      'ttl=8s, early-refresh',
       exp(1 / BETA),
       4 / Math.sqrt(expiries),
       expiries,
@@ -59,8 +66,11 @@ function lruHits(size: number): number {
   return seenWithin(low)
 }
 
-const cacheTopology = (cache: string) =>
-  `users(${RATE}/s, ${KEYS} keys) -> cache(${cache}) -> db(1us, always the same, 100 workers)`
+const cacheDesign = (entries: number | 'unlimited') => `
+  users: users [rate=${RATE}/s, writes=0%, keys=${KEYS}, auto-health-checks=off]
+  cache: cache [ttl=1000s, entries=${entries}]
+  db: database [workers=100, service-time=1us, distribution=constant]
+  users -> cache -> db`
 
 function hitsBetween(world: World, fromS: number, toS: number): readonly [hits: number, reads: number] {
   world.advanceTo(fromS * S)
@@ -71,7 +81,7 @@ function hitsBetween(world: World, fromS: number, toS: number): readonly [hits: 
 }
 
 function lruRow(size: number, seconds: number, allowed: number): TableRow {
-  const world = bench(cacheTopology(`1000s, ${size} entries`), '1')
+  const world = bench(cacheDesign(size), '1')
   const [hits, reads] = hitsBetween(world, 5, 5 + seconds)
   return percentRow(
     `hit rate of an LRU cache for ${size} of ${KEYS} keys`,
@@ -85,7 +95,11 @@ function lruRow(size: number, seconds: number, allowed: number): TableRow {
 function coldRow(second: number, runs: number): TableRow {
   let [hits, reads] = [0, 0]
   for (let run = 1; run <= runs; run++) {
-    const [more, all] = hitsBetween(bench(cacheTopology('1000s'), String(run)), second * 0.95, second * 1.05)
+    const [more, all] = hitsBetween(
+      bench(cacheDesign('unlimited'), String(run)),
+      second * 0.95,
+      second * 1.05,
+    )
     hits += more
     reads += all
   }
@@ -109,15 +123,17 @@ const FILL_S = 0.5
  */
 function stampedeRow(
   label: string,
-  option: string,
+  options: string,
   published: number,
   allowed: number,
   expiries: number,
 ): TableRow {
-  // Early refresh begins about four seconds before expiry, so the early refresh case needs a longer TTL.
-  const ttlS = option.includes('early') ? 8 : 2
-  const text = `users(200/s, 1 key, 5s timeout) -> cache(${ttlS}s${option}, 5s timeout) -> db(always the same, 500ms, 1000 workers)`
-  const beta = option.includes('early') ? BETA : 0
+  const text = `
+    users: users [rate=200/s, writes=0%, keys=1, auto-health-checks=off]
+    cache: cache [${options}]
+    db: database [workers=1000, service-time=${FILL_S}s, distribution=constant]
+    users -> cache [timeout=5s] -> db`
+  const beta = options.includes('early') ? BETA : 0
   const world = bench(text, '1', [[0, { kind: 'plan', name: 'beta', nodes: ['cache'], plan: { beta } }]])
   let [asked, stampedes, sinceS, before] = [0, 0, 0, 0]
   while (stampedes <= expiries && world.step()) {

@@ -21,13 +21,13 @@ export const limiters: Table = {
         published,
       )
     const burst = Array.from({ length: 50 }, () => 0)
-    yield exact('nginx, 10/s, burst 20, 50 at once: admitted', passed('leaky bucket', 20, burst), 21)
-    yield exact('delay of the last request', lastWaitMs('leaky bucket', burst), 2_000, 'ms')
-    yield exact('the same with nodelay', lastWaitMs('leaky bucket, no delay', burst), 0, 'ms')
+    yield exact('nginx, 10/s, burst 20, 50 at once: admitted', passed('leaky-bucket', 20, burst), 21)
+    yield exact('delay of the last request', lastWaitMs('leaky-bucket', burst), 2_000, 'ms')
+    yield exact('the same with nodelay', lastWaitMs('leaky-bucket, undelayed=20', burst), 0, 'ms')
     const close = [0, 50, 100, 199, 200, 300, 301, 401]
     yield exact(
       `nginx, 10/s, no burst, at ${close.join(', ')} ms: admitted`,
-      passed('leaky bucket', 0, close),
+      passed('leaky-bucket', 0, close),
       5,
     )
   },
@@ -37,11 +37,11 @@ export const limiters: Table = {
 const EDGE = Array.from({ length: 20 }, (_, i) => 900 + (i < 10 ? 0 : 100) + (i % 10) * 10)
 
 const AT_THE_EDGE = [
-  ['fixed window', 20],
-  ['sliding window', 10],
-  ['sliding log', 10],
-  ['token bucket', 11],
-  ['cell rate', 11],
+  ['fixed-window', 20],
+  ['sliding-window', 10],
+  ['sliding-log', 10],
+  ['token-bucket', 11],
+  ['gcra', 11],
 ] as const
 
 function exact(label: string, measured: number, published: number, unit = ''): TableRow {
@@ -53,7 +53,10 @@ function exact(label: string, measured: number, published: number, unit = ''): T
  * microsecond.
  */
 function gatewayBench(limiter: string, burst: number, times: readonly number[]) {
-  const text = `users(0/s, 10s timeout) -> gate(at most 10/s, ${limiter}, 1us, always the same, 100 workers)`
+  const text = `
+    users: users [rate=0/s, keys=none]
+    gate: service [workers=100, service-time=1us, distribution=constant, rate-limit=10/s, algorithm=${limiter}]
+    users -> gate [timeout=10s]`
   return bench(text, '1', [
     [0, { kind: 'plan', name: 'burst', nodes: ['gate'], plan: { burst } }],
     // The extra microsecond lets all nodes start before the first request.

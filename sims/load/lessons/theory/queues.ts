@@ -33,12 +33,17 @@ const BUSY = [
   [8, 0.85],
 ] as const
 
+function serverBench(ratePerS: number, workers: number, queueSize = 1_000_000): World {
+  const text = `
+    users: users [rate=${ratePerS}/s, keys=none]
+    api: service [workers=${workers}, service-time=${WORK_US}us, queue-size=${queueSize}]
+    users -> api [timeout=1000s]`
+  return bench(text, '1')
+}
+
 function* waitRows(workers: number, load: number, count: number): Generator<TableRow> {
   const rate = (workers * load * S) / WORK_US
-  const world = bench(
-    `users(${rate}/s, 1000s timeout) -> api(${workers} workers, ${WORK_US}us, 1000000 places)`,
-    '1',
-  )
+  const world = serverBench(rate, workers)
   const hadToWait: number[] = []
   let came = 0
   const times = timesOf(world, count, () => {
@@ -99,7 +104,7 @@ const OVERLOAD = 1.2
 
 function* boundRows(places: number, count: number): Generator<TableRow> {
   const rate = (OVERLOAD * S) / WORK_US
-  const world = bench(`users(${rate}/s, 1000s timeout) -> api(1 worker, ${WORK_US}us, ${places} places)`, '1')
+  const world = serverBench(rate, 1, places)
   const refused: number[] = []
   let before = 0
   const times = timesOf(world, count, () => {
@@ -136,7 +141,7 @@ function requestsInFlight(world: World): number {
 
 /** Little's law holds exactly over an interval that begins and ends with no request in flight. */
 function littleRow(): TableRow {
-  const world = bench(`users(85/s, 1000s timeout) -> api(1 worker, ${WORK_US}us, 1000000 places)`, '1')
+  const world = serverBench(85, 1)
   let [area, sinceUs, people] = [0, 0, 0]
   const seen = () => {
     area += people * (world.nowUs - sinceUs)

@@ -35,13 +35,18 @@ function fault(name: string, atS: number, node: string, plan: Plan): TimedComman
 const users = (world: World) => memoryOf<UsersMemory>(world, 'users')
 const requestsReceived = (world: World, box: string) => memoryOf<ServiceMemory>(world, box).came
 
+const fastDatabase = (call: string) => `
+  users: users [rate=100/s, keys=none]
+  db: database [workers=8, service-time=1ms]
+  users -> db [${call}]`
+
 // Retries against a server that fails at random.
 
 const FAIL = 0.5
 
 function* tryRows(tries: number, count: number): Generator<TableRow> {
   const half = fault('half', 0, 'db', { errors: FAIL })
-  const world = bench(`users(100/s, ${tries} tries) -> db(8 workers, 1ms)`, '1', [half], ['retriesFreely'])
+  const world = bench(fastDatabase(`retries=${tries - 1}`), '1', [half])
   timesOf(world, count)
   const { inTime, failed } = users(world)
   const answered = 1 - power(FAIL, tries)
@@ -66,12 +71,21 @@ function* tryRows(tries: number, count: number): Generator<TableRow> {
 // Retry amplification: how many calls one request causes at the last layer.
 
 function layersRow(layers: number, tries: number): TableRow {
-  const line = ['users(0/s, 100s timeout)', 'layer0(1ms, 100s timeout)']
-  for (let layer = 1; layer <= layers; layer++) line.push(`layer${layer}(1ms, 100s timeout, ${tries} tries)`)
+  const retrying = Array.from(
+    { length: layers },
+    (_, i) => `
+      layer${i + 1}: service [service-time=1ms]
+      layer${i} -> layer${i + 1} [timeout=100s, retries=${tries - 1}]`,
+  )
+  const text = `
+    users: users [rate=0/s, keys=none]
+    layer0: service [service-time=1ms]
+    users -> layer0 [timeout=100s]
+    ${retrying.join('')}`
   const last = `layer${layers}`
   const ask: TimedCommand = [S, { kind: 'tell', node: 'users', order: { name: 'ask' } }]
   const commands = [fault('faulty', 0, last, { errors: 1 }), ask]
-  const world = bench(line.join(' -> '), '1', commands, ['retriesFreely'])
+  const world = bench(text, '1', commands)
   world.advanceTo(10 * S)
   const label = `${layers === 1 ? 'one layer' : `${layers} layers`}, ${tries} attempts each: requests`
   return exactly(label, requestsReceived(world, last), power(tries, layers))
@@ -80,7 +94,7 @@ function layersRow(layers: number, tries: number): TableRow {
 /** Checks that when every request fails, retries stop once the initial retry budget is spent. */
 function budgetRow(): TableRow {
   const faulty = fault('faulty', 0, 'db', { errors: 1 })
-  const world = bench('users(100/s, 3 tries) -> db(8 workers, 1ms)', '1', [faulty])
+  const world = bench(fastDatabase('retries=2, retry-budget=10%'), '1', [faulty])
   timesOf(world, 5_000)
   return exactly('all fail, with a budget: retries', users(world).calls[0]!.again, 10)
 }
@@ -94,10 +108,10 @@ function exactly(label: string, measured: number, published: number): TableRow {
 const HANGS = 5
 const RECOVERS = 15
 
-function outage(line: string): World {
+function outage(text: string): World {
   const hangs = fault('hangs', HANGS, 'db', { hangs: true })
   const well: TimedCommand = [RECOVERS * S, { kind: 'heal', fault: '0' }]
-  return bench(line, '1', [hangs, well], ['retriesFreely', 'servesExpired'])
+  return bench(text, '1', [hangs, well], ['servesExpired'])
 }
 
 /**
@@ -105,7 +119,10 @@ function outage(line: string): World {
  * timeout) / spare capacity + 1 s.
  */
 function backlogRow(): TableRow {
-  const world = outage('users(280/s, evenly) -> db(1 worker, 300/s, always the same, 10000 places)')
+  const world = outage(`
+    users: users [rate=280/s, keys=none, arrivals=evenly-spaced]
+    db: database [workers=1, capacity=300/s, distribution=constant, queue-size=10000]
+    users -> db`)
   world.advanceTo(RECOVERS * S)
   const { inTime } = users(world)
   while (users(world).inTime === inTime && world.step());
@@ -120,7 +137,10 @@ function backlogRow(): TableRow {
 }
 
 function* metastableRows(seconds: number): Generator<TableRow> {
-  const world = outage('users(280/s, 2 tries) -> db(1 worker, 300/s, 1000000 places)')
+  const world = outage(`
+    users: users [rate=280/s, keys=none]
+    db: database [workers=1, capacity=300/s, queue-size=1000000]
+    users -> db [retries=1]`)
   world.advanceTo((RECOVERS + 5) * S)
   const before = { inTime: users(world).inTime, came: requestsReceived(world, 'db') }
   world.advanceTo((RECOVERS + 5 + seconds) * S)

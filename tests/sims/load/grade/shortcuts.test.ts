@@ -11,12 +11,7 @@ const DECREMENT = 'api -> db.increment [by=-1, min=0]'
 
 /** The challenge, replacements in its first answer, extra declarations, and each failure's metric or wording. */
 const CASES = [
-  [
-    'timelines',
-    { [FEEDS]: 'feeds: cache * 2 [entries=300]' },
-    '',
-    { job: 'room for 600' },
-  ],
+  ['timelines', { [FEEDS]: 'feeds: cache * 2 [entries=300]' }, '', { job: 'room for 600' }],
   ['timelines', { 'timeout=2s': 'timeout=600s' }, '', { job: 'visibility timeout of jobs' }],
   [
     'timelines',
@@ -58,12 +53,7 @@ const CASES = [
     { job: 'overwrites “charged”' },
   ],
   ['timelines', { 'posts.append': 'posts.write' }, '', { job: 'Use Append' }],
-  [
-    'timelines',
-    { [FEEDS]: 'feeds: cache [ttl=12s]' },
-    '',
-    { job: 'nothing rebuilds' },
-  ],
+  ['timelines', { [FEEDS]: 'feeds: cache [ttl=12s]' }, '', { job: 'nothing rebuilds' }],
   ['messaging', {}, 'api -> outbox [optional]', { job: 'from api to outbox is optional' }],
   ['charges', {}, 'api -> provider [optional, retries=10]', { job: 'never charged' }],
   ['timelines', {}, 'fanout -> feeds [optional]', { job: 'from fanout to feeds is optional' }],
