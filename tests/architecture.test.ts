@@ -121,6 +121,9 @@ const CODE_LIBRARIES: Readonly<Record<string, readonly string[]>> = {
   'sims/code/view/layout.ts': ['@lezer/common'],
 }
 
+/** The frozen grammars only open stored text, and give the importer of free text its first reading. */
+const READS_LEGACY = /\/legacy\/|^sims\/load\/grammars\.ts$|^sims\/load\/compile\/import\//
+
 /** The one file outside `sims` that may name them. */
 const REGISTRY = 'src/app/systems.ts'
 
@@ -191,6 +194,16 @@ test('an import that breaks the layers is seen', () => {
     'src/cli/a.ts → src/app/main.tsx',
   ])
   expect(bad('src/cli/a.ts', "import { SIMS } from '../app/registry.ts'")).toEqual([])
+})
+
+test.each([
+  ['sims/load/grade/a.ts', '../compile/legacy/resolve.ts', 1],
+  ['sims/load/lessons/a.ts', '../../../src/design/legacy/grammar1/nodes.ts', 1],
+  ['src/design/import/a.ts', '../legacy/grammar2/parse.ts', 1],
+  ['src/app/a.ts', '../design/legacy/grammar2/parse.ts', 1],
+  ['sims/load/compile/import/a.ts', '../legacy/resolve.ts', 0],
+])('only stored and free text reach the frozen grammars: %s', (path, target, violations) => {
+  expect(forbiddenImports({ path, text: `import { b } from '${target}'` })).toHaveLength(violations)
 })
 
 describe.each(Object.entries(SUBLAYERS))('%s', (root, layers) => {
@@ -338,6 +351,7 @@ function forbiddenImports(file: File): string[] {
 
 function mayImport(path: string, target: string): boolean {
   const layer = layerOf(path)
+  if (target.includes('/legacy/') && !READS_LEGACY.test(path)) return false
   if (layerOf(target) === 'sims')
     return path === REGISTRY || isSameSim(path, target) || isFoundation(path, target)
   if (layerOf(target) === layer || CODE_LIBRARIES[path]?.includes(target)) return true

@@ -8,7 +8,11 @@ import { sim } from '../../sims/load/sim.ts'
 import { designOf } from '../../src/design/support.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 
-/** The tests' setup has loaded the grammars, so this needs a process of its own. */
+/** The tests' setup has loaded the grammars, so these checks need a process of their own. */
+function runInNewProcess(script: string, ...args: string[]): string {
+  return execFileSync('node', ['--input-type=module', '-e', script, ...args], { encoding: 'utf8' })
+}
+
 function openInNewProcess(text: string) {
   const script = `
     import { registerHooks } from 'node:module'
@@ -18,8 +22,9 @@ function openInNewProcess(text: string) {
     const lab = (await import('./src/lab/remote/local.ts')).createLocalLab([sim])
     const { trouble } = await lab.open(process.argv[1])
     await lab.describeDesign()
+    await lab.challenge()
     console.log(JSON.stringify({ isLoaded, trouble, fingerprint: await lab.fingerprint() }))`
-  return JSON.parse(execFileSync('node', ['--input-type=module', '-e', script, text], { encoding: 'utf8' }))
+  return JSON.parse(runInNewProcess(script, text))
 }
 
 const TEXT = '#/load/own?line=users-%3Eapi&grammar=2&dice=2&v=6'
@@ -39,6 +44,7 @@ async function linkWithTextInABranch() {
 test.each([
   ['a lesson', false, async () => 'load/stampede'],
   ['the starting design', false, async () => '#/load/own?dice=2'],
+  ['a challenge', false, async () => '#/load/photos?dice=2&grammar=2'],
   ['a link with text', true, async () => TEXT],
   ['a prompt’s link without a grammar', true, async () => '#/load/photos?dice=2'],
   ['a run file with text', true, async () => (await (await opened(TEXT)).export('run')).text],
@@ -47,6 +53,13 @@ test.each([
   const text = await write()
   const fingerprint = await (await opened(text)).fingerprint()
   expect(openInNewProcess(text)).toEqual({ isLoaded, trouble: null, fingerprint })
+})
+
+test('grading stored text loads the frozen grammars', () => {
+  const script = `
+    const { grade } = await import('./tests/sims/load/grade/grading.ts')
+    console.log((await grade('load/url-shortener', 'users -> api x3')).cost.total)`
+  expect(JSON.parse(runInNewProcess(script))).toBe(30)
 })
 
 test('every built-in design passes the compiler’s checks', () => {

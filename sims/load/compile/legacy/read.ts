@@ -6,7 +6,7 @@ import { completeDesign } from '../../../../src/design/legacy/grammar2/complete.
 import { parseDesign } from '../../../../src/design/legacy/grammar2/parse.ts'
 import type { Grammar } from '../../../../src/kit/topology/grammar.ts'
 import { compileDesign } from '../compile.ts'
-import { findMisleadingNames } from '../names.ts'
+import { findMisleadingNames } from './names.ts'
 import { resolveDesign } from './resolve.ts'
 
 export { resolveText } from './resolve.ts'

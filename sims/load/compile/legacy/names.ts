@@ -12,10 +12,10 @@ import {
   regionsOf,
   warning,
   wordsOf,
-} from '../../../src/design/index.ts'
-import { hasBrokers } from '../../../src/design/stream.ts'
-import { isAutoscaled, type Wired } from './defaults.ts'
-import { type Wire, wiresFrom, wiresTo } from './wiring.ts'
+} from '../../../../src/design/index.ts'
+import { hasBrokers } from '../../../../src/design/stream.ts'
+import { isAutoscaled, type Wired } from '../defaults.ts'
+import { type Wire, wiresFrom, wiresTo } from '../wiring.ts'
 
 /**
  * Validates a component. Returns a message that says what the component lacks and how to add it, or false if nothing is
