@@ -1,0 +1,63 @@
+// No built-in design takes a capacity from a default, so the defaults can change without changing its runs.
+
+import { expect, test } from 'vitest'
+import { optionsInEffect } from '../../../../sims/load/compile/defaults.ts'
+import { CHALLENGES } from '../../../../sims/load/grade/challenges/index.ts'
+import { submitDesign } from '../../../../sims/load/grade/submit.ts'
+import { moreScenarios } from '../../../../sims/load/lessons/more.ts'
+import { families } from '../../../../sims/load/lessons/questions/index.ts'
+import { sim } from '../../../../sims/load/sim.ts'
+import type { Design } from '../../../../src/design/design.ts'
+import { designOf } from '../../../../src/design/support.ts'
+import { parseBoard } from '../../../../src/design/text/parse.ts'
+import { createRandomSource } from '../../../../src/kit/chaos/random.ts'
+import { SHOP } from '../../../../src/ui/features/design/flows/shop.ts'
+import { need } from '../../../design/designs.ts'
+
+const CAPACITY = ['workers', 'serviceUs', 'queueSize', 'threads', 'rateLimit', 'entries', 'partitions']
+/** A queue of a million requests is how a component that only forwards has no limit. */
+const UNLIMITED = [undefined, 0, 1_000_000]
+
+const parse = (text: string): Design => need(parseBoard(text)).design
+
+/** Lists the limits that the design's components have without stating them. */
+function listDefaultLimits(design: Design): string[] {
+  return design.components.flatMap((component) => {
+    const { name, options } = component
+    const values = optionsInEffect(component, { design, wires: [] })
+    const isStated = (key: string) => key in options || (key === 'serviceUs' && 'capacity' in options)
+    return CAPACITY.filter((key) => !isStated(key) && !UNLIMITED.includes(values[key] as number)).map(
+      (key) => `${name}.${key}`,
+    )
+  })
+}
+
+test('lessons, prompts and examples state their capacities', () => {
+  const scenarios = [...sim.scenarios, ...moreScenarios]
+  for (const scenario of scenarios) expect(listDefaultLimits(designOf(scenario)!), scenario.id).toEqual([])
+  expect(listDefaultLimits(SHOP.design)).toEqual([])
+})
+
+test('questions state their capacities', () => {
+  for (const { id, draw, build } of families) {
+    const { topology } = build(draw(createRandomSource('1', id)))
+    expect(listDefaultLimits(parse(topology!)), id).toEqual([])
+  }
+})
+
+test.each(Object.entries(CHALLENGES))(
+  '%s states the capacities of its answers and of any submission',
+  async (_, load) => {
+    const { challenge } = await load()
+    const designs = [...challenge.answers, ...challenge.mistakes].map(({ line }) => parse(line))
+    expect(designs.flatMap(listDefaultLimits)).toEqual([])
+
+    const components = designs[0]!.components.map((each) => {
+      const options = Object.entries(each.options).filter(([key]) => !CAPACITY.includes(key))
+      return { ...each, options: Object.fromEntries(options) }
+    })
+    const unsized = { ...designs[0]!, components }
+    expect(listDefaultLimits(unsized)).not.toEqual([])
+    expect(listDefaultLimits(need(submitDesign(challenge, unsized)).design as Design)).toEqual([])
+  },
+)
