@@ -1,10 +1,8 @@
 // Lesson: a bad delete reaches every replica, and only a backup brings the data back. Seconds stand for hours.
 
-import { printDesign } from '../../../../src/design/text/print.ts'
-import { count, MS, once, tell } from '../../../../src/kit/index.ts'
+import { count, MS, tell } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
-import { buildNodes } from '../../compile/nodes.ts'
-import { wireDesign } from '../../compile/wiring.ts'
+import { withDesign } from '../../compile/builtIn.ts'
 import { storagePlan } from '../../model/backups/plan.ts'
 import type { Scenario, Story } from '../../system.ts'
 import { ending } from './ending.ts'
@@ -24,9 +22,6 @@ import {
 } from './run.ts'
 
 const END_US = 14 * S
-
-const topology = once(() => buildNodes({ design: DESIGN, wires: wireDesign(DESIGN) }))
-const line = once(() => printDesign(DESIGN))
 
 const isArchived = (story: Story) => story.nodes.some((node) => storagePlan(node).archiveIntervalUs > 0)
 
@@ -48,7 +43,7 @@ function restoredWithLoss(story: Story) {
   return !isArchived(story) && moment?.fields.lost ? moment : null
 }
 
-export const backups: Scenario = {
+export const backups: Scenario = withDesign(DESIGN, {
   id: 'load/backups',
   sim: 'load',
   title: 'Is replication a backup?',
@@ -58,13 +53,6 @@ export const backups: Scenario = {
     'Replication copies mistakes too, so you need backups. Their age determines the data you lose (RPO); noticing and restoring determine the downtime (RTO).',
   minutes: 4,
   seed: '1',
-  design: DESIGN,
-  get line() {
-    return line()
-  },
-  get topology() {
-    return topology()
-  },
   settings: {},
   rules: [],
   interventions: [
@@ -175,4 +163,4 @@ export const backups: Scenario = {
     },
   },
   ending,
-}
+})

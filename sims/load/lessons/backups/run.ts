@@ -1,7 +1,5 @@
 // The design and timeline of the backup lesson, and the moments that its steps describe.
 
-import type { Design } from '../../../../src/design/index.ts'
-import { DESIGN_VERSION } from '../../../../src/design/version.ts'
 import { duration, MS, type NarratedMoment, type Plan, withFields } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
 import { agentOn } from '../../measure/ledger/disasters.ts'
@@ -15,34 +13,10 @@ export const STORAGE = 'db-backup'
 export const FAILURE_MS = 7_820
 export const RESTORE_MS = 8_820
 
-export const DESIGN: Design = {
-  version: DESIGN_VERSION,
-  components: [
-    {
-      name: 'users',
-      kind: 'users',
-      count: 1,
-      placement: [],
-      options: { rate: 10, arrivals: 'even', keys: 10_000, writes: 1 },
-    },
-    {
-      name: 'db',
-      kind: 'store',
-      count: 3,
-      placement: [],
-      options: {
-        replication: 'sync',
-        replicas: 2,
-        snapshotIntervalUs: 5 * S,
-        restoreRate: 50,
-        replayRate: 20,
-      },
-    },
-  ],
-  connections: [{ from: 'users', to: 'db', step: 0, options: {} }],
-  distances: [],
-  slice: 1,
-}
+export const DESIGN = `
+  users: users [rate=10/s, writes=100%, keys=10000, arrivals=evenly-spaced]
+  db: database [replication=sync, replicas=2, snapshot-interval=5s, restore-rate=50/s, replay-rate=20/s]
+  users -> db`
 
 export function configureBackups(name: string, options: Plan) {
   return plan('backups', 0, `${STORAGE} to ${name}`, [STORAGE], options)
