@@ -148,12 +148,14 @@ function fixComponent(component: Component, graded: GradedDesign, workload: Desi
   })
   if (kind === 'users') {
     const group = workload.components.find((each) => each.name === name)!
+    // Routes and drills read the keys and writes from the design, so it states them.
+    const { keys, writes } = optionsInEffect(group, { design: workload, wires: [] })
     return {
       ...group,
       ...(label && { label }),
       options: replace(
         USERS_OPTIONS.map(({ key }) => key),
-        group.options,
+        { keys: keys!, writes: writes!, ...group.options },
       ),
     }
   }

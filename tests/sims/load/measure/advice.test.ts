@@ -10,6 +10,11 @@ const NO_KEYS = { ', idempotency-keys': '' }
 const READ_FIRST = { [DECREMENT]: `api -> db.read; ${DECREMENT}` }
 const declare = (text: string) => ({ 'lb: balancer': `lb: balancer; ${text}` })
 
+const NO_COUNTER = {
+  'redis: database [workers=8, service-time=200us, queue-size=100]': '',
+  'limiter -> redis [timeout=50ms, optional, shared-limit]': '',
+}
+
 /** The explanations of the failures, after these replacements in the challenge's first answer. */
 async function explain(name: string, edits: Record<string, string>): Promise<string> {
   let text = (await briefOf(`load/${name}`)).answers[0].line
@@ -86,12 +91,9 @@ const CASES = [
   [
     'rate-limiter',
     'share a counter',
-    { '\nlimiter -[optional, timeout 50ms]-> redis': '' },
+    NO_COUNTER,
     { '20/s': '40/s' },
-    {
-      'limiter x2 (rate limit 20/s': 'limiter (rate limit 40/s',
-      '\nlimiter -[optional, timeout 50ms]-> redis': '',
-    },
+    { ...NO_COUNTER, 'limiter * 2 [rate-limit=20/s': 'limiter [rate-limit=40/s' },
   ],
 ] as const
 

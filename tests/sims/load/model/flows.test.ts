@@ -1,7 +1,7 @@
 // The answers to the follow-up questions in flows.ts hold in runs of the challenges' own designs.
 
 import { expect, test } from 'vitest'
-import { designText } from '../../../../sims/load/compile/builtIn.ts'
+import { designText, parseBuiltIn } from '../../../../sims/load/compile/builtIn.ts'
 import { compileDesign } from '../../../../sims/load/compile/compile.ts'
 import { CHALLENGES } from '../../../../sims/load/grade/challenges/index.ts'
 import { FLOWS } from '../../../../sims/load/grade/prompts/flows.ts'
@@ -159,6 +159,6 @@ test('singleton-job: the standby idles until the leader pauses, whose late write
 })
 
 test.each(FLOWS)('$id: the starting design has no warning', ({ design }) => {
-  const { notices } = compileDesign(designText(design))
+  const { notices } = compileDesign(parseBuiltIn(design))
   expect(notices.filter(({ severity }) => severity === 'warning')).toEqual([])
 })
