@@ -2,7 +2,7 @@
 // so its runs, its lesson's figures and a challenge's limits do not depend on the defaults of new components.
 
 import { MS } from '../kit/util/time.ts'
-import type { Component, Options } from './design.ts'
+import { type Component, type Design, normalize, type Options } from './design.ts'
 import type { Kind } from './kinds.ts'
 
 /** Small enough that a few hundred requests per second overload a server. Released runs depend on these values. */
@@ -19,4 +19,8 @@ export function stateCapacity(component: Component): Component {
   // The option `capacity` is another way to state the service time.
   const omitted = 'capacity' in options ? withoutServiceTime : CAPACITIES[kind]
   return { ...component, options: { ...omitted, ...options } }
+}
+
+export function stateCapacities(design: Design): Design {
+  return normalize({ ...design, components: design.components.map(stateCapacity) })
 }

@@ -1,7 +1,7 @@
 // Builds the designs of built-in scenarios from design text. Their nodes are part of every stored run of the scenario.
 
-import { stateCapacity } from '../../../src/design/builtInCapacity.ts'
-import { type Design, normalize } from '../../../src/design/design.ts'
+import { stateCapacities } from '../../../src/design/builtInCapacity.ts'
+import type { Design } from '../../../src/design/design.ts'
 import type { CallPlan } from '../../../src/design/plan.ts'
 import { CALL_TEMPLATE } from '../../../src/design/planTemplates.ts'
 import { HEADER } from '../../../src/design/text/detect.ts'
@@ -27,8 +27,7 @@ export function parseStatements(statements: string): Design {
 }
 
 export function parseBuiltIn(statements: string): Design {
-  const design = parseStatements(statements)
-  return normalize({ ...design, components: design.components.map(stateCapacity) })
+  return stateCapacities(parseStatements(statements))
 }
 
 /** The complete text of a built-in design, as users see it. */

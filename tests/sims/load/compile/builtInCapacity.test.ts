@@ -10,7 +10,9 @@ import { sim } from '../../../../sims/load/sim.ts'
 import type { Design } from '../../../../src/design/design.ts'
 import { designOf } from '../../../../src/design/support.ts'
 import { parseBoard } from '../../../../src/design/text/parse.ts'
+import { registryWith } from '../../../../src/document/registry.ts'
 import { createRandomSource } from '../../../../src/kit/chaos/random.ts'
+import { buildDraw } from '../../../../src/lab/tools/questions/runs.ts'
 import { SHOP } from '../../../../src/ui/features/design/flows/shop.ts'
 import { need } from '../../../design/designs.ts'
 
@@ -38,10 +40,11 @@ test('lessons, prompts and examples state their capacities', () => {
   expect(listDefaultLimits(SHOP.design)).toEqual([])
 })
 
-test('questions state their capacities', () => {
-  for (const { id, draw, build } of families) {
-    const { topology } = build(draw(createRandomSource('1', id)))
-    expect(listDefaultLimits(parse(topology!)), id).toEqual([])
+test('questions state their capacities', async () => {
+  for (const family of families) {
+    const variables = family.draw(createRandomSource('1', family.id))
+    const { document } = await buildDraw(registryWith([sim]), family, variables, '1')
+    expect(listDefaultLimits(document.design!), family.id).toEqual([])
   }
 })
 

@@ -1,13 +1,12 @@
 // The design of a first visit has the failures that it is there to show.
 
 import { expect, test, vi } from 'vitest'
-import { withDesign } from '../../../../sims/load/compile/builtIn.ts'
 import { plan } from '../../../../sims/load/lessons/measure.ts'
 import { shop } from '../../../../sims/load/lessons/shop.ts'
 import { sim } from '../../../../sims/load/sim.ts'
 import type { Design } from '../../../../src/design/design.ts'
 import { setConnectionOption, setOption } from '../../../../src/design/edit.ts'
-import { stockDocument } from '../../../../src/document/document.ts'
+import { placeOf, stockDocument } from '../../../../src/document/document.ts'
 import { createWorld } from '../../../../src/engine/world.ts'
 import { defaultSettings, worldSpec } from '../../../../src/kit/system/worldSpec.ts'
 import { S } from '../../../../src/kit/util/time.ts'
@@ -23,7 +22,7 @@ function measureErrors(design: Design, surgeRate: number, seed: string): number 
     plan('up', 2, 'surge', ['users'], { rate: surgeRate }),
     plan('down', 6, 'normal', ['users'], { rate: 300 }),
   ]
-  const scenario = withDesign(design, shop)
+  const scenario = placeOf({ sim, scenario: shop }, { design }).scenario
   const world = createWorld(worldSpec(sim, scenario, seed, defaultSettings(sim), [], surge))
   const [from, to] = [20, 30].map((second) => {
     world.advanceTo(second * S)
