@@ -56,6 +56,7 @@ export type ActionSpec = kit.ActionSpec<EventsSystem>
 export type Levels = LevelsOf<EventsSystem>
 export type Scenario = kit.Scenario<EventsSystem>
 export type Story = kit.Story<EventsSystem>
+export type Measure = kit.Measure<EventsSystem>
 export type Beat = kit.Beat<EventsSystem>
 export type Practice = kit.Practice<EventsSystem>
 export type StoryNote<Code extends NoteCode = NoteCode> = kit.StoryNote<EventsSystem, Code>

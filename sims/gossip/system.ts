@@ -95,3 +95,4 @@ export type Report = kit.Report<System>
 export type PictureView = kit.PictureView<System>
 export type Scenario = kit.Scenario<System>
 export type Story = kit.Story<System>
+export type Measure = kit.Measure<System>

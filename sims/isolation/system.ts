@@ -59,5 +59,6 @@ export type PictureView = kit.PictureView<System>
 export type Scenario = kit.Scenario<System>
 export type Ending = NonNullable<Scenario['ending']>
 export type Story = kit.Story<System>
+export type Measure = kit.Measure<System>
 export type Beat = kit.Beat<System>
 export type Claim = kit.Claim<System>

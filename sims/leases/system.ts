@@ -47,6 +47,7 @@ export type Report = kit.Report<LeasesSystem>
 export type PictureView = kit.PictureView<LeasesSystem>
 export type Scenario = kit.Scenario<LeasesSystem>
 export type Story = kit.Story<LeasesSystem>
+export type Measure = kit.Measure<LeasesSystem>
 export type Beat = kit.Beat<LeasesSystem>
 export type Claim = kit.Claim<LeasesSystem>
 export type Practice = kit.Practice<LeasesSystem>

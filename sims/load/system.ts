@@ -132,5 +132,6 @@ export type PictureNode<P extends ProcessName = ProcessName> = PictureView['node
 }
 export type Scenario = kit.Scenario<LoadSystem>
 export type Story = kit.Story<LoadSystem>
+export type Measure = kit.Measure<LoadSystem>
 export type Practice = kit.Practice<LoadSystem>
 export type StoryNote<Code extends NoteCode = NoteCode> = kit.StoryNote<LoadSystem, Code>

@@ -118,3 +118,4 @@ export type ClientView = kit.NodeOf<System, 'client'>
 export type PictureView = kit.PictureView<System>
 export type Scenario = kit.Scenario<System>
 export type Story = kit.Story<System>
+export type Measure = kit.Measure<System>

@@ -132,4 +132,5 @@ export type Process<Disk, Memory> = kit.Process<Disk, Memory, Message, System>
 export type PictureView = kit.PictureView<System>
 export type Scenario = kit.Scenario<System>
 export type Story = kit.Story<System>
+export type Measure = kit.Measure<System>
 export type Beat = kit.Beat<System>

@@ -62,6 +62,7 @@ export type PictureView = kit.PictureView<TransactionsSystem>
 export type Scenario = kit.Scenario<TransactionsSystem>
 export type Ending = NonNullable<Scenario['ending']>
 export type Story = kit.Story<TransactionsSystem>
+export type Measure = kit.Measure<TransactionsSystem>
 export type Beat = kit.Beat<TransactionsSystem>
 export type Practice = kit.Practice<TransactionsSystem>
 export type GoalPart = kit.GoalPart<TransactionsSystem>

@@ -193,6 +193,7 @@ export { retire } from './story/retire.ts'
 export type {
   Beat,
   Claim,
+  Measure,
   NarratedMoment,
   Row,
   Scenario,
@@ -200,7 +201,6 @@ export type {
   Story,
   StoryNote,
 } from './story/scenario.ts'
-export type { TradeoffRow } from './story/tradeoff.ts'
 export { commonSetting, uniformNetwork, withMaxLatency } from './system/commonSettings.ts'
 export { defineSim, soleLeader } from './system/defineSim.ts'
 export type { DecisionBasis } from './system/groups.ts'

@@ -77,14 +77,14 @@ describe.each(CORE_LESSONS)('%s', (id) => {
     const runs = [
       { change: {}, rows },
       { change: contrast.change, rows },
-      { change: control.options[0]!.change, rows: [control] },
-      { change: control.options.at(-1)!.change, rows: [control] },
+      { change: control.options[0]!.change, rows: [control.measure] },
+      { change: control.options.at(-1)!.change, rows: [control.measure] },
     ]
     const measureAll = (seed: string) =>
       runs.flatMap(({ change, rows }) => {
         const { story, timeline } = runStory(sim, scenario, seed, change)
         const { outcome } = measureOutcome(sim, timeline.end)
-        return rows.map(({ measure }) => measure(story, outcome))
+        return rows.map((measure) => measure(story, outcome))
       })
     const others = OTHER_SEEDS.map(measureAll)
     const unusual = measureAll(scenario.seed).flatMap(({ title, amount }, i) => {

@@ -146,9 +146,9 @@ export const burst: Scenario = {
         },
       ],
       rows: [
-        { measure: (story) => count('Most events left behind by a fetch', maxBacklog(story)) },
+        (story) => count('Most events left behind by a fetch', maxBacklog(story)),
         staleReads,
-        { measure: (story) => duration('Slowest write', Math.max(0, ...writesOf(story).map(tookUs))) },
+        (story) => duration('Slowest write', Math.max(0, ...writesOf(story).map(tookUs))),
       ],
       pictureAt: (story) => story.intervention('over'),
     },

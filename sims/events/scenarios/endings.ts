@@ -17,7 +17,7 @@ export const projectorStopsEnding: Ending = {
       value: ms,
       change: { without: ['follow'], add: [tell('resume', STOP_MS + ms, 'r1', { name: 'follow' })] },
     })),
-    measure: staleReads.measure,
+    measure: staleReads,
     result(story) {
       const row = story.intervention('resume')!
       const [shown, actual] = [balanceAt(story, 'r1', row), balanceInLog(story, row)]

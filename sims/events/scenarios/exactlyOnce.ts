@@ -158,8 +158,8 @@ export const exactlyOnce: Scenario = {
       title: 'Retries prevent loss. Only deduplication prevents duplicates.',
       sides: [{ name: 'Retry and deduplicate' }, { name: 'Retry only' }],
       rows: [
-        { measure: (story) => count('Times Alice was credited', eventsOf(story, 'c1')) },
-        { measure: (story) => count('Times Bob was credited', eventsOf(story, 'c2')) },
+        (story) => count('Times Alice was credited', eventsOf(story, 'c1')),
+        (story) => count('Times Bob was credited', eventsOf(story, 'c2')),
       ],
     },
   },

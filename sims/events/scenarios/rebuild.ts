@@ -149,16 +149,12 @@ export const rebuild: Scenario = {
         { name: 'Side by side', chooseWhen: 'Reads must continue, and you have room for two copies.' },
       ],
       rows: [
-        {
-          measure: (story) => count('Balance read during the rebuild', during(story) || 0),
-        },
-        {
-          measure: (story) =>
-            count(
-              'Copies of the read model',
-              story.node('r1', story.intervention('during') ?? 0, 'projector').disk.old === null ? 1 : 2,
-            ),
-        },
+        (story) => count('Balance read during the rebuild', during(story) || 0),
+        (story) =>
+          count(
+            'Copies of the read model',
+            story.node('r1', story.intervention('during') ?? 0, 'projector').disk.old === null ? 1 : 2,
+          ),
       ],
       pictureAt: (story) => operation(story, 'c1', 1)?.completedRow ?? null,
     },

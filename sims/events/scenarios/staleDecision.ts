@@ -113,7 +113,7 @@ export const staleDecision: Scenario = {
     tradeoff: {
       title: 'Validating against a stale read model overdraws the account.',
       sides: [{ name: 'Check the write model' }, { name: 'Trust the read model' }],
-      rows: [{ measure: (story) => count('Final balance', shownAt(story, 'r1')) }],
+      rows: [(story) => count('Final balance', shownAt(story, 'r1'))],
     },
   },
 }

@@ -2,7 +2,7 @@
 
 import * as kit from '../../../src/kit/index.ts'
 import { messageLoad } from '../observer/observer.ts'
-import type { Scenario, Story } from '../system.ts'
+import type { Measure, Scenario, Story } from '../system.ts'
 
 export const LESSON = {
   sim: 'gossip',
@@ -32,19 +32,11 @@ export function probe(atMs: number, target: string): kit.Intervention {
 
 export const firstFalsePositive = (story: Story) => story.first('falsePositive')
 
-export const loadRow: kit.TradeoffRow<Story> = {
-  measure: ({ truth }) => kit.count('Messages per member per period', messageLoad(truth)),
-}
+export const loadRow: Measure = ({ truth }) => kit.count('Messages per member per period', messageLoad(truth))
 
-export const falsePositivesRow: kit.TradeoffRow<Story> = {
-  measure: ({ truth }) => kit.harm('Times a running member was declared dead', truth.falsePositives.count),
-}
+export const falsePositivesRow: Measure = ({ truth }) =>
+  kit.harm('Times a running member was declared dead', truth.falsePositives.count)
 
-export function crashDelayRow(
-  title: string,
-  delay: 'detectedAfterUs' | 'spreadAfterUs',
-): kit.TradeoffRow<Story> {
-  return {
-    measure: ({ truth }) => ({ ...kit.duration(title, truth.latestCrash?.[delay] ?? null), none: 'not yet' }),
-  }
+export function crashDelayRow(title: string, delay: 'detectedAfterUs' | 'spreadAfterUs'): Measure {
+  return ({ truth }) => ({ ...kit.duration(title, truth.latestCrash?.[delay] ?? null), none: 'not yet' })
 }

@@ -34,7 +34,7 @@ export const introEnding: NonNullable<Scenario['ending']> = {
       change: { settings: { periodUs: ms * MS } },
     })),
     initial: 2,
-    measure: crashDelayRow('Time until all know', 'spreadAfterUs').measure,
+    measure: crashDelayRow('Time until all know', 'spreadAfterUs'),
     result: describeSpread,
   },
   question: 'How would a thousand servers keep track of which ones are alive?',

@@ -29,7 +29,7 @@ export const slowOrDeadEnding: NonNullable<Scenario['ending']> = {
       value: ms,
       change: { settings: { suspicionUs: ms * MS } },
     })),
-    measure: crashDelayRow('Time to detect the real crash', 'detectedAfterUs').measure,
+    measure: crashDelayRow('Time to detect the real crash', 'detectedAfterUs'),
     result: describeVerdict,
   },
   question: 'How do you know that a node is dead, and how do you choose the timeout?',

@@ -153,11 +153,9 @@ export const staleRegistry: Scenario = {
       ],
       rows: [
         kit.clientRows.failures,
-        { measure: ({ truth }) => kit.count('Registry lookups', truth.lookups) },
-        {
-          measure: (_, { p50Ms }) =>
-            kit.duration('Latency of successful requests (p50)', p50Ms === null ? null : p50Ms * MS),
-        },
+        ({ truth }) => kit.count('Registry lookups', truth.lookups),
+        (_, { p50Ms }) =>
+          kit.duration('Latency of successful requests (p50)', p50Ms === null ? null : p50Ms * MS),
       ],
       pictureAt: (story) => (failsAfterDetection(story) ?? refreshed(story))?.row ?? null,
     },

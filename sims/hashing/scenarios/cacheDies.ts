@@ -105,11 +105,7 @@ export const cacheDies: Scenario = {
           chooseWhen: 'Caches come and go, and the database relies on a high hit rate.',
         },
       ],
-      rows: [
-        { measure: (story) => share('Miss rate after the crash', missShare(story)) },
-        keysMoved,
-        routingEntries,
-      ],
+      rows: [(story) => share('Miss rate after the crash', missShare(story)), keysMoved, routingEntries],
     },
   },
 }

@@ -153,10 +153,7 @@ export const celebrity: Scenario = {
         { name: 'Virtual nodes only', chooseWhen: 'Keys are unevenly spread, but no single key is hot.' },
         { name: 'Key salting', chooseWhen: 'A few known keys are read often and written rarely.' },
       ],
-      rows: [
-        { measure: busiestNodeShare },
-        { measure: (story) => count('Copies of the hot key to update', copiesInUse(story)) },
-      ],
+      rows: [busiestNodeShare, (story) => count('Copies of the hot key to update', copiesInUse(story))],
     },
   },
   ending: celebrityEnding,

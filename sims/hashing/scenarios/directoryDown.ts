@@ -96,9 +96,7 @@ export const directoryDown: Scenario = {
         { ...RING, chooseWhen: 'Routing must not depend on a lookup service.' },
       ],
       rows: [
-        {
-          measure: (story) => count('Goodput during the outage (req/s)', Math.round(meanwhile(story))),
-        },
+        (story) => count('Goodput during the outage (req/s)', Math.round(meanwhile(story))),
         routingEntries,
       ],
     },

@@ -257,8 +257,8 @@ export const intro: Scenario = {
       title: 'A ring moves fewer keys. Hash mod N is simpler and more even.',
       sides: [RING, MOD_N],
       rows: [
-        { measure: (story) => count('Keys moved when C leaves', movedByLeave(story), keys.length) },
-        { measure: (story) => share('Share of 10,000 keys on the fullest node', largestShare(story)) },
+        (story) => count('Keys moved when C leaves', movedByLeave(story), keys.length),
+        (story) => share('Share of 10,000 keys on the fullest node', largestShare(story)),
         routingEntries,
       ],
     },

@@ -84,11 +84,8 @@ export const joinAtPeak: Scenario = {
       title: 'Without spare bandwidth, rebalancing slows down client requests.',
       sides: [{ name: '0.5 MB/s' }, { name: '100 MB/s' }],
       rows: [
-        { measure: (story) => duration('Mean latency while rebalancing', rebalancingLatencyUs(story)) },
-        {
-          measure: (story) =>
-            duration('Slowest request', Math.max(0, ...latencies(story, JOIN_MS, story.endUs / MS))),
-        },
+        (story) => duration('Mean latency while rebalancing', rebalancingLatencyUs(story)),
+        (story) => duration('Slowest request', Math.max(0, ...latencies(story, JOIN_MS, story.endUs / MS))),
       ],
     },
   },

@@ -22,14 +22,14 @@ export const latestPostsEnding: NonNullable<Scenario['ending']> = {
       { label: 'Day hash', change: { settings: { partitionBy: 'day' } } },
       { label: 'ID range', change: { settings: { scheme: 'ranges' } } },
     ],
-    measure: shardsPerQuery.measure,
+    measure: shardsPerQuery,
     result(story) {
       const { row, fields } = story.first('isCounted')!
       const reason =
         fields.shards > 1 ? 'cannot tell where the latest posts are' : 'knows where the latest posts are'
       return {
         row,
-        say: `Alice ${reason}, and asks ${kit.pluralize(fields.shards, 'shard')}. One shard holds ${latestOnOneShard.measure(story).amount} of the ${fields.count}.`,
+        say: `Alice ${reason}, and asks ${kit.pluralize(fields.shards, 'shard')}. One shard holds ${latestOnOneShard(story).amount} of the ${fields.count}.`,
         about: ['ring/featured', 'ring/load'],
       }
     },

@@ -98,7 +98,7 @@ export const onItsWay: Scenario = {
     tradeoff: {
       title: 'Without a fallback to the old owner, existing keys appear to be missing.',
       sides: [{ name: 'Ask the old owner' }, { name: 'Local data only' }],
-      rows: [{ measure: (story) => count('False “not found” responses', missed(story)) }],
+      rows: [(story) => count('False “not found” responses', missed(story))],
     },
   },
 }

@@ -121,7 +121,7 @@ export const sameHost: Scenario = {
     tradeoff: {
       title: 'Replicas that share a host are lost together.',
       sides: [{ name: 'Host-aware placement' }, { name: 'Hosts ignored' }],
-      rows: [{ measure: (story) => count('Keys lost', gone(story)) }, failedRequests],
+      rows: [(story) => count('Keys lost', gone(story)), failedRequests],
     },
   },
 }

@@ -102,7 +102,7 @@ export const slowShard: Scenario = {
     tradeoff: {
       title: 'The more shards a query touches, the more likely it waits for a slow one.',
       sides: [HASH_SHARDING, RANGE_SHARDING],
-      rows: [{ measure: (story) => share('Slow queries', queries(story)) }, shardsPerQuery, latestOnOneShard],
+      rows: [(story) => share('Slow queries', queries(story)), shardsPerQuery, latestOnOneShard],
     },
   },
 }

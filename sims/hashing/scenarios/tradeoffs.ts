@@ -41,37 +41,29 @@ export const VIRTUAL_NODES = {
 /**
  * The number of entries that a client must store to route requests: ring positions, partitions, or just the members.
  */
-export const routingEntries = {
-  measure(story: Story) {
-    const { now } = viewOf(story)
-    const placement = placementOf(now)
-    return count(
-      'Routing table entries',
-      (isRing(placement) ? placement.tokens.at : (now.deal?.owners ?? now.members)).length,
-    )
-  },
+export const routingEntries = (story: Story) => {
+  const { now } = viewOf(story)
+  const placement = placementOf(now)
+  return count(
+    'Routing table entries',
+    (isRing(placement) ? placement.tokens.at : (now.deal?.owners ?? now.members)).length,
+  )
 }
 
-export const keysMoved = {
-  measure(story: Story) {
-    const change = story.last('changesHands')?.fields
-    return count('Keys moved', change?.moved ?? 0, change?.total)
-  },
+export const keysMoved = (story: Story) => {
+  const change = story.last('changesHands')?.fields
+  return count('Keys moved', change?.moved ?? 0, change?.total)
 }
 
-export const shardsPerQuery = {
-  measure: (story: Story) => count('Shards per query', story.last('asksAll')?.fields.shards ?? null),
-}
+export const shardsPerQuery = (story: Story) =>
+  count('Shards per query', story.last('asksAll')?.fields.shards ?? null)
 
-export const failedRequests = {
-  measure: (story: Story) => count('Failed requests', story.count('gaveUp'), story.history.length),
-}
+export const failedRequests = (story: Story) =>
+  count('Failed requests', story.count('gaveUp'), story.history.length)
 
-export const latestOnOneShard = {
-  measure(story: Story) {
-    const { now } = viewOf(story)
-    const latest = keysOf(now).filter((key) => matchesQuery(key, 'recent', '', now.posts))
-    const counts = now.members.map(({ id }) => latest.filter((key) => ownersOf(now, key)[0] === id).length)
-    return count('Latest posts on a single shard', Math.max(...counts), latest.length)
-  },
+export const latestOnOneShard = (story: Story) => {
+  const { now } = viewOf(story)
+  const latest = keysOf(now).filter((key) => matchesQuery(key, 'recent', '', now.posts))
+  const counts = now.members.map(({ id }) => latest.filter((key) => ownersOf(now, key)[0] === id).length)
+  return count('Latest posts on a single shard', Math.max(...counts), latest.length)
 }

@@ -106,7 +106,7 @@ export const twoPosts: Scenario = {
           chooseWhen: 'A user’s records are updated together. The risk of a hot shard is not measured here.',
         },
       ],
-      rows: [{ measure: (story) => count('Partially applied updates', halves(story), PAIRS) }],
+      rows: [(story) => count('Partially applied updates', halves(story), PAIRS)],
     },
   },
 }

@@ -115,10 +115,7 @@ export const unevenRing: Scenario = {
     tradeoff: {
       title: 'Virtual nodes even out the shares, but need a larger routing table.',
       sides: [SINGLE_TOKEN, VIRTUAL_NODES],
-      rows: [
-        { measure: (story) => count('Largest ring share (× fair share)', fullest(story)) },
-        routingEntries,
-      ],
+      rows: [(story) => count('Largest ring share (× fair share)', fullest(story)), routingEntries],
     },
   },
   ending: unevenRingEnding,

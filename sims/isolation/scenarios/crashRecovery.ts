@@ -196,12 +196,10 @@ export const crashRecovery: Scenario = {
       ],
       rows: [
         clientRows.lostWrites,
-        {
-          measure(story) {
-            const commit = findCommit(story)
-            const tookUs = commit?.outcome === 'ok' ? commit.completedUs! - commit.invokedUs : null
-            return { ...duration('Commit latency', tookUs), none: 'not completed' }
-          },
+        (story) => {
+          const commit = findCommit(story)
+          const tookUs = commit?.outcome === 'ok' ? commit.completedUs! - commit.invokedUs : null
+          return { ...duration('Commit latency', tookUs), none: 'not completed' }
         },
       ],
     },

@@ -172,11 +172,7 @@ export const lostUpdate: Scenario = {
           systems: 'PostgreSQL’s repeatable read, but not MySQL’s',
         },
       ],
-      rows: [
-        { measure: (_, { details }) => count('Updates lost', details.lostUpdates!) },
-        abortsRow,
-        statementsRow,
-      ],
+      rows: [(_, { details }) => count('Updates lost', details.lostUpdates!), abortsRow, statementsRow],
     },
   },
   ending: lostUpdateEnding(SCRIPT),

@@ -178,7 +178,7 @@ export const readSkew: Scenario = {
           systems: 'PostgreSQL’s repeatable read, pg_dump',
         },
       ],
-      rows: [{ measure: measureError }, { measure: measureRetained }, abortsRow],
+      rows: [measureError, measureRetained, abortsRow],
       pictureAt: secondRead,
     },
   },

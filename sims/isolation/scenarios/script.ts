@@ -1,20 +1,12 @@
 // Shared setup for the lessons: Alice, Bob and a database. It also has helpers that show a caption only while the run
 // follows the script.
 
-import {
-  count,
-  type Intervention,
-  MS,
-  type Operation,
-  type Order,
-  type TradeoffRow,
-  tell,
-} from '../../../src/kit/index.ts'
+import { count, type Intervention, MS, type Operation, type Order, tell } from '../../../src/kit/index.ts'
 import { listAborts } from '../outcome.ts'
 import type { Level, Row } from '../protocol/sql.ts'
 import { diskWith } from '../protocol/store/wal.ts'
 import type { Schema } from '../settings.ts'
-import type { Beat, Claim, Scenario, Story } from '../system.ts'
+import type { Beat, Claim, Measure, Scenario, Story } from '../system.ts'
 import { describeOperation } from '../view/picture.ts'
 
 type Client = 'alice' | 'bob'
@@ -123,10 +115,6 @@ export function claim(text: string, finder: Finder): Claim {
   return { text, holds: (story) => finder(story) !== null }
 }
 
-export const abortsRow: TradeoffRow<Story> = {
-  measure: ({ history }) => count('Transactions aborted', listAborts(history).length),
-}
+export const abortsRow: Measure = ({ history }) => count('Transactions aborted', listAborts(history).length)
 
-export const statementsRow: TradeoffRow<Story> = {
-  measure: ({ history }) => count('Statements sent', history.length),
-}
+export const statementsRow: Measure = ({ history }) => count('Statements sent', history.length)

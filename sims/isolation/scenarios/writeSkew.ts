@@ -176,13 +176,11 @@ export const writeSkew: Scenario = {
         },
       ],
       rows: [
-        {
-          measure: ({ truth }) =>
-            count(
-              'Double bookings',
-              Math.max(0, truth.table.filter(([key]) => key.startsWith('10:')).length - 1),
-            ),
-        },
+        ({ truth }) =>
+          count(
+            'Double bookings',
+            Math.max(0, truth.table.filter(([key]) => key.startsWith('10:')).length - 1),
+          ),
         abortsRow,
         statementsRow,
       ],

@@ -28,7 +28,7 @@ const ending: NonNullable<Scenario['ending']> = {
       label: label!,
       change: { settings: { acks: acks! }, without: ['second', 'third', 'crash'] },
     })),
-    measure: kit.requestLatencyRow('Produce latency', 'c1').measure,
+    measure: kit.requestLatencyRow('Produce latency', 'c1'),
     result(story) {
       const { completedRow, completedUs, invokedUs } = kit.operation(story, 'c1')!
       const reason = {
@@ -206,7 +206,7 @@ export const acks: Scenario = {
         { name: 'acks=all', chooseWhen: 'Every record matters, as with orders. This is Kafka’s default.' },
       ],
       rows: [
-        { measure: ({ truth }) => kit.harm('Acknowledged records lost', truth.wrong.length) },
+        ({ truth }) => kit.harm('Acknowledged records lost', truth.wrong.length),
         kit.requestLatencyRow('Normal produce latency', 'c1'),
       ],
     },

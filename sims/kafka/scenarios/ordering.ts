@@ -180,14 +180,12 @@ export const ordering: Scenario = {
         { name: 'By key', chooseWhen: 'Updates to one entity must be applied in order.' },
       ],
       rows: [
-        { measure: countOutOfOrder },
-        {
-          measure: ({ truth }) =>
-            kit.count(
-              'Partitions that share the load of x',
-              Object.values(truth.logs).filter(({ ids }) => ids.length > 0).length,
-            ),
-        },
+        countOutOfOrder,
+        ({ truth }) =>
+          kit.count(
+            'Partitions that share the load of x',
+            Object.values(truth.logs).filter(({ ids }) => ids.length > 0).length,
+          ),
       ],
     },
   },

@@ -97,7 +97,7 @@ const lesson = kit.outageLesson<System>({
   ],
   conclusion: 'A minimum ISR turns silent data loss into a visible delay.',
   rows: [
-    { measure: (story) => kit.harm('Acknowledged records lost', lostCount(story)) },
+    (story) => kit.harm('Acknowledged records lost', lostCount(story)),
     kit.requestLatencyRow('Latency of x=3', 'c1', 2),
   ],
   summary: {

@@ -208,9 +208,9 @@ export const rebalance: Scenario = {
       ],
       pictureAt: (story) => story.last('joins')?.row ?? null,
       rows: [
-        { measure: (story) => kit.count('Healthy partitions paused', story.count('revokes')) },
-        { measure: measureWait },
-        { measure: ({ truth }) => kit.harm('Records processed twice', truth.reprocessed.count) },
+        (story) => kit.count('Healthy partitions paused', story.count('revokes')),
+        measureWait,
+        ({ truth }) => kit.harm('Records processed twice', truth.reprocessed.count),
       ],
     },
   },

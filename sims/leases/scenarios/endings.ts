@@ -16,7 +16,7 @@ export const twoHoldersEnding: Ending = {
       change: { settings: { ttlUs: ms * MS } },
     })),
     initial: 1,
-    measure: increments.measure,
+    measure: increments,
     result: (story) => ({
       row: story.last('stores')!.row,
       about: [`file/file: ${finalFileValue(story)}`, 'file/status'],
@@ -76,7 +76,7 @@ export const fencingTokenEnding: Ending = {
       value: ms,
       change: { without: ['resume'], add: [nodeCommand('wake', PAUSE_MS + ms, 'resume', 'w1')] },
     })),
-    measure: fencedWrites.measure,
+    measure: fencedWrites,
     result(story) {
       const rejected = story.first('refusesToken')
       const { row, fields } = rejected ?? noteAbout(story, 'stores', 'w1')!

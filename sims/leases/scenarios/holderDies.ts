@@ -147,12 +147,7 @@ export const holderDies: Scenario = {
         },
         { name: 'TTL of 100 ms', chooseWhen: 'Failover must be fast, and latency is low and predictable.' },
       ],
-      rows: [
-        lockWait,
-        {
-          measure: (story) => count('Leases lost by healthy w2', leasesLost(story)),
-        },
-      ],
+      rows: [lockWait, (story) => count('Leases lost by healthy w2', leasesLost(story))],
     },
   },
 }

@@ -201,7 +201,7 @@ export const balance = defineLesson('balance', {
         },
       ],
       rows: [
-        { measure: ({ truth }) => count('Overdraft ($)', Math.max(0, -truth.lowestBalance)) },
+        ({ truth }) => count('Overdraft ($)', Math.max(0, -truth.lowestBalance)),
         clientRows.failures,
         requestLatencyRow('Bob’s latency before the partition', 'Bob'),
       ],

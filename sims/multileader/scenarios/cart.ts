@@ -192,11 +192,7 @@ export const cart = defineLesson('cart', {
         },
       ],
       pictureAt: (story) => (united(story) ?? merged(story))?.row ?? null,
-      rows: [
-        {
-          measure: (_, { details }) => count('Removed items that returned', details.resurrectedItems ?? null),
-        },
-      ],
+      rows: [(_, { details }) => count('Removed items that returned', details.resurrectedItems ?? null)],
     },
   },
   ending,

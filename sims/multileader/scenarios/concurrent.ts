@@ -1,7 +1,7 @@
 // Version vectors distinguish an overwrite from a conflict. Lamport timestamps treat both alike, and lose a write.
 
 import { by, clientRows, count, guaranteesHold, MS, read, write } from '../../../src/kit/index.ts'
-import type { Story } from '../system.ts'
+import type { Measure, Story } from '../system.ts'
 import {
   defineLesson,
   firstChangeNote,
@@ -10,7 +10,6 @@ import {
   ifRegionsHold,
   laterMoment,
   onlyWithResolution,
-  type TradeoffRow,
   usesResolution,
 } from './shared.ts'
 
@@ -48,10 +47,8 @@ const tie = (story: Story) =>
     'x=4',
   )
 
-const clockSize: TradeoffRow = {
-  measure: (story) =>
-    count('Counters per version', story.last('accepts')?.fields.stamp.split(',').length ?? null),
-}
+const clockSize: Measure = (story) =>
+  count('Counters per version', story.last('accepts')?.fields.stamp.split(',').length ?? null)
 
 export const concurrent = defineLesson('concurrent', {
   title: 'Were two writes concurrent or ordered?',

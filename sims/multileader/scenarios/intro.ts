@@ -191,10 +191,7 @@ export const intro = defineLesson('intro', {
       ],
       rows: [
         clientRows.lostWrites,
-        {
-          measure: (story) =>
-            count('Reads that return Bob’s write', readAs(story, 'x=3') === null ? 0 : 1, 1),
-        },
+        (story) => count('Reads that return Bob’s write', readAs(story, 'x=3') === null ? 0 : 1, 1),
         requestLatencyRow('Write latency', 'Bob', 1),
       ],
     },

@@ -20,7 +20,7 @@ export const ending: NonNullable<Scenario['ending']> = {
         ],
       },
     })),
-    measure: clientRows.lostWrites.measure,
+    measure: clientRows.lostWrites,
     result(story) {
       const last = story.last('discards', by('US'))
       return {

@@ -7,7 +7,6 @@ import type { Resolution } from '../settings.ts'
 import type { Scenario, Story, System } from '../system.ts'
 
 export type Beat = kit.Beat<System>
-export type TradeoffRow = kit.TradeoffRow<Story>
 
 const EUROPE = { region: 'europe', distancesUs: { america: 50 * kit.MS } }
 const AMERICA = { region: 'america', distancesUs: { europe: 50 * kit.MS } }

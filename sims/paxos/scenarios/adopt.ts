@@ -144,9 +144,7 @@ export const adopt: Scenario = {
       rows: [
         valuesChosenRow,
         kit.clientRows.lostWrites,
-        {
-          measure: (_, { declined, requests }) => kit.count('Writes declined', declined, requests),
-        },
+        (_, { declined, requests }) => kit.count('Writes declined', declined, requests),
       ],
     },
   },

@@ -1,7 +1,7 @@
 // Shared topology, step helpers and trade-off rows for the Paxos lessons.
 
 import * as kit from '../../../src/kit/index.ts'
-import type { Story } from '../system.ts'
+import type { Measure, Story } from '../system.ts'
 
 const NAMES = ['Alice', 'Bob', 'Carol']
 
@@ -48,10 +48,7 @@ export function interventionAt(story: Story, id: string): kit.NarratedMoment | n
   return row === null ? null : { row }
 }
 
-export const ballotsRow: kit.TradeoffRow<Story> = {
-  measure: ({ truth }) => kit.count('Ballots started', truth.ballotCount),
-}
+export const ballotsRow: Measure = ({ truth }) => kit.count('Ballots started', truth.ballotCount)
 
-export const valuesChosenRow: kit.TradeoffRow<Story> = {
-  measure: ({ truth }) => kit.count('Values chosen for x', truth.registers.x?.chosen.length ?? 0),
-}
+export const valuesChosenRow: Measure = ({ truth }) =>
+  kit.count('Values chosen for x', truth.registers.x?.chosen.length ?? 0)

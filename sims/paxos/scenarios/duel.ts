@@ -187,15 +187,13 @@ export const duel: Scenario = {
         },
       ],
       rows: [
-        {
-          measure: (story) => ({
-            ...kit.duration(
-              'Time to choose x',
-              (firstChosen(story)?.atUs ?? story.endUs) - FIRST_WRITE_MS * kit.MS,
-            ),
-            ...(firstChosen(story) === null && { isSoFar: true }),
-          }),
-        },
+        (story) => ({
+          ...kit.duration(
+            'Time to choose x',
+            (firstChosen(story)?.atUs ?? story.endUs) - FIRST_WRITE_MS * kit.MS,
+          ),
+          ...(firstChosen(story) === null && { isSoFar: true }),
+        }),
         ballotsRow,
         kit.requestLatencyRow('Write latency after p1 crashes', 'c2', 1),
       ],

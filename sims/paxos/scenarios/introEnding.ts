@@ -31,7 +31,7 @@ export const ending: NonNullable<Scenario['ending']> = {
       label: `${count} of 3`,
       change: { without: ['crash', 'y'], add: slowDisks(count) },
     })),
-    measure: kit.requestLatencyRow('Write latency', 'c1').measure,
+    measure: kit.requestLatencyRow('Write latency', 'c1'),
     result,
   },
   question: 'How does Paxos work, and how does it relate to Raft?',

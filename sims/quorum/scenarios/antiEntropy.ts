@@ -131,14 +131,12 @@ export const antiEntropy: Scenario = {
       title: 'Merkle trees must hash versions, or they miss stale values.',
       sides: [{ name: 'Hash keys and versions' }, { name: 'Hash keys only' }],
       rows: [
-        {
-          measure: (story) =>
-            count(
-              'Stale replicas at the end',
-              ['n1', 'n2', 'n3'].filter((id) => finalValueAt(story, id, 'x') === 1).length,
-              3,
-            ),
-        },
+        (story) =>
+          count(
+            'Stale replicas at the end',
+            ['n1', 'n2', 'n3'].filter((id) => finalValueAt(story, id, 'x') === 1).length,
+            3,
+          ),
       ],
     },
   },

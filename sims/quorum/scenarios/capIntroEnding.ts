@@ -20,7 +20,7 @@ export const ending: NonNullable<Scenario['ending']> = {
         ],
       },
     })),
-    measure: clientRows.staleReads.measure,
+    measure: clientRows.staleReads,
     result(story) {
       const stale = story.truth.wrong.at(-1)
       const shown = stale === undefined ? operation(story, 'Alice')! : story.history[stale.operation]!

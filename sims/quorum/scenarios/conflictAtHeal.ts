@@ -56,10 +56,7 @@ const contrast: NonNullable<Scenario['contrast']> = {
       { name: 'Last write wins', chooseWhen: 'Concurrent writes are rare, or losing one is acceptable.' },
     ],
     rows: [
-      {
-        measure: (story) =>
-          count('Items in the final cart', [cartRead(story)?.result ?? []].flat().length, 3),
-      },
+      (story) => count('Items in the final cart', [cartRead(story)?.result ?? []].flat().length, 3),
       clientRows.conflictingReads,
     ],
   },

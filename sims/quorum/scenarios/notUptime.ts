@@ -139,7 +139,7 @@ export const notUptime: Scenario = {
       ],
       rows: [
         clientRows.failures,
-        { measure: (story) => count('Reads not confirmed by a quorum', story.count('answersSloppily')) },
+        (story) => count('Reads not confirmed by a quorum', story.count('answersSloppily')),
       ],
     },
   },

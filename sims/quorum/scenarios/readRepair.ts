@@ -115,14 +115,12 @@ export const readRepair: Scenario = {
       title: 'Without read repair, a stale replica stays stale.',
       sides: [{ name: 'Read repair' }, { name: 'No read repair' }],
       rows: [
-        {
-          measure: (story) =>
-            count(
-              'Stale replicas at the end',
-              ['n1', 'n2', 'n3'].filter((id) => finalValueAt(story, id, 'x') === 1).length,
-              3,
-            ),
-        },
+        (story) =>
+          count(
+            'Stale replicas at the end',
+            ['n1', 'n2', 'n3'].filter((id) => finalValueAt(story, id, 'x') === 1).length,
+            3,
+          ),
       ],
     },
   },

@@ -25,7 +25,7 @@ export const ending: NonNullable<Scenario['ending']> = {
               ],
       },
     })),
-    measure: clientRows.staleReads.measure,
+    measure: clientRows.staleReads,
     result(story) {
       const { completedRow, result } = operation(story, 'c2')!
       const describe = (sloppyReplies: number) => (sloppyReplies > 0 ? 'sloppy' : 'full')

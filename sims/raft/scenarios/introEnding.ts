@@ -46,7 +46,7 @@ export const ending: Ending = {
     measure: (story, outcome) =>
       story.count('candidate') === 1
         ? duration('Time without a leader', 0)
-        : timeWithoutLeader(CRASH_MS * MS).measure(story, outcome),
+        : timeWithoutLeader(CRASH_MS * MS)(story, outcome),
     result,
     replayFrom: (story) => story.at((CRASH_MS - 1) * MS),
   },

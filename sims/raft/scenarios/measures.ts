@@ -9,23 +9,17 @@ import {
   type Metric,
   responseTimesOf,
 } from '../../../src/kit/index.ts'
-import type { Story, TradeoffRow } from '../system.ts'
+import type { Measure, Story } from '../system.ts'
 
-export const lostWrites: TradeoffRow = {
-  measure: (_, outcome) => harm('Acknowledged writes lost', outcome.lostWrites ?? 0),
-}
+export const lostWrites: Measure = (_, outcome) => harm('Acknowledged writes lost', outcome.lostWrites ?? 0)
 
-export const duplicateWrites: TradeoffRow = {
-  measure: (_, outcome) => harm('Writes applied twice', outcome.duplicateWrites ?? 0),
-}
+export const duplicateWrites: Measure = (_, outcome) =>
+  harm('Writes applied twice', outcome.duplicateWrites ?? 0)
 
-export const staleReads: TradeoffRow = {
-  measure: (_, outcome) => harm('Stale reads', outcome.staleReads ?? 0),
-}
+export const staleReads: Measure = (_, outcome) => harm('Stale reads', outcome.staleReads ?? 0)
 
-export const acknowledgedWrites: TradeoffRow = {
-  measure: (story) => answeredMetric('Writes acknowledged', responses(story, 'write')),
-}
+export const acknowledgedWrites: Measure = (story) =>
+  answeredMetric('Writes acknowledged', responses(story, 'write'))
 
 export const slowestWrite = latency('Slowest write', 'write', 1)
 export const readLatency = latency('Read latency (p50)', 'read', 0.5)
@@ -34,8 +28,8 @@ export const leadersDeposed = tally('Leaders deposed', (story) => story.count('s
 
 export const snapshotsTaken = tally('Snapshots taken', (story) => story.count('compacted'))
 
-export function tally(title: string, amount: (story: Story) => number): TradeoffRow {
-  return { measure: (story) => count(title, amount(story)) }
+export function tally(title: string, amount: (story: Story) => number): Measure {
+  return (story) => count(title, amount(story))
 }
 
 /**
@@ -46,24 +40,22 @@ export function timeUntil(
   title: string,
   fromUs: number,
   event: (story: Story) => { readonly atUs: number } | null,
-): TradeoffRow {
-  return {
-    measure(story): Metric {
-      const atUs = event(story)?.atUs
-      return {
-        ...duration(title, (atUs ?? story.endUs) - fromUs),
-        ...(atUs === undefined && { isSoFar: true }),
-      }
-    },
+): Measure {
+  return (story): Metric => {
+    const atUs = event(story)?.atUs
+    return {
+      ...duration(title, (atUs ?? story.endUs) - fromUs),
+      ...(atUs === undefined && { isSoFar: true }),
+    }
   }
 }
 
-export function timeWithoutLeader(fromUs: number): TradeoffRow {
+export function timeWithoutLeader(fromUs: number): Measure {
   return timeUntil('Time without a leader', fromUs, (story) => story.first('elected', undefined, fromUs))
 }
 
-function latency(title: string, kind: string, quantile: number): TradeoffRow {
-  return { measure: (story) => latencyPercentile(title, quantile, responses(story, kind)) }
+function latency(title: string, kind: string, quantile: number): Measure {
+  return (story) => latencyPercentile(title, quantile, responses(story, kind))
 }
 
 function responses({ history, endUs }: Story, kind: string) {

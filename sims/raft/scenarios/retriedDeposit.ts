@@ -191,7 +191,7 @@ export const retriedDeposit: Scenario = {
         },
         { name: 'Without idempotency keys', chooseWhen: 'Repeating a request is harmless, as with a read.' },
       ],
-      rows: [{ measure: finalBalance }, duplicateWrites],
+      rows: [finalBalance, duplicateWrites],
     },
   },
   ending,

@@ -48,7 +48,7 @@ export const ending: Ending = {
       change: { settings: { electionMaxUs: (150 + ms) * MS } },
     })),
     initial: 4,
-    measure: timeWithoutLeader(CRASH_US).measure,
+    measure: timeWithoutLeader(CRASH_US),
     result,
   },
   seedNote:

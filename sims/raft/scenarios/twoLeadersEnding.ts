@@ -40,7 +40,7 @@ export const ending: Ending = {
       change: { without: ['cut'], add: [partitionAfter(count)] },
     })),
     initial: 1,
-    measure: requestLatencyRow('Time for Alice’s read', 'c1', 1).measure,
+    measure: requestLatencyRow('Time for Alice’s read', 'c1', 1),
     result,
   },
   question: 'How does Raft handle split brain?',

@@ -157,7 +157,7 @@ export const chainMiddle: Scenario = {
     tradeoff: {
       title: 'Either crash delays the write, but neither loses an acknowledged one.',
       sides: [{ name: 'Middle node crashes' }, { name: 'Head crashes' }],
-      rows: [{ ...requestLatencyRow('Write latency during the crash', 'c1', 1) }, clientRows.lostWrites],
+      rows: [requestLatencyRow('Write latency during the crash', 'c1', 1), clientRows.lostWrites],
     },
   },
 }

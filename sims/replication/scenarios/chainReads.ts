@@ -125,10 +125,7 @@ export const chainReads: Scenario = {
         { name: 'Read from any node', chooseWhen: 'The tail is a bottleneck, and stale data is acceptable.' },
         { name: 'Read from the tail', chooseWhen: 'Reads must be linearizable.' },
       ],
-      rows: [
-        clientRows.staleReads,
-        { measure: (story) => count('Reads served by the tail', story.count('read')) },
-      ],
+      rows: [clientRows.staleReads, (story) => count('Reads served by the tail', story.count('read'))],
     },
   },
 }

@@ -130,10 +130,8 @@ export const latency: Scenario = {
       ],
       rows: [
         requestLatencyRow('Write latency', 'c1'),
-        {
-          measure: (story) =>
-            count('Copies when the first write commits', 1 + (story.first('committed')?.fields.copies ?? 0)),
-        },
+        (story) =>
+          count('Copies when the first write commits', 1 + (story.first('committed')?.fields.copies ?? 0)),
       ],
     },
   },

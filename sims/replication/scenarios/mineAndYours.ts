@@ -116,13 +116,11 @@ export const mineAndYours: Scenario = {
       ],
       rows: [
         clientRows.staleReads,
-        {
-          measure: (story) =>
-            count(
-              'Reads served by the primary',
-              story.count('read') + story.count('readHere', ({ node }) => node === 'n1'),
-            ),
-        },
+        (story) =>
+          count(
+            'Reads served by the primary',
+            story.count('read') + story.count('readHere', ({ node }) => node === 'n1'),
+          ),
       ],
     },
   },

@@ -220,13 +220,11 @@ export const oldPrimary: Scenario = {
       sides: [{ name: 'With fencing' }, { name: 'Without fencing' }],
       pictureAt: (story) => refusal(story)?.row ?? operation(story, 'c1', 1)?.completedRow ?? null,
       rows: [
-        {
-          measure: (story) =>
-            count(
-              'Writes acknowledged by the old primary',
-              story.count('answered', ({ node, atUs }) => node === 'n1' && atUs >= RESUME_US),
-            ),
-        },
+        (story) =>
+          count(
+            'Writes acknowledged by the old primary',
+            story.count('answered', ({ node, atUs }) => node === 'n1' && atUs >= RESUME_US),
+          ),
       ],
     },
   },

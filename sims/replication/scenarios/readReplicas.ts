@@ -130,13 +130,8 @@ export const readReplicas: Scenario = {
         { name: 'Primary reads', chooseWhen: 'Reads must be current, and one server can handle the load.' },
       ],
       rows: [
-        {
-          measure: (story) => count('Requests completed at 90% reads', readPhaseCount(story)),
-        },
-        {
-          measure: (story) =>
-            count('Requests completed at 90% writes', countSucceeded(story, SHIFT_US, END_US)),
-        },
+        (story) => count('Requests completed at 90% reads', readPhaseCount(story)),
+        (story) => count('Requests completed at 90% writes', countSucceeded(story, SHIFT_US, END_US)),
         clientRows.staleReads,
       ],
     },

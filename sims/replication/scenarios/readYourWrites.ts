@@ -124,14 +124,12 @@ export const readYourWrites: Scenario = {
       ],
       pictureAt: (story) => reload(story)?.completedRow ?? null,
       rows: [
-        { measure: (story) => count('Stale reads', story.count('staleRead')) },
-        {
-          measure: (story) =>
-            count(
-              'Reloads served by the primary',
-              story.count('read', ({ row }) => row < (reload(story)?.completedRow ?? 0)),
-            ),
-        },
+        (story) => count('Stale reads', story.count('staleRead')),
+        (story) =>
+          count(
+            'Reloads served by the primary',
+            story.count('read', ({ row }) => row < (reload(story)?.completedRow ?? 0)),
+          ),
       ],
     },
   },

@@ -22,7 +22,7 @@ export const ending: NonNullable<Scenario['ending']> = {
         },
       },
     })),
-    measure: requestLatencyRow('Reload latency', 'c1', 1).measure,
+    measure: requestLatencyRow('Reload latency', 'c1', 1),
     result(story) {
       const reload = operation(story, 'c1', 1)!
       const held = story.first('readWaits')

@@ -178,10 +178,8 @@ export const slowReplica: Scenario = {
       rows: [
         requestLatencyRow('Write latency with a slow disk', 'c1'),
         requestLatencyRow('Write latency after n3 crashes', 'c1', 4),
-        {
-          measure: (story) =>
-            count('Copies when the first write commits', 1 + (story.first('committed')?.fields.copies ?? 0)),
-        },
+        (story) =>
+          count('Copies when the first write commits', 1 + (story.first('committed')?.fields.copies ?? 0)),
       ],
     },
   },

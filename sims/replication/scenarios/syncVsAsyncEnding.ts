@@ -17,7 +17,7 @@ export const ending: NonNullable<Scenario['ending']> = {
         add: [2, 3, 4, 5, 6, 7].map((x) => write(`w${x}`, 330 + 30 * x, 'c1', 'x', x)),
       },
     })),
-    measure: clientRows.lostWrites.measure,
+    measure: clientRows.lostWrites,
     result: (story) => {
       const last = story.history.at(-1)!
       return {

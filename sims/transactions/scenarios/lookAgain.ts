@@ -156,7 +156,7 @@ export const lookAgain: Scenario = {
       rows: [
         confirmedRequests,
         longestLockWait,
-        { measure: (story) => duration('Slowest transfer', slowestUs(story) || null) },
+        (story) => duration('Slowest transfer', slowestUs(story) || null),
       ],
     },
   },

@@ -162,8 +162,8 @@ export const noConductor: Scenario = {
       title: 'With an outbox, a crash delays the event. Without one, it loses the event.',
       sides: [{ name: 'Transactional outbox' }, { name: 'No outbox' }],
       rows: [
-        { measure: (story) => count('Items reserved', story.count('does', by('stock'))) },
-        { measure: (story) => count('Items paid for', story.count('does', by('card'))) },
+        (story) => count('Items reserved', story.count('does', by('stock'))),
+        (story) => count('Items paid for', story.count('does', by('card'))),
       ],
     },
   },

@@ -17,7 +17,7 @@ export const oneSaysNoEnding: Ending = {
         add: [{ id: 'slow', atUs: 40 * MS, do: { kind: 'slowDisk', node: 'courier', syncUs: ms * MS } }],
       },
     })),
-    measure: latencyOf('c1', 'Alice').measure,
+    measure: latencyOf('c1', 'Alice'),
     result(story) {
       const alice = operation(story, 'c1')!
       const tookMs = Math.round(tookUs(alice)! / MS)

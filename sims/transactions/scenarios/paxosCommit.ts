@@ -181,10 +181,7 @@ export const paxosCommit: Scenario = {
       rows: [
         longestInDoubt,
         latencyOf('c2'),
-        {
-          measure: (story) =>
-            count('Disk syncs per transaction', story.truth.forced / Math.max(1, story.truth.begun)),
-        },
+        (story) => count('Disk syncs per transaction', story.truth.forced / Math.max(1, story.truth.begun)),
       ],
       pictureAt: (story) => story.at((BACK_MS - 1) * MS),
     },

@@ -146,10 +146,8 @@ export const replicated: Scenario = {
       rows: [
         longestInDoubt,
         latencyOf('c2'),
-        {
-          measure: (story) =>
-            count('Decisions proposed to Raft', story.count('proposesCommit') + story.count('proposesAbort')),
-        },
+        (story) =>
+          count('Decisions proposed to Raft', story.count('proposesCommit') + story.count('proposesAbort')),
       ],
       pictureAt: (story) => story.at((BACK_MS - 1) * MS),
     },

@@ -198,7 +198,7 @@ export const twoPhaseVsSaga: Scenario = {
       sides: [TWO_PHASE, SAGA],
       rows: [
         longestLock,
-        { measure: (story) => count('Bob’s orders that timed out', story.count('isRefused', by('c2'))) },
+        (story) => count('Bob’s orders that timed out', story.count('isRefused', by('c2'))),
         halfFinished,
         occurrences('Compensations', 'undoes'),
       ],

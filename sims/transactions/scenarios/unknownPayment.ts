@@ -152,7 +152,7 @@ export const unknownPayment: Scenario = {
     tradeoff: {
       title: 'A retry is safe only if it reuses the idempotency key.',
       sides: [{ name: 'Same key' }, { name: 'New key per retry' }],
-      rows: [{ measure: (story) => count('Charged to Alice ($)', amountCharged(story, 'c1')) }, revenue],
+      rows: [(story) => count('Charged to Alice ($)', amountCharged(story, 'c1')), revenue],
     },
   },
   ending: unknownPaymentEnding,

@@ -1,9 +1,7 @@
 // The ending of a core lesson: a control that reruns the simulation, and the interview questions on its topic.
 
 import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
-import type { Metric } from '../metrics/metric.ts'
-import type { RunOutcome } from '../outcome/outcome.ts'
-import type { Beat, Change, Row, Story } from './scenario.ts'
+import type { Beat, Change, Measure, Row, Story } from './scenario.ts'
 import type { About } from './subject.ts'
 
 export interface LessonEnding<S extends SystemTypes = AnySystem> {
@@ -28,7 +26,7 @@ interface LessonControl<S extends SystemTypes> {
   /** The index of the option that is selected first. Default: 0. */
   readonly initial?: number
   /** The quantity that is compared across the options. */
-  readonly measure: (story: Story<S>, outcome: RunOutcome) => Metric
+  readonly measure: Measure<S>
   /** The moment that shows an option's effect, and a sentence about it. */
   readonly result: (story: Story<S>) => { readonly row: Row; readonly say: string; readonly about: About }
   /** Where "Replay" starts. Default: the lesson's opening. */

@@ -3,9 +3,8 @@
 
 import type { SystemTypes } from '../../engine/systemTypes.ts'
 import type { LessonEnding } from './ending.ts'
-import type { Beat, Change, Scenario, StepDetails, Story } from './scenario.ts'
+import type { Beat, Change, Measure, Scenario, StepDetails, Story } from './scenario.ts'
 import type { About } from './subject.ts'
-import type { TradeoffRow } from './tradeoff.ts'
 
 interface Remedy<S extends SystemTypes> {
   readonly label: string
@@ -39,7 +38,7 @@ interface Outage<S extends SystemTypes> extends Pick<Scenario<S>, Run> {
   readonly alternatives: readonly Remedy<S>[]
   readonly conclusion: string
   /** The control compares the first row. */
-  readonly rows: readonly [TradeoffRow<Story<S>>, ...TradeoffRow<Story<S>>[]]
+  readonly rows: readonly [Measure<S>, ...Measure<S>[]]
   /** Describes the end of any run, for the control. */
   readonly summary: { readonly say: (story: Story<S>) => string; readonly about: About }
   readonly interview: Omit<LessonEnding<S>, 'control'>
@@ -112,7 +111,7 @@ function buildEnding<S extends SystemTypes>(outage: Outage<S>): LessonEnding<S> 
         label,
         change,
       })),
-      measure: rows[0].measure,
+      measure: rows[0],
       result: (story) => ({ row: lastRow(story), say: summary.say(story), about: summary.about }),
     },
   }

@@ -17,6 +17,8 @@ import type {
   SystemTypes,
 } from '../../engine/systemTypes.ts'
 import type { BoardPlace, ClusterNode } from '../cluster/cluster.ts'
+import type { Metric } from '../metrics/metric.ts'
+import type { RunOutcome } from '../outcome/outcome.ts'
 import type { Unused } from '../pictures/unused.ts'
 import type { NamedNote } from '../system/notes.ts'
 import type { Grammar } from '../topology/grammar.ts'
@@ -200,6 +202,9 @@ export interface Change<S extends SystemTypes = AnySystem> {
   readonly add?: readonly Intervention[]
 }
 
+/** A quantity by which a lesson compares runs: a row of its trade-off table, or the result of its control. */
+export type Measure<S extends SystemTypes = AnySystem> = (story: Story<S>, outcome: RunOutcome) => Metric
+
 /** A claim about a variant is also one of its steps, shown at the event that makes the claim true. */
 export interface Claim<S extends SystemTypes = AnySystem> extends StepDetails {
   readonly text: string
@@ -286,7 +291,7 @@ export interface Scenario<S extends SystemTypes = AnySystem> extends Unused {
      * toggle then does not link to this scenario as an example.
      */
     readonly isRuleExample?: false
-    readonly tradeoff?: Tradeoff<Story<S>>
+    readonly tradeoff?: Tradeoff<S>
   }
   readonly ending?: LessonEnding<S>
 }

@@ -3,7 +3,6 @@
 import { type Metric, metricText } from '../../kit/metrics/metric.ts'
 import { measureOutcome } from '../../kit/outcome/measure.ts'
 import { outcomeMetrics } from '../../kit/outcome/text.ts'
-import type { Story } from '../../kit/story/scenario.ts'
 import type { Tradeoff, TradeoffSide } from '../../kit/story/tradeoff.ts'
 import { withChange, withoutContrast } from '../run/document/contrast.ts'
 import type { Frame } from '../run/frame.ts'
@@ -60,7 +59,7 @@ export function measureTradeoff({ place, document }: Recording): TradeoffPicture
 /** Measures two runs from their start until `untilUs`. */
 function compareRuns(
   [left, right]: readonly [Recording, Recording],
-  tradeoff: Tradeoff<Story>,
+  tradeoff: Tradeoff,
   untilUs: number,
 ): TradeoffPicture {
   const columns = [measureColumn(left, tradeoff, untilUs), measureColumn(right, tradeoff, untilUs)] as const
@@ -85,7 +84,7 @@ function compareRuns(
   }
 }
 
-function measureColumn(recording: Recording, { rows, pictureAt }: Tradeoff<Story>, untilUs: number): Column {
+function measureColumn(recording: Recording, { rows, pictureAt }: Tradeoff, untilUs: number): Column {
   const { sim, scenario } = recording.place
   recording.extendTo(untilUs)
   recording.shortenTo(untilUs)
@@ -93,7 +92,7 @@ function measureColumn(recording: Recording, { rows, pictureAt }: Tradeoff<Story
   const story = timeline.story()
   const measured = measureOutcome(sim, timeline.end)
   const ranked = { ...measured, details: measured.details.filter(({ isNeutral }) => !isNeutral) }
-  const figures = rows?.map(({ measure }) => measure(story, measured.outcome)) ?? outcomeMetrics(ranked)
+  const figures = rows?.map((measure) => measure(story, measured.outcome)) ?? outcomeMetrics(ranked)
   const row = pictureAt?.(story) ?? telling.beats.at(-1)?.row ?? -1
   const broken = story.violations.flatMap(({ invariant }) =>
     sim.invariants.filter(({ id }) => id === invariant),

@@ -181,10 +181,8 @@ export const leaderVsBalancer: Scenario = withDesign(design(''), {
         },
       ],
       rows: [
-        { measure: (story) => count('Servers writing to the record', utilizations(story).length) },
-        {
-          measure: (story) => share('Utilization of the busiest server', Math.max(0, ...utilizations(story))),
-        },
+        (story) => count('Servers writing to the record', utilizations(story).length),
+        (story) => share('Utilization of the busiest server', Math.max(0, ...utilizations(story))),
         failedRequests,
       ],
       pictureAt: (story) => story.at((CRASH - 1) * S),

@@ -202,7 +202,7 @@ export const monolithVsServices: Scenario = withDesign(DESIGN, {
             'The parts can ship together. This run assumes that it fails no more often than one service.',
         },
       ],
-      rows: [{ measure: (story) => share('Availability', availability(story)) }, p50Latency, p99Latency],
+      rows: [(story) => share('Availability', availability(story)), p50Latency, p99Latency],
       pictureAt: (story) => story.at(S),
     },
   },

@@ -154,11 +154,7 @@ export const backups: Scenario = withDesign(DESIGN, {
           systems: 'PostgreSQL WAL archiving, MySQL binary logs',
         },
       ],
-      rows: [
-        { measure: (_, { lostWrites }) => count('Acknowledged writes lost', lostWrites) },
-        { measure: measureRpo },
-        { measure: measureRto },
-      ],
+      rows: [(_, { lostWrites }) => count('Acknowledged writes lost', lostWrites), measureRpo, measureRto],
       pictureAt: (story) => story.at(END_US),
     },
   },

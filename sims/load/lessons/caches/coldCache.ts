@@ -146,7 +146,7 @@ export const coldCache: Scenario = withDesign(DESIGN, {
       sides: [{ name: 'Discard late responses' }, { name: 'Cache late responses' }],
       rows: [
         successRate(END - 8, END),
-        { measure: (story) => share('Cache hit rate', hitShare(story, END - 8, END)) },
+        (story) => share('Cache hit rate', hitShare(story, END - 8, END)),
         loadOn('db', END - 8, END),
       ],
     },

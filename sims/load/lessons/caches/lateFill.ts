@@ -169,8 +169,8 @@ export const lateFill: Scenario = withDesign(DESIGN, {
       title: 'A version check stops a slow read from undoing an invalidation.',
       sides: [{ name: 'No version check' }, { name: 'Version check' }],
       rows: [
-        { measure: (_, { staleReads }) => count('Stale reads', staleReads) },
-        { measure: (story) => count('Cache misses', story.count('miss')) },
+        (_, { staleReads }) => count('Stale reads', staleReads),
+        (story) => count('Cache misses', story.count('miss')),
       ],
     },
   },

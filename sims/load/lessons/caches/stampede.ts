@@ -190,11 +190,9 @@ export const stampede: Scenario = withDesign(DESIGN, {
       title: 'Request coalescing turns a stampede into one query.',
       sides: [{ name: 'One query per miss' }, { name: 'Request coalescing' }],
       rows: [
-        {
-          measure: (story) =>
-            count('Database queries after expiry', serverStatsOf(story, 'db', OPEN, END)?.came ?? null),
-        },
-        { measure: (story) => count('Failed requests after expiry', gaveUp(story)) },
+        (story) =>
+          count('Database queries after expiry', serverStatsOf(story, 'db', OPEN, END)?.came ?? null),
+        (story) => count('Failed requests after expiry', gaveUp(story)),
       ],
       pictureAt: (story) => {
         const miss = expiry(story)

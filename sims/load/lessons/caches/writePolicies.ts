@@ -215,8 +215,8 @@ export const writePolicies: Scenario = withDesign(DESIGN, {
         },
       ],
       rows: [
-        { measure: (_, { lostWrites }) => count('Acknowledged writes lost', lostWrites) },
-        { measure: (story) => duration('Latency of the second write', secondWriteUs(story)) },
+        (_, { lostWrites }) => count('Acknowledged writes lost', lostWrites),
+        (story) => duration('Latency of the second write', secondWriteUs(story)),
       ],
       pictureAt: (story) => response(story, 2, 'write')?.row ?? null,
     },

@@ -150,8 +150,8 @@ export const celebrityPost: Scenario = withDesign(DESIGN, {
         },
       ],
       rows: [
-        { measure: (story) => duration('Delay of the next post', nextPost(story)?.us ?? null) },
-        { measure: (story) => count('Backlog one second after the post', waitingAt(story, POST + 1)) },
+        (story) => duration('Delay of the next post', nextPost(story)?.us ?? null),
+        (story) => count('Backlog one second after the post', waitingAt(story, POST + 1)),
       ],
     },
   },

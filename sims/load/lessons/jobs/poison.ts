@@ -133,8 +133,8 @@ export const poison: Scenario = withDesign(DESIGN, {
         },
       ],
       rows: [
-        { measure: (story) => count('Records blocked in the log', partitionLags(story)[0] ?? null) },
-        { measure: (story) => count('Jobs waiting in the job queue', waitingAt(story, END)) },
+        (story) => count('Records blocked in the log', partitionLags(story)[0] ?? null),
+        (story) => count('Jobs waiting in the job queue', waitingAt(story, END)),
       ],
     },
   },

@@ -170,13 +170,11 @@ export const scaledTooLate: Scenario = withDesign(DESIGN, {
       ],
       rows: [
         failedRequests,
-        {
-          measure: (story) =>
-            count(
-              'Servers provisioned before the spike',
-              nodeAt(story, 'api-scaler', story.at(SPIKE * S), 'scaler').memory?.servers ?? null,
-            ),
-        },
+        (story) =>
+          count(
+            'Servers provisioned before the spike',
+            nodeAt(story, 'api-scaler', story.at(SPIKE * S), 'scaler').memory?.servers ?? null,
+          ),
       ],
     },
   },

@@ -116,8 +116,8 @@ export const seenAgain: Scenario = withDesign(DESIGN, {
         },
       ],
       rows: [
-        { measure: (story) => count('Times the job ran', countDeliveries(story)) },
-        { measure: (story) => count('Times it took effect', effects(story)) },
+        (story) => count('Times the job ran', countDeliveries(story)),
+        (story) => count('Times it took effect', effects(story)),
       ],
     },
   },

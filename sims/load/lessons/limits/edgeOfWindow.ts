@@ -192,8 +192,8 @@ export const edgeOfWindow: Scenario = withDesign(DESIGN, {
         },
       ],
       rows: [
-        { measure: (story) => count('Requests admitted in 200 ms', gatewayCounts(story, END)[0]) },
-        { measure: (story) => count('Requests rejected', story.count('refused')) },
+        (story) => count('Requests admitted in 200 ms', gatewayCounts(story, END)[0]),
+        (story) => count('Requests rejected', story.count('refused')),
       ],
     },
   },

@@ -125,13 +125,11 @@ export const politeLimiter: Scenario = withDesign(DESIGN, {
       ],
       rows: [
         meanLatency(0, END),
-        {
-          measure: (story) =>
-            count(
-              'Requests passed in the first 100 ms',
-              serverStatsOf(story, 'gate', FROM, FROM + 0.1)?.served ?? null,
-            ),
-        },
+        (story) =>
+          count(
+            'Requests passed in the first 100 ms',
+            serverStatsOf(story, 'gate', FROM, FROM + 0.1)?.served ?? null,
+          ),
       ],
     },
   },

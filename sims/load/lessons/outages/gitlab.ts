@@ -109,7 +109,7 @@ export const outageGitlab = withDesign(
       },
     ],
     conclusion: 'The same mistake loses minutes of data instead of hours.',
-    rows: [{ measure: measureRpo }, clientRows.lostWrites, { measure: measureRto }],
+    rows: [measureRpo, clientRows.lostWrites, measureRto],
     summary: {
       say: (story) =>
         `Recovery takes ${restored(story)!.fields.rto}, and ${restored(story)!.fields.lost} writes are lost.`,

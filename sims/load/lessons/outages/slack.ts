@@ -123,10 +123,7 @@ export const outageSlack = withDesign(DESIGN, {
       },
     ],
     conclusion: 'Admitting fewer requests gets more of them answered.',
-    rows: [
-      { measure: (story) => count('Goodput at the end (req/s)', goodput(story)) },
-      loadOn('db', END - 4, END),
-    ],
+    rows: [(story) => count('Goodput at the end (req/s)', goodput(story)), loadOn('db', END - 4, END)],
     summary: {
       say: (story) => `At the end, the database has ${queueMoment(story, 'db', END)!.fields.waiting} queued.`,
       about: 'db/queue',

@@ -188,9 +188,7 @@ export const busy: Scenario = withDesign(DESIGN, {
       rows: [
         meanLatency(1, END),
         p99Latency,
-        {
-          measure: (story) => share('Capacity in use', serverStatsOf(story, 'api', 1, END)?.busy ?? null),
-        },
+        (story) => share('Capacity in use', serverStatsOf(story, 'api', 1, END)?.busy ?? null),
       ],
     },
   },
@@ -203,7 +201,7 @@ export const busy: Scenario = withDesign(DESIGN, {
         value: rate,
         change: { add: [plan('traffic', 0, `users to ${rate}/s`, ['users'], { rate })] },
       })),
-      measure: meanLatency(1, END).measure,
+      measure: meanLatency(1, END),
       result(story) {
         const { row, fields } = worstQueue(story)!
         const utilization = percent(serverStatsOf(story, 'api', 1, END)!.busy)

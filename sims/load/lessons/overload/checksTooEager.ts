@@ -151,7 +151,7 @@ export const checksTooEager: Scenario = withDesign(DESIGN, {
       ],
       rows: [
         successRate(OVER + 5, END),
-        { measure: (story) => count('Times a server was marked unhealthy', story.count('takenOut')) },
+        (story) => count('Times a server was marked unhealthy', story.count('takenOut')),
       ],
     },
   },

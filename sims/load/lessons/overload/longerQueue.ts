@@ -166,13 +166,8 @@ export const longerQueue: Scenario = withDesign(DESIGN, {
         { name: 'Queue size 10', chooseWhen: 'A fast rejection is better than a slow response.' },
       ],
       rows: [
-        {
-          measure: (story) =>
-            duration(`Mean latency if accepted, last ${END - FULL} s`, long(story)?.meanUs ?? null),
-        },
-        {
-          measure: (story) => share(`Requests rejected, last ${END - FULL} s`, long(story)?.refused ?? null),
-        },
+        (story) => duration(`Mean latency if accepted, last ${END - FULL} s`, long(story)?.meanUs ?? null),
+        (story) => share(`Requests rejected, last ${END - FULL} s`, long(story)?.refused ?? null),
       ],
     },
   },

@@ -113,7 +113,7 @@ export const newestFirst: Scenario = withDesign(DESIGN, {
       ],
       rows: [
         successRate(NEWEST + 1, END),
-        { measure: (story) => duration('Age of the oldest queued request', oldestAgeUs(story)) },
+        (story) => duration('Age of the oldest queued request', oldestAgeUs(story)),
       ],
     },
   },

@@ -162,7 +162,7 @@ export const slowOne: Scenario = withDesign(DESIGN, {
       ],
       rows: [
         successRate(SLOW + 2, END),
-        { measure: (story) => share('Traffic sent to api3', slowServerShare(story)) },
+        (story) => share('Traffic sent to api3', slowServerShare(story)),
         meanLatency(SLOW + 2, END),
       ],
     },

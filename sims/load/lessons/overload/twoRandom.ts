@@ -121,7 +121,7 @@ export const twoRandom: Scenario = withDesign(DESIGN, {
       ],
       rows: [
         meanLatency(TWO + 1, END),
-        { measure: (story) => share('Improvement over random routing', 1 - ratio(story)) },
+        (story) => share('Improvement over random routing', 1 - ratio(story)),
       ],
     },
   },

@@ -193,7 +193,7 @@ export const hangingFriend: Scenario = withDesign(DESIGN, {
           ],
         },
       })),
-      measure: successRate(HANGS + 4, END).measure,
+      measure: successRate(HANGS + 4, END),
       result(story) {
         const typical = typicalSecond(story, HANGS + 4, END - 1)
         // The card names only the dependency that blocks the most threads.

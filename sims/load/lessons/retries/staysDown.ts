@@ -205,7 +205,7 @@ export const staysDown: Scenario = withDesign(DESIGN, {
         value: lengthS,
         change: { without: ['well'], add: [heal('resumes', HANGS + lengthS, 'hangs')] },
       })),
-      measure: successRate(END - 10, END).measure,
+      measure: successRate(END - 10, END),
       result(story) {
         const { row, fields } = queueMoment(story, 'db', END)!
         const verdict = isDown(story)

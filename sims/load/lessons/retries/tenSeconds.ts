@@ -137,9 +137,9 @@ export const tenSeconds: Scenario = withDesign(DESIGN, {
         { name: 'Drop expired requests', chooseWhen: 'A result matters only while the caller is waiting.' },
       ],
       rows: [
-        { measure: (_, { outageMs: ms }) => duration('Longest outage', ms && ms * 1000) },
+        (_, { outageMs: ms }) => duration('Longest outage', ms && ms * 1000),
         failedRequests,
-        { measure: (story) => count('Requests never processed', story.count('expired')) },
+        (story) => count('Requests never processed', story.count('expired')),
       ],
     },
   },

@@ -130,11 +130,8 @@ export const threeLayers: Scenario = withDesign(DESIGN, {
       title: 'Retrying in every layer multiplies the load on a failing database.',
       sides: [{ name: 'Every layer retries' }, { name: 'One layer retries' }],
       rows: [
-        { measure: (story) => count('Calls to db', requestsReceived(story, 'db')) },
-        {
-          measure: (story) =>
-            duration('Time until the user sees the error', gaveUp(story)?.fields.waitUs ?? null),
-        },
+        (story) => count('Calls to db', requestsReceived(story, 'db')),
+        (story) => duration('Time until the user sees the error', gaveUp(story)?.fields.waitUs ?? null),
       ],
     },
   },

@@ -139,7 +139,7 @@ export const threeBecomeFive: Scenario = {
     tradeoff: {
       title: 'An empty voter can stall commits. A learner cannot.',
       sides: [{ name: 'Join as a learner' }, { name: 'Join as a voter' }],
-      rows: [{ measure: (story) => duration('Longest time without a commit', longestPauseUs(story)) }],
+      rows: [(story) => duration('Longest time without a commit', longestPauseUs(story))],
       pictureAt: (story) => story.at(800 * MS),
     },
   },

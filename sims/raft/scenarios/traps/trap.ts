@@ -14,7 +14,7 @@ import {
   type Settings,
 } from '../../../../src/kit/index.ts'
 import { invariants } from '../../guarantees.ts'
-import type { Beat, NoteCode, RaftSystem, Scenario, Story, TradeoffRow } from '../../system.ts'
+import type { Beat, Measure, NoteCode, RaftSystem, Scenario, Story } from '../../system.ts'
 import { traps } from '../../traps.ts'
 import { leads, topology } from '../cluster.ts'
 import { duplicateWrites, lostWrites, staleReads } from '../measures.ts'
@@ -54,7 +54,7 @@ export interface Trap {
 }
 
 /** The comparison rows for each guarantee. Latency is omitted, because lower latency does not justify a bug. */
-const HARM_ROWS: Readonly<Record<string, readonly TradeoffRow[]>> = {
+const HARM_ROWS: Readonly<Record<string, readonly Measure[]>> = {
   noLostWrite: [lostWrites],
   freshReads: [staleReads],
   exactlyOnce: [duplicateWrites],
