@@ -3,7 +3,7 @@
 import * as kit from '../../../src/kit/index.ts'
 import { findNote } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { focused, formatLog, LESSON, onlyIf, TIMING, topology } from './common.ts'
+import { formatLog, LESSON, onlyIf, TIMING, topology } from './common.ts'
 
 const SOURCE = 'Kafka design, §4.7'
 
@@ -56,7 +56,7 @@ const ending: NonNullable<Scenario['ending']> = {
       without: ['second', 'third', 'crash'],
       add: [kit.crash('b2', 380, 'b2'), kit.crash('b3', 381, 'b3'), kit.write('late', 1_300, 'c1', 'x', 2)],
     },
-    steps: focused([
+    steps: [
       {
         at: (story) => story.intervention('b3'),
         say: 'b2 and b3 crash. For now, they still count as in sync.',
@@ -77,7 +77,7 @@ const ending: NonNullable<Scenario['ending']> = {
         why: 'The error is NOT_ENOUGH_REPLICAS, and Alice retries until her delivery timeout. With a minimum of 1, b1 would acknowledge a record that one disk failure could erase.',
         source: SOURCE,
       },
-    ]),
+    ],
     answer:
       'Writes are refused until a follower catches up. min.insync.replicas gives up availability so that an acknowledged record always has two copies.',
   },
@@ -100,7 +100,7 @@ export const acks: Scenario = {
     kit.crash('crash', 526, 'b1'),
   ],
   durationUs: 1_800 * kit.MS,
-  beats: focused([
+  beats: [
     {
       at: (story) =>
         onlyIf(
@@ -167,7 +167,7 @@ export const acks: Scenario = {
         source: 'KIP-98',
       },
     ]),
-  ]),
+  ],
   predict: {
     at: (story) => acknowledgedEarly(story) && crashed(story),
     question: 'Alice has an OK for x=3. What happens to it?',
@@ -186,7 +186,6 @@ export const acks: Scenario = {
   contrast: {
     say: 'Now with acks=all: the leader answers only when a record is committed',
     about: 'b1',
-    hidesOtherMessages: true,
     why: 'Replication works exactly as before. Only the moment of the OK changes.',
     change: { settings: { acks: 'all' } },
     claims: [
@@ -194,7 +193,6 @@ export const acks: Scenario = {
       {
         text: 'Alice gets her OK once b2 and b3 both have x=3',
         about: ['b2>c1: OK x=3', 'b3/P0: x=3'],
-        hidesOtherMessages: true,
         why: 'The crash destroyed the same uncommitted copy. This time Alice had not been told otherwise, so she still had the record.',
         holds: (story) => kit.isOk(story, 'c1', 2) && story.truth.wrong.length === 0,
       },

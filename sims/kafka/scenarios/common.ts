@@ -2,7 +2,7 @@
 
 import * as kit from '../../../src/kit/index.ts'
 import { formatRecord } from '../protocol/log.ts'
-import type { Partition, Scenario, Story, System } from '../system.ts'
+import type { Partition, Scenario, Story } from '../system.ts'
 
 export function topology(brokers: number, consumers: number, producers = 1): kit.ScenarioNode[] {
   return kit.labelNodes([
@@ -23,6 +23,8 @@ export const LESSON = {
   rules: [],
   opensAt,
   press: { label: 'Next', does: 'next' },
+  // Brokers exchange messages constantly.
+  hidesOtherMessages: true,
 } satisfies Partial<Scenario>
 
 /** A constant latency makes the steps happen in the same order with every seed. */
@@ -39,9 +41,4 @@ export function formatLog(
 
 export function onlyIf<Moment>(moment: Moment | null, holds: (moment: Moment) => unknown): Moment | null {
   return moment !== null && holds(moment) ? moment : null
-}
-
-/** Brokers exchange messages constantly, so each step draws only those that it is about. */
-export function focused(steps: readonly kit.Beat<System>[]): kit.Beat<System>[] {
-  return steps.map((step) => ({ hidesOtherMessages: true, ...step }))
 }

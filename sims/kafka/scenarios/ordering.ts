@@ -3,7 +3,7 @@
 import * as kit from '../../../src/kit/index.ts'
 import { findNote, MS } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { focused, LESSON, onlyIf, TIMING, topology } from './common.ts'
+import { LESSON, onlyIf, TIMING, topology } from './common.ts'
 
 function slowLink(id: string, ms: number): kit.Intervention {
   return {
@@ -55,7 +55,7 @@ const ending: NonNullable<Scenario['ending']> = {
         kit.write('new', 450, 'c1', 'y', 2),
       ],
     },
-    steps: focused([
+    steps: [
       {
         at: (story) => story.first('appends'),
         say: 'The topic has one partition, so y=1 goes to P0. The consumer is slow to get it.',
@@ -74,7 +74,7 @@ const ending: NonNullable<Scenario['ending']> = {
         about: 'w1/processed: y=1',
         why: 'The key’s history is now split across two logs. Nothing makes the new partition wait for the old one.',
       },
-    ]),
+    ],
     answer:
       'No. Keys move, and new records can overtake unread ones. Start with enough partitions, or pause producers and drain the topic first.',
   },
@@ -98,7 +98,7 @@ export const ordering: Scenario = {
     kit.write('second', 340, 'c1', 'x', 2),
   ],
   durationUs: 1_200 * MS,
-  beats: focused([
+  beats: [
     {
       at: (story) =>
         story.settings.partitions === 2 && story.settings.replicationFactor === 1
@@ -147,7 +147,7 @@ export const ordering: Scenario = {
         why: 'The same key always has the same hash. Other keys still spread across both partitions.',
       },
     ]),
-  ]),
+  ],
   predict: {
     at: split,
     question: 'Alice sent x=1 first. Which update does w1 process last?',
@@ -160,7 +160,6 @@ export const ordering: Scenario = {
   contrast: {
     say: 'Now a hash of the key, x, picks the partition',
     about: 'c1',
-    hidesOtherMessages: true,
     why: 'This is what Kafka’s producer does when a record has a key. The link is just as slow as before.',
     change: { settings: { partitionByKey: true } },
     claims: [
@@ -168,7 +167,6 @@ export const ordering: Scenario = {
       {
         text: 'w1 processes x=1 and then x=2',
         about: ['w1/processed: x=2', 'b1/P0: x=2'],
-        hidesOtherMessages: true,
         why: 'A consumer reads a partition by increasing offset. The slow link delays both records, but cannot swap them.',
         holds: (story) => story.count('processes') === 2 && story.truth.outOfOrder.count === 0,
       },

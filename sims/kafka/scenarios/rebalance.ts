@@ -3,7 +3,7 @@
 import * as kit from '../../../src/kit/index.ts'
 import { findNote, MS } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { focused, LESSON, onlyIf, TIMING, topology } from './common.ts'
+import { LESSON, onlyIf, TIMING, topology } from './common.ts'
 
 const evicted = (story: Story) =>
   onlyIf(
@@ -56,7 +56,7 @@ const ending: NonNullable<Scenario['ending']> = {
         kit.heal('wake', 3_300, 'pause'),
       ],
     },
-    steps: focused([
+    steps: [
       {
         at: (story) => story.intervention('pause'),
         say: 'w2 pauses, as in a long garbage collection.',
@@ -75,7 +75,7 @@ const ending: NonNullable<Scenario['ending']> = {
         about: ['w2>k1: commit', 'k1>w2: rejected', 'k1/group: offset 3'],
         why: 'The generation is a fencing token for offsets. Without it, w2 would move the group’s offset backward.',
       },
-    ]),
+    ],
     answer:
       'It cannot commit, and must rejoin. It can still process records until it notices, so its side effects need their own protection.',
   },
@@ -100,7 +100,7 @@ export const rebalance: Scenario = {
     kit.write('third', 850, 'c1', 'y', 3),
   ],
   durationUs: 4_200 * MS,
-  beats: focused([
+  beats: [
     {
       at: (story) =>
         onlyIf(
@@ -174,7 +174,7 @@ export const rebalance: Scenario = {
         why: 'Members report what they own, and give up only what has to move. Moving a partition between two live members takes a second round.',
       },
     ]),
-  ]),
+  ],
   predict: {
     at: evicted,
     question: 'Where will the next owner of P1 start?',
@@ -187,7 +187,6 @@ export const rebalance: Scenario = {
   contrast: {
     say: 'Now with cooperative rebalancing',
     about: 'w1/reads',
-    hidesOtherMessages: true,
     why: 'The crash and the timeout are the same. Watch what the healthy consumer does with P0.',
     change: { settings: { cooperative: true } },
     claims: [
@@ -195,7 +194,6 @@ export const rebalance: Scenario = {
       {
         text: 'P0 never paused',
         about: 'w1/processed: y=2',
-        hidesOtherMessages: true,
         why: 'Cooperative rebalancing protects the partitions that stay. It does not detect a crash any sooner, or recover an uncommitted position.',
         holds: (story) => repeated(story) !== null && story.count('revokes') === 0,
       },

@@ -46,12 +46,12 @@ export const intro: Scenario = {
   durationUs: 260 * kit.MS,
   opensAt: (story) => story.at(0),
   press: { label: 'Next', does: 'next' },
+  hidesOtherMessages: true,
   beats: [
     {
       at: (story) => story.at(0),
       say: 'Paxos reaches consensus without a leader. Three servers, the acceptors, must agree on x: a register whose value, once chosen, never changes.',
       about: ['a1/accepted: none', 'a2/accepted: none', 'a3/accepted: none'],
-      hidesOtherMessages: true,
       why: 'Think of x as one position in a Raft log. Any server may act as a proposer and suggest a value for it, so Paxos has to keep two proposals from both winning.',
       source: 'Lamport, Paxos Made Simple, §2.1',
     },
@@ -59,7 +59,6 @@ export const intro: Scenario = {
       at: (story) => findNote(story, 'prepares', { key: 'x', ballot: 1 }),
       say: 'Alice sends x=1 to a proposer, p1. Phase 1: it asks the acceptors to prepare for ballot #1, a numbered attempt like Raft’s term.',
       about: ['p1>a1: prepare', 'p1>a2: prepare', 'p1>a3: prepare'],
-      hidesOtherMessages: true,
       why: 'p1 does not send the value yet, because another proposer may have been here first. It has to find that out, and to stop any older attempt that is still running.',
       source: 'Lamport, Paxos Made Simple, §2.2',
     },
@@ -67,7 +66,6 @@ export const intro: Scenario = {
       at: promised,
       say: 'Each acceptor promises to reject lower ballots, and reports that it has accepted nothing yet.',
       about: ['a1>p1: promise', 'a1/promised: #1', 'a1/accepted: none'],
-      hidesOtherMessages: true,
       why: 'The report tells p1 what older ballots have achieved. The promise keeps that report true, because no older ballot can be accepted here afterwards.',
       source: 'Lamport, Paxos Made Simple, §2.2',
     },
@@ -75,7 +73,6 @@ export const intro: Scenario = {
       at: (story) => (story.follows('quorumTooSmall') ? findNote(story, 'proposes', { key: 'x' }) : null),
       say: 'A majority has promised, and reported no earlier value that p1 would have to adopt. Phase 2: p1 asks the acceptors to accept x=1.',
       about: ['p1>a1: accept x=1', 'p1>a2: accept x=1', 'p1>a3: accept x=1'],
-      hidesOtherMessages: true,
       why: 'A chosen value would be stored on a majority, and any two majorities share an acceptor. Since nobody reported one, p1 is free to propose Alice’s.',
     },
     {
@@ -85,28 +82,24 @@ export const intro: Scenario = {
           : whileHeld(story, findNote(story, 'countsAccepted', { ballot: 1 }), ['x', 1], ALL),
       say: 'The acceptors store x=1. A value is chosen once a majority accepts it in one ballot. p1 is still counting their replies.',
       about: ['a1/accepted: x=1', 'a2/accepted: x=1', 'a3/accepted: x=1'],
-      hidesOtherMessages: true,
       why: 'An acceptor accepts unless it has promised a higher ballot in the meantime. Once a majority accepts in the same ballot, every later phase 1 will find the value. Chosen is what Raft calls committed.',
     },
     {
       at: (story) => chosenByMajority(story, 'x') && acknowledged(story, 'x'),
       say: 'Alice gets her OK after two round trips to the acceptors, one for each phase.',
       about: ['p1>c1: OK', 'p1/learned: x=1'],
-      hidesOtherMessages: true,
       why: 'Each acceptor knows only what it accepted itself. The proposer learns that the value is chosen by counting replies, and only then can it tell Alice.',
     },
     {
       at: crashed,
       say: 'a3 crashes, and Alice is about to write a second register, y.',
       about: 'a3: crashed',
-      hidesOtherMessages: true,
       why: 'x can never change, so a new decision needs a new register. Nobody tells p1 about the crash.',
     },
     {
       at: (story) => crashed(story) && findNote(story, 'prepares', { key: 'y' }),
       say: 'Each register is a separate instance of Paxos, so p1 starts again with phase 1.',
       about: ['p1>a1: prepare y', 'p1>a2: prepare y', 'p1/ballot: #2'],
-      hidesOtherMessages: true,
       why: 'The earlier promises covered only x. For all p1 knows, another proposer has already had a value chosen for y.',
     },
     {
@@ -114,7 +107,6 @@ export const intro: Scenario = {
       showsAnswer: true,
       say: 'a1 and a2 are still a majority, so y=2 is chosen without a3, and Alice gets her OK.',
       about: ['a1/accepted: y=2', 'a2/accepted: y=2', 'p1>c1: OK y=2'],
-      hidesOtherMessages: true,
       why: 'p1 asks all three acceptors and continues after two replies, so it never has to detect the crash. Any later majority includes a1 or a2, and will find y=2.',
     },
     ...kit.forChangedRuns([
@@ -122,7 +114,6 @@ export const intro: Scenario = {
         at: (story: Story) => story.first('campaigns'),
         say: 'p1 runs phase 1 once for all registers. This makes it the leader, like an election in Raft.',
         about: ['p1>a1: prepare all', 'p1>a2: prepare all', 'p1>a3: prepare all'],
-        hidesOtherMessages: true,
         why: 'A prepare message contains no value. It can therefore cover registers that nobody has asked to write yet.',
         source: 'Lamport, Paxos Made Simple, §3',
       },
@@ -131,7 +122,6 @@ export const intro: Scenario = {
           hasLeader(story) ? crashed(story) && findNote(story, 'proposes', { key: 'y', ballot: 1 }) : null,
         say: 'The promises for ballot #1 also cover y, so the leader skips phase 1.',
         about: ['p1>a1: accept y=2', 'p1>a2: accept y=2', 'a1/status: all registers'],
-        hidesOtherMessages: true,
         why: 'Phase 1 found no value for y, and lower ballots are blocked. If a rival had since won a higher ballot, a majority would reject this request, so skipping phase 1 is safe.',
       },
     ]),
@@ -154,7 +144,6 @@ export const intro: Scenario = {
   contrast: {
     say: 'Now with a stable leader (Multi-Paxos), which runs phase 1 only once',
     about: 'p1',
-    hidesOtherMessages: true,
     why: 'Phase 1 protects against other proposers. If the same proposer handles every write, repeating it finds nothing new.',
     change: { settings: { stableLeader: true } },
     claims: [
@@ -162,7 +151,6 @@ export const intro: Scenario = {
       {
         text: 'The second write took only one round trip',
         about: 'p1>c1: OK y=2',
-        hidesOtherMessages: true,
         why: 'Only phase 2 is left: one round trip, and one disk write on each acceptor. A Raft leader pays the same for each log entry.',
         holds: (story) => story.truth.ballotCount === 1 && kit.isOk(story, 'c1', 1),
       },

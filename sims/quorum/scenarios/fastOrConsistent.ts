@@ -72,6 +72,7 @@ export const fastOrConsistent: Scenario = {
   durationUs: 600 * MS,
   opensAt: (story) => story.at(START_US),
   press: { label: 'Write x=2', does: 'next' },
+  hidesOtherMessages: true,
   beats: [
     {
       at: (story) => (isTwoOfThree(story) ? story.at(START_US) : null),
@@ -79,35 +80,30 @@ export const fastOrConsistent: Scenario = {
       about: ['n1/data: x=1', 'n2/data: x=1', 'n3/data: x=1'],
       why: 'Without a primary there is no failover, because any replica can take a request. But no single copy is sure to be current, so requests involve several.',
       source: 'Dynamo paper, §4.5',
-      hidesOtherMessages: true,
     },
     {
       at: (story) => firstNoteAt(story, 'asked', 'c1'),
       say: 'Before writing, Alice looks up x’s version number. This lookup is a read, so its latency depends on R.',
       about: ['c1>n1: get version', 'c1/status: waiting'],
       why: 'Replicas keep the highest version, so her write needs a higher one than x has now. Cassandra skips this lookup by using timestamps, and depends on clocks instead.',
-      hidesOtherMessages: true,
     },
     {
       at: (story) => firstNoteAt(story, 'coordinatesPut', 'n1'),
       say: 'Alice writes x=2 through n1, which waits for {need:replicas} to store it.',
       about: ['n1/status: needs {need}', 'n1>n2: x=2'],
       why: 'The replica that takes a request is its coordinator. It sends the write to all replicas with a higher version number, v2, and counts its own copy as the first.',
-      hidesOtherMessages: true,
     },
     {
       at: quorumWrite,
       say: 'A second replica has confirmed the write, so Alice gets an OK after {tookUs:ms}.',
       about: ['n1/data: x=2', 'n2/data: x=2', 'n1>c1: OK'],
       why: 'The link to n3 is slow, so its copy is still on the way. A quorum lets the write finish without the slowest replica.',
-      hidesOtherMessages: true,
     },
     {
       at: (story) => firstNoteAt(story, 'coordinatesGet', 'n3'),
       say: 'Alice reads x through n3, which waits for {need:replicas} to respond.',
       about: ['c1>n3: read x', 'n3/data: x=1'],
       why: 'n3 has missed the write, and does not know it. Its own copy counts as one response.',
-      hidesOtherMessages: true,
     },
     {
       at: (story) =>
@@ -126,7 +122,6 @@ export const fastOrConsistent: Scenario = {
       say: 'n2 responds with x=2. It is in both the write quorum and the read quorum.',
       about: ['n2>n3: x=2', 'n1/replies', 'n3/replies'],
       why: 'The write left out only one replica. A read that hears from two cannot hear only from that one.',
-      hidesOtherMessages: true,
     },
     {
       at: (story) =>
@@ -134,7 +129,6 @@ export const fastOrConsistent: Scenario = {
       say: 'Alice reads x=2. Any two of the three replicas include one that has the write.',
       about: ['n2>n3: x=2', 'n3>c1: x=2'],
       why: 'The write reached n1 and n2, and the read heard from n2 and n3. Since 2 + 2 > 3, the groups must share a replica. The higher version wins, and n3 repairs its own copy.',
-      hidesOtherMessages: true,
     },
   ],
   predict: {
@@ -155,6 +149,7 @@ export const fastOrConsistent: Scenario = {
   contrast: {
     say: 'The same write and read with R=1, so R + W no longer exceeds N',
     about: ['n1/data', 'n2/data', 'n3/data'],
+    hidesOtherMessages: false,
     why: 'Waiting for a second replica costs a round trip on every read. With R=1, the coordinator can answer by itself.',
     change: { settings: { r: 1 } },
     claims: [
@@ -162,7 +157,6 @@ export const fastOrConsistent: Scenario = {
         text: 'n3 answers from its own copy, so Alice reads the stale x=1 after writing x=2',
         about: ['n3>c1: x=1', 'n3/data: x=1', 'n2/data: x=2'],
         why: 'The write quorum was n1 and n2, and the read quorum is n3 alone. They share no replica.',
-        hidesOtherMessages: true,
         holds: (story) => readBack(story)?.result === 1,
       },
     ],

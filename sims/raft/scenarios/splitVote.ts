@@ -99,27 +99,25 @@ export const splitVote: Scenario = {
     does: 'next',
     when: (story) => onLeader(story, 'crash', 'n1') !== null,
   },
+  hidesOtherMessages: true,
   beats: [
     {
       at: (story) =>
         story.at(OPENS_US) >= 0 && isFollowedByAll(story, story.at(OPENS_US)) ? story.at(OPENS_US) : null,
       say: 'n1 leads five servers. If it fails, all writes stop until another server collects a majority: three votes.',
       about: 'n1: leader',
-      hidesOtherMessages: true,
       why: 'Only a leader can add to the log, so every election is a short outage. For now, n1’s heartbeats keep resetting the followers’ election timers.',
     },
     {
       at: (story) => (onLeader(story, 'crash', 'n1') === null ? null : story.intervention('align')),
       say: 'n1 crashes. We force the worst case: all four election timers will expire at the same moment.',
       about: ['n2/election: 40 ms', 'n3/election: 40 ms', 'n4/election: 40 ms', 'n5/election: 40 ms'],
-      hidesOtherMessages: true,
       why: 'An exact tie is rare, but a near tie has the same effect. It is enough that servers time out before the first request for votes reaches them.',
     },
     {
       at: fourthCandidate,
       say: 'Now all four are candidates in term {term}. Each has voted for itself.',
       about: ['n2/voted for: n2', 'n3/voted for: n3', 'n4/voted for: n4', 'n5/voted for: n5'],
-      hidesOtherMessages: true,
       why: 'A server that times out moves to the next term and votes for itself before it asks anyone. None of the four knows yet that it has rivals.',
       source: 'Raft paper, §5.2',
     },
@@ -133,7 +131,6 @@ export const splitVote: Scenario = {
         'n4/status: has 1 vote',
         'n5/status: has 1 vote',
       ],
-      hidesOtherMessages: true,
       why: 'If a server could change its vote, two candidates could each count a majority in the same term. Raft accepts a term with no leader to rule out a term with two.',
       source: 'Raft paper, §5.2',
     },
@@ -144,7 +141,6 @@ export const splitVote: Scenario = {
         momentIf(allRefused(story)!.row + 1, (row) => row < secondRound(story)!.row),
       say: 'Each candidate waits a random time before it tries again, so the four timers now differ.',
       about: ['n2/election', 'n3/election', 'n4/election', 'n5/election'],
-      hidesOtherMessages: true,
       why: 'The servers cannot agree on who goes first, because that would itself be an election. Random timeouts, by default from 150 to 300 ms, break the tie without any messages.',
       source: 'Raft paper, §5.2',
     },
@@ -157,7 +153,6 @@ export const splitVote: Scenario = {
         '{node}>n3: vote for me',
         '{node}>n5: vote for me',
       ],
-      hidesOtherMessages: true,
       why: 'A new term gives every server a new vote. {node} needs only enough of a head start for its request to arrive before the other timers expire.',
     },
     {
@@ -170,7 +165,6 @@ export const splitVote: Scenario = {
       },
       say: '{node} wins term {term} with {votes} votes, {elapsedUs:ms} after the crash. Even a rival that voted for itself must follow the winner.',
       about: ['{node}: leader', 'n2/voted for: {node}', 'n5/voted for: {node}'],
-      hidesOtherMessages: true,
       why: 'Two other candidates saw a higher term, became followers and voted for the first server that asked. A candidate gives up when it hears from the leader of its term. The split vote only cost time: nothing was written, so there is nothing to repair.',
     },
   ],
@@ -196,21 +190,18 @@ export const splitVote: Scenario = {
   contrast: {
     say: 'Now every election timer counts down from exactly 150 ms, instead of a random time',
     about: ['n2/election', 'n3/election', 'n4/election', 'n5/election'],
-    hidesOtherMessages: true,
     why: 'A fixed timeout looks faster, because nobody waits longer than the minimum. But timers that start together now also end together.',
     change: { settings: { electionMaxUs: 150 * MS } },
     claims: [
       {
         text: 'All four time out together again, and each votes for itself in term 3',
         about: ['n2/voted for: n2', 'n3/voted for: n3', 'n4/voted for: n4', 'n5/voted for: n5'],
-        hidesOtherMessages: true,
         why: 'They all became candidates at the same moment and waited equally long. Nobody has the head start that wins an election.',
         holds: (story) => story.count('candidate', ({ fields }) => fields.term === 3) === 4,
       },
       {
         text: 'After 17 terms without a winner, term 19 starts the same way. Four servers are healthy, but no write can commit',
         about: ['n2/term: 19', 'n3/term: 19', 'n4/term: 19', 'n5/term: 19'],
-        hidesOtherMessages: true,
         why: 'This is a livelock: everyone is busy and nothing progresses. Real timers drift apart eventually, but without randomness Raft’s authors measured elections of over 10 seconds.',
         source: 'Raft paper (extended version), §9.3',
         holds: keepsSplitting,

@@ -62,12 +62,12 @@ export const oneSaysNo: Scenario = {
   durationUs: 1_200 * MS,
   opensAt: (story) => story.intervention('first'),
   press: { label: 'Place the order', does: 'next' },
+  hidesOtherMessages: true,
   beats: [
     {
       at: (story) => requestSentBy(story, 'first'),
       say: 'Alice orders the last item. Three databases, the participants, must all commit or all abort: Stock, Payment and Courier.',
       about: ['c1>k1', 'stock/inventory: 1'],
-      hidesOtherMessages: true,
       why: 'Each database has its own write-ahead log, so no single local commit covers the order. Checkout coordinates them with two-phase commit.',
     },
     ...beatsOnlyIf(goesAsScripted, [
@@ -75,14 +75,12 @@ export const oneSaysNo: Scenario = {
         at: (story) => story.last('worked', first),
         say: 'Each participant stages its change: one item, $40 and one delivery slot. Nothing is committed yet.',
         about: ['stock/inventory: 1 → 0', 'card/cards ($): 1000 → 960', 'courier/inventory: 50 → 49'],
-        hidesOtherMessages: true,
         why: 'These are ordinary open transactions. Any participant can still roll back on its own, and nobody else sees the new values.',
       },
       {
         at: (story) => story.last('asksToPrepare', first),
         say: 'Phase 1: the coordinator asks every participant to prepare, which means “can you promise to commit?”',
         about: ['k1>stock: prepare', 'k1>card: prepare', 'k1>courier: prepare'],
-        hidesOtherMessages: true,
         why: 'A plain COMMIT could succeed in one database and fail in the next. Preparing brings out every reason to fail while all can still roll back.',
       },
       {
@@ -92,35 +90,30 @@ export const oneSaysNo: Scenario = {
         },
         say: 'All three log their change and vote yes. They are now in doubt: none may decide on its own.',
         about: ['stock>k1: vote yes', 'card>k1: vote yes', 'courier>k1: vote yes'],
-        hidesOtherMessages: true,
         why: 'The coordinator will rely on each promise, so it has to survive a crash. That costs every participant an fsync before it replies.',
       },
       {
         at: (story) => story.last('decides', first),
         say: 'With three yes votes, the coordinator logs “commit”. Once that record is on disk, the decision is final.',
         about: ['k1/decision log: commit', 'k1/votes on Alice#1: yes'],
-        hidesOtherMessages: true,
         why: 'This one write is the commit point for all three databases. After any crash, the record says how the order must end.',
       },
       {
         at: (story) => story.last('commits', first),
         say: 'Phase 2: all three are told to commit. They apply the change and release their locks.',
         about: ['k1>stock: commit', 'k1>card: commit', 'k1>courier: commit'],
-        hidesOtherMessages: true,
         why: 'The participants commit at slightly different times. Each keeps its rows locked until then, so no other order can act on half of this one.',
       },
       {
         at: lastVote,
         say: 'Bob orders too. Payment and Courier vote yes, but Stock has 0 items and votes no.',
         about: ['stock>k1: vote no', 'card/transactions: voted yes', 'courier/transactions: voted yes'],
-        hidesOtherMessages: true,
         why: 'Each participant checks only its own constraints. Bob has the money and a slot is free, but the inventory cannot go below zero.',
       },
       {
         at: (story) => story.last('decides', second),
         say: 'One no is enough. The coordinator tells the other two to abort.',
         about: ['k1>card: abort', 'k1>courier: abort'],
-        hidesOtherMessages: true,
         why: 'A majority works for replicas, because they hold the same data. These databases each hold a different part of the order, so none can be outvoted.',
         showsAnswer: true,
       },
@@ -128,7 +121,6 @@ export const oneSaysNo: Scenario = {
         at: (story) => story.last('aborts', second),
         say: 'Payment and Courier roll back, although they voted yes. Bob pays nothing.',
         about: ['card/cards ($): Bob 1000', 'courier/transactions: aborted', 'stock/status: refused'],
-        hidesOtherMessages: true,
         why: 'Their changes were only staged, so they can simply be discarded. Unlike in a saga, there is nothing to refund.',
       },
     ]),
@@ -155,7 +147,6 @@ export const oneSaysNo: Scenario = {
   contrast: {
     say: 'Now the same orders, but the network loses one vote',
     about: 'c1>k1',
-    hidesOtherMessages: true,
     why: 'Every participant is healthy and able to commit. The coordinator, however, can only act on the votes that reach it.',
     change: { add: [onMessage('lost', VOTE_MS, 'drop', 'stock', 'k1', VOTE)] },
     claims: [
@@ -164,7 +155,6 @@ export const oneSaysNo: Scenario = {
         text: 'All three vote yes, but Stock’s vote is dropped',
         holds: (story) => story.intervention('lost') !== null && story.count('votesYes', first) === 3,
         about: 'stock>k1: vote yes',
-        hidesOtherMessages: true,
         why: 'To the coordinator, a lost yes looks the same as a lost no or a crash. All three keep their locks while it waits.',
       },
       {
@@ -173,14 +163,12 @@ export const oneSaysNo: Scenario = {
           operation(story, 'c1')?.outcome === 'fail' &&
           tookUs(operation(story, 'c1'))! > VOTE_TIMEOUT_MS * MS,
         about: ['k1>c1: missing vote', 'k1/status: no Stock vote'],
-        hidesOtherMessages: true,
         why: 'The coordinator may abort at any time before it logs a commit, because nobody can have committed yet. A participant that voted yes has no such freedom.',
       },
       {
         text: 'Bob’s order was waiting for her locks. He gets the last item instead',
         holds: (story) => isOk(story, 'c2', 0),
         about: ['k1>c2: OK', 'k1/decision log: commit'],
-        hidesOtherMessages: true,
         why: 'The abort left all three databases unchanged. The lost message cost time and one order, but the data stayed consistent.',
       },
     ],

@@ -43,12 +43,12 @@ export const unknownPayment: Scenario = {
   durationUs: 600 * MS,
   opensAt: (story) => story.intervention('order'),
   press: { label: 'Place the order', does: 'next' },
+  hidesOtherMessages: true,
   beats: [
     {
       at: (story) => requestSentBy(story, 'order'),
       say: 'Alice places a $40 order. The shop’s payment service must charge her card at an outside bank, exactly once.',
       about: ['c1>k1', 'psp'],
-      hidesOtherMessages: true,
       why: 'The bank is another company’s system, so it takes no part in the shop’s transactions. The shop can only send a request and wait for a response.',
     },
     ...beatsOnlyIf(goesAsScripted, [
@@ -56,28 +56,24 @@ export const unknownPayment: Scenario = {
         at: (story) => story.first('charges'),
         say: 'Payment sends the charge with an idempotency key, a unique name for this purchase: Alice#1/2, meaning her order 1, step 2.',
         about: 'card>psp: Alice#1/2',
-        hidesOtherMessages: true,
         why: 'Step 1 reserved the item, and step 2 is the charge. The card and amount would not be enough, because she may really buy the same thing twice.',
       },
       {
         at: (story) => story.first('takes'),
         say: 'The bank charges $40, and stores the result under that key.',
         about: 'psp/charges by idempotency key: $40',
-        hidesOtherMessages: true,
         why: 'The charge and its key are saved in one write. Otherwise a crash could leave a charge that the bank cannot recognize later.',
       },
       {
         at: (story) => story.intervention('lost'),
         say: 'The response is lost on the network.',
         about: 'psp>card',
-        hidesOtherMessages: true,
         why: 'A connection can break at any point in a call. Losing the response does not undo the work.',
       },
       {
         at: (story) => story.first('outcomeUnknown'),
         say: 'Payment times out, and cannot tell whether Alice was charged. It retries with the same key.',
         about: ['card/saga steps: unknown', 'card>psp: Alice#1/2'],
-        hidesOtherMessages: true,
         why: 'A lost request, a slow bank and a lost response all look the same to the caller. The only way to find out is to ask again.',
         showsAnswer: true,
       },
@@ -85,7 +81,6 @@ export const unknownPayment: Scenario = {
         at: (story) => story.first('reconciles'),
         say: 'The bank recognizes the key, and returns the stored result without charging again.',
         about: ['psp>card: charged', 'psp/charges by idempotency key: Alice#1/2', 'psp/status: $40'],
-        hidesOtherMessages: true,
         why: 'Had the first request been lost, the key would be new and the bank would charge now. Either way there is exactly one charge.',
         source: 'Stripe API reference, “Idempotent requests”',
       },
@@ -93,7 +88,6 @@ export const unknownPayment: Scenario = {
         at: (story) => story.first('isDone'),
         say: 'Payment records the charge, and the order succeeds. The request was sent twice, but Alice paid $40 once.',
         about: ['k1>c1: OK', 'card/saga steps: $40', 'psp/status: $40'],
-        hidesOtherMessages: true,
         why: 'Retries make the charge happen at least once, and the key makes it happen at most once. You need both.',
       },
     ]),
@@ -121,7 +115,6 @@ export const unknownPayment: Scenario = {
   contrast: {
     say: 'Now the shop generates a new key for every retry',
     about: 'card',
-    hidesOtherMessages: true,
     why: 'This bug is easy to write: generate a random key inside the retry loop. The key then identifies the attempt instead of the purchase.',
     change: { rules: ['newKeyEachTry'] },
     claims: [
@@ -129,7 +122,6 @@ export const unknownPayment: Scenario = {
         text: 'Again the bank charges $40 and the response is lost. This time the retry carries a different key',
         holds: (story) => story.count('charges') === 2,
         about: ['card>psp: Alice#1/2#2', 'psp/charges by idempotency key: $40'],
-        hidesOtherMessages: true,
         why: 'The timeout is the same as before. But nothing in this request links it to the first one.',
       },
       {
@@ -138,14 +130,12 @@ export const unknownPayment: Scenario = {
           amountCharged(story, 'c1') === 80 &&
           story.violations.some(({ invariant }) => invariant === 'chargedOnce'),
         about: ['psp/charges by idempotency key', 'psp/status: $80'],
-        hidesOtherMessages: true,
         why: 'The bank deduplicates by key alone. Two keys mean two charges, even for the same card and amount.',
       },
       {
         text: 'The shop records only $40, so its own books show nothing wrong',
         holds: (story) => valueAt(story, 'card', 'c1') === 960,
         about: ['card/saga steps: $40', 'psp/status: $80'],
-        hidesOtherMessages: true,
         why: 'Payment received one response, so it knows of one charge. It takes a complaint, or a comparison with the bank’s records, to find the other.',
       },
     ],

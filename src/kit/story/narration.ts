@@ -25,24 +25,25 @@ export function sentencesOf(scenario: Scenario, story: Story): Sentence[] {
   return scenario.beats
     .flatMap(({ at, say, isForChangedRuns: _changed, showsAnswer: _answer, ...details }) => {
       const moment = momentOf(at(story))
-      if (moment === null) return []
-      return [sentenceAt(moment, say, details, scenario.topology.find(({ id }) => id === moment.node)?.label)]
+      return moment === null ? [] : [sentenceAt(scenario, moment, say, details)]
     })
     .sort((a, b) => a.row - b.row)
 }
 
 /** Fills in a step's templates. `{node}` stands for the node's label in text, and for its id in a subject. */
 export function sentenceAt(
+  scenario: Scenario,
   moment: NarratedMoment,
   say: string,
-  { about, why, ...details }: StepDetails,
-  label?: string,
+  { about, why, hidesOtherMessages = scenario.hidesOtherMessages, ...details }: StepDetails,
 ): Sentence {
+  const label = scenario.topology.find(({ id }) => id === moment.node)?.label
   const labelled = { ...moment, node: label ?? moment.node ?? '' }
   return {
     row: moment.row,
     text: fillCaption(say, labelled),
     ...details,
+    ...(hidesOtherMessages && { hidesOtherMessages }),
     ...(why && { why: fillCaption(why, labelled) }),
     ...(about && { subjects: [about].flat().map((written) => parseSubject(fillCaption(written, moment))) }),
   }

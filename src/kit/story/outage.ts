@@ -44,7 +44,6 @@ interface Outage<S extends SystemTypes> extends Pick<Scenario<S>, Run> {
   readonly interview: Omit<LessonEnding<S>, 'control'>
 }
 
-const focus = <Step extends StepDetails>(step: Step): Step => ({ hidesOtherMessages: true, ...step })
 const lastRow = (story: Story) => story.at(story.endUs)
 
 export function outageLesson<S extends SystemTypes>(outage: Outage<S>): Omit<Scenario<S>, 'topology'> {
@@ -58,6 +57,7 @@ export function outageLesson<S extends SystemTypes>(outage: Outage<S>): Omit<Sce
     minutes: 4,
     seed: '1',
     press: { label: 'Next', does: 'next' },
+    hidesOtherMessages: true,
     beats: listSteps(outage, opensAt),
     predict: {
       at: opensAt,
@@ -72,8 +72,10 @@ export function outageLesson<S extends SystemTypes>(outage: Outage<S>): Omit<Sce
 
 function listSteps<S extends SystemTypes>(outage: Outage<S>, opensAt: Beat<S>['at']): Beat<S>[] {
   const { symptoms, report, steps, fails, fix } = outage
-  const onlyIf = (holds: (story: Story<S>) => boolean, step: Beat<S>): Beat<S> =>
-    focus({ ...step, at: (story) => (holds(story) ? step.at(story) : null) })
+  const onlyIf = (holds: (story: Story<S>) => boolean, step: Beat<S>): Beat<S> => ({
+    ...step,
+    at: (story) => (holds(story) ? step.at(story) : null),
+  })
   const opening = { ...symptoms, at: opensAt, source: report }
   return [
     ...[opening, ...steps.slice(0, -1)].map((step) => onlyIf(fails, step)),
@@ -84,9 +86,9 @@ function listSteps<S extends SystemTypes>(outage: Outage<S>, opensAt: Beat<S>['a
 
 function buildContrast<S extends SystemTypes>(outage: Outage<S>): NonNullable<Scenario<S>['contrast']> {
   const { fix, fails, conclusion, rows, limits, report } = outage
-  const { say: text, ...details } = focus(fix.result)
+  const { say: text, ...details } = fix.result
   return {
-    ...focus(fix.intro),
+    ...fix.intro,
     change: fix.change,
     claims: [{ ...details, text, holds: (story) => fix.works(story) && !fails(story) }],
     tradeoff: {
@@ -103,7 +105,6 @@ function buildEnding<S extends SystemTypes>(outage: Outage<S>): LessonEnding<S> 
   const { interview, alternatives, fix, rows, summary } = outage
   return {
     ...interview,
-    followUp: { ...interview.followUp, steps: interview.followUp.steps.map(focus) },
     control: {
       label: 'Remedy',
       prompt: 'Would the other answers have worked? Run each of them against the same failure.',

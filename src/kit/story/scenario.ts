@@ -135,8 +135,11 @@ export type StepChart = 'requests' | 'latency' | 'queue' | 'hits' | 'servers' | 
 export interface StepDetails {
   /** What the stage highlights. */
   readonly about?: About
-  /** Draws only the messages in `about`, instead of all important ones since the previous step. */
-  readonly hidesOtherMessages?: true
+  /**
+   * Draws only the messages in `about`, instead of all important ones since the previous step. Default: the scenario's
+   * value.
+   */
+  readonly hidesOtherMessages?: boolean
   /** The reason behind the step, in two or three sentences. Placeholders work as in the caption. */
   readonly why?: string
   /** A citation for `why`: "Raft paper, §5.4.1". */
@@ -279,6 +282,8 @@ export interface Scenario<S extends SystemTypes = AnySystem> extends Unused {
     /** Returns whether `label` applies to this run. If not, the button says "Next". */
     readonly when?: (story: Story<S>) => boolean
   }
+  /** The default for every step, including those of the variant and the follow-up. */
+  readonly hidesOtherMessages?: true
   readonly beats: readonly Beat<S>[]
   readonly predict?: Prediction<S>
   /** The scenario's variant: a run with the same seed and one change, and the claims that hold for that run. */

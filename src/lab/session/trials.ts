@@ -80,7 +80,7 @@ function listControlSteps(control: LessonEnding['control'], story: Story, openin
   const { row, ...result } = control.result(story)
   const fromRow = control.replayFrom?.(story) ?? openingRow
   return [
-    { at: () => (fromRow < row ? fromRow : null), say: control.prompt },
+    { at: () => (fromRow < row ? fromRow : null), say: control.prompt, hidesOtherMessages: false },
     { at: () => row, ...result, hidesOtherMessages: true },
   ]
 }

@@ -112,10 +112,10 @@ export function narrateVariant(
   const shown = claims
     .filter(({ text, holds }) => text !== guaranteesHold.text && holds(whole))
     .map(({ text, holds, isUsual: _usual, ...details }) =>
-      sentenceAt({ row: firstShown(holds, changed, ranges) ?? end }, `${text}.`, details),
+      sentenceAt(scenario, { row: firstShown(holds, changed, ranges) ?? end }, `${text}.`, details),
     )
   const sentences = [
-    sentenceAt({ row: openingRow }, `${say}.`, opening),
+    sentenceAt(scenario, { row: openingRow }, `${say}.`, opening),
     // Drop any caption at the story's opening row, because the variant's description is shown there instead.
     ...telling.beats
       .filter(({ row }) => row > openingRow)

@@ -20,3 +20,18 @@ test.each(['raft/intro', 'replication/sync-vs-async'])('%s draws whichever messa
   expect(new Set(arrows.map(({ from, to }) => `${from}>${to}`))).toEqual(new Set(['n1>n2']))
   expect(arrows.map(({ caption }) => caption)).toContain('heartbeat')
 })
+
+test.each([
+  { ofLesson: undefined, ofStep: undefined, drawsOthers: true },
+  { ofLesson: true, ofStep: undefined, drawsOthers: false },
+  { ofLesson: true, ofStep: false, drawsOthers: true },
+] as const)('hiding other messages: lesson $ofLesson, step $ofStep', ({ ofLesson, ofStep, drawsOthers }) => {
+  const { sim, scenario } = findPlace(SIMS, 'paxos/intro')!
+  const beats = scenario.beats.map((beat) => ({ ...beat, about: 'a1', hidesOtherMessages: ofStep }))
+  const place = { sim, scenario: { ...scenario, hidesOtherMessages: ofLesson, beats } }
+  const recording = new Recording(place, stockDocument(place))
+  const arrows = recording.telling.beats.flatMap(
+    ({ row, atUs }) => recording.frame({ row, us: atUs }, true).cluster.arrows ?? [],
+  )
+  expect(arrows.length > 0).toBe(drawsOthers)
+})
