@@ -22,7 +22,7 @@ const V8_FLAGS = [
 export default defineConfig({
   testDir: 'tests/e2e',
   outputDir: `test-results/${PORT}`,
-  // `npm test` covers the main paths. LONG=1, or a spec named on the command line, runs everything.
+  // `npm test` covers the main paths. LONG=1, or a spec named on the command line, runs every test, and NIGHTLY=1 every case.
   ...(IS_LONG || process.argv.some((arg) => arg.includes('.spec')) ? {} : { grep: /@main/ }),
   timeout: 60_000,
   // Retries would hide races.

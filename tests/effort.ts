@@ -18,3 +18,8 @@ export function tries(count: number): number {
 export function someStories<T>(stories: readonly T[], quarter: 0 | 1 | 2 | 3): readonly T[] {
   return stories.filter((_, i) => IS_NIGHTLY || i === 0 || i % PARTS === quarter)
 }
+
+/** Every fourth case, or all with NIGHTLY=1. A loop over screens passes its index as `turn`, so that each case still runs on one. */
+export function someCases<T>(cases: readonly T[], turn = 0): readonly T[] {
+  return cases.filter((_, i) => IS_NIGHTLY || i % PARTS === turn % PARTS)
+}

@@ -22,7 +22,7 @@ for (const [device, viewport] of Object.entries({
     }
   })
 
-test('one key reaches “Show me”, which traces the request', { tag: '@main' }, async ({ page }) => {
+test('one key reaches “Show me”, which traces the request', async ({ page }) => {
   await openLab(page, LOST_WRITE)
   const show = page.getByRole('button', { name: 'Show me' })
   await expect(show).toBeVisible()
@@ -41,7 +41,7 @@ test('a client’s cell traces the request that waited', async ({ page }) => {
   await expect(region(page, 'Request trace').locator('button[data-kind=lost]').first()).toBeVisible()
 })
 
-test('a row of the table opens its run as a branch, and Undo returns', { tag: '@main' }, async ({ page }) => {
+test('a row of the table opens its run as a branch, and Undo returns', async ({ page }) => {
   await openLab(page, LOST_WRITE)
   const countLost = async () => (await page.evaluate(() => window.netsplit.outcome())).lostWrites
   await page.getByRole('button', { name: 'Without the crash of n1' }).click()

@@ -32,7 +32,7 @@ async function stall(page: Page): Promise<void> {
   )
 }
 
-test('the palette takes text and Enter immediately', { tag: '@main' }, async ({ page }) => {
+test('the palette takes text and Enter immediately', async ({ page }) => {
   await openLab(page)
   // After a scripted focus change, React Aria assumes a screen reader and defers its own autofocus.
   await node(page, 'n1').focus()

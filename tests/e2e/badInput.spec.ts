@@ -64,9 +64,9 @@ test('bad input is named and kept for copying, and a run that works stands behin
   }
 })
 
-test('a link that a person shortened by one letter is named too, and the next good link clears it', {
-  tag: '@main',
-}, async ({ page }) => {
+test('a link that a person shortened by one letter is named too, and the next good link clears it', async ({
+  page,
+}) => {
   await openLab(page)
   await press(page, '1', 'x', '2', 'z')
   const link = await page.evaluate(() => window.netsplit.link())

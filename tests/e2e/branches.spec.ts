@@ -102,9 +102,7 @@ test('a branch is renamed and removed in the list of branches, and undo brings b
   expect(names).toEqual(['main', 'Crash n2', 'Crash n3', 'Crash n4'])
 })
 
-test('comparing two runs shows where they diverge and how their metrics differ', { tag: '@main' }, async ({
-  page,
-}) => {
+test('comparing two runs shows where they diverge and how their metrics differ', async ({ page }) => {
   await openLab(page, '#/raft/quorum-lost')
   await crashAt(page, 350, 'n2')
   await page.evaluate(() => window.netsplit.lab.predict('skip'))

@@ -92,7 +92,7 @@ const OVERLAYS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
 }
 
 for (const id of SANDBOXES.slice(0, IS_NIGHTLY ? undefined : 1))
-  test(`${id}: no tab or menu shows a candidate the future`, { tag: '@main' }, async ({ browser }) => {
+  test(`${id}: no tab or menu shows a candidate the future`, async ({ browser }) => {
     test.slow()
     const pages = await openAuthors(browser, stockLink(id))
     const onBoth = (act: (page: Page) => Promise<unknown>) => Promise.all(pages.map(act))

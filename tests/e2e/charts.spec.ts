@@ -3,9 +3,7 @@
 import { expect, inspect, labState, openLab, settled, test } from './page.ts'
 import { openStory } from './stories.ts'
 
-test('a click on a chart seeks, and a single request shows why it was slow', { tag: '@main' }, async ({
-  page,
-}) => {
+test('a click on a chart seeks, and a single request shows why it was slow', async ({ page }) => {
   await openStory(page, '#/load/stays-down')
   const charts = (await inspect(page, 'Charts')).getByRole('slider', { name: 'Time' })
   const box = (await charts.boundingBox())!

@@ -26,9 +26,7 @@ async function moveTo(page: Page, id: string, region: string): Promise<void> {
   await settled(page)
 }
 
-test('a cluster is spread over regions, and one is cut off, lost and brought back', { tag: '@main' }, async ({
-  page,
-}) => {
+test('a cluster is spread over regions, and one is cut off, lost and brought back', async ({ page }) => {
   await openLab(page, '#/raft/own')
   await node(page, 'n3').click()
   await write(page, 'Name', 'n1')

@@ -232,9 +232,10 @@ test('tools reach all servers of a component, by keyboard and by a swipe', async
   await expect(field(page, 'Servers')).toBeVisible()
 })
 
-test('the load passes capacity, more servers recover without a restart, and the link replays it', {
-  tag: '@main',
-}, async ({ page, browser }) => {
+test('the load passes capacity, more servers recover without a restart, and the link replays it', async ({
+  page,
+  browser,
+}) => {
   await openLab(page, stockLink('load/own'))
   const [bottleneck, errors] = [
     page.locator('[data-bottleneck]'),

@@ -60,9 +60,10 @@ async function drawShop(page: Page): Promise<void> {
   await drag(page, db, { x: db.x, y: db.y + 24 })
 }
 
-test('only checkout fails when the payment provider crashes, and the link restores it all', {
-  tag: '@main',
-}, async ({ page, browser }) => {
+test('only checkout fails when the payment provider crashes, and the link restores it all', async ({
+  page,
+  browser,
+}) => {
   test.slow()
   await openLab(page, stockLink('load/own'))
   await expect(button(page, 'Propose flows')).toBeVisible()

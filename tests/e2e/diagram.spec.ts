@@ -45,7 +45,7 @@ async function pointAtLane(page: Page, id: string): Promise<{ x: number; y: numb
   return at
 }
 
-test('S opens it below the stage, and closes it again', { tag: '@main' }, async ({ page }) => {
+test('S opens it below the stage, and closes it again', async ({ page }) => {
   await openLab(page, '#/raft/two-leaders')
   const before = await moment(page)
   await press(page, 's')
@@ -112,9 +112,9 @@ test('the axis, heartbeats, lanes and local events can be switched', async ({ pa
   await expect(page.getByRole('button', { name: 'Show (2 left out)' })).toBeVisible()
 })
 
-test('hovering highlights an event’s causes and effects, a click seeks, and a double click asks why', {
-  tag: '@main',
-}, async ({ page }) => {
+test('hovering highlights an event’s causes and effects, a click seeks, and a double click asks why', async ({
+  page,
+}) => {
   await openDiagram(page)
   let at = { x: 0, y: 0 }
   await redrawn(

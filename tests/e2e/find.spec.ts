@@ -21,9 +21,9 @@ async function stepToEnd(page: Page, title: string): Promise<string> {
   }
 }
 
-test('by keyboard: async replication loses a write, the safer setting keeps it, and the own run is untouched', {
-  tag: '@main',
-}, async ({ page }) => {
+test('by keyboard: async replication loses a write, the safer setting keeps it, and the own run is untouched', async ({
+  page,
+}) => {
   await openLab(page, `${stockLink('replication/sandbox')}&set=acks:none`)
   await button(page, 'Pause').click()
   await page.evaluate(() => window.netsplit.lab.inject({ kind: 'crash', node: 'n3' }))

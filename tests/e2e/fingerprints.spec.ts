@@ -3,6 +3,7 @@
 import { SIMS } from '../../src/app/registry.ts'
 import { stockLink } from '../../src/document/links/stockLink.ts'
 import { listScenarios } from '../../src/kit/system/listed.ts'
+import { someCases } from '../effort.ts'
 import { GOLDEN } from './golden.ts'
 import { expect, openLab, test, unpainted } from './page.ts'
 
@@ -18,6 +19,7 @@ test('the page offers the scenarios that Node has, but for those that only old l
 
 test('every scenario gives in the browser the fingerprint it gives in Node', async ({ page }) => {
   test.setTimeout(360_000)
+  const golden = someCases(GOLDEN)
   await openLab(page)
   await unpainted(page)
   const ends = await page.evaluate(
@@ -30,9 +32,9 @@ test('every scenario gives in the browser the fingerprint it gives in Node', asy
       }
       return found
     },
-    GOLDEN.map(({ id }) => id),
+    golden.map(({ id }) => id),
   )
-  expect(ends).toEqual(GOLDEN)
+  expect(ends).toEqual(golden)
 })
 
 test('another seed gives another fingerprint', async ({ page }) => {

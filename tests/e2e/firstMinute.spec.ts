@@ -70,7 +70,7 @@ test('the leader can be killed by touch', async ({ browser }) => {
   await page.context().close()
 })
 
-test('Ctrl+Z undoes a crash', { tag: '@main' }, async ({ page }) => {
+test('Ctrl+Z undoes a crash', async ({ page }) => {
   await openLab(page)
   const before = (await labState(page)).frame.fingerprint
   await press(page, '1', 'x')

@@ -3,7 +3,7 @@
 
 import { expect, inspect, ready, sentence, test } from './page.ts'
 
-test('a system’s address opens the list that has its lessons', { tag: '@main' }, async ({ page }) => {
+test('a system’s address opens the list that has its lessons', async ({ page }) => {
   await page.goto('/#/gallery/gossip')
   const heading = page.getByRole('heading', { name: 'Gossip and failure detection' })
   await expect(heading).toBeInViewport()

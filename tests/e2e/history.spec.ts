@@ -3,9 +3,7 @@
 import { expect, inspect, labState, test } from './page.ts'
 import { openStory } from './stories.ts'
 
-test('a lost write breaks linearizability, and the evidence links to its events', { tag: '@main' }, async ({
-  page,
-}) => {
+test('a lost write breaks linearizability, and the evidence links to its events', async ({ page }) => {
   await openStory(page, '#/replication/acked-and-lost', 'end')
   const history = await inspect(page, 'Clients')
   const verdict = history.getByRole('group').filter({ hasText: 'Linearizable' })

@@ -2,6 +2,7 @@
 // tap, key and typed text counts as an action.
 
 import type { Locator, Page } from '@playwright/test'
+import { someCases } from '../effort.ts'
 import { findings } from './axe.ts'
 import { expect, labState, ready, settled, test, visitor, watch } from './page.ts'
 
@@ -102,7 +103,7 @@ async function buildAndAsk(page: Page, person: Person) {
   await person.write(page, 'Told at the end', 'FUTURE: four of seven are a majority.')
 }
 
-for (const way of ['mouse', 'keyboard', 'taps'] as const)
+for (const way of someCases(['mouse', 'keyboard', 'taps'] as const))
   test.describe(() => {
     const device = way === 'taps' ? PHONE : {}
     test.use({ ...device, permissions: ['clipboard-read', 'clipboard-write'] })

@@ -1,13 +1,14 @@
 // The challenges that start from a stored design, and the interview that their guide runs.
 
 import { stockLink } from '../../src/document/links/stockLink.ts'
+import { someCases } from '../effort.ts'
 import { findings } from './axe.ts'
 import { button, component, designOf, expectRunning, field } from './canvas.ts'
 import { expect, labState, openLab, ready, test, visitor } from './page.ts'
 
 const GRADING = { timeout: 90_000 }
 
-for (const id of ['flash-sale', 'short-codes', 'messaging', 'timelines', 'dispatch', 'charges'])
+for (const id of someCases(['flash-sale', 'short-codes', 'messaging', 'timelines', 'dispatch', 'charges']))
   test(`${id} opens on the whiteboard, and a loaded answer survives a reload`, async ({ page }) => {
     await openLab(page, stockLink(`load/${id}`))
     await expect(component(page, 'api')).toBeVisible()

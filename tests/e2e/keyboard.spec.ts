@@ -70,9 +70,9 @@ test('the stage is one tab stop, and arrows reach every node', async ({ page }) 
   expect(await focused(page)).toMatch(/^(link|message|node) /)
 })
 
-test('crash, pause, isolate, write, read, heal and undo by keys, with the focus unchanged', {
-  tag: '@main',
-}, async ({ page }) => {
+test('crash, pause, isolate, write, read, heal and undo by keys, with the focus unchanged', async ({
+  page,
+}) => {
   await openLab(page)
   await tabToStage(page)
   await arrowTo(page, 'n3')

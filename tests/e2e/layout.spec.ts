@@ -1,6 +1,7 @@
 // The workspace's layout: every part stays inside the window, the drawer can be resized, and presenting enlarges it all.
 
 import type { Page } from '@playwright/test'
+import { someCases } from '../effort.ts'
 import { findings } from './axe.ts'
 import { expect, inspect, openLab, press, ready, settled, test } from './page.ts'
 import { DESKTOP, PHONE, PROJECTOR, SCREENS, stageProblems, storePrefs } from './screens.ts'
@@ -33,7 +34,7 @@ function findOverflow() {
   }
 }
 
-for (const [nth, { name, viewport, hasTouch, isPresenting }] of SCREENS.entries())
+for (const [nth, { name, viewport, hasTouch, isPresenting }] of someCases([...SCREENS.entries()], 3))
   test.describe(`on ${name}`, () => {
     test.use({ viewport, hasTouch })
 
@@ -67,9 +68,7 @@ for (const [nth, { name, viewport, hasTouch, isPresenting }] of SCREENS.entries(
 test.describe('on a phone', () => {
   test.use({ viewport: PHONE.viewport, hasTouch: true })
 
-  test('Inspect leaves the stage in view, and the side panel can be scrolled to', { tag: '@main' }, async ({
-    page,
-  }) => {
+  test('Inspect leaves the stage in view, and the side panel can be scrolled to', async ({ page }) => {
     await openLab(page, SANDBOX)
     const last = page.getByRole('button', { name: 'Find a failure' })
     await last.scrollIntoViewIfNeeded()

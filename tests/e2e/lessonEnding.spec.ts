@@ -52,9 +52,7 @@ test('the subject check notices a subject that is not drawn', async ({ page }) =
   expect(await page.evaluate(listSubjectProblems)).toEqual([expect.stringContaining('is not visible')])
 })
 
-test('the keyboard moves the slider, opens the follow-up, goes back and goes on', { tag: '@main' }, async ({
-  page,
-}) => {
+test('the keyboard moves the slider, opens the follow-up, goes back and goes on', async ({ page }) => {
   await openLesson(page, LESSON)
   await pressUntil(page, 'ArrowRight', '.lesson-results[data-has-control]')
   await expect(page.locator('.lesson-control')).toHaveAttribute('aria-busy', 'false')

@@ -4,7 +4,7 @@
 
 import { SIMS } from '../../src/app/registry.ts'
 import { CHAPTERS, CORE_LESSONS } from '../../src/catalog/course.ts'
-import { someStories } from '../effort.ts'
+import { someCases, someStories } from '../effort.ts'
 import { findings } from './axe.ts'
 import { expect, test } from './page.ts'
 import { DESKTOP, LAPTOP, PHONE } from './screens.ts'
@@ -36,8 +36,8 @@ const FIRST_LESSONS = CHAPTERS[0]!.lessons
 const OPENERS = SYSTEMS.map(({ stories }) => CORE_LESSONS.find((id) => stories.includes(id))!)
 
 for (const [{ name, viewport }, colorScheme, stories] of [
-  [DESKTOP, 'light', OPENERS],
-  [PHONE, 'dark', FIRST_LESSONS],
+  [DESKTOP, 'light', someCases(OPENERS)],
+  [PHONE, 'dark', someCases(FIRST_LESSONS)],
 ] as const)
   for (const id of stories)
     test(`${id} is readable and accessible on ${name}`, {
@@ -55,7 +55,7 @@ for (const { title, lessons } of CHAPTERS.slice(1))
   test(`the lessons of “${title}” are readable on ${PHONE.name}, with no text cut off`, async ({ page }) => {
     test.slow()
     await page.setViewportSize(PHONE.viewport)
-    for (const id of lessons) {
+    for (const id of someCases(lessons, 1)) {
       await openLesson(page, id)
       expect.soft(await walkLesson(page, 'ArrowRight', { checksText: true }), id).toEqual([])
     }
@@ -65,7 +65,7 @@ for (const { system, stories } of SYSTEMS)
   test(`the stories of ${system} open calmly and are readable on ${LAPTOP.name}`, async ({ page }) => {
     test.setTimeout(300_000)
     await page.setViewportSize(LAPTOP.viewport)
-    for (const id of someStories(stories, 0)) {
+    for (const id of someCases(someStories(stories, 0))) {
       await openLesson(page, id)
       const { words, controls } = await page.evaluate(measureScreen)
       expect.soft(words, id).toBeLessThanOrEqual(MAX_WORDS)

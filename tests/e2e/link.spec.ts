@@ -3,6 +3,7 @@
 import type { Page } from '@playwright/test'
 import { SIMS } from '../../src/app/registry.ts'
 import { readRun } from '../../src/document/links/link.ts'
+import { tries } from '../effort.ts'
 import {
   expect,
   inspect,
@@ -156,7 +157,7 @@ test('chips are the faults in force; each is healed by its cross, and all at onc
 })
 
 /** `npm run test:links` opens a thousand; the gate has no time for more than a sample. */
-const RANDOM = process.env.LINKS === 'all' ? 1_000 : 20
+const RANDOM = process.env.LINKS === 'all' ? 1_000 : tries(20)
 
 test(`${RANDOM} random links, written in Node, give the page their moment, branches and view`, async ({
   page,

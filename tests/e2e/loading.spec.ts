@@ -57,9 +57,7 @@ const CASES = [
 ]
 
 for (const { what, file, link, content } of CASES)
-  test(`the frame and a progress bar show while ${what} loads`, {
-    tag: what === 'the worker' ? ['@main'] : [],
-  }, async ({ page }) => {
+  test(`the frame and a progress bar show while ${what} loads`, async ({ page }) => {
     const { isRequested, release } = await holdBack(page, file)
     await page.addInitScript(countBlankFrames)
     await page.goto(`./${link}`, { waitUntil: 'commit' })

@@ -2,9 +2,7 @@
 
 import { expect, inspect, openLab, test } from './page.ts'
 
-test('a lost write comes before the guarantees, and links to its event', { tag: '@main' }, async ({
-  page,
-}) => {
+test('a lost write comes before the guarantees, and links to its event', async ({ page }) => {
   // Visit the catalog first, so that its styles are loaded too.
   await page.goto('./#/gallery')
   await expect(page.locator('.group').first()).toBeVisible()

@@ -110,7 +110,7 @@ async function stepToResult(page: Page) {
   return result
 }
 
-test('a wrong answer gets its own feedback, and the right answer', { tag: '@main' }, async ({ page }) => {
+test('a wrong answer gets its own feedback, and the right answer', async ({ page }) => {
   await openQuestion(page)
   await option(page, WRONG).click()
   await expect.poll(async () => (await moment(page)).beat).toBe(3)

@@ -45,9 +45,9 @@ async function composeSetList(page: Page): Promise<void> {
   await button(page, 'Move up: Mine').click()
 }
 
-test('a clicker leads two windows through a set list, and the audience is told nothing ahead', {
-  tag: '@main',
-}, async ({ page }) => {
+test('a clicker leads two windows through a set list, and the audience is told nothing ahead', async ({
+  page,
+}) => {
   await composeSetList(page)
   await page.evaluate(() => Object.assign(window, { open: () => null }) && null)
   await button(page, 'Present').click()

@@ -32,9 +32,9 @@ async function joined(page: Page): Promise<void> {
   await seek(page, 'end')
 }
 
-test('a join moves close to the minimum of keys, and far more with modulo in a compared run', {
-  tag: '@main',
-}, async ({ page }) => {
+test('a join moves close to the minimum of keys, and far more with modulo in a compared run', async ({
+  page,
+}) => {
   await openLab(page, JOINS)
   await inspect(page, 'Placement')
   await expect(ring(page)).toBeVisible()

@@ -11,7 +11,7 @@ async function cutOff(page: Page): Promise<void> {
   await openStory(page, '#/raft/two-leaders', 1300)
 }
 
-test('a leader that is cut off does not know about the new leader', { tag: '@main' }, async ({ page }) => {
+test('a leader that is cut off does not know about the new leader', async ({ page }) => {
   await cutOff(page)
   await expect(node(page, 'n4')).toHaveAccessibleName(/leader, term 2/)
   await inspect(page, 'Faults and rules')

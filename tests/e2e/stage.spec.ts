@@ -8,6 +8,7 @@ import type { Command } from '../../src/engine/intervention.ts'
 import { startSettings } from '../../src/kit/system/worldSpec.ts'
 import { chaosFor } from '../../src/lab/tools/batch/trial.ts'
 import { lineLink } from '../design/frozen.ts'
+import { someCases } from '../effort.ts'
 import { findings } from './axe.ts'
 import { expectCardsToMatchFrame } from './cardText.ts'
 import {
@@ -89,9 +90,9 @@ for (const [nth, { name, viewport, hasTouch, isPresenting }] of SCREENS.entries(
 
     test('every sandbox is readable under random faults, with Inspect closed and open', async ({ page }) => {
       test.setTimeout(240_000)
-      for (const [i, sandbox] of SANDBOXES.entries()) {
-        // Each system gets both color schemes and both states of the drawer from axe, on one screen each.
-        const turn = (i + nth) % SCREENS.length
+      for (const sandbox of someCases(SANDBOXES, nth)) {
+        // With NIGHTLY=1, each system gets both color schemes and both states of the drawer from axe, on one screen each.
+        const turn = (Math.floor(SANDBOXES.indexOf(sandbox) / SCREENS.length) + nth) % SCREENS.length
         await page.emulateMedia({ colorScheme: turn % 2 === 0 ? 'light' : 'dark' })
         await openWithFaults(page, sandbox)
         for (const isOpen of [false, true]) {
@@ -155,11 +156,8 @@ for (const [nth, { name, viewport, hasTouch, isPresenting }] of SCREENS.entries(
 test.describe('the cards show the frame', () => {
   test.use({ viewport: DESKTOP.viewport })
 
-  for (const sandbox of WITH_CARDS) {
-    const tag = sandbox.system === 'raft' ? ['@main'] : []
-    test(`of ${sandbox.system} under random faults, with Inspect closed and open`, { tag }, async ({
-      page,
-    }) => {
+  for (const sandbox of someCases(WITH_CARDS)) {
+    test(`of ${sandbox.system} under random faults, with Inspect closed and open`, async ({ page }) => {
       await openWithFaults(page, sandbox)
       const faults = new Set<string>()
       for (const ms of MOMENTS_MS) {
@@ -208,11 +206,11 @@ const inject = (page: Page, command: Command) =>
     JSON.stringify(command),
   )
 
-for (const { name, viewport, hasTouch } of [LAPTOP, PHONE])
+for (const [nth, { name, viewport, hasTouch }] of [LAPTOP, PHONE].entries())
   test.describe(`on ${name}`, () => {
     test.use({ viewport, hasTouch })
 
-    for (const { system, link } of SANDBOXES)
+    for (const { system, link } of someCases(SANDBOXES, nth))
       test(`the cards of ${system} stay in place through playback, a selection and faults`, async ({
         page,
       }) => {
@@ -237,7 +235,7 @@ for (const { name, viewport, hasTouch } of [LAPTOP, PHONE])
       })
   })
 
-test('only the selected node shows its latest reason', { tag: '@main' }, async ({ page }) => {
+test('only the selected node shows its latest reason', async ({ page }) => {
   await openLab(page, `${stockLink('raft/sandbox-2')}&t=2500ms`)
   await inject(page, { kind: 'crash', node: 'n1' })
   await seek(page, 4_000)
@@ -253,7 +251,7 @@ test('only the selected node shows its latest reason', { tag: '@main' }, async (
 test.describe('the legend', () => {
   const legend = (page: Page) => page.getByRole('list', { name: 'Legend' })
 
-  test('lists a mark only while it is on screen', { tag: '@main' }, async ({ page }) => {
+  test('lists a mark only while it is on screen', async ({ page }) => {
     await openLab(page, `${stockLink('raft/sandbox-2')}&t=2500ms`)
     await expect(legend(page).locator('[data-state=committed]')).toBeVisible()
     await expect(legend(page).locator('[data-state=lost]')).toHaveCount(0)
@@ -310,7 +308,7 @@ for (const [mode, link] of [
   ['lesson', stockLink('replication/acked-and-lost')],
   ['sandbox', `${stockLink('raft/sandbox-2')}&t=2500ms`],
 ] as const)
-  test(`no tab of Inspect changes anything else in a ${mode}`, { tag: '@main' }, async ({ page }) => {
+  test(`no tab of Inspect changes anything else in a ${mode}`, async ({ page }) => {
     await openLab(page, link)
     await press(page, 'PageDown')
     await inspectSwitch(page).focus()

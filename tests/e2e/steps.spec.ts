@@ -2,6 +2,7 @@
 // STEPS=all takes every story.
 
 import { SIMS } from '../../src/app/registry.ts'
+import { someCases } from '../effort.ts'
 import { isStory } from '../isStory.ts'
 import { expect, test } from './page.ts'
 import { SCREENS, storePrefs } from './screens.ts'
@@ -22,14 +23,14 @@ const SAMPLE = [
   'leases/two-holders',
 ]
 
-for (const { name, viewport, isPresenting } of SCREENS)
+for (const [nth, { name, viewport, isPresenting }] of SCREENS.entries())
   test(`every step is readable on ${name}, ${isPresenting ? 'enlarged' : 'with Inspect open'}`, async ({
     page,
   }) => {
     test.setTimeout(1_200_000)
     await page.setViewportSize(viewport)
     await storePrefs(page, { isPresenting, isInspecting: !isPresenting })
-    for (const id of process.env.STEPS === 'all' ? STORIES : SAMPLE) {
+    for (const id of process.env.STEPS === 'all' ? STORIES : someCases(SAMPLE, nth)) {
       await openLesson(page, id)
       await expect(page.getByRole('tabpanel')).toHaveCount(isPresenting ? 0 : 1)
       // These layouts can shrink a card to its name, which leaves no room for a step's subject.

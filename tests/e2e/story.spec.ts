@@ -25,9 +25,7 @@ for (const [device, viewport, hasTouch] of [
 ] as const)
   test.describe(`on ${device}`, () => {
     test.use({ viewport, hasTouch })
-    test('a pointer that never moves steps through the story, and back', { tag: '@main' }, async ({
-      page,
-    }) => {
+    test('a pointer that never moves steps through the story, and back', async ({ page }) => {
       await openLab(page)
       const captions = await listCaptions(page)
       // The label of Next changes, and with it the width. Its right end stays.

@@ -2,7 +2,7 @@
 
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
-import { someStories } from '../effort.ts'
+import { someCases, someStories } from '../effort.ts'
 import { findings } from './axe.ts'
 import { listCutText } from './cutText.ts'
 import { expect, labState, settled, test, visitor } from './page.ts'
@@ -57,10 +57,7 @@ async function playLesson(page: Page): Promise<void> {
   await activate(page, button(page, 'One question'))
 }
 
-for (const viewport of [
-  { width: 1366, height: 657 },
-  { width: 390, height: 844 },
-])
+for (const { viewport } of someCases([LAPTOP, PHONE]))
   test(`from the home page through the placement and three days, by keyboard, at ${viewport.width} px`, async ({
     browser,
   }) => {

@@ -40,7 +40,7 @@ async function expectThereAndBack(
   }
 }
 
-test('thirty events forward and back by key pass the same moments', { tag: '@main' }, async ({ page }) => {
+test('thirty events forward and back by key pass the same moments', async ({ page }) => {
   await openLab(page)
   await page.evaluate(() => window.netsplit.seek({ row: 60 }))
   await expectThereAndBack(

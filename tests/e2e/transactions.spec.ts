@@ -30,9 +30,7 @@ async function restartCoordinator(page: Page): Promise<void> {
 
 const STOCK = /^stock item=3\b/
 
-test('a saga is half done where two-phase commit blocks, and completes after a restart', {
-  tag: '@main',
-}, async ({ page }) => {
+test('a saga is half done where two-phase commit blocks, and completes after a restart', async ({ page }) => {
   await openBeside(page)
   const [halfHere, halfThere] = await numbers(page, 'longest partly committed')
   const [doubtHere, doubtThere] = await numbers(page, 'rows × time in doubt')

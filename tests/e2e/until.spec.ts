@@ -19,9 +19,7 @@ async function openStock(page: Page): Promise<void> {
   await openStory(page, '#/raft/leader-dies', 'opening')
 }
 
-test('until a leader change: stops on the event and reports the distance', { tag: '@main' }, async ({
-  page,
-}) => {
+test('until a leader change: stops on the event and reports the distance', async ({ page }) => {
   await openStock(page)
   const { row } = (await labState(page)).frame
   await press(page, 'Shift+g')

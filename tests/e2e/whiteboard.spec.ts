@@ -45,9 +45,7 @@ async function expectAt(target: Locator, { x, y }: Point, tolerancePx = 1): Prom
     .toBeLessThan(tolerancePx)
 }
 
-test('dragging moves one box, preserves the run, and shows on the stage', { tag: '@main' }, async ({
-  page,
-}) => {
+test('dragging moves one box, preserves the run, and shows on the stage', async ({ page }) => {
   await open(page)
   const [api, db, run] = [await at(page, 'api'), await at(page, 'db'), await runOf(page)]
   await drag(page, db, shift(api, 0, 150))

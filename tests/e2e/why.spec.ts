@@ -19,9 +19,9 @@ async function seekToEvent(page: Page, code: RegExp): Promise<number> {
   return row
 }
 
-test('why on an event: its chain ends at the crash, and [ and ] walk it in both directions', {
-  tag: '@main',
-}, async ({ page }) => {
+test('why on an event: its chain ends at the crash, and [ and ] walk it in both directions', async ({
+  page,
+}) => {
   await openLab(page)
   await page.evaluate(() => window.netsplit.lab.predict('skip'))
   const row = await seekToEvent(page, /becomes a candidate in term 4/)

@@ -54,7 +54,7 @@ async function fillProfile(page: Page, items: Record<string, string>): Promise<v
   await reopenBrowser(page)
 }
 
-test('Escape in a saved story changes nothing', { tag: '@main' }, async ({ page }) => {
+test('Escape in a saved story changes nothing', async ({ page }) => {
   await saveStory(page)
   await openDocument(page, 'Mine')
   const before = await stored(page)
@@ -100,9 +100,7 @@ test('Design opens on the shop, and an example is a new document', async ({ page
   await expect(button(page, 'Examples')).toBeHidden()
 })
 
-test('an import is a new document, and Back returns to the previous one', { tag: '@main' }, async ({
-  page,
-}) => {
+test('an import is a new document, and Back returns to the previous one', async ({ page }) => {
   await openDesign(page)
   await addComponent(page, 'Queue', 'queue')
   await drop(page, 'shop.mmd', SHOP)
@@ -194,9 +192,7 @@ test('the import dialog keeps its text when it is closed', async ({ page }) => {
   await expect(field(page, 'Diagram or text to import')).toHaveValue('users -> web -> postgres')
 })
 
-test('a rejected file changes neither the design nor its undo history', { tag: '@main' }, async ({
-  page,
-}) => {
+test('a rejected file changes neither the design nor its undo history', async ({ page }) => {
   await openDesign(page)
   await addComponent(page, 'Queue', 'queue')
   await typeNote(page, 'Keep me')
@@ -226,9 +222,7 @@ test('a candidate’s work is offered back when they open their link again', asy
   expect(await stored(page)).toMatchObject([{ content: { kind: 'handIn' } }])
 })
 
-test('Back, Forward and reload return to a run with its branches and undo history', { tag: '@main' }, async ({
-  page,
-}) => {
+test('Back, Forward and reload return to a run with its branches and undo history', async ({ page }) => {
   const read = async () => {
     const { scenario, branches, lastAction, frame } = await labState(page)
     return [scenario.id, branches.map(({ name }) => name), lastAction, frame.fingerprint]
@@ -401,9 +395,7 @@ test('a reload keeps the place in a found failure', async ({ page }) => {
   await expect(button(page, 'Back to your run')).toBeVisible()
 })
 
-test('Design returns to the design that was being edited, and New starts another', { tag: '@main' }, async ({
-  page,
-}) => {
+test('Design returns to the design that was being edited, and New starts another', async ({ page }) => {
   await openDesign(page)
   await addComponent(page, 'Queue', 'queue')
   await link(page, 'Learn').click()
@@ -431,9 +423,7 @@ test('an edit that is still being applied stays with its own design', async ({ p
   await expect(component(page, 'api')).toContainText('7')
 })
 
-test('My work renames, duplicates, deletes with undo, exports and imports', { tag: '@main' }, async ({
-  page,
-}) => {
+test('My work renames, duplicates, deletes with undo, exports and imports', async ({ page }) => {
   await openDesign(page)
   await button(page, /^Rename: /).click()
   await page.keyboard.type('<b>Shop</b>\n')

@@ -5,7 +5,7 @@ import * as fc from 'fast-check'
 import { SIMS } from '../../src/app/registry.ts'
 import { readRun } from '../../src/document/links/link.ts'
 import { stockLink } from '../../src/document/links/stockLink.ts'
-import { IS_LONG } from '../effort.ts'
+import { tries } from '../effort.ts'
 import { button } from './canvas.ts'
 import { drop } from './drop.ts'
 import { expect, press, ready, settled, test, visitor, watch } from './page.ts'
@@ -202,9 +202,7 @@ async function check(model: Model, page: Page, revisions: Map<string, string>) {
   await expect.poll(async () => namesIn(await shown())).toEqual(model.session.names.toSorted())
 }
 
-test('every document equals its last edit, whatever else the user does', { tag: '@main' }, async ({
-  browser,
-}) => {
+test('every document equals its last edit, whatever else the user does', async ({ browser }) => {
   test.setTimeout(600_000)
   const name = fc.constantFrom(...Object.keys(STEPS), 'edit', 'edit', 'edit', 'back', 'undo')
   const steps = fc.array(fc.tuple(name, fc.nat(9)), { minLength: 25, maxLength: 25 })
@@ -224,7 +222,7 @@ test('every document equals its last edit, whatever else the user does', { tag: 
       await page.context().close()
     }
   }
-  const numRuns = Number(process.env.SEQUENCES ?? (IS_LONG ? 6 : 1))
+  const numRuns = Number(process.env.SEQUENCES ?? tries(6))
   await fc.assert(fc.asyncProperty(steps, play), {
     seed: Number(process.env.FC_SEED ?? 20_270_108),
     numRuns,
