@@ -4,7 +4,8 @@ import { defineConfig } from 'vitest/config'
 import { assetManifest, englishOnly, pageChunks, workerChunks, workerTreeshake } from './dev/bundling.ts'
 import { hashGraderSources } from './dev/graderVersion.ts'
 import { appendLicenses, collectLibraries, LICENSE_FILE } from './dev/workerLicenses.ts'
-import { IS_NIGHTLY } from './tests/effort.ts'
+import { CpuBudgetReporter } from './tests/cpuBudget.ts'
+import { IS_LONG, IS_NIGHTLY } from './tests/effort.ts'
 import { ISOLATED_FILES, SlowFirst, selectSuite } from './tests/suites.ts'
 
 /** Tests run a lot of code briefly, so the default JIT thresholds cost more than they save. */
@@ -63,6 +64,7 @@ export default defineConfig({
     testTimeout: 300_000,
     // The default would use one worker on a two-core machine.
     maxWorkers: Math.max(2, availableParallelism() - 1),
+    reporters: IS_LONG ? ['default'] : ['default', new CpuBudgetReporter()],
     sequence: { sequencer: SlowFirst },
     setupFiles: ['tests/setup.ts'],
     execArgv: [...HEAP_FLAGS, ...jitFlags],

@@ -18,7 +18,7 @@ const QUICK_FILES: readonly string[] = [
 ]
 
 /**
- * LONG=1 adds these. A file belongs here if it takes about three CPU seconds, unless it pins fingerprints or released
+ * LONG=1 adds these. A file belongs here if `npm test` lists it as over its budget, unless it pins fingerprints or released
  * formats, or is the main test of its module. The order is roughly slowest first.
  */
 export const SLOW_FILES: readonly string[] = [
@@ -37,6 +37,27 @@ export const SLOW_FILES: readonly string[] = [
   'tests/cli/design.test.ts',
   'tests/sims/load/grade/guides.test.ts',
   'tests/sims/load/grade/hints.test.ts',
+  'tests/lab/session/live.test.ts',
+  'tests/sims/load/products/behavior.test.ts',
+  'tests/sims/load/lessons/shop.test.ts',
+  'tests/lab/session/sandbox/triggers.test.ts',
+  'tests/questions/overload.test.ts',
+  'tests/lab/session/examples.test.ts',
+  'tests/questions/caching.test.ts',
+  'tests/design/onDemand.test.ts',
+  'tests/outcome/summaries.test.ts',
+  'tests/lab/explain/localView/localView.test.ts',
+  'tests/lab/manual/property.test.ts',
+  'tests/sims/load/compile/live.test.ts',
+  'tests/kit/chaos/chaos.test.ts',
+  'tests/sims/load/model/logShipping.test.ts',
+  'tests/ui/flow/live.test.ts',
+  'tests/ui/actionViews.test.ts',
+  'tests/sims/load/measure/account.test.ts',
+  'tests/sims/code/exercises/walkthrough.test.ts',
+  'tests/lab/run/frame/decisions.test.ts',
+  'tests/lab/session/until/until.test.ts',
+  'tests/kit/cluster/runs.test.ts',
   'tests/lab/session/sandbox/sandbox.test.ts',
   'tests/cli/code.test.ts',
   'tests/sims/load/compile/freeText.test.ts',

@@ -7,6 +7,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { findFailure, mergeSweeps, type SweepAnswer } from '../../src/cli/api.ts'
 import { EMPTY_SWEEP } from '../../src/cli/sweepAnswer.ts'
 import { parseShard, parseShardResult } from '../../src/cli/sweepShards.ts'
+import { IS_NIGHTLY } from '../effort.ts'
 import { netsplit } from './netsplit.ts'
 import { spawnBuilt } from './spawn.ts'
 
@@ -25,16 +26,19 @@ test('break prints the effect of a disabled rule before the failure, and the saf
   expect(out).toMatch(/ms {2}n\d votes for .*With the rule: .*Failure at event.*With the rule restored/s)
 })
 
-test('break prints the steps of its JSON, the failure, and its mechanism once', async () => {
-  const command = 'break quorum --set r=1 --set w=1 --target staleRead'
-  const { steps, mechanism } = JSON.parse((await run(command, '--json')).out)
-  const printed = (await run(command)).out.split('\n').filter((line) => /^ +[\d,.]+ ms|^ {16}/.test(line))
-  expect(printed.map((line) => line.slice(14).trim())).toEqual([
-    ...steps.map(({ text }: { text: string }) => text),
-    expect.stringMatching(/^Failure at event/),
-    mechanism,
-  ])
-})
+test.runIf(IS_NIGHTLY)(
+  'break prints the steps of its JSON, the failure, and its mechanism once',
+  async () => {
+    const command = 'break quorum --set r=1 --set w=1 --target staleRead'
+    const { steps, mechanism } = JSON.parse((await run(command, '--json')).out)
+    const printed = (await run(command)).out.split('\n').filter((line) => /^ +[\d,.]+ ms|^ {16}/.test(line))
+    expect(printed.map((line) => line.slice(14).trim())).toEqual([
+      ...steps.map(({ text }: { text: string }) => text),
+      expect.stringMatching(/^Failure at event/),
+      mechanism,
+    ])
+  },
+)
 
 test('break exits 0 and says what it tried when it finds nothing', async () => {
   const { status, out } = await run(

@@ -1,13 +1,13 @@
 // The account of scripted experiments, with options, deliberate bugs and designs. Each also runs with `npm run experiment`.
 
 import { test } from 'vitest'
-import { IS_LONG } from '../effort.ts'
+import { someCases } from '../effort.ts'
 import { runExperiment } from './experiment.ts'
 import { checkAccount } from './properties.ts'
 import scripts from './scripts.json' with { type: 'json' }
 
 const CASES = Object.entries(scripts).flatMap(([system, all]) =>
-  all.slice(0, IS_LONG ? undefined : 1).map((script) => [system, script]),
+  someCases(all).map((script) => [system, script]),
 )
 
 test.each(CASES)('%s: %s', async (system, script) => {

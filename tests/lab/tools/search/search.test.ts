@@ -134,7 +134,7 @@ test('crashing a minority is no outage in Raft, but a leader that cannot receive
   expect([result.failure.id, result.interventions]).toEqual(['outage', 1])
 })
 
-test('a run whose workload is off gets one, and the result says so', async () => {
+test.runIf(IS_NIGHTLY)('a run whose workload is off gets one, and the result says so', async () => {
   const subject = (isolation: string) => ({
     document: documentOf('isolation/own', { isolation, workloadEveryUs: 0 }),
   })
@@ -163,7 +163,7 @@ test('a failure says how it came about', async () => {
   expect((await find({ subject: { document } })).mechanism).toMatch(/T\d+.*T\d+/)
 })
 
-test('the default of a numeric setting is tried as the safer one', async () => {
+test.runIf(IS_NIGHTLY)('the default of a numeric setting is tried as the safer one', async () => {
   const subject = { document: documentOf('kafka/own', { minInsyncReplicas: 1 }) }
   const faults = ['crash', 'partition', 'diskLoss'] as const
   const { safer } = await find({ subject, target: 'lostWrite', faults, limits: { maxFaultyNodes: 2 } })
@@ -215,8 +215,11 @@ test('ReadIndex is the safer setting for Raft’s local reads', async () => {
   expect(safer!.settings).toMatchObject([{ key: 'reads', value: 'readIndex' }])
 })
 
-test('a single point of failure is found even if the budget allows only a few runs', async () => {
-  const document = documentOf('load/own', {}, 'users(300/s) -> api*2 -> db')
-  const { failure } = await find({ subject: { document }, target: 'outage', budget: 40_000 })
-  expect(failure.explanation).toBe('db is a single point of failure.')
-})
+test.runIf(IS_NIGHTLY)(
+  'a single point of failure is found even if the budget allows only a few runs',
+  async () => {
+    const document = documentOf('load/own', {}, 'users(300/s) -> api*2 -> db')
+    const { failure } = await find({ subject: { document }, target: 'outage', budget: 40_000 })
+    expect(failure.explanation).toBe('db is a single point of failure.')
+  },
+)

@@ -6,7 +6,7 @@ import { createLocalLab } from '../../../../src/lab/remote/local.ts'
 import { createInterventionLookup } from '../../../../src/lab/run/words/narrate.ts'
 import { drawTrial } from '../../../../src/lab/tools/batch/trial.ts'
 import type { FailureFound, SearchRequest } from '../../../../src/lab/tools/search/types.ts'
-import { IS_LONG } from '../../../effort.ts'
+import { IS_NIGHTLY } from '../../../effort.ts'
 import { runExperiment } from '../../../experiments/experiment.ts'
 import { documentOf, search, showsFailure } from '../../../search/measure.ts'
 
@@ -31,9 +31,9 @@ async function play(link: string) {
 }
 
 function onDesign(database: string): SearchRequest {
-  const line = `${IS_LONG ? 'users' : 'users (40 req/s)'} -> api x2 -> db(${database})`
+  const line = `${IS_NIGHTLY ? 'users' : 'users (40 req/s)'} -> api x2 -> db(${database})`
   const document = { ...documentOf('load/own', {}, line), v: 5, grammar: 2 } as const
-  return { subject: { document }, target: 'lostWrite', faults: IS_LONG ? undefined : ['crash'] }
+  return { subject: { document }, target: 'lostWrite', faults: IS_NIGHTLY ? undefined : ['crash'] }
 }
 
 let lostWrite: Promise<FailureFound> | undefined
@@ -43,7 +43,7 @@ test('an async database in a design loses a write, and semi-sync keeps it', asyn
   const { walkthrough, safer, failure, document } = await findLostWrite()
   const failing = await play(walkthrough)
   // At the higher request rate, two writes are acknowledged within the replication lag.
-  const lost = IS_LONG ? 2 : 1
+  const lost = IS_NIGHTLY ? 2 : 1
   expect([failing.first.requests, failing.last.lostWrites]).toEqual([0, lost])
   expect(failing.captions.join(' ')).toMatch(/commits entry.*db-1 crashes.*promotes db-[23]/)
   expect(failing.verdict).toMatch(new RegExp(`^${lost} acknowledged writes? lost$`))
@@ -54,7 +54,7 @@ test('an async database in a design loses a write, and semi-sync keeps it', asyn
 })
 
 test('a Raft database in a design loses none', async () => {
-  const result = await search({ ...onDesign('raft, 3 nodes'), budget: IS_LONG ? undefined : 100_000 })
+  const result = await search({ ...onDesign('raft, 3 nodes'), budget: IS_NIGHTLY ? undefined : 100_000 })
   expect(result.found).toBe(false)
 })
 
@@ -68,7 +68,7 @@ test('a failure that takes no fault still has steps that lead to it', async () =
   expect(last.lostWrites).toBe(1)
 })
 
-test.runIf(IS_LONG)('a failure long after its fault ends the steps, with its cause', async () => {
+test.runIf(IS_NIGHTLY)('a failure long after its fault ends the steps, with its cause', async () => {
   const line = 'users (2 req/s, 100% writes) -> api -> queue -> worker -> db'
   const document = { ...documentOf('load/own', {}, line), v: 5, grammar: 2 } as const
   const found = await find({ subject: { document }, target: 'duplicate', faults: ['partition'] })
@@ -147,7 +147,7 @@ test('the safer run has a step at which the restored rule acts', async () => {
   expect((await play(safer!.walkthrough)).captions.join()).toMatch(/The rule acts here: n\d refuses to vote/)
 })
 
-test('a duplicate names and marks the component that applied it', async () => {
+test.runIf(IS_NIGHTLY)('a duplicate names and marks the component that applied it', async () => {
   const design =
     'design 3\nweb: users\ndb: database\nq: queue\nmailer: service\nflow buy from web [rate=10/s, writes=100%] {\nweb -> db.write\ndb ~> q -> mailer\n}'
   const { walkthrough, failure } = await findCaptions('load', design, {
@@ -182,11 +182,14 @@ test('a node that reverses its own decision is not said to disagree with itself'
   expect(failure.text).toMatch(/(\w+) decided to abort it, but \1, when it first decided, did not/)
 })
 
-test('an outage is explained by its first failure, not by a request that queued behind it', async () => {
-  const subject = { document: documentOf('kafka/own') }
-  const { mechanism } = await find({ subject, target: 'outage', faults: ['loss'], budget: 300_000 })
-  expect(mechanism).toContain('lost in the network')
-})
+test.runIf(IS_NIGHTLY)(
+  'an outage is explained by its first failure, not by a request that queued behind it',
+  async () => {
+    const subject = { document: documentOf('kafka/own') }
+    const { mechanism } = await find({ subject, target: 'outage', faults: ['loss'], budget: 300_000 })
+    expect(mechanism).toContain('lost in the network')
+  },
+)
 
 test.each([
   ['raft', 'voteNotPersisted', undefined, /leads term 1.*crashes/],
@@ -199,12 +202,15 @@ test.each([
   expect(story).toMatch(step)
 })
 
-test('the story of a broken invariant follows its request, and ends on the harm once', async () => {
-  const { walkthrough } = await find({ subject: { document: documentOf('load/charges') } })
-  const { captions } = await play(walkthrough)
-  expect(captions.join(' ')).toMatch(/Submits a payment.*api crashes.*provider charges the card/)
-  expect(captions.filter((each) => each.includes('was charged, but'))).toHaveLength(1)
-})
+test.runIf(IS_NIGHTLY)(
+  'the story of a broken invariant follows its request, and ends on the harm once',
+  async () => {
+    const { walkthrough } = await find({ subject: { document: documentOf('load/charges') } })
+    const { captions } = await play(walkthrough)
+    expect(captions.join(' ')).toMatch(/Submits a payment.*api crashes.*provider charges the card/)
+    expect(captions.filter((each) => each.includes('was charged, but'))).toHaveLength(1)
+  },
+)
 
 test.each([
   ['dropped', 'raft', 'noDedup', 'loss', /ClientReply from n\d to (c\d) is lost.*\1.* retries/s],
@@ -241,7 +247,7 @@ test('the lead-up to an isolation anomaly lists the reads and writes that form i
   )
 })
 
-test.each([
+test.runIf(IS_NIGHTLY).each([
   [
     'staleRead',
     'users (100/s, 20% writes) -> lb -> api x2 -> cache, db',
