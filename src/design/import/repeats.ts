@@ -16,10 +16,7 @@ export function mergeBrokers(graph: Graph, groups: readonly DiagramGroup[]): voi
     .sort((a, b) => a.members.length - b.members.length)
   const clusterOf = ({ id }: Part) => clusters.find(({ members }) => members.includes(id))
   const brokers = graph.parts.filter(
-    (part) =>
-      (part.role === 'log' || (isQueue(part) && clusterOf(part))) &&
-      !part.exported &&
-      NUMBERED_BROKER.test(nameOf(part.label)),
+    (part) => isQueue(part) && !part.exported && NUMBERED_BROKER.test(nameOf(part.label)),
   )
   const keyOf = (part: Part) => clusterOf(part) ?? stemOf(nameOf(part.label))
   for (const members of group(brokers, keyOf).values()) {

@@ -14,7 +14,7 @@ import { OWN } from '../../sims/load/compile/running.ts'
 import { need } from '../designs.ts'
 import { arrow, box, excalidraw } from './samples.ts'
 
-const RUN_US = 2_000_000
+const RUN_US = 1_500_000
 
 /** Takes the name of a file in testdata, Mermaid statements, or the text of another format. */
 function sourceOf(input: string): string {
@@ -107,10 +107,8 @@ describe('numbered brokers', () => {
     expect(listLogs(input)).toEqual(sizes)
   })
 
-  test('deliver each message once', () => {
-    const { countCalls } = run(
-      'Users --> api --> A[Kafka broker 1] & B[Kafka broker 2] & C[Kafka broker 3] --> worker',
-    )
+  test.each(['Kafka broker', 'Broker', 'RabbitMQ node'])('deliver each message once: %s', (name) => {
+    const { countCalls } = run(`Users --> api --> A[${name} 1] & B[${name} 2] & C[${name} 3] --> worker`)
     expect(countCalls('worker', 'Users')).toBe(1)
   })
 })
