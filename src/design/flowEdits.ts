@@ -7,12 +7,13 @@ import {
   type Flow,
   findComponent,
   type Hop,
+  type Options,
   type OptionValue,
 } from './design.ts'
 import { checkOption, type DesignEditResult, labelIn, withValue } from './edit.ts'
 import { actionOf, fitOperation, hopOptions, withoutOperation } from './operations.ts'
 import { keepOptions } from './options/catalog.ts'
-import { FLOW_OPTIONS } from './options/flows.ts'
+import { FLOW_DEFAULTS, FLOW_OPTIONS } from './options/flows.ts'
 import {
   chooseVisit,
   endOf,
@@ -44,11 +45,29 @@ export function addFlow(design: Design, from: string): DesignEditResult {
   while (findFlow(design, `Flow ${number}`)) number++
   const workload = Object.entries(keepOptions(users.options, FLOW_OPTIONS)).filter(([, value]) => value !== 0)
   const options = flows.some((flow) => flow.from === from) ? {} : Object.fromEntries(workload)
-  return setFlows(design, [...flows, { name: `Flow ${number}`, from, options, hops: [] }])
+  return setFlows(withWorkload(design, from, {}), [
+    ...flows,
+    { name: `Flow ${number}`, from, options, hops: [] },
+  ])
 }
 
+/** The last flow hands its workload back to its users. */
 export function removeFlow(design: Design, name: string): DesignEditResult {
-  return setFlows(design, design.flows?.filter((flow) => flow.name !== name) ?? [])
+  const flow = findFlow(design, name)
+  const others = design.flows?.filter((each) => each !== flow) ?? []
+  return setFlows(
+    flow && others.length === 0 ? withWorkload(design, flow.from, flow.options) : design,
+    others,
+  )
+}
+
+function withWorkload(design: Design, users: string, workload: Options): Design {
+  const replace = (options: Options) =>
+    Object.keys(FLOW_DEFAULTS).reduce((all, key) => withValue(all, key, workload[key] ?? null), options)
+  const components = design.components.map((each) =>
+    each.name === users ? { ...each, options: replace(each.options) } : each,
+  )
+  return { ...design, components }
 }
 
 export function renameFlow(design: Design, name: string, typed: string): DesignEditResult {

@@ -15,6 +15,7 @@ import { joinWithAnd } from '../../../src/kit/index.ts'
 import type { Estimates } from './demand.ts'
 import { FlowCaches } from './flowCaches.ts'
 import { reachableHops } from './flowCalls.ts'
+import { findIdleFlowOptions } from './idleOptions.ts'
 import { applyRules, namesOf, type Rule } from './rule.ts'
 import { asyncModeOf, isAwaited, type Wire } from './wire.ts'
 import { carriesRequests, downstreamOf, findLeaseWire } from './wiring.ts'
@@ -111,7 +112,7 @@ export function findFlowWarnings(pathRules: readonly Rule[], estimates: Estimate
     return { ...notice, text: `In ${joinWithAnd(flows.map(({ name }) => `“${name}”`))}: ${text}` }
   })
   return [
-    ...design.flows!.flatMap((flow) => checkHops(design, flow)),
+    ...design.flows!.flatMap((flow) => [...checkHops(design, flow), ...findIdleFlowOptions(design, flow)]),
     ...applyRules([checkUnused], warning, estimates.wired, estimates),
     ...named,
   ]

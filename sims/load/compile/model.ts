@@ -24,7 +24,7 @@ import {
   regionsOf,
 } from '../../../src/design/index.ts'
 import { actionOf } from '../../../src/design/operations.ts'
-import { flowOptions } from '../../../src/design/options/flows.ts'
+import { FLOW_OPTIONS, flowOptions } from '../../../src/design/options/flows.ts'
 import { defaultsOf } from '../../../src/design/options/spec.ts'
 import { stopOf, toStops } from '../../../src/design/visits.ts'
 import { type Compiled, compileDesign } from './compile.ts'
@@ -43,7 +43,9 @@ export function describeDesign(design: Design): DesignModel {
       name: flow.name,
       roles: listRoles(flow.hops.map(toStops), wiresOfFlow(wired.wires, i)),
       steps: describeSteps(design, flow, (spec, values, own) => describeOption(spec, 'store', values, own)),
-      options: flowOptions(actionOf(flow)).map((spec) =>
+      options: FLOW_OPTIONS.filter(
+        (spec) => spec.key in flow.options || flowOptions(actionOf(flow)).includes(spec),
+      ).map((spec) =>
         describeOption(
           spec,
           'users',

@@ -43,7 +43,7 @@ import {
 import { hasFlows } from './flowCalls.ts'
 import { buildAsyncFields, buildFlowFields } from './flowPlans.ts'
 import { buildStream } from './streams.ts'
-import { asyncModeOf, callKeyOf, isAwaited, needsTarget } from './wire.ts'
+import { asyncModeOf, callKeyOf, hasInterchangeableTargets, isAwaited, needsTarget } from './wire.ts'
 import {
   carriesRequests,
   downstreamOf,
@@ -165,11 +165,8 @@ function describeProxying(component: Component, { design, wires }: Wired): Plan 
   }
 }
 
-/** Servers with roles or keys of their own cannot stand in for each other. */
-function triesNextServer({ from, targets }: Wire): boolean {
-  const isInterchangeable = (each: Component) =>
-    each.kind !== 'store' && !isQueueKind(each.kind) && !isElected(each)
-  return from.options.nextServer === true && targets.every(isInterchangeable)
+function triesNextServer(wire: Wire): boolean {
+  return wire.from.options.nextServer === true && hasInterchangeableTargets(wire)
 }
 
 function describeDeduplication(component: Component, wired: Wired): Plan {

@@ -5,7 +5,7 @@ import { type Design, type Flow, findComponent, type Hop, type Options } from '.
 import type { DataStep } from '../../../src/design/flowPlan.ts'
 import { isQueueKind, type Kind } from '../../../src/design/kinds.ts'
 import type { OptionField, StepModel } from '../../../src/design/model.ts'
-import { actionOf, hopDefaults, hopOptions } from '../../../src/design/operations.ts'
+import { actionOf, HOP_OPTIONS, hopDefaults, hopOptions } from '../../../src/design/operations.ts'
 import type { Choice, OptionSpec } from '../../../src/design/options/spec.ts'
 import { endOf, findStopsFrom, startOf, toStops } from '../../../src/design/visits.ts'
 import { keyOfStep } from '../model/actions/logic.ts'
@@ -31,13 +31,35 @@ export function describeSteps(design: Design, flow: Flow, describeOption: Descri
     const { operation = implied, options: written = {} } = hop
     if (operation === undefined) return { operation: null, isOptional: true, row: '', options: [] }
     const values = { ...hopDefaults(action), ...written }
-    const step = { ...values, operation, action, isForFollower: followsFanOut(flow, hop) } as Step
+    const step = toStep(flow, { ...hop, operation })
     const options = hopOptions(operation, kind)
       .map((spec) => ({ ...spec, choices: listChoices(spec, step, values) }))
       .filter((spec) => spec.key in written || isRelevant(spec, step, kind))
       .map((spec) => describeOption(spec, values, written))
     return { operation, isOptional: implied === undefined, row: nameRow(step), options }
   })
+}
+
+function toStep(flow: Flow, hop: Hop): Step {
+  const action = actionOf(flow)
+  const { operation, options } = hop
+  return {
+    ...hopDefaults(action),
+    ...options,
+    operation,
+    action,
+    isForFollower: followsFanOut(flow, hop),
+  } as Step
+}
+
+/** The options that the flow's steps state in vain, each with the reason. */
+export function findIdleStepOptions(flow: Flow): { hop: Hop; spec: OptionSpec; reason: string }[] {
+  return flow.hops.flatMap((hop) =>
+    HOP_OPTIONS.filter(({ key }) => hop.options?.[key]).flatMap((spec) => {
+      const reason = explainIdle(spec, toStep(flow, hop))
+      return reason === null ? [] : { hop, spec, reason }
+    }),
+  )
 }
 
 function followsFanOut({ hops }: Flow, hop: Hop): boolean {
@@ -105,11 +127,16 @@ function isOffered(value: Choice['value'], step: Step): boolean {
   return true
 }
 
-function isRelevant({ key, choices }: OptionSpec, step: Step, callee: Kind): boolean {
+function explainIdle({ key }: OptionSpec, step: Step): string | null {
+  if (key === 'clockGuard' && step.generator !== 'snowflake')
+    return 'only a Snowflake generator reads the clock'
+  if (key === 'attempts' && step.operation !== 'update' && !['code', 'record'].includes(findTable(step)))
+    return 'this insert declines the request if it finds a row'
+  return null
+}
+
+function isRelevant(spec: OptionSpec, step: Step, callee: Kind): boolean {
   // A job queue has no partitions, so a key would suggest an order that it does not keep.
-  if (key === 'key' && callee === 'queue') return false
-  if (key === 'clockGuard') return step.generator === 'snowflake'
-  // Any other insert that finds a row declines the request instead of trying again.
-  if (key === 'attempts') return step.operation === 'update' || ['code', 'record'].includes(findTable(step))
-  return choices.length !== 1
+  if (spec.key === 'key' && callee === 'queue') return false
+  return spec.choices.length !== 1 && explainIdle(spec, step) === null
 }

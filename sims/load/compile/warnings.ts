@@ -220,12 +220,6 @@ const checkOptions: Rule = ({ component, label, incoming, outgoing, wired: { des
       (target) =>
         `${label} has no other target for the requests that skip ${target}, so it ${needsTarget(component, design) ? 'fails them' : 'answers them itself'}.`,
     ),
-    kind === 'log' &&
-      ('visibilityUs' in options || 'deadLetterAfter' in options) &&
-      `${label} is a log, so it has no visibility timeout and no dead-letter queue.`,
-    kind === 'queue' &&
-      ('sessionUs' in options || 'cooperative' in options) &&
-      `${label} has no partitions, so it has no sessions and no rebalancing.`,
     kind === 'service' &&
       ('routing' in options || 'healthCheckUs' in options) &&
       balancer !== undefined &&

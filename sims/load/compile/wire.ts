@@ -7,6 +7,7 @@ import {
   type Connection,
   type ConnectionRole,
   type Design,
+  isElected,
   isQueueKind,
   isRouterKind,
 } from '../../../src/design/index.ts'
@@ -59,6 +60,11 @@ export function isAwaited(wire: Wire): boolean {
 /** A load balancer fails a request that it cannot forward. In grammar 2 it answers the request itself. */
 export function needsTarget({ kind }: Component, { version }: Design): boolean {
   return kind === 'balancer' && version !== undefined
+}
+
+/** Servers with roles or keys of their own cannot stand in for each other. */
+export function hasInterchangeableTargets({ targets }: Wire): boolean {
+  return targets.every((each) => each.kind !== 'store' && !isQueueKind(each.kind) && !isElected(each))
 }
 
 export function alwaysWrites({ operation, leadsToWrite }: Call): boolean {

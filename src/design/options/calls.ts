@@ -2,13 +2,13 @@
 
 import { MS, S } from '../../kit/util/time.ts'
 import { SERVER_KINDS } from './servers.ts'
-import { choiceOption, FROM_ONE, forKinds, numberOption, switchOption } from './spec.ts'
+import { choiceOption, FROM_ONE, forKinds, numberOption, type OptionSpec, switchOption } from './spec.ts'
 
 const CALLERS = ['users', ...SERVER_KINDS] as const
 /** Kafka's default `auto.commit.interval.ms`. */
 export const COMMIT_US = 5 * S
 
-export const ROUTING_OPTIONS = forKinds(CALLERS, [
+export const ROUTING_OPTIONS: readonly OptionSpec[] = forKinds(CALLERS, [
   choiceOption(
     'routing',
     'Routing',
@@ -40,7 +40,7 @@ export const ROUTING_OPTIONS = forKinds(CALLERS, [
     'autoHealthChecks',
     'Automatic health checks',
     'Without an interval, checks the calls that can fail over: to or from a balancer, between regions, or past a cache',
-    { default: true },
+    { needs: [{ healthCheckUs: false }], situation: 'affectedCall', default: true },
   ),
   numberOption(
     'healthCheckUs',
@@ -126,9 +126,12 @@ export const ROUTING_OPTIONS = forKinds(CALLERS, [
     'panicMode',
     'Panic mode',
     'Uses Envoy’s panic threshold of 50% for calls to one component in one region',
-    { needs: [{ healthCheckUs: true }, { ejectAfter: true }] },
+    {
+      needs: [{ panicThreshold: false, healthCheckUs: true }],
+      situation: 'affectedCall',
+    },
   ),
-])
+]).map((spec) => ({ situation: 'calls', ...spec }))
 
 const BASIC = { basicFor: CALLERS }
 
@@ -191,14 +194,20 @@ export const CALL_OPTIONS = forKinds(CALLERS, [
     'Share of requests that make this call. Behind a balancer, the target’s weight',
     { default: 1, plan: { call: 'share' }, spellings: ['# of requests|#|# of traffic|weight #'] },
   ),
-  choiceOption('operations', 'Operations', [
-    ['all', 'Reads and writes', 'Every request makes this call', 'reads and writes|read write'],
-    ['reads', 'Reads only', 'Writes skip this call', 'reads only|only reads'],
-    ['writes', 'Writes only', 'Reads skip this call', 'writes only|only writes'],
-  ]),
+  choiceOption(
+    'operations',
+    'Operations',
+    [
+      ['all', 'Reads and writes', 'Every request makes this call', 'reads and writes|read write'],
+      ['reads', 'Reads only', 'Writes skip this call', 'reads only|only reads'],
+      ['writes', 'Writes only', 'Reads skip this call', 'writes only|only writes'],
+    ],
+    { situation: 'requestCall' },
+  ),
   switchOption('optional', 'Optional', 'The request succeeds even if this call fails', {
     ...BASIC,
     plan: { call: 'optional' },
+    situation: 'awaitedCall',
     spellings: ['optional|best effort|fail open|non-critical', 'required'],
   }),
   switchOption(
@@ -295,6 +304,7 @@ export const CONSUMER_OPTIONS = forKinds(
   [
     numberOption('commitUs', 'Commit interval', 'time', 'How often a log’s consumer commits its offsets', {
       name: 'commit-interval',
+      situation: 'eventLog',
       default: COMMIT_US,
       min: MS,
       spellings: ['commit every #|commit interval #'],
@@ -306,6 +316,7 @@ export const CONSUMER_OPTIONS = forKinds(
       'How often a queue’s consumer extends the visibility timeout',
       {
         name: 'extend-interval',
+        situation: 'jobQueue',
         default: 0,
         plan: { take: 'extendUs' },
         min: MS,

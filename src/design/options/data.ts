@@ -290,6 +290,7 @@ export const QUEUE_OPTIONS = forKinds(
       'Time until a queue redelivers an unfinished job',
       {
         name: 'visibility-timeout',
+        situation: 'jobQueue',
         default: 30 * S,
         plan: { node: 'visibleUs' },
         isLive: true,
@@ -305,6 +306,7 @@ export const QUEUE_OPTIONS = forKinds(
       'Deliveries before a queue dead-letters a job',
       {
         ...FROM_ONE,
+        situation: 'jobQueue',
         default: 0,
         plan: { node: 'mostReceives' },
         isLive: true,
@@ -340,6 +342,7 @@ export const QUEUE_OPTIONS = forKinds(
       'Silence after which a log’s consumer loses its partitions',
       {
         name: 'session-timeout',
+        situation: 'eventLog',
         default: 45 * S,
         plan: { node: 'sessionUs' },
         min: MS,
@@ -352,6 +355,7 @@ export const QUEUE_OPTIONS = forKinds(
       'A rebalance pauses only the partitions that move',
       {
         plan: { node: 'isCooperative' },
+        situation: 'eventLog',
         spellings: ['cooperative rebalancing|cooperative', 'eager rebalancing'],
       },
     ),

@@ -19,10 +19,10 @@ const NEW_KEYS = switchOption(
 )
 
 export const FLOW_OPTIONS: readonly OptionSpec[] = [
-  ...Object.entries(FLOW_DEFAULTS).map(([key, value]) => ({
-    ...USERS_OPTIONS.find((spec) => spec.key === key)!,
-    default: value,
-  })),
+  ...Object.entries(FLOW_DEFAULTS).map(([key, value]) => {
+    const { needs: _, situation: __, ...spec } = USERS_OPTIONS.find((each) => each.key === key)!
+    return { ...spec, default: value }
+  }),
   ...forKinds(['users'], [NEW_KEYS, ACTION]),
 ]
 

@@ -14,24 +14,29 @@ export const PRODUCT_OPTIONS = forKinds(
       'managed',
       'Managed service',
       'One node stands for a replicated service that never loses its disk. Crashing it is a provider outage',
-      { kinds: ['service', 'store', 'queue', 'log'], phrases: ['managed', 'self-managed'] },
+      {
+        needs: [{ replication: ['none'] }],
+        kinds: ['service', 'store', 'queue', 'log'],
+        phrases: ['managed', 'self-managed'],
+      },
     ),
     switchOption(
       'wholeObjects',
       'Stores whole objects',
       'An object can only be replaced, so there is no increment or append',
-      { phrases: ['whole objects'] },
+      { situation: 'actionFlow', phrases: ['whole objects'] },
     ),
     switchOption(
       'chargesCards',
       'Charges cards',
       'Every write of a payment is a charge. An insert is a charge with an idempotency key',
+      { situation: 'actionFlow' },
     ),
     switchOption(
       'notifiesUsers',
       'Notifies users',
       'In a flow with an action, users learn the result when this service is called, and not from the response',
-      { kinds: ['service'] },
+      { situation: 'actionFlow', kinds: ['service'] },
     ),
     switchOption(
       'waitsForStandby',
@@ -116,7 +121,7 @@ export const PRODUCT_OPTIONS = forKinds(
       'leaseRenewal',
       'Lease renewal',
       'Live consumers keep extending the visibility timeout, so a slow job is not redelivered',
-      { kinds: ['queue'] },
+      { situation: 'calls', kinds: ['queue'] },
     ),
     switchOption(
       'requeueOnDisconnect',
@@ -124,6 +129,7 @@ export const PRODUCT_OPTIONS = forKinds(
       'A consumer’s crash closes its connection, and its unfinished jobs are redelivered at once',
       {
         plan: { node: 'requeueOnDisconnect', take: 'isConnected' },
+        situation: 'calls',
         kinds: ['queue'],
         phrases: ['requeues on disconnect'],
       },
@@ -140,6 +146,7 @@ export const PRODUCT_OPTIONS = forKinds(
       'share',
       'Share of the servers that can be ejected at once. One always can',
       {
+        situation: 'calls',
         default: MAX_EJECTED,
         needs: [{ ejectAfter: true }],
         isShownWithNeeds: true,
@@ -151,7 +158,7 @@ export const PRODUCT_OPTIONS = forKinds(
       'nextServer',
       'Try the next server',
       'A connection error or timeout moves the request to another server, except a write that was sent. Error responses never eject a server',
-      { kinds: ['balancer'], phrases: ['tries the next server'] },
+      { situation: 'interchangeableTargets', kinds: ['balancer'], phrases: ['tries the next server'] },
     ),
   ],
 )

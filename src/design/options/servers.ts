@@ -21,6 +21,7 @@ export const USERS_OPTIONS = forKinds(
   ['users'],
   [
     numberOption('rate', 'Request rate', 'rate', 'Open-loop request rate', {
+      situation: 'ownWorkload',
       default: ({ concurrentUsers }) => (Number(concurrentUsers) > 0 ? 0 : 100),
       plan: { node: 'rate' },
       max: MAX_RATE,
@@ -29,6 +30,8 @@ export const USERS_OPTIONS = forKinds(
       spellings: ['#|rate #|load #|traffic #|peak #|throughput #'],
     }),
     numberOption('writes', 'Writes', 'share', 'Share of requests that write their key', {
+      situation: 'ownWorkload',
+      needs: [{ keys: true }],
       default: ({ keys }) => (keys === 0 ? 0 : IMPLIED_WORKLOAD.writes),
       plan: { node: 'writes' },
       basicFor: ['users'],
@@ -37,6 +40,7 @@ export const USERS_OPTIONS = forKinds(
     }),
     numberOption('keys', 'Keys', 'count', 'Distinct keys, with Zipf popularity', {
       ...LARGE_COUNT_BOUNDS,
+      situation: 'ownWorkload',
       default: IMPLIED_WORKLOAD.keys,
       plan: { node: 'keys' },
       zero: 'none',
@@ -82,6 +86,7 @@ export const USERS_OPTIONS = forKinds(
       spellings: ['think time #|think #'],
     }),
     numberOption('fanOut', 'Fan-out', 'count', 'Jobs that each request adds to a queue', {
+      situation: 'queueDownstream',
       default: 1,
       plan: { node: 'jobs' },
       min: 1,
@@ -112,6 +117,7 @@ export const SERVER_OPTIONS = forKinds(SERVER_KINDS, [
   numberOption('serviceUs', 'Service time', 'time', 'Mean time that a request occupies a worker', {
     name: 'service-time',
     plan: { node: 'workUs' },
+    needs: [{ capacity: false }],
     isLive: true,
     min: 1,
     kinds: KINDS_WITH_WORKERS,

@@ -17,8 +17,21 @@ export interface Choice {
   readonly spellings: readonly string[]
 }
 
-/** By option, what it must be: on (true), off (false), or one of these choices. */
+/** By option, what it must be: on (true), not set (false), or one of these choices. */
 export type Requirement = Readonly<Record<string, boolean | readonly string[]>>
+
+/** What must be true of a component or call, apart from its options. `sims/load/compile/idleOptions.ts` checks it. */
+export type Situation =
+  | 'jobQueue'
+  | 'eventLog'
+  | 'calls'
+  | 'affectedCall'
+  | 'actionFlow'
+  | 'interchangeableTargets'
+  | 'queueDownstream'
+  | 'ownWorkload'
+  | 'awaitedCall'
+  | 'requestCall'
 
 interface Facts {
   readonly kinds: readonly Kind[]
@@ -40,6 +53,8 @@ interface Facts {
   readonly isLive?: true
   /** The option has an effect only if one of these is met. Otherwise setting it causes a warning. */
   readonly needs?: readonly Requirement[]
+  /** The option has an effect only in this situation. Elsewhere setting it causes a warning. */
+  readonly situation?: Situation
   /** The property panel shows the option as soon as one that it needs is turned on. */
   readonly isShownWithNeeds?: true
   /** The component kinds for which this is a basic option. The property panel shows basic options first. */

@@ -51,7 +51,7 @@ export function ConnectionPanel({
     model.connections.filter((call) => call.from === from).length > 1
   const { shown, more } = useShownOptions(
     options
-      .filter(({ key }) => key !== 'optional' || !connection.isAsync)
+      .filter(({ key, isDefault }) => key !== 'optional' || !connection.isAsync || !isDefault)
       .map((field) => (role === 'consume' ? { ...field, isBasic: true } : field)),
   )
   return (

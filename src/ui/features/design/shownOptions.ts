@@ -5,17 +5,24 @@ import { canFailOver } from '../../../design/database.ts'
 import type { Design } from '../../../design/design.ts'
 import type { ComponentModel, OptionField } from '../../../design/model.ts'
 import { FLOW_DEFAULTS } from '../../../design/options/flows.ts'
+import { findProduct } from '../../../design/products/catalog.ts'
 
 const CAPACITY_KEYS = ['workers', 'serviceUs']
 
-/** Omits the workload of users if the flows define it, and what the provider of a managed service decides. */
+/**
+ * Omits the workload of users if the flows define it, and what the provider of a managed service decides. An option that
+ * is set stays, so that it can be cleared.
+ */
 export function listApplicableOptions(component: ComponentModel, { flows }: Design): OptionField[] {
   const omitted = [
     ...(component.kind === 'users' && flows !== undefined ? Object.keys(FLOW_DEFAULTS) : []),
     ...(isManaged(component) ? ['replication', 'shards'] : []),
     ...(component.database && canFailOver(component.database.replication) ? [] : ['failoverUs']),
   ]
-  return component.options.filter(({ key }) => !omitted.includes(key))
+  const copied = findProduct(component.product ?? undefined)?.options ?? {}
+  return component.options.filter(
+    ({ key, isDefault }) => !omitted.includes(key) || (!isDefault && copied[key] === undefined),
+  )
 }
 
 export function hasBrokers({ options }: ComponentModel): boolean {
