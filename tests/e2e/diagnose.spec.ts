@@ -26,7 +26,7 @@ test('a seed gives the same puzzle as in Node, and the explanation comes only af
   await expect(page.getByRole('list', { name: /^Log of/ })).toContainText('Process started')
   await expect(page.getByRole('img', { name: /^Messages sent, every 500 ms: \d/ })).toBeVisible()
   const html = await page.content()
-  for (const secret of [solution.text, ...solution.clues, 'class="incident-fault"'])
+  for (const secret of [solution.text, ...solution.clues, 'class="chart-band"'])
     expect(html).not.toContain(secret)
   expect(await findings(page)).toEqual([])
 
@@ -36,7 +36,7 @@ test('a seed gives the same puzzle as in Node, and the explanation comes only af
   for (const text of [solution.text, solution.rebuttals[wrong!.id]!])
     await expect(explanation).toContainText(text)
   await expect(page.getByRole('tab', { selected: true })).toHaveText(solution.node)
-  await expect(page.locator('.incident-fault').first()).toBeVisible()
+  await expect(page.locator('.chart-band').first()).toBeVisible()
   expect(await findings(page)).toEqual([])
 
   await page.getByRole('button', { name: 'Watch the run' }).click()
@@ -65,7 +65,7 @@ test('the debrief explains the mechanism, points at the evidence and replays the
   await page.goto('./#/diagnose/quorum?seed=1&v=2')
   await expect(page.getByRole('img', { name: /^Connections: / })).toBeVisible()
   await expect(page.getByRole('list', { name: 'Configuration changes' }).getByRole('listitem')).toHaveCount(2)
-  await expect(page.locator('[data-culprit="true"], .incident-fixed')).toHaveCount(0)
+  await expect(page.locator('[data-culprit="true"], [data-line="rerun"]')).toHaveCount(0)
 
   await answer(page, solution.node, right.title)
   await expect(page.getByRole('region', { name: /^Correct/ })).toContainText(mechanism)

@@ -7,6 +7,7 @@ import type { TimeChart, TimeCharts } from '../../src/kit/metrics/timeCharts.ts'
 import { placeAnnotations } from '../../src/ui/figures/charts/annotations.ts'
 import { currentValuesText, describeChartLines } from '../../src/ui/figures/charts/ariaLabels.ts'
 import { type ChartsInput, chartsMoment, layOutCharts } from '../../src/ui/figures/charts/charts.ts'
+import { tracePath } from '../../src/ui/figures/charts/plot.ts'
 import { ticksIn, windowOf } from '../../src/ui/figures/charts/window.ts'
 import { SIZES } from '../../src/ui/figures/shared/sizes.ts'
 
@@ -86,24 +87,25 @@ describe('lines', () => {
   it('rise for what is good, sink for what is not, on one scale', () => {
     const { ground } = drawn(10 * S)
     const [row] = ground.rows
-    const [ok, failed] = row!.lines.map(({ path }) =>
-      path.match(/-?[\d.]+,-?[\d.]+/g)!.map((xy) => xy.split(',')[1]),
-    )
-    expect(Number(ok![0])).toBeCloseTo(row!.baseY - 100 * row!.pxPerUnit, 1)
-    expect(Number(failed![9])).toBeCloseTo(row!.baseY + 50 * row!.pxPerUnit, 1)
-    expect(Number(ok![9])).toBeCloseTo(row!.baseY, 1)
+    const { plot, lines } = row!
+    const [ok, failed] = lines.map(({ points }) => points.map(({ y }) => plot.y(0) - plot.y(y!)))
+    expect(ok![0]).toBeGreaterThan(0)
+    expect(failed![9]).toBeCloseTo(-ok![0]! / 2)
+    expect(ok![9]).toBe(0)
   })
 
   it('stop where nothing was measured, and leave room for the goal', () => {
     const { ground } = drawn(10 * S)
-    const wait = ground.rows[1]!
-    expect(wait.lines[0]!.path.match(/M/g)).toHaveLength(2)
-    expect(wait.goalY).toBeGreaterThanOrEqual(wait.top)
-    expect(wait.goalY).toBeLessThan(wait.baseY - 2000 * wait.pxPerUnit)
+    const { plot, lines } = ground.rows[1]!
+    expect(tracePath(lines[0]!.points, plot).match(/M/g)).toHaveLength(2)
+    expect(plot.y(8000)).toBeGreaterThanOrEqual(plot.top)
+    expect(plot.y(8000)).toBeLessThan(plot.y(2000))
   })
 
   it('are the same whatever the moment', () => {
-    expect(drawn(2 * S).ground).toEqual(drawn(9 * S).ground)
+    const pathsAt = (us: number) =>
+      drawn(us).ground.rows.flatMap(({ plot, lines }) => lines.map(({ points }) => tracePath(points, plot)))
+    expect(pathsAt(2 * S)).toEqual(pathsAt(9 * S))
   })
 })
 

@@ -1,41 +1,10 @@
-// Figures of the history: every value is in the chart, broken ones on top; every piece of evidence has its row.
+// The figure of a violation's evidence: every operation has its row.
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type EvidenceOperation, evidenceGeometry } from '../../src/ui/figures/evidence/evidence.ts'
-import { seriesGeometry } from '../../src/ui/figures/series/series.ts'
 import { SIZES } from '../../src/ui/figures/shared/sizes.ts'
 
 const WIDTH = 340
-
-const point = fc.record({
-  atUs: fc.integer({ min: 0, max: 2_000_000 }),
-  valueUs: fc.integer({ min: 0, max: 900_000 }),
-  isBroken: fc.boolean(),
-})
-
-test('a chart has a mark for every value, inside it, and the broken ones are drawn last', async () => {
-  await fc.assert(
-    fc.property(fc.array(point), (points) => {
-      const g = seriesGeometry({ points, toUs: 2_000_000, atUs: 1_000_000 }, WIDTH, SIZES)
-      expect(g.dots).toHaveLength(points.length)
-      expect(g.needleX).toBeCloseTo(WIDTH / 2)
-      const firstBroken = g.dots.findIndex(({ isBroken }) => isBroken)
-      if (firstBroken >= 0) expect(g.dots.slice(firstBroken).every(({ isBroken }) => isBroken)).toBe(true)
-      for (const { x, y } of g.dots) {
-        expect(x).toBeGreaterThanOrEqual(0)
-        expect(x).toBeLessThanOrEqual(WIDTH)
-        expect(y).toBeGreaterThanOrEqual(0)
-        expect(y).toBeLessThanOrEqual(g.baseY + 1e-9)
-      }
-    }),
-  )
-})
-
-test('the names of levels do not lie on each other', () => {
-  const points = [10, 11, 12].map((ms) => ({ atUs: ms, valueUs: ms * 1000, isBroken: false }))
-  const { levels } = seriesGeometry({ points, toUs: 20, atUs: 0 }, WIDTH, SIZES)
-  expect(levels.map(({ text }) => text)).toEqual(['p99 12 ms'])
-})
 
 const operation = (id: number): fc.Arbitrary<EvidenceOperation> =>
   fc

@@ -2,13 +2,14 @@
 
 import { max } from 'd3-array'
 import { scaleLinear } from 'd3-scale'
-import { line } from 'd3-shape'
 import { type ReactNode, use } from 'react'
 import { describeOutage } from '../../../kit/outcome/text.ts'
 import type { Vitals } from '../../../kit/pictures/requestPicture.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import { formatDuration } from '../../base/format.ts'
 import { type Bottleneck, findBottleneck } from '../../figures/board/live.ts'
+import { Band, Line, LineChart } from '../../figures/charts/LineChart.tsx'
+import { toPoints } from '../../figures/charts/plot.ts'
 import { formatCount, formatSpan } from '../../figures/flow/labels.ts'
 import { Request } from '../../figures/request/Request.tsx'
 import { useWorkspace } from '../../state/workspace.ts'
@@ -82,31 +83,20 @@ interface TrendProps {
 function Trend({ title, values, minTop, limit, format, outage }: TrendProps) {
   const latest = values.at(-1) ?? null
   const peak = max(values, (value) => value) ?? 0
-  const x = scaleLinear([0, Math.max(MIN_POINTS, values.length - 1)], [0, 100])
-  const y = scaleLinear([0, Math.max(minTop, peak, Number.MIN_VALUE)], [98, 3])
-  const path = line<number | null>(
-    (_, i) => x(i),
-    (value) => y(value!),
-  )
-    .defined((value) => value !== null)
-    .digits(1)
   return (
     <figure data-high={(latest ?? 0) > limit || undefined}>
       <figcaption>
         {title} {outage && <small>{`${formatDuration(outage.durationMs * 1000)} outage`}</small>}{' '}
         <b>{latest === null ? '–' : format(latest)}</b>
       </figcaption>
-      <svg
-        viewBox="0 0 100 100"
-        preserveAspectRatio="none"
-        role="img"
-        aria-label={`${title}, recent peak ${format(peak)}${outage ? `. ${describeOutage(outage)}` : ''}`}
+      <LineChart
+        label={`${title}, recent peak ${format(peak)}${outage ? `. ${describeOutage(outage)}` : ''}`}
+        x={{ scale: scaleLinear().domain([0, Math.max(MIN_POINTS, values.length - 1)]) }}
+        y={{ scale: scaleLinear().domain([0, Math.max(minTop, peak) || 1]) }}
       >
-        {outage && (
-          <rect x={x(outage.points[0])} width={x(outage.points[1]) - x(outage.points[0])} height={100} />
-        )}
-        <path d={path(values) ?? undefined} />
-      </svg>
+        {outage && <Band from={outage.points[0]} to={outage.points[1]} />}
+        <Line points={toPoints(values, 0, 1)} />
+      </LineChart>
     </figure>
   )
 }

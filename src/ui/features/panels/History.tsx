@@ -3,7 +3,7 @@
 
 import type { Judgement } from '../../../lab/explain/verdicts/judgement.ts'
 import type { LedgerLine } from '../../../lab/explain/verdicts/ledger.ts'
-import { Series } from '../../figures/series/Series.tsx'
+import { Series } from '../../figures/charts/Series.tsx'
 import { useJudgement } from '../../state/hooks/useJudgement.ts'
 import { useLab } from '../../state/workspace.ts'
 import './history.css'

@@ -1,13 +1,14 @@
 // Time-series charts that share a time axis and a playhead. Clicking a chart seeks to the clicked time. Includes a text
 // summary for screen readers.
 
-import { type ReactNode, useMemo, useRef } from 'react'
+import { useMemo, useRef } from 'react'
 import { Hatched, useHatch } from '../glyphs/Hatch.tsx'
 import { alarm } from '../glyphs/paths.ts'
 import { Axis } from '../shared/Axis.tsx'
 import { px } from '../shared/geometry.ts'
 import { Needle } from '../shared/Needle.tsx'
 import { useSizes } from '../shared/sizes.ts'
+import { textWidth } from '../shared/textWidth.ts'
 import { milliseconds } from '../shared/time.ts'
 import { useBox } from '../shared/useBox.ts'
 import { useSlider } from '../shared/useSlider.ts'
@@ -22,6 +23,7 @@ import {
   layOutCharts,
   VALUE_GAP_PX,
 } from './charts.ts'
+import { Level, Line, PlotContext } from './LineChart.tsx'
 import type { ChartRow } from './rows.ts'
 import type { ValueView } from './values.ts'
 import { playheadLabel } from './window.ts'
@@ -132,7 +134,7 @@ export function Charts(props: ChartsProps) {
 
 function Thumb({ ground: { rows, axisY, width }, moment }: Pick<DrawingProps, 'ground' | 'moment'>) {
   const { needleX: x, values } = moment
-  const y = rows[0]?.baseY ?? axisY / 2
+  const y = rows[0]?.plot.y(0) ?? axisY / 2
   const from = Math.min(width, x + VALUE_GAP_PX * 2 + Math.max(0, ...values.map(({ w }) => w)))
   return (
     <>
@@ -158,28 +160,13 @@ function Drawing({ ground, moment, isFutureHidden }: DrawingProps) {
         <rect x={needleX} width={width - needleX} height={axisY} className="hidden-future" />
       )}
       {above.guides.map((x) => (
-        <path key={x} d={guidePath(x, ground)} className="guide" />
+        <path key={x} d={guidePath(x, ground)} data-line="grid" />
       ))}
-      {rows.map(({ chart, baseY, goalY, goalW }) => (
-        <g key={chart.id}>
-          <path d={`M0 ${px(baseY)}H${px(needleX)}`} className="zero" />
-          {goalY !== null && (
-            <>
-              <path d={`M0 ${px(goalY)}H${px(needleX)}`} className="goal" />
-              {needleX > goalW && (
-                <text x={4} y={px(goalY - 5)} className="muted">
-                  {chart.goal?.says}
-                </text>
-              )}
-            </>
-          )}
-        </g>
-      ))}
-      {/* Clips the lines at the playhead. */}
+      {/* Clips the rows at the playhead. */}
       <svg width={Math.max(0, needleX)} height={height} aria-hidden="true">
-        <g transform={`translate(${px(-window.fromUs * pxPerUs)} 0)`}>
-          <Lines rows={rows} />
-        </g>
+        {rows.map((row) => (
+          <Row key={row.chart.id} row={row} needleX={needleX} scrollPx={window.fromUs * pxPerUs} />
+        ))}
       </svg>
       <ChartAnnotations view={above} needleX={needleX} width={width} isFutureHidden={isFutureHidden} />
       {values.map((value) => (
@@ -192,18 +179,33 @@ function Drawing({ ground, moment, isFutureHidden }: DrawingProps) {
 /** Returns the path of a vertical guide, with gaps so that it does not cross titles between the charts. */
 function guidePath(x: number, { rows, axisY, headH }: ChartsLayout): string {
   if (headH === 0) return `M${px(x)} 12V${px(axisY)}`
-  return rows.map(({ top, bottom }) => `M${px(x)} ${px(top)}V${px(bottom)}`).join('')
+  return rows.map(({ plot: { top, bottom } }) => `M${px(x)} ${px(top)}V${px(bottom)}`).join('')
 }
 
-function Lines({ rows }: { readonly rows: readonly ChartRow[] }): ReactNode {
-  return useMemo(
-    () =>
-      rows.flatMap(({ chart, lines }) =>
-        lines.map(({ key, style, path }) => (
-          <path key={`${chart.id} ${key}`} d={path} className={`curve ${style}`} data-hue={hueOf(style)} />
-        )),
-      ),
-    [rows],
+interface RowProps {
+  readonly row: ChartRow
+  readonly needleX: number
+  readonly scrollPx: number
+}
+
+function Row({ row: { chart, plot, lines }, needleX, scrollPx }: RowProps) {
+  const { goal } = chart
+  const { small } = useSizes()
+  return (
+    <PlotContext value={plot}>
+      <Level y={0} style="zero" />
+      {goal && <Level y={goal.value} style="limit" />}
+      {goal && needleX > textWidth(goal.says, small) + 8 && (
+        <text x={4} y={px(plot.y(goal.value) - 5)} className="muted">
+          {goal.says}
+        </text>
+      )}
+      <g transform={`translate(${px(-scrollPx)} 0)`}>
+        {lines.map(({ key, style, points }) => (
+          <Line key={key} style={style} points={points} />
+        ))}
+      </g>
+    </PlotContext>
   )
 }
 

@@ -2,10 +2,10 @@
 
 import { scaleLinear } from 'd3-scale'
 import type { TimeCharts } from '../../../kit/metrics/timeCharts.ts'
+import type { AxisTick } from '../shared/Axis.tsx'
 import type { FigureSizes } from '../shared/sizes.ts'
-import { textWidth } from '../shared/textWidth.ts'
-import type { Tick } from '../shared/time.ts'
 import { type AnnotationsInput, type AnnotationsView, placeAnnotations } from './annotations.ts'
+import { placeTicks } from './plot.ts'
 import { type ChartRow, chartRows } from './rows.ts'
 import { type ValueView, valuesOf } from './values.ts'
 import { type TimeWindow, ticksIn, windowOf } from './window.ts'
@@ -43,13 +43,15 @@ export interface ChartsMoment {
   readonly needleX: number
   readonly above: AnnotationsView
   readonly values: readonly ValueView[]
-  readonly ticks: readonly (Tick & { readonly x: number; readonly labelDx: number })[]
+  readonly ticks: readonly AxisTick[]
 }
 
 /** The gap in pixels between the playhead line and the value labels to its right. */
 export const VALUE_GAP_PX = 12
 export const GUTTER = 88
 const ANNOTATIONS_HEIGHT = 18
+/** Half the width of the label under the playhead. */
+const NEEDLE_LABEL_EM = 2.25
 
 /** The position of chart titles. With 'none', the chart is drawn as a scrub bar. */
 export type Titles = 'beside' | 'above' | 'none'
@@ -75,13 +77,13 @@ export function layOutCharts(
   const rows = chartRows({
     here,
     there: there?.charts ?? null,
-    pxPerUs,
+    x: scaleLinear([fromUs, toUs], [0, width]),
+    width,
     top: ANNOTATIONS_HEIGHT,
     headH,
-    small: sizes.small,
     rowH: isBar ? Math.max(rowH * BAR_HEIGHT_RATIO, sizes.small * MIN_BAR) : rowH,
   })
-  const axisY = (rows.at(-1)?.bottom ?? ANNOTATIONS_HEIGHT) + 3
+  const axisY = (rows.at(-1)?.plot.bottom ?? ANNOTATIONS_HEIGHT) + 3
   return {
     width,
     gutter: titles === 'beside' ? GUTTER : 0,
@@ -100,7 +102,8 @@ const TITLES: Readonly<Record<Titles, (row: ChartRow, sizes: FigureSizes) => rea
   none: () => [],
 }
 
-function titlesBeside({ chart, top, bottom, baseY }: ChartRow, { small }: FigureSizes): readonly TitleView[] {
+function titlesBeside({ chart, plot }: ChartRow, { small }: FigureSizes): readonly TitleView[] {
+  const [top, baseY, bottom] = [plot.top, plot.y(0), plot.bottom]
   const { id, title, lines } = chart
   const down = lines.find(({ style }) => style === 'down')
   const own = lines.length > 1 ? lines.map((line) => line.title).join(', ') : null
@@ -118,7 +121,10 @@ function titlesBeside({ chart, top, bottom, baseY }: ChartRow, { small }: Figure
   ]
 }
 
-function titlesAbove({ chart, top, bottom }: ChartRow, { small }: FigureSizes): readonly TitleView[] {
+function titlesAbove(
+  { chart, plot: { top, bottom } }: ChartRow,
+  { small }: FigureSizes,
+): readonly TitleView[] {
   const { id, title, lines } = chart
   const down = lines.find(({ style }) => style === 'down')
   const head = { key: id, text: title, y: top - small * 0.7, isStrong: true }
@@ -133,20 +139,14 @@ export function chartsMoment(input: ChartsInput, ground: ChartsLayout, sizes: Fi
   const x = scaleLinear([window.fromUs, window.toUs], [0, width])
   const needleX = x(atUs)
   const room = width - needleX - VALUE_GAP_PX
+  const { small } = sizes
+  const ticks = ticksIn(window, width / (small * 7)).map(({ us, label }) => ({ value: us, label }))
+  const needle = [needleX - NEEDLE_LABEL_EM * small, needleX + NEEDLE_LABEL_EM * small] as const
   return {
     window,
     needleX,
     above: placeAnnotations(input, x, width, -gutter, sizes),
     values: rows.flatMap((row) => valuesOf(row, here.everyUs, there, atUs, room, sizes)),
-    ticks: ticksIn(window, width / (sizes.small * 7)).map((tick) => {
-      const at = x(tick.us)
-      const half = tick.label === null ? 0 : textWidth(tick.label, sizes.small) / 2
-      // Labels at the ends move inward, so that they are not clipped.
-      const inset = half + sizes.small / 3
-      const labelX = Math.min(Math.max(at, inset), width - inset)
-      const isCovered = Math.abs(labelX - needleX) < half + sizes.small * 3.2
-      const isCut = at - half < -sizes.small || at + half > width + sizes.small
-      return { ...tick, x: at, labelDx: labelX - at, label: isCovered || isCut ? null : tick.label }
-    }),
+    ticks: placeTicks(ticks, x, [small / 3, width - small / 3], small, [needle]),
   }
 }

@@ -1,27 +1,21 @@
-// Pure layout of chart rows and their line paths. The layout does not depend on the playhead, so playback only moves
-// the playhead line.
+// Pure layout of the stacked charts: one plot per row. It does not depend on the playhead, so playback traces no line
+// again.
 
-import { line as lineShape } from 'd3-shape'
+import { scaleLinear } from 'd3-scale'
 import type { TimeChart, TimeCharts, TimeLine } from '../../../kit/metrics/timeCharts.ts'
-import { textWidth } from '../shared/textWidth.ts'
+import { type DataPoint, type Plot, toPoints } from './plot.ts'
 
 interface LineView {
   readonly key: string
   readonly style: TimeLine['style'] | 'other'
-  readonly path: string
+  readonly points: readonly DataPoint[]
 }
 
 export interface ChartRow {
   readonly chart: TimeChart
-  readonly top: number
-  readonly bottom: number
-  /** The y of the zero line. */
-  readonly baseY: number
-  readonly pxPerUnit: number
+  /** Its x scale is that of the window before it scrolls. */
+  readonly plot: Plot
   readonly lines: readonly LineView[]
-  readonly goalY: number | null
-  /** The width of the label on the chart's goal line. */
-  readonly goalW: number
 }
 
 /** Chart heights as multiples of the page's row height, which depends on the window size and user preferences. */
@@ -33,16 +27,15 @@ const MARGIN = 2
 export interface RowsInput {
   readonly here: TimeCharts
   readonly there: TimeCharts | null
-  readonly pxPerUs: number
+  readonly x: Plot['x']
+  readonly width: number
   readonly top: number
   /** The height reserved above each chart for its title, or 0 if no title goes there. */
   readonly headH: number
   readonly rowH: number
-  /** The font size in pixels. */
-  readonly small: number
 }
 
-export function chartRows({ here, there, pxPerUs, top, headH, rowH, small }: RowsInput): readonly ChartRow[] {
+export function chartRows({ here, there, x, width, top, headH, rowH }: RowsInput): readonly ChartRow[] {
   let y = top
   return here.charts.map((chart) => {
     const other = there?.charts.find(({ id }) => id === chart.id) ?? null
@@ -52,50 +45,30 @@ export function chartRows({ here, there, pxPerUs, top, headH, rowH, small }: Row
     y = from + height + rowH * GAP
     const baseY = from + (isTwoWays ? height / 2 : height)
     const max = Math.max(chart.goal?.value ?? 0, maxValueOf(chart), other === null ? 0 : maxValueOf(other))
-    const pxPerUnit = max === 0 ? 0 : (baseY - from - MARGIN) / max
-    const draw = (line: TimeLine, everyUs: number) =>
-      linePath(line.values, everyUs * pxPerUs, baseY, line.style === 'down' ? -pxPerUnit : pxPerUnit)
+    const scale = scaleLinear([0, max || 1], [baseY, from + MARGIN])
     // For the comparison run, omit the secondary (`plain`) lines.
-    const main = (other?.lines ?? []).filter(({ style }) => style !== 'plain')
-    const others = main.map((line) => ({
-      key: `other ${line.id}`,
-      style: 'other' as const,
-      path: draw(line, there!.everyUs),
-    }))
-    const own = chart.lines.map((line) => ({
-      key: line.id,
-      style: line.style,
-      path: draw(line, here.everyUs),
-    }))
+    const others = (other?.lines ?? [])
+      .filter(({ style }) => style !== 'plain')
+      .map((line): LineView => ({ key: `other ${line.id}`, style: 'other', points: pointsOf(line, there!) }))
+    const own = chart.lines.map((line) => ({ key: line.id, style: line.style, points: pointsOf(line, here) }))
     return {
       chart,
-      top: from,
-      bottom: from + height,
-      baseY,
-      pxPerUnit,
+      plot: { x, y: scale, width, top: from, bottom: from + height },
       lines: [...others, ...own],
-      goalY: chart.goal === null ? null : baseY - chart.goal.value * pxPerUnit,
-      goalW: chart.goal === null ? 0 : textWidth(chart.goal.says, small) + 8,
     }
   })
 }
 
-function maxValueOf({ lines }: TimeChart): number {
-  return lines.reduce((max, { values }) => values.reduce<number>((m, v) => Math.max(m, v ?? 0), max), 0)
+/** A `down` line is drawn below the zero line. */
+export function toHeight({ style }: TimeLine, value: number): number {
+  return style === 'down' ? -value : value
 }
 
-/** Missing values leave a gap. An isolated value is drawn as a dash. */
-function linePath(
-  values: readonly (number | null)[],
-  stepPx: number,
-  baseY: number,
-  pxPerUnit: number,
-): string {
-  const draw = lineShape<number | null>()
-    .defined((value) => value !== null)
-    .x((_, i) => (i + 1) * stepPx)
-    .y((value) => baseY - value! * pxPerUnit)
-    .digits(2)
-  // D3 ends an isolated point with Z, which draws nothing, so replace Z with a short dash.
-  return (draw(values) ?? '').replaceAll('Z', 'm-2,0h4')
+function pointsOf(line: TimeLine, { everyUs }: TimeCharts): DataPoint[] {
+  const heights = line.values.map((value) => value && toHeight(line, value))
+  return toPoints(heights, everyUs, everyUs)
+}
+
+function maxValueOf({ lines }: TimeChart): number {
+  return lines.reduce((max, { values }) => values.reduce<number>((m, v) => Math.max(m, v ?? 0), max), 0)
 }

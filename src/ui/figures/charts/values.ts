@@ -4,7 +4,7 @@ import type { TimeChart, TimeCharts, TimeLine } from '../../../kit/metrics/timeC
 import type { FigureSizes } from '../shared/sizes.ts'
 import { dataWidth, textWidth } from '../shared/textWidth.ts'
 import { milliseconds, withCommas } from '../shared/time.ts'
-import type { ChartRow } from './rows.ts'
+import { type ChartRow, toHeight } from './rows.ts'
 
 export interface ValueView {
   readonly key: string
@@ -50,13 +50,13 @@ export function valuesOf(
   room: number,
   sizes: FigureSizes,
 ): readonly ValueView[] {
-  const { chart, baseY, pxPerUnit } = row
+  const { chart, plot } = row
   const view = (line: TimeLine, value: number | null, style: ValueView['style'], says: readonly string[]) => {
     if (value === null) return []
     const text = valueText(value, chart.unit)
     const rest = room - dataWidth(text, sizes.small) - 6
     const fits = says.find((one) => textWidth(one, sizes.small) <= rest) ?? ''
-    const y = baseY - value * (line.style === 'down' ? -pxPerUnit : pxPerUnit)
+    const y = plot.y(toHeight(line, value))
     const w = room - rest + textWidth(fits, sizes.small)
     return [{ key: `${style} ${line.id}`, value: text, says: fits, style, y, w }]
   }
@@ -75,16 +75,20 @@ export function valuesOf(
 }
 
 /** Shifts labels vertically so that they stay near their lines without overlapping. */
-function spread(values: readonly ValueView[], row: ChartRow, { small }: FigureSizes): readonly ValueView[] {
+function spread(
+  values: readonly ValueView[],
+  { plot }: ChartRow,
+  { small }: FigureSizes,
+): readonly ValueView[] {
   const pitch = small * 1.2
   const placed = values.map((value) => ({ ...value })).sort((a, b) => a.y - b.y)
-  let min = row.top
+  let min = plot.top
   for (const value of placed) {
     value.y = Math.max(value.y, min)
     min = value.y + pitch
   }
   // Keep labels clear of the chart's bottom line.
-  let max = row.bottom - small * 0.45
+  let max = plot.bottom - small * 0.45
   for (const value of placed.slice().reverse()) {
     value.y = Math.min(value.y, max)
     max = value.y - pitch
