@@ -3,7 +3,7 @@
 import { MS } from '../kit/util/time.ts'
 import { ACTIONS, type ActionId } from './actions.ts'
 import type { Flow, Hop, Options } from './design.ts'
-import { isCacheKind, isQueueKind, type Kind } from './kinds.ts'
+import { isCacheKind, isQueueKind, type Kind, listKinds } from './kinds.ts'
 import { keepOptions } from './options/catalog.ts'
 import {
   choiceOption,
@@ -55,97 +55,94 @@ export const OPERATION_IDS = Object.keys(OPERATIONS) as OperationId[]
 
 const SIGNED = { min: -1_000_000, max: 1_000_000 }
 
-export const HOP_OPTIONS: readonly OptionSpec[] = forKinds(
-  ['store', 'cache', 'cdn', 'queue', 'log'],
-  [
-    choiceOption('key', 'Key', [
+export const HOP_OPTIONS: readonly OptionSpec[] = forKinds(listKinds('store', 'cache', 'queue'), [
+  choiceOption('key', 'Key', [
+    [
+      'subject',
+      'Subject',
+      'The item, driver, code, conversation, user or payment that the request is about',
+      Object.values(ACTIONS)
+        .map(({ subject }) => subject)
+        .join('|'),
+    ],
+    [
+      'request',
+      'Request',
+      'One row per request. A retry has the same key',
+      'order|message|rider|idempotency key',
+    ],
+    [
+      'id',
+      'Generated id',
+      'The id that an earlier step generated. A retry of that step makes a new one',
+      'uuid',
+    ],
+  ]),
+  choiceOption('each', 'For each', [
+    ['once', 'Once', 'No fan-out', 'none'],
+    ['followers', 'Follower', 'One call or job for the feed of each of the author’s followers', 'follower'],
+    [
+      'followees',
+      'Followee, except celebrities',
+      'Parallel reads of the posts of each ordinary author whom the reader follows',
+      'followee',
+    ],
+    ['celebrities', 'Celebrity', 'Parallel reads of the posts of each celebrity', 'celebrity'],
+  ]),
+  numberOption('ttlUs', 'TTL', 'time', 'The row expires this long after the write', {
+    default: 0,
+    min: MS,
+    zero: 'none',
+    spellings: ['expiry', 'no ttl'],
+  }),
+  numberOption(
+    'attempts',
+    'Attempts',
+    'count',
+    'After a conflict, repeats the preceding read or id step, up to this many attempts in all',
+    { default: 1, min: 1, max: 50, spellings: ['tries'] },
+  ),
+  choiceOption('onDuplicate', 'On duplicate', [
+    ['continue', 'Continue', 'If a retry finds its own row, it goes on with the next step', 'resume'],
+    ['stop', 'Stop', 'If a retry finds its own row, it is confirmed without the remaining steps', 'skip'],
+  ]),
+  numberOption('by', 'By', 'count', 'The amount to add', { ...SIGNED, default: 1, spellings: ['amount'] }),
+  numberOption('min', 'Minimum', 'count', 'Declines the request if the result would be lower', {
+    ...SIGNED,
+    spellings: ['floor'],
+  }),
+  numberOption('max', 'Maximum', 'count', 'Declines the request if the result would be higher', {
+    ...SIGNED,
+    spellings: ['ceiling'],
+  }),
+  choiceOption(
+    'generator',
+    'Generator',
+    [
       [
-        'subject',
-        'Subject',
-        'The item, driver, code, conversation, user or payment that the request is about',
-        Object.values(ACTIONS)
-          .map(({ subject }) => subject)
-          .join('|'),
+        'random',
+        'Random',
+        'A random id, from a space that is scaled down so that collisions show',
+        'hash|uuid',
       ],
-      [
-        'request',
-        'Request',
-        'One row per request. A retry has the same key',
-        'order|message|rider|idempotency key',
-      ],
-      [
-        'id',
-        'Generated id',
-        'The id that an earlier step generated. A retry of that step makes a new one',
-        'uuid',
-      ],
-    ]),
-    choiceOption('each', 'For each', [
-      ['once', 'Once', 'No fan-out', 'none'],
-      ['followers', 'Follower', 'One call or job for the feed of each of the author’s followers', 'follower'],
-      [
-        'followees',
-        'Followee, except celebrities',
-        'Parallel reads of the posts of each ordinary author whom the reader follows',
-        'followee',
-      ],
-      ['celebrities', 'Celebrity', 'Parallel reads of the posts of each celebrity', 'celebrity'],
-    ]),
-    numberOption('ttlUs', 'TTL', 'time', 'The row expires this long after the write', {
-      default: 0,
-      min: MS,
-      zero: 'none',
-      spellings: ['expiry', 'no ttl'],
-    }),
-    numberOption(
-      'attempts',
-      'Attempts',
-      'count',
-      'After a conflict, repeats the preceding read or id step, up to this many attempts in all',
-      { default: 1, min: 1, max: 50, spellings: ['tries'] },
-    ),
-    choiceOption('onDuplicate', 'On duplicate', [
-      ['continue', 'Continue', 'If a retry finds its own row, it goes on with the next step', 'resume'],
-      ['stop', 'Stop', 'If a retry finds its own row, it is confirmed without the remaining steps', 'skip'],
-    ]),
-    numberOption('by', 'By', 'count', 'The amount to add', { ...SIGNED, default: 1, spellings: ['amount'] }),
-    numberOption('min', 'Minimum', 'count', 'Declines the request if the result would be lower', {
-      ...SIGNED,
-      spellings: ['floor'],
-    }),
-    numberOption('max', 'Maximum', 'count', 'Declines the request if the result would be higher', {
-      ...SIGNED,
-      spellings: ['ceiling'],
-    }),
-    choiceOption(
-      'generator',
-      'Generator',
-      [
-        [
-          'random',
-          'Random',
-          'A random id, from a space that is scaled down so that collisions show',
-          'hash|uuid',
-        ],
-        ['snowflake', 'Snowflake', 'The server’s clock, its number and a sequence', 'timestamp'],
-      ],
-      { kinds: ['service'] },
-    ),
-    switchOption(
-      'clockGuard',
-      'Wait for the clock',
-      'If the clock steps back, a Snowflake generator waits until it has caught up',
-      { kinds: ['service'], spellings: ['waits|wait'] },
-    ),
-    numberOption('rangeSize', 'Range size', 'count', 'The number of ids that the caller leases at once', {
-      default: 100,
-      min: 1,
-      max: 1_000_000,
-      kinds: ['store'],
-      spellings: ['range|size'],
-    }),
-  ],
-)
+      ['snowflake', 'Snowflake', 'The server’s clock, its number and a sequence', 'timestamp'],
+    ],
+    { kinds: ['service'] },
+  ),
+  switchOption(
+    'clockGuard',
+    'Wait for the clock',
+    'If the clock steps back, a Snowflake generator waits until it has caught up',
+    { kinds: ['service'], spellings: ['waits|wait'] },
+  ),
+  numberOption('rangeSize', 'Range size', 'count', 'The number of ids that the caller leases at once', {
+    default: 100,
+    min: 1,
+    max: 1_000_000,
+    kinds: ['store'],
+    spellings: ['range|size'],
+  }),
+])
 
 /** A cache is offered a database's operations, so that the compiler can say why it lacks them. */
 export function operationsAt(kind: Kind): readonly OperationId[] {

@@ -14,6 +14,7 @@ import {
   type OptionValue,
 } from '../../../src/design/index.ts'
 import { FLOW_DEFAULTS } from '../../../src/design/options/flows.ts'
+import { KINDS_WITH_WORKERS } from '../../../src/design/options/servers.ts'
 import { hasBrokers } from '../../../src/design/stream.ts'
 import { countUnits, isReplicated } from './databases.ts'
 import { optionsInEffect, type Wired } from './defaults.ts'
@@ -26,7 +27,7 @@ import { wiresFrom } from './wiring.ts'
  * scale factor must divide that count exactly.
  */
 function doesWork(component: Component): boolean {
-  return (component.kind === 'service' || component.kind === 'store') && !isManaged(component)
+  return KINDS_WITH_WORKERS.includes(component.kind) && !isManaged(component)
 }
 
 function divides(component: Component, factor: number): boolean {

@@ -3,7 +3,7 @@
 import { group } from 'd3-array'
 import { ACTIONS } from '../../../src/design/actions.ts'
 import { type Design, type Flow, findComponent, type Hop } from '../../../src/design/design.ts'
-import { isQueueKind } from '../../../src/design/kinds.ts'
+import { isQueueKind, listKinds } from '../../../src/design/kinds.ts'
 import { actionOf } from '../../../src/design/operations.ts'
 import { connectionOf, reachableHops } from '../compile/flowCalls.ts'
 import { findFlow } from './actionFlows.ts'
@@ -50,7 +50,7 @@ export function findBrokenFlow(graded: GradedDesign, fixed: readonly FixedFlow[]
 
 function checkAccess(graded: GradedDesign, flow: Flow): string | null {
   const componentAt = (name: string) => findComponent(graded.design, name)!
-  const isEdge = (name: string) => ['users', 'balancer', 'limiter', 'cdn'].includes(componentAt(name).kind)
+  const isEdge = (name: string) => [...listKinds('source', 'router'), 'cdn'].includes(componentAt(name).kind)
   const direct = followHops(graded.design, flow, ({ from }) => isEdge(from)).find(
     (hop) =>
       !isEdge(hop.to) &&

@@ -4,7 +4,7 @@ import type { Board, Group } from '../canvas.ts'
 import { databaseOf } from '../database.ts'
 import { type Component, type Connection, type Flow, fullLabelOf, type Hop, type Options } from '../design.ts'
 import { rateOf } from '../flowRates.ts'
-import { isQueueKind, type Kind } from '../kinds.ts'
+import { isQueueKind, type Kind, type KindRole, kindSpecOf } from '../kinds.ts'
 import { actionOf, HOP_OPTIONS } from '../operations.ts'
 import { connectionOptions, optionsOfKind } from '../options/catalog.ts'
 import { formatOption } from '../options/match.ts'
@@ -13,16 +13,13 @@ import { findProduct } from '../products/catalog.ts'
 import { printValue } from '../text/values.ts'
 import { optionName } from '../text/vocabulary.ts'
 
-const SHAPES: Readonly<Record<Kind, readonly [open: string, close: string]>> = {
-  users: ['([', '])'],
-  service: ['[', ']'],
+const SHAPES: Readonly<Record<KindRole, readonly [open: string, close: string]>> = {
+  source: ['([', '])'],
+  server: ['[', ']'],
   store: ['[(', ')]'],
   cache: ['(', ')'],
-  cdn: ['(', ')'],
-  balancer: ['{{', '}}'],
-  limiter: ['{{', '}}'],
+  router: ['{{', '}}'],
   queue: ['[[', ']]'],
-  log: ['[[', ']]'],
 }
 
 export function toMermaid({ design: { components, connections, flows = [] }, canvas }: Board): string {
@@ -70,7 +67,7 @@ function printNode(component: Component): string {
     ...(count > 1 && kind !== 'store' ? [`×${count}`] : []),
     ...describeOptions({ ...options, ...(shards > 1 && { shards }) }, optionsOfKind(kind), product?.options),
   ]
-  const [open, close] = SHAPES[kind]
+  const [open, close] = SHAPES[kindSpecOf(kind).role]
   const label = fullLabelOf(component)
   // A label that already ends in a line in parentheses would be mistaken for the settings.
   if (details.length === 0 && /\n\s*\(/.test(label)) details.push('defaults')

@@ -1,6 +1,7 @@
 // The options of calls: how a caller picks a server, and how the caller protects itself from a slow or failing server.
 
 import { MS, S } from '../../kit/util/time.ts'
+import { listKinds } from '../kinds.ts'
 import { SERVER_KINDS } from './servers.ts'
 import { choiceOption, FROM_ONE, forKinds, numberOption, type OptionSpec, switchOption } from './spec.ts'
 
@@ -299,30 +300,27 @@ export const CALL_OPTIONS = forKinds(CALLERS, [
   ),
 ])
 
-export const CONSUMER_OPTIONS = forKinds(
-  ['queue', 'log'],
-  [
-    numberOption('commitUs', 'Commit interval', 'time', 'How often a log’s consumer commits its offsets', {
-      name: 'commit-interval',
-      situation: 'eventLog',
-      default: COMMIT_US,
+export const CONSUMER_OPTIONS = forKinds(listKinds('queue'), [
+  numberOption('commitUs', 'Commit interval', 'time', 'How often a log’s consumer commits its offsets', {
+    name: 'commit-interval',
+    situation: 'eventLog',
+    default: COMMIT_US,
+    min: MS,
+    spellings: ['commit every #|commit interval #'],
+  }),
+  numberOption(
+    'extendUs',
+    'Visibility extension',
+    'time',
+    'How often a queue’s consumer extends the visibility timeout',
+    {
+      name: 'extend-interval',
+      situation: 'jobQueue',
+      default: 0,
+      plan: { take: 'extendUs' },
       min: MS,
-      spellings: ['commit every #|commit interval #'],
-    }),
-    numberOption(
-      'extendUs',
-      'Visibility extension',
-      'time',
-      'How often a queue’s consumer extends the visibility timeout',
-      {
-        name: 'extend-interval',
-        situation: 'jobQueue',
-        default: 0,
-        plan: { take: 'extendUs' },
-        min: MS,
-        zero: 'none',
-        spellings: ['extend every #', 'no extension'],
-      },
-    ),
-  ],
-)
+      zero: 'none',
+      spellings: ['extend every #', 'no extension'],
+    },
+  ),
+])

@@ -3,106 +3,106 @@
 import { MS, S } from '../../kit/util/time.ts'
 import type { ReplicationMode } from '../database.ts'
 import type { Options } from '../design.ts'
+import { listKinds } from '../kinds.ts'
 import { LARGE_COUNT_BOUNDS } from './servers.ts'
 import { choiceOption, FROM_ONE, forKinds, numberOption, switchOption } from './spec.ts'
 
-export const CACHE_OPTIONS = forKinds(
-  ['cache', 'cdn'],
-  [
-    numberOption('ttlUs', 'TTL', 'time', 'Time to live of an entry', {
-      default: 60 * S,
-      plan: { node: 'ttlUs' },
-      isLive: true,
-      min: MS,
-      basicFor: ['cache', 'cdn'],
-      spellings: ['ttl #|#|expires after #|expiry #|expiration #|max age #|time to live #'],
-    }),
-    numberOption('entries', 'Size', 'count', 'Entries per server, with LRU eviction', {
-      ...LARGE_COUNT_BOUNDS,
-      default: 0,
-      plan: { node: 'size' },
-      zero: 'unlimited',
-      basicFor: ['cache', 'cdn'],
-      spellings: ['# entries|# keys|# items|size #|capacity #|max # entries', 'unlimited entries'],
-    }),
-    switchOption(
-      'versionCheck',
-      'Version check',
-      'Rejects a fill that is older than a write it has seen. A plain Redis or Memcached does not',
-      { default: true, plan: { node: 'versionCheck' }, spellings: ['version check', 'no version check'] },
-    ),
-    numberOption(
-      'hitRate',
-      'Hit rate',
-      'share',
-      'Upper limit on the share of reads that hit. It stands in for a long tail of keys that are never cached',
-      {
-        plan: { node: 'hitRate' },
-        spellings: [
-          '# hit rate|#|# hits|# hit ratio|# cache hits|# cache hit rate|# cache hit ratio|# cached|# offload',
-        ],
-        derived: ['# miss rate|# miss|# misses|# miss ratio', (misses) => Number((1 - misses).toFixed(6))],
-      },
-    ),
-    choiceOption(
-      'writePolicy',
-      'Write policy',
-      [
-        [
-          'aside',
-          'Cache-aside',
-          'A write invalidates the entry',
-          'cache-aside|look-aside|lookaside|write-around|read-through|invalidate on write',
-        ],
-        [
-          'through',
-          'Write-through',
-          'A write updates the database and the entry',
-          'write-through|writethrough',
-        ],
-        [
-          'back',
-          'Write-back',
-          'A write is acknowledged first and stored later',
-          'write-back|write-behind|writeback',
-        ],
-        ['ttl', 'TTL only', 'A write leaves the entry until it expires'],
-      ],
-      { isNamedByTitle: true, plan: { node: 'policy' }, basicFor: ['cache', 'cdn'] },
-    ),
-    numberOption('flushUs', 'Flush interval', 'time', 'How often a write-back cache stores its writes', {
-      name: 'flush-interval',
-      default: S,
-      plan: { node: 'saveUs' },
-      needs: [{ writePolicy: ['back'] }],
-      min: MS,
-      spellings: ['flush every #|saves every #|flush interval #'],
-    }),
-    switchOption('coalescing', 'Request coalescing', 'Concurrent misses share one fetch', {
-      plan: { node: 'oneFill' },
-      isLive: true,
+const CACHE_KINDS = listKinds('cache')
+
+export const CACHE_OPTIONS = forKinds(CACHE_KINDS, [
+  numberOption('ttlUs', 'TTL', 'time', 'Time to live of an entry', {
+    default: 60 * S,
+    plan: { node: 'ttlUs' },
+    isLive: true,
+    min: MS,
+    basicFor: CACHE_KINDS,
+    spellings: ['ttl #|#|expires after #|expiry #|expiration #|max age #|time to live #'],
+  }),
+  numberOption('entries', 'Size', 'count', 'Entries per server, with LRU eviction', {
+    ...LARGE_COUNT_BOUNDS,
+    default: 0,
+    plan: { node: 'size' },
+    zero: 'unlimited',
+    basicFor: CACHE_KINDS,
+    spellings: ['# entries|# keys|# items|size #|capacity #|max # entries', 'unlimited entries'],
+  }),
+  switchOption(
+    'versionCheck',
+    'Version check',
+    'Rejects a fill that is older than a write it has seen. A plain Redis or Memcached does not',
+    { default: true, plan: { node: 'versionCheck' }, spellings: ['version check', 'no version check'] },
+  ),
+  numberOption(
+    'hitRate',
+    'Hit rate',
+    'share',
+    'Upper limit on the share of reads that hit. It stands in for a long tail of keys that are never cached',
+    {
+      plan: { node: 'hitRate' },
       spellings: [
-        'request coalescing|one fill for all|coalescing|coalesce|single flight|singleflight|request collapsing',
+        '# hit rate|#|# hits|# hit ratio|# cache hits|# cache hit rate|# cache hit ratio|# cached|# offload',
       ],
-    }),
-    switchOption('earlyRefresh', 'Early refresh', 'Refreshes an entry at random shortly before it expires', {
-      plan: { node: 'beta' },
-      toPlanValue: Number,
-      isLive: true,
-      spellings: ['early refresh|refresh ahead'],
-    }),
-    switchOption(
-      'broadcastInvalidation',
-      'Broadcast invalidation',
-      'Notifies the other caches of every write',
-      {
-        plan: { node: 'tellsOthers' },
-        needs: [{ writePolicy: ['aside', 'through', 'back'] }],
-        spellings: ['broadcast invalidation|tells other caches'],
-      },
-    ),
-  ],
-)
+      derived: ['# miss rate|# miss|# misses|# miss ratio', (misses) => Number((1 - misses).toFixed(6))],
+    },
+  ),
+  choiceOption(
+    'writePolicy',
+    'Write policy',
+    [
+      [
+        'aside',
+        'Cache-aside',
+        'A write invalidates the entry',
+        'cache-aside|look-aside|lookaside|write-around|read-through|invalidate on write',
+      ],
+      [
+        'through',
+        'Write-through',
+        'A write updates the database and the entry',
+        'write-through|writethrough',
+      ],
+      [
+        'back',
+        'Write-back',
+        'A write is acknowledged first and stored later',
+        'write-back|write-behind|writeback',
+      ],
+      ['ttl', 'TTL only', 'A write leaves the entry until it expires'],
+    ],
+    { isNamedByTitle: true, plan: { node: 'policy' }, basicFor: CACHE_KINDS },
+  ),
+  numberOption('flushUs', 'Flush interval', 'time', 'How often a write-back cache stores its writes', {
+    name: 'flush-interval',
+    default: S,
+    plan: { node: 'saveUs' },
+    needs: [{ writePolicy: ['back'] }],
+    min: MS,
+    spellings: ['flush every #|saves every #|flush interval #'],
+  }),
+  switchOption('coalescing', 'Request coalescing', 'Concurrent misses share one fetch', {
+    plan: { node: 'oneFill' },
+    isLive: true,
+    spellings: [
+      'request coalescing|one fill for all|coalescing|coalesce|single flight|singleflight|request collapsing',
+    ],
+  }),
+  switchOption('earlyRefresh', 'Early refresh', 'Refreshes an entry at random shortly before it expires', {
+    plan: { node: 'beta' },
+    toPlanValue: Number,
+    isLive: true,
+    spellings: ['early refresh|refresh ahead'],
+  }),
+  switchOption(
+    'broadcastInvalidation',
+    'Broadcast invalidation',
+    'Notifies the other caches of every write',
+    {
+      plan: { node: 'tellsOthers' },
+      needs: [{ writePolicy: ['aside', 'through', 'back'] }],
+      spellings: ['broadcast invalidation|tells other caches'],
+    },
+  ),
+])
 
 export const PRIMARY_MODES: readonly ReplicationMode[] = ['async', 'semi-sync', 'sync']
 const DEFAULT_NODES = 3
@@ -280,84 +280,76 @@ export const ELECTION_OPTIONS = forKinds(
   ],
 )
 
-export const QUEUE_OPTIONS = forKinds(
-  ['queue', 'log'],
-  [
-    numberOption(
-      'visibilityUs',
-      'Visibility timeout',
-      'time',
-      'Time until a queue redelivers an unfinished job',
-      {
-        name: 'visibility-timeout',
-        situation: 'jobQueue',
-        default: 30 * S,
-        plan: { node: 'visibleUs' },
-        isLive: true,
-        min: MS,
-        basicFor: ['queue'],
-        spellings: ['visibility timeout #|#|visibility #|redeliver after #'],
-      },
-    ),
-    numberOption(
-      'deadLetterAfter',
-      'Dead-letter after',
-      'count',
-      'Deliveries before a queue dead-letters a job',
-      {
-        ...FROM_ONE,
-        situation: 'jobQueue',
-        default: 0,
-        plan: { node: 'mostReceives' },
-        isLive: true,
-        zero: 'unlimited',
-        basicFor: ['queue'],
-        spellings: [
-          'dead-letter after # attempts|aside after #|dead-letter after #|dlq after #|dlq after # attempts|dlq after # tries|dlq after # failures|max receives #',
-          'no dead-letter queue|no dlq',
-        ],
-        bare: ['dlq|dead-letter queue|dead-letter', 5],
-        derived: ['dlq after # retries|dead-letter after # retries', (retries) => retries + 1],
-      },
-    ),
-    numberOption(
-      'partitions',
-      'Partitions',
-      'count',
-      'Each partition is processed in order by one consumer. Makes a queue a log',
-      {
-        plan: { node: 'partitions' },
-        min: 1,
-        max: 1_000,
-        isSliced: true,
-        kinds: ['log'],
-        basicFor: ['log'],
-        spellings: ['# partitions|# shards'],
-      },
-    ),
-    numberOption(
-      'sessionUs',
-      'Session timeout',
-      'time',
-      'Silence after which a log’s consumer loses its partitions',
-      {
-        name: 'session-timeout',
-        situation: 'eventLog',
-        default: 45 * S,
-        plan: { node: 'sessionUs' },
-        min: MS,
-        spellings: ['session timeout #|session of #'],
-      },
-    ),
-    switchOption(
-      'cooperative',
-      'Cooperative rebalancing',
-      'A rebalance pauses only the partitions that move',
-      {
-        plan: { node: 'isCooperative' },
-        situation: 'eventLog',
-        spellings: ['cooperative rebalancing|cooperative', 'eager rebalancing'],
-      },
-    ),
-  ],
-)
+export const QUEUE_OPTIONS = forKinds(listKinds('queue'), [
+  numberOption(
+    'visibilityUs',
+    'Visibility timeout',
+    'time',
+    'Time until a queue redelivers an unfinished job',
+    {
+      name: 'visibility-timeout',
+      situation: 'jobQueue',
+      default: 30 * S,
+      plan: { node: 'visibleUs' },
+      isLive: true,
+      min: MS,
+      basicFor: ['queue'],
+      spellings: ['visibility timeout #|#|visibility #|redeliver after #'],
+    },
+  ),
+  numberOption(
+    'deadLetterAfter',
+    'Dead-letter after',
+    'count',
+    'Deliveries before a queue dead-letters a job',
+    {
+      ...FROM_ONE,
+      situation: 'jobQueue',
+      default: 0,
+      plan: { node: 'mostReceives' },
+      isLive: true,
+      zero: 'unlimited',
+      basicFor: ['queue'],
+      spellings: [
+        'dead-letter after # attempts|aside after #|dead-letter after #|dlq after #|dlq after # attempts|dlq after # tries|dlq after # failures|max receives #',
+        'no dead-letter queue|no dlq',
+      ],
+      bare: ['dlq|dead-letter queue|dead-letter', 5],
+      derived: ['dlq after # retries|dead-letter after # retries', (retries) => retries + 1],
+    },
+  ),
+  numberOption(
+    'partitions',
+    'Partitions',
+    'count',
+    'Each partition is processed in order by one consumer. Makes a queue a log',
+    {
+      plan: { node: 'partitions' },
+      min: 1,
+      max: 1_000,
+      isSliced: true,
+      kinds: ['log'],
+      basicFor: ['log'],
+      spellings: ['# partitions|# shards'],
+    },
+  ),
+  numberOption(
+    'sessionUs',
+    'Session timeout',
+    'time',
+    'Silence after which a log’s consumer loses its partitions',
+    {
+      name: 'session-timeout',
+      situation: 'eventLog',
+      default: 45 * S,
+      plan: { node: 'sessionUs' },
+      min: MS,
+      spellings: ['session timeout #|session of #'],
+    },
+  ),
+  switchOption('cooperative', 'Cooperative rebalancing', 'A rebalance pauses only the partitions that move', {
+    plan: { node: 'isCooperative' },
+    situation: 'eventLog',
+    spellings: ['cooperative rebalancing|cooperative', 'eager rebalancing'],
+  }),
+])

@@ -8,7 +8,7 @@ import { choiceOption, FROM_ONE, forKinds, numberOption, switchOption } from './
 export const MAX_RATE = 20_000
 export const LARGE_COUNT_BOUNDS = { min: 1, max: 100_000, isSliced: true } as const
 export const SERVER_KINDS = listKinds('router', 'server', 'cache', 'store')
-const KINDS_WITH_WORKERS = listKinds('server', 'store')
+export const KINDS_WITH_WORKERS = listKinds('server', 'store')
 export const IMPLIED_WORKLOAD = { keys: 100, writes: 0.1 }
 
 /**

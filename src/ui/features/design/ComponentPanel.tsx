@@ -12,7 +12,7 @@ import {
   setOption,
   setRegions,
 } from '../../../design/edit.ts'
-import { KINDS, kindSpecOf } from '../../../design/kinds.ts'
+import { isQueueKind, KINDS, kindSpecOf } from '../../../design/kinds.ts'
 import type { ComponentModel, DesignModel, OptionField } from '../../../design/model.ts'
 import { PRODUCTS } from '../../../design/products/catalog.ts'
 import { setProduct } from '../../../design/products/edit.ts'
@@ -145,13 +145,7 @@ function Calls({ component: { name, kind }, model }: Props) {
     )
   return (
     <fieldset className="design-calls">
-      <legend>
-        {kind === 'queue' || kind === 'log'
-          ? 'Consumers'
-          : kind === 'store'
-            ? 'Change data capture'
-            : 'Calls'}
-      </legend>
+      <legend>{isQueueKind(kind) ? 'Consumers' : kind === 'store' ? 'Change data capture' : 'Calls'}</legend>
       {calls.map(({ to }) => (
         <button
           key={to}

@@ -10,12 +10,12 @@ import {
   setAsync,
 } from '../../../design/edit.ts'
 import { appendHop, rerouteFlows, sortHops } from '../../../design/flowEdits.ts'
-import { type Kind, nounOf } from '../../../design/kinds.ts'
+import { type Kind, listKinds, nounOf } from '../../../design/kinds.ts'
 import { setProduct } from '../../../design/products/edit.ts'
 import type { StageItem } from '../../base/selectable.ts'
 import type { Edit } from './editor.ts'
 
-const FRONT_KINDS: readonly Kind[] = ['balancer', 'cdn', 'limiter']
+const FRONT_KINDS: readonly Kind[] = [...listKinds('router'), 'cdn']
 
 /** Adds a component, optionally a product, as the design's last component. */
 export function addAt(kind: Kind, target: StageItem | null, product?: string): Edit {
