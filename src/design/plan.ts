@@ -242,6 +242,8 @@ export interface BoxPlan extends AdmissionPlan, WorkPlan {
   readonly backupStorage?: NodeId
   /** The callers that notice a crash of this server at once, because their connections are reset or refused. */
   readonly resetsCallers?: readonly NodeId[]
+  /** Set if the server passes a health check only once its dependencies have responded. */
+  readonly checksDependencies?: boolean
   /** Set for a load balancer that may have no target for a request. */
   readonly needsTarget?: true
   /** Set if the data is on a storage service, and not on the server's own disk. */

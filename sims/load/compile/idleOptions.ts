@@ -32,7 +32,7 @@ import {
 import { hasFlows, workloadOfFlow } from './flowCalls.ts'
 import type { Rule } from './rule.ts'
 import { findIdleStepOptions } from './stepModel.ts'
-import { asyncModeOf, hasInterchangeableTargets, type Wire } from './wire.ts'
+import { asyncModeOf, hasInterchangeableTargets, isAwaited, type Wire } from './wire.ts'
 import { downstreamOf, wiresTo } from './wiring.ts'
 
 const ROUNDING = 0.01
@@ -61,6 +61,14 @@ const SITUATIONS: Readonly<
   affectedCall: [
     ({ calls, design }, key) => calls.some((wire) => changesRouting(wire, key, design)),
     'it makes no call to which that applies',
+  ],
+  checkedCaller: [
+    ({ component, calls, wires, design }) =>
+      calls.some((wire) => isAwaited(wire) && !wire.cache && !wire.connections[0]!.options.optional) &&
+      wiresTo(wires, component).some(
+        (wire) => wire.from.options.healthCheckUs ?? routingDefaults(wire, design).healthCheckUs,
+      ),
+    'it needs both a caller that checks its health and a required dependency',
   ],
   actionFlow: [
     // A challenge can provide a component that its answer need not call.

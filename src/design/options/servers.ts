@@ -209,6 +209,12 @@ export const SERVER_OPTIONS = forKinds(SERVER_KINDS, [
     ],
     { isNamedByTitle: true, plan: { node: 'order' }, isLive: true },
   ),
+  switchOption(
+    'deepHealthCheck',
+    'Deep health check',
+    'A server passes a health check only if its required dependencies respond, so their outage marks every server unhealthy',
+    { plan: { node: 'checksDependencies' }, isLive: true, situation: 'checkedCaller', kinds: ['service'] },
+  ),
 ])
 
 export const LIMIT_OPTIONS = forKinds(SERVER_KINDS, [

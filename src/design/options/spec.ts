@@ -26,6 +26,7 @@ export type Situation =
   | 'eventLog'
   | 'calls'
   | 'affectedCall'
+  | 'checkedCaller'
   | 'actionFlow'
   | 'interchangeableTargets'
   | 'queueDownstream'

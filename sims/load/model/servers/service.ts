@@ -28,6 +28,7 @@ import type { Answer, Ask, Check, FailureReason } from '../requests/messages.ts'
 import { answerTo, replyTo, withFlow } from '../requests/requestMetadata.ts'
 import { nextDue, schedule } from '../structures/agenda.ts'
 import { emptyFifo, type Fifo, lengthOf, push, takeNewest, takeOldest } from '../structures/fifo.ts'
+import { type DeepCheckMemory, onDependencyAlive, serveHealthCheck } from './deepChecks.ts'
 import { activeJobCount, addJob, jobOf, noJobs, removeJob } from './jobs.ts'
 import {
   assignWorker,
@@ -51,7 +52,7 @@ export interface Waiting<M = Ask | Check> {
   readonly queuedUs?: number
 }
 
-export interface ServiceMemory extends CallerMemory {
+export interface ServiceMemory extends CallerMemory, DeepCheckMemory {
   /** The server's power state. Absent for a server that is always on. */
   power?: 'off' | 'starting' | 'on' | 'stopping'
   /** Absent unless the component elects a leader. */
@@ -135,6 +136,7 @@ export function defineService<Memory extends ServiceMemory>(
     onMessage({ memory }, from, message, ctx) {
       if (message.type === 'Ask') onAsk(memory, from, message, kind, ctx)
       else if (message.type === 'Check') enqueue(memory, { ask: message, from, atUs: ctx.now() }, kind, ctx)
+      else if (message.type === 'Alive' && message.round < 0) onDependencyAlive(memory, from, message, ctx)
       else onCallMessage(memory, from, message, ctx, kind.done)
       serveWaiting(memory, kind, ctx)
     },
@@ -299,7 +301,7 @@ function serve<Memory extends ServiceMemory>(
   kind: ServiceHooks<Memory>,
   ctx: LoadCtx,
 ): void {
-  if (ask.type === 'Check') return ctx.send(from, { type: 'Alive', round: ask.round })
+  if (ask.type === 'Check') return serveHealthCheck(memory, from, ask, ctx)
   const nowUs = ctx.now()
   const job = jobOf(memory.lease === undefined ? ask : withToken(ask, memory.lease, boxPlan(ctx)), from, atUs)
   if (job.dueUs > 0 && nowUs >= job.dueUs && ctx.broken.servesExpired !== true) {
