@@ -2,11 +2,12 @@
 
 import { SYSTEMS } from '../app/systems.ts'
 import type { Board } from '../design/canvas.ts'
-import { type Design, findComponent, labelOf, titleOf } from '../design/design.ts'
+import { type Design, findComponent, labelOf } from '../design/design.ts'
 import { detectFormat } from '../design/import/detect.ts'
 import type { PageChoice } from '../design/import/diagram.ts'
 import type { Guesses, Imported } from '../design/import/imported.ts'
 import { type DesignSupport, designsOf } from '../design/support.ts'
+import { titleOf } from '../design/title.ts'
 import { DESIGN_SCENARIO } from '../document/links/stockLink.ts'
 import type { Notice } from '../kit/topology/grammar.ts'
 import { BadInput } from './badInput.ts'

@@ -4,6 +4,7 @@ import type { Distance } from '../kit/topology/topology.ts'
 import { groupSizeOf } from './database.ts'
 import type { Kind } from './kinds.ts'
 import type { OperationId } from './operations.ts'
+import { titleOf } from './title.ts'
 import { DESIGN_VERSION } from './version.ts'
 
 export type OptionValue = number | boolean | string
@@ -122,11 +123,6 @@ export function fullLabelOf({ name, label = name }: Pick<Component, 'name' | 'la
 /** The name to use in sentences and lists, which is always one line. */
 export function labelOf(component: Pick<Component, 'name' | 'label'>): string {
   return titleOf(fullLabelOf(component))
-}
-
-export function titleOf(label: string): string {
-  const lines = label.split('\n')
-  return lines.find((line) => /[\p{L}\p{N}]/u.test(line)) ?? lines.join(' ')
 }
 
 export function regionsOf({ components }: Pick<Design, 'components'>): string[] {

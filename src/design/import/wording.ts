@@ -1,7 +1,7 @@
 // Shortens labels and lists them in sentences.
 
 import { quoted } from '../../kit/util/result.ts'
-import { titleOf } from '../design.ts'
+import { titleOf } from '../title.ts'
 import type { Load } from './imported.ts'
 
 export { titleOf }

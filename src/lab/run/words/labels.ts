@@ -1,8 +1,8 @@
 // Shows a design's components under the names that the user typed. Systems write their sentences with identifiers,
 // because labels are not part of a run.
 
-import { titleOf } from '../../../design/design.ts'
 import { designOf } from '../../../design/support.ts'
+import { titleOf } from '../../../design/title.ts'
 import type { Place } from '../../../document/document.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'
 import { mapProse } from './prose.ts'
