@@ -11,6 +11,7 @@ import type { Recording } from '../../../src/lab/run/recording/recording.ts'
 import { Timeline } from '../../../src/lab/run/timeline/timeline.ts'
 import { createDefaultSession } from '../../../src/lab/session/defaultSession.ts'
 import type { Session } from '../../../src/lab/session/session.ts'
+import { LARGE_DESIGN } from '../../bench/largeDesign.ts'
 import { usedMb } from '../../bench/measure.ts'
 
 const DESIGN = `design 3
@@ -144,6 +145,28 @@ test('dragging the load of a busy run simulates nothing ahead, and replays the p
   expect(eventsPerMove.filter((events) => events > 2_000).length).toBeLessThan(MOVES / 5)
   expectSameMoment(session, 10.5 * S)
   expectSameMoment(session, 12 * S)
+})
+
+test('a live edit of a quiet run replays neither its opening nor the events since a checkpoint', async () => {
+  const session = await open(LARGE_DESIGN)
+  const { timeline } = recordingOf(session)
+  recordingOf(session).extendTo(4 * S)
+  const checkpoint = timeline.marks.find(({ us }) => us > 1.5 * S)!
+  // The edit comes as long after a checkpoint as possible.
+  const editUs = timeline.trace.atUs(checkpoint.rows - 2) - 1
+  session.seek({ us: editUs })
+  const { design } = session.state.board
+  const components = design.components.map((each) => (each.name === 'catalog' ? { ...each, count: 4 } : each))
+  const steps = vi.spyOn(Object.getPrototypeOf(timeline.end), 'observe')
+  await session.setDesign({ ...design, components }, { isLive: true })
+  const { frame, run } = session.state
+  await session.account()
+  const replayed = steps.mock.calls.length - (run.rows - frame.row)
+  steps.mockRestore()
+  expect([timeline.isBusy, frame.atUs]).toEqual([false, editUs])
+  expect(replayed).toBeLessThan(20)
+  expectSameMoment(session, editUs + 0.2 * S)
+  expectSameMoment(session, editUs - 1)
 })
 
 test('the event limit of a design grows with its simulated time', async () => {

@@ -103,10 +103,12 @@ export class Recording {
     this.origins = from.origins.fork(trace, rows)
     this.keyEvents = from.keyEvents.fork(trace)
     this.editions = from.editions.fork(rowsBefore(from.timeline.trace, changeUs))
-    // A change after the end of the scenario cannot affect the story's steps, so they need not be recomputed.
+    // A change after the end of the story cannot affect it. The story of a user's own design is only its opening.
+    const isOwnDesign =
+      place.scenario.isOwn && [from.document, document].every((each) => isEditedDesign(place, each))
+    const storyEndUs = isOwnDesign ? DESIGN_OPENING_US : place.scenario.durationUs
     const isToldAgain =
-      (changeUs !== null && changeUs <= place.scenario.durationUs) ||
-      leavesScript(document) !== leavesScript(from.document)
+      (changeUs !== null && changeUs <= storyEndUs) || leavesScript(document) !== leavesScript(from.document)
     this.record(isEditedDesign(place, document) ? DESIGN_OPENING_US : place.scenario.durationUs)
     this.stockTelling = isToldAgain ? this.tell() : from.stockTelling
   }

@@ -319,7 +319,7 @@ export class Timeline implements TraceSource {
    * that microsecond yet, a fork can turn its clock back and continue with it. Returns null if there is no such world.
    */
   private takeWorldBefore(changeUs: number, latest: Checkpoint): World | null {
-    if (changeUs > this.endUs || !this.isBusy) return null
+    if (changeUs > this.endUs || this.gauges === undefined) return null
     const isUsable = ({ rows, nowUs, eventsAtNow, settledUs }: World) =>
       nowUs === changeUs && eventsAtNow === 0 && settledUs < changeUs && rows - latest.rows >= MIN_SAVED_ROWS
     const world = [this.headWorld ?? [], ...this.cursors.values()].flat().find(isUsable)
