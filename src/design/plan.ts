@@ -290,6 +290,8 @@ export interface QueuePlan {
   readonly isCooperative: boolean
   /** The jobs of a consumer whose connection has closed are delivered again at once. */
   readonly requeueOnDisconnect?: true
+  /** Set if a log pushes its messages, and gives each this many attempts of this length. */
+  readonly pubSub?: { readonly attempts: number; readonly timeoutUs: number }
   /** A new consumer group skips the initial rebalance delay. */
   readonly startsAssigned?: true
   /**

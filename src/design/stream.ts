@@ -23,6 +23,10 @@ export function streamPlan({ plan }: { readonly plan: Plan }): StreamPlan {
   return plan.stream as unknown as StreamPlan
 }
 
+export function isPubSub(component: Pick<Component, 'options'>): boolean {
+  return component.options.pubSub === true && !hasBrokers(component)
+}
+
 export function hasBrokers({ options }: Pick<Component, 'options'>): boolean {
   return Number(options.brokers) > 0
 }

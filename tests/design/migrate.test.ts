@@ -8,6 +8,7 @@ import { checkDesign } from '../../src/design/schema.ts'
 import { findPlace, stockDocument } from '../../src/document/document.ts'
 import { readRun, writeFile } from '../../src/document/links/link.ts'
 import { need } from './designs.ts'
+import RELEASED_TEXT from './testdata/released-products.json' with { type: 'json' }
 import { boardOf } from './text/boards.ts'
 
 const MANAGED = { managed: true, workers: 1_000 }
@@ -106,5 +107,22 @@ test.each([
       problem: null,
       document: { v: 9, design, draft: { design } },
     })
+  },
+)
+
+/** The corrections of version 5, which JSON designs get too. */
+const ADDED: Readonly<Record<string, Options>> = {
+  'redis [as=database]': { persistIntervalUs: 60_000_000 },
+  rabbitmq: { requeueOnDisconnect: true },
+}
+
+// The data was recorded from the release of version 4, and must never be regenerated.
+test.each([3, 4])(
+  'version %i text leaves the same options of each product implicit as it did when released',
+  (version) => {
+    for (const [type, { count, options }] of Object.entries(RELEASED_TEXT)) {
+      const [it] = boardOf(`design ${version}; it: ${type}`).design.components
+      expect.soft([it!.count, it!.options], type).toEqual([count, { ...options, ...ADDED[type] }])
+    }
   },
 )

@@ -14,6 +14,7 @@ const AURORA =
 const DYNAMODB = 'https://github.com/awsdocs/amazon-dynamodb-developer-guide/blob'
 const KEY_LIMITS = `${DYNAMODB}/028b8fec2578/doc_source/bp-partition-key-design.md`
 const RDS_FAILOVER = 'https://docs.amazonaws.cn/en_us/AmazonRDS/latest/UserGuide/Concepts.MultiAZ.Failover.md'
+const SNS_RETRIES = 'https://docs.aws.amazon.com/sns/latest/dg/SendMessageToHttp.retry.html'
 const NGINX =
   'https://github.com/nginx/nginx.org/blob/01697c8886bd/xml/en/docs/http/ngx_http_upstream_module.xml'
 const REDIS_BENCHMARK =
@@ -75,6 +76,17 @@ const SOURCES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     requeueOnDisconnect: 'https://github.com/rabbitmq/rabbitmq-website/blob/1a13ec2222a6/docs/confirms.md',
     visibilityUs: 'https://rabbitmq.com/docs/heartbeats',
   },
+  'redis-pubsub': { pubSub: 'https://redis.io/docs/latest/develop/pubsub/' },
+  sns: { deliveryAttempts: SNS_RETRIES, deliveryTimeoutUs: SNS_RETRIES },
+  'event-grid': {
+    deliveryAttempts:
+      'https://learn.microsoft.com/es-es/python/api/azure-mgmt-eventgrid/azure.mgmt.eventgrid.models.retrypolicy',
+  },
+  lambda: {
+    concurrencyLimit:
+      'https://serverlessland.com/content/service/lambda/guides/aws-lambda-operator-guide/scaling-concurrency',
+  },
+  'cloud-run': { concurrencyLimit: 'https://cloud.google.com/run/docs/about-concurrency' },
   nginx: {
     healthCheckUs: 'https://docs.nginx.com/nginx/admin-guide/load-balancer/http-health-check/',
     nextServer: NGINX,

@@ -19,6 +19,7 @@ import { componentDefaults } from '../../../src/design/options/catalog.ts'
 import { defaultsOf } from '../../../src/design/options/spec.ts'
 import { LAST_RESORT_PANIC } from '../../../src/design/plan.ts'
 import { CALL_TEMPLATE } from '../../../src/design/planTemplates.ts'
+import { isPubSub } from '../../../src/design/stream.ts'
 import { MS } from '../../../src/kit/index.ts'
 import { memoize } from '../../../src/kit/util/memoize.ts'
 import { S } from '../../../src/kit/util/time.ts'
@@ -49,7 +50,9 @@ export function optionsInEffect(component: Component, wired: Wired): Options {
     ...componentDefaults(component),
     ...(kind === 'cdn' && cdnDefaults(options, wired.design)),
     ...(kind === 'store' && { shards: databaseOf(component).shards }),
+    ...serverlessDefaults(component),
     ...options,
+    ...(isPubSub(component) && { partitions: 1 }),
   }
   const routings = wiresFrom(wired.wires, component).map((wire) => routingDefaults(wire, wired.design))
   for (const key of PER_CALL_OPTIONS.filter((each) => each in all && !(each in options))) {
@@ -67,6 +70,16 @@ export function optionsInEffect(component: Component, wired: Wired): Options {
 /** A write passes through a CDN without purging it, unless the design asks for invalidation. Grammar 2 runs as released. */
 function cdnDefaults({ broadcastInvalidation }: Options, { version }: Design): Options {
   return broadcastInvalidation || version === undefined ? {} : { writePolicy: 'ttl' }
+}
+
+export function isServerless({ options }: Component): boolean {
+  return options.managed === true && Number(options.concurrencyLimit) > 0
+}
+
+/** Every invocation gets an instance of its own, which it holds while it waits for calls. The rest are throttled. */
+function serverlessDefaults(component: Component): Options {
+  const limit = component.options.concurrencyLimit!
+  return isServerless(component) ? { workers: limit, threads: limit, queueSize: 0 } : {}
 }
 
 export function isAutoscaled({ options }: Component): boolean {

@@ -21,6 +21,7 @@ import { ALL_OPTIONS } from '../../../src/design/options/catalog.ts'
 import { FLOW_OPTIONS, flowOptions } from '../../../src/design/options/flows.ts'
 import { defaultOf, type Requirement, type Situation } from '../../../src/design/options/spec.ts'
 import { findProduct } from '../../../src/design/products/catalog.ts'
+import { isPubSub } from '../../../src/design/stream.ts'
 import { isSameJson } from '../../../src/kit/index.ts'
 import {
   callOptionsInEffect,
@@ -54,8 +55,8 @@ const SITUATIONS: Readonly<
     'it applies to a job queue, and not to an event log',
   ],
   eventLog: [
-    ({ component }) => component.kind === 'log',
-    'it applies to an event log, and not to a job queue',
+    ({ component }) => component.kind === 'log' && !isPubSub(component),
+    'it applies to an event log, and not to a job queue or pub/sub',
   ],
   calls: [({ calls }) => calls.length > 0, 'it applies to outgoing connections, and there are none'],
   affectedCall: [

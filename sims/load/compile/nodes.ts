@@ -24,7 +24,7 @@ import {
   toPlan,
 } from '../../../src/design/planTemplates.ts'
 import { withScaler } from '../../../src/design/scaling.ts'
-import { hasBrokers, type ProducerPlan } from '../../../src/design/stream.ts'
+import { hasBrokers, isPubSub, type ProducerPlan } from '../../../src/design/stream.ts'
 import type { Json, Plan, ScenarioNode } from '../../../src/kit/index.ts'
 import { buildStorageNode, hasBackups, storageIdOf } from './backups.ts'
 import { findChangedKeyspaces } from './changeKeyspace.ts'
@@ -133,6 +133,9 @@ function buildPlan(component: Component, region: string | null, wired: Wired): P
     ...(isManaged(component) && { managed: true }),
     ...describePersistence(component),
     ...(options.startsAssigned === true && { startsAssigned: true }),
+    ...(isPubSub(component) && {
+      pubSub: { attempts: options.deliveryAttempts!, timeoutUs: options.deliveryTimeoutUs! },
+    }),
     ...(hasBrokers(component) && { stream: buildStream(component, wired) }),
     ...describeDeduplication(component, wired),
     ...describeElection(component, wired),
@@ -265,11 +268,12 @@ function buildTake(wire: Wire, wired: Wired): Json {
   const stream = hasBrokers(from) && buildStream(from, wired)
   return {
     ...toPlan('take', TAKE_TEMPLATE, { ...from.options, ...options }),
-    ...(from.kind === 'log' && {
-      commitUs: options.commitUs!,
-      ...(sessionUs !== undefined &&
-        sessionUs !== nodeTemplateOf('log').sessionUs && { logSessionUs: sessionUs }),
-    }),
+    ...(from.kind === 'log' &&
+      !isPubSub(from) && {
+        commitUs: options.commitUs!,
+        ...(sessionUs !== undefined &&
+          sessionUs !== nodeTemplateOf('log').sessionUs && { logSessionUs: sessionUs }),
+      }),
     ...(stream ? { from: [stream.controller], stream } : { from: idsOf(from) }),
   }
 }

@@ -178,7 +178,7 @@ export function describeLookup(lookup: Wire, wires: readonly Wire[]): string {
 }
 
 /** Changing one of these options changes what the product guarantees, unlike a change to its size or timing. */
-const DEFINING_OPTIONS = ['replication', 'managed', 'waitsForStandby', 'leaseRenewal']
+const DEFINING_OPTIONS = ['replication', 'managed', 'pubSub', 'waitsForStandby', 'leaseRenewal']
 
 function describeProduct(component: Component, wired: Wired): string[] {
   const { kind, count, options } = component

@@ -2,22 +2,24 @@
 
 import { failoverUsOf } from '../../../src/design/database.ts'
 import {
+  type Component,
   databaseOf,
   formatQuantity,
   isCacheKind,
   isElected,
+  isManaged,
   isQueueKind,
   isRouterKind,
   labelOf,
   type Notice,
   warning,
 } from '../../../src/design/index.ts'
-import { hasBrokers } from '../../../src/design/stream.ts'
+import { hasBrokers, isPubSub } from '../../../src/design/stream.ts'
 import { exp, pluralize } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { checkChangedKeyspaces } from './changeKeyspace.ts'
 import { countUnits, hasStrictSync } from './databases.ts'
-import { callOptionsInEffect, type Wired } from './defaults.ts'
+import { callOptionsInEffect, isServerless, type Wired } from './defaults.ts'
 import { type Estimates, totalOf } from './demand.ts'
 import { hasFlows } from './flowCalls.ts'
 import { checkCapture, findFlowWarnings } from './flowWarnings.ts'
@@ -49,7 +51,7 @@ const checkReach: Rule = ({ component, label, incoming, outgoing, wired: { desig
       `${label} has no target, so it ${needsTarget(component, design) ? 'fails every request' : 'answers every request itself'}.`,
     isQueueKind(component.kind) &&
       outgoing.length === 0 &&
-      `${label} has no consumer, so its backlog grows forever. Connect it to a service.`,
+      `${label} has no consumer, so ${isPubSub(component) ? 'nothing receives its messages' : 'its backlog grows forever'}. Connect it to a service.`,
     isQueueKind(component.kind) &&
       downstreamOf(wires, consumers).includes(component) &&
       `Jobs from ${label} lead back into it, so they never end.`,
@@ -62,11 +64,23 @@ function describeOverload(incoming: readonly Wire[]): string {
   return incoming.some(isAwaited) ? 'requests will fail' : 'calls to it will be dropped'
 }
 
+function capacityOf(component: Component, estimates: Estimates): number {
+  const capacity = estimates.capacityOf(component) ?? Number.POSITIVE_INFINITY
+  if (!isServerless(component)) return capacity
+  return Math.min(capacity, (estimates.number(component, 'threads') * S) / estimates.responseUs(component))
+}
+
+function adviseScaling(component: Component): string {
+  if (isServerless(component)) return 'Raise its concurrency limit, or make it faster'
+  if (isManaged(component) || isElected(component)) return 'Add workers'
+  return `Add ${component.kind === 'store' ? 'shards' : 'servers'} or workers`
+}
+
 const checkCapacity: Rule = ({ component, label, incoming, outgoing, estimates, wired }) => {
   const offered = totalOf(estimates.demandOf(component))
   const limit = estimates.limitOf(component) ?? offered
   const demand = Math.min(offered, limit)
-  const capacity = estimates.capacityOf(component) ?? Number.POSITIVE_INFINITY
+  const capacity = capacityOf(component, estimates)
   const effect = describeOverload(incoming)
   const isSharded =
     component.kind === 'store' &&
@@ -78,11 +92,13 @@ const checkCapacity: Rule = ({ component, label, incoming, outgoing, estimates, 
     limit < offered &&
       `${label} gets ${formatRate(offered)} but admits ${formatRate(limit)}, so it rejects ${percent(1 - limit / offered)} of them.`,
     demand >= capacity &&
-      `${label} needs ${formatRate(demand)} and can serve ${formatRate(capacity)}, so ${effect}. Add ${component.kind === 'store' ? 'shards or ' : isElected(component) ? '' : 'servers or '}workers.`,
+      `${label} needs ${formatRate(demand)} and can serve ${formatRate(capacity)}, so ${effect}. ${adviseScaling(component)}.`,
     demand < capacity &&
       hottest >= perServer &&
       `The hottest shard of ${label} needs ${formatRate(hottest)} and can serve ${formatRate(perServer)}.`,
-    ...(component.kind === 'log' ? outgoing.map((wire) => checkPartitions(wire, estimates)) : []),
+    ...(component.kind === 'log' && !isPubSub(component)
+      ? outgoing.map((wire) => checkPartitions(wire, estimates))
+      : []),
   ]
 }
 

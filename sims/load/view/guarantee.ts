@@ -39,6 +39,7 @@ function describeWrites(nodes: readonly Node[], shards: readonly ShardPlan[]): s
   if (nodes.some((node) => node.process === 'cache' && cachePlan(node).policy === 'back'))
     return 'A cache crash can lose acknowledged writes.'
   if (nodes.some((node) => boxPlan(node).persistIntervalUs)) return 'A crash can lose acknowledged writes.'
+  if (nodes.some(({ plan }) => plan.pubSub)) return 'A subscriber that is down can miss messages.'
   if (shards.some(({ settings }) => settings.acks === 'none'))
     return 'A failover can lose acknowledged writes.'
   const streams = nodes.filter(({ process }) => process === 'controller').map(streamPlan)

@@ -13,7 +13,7 @@ export function logBox(
   log: NodeView<'log'>,
   view: PictureView,
 ): Pick<BoxPicture, 'waiting' | 'queued' | 'lines' | 'partitions' | 'warning'> {
-  const { groups, parts } = log.memory!
+  const { groups, parts, subscriptions } = log.memory!
   const behind = groupLagsOf(log, view.nodes)
   const max = Math.max(0, ...behind.map(({ all }) => all))
   const isRebalancing = groups.some(({ untilUs, members }) => untilUs > 0 && members.length > 0)
@@ -21,7 +21,9 @@ export function logBox(
   const state =
     stalled.size > 0
       ? `${pluralize(stalled.size, 'partition')} stalled`
-      : pluralize(parts.length, 'partition')
+      : subscriptions
+        ? 'pub/sub'
+        : pluralize(parts.length, 'partition')
   const lags = behind.find(({ all }) => all === max)?.byPart ?? []
   return {
     ...(stalled.size > 0 && { warning: `${stalled.size} of ${parts.length} stalled` }),

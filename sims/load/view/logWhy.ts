@@ -44,7 +44,7 @@ export function whyBehind(
         id: `behind ${box}`,
         ask: `Why is ${box} ${pluralize(all, 'record')} behind?`,
         about: { node: log.id },
-        answer: { say: obstacle?.text ?? say, facts, rule: null },
+        answer: { say: obstacle?.text ?? say, facts: log.plan?.pubSub ? [] : facts, rule: null },
       },
     ]
   })

@@ -248,7 +248,7 @@ function boxOf(
     return {
       ...common,
       ...(node.process !== 'users' && crashedServerParts(plan, view)),
-      lines: [{ text: 'crashed', kind: 'crashed' }],
+      lines: [{ text: node.plan?.managed ? 'provider outage' : 'crashed', kind: 'crashed' }],
     }
   if (node.process === 'users') return { ...common, ...describeUsers(at, lately), ...countSent(node) }
   if (node.process === 'queue') return { ...common, ...queueBox(node, view.nodes, MAX_CELLS) }

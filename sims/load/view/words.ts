@@ -138,6 +138,7 @@ const ownWords = defineWords({
     save: 'The cache flushes its dirty entries',
     changes: '{node} saves its change data capture position and retries failed deliveries',
     again: 'A backoff or hedging delay ends',
+    delivery: '{node} retries or drops unacknowledged messages',
     persist: '{node} saves its data to disk',
     snapshot: 'A snapshot is due',
     archive: '{node} asks for new log entries to archive',

@@ -29,7 +29,7 @@ const WORDS: Partial<Record<Meaning, string>> = {
     dashboard adminpanel storefront chromeextension browserextension react reactjs reactapp vue vuejs angular svelte nextjs nextjsapp nuxt flutter
     streamlit 前端`,
   gateway: 'gateway apigateway apigw gw apim apimanagement gatewayservice bff router waf firewall 网关',
-  balancer: 'ingresscontroller globalaccelerator mongos балансировщик 负载均衡',
+  balancer: 'ingresscontroller mongos балансировщик 负载均衡',
   dns: 'dns route53',
   service: `engine manager controller orchestrator agent adapter module ledger servicio serviço сервис 服务 서비스`,
   worker: `worker workerservice consumer consumerservice subscriber listener processor indexer relay job cron cronjob
@@ -40,7 +40,7 @@ const WORDS: Partial<Record<Meaning, string>> = {
   'object-store':
     'objectstore objectstorage blob blobstore blobstorage bucket filestorage cloudstorage storageaccount 对象存储',
   queue: 'dlq backgroundjob очередь 队列',
-  log: 'eventbus eventlog commitlog topic eventstreaming eventgrid',
+  log: 'eventbus eventlog commitlog topic eventstreaming',
   provider: `provider externalapi externalservice thirdparty thirdpartyapi thirdpartyservice providerapi
     paymentgateway paymentprocessor smsgateway psp bank smtp llm 外部服务 第三方`,
   telemetry: `monitoring metrics logging logs tracing traces telemetry observability alerting paging apm logshipper

@@ -325,6 +325,7 @@ export const QUEUE_OPTIONS = forKinds(listKinds('queue'), [
     'Each partition is processed in order by one consumer. Makes a queue a log',
     {
       plan: { node: 'partitions' },
+      needs: [{ pubSub: false }],
       min: 1,
       max: 1_000,
       isSliced: true,

@@ -5,7 +5,9 @@ import { MS, S } from '../../kit/util/time.ts'
 import { DEFAULT_FAILOVER_US } from '../database.ts'
 import { MAX_EJECTED } from '../plan.ts'
 import { PRIMARY_MODES } from './data.ts'
-import { forKinds, numberOption, switchOption } from './spec.ts'
+import { FROM_ONE, forKinds, numberOption, switchOption } from './spec.ts'
+
+const PUB_SUB = { needs: [{ pubSub: true }], isShownWithNeeds: true, kinds: ['log'] } as const
 
 export const PRODUCT_OPTIONS = forKinds(
   ['store'],
@@ -16,9 +18,47 @@ export const PRODUCT_OPTIONS = forKinds(
       'One node stands for a replicated service that never loses its disk. Crashing it is a provider outage',
       {
         needs: [{ replication: ['none'] }],
-        kinds: ['service', 'store', 'queue', 'log'],
+        kinds: ['balancer', 'service', 'store', 'queue', 'log'],
         phrases: ['managed', 'self-managed'],
       },
+    ),
+    numberOption(
+      'concurrencyLimit',
+      'Concurrency limit',
+      'count',
+      'Serverless: each request gets its own instance, also while it waits for calls. Requests beyond the limit are throttled',
+      {
+        ...FROM_ONE,
+        default: 0,
+        zero: 'none',
+        needs: [{ managed: true }],
+        isSliced: true,
+        kinds: ['service'],
+      },
+    ),
+    switchOption(
+      'pubSub',
+      'Pub/sub delivery',
+      'Pushes each message to every subscribing component, and keeps no history. A subscriber that is down misses it',
+      { needs: [{ brokers: false }], kinds: ['log'] },
+    ),
+    numberOption(
+      'deliveryAttempts',
+      'Delivery attempts',
+      'count',
+      'Pushes of a message before it is dropped',
+      {
+        ...FROM_ONE,
+        ...PUB_SUB,
+        default: 1,
+      },
+    ),
+    numberOption(
+      'deliveryTimeoutUs',
+      'Delivery timeout',
+      'time',
+      'Time until an unacknowledged message is pushed again, or dropped',
+      { ...PUB_SUB, default: S, min: MS, max: 3_600 * S },
     ),
     switchOption(
       'wholeObjects',
@@ -138,7 +178,12 @@ export const PRODUCT_OPTIONS = forKinds(
       'startsAssigned',
       'Start with consumers assigned',
       'Consumers get their partitions as the run starts. Otherwise a new group first waits 3 s for members',
-      { default: true, kinds: ['log'], phrases: ['starts assigned', 'initial rebalance delay'] },
+      {
+        default: true,
+        needs: [{ pubSub: false }],
+        kinds: ['log'],
+        phrases: ['starts assigned', 'initial rebalance delay'],
+      },
     ),
     numberOption(
       'maxEjected',

@@ -38,7 +38,10 @@ export function canServeAs(product: Product, kind: Kind): boolean {
 }
 
 /** The product's options, overridden by `own`. Product options that `own` makes inapplicable are dropped. */
-export function productOptions({ kind, options }: Product, own: Options = {}): Options {
+export function productOptions({ kind, family, options: all }: Product, own: Options = {}): Options {
+  // Stored text can use another product as a balancer, from before a balancer could be managed.
+  const { managed: _, ...unmanaged } = all
+  const options = kind === 'balancer' && family.kind !== kind ? unmanaged : all
   const specs = componentOptions({ kind, options: { ...options, ...own } })
   const applicable = specs.filter(
     ({ key }) => (key !== 'serviceUs' || !('capacity' in own)) && (key !== 'brokers' || !own.managed),

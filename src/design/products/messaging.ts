@@ -88,4 +88,43 @@ const MANAGED_STREAM: ProductFamily = {
   ],
 }
 
-export const MESSAGING_FAMILIES = [BROKER, MANAGED_QUEUE, REPLICATED_LOG, MANAGED_STREAM]
+/** SNS retries an HTTP endpoint three times, 20 s apart. */
+const RETRIED = { managed: true, deliveryAttempts: 4, deliveryTimeoutUs: 20 * S }
+const EVEN_RETRIES =
+  'It makes the default number of attempts, but 20 s apart, whereas the real service backs off for up to 24 hours.'
+
+const PUB_SUB: ProductFamily = {
+  title: 'Pub/sub',
+  kind: 'log',
+  options: { pubSub: true },
+  note: 'It pushes each message to one server of every subscribing component, and cannot replay it.',
+  products: [
+    {
+      id: 'redis-pubsub',
+      title: 'Redis Pub/Sub',
+      names: 'redispubsub pubsubredis redischannel',
+      note: 'Delivery is at most once, so a subscriber that is down misses messages. Real Redis sends them to every subscribed server. A subscriber’s queue size stands for its output buffer.',
+    },
+    {
+      id: 'sns',
+      title: 'SNS',
+      names: 'sns simplenotificationservice',
+      options: RETRIED,
+      note: 'It retries as for an HTTP endpoint, so a subscriber that is down for over a minute misses messages. The real SNS retries SQS and Lambda for 23 days: for those, raise the attempts.',
+    },
+    {
+      id: 'eventbridge',
+      title: 'EventBridge',
+      options: { ...RETRIED, deliveryAttempts: 186 },
+      note: `${EVEN_RETRIES} Archives are not simulated.`,
+    },
+    {
+      id: 'event-grid',
+      title: 'Event Grid',
+      options: { ...RETRIED, deliveryAttempts: 30 },
+      note: EVEN_RETRIES,
+    },
+  ],
+}
+
+export const MESSAGING_FAMILIES = [BROKER, MANAGED_QUEUE, REPLICATED_LOG, MANAGED_STREAM, PUB_SUB]

@@ -20,9 +20,9 @@ export function listNamedProducts(label: string): Product[] {
   return PRODUCTS.filter(({ names }) => names.some((name) => phrases.has(name) || phrases.has(`${name}s`)))
 }
 
-/** Every run of words, joined without spaces: "Cloud Run 2" gives "cloud", "cloudrun" and "run". */
+/** Every run of words, joined without spaces: "Cloud Run" gives "cloud", "cloudrun" and "run". */
 function listPhrases(text: string): string[] {
-  const words = text.toLowerCase().match(/\p{L}[\p{L}\p{N}]*/gu) ?? []
+  const words = text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
   const phrases = words.flatMap((word, at) => {
     // A single letter numbers a component: "d-db" is not DDB.
     const longest = word.length === 1 ? 1 : MAX_PHRASE_WORDS

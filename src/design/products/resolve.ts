@@ -103,6 +103,10 @@ function sizeManaged(usual: Options, description: Description): Sizing {
   const sizes = ['replication', 'shards', ...COPY_OPTIONS]
   const servers = 'shards' in stated ? Number(stated.shards) : count
   const options: Record<string, Options[string]> = omit(stated, sizes)
+  const isSized = count > 1 || sizes.some((key) => key in stated)
+  const remark = `${titleOf(description)} is a managed service, so one node stands for all its servers, shards and replicas.`
+  const remarks = isSized ? [remark] : []
+  if (usual.concurrencyLimit) return { options: toConcurrencyLimit(options), remarks }
   if ('workers' in stated) options.workers = Number(stated.workers) * servers
   if ('capacity' in stated) {
     options.capacity = Number(stated.capacity) * servers
@@ -110,9 +114,13 @@ function sizeManaged(usual: Options, description: Description): Sizing {
     const workers = (options.capacity * Number(usual.serviceUs ?? ASSUMED_SERVICE_US)) / S
     options.workers ??= Math.min(specOf('workers').max, Math.ceil(workers))
   }
-  const isSized = count > 1 || sizes.some((key) => key in stated)
-  const remark = `${titleOf(description)} is a managed service, so one node stands for all its servers, shards and replicas.`
-  return { options, remarks: isSized ? [remark] : [] }
+  return { options, remarks }
+}
+
+/** Free text and labels read "concurrency 50" as workers, and "concurrency limit 50" as threads. */
+function toConcurrencyLimit({ workers, threads, ...others }: Options): Options {
+  const concurrencyLimit = threads ?? workers
+  return { ...(concurrencyLimit && { concurrencyLimit }), ...(threads && workers && { workers }), ...others }
 }
 
 function sizeServers(usual: Options, mode: ReplicationMode, description: Description): Sizing {

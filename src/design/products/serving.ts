@@ -52,6 +52,34 @@ const PROXY: ProductFamily = {
   ],
 }
 
+const DNS =
+  'Requests pass through it, whereas the real service only answers DNS queries, which clients cache.'
+
+const MANAGED_BALANCER: ProductFamily = {
+  title: 'Managed balancer',
+  kind: 'balancer',
+  options: { managed: true },
+  note: 'One node stands for the provider’s redundant fleet, so crashing it is a provider outage. It checks health every second unless you set the interval, whereas the default on AWS is 30 s.',
+  products: [
+    { id: 'alb', title: 'ALB', names: 'alb applicationloadbalancer' },
+    {
+      id: 'nlb',
+      title: 'NLB',
+      names: 'nlb networkloadbalancer',
+      note: 'It balances requests, whereas the real NLB balances connections.',
+    },
+    { id: 'elb', title: 'ELB', names: 'elb elasticloadbalancer elasticloadbalancing' },
+    { id: 'global-accelerator', title: 'Global Accelerator' },
+    { id: 'gclb', title: 'Cloud Load Balancing', names: 'gclb glb cloudloadbalancing' },
+    { id: 'application-gateway', title: 'Application Gateway' },
+    { id: 'front-door', title: 'Front Door', note: 'Its cache is not simulated.' },
+    { id: 'slb', title: 'SLB' },
+    { id: 'heroku-router', title: 'Heroku Router' },
+    { id: 'route53', title: 'Route 53', note: DNS },
+    { id: 'traffic-manager', title: 'Traffic Manager', note: DNS },
+  ],
+}
+
 const CDN: ProductFamily = {
   title: 'CDN',
   kind: 'cdn',
@@ -75,6 +103,26 @@ const GATEWAY: ProductFamily = {
   note: 'It routes by flow, not by URL path. Authentication is not simulated.',
   products: [
     { id: 'gateway', title: 'API gateway', names: 'apigateway kong zuul apigee ocelot apisix appsync' },
+  ],
+}
+
+const SERVERLESS: ProductFamily = {
+  title: 'Serverless',
+  kind: 'service',
+  options: { managed: true, concurrencyLimit: 1_000 }, // Lambda's default quota.
+  note: 'It scales out at once, up to its concurrency limit, and throttles the rest. Cold starts are not simulated.',
+  products: [
+    {
+      id: 'lambda',
+      title: 'Lambda',
+      note: 'The real limit is shared by all the functions of an account in a region.',
+    },
+    {
+      id: 'cloud-run',
+      title: 'Cloud Run',
+      options: { concurrencyLimit: 8_000 },
+      note: 'The limit is the default of 100 instances with 80 requests each. The real service queues requests for a while at the limit, and an instance’s requests share its CPU.',
+    },
   ],
 }
 
@@ -146,4 +194,14 @@ const CLIENTS: ProductFamily = {
   products: [{ id: 'client-devices', title: 'Client devices', names: '' }],
 }
 
-export const SERVING_FAMILIES = [PROXY, CDN, GATEWAY, APPLICATION, EXTERNAL, MONITORING, CLIENTS]
+export const SERVING_FAMILIES = [
+  PROXY,
+  MANAGED_BALANCER,
+  CDN,
+  GATEWAY,
+  SERVERLESS,
+  APPLICATION,
+  EXTERNAL,
+  MONITORING,
+  CLIENTS,
+]

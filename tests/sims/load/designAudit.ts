@@ -3,7 +3,7 @@
 
 import { own } from '../../../sims/load/lessons/own.ts'
 import { committedOffsetOf } from '../../../sims/load/model/logs/coordinator.ts'
-import type { LogMemory } from '../../../sims/load/model/logs/log.ts'
+import type { LogMemory } from '../../../sims/load/model/logs/records.ts'
 import type { ServiceMemory } from '../../../sims/load/model/servers/service.ts'
 import { randomDesigns } from '../../../sims/load/randomDesigns.ts'
 import { sim } from '../../../sims/load/sim.ts'

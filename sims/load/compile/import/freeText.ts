@@ -11,6 +11,7 @@ import {
 import { completeDesign } from '../../../../src/design/legacy/grammar2/complete.ts'
 import { parseDesign } from '../../../../src/design/legacy/grammar2/parse.ts'
 import { omit } from '../../../../src/design/products/resolve.ts'
+import { isPubSub } from '../../../../src/design/stream.ts'
 import { findMisleadingNames } from '../legacy/names.ts'
 import { resolveDesign } from '../legacy/resolve.ts'
 import { type Wire, wireDesign, wiresFrom } from '../wiring.ts'
@@ -36,7 +37,10 @@ export function importFreeText(original: string): TextReading<FreeText> {
   const resolved = resolveDesign(named.design)
   const wires = wireDesign(resolved)
   const corrections = changes.map((change) => warning(change))
-  const components = resolved.components.map((each) => correctDefaults(each, wires, corrections))
+  const components = resolved.components.map((each, i) =>
+    // Grammar 2’s defaults for a log are those of a consumer group, which pub/sub lacks.
+    isPubSub(each) ? named.design.components[i]! : correctDefaults(each, wires, corrections),
+  )
   const connections = resolved.connections.map((call) =>
     unbudgeted.some(({ from, to }) => from === call.from && to === call.to)
       ? { ...call, options: omit(call.options, ['retryBudget']) }

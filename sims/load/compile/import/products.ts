@@ -101,7 +101,7 @@ function findRole(
     read.kind === 'service' && parsed.inferred.includes(read.name) && kindOfName(read.name) === null
   const specs = componentOptions({ kind, options: read.options })
   const fits = Object.keys(read.options).every((key) => specs.some((spec) => spec.key === key))
-  return isUnknown && term.isProduct && term.isHead && fits ? role : null
+  return isUnknown && term.isHead && fits ? role : null
 }
 
 function toRole(meaning: Meaning): ShapeRole | 'telemetry' | null {

@@ -5,7 +5,7 @@ import { boxPlan } from '../../../../src/design/plan.ts'
 import { offsetAfter } from '../../model/kafka/state.ts'
 import { clusterOf, leaderLogOf, listPositions } from '../../model/kafka/status.ts'
 import { committedOffsetOf } from '../../model/logs/coordinator.ts'
-import { partsFor } from '../../model/logs/log.ts'
+import { partsFor } from '../../model/logs/records.ts'
 import type { NodeView } from '../../system.ts'
 
 export interface GroupLag {
@@ -22,11 +22,13 @@ export function groupLagsOf(
   if (log.process === 'controller') return clusterLagsOf(log, nodes)
   const { disk, memory } = log
   return (memory?.groups ?? []).map(({ box }, group) => {
+    const open = memory!.subscriptions?.[group]?.open
+    if (open !== undefined) return sumLags(box, [open])
     const next = memory!.parts.map((_, part) => committedOffsetOf(disk, box, part))
     for (const [part, offset] of consumerOffsetsOf(log.id, box, nodes))
       next[part] = Math.max(next[part]!, offset)
     const byPart = partsFor(memory!, group).map((records, part) => records.length - next[part]!)
-    return sumLags(box, byPart, next)
+    return sumLags(box, byPart)
   })
 }
 
@@ -38,11 +40,11 @@ function clusterLagsOf(controller: NodeView, nodes: readonly NodeView[]): GroupL
       const log = leaderLogOf(cluster, part)
       return Math.max(0, offsetAfter(log, log.length, group) - next)
     })
-    return sumLags(box, byPart, positions)
+    return sumLags(box, byPart)
   })
 }
 
-function sumLags(box: string, byPart: readonly number[], _positions: readonly number[]): GroupLag {
+function sumLags(box: string, byPart: readonly number[]): GroupLag {
   const all = byPart.reduce((sum, count) => sum + count, 0)
   return { box, byPart, all }
 }

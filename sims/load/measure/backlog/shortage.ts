@@ -20,6 +20,8 @@ export function explainShortage({ source, group, workers }: Subscription, lag: G
     running.every(({ memory }) => activeJobCount(memory!.jobs) === 0)
   if (isUnpolled)
     return `${group} is idle, but ${source.id} has no open poll from it. A lost poll is repeated after ${formatSeconds(POLL_US)}`
+  if (source.plan?.pubSub && !running.some(isBusy))
+    return `${group} has not acknowledged these messages, so ${source.id} waits for the delivery timeout`
   if (lag === undefined || running.every(isBusy))
     return `${group} has no spare capacity, so jobs have to wait`
   const hottest = lag.byPart.findIndex((count) => count >= HOT_PARTITION_SHARE * lag.all)

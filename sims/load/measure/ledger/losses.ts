@@ -157,7 +157,7 @@ export function findMissingWrites(
       atUs,
       node: accepted.node,
       writeId: findBackupId(copy),
-      explanation: explainLoss(copy) + (write.publisher === accepted.node ? PUBLISHED : ''),
+      explanation: explainLoss(copy, nodes) + (write.publisher === accepted.node ? PUBLISHED : ''),
       evidence: [accepted.row, write.acknowledged.row],
       request: write.request,
       mechanism: `Request ${write.request}’s write was acknowledged, but ${describeFate(copy, event, nodes)}.`,
@@ -183,7 +183,9 @@ function describeFate({ accepted }: Copy, { fact, node }: LedgerEntry, nodes: re
   )
 }
 
-function explainLoss({ accepted: { fact }, destroyed }: Copy): string {
+function explainLoss({ accepted: { fact, node }, destroyed }: Copy, nodes: readonly NodeView[]): string {
+  if (nodes[node]!.plan?.pubSub)
+    return 'Pub/sub keeps no history, so a message that no subscriber processed in time is gone. A queue or log would keep it.'
   if (fact.kind === 'buffered')
     return 'A write-back cache acknowledges writes before it stores them, so a crash loses them.'
   if (fact.kind === 'deduplicated') return 'The store mistook the job for a duplicate and skipped it.'

@@ -3,7 +3,7 @@
 
 import { findRecord } from '../../model/kafka/status.ts'
 import { committedOffsetOf } from '../../model/logs/coordinator.ts'
-import { type LogDisk, partsFor } from '../../model/logs/log.ts'
+import { type LogDisk, partsFor } from '../../model/logs/records.ts'
 import { idOf, jobIndexOf, queueOf, queuesOf as queuesIn } from '../../model/queues/ids.ts'
 import { markField } from '../../model/requests/epochs.ts'
 import { isKafka, isQueue } from '../../model/roles.ts'

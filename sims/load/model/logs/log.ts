@@ -2,47 +2,27 @@
 // a consumer that is assigned a partition resumes from that offset.
 
 import { boxPlan, type QueuePlan, queuePlan } from '../../../../src/design/plan.ts'
-import type { ConsumerGroup, NodeId, NodeState } from '../../../../src/kit/index.ts'
+import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Ctx, Process } from '../../system.ts'
-import { adaptServers, type Call, callsOf, type LoadCtx } from '../calls/callState.ts'
-import { isSubscribed, legAtConsumer } from '../calls/hops.ts'
+import { adaptServers, callsOf, type LoadCtx } from '../calls/callState.ts'
+import { isSubscribed } from '../calls/hops.ts'
 import { acceptJobs, type Stored } from '../queues/disk.ts'
-import { idOf, queuesOf } from '../queues/ids.ts'
-import { type JobDelivery, jobDeliveryOf } from '../queues/messages.ts'
 import type { Ask } from '../requests/messages.ts'
-import { noReceipts, type Receipts } from '../requests/receipts.ts'
+import { noReceipts } from '../requests/receipts.ts'
 import { legOf, replyTo } from '../requests/requestMetadata.ts'
 import { mix } from '../structures/hash.ts'
-import { advanceGroups, type GroupsDisk, groupOf, loadGroups, onGroupMessage } from './coordinator.ts'
+import { advanceGroups, groupOf, loadGroups, onGroupMessage } from './coordinator.ts'
 import type { Offsets } from './messages.ts'
+import { advanceSubscriptions, loadSubscriptions, onAcknowledged } from './pubSub.ts'
+import {
+  deliveryOf,
+  type LogDisk,
+  type LogMemory,
+  type LogState,
+  type PendingFetch,
+  partsFor,
+} from './records.ts'
 
-export interface LogDisk extends GroupsDisk {
-  readonly jobs: readonly Stored[]
-}
-
-/** A consumer's pending fetch of a partition's records, starting at `offset`. */
-interface PendingFetch {
-  readonly id: NodeId
-  readonly group: number
-  readonly part: number
-  readonly offset: number
-}
-
-export interface LogMemory {
-  /** For each partition, the indexes of its records in `LogDisk.jobs`. */
-  parts: number[][]
-  /** With flows, each group's own `parts`. They hold only the flows that hop to the group, like a subscription to topics. */
-  groupParts: number[][][]
-  groups: ConsumerGroup[]
-  wants: PendingFetch[]
-  /** The number of records that are synced to disk and so survive a crash. */
-  safe: number
-  calls: Call[]
-  receipts: Receipts
-  readonly bootUs: number
-}
-
-type State = NodeState<LogDisk, LogMemory>
 type LogCtx = Ctx<LogDisk>
 
 /** Kafka's `max.poll.records`. */
@@ -67,6 +47,7 @@ export const log: Process<LogDisk, LogMemory> = {
       bootUs: ctx.now(),
     }
     for (const [at, record] of disk.jobs.entries()) indexRecord(memory, record, at, ctx)
+    if (queuePlan(ctx).pubSub) memory.subscriptions = loadSubscriptions({ disk, memory }, ctx)
     return memory
   },
 
@@ -77,6 +58,9 @@ export const log: Process<LogDisk, LogMemory> = {
     if (m.type === 'Ask') put(state, from, m, ctx)
     else if (m.type === 'Check') ctx.send(from, { type: 'Alive', round: m.round })
     else if (group === undefined) return
+    else if (m.type === 'Take')
+      state.memory.subscriptions![state.memory.groups.indexOf(group)]!.heardUs[from] = ctx.now()
+    else if (m.type === 'Done') onAcknowledged(state, m, ctx)
     else if (m.type === 'Fetch') recordFetch(state.memory, from, state.memory.groups.indexOf(group), m.from)
     else onGroupMessage(state, group, from, m, ctx)
     if (m.type === 'Join') state.memory.wants = state.memory.wants.filter(({ id }) => id !== from)
@@ -102,12 +86,7 @@ function indexRecord({ parts, groupParts }: LogMemory, record: Stored, at: numbe
     if (isSubscribed(ctx, legOf(record.about), group)) own[part]!.push(at)
 }
 
-/** The partitions as one consumer group sees them. The group's offsets are positions in these lists. */
-export function partsFor({ parts, groupParts }: LogMemory, group: number): readonly (readonly number[])[] {
-  return groupParts[group] ?? parts
-}
-
-function put({ disk, memory }: State, from: NodeId, ask: Ask, ctx: LogCtx): void {
+function put({ disk, memory }: LogState, from: NodeId, ask: Ask, ctx: LogCtx): void {
   for (const record of acceptJobs(memory, disk.jobs.length, from, ask, ctx)) {
     indexRecord(memory, record, disk.jobs.length, ctx)
     ctx.append('jobs', record)
@@ -122,30 +101,22 @@ function recordFetch(memory: LogMemory, id: NodeId, group: number, from: Offsets
   memory.wants = [...others, ...from.map(([part, offset]) => ({ id, group, part, offset }))]
 }
 
-function advance(state: State, ctx: LogCtx): void {
+function advance(state: LogState, ctx: LogCtx): void {
+  if (state.memory.subscriptions) return advanceSubscriptions(state, ctx)
   advanceGroups(state, ctx)
   if (state.memory.wants.length > 0) sendRecords(state, queuePlan(ctx), ctx)
 }
 
-function sendRecords({ disk, memory }: State, plan: QueuePlan, ctx: LogCtx): void {
+function sendRecords(state: LogState, plan: QueuePlan, ctx: LogCtx): void {
+  const { memory } = state
   const isThere = ({ group, part, offset }: PendingFetch) => partsFor(memory, group)[part]!.length > offset
   const served = memory.wants.filter(isThere)
   if (served.length === 0) return
   memory.wants = memory.wants.filter((one) => !isThere(one))
   const boxes = Object.values(plan.calls)
-  const queues = queuesOf(ctx)
   for (const { id, group, part, offset } of served) {
     const places = partsFor(memory, group)[part]!.slice(offset, offset + MAX_RECORDS)
-    // A record gets a different job id for each consumer group.
-    const jobs: readonly JobDelivery[] = places.map((at) =>
-      jobDeliveryOf(
-        disk.jobs[at]!,
-        idOf(queues, ctx.id, at * boxes.length + group),
-        1,
-        legAtConsumer(ctx, disk.jobs[at]!, group),
-        group,
-      ),
-    )
+    const jobs = places.map((at) => deliveryOf(state, at, group, 1, ctx))
     memory.calls[group]!.servers[boxes[group]!.to.indexOf(id)]!.asked += jobs.length
     ctx.send(id, { type: 'Records', part, offset, jobs })
   }

@@ -25,6 +25,8 @@ export interface JobDelivery extends RequestMetadata {
   /** The number of deliveries, including this one. */
   readonly try: number
   readonly size: number
+  /** For pub/sub: when the broker gives up on this delivery. A stalled connection delivers nothing after that. */
+  readonly expiresUs?: number
 }
 
 export function jobDeliveryOf(

@@ -76,7 +76,7 @@ export const worker: Process<Versions, WorkerMemory> = {
     if (consumer !== undefined && !isReply) onConsumerMessage(consumer, m, ctx)
     else if (m.type === 'Job') {
       onJobDelivered(memory, from, m, ctx)
-      base.onMessage(state, from, asRequest(m), ctx)
+      if (ctx.now() < (m.expiresUs ?? Infinity)) base.onMessage(state, from, asRequest(m), ctx)
     } else base.onMessage(state, from, m, ctx)
     takeMore(state, ctx)
   },

@@ -161,8 +161,9 @@ function listOutages({ place, moves }: Candidate, world: World, outcome: RunOutc
     return [{ id: 'outage', text, explanation, ...now(world) }]
   }
   const [node] = onSoleInstances[0]!.victims
-  const isServer = place.sim.servers.includes(world.nodes[world.indexOf[node!]!]!.process)
-  if (!isServer) return []
+  const { process, plan } = world.nodes[world.indexOf[node!]!]!
+  // One node stands for all the servers of a managed service, so its fault is a provider outage.
+  if (!place.sim.servers.includes(process) || plan?.managed) return []
   return [
     {
       id: SINGLE_POINT_OF_FAILURE,

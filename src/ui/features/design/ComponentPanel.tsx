@@ -14,14 +14,14 @@ import {
 } from '../../../design/edit.ts'
 import { isQueueKind, KINDS, kindSpecOf } from '../../../design/kinds.ts'
 import type { ComponentModel, DesignModel, OptionField } from '../../../design/model.ts'
-import { PRODUCTS } from '../../../design/products/catalog.ts'
+import { canServeAs, PRODUCTS } from '../../../design/products/catalog.ts'
 import { setProduct } from '../../../design/products/edit.ts'
 import { action } from '../../actions/action.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
 import { KindIcon } from '../../figures/flow/KindIcon.tsx'
 import { OptionGroups, Options, QuantityField, SelectField, TextField } from './Fields.tsx'
 import { focusPanel, More, Notices, PanelHeader } from './panelParts.tsx'
-import { hasBrokers, isManaged, listApplicableOptions, useShownOptions } from './shownOptions.ts'
+import { isOn, listApplicableOptions, useShownOptions } from './shownOptions.ts'
 import { useEditor } from './useEditor.ts'
 
 interface Props {
@@ -33,7 +33,7 @@ export function ComponentPanel({ component, model }: Props) {
   const editor = useEditor()
   const { name, label, kind, count, placement } = component
   const { shown, more } = useShownOptions(listApplicableOptions(component, model.design))
-  const products = PRODUCTS.filter((product) => product.kind === kind)
+  const products = PRODUCTS.filter((product) => canServeAs(product, kind) || product.id === component.product)
   const change = (what: string, apply: (design: Design) => DesignEditResult) =>
     editor.tryEdit({ title: `Change ${what.toLowerCase()} of ${name}`, apply })
   const onSet = ({ key, title }: OptionField, value: OptionValue | null) =>
@@ -67,7 +67,10 @@ export function ComponentPanel({ component, model }: Props) {
         <SelectField
           title="Product"
           value={component.product ?? ''}
-          choices={[{ id: '', title: 'Generic' }, ...products]}
+          choices={[
+            { id: '', title: 'Generic' },
+            ...products.map(({ id, title, family }) => ({ id, title, group: family.title })),
+          ]}
           onChoose={(id) =>
             editor.edit({
               title: `Change the product of ${name}`,
@@ -80,7 +83,11 @@ export function ComponentPanel({ component, model }: Props) {
       {kind === 'users' && model.flows.length > 0 && (
         <p className="design-notice">Each request flow sets its own rate, writes and keys.</p>
       )}
-      {kind !== 'store' && kind !== 'users' && !isManaged(component) && !hasBrokers(component) && servers}
+      {kind !== 'store' &&
+        kind !== 'users' &&
+        !isOn(component, 'managed') &&
+        !isOn(component, 'brokers') &&
+        servers}
       <Options fields={shown} onSet={onSet} />
       <Calls component={component} model={model} />
       <Notices notices={notices} severity="note" />

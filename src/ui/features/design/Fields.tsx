@@ -156,21 +156,34 @@ function Option({ field, onSet }: { readonly field: OptionField; readonly onSet:
 interface SelectFieldProps {
   readonly title: string
   readonly value: string
-  readonly choices: readonly { readonly id: string; readonly title: string }[]
+  /** Choices with a group are listed under its heading. */
+  readonly choices: readonly { readonly id: string; readonly title: string; readonly group?: string }[]
   readonly onChoose: (id: string) => void
 }
 
 export function SelectField({ title, value, choices, onChoose }: SelectFieldProps) {
   const id = useId()
+  const listOptions = (group: string | undefined) =>
+    choices
+      .filter((choice) => choice.group === group)
+      .map((choice) => (
+        <option key={choice.id} value={choice.id}>
+          {choice.title}
+        </option>
+      ))
   return (
     <div className="design-field" data-wide>
       <label htmlFor={id}>{title}</label>
       <select id={id} className="text-input" value={value} onChange={({ target }) => onChoose(target.value)}>
-        {choices.map((choice) => (
-          <option key={choice.id} value={choice.id}>
-            {choice.title}
-          </option>
-        ))}
+        {[...new Set(choices.map(({ group }) => group))].map((group) =>
+          group === undefined ? (
+            listOptions(group)
+          ) : (
+            <optgroup key={group} label={group}>
+              {listOptions(group)}
+            </optgroup>
+          ),
+        )}
       </select>
     </div>
   )

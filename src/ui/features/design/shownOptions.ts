@@ -16,7 +16,8 @@ const CAPACITY_KEYS = ['workers', 'serviceUs']
 export function listApplicableOptions(component: ComponentModel, { flows }: Design): OptionField[] {
   const omitted = [
     ...(component.kind === 'users' && flows !== undefined ? Object.keys(FLOW_DEFAULTS) : []),
-    ...(isManaged(component) ? ['replication', 'shards'] : []),
+    ...(isOn(component, 'managed') ? ['replication', 'shards'] : []),
+    ...(isOn(component, 'pubSub') && !isOn(component, 'brokers') ? ['partitions', 'brokers'] : []),
     ...(component.database && canFailOver(component.database.replication) ? [] : ['failoverUs']),
   ]
   const copied = findProduct(component.product ?? undefined)?.options ?? {}
@@ -25,12 +26,8 @@ export function listApplicableOptions(component: ComponentModel, { flows }: Desi
   )
 }
 
-export function hasBrokers({ options }: ComponentModel): boolean {
-  return options.some(({ key, value }) => key === 'brokers' && value)
-}
-
-export function isManaged({ options }: ComponentModel): boolean {
-  return options.some(({ key, value }) => key === 'managed' && value)
+export function isOn({ options }: ComponentModel, option: string): boolean {
+  return options.some(({ key, value }) => key === option && value)
 }
 
 /** Options that are set when the panel opens are shown. Later ones stay in place, so that they keep the focus. */

@@ -67,7 +67,11 @@ function CardShape({ card }: { readonly card: Card }) {
       </g>
       <g fill="var(--ink-3)" fontSize={TEXT_PX}>
         <TextLines
-          lines={card.product?.toLowerCase().endsWith(noun) ? details : [...details, noun]}
+          lines={
+            card.product?.toLowerCase().endsWith(noun)
+              ? details
+              : [...details, card.isGeneric ? `generic ${noun}` : noun]
+          }
           x={x}
           y={y + titleLines.length * LINE_PX}
         />

@@ -36,13 +36,14 @@ interface Props extends ComponentProps<'div'> {
 }
 
 export function LiveCard({ card, status = IDLE, p99Us, children, ...attributes }: Props) {
-  const { kind, noun, titleLines, details, isLarge } = card
+  const { kind, noun, titleLines, details, isLarge, isGeneric } = card
   const { servers, load, alarm, isOverloaded, badges } = status
   const mark = useSubjectMarker()
   const subject = servers.find(({ node }) => mark(node)['data-highlighted'])
   const isDown = load === '' && alarm !== null
-  const { text, isWarning } =
-    isLarge && isDown ? { text: noun, isWarning: false } : chooseLine(card, status, p99Us)
+  const line = isLarge && isDown ? { text: noun, isWarning: false } : chooseLine(card, status, p99Us)
+  const { isWarning } = line
+  const text = isGeneric && !isWarning ? `generic ${line.text === noun ? '' : '· '}${line.text}` : line.text
   const hasIcon = kind !== 'service' && (text === noun || !isLarge) && text.length <= MAX_LINE_WITH_ICON
   return (
     <div

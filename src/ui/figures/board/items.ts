@@ -11,6 +11,7 @@ import {
   type Options,
 } from '../../../design/design.ts'
 import { isQueueKind, type Kind, nounOf } from '../../../design/kinds.ts'
+import { isProduct, kindOfName, parseKind } from '../../../design/kindWords.ts'
 import { formatQuantity } from '../../../design/options/quantity.ts'
 import { findProduct } from '../../../design/products/catalog.ts'
 import { hasBrokers, streamOptionsOf } from '../../../design/stream.ts'
@@ -30,6 +31,8 @@ export interface Card extends Box {
   readonly titleLines: readonly string[]
   /** Null if there is no product, or the title already names it. */
   readonly product: string | null
+  /** It has no product, although its name could be that of one. */
+  readonly isGeneric: boolean
   /** The lines under the title: product, replication and regions. */
   readonly details: readonly string[]
   /** A large card has a headline figure above its status line. */
@@ -71,6 +74,8 @@ export interface Link {
 const CARD = { minTextPx: 94, maxTextPx: 136, paddingPx: 14 }
 /** What a large card adds: its headline and meter, and wider margins. */
 const LARGE_CARD = { minTextPx: 112, widthPx: 6, heightPx: 36 }
+const STATUS_PX = 13
+const WIDEST_GENERIC_LINE = 'generic · p99 888 ms'
 const MAX_LARGE_CARDS = 9
 export const NOTE = { minTextPx: 100, maxTextPx: 240, paddingPx: 10 }
 
@@ -104,7 +109,9 @@ export function measureCard(component: Component, groups: readonly Group[], isLa
     describeRegions(component, groups),
     'managerRegion' in component.options && `manager in ${component.options.managerRegion}`,
   ].flatMap((text) => (text ? wrapText(text, CARD.maxTextPx, TEXT_PX, 2) : []))
+  const isGeneric = couldNameProduct(component)
   const textPx = Math.max(
+    isGeneric ? measureLines([isLarge ? WIDEST_GENERIC_LINE : `generic ${nounOf(kind)}`], STATUS_PX) : 0,
     (isLarge ? LARGE_CARD : CARD).minTextPx,
     measureLines(titleLines, TITLE_PX),
     measureLines(details),
@@ -114,6 +121,7 @@ export function measureCard(component: Component, groups: readonly Group[], isLa
     key: `component ${name}`,
     label: fullLabelOf(component),
     noun: nounOf(kind),
+    isGeneric,
     ...{ name, kind, title, titleLines, product, details, isLarge, x: 0, y: 0 },
     w: roundUpToEven(textPx + CARD.paddingPx + (isLarge ? LARGE_CARD.widthPx : 0)),
     h: roundUpToEven(
@@ -122,6 +130,14 @@ export function measureCard(component: Component, groups: readonly Group[], isLa
         (isLarge ? LARGE_CARD.heightPx : 0),
     ),
   }
+}
+
+/** Nobody takes "db" or "Order service" for a product, but "FaunaDB" would seem to be simulated as one. */
+function couldNameProduct(component: Component): boolean {
+  const { kind, name, product } = component
+  if (kind === 'users' || findProduct(product)) return false
+  if (kind === 'service') return kindOfName(name) !== 'service' || isProduct(name)
+  return parseKind(name) !== kind || isProduct(name)
 }
 
 function describeReplication(component: Component): string | null {

@@ -133,7 +133,9 @@ export function findAlarm(views: readonly ServerView[], database: FlowDatabase |
   const boxes = views.map(({ box }) => box)
   const down = boxes.flatMap(({ status }) => (status === 'crashed' || status === 'paused' ? status : []))
   return (
-    (boxes.length === 1 ? down[0] : tally(down)) ||
+    (boxes.length === 1
+      ? (boxes[0]!.lines.find(({ kind }) => kind === 'crashed')?.text ?? down[0])
+      : tally(down)) ||
     boxes.find(({ failing }) => failing)?.failing ||
     tally(
       views.flatMap(({ box, out }) =>

@@ -1,10 +1,12 @@
 // A sample of the search's goals. `npm run test:search` measures them in full.
 
 import { expect, test } from 'vitest'
+import { importFreeText } from '../../../../sims/load/compile/import/freeText.ts'
 import { SIMS } from '../../../../src/app/registry.ts'
 import type { Command } from '../../../../src/engine/intervention.ts'
 import type { Sim } from '../../../../src/kit/system/sim.ts'
 import type { FailureFound, SearchRequest } from '../../../../src/lab/tools/search/types.ts'
+import { need } from '../../../design/designs.ts'
 import { IS_NIGHTLY } from '../../../effort.ts'
 import {
   CONFIGURATIONS,
@@ -124,6 +126,22 @@ test('taking down the only instance counts as an outage only when nothing else c
     id: 'singlePointOfFailure',
     explanation: 'api is a single point of failure.',
   })
+})
+
+test('the outage of a managed balancer is its provider’s, and no single point of failure', async () => {
+  const searchBehind = (product: string) => {
+    const { design } = need(importFreeText(`users (5/s) -> ${product} -> api x2`))
+    const document = { ...documentOf('load/own'), design }
+    return search({
+      subject: { document },
+      target: 'outage',
+      faults: ['crash'],
+      budget: 5_000,
+      limits: { maxFaults: 1 },
+    })
+  }
+  expect(await searchBehind('alb')).toMatchObject({ found: false })
+  expect(await searchBehind('traefik')).toMatchObject({ failure: { id: 'singlePointOfFailure' } })
 })
 
 test('crashing a minority is no outage in Raft, but a leader that cannot receive is', async () => {

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { groupLagsOf } from '../../../../sims/load/measure/backlog/lag.ts'
 import { committedOffsetOf } from '../../../../sims/load/model/logs/coordinator.ts'
-import type { LogDisk, LogMemory } from '../../../../sims/load/model/logs/log.ts'
+import type { LogDisk, LogMemory } from '../../../../sims/load/model/logs/records.ts'
 import type { NodeView } from '../../../../sims/load/system.ts'
 import type { Command } from '../../../../src/engine/intervention.ts'
 import type { World } from '../../../../src/engine/world.ts'
