@@ -1,7 +1,7 @@
 // The design model's exports for the load system. These exports are separate from `src/kit`'s index module, so that
 // other systems do not load them.
 
-export type { ChallengeBrief, Mistake, ModelAnswer, UnitCost } from '../kit/challenge/brief.ts'
+export type { ChallengeBrief, Mistake, ModelAnswer } from '../kit/challenge/brief.ts'
 export { createDrillId } from '../kit/challenge/drillId.ts'
 export type {
   Grader,
