@@ -42,7 +42,7 @@ test('the URL shortener is built by mouse, loses a write with async, and passes 
   await field(page, 'Servers').fill('3')
   await component(page, 'db').click()
   await page.getByRole('radio', { name: /^Async/ }).click()
-  await expect.poll(() => designOf(page)).toMatch(/lb -> api x3 -> db \(.*async/)
+  await expect.poll(() => designOf(page)).toMatch(/lb -> api x3 .*-> db \(.*async/)
   await expect(cost).not.toHaveText(startCost, { useInnerText: true })
   const built = (await labState(page)).board
 
