@@ -8,7 +8,7 @@ import type { Challenge, Drill, FixedFlow, Limit, Requirement } from '../challen
 import { SERVERS } from '../prompts/actions.ts'
 import type { Prompt } from '../prompts/prompt.ts'
 
-export function listFixedFlows({ design }: Prompt): FixedFlow[] {
+function listFixedFlows({ design }: Prompt): FixedFlow[] {
   return parseBuiltIn(design).flows!.map((flow) => {
     const { rate, keys } = flow.options
     return {
