@@ -163,7 +163,13 @@ const explainFlowCaches: Rule = ({ label, outgoing, wired: { wires } }) =>
         `${describeLookup(lookup, wires)} Every write by ${label} there also invalidates the key, even in a flow without a cache step. Flows share their keys.`,
     )
 
-const explainProduct: Rule = ({ component, wired }) => describeProduct(component, wired)
+const explainProduct: Rule = ({ component, wired }) => {
+  const product = findProduct(component.product)
+  return [
+    product !== undefined && { text: `${product.title}: ${product.note}`, code: 'productNote' },
+    ...describeProduct(component, wired),
+  ]
+}
 
 export function findNotes(wired: Wired, estimates: Estimates): Notice[] {
   // With flows, each request follows the path that its flow spells out, apart from cache invalidations.
@@ -190,7 +196,7 @@ function describeProduct(component: Component, wired: Wired): string[] {
   const changed = componentOptions(component)
     .filter(({ key }) => DEFINING_OPTIONS.includes(key) && key in usual && usual[key] !== actual[key])
     .map((spec) => formatOption(spec, actual[spec.key]!))
-  const notes = [`${product.title}: ${product.note}`, ...describeStreamRisks(component)]
+  const notes = [...describeStreamRisks(component)]
   if (changed.length > 0)
     notes.push(`${label} differs from the usual ${product.title} setup: ${changed.join(', ')}.`)
   if (usual.brokers && !options.brokers)

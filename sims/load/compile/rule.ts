@@ -18,7 +18,7 @@ interface Subject {
   readonly estimates: Estimates
 }
 
-export type Rule = (subject: Subject) => readonly (string | false)[]
+export type Rule = (subject: Subject) => readonly (string | false | Pick<Notice, 'text' | 'code'>)[]
 
 export const namesOf = (wires: readonly Wire[]): string[] =>
   wires.flatMap(({ targets }) => targets.map(labelOf))
@@ -44,6 +44,9 @@ export function applyRules(
           estimates,
         }),
       )
-      .flatMap((text) => (text === false ? [] : [create(text, name)]))
+      .filter((found) => found !== false)
+      .map((found) =>
+        typeof found === 'string' ? create(found, name) : { ...create(found.text, name), ...found },
+      )
   })
 }

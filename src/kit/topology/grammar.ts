@@ -14,8 +14,8 @@ export interface Notice {
   readonly severity: 'warning' | 'note'
   readonly text: string
   readonly component?: string
-  /** Identifies the notices that an importer revises. */
-  readonly code?: 'guessedReplication' | 'ignoredReplication'
+  /** Identifies the notices that an importer revises, or that the page shows elsewhere. */
+  readonly code?: 'guessedReplication' | 'ignoredReplication' | 'productNote'
   /** The option that the notice is about, as it was typed. */
   readonly option?: string
 }

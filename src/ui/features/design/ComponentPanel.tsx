@@ -46,7 +46,7 @@ export function ComponentPanel({ component, model }: Props) {
   const note = products.find(({ id }) => id === component.product)?.note
   // The product's note is shown under its field, and not again among the compiler's notes.
   const notices = model.notices.filter(
-    (notice) => notice.component === name && !(note && notice.text.endsWith(note)),
+    (notice) => notice.component === name && !(note && notice.code === 'productNote'),
   )
   const servers = (
     <QuantityField
