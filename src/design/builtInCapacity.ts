@@ -4,6 +4,7 @@
 import { MS } from '../kit/util/time.ts'
 import { type Component, type Design, normalize, type Options } from './design.ts'
 import type { Kind } from './kinds.ts'
+import { isPubSub } from './stream.ts'
 
 /** Small enough that a few hundred requests per second overload a server. Released runs depend on these values. */
 const CAPACITIES: Partial<Record<Kind, Options>> = {
@@ -14,6 +15,8 @@ const CAPACITIES: Partial<Record<Kind, Options>> = {
 }
 
 export function stateCapacity(component: Component): Component {
+  // Pub/sub has no partitions.
+  if (isPubSub(component)) return component
   const { kind, options } = component
   const { serviceUs: _, ...withoutServiceTime } = CAPACITIES[kind] ?? {}
   // The option `capacity` is another way to state the service time.
