@@ -54,8 +54,9 @@ test('the defaults are frozen, because stored designs omit them', async () => {
   const lines = nodesOf(asReleased(EVERY_KIND)).map((node) => `${JSON.stringify(node)}\n`)
   const { components, flows } = describeDesign(SHOP)
   const switchable = components[1]!.options.filter(({ group }) => /Autoscaling|election/.test(group))
+  const released = flows[0]!.options.filter(({ key }) => ['rate', 'writes', 'keys', 'action'].includes(key))
   await expect(
-    `${lines.join('')}${JSON.stringify([switchable, flows[0]!.options].map(valuesOf))}\n`,
+    `${lines.join('')}${JSON.stringify([switchable, released].map(valuesOf))}\n`,
   ).toMatchFileSnapshot('../../../design/testdata/version3-defaults.txt')
 })
 
