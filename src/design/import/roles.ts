@@ -1,5 +1,6 @@
 // Gives each shape a role: first the meaning with the most evidence, then the model that behaves as its arrows require.
 
+import { findNamedProduct } from '../products/names.ts'
 import { applyDirections, orientByTier } from './arrows.ts'
 import type { DiagramGroup } from './diagram.ts'
 import { listCallers, readAppearance, readPosition, weigh } from './evidence.ts'
@@ -213,7 +214,10 @@ function reviseCache(part: Part, graph: Graph): Revision {
         (from.meaning === 'worker' && linksTo(graph, from).length === 0) ||
         /consume|dequeue|subscribe/i.test(label),
     )
-  return isFed && hasWorker ? ['queue', 'A worker takes jobs from it'] : null
+  if (!isFed || !hasWorker) return null
+  return findNamedProduct(part.label, 'log')
+    ? ['log', 'It has subscribers']
+    : ['queue', 'A worker takes jobs from it']
 }
 
 /** A cache hit skips another call. Unless the diagram says "cache", that is assumed only in front of a database. */

@@ -8,6 +8,7 @@ import { type DesignEditResult, setCount, setOption } from '../edit.ts'
 import { readBrokerOptions } from '../options/brokers.ts'
 import { impliedMode, optionsOfKind } from '../options/catalog.ts'
 import { formatOption } from '../options/match.ts'
+import { SCALING_OPTIONS } from '../options/servers.ts'
 import type { OptionSpec } from '../options/spec.ts'
 import { productOptions } from './catalog.ts'
 import type { Product } from './family.ts'
@@ -100,11 +101,11 @@ function toModeOption(replication: ReplicationMode, usual: Options): Options {
 /** One node stands for all the servers, so it gets their total capacity if the input gives that of one. */
 function sizeManaged(usual: Options, description: Description): Sizing {
   const { options: stated, count = 1 } = description
-  const sizes = ['replication', 'shards', ...COPY_OPTIONS]
+  const sizes = ['replication', 'shards', ...COPY_OPTIONS, ...SCALING_OPTIONS.map(({ key }) => key)]
   const servers = 'shards' in stated ? Number(stated.shards) : count
   const options: Record<string, Options[string]> = omit(stated, sizes)
   const isSized = count > 1 || sizes.some((key) => key in stated)
-  const remark = `${titleOf(description)} is a managed service, so one node stands for all its servers, shards and replicas.`
+  const remark = `${titleOf(description)} is a managed service, so its provider scales it. One node stands for all its servers, shards and replicas.`
   const remarks = isSized ? [remark] : []
   if (usual.concurrencyLimit) return { options: toConcurrencyLimit(options), remarks }
   if ('workers' in stated) options.workers = Number(stated.workers) * servers

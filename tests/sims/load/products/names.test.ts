@@ -115,6 +115,12 @@ describe('serverless', () => {
     expect(warningsOf(limited(50))).toEqual([])
   })
 
+  test('autoscaling is left to the provider, with a notice', () => {
+    const { board, notices } = need(importDesign('users -> lambda (autoscale 2-10)'))
+    expect(board.design).toEqual(imported('users -> lambda'))
+    expect(notices).toMatchObject([{ severity: 'warning', component: 'lambda' }])
+  })
+
   test('free text sets the limit, and a slice divides it', () => {
     const design = imported('users -> lambda (concurrency limit 500); slice 1:10')
     expect(need(compileDesign(design).nodes)[1]!.plan).toMatchObject({ threads: 50, workers: 50 })
@@ -133,6 +139,12 @@ describe('pub/sub', () => {
     expect(outcome.lostWrites! / outcome.succeeded).toBeCloseTo(2 / 6, 1)
     expect(requests('Ticker-Worker')).toBeLessThan(0.75 * outcome.succeeded)
     expect(run(design, 3).outcome.lostWrites).toBe(0)
+  })
+
+  test.each(['"Redis (Pub/Sub)"', '"Pub/Sub (Redis)"'])('%s is Redis Pub/Sub too', (label) => {
+    expect(imported(read('pubsub.mmd').replace('Redis Pub/Sub', label)).components[2]!.product).toBe(
+      'redis-pubsub',
+    )
   })
 
   test('a log keeps those messages', () => {
