@@ -125,6 +125,7 @@ export const SLOW_FILES: readonly string[] = [
   'tests/sims/raft/regressions.test.ts',
   'tests/check/inOrder.test.ts',
   'tests/sims/raft/sweep.test.ts',
+  'tests/design/import/patterns.test.ts',
 ]
 
 /** NIGHTLY=1 adds these. They measure quality over many seeds, and other files test the same code on a few. */

@@ -28,13 +28,13 @@ const PLOT = {
 const draw = (part: ReactNode) =>
   renderToStaticMarkup(createElement('svg', null, createElement(PlotContext, { value: PLOT }, part)))
 
-test('values stay inside the plot, and labels inside the box and apart', () => {
+test('values stay inside the plot, and labels inside the box and apart', async () => {
   const values = fc.array(fc.option(fc.integer({ min: -5_000, max: 900_000 })))
   const size = fc.record({
     width: fc.integer({ min: 160, max: 900 }),
     height: fc.integer({ min: 70, max: 400 }),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(
       values,
       size,
