@@ -10,6 +10,8 @@ const MULTIPLIER = /(?:[\s(]x(?!86|64)|×|\s[*]) ?(\d{1,4})(?![\w.%])|(?:^|\()(\
 const SERVERS = /^(\d{1,4}) (servers|instances|nodes|pods|hosts|containers|vms|replicas)$/i
 /** "Shard 2" is one of several, not two shards. */
 const ORDINAL = /^(?:shard|replica|worker|node|partition|queue|thread|user)[ #-]*\d+$/i
+/** Other numbers in a name can be part of it, as in "Tier 2 workers". */
+const TRAILING_RATE = /(?<=\s)\d[\d,.]*k? ?(?:[rqt]ps|(?:req\w*)?\/s(?:ec)?)$/i
 const MAX_PHRASE_LENGTH = 60
 /** Without a number, most options are also ordinary words, such as "async" or "random". */
 const UNMISTAKABLE =
@@ -44,9 +46,9 @@ function readPhrases(phrases: readonly string[], specs: readonly OptionSpec[]): 
 }
 
 export function readComponentOptions(label: string, kind: Kind): Options {
+  const [name = '', ...rest] = listPhrases(label)
   // A bare "30s" is more often a schedule or a timeout than a service time.
-  const phrases = listPhrases(label)
-    .slice(1)
+  const phrases = [...(TRAILING_RATE.exec(name) ?? []), ...rest]
     .filter((phrase) => !ORDINAL.test(phrase))
     .filter((phrase) => !/^\W*[\d.]+ ?(?:s|sec\w*|m|min\w*|h|hours?|d|days?)$/i.test(phrase))
   const options = readPhrases(phrases, optionsOfKind(kind))

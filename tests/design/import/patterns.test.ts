@@ -313,3 +313,14 @@ test.each([
   expect(texts.filter((text) => /\n|port \d/.test(text))).toEqual([])
   expect(model.components[1]!.label).toContain('port 8080')
 })
+
+test.each(['Users 50 rps', 'Users: 50 req/s', 'Users 50/s', 'Users (50 rps)'])(
+  '“%s” send 50 req/s',
+  (label) => {
+    expect(designOf(`U["${label}"] --> API --> DB`).flows!.map(({ options }) => options.rate)).toEqual([50])
+  },
+)
+
+test('another number in a name sets no option', () => {
+  expect(designOf('Users --> A["Tier 2 workers"]').components[1]!.options).toEqual({})
+})
