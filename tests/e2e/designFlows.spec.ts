@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test'
 import { findProduct } from '../../src/design/products/catalog.ts'
 import { stockLink } from '../../src/document/links/stockLink.ts'
 import { findings } from './axe.ts'
-import { button, centerOf, component, drag, field, handleOf, pointOnWire } from './canvas.ts'
+import { button, centerOf, component, designOf, drag, field, handleOf, pointOnWire } from './canvas.ts'
 import { expect, labState, moment, openLab, press, ready, test, visitor } from './page.ts'
 
 test.use({ hasTouch: true })
@@ -144,8 +144,12 @@ test('the panels show what decides a result, and a problem offers its fix', asyn
   const panel = page.getByRole('complementary', { name: 'Properties' })
   await component(page, 'db').click()
   await fill(page, 'Name', '注文 <DB>')
+  await fill(page, 'Service time', '3ms')
+  const typed = await designOf(page)
   await page.getByLabel('Product').selectOption('dynamodb')
   await expect(panel).toContainText(findProduct('dynamodb')!.note)
+  await page.getByLabel('Product').selectOption('')
+  await expect.poll(() => designOf(page)).toEqual(typed)
   await component(page, 'api').click()
   await button(page, 'Edit the call to 注文 <DB>').click()
   await expect(field(page, 'Retry budget')).toBeHidden()

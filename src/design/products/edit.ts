@@ -1,5 +1,6 @@
 // The edit that changes a component's product.
 
+import { isSameJson } from '../../kit/util/sameJson.ts'
 import { groupSizeOf, modeOf } from '../database.ts'
 import { type Component, type Design, findComponent, normalize, type Options } from '../design.ts'
 import { type DesignEditResult, setKind } from '../edit.ts'
@@ -25,6 +26,21 @@ export function setProduct(design: Design, name: string, id: string | null): Des
   if (!retyped.ok) return retyped
   const chosen = withProduct(findComponent(retyped.value, name)!, product)
   return { ok: true, value: replaceComponent(retyped.value, chosen) }
+}
+
+/**
+ * Like `setProduct`, but choices in a row all start from the design before the first. The keyboard chooses every product
+ * that it passes in the list, and each would drop the options that it lacks.
+ */
+export function createProductPicker(): typeof setProduct {
+  let latest: { readonly name: string; readonly start: Design; readonly result: Design } | undefined
+  return (design, name, id) => {
+    const start = latest?.name === name && isSameJson(latest.result, design) ? latest.start : design
+    const isBack = (findComponent(start, name)?.product ?? null) === id
+    const edited: DesignEditResult = isBack ? { ok: true, value: start } : setProduct(start, name, id)
+    if (edited.ok) latest = { name, start, result: edited.value }
+    return edited
+  }
 }
 
 function withoutProduct({ product, ...component }: Component): Component {

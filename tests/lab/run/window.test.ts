@@ -13,6 +13,7 @@ import { createDefaultSession } from '../../../src/lab/session/defaultSession.ts
 import type { Session } from '../../../src/lab/session/session.ts'
 import { LARGE_DESIGN } from '../../bench/largeDesign.ts'
 import { usedMb } from '../../bench/measure.ts'
+import { IS_NIGHTLY } from '../../effort.ts'
 
 const DESIGN = `design 3
   users: users [rate=2000/s, writes=10%, keys=50]
@@ -89,23 +90,26 @@ test('going back beyond the window gives the state, fingerprint and trace of a f
   expectSameTrace(session)
 })
 
-test('messages that waited at a hung server have their ends, and lose them in a fork', async () => {
-  setWindow(2 * PAGE_ROWS)
-  const session = await open()
-  session.seek({ us: S })
-  await session.inject({ kind: 'pause', node: 'api1' })
-  while (recordingOf(session).timeline.trace.messages < 1.4 * LATE_MESSAGES)
-    session.seek({ us: session.state.frame.atUs + S })
-  const { atUs } = session.state.frame
-  await session.inject({ kind: 'resume', node: 'api1' })
-  session.seek({ us: atUs + S })
-  expect(recordingOf(session).timeline.trace.listLateEnds(0).length).toBeGreaterThan(100)
-  expectSameTrace(session)
+test.runIf(IS_NIGHTLY)(
+  'messages that waited at a hung server have their ends, and lose them in a fork',
+  async () => {
+    setWindow(2 * PAGE_ROWS)
+    const session = await open()
+    session.seek({ us: S })
+    await session.inject({ kind: 'pause', node: 'api1' })
+    while (recordingOf(session).timeline.trace.messages < 1.4 * LATE_MESSAGES)
+      session.seek({ us: session.state.frame.atUs + S })
+    const { atUs } = session.state.frame
+    await session.inject({ kind: 'resume', node: 'api1' })
+    session.seek({ us: atUs + S })
+    expect(recordingOf(session).timeline.trace.listLateEnds(0).length).toBeGreaterThan(100)
+    expectSameTrace(session)
 
-  session.seek({ us: atUs - 1 })
-  await session.inject({ kind: 'crash', node: 'api1' })
-  expectSameTrace(session)
-})
+    session.seek({ us: atUs - 1 })
+    await session.inject({ kind: 'crash', node: 'api1' })
+    expectSameTrace(session)
+  },
+)
 
 test('frames, the account, charts and request traces do not depend on the window', async () => {
   const play = async (windowRows: number) => {

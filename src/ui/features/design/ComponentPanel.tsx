@@ -1,6 +1,7 @@
 // The properties panel for the selected component.
 
 import { ChevronDown, Plus } from 'lucide-react'
+import { useState } from 'react'
 import type { Design, OptionValue } from '../../../design/design.ts'
 import {
   connect,
@@ -15,7 +16,7 @@ import {
 import { isQueueKind, KINDS, kindSpecOf } from '../../../design/kinds.ts'
 import type { ComponentModel, DesignModel, OptionField } from '../../../design/model.ts'
 import { canServeAs, PRODUCTS } from '../../../design/products/catalog.ts'
-import { setProduct } from '../../../design/products/edit.ts'
+import { createProductPicker } from '../../../design/products/edit.ts'
 import { action } from '../../actions/action.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
 import { KindIcon } from '../../figures/flow/KindIcon.tsx'
@@ -33,6 +34,7 @@ export function ComponentPanel({ component, model }: Props) {
   const editor = useEditor()
   const { name, label, kind, count, placement } = component
   const { shown, more } = useShownOptions(listApplicableOptions(component, model.design))
+  const [pickProduct] = useState(createProductPicker)
   const products = PRODUCTS.filter((product) => canServeAs(product, kind) || product.id === component.product)
   const change = (what: string, apply: (design: Design) => DesignEditResult) =>
     editor.tryEdit({ title: `Change ${what.toLowerCase()} of ${name}`, apply })
@@ -74,7 +76,7 @@ export function ComponentPanel({ component, model }: Props) {
           onChoose={(id) =>
             editor.edit({
               title: `Change the product of ${name}`,
-              apply: (design) => setProduct(design, name, id || null),
+              apply: (design) => pickProduct(design, name, id || null),
             })
           }
         />

@@ -4,9 +4,10 @@ import { describe, expect, test } from 'vitest'
 import { compileDesign } from '../../../../sims/load/compile/compile.ts'
 import { importFreeText } from '../../../../sims/load/compile/import/freeText.ts'
 import { resolveText } from '../../../../sims/load/compile/legacy/resolve.ts'
+import { setOption } from '../../../../src/design/edit.ts'
 import { chooseProduct } from '../../../../src/design/import/roleProducts.ts'
 import { PRODUCT_FAMILIES, PRODUCTS } from '../../../../src/design/products/catalog.ts'
-import { setProduct } from '../../../../src/design/products/edit.ts'
+import { createProductPicker, setProduct } from '../../../../src/design/products/edit.ts'
 import { checkDesign } from '../../../../src/design/schema.ts'
 import { need } from '../../../design/designs.ts'
 import { designOf, run } from '../model/requestFlows/running.ts'
@@ -112,4 +113,17 @@ test.each([
   ['Orders', 'service', undefined],
 ] as const)('the label %s on a %s names %s', (label, role, id) => {
   expect(chooseProduct(label, role)?.id).toBe(id)
+})
+
+test('products that the picker passes on its way drop no option', () => {
+  const start = designOf('api: service\ndb: cockroachdb [shards=4, service-time=3ms]\nusers -> api -> db')
+  const pick = createProductPicker()
+  const pickAll = (design, ...ids) => ids.reduce((each, id) => need(pick(each, 'db', id)), design)
+  const postgres = pickAll(start, 'pinot', 'dynamodb', 'postgres')
+  expect(postgres).toEqual(need(setProduct(start, 'db', 'postgres')))
+  expect(postgres.components[2].options).toMatchObject({ shards: 4, serviceUs: 3_000 })
+  expect(pickAll(postgres, null, 'cockroachdb')).toEqual(start)
+  // Another edit in between is kept.
+  const edited = need(setOption(pickAll(start, 'postgres'), 'db', 'shards', 2))
+  expect(pickAll(edited, 'mysql').components[2].options.shards).toBe(2)
 })
