@@ -291,7 +291,12 @@ export interface QueuePlan {
   /** The jobs of a consumer whose connection has closed are delivered again at once. */
   readonly requeueOnDisconnect?: true
   /** Set if a log pushes its messages, and gives each this many attempts of this length. */
-  readonly pubSub?: { readonly attempts: number; readonly timeoutUs: number }
+  readonly pubSub?: {
+    readonly attempts: number
+    readonly timeoutUs: number
+    /** The subscribing components whose attempts are not limited. */
+    readonly unlimited: readonly string[]
+  }
   /** A new consumer group skips the initial rebalance delay. */
   readonly startsAssigned?: true
   /**

@@ -78,6 +78,7 @@ const SOURCES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   'redis-pubsub': { pubSub: 'https://redis.io/docs/latest/develop/pubsub/' },
   sns: { deliveryAttempts: SNS_RETRIES, deliveryTimeoutUs: SNS_RETRIES },
+  'google-pubsub': { deliveryTimeoutUs: 'https://docs.cloud.google.com/pubsub/docs/subscription-properties' },
   'event-grid': {
     deliveryAttempts:
       'https://learn.microsoft.com/es-es/python/api/azure-mgmt-eventgrid/azure.mgmt.eventgrid.models.retrypolicy',

@@ -133,9 +133,7 @@ function buildPlan(component: Component, region: string | null, wired: Wired): P
     ...(isManaged(component) && { managed: true }),
     ...describePersistence(component),
     ...(options.startsAssigned === true && { startsAssigned: true }),
-    ...(isPubSub(component) && {
-      pubSub: { attempts: options.deliveryAttempts!, timeoutUs: options.deliveryTimeoutUs! },
-    }),
+    ...(isPubSub(component) && describePubSub(component, wired)),
     ...(hasBrokers(component) && { stream: buildStream(component, wired) }),
     ...describeDeduplication(component, wired),
     ...describeElection(component, wired),
@@ -145,6 +143,13 @@ function buildPlan(component: Component, region: string | null, wired: Wired): P
     calls: Object.fromEntries(calls),
     ...(takes.length > 0 && { takes: Object.fromEntries(takes) }),
   }
+}
+
+function describePubSub(component: Component, wired: Wired): Plan {
+  const { deliveryAttempts, deliveryTimeoutUs, keepsRetryingManaged } = optionsInEffect(component, wired)
+  const managed = wiresFrom(wired.wires, component).filter(({ targets }) => targets.every(isManaged))
+  const unlimited = keepsRetryingManaged ? managed.map(callKeyOf) : []
+  return { pubSub: { attempts: deliveryAttempts!, timeoutUs: deliveryTimeoutUs!, unlimited } }
 }
 
 /** Raft and quorums are only correct if their servers keep what they acknowledge, and a provider keeps it too. */

@@ -1,6 +1,7 @@
 // Supplies what a diagram leaves implicit but a run needs: sources of traffic, consumers, and no circular waits.
 
 import { note } from '../../kit/topology/grammar.ts'
+import { type Product, SUBSCRIPTION } from '../products/family.ts'
 import { isCallback } from './arrows.ts'
 import {
   createLink,
@@ -15,6 +16,7 @@ import {
   isStore,
   isTelemetry,
   isUsers,
+  type Link,
   linksFrom,
   linksTo,
   type Part,
@@ -22,7 +24,7 @@ import {
 } from './graph.ts'
 import type { ShapeRole } from './imported.ts'
 import { BACKGROUND_USERS } from './rates.ts'
-import { kindOfRole } from './roleProducts.ts'
+import { chooseProduct, kindOfRole } from './roleProducts.ts'
 import { mention } from './wording.ts'
 
 function addPart(graph: Graph, label: string, role: ShapeRole): Part {
@@ -104,14 +106,24 @@ export function addConsumers(graph: Graph): void {
   }
   for (const queue of graph.parts.filter(isQueue)) {
     const links = linksFrom(graph, queue).filter(({ to }) => kindOfRole(to.role) !== 'service')
-    if (links.length === 0) continue
-    const consumer = addPart(graph, 'Consumer', 'service')
-    for (const link of links)
-      Object.assign(link, {
-        from: consumer,
-        mode: 'sync',
-        reason: 'A consumer was added to move the messages',
-      })
-    graph.links.push(createLink(queue, consumer))
+    if (productOf(queue)?.options.pubSub) for (const link of links) addSubscription(graph, link)
+    else if (links.length > 0)
+      relay(graph, links, addPart(graph, 'Consumer', 'service'), 'A consumer was added to move the messages')
   }
+}
+
+function productOf({ exported, label, icon = '', role }: Part): Product | undefined {
+  return exported ? exported.product : chooseProduct(`${label}, ${icon}`, role as ShapeRole)
+}
+
+/** Each subscriber has a subscription of its own, so that the outage of one does not affect the others. */
+function addSubscription(graph: Graph, link: Link): void {
+  const subscription = Object.assign(addPart(graph, 'Subscription', 'service'), { options: SUBSCRIPTION })
+  relay(graph, [link], subscription, 'A managed subscription was added to deliver the messages')
+}
+
+/** Routes links that leave the same queue through a service. */
+function relay(graph: Graph, links: readonly Link[], service: Part, reason: string): void {
+  graph.links.push(createLink(links[0]!.from, service))
+  for (const link of links) Object.assign(link, { from: service, mode: 'sync', reason })
 }

@@ -61,6 +61,12 @@ export const PRODUCT_OPTIONS = forKinds(
       { ...PUB_SUB, default: S, min: MS, max: 3_600 * S },
     ),
     switchOption(
+      'keepsRetryingManaged',
+      'Keeps retrying managed subscribers',
+      'The limit on delivery attempts does not apply to a subscriber that is a managed service',
+      PUB_SUB,
+    ),
+    switchOption(
       'wholeObjects',
       'Stores whole objects',
       'An object can only be replaced, so there is no increment or append',

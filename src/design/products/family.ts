@@ -1,6 +1,7 @@
 // The types of the product table. A product family gives its products their options and note, and each product states
 // only what differs.
 
+import { MS } from '../../kit/util/time.ts'
 import type { Options } from '../design.ts'
 import type { Kind } from '../kinds.ts'
 
@@ -42,3 +43,6 @@ export interface Product {
 
 /** The provider scales a managed service, so its workers are never the bottleneck. */
 export const MANAGED = { managed: true, workers: 1_000 }
+
+/** The service that stands for a native subscription to pub/sub. It only passes messages on, so it must not limit them. */
+export const SUBSCRIPTION = { ...MANAGED, serviceUs: MS }

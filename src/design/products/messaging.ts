@@ -79,12 +79,6 @@ const MANAGED_STREAM: ProductFamily = {
   products: [
     { id: 'kinesis', title: 'Kinesis', note: 'A partition stands for a shard.' },
     { id: 'event-hubs', title: 'Event Hubs', names: 'eventhub' },
-    {
-      id: 'google-pubsub',
-      title: 'Google Pub/Sub',
-      names: 'googlepubsub cloudpubsub gcppubsub',
-      note: 'The real service has no partitions, and acknowledges each message separately.',
-    },
   ],
 }
 
@@ -109,8 +103,8 @@ const PUB_SUB: ProductFamily = {
       id: 'sns',
       title: 'SNS',
       names: 'sns simplenotificationservice',
-      options: RETRIED,
-      note: 'It retries as for an HTTP endpoint, so a subscriber that is down for over a minute misses messages. The real SNS retries SQS and Lambda for 23 days: for those, raise the attempts.',
+      options: { ...RETRIED, keepsRetryingManaged: true }, // SQS and Lambda are retried for 23 days.
+      note: 'It keeps retrying a managed subscriber, such as SQS or Lambda. Any other is an HTTP endpoint, which misses messages if it is down for over a minute.',
     },
     {
       id: 'eventbridge',
@@ -123,6 +117,18 @@ const PUB_SUB: ProductFamily = {
       title: 'Event Grid',
       options: { ...RETRIED, deliveryAttempts: 30 },
       note: EVEN_RETRIES,
+    },
+    {
+      id: 'google-pubsub',
+      title: 'Google Pub/Sub',
+      names: 'googlepubsub cloudpubsub gcppubsub',
+      options: { managed: true, deliveryAttempts: 10_000, deliveryTimeoutUs: 10 * S }, // The ack deadline.
+      note: 'The delivery timeout is the ack deadline, and the attempts stand for 7 days of retention. Pull subscriptions, flow control and ordering keys are not simulated.',
+    },
+    {
+      id: 'pubsub',
+      title: 'Generic pub/sub',
+      note: 'It is one server that delivers at most once. For a service that retries, choose Google Pub/Sub or SNS.',
     },
   ],
 }

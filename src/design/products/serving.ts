@@ -106,6 +106,8 @@ const GATEWAY: ProductFamily = {
   ],
 }
 
+const ASSUMED_LIMIT = 'The limit is an assumption. The real one depends on the plan and its settings.'
+
 const SERVERLESS: ProductFamily = {
   title: 'Serverless',
   kind: 'service',
@@ -118,10 +120,41 @@ const SERVERLESS: ProductFamily = {
       note: 'The real limit is shared by all the functions of an account in a region.',
     },
     {
+      id: 'cloud-functions',
+      title: 'Cloud Functions',
+      names: 'cloudfunction cloudrunfunction firebasefunction',
+      note: ASSUMED_LIMIT,
+    },
+    {
       id: 'cloud-run',
       title: 'Cloud Run',
       options: { concurrencyLimit: 8_000 },
       note: 'The limit is the default of 100 instances with 80 requests each. The real service queues requests for a while at the limit, and an instance’s requests share its CPU.',
+    },
+    {
+      id: 'azure-functions',
+      title: 'Azure Functions',
+      names: 'azurefunction functionapp',
+      note: ASSUMED_LIMIT,
+    },
+    {
+      id: 'cloudflare-workers',
+      title: 'Cloudflare Workers',
+      names: 'cloudflareworker',
+      options: { concurrencyLimit: 10_000 },
+      note: 'The limit is an assumption, high enough that it is not the bottleneck. Edge locations are not simulated.',
+    },
+    {
+      id: 'vercel-functions',
+      title: 'Vercel Functions',
+      names: 'vercelfunction verceledgefunction vercelserverless',
+      note: ASSUMED_LIMIT,
+    },
+    {
+      id: 'netlify-functions',
+      title: 'Netlify Functions',
+      names: 'netlifyfunction netlifyedgefunction',
+      note: ASSUMED_LIMIT,
     },
   ],
 }

@@ -18,6 +18,7 @@ import { type Wire, wireDesign, wiresFrom } from '../wiring.ts'
 import { detachChangeCapture } from './changeCapture.ts'
 import { applyProducts } from './products.ts'
 import { rewriteText } from './rewrites.ts'
+import { convertConsumers } from './subscriptions.ts'
 
 export interface FreeText {
   readonly design: Design
@@ -34,12 +35,13 @@ export function importFreeText(original: string): TextReading<FreeText> {
   const parsed = reading.value
   const completed = completeDesign(parsed.design)
   const named = applyProducts({ text, parsed, design: completed.design })
-  const resolved = resolveDesign(named.design)
+  const subscribed = convertConsumers({ ...completed, design: named.design }, parsed.design)
+  const resolved = resolveDesign(subscribed.design)
   const wires = wireDesign(resolved)
   const corrections = changes.map((change) => warning(change))
   const components = resolved.components.map((each, i) =>
     // Grammar 2’s defaults for a log are those of a consumer group, which pub/sub lacks.
-    isPubSub(each) ? named.design.components[i]! : correctDefaults(each, wires, corrections),
+    isPubSub(each) ? subscribed.design.components[i]! : correctDefaults(each, wires, corrections),
   )
   const connections = resolved.connections.map((call) =>
     unbudgeted.some(({ from, to }) => from === call.from && to === call.to)
@@ -51,9 +53,9 @@ export function importFreeText(original: string): TextReading<FreeText> {
   )
   const notices = [
     ...corrections,
-    ...findMisleadingNames(named.design, { design, wires: wireDesign(design) }),
+    ...findMisleadingNames(subscribed.design, { design, wires: wireDesign(design) }),
     ...named.notices,
-    ...completed.notices,
+    ...subscribed.notices,
   ]
   return { ok: true, value: { design, notices, inferred: parsed.inferred } }
 }

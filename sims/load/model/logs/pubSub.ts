@@ -87,11 +87,13 @@ function oldestOf(attempts: Fifo<Attempt>): Attempt | undefined {
 function expireAttempts(state: LogState, group: number, ctx: LogCtx): void {
   const subscription = state.memory.subscriptions![group]!
   const { attempts, dropped } = subscription
+  const pubSub = queuePlan(ctx).pubSub!
+  const maxAttempts = pubSub.unlimited.includes(state.memory.groups[group]!.box) ? Infinity : pubSub.attempts
   while (lengthOf(attempts) > 0) {
     const { at, nth, dueUs } = oldestOf(attempts)!
     if (!has(dropped, at) && dueUs > ctx.now()) return
     takeOldest(attempts)
-    if (has(dropped, at) || nth >= queuePlan(ctx).pubSub!.attempts) drop(subscription, at)
+    if (has(dropped, at) || nth >= maxAttempts) drop(subscription, at)
     else pushMessage(state, group, at, nth + 1, ctx)
   }
 }

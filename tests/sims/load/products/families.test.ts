@@ -154,6 +154,7 @@ const BEHAVIORS: Readonly<Record<string, Behavior>> = {
 const EXCEPTIONS: Readonly<Record<string, Partial<Behavior>>> = {
   couchbase: { lostDisk: 'lost' }, // Its replica is asynchronous.
   'redis-pubsub': { lostDisk: 'kept' }, // It has already pushed every message.
+  pubsub: { lostDisk: 'kept' },
 }
 
 const AMPLE = '[workers=64, service-time=1ms]'

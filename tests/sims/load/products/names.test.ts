@@ -95,7 +95,16 @@ test('an ALB is one managed node, which cannot lose a disk', () => {
 })
 
 describe('serverless', () => {
-  test.each(['lambda', 'cloud run'])('%s scales out', (name) => {
+  test.each([
+    'lambda',
+    'cloud run',
+    'Azure Functions',
+    'Cloud Functions',
+    'Cloud Run functions',
+    'Cloudflare Workers',
+    'Vercel Functions',
+    'Netlify Functions',
+  ])('%s scales out', (name) => {
     const design = imported(read('serverless.txt').replace('lambda', name))
     expect(run(design, 1).outcome.failed).toBe(0)
     expect(compileDesign(design).notices.filter(({ severity }) => severity === 'warning')).toEqual([])
@@ -156,6 +165,40 @@ describe('pub/sub', () => {
     expect([short.outcome.lostWrites, short.world.violations]).toEqual([0, []])
     expect(short.requests('a')).toBeGreaterThanOrEqual(short.outcome.succeeded)
     expect(lost(topic('sns'), 90, downFor('a', 1, 70))).toBeGreaterThan(40)
+  })
+
+  test('SNS keeps retrying Lambda', () => {
+    const { outcome, requests } = run(topic('sns', 'a: lambda'), 90, [...downFor('a', 1, 70), stopAt(4)])
+    expect([outcome.lostWrites, requests('a') >= outcome.succeeded]).toEqual([0, true])
+  })
+
+  test.each([
+    'users (400 rps) -> SNS -> SQS -> worker x8; SNS -> queue -> mailer x8',
+    'flowchart LR\nu["users (400 rps)"] --> SNS --> SQS --> w["worker x8"]\nSNS --> queue --> m["mailer x8"]',
+  ])('in %j each queue has a subscription that keeps up', (text) => {
+    const design = imported(text)
+    const added = design.components.filter(({ name }) => /^subscription/i.test(name))
+    expect(added.map(({ options }) => options.managed)).toEqual([true, true])
+    const { outcome, requests } = run(design, 1.2, [stopAt(1)])
+    expect(outcome.succeeded).toBeGreaterThan(300)
+    expect([requests('SQS'), requests('queue')]).toEqual([outcome.succeeded, outcome.succeeded])
+  })
+
+  test('Google Pub/Sub gives a crashed server’s messages to another after the ack deadline', () => {
+    const design = topic('google-pubsub', 'a: service * 2')
+    const { outcome, requests } = run(design, 15, [...crashAt(1, 'a1'), stopAt(4)])
+    expect([outcome.lostWrites, requests('a') >= outcome.succeeded]).toEqual([0, true])
+  })
+
+  test.each([
+    ['Pub/Sub', 'pubsub'],
+    ['Google Cloud Pub/Sub', 'google-pubsub'],
+  ])('%s is not a partitioned log', (name, product) => {
+    for (const text of [
+      `users -> api -> ${name} -> worker`,
+      `flowchart LR\nusers --> api --> p["${name}"] --> worker`,
+    ])
+      expect(imported(text).components[2]).toMatchObject({ product, options: { pubSub: true } })
   })
 
   test('SNS keeps undelivered messages through its own outage', () => {
