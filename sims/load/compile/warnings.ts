@@ -270,7 +270,9 @@ const checkReplication: Rule = ({ component, label, estimates }) => {
       !component.options.semiSyncTimeoutUs &&
       replication.replicas === 1 &&
       `${label} waits for its only replica, so writes stop if either server is down.${failoverUsOf(component.options) || hasStrictSync(component) ? '' : ' Reads from the primary stop too, once its lease ends.'} Add a replica.`,
+    // One sync replica is the vendors' own high availability, as in Elasticsearch and RDS Multi-AZ.
     replication.mode === 'sync' &&
+      component.product === undefined &&
       !component.options.sharedStorage &&
       replication.replicas === 1 &&
       `${label} has one replica. If either server fails, the other goes on alone, and acknowledged writes have a single copy. Add a replica.`,

@@ -28,7 +28,7 @@ import {
   linksTo,
   type Part,
 } from './graph.ts'
-import { readComponentOptions, readConnectionOptions, readCount } from './labelOptions.ts'
+import { readComponentSettings, readConnectionOptions, readCount } from './labelOptions.ts'
 import { chooseProduct, kindOfRole } from './roleProducts.ts'
 import { mention, nameOf } from './wording.ts'
 
@@ -85,7 +85,11 @@ function buildComponent(part: Part, name: string, graph: Graph): Built {
   const exported = part.exported?.role === role ? part.exported : undefined
   const productRole = isTelemetry(part) && role === 'service' ? 'telemetry' : role
   const isClient = part.meaning === 'users' && linksTo(graph, part).some(({ from }) => isUsers(from))
+  const { unread, ...settings } = exported
+    ? { options: readSettings(exported.settings, optionsOfKind(kind)), unread: [] }
+    : readComponentSettings(label, kind)
   const { component, remarks } = resolveComponent({
+    ...settings,
     name,
     ...(label !== name && { label }),
     kind,
@@ -95,14 +99,14 @@ function buildComponent(part: Part, name: string, graph: Graph): Built {
     options: {
       ...(isClient && role === 'service' && LIGHTWEIGHT),
       ...part.options,
-      ...(exported
-        ? readSettings(exported.settings, optionsOfKind(kind))
-        : readComponentOptions(label, kind)),
+      ...settings.options,
     },
     text: exported ? '' : label,
     hasChangeCapture: linksFrom(graph, part).length > 0,
   })
   graph.notices.push(...remarks.map((remark) => note(remark)))
+  if (unread.length > 0)
+    graph.notices.push(note(`Only a caption of ${mention(part)}, not a setting: “${unread.join('”, “')}”.`))
   return { component, details: listDetails(component) }
 }
 

@@ -3,8 +3,11 @@
 import type { Options } from '../design.ts'
 import type { Kind } from '../kinds.ts'
 import { connectionOptions, optionsOfKind } from '../options/catalog.ts'
-import { matchOptions } from '../options/match.ts'
+import { type Match, matchOptions } from '../options/match.ts'
+import { isDesignTextName, matchNamedOption } from '../options/named.ts'
 import { checkValue, type OptionSpec } from '../options/spec.ts'
+import { readConsistencyLevel, readReplicationFactor } from '../products/replicationTerms.ts'
+import { type Description, omit } from '../products/resolve.ts'
 
 const MULTIPLIER = /(?:[\s(]x(?!86|64)|×|\s[*]) ?(\d{1,4})(?![\w.%])|(?:^|\()(\d{1,4}) ?[x×](?:\s|\))/
 const SERVERS = /^(\d{1,4}) (servers|instances|nodes|pods|hosts|containers|vms|replicas)$/i
@@ -32,29 +35,57 @@ export function readCount(label: string, kind: Kind): number | undefined {
   return kind === 'users' ? undefined : Number(after ?? before ?? spelled?.[1]) || undefined
 }
 
+/** The valid options that the phrase states. */
+function readPhrase(phrase: string, specs: readonly OptionSpec[]): Match[] {
+  if (phrase.length > MAX_PHRASE_LENGTH || /^[\d\W]*$/.test(phrase)) return []
+  const named = matchNamedOption(phrase, specs)
+  const isWorded =
+    (/\d/.test(phrase) || UNMISTAKABLE.test(phrase)) && !(named && isDesignTextName(phrase, named.spec))
+  const worded = isWorded ? matchOptions(phrase.replace(/^primary ?\+/i, ''), specs) : null
+  return (worded ?? (named ? [named] : [])).filter(({ spec, value }) => checkValue(spec, value) === null)
+}
+
 function readPhrases(phrases: readonly string[], specs: readonly OptionSpec[]): Options {
-  const matches = phrases
-    .filter(
-      (phrase) =>
-        phrase.length <= MAX_PHRASE_LENGTH &&
-        !/^[\d\W]+$/.test(phrase) &&
-        (/\d/.test(phrase) || UNMISTAKABLE.test(phrase)),
-    )
-    .flatMap((phrase) => matchOptions(phrase.replace(/^primary ?\+/i, ''), specs) ?? [])
-    .filter(({ spec, value }) => checkValue(spec, value) === null)
+  const matches = phrases.flatMap((phrase) => readPhrase(phrase, specs))
   return Object.fromEntries(matches.map(({ spec, value }) => [spec.key, value]))
 }
 
-export function readComponentOptions(label: string, kind: Kind): Options {
+export interface LabelSettings extends Pick<Description, 'options' | 'replicationFactor' | 'levels'> {
+  /** The phrases in parentheses that look like settings, but set nothing. */
+  readonly unread: readonly string[]
+}
+
+export function readComponentSettings(label: string, kind: Kind): LabelSettings {
   const [name = '', ...rest] = listPhrases(label)
   // A bare "30s" is more often a schedule or a timeout than a service time.
   const phrases = [...(TRAILING_RATE.exec(name) ?? []), ...rest]
     .filter((phrase) => !ORDINAL.test(phrase))
     .filter((phrase) => !/^\W*[\d.]+ ?(?:s|sec\w*|m|min\w*|h|hours?|d|days?)$/i.test(phrase))
-  const options = readPhrases(phrases, optionsOfKind(kind))
-  const mode =
-    kind === 'store' && 'replicas' in options ? phrases.find((phrase) => phrase === 'sync') : undefined
-  return mode === undefined ? options : { ...options, replication: mode }
+  const specs = optionsOfKind(kind)
+  const factors = kind === 'store' || kind === 'log' ? phrases.filter(readReplicationFactor) : []
+  const levels = kind === 'store' ? phrases.flatMap((phrase) => readConsistencyLevel(phrase) ?? []) : []
+  const others = phrases.filter((phrase) => !factors.includes(phrase))
+  const options = readPhrases(others, specs)
+  const count = readCount(label, kind)
+  const isRead = (phrase: string) =>
+    factors.includes(phrase) ||
+    levels.some((level) => level.phrase === phrase) ||
+    (count !== undefined && readCount(`(${phrase})`, kind) === count) ||
+    (others.includes(phrase) && readPhrase(phrase, specs).length > 0)
+  const parenthesized = (label.match(/\([^()]*\)/g) ?? []).flatMap(listPhrases)
+  return {
+    options: kind === 'store' ? toDatabaseOptions(options, phrases, count) : options,
+    replicationFactor: readReplicationFactor(factors.at(-1) ?? ''),
+    levels,
+    unread: parenthesized.filter((phrase) => /(?<![\p{L}\d])\d|=/u.test(phrase) && !isRead(phrase)),
+  }
+}
+
+function toDatabaseOptions(options: Options, phrases: readonly string[], count: number | undefined): Options {
+  if ('replicas' in options && phrases.includes('sync')) return { ...options, replication: 'sync' }
+  // Unless the label lays out the groups, "9 nodes" counts the servers of all shards.
+  const isTotal = options.nodes === count && !('shards' in options || 'replication' in options)
+  return isTotal ? omit(options, ['nodes']) : options
 }
 
 export function readConnectionOptions(label: string, caller: Kind): Options {

@@ -34,6 +34,7 @@ export const PRODUCT_OPTIONS = forKinds(
         needs: [{ managed: true }],
         isSliced: true,
         kinds: ['service'],
+        phrases: ['concurrency limit #|reserved concurrency #'],
       },
     ),
     switchOption(

@@ -250,6 +250,7 @@ const CACHE: ProductFamily = {
   kind: 'cache',
   options: { versionCheck: false },
   note: 'As a cache, it has no replicas and restarts empty.',
+  minClusterShards: 3,
   products: [
     {
       id: 'redis',

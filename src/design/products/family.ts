@@ -17,6 +17,8 @@ export interface ProductFamily {
   readonly note: string
   /** More servers than this are several shards, instead of one larger replication group. */
   readonly maxGroupSize?: number
+  /** A product that is called a cluster has at least this many shards, and replicas only with servers to spare. */
+  readonly minClusterShards?: number
   readonly products: readonly ProductRow[]
 }
 

@@ -2,16 +2,18 @@
 // so a product and a count mean the same in each.
 
 import { S } from '../../kit/util/time.ts'
-import { groupSizeOf, modeOf, type ReplicationMode } from '../database.ts'
+import { groupSizeOf, modeOf, type ReplicationMode, replicationOf } from '../database.ts'
 import { type Component, EMPTY_DESIGN, labelOf, normalize, type Options } from '../design.ts'
 import { type DesignEditResult, setCount, setOption } from '../edit.ts'
-import { readBrokerOptions } from '../options/brokers.ts'
+import { readBrokerOptions, replicationFactorOf } from '../options/brokers.ts'
 import { impliedMode, optionsOfKind } from '../options/catalog.ts'
 import { formatOption } from '../options/match.ts'
 import { SCALING_OPTIONS } from '../options/servers.ts'
 import type { OptionSpec } from '../options/spec.ts'
+import { hasBrokers } from '../stream.ts'
 import { productOptions } from './catalog.ts'
 import type { Product } from './family.ts'
+import type { ConsistencyLevel } from './replicationTerms.ts'
 
 /** A component as an input describes it. Its options are only those that the input states. */
 export interface Description extends Omit<Component, 'product' | 'count'> {
@@ -22,6 +24,9 @@ export interface Description extends Omit<Component, 'product' | 'count'> {
   /** Its servers are in distant regions, rather than in the zones of one. */
   readonly isMultiRegion?: boolean
   readonly hasChangeCapture?: boolean
+  /** The number of copies of the data, whatever the replication mode. */
+  readonly replicationFactor?: number | undefined
+  readonly levels?: readonly ConsistencyLevel[]
 }
 
 export interface Resolved {
@@ -61,11 +66,56 @@ export function resolveComponent(description: Description): Resolved {
     placement: [],
     options: isManaged ? inherited : omit(inherited, ['managed']),
   }
-  const { component, remarks } = configure(plain, sizing)
+  const sized = configure(plain, sizing)
+  const { component, remarks: unapplied } = applyLevels(sized.component, description.levels ?? [])
+  const remarks = [...sized.remarks, ...unapplied, ...checkFactor(component, description)]
   // A managed service that spans zones survives the loss of any one, so its node is in none of them.
   const sites = isManaged && placement.length > 1 ? [] : placement
   const [placed] = normalize({ ...EMPTY_DESIGN, components: [{ ...component, placement: sites }] }).components
   return { component: placed!, remarks }
+}
+
+/** Sets more options on a component that is already resolved. */
+export function applySettings(
+  component: Component,
+  options: Options,
+  levels: readonly ConsistencyLevel[],
+): Resolved {
+  const configured = configure(component, { options, remarks: [] })
+  const leveled = applyLevels(configured.component, levels)
+  return { ...leveled, remarks: [...configured.remarks, ...leveled.remarks] }
+}
+
+function applyLevels(component: Component, levels: readonly ConsistencyLevel[]): Resolved {
+  if (levels.length === 0) return { component, remarks: [] }
+  const group = replicationOf(component.options)
+  const subjectOf = ({ phrase }: ConsistencyLevel) => `“${phrase}” on ${titleOf(component)}`
+  if (group.protocol !== 'quorum')
+    return {
+      component,
+      remarks: levels.map(
+        (level) => `${subjectOf(level)} is ignored: only a leaderless database has consistency levels.`,
+      ),
+    }
+  const entries = levels.flatMap(({ keys, quorumOf }) => keys.map((key) => [key, quorumOf(group.n)]))
+  const remarks = levels
+    .filter(({ isLocal }) => isLocal && component.placement.length > 1)
+    .map(
+      (level) =>
+        `${subjectOf(level)} counts the replicas of all regions, because local quorums are not simulated.`,
+    )
+  return configure(component, { options: Object.fromEntries(entries), remarks })
+}
+
+/** A database takes its replication factor as options. That of a log follows from its brokers. */
+function checkFactor(component: Component, { replicationFactor }: Description): string[] {
+  if (replicationFactor === undefined || (component.kind === 'store' && !component.options.managed)) return []
+  const actual = hasBrokers(component) ? replicationFactorOf(component.options) : null
+  const reason =
+    actual === null ? 'its replicas are not simulated' : `with its brokers, the factor is ${actual}`
+  return actual === replicationFactor
+    ? []
+    : [`RF=${replicationFactor} on ${titleOf(component)} is ignored: ${reason}.`]
 }
 
 function resolveAsGeneric(description: Description, { title }: Product): Resolved {
@@ -77,13 +127,14 @@ function resolveAsGeneric(description: Description, { title }: Product): Resolve
 /** The stated replication mode, or else the product's, or else the one that the other options need. */
 function chooseMode(
   usual: Options,
-  { kind, options, count = 1, isMultiRegion }: Description,
+  { kind, options, count = 1, isMultiRegion, replicationFactor = 1 }: Description,
 ): ReplicationMode {
   if (kind !== 'store' || 'replication' in options) return modeOf(options)
   const mode = modeOf(usual)
   const tuning = omit(options, COPY_OPTIONS)
   if (usual.managed && !isMultiRegion) return impliedMode(tuning) ?? 'none'
-  if (mode === 'none') return impliedMode(options) ?? (usual.managed && count > 1 ? 'async' : 'none')
+  if (mode === 'none')
+    return impliedMode(options) ?? ((usual.managed && count > 1) || replicationFactor > 1 ? 'async' : 'none')
   // Products that replicate synchronously within a region do so asynchronously between regions.
   if (mode !== 'quorum' && ('lagUs' in options || (mode === 'sync' && isMultiRegion))) return 'async'
   const fits = optionsOfKind(kind).every(
@@ -133,19 +184,47 @@ function sizeServers(usual: Options, mode: ReplicationMode, description: Descrip
 
 function sizeDatabase(usual: Options, mode: ReplicationMode, description: Description): Sizing {
   const { product, count, text = '' } = description
-  const options = { ...toModeOption(mode, usual), ...toGroupOptions(mode, description.options) }
+  const options = {
+    ...toModeOption(mode, usual),
+    ...toFactorOptions(mode, description),
+    ...toGroupOptions(mode, description.options),
+  }
   if ('shards' in options) return { options, count: mode === 'none' ? undefined : count, remarks: [] }
   const size = groupSizeOf({ ...usual, ...options })
-  if (size !== null && count !== undefined && count > (product?.family.maxGroupSize ?? specOf('nodes').max)) {
-    const shards = Math.ceil(count / size)
-    const remark = `The ${count} servers of ${titleOf(description)} are read as ${shards} shards of ${size} nodes each.`
-    return { options: { ...options, shards }, remarks: [remark] }
+  if (size !== null && count !== undefined) {
+    const minShards = /\bcluster\b/i.test(text) ? product?.family.minClusterShards : undefined
+    if (minShards !== undefined && count >= minShards)
+      return sizeCluster(options, count, minShards, description)
+    const isSizeStated = mode !== 'quorum' && description.replicationFactor !== undefined
+    const maxSize = isSizeStated ? size : Math.max(size, product?.family.maxGroupSize ?? specOf('nodes').max)
+    if (count > maxSize) return toShards(options, count, size, description)
   }
   if (!SHARDED.test(text) || (size === null && count !== undefined)) return { options, count, remarks: [] }
   const spec = specOf('shards')
   const shards = spec.bare![1]
   const remark = `${titleOf(description)} is sharded without a count, so ${formatOption(spec, shards)} are assumed.`
   return { options: { ...options, shards }, count, remarks: [remark] }
+}
+
+function sizeCluster(options: Options, count: number, minShards: number, description: Description): Sizing {
+  const replicas = Number(options.replicas ?? (count >= 2 * minShards ? 1 : 0))
+  const group = replicas === 0 ? { replication: 'none' } : { replicas }
+  return toShards({ ...options, ...group }, count, replicas + 1, description)
+}
+
+function toShards(options: Options, count: number, size: number, description: Description): Sizing {
+  const shards = Math.ceil(count / size)
+  const layout = size === 1 ? 'without replicas' : `of ${size} nodes each`
+  const total = shards * size === count ? '' : `, which makes ${shards * size} servers`
+  const remark = `The ${count} servers of ${titleOf(description)} are read as ${shards} shards ${layout}${total}.`
+  return { options: { ...options, shards }, remarks: [remark] }
+}
+
+function toFactorOptions(mode: ReplicationMode, { replicationFactor: factor }: Description): Options {
+  if (factor === undefined || mode === 'none') return {}
+  if (mode === 'quorum') return { n: factor }
+  if (mode === 'raft') return { nodes: factor }
+  return factor === 1 ? { replication: 'none' } : { replicas: factor - 1 }
 }
 
 /** Raft and quorum groups have nodes instead of replicas, and need three for a majority to survive a crash. */

@@ -18,6 +18,7 @@ import { type Wire, wireDesign, wiresFrom } from '../wiring.ts'
 import { detachChangeCapture } from './changeCapture.ts'
 import { applyProducts } from './products.ts'
 import { rewriteText } from './rewrites.ts'
+import { extractStated } from './statedOptions.ts'
 import { convertConsumers } from './subscriptions.ts'
 
 export interface FreeText {
@@ -29,20 +30,26 @@ export interface FreeText {
 }
 
 export function importFreeText(original: string): TextReading<FreeText> {
-  const { text, changes, unbudgeted } = rewriteText(original)
+  const { text: rewritten, changes, unbudgeted } = rewriteText(original)
+  const { text, stated } = extractStated(rewritten)
   const reading = parseDesign(text)
-  if (!reading.ok) return reading
+  if (!reading.ok) return text === original ? reading : locateError(reading, text, original)
   const parsed = reading.value
   const completed = completeDesign(parsed.design)
-  const named = applyProducts({ text, parsed, design: completed.design })
+  const named = applyProducts({ text, parsed, design: completed.design, stated })
   const subscribed = convertConsumers({ ...completed, design: named.design }, parsed.design)
   const resolved = resolveDesign(subscribed.design)
   const wires = wireDesign(resolved)
   const corrections = changes.map((change) => warning(change))
-  const components = resolved.components.map((each, i) =>
+  const components = resolved.components.map((each, i) => {
+    const own = subscribed.design.components[i]!
     // Grammar 2’s defaults for a log are those of a consumer group, which pub/sub lacks.
-    isPubSub(each) ? subscribed.design.components[i]! : correctDefaults(each, wires, corrections),
-  )
+    if (isPubSub(each)) return own
+    const keys = Object.keys(stated.get(each.name)?.options ?? {})
+    const corrected = correctDefaults({ ...each, options: omit(each.options, keys) }, wires, corrections)
+    const kept = Object.entries(own.options).filter(([key]) => keys.includes(key))
+    return { ...corrected, options: { ...corrected.options, ...Object.fromEntries(kept) } }
+  })
   const connections = resolved.connections.map((call) =>
     unbudgeted.some(({ from, to }) => from === call.from && to === call.to)
       ? { ...call, options: omit(call.options, ['retryBudget']) }
@@ -58,6 +65,16 @@ export function importFreeText(original: string): TextReading<FreeText> {
     ...subscribed.notices,
   ]
   return { ok: true, value: { design, notices, inferred: parsed.inferred } }
+}
+
+/** Points the error at the original text. The suggested text is dropped, because it lacks the extracted phrases. */
+function locateError(
+  { error, from, to }: Extract<TextReading<unknown>, { ok: false }>,
+  text: string,
+  original: string,
+): TextReading<never> {
+  const at = original.indexOf(text.slice(from, to), from)
+  return { ok: false, error, from: at < 0 ? from : at, to: at < 0 ? to : at + to - from }
 }
 
 /** Removes the defaults of grammar 2 that gave wrong results. */

@@ -20,14 +20,20 @@ import {
 } from '../../../../src/design/index.ts'
 import { kindOfName } from '../../../../src/design/kindWords.ts'
 import type { ParsedDesign } from '../../../../src/design/legacy/grammar2/parse.ts'
-import { MAX_BROKERS, readBrokerOptions } from '../../../../src/design/options/brokers.ts'
+import {
+  MAX_BROKERS,
+  readBrokerOptions,
+  replicationFactorOf,
+} from '../../../../src/design/options/brokers.ts'
 import type { Product } from '../../../../src/design/products/family.ts'
 import { findNamedProduct } from '../../../../src/design/products/names.ts'
-import { omit, resolveComponent } from '../../../../src/design/products/resolve.ts'
+import { readReplicationFactor } from '../../../../src/design/products/replicationTerms.ts'
+import { applySettings, omit, resolveComponent } from '../../../../src/design/products/resolve.ts'
 import { hasBrokers } from '../../../../src/design/stream.ts'
 import { BETWEEN_ZONES_US } from '../../../../src/kit/topology/regionText.ts'
 import { distanceUs } from '../defaults.ts'
 import { listCaptures } from './changeCapture.ts'
+import type { Stated } from './statedOptions.ts'
 
 const NAME = /^ *\p{L}[\p{L}\p{N} _./-]*$/u
 
@@ -36,6 +42,8 @@ export interface Source {
   readonly parsed: ParsedDesign
   /** The parsed design with the parts that the text leaves implicit. */
   readonly design: Design
+  /** What the text states besides, by component name. */
+  readonly stated: ReadonlyMap<string, Stated>
 }
 
 export function applyProducts(source: Source): { design: Design; notices: Notice[] } {
@@ -52,13 +60,16 @@ function applyProduct(read: Component, source: Source) {
   const { from = 0, to = 0 } = source.parsed.spans.get(read.name) ?? {}
   const text = source.text.slice(from, to)
   const found = identify(read, text, source)
-  if (found === null) return { component: read, remarks: [] }
+  const stated = source.stated.get(read.name)
+  if (found === null)
+    return stated ? applySettings(read, stated.options, stated.levels) : { component: read, remarks: [] }
   const isMultiRegion = spansRegions(read, source.design)
   const { options, count } = findStated(read, found.product, isMultiRegion, source)
   return resolveComponent({
     ...read,
     ...found,
-    options,
+    ...stated,
+    options: { ...options, ...stated?.options },
     // The reader gives a count of one both for “x1” and for no count at all.
     count: read.count === 1 ? readCount(text, found.kind) : count,
     text,
@@ -146,6 +157,7 @@ function reviseNotice(notice: Notice, read: Design, design: Design): Notice[] {
     return component.options.replication === findComponent(read, name)!.options.replication ? [notice] : []
   if (code !== 'ignoredReplication' || !hasBrokers(component)) return [notice]
   if (Object.keys(readBrokerOptions(option)).length > 0) return []
-  const limits = `Kafka has up to ${MAX_BROKERS} brokers here, up to 3 replicas, and acks=1 or all`
+  if (readReplicationFactor(option) === replicationFactorOf(component.options)) return []
+  const limits = `Kafka has up to ${MAX_BROKERS} brokers here, a replica on each of up to 3, and acks=1 or all`
   return [{ ...notice, text: `“${option}” on ${name} is ignored: ${limits}.` }]
 }

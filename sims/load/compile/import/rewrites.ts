@@ -5,6 +5,7 @@ import { detectFormat } from '../../../../src/design/import/detect.ts'
 import { kindOfName } from '../../../../src/design/kindWords.ts'
 import { parseDesign } from '../../../../src/design/legacy/grammar2/parse.ts'
 import { MAX_LINE_LENGTH } from '../../../../src/kit/topology/topology.ts'
+import { extractStated } from './statedOptions.ts'
 
 const NO_BUDGET = String.raw`\b(?:(?:no|without(?: a)?|unlimited) (?:retry )?budget|retry budget:? (?:off|none))\b`
 /** The phrase with what sets it off: its own brackets, or one comma or conjunction. */
@@ -77,7 +78,10 @@ function findUnbudgeted(text: string): Connection[] | null {
     text.replace(new RegExp(NO_BUDGET, 'gi'), 'retry budget 0%'),
   ]
   if (without === text) return []
-  const [plain, budgeted] = [parseDesign(without), parseDesign(withBudget)]
+  const [plain, budgeted] = [
+    parseDesign(extractStated(without).text),
+    parseDesign(extractStated(withBudget).text),
+  ]
   if (!plain.ok || !budgeted.ok) return null
   const calls = budgeted.value.design.connections
   const found = plain.value.design.connections.filter(
@@ -87,8 +91,9 @@ function findUnbudgeted(text: string): Connection[] | null {
 }
 
 function meaningOf(text: string): string | null {
-  const parsed = parseDesign(text)
-  return parsed.ok ? JSON.stringify(parsed.value.design) : null
+  const { text: readable, stated } = extractStated(text)
+  const parsed = parseDesign(readable)
+  return parsed.ok ? JSON.stringify([parsed.value.design, [...stated]]) : null
 }
 
 function extractFence(text: string): string {
