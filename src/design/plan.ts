@@ -174,6 +174,8 @@ export interface WorkPlan {
   readonly luck: number
   /** The maximum number of requests in progress, including those waiting for downstream calls, or 0 for no limit. */
   readonly threads: number
+  /** The workers and threads are one concurrency limit, so a request that waits for a call counts as busy. */
+  readonly isServerless?: true
   /** The factor by which service times are multiplied. */
   readonly slower: number
   /** The fraction of requests that fail immediately. */

@@ -24,7 +24,7 @@ import { joinWithAnd } from '../../../src/kit/index.ts'
 import { MAX_NODES } from '../../../src/kit/topology/topology.ts'
 import { findBackupProblem, hasBackups, storageIdOf } from './backups.ts'
 import { countNodes, listNodes } from './databases.ts'
-import { isAutoscaled, type Wired } from './defaults.ts'
+import { isAutoscaled, isServerless, type Wired } from './defaults.ts'
 import { type Estimates, totalOf } from './demand.ts'
 import { hasFlows, reachableHops, totalRateOf } from './flowCalls.ts'
 import { formatRate, type Problem } from './problem.ts'
@@ -55,6 +55,7 @@ export function findStructuralProblem(wired: Wired): Problem | null {
       findCacheProblem(each, wired) ??
       findCaptureProblem(each, wired) ??
       findScalingProblem(each, wired) ??
+      findServerlessProblem(each, wired) ??
       findBackupProblem(each, wired.design) ??
       findElectionProblem(each, wired),
   )
@@ -166,6 +167,16 @@ function findScalingProblem(component: Component, { design }: Wired): Problem | 
     error: `“${labelOf(component)}” has no room to scale beyond ${count}. Raise its count to allow up to ${max} servers`,
     component: name,
     fix: fixOf(setCount(design, name, max)),
+  }
+}
+
+/** Spread over a thousand instances, a capacity would mean a service time of many seconds. */
+function findServerlessProblem(component: Component, { design }: Wired): Problem | null {
+  if (!isServerless(component) || !('capacity' in component.options)) return null
+  return {
+    error: `“${labelOf(component)}” is serverless, so its concurrency limit and service time decide its capacity. Remove “Capacity”, and set those or a rate limit`,
+    component: component.name,
+    fix: fixOf(setOption(design, component.name, 'capacity', null)),
   }
 }
 

@@ -260,6 +260,9 @@ function boxOf(
   const load = plan.workers === 0 ? null : busyUs / S / lately.seconds / plan.workers
   const waiting = queuedRequestCount(memory)
   const usage = load === null ? { text: rate(came, lately) } : describeShare(load, 'busy')
+  // Random arrivals are throttled well before the mean utilization reaches the limit.
+  const isThrottling = node.clock.monotonicUs - (memory.throttledUs ?? -Infinity) < lately.seconds * S
+  const isBackedUp = waiting >= Math.min(BACKLOG, Math.max(1, plan.places)) && (load ?? 0) >= SATURATED_LOAD
   const isStandby = memory.lease?.term === 0
   // A cache's status line has no room for both its request rate and a backlog of open calls.
   const isPiledUp = node.process === 'cache' && memory.calls.some(({ active }) => active >= BACKLOG)
@@ -285,8 +288,7 @@ function boxOf(
     perS: came / lately.seconds,
     ...(hitRate !== null && { hitRate }),
     ...(isStandby && { isStandby }),
-    ...(waiting >= Math.min(BACKLOG, Math.max(1, plan.places)) &&
-      (load ?? 0) >= SATURATED_LOAD && { isOverloaded: true }),
+    ...((isBackedUp || isThrottling) && { isOverloaded: true }),
   }
 }
 

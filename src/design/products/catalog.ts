@@ -17,7 +17,8 @@ export const PRODUCT_FAMILIES: readonly ProductFamily[] = [
 
 /** If a label names two products, as "Aurora PostgreSQL" does, the earlier one wins. */
 export const PRODUCTS: readonly Product[] = PRODUCT_FAMILIES.flatMap((family) =>
-  family.products.map(({ id, title, names = id.replaceAll('-', ''), options, note }) => ({
+  family.products.map(({ id, title, names = id.replaceAll('-', ''), options, note, ...rest }) => ({
+    ...rest,
     id,
     title,
     names: names.match(/\S+/g) ?? [],

@@ -30,6 +30,13 @@ interface ProductRow {
   readonly names?: string
   readonly options?: Options
   readonly note?: string
+  readonly instances?: Instances
+}
+
+/** How a serverless product scales by default. With a `max`, a stated concurrency is that of one instance. */
+interface Instances {
+  readonly concurrency: number
+  readonly max?: number
 }
 
 /** A row of the table, with what it inherits from its family. */
@@ -41,6 +48,7 @@ export interface Product {
   readonly kind: Kind
   readonly options: Options
   readonly note: string
+  readonly instances?: Instances
 }
 
 /** The provider scales a managed service, so its workers are never the bottleneck. */

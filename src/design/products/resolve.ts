@@ -14,6 +14,7 @@ import { hasBrokers } from '../stream.ts'
 import { productOptions } from './catalog.ts'
 import type { Product } from './family.ts'
 import type { ConsistencyLevel } from './replicationTerms.ts'
+import { sizeServerless } from './serverless.ts'
 
 /** A component as an input describes it. Its options are only those that the input states. */
 export interface Description extends Omit<Component, 'product' | 'count'> {
@@ -44,6 +45,8 @@ interface Sizing {
 
 /** These count the copies of the data, without saying how it is replicated. */
 const COPY_OPTIONS = ['replicas', 'nodes', 'n']
+/** The provider of a managed service decides these. */
+const SIZE_OPTIONS = ['replication', 'shards', ...COPY_OPTIONS, ...SCALING_OPTIONS.map(({ key }) => key)]
 const SHARDED = /(?<!\b(?:not|non|no)[ -])\b(?:sharded|sharding|partitioned (?:by|on))\b/i
 const MIN_MAJORITY_GROUP = 3
 const ASSUMED_SERVICE_US = 10_000
@@ -151,14 +154,13 @@ function toModeOption(replication: ReplicationMode, usual: Options): Options {
 
 /** One node stands for all the servers, so it gets their total capacity if the input gives that of one. */
 function sizeManaged(usual: Options, description: Description): Sizing {
+  if (usual.concurrencyLimit) return sizeFunction(description)
   const { options: stated, count = 1 } = description
-  const sizes = ['replication', 'shards', ...COPY_OPTIONS, ...SCALING_OPTIONS.map(({ key }) => key)]
   const servers = 'shards' in stated ? Number(stated.shards) : count
-  const options: Record<string, Options[string]> = omit(stated, sizes)
-  const isSized = count > 1 || sizes.some((key) => key in stated)
+  const options = omit(stated, SIZE_OPTIONS)
+  const isSized = count > 1 || SIZE_OPTIONS.some((key) => key in stated)
   const remark = `${titleOf(description)} is a managed service, so its provider scales it. One node stands for all its servers, shards and replicas.`
   const remarks = isSized ? [remark] : []
-  if (usual.concurrencyLimit) return { options: toConcurrencyLimit(options), remarks }
   if ('workers' in stated) options.workers = Number(stated.workers) * servers
   if ('capacity' in stated) {
     options.capacity = Number(stated.capacity) * servers
@@ -169,10 +171,24 @@ function sizeManaged(usual: Options, description: Description): Sizing {
   return { options, remarks }
 }
 
-/** Free text and labels read "concurrency 50" as workers, and "concurrency limit 50" as threads. */
-function toConcurrencyLimit({ workers, threads, ...others }: Options): Options {
-  const concurrencyLimit = threads ?? workers
-  return { ...(concurrencyLimit && { concurrencyLimit }), ...(threads && workers && { workers }), ...others }
+function sizeFunction(description: Description): Sizing {
+  const { product, options: stated, count = 1, text = '' } = description
+  const { capacity, ...others } = omit(stated, SIZE_OPTIONS)
+  const { options, instances, unapplied } = sizeServerless(product!, others, text)
+  const scaling = SCALING_OPTIONS.filter(({ key }) => key in stated && key !== 'autoscaling')
+  const dropped = [
+    ...unapplied,
+    ...(count > 1 && count !== instances ? [`${count} servers`] : []),
+    ...scaling.map((spec) => formatOption(spec, stated[spec.key]!)),
+    ...(stated.autoscaling && scaling.length === 0 ? ['autoscaling'] : []),
+  ]
+  const title = titleOf(description)
+  const remarks = [
+    dropped.length > 0 &&
+      `Not applied to ${title}: ${dropped.map((words) => `“${words}”`).join(', ')}. It scales out at once, without cold starts, up to its concurrency limit.`,
+    capacity !== undefined && `${title} is serverless, so its capacity is read as a rate limit.`,
+  ].filter((remark) => remark !== false)
+  return { options: { ...(capacity && { rateLimit: capacity }), ...options }, remarks }
 }
 
 function sizeServers(usual: Options, mode: ReplicationMode, description: Description): Sizing {

@@ -117,18 +117,21 @@ const SERVERLESS: ProductFamily = {
     {
       id: 'lambda',
       title: 'Lambda',
+      instances: { concurrency: 1 },
       note: 'The real limit is shared by all the functions of an account in a region.',
     },
     {
       id: 'cloud-functions',
       title: 'Cloud Functions',
       names: 'cloudfunction cloudrunfunction firebasefunction',
+      instances: { concurrency: 1 },
       note: ASSUMED_LIMIT,
     },
     {
       id: 'cloud-run',
       title: 'Cloud Run',
       options: { concurrencyLimit: 8_000 },
+      instances: { concurrency: 80, max: 100 },
       note: 'The limit is the default of 100 instances with 80 requests each. The real service queues requests for a while at the limit, and an instance’s requests share its CPU.',
     },
     {

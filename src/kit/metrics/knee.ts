@@ -5,7 +5,14 @@ import type { World } from '../../engine/world.ts'
 import type { ScenarioNode } from '../story/scenario.ts'
 
 type Resource =
-  'workers' | 'rate limit' | 'threads' | 'connection pool' | 'partitions' | 'consumers' | 'queue'
+  | 'workers'
+  | 'rate limit'
+  | 'threads'
+  | 'concurrency limit'
+  | 'connection pool'
+  | 'partitions'
+  | 'consumers'
+  | 'queue'
 
 export interface ComponentLoad {
   readonly box: string

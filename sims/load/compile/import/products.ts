@@ -29,6 +29,7 @@ import type { Product } from '../../../../src/design/products/family.ts'
 import { findNamedProduct } from '../../../../src/design/products/names.ts'
 import { readReplicationFactor } from '../../../../src/design/products/replicationTerms.ts'
 import { applySettings, omit, resolveComponent } from '../../../../src/design/products/resolve.ts'
+import { mentionsProvisioning } from '../../../../src/design/products/serverless.ts'
 import { hasBrokers } from '../../../../src/design/stream.ts'
 import { BETWEEN_ZONES_US } from '../../../../src/kit/topology/regionText.ts'
 import { distanceUs } from '../defaults.ts'
@@ -52,13 +53,25 @@ export function applyProducts(source: Source): { design: Design; notices: Notice
   const remarks = resolved.flatMap(({ component, remarks }) =>
     remarks.map((text) => warning(text, component.name)),
   )
-  const standing = source.parsed.notices.flatMap((notice) => reviseNotice(notice, source.design, design))
+  const standing = source.parsed.notices
+    .filter((notice) => !isAboutProvisioning(notice, source, design))
+    .flatMap((notice) => reviseNotice(notice, source.design, design))
   return { design, notices: [...remarks, ...standing] }
 }
 
+function textOf(name: string, { text, parsed }: Source): string {
+  const { from = 0, to = 0 } = parsed.spans.get(name) ?? {}
+  return text.slice(from, to)
+}
+
+/** The reader takes provisioned concurrency for workers, which a serverless product does not. */
+function isAboutProvisioning({ option, component = '' }: Notice, source: Source, design: Design): boolean {
+  const isServerless = findComponent(design, component)?.options.concurrencyLimit !== undefined
+  return option === 'workers' && isServerless && mentionsProvisioning(textOf(component, source))
+}
+
 function applyProduct(read: Component, source: Source) {
-  const { from = 0, to = 0 } = source.parsed.spans.get(read.name) ?? {}
-  const text = source.text.slice(from, to)
+  const text = textOf(read.name, source)
   const found = identify(read, text, source)
   const stated = source.stated.get(read.name)
   if (found === null)

@@ -64,7 +64,8 @@ export function rankComponents(
   return [...new Set(ranked.map(({ box }) => box))].map((box) => {
     const own = ranked.filter((one) => one.box === box)
     const { resource, utilization, demand } = own[0]!
-    const busy = Math.max(0, ...own.map((one) => (one.resource === 'workers' ? one.utilization! : 0)))
+    const working = own.filter((one) => one.resource === 'workers' || one.resource === 'concurrency limit')
+    const busy = Math.max(0, ...working.map((one) => one.utilization!))
     const servers = nodes.filter((node) => boxPlan(node).box === box)
     const refused = Math.max(...servers.map((node) => (isServer(node) ? node.memory!.refused : 0)))
     const imbalance = findImbalance(

@@ -106,9 +106,9 @@ function admissionsOf(node: NodeView): Admissions {
 }
 
 function slotsOf(node: NodeView, nodes: readonly NodeView[]): readonly Slots[] {
-  const { box, threads, calls } = boxPlan(node)
+  const { box, threads, calls, isServerless } = boxPlan(node)
   const slots: Slots[] = []
-  if (isServer(node) && threads > 0)
+  if (isServer(node) && threads > 0 && !isServerless)
     slots.push({
       box,
       server: node.id,

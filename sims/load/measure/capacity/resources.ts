@@ -38,16 +38,16 @@ export function usageOf(measured: Measurement): readonly Usage[] {
 }
 
 function workerUsage(measured: Measurement, node: number, arrivals: number, busyWorkers: number): Usage {
-  const { box, workers, threads } = boxPlan(measured.nodes[node]!)
+  const { box, workers, threads, isServerless } = boxPlan(measured.nodes[node]!)
   if (!(workers > 0)) return { box, resource: 'queue', utilization: 0, pressure: 0 }
   const utilization = busyWorkers / workers
   // `refused` also counts rejections by thread limits and rate limiters, at this component or downstream. So `refused`
   // indicates queue overflow only if no such limits apply.
-  const isOverflow = threads === 0 && !reachesLimiter(measured, box)
+  const isOverflow = (threads === 0 || isServerless) && !reachesLimiter(measured, box)
   const { refused, expired } = measured.admissions[node]!
   const pressure = pressureOf(utilization, isOverflow ? refused / arrivals : 0)
   const demand = expired > 0 && expired < arrivals && { demand: utilization / (1 - expired / arrivals) }
-  return { box, resource: 'workers', utilization, pressure, ...demand }
+  return { box, resource: isServerless ? 'concurrency limit' : 'workers', utilization, pressure, ...demand }
 }
 
 function reachesLimiter({ nodes }: Measurement, box: string): boolean {

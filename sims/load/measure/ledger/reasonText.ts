@@ -96,6 +96,8 @@ export function describeQueue(
   isFull = false,
 ): string {
   const plan = boxPlan(server)
+  if (plan.isServerless)
+    return `${plan.box} ${isFull ? 'throttles' : 'queues'} requests at its concurrency limit of ${plan.threads}`
   const isQueueing = (each: NodeView) =>
     each !== server &&
     isServer(each) &&

@@ -35,6 +35,7 @@ import {
   createWorkers,
   release,
   resizeWorkers,
+  setBusy,
   timerOf,
   type Workers,
   workerOf,
@@ -57,6 +58,8 @@ export interface ServiceMemory extends CallerMemory, DeepCheckMemory {
   power?: 'off' | 'starting' | 'on' | 'stopping'
   /** Absent unless the component elects a leader. */
   lease?: Lease
+  /** When a serverless component last throttled a request. */
+  throttledUs?: number
   limits: Limits
   /** Requests that were admitted but are delayed until `atUs`. */
   delayed: { readonly atUs: number; readonly waiting: Waiting<Ask> }[]
@@ -247,6 +250,7 @@ function refuse<Memory extends ServiceMemory>(
 ): void {
   memory.refused++
   ctx.note('refused', waiting.ask.n, why)
+  if (why === 'full' && boxPlan(ctx).isServerless) memory.throttledUs = ctx.now()
   const resource = why === 'full' ? findExhausted(memory, boxPlan(ctx)) : null
   ctx.send(
     waiting.from,
@@ -291,6 +295,7 @@ function serveWaiting<Memory extends ServiceMemory>(
     if (waiting.ask.type === 'Check') memory.checks--
     serve(memory, waiting, kind, ctx)
   }
+  if (boxPlan(ctx).isServerless) setBusy(memory.workers, activeJobCount(memory.jobs), ctx.now())
 }
 
 // Processing requests.

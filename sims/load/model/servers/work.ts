@@ -32,11 +32,15 @@ export function busyUsAt({ busy, busyUs, sinceUs }: Workers, nowUs: number): num
   return busyUs + busy * (nowUs - sinceUs)
 }
 
-/** Assigns the job to an idle worker, which must exist, and returns that worker's index. */
-export function assignWorker(workers: Workers, job: number, nowUs: number): number {
+export function setBusy(workers: Workers, busy: number, nowUs: number): void {
   workers.busyUs = busyUsAt(workers, nowUs)
   workers.sinceUs = nowUs
-  workers.busy++
+  workers.busy = busy
+}
+
+/** Assigns the job to an idle worker, which must exist, and returns that worker's index. */
+export function assignWorker(workers: Workers, job: number, nowUs: number): number {
+  setBusy(workers, workers.busy + 1, nowUs)
   const worker = workers.idle.pop()!
   workers.jobs[worker] = job
   return worker
@@ -44,9 +48,7 @@ export function assignWorker(workers: Workers, job: number, nowUs: number): numb
 
 /** Frees the worker and returns the index of the job that it has finished. */
 export function release(workers: Workers, worker: number, count: number, nowUs: number): number {
-  workers.busyUs = busyUsAt(workers, nowUs)
-  workers.sinceUs = nowUs
-  workers.busy--
+  setBusy(workers, workers.busy - 1, nowUs)
   const job = workers.jobs[worker]!
   workers.jobs[worker] = -1
   if (worker < count) workers.idle.push(worker)

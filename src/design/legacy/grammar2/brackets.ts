@@ -116,9 +116,10 @@ function parseWithRemark(
     const reading = matches
       .map(({ spec, value }) => (spec.key === 'count' ? `x${value}` : formatOption(spec, value)))
       .join(', ')
-    bracket.notices.push(
-      warning(`“${text}” on ${name} is read as “${reading}”. The other words are ignored.`, name),
-    )
+    bracket.notices.push({
+      ...warning(`“${text}” on ${name} is read as “${reading}”. The other words are ignored.`, name),
+      option: matches[0]!.spec.key,
+    })
     return true
   }
   return false
@@ -323,12 +324,13 @@ export function collectOptions(
       )
     const before = options[spec.key] ?? value
     if (before !== value)
-      notices.push(
-        warning(
+      notices.push({
+        ...warning(
           `${name} has both “${formatOption(spec, before)}” and “${formatOption(spec, value)}”. The second one applies.`,
           name,
         ),
-      )
+        option: spec.key,
+      })
     options[spec.key] = value
   }
   return options

@@ -8,6 +8,8 @@ import { FLOW_DEFAULTS } from '../../../design/options/flows.ts'
 import { findProduct } from '../../../design/products/catalog.ts'
 
 const CAPACITY_KEYS = ['workers', 'serviceUs']
+/** A concurrency limit replaces these. */
+const SERVERLESS_OMITTED = ['workers', 'threads', 'capacity']
 
 /**
  * Omits the workload of users if the flows define it, and what the provider of a managed service decides. An option that
@@ -17,6 +19,7 @@ export function listApplicableOptions(component: ComponentModel, { flows }: Desi
   const omitted = [
     ...(component.kind === 'users' && flows !== undefined ? Object.keys(FLOW_DEFAULTS) : []),
     ...(isOn(component, 'managed') ? ['replication', 'shards'] : []),
+    ...(isOn(component, 'managed') && isOn(component, 'concurrencyLimit') ? SERVERLESS_OMITTED : []),
     ...(isOn(component, 'pubSub') && !isOn(component, 'brokers') ? ['partitions', 'brokers'] : []),
     ...(component.database && canFailOver(component.database.replication) ? [] : ['failoverUs']),
   ]

@@ -79,7 +79,9 @@ function chooseLine(
   p99Us?: number,
 ) {
   const queue = behind > 0 ? `${formatCount(behind)} behind` : `${formatCount(queued)} queued`
-  if (alarm !== null || isOverloaded) return { text: alarm ?? queue, isWarning: true }
+  // Only a serverless component is overloaded without a queue.
+  const overload = queued + behind > 0 ? queue : 'throttling'
+  if (alarm !== null || isOverloaded) return { text: alarm ?? overload, isWarning: true }
   // Jobs that wait out their visibility timeout are a backlog too.
   if (queueDetail && (isLarge || queued === 0)) return { text: queueDetail, isWarning: false }
   if (!isLarge) return { text: load || noun, isWarning: false }

@@ -5,10 +5,14 @@ import { describe, expect, test } from 'vitest'
 import { compileDesign } from '../../../../sims/load/compile/compile.ts'
 import { importDesign } from '../../../../sims/load/compile/import/importDesign.ts'
 import { faultProblem } from '../../../../sims/load/faultProblem.ts'
+import { measureWindow } from '../../../../sims/load/measure/capacity/measurement.ts'
+import { usageOf } from '../../../../sims/load/measure/capacity/resources.ts'
 import { measureCard } from '../../../../src/ui/figures/board/items.ts'
 import { need } from '../../../design/designs.ts'
+import { open, play } from '../../../lab/explain/account/runs.ts'
 import { crashAt, type Fault } from '../compile/running.ts'
-import { run, stopAt, warningsOf } from '../model/requestFlows/running.ts'
+import { designOf, run, stopAt, warningsOf } from '../model/requestFlows/running.ts'
+import { S } from '../running.ts'
 import { failedShare } from './measure.ts'
 
 const read = (name: string) => readFileSync(new URL(`testdata/${name}`, import.meta.url), 'utf8')
@@ -111,7 +115,9 @@ describe('serverless', () => {
   })
 
   // 200 req/s that each wait 100 ms for the provider need 20 instances.
-  const limited = (limit: number) => `it: lambda [concurrency-limit=${limit}, service-time=1ms]; p: provider
+  const limited = (
+    limit: number,
+  ) => `it: lambda [concurrency-limit=${limit}, service-time=1ms]; p: provider [distribution=constant]
     flow f from users [rate=200/s] { users -> it -> p }`
 
   test('requests beyond the limit are throttled, and a request that waits for a call counts', () => {
@@ -122,6 +128,56 @@ describe('serverless', () => {
   test('the advice is to raise the limit', () => {
     expect(warningsOf(limited(10))).toEqual([expect.stringContaining('concurrency limit')])
     expect(warningsOf(limited(50))).toEqual([])
+  })
+
+  test('an instance that waits for a call is busy, and the limit is the bottleneck', () => {
+    const { world } = run(limited(50), 1)
+    const usage = usageOf(measureWindow(world, 2 * S)).filter(({ box }) => box === 'it')
+    expect(usage).toMatchObject([{ resource: 'concurrency limit', utilization: expect.closeTo(0.4, 1) }])
+  })
+
+  test.each([
+    ['Cloud Run (concurrency 80, max instances 10, 200ms)', 800, []],
+    ['Cloud Run (max instances 10)', 800, []],
+    ['Cloud Run (concurrency 20)', 2_000, []],
+    ['Lambda (concurrency 20)', 20, []],
+    ['Lambda (max instances 10)', 10, []],
+    ['Lambda (provisioned concurrency 50)', 1_000, ['provisioned concurrency 50']],
+    ['Lambda (reserved concurrency 200, provisioned concurrency 50)', 200, ['provisioned concurrency 50']],
+    ['Lambda (cold start 500ms)', 1_000, ['500']],
+    ['Azure Functions (max instances 10)', 1_000, ['max instances 10']],
+  ])('%s has a limit of %i, and names what is not applied', (label, limit, unapplied) => {
+    for (const text of [`users -> ${label}`, `flowchart LR\nusers --> it["${label}"]`]) {
+      const { board, notices } = need(importDesign(text))
+      expect.soft(board.design.components[1]!.options.concurrencyLimit, text).toBe(limit)
+      expect
+        .soft(
+          notices.map((notice) => notice.text),
+          text,
+        )
+        .toEqual(unapplied.map((words) => expect.stringContaining(words)))
+    }
+  })
+
+  test.each([
+    [10, true],
+    [50, false],
+  ])('with a limit of %i, the card is overloaded: %s', (limit, isOverloaded) => {
+    const session = open('load')
+    session.setDesign(designOf(limited(limit)))
+    const { boxes } = play(session, '1500').state.frame.flow!
+    expect(boxes.find(({ box }) => box === 'it')!.isOverloaded === true).toBe(isOverloaded)
+  })
+
+  test('design text refuses a capacity, and free text makes it a rate limit', () => {
+    expect(compileDesign(designOf('a: lambda [capacity=10/s]; users -> a')).nodes).toMatchObject({
+      ok: false,
+      component: 'a',
+    })
+    expect(lastOf('users -> lambda (capacity 10/s)').options).toEqual({
+      ...lastOf('users -> lambda').options,
+      rateLimit: 10,
+    })
   })
 
   test('autoscaling is left to the provider, with a notice', () => {
