@@ -9,6 +9,7 @@ import {
   connectionOptions,
   type Design,
   formatValue,
+  isManaged,
   isQueueKind,
   type Notice,
   type OptionSpec,
@@ -59,6 +60,10 @@ const SITUATIONS: Readonly<
     'it applies to an event log, and not to a job queue or pub/sub',
   ],
   calls: [({ calls }) => calls.length > 0, 'it applies to outgoing connections, and there are none'],
+  managedCallee: [
+    ({ calls }) => calls.some(({ targets }) => targets.every(isManaged)),
+    'it is connected to no managed service',
+  ],
   affectedCall: [
     ({ calls, design }, key) => calls.some((wire) => changesRouting(wire, key, design)),
     'it makes no call to which that applies',

@@ -65,7 +65,7 @@ export const PRODUCT_OPTIONS = forKinds(
       'keepsRetryingManaged',
       'Keeps retrying managed subscribers',
       'The limit on delivery attempts does not apply to a subscriber that is a managed service',
-      PUB_SUB,
+      { ...PUB_SUB, situation: 'managedCallee' },
     ),
     switchOption(
       'wholeObjects',

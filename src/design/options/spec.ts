@@ -25,6 +25,7 @@ export type Situation =
   | 'jobQueue'
   | 'eventLog'
   | 'calls'
+  | 'managedCallee'
   | 'affectedCall'
   | 'checkedCaller'
   | 'actionFlow'

@@ -32,7 +32,7 @@ function listSurroundings(kind: Kind): Design[] {
     `api: service; flow f from ${users} { ${start} -> api }`,
     `api: service; db: store; flow f from ${users} [action=count] { ${start} -> api -> db }`,
     kind === 'users' ? '' : start,
-    ...(isQueueKind(kind) ? [] : ofCaller),
+    ...(isQueueKind(kind) ? [`fn: lambda; ${start} -> fn`] : ofCaller),
   ].map((text) => designOf(`it: ${kind}${kind === 'service' ? ' * 3' : ''}; ${text}`))
 }
 
