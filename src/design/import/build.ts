@@ -15,6 +15,7 @@ import { componentOptions, connectionOptions, optionsOfKind } from '../options/c
 import { formatOption } from '../options/match.ts'
 import { findProduct } from '../products/catalog.ts'
 import { resolveComponent } from '../products/resolve.ts'
+import { isServerlessPhrase } from '../products/serverless.ts'
 import { readExportedCount, readSettings } from './exported.ts'
 import {
   type Graph,
@@ -105,8 +106,11 @@ function buildComponent(part: Part, name: string, graph: Graph): Built {
     hasChangeCapture: linksFrom(graph, part).length > 0,
   })
   graph.notices.push(...remarks.map((remark) => note(remark)))
-  if (unread.length > 0)
-    graph.notices.push(note(`Only a caption of ${mention(part)}, not a setting: “${unread.join('”, “')}”.`))
+  const captions = unread.filter(
+    (phrase) => !(component.options.concurrencyLimit && isServerlessPhrase(phrase)),
+  )
+  if (captions.length > 0)
+    graph.notices.push(note(`Only a caption of ${mention(part)}, not a setting: “${captions.join('”, “')}”.`))
   return { component, details: listDetails(component) }
 }
 

@@ -17,6 +17,11 @@ export interface ServerlessSizing {
   readonly unapplied: readonly string[]
 }
 
+/** Whether `sizeServerless` applies or reports the phrase. */
+export function isServerlessPhrase(phrase: string): boolean {
+  return [MAX_INSTANCES, PROVISIONED, CONCURRENCY].some((pattern) => pattern.test(phrase))
+}
+
 export function mentionsProvisioning(text: string): boolean {
   return PROVISIONED.test(text)
 }
