@@ -69,13 +69,12 @@ export function resolveComponent(description: Description): Resolved {
     placement: [],
     options: isManaged ? inherited : omit(inherited, ['managed']),
   }
-  const sized = configure(plain, sizing)
-  const { component, remarks: unapplied } = applyLevels(sized.component, description.levels ?? [])
-  const remarks = [...sized.remarks, ...unapplied, ...checkFactor(component, description)]
+  const { component, remarks } = configure(plain, sizing)
   // A managed service that spans zones survives the loss of any one, so its node is in none of them.
   const sites = isManaged && placement.length > 1 ? [] : placement
   const [placed] = normalize({ ...EMPTY_DESIGN, components: [{ ...component, placement: sites }] }).components
-  return { component: placed!, remarks }
+  const leveled = applyLevels(placed!, description.levels ?? [])
+  return { ...leveled, remarks: [...remarks, ...leveled.remarks, ...checkFactor(component, description)] }
 }
 
 /** Sets more options on a component that is already resolved. */

@@ -54,6 +54,9 @@ describe.each([
     ['Cassandra (RF=5, read ONE, write ALL)', { n: 5, r: 1, w: 5 }],
     ['ScyllaDB (RF=5, CL=LOCAL_QUORUM)', { r: 3, w: 3 }],
     ['CockroachDB (9 nodes)', { shards: 3 }],
+    ['CockroachDB (12 nodes)', { shards: 4 }],
+    ['Cassandra (12 nodes, RF=3, ONE)', { shards: 4, n: 3, r: 1 }],
+    ['MongoDB (9 nodes, RF=3)', { shards: 3, nodes: 3 }],
     ['CockroachDB x9 (RF=3)', { shards: 3, nodes: 3 }],
     ['CockroachDB (9 nodes, RF=5)', { shards: 2, nodes: 5 }],
   ])('%s', (label, options) => {
@@ -76,6 +79,12 @@ test('free text keeps an option on a later mention, and beside a rewrite', () =>
   const later = read('users -> lb -> order service x2 -> db; order service (deep health check)')
   expect(later.component.options.deepHealthCheck).toBe(true)
   expect(read(asText('api:8080 (deep health check)')).component.options.deepHealthCheck).toBe(true)
+})
+
+test('a local level across regions is announced as global', () => {
+  const { component, notices } = read(asText('Cassandra (5 nodes, 2 regions, LOCAL_ONE)'))
+  expect([component.placement.length, component.options.r]).toEqual([2, 1])
+  expect(notices).toContain('“LOCAL_ONE”')
 })
 
 test('“one” is still a count or a name elsewhere', () => {

@@ -21,7 +21,7 @@ import { MAX_LINE_LENGTH } from '../../../../src/kit/topology/topology.ts'
 const GRAMMAR_SPECS = [...ALL_OPTIONS, ...SHORTHANDS]
 const BRACKET = /[([{]([^()[\]{}\n]*)[)\]}]/g
 const PHRASE = /[^\s,](?:(?:[^,]|(?<=\d),(?=\d{3}))*[^\s,])?/g
-const NODES = /^(\d+) nodes$/i
+const MAX_GROUP_SIZE = optionsOfKind('store').find(({ key }) => key === 'nodes')!.max
 
 export interface Stated {
   readonly options: Options
@@ -52,7 +52,7 @@ export function extractStated(text: string): Extracted {
   // In Mermaid, brackets hold labels.
   const phrases = text.length > MAX_LINE_LENGTH || detectFormat(text) === 'mermaid' ? [] : listPhrases(text)
   const drafts = phrases.flatMap((phrase) => toDraft(phrase) ?? [])
-  const hasSizes = phrases.some((each) => NODES.test(each.text) || readReplicationFactor(each.text))
+  const hasSizes = phrases.some((each) => readNodes(each.text) || readReplicationFactor(each.text))
   if (drafts.length === 0 && !hasSizes) return { text, stated: new Map() }
   // What a phrase means depends on its component, so the text is first read without the phrases in question.
   const draft = applyEdits(text, drafts)
@@ -64,7 +64,9 @@ export function extractStated(text: string): Extracted {
     const at = applyEdits(text.slice(0, phrase.bracketAt).trimEnd(), drafts).length
     const owner = findOwner(draft, at, reading.value)
     const isDraft = drafts.some(({ from }) => from === phrase.from)
-    const edit = owner && (isDraft ? toSetting : toSize)(phrase.text, owner)
+    const bracket = phrases.filter(({ bracketAt }) => bracketAt === phrase.bracketAt).map((each) => each.text)
+    const edit =
+      owner && (toSize(phrase.text, owner, bracket) ?? (isDraft ? toSetting(phrase.text, owner) : null))
     return edit ? [{ ...phrase, ...edit, owner: owner.component.name }] : []
   })
   return { text: applyEdits(text, edits), stated: collect(edits) }
@@ -82,7 +84,8 @@ function listPhrases(text: string): Phrase[] {
 
 /** An option that the frozen reader has is given to it in its own spelling. Any other is taken out. */
 function toDraft(phrase: Phrase): Edit | null {
-  if (readConsistencyLevel(phrase.text)) return { ...phrase, replacement: '' }
+  if (readConsistencyLevel(phrase.text) || readNodes(phrase.text) > MAX_GROUP_SIZE)
+    return { ...phrase, replacement: '' }
   const match = matchNamedOption(phrase.text, ALL_OPTIONS)
   if (match === null) return null
   const { spec, value } = match
@@ -133,16 +136,22 @@ function toSetting(phrase: string, { component, mention }: Owner): Change | null
 }
 
 /** For a product that spreads its data by itself, "9 nodes" counts the servers, not the copies. */
-function toSize(phrase: string, { component, mention }: Owner): Change | null {
+function toSize(phrase: string, { component, mention }: Owner, bracket: readonly string[]): Change | null {
   const family = findNamedProduct(mention, component.kind)?.family
-  const isRing = family !== undefined && modeOf(family.options) === 'quorum'
-  const maxGroupSize = isRing ? Number(groupSizeOf(family.options)) : family?.maxGroupSize
-  const total = readCount(mention, component.kind) ?? 0
-  const [factor] = listPhrases(mention).flatMap(({ text }) => readReplicationFactor(text) ?? [])
-  const isLaidOut = /shard|partition|raft|replicas/i.test(mention)
-  if (maxGroupSize === undefined || isLaidOut || total <= (factor ?? maxGroupSize)) return null
-  if (readReplicationFactor(phrase)) return isRing ? null : { replacement: '', replicationFactor: factor }
-  return Number(NODES.exec(phrase)?.[1]) === total ? { replacement: `x${total}` } : null
+  const usualSize = family ? groupSizeOf(family.options) : null
+  if (!family || usualSize === null || /shard|partition|raft|replicas/i.test(mention)) return null
+  const total = readCount(`${mention} (${bracket.join(', ')})`, component.kind) ?? 0
+  const [factor] = bracket.flatMap((each) => readReplicationFactor(each) ?? [])
+  const isRing = modeOf(family.options) === 'quorum'
+  if (total <= (factor ?? (isRing ? usualSize : (family.maxGroupSize ?? MAX_GROUP_SIZE)))) return null
+  // The reader checks R and W against the factor, so a ring that it can hold keeps it.
+  if (readReplicationFactor(phrase))
+    return isRing && total <= MAX_GROUP_SIZE ? null : { replacement: '', replicationFactor: factor }
+  return readNodes(phrase) === total ? { replacement: `x${total}` } : null
+}
+
+function readNodes(phrase: string): number {
+  return Number(/^(\d+) nodes$/i.exec(phrase)?.[1] ?? 0)
 }
 
 /** A removed phrase takes one comma with it, or else its brackets. */
