@@ -48,12 +48,14 @@ const COPY_OPTIONS = ['replicas', 'nodes', 'n']
 /** The provider of a managed service decides these. */
 const SIZE_OPTIONS = ['replication', 'shards', ...COPY_OPTIONS, ...SCALING_OPTIONS.map(({ key }) => key)]
 const SHARDED = /(?<!\b(?:not|non|no)[ -])\b(?:sharded|sharding|partitioned (?:by|on))\b/i
+const MULTI_AZ = /(?<!\b(?:not|non|no)[ -])\bmulti[ -]?az\b/i
 const MIN_MAJORITY_GROUP = 3
 const ASSUMED_SERVICE_US = 10_000
 
-export function resolveComponent(description: Description): Resolved {
-  const { name, label, kind, product, placement } = description
+export function resolveComponent(stated: Description): Resolved {
+  const { name, label, kind, product, placement } = stated
   const usual = product ? productOptions({ ...product, kind }) : {}
+  const description = withStandby(stated, usual)
   const mode = chooseMode(usual, description)
   if (product && mode === 'quorum' && modeOf(usual) === mode && description.hasChangeCapture)
     return resolveAsGeneric(description, product)
@@ -75,6 +77,19 @@ export function resolveComponent(description: Description): Resolved {
   const [placed] = normalize({ ...EMPTY_DESIGN, components: [{ ...component, placement: sites }] }).components
   const leveled = applyLevels(placed!, description.levels ?? [])
   return { ...leveled, remarks: [...remarks, ...leveled.remarks, ...checkFactor(component, description)] }
+}
+
+/** Multi-AZ gives a database that would be one server a sync standby, which the provider replaces if it is lost. */
+function withStandby(description: Description, usual: Options): Description {
+  const { kind, options, count = 1, text = '' } = description
+  const isReplicated = usual.managed || 'replication' in usual || 'replication' in options
+  if (kind !== 'store' || isReplicated || !MULTI_AZ.test(text)) return description
+  const standby = {
+    replication: 'sync',
+    ...(count === 1 && { replicas: 1 }),
+    ...(usual.waitsForStandby === true && { waitsForStandby: false }),
+  }
+  return { ...description, options: { ...standby, ...options } }
 }
 
 /** Sets more options on a component that is already resolved. */

@@ -53,6 +53,8 @@ describe.each([
     ['Cassandra (RF=3, ONE)', { n: 3, r: 1, w: 1 }],
     ['Cassandra (RF=5, read ONE, write ALL)', { n: 5, r: 1, w: 5 }],
     ['ScyllaDB (RF=5, CL=LOCAL_QUORUM)', { r: 3, w: 3 }],
+    ['RDS Postgres (multi-az)', { replication: 'sync', replicas: 1 }],
+    ['DynamoDB (Multi-AZ)', { managed: true }],
     ['CockroachDB (9 nodes)', { shards: 3 }],
     ['CockroachDB (12 nodes)', { shards: 4 }],
     ['Cassandra (12 nodes, RF=3, ONE)', { shards: 4, n: 3, r: 1 }],
