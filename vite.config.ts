@@ -5,7 +5,7 @@ import { assetManifest, englishOnly, pageChunks, workerChunks, workerTreeshake }
 import { hashGraderSources } from './dev/graderVersion.ts'
 import { appendLicenses, collectLibraries, LICENSE_FILE } from './dev/workerLicenses.ts'
 import { CpuBudgetReporter } from './tests/cpuBudget.ts'
-import { IS_LONG, IS_NIGHTLY } from './tests/effort.ts'
+import { IS_LONG } from './tests/effort.ts'
 import { ISOLATED_FILES, SlowFirst, selectSuite } from './tests/suites.ts'
 
 /** Tests run a lot of code briefly, so the default JIT thresholds cost more than they save. */
@@ -27,7 +27,7 @@ const HEAP_FLAGS = [
 
 // Vite loads this file too, with arguments of its own.
 const suite = selectSuite(process.env.VITEST ? process.argv.slice(2) : [], process.env)
-const isolated = IS_NIGHTLY ? [...ISOLATED_FILES] : []
+const isolated = IS_LONG ? [...ISOLATED_FILES] : []
 
 export default defineConfig({
   base: './',

@@ -1,7 +1,7 @@
 // The files of the three suites: `npm test`, LONG=1 (as in CI) and NIGHTLY=1. A file that the command line names always runs.
 
 import { BaseSequencer, parseCLI, type TestSpecification } from 'vitest/node'
-import { IS_NIGHTLY } from './effort.ts'
+import { IS_LONG } from './effort.ts'
 
 const EVERY_FILE = ['tests/**/*.test.{ts,tsx}']
 
@@ -141,7 +141,7 @@ export const NIGHTLY_FILES: readonly string[] = [
 ]
 
 /**
- * With NIGHTLY=1 these take a minute or more, and each gets a new process. In a process that has run other files, V8 has
+ * These take a minute or more in the long or the nightly suite, where each gets a new process. In a process that has run other files, V8 has
  * seen too many object shapes to optimize them well, which costs more than loading the sources again.
  */
 export const ISOLATED_FILES: readonly string[] = [
@@ -166,6 +166,10 @@ export const ISOLATED_FILES: readonly string[] = [
   'tests/sims/load/model/actions/operations.test.ts',
   'tests/sims/load/grade/shortcuts.test.ts',
   'tests/cards/load.test.ts',
+  'tests/lab/run/window.test.ts',
+  'tests/lab/run/document/contrast.test.ts',
+  'tests/sims/scenarios.test.ts',
+  'tests/outcome/incidents.test.ts',
 ]
 
 interface Suite {
@@ -190,7 +194,7 @@ export class SlowFirst extends BaseSequencer {
 }
 
 function rank({ moduleId }: TestSpecification): number {
-  const order = [...(IS_NIGHTLY ? ISOLATED_FILES : []), ...SLOW_FILES]
+  const order = [...(IS_LONG ? ISOLATED_FILES : []), ...SLOW_FILES]
   const index = order.findIndex((path) => moduleId.endsWith(`/${path}`))
   return index < 0 ? order.length : index
 }

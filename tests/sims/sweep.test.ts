@@ -5,9 +5,10 @@ import { expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
 import { trial } from '../../src/lab/tools/batch/trial.ts'
+import { tries } from '../effort.ts'
 import { SWITCH_END_US } from './switches.ts'
 
-const SEEDS = Number(process.env.SEEDS ?? 30)
+const SEEDS = Number(process.env.SEEDS ?? tries(30))
 const VARIANTS: Readonly<Record<string, Readonly<Record<string, boolean | string>>>> = {
   plain: {},
   'with PreVote and CheckQuorum': { preVote: true, checkQuorum: true },

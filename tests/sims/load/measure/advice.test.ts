@@ -1,6 +1,7 @@
 // A scorecard gives a piece of advice to a design that lacks it, and never to one that has it or that it cannot help.
 
 import { expect, test, vi } from 'vitest'
+import { someCases } from '../../../effort.ts'
 import { briefOf, failuresOf, grade } from '../grade/grading.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
@@ -97,7 +98,7 @@ const CASES = [
   ],
 ] as const
 
-test.each(CASES)('%s says “%s” only where it helps', async (name, advice, lacking, ...others) => {
+test.each(someCases(CASES))('%s says “%s” only where it helps', async (name, advice, lacking, ...others) => {
   expect(await explain(name, lacking)).toContain(advice)
   for (const edits of others) {
     const explanation = await explain(name, edits)
