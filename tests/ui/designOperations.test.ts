@@ -70,7 +70,7 @@ test.each([
 })
 
 test.each([
-  ['none', 'action keys rate writes'],
+  ['none', 'action keys newKeys rate writes'],
   ['count', 'action keys rate'],
   ['buy', 'action rate'],
 ])('the action %s leaves the options %s', (action, keys) => {
