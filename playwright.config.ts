@@ -2,7 +2,7 @@
 
 import { defineConfig } from '@playwright/test'
 import { installedChromium, PLAIN_WINDOW, SHELL } from './tests/e2e/chromium.js'
-import { IS_LONG } from './tests/effort.ts'
+import { IS_LONG, IS_NIGHTLY } from './tests/effort.ts'
 
 const executablePath = installedChromium(SHELL)
 const PORT = Number(process.env.PORT ?? 4173)
@@ -19,11 +19,16 @@ const V8_FLAGS = [
   '--min-semi-space-size=16',
 ]
 
+/** `npm test` covers the main paths, and LONG=1 all but the slowest tests. A spec that the command line names runs whole. */
+function selectTests(): { grep?: RegExp; grepInvert?: RegExp } {
+  if (IS_NIGHTLY || process.argv.some((arg) => arg.includes('.spec'))) return {}
+  return IS_LONG ? { grepInvert: /@nightly/ } : { grep: /@main/ }
+}
+
 export default defineConfig({
   testDir: 'tests/e2e',
   outputDir: `test-results/${PORT}`,
-  // `npm test` covers the main paths. LONG=1, or a spec named on the command line, runs every test, and NIGHTLY=1 every case.
-  ...(IS_LONG || process.argv.some((arg) => arg.includes('.spec')) ? {} : { grep: /@main/ }),
+  ...selectTests(),
   timeout: 60_000,
   // Retries would hide races.
   retries: 0,

@@ -46,7 +46,9 @@ test('five servers keep 20 px text on every step of a presented lesson', async (
   }
 })
 
-test('the audience sees a comparison with a setting or a branch, until it ends', async ({ page }) => {
+test('the audience sees a comparison with a setting or a branch, until it ends', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openLab(page, '#/replication/sandbox-2?dice=2&t=2000ms')
   await button(page, 'More').click()
   const [room] = await Promise.all([

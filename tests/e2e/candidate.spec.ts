@@ -122,9 +122,9 @@ for (const id of SANDBOXES.slice(0, IS_NIGHTLY ? undefined : 1))
     await onBoth((page) => page.context().close())
   })
 
-test('the audience sees the same whatever follows the question, and whatever the speaker inspects', async ({
-  browser,
-}) => {
+test('the audience sees the same whatever follows the question, and whatever the speaker inspects', {
+  tag: '@nightly',
+}, async ({ browser }) => {
   test.slow()
   const speakers = await openAuthors(browser, stockLink(SANDBOXES[0]!))
   const rooms = await Promise.all(

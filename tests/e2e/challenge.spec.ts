@@ -16,9 +16,9 @@ const scorecard = (page: Page) => page.getByRole('region', { name: 'Scorecard' }
 const status = (page: Page) => page.locator('.grade-status')
 const failed = (page: Page) => scorecard(page).locator('[data-status=failed]')
 
-test('the URL shortener is built by mouse, loses a write with async, and passes with semi-sync', async ({
-  page,
-}) => {
+test('the URL shortener is built by mouse, loses a write with async, and passes with semi-sync', {
+  tag: '@nightly',
+}, async ({ page }) => {
   test.slow()
   await openLab(page, '#/')
   await page.getByRole('link', { name: 'Prepare for an interview' }).click()
@@ -111,7 +111,9 @@ test('grading is canceled by keyboard, hints come one at a time, and answers onl
   await expectRunning(page, start)
 })
 
-test('a reload keeps the hints and the scorecard, which a candidate does not see', async ({ page }) => {
+test('a reload keeps the hints and the scorecard, which a candidate does not see', {
+  tag: '@nightly',
+}, async ({ page }) => {
   test.slow()
   const reload = () => page.reload().then(() => ready(page))
   await openLab(page, lineLink(CHALLENGE, 'users -> cache -> api'))
@@ -209,10 +211,9 @@ test('a design that cannot be graded says why', async ({ page }) => {
   await expect(status(page)).toContainText(/cannot be graded.*alice and bob/)
 })
 
-test('a candidate gets the canvas and the requirements, and the interviewer grades the result', async ({
-  page,
-  browser,
-}) => {
+test('a candidate gets the canvas and the requirements, and the interviewer grades the result', {
+  tag: '@nightly',
+}, async ({ page, browser }) => {
   await openLab(page, stockLink(CHALLENGE))
   await button(page, 'Answers and interview guide').click()
   await expect(page.getByRole('dialog')).toContainText(/Primary crash: .*Follow-up questions/)
@@ -242,7 +243,9 @@ test('a candidate gets the canvas and the requirements, and the interviewer grad
   expect(problems).toEqual([])
 })
 
-test('the audience follows the design, and sees its requirements but not the guide', async ({ page }) => {
+test('the audience follows the design, and sees its requirements but not the guide', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openLab(page, stockLink(CHALLENGE))
   await button(page, 'More').click()
   const [audience] = await Promise.all([

@@ -16,7 +16,9 @@ import { expect, labState, moment, node, openLab, test } from './page.ts'
 
 const GRADING = { timeout: 90_000 }
 
-test('the navigation, the course and the palette lead to the exercises', async ({ page }) => {
+test('the navigation, the course and the palette lead to the exercises', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openLab(page, '#/')
   await expect(page.getByRole('link', { name: /^Code: / })).toHaveCount(8)
   await openEditor(page)
@@ -67,7 +69,9 @@ test('Run names a violation that lies ahead, and leads to it', async ({ page }) 
   await expect.poll(async () => (await moment(page)).atUs).toBeGreaterThan(6e6)
 })
 
-test('a failing run replays beside the code, and an edit reruns it', async ({ page }) => {
+test('a failing run replays beside the code, and an edit reruns it', { tag: '@nightly' }, async ({
+  page,
+}) => {
   test.slow()
   const { solution } = await openExercise(page, 'broadcast')
   await button(page, 'Grade').click()

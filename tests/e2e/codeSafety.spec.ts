@@ -49,7 +49,7 @@ test('a link waits for Run, and leaves the draft alone', async ({ page }) => {
   await expect(editor(page)).toContainText('// mine')
 })
 
-test('so do a replay, an embedded run and another branch', async ({ page }) => {
+test('so do a replay, an embedded run and another branch', { tag: '@nightly' }, async ({ page }) => {
   const { link, inBranch } = await share()
   for (const address of [`#/replay?${new URLSearchParams({ run: link })}`, `?embed${link}`, inBranch]) {
     await page.goto(`./${address}`)
@@ -75,7 +75,7 @@ test('stuck code in a file waits for Run, and then the earlier run returns', asy
   await expect(page.locator('.trouble')).toHaveCount(0)
 })
 
-test('a draft survives a reload and a second tab', async ({ page, context }) => {
+test('a draft survives a reload and a second tab', { tag: '@nightly' }, async ({ page, context }) => {
   await openExercise(page, 'echo')
   await write(page, MINE)
   await page.reload()
@@ -121,7 +121,7 @@ test('stuck workers are replaced without a verdict, and a reload does not rerun 
   await expect(results(page)).toBeEmpty()
 })
 
-test('code that gets stuck twice gives way to the starter code', async ({ page }) => {
+test('code that gets stuck twice gives way to the starter code', { tag: '@nightly' }, async ({ page }) => {
   test.slow()
   const { starter } = await openExercise(page, 'echo')
   const late = STUCK.replace(/const big.*/, 'if (this.now > 30000) { $& }')
@@ -147,7 +147,7 @@ test('without WebAssembly, the page says what is missing', async ({ page }) => {
   await expect(page.getByRole('alert')).toContainText('need WebAssembly')
 })
 
-test('an exercise opens offline after a visit to another page', async ({ browser }) => {
+test('an exercise opens offline after a visit to another page', { tag: '@nightly' }, async ({ browser }) => {
   test.slow()
   const page = await visitor(browser, { serviceWorkers: 'allow' })
   await openLab(page)

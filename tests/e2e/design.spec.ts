@@ -81,7 +81,7 @@ async function tabTo(page: Page, target: Locator, key = 'Tab'): Promise<void> {
   await expect(target).toBeFocused()
 }
 
-test('a design is built by keyboard alone', async ({ page }) => {
+test('a design is built by keyboard alone', { tag: '@nightly' }, async ({ page }) => {
   await open(page)
   await tabTo(page, component(page, 'users'))
   await press(page, 'Shift+ArrowRight', 'Enter')
@@ -149,7 +149,9 @@ test('a large estimate runs as a labeled slice, and the capacity limit is found'
   await expect(page.locator('.design-slice')).toContainText('1:100 slice')
 })
 
-test('a replicated database loses writes in the sandbox, which labels a slice', async ({ page }) => {
+test('a replicated database loses writes in the sandbox, which labels a slice', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await open(page, 'users (200/s, 50% writes) -> lb -> api x2 -> db')
   await component(page, 'db').click()
   const modes = { Raft: /leader/, Quorum: /R=2, W=2/, None: /^db\d+% busy/, Async: /async/ }

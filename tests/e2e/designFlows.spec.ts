@@ -95,7 +95,7 @@ test('only checkout fails when the payment provider crashes, and the link restor
   await other.context().close()
 })
 
-test('steps are added, reordered and removed by keyboard', async ({ page }) => {
+test('steps are added, reordered and removed by keyboard', { tag: '@nightly' }, async ({ page }) => {
   const choose = async (menu: string, item: string) => {
     await button(page, menu).press('Enter')
     await menuItem(page, item).press('Enter')

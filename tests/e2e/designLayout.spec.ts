@@ -38,7 +38,9 @@ for (const [name, open] of [
   ['a challenge', (page: Page) => openLab(page, stockLink('load/flash-sale'))],
   ['a mock interview', openInterview],
 ] as const)
-  test(`${name} has one row of controls, and readable cards with Text open`, async ({ page }) => {
+  test(`${name} has one row of controls, and readable cards with Text open`, { tag: '@nightly' }, async ({
+    page,
+  }) => {
     await open(page)
     for (const screen of [DESKTOP, LAPTOP, PHONE]) {
       await page.setViewportSize(screen.viewport)

@@ -167,7 +167,7 @@ test('Grade refuses text with an error, and opens the panel at it', async ({ pag
   await expect(source(page)).toContainText('api -> ordersapi -> orders')
 })
 
-test('the text, the canvas and the task fit above a scorecard', async ({ page }) => {
+test('the text, the canvas and the task fit above a scorecard', { tag: '@nightly' }, async ({ page }) => {
   test.slow()
   await page.setViewportSize({ width: 1366, height: 657 })
   await openLab(page, stockLink('load/flash-sale'))
@@ -213,7 +213,7 @@ test('faults survive an edit of the text, but not its replacement', async ({ pag
   await expect.poll(countFaults).toBe(1)
 })
 
-test('the alert for a refused action expires while the run plays', async ({ page }) => {
+test('the alert for a refused action expires while the run plays', { tag: '@nightly' }, async ({ page }) => {
   await open(page)
   await page.evaluate(() => window.netsplit.lab.inject({ kind: 'crash', node: 'nobody' }))
   await expect(page.locator('.trouble')).toContainText('nobody')

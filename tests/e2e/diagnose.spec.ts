@@ -57,7 +57,9 @@ test('a seed gives the same puzzle as in Node, and the explanation comes only af
   await expect(page.getByRole('button', { name: 'Check my diagnosis' })).toBeDisabled()
 })
 
-test('the debrief explains the mechanism, points at the evidence and replays the fix', async ({ page }) => {
+test('the debrief explains the mechanism, points at the evidence and replays the fix', {
+  tag: '@nightly',
+}, async ({ page }) => {
   const { components, solution } = await requestIncident(createLocalRunner(SYSTEMS), 'quorum', '1', 2)
   const { mechanism, fix } = solution.debrief!
   const right = components.flatMap(({ choices }) => choices).find(({ id }) => id === solution.choice)!

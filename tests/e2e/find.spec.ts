@@ -53,9 +53,9 @@ test('by keyboard: async replication loses a write, the safer setting keeps it, 
   expect([after.tree, after.frame.fingerprint]).toEqual([tree, frame.fingerprint])
 })
 
-test('a rule switch is searched, and its replay survives a reload and opens in the sandbox', async ({
-  page,
-}) => {
+test('a rule switch is searched, and its replay survives a reload and opens in the sandbox', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openLab(page, `${stockLink('raft/leader-dies')}&see=tab:rules`)
   await button(page, 'Find a failure: Votes more than once in a term').click()
   await expect(status(page)).toContainText('has two leaders', SEARCH)
@@ -76,9 +76,9 @@ async function openReplay(page: Page): Promise<void> {
   await expect(page.locator('.bar-progress')).toHaveText(/^1 of/)
 }
 
-test('a replay has the shortcuts and Inspect, and a change to it continues in the sandbox', async ({
-  page,
-}) => {
+test('a replay has the shortcuts and Inspect, and a change to it continues in the sandbox', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openReplay(page)
   await inspect(page, 'Events')
   const clock = page.getByRole('button', { name: 'go to a time or an event' }).locator('span')
@@ -96,7 +96,7 @@ test('a replay has the shortcuts and Inspect, and a change to it continues in th
   expect((await moment(page)).faults).toContain('n3 crashed')
 })
 
-test('a file that is opened from a replay replaces it', async ({ page }) => {
+test('a file that is opened from a replay replaces it', { tag: '@nightly' }, async ({ page }) => {
   await openLab(page, '#/raft/two-leaders')
   const { text } = await page.evaluate(() => window.netsplit.export('run'))
   await openReplay(page)
@@ -123,7 +123,9 @@ test('a search can be cancelled, and closing the dialog ends its workers', async
   await expect(button(page, 'Pause')).toBeVisible()
 })
 
-test('the check of the safer setting can be cancelled, and the failure stays', async ({ page }) => {
+test('the check of the safer setting can be cancelled, and the failure stays', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openLab(page, `${stockLink('replication/sandbox')}&set=acks:none`)
   await button(page, 'Find a failure').click()
   // The check takes about a second, so the click happens in the first frame that shows the button.
@@ -138,7 +140,9 @@ test('the check of the safer setting can be cancelled, and the failure stays', a
   await expect.poll(() => page.workers().length).toBe(1)
 })
 
-test('the chosen target and faults are searched, and finding nothing is no proof', async ({ page }) => {
+test('the chosen target and faults are searched, and finding nothing is no proof', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openLab(page, stockLink('raft/sandbox'))
   await button(page, 'Find a failure').click()
   await page.getByLabel('Look for').selectOption('Lost write')
@@ -160,7 +164,9 @@ test('a design without stored data is searched for an outage', async ({ page }) 
   await expect(status(page)).toContainText('api is a single point of failure')
 })
 
-test('a duplicate’s replay ends with a mark on the component that applied it', async ({ page }) => {
+test('a duplicate’s replay ends with a mark on the component that applied it', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openLab(page, ownLink('load', 'users (2 req/s, 100% writes) -> api -> queue -> worker -> db'))
   await page.getByRole('radio', { name: 'Results' }).click()
   await button(page, 'Find a failure').click()
@@ -176,7 +182,7 @@ test('a replay link that was cut short says so', async ({ page }) => {
   await expect(page.getByRole('alert')).toContainText('The link is incomplete')
 })
 
-test('the search runs in the single-file build', async ({ page }) => {
+test('the search runs in the single-file build', { tag: '@nightly' }, async ({ page }) => {
   await page.goto(`file://${process.cwd()}/dist/netsplit.html${stockLink('isolation/sandbox')}`)
   await button(page, 'Find a failure').click()
   await button(page, 'Watch it step by step').click(SEARCH)

@@ -159,7 +159,7 @@ test('link, fingerprint and scenarios agree with what is on the screen', async (
   expect(scenarios).toContain('raft/figure-8')
 })
 
-test('every one of sixty events has a sentence of its own', async ({ page }) => {
+test('every one of sixty events has a sentence of its own', { tag: '@nightly' }, async ({ page }) => {
   await openLab(page)
   await page.evaluate(() => window.netsplit.lab.predict('skip').then(() => {}))
   await inspect(page, 'Events')

@@ -23,7 +23,9 @@ test('the first chapter fits the first screen, with few controls and words', {
   expect(await findings(page)).toEqual([])
 })
 
-test('killing the leader by keyboard plays to the end, and can be repeated', async ({ page }) => {
+test('killing the leader by keyboard plays to the end, and can be repeated', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openLab(page, '#/')
   await expect(page.locator('.card [data-part=term] .card-value')).toHaveText(Array(5).fill('1'))
   await page.getByRole('button', { name: 'Kill the leader' }).press('Enter')
@@ -45,7 +47,7 @@ test('a topic opens its first lesson, Back returns, and a script shows what it l
   await expect(page.locator('.lesson')).toBeVisible()
 })
 
-test('the course can be started without scrolling', async ({ page }) => {
+test('the course can be started without scrolling', { tag: '@nightly' }, async ({ page }) => {
   await openLab(page, '#/')
   for (const size of [
     { width: 1366, height: 657 },

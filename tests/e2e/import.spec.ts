@@ -60,7 +60,9 @@ test('pasted Mermaid runs as a new design, and its guesses are corrected in plac
   await expect(report(page)).toBeHidden()
 })
 
-test('an arrow that was drawn backward is reversed, and the flows are proposed again', async ({ page }) => {
+test('an arrow that was drawn backward is reversed, and the flows are proposed again', {
+  tag: '@nightly',
+}, async ({ page }) => {
   const stops = async () => (await boardOf(page)).design?.flows?.map(({ hops }) => hops.map(({ to }) => to))
   await open(page)
   await paste(page, 'graph LR\nUsers --> api\nranker --> api')

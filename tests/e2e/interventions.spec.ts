@@ -38,7 +38,9 @@ function crashes(page: Page): Promise<readonly string[]> {
   )
 }
 
-test('lines are selected together, disabled, moved and enabled again, in a branch', async ({ page }) => {
+test('lines are selected together, disabled, moved and enabled again, in a branch', {
+  tag: '@nightly',
+}, async ({ page }) => {
   const list = await openList(page)
   await list.getByRole('row', { name: /^Crash n4/ }).click()
   await list.getByRole('row', { name: /^Crash n5/ }).click()

@@ -27,7 +27,9 @@ for (const id of someCases(['flash-sale', 'short-codes', 'messaging', 'timelines
     await expectRunning(page, answer)
   })
 
-test('the first draft of the flash sale oversells, and the run can be watched', async ({ page }) => {
+test('the first draft of the flash sale oversells, and the run can be watched', { tag: '@nightly' }, async ({
+  page,
+}) => {
   test.slow()
   await openLab(page, stockLink('load/flash-sale'))
   const start = await designOf(page)
@@ -47,10 +49,9 @@ test('the first draft of the flash sale oversells, and the run can be watched', 
   await expect(page.locator('.grade-status')).toContainText('Out of date')
 })
 
-test('a candidate gets a requirement by its code, and keeps it through a reload', async ({
-  page,
-  browser,
-}) => {
+test('a candidate gets a requirement by its code, and keeps it through a reload', {
+  tag: '@nightly',
+}, async ({ page, browser }) => {
   await openLab(page, stockLink('load/flash-sale'))
   await expect(page.getByRole('complementary')).toContainText('Sell exactly the stock')
   await button(page, 'Answers and interview guide').click()
@@ -93,7 +94,9 @@ test('a candidate gets a requirement by its code, and keeps it through a reload'
   await candidate.context().close()
 })
 
-test('the audience follows reveals and follow-ups, but never sees what to expect', async ({ page }) => {
+test('the audience follows reveals and follow-ups, but never sees what to expect', {
+  tag: '@nightly',
+}, async ({ page }) => {
   test.slow()
   await openLab(page, stockLink('load/dispatch'))
   const start = await designOf(page)
@@ -133,7 +136,9 @@ test('the audience follows reveals and follow-ups, but never sees what to expect
   await expect(button(page, /^Hide: Can several riders/)).toBeVisible()
 })
 
-test('the longest list of revealed requirements fits the audience’s window', async ({ page }) => {
+test('the longest list of revealed requirements fits the audience’s window', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openLab(
     page,
     `${stockLink('load/messaging')}&see=revealed:order.presence.push.server.failover.broker`,

@@ -25,7 +25,9 @@ async function beginTwoTransactions(page: Page): Promise<void> {
   await send(page, 'c2', 'BEGIN', 'T102')
 }
 
-test('a lost update by hand becomes a serialization failure at snapshot isolation', async ({ page }) => {
+test('a lost update by hand becomes a serialization failure at snapshot isolation', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await beginTwoTransactions(page)
   await send(page, 'c2', 'UPDATE a += 1', 'OK')
   await send(page, 'c1', 'UPDATE a = 101', 'waiting for T102')
@@ -39,9 +41,9 @@ for (const [width, height] of [
   [390, 844],
   [1366, 657],
 ] as const)
-  test(`at ${width}x${height}, every row version stays in view, and "Why?" lists a whole anomaly`, async ({
-    page,
-  }) => {
+  test(`at ${width}x${height}, every row version stays in view, and "Why?" lists a whole anomaly`, {
+    tag: '@nightly',
+  }, async ({ page }) => {
     await page.setViewportSize({ width, height })
     await beginTwoTransactions(page)
     for (const sql of ['INSERT x = 1', 'INSERT y = 1', ...Array(4).fill('UPDATE a += 1')])

@@ -127,7 +127,9 @@ test.describe('in a lab that holds few events', () => {
     })
   })
 
-  test('a full run that is changed is all there after a reload, and says why it ends', async ({ page }) => {
+  test('a full run that is changed is all there after a reload, and says why it ends', {
+    tag: '@nightly',
+  }, async ({ page }) => {
     await openLab(page, '#/raft/leader-dies?t=600000ms')
     expect((await labState(page)).run.rows).toBe(FEW)
     await page.evaluate(async () => {

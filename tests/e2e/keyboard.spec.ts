@@ -117,7 +117,9 @@ test('a message is dropped by key, and the focus stays on the stage when it is g
   expect(await focused(page)).toMatch(/^(node|link|message) /)
 })
 
-test('a node’s menu opens by key, runs by key, and gives the focus back', async ({ page }) => {
+test('a node’s menu opens by key, runs by key, and gives the focus back', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openLab(page)
   for (const key of ['Shift+F10', 'ContextMenu']) {
     await node(page, 'n4').focus()
@@ -185,7 +187,9 @@ const SELECTIONS: readonly (readonly [string, Selection | null, readonly string[
   ['a link', { kind: 'link', a: 'n1', b: 'n2' }, ['link.cut.n1.n2', 'link.loss.n1.n2']],
 ]
 
-test('the palette has every command there is, whatever is selected', async ({ page }) => {
+test('the palette has every command there is, whatever is selected', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openLab(page)
   await press(page, '5', 'x', '4', 'z')
   for (const [what, selection, some] of SELECTIONS) {
@@ -247,7 +251,9 @@ const TYPED: readonly (readonly [string, (page: Page) => Promise<unknown>, unkno
   ['open two leaders', async (page) => (await labState(page)).scenario.id, 'raft/two-leaders'],
 ]
 
-test('commands are found by a few words and run by Enter, without a mouse', async ({ page }) => {
+test('commands are found by a few words and run by Enter, without a mouse', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openLab(page)
   await node(page, 'n1').focus()
   for (const [typed, check, expected] of TYPED) {

@@ -65,7 +65,7 @@ async function openEveryDialog(page: Page): Promise<void> {
 
 test.use({ locale: 'ar-EG', viewport: { width: 1440, height: 900 } })
 
-test('every menu and every dialog opens', async ({ page }) => {
+test('every menu and every dialog opens', { tag: '@nightly' }, async ({ page }) => {
   test.slow()
   await openLab(page, '#/raft/leader-dies?see=layout:debugging')
   await page.evaluate(() => window.netsplit.inject({ kind: 'crash', node: 'n1' }))

@@ -193,7 +193,9 @@ test('dragging resizes the drawer, a reload keeps its height, and a double click
   await expectDrawerPx(page, before)
 })
 
-test('a link brings its tab and enlargement without changing the reader’s preferences', async ({ page }) => {
+test('a link brings its tab and enlargement without changing the reader’s preferences', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openLab(page, LESSON)
   await inspect(page, 'Events')
   await press(page, 'm')

@@ -24,9 +24,9 @@ async function playFirstLesson(page: Page): Promise<void> {
   await playToEnd(page, 'x=1')
 }
 
-test('a course leads from one story to the next, and what was played is marked after a reload', async ({
-  page,
-}) => {
+test('a course leads from one story to the next, and what was played is marked after a reload', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await playFirstLesson(page)
   for (const name of ['One question', 'I don’t know', 'Next lesson'])
     await page.getByRole('button', { name }).click({ timeout: 30_000 })
@@ -70,7 +70,7 @@ test('progress from an earlier release continues with the chapter puzzle, which 
   await expect(page.getByText('5 of 50 lessons, 1 of 8 puzzles and challenges')).toBeVisible()
 })
 
-test('progress is erased, brought back, saved and loaded', async ({ page }) => {
+test('progress is erased, brought back, saved and loaded', { tag: '@nightly' }, async ({ page }) => {
   await playFirstLesson(page)
   await page.getByRole('link', { name: 'Learn', exact: true }).click()
   const course = page.getByRole('region', { name: 'The course' })

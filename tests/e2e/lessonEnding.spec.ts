@@ -96,7 +96,10 @@ test('the keyboard moves the slider, opens the follow-up, goes back and goes on'
   await expect(page.locator('.lesson-next')).toBeFocused()
 })
 
-test('a link, and Back from the sandbox, return to the control’s option', async ({ page, context }) => {
+test('a link, and Back from the sandbox, return to the control’s option', { tag: '@nightly' }, async ({
+  page,
+  context,
+}) => {
   await openLesson(page, LESSON)
   await page.evaluate(async () => void (await window.netsplit.lab.openTrial(3)))
   await expect(page).toHaveURL(/trial/)

@@ -96,10 +96,9 @@ async function undoAndRedo(page: Page, start: Moment, count: number): Promise<vo
   expect((await labState(page)).canRedo).toBe(false)
 }
 
-test('a run broken by hand in every way is undone, done again, and restored from its link', async ({
-  page,
-  browser,
-}) => {
+test('a run broken by hand in every way is undone, done again, and restored from its link', {
+  tag: '@nightly',
+}, async ({ page, browser }) => {
   test.slow()
   await openLab(page)
   await inspect(page, 'Faults and rules')
@@ -138,7 +137,9 @@ test('a run broken by hand in every way is undone, done again, and restored from
   await other.context().close()
 })
 
-test('chips are the faults in force; each is healed by its cross, and all at once', async ({ page }) => {
+test('chips are the faults in force; each is healed by its cross, and all at once', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openLab(page)
   await inspect(page, 'Faults and rules')
   await page.evaluate(async () => {

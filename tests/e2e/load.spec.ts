@@ -5,7 +5,7 @@ import { findings } from './axe.ts'
 import { expect, inspect, labState, openLab, press, settled, test } from './page.ts'
 import { openStory, stage } from './stories.ts'
 
-test('the database is found by keyboard and paused, and says so', async ({ page }) => {
+test('the database is found by keyboard and paused, and says so', { tag: '@nightly' }, async ({ page }) => {
   await openLab(page, '#/load/stays-down')
   const users = stage(page).getByRole('button', { name: /^users, users/ })
   const db = stage(page).getByRole('button', { name: /^db, store/ })
@@ -52,7 +52,9 @@ const inTimeAtEnd = (page: Page) =>
     return { here: answered(frame.metrics), there: compare === null ? null : answered(compare.frame.metrics) }
   })
 
-test('the fault is healed and it stays down, until retries get a budget', async ({ page }) => {
+test('the fault is healed and it stays down, until retries get a budget', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openStory(page, '#/load/stays-down')
   expect((await inTimeAtEnd(page)).here).toBe(0)
   await inspect(page, 'Guarantees')
@@ -78,7 +80,9 @@ test('the fault is healed and it stays down, until retries get a budget', async 
   expect(there).toBe(0)
 })
 
-test('a design whose state explodes ends early, and the page says why', async ({ page }) => {
+test('a design whose state explodes ends early, and the page says why', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openLab(page, '#/load/own')
   await page.evaluate(async () => {
     await window.netsplit.lab.setLine('users(2000/s, 1000 jobs each) -> jobs -> worker')

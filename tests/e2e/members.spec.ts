@@ -18,7 +18,9 @@ async function runUntil(page: Page, ms: number): Promise<void> {
   await settled(page)
 }
 
-test('a server is replaced under load, the new one takes over, and two change at once', async ({ page }) => {
+test('a server is replaced under load, the new one takes over, and two change at once', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openLab(page, LINK)
   const { nodes } = (await labState(page)).frame.cluster
   const old = nodes.find(({ letter }) => letter === 'F')!.id

@@ -112,9 +112,9 @@ test('a short interview survives a reload, and its debrief opens from a link and
   await expect(page.getByRole('list', { name: 'Conversation' })).toBeEmpty()
 })
 
-test('on a phone, a design that does not do the job gets no result, and the interview can be resumed', async ({
-  page,
-}) => {
+test('on a phone, a design that does not do the job gets no result, and the interview can be resumed', {
+  tag: '@nightly',
+}, async ({ page }) => {
   test.slow()
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto('/#/gallery/design')
@@ -141,7 +141,9 @@ test('on a phone, a design that does not do the job gets no result, and the inte
   await expect(component(page, 'db')).toHaveCount(0)
 })
 
-test('the challenge’s page starts an interview, which goes on when the time is up', async ({ browser }) => {
+test('the challenge’s page starts an interview, which goes on when the time is up', {
+  tag: '@nightly',
+}, async ({ browser }) => {
   const page = await visitor(browser)
   await page.clock.install()
   await page.goto('/#/load/charges')

@@ -36,7 +36,7 @@ test('one file is the lab, on a disk and in a sandbox', async ({ page }) => {
   }
 })
 
-test('the single file runs user code as the sources do', async ({ page }) => {
+test('the single file runs user code as the sources do', { tag: '@nightly' }, async ({ page }) => {
   test.slow()
   await page.goto(`file://${process.cwd()}/dist/netsplit.html`)
   await expectSameCodeRuns(page)

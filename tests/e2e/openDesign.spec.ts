@@ -5,7 +5,9 @@ import { once } from 'node:events'
 import { writeSetList } from '../../src/ui/state/setList/setList.ts'
 import { expect, ready, test } from './page.ts'
 
-test('a design file opens from the command line, and its link opens in a set list', async ({ page }) => {
+test('a design file opens from the command line, and its link opens in a set list', {
+  tag: '@nightly',
+}, async ({ page }) => {
   test.slow()
   const server = spawn('node', [
     'bin/netsplit.js',

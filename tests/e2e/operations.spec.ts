@@ -69,7 +69,9 @@ test('a refused operation gives its reason and a fix, and leaves the run alone',
   await expect.poll(running).toMatch(/raft.*db\.update/s)
 })
 
-test('a false sell-out has steps, although it is known only in hindsight', async ({ page }) => {
+test('a false sell-out has steps, although it is known only in hindsight', { tag: '@nightly' }, async ({
+  page,
+}) => {
   test.slow()
   await openLab(page, FLASH_SALE)
   await button(page, 'Text').click()

@@ -89,7 +89,7 @@ test('packed, it opens, runs, and is imported', async ({ page }) => {
   expect(answer).toEqual([expect.stringContaining('leads term 2'), true])
 })
 
-test('packed, it types, runs and opens user code', async ({ page }) => {
+test('packed, it types, runs and opens user code', { tag: '@nightly' }, async ({ page }) => {
   test.slow()
   await installPacked()
   const print = async (...args: readonly string[]) =>

@@ -54,7 +54,9 @@ const PAGES = {
   'transactions/sandbox-2': '.card',
 }
 
-test('no page is wider than the screen, at any point of the course', async ({ page }) => {
+test('no page is wider than the screen, at any point of the course', { tag: '@nightly' }, async ({
+  page,
+}) => {
   test.slow()
   const overflowPx = () => page.evaluate(() => document.documentElement.scrollWidth - innerWidth)
   for (const [path, part] of Object.entries(PAGES)) {

@@ -116,7 +116,9 @@ test('the audience of a sandbox sees its caption, the key figures and the time',
   await button(page, 'Stop presenting').click()
 })
 
-test('a set list follows its story, and a candidate returns it as one link', async ({ page }) => {
+test('a set list follows its story, and a candidate returns it as one link', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await composeSetList(page)
   await button(page, 'Rename: Mine').click()
   await page.keyboard.type('SECRET <name>\n')

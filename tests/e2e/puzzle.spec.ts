@@ -50,7 +50,9 @@ test('the first puzzle is won, fixed and shared without its solution', { tag: '@
   await expect(page.getByRole('link', { name: /Solved at par.*Read stale data/ })).toBeVisible()
 })
 
-test('manual mode splits a vote by keyboard, survives a reload, and resumes', async ({ page }) => {
+test('manual mode splits a vote by keyboard, survives a reload, and resumes', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openLab(page, '#/raft/sandbox-2?dice=2&t=2000ms')
   await move(page, 'Manual')
   const followers = (await labState(page)).frame.cluster.nodes.filter(({ role }) => role === 'follower')
@@ -104,7 +106,9 @@ test('a message is delivered on the stage, and a teacher sets a puzzle from ther
   await expect(page.locator('.moves-messages li')).toHaveCount(count - 1)
 })
 
-test('a puzzle is offered at the end of a lesson, and solved in real time', async ({ page }) => {
+test('a puzzle is offered at the end of a lesson, and solved in real time', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openLab(page)
   await move(page, 'Kill the leader')
   await move(page, /It survives, and takes effect once/)
@@ -171,7 +175,7 @@ test('on a phone, every message in flight is counted, and scrolls into view belo
   await expect(page.locator('.area-stage')).toBeInViewport({ ratio: 1 })
 })
 
-test('every puzzle calls its nodes what its stage calls them', async ({ page }) => {
+test('every puzzle calls its nodes what its stage calls them', { tag: '@nightly' }, async ({ page }) => {
   test.slow()
   const found: string[] = []
   for (const { scenario, id } of PUZZLES) {

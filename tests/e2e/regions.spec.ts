@@ -19,7 +19,9 @@ async function open(page: Page, text: string): Promise<void> {
   await expect(button(page, 'Pause')).toBeVisible()
 }
 
-test('a region goes down, comes back and is undone in one action each', async ({ page }) => {
+test('a region goes down, comes back and is undone in one action each', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await open(page, DESIGN)
   await page.getByRole('radio', { name: 'Results' }).click()
   const account = page.getByRole('region', { name: 'What happened' })
@@ -43,7 +45,7 @@ test('a region goes down, comes back and is undone in one action each', async ({
   await expectFaults(page, 0)
 })
 
-test('the failover manager shows its region', async ({ page }) => {
+test('the failover manager shows its region', { tag: '@nightly' }, async ({ page }) => {
   await open(page, DESIGN)
   await zoomInto(page, 'db')
   await expect(node(page, 'db-manager')).toContainText('no region')

@@ -12,9 +12,9 @@ test('a retired lesson leads to its successor, in another system too', async ({ 
   await expect.poll(() => scenarioOf(page)).toBe('multileader/intro')
 })
 
-test('a lesson offers the puzzles of the lessons that it replaced, and they lead back to it', async ({
-  page,
-}) => {
+test('a lesson offers the puzzles of the lessons that it replaced, and they lead back to it', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openLab(page, '#/transactions/deadlock-found')
   await page.evaluate(() => window.netsplit.lab.predict('skip').then(() => {}))
   const offer = page.getByRole('link', { name: 'Try a puzzle' })

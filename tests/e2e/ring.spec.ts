@@ -32,9 +32,9 @@ async function joined(page: Page): Promise<void> {
   await seek(page, 'end')
 }
 
-test('a join moves close to the minimum of keys, and far more with modulo in a compared run', async ({
-  page,
-}) => {
+test('a join moves close to the minimum of keys, and far more with modulo in a compared run', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openLab(page, JOINS)
   await inspect(page, 'Placement')
   await expect(ring(page)).toBeVisible()
@@ -121,7 +121,9 @@ test('a link names the view, and O cycles through the views', async ({ page }) =
   await expect(page.getByRole('listbox', { name: /^Load per node/ })).toBeVisible()
 })
 
-test('the schemes place a million keys in a second worker, while the run stays usable', async ({ page }) => {
+test('the schemes place a million keys in a second worker, while the run stays usable', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openLab(page, `${JOINS}?see=stage:schemes`)
   await page.getByRole('combobox', { name: /^Keys/ }).selectOption('1000000')
   await page.getByRole('button', { name: 'Let n6 join' }).click()

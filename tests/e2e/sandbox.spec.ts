@@ -92,7 +92,9 @@ test('isolate a Raft leader and see a new one elected', { tag: '@main' }, async 
   expect(await presses()).toBeLessThanOrEqual(MAX_ACTIONS)
 })
 
-test('lose an acknowledged write, then see semi-sync replication keep it', async ({ page }) => {
+test('lose an acknowledged write, then see semi-sync replication keep it', { tag: '@nightly' }, async ({
+  page,
+}) => {
   const presses = await startAtHome(page, 'Primary and replicas')
   await button(page, 'Crash the primary after its next acknowledgement').click()
   await expect(summary(page)).toContainText(/^1 acknowledged write lost/, PLAYING)
@@ -103,7 +105,7 @@ test('lose an acknowledged write, then see semi-sync replication keep it', async
   await expect(account(page)).toBeVisible()
 })
 
-test('read stale data across a partition', async ({ page }) => {
+test('read stale data across a partition', { tag: '@nightly' }, async ({ page }) => {
   const presses = await startAtHome(page, 'Quorums (leaderless)')
   await page.getByRole('group', { name: 'Read quorum (R)' }).getByRole('button', { name: '1' }).click()
   await expect(page.getByRole('group', { name: 'Read quorum (R)' }).locator('[data-selected]')).toHaveText(

@@ -127,7 +127,7 @@ test.describe('on a touch screen', () => {
   })
 })
 
-test('nothing scrolls sideways at any width from 320 px on', async ({ page }) => {
+test('nothing scrolls sideways at any width from 320 px on', { tag: '@nightly' }, async ({ page }) => {
   const expectNoneWide = async (what: string) => {
     for (const width of [320, 360, 640, 768, 1024, 1100]) {
       await page.setViewportSize({ width, height: 640 })

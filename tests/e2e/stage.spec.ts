@@ -110,7 +110,7 @@ for (const [nth, { name, viewport, hasTouch, isPresenting }] of SCREENS.entries(
       }
     })
 
-    test('up to nine servers are readable across a partition', async ({ page }) => {
+    test('up to nine servers are readable across a partition', { tag: '@nightly' }, async ({ page }) => {
       test.slow()
       await page.emulateMedia({ colorScheme: nth % 2 === 0 ? 'dark' : 'light' })
       for (const servers of [3, 7, 9]) {

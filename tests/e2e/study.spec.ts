@@ -58,9 +58,9 @@ async function playLesson(page: Page): Promise<void> {
 }
 
 for (const { viewport } of someCases([LAPTOP, PHONE]))
-  test(`from the home page through the placement and three days, by keyboard, at ${viewport.width} px`, async ({
-    browser,
-  }) => {
+  test(`from the home page through the placement and three days, by keyboard, at ${viewport.width} px`, {
+    tag: '@nightly',
+  }, async ({ browser }) => {
     test.setTimeout(300_000)
     const page = await visitor(browser, { viewport, timezoneId: 'America/Los_Angeles' })
     // Late in the evening, UTC is already on the next day.

@@ -80,7 +80,9 @@ test('Shift and arrows go from landmark to landmark, each one of them, both ways
   expect((await moment(page)).row).toBe(rows.at(-2))
 })
 
-test('clicks and keys on the timeline reach the same moments as a fresh run', async ({ page }) => {
+test('clicks and keys on the timeline reach the same moments as a fresh run', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openStory(page, STORY)
   await inspect(page, 'Messages')
   const bar = page.getByRole('slider', { name: 'Time' })
@@ -138,7 +140,9 @@ test('R starts over, and undo restores the faults', async ({ page }) => {
   expect(await moment(page)).toEqual(opening)
 })
 
-test('playing forward at two speeds, and backward, reaches the same moments as seeking', async ({ page }) => {
+test('playing forward at two speeds, and backward, reaches the same moments as seeking', {
+  tag: '@nightly',
+}, async ({ page }) => {
   // Far from both ends, where playback would stop by itself.
   await openStory(page, STORY, 1000)
   await inspect(page, 'Messages')

@@ -46,10 +46,9 @@ const STORY = '#/raft/leader-dies'
 const CLOCK = '.drawer-events .data'
 const TABS = ['Node state', 'Faults and rules', 'Events']
 
-test('a translated page has the same text as a plain one, at every step and while it plays', async ({
-  page,
-  browser,
-}) => {
+test('a translated page has the same text as a plain one, at every step and while it plays', {
+  tag: '@nightly',
+}, async ({ page, browser }) => {
   // It needs its own window, because a background tab hardly paints.
   const plain = await visitor(browser)
   const problems = watch(plain)

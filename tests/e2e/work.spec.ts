@@ -65,10 +65,9 @@ test('Escape in a saved story changes nothing', async ({ page }) => {
   expect(await stored(page)).toEqual(before)
 })
 
-test('a talk’s crash is not saved, and Escape does not change the audience’s run', async ({
-  page,
-  context,
-}) => {
+test('a talk’s crash is not saved, and Escape does not change the audience’s run', {
+  tag: '@nightly',
+}, async ({ page, context }) => {
   await saveStory(page)
   const [audience] = await Promise.all([context.waitForEvent('page'), button(page, 'Present').click()])
   await page.evaluate(() => window.netsplit.inject({ kind: 'crash', node: 'n5' }))
@@ -132,7 +131,9 @@ test('a design that cannot run is saved as it stands, in My work and in a run fi
   await expect.poll(() => storedTitles(page)).toEqual(['Untitled design 2', 'Untitled design'])
 })
 
-test('design text that does not parse, and a cluster that cannot run, are saved too', async ({ page }) => {
+test('design text that does not parse, and a cluster that cannot run, are saved too', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openDesign(page)
   await button(page, 'Text').click()
   await page.locator('.cm-content').press('Control+End')
@@ -208,7 +209,9 @@ test('a rejected file changes neither the design nor its undo history', async ({
   await expect(component(page, 'queue')).toBeVisible()
 })
 
-test('a candidate’s work is offered back when they open their link again', async ({ page }) => {
+test('a candidate’s work is offered back when they open their link again', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openLab(page, stockLink('load/url-shortener'))
   const theirs = await page.evaluate(() => window.netsplit.lab.link({ for: 'audience' }))
   await reopenBrowser(page, theirs)
@@ -222,7 +225,9 @@ test('a candidate’s work is offered back when they open their link again', asy
   expect(await stored(page)).toMatchObject([{ content: { kind: 'handIn' } }])
 })
 
-test('Back, Forward and reload return to a run with its branches and undo history', async ({ page }) => {
+test('Back, Forward and reload return to a run with its branches and undo history', {
+  tag: '@nightly',
+}, async ({ page }) => {
   const read = async () => {
     const { scenario, branches, lastAction, frame } = await labState(page)
     return [scenario.id, branches.map(({ name }) => name), lastAction, frame.fingerprint]
@@ -356,7 +361,9 @@ test('a reload keeps a note that is being typed, and Escape cancels a name', asy
   await expect(button(page, 'Rename: Untitled design')).toBeFocused()
 })
 
-test('a reload keeps a drill, and a scorecard stays with its design', async ({ page }) => {
+test('a reload keeps a drill, and a scorecard stays with its design', { tag: '@nightly' }, async ({
+  page,
+}) => {
   test.slow()
   const handIn = (text: string) => ownLink('load', text).replace('load/own', 'load/url-shortener')
   const scorecard = page.getByRole('region', { name: 'Scorecard' })
@@ -382,7 +389,7 @@ test('a reload keeps a drill, and a scorecard stays with its design', async ({ p
   await expect(scorecard).toBeVisible()
 })
 
-test('a reload keeps the place in a found failure', async ({ page }) => {
+test('a reload keeps the place in a found failure', { tag: '@nightly' }, async ({ page }) => {
   await openLab(page, `${stockLink('replication/sandbox')}&set=acks:none&t=500ms`)
   await button(page, 'Find a failure').click()
   await button(page, 'Watch it step by step').click({ timeout: 45_000 })
@@ -395,7 +402,9 @@ test('a reload keeps the place in a found failure', async ({ page }) => {
   await expect(button(page, 'Back to your run')).toBeVisible()
 })
 
-test('Design returns to the design that was being edited, and New starts another', async ({ page }) => {
+test('Design returns to the design that was being edited, and New starts another', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openDesign(page)
   await addComponent(page, 'Queue', 'queue')
   await link(page, 'Learn').click()
@@ -464,7 +473,9 @@ test('two tabs that edit one document keep both versions', async ({ page, contex
     ])
 })
 
-test('an exercise can have several drafts, and an imported one waits for Run', async ({ page }) => {
+test('an exercise can have several drafts, and an imported one waits for Run', { tag: '@nightly' }, async ({
+  page,
+}) => {
   const [first, second] = [echoWith('// first'), echoWith('// second')]
   const { starter } = await openExercise(page, 'echo')
   await write(page, first)
@@ -487,7 +498,7 @@ test('an exercise can have several drafts, and an imported one waits for Run', a
   expect(await runningSource(page)).toBe(starter)
 })
 
-test('the single file saves too', async ({ page }) => {
+test('the single file saves too', { tag: '@nightly' }, async ({ page }) => {
   const file = `file://${process.cwd()}/dist/netsplit.html`
   await page.goto(`${file}${stockLink('load/own')}`)
   await addComponent(page, 'Queue', 'queue')
