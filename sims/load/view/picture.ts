@@ -256,7 +256,7 @@ function boxOf(
   if (node.process === 'scaler') return { ...common, ...scalerBox(node) }
   if (node.process === 'failoverManager' || isKafka(node)) return { ...common, lines: [] }
   const { memory } = node
-  const { came, busyUs } = boxBetween(lately.before, lately.now, at)
+  const { came, served, busyUs } = boxBetween(lately.before, lately.now, at)
   const load = plan.workers === 0 ? null : busyUs / S / lately.seconds / plan.workers
   const waiting = queuedRequestCount(memory)
   const usage = load === null ? { text: rate(came, lately) } : describeShare(load, 'busy')
@@ -283,6 +283,8 @@ function boxOf(
     bucket: describeLimiter(node, view),
     ...describeTable(node),
     ...describeOccupancy(node, callers, view.nowUs),
+    // An instance is also held while its request waits for calls.
+    ...(plan.isServerless && !plan.hangs && served > 0 && { serviceUs: Math.round(busyUs / served) }),
     lines,
     load,
     perS: came / lately.seconds,

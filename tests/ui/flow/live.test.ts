@@ -29,6 +29,17 @@ test('one slow server is named if its component as a whole has room', async () =
   expect(findBottleneck(live)).toMatchObject({ component: 'api', server: 'api2', capacityPerS: 40 })
 })
 
+test('the capacity of a function counts the time that it waits for calls, and it has no queue to fill', async () => {
+  const { lab, live } = await run(`design 5
+    users: users [rate=100/s]
+    fn: lambda [concurrency-limit=10, service-time=100ms, distribution=constant]
+    bank: provider [service-time=100ms, distribution=constant]
+    users -> fn -> bank`)
+  expect(findBottleneck(live).capacityPerS / 50).toBeCloseTo(1, 0.7)
+  const { spans } = (await lab.request('refused')).request
+  expect(spans.find(({ kind }) => kind === 'refused').text).toContain('concurrency limit')
+})
+
 const listOverloaded = ({ cards }) => [...cards].filter(([, card]) => card.isOverloaded).map(([name]) => name)
 const consuming = (source, consumer, more = '') =>
   `design 4\nusers: users [rate=100/s]\njobs: ${source}\nmail: ${consumer}\nusers -> jobs\njobs -> mail\n${more}`

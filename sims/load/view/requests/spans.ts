@@ -1,5 +1,6 @@
 // Draws a request's hops as spans: the user's attempts, and the queueing and processing at each component.
 
+import { boxPlan } from '../../../../src/design/plan.ts'
 import { milliseconds } from '../../../../src/kit/index.ts'
 import type { RequestQueryContext, RequestSpan } from '../../../../src/kit/pictures/requestPicture.ts'
 import { REASONS } from '../../model/requests/failureWords.ts'
@@ -41,7 +42,8 @@ function drawAttempt(
 }
 
 /** `goneUs` is when the caller stopped waiting. A component that only forwards the request gets no span. */
-function drawVisit({ trace, view: { nowUs } }: RequestQueryContext, hop: Hop, goneUs: number): RequestSpan[] {
+function drawVisit({ trace, view }: RequestQueryContext, hop: Hop, goneUs: number): RequestSpan[] {
+  const { nowUs } = view
   const { node, sentUs, arrivedUs, lostRow, answer, works, asks, submittedUs } = hop
   const span = (kind: RequestSpan['kind'], fromUs: number, untilUs: number, text: string) =>
     untilUs > fromUs || kind === 'refused' ? [{ kind, node, fromUs, untilUs, text }] : []
@@ -67,7 +69,14 @@ function drawVisit({ trace, view: { nowUs } }: RequestQueryContext, hop: Hop, go
     ...span('abandoned', Math.max(arrivedUs, goneUs), startUs, 'abandoned'),
     ...(workedUs === null ? [] : span('works', startUs, workedUs, `${milliseconds(workedUs - startUs)} ms`)),
     ...(submittedUs === null ? [] : span('waits', submittedUs, answer?.sentUs ?? nowUs, 'committing')),
-    ...(isRefused ? span('refused', answer.sentUs, answer.sentUs, REASONS[answer.why] ?? answer.why) : []),
+    ...(isRefused
+      ? span('refused', answer.sentUs, answer.sentUs, describeRefusal(view, node, answer.why))
+      : []),
     ...lost,
   ]
+}
+
+function describeRefusal({ nodes }: RequestQueryContext['view'], node: string, why: string): string {
+  const isThrottled = why === 'full' && nodes.some((each) => each.id === node && boxPlan(each).isServerless)
+  return isThrottled ? 'the concurrency limit is reached' : (REASONS[why] ?? why)
 }
