@@ -1,4 +1,4 @@
-// Every stock scenario runs in the browser as it ran in Node, bit for bit.
+// Stock scenarios run in the browser as they ran in Node, bit for bit: a quarter of them, or all with NIGHTLY=1.
 
 import { SIMS } from '../../src/app/registry.ts'
 import { stockLink } from '../../src/document/links/stockLink.ts'

@@ -1,6 +1,6 @@
 // Every screen of a lesson is readable and shows its subject: on a laptop, and for core lessons on a phone too, where no
 // text on the stage may be cut off. The first lessons are also checked with axe. An opening screen has a budget of words
-// and controls. NIGHTLY=1 takes every story on the laptop.
+// and controls. Only NIGHTLY=1 takes every lesson; other runs take a sample.
 
 import { SIMS } from '../../src/app/registry.ts'
 import { CHAPTERS, CORE_LESSONS } from '../../src/catalog/course.ts'
