@@ -78,6 +78,8 @@ export interface LoadSystem {
     | 'look'
     | 'decide'
     | 'delay'
+    | 'crowd'
+    | 'partition'
     | 'power'
     | 'renew'
     | 'snapshot'

@@ -88,6 +88,8 @@ export interface Design {
   readonly distances: readonly Distance[]
   /** The slice factor N: the run simulates 1/N of the design. A factor of 1 simulates the whole design. */
   readonly slice: number
+  /** The run simulates one request in this many. If omitted, the load decides. */
+  readonly sample?: number
 }
 
 export const EMPTY_DESIGN: Design = {
@@ -99,10 +101,7 @@ export const EMPTY_DESIGN: Design = {
 }
 /** The default one-way latency between two regions. */
 export const REGION_DISTANCE_US = 40_000
-/**
- * The maximum server count of a full design. The fraction of it that is simulated (see `slice`) is limited to
- * `MAX_NODES`.
- */
+/** The most servers that a stored component can have. Fewer can run: see `MAX_TOTAL_SERVERS`. */
 export const MAX_SERVERS = 1_000_000
 export const MAX_SLICE = 100_000
 export const MAX_CONNECTIONS = 2_000

@@ -48,6 +48,7 @@ export {
 } from './edit.ts'
 export { isCacheKind, isQueueKind, isRouterKind, type Kind } from './kinds.ts'
 export { wordsOf } from './kindWords.ts'
+export { MAX_RATE } from './limits.ts'
 export type {
   ComponentModel,
   ComponentTotal,
@@ -65,6 +66,6 @@ export {
 } from './options/catalog.ts'
 export { formatOption, formatValue } from './options/match.ts'
 export { formatQuantity } from './options/quantity.ts'
-export { MAX_RATE, USERS_OPTIONS } from './options/servers.ts'
+export { USERS_OPTIONS } from './options/servers.ts'
 export type { OptionSpec } from './options/spec.ts'
 export { withZoneDistances } from './zones.ts'

@@ -31,6 +31,8 @@ export type GroupPlan = {
   /** Servers per shard. */
   readonly size: number
   readonly routing: 'leader' | 'replicaReads' | 'any'
+  /** As in `CallPlan`. */
+  readonly tiers?: readonly number[]
   /** If a call takes longer than this, the caller probes the servers to learn their roles. */
   readonly probeUs: number
 }
@@ -53,6 +55,8 @@ export interface CallPlan {
   readonly local?: readonly NodeId[]
   /** Each server's fraction of the traffic, if a balancer has weighted targets. */
   readonly weights?: readonly number[]
+  /** If the callee's shards are a sample, the number of real ones that each stands for. See `placeKey`. */
+  readonly tiers?: readonly number[]
   readonly groups?: readonly GroupPlan[]
   /** The Kafka clusters whose brokers are in `to`. */
   readonly streams?: readonly ProducerPlan[]
@@ -191,6 +195,8 @@ export interface ScaledPlan {
   readonly startUs: number
   /** The callers, which must be notified when a server starts or stops. */
   readonly askers: readonly NodeId[]
+  /** Set if the nodes are a sample: all of them always run, and together stand for at least this many servers. */
+  readonly minServers?: number
 }
 
 /** One replication group of a database. */
@@ -205,7 +211,15 @@ export interface ShardPlan {
   readonly settings: Settings
 }
 
-export interface BoxPlan extends AdmissionPlan, WorkPlan {
+/** Set on every node of a sampled run. All other fields keep the design's real values. */
+export interface SampledPlan {
+  /** One request in this many is simulated. It is 1 if only the servers are a sample. */
+  readonly sample?: number
+  /** The number of real servers, shards or replicas that this node stands for. It need not be whole. */
+  readonly standsFor?: number
+}
+
+export interface BoxPlan extends AdmissionPlan, WorkPlan, SampledPlan {
   readonly box: string
   /** Set for a server that a live change has added. */
   readonly hasJoined?: true
@@ -271,6 +285,10 @@ export interface TakePlan {
   readonly logSessionUs?: number
   /** Set if the log has brokers. `from` is then its controller, which coordinates the group. */
   readonly stream?: StreamPlan
+  /** If the log's partitions are a sample, the number of real ones that each stands for. */
+  readonly tiers?: readonly number[]
+  /** In a sampled run, the round trip to a queue in another region. */
+  readonly roundTripUs?: number
 }
 
 export interface WorkerPlan extends BoxPlan {
@@ -278,7 +296,7 @@ export interface WorkerPlan extends BoxPlan {
   readonly takes: Readonly<Record<string, TakePlan>>
 }
 
-export interface QueuePlan {
+export interface QueuePlan extends SampledPlan {
   readonly box: string
   /** The visibility timeout. */
   readonly visibleUs: number
@@ -286,6 +304,8 @@ export interface QueuePlan {
   readonly mostReceives: number
   /** The number of partitions. 0 means a plain queue, which deletes each job once the job is done. */
   readonly partitions: number
+  /** As in `TakePlan`. */
+  readonly tiers?: readonly number[]
   /** The session timeout: a consumer group member that is silent for this long loses its partitions. */
   readonly sessionUs: number
   /** Enables cooperative rebalancing, in which members give up only the partitions that move. */
@@ -314,6 +334,8 @@ export interface CachePlan extends BoxPlan {
   readonly ttlUs: number
   /** The maximum number of entries, or 0 for no limit. */
   readonly size: number
+  /** In a sampled run, the number of real servers, if they split the keys between them. */
+  readonly splitOver?: number
   /**
    * The write policy: invalidate the old value (cache-aside), store the new value (write-through), store the new
    * value and flush it to the origin later (write-back), or keep the old value until it expires (TTL only).
@@ -352,11 +374,13 @@ export interface CachePlan extends BoxPlan {
   readonly stores?: readonly NodeId[]
 }
 
-export interface ScalerPlan {
+export interface ScalerPlan extends SampledPlan {
   readonly box: string
   /** The scaled servers, in the order in which they are started. */
   readonly to: readonly NodeId[]
   readonly min: number
+  /** The most servers, if `to` is a sample of them. */
+  readonly max?: number
   /** The target utilization, from 0 to 1. */
   readonly target: number
   readonly lookUs: number
@@ -367,7 +391,7 @@ export interface ScalerPlan {
   readonly windowUs: number
 }
 
-export interface UsersPlan {
+export interface UsersPlan extends SampledPlan {
   readonly box: string
   /** The open-loop request rate, per second. */
   readonly rate: number

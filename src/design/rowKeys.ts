@@ -36,6 +36,10 @@ export function tableOf(key: number): Table | undefined {
   return TABLES[Math.floor((key % ROWS_PER_KEYSPACE) / ROWS_PER_TABLE) - 1]
 }
 
+export function idOfRow(key: number): number {
+  return key % ROWS_PER_TABLE
+}
+
 /** Translates a key into a cache's keyspace. A row keeps its table and id, so that it can still be named. */
 export function keyIn(keyspace: Keyspace | undefined, key: number): number {
   if (keyspace === undefined) return key

@@ -24,6 +24,7 @@ import {
 } from './design.ts'
 import { checkName } from './edit.ts'
 import { KINDS } from './kinds.ts'
+import { MAX_SAMPLE } from './limits.ts'
 import { migrateProduct } from './migrate.ts'
 import { describeHome, hopOptions, OPERATION_IDS, operationsAt } from './operations.ts'
 import { connectionOptions, optionsOfKind } from './options/catalog.ts'
@@ -95,6 +96,7 @@ const schema = fields({
   ),
   distances: listOf(distance, (MAX_REGIONS * MAX_REGIONS) / 2),
   slice: v.optional(wholeNumber(1, MAX_SLICE), 1),
+  sample: v.optional(wholeNumber(1, MAX_SAMPLE)),
 })
 
 /** Returns the design in canonical form, or its first error. */
@@ -135,6 +137,8 @@ function* findErrors(design: Design): Errors {
   for (const each of connections) yield* checkConnection(each, design)
   for (const each of flows) yield* checkFlow(each, design)
   yield* checkDistances(design)
+  if (design.slice > 1 && design.sample !== undefined)
+    yield 'The design has a slice and a sample. Remove the slice'
 }
 
 function* checkUnique(noun: string, names: readonly string[]): Errors {

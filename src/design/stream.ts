@@ -9,6 +9,8 @@ export type StreamPlan = Omit<ReturnType<typeof streamOptionsOf>, 'brokers'> & {
   readonly brokers: readonly NodeId[]
   readonly controller: NodeId
   readonly partitions: number
+  /** If the partitions are a sample, the number of real ones that each stands for. */
+  readonly tiers?: readonly number[]
   readonly replicationFactor: number
   /** The longest round trip between two brokers, due to their regions. */
   readonly roundTripUs: number

@@ -16,8 +16,12 @@ import { buildNodes } from './nodes.ts'
 import { findNotes } from './notes.ts'
 import { findOperationProblem } from './operationProblems.ts'
 import type { Problem } from './problem.ts'
-import { findSizeProblem, findStructuralProblem } from './problems.ts'
-import { describeSlice, findIndivisible, keepSpread, sliceDesign } from './slice.ts'
+import { findStructuralProblem } from './problems.ts'
+import { chooseSample } from './sampleFactor.ts'
+import { chooseLayouts, simulatedDesignOf } from './sampleLayout.ts'
+import { markSampled } from './sampleNodes.ts'
+import { findSizeProblem } from './sizeProblems.ts'
+import { describeSlice, findIndivisible, sliceDesign } from './slice.ts'
 import { findWarnings } from './warnings.ts'
 import { wireDesign } from './wiring.ts'
 
@@ -25,6 +29,8 @@ export interface Compiled {
   /** The design before it is scaled down by the slice factor. */
   readonly wired: Wired
   readonly sliceLabel: string | null
+  /** One request in this many is simulated. */
+  readonly sample: number
   readonly notices: readonly Notice[]
   readonly nodes: { readonly ok: true; readonly value: readonly ScenarioNode[] } | DesignProblem
 }
@@ -38,37 +44,41 @@ export function compileDesign(design: Design): Compiled {
   const wired = wire(design)
   const estimates = new Estimates(wired)
   const sliceLabel = wired.design.slice === 1 ? null : describeSlice(wired.design, estimates)
-  const problem = findProblem(wired, estimates)
+  const sample = chooseSample(design)
   return {
     wired,
     sliceLabel,
+    sample,
     notices: [...findWarnings(wired, estimates), ...findNotes(wired, estimates), ...explainSlice(sliceLabel)],
-    nodes:
-      problem === null
-        ? { ok: true, value: buildNodes(wire(sliceDesign(wired))) }
-        : toRefusal(problem, wired),
+    nodes: compileNodes(wired, sample),
   }
 }
 
-/** A fix is offered only if it can be stored: resizing for an extreme load can exceed the format's limits. */
-function toRefusal({ fix: edited, ...problem }: Problem, wired: Wired): DesignProblem {
-  const fix = edited && keepSpread(edited, wired)
+function compileNodes(wired: Wired, sample: number): Compiled['nodes'] {
+  const { design } = wired
+  const problem =
+    findMissingPart(wired) ??
+    findStructuralProblem(wired) ??
+    findOperationProblem(design) ??
+    findIndivisible(design)
+  if (problem !== null) return toRefusal(problem)
+  const layouts = chooseLayouts(wired, sample)
+  const simulated = layouts === null ? sliceDesign(wired) : simulatedDesignOf(design, layouts)
+  const excess = findSizeProblem(design, simulated, sample)
+  if (excess !== null) return toRefusal(excess)
+  const running = wire(simulated)
+  const nodes = buildNodes(running)
+  return { ok: true, value: layouts === null ? nodes : markSampled(nodes, layouts, sample, running) }
+}
+
+/** A fix is offered only if it can be stored. */
+function toRefusal({ fix, ...problem }: Problem): DesignProblem {
   return { ok: false, ...problem, from: 0, to: 0, ...(fix && checkDesign(fix).ok && { fix }) }
 }
 
 export function nodesOfDesign(design: Design): NodesReading {
   const { nodes, notices } = compileDesign(design)
   return nodes.ok ? { ...nodes, notices } : nodes
-}
-
-function findProblem(wired: Wired, estimates: Estimates): Problem | null {
-  return (
-    findMissingPart(wired) ??
-    findStructuralProblem(wired) ??
-    findOperationProblem(wired.design) ??
-    findIndivisible(wired, estimates) ??
-    findSizeProblem(wired, sliceDesign(wired), estimates)
-  )
 }
 
 function explainSlice(label: string | null): Notice[] {

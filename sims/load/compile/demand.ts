@@ -1,6 +1,7 @@
 // Back-of-the-envelope estimates of the request rate at each component and the latency of each call. The estimates are
 // optimistic, so that a warning based on them is never a false alarm.
 
+import { max } from 'd3-array'
 import type { Flow } from '../../../src/design/design.ts'
 import {
   type Component,
@@ -27,8 +28,7 @@ export interface Demand {
 }
 
 const NO_DEMAND: Demand = { reads: 0, writes: 0, keys: 0, fanOut: 1 }
-/** Summing over more keys is slow and barely changes the result. */
-const MAX_SUMMED_KEYS = 5_000
+const MAX_SINGLE_KEYS = 5_000
 
 export function totalOf({ reads, writes }: Demand): number {
   return reads + writes
@@ -38,14 +38,22 @@ function scale(demand: Demand, reads: number, writes: number = reads): Demand {
   return { ...demand, reads: demand.reads * reads, writes: demand.writes * writes }
 }
 
-/**
- * The fraction of requests that goes to each of the most popular keys, under the same Zipf distribution that the
- * workload uses.
- */
-function keyShares(keys: number): number[] {
-  const weights = Array.from({ length: Math.min(keys, MAX_SUMMED_KEYS) }, (_, i) => 1 / (i + 1))
-  const sum = weights.reduce((all, weight) => all + weight, 0)
-  return weights.map((weight) => weight / sum)
+/** `count` keys from the rank `first` on, each of which gets about `share` of the requests. */
+interface KeyRange {
+  readonly first: number
+  readonly count: number
+  readonly share: number
+}
+
+/** The workload's Zipf distribution. The most popular keys are listed singly, and the rest in growing ranges. */
+function listKeyRanges(keys: number): KeyRange[] {
+  const ranges: KeyRange[] = []
+  for (let first = 1; first <= keys; first += ranges.at(-1)!.count) {
+    const count = first <= MAX_SINGLE_KEYS ? 1 : Math.min(keys - first + 1, Math.floor(first / 10))
+    ranges.push({ first, count, share: 1 / (first + (count - 1) / 2) })
+  }
+  const total = ranges.reduce((sum, { count, share }) => sum + count * share, 0)
+  return ranges.map((each) => ({ ...each, share: each.share / total }))
 }
 
 /** Limits estimates to one flow. */
@@ -177,23 +185,24 @@ export class Estimates {
     const entries = this.number(cache, 'entries') * cache.count || demand.keys
     const expiries = S / this.number(cache, 'ttlUs')
     const writes = optionsInEffect(cache, this.wired).writePolicy === 'aside' ? demand.writes : 0
-    const reachable = keyShares(demand.keys)
-      .slice(0, entries)
-      .reduce(
-        (sum, share) => sum + (share * share * demand.reads) / (share * (demand.reads + writes) + expiries),
-        0,
-      )
+    const reachable = listKeyRanges(demand.keys).reduce((sum, { first, count, share }) => {
+      const cached = Math.max(0, Math.min(count, entries - first + 1))
+      return sum + (cached * share * share * demand.reads) / (share * (demand.reads + writes) + expiries)
+    }, 0)
     return Math.min(reachable, Number(cache.options.hitRate ?? 1))
   }
 
   /** The fraction of a sharded database's requests that go to its busiest shard. */
   hottestShareOf(store: Component): number {
     const loads = new Map<number, number>()
-    keyShares(this.demandOf(store).keys).forEach((share, i) => {
-      const shard = mix(i + 1) % countUnits(store)
-      loads.set(shard, (loads.get(shard) ?? 0) + share)
-    })
-    return Math.max(1 / countUnits(store), ...loads.values())
+    const shards = countUnits(store)
+    let spread = 0
+    for (const { first, count, share } of listKeyRanges(this.demandOf(store).keys)) {
+      const shard = mix(first) % shards
+      if (count === 1) loads.set(shard, (loads.get(shard) ?? 0) + share)
+      else spread += (count * share) / shards
+    }
+    return Math.max(1 / shards, spread + (max(loads.values()) ?? 0))
   }
 
   /** The mean latency of a call, assuming no queueing and no cache misses. */

@@ -14,8 +14,23 @@ type Node = ScenarioNode & { readonly plan: Plan }
 type Ids = readonly string[]
 
 const ID_LISTS = ['resetsCallers', 'origins', 'to', 'local']
-const LIVE_FIELDS = new Set([...listLiveFields('node'), 'resetsCallers', 'origins', 'isRemoved', 'hasJoined'])
-const LIVE_CALL_FIELDS = new Set([...listLiveFields('call'), 'isUnbudgeted', 'to', 'removed', 'local'])
+const LIVE_FIELDS = new Set([
+  ...listLiveFields('node'),
+  'resetsCallers',
+  'origins',
+  'isRemoved',
+  'hasJoined',
+  'standsFor',
+  'splitOver',
+])
+const LIVE_CALL_FIELDS = new Set([
+  ...listLiveFields('call'),
+  'isUnbudgeted',
+  'to',
+  'removed',
+  'local',
+  'tiers',
+])
 /** A call with one of these fields refers to its servers by position, or leaves them to an autoscaler. */
 const FIXED_SERVER_FIELDS = ['weights', 'groups', 'streams', 'on', 'off', 'ownsKeys']
 const SPEED_OPTIONS = ['serviceUs', 'capacity']

@@ -1,5 +1,6 @@
 // The description of a problem that prevents a design from running.
 
+import type { DesignEditResult } from '../../../src/design/index.ts'
 import { type Design, formatThousands } from '../../../src/design/index.ts'
 
 export interface Problem {
@@ -15,3 +16,5 @@ export interface Problem {
 export function formatRate(perS: number): string {
   return `${formatThousands(perS >= 100 ? Math.round(perS) : Number(perS.toPrecision(2)))} req/s`
 }
+
+export const fixOf = (edited: DesignEditResult): Design | undefined => (edited.ok ? edited.value : undefined)

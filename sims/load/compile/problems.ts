@@ -1,34 +1,22 @@
-// Finds problems that keep a design from running: invalid structure, or exceeded simulator limits.
+// Finds problems that keep a design from running because of its structure.
 
 import {
   type Component,
-  componentOptions,
   connect,
-  type Design,
-  type DesignEditResult,
   disconnect,
-  findFreeName,
-  formatOption,
-  formatThousands,
   isElected,
   isQueueKind,
   labelOf,
-  MAX_RATE,
-  renameComponent,
   setCount,
   setOption,
 } from '../../../src/design/index.ts'
 import { labelIn } from '../../../src/design/naming.ts'
 import { endOf, findStopsFrom, startOf } from '../../../src/design/visits.ts'
 import { joinWithAnd } from '../../../src/kit/index.ts'
-import { MAX_NODES } from '../../../src/kit/topology/topology.ts'
-import { findBackupProblem, hasBackups, storageIdOf } from './backups.ts'
-import { countNodes, listNodes } from './databases.ts'
+import { findBackupProblem } from './backups.ts'
 import { isAutoscaled, isServerless, type Wired } from './defaults.ts'
-import { type Estimates, totalOf } from './demand.ts'
-import { hasFlows, reachableHops, totalRateOf } from './flowCalls.ts'
-import { formatRate, type Problem } from './problem.ts'
-import { resize } from './slice.ts'
+import { hasFlows, reachableHops } from './flowCalls.ts'
+import { fixOf, type Problem } from './problem.ts'
 import { findStreamProblem } from './streams.ts'
 import { asyncModeOf, isAwaited, wiresOfFlow } from './wire.ts'
 import {
@@ -41,8 +29,6 @@ import {
   wiresTo,
 } from './wiring.ts'
 
-const fixOf = (edited: DesignEditResult): Design | undefined => (edited.ok ? edited.value : undefined)
-
 export function findStructuralProblem(wired: Wired): Problem | null {
   if (wired.design.components.length === 0)
     return {
@@ -51,7 +37,7 @@ export function findStructuralProblem(wired: Wired): Problem | null {
   const problems = wired.design.components.map(
     (each) =>
       findReversedConsumer(each, wired) ??
-      findStreamProblem(each, wired.design) ??
+      findStreamProblem(each) ??
       findCacheProblem(each, wired) ??
       findCaptureProblem(each, wired) ??
       findScalingProblem(each, wired) ??
@@ -161,8 +147,7 @@ function findScalingProblem(component: Component, { design }: Wired): Problem | 
   const { name, count, options } = component
   const min = Number(options.minServers ?? 1)
   if (!isAutoscaled(component) || min < count) return null
-  const others = design.components.reduce((sum, each) => sum + countNodes(each), 0) - count
-  const max = design.slice > 1 ? 2 * min : Math.max(min + 1, Math.min(min + 8, MAX_NODES - others))
+  const max = Math.max(min + 8, 2 * min)
   return {
     error: `“${labelOf(component)}” has no room to scale beyond ${count}. Raise its count to allow up to ${max} servers`,
     component: name,
@@ -208,73 +193,4 @@ function findElectionProblem(component: Component, { design, wires }: Wired): Pr
     component: leaderless.name,
     fix: fixOf(setOption(design, leaderless.name, 'replication', 'raft')),
   }
-}
-
-const SUGGESTED_RATE = 2_000
-
-/**
- * Checks the design against the simulator's size limits. `sliced` is the scaled-down design that would actually run.
- */
-export function findSizeProblem({ design }: Wired, sliced: Design, estimates: Estimates): Problem | null {
-  const nodes = sliced.components.reduce((sum, each) => sum + countNodes(each) + Number(hasBackups(each)), 0)
-  const loadOf = (component: Component) => totalOf(estimates.demandOf(component))
-  const overloaded = design.components.find(
-    ({ name }, i) =>
-      (hasFlows(sliced) ? totalRateOf(sliced, name) : Number(sliced.components[i]!.options.rate ?? 0)) >
-      MAX_RATE,
-  )
-  if (overloaded === undefined && nodes <= MAX_NODES)
-    return findRangeProblem(design, sliced) ?? findIdCollision(design, sliced)
-  const needed =
-    Math.max(nodes / MAX_NODES, Math.max(...design.components.map(loadOf)) / design.slice / SUGGESTED_RATE) *
-    design.slice
-  const factor = [10, 100, 1_000, 10_000, 100_000].find((each) => each >= needed) ?? 100_000
-  const advice = `Simulate a fraction of it with a 1:${factor} slice`
-  const fix = resize(design, factor, estimates)
-  if (overloaded === undefined)
-    return {
-      error: `This design has ${formatThousands(nodes)} nodes; the limit is ${MAX_NODES}, users included. ${advice}`,
-      fix,
-    }
-  return {
-    error: `${labelOf(overloaded)} send ${formatRate(loadOf(overloaded) / design.slice)}, and the simulator handles up to ${formatRate(MAX_RATE)}. ${advice}`,
-    component: overloaded.name,
-    fix,
-  }
-}
-
-function findRangeProblem(design: Design, sliced: Design): Problem | null {
-  for (const component of sliced.components) {
-    const { name, options } = component
-    const spec = componentOptions(component).find(
-      ({ key, max }) => Number(options[key]) > max && key !== 'rateLimit',
-    )
-    if (spec === undefined) continue
-    const error = `${labelOf(component)} has “${formatOption(spec, options[spec.key]!)}”, and the limit is “${formatOption(spec, spec.max)}”. Lower it, or use a slice`
-    return { error, component: name, fix: fixOf(setOption(design, name, spec.key, spec.max * design.slice)) }
-  }
-  return null
-}
-
-function findIdCollision(design: Design, sliced: Design): Problem | null {
-  const owners = new Map<string, string>()
-  for (const component of sliced.components) {
-    const { name } = component
-    for (const id of [
-      ...listNodes(component).map((node) => node.id),
-      ...(isAutoscaled(component) ? [`${name}-scaler`] : []),
-      ...(hasBackups(component) ? [storageIdOf(component)] : []),
-    ]) {
-      const other = owners.get(id)
-      owners.set(id, name)
-      if (other === undefined) continue
-      const renamed = id === other ? other : name
-      return {
-        error: `${labelIn(design, other)} and ${labelOf(component)} both have a server named ${id}. Rename one of them`,
-        component: name,
-        fix: fixOf(renameComponent(design, renamed, findFreeName(design, `${renamed}-b`))),
-      }
-    }
-  }
-  return null
 }

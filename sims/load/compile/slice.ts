@@ -1,16 +1,14 @@
 // A 1:N slice runs a large design at a fraction of its size. Traffic, servers, shards, keys and shared limits are
 // divided by N. Durations and per-server capacity are not scaled, so latency and utilization match those of the full
-// design.
+// design. Only stored designs have a slice: a new one is sampled instead.
 
 import {
   type Component,
   componentOptions,
   type Design,
   formatThousands,
-  isElected,
   isManaged,
   labelOf,
-  type Options,
   type OptionValue,
 } from '../../../src/design/index.ts'
 import { FLOW_DEFAULTS } from '../../../src/design/options/flows.ts'
@@ -35,78 +33,16 @@ function divides(component: Component, factor: number): boolean {
   return [countUnits(component), ...perRegion].every((units) => units % factor === 0)
 }
 
-export function findIndivisible({ design }: Wired, estimates: Estimates): Problem | null {
+export function findIndivisible(design: Design): Problem | null {
   const { slice, components } = design
-  const working = components.filter(doesWork)
-  const component = working.find((each) => !divides(each, slice))
+  const component = components.find((each) => doesWork(each) && !divides(each, slice))
   if (component === undefined) return null
-  const { name, kind } = component
-  const label = labelOf(component)
   const count = countUnits(component)
-  const arithmetic = `${label} needs ${formatRate(totalOf(estimates.demandOf(component)))} and can serve ${formatRate(estimates.capacityOf(component)!)}`
-  const unit = kind === 'store' ? 'shard' : 'server'
-  const other = findFactors(slice).find((factor) => working.every((each) => divides(each, factor)))
-  if (isElected(component))
-    return {
-      error: `A 1:${slice} slice cannot divide ${label}, which has one active server. ${arithmetic}`,
-      component: name,
-    }
-  const advice = other === undefined ? `Give it a multiple of ${slice} ${unit}s` : `Use a 1:${other} slice`
+  const unit = component.kind === 'store' ? 'shard' : 'server'
   return {
-    error: `A 1:${slice} slice cannot divide the ${count === 1 ? `single ${isReplicated(component) ? 'replication group' : unit}` : `${count} ${unit}s`} of ${label}. ${arithmetic}. ${advice}`,
-    component: name,
-    fix: other === undefined ? resize(design, slice, estimates) : { ...design, slice: other },
-  }
-}
-
-/** Candidate slice factors below `slice`, largest first. */
-function findFactors(slice: number): number[] {
-  return Array.from({ length: Math.min(slice, 1_000) - 2 }, (_, i) => Math.min(slice, 1_000) - 1 - i)
-}
-
-const SUGGESTED_UTILIZATION = 0.7
-
-/**
- * Returns the design with enough servers for its load. Server counts are rounded up to multiples of the slice factor.
- */
-export function resize(design: Design, slice: number, estimates: Estimates): Design {
-  const components = design.components.map((component) => {
-    if (!doesWork(component) || isElected(component)) return component
-    const needed =
-      totalOf(estimates.demandOf(component)) / estimates.number(component, 'capacity') / SUGGESTED_UTILIZATION
-    if (isReplicated(component)) {
-      const shards = Math.max(needed / estimates.serversPerUnit(component), countUnits(component))
-      return { ...component, options: { ...component.options, shards: Math.ceil(shards / slice) * slice } }
-    }
-    const regions = Math.max(1, component.placement.length)
-    const each = Math.ceil(Math.max(needed, component.count) / regions / slice) * slice
-    const options =
-      'shards' in component.options ? { ...component.options, shards: each * regions } : component.options
-    return {
-      ...component,
-      options,
-      count: each * regions,
-      placement: component.placement.map(({ region }) => ({ region, count: each })),
-    }
-  })
-  return { ...design, components, slice }
-}
-
-/** Raises the default numbers of keys and partitions, which a new slice would otherwise reduce to almost one. */
-export function keepSpread(design: Design, wired: Wired): Design {
-  const factor = design.slice / wired.design.slice
-  if (factor <= 1) return design
-  const raise = <T extends Pick<Component, 'options'>>(owner: T, values: Options): T => {
-    const raised = ['keys', 'partitions'].flatMap((key) =>
-      values[key] ? [[key, Math.round(Number(values[key]) * factor)]] : [],
-    )
-    return { ...owner, options: { ...Object.fromEntries(raised), ...owner.options } }
-  }
-  const flows = design.flows?.map((flow) => raise(flow, FLOW_DEFAULTS))
-  return {
-    ...design,
-    components: design.components.map((each) => raise(each, optionsInEffect(each, wired))),
-    ...(flows && { flows }),
+    error: `A 1:${slice} slice cannot divide the ${count === 1 ? `single ${unit}` : `${count} ${unit}s`} of ${labelOf(component)}. Remove the slice, and the design runs at its real size`,
+    component: component.name,
+    fix: { ...design, slice: 1 },
   }
 }
 

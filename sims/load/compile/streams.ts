@@ -1,14 +1,16 @@
 // Compiles and checks an event log that runs on Kafka brokers.
 
-import { type Component, type Design, labelOf, setOption } from '../../../src/design/index.ts'
+import { type Component, labelOf } from '../../../src/design/index.ts'
 import { replicationFactorOf } from '../../../src/design/options/brokers.ts'
 import { checkStream, hasBrokers, type StreamPlan, streamOptionsOf } from '../../../src/design/stream.ts'
 import { listNodes } from './databases.ts'
 import { distanceUs, optionsInEffect, type Wired } from './defaults.ts'
 import type { Problem } from './problem.ts'
 
-/** Every heartbeat visits every partition, so more take too long to simulate. */
-const MAX_PARTITIONS = 200
+/** Every heartbeat of a broker visits every partition, so more take too long to simulate. */
+export function maxSimulatedPartitionsOf(component: Component): number {
+  return hasBrokers(component) ? 200 : 1_000
+}
 
 export function buildStream(component: Component, wired: Wired): StreamPlan {
   const ids = listNodes(component).map(({ id }) => id)
@@ -24,18 +26,9 @@ export function buildStream(component: Component, wired: Wired): StreamPlan {
   }
 }
 
-export function findStreamProblem(component: Component, design: Design): Problem | null {
-  const { name, options } = component
-  const conflict = checkStream(options)
-  if (conflict !== null) return { error: `${labelOf(component)}: ${conflict}`, component: name }
-  const limit = MAX_PARTITIONS * design.slice
-  if (!hasBrokers(component) || Number(options.partitions ?? 0) <= limit) return null
-  const fixed = setOption(design, name, 'partitions', limit)
-  return {
-    error: `${labelOf(component)} has ${options.partitions} partitions, and the limit with brokers is ${limit}. Lower it, or use a slice`,
-    component: name,
-    fix: fixed.ok ? fixed.value : undefined,
-  }
+export function findStreamProblem(component: Component): Problem | null {
+  const conflict = checkStream(component.options)
+  return conflict === null ? null : { error: `${labelOf(component)}: ${conflict}`, component: component.name }
 }
 
 /** Notes on what the loss of one broker does, if it is more than a failover. */

@@ -1,13 +1,14 @@
 // Encodes the gauges of all nodes as one row of numbers per sample. Running totals only grow, so subtracting two rows
 // gives the activity between the two samples. A crash resets a node's totals.
 
+import { sum } from 'd3-array'
 import { boxPlan, scalerPlan } from '../../../src/design/plan.ts'
 import type { CacheMemory } from '../model/caching/cache.ts'
 import { clusterOf } from '../model/kafka/status.ts'
 import { isServer } from '../model/roles.ts'
-import type { ServiceMemory } from '../model/servers/service.ts'
+import { serversBehind } from '../model/sampling/weight.ts'
+import { queuedRequestCount, type ServiceMemory } from '../model/servers/service.ts'
 import { busyUsAt } from '../model/servers/work.ts'
-import { lengthOf } from '../model/structures/fifo.ts'
 import { noLatencies } from '../model/structures/latency.ts'
 import type { UsersMemory } from '../model/users/users.ts'
 import type { NodeView } from '../system.ts'
@@ -77,8 +78,8 @@ function addUsers(row: number[], memory: UsersMemory | null): void {
 
 function addBox(row: number[], memory: ServiceMemory | null, nowUs: number): void {
   if (memory === null) return addZeros(row, SIZES.box)
-  const { came, served, workers, queue } = memory
-  row.push(came, served, busyUsAt(workers, nowUs), lengthOf(queue))
+  const { came, served, workers } = memory
+  row.push(came, served, busyUsAt(workers, nowUs), queuedRequestCount(memory))
 }
 
 function addCache(row: number[], memory: CacheMemory | null): void {
@@ -89,10 +90,8 @@ function addCache(row: number[], memory: CacheMemory | null): void {
 function addScaler(row: number[], { memory, plan }: NodeView<'scaler'>, nodes: readonly NodeView[]): void {
   const scaler = memory
   const { to } = scalerPlan({ plan })
-  const serving = nodes
-    .filter(isServer)
-    .filter(({ id, memory }) => to.includes(id) && memory?.power === 'on').length
-  row.push(scaler?.servers ?? 0, serving)
+  const serving = nodes.filter(isServer).filter(({ id, memory }) => to.includes(id) && memory?.power === 'on')
+  row.push(scaler?.servers ?? 0, Math.round(sum(serving, (node) => serversBehind(node, node.memory))))
 }
 
 /** Appends the numbers of jobs enqueued, completed and waiting to the gauge row. */

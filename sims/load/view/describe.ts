@@ -189,6 +189,10 @@ const own = describeMessages<LoadMessage>(
       arrival: (_m, from, to) => `${from} reports its utilization to ${to}`,
     },
     Start: { mark: 'request', arrival: (_m, from, to) => `${from} tells ${to} to run` },
+    Resize: {
+      mark: 'request',
+      arrival: ({ servers }, from, to) => `${from} tells ${to} to scale to ${servers} servers`,
+    },
     Stop: { mark: 'request', arrival: (_m, from, to) => `${from} tells ${to} to stop` },
     Ready: {
       mark: 'heartbeat',

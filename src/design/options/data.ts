@@ -4,6 +4,7 @@ import { MS, S } from '../../kit/util/time.ts'
 import type { ReplicationMode } from '../database.ts'
 import type { Options } from '../design.ts'
 import { listKinds } from '../kinds.ts'
+import { MAX_PARTITIONS, MAX_SHARDS } from '../limits.ts'
 import { LARGE_COUNT_BOUNDS } from './servers.ts'
 import { choiceOption, FROM_ONE, forKinds, numberOption, switchOption } from './spec.ts'
 
@@ -193,7 +194,7 @@ export const DATABASE_OPTIONS = forKinds(
     ),
     numberOption('shards', 'Shards', 'count', 'Each shard holds a share of the keys', {
       min: 1,
-      max: 199,
+      max: MAX_SHARDS,
       isSliced: true,
       basicFor: ['store'],
       spellings: ['# shards|# partitions|sharded #|sharded # ways'],
@@ -327,7 +328,7 @@ export const QUEUE_OPTIONS = forKinds(listKinds('queue'), [
       plan: { node: 'partitions' },
       needs: [{ pubSub: false }],
       min: 1,
-      max: 1_000,
+      max: MAX_PARTITIONS,
       isSliced: true,
       kinds: ['log'],
       basicFor: ['log'],

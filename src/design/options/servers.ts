@@ -2,11 +2,11 @@
 
 import { MS, S } from '../../kit/util/time.ts'
 import { listKinds } from '../kinds.ts'
+import { MAX_KEYS, MAX_TOTAL_RATE, MAX_TOTAL_SERVERS } from '../limits.ts'
 import { choiceOption, FROM_ONE, forKinds, numberOption, switchOption } from './spec.ts'
 
-/** Higher rates take too long to simulate. */
-export const MAX_RATE = 20_000
-export const LARGE_COUNT_BOUNDS = { min: 1, max: 100_000, isSliced: true } as const
+export const LARGE_COUNT_BOUNDS = { min: 1, max: MAX_KEYS, isSliced: true } as const
+const MAX_CONCURRENT_USERS = 1_000_000_000
 export const SERVER_KINDS = listKinds('router', 'server', 'cache', 'store')
 export const KINDS_WITH_WORKERS = listKinds('server', 'store')
 export const IMPLIED_WORKLOAD = { keys: 100, writes: 0.1 }
@@ -24,7 +24,7 @@ export const USERS_OPTIONS = forKinds(
       situation: 'ownWorkload',
       default: ({ concurrentUsers }) => (Number(concurrentUsers) > 0 ? 0 : 100),
       plan: { node: 'rate' },
-      max: MAX_RATE,
+      max: MAX_TOTAL_RATE,
       isSliced: true,
       basicFor: ['users'],
       spellings: ['#|rate #|load #|traffic #|peak #|throughput #'],
@@ -67,7 +67,8 @@ export const USERS_OPTIONS = forKinds(
       'count',
       'Closed-loop users, who each wait for a response. They replace the default rate',
       {
-        ...FROM_ONE,
+        min: 1,
+        max: MAX_CONCURRENT_USERS,
         default: 0,
         plan: { node: 'people' },
         isSliced: true,
@@ -301,7 +302,7 @@ export const SCALING_OPTIONS = forKinds(
         needs: [{ autoscaling: true }],
         isShownWithNeeds: true,
         min: 1,
-        max: 198,
+        max: MAX_TOTAL_SERVERS,
         isSliced: true,
         spellings: ['autoscale from #|scales from #|min #|min # servers|min # instances|min # replicas'],
         bare: ['autoscale|autoscaling|autoscaled|auto scaling|auto scale|asg|hpa', 1],

@@ -191,5 +191,5 @@ export function checkValue(spec: OptionSpec, value: OptionValue): 'type' | 'rang
   if (typeof value !== 'number' || !Number.isFinite(value) || (isWhole && !Number.isInteger(value)))
     return 'type'
   if (value === 0 && spec.zero !== undefined) return null
-  return value >= spec.min && value <= (spec.isSliced ? BOUNDS.max : spec.max) ? null : 'range'
+  return value >= spec.min && value <= Math.max(spec.max, spec.isSliced ? BOUNDS.max : 0) ? null : 'range'
 }

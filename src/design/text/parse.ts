@@ -17,6 +17,7 @@ import {
   regionsOf,
 } from '../design.ts'
 import type { Kind } from '../kinds.ts'
+import { MAX_SAMPLE } from '../limits.ts'
 import { FLOW_OPTIONS } from '../options/flows.ts'
 import { checkDesign } from '../schema.ts'
 import { DESIGN_VERSION, READABLE_VERSIONS } from '../version.ts'
@@ -73,6 +74,7 @@ const MAX_PROBLEMS = 20
 const MAX_STATEMENTS = {
   Header: 1,
   Slice: 1,
+  Sample: 1,
   Component: MAX_NODES,
   Flow: MAX_FLOWS,
   Note: MAX_ITEMS,
@@ -212,7 +214,11 @@ function readDesign(
     flows.push({ ...readFlowHead(node, scope, flows), hops })
     hopSpans.set(flows.at(-1)!.name, spans.flat())
   })
-  const [slice = 1] = read('Slice', readSlice)
+  const [slice = 1] = read('Slice', (node) => readRatio(node, 'slice', MAX_SLICE))
+  const [sample] = read('Sample', (node) => {
+    if (slice > 1) fail(node, 'A design cannot have both a slice and a sample. Remove one', remove(node))
+    return readRatio(node, 'sample', MAX_SAMPLE)
+  })
   return normalize({
     version: DESIGN_VERSION,
     components,
@@ -220,6 +226,7 @@ function readDesign(
     ...(flows.length > 0 && { flows }),
     distances,
     slice,
+    ...(sample !== undefined && { sample }),
   })
 }
 
@@ -266,10 +273,10 @@ function readDistance(node: TextNode, regions: readonly string[], earlier: reado
   return { between: [a, b], us }
 }
 
-function readSlice(node: TextNode): number {
+function readRatio(node: TextNode, keyword: string, max: number): number {
   const [one, factor] = childrenOf(node, 'Quantity')
-  if (one!.text !== '1') fail(node, `${quote(node.text)} must start with 1, as in “slice 1:10”`)
-  return readInteger(factor!, 'slice', 1, MAX_SLICE)
+  if (one!.text !== '1') fail(node, `${quote(node.text)} must start with 1, as in “${keyword} 1:10”`)
+  return readInteger(factor!, keyword, 1, max)
 }
 
 function readCanvas(root: TextNode, scope: Scope, problems: TextProblem[]): Canvas {

@@ -28,6 +28,7 @@ import { IDENTIFIER, inheritedOptions, kindName, optionName } from './vocabulary
 export const SECTIONS = [
   'Header',
   'Slice',
+  'Sample',
   'Component',
   'Distance',
   'Chain',
@@ -51,6 +52,7 @@ export function printStatements({ design, canvas }: Board): Record<Section, stri
   return {
     Header: [HEADER],
     Slice: design.slice === 1 ? [] : [`slice 1:${design.slice}`],
+    Sample: design.sample === undefined ? [] : [`sample 1:${design.sample}`],
     Component: design.components.map((component) => printComponent(component, canvas)),
     Distance: design.distances.map(
       ({ between, us }) => `distance ${between.join(' ')} ${printQuantity('time', us)}`,

@@ -32,6 +32,7 @@ const EXAMPLES: readonly (readonly [line: RegExp, advice: string])[] = [
   [/^\s*note\b/, 'Write a note as: note "Text" @ 400,20'],
   [/^\s*(?:group|zone|region)\b/, 'Write a group as: group "Backend" { api, db } @ 0,0 size 400,200'],
   [/^\s*distance\b/, 'Write a distance as: distance eu us 40ms'],
+  [/^\s*sample\b/, 'Write a sample as: sample 1:100'],
   [/^\s*slice\b/, 'Write a slice as: slice 1:10'],
   [/[<>]/, 'Write a connection as: api -> db [timeout=200ms]'],
   [/^/, 'Declare a component on its own line, outside any flow, as: api: service "Label" * 2 [workers=8]'],

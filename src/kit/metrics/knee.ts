@@ -102,8 +102,8 @@ export interface Knee {
 }
 
 export const MAX_ERROR_RATE = 0.01
-/** The range of loads to test. Higher rates take too long to simulate, and lower rates yield too few requests. */
-export const MAX_LOAD_PER_S = 10_000
+/** The range of loads to test. No design may have a higher rate, and lower rates yield too few requests. */
+export const MAX_LOAD_PER_S = 10_000_000
 const MIN_LOAD_PER_S = 0.1
 const LOAD_FACTORS = [0.25, 0.5, 0.75, 1, 1.25, 1.5, 2, 3, 4, 6, 8, 12]
 /** Bisection stops when the lowest failing load is within this factor of the highest sustained load. */

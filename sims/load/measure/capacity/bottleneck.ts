@@ -4,6 +4,7 @@ import { boxPlan } from '../../../../src/design/plan.ts'
 import type { ComponentLoad, LoadPoint } from '../../../../src/kit/metrics/knee.ts'
 import { MAX_ERROR_RATE } from '../../../../src/kit/metrics/knee.ts'
 import { isQueue, isServer } from '../../model/roles.ts'
+import { sampleOf } from '../../model/sampling/weight.ts'
 import type { NodeView } from '../../system.ts'
 import { boxBetween, gaugeOffsetsOf } from '../gauges.ts'
 import { downstreamOf } from './callGraph.ts'
@@ -42,15 +43,21 @@ export function listBacklogs(
     const holdsJobs = isQueue(nodes[node]!)
     const growth = holdsJobs
       ? came - served
-      : waiting - boxBetween(before, before, at).waiting + measured.undeliveredGrowth[node]!
+      : (waiting - boxBetween(before, before, at).waiting) / queueWeightOf(nodes[node]!) +
+        measured.undeliveredGrowth[node]!
     if (growth < MIN_GROWTH_ITEMS || !(holdsJobs || required.has(box))) return []
     const behind = requiredBy(nodes, [box])
     const isSaturated = usage.some((one) => behind.has(one.box) && (one.utilization ?? 0) >= SATURATED)
     const share = growth / came
     return share > (isSaturated ? SLIGHT_GROWTH : CLEAR_GROWTH)
-      ? [{ box, growthPerS: growth / seconds, share }]
+      ? [{ box, growthPerS: (growth * sampleOf(nodes[node]!)) / seconds, share }]
       : []
   })
+}
+
+/** A crowd counts a real server's queue, whereas all counters are of sampled requests. */
+function queueWeightOf(node: NodeView): number {
+  return isServer(node) && node.memory!.crowd !== undefined ? node.memory!.crowd.weight : 1
 }
 
 /** Ranks the components as bottleneck candidates. Each appears once, with its most constrained resource. */
@@ -75,7 +82,7 @@ export function rankComponents(
     return {
       box,
       busy,
-      refused,
+      refused: refused * sampleOf(servers[0]!),
       resource,
       utilization,
       ...(demand && { demand }),

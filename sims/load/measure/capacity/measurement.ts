@@ -5,8 +5,9 @@ import { boxPlan } from '../../../../src/design/plan.ts'
 import { nodeNamed } from '../../../../src/kit/index.ts'
 import type { LoadRun } from '../../../../src/kit/metrics/knee.ts'
 import { countUndelivered } from '../../model/calls/asyncCalls.ts'
+import { isOccupied } from '../../model/logs/consumer.ts'
 import { isServer } from '../../model/roles.ts'
-import { activeJobCount } from '../../model/servers/jobs.ts'
+import { busyThreadCount } from '../../model/servers/service.ts'
 import type { NodeView } from '../../system.ts'
 import { gauges } from '../gauges.ts'
 
@@ -17,7 +18,9 @@ interface Slots {
   /** The server that owns this pool. Set only if each server of the component has its own pool. */
   readonly server?: string
   readonly size: number
-  readonly inUse: () => number
+  readonly inUse: (nowUs: number) => number
+  /** Omitted if all slots are full exactly when `inUse` reaches `size`. */
+  readonly isFull?: () => boolean
 }
 
 export interface Occupancy extends Pick<Slots, 'box' | 'resource' | 'server'> {
@@ -80,17 +83,17 @@ export function measureWindow(run: LoadRun, windowUs: number): Measurement {
 
 function sampleSlots(run: LoadRun, slots: readonly Slots[], windowUs: number): readonly Occupancy[] {
   const fromUs = run.nowUs
-  const occupancy = slots.map(({ size: _size, inUse: _inUse, ...slot }) => ({
+  const occupancy = slots.map(({ size: _size, inUse: _inUse, isFull: _isFull, ...slot }) => ({
     ...slot,
     utilization: 0,
     fullShare: 0,
   }))
   for (let sample = 1; sample <= SAMPLES; sample++) {
     run.advanceTo(fromUs + Math.floor((windowUs * sample) / SAMPLES))
-    slots.forEach(({ size, inUse }, i) => {
-      const used = inUse()
+    slots.forEach(({ size, inUse, isFull }, i) => {
+      const used = inUse(run.nowUs)
       occupancy[i]!.utilization += used / size / SAMPLES
-      if (used >= size) occupancy[i]!.fullShare += 1 / SAMPLES
+      if (isFull?.() ?? used >= size) occupancy[i]!.fullShare += 1 / SAMPLES
     })
   }
   return occupancy
@@ -114,16 +117,19 @@ function slotsOf(node: NodeView, nodes: readonly NodeView[]): readonly Slots[] {
       server: node.id,
       resource: 'threads',
       size: threads,
-      inUse: () => activeJobCount(node.memory!.jobs),
+      inUse: () => busyThreadCount(node.memory!, boxPlan(node)),
     })
   for (const call of node.memory!.calls) {
     const { pool: size, to } = calls[call.box]!
     const callee = boxPlan(nodes.find(({ id }) => id === to[0])!).box
-    if (size > 0) slots.push({ box: callee, resource: 'connection pool', size, inUse: () => call.active })
+    const inUse = () => call.crowd?.inUse ?? call.active
+    const isFull = () => (call.crowd === undefined ? call.active >= size : call.crowd.level >= 0)
+    if (size > 0) slots.push({ box: callee, resource: 'connection pool', size, inUse, isFull })
   }
   for (const consumer of node.process === 'worker' ? node.memory!.consumers : [])
     for (const { part } of consumer.lanes) {
-      const inUse = () => Number(consumer.lanes.some((lane) => lane.part === part && lane.at !== null))
+      const inUse = (nowUs: number) =>
+        Number(consumer.lanes.some((lane) => lane.part === part && isOccupied(lane, nowUs)))
       slots.push({ box: consumer.box, resource: 'partitions', size: 1, inUse })
     }
   return slots

@@ -3,6 +3,7 @@
 import { type BoxPlan, boxPlan } from '../../../../src/design/plan.ts'
 import type { ComponentLoad } from '../../../../src/kit/metrics/knee.ts'
 import { isQueue } from '../../model/roles.ts'
+import { crowdWeightOf, sampleOf } from '../../model/sampling/weight.ts'
 import { boxBetween, gaugeOffsetsOf } from '../gauges.ts'
 import { downstreamOf } from './callGraph.ts'
 import type { Measurement, Occupancy } from './measurement.ts'
@@ -71,14 +72,16 @@ function limiterUsage(
   }
   if (!(limit > 0)) return []
   let { admitted } = admissions[node]!
+  let weight = crowdWeightOf(nodes[node]!, null)
   let refused = arrivals - admitted
   const counter = Object.values(calls).find(({ counts }) => counts)
   if (counter !== undefined && admitted === 0) {
     const shared = admissions.filter((_, i) => counter.to.includes(nodes[i]!.id))
+    weight = sampleOf(nodes[node]!)
     admitted = shared.reduce((sum, one) => sum + one.admitted, 0)
     refused = shared.reduce((sum, one) => sum + one.refused, 0)
   }
-  const utilization = byUser ? null : Math.min(1, admitted / seconds / limit)
+  const utilization = byUser ? null : Math.min(1, (admitted * weight) / seconds / limit)
   const pressure = pressureOf(utilization ?? 0, refused / (admitted + refused))
   return [{ box, resource: 'rate limit', utilization, pressure }]
 }

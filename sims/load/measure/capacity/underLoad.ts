@@ -3,6 +3,7 @@
 import { greatest } from 'd3-array'
 import type { ScenarioNode } from '../../../../src/kit/index.ts'
 import type { CapacityModel, ComponentLoad, LoadPoint } from '../../../../src/kit/metrics/knee.ts'
+import { sampleOf } from '../../model/sampling/weight.ts'
 import { recommendCount } from '../../model/scaling/recommendation.ts'
 import { noLatencies, percentileUs } from '../../model/structures/latency.ts'
 import { gaugeOffsetsOf, usersBetween } from '../gauges.ts'
@@ -16,7 +17,7 @@ import { findFailingSource, measureWindows, mergeWindows } from './windows.ts'
 export const underLoad: CapacityModel = {
   loadOf,
 
-  scaleOutOf: (nodes) => Math.max(1, ...scalersOf(nodes).map(({ to, min }) => to.length / min)),
+  scaleOutOf: (nodes) => Math.max(1, ...scalersOf(nodes).map(({ to, min, max = to.length }) => max / min)),
 
   measure(nodes, perS, start) {
     const loaded = withLoad(scaleOut(nodes), perS)
@@ -40,12 +41,13 @@ type Traffic = Pick<LoadPoint, 'offered' | 'inTime' | 'errorRate' | 'p99Us'>
 function trafficOf({ nodes, before, after, seconds }: Measurement): Traffic {
   const all = gaugeOffsetsOf(nodes).users.map(({ at }) => usersBetween(before, after, at))
   const sum = (of: (one: (typeof all)[number]) => number) => all.reduce((total, one) => total + of(one), 0)
+  const sample = sampleOf(nodes[0]!)
   const succeeded = sum(({ inTime }) => inTime)
   const failed = sum((one) => one.failed)
   const latencies = noLatencies().map((_, i) => sum((one) => one.latencies[i]!))
   return {
-    offered: sum(({ wanted }) => wanted) / seconds,
-    inTime: succeeded / seconds,
+    offered: (sum(({ wanted }) => wanted) * sample) / seconds,
+    inTime: (succeeded * sample) / seconds,
     errorRate: succeeded === 0 ? 1 : failed / (succeeded + failed),
     p99Us: percentileUs(latencies, 0.99),
   }
@@ -57,5 +59,5 @@ function withAutoscaling(component: ComponentLoad, nodes: readonly ScenarioNode[
   if (scaler === undefined) return component
   const isAboveTarget =
     recommendCount(1, { busy: [component.busy], starting: 0, missing: 0 }, scaler.target) > 1
-  return { ...component, autoscaling: { servers: scaler.to.length, isAboveTarget } }
+  return { ...component, autoscaling: { servers: scaler.max ?? scaler.to.length, isAboveTarget } }
 }

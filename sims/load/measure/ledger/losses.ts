@@ -71,7 +71,7 @@ function logStatus(node: NodeView<'log'>): (job: QueuedJob) => Status {
   const isCommitted = groups.map((box, group) => {
     const lengths = new Array<number>(partitions).fill(0)
     return disk.jobs.map((record) => {
-      const part = partitionOf(record, partitions)
+      const part = partitionOf(record, queuePlan(node))
       return (
         isSubscribed(node, legOf(record.about), group) &&
         lengths[part]!++ < committedOffsetOf(disk, box, part)

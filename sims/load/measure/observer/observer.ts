@@ -2,13 +2,12 @@
 
 import { boxPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
-import { type Call, MAX_TOKENS, MILLITOKENS_PER_TOKEN } from '../../model/calls/callState.ts'
+import { activeCallsOf, type Call, MAX_TOKENS, MILLITOKENS_PER_TOKEN } from '../../model/calls/callState.ts'
 import { type Hop, hopsIn } from '../../model/calls/hops.ts'
 import { NO_FLOW } from '../../model/requests/requestMetadata.ts'
 import { isQueue, isServer } from '../../model/roles.ts'
 import { activeJobCount } from '../../model/servers/jobs.ts'
-import { activeRequestCount } from '../../model/servers/service.ts'
-import { lengthOf } from '../../model/structures/fifo.ts'
+import { activeRequestCount, queuedRequestCount } from '../../model/servers/service.ts'
 import type { NodeView, Observer, Report, ServerName, WorldView } from '../../system.ts'
 import { estimateHistoryBytes } from '../invariants/history.ts'
 import { hasDisasterSince } from '../ledger/disasters.ts'
@@ -133,11 +132,11 @@ function afterUsers(truth: Truth, world: WorldView, node: NodeView<'users'>, rep
 
 function afterServer(truth: Truth, seen: ObservedServer, node: NodeView<ServerName>, report: Report): void {
   const memory = node.memory!
-  const { came, served, refused, failed, expired, queue, checks } = memory
+  const { came, served, refused, failed, expired } = memory
   const known = served + refused + failed + expired + activeRequestCount(memory)
   if (known !== came) report.violate('accounted', node.id, came, known)
   const plan = boxPlan(node)
-  const waiting = lengthOf(queue) - checks
+  const waiting = queuedRequestCount(memory)
   if (plan.places > seen.places) seen.places = plan.places
   if (waiting > seen.places) report.violate('boundKept', node.id, waiting, plan.places)
   const { passed } = memory.limits
@@ -153,10 +152,12 @@ function afterCall(
   seen: ObservedServer,
   world: WorldView,
   id: NodeId,
-  { box, active, again, earned, breakers, usable }: Call,
+  call: Call,
   plan: Hop,
   report: Report,
 ): void {
+  const { box, again, earned, breakers, usable } = call
+  const active = activeCallsOf(call)
   const max = Math.max(seen.pools[plan.call] ?? 0, plan.pool || active)
   seen.pools[plan.call] = max
   if (plan.pool > 0 && active > max) report.violate('poolKept', id, box, active, plan.pool)

@@ -5,6 +5,7 @@ import { MS, type NodeState } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
 import type { Ctx, Process } from '../../system.ts'
 import type { LoadCtx } from '../calls/callState.ts'
+import { crowdWeightOf } from '../sampling/weight.ts'
 import { balancer, type ServiceMemory } from '../servers/service.ts'
 import type { BackupMessage, BackupUpload } from './messages.ts'
 import { storagePlan } from './plan.ts'
@@ -186,9 +187,10 @@ function saveBackup(shard: string, backup: Backup, ctx: StorageCtx): void {
 function startRestore({ backups }: StorageDisk, ctx: StorageCtx): void {
   const { restoreRate, replayRate } = storagePlan(ctx)
   const totals = { rows: 0, writes: 0 }
+  const weight = crowdWeightOf(ctx, null)
   for (const [shard, { rowCount, writes }] of Object.entries(backups)) {
-    const loadUs = Math.ceil((rowCount * S) / restoreRate)
-    const replayUs = Math.ceil((writes.length * S) / replayRate)
+    const loadUs = Math.ceil((weight * rowCount * S) / restoreRate)
+    const replayUs = Math.ceil((weight * writes.length * S) / replayRate)
     saveRestore(shard, { step: 2 * ctx.now(), phase: 'starting', loadingSinceUs: 0, loadUs, replayUs }, ctx)
     totals.rows += rowCount
     totals.writes += writes.length

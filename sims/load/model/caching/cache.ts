@@ -20,6 +20,7 @@ import { stamp } from '../requests/epochs.ts'
 import type { Answer, Fill, Invalidate, Tags } from '../requests/messages.ts'
 import { addReceipt, noReceipts, pathOf, type Receipts } from '../requests/receipts.ts'
 import { foundVersionOf, withFlow, withLeg } from '../requests/requestMetadata.ts'
+import { simulatedSizeOf } from '../sampling/keys.ts'
 import { addJob, newJob, removeJob } from '../servers/jobs.ts'
 import { defineService, finishRequest, type ServiceMemory } from '../servers/service.ts'
 import { applyToEntry, isLookaside, keyOfReply, startArrivalHops } from './cacheFlows.ts'
@@ -295,7 +296,7 @@ function fill(memory: CacheMemory, key: number, entry: Entry, ctx: LoadCtx): voi
 }
 
 function put(memory: CacheMemory, key: number, entry: Entry, ctx: LoadCtx): void {
-  const gone = putEntry(memory.entries, key, entry, cachePlan(ctx).size)
+  const gone = putEntry(memory.entries, key, entry, simulatedSizeOf(cachePlan(ctx)))
   if (gone !== null && memory.unsaved.includes(gone)) flushDirtyKeys(memory, ctx)
 }
 
@@ -366,7 +367,7 @@ function afterWrite(
 function bufferWrite(memory: CacheMemory, at: number, key: number, plan: CachePlan, ctx: LoadCtx): void {
   const version = Math.max(floorOf(memory.entries, key), entryOf(memory.entries, key)?.version ?? 0)
   const entry = { version, asOfUs: ctx.now(), tookUs: 0, isUnsaved: true }
-  const gone = putEntry(memory.entries, key, entry, plan.size)
+  const gone = putEntry(memory.entries, key, entry, simulatedSizeOf(plan))
   memory.jobs.list[at]!.found = entry
   const { n, size, from, about } = memory.jobs.list[at]!
   const [job, path] = [about?.job ?? 0, pathOf(about)]

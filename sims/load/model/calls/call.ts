@@ -105,7 +105,7 @@ function startAttempt<Memory extends CallerMemory>(
   const chosen =
     call.driver === null ? routeHop(call, plan, job, key, ctx) : routeByRole(call, plan, job, key, ctx)
   const server = call.producers === null ? chosen : routeToLeader(call.producers, plan, chosen, key)
-  const why = failFastReason(memory, call, plan, server, ctx)
+  const why = failFastReason(memory, job, plan, server, ctx)
   if (why !== '') {
     const result = onCacheEnd(job, call, plan, why, true, ctx)
     const next = afterLastAttempt(plan, result === '')

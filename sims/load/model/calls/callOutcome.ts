@@ -1,6 +1,8 @@
 // Updates the retry budget, the circuit breaker and outlier ejection when a call ends.
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
+import { scaleBreaker } from '../sampling/limits.ts'
+import { crowdWeightOf } from '../sampling/weight.ts'
 import { type Breaker, recordBreakerOutcome } from './breaker.ts'
 import {
   type Call,
@@ -33,7 +35,8 @@ export function recordCallOutcome(
     call.tokens = Math.min(MAX_TOKENS * MILLITOKENS_PER_TOKEN, call.tokens + earned)
   }
   if (plan.breakAt > 0) {
-    const state = recordBreakerOutcome(breakerOf(call, server), plan, isFailure, nowUs)
+    const scaled = scaleBreaker(plan, crowdWeightOf(ctx, null))
+    const state = recordBreakerOutcome(breakerOf(call, server), scaled, isFailure, nowUs)
     if (state !== null) ctx.note('breaker', call.box, state)
   }
 }

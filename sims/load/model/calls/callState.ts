@@ -7,6 +7,7 @@ import type { Ctx, Timer } from '../../system.ts'
 import { createProducer, type Producer } from '../kafka/client.ts'
 import type { Alive } from '../requests/messages.ts'
 import { type Drop, noReceipts, type Receipts } from '../requests/receipts.ts'
+import type { PoolCrowd } from '../sampling/pool.ts'
 import type { Ready } from '../scaling/messages.ts'
 import type { ListEnds } from './attempts.ts'
 import { type Breaker, freshBreaker } from './breaker.ts'
@@ -40,6 +41,8 @@ export interface Call extends ListEnds {
   /** True once the timer that periodically checks for expired ejections has been started. */
   isSwept: boolean
   active: number
+  /** Set once a sampled run has used a connection pool. */
+  crowd?: PoolCrowd
   /**
    * The client library's state for tracking the leader. Null unless the callee's servers have roles, such as leader and
    * replica.
@@ -80,6 +83,11 @@ function sweepIntervalUs({ triesNextServer }: CallPlan): number {
 }
 
 type Plans = Readonly<Record<string, CallPlan>>
+
+/** The calls that each real server has open. */
+export function activeCallsOf({ crowd, active }: Call): number {
+  return crowd === undefined ? active : Math.floor(crowd.inUse)
+}
 
 export function plansOf(ctx: LoadCtx): Plans {
   return ctx.plan.calls as unknown as Plans

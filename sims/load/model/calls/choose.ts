@@ -3,6 +3,7 @@
 
 import type { CallPlan, Choice } from '../../../../src/design/plan.ts'
 import type { Ctx } from '../../system.ts'
+import { placeKey } from '../sampling/keys.ts'
 import { mix } from '../structures/hash.ts'
 import type { Health } from './health.ts'
 
@@ -29,9 +30,11 @@ export function route(
 ): number {
   const { servers, usable } = call
   if (plan.weights !== undefined) return chooseByWeight(usable, plan.weights, ctx.random('choice'))
-  if (plan.choose !== 'key' || usable.length === servers.length) return choose(call, plan.choose, key, ctx)
+  const isPlain = usable.length === servers.length && plan.tiers === undefined
+  if (plan.choose !== 'key' || isPlain) return choose(call, plan.choose, key, ctx)
   const running = servers.flatMap(({ isOff }, i) => (isOff ? [] : [i]))
-  const owner = running[mix(key) % running.length] ?? -1
+  const tiers = plan.tiers && running.map((server) => plan.tiers![server]!)
+  const owner = running[placeKey(key, running.length, tiers)] ?? -1
   if (usable.includes(owner)) return owner
   return isSharded(plan) ? -1 : fallbackFor(key, usable)
 }

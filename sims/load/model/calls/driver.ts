@@ -7,8 +7,8 @@ import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { FailureReason, Role } from '../requests/messages.ts'
 import { isWrite } from '../requests/requestMetadata.ts'
+import { placeKey } from '../sampling/keys.ts'
 import type { Job } from '../servers/jobs.ts'
-import { mix } from '../structures/hash.ts'
 import type { CallAttempt } from './attempts.ts'
 import { releaseProbe } from './breaker.ts'
 import { breakerOf } from './callOutcome.ts'
@@ -30,7 +30,7 @@ export function routeByRole(call: Call, plan: Hop, job: Job, key: number, ctx: L
   const target = shards * size === plan.to.length ? 0 : routeHop(call, plan, job, key, ctx)
   const group = shardOf(plan, target)?.group
   if (group === undefined) return target
-  const first = group.first + (mix(key) % group.shards) * group.size
+  const first = group.first + placeKey(key, group.shards, group.tiers) * group.size
   return pickMember(call.driver!, plan, { group, first }, isRead(job, plan, ctx))
 }
 

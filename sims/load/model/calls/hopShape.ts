@@ -28,6 +28,7 @@ export function withEveryField<Hop extends CallPlan & FlowHopPlan>(hop: Hop): Ho
     removed: undefined,
     local: undefined,
     weights: undefined,
+    tiers: undefined,
     groups: undefined,
     streams: undefined,
     lease: undefined,

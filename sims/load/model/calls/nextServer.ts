@@ -30,7 +30,7 @@ export function tryNextServer(
   const targets = targetsOf(call, hop, job, ctx)
   const others = { ...targets, usable: targets.usable.filter((server) => server !== one.server) }
   const server = route(others, hop, routingKey(job, hop, ctx), ctx)
-  if (failFastReason(memory, call, hop, server, ctx) !== '') return false
+  if (failFastReason(memory, job, hop, server, ctx) !== '') return false
   recordResend(memory.tries.resends, job, call.box, why === 'timeout' ? why : 'error', ctx)
   send(memory, one.hop, one.job, one.number + 1, server, ctx)
   return true

@@ -1,15 +1,18 @@
 // Opens and closes the single attempts of a call, including hedged ones, and decides when a call fails fast.
 
-import type { CallPlan } from '../../../../src/design/plan.ts'
 import { watchProducers } from '../kafka/producer.ts'
 import type { FailureReason } from '../requests/messages.ts'
+import { trackHolding } from '../sampling/holding.ts'
+import { joinPool, startPoolCrowd } from '../sampling/pool.ts'
+import { crowdWeightOf } from '../sampling/weight.ts'
+import type { Job } from '../servers/jobs.ts'
 import { type CallAttempt, closeAttempt, findAttempt, isFull, openAttempt } from './attempts.ts'
 import { releaseProbe, tryAcquirePermit } from './breaker.ts'
 import { breakerOf } from './callOutcome.ts'
 import { type Call, type LoadCtx, MILLITOKENS_PER_TOKEN } from './callState.ts'
 import { choose } from './choose.ts'
 import { watchCalls } from './driver.ts'
-import { hopsOf } from './hops.ts'
+import { type Hop, hopsOf } from './hops.ts'
 import { recordResend } from './resends.ts'
 import { targetsOf } from './targets.ts'
 import { type CallerMemory, hopOf, transmit } from './transmit.ts'
@@ -40,6 +43,7 @@ export function send(
     dueUs,
   })
   call.active++
+  if (call.crowd !== undefined) trackHolding(call.crowd.connections, call.active, nowUs)
   call.asked++
   if (number > 1) {
     call.again++
@@ -66,7 +70,7 @@ export function hedge(memory: CallerMemory, c: number, ctx: LoadCtx): void {
   const isFree = plan.isUnbudgeted || ctx.broken.retriesFreely === true
   if (
     (!isFree && call.tokens < MILLITOKENS_PER_TOKEN) ||
-    failFastReason(memory, call, plan, server, ctx) !== ''
+    failFastReason(memory, memory.jobs.list[one.job]!, plan, server, ctx) !== ''
   )
     return
   if (!isFree) call.tokens -= MILLITOKENS_PER_TOKEN
@@ -98,26 +102,37 @@ export function waitsForTwin(
 export function discardAttempt(memory: CallerMemory, call: Call, one: CallAttempt, ctx: LoadCtx): void {
   closeAttempt(memory.tries, call, one)
   call.active--
+  if (call.crowd !== undefined) trackHolding(call.crowd.connections, call.active, ctx.now())
   call.servers[one.server]!.active--
   resetTimeoutTimer(memory, call, ctx.now(), ctx)
 }
 
 export function failFastReason(
-  { tries }: CallerMemory,
-  call: Call,
-  plan: CallPlan,
+  memory: CallerMemory,
+  job: Job,
+  plan: Hop,
   server: number,
   ctx: LoadCtx,
 ): FailureReason {
+  const call = memory.calls[plan.call]!
   if (server < 0) return 'nobody'
-  if (plan.pool > 0 && call.active >= plan.pool && ctx.broken.onePool !== true) return 'pool'
-  if (isFull(tries)) return 'pool'
+  if (plan.pool > 0 && isPoolFull(memory, job, plan, ctx)) return 'pool'
+  if (isFull(memory.tries)) return 'pool'
   if (plan.breakAt === 0) return ''
   const breaker = breakerOf(call, server)
   const before = breaker.state
   const isLet = tryAcquirePermit(breaker, plan, ctx.now(), ctx.broken.opensWide === true)
   if (breaker.state !== before) ctx.note('breaker', call.box, breaker.state)
   return isLet ? '' : 'open'
+}
+
+function isPoolFull(memory: CallerMemory, job: Job, plan: Hop, ctx: LoadCtx): boolean {
+  const call = memory.calls[plan.call]!
+  const weight = crowdWeightOf(ctx, memory)
+  if (weight !== 1)
+    call.crowd ??= startPoolCrowd(call.asked === 0 ? memory.tries.bootUs : ctx.now(), ctx.now())
+  if (call.crowd !== undefined) return !joinPool(call.crowd, job, plan.pool, weight, ctx)
+  return call.active >= plan.pool && ctx.broken.onePool !== true
 }
 
 /** Sets the timeout timer to the earliest deadline among the open attempts. */

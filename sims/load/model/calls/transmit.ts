@@ -10,6 +10,7 @@ import { buildSharedLimitRequest, type SharedLimitRequest } from '../limits/limi
 import { jobEpoch, stamp } from '../requests/epochs.ts'
 import type { Ask, RequestMetadata, Tags } from '../requests/messages.ts'
 import { type Draft, isWrite, withLeg, withMetadata } from '../requests/requestMetadata.ts'
+import type { FleetMemory } from '../sampling/weight.ts'
 import type { Job, Jobs } from '../servers/jobs.ts'
 import type { Entry } from '../structures/agenda.ts'
 import { hashOf } from '../structures/hash.ts'
@@ -18,7 +19,7 @@ import type { Call, LoadCtx } from './callState.ts'
 import { type Hop, hopsOf, isWriteHop } from './hops.ts'
 import { connectionOf } from './roles.ts'
 
-export interface CallerMemory extends DataMemory {
+export interface CallerMemory extends DataMemory, FleetMemory {
   jobs: Jobs
   tries: CallAttempts
   calls: Call[]

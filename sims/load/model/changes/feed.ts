@@ -4,6 +4,7 @@
 // A queue or log gets one batch at a time, which keeps the shard's order. Other targets process changes concurrently,
 // so they get one change per key at a time.
 
+import type { StreamPlan } from '../../../../src/design/stream.ts'
 import { rowKeyOf, withStep } from '../actions/caller.ts'
 import type { RequestData } from '../actions/request.ts'
 import { isIdSource } from '../actions/rows.ts'
@@ -16,8 +17,9 @@ import { branchId } from '../requests/branches.ts'
 import type { Change } from '../requests/messages.ts'
 import { addReceipt, type DataReceipt, type Proposal, type Receipts } from '../requests/receipts.ts'
 import { flowOf, legOf, NO_FLOW, withLeg } from '../requests/requestMetadata.ts'
+import { placeKey } from '../sampling/keys.ts'
 import { type Job, newJob } from '../servers/jobs.ts'
-import { hashOf, mix } from '../structures/hash.ts'
+import { hashOf } from '../structures/hash.ts'
 
 /** What a database stores with a write. `key` is 0 if the request has none. */
 export type ChangeRecord = readonly [
@@ -101,7 +103,7 @@ export function advanceFeeds(memory: CapturingMemory, log: ChangeLog, isTick: bo
     readChanges(feed, log, ctx)
     if (isTick) onTick(feed, calls[feed.call]!, log)
     const stream = calls[feed.call]!.streams?.[0]
-    if (stream) sendByPartition(memory, feed, stream.partitions, ctx)
+    if (stream) sendByPartition(memory, feed, stream, ctx)
     else if (calls[feed.call]!.takesBatches) sendBatch(memory, feed, ctx)
     else sendByKey(memory, feed, calls[feed.call]!, ctx)
   }
@@ -150,11 +152,15 @@ function sendBatch(memory: CapturingMemory, feed: Feed, ctx: LoadCtx): void {
 }
 
 /** Each partition has its own leader, and gets one batch at a time. */
-function sendByPartition(memory: CapturingMemory, feed: Feed, partitions: number, ctx: LoadCtx): void {
+function sendByPartition(memory: CapturingMemory, feed: Feed, stream: StreamPlan, ctx: LoadCtx): void {
   const { pending, deliveries } = feed
   if (feed.isBackingOff || pending.length === deliveries.length) return
   const partOf = ({ change, hop }: PendingChange) =>
-    mix(rowKeyOf(change, hopsIn(ctx, legOf(change))[hop]!) ?? change.key ?? change.size) % partitions
+    placeKey(
+      rowKeyOf(change, hopsIn(ctx, legOf(change))[hop]!) ?? change.key ?? change.size,
+      stream.partitions,
+      stream.tiers,
+    )
   const oldest = pending.slice(0, MAX_BATCH)
   const ready = new Set(oldest.map(partOf))
   for (const { changes } of deliveries) ready.delete(partOf(changes[0]!))

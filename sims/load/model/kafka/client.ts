@@ -5,7 +5,7 @@ import type { StreamPlan } from '../../../../src/design/stream.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Ctx } from '../../system.ts'
 import { type CallAttempt, type CallAttempts, findAttempt } from '../calls/attempts.ts'
-import { mix } from '../structures/hash.ts'
+import { placeKey } from '../sampling/keys.ts'
 import type { Leaders, PartitionLeader, ProduceHeader } from './messages.ts'
 
 export interface Producer {
@@ -13,6 +13,7 @@ export interface Producer {
   /** By partition, the call numbers in the order of their sequence numbers, which start at `firstOpen`. */
   readonly windows: { firstOpen: number; readonly calls: number[] }[]
   isWatching: boolean
+  readonly tiers?: readonly number[]
 }
 
 /** A client starts with the leaders that the controller chooses for a new topic. */
@@ -25,7 +26,8 @@ export function initialLeaders({ brokers, partitions }: StreamPlan): PartitionLe
 
 export function createProducer(stream: StreamPlan): Producer {
   const leaders = initialLeaders(stream)
-  return { leaders, windows: leaders.map(() => ({ firstOpen: 0, calls: [] })), isWatching: false }
+  const windows = leaders.map(() => ({ firstOpen: 0, calls: [] }))
+  return { leaders, windows, isWatching: false, ...(stream.tiers && { tiers: stream.tiers }) }
 }
 
 export function refreshLeaders({ brokers }: StreamPlan, ctx: Pick<Ctx<object>, 'send'>): void {
@@ -53,18 +55,20 @@ export function routeToLeader(
   server: number,
   key: number,
 ): number {
-  const leaders = producers[streamIndexOf(plan, plan.to[server])]?.leaders
-  return leaders ? plan.to.indexOf(leaders[mix(key) % leaders.length]!.leader!) : server
+  const producer = producers[streamIndexOf(plan, plan.to[server])]
+  if (producer === undefined) return server
+  const { leaders, tiers } = producer
+  return plan.to.indexOf(leaders[placeKey(key, leaders.length, tiers)]!.leader!)
 }
 
 /** An attempt keeps its sequence number when it is resent. */
 export function assignSequence(
-  { windows }: Producer,
+  { windows, tiers }: Producer,
   tries: CallAttempts,
   { c }: CallAttempt,
   key: number,
 ): ProduceHeader {
-  const part = mix(key) % windows.length
+  const part = placeKey(key, windows.length, tiers)
   const open = windows[part]!
   const { calls } = open
   for (; calls.length > 0 && findAttempt(tries, calls[0]!) === null; open.firstOpen++) calls.shift()

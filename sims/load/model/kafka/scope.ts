@@ -11,7 +11,7 @@ const MAX_HEARTBEAT_US = 500 * MS
 const settingsByPlan = new WeakMap<StreamPlan, Settings>()
 
 /** The timeouts keep roughly the proportions of Kafka's defaults. */
-function deriveSettings({ brokers: _, ...plan }: StreamPlan): Settings {
+function deriveSettings({ brokers: _, tiers: __, ...plan }: StreamPlan): Settings {
   const heartbeatUs = Math.min(MAX_HEARTBEAT_US, Math.ceil(plan.brokerSessionUs / 3))
   return {
     ...plan,

@@ -4,6 +4,8 @@
 import type { BoxPlan, LimiterKind } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { RequestMetadata } from '../requests/messages.ts'
+import { keyWeightOf } from '../sampling/keys.ts'
+import { scaleLimit } from '../sampling/limits.ts'
 import { admit, type Decision, freshLimiter, type Limiter, type LimitRule } from './limiter.ts'
 
 export interface Limits {
@@ -58,7 +60,7 @@ const KEY_BURST_SHARE = 0.1
 
 export function isKeyThrottled(
   { limiters }: Limits,
-  { keyReadLimit, keyWriteLimit }: BoxPlan,
+  { keyReadLimit, keyWriteLimit, sample = 1 }: BoxPlan,
   { key, writes }: RequestMetadata,
   nowUs: number,
 ): boolean {
@@ -67,7 +69,8 @@ export function isKeyThrottled(
   const name = `${writes ? 'writes' : 'reads'} of key ${key}`
   limiters[name] ??= { ...freshLimiter(), kind: 'gcra' }
   const burst = Math.ceil(limit * KEY_BURST_SHARE)
-  return admit(limiters[name], { limiter: 'gcra', limit, burst }, nowUs) === 'refused'
+  const rule = scaleLimit({ limiter: 'gcra', limit, burst }, keyWeightOf(key, sample))
+  return admit(limiters[name], rule, nowUs) === 'refused'
 }
 
 /** True if this component's rate limit is counted in a shared store. */
@@ -94,8 +97,13 @@ export function buildSharedLimitRequest(
   about: RequestMetadata | null,
   from: NodeId,
 ): SharedLimitRequest {
-  const { box, limit, burst, limiter } = plan
-  return { whose: limitKeyOf(box, plan, about, from), limit, burst, limiter }
+  const { limit, burst, limiter } = scaleLimit(plan, limitWeightOf(plan, about))
+  return { whose: limitKeyOf(plan.box, plan, about, from), limit, burst, limiter }
+}
+
+/** The number of real requests that count against a limit of the whole component, for each simulated one. */
+export function limitWeightOf({ byUser, sample = 1 }: BoxPlan, about: RequestMetadata | null): number {
+  return byUser ? (about?.tags?.userWeight ?? sample) : sample
 }
 
 /**

@@ -9,6 +9,8 @@ import { initialLeaders, mergeLeaders, refreshLeaders } from '../kafka/client.ts
 import type { PartitionLeader, Truncated } from '../kafka/messages.ts'
 import { type JobDelivery, POLL_US } from '../queues/messages.ts'
 import type { LoadMessage } from '../requests/messages.ts'
+import { chargeRecord, type PartitionCrowd } from '../sampling/partitions.ts'
+import { sampleOf } from '../sampling/weight.ts'
 import type { Assign, Offsets, Records } from './messages.ts'
 
 /** A partition assigned to this consumer. */
@@ -21,10 +23,12 @@ export interface AssignedPartition {
   /** The record being processed, or null. */
   at: JobDelivery | null
   sinceUs: number
-  /** The time at which a failed record is retried. Later records wait behind it. */
+  /** The time at which a failed record is retried, or the crowd lets the next one start. Later records wait behind it. */
   againUs: number
   isRevoked: boolean
   lastEpoch: number
+  /** Absent unless the records are a sample. */
+  crowd?: PartitionCrowd
 }
 
 export interface Consumer {
@@ -96,6 +100,9 @@ export function consumersOf(ctx: LoadCtx): Consumer[] {
 }
 
 const isBusy = ({ at }: AssignedPartition): boolean => at !== null
+/** True while the consumer works on a record of the partition, sampled or not. */
+export const isOccupied = (lane: AssignedPartition, nowUs: number): boolean =>
+  isBusy(lane) || (lane.crowd?.doneUs ?? 0) > nowUs
 const processedOffsetOf = ({ part, next }: AssignedPartition) => [part, next] as const
 
 /**
@@ -244,7 +251,8 @@ function isReady({ at, records, isRevoked, againUs }: AssignedPartition, nowUs: 
  * Finishes a record. On success its partition advances, and on failure the partition waits for the record to be
  * retried.
  */
-export function endRecord(consumer: Consumer, job: number, isDone: boolean, nowUs: number): void {
+export function endRecord(consumer: Consumer, job: number, isDone: boolean, ctx: LoadCtx): void {
+  const nowUs = ctx.now()
   const lane = consumer.lanes.find(({ at }) => at?.job === job)
   if (lane === undefined) return
   const record = lane.at!
@@ -252,10 +260,21 @@ export function endRecord(consumer: Consumer, job: number, isDone: boolean, nowU
   if (isDone) {
     lane.next++
     consumer.isAhead = true
+    const weight = sampleOf(ctx) / (takePlan(consumer.box, ctx).tiers?.[lane.part] ?? 1)
+    if (weight <= 1) return
+    lane.crowd ??= { doneUs: 0, meanCostUs: 0 }
+    lane.againUs = chargeRecord(lane.crowd, weight, lane.sinceUs, nowUs)
   } else {
     lane.records.unshift(Object.freeze({ ...record, try: record.try + 1 }))
     lane.againUs = nowUs + POLL_US
   }
+}
+
+/** Sets the timer for the first record that waits for its partition's crowd. */
+export function awaitCrowds({ consumers }: Consuming, ctx: LoadCtx): void {
+  const waiting = consumers.flatMap(({ lanes }) => lanes.filter(({ records }) => records.length > 0))
+  const dueUs = Math.min(...waiting.map(({ againUs }) => againUs).filter((us) => us > ctx.now()))
+  if (dueUs < Infinity) ctx.setTimer('partition', dueUs - ctx.now())
 }
 
 /** Handles commit and heartbeat timers. Returns false for any other timer. */

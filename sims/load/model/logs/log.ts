@@ -10,7 +10,7 @@ import { acceptJobs, type Stored } from '../queues/disk.ts'
 import type { Ask } from '../requests/messages.ts'
 import { noReceipts } from '../requests/receipts.ts'
 import { legOf, replyTo } from '../requests/requestMetadata.ts'
-import { mix } from '../structures/hash.ts'
+import { placeKey } from '../sampling/keys.ts'
 import { advanceGroups, groupOf, loadGroups, onGroupMessage } from './coordinator.ts'
 import type { Offsets } from './messages.ts'
 import { advanceSubscriptions, loadSubscriptions, onAcknowledged } from './pubSub.ts'
@@ -75,12 +75,15 @@ export const log: Process<LogDisk, LogMemory> = {
 }
 
 /** Records with the same key go to the same partition, so they stay in order. */
-export function partitionOf({ size, about }: Pick<Stored, 'size' | 'about'>, partitions: number): number {
-  return mix(about?.key ?? size) % partitions
+export function partitionOf(
+  { size, about }: Pick<Stored, 'size' | 'about'>,
+  { partitions, tiers }: Pick<QueuePlan, 'partitions' | 'tiers'>,
+): number {
+  return placeKey(about?.key ?? size, partitions, tiers)
 }
 
 function indexRecord({ parts, groupParts }: LogMemory, record: Stored, at: number, ctx: LogCtx): void {
-  const part = partitionOf(record, parts.length)
+  const part = partitionOf(record, queuePlan(ctx))
   parts[part]!.push(at)
   for (const [group, own] of groupParts.entries())
     if (isSubscribed(ctx, legOf(record.about), group)) own[part]!.push(at)

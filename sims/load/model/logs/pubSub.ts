@@ -8,7 +8,7 @@ import type { Ctx } from '../../system.ts'
 import { jobIndexOf, queuesOf } from '../queues/ids.ts'
 import { type JobDone, POLL_US } from '../queues/messages.ts'
 import { jobEpoch } from '../requests/epochs.ts'
-import { emptyFifo, type Fifo, lengthOf, push, takeOldest } from '../structures/fifo.ts'
+import { emptyFifo, type Fifo, lengthOf, oldestOf, push, takeOldest } from '../structures/fifo.ts'
 import { add, has } from '../structures/marks.ts'
 import { committedOffsetOf } from './coordinator.ts'
 import { deliveryOf, type LogDisk, type LogState, partsFor } from './records.ts'
@@ -78,10 +78,6 @@ export function advanceSubscriptions(state: LogState, ctx: LogCtx): void {
   }
   const dueUs = Math.min(...subscriptions.map(({ attempts }) => oldestOf(attempts)?.dueUs ?? Infinity))
   if (dueUs < Infinity) ctx.setTimer('delivery', dueUs - ctx.now())
-}
-
-function oldestOf(attempts: Fifo<Attempt>): Attempt | undefined {
-  return attempts.items[attempts.head] ?? undefined
 }
 
 function expireAttempts(state: LogState, group: number, ctx: LogCtx): void {

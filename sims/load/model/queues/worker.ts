@@ -11,6 +11,7 @@ import { advanceJob } from '../calls/call.ts'
 import type { LoadCtx, Versions } from '../calls/callState.ts'
 import {
   advanceConsumer,
+  awaitCrowds,
   type Consuming,
   consumersOf,
   endRecord,
@@ -23,8 +24,15 @@ import {
 import { jobEpoch, stamp } from '../requests/epochs.ts'
 import type { Ask, LoadMessage } from '../requests/messages.ts'
 import { addReceipt, noReceipts, pathOf, type Receipts } from '../requests/receipts.ts'
+import { countAffordableJobs } from '../sampling/server.ts'
 import { activeJobCount, removeJob } from '../servers/jobs.ts'
-import { defineService, finishRequest, type ServiceMemory, type Waiting } from '../servers/service.ts'
+import {
+  defineService,
+  finishRequest,
+  type ServiceMemory,
+  updateCrowd,
+  type Waiting,
+} from '../servers/service.ts'
 import { lengthOf } from '../structures/fifo.ts'
 import { type JobDelivery, POISON_SIZE, POLL_US } from './messages.ts'
 
@@ -46,7 +54,10 @@ export interface WorkerMemory extends ServiceMemory, Consuming {
 
 type State = NodeState<Versions, WorkerMemory>
 
-const base = defineService<WorkerMemory>('worker', { begin, done: finish, rejected }, () => ({
+/** The mean on the default network. */
+const LOCAL_ROUND_TRIP_US = 2_000
+
+const base = defineService<WorkerMemory>('worker', { begin, done: finish, rejected, pauseAfter }, () => ({
   sources: [],
   consumers: [],
   backlogSinceUs: null,
@@ -87,7 +98,7 @@ export const worker: Process<Versions, WorkerMemory> = {
     const source = memory.sources.find(({ box }) => timer === `extend ${box}`)
     if (timer === 'poll') resetPolls(memory, ctx)
     else if (source !== undefined) extendAll(memory, source.box, ctx)
-    else if (!onConsumerTimer(memory.consumers, timer, isOn(memory, ctx), ctx))
+    else if (timer !== 'partition' && !onConsumerTimer(memory.consumers, timer, isOn(memory, ctx), ctx))
       base.onTimer(state, timer, ctx)
     takeMore(state, ctx)
   },
@@ -137,15 +148,16 @@ function takeMore(state: State, ctx: LoadCtx): void {
 function consume(state: State, ctx: LoadCtx): void {
   for (let free = freeCapacityOf(state.memory, ctx); free > 0; free--) {
     const next = nextRecord(state.memory, ctx.now())
-    if (next === null) return
+    if (next === null) break
     base.onMessage(state, next.log, asRequest(next.record), ctx)
   }
+  if (workerPlan(ctx).sample !== undefined) awaitCrowds(state.memory, ctx)
 }
 
 /** Schedules a retry for a rejected log record, which would otherwise block its partition forever. */
 function rejected({ consumers }: WorkerMemory, { from, ask }: Waiting<Ask>, ctx: LoadCtx): void {
   const consumer = consumers.find(({ log }) => log === from)
-  if (consumer !== undefined) endRecord(consumer, ask.job!, false, ctx.now())
+  if (consumer !== undefined) endRecord(consumer, ask.job!, false, ctx)
 }
 
 function isOn({ power = 'on', lease }: WorkerMemory, ctx: LoadCtx): boolean {
@@ -156,9 +168,24 @@ function freeCapacityOf(memory: WorkerMemory, ctx: LoadCtx): number {
   const { workers, jobs, queue } = memory
   const { threads, hangs } = workerPlan(ctx)
   if (hangs || !isOn(memory, ctx)) return 0
+  const crowd = updateCrowd(memory, ctx)
+  if (crowd !== undefined) return countAffordableJobs(crowd, pauseFor(memory.sources[0], ctx), ctx)
   const free =
     threads === 0 ? workers.idle.length : Math.min(workers.idle.length, threads - activeJobCount(jobs))
   return free - lengthOf(queue)
+}
+
+function pauseAfter(memory: WorkerMemory, { from, ask }: Waiting<Ask>, ctx: LoadCtx): number | null {
+  const source = memory.sources.find(({ queue }) => queue === from)
+  const isTaken = source !== undefined || memory.consumers.some(({ log }) => log === from)
+  return isTaken && !('expiresUs' in ask) ? pauseFor(source, ctx) : null
+}
+
+/** A worker asks a queue for its next job only once it is free. The records of a log are fetched ahead. */
+function pauseFor(source: Source | undefined, ctx: LoadCtx): number {
+  return source === undefined
+    ? 0
+    : LOCAL_ROUND_TRIP_US + (workerPlan(ctx).takes[source.box]!.roundTripUs ?? 0)
 }
 
 /** Resets outstanding fetches so that they are sent again, because they may have been lost. */
@@ -202,7 +229,7 @@ function begin(memory: WorkerMemory, at: number, ctx: LoadCtx): void {
 function finish(memory: WorkerMemory, at: number, ctx: LoadCtx): void {
   const { from, n, size, about, why } = memory.jobs.list[at]!
   const consumer = memory.consumers.find(({ log }) => log === from)
-  if (consumer !== undefined) endRecord(consumer, about!.job!, why === '', ctx.now())
+  if (consumer !== undefined) endRecord(consumer, about!.job!, why === '', ctx)
   const isTaken = consumer !== undefined || memory.sources.some(({ queue }) => queue === from)
   if (!isTaken || why !== '') return finishRequest(memory, at, ctx)
   const job = about!.job!

@@ -69,6 +69,8 @@ export interface Tags {
   readonly data?: RequestData
   /** What the receiving store or cache does with the row. */
   readonly access?: Access
+  /** In a sampled run, the number of requests that a real user sends for each one that this user sends. */
+  readonly userWeight?: number
   /** Tells a queue that each of the request's jobs is for another follower. */
   readonly fansOut?: boolean
   readonly fence?: { readonly name: string; readonly token: number }

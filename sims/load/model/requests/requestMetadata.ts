@@ -4,9 +4,9 @@
 
 import type { FlowPlan } from '../../../../src/design/flowPlan.ts'
 import type { UsersPlan } from '../../../../src/design/plan.ts'
-import { firstWhere } from '../../../../src/kit/index.ts'
 import type { Ctx } from '../../system.ts'
 import type { Row } from '../actions/rows.ts'
+import { groupOfKey, keyAt } from '../sampling/keys.ts'
 import { callEpoch, stamp } from './epochs.ts'
 import type { Answer, Ask, FailureReason, RequestMetadata, Tags } from './messages.ts'
 
@@ -28,13 +28,13 @@ const NEW_KEYS = 100_000_000
  * drawing one does not affect the others.
  */
 export function drawRequestMetadata(
-  { box, users, hotShare = 0 }: UsersPlan,
+  { box, users, hotShare = 0, sample = 1 }: UsersPlan,
   { keys, writes: share, newKeys }: Pick<FlowPlan, 'keys' | 'writes' | 'newKeys'>,
   ctx: Pick<Ctx<object>, 'random'>,
 ): RequestMetadata | null {
-  const user = users === 0 ? null : `${box} ${Math.floor(ctx.random('user') * users) + 1}`
+  const user = users === 0 ? null : `${box} ${Math.floor(ctx.random('user') * Math.ceil(users / sample)) + 1}`
   if (keys === 0) return user === null ? null : { user }
-  const drawn = keyAt(ctx.random('key'), keys)
+  const drawn = groupOfKey(keyAt(ctx.random('key'), keys), sample)
   const existing = hotShare > 0 && ctx.random('hot') < hotShare ? 1 : drawn
   const writes = ctx.random('write') < share
   const key = writes && newKeys ? FIRST_NEW_KEY + Math.floor(ctx.random('new key') * NEW_KEYS) : existing
@@ -67,24 +67,6 @@ export function withFlow(answer: Draft<Answer>, about: RequestMetadata | null): 
   const flow = about?.tags?.flow
   if (flow !== undefined) answer.flow = flow
   return answer
-}
-
-const tables: Record<number, Float64Array> = {}
-
-/**
- * The cumulative Zipf distribution over the keys: the second key is requested half as often as the first, and so on.
- */
-function sharesOf(keys: number): Float64Array {
-  const shares = new Float64Array(keys)
-  let sum = 0
-  for (let i = 0; i < keys; i++) shares[i] = sum += 1 / (i + 1)
-  return shares.map((share) => share / sum)
-}
-
-function keyAt(u: number, keys: number): number {
-  tables[keys] ??= sharesOf(keys)
-  const shares = tables[keys]
-  return firstWhere(keys - 1, (i) => shares[i]! > u) + 1
 }
 
 export function metadataOf(ask: RequestMetadata): RequestMetadata | null {

@@ -7,6 +7,7 @@ import type { Process } from '../../system.ts'
 import type { LoadCtx, Versions } from '../calls/callState.ts'
 import type { Ask, LoadMessage } from '../requests/messages.ts'
 import { replyTo } from '../requests/requestMetadata.ts'
+import type { Fleet } from '../sampling/weight.ts'
 import type { ServiceMemory } from '../servers/service.ts'
 import { busyUsAt } from '../servers/work.ts'
 
@@ -32,8 +33,10 @@ export function withAutoscaling<Memory extends ServiceMemory>(
     },
 
     onTimer(state, timer, ctx) {
-      if (timer === 'power') finishPowerTransition(state.memory, ctx)
-      else base.onTimer(state, timer, ctx)
+      const { fleet } = state.memory
+      if (timer !== 'power') base.onTimer(state, timer, ctx)
+      else if (fleet === undefined) finishPowerTransition(state.memory, ctx)
+      else finishStarting(fleet, ctx)
     },
   }
 }
@@ -45,17 +48,35 @@ export function withAutoscaling<Memory extends ServiceMemory>(
 function interceptMessage(memory: ServiceMemory, from: NodeId, m: LoadMessage, ctx: LoadCtx): boolean {
   if (m.type === 'Measure') reportLoad(memory, from, m.round, ctx)
   else if (m.type === 'Start') start(memory, ctx)
+  else if (m.type === 'Resize') resize(memory.fleet!, m.servers, ctx)
   else if (m.type === 'Stop') stop(memory, ctx)
   else if (memory.power === 'on' || memory.power === 'stopping') return false
   else if (m.type === 'Ask') refuse(memory, from, m, ctx)
   return true
 }
 
-function reportLoad({ workers, power }: ServiceMemory, to: NodeId, round: number, ctx: LoadCtx): void {
+function reportLoad({ workers, power, fleet }: ServiceMemory, to: NodeId, round: number, ctx: LoadCtx): void {
   const atUs = ctx.now()
   const busyUs = busyUsAt(workers, atUs)
   const isOn = power === 'on'
-  ctx.send(to, { type: 'Measured', round, isOn, busyUs, atUs, workers: boxPlan(ctx).workers })
+  const measured = { type: 'Measured', round, isOn, busyUs, atUs, workers: boxPlan(ctx).workers } as const
+  ctx.send(to, fleet === undefined ? measured : { ...measured, running: fleet.running })
+}
+
+/** The servers that were started last are the first to be stopped. */
+function resize(fleet: Fleet, servers: number, ctx: LoadCtx): void {
+  const isGrowing = servers > (fleet.starting.at(-1)?.servers ?? fleet.running)
+  fleet.running = Math.min(fleet.running, servers)
+  fleet.starting = fleet.starting.map((each) => ({ ...each, servers: Math.min(each.servers, servers) }))
+  if (!isGrowing) return
+  const { startUs } = boxPlan(ctx).scaled!
+  if (fleet.starting.push({ atUs: ctx.now() + startUs, servers }) === 1) ctx.setTimer('power', startUs)
+}
+
+function finishStarting(fleet: Fleet, ctx: LoadCtx): void {
+  fleet.running = fleet.starting.shift()!.servers
+  const [next] = fleet.starting
+  if (next !== undefined) ctx.setTimer('power', Math.max(0, next.atUs - ctx.now()))
 }
 
 function start(memory: ServiceMemory, ctx: LoadCtx): void {

@@ -14,10 +14,18 @@ export interface Measurement {
   readonly busyUs: number
   readonly atUs: number
   readonly workers: number
+  /** If the servers are a sample, how many of the component's real ones are running. */
+  readonly running?: number
 }
 
 interface Start {
   readonly type: 'Start'
+}
+
+/** Replaces `Start` and `Stop` if the servers are a sample. */
+interface Resize {
+  readonly type: 'Resize'
+  readonly servers: number
 }
 
 interface Stop {
@@ -30,4 +38,4 @@ export interface Ready {
   readonly isOn: boolean
 }
 
-export type ScalerMessage = Measure | Measurement | Start | Stop | Ready
+export type ScalerMessage = Measure | Measurement | Start | Resize | Stop | Ready

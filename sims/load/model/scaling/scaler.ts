@@ -20,6 +20,8 @@ interface Sample {
   readonly atUs: number
   readonly busyUs: number
   readonly busy: number | null
+  /** As in `Measurement`. */
+  readonly running?: number
 }
 
 export interface ScalerMemory {
@@ -96,11 +98,14 @@ function startMeasuring(memory: ScalerMemory, ctx: ScalerCtx): void {
  * Builds a sample, or returns null if the server is off. `busy` is null after a start or restart, because there is no
  * earlier sample to compare with.
  */
-function nextSample(before: Sample | null, { isOn, busyUs, atUs, workers }: Measurement): Sample | null {
+function nextSample(
+  before: Sample | null,
+  { isOn, busyUs, atUs, workers, running }: Measurement,
+): Sample | null {
   if (!isOn) return null
   const isFirst = before === null || busyUs < before.busyUs || atUs <= before.atUs
   const busy = isFirst ? null : (busyUs - before.busyUs) / (atUs - before.atUs) / workers
-  return { atUs, busyUs, busy }
+  return { atUs, busyUs, busy, ...(running !== undefined && { running }) }
 }
 
 function decide({ memory }: State, ctx: ScalerCtx): void {
@@ -109,11 +114,15 @@ function decide({ memory }: State, ctx: ScalerCtx): void {
   memory.isDeciding = false
   ctx.clearTimer('decide')
   const before = memory.servers
-  const wished = recommendCount(before, measuredIn(memory), plan.target)
+  const wished = recommendCount(
+    before,
+    plan.max === undefined ? measuredIn(memory) : extrapolate(memory),
+    plan.target,
+  )
   const lately = memory.wishes.filter(({ atUs }) => atUs > nowUs - plan.windowUs)
   const servers = nextCount(before, wished, ctx.broken.noWindow === true ? [] : lately, {
     min: plan.min,
-    max: plan.to.length,
+    max: plan.max ?? plan.to.length,
   })
   memory.wishes = [...lately, newRecommendation(nowUs, wished)]
   memory.servers = servers
@@ -132,9 +141,19 @@ function measuredIn({ servers, samples, heard }: ScalerMemory): Measured {
   return { busy, missing, starting: servers - busy.length - missing }
 }
 
+/** Each measured node speaks for its share of the real servers that run. */
+function extrapolate({ servers, samples, heard }: ScalerMemory): Measured {
+  const shareOf = (count: number, i: number) => Math.floor((count + i) / samples.length)
+  const busy = samples.flatMap((sample, i) =>
+    heard[i]! && sample?.busy != null ? new Array<number>(shareOf(sample.running!, i)).fill(sample.busy) : [],
+  )
+  const missing = heard.reduce((sum, isHeard, i) => sum + (isHeard ? 0 : shareOf(servers, i)), 0)
+  return { busy, missing, starting: Math.max(0, servers - busy.length - missing) }
+}
+
 /** Sends Start or Stop to every server after every decision, because earlier messages may have been lost. */
-function broadcastStartStop(servers: number, { to }: ScalerPlan, ctx: ScalerCtx): void {
+function broadcastStartStop(servers: number, { to, max }: ScalerPlan, ctx: ScalerCtx): void {
   to.forEach((id, i) => {
-    ctx.send(id, { type: i < servers ? 'Start' : 'Stop' })
+    ctx.send(id, max === undefined ? { type: i < servers ? 'Start' : 'Stop' } : { type: 'Resize', servers })
   })
 }

@@ -20,14 +20,40 @@ import {
   isKeyThrottled,
   type Limits,
   limitKeyOf,
+  limitWeightOf,
   noLimits,
 } from '../limits/limits.ts'
 import { isLongestWait, type Resource, withCause } from '../requests/causes.ts'
 import { stamp } from '../requests/epochs.ts'
 import type { Answer, Ask, Check, FailureReason } from '../requests/messages.ts'
 import { answerTo, replyTo, withFlow } from '../requests/requestMetadata.ts'
+import { waitingIn } from '../sampling/crowd.ts'
+import { scaleLimit, toRealDelayUs } from '../sampling/limits.ts'
+import {
+  advanceCrowd,
+  busyThreadsOf,
+  busyWorkersOf,
+  chargeJob,
+  countRequest,
+  drawTurn,
+  type ServerCrowd,
+  startServerCrowd,
+  timeUntilUs,
+  trackThreads,
+  wakeWithin,
+} from '../sampling/server.ts'
+import { crowdWeightOf, serversBehind } from '../sampling/weight.ts'
 import { nextDue, schedule } from '../structures/agenda.ts'
-import { emptyFifo, type Fifo, lengthOf, push, takeNewest, takeOldest } from '../structures/fifo.ts'
+import {
+  emptyFifo,
+  type Fifo,
+  insert,
+  lengthOf,
+  oldestOf,
+  push,
+  takeNewest,
+  takeOldest,
+} from '../structures/fifo.ts'
 import { type DeepCheckMemory, onDependencyAlive, serveHealthCheck } from './deepChecks.ts'
 import { activeJobCount, addJob, jobOf, noJobs, removeJob } from './jobs.ts'
 import {
@@ -51,6 +77,8 @@ export interface Waiting<M = Ask | Check> {
   readonly resource?: Resource | null
   /** When it joined the queue, if it was delayed first. */
   readonly queuedUs?: number
+  /** In a sampled run, the crowd's progress at which it is served. */
+  readonly turn?: number
 }
 
 export interface ServiceMemory extends CallerMemory, DeepCheckMemory {
@@ -58,6 +86,8 @@ export interface ServiceMemory extends CallerMemory, DeepCheckMemory {
   power?: 'off' | 'starting' | 'on' | 'stopping'
   /** Absent unless the component elects a leader. */
   lease?: Lease
+  /** Absent unless the server's requests are a sample. */
+  crowd?: ServerCrowd
   /** When a serverless component last throttled a request. */
   throttledUs?: number
   limits: Limits
@@ -75,13 +105,19 @@ export interface ServiceMemory extends CallerMemory, DeepCheckMemory {
   expired: number
 }
 
-/** The number of requests in the server: delayed, queued, being processed or waiting for calls. */
-export function queuedRequestCount({ queue, checks }: ServiceMemory): number {
-  return lengthOf(queue) - checks
+/** The length of each real server's queue. */
+export function queuedRequestCount({ queue, checks, crowd }: ServiceMemory): number {
+  return crowd === undefined ? lengthOf(queue) - checks : waitingIn(crowd)
 }
 
-export function activeRequestCount(memory: ServiceMemory): number {
-  return memory.delayed.length + queuedRequestCount(memory) + activeJobCount(memory.jobs)
+/** The number of simulated requests in the server: delayed, queued, being processed or waiting for calls. */
+export function activeRequestCount({ delayed, queue, checks, jobs }: ServiceMemory): number {
+  return delayed.length + lengthOf(queue) - checks + activeJobCount(jobs)
+}
+
+/** The threads in use on each real server. */
+export function busyThreadCount({ crowd, jobs }: ServiceMemory, plan: BoxPlan): number {
+  return crowd === undefined ? activeJobCount(jobs) : busyThreadsOf(crowd, plan)
 }
 
 /** Hooks that let each kind of component customize request handling. */
@@ -92,6 +128,8 @@ export interface ServiceHooks<Memory> {
   readonly done: OnCallsDone<Memory>
   /** Called when the request was rejected, or failed before any work began. */
   readonly rejected?: (memory: Memory, waiting: Waiting<Ask>, ctx: LoadCtx) => void
+  /** For a job that the server asked for, how long a worker is idle until it has the next one. Otherwise null. */
+  readonly pauseAfter?: (memory: Memory, waiting: Waiting<Ask>, ctx: LoadCtx) => number | null
 }
 
 const SERVICE: ServiceHooks<ServiceMemory> = {
@@ -118,6 +156,7 @@ export function defineService<Memory extends ServiceMemory>(
       const memory: ServiceMemory = {
         ...(scaled !== undefined && { power: scaled.first.includes(ctx.id) ? 'on' : 'off' }),
         ...(election !== undefined && { lease: startLease(boxPlan(ctx), ctx) }),
+        ...(scaled?.minServers !== undefined && { fleet: { running: scaled.minServers, starting: [] } }),
         limits: noLimits(),
         delayed: [],
         queue: emptyFifo(),
@@ -138,7 +177,7 @@ export function defineService<Memory extends ServiceMemory>(
 
     onMessage({ memory }, from, message, ctx) {
       if (message.type === 'Ask') onAsk(memory, from, message, kind, ctx)
-      else if (message.type === 'Check') enqueue(memory, { ask: message, from, atUs: ctx.now() }, kind, ctx)
+      else if (message.type === 'Check') onCheck(memory, from, message, kind, ctx)
       else if (message.type === 'Alive' && message.round < 0) onDependencyAlive(memory, from, message, ctx)
       else onCallMessage(memory, from, message, ctx, kind.done)
       serveWaiting(memory, kind, ctx)
@@ -147,13 +186,15 @@ export function defineService<Memory extends ServiceMemory>(
     onTimer({ memory }, timer, ctx) {
       const worker = workerOf(timer)
       if (worker >= 0) onWorked(memory, worker, kind, ctx)
+      else if (timer === 'crowd') updateCrowd(memory, ctx)!.wakeUs = -1
       else if (timer === 'delay') enterDelayed(memory, kind, ctx)
       else onCallTimer(memory, timer, ctx, kind.done)
       serveWaiting(memory, kind, ctx)
     },
 
     onPlan({ memory }, ctx) {
-      resizeWorkers(memory.workers, boxPlan(ctx).workers)
+      updateCrowd(memory, ctx)
+      resizeWorkers(memory.workers, workerLimitOf(memory, ctx))
       adaptCalls(memory.calls, ctx)
       serveWaiting(memory, kind, ctx)
     },
@@ -183,7 +224,34 @@ function closeConnection(caller: NodeId, answer: Answer, ctx: LoadCtx): void {
 export const service = defineService('service', SERVICE, () => ({}))
 export const balancer = defineService('balancer', SERVICE, () => ({}))
 
+/** Returns the crowd as it is now. A server without workers or a thread limit needs none, because nothing waits there. */
+export function updateCrowd(memory: ServiceMemory, ctx: LoadCtx): ServerCrowd | undefined {
+  const { sample, workers, threads } = boxPlan(ctx)
+  if (sample === undefined) return undefined
+  const weight = crowdWeightOf(ctx, memory)
+  if (weight !== 1 && (workers > 0 || threads > 0))
+    memory.crowd ??= startServerCrowd(weight, memory.came > 1 ? ctx.now() : memory.tries.bootUs, ctx.now())
+  if (memory.crowd !== undefined) advanceCrowd(memory.crowd, weight, ctx)
+  return memory.crowd
+}
+
+/** Sampled requests do not compete for workers, because the crowd has decided how long they wait. */
+function workerLimitOf({ crowd, workers }: ServiceMemory, ctx: LoadCtx): number {
+  return crowd === undefined ? boxPlan(ctx).workers : workers.jobs.length
+}
+
 // Admission control.
+
+function onCheck<Memory extends ServiceMemory>(
+  memory: Memory,
+  from: NodeId,
+  ask: Check,
+  kind: ServiceHooks<Memory>,
+  ctx: LoadCtx,
+): void {
+  updateCrowd(memory, ctx)
+  enqueue(memory, { ask, from, atUs: ctx.now() }, kind, ctx)
+}
 
 function onAsk<Memory extends ServiceMemory>(
   memory: Memory,
@@ -207,14 +275,17 @@ function onAsk<Memory extends ServiceMemory>(
  * Applies the server's local rate limiter. If the limit is enforced through a shared counter instead, the request
  * passes this check.
  */
-function decide({ limits }: ServiceMemory, { ask, from }: Waiting<Ask>, ctx: LoadCtx): Decision {
+function decide(memory: ServiceMemory, { ask, from }: Waiting<Ask>, ctx: LoadCtx): Decision {
+  const { limits } = memory
   const plan = boxPlan(ctx)
   if (isKeyThrottled(limits, plan, ask, ctx.now())) return 'refused'
   if (plan.limit === 0) return 0
   const isShared = isCountedElsewhere(plan)
   if (isShared && ctx.broken.countsLocally !== true) return 0
   const whose = limitKeyOf(isShared ? plan.box : ctx.id, plan, ask, from)
-  return applyRateLimit(limits, whose, plan, ctx.broken.fixedWindow === true, ctx.now())
+  const rule = scaleLimit(plan, limitWeightOf(plan, ask) / serversBehind(ctx, memory))
+  const decision = applyRateLimit(limits, whose, rule, ctx.broken.fixedWindow === true, ctx.now())
+  return decision === 'refused' || rule === plan ? decision : toRealDelayUs(decision, plan, rule)
 }
 
 function enterDelayed<Memory extends ServiceMemory>(
@@ -234,8 +305,14 @@ function enter<Memory extends ServiceMemory>(
   kind: ServiceHooks<Memory>,
   ctx: LoadCtx,
 ): void {
-  const { places } = boxPlan(ctx)
-  const isFull = queuedRequestCount(memory) >= places && !hasRoom(memory, ctx)
+  const crowd = updateCrowd(memory, ctx)
+  if (crowd !== undefined) {
+    const pauseUs = kind.pauseAfter?.(memory, waiting, ctx) ?? null
+    if (pauseUs === null) countRequest(crowd, waiting.ask, ctx)
+    else chargeJob(crowd, waiting.ask, pauseUs, ctx)
+    if (pauseUs !== null && !boxPlan(ctx).hangs) return serve(memory, waiting, kind, ctx)
+  }
+  const isFull = queuedRequestCount(memory) >= boxPlan(ctx).places && !hasRoom(memory, ctx)
   if (isFull && ctx.broken.dropsSilently === true) return
   if (isFull && ctx.broken.unbounded !== true) return refuse(memory, waiting, 'full', kind, ctx)
   enqueue(memory, waiting, kind, ctx)
@@ -265,10 +342,17 @@ function enqueue<Memory extends ServiceMemory>(
   kind: ServiceHooks<Memory>,
   ctx: LoadCtx,
 ): void {
-  if (lengthOf(memory.queue) === 0 && hasRoom(memory, ctx)) return serve(memory, waiting, kind, ctx)
+  const { queue, crowd } = memory
+  if ((crowd !== undefined || lengthOf(queue) === 0) && hasRoom(memory, ctx))
+    return serve(memory, waiting, kind, ctx)
   const { ask, from, atUs } = waiting
-  const queued = { ask, from, atUs, resource: findExhausted(memory, boxPlan(ctx)) }
-  push(memory.queue, atUs === ctx.now() ? queued : { ...queued, queuedUs: ctx.now() })
+  const arrived = { ask, from, atUs, resource: findExhausted(memory, boxPlan(ctx)) }
+  const queued: Waiting = atUs === ctx.now() ? arrived : { ...arrived, queuedUs: ctx.now() }
+  if (crowd === undefined) push(queue, queued)
+  else {
+    const turn = drawTurn(crowd, ctx)
+    insert(queue, { ...queued, turn }, (other) => (other.turn ?? 0) <= turn)
+  }
   if (ask.type === 'Check') memory.checks++
 }
 
@@ -278,7 +362,8 @@ function hasRoom(memory: ServiceMemory, ctx: LoadCtx): boolean {
   return !plan.hangs && findExhausted(memory, plan) === null
 }
 
-export function findExhausted({ workers, jobs }: ServiceMemory, plan: BoxPlan): Resource | null {
+export function findExhausted({ workers, jobs, crowd }: ServiceMemory, plan: BoxPlan): Resource | null {
+  if (crowd !== undefined) return crowd.level < 0 || plan.hangs ? null : crowd.resource
   if (plan.workers > 0 && workers.idle.length === 0) return 'workers'
   return plan.threads > 0 && activeJobCount(jobs) >= plan.threads ? 'threads' : null
 }
@@ -289,13 +374,35 @@ function serveWaiting<Memory extends ServiceMemory>(
   kind: ServiceHooks<Memory>,
   ctx: LoadCtx,
 ): void {
-  const { queue } = memory
+  const { queue, crowd } = memory
+  if (crowd !== undefined) return serveInTurn(memory, crowd, kind, ctx)
   while (lengthOf(queue) > 0 && hasRoom(memory, ctx)) {
     const waiting = boxPlan(ctx).order === 'newest' ? takeNewest(queue) : takeOldest(queue)
     if (waiting.ask.type === 'Check') memory.checks--
     serve(memory, waiting, kind, ctx)
   }
   if (boxPlan(ctx).isServerless) setBusy(memory.workers, activeJobCount(memory.jobs), ctx.now())
+}
+
+function serveInTurn<Memory extends ServiceMemory>(
+  memory: Memory,
+  crowd: ServerCrowd,
+  kind: ServiceHooks<Memory>,
+  ctx: LoadCtx,
+): void {
+  const { queue, jobs, workers } = memory
+  const plan = boxPlan(ctx)
+  const nextWaitUs = () =>
+    lengthOf(queue) === 0 ? Infinity : timeUntilUs(crowd, oldestOf(queue)!.turn ?? 0, ctx.now())
+  trackThreads(crowd, activeJobCount(jobs), ctx)
+  while (nextWaitUs() <= 0) {
+    const waiting = takeOldest(queue)
+    if (waiting.ask.type === 'Check') memory.checks--
+    serve(memory, waiting, kind, ctx)
+  }
+  trackThreads(crowd, activeJobCount(jobs), ctx)
+  wakeWithin(crowd, nextWaitUs(), ctx)
+  setBusy(workers, plan.isServerless ? busyThreadsOf(crowd, plan) : busyWorkersOf(crowd, plan), ctx.now())
 }
 
 // Processing requests.
@@ -358,7 +465,7 @@ function onWorked<Memory extends ServiceMemory>(
   kind: ServiceHooks<Memory>,
   ctx: LoadCtx,
 ): void {
-  kind.begin(memory, release(memory.workers, worker, boxPlan(ctx).workers, ctx.now()), ctx)
+  kind.begin(memory, release(memory.workers, worker, workerLimitOf(memory, ctx), ctx.now()), ctx)
 }
 
 /** Completes a request, successful or failed: counts its outcome and replies to the caller. */

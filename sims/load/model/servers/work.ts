@@ -38,10 +38,10 @@ export function setBusy(workers: Workers, busy: number, nowUs: number): void {
   workers.busy = busy
 }
 
-/** Assigns the job to an idle worker, which must exist, and returns that worker's index. */
+/** Assigns the job to an idle worker, or in a sampled run perhaps to an extra one. Returns that worker's index. */
 export function assignWorker(workers: Workers, job: number, nowUs: number): number {
   setBusy(workers, workers.busy + 1, nowUs)
-  const worker = workers.idle.pop()!
+  const worker = workers.idle.pop() ?? workers.jobs.length
   workers.jobs[worker] = job
   return worker
 }

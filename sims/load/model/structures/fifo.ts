@@ -21,6 +21,17 @@ export function push<T extends object>(fifo: Fifo<T>, item: T): void {
   fifo.items.push(Object.freeze(item) as T)
 }
 
+/** Inserts the item behind the last one that `isAhead` accepts. */
+export function insert<T extends object>(fifo: Fifo<T>, item: T, isAhead: (other: T) => boolean): void {
+  let at = fifo.items.length
+  while (at > fifo.head && !isAhead(fifo.items[at - 1]!)) at--
+  fifo.items.splice(at, 0, Object.freeze(item) as T)
+}
+
+export function oldestOf<T>({ items, head }: Fifo<T>): T | undefined {
+  return items[head] ?? undefined
+}
+
 export function pushFront<T extends object>(fifo: Fifo<T>, item: T): void {
   fifo.items.splice(fifo.head, 0, Object.freeze(item) as T)
 }

@@ -66,17 +66,18 @@ export function weightOf({ flows }: UsersPlan, only: string | null = null): numb
   )
 }
 
-/** The open-loop request rate, including the spikes of single flows. */
+/** The simulated open-loop request rate, including the spikes of single flows. */
 export function arrivalRateOf(plan: UsersPlan): number {
-  const rate = plan.rate * weightOf(plan)
+  const rate = (plan.rate * weightOf(plan)) / (plan.sample ?? 1)
   return hasLoadFactor(plan) ? Math.min(MAX_RATE, rate * (plan.load ?? 1)) : rate
 }
 
-/** The number of closed-loop users. */
+/** The number of simulated closed-loop users. */
 export function peopleOf(plan: UsersPlan): number {
-  const { people, load = 1 } = plan
-  if (people === 0 || !hasLoadFactor(plan)) return people
-  return Math.min(MAX_RATE, Math.max(1, Math.round(people * load * weightOf(plan))))
+  const { people, load = 1, sample = 1 } = plan
+  if (people === 0) return 0
+  const real = hasLoadFactor(plan) ? people * load * weightOf(plan) : people
+  return Math.min(MAX_RATE, Math.max(1, Math.round(real / sample)))
 }
 
 function hasLoadFactor({ load, flows }: UsersPlan): boolean {
@@ -96,6 +97,15 @@ export function drawFlow(plan: UsersPlan, n: number, ctx: Dice): number | null {
 }
 
 export function drawFlowRequest(plan: UsersPlan, flow: number, ctx: Dice): RequestMetadata | null {
+  const request = drawRequest(plan, flow, ctx)
+  const { users, sample = 1 } = plan
+  if (users === 0 || sample === 1) return request
+  // A sampled run keeps one user in so many, each at nearly the real rate.
+  const userWeight = (sample * Math.ceil(users / sample)) / users
+  return { ...request, tags: { ...request!.tags, userWeight } }
+}
+
+function drawRequest(plan: UsersPlan, flow: number, ctx: Dice): RequestMetadata | null {
   if (flow === NO_FLOW) return drawRequestMetadata(plan, plan, ctx)
   const drawn = drawRequestMetadata(plan, plan.flows![flow]!, ctx)
   return Object.assign({ tags: drawn?.writes ? ({ flow, operation: 'write' } as const) : { flow } }, drawn)

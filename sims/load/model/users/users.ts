@@ -15,6 +15,7 @@ import type { CallerMemory } from '../calls/transmit.ts'
 import { POISON_SIZE } from '../queues/messages.ts'
 import { addReceipt, noReceipts, type Receipts, type UserReceipt } from '../requests/receipts.ts'
 import { flowOf, NO_FLOW } from '../requests/requestMetadata.ts'
+import { type Block, drawGap } from '../sampling/gaps.ts'
 import { addJob, type Job, newJob, noJobs, removeJob } from '../servers/jobs.ts'
 import { type Entry, nextDue, schedule } from '../structures/agenda.ts'
 import { latencyBucketOf, noLatencies } from '../structures/latency.ts'
@@ -33,6 +34,8 @@ export interface UsersMemory extends CallerMemory {
   /** The request rate that was in effect when the next arrival was drawn. `nextUs` is the time of that arrival. */
   rate: number
   nextUs: number
+  /** Absent unless the requests are a sample. */
+  block?: Block
   /** The number of closed-loop users. Those over the plan's number leave when their think time ends. */
   people: number
   /** The closed-loop users that are currently thinking, ordered by when their think time ends. */
@@ -142,14 +145,20 @@ function addPeople(memory: UsersMemory, ctx: LoadCtx): void {
 }
 
 function waitForNext(memory: UsersMemory, ctx: LoadCtx): void {
-  const { arrivals } = usersPlan(ctx)
   const rate = arrivalRateOf(usersPlan(ctx))
   memory.rate = rate
   if (rate === 0) return ctx.clearTimer('next')
-  const gaps = arrivals === 'even' ? 1 : -ln(1 - ctx.random('arrival'))
-  const waitUs = Math.floor((gaps * S) / rate + 0.5)
+  const waitUs = Math.floor((drawGaps(memory, ctx) * S) / rate + 0.5)
   memory.nextUs = ctx.now() + waitUs
   ctx.setTimer('next', waitUs)
+}
+
+function drawGaps(memory: UsersMemory, ctx: LoadCtx): number {
+  const { arrivals, sample = 1 } = usersPlan(ctx)
+  if (arrivals === 'even') return 1
+  if (sample === 1) return -ln(1 - ctx.random('arrival'))
+  memory.block ??= { requests: 0, gaps: 0 }
+  return drawGap(memory.block, ctx.random('arrival'))
 }
 
 function onNext(memory: UsersMemory, ctx: LoadCtx): void {
