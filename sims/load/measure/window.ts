@@ -1,6 +1,7 @@
 // Computes exact statistics for an interval of a run, such as a failure drill, from the difference between two
 // snapshots.
 
+import { sum } from 'd3-array'
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { OutcomeView } from '../../../src/kit/index.ts'
 import { isServer } from '../model/roles.ts'
@@ -22,6 +23,7 @@ export interface Mark {
     readonly id: string
     readonly box: string
     readonly workers: number
+    readonly standsFor: number
   })[]
 }
 
@@ -32,7 +34,8 @@ interface Totals {
 
 /**
  * The statistics for an interval. A request is counted in the interval in which it ends. A lost or duplicated write is
- * counted in the interval in which the loss or duplication occurs.
+ * counted in the interval in which the loss or duplication occurs. In a sampled run, all counts are those of the
+ * sample.
  */
 export interface Window extends Counts {
   readonly errorRate: number | null
@@ -47,7 +50,7 @@ interface ComponentUsage {
   readonly name: string
   readonly requests: number
   /**
-   * The fraction of time that the component's workers were busy: averaged over all servers, and on the busiest server.
+   * The fraction of time that the component's workers were busy: averaged over all real servers, and on the busiest.
    */
   readonly utilization: number
   readonly peakUtilization: number
@@ -73,11 +76,11 @@ export function mark({
     },
     latencies: [...tally.latencies],
     servers: nodes.flatMap((node, i) => {
-      const { box, workers } = boxPlan(node)
+      const { box, workers, standsFor = 1 } = boxPlan(node)
       if (!isServer(node) || workers === 0) return []
       const pool = node.memory?.workers
       const busyUs = truth.busyUs[i]! + (pool === undefined ? 0 : busyUsAt(pool, nowUs) - pool.busyUs)
-      return { id: node.id, box, workers, requests: truth.requests[i]!, busyUs }
+      return { id: node.id, box, workers, standsFor, requests: truth.requests[i]!, busyUs }
     }),
   }
 }
@@ -100,9 +103,10 @@ export function measureBetween(from: Mark, to: Mark): Window {
 
 function measureComponents(from: Mark, to: Mark): readonly ComponentUsage[] {
   const servers = to.servers
-    .map(({ id, box, workers, requests, busyUs }, i) => ({
+    .map(({ id, box, workers, standsFor, requests, busyUs }, i) => ({
       id,
       box,
+      standsFor,
       requests: requests - from.servers[i]!.requests,
       utilization: Math.max(0, busyUs - from.servers[i]!.busyUs) / workers / Math.max(1, to.atUs - from.atUs),
     }))
@@ -111,8 +115,8 @@ function measureComponents(from: Mark, to: Mark): readonly ComponentUsage[] {
     const own = servers.filter(({ box }) => box === name)
     return {
       name,
-      requests: own.reduce((sum, { requests }) => sum + requests, 0),
-      utilization: own.reduce((sum, { utilization }) => sum + utilization, 0) / own.length,
+      requests: sum(own, ({ requests }) => requests),
+      utilization: sum(own, (each) => each.utilization * each.standsFor) / sum(own, (each) => each.standsFor),
       peakUtilization: own[0]!.utilization,
       busiest: own[0]!.id,
     }
