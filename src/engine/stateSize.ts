@@ -40,6 +40,12 @@ const EVENTS_PER_VISIT = 16
  */
 const MAX_UNSAMPLED_ITEMS = 1024
 const SAMPLES_PER_LIST = 128
+/**
+ * A list that starts with a number and is too long for a tuple rarely holds anything else. Such lists, like histograms
+ * and lists of times, are most of a long run's state.
+ */
+const MAX_TUPLE_ITEMS = 16
+const SAMPLES_PER_NUMERIC_LIST = 2
 const WORD_BYTES = 8
 const HEADER_BYTES = 24
 const MESSAGE_BYTES = 200
@@ -150,10 +156,11 @@ class SizeEstimator {
     const isTable = items !== value && items.length > MAX_INLINE_FIELDS
     let bytes = weight * (HEADER_BYTES + items.length * (isTable ? TABLE_ENTRY_BYTES : WORD_BYTES))
     if (!isFrozen) this.mutableBytes += bytes
-    const stride = strideFor(items.length)
+    const stride = strideFor(items.length, items === value && typeof itemAt(items, 0) === 'number')
     this.visits += isTable ? items.length : Math.ceil(items.length / stride)
     for (let i = 0; i < items.length; i += stride) {
       const item = itemAt(items, i)
+      if (typeof item !== 'object' || item === null) continue
       const isRepeated = item === itemAt(items, i + 1) && Object.isFrozen(item)
       if (!isRepeated) bytes += this.bytesOf(item, weight * Math.min(stride, items.length - i), isFrozen)
     }
@@ -164,8 +171,9 @@ class SizeEstimator {
 /**
  * Returns the sampling stride. The stride is a power of two, so that lists with a common prefix sample the same items.
  */
-function strideFor(length: number): number {
+function strideFor(length: number, isNumeric: boolean): number {
+  if (length <= (isNumeric ? MAX_TUPLE_ITEMS : MAX_UNSAMPLED_ITEMS)) return 1
   let stride = 1
-  while (length > MAX_UNSAMPLED_ITEMS && stride * SAMPLES_PER_LIST < length) stride *= 2
+  while (stride * (isNumeric ? SAMPLES_PER_NUMERIC_LIST : SAMPLES_PER_LIST) < length) stride *= 2
   return stride
 }
