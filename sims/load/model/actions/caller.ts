@@ -5,7 +5,6 @@ import { boxPlan } from '../../../../src/design/plan.ts'
 import type { LoadCtx } from '../calls/callState.ts'
 import { type Hop, hopsOf } from '../calls/hops.ts'
 import type { Answer, RequestMetadata, Tags } from '../requests/messages.ts'
-import { legOf } from '../requests/requestMetadata.ts'
 import { type Job, updateData } from '../servers/jobs.ts'
 import { hashOf } from '../structures/hash.ts'
 import { type DataMemory, dataStateOf, report } from './events.ts'
@@ -20,6 +19,10 @@ export function rowKeyOf(
   const data = about?.tags?.data
   if (data === undefined || relaysAccess) return undefined
   return step === undefined ? subjectKey(data) : keyOfStep(data, step)
+}
+
+export function jobRowKeyOf(job: Job, hop: Hop): number | undefined {
+  return job.hasAction ? rowKeyOf(job.about, hop) : undefined
 }
 
 /** Replaces the operation that reached this node with the hop's own. */
@@ -38,7 +41,8 @@ export function leaseLineage({ atUs, about }: Job, { data }: Hop, ctx: LoadCtx):
 }
 
 /** A decided request goes on only to tell a user who is not waiting for a response. A charge that was found is not repeated. */
-export function isDecided({ about }: Job, { leadsToPush, data: step }: Hop): boolean {
+export function isDecided({ about, hasAction }: Job, { leadsToPush, data: step }: Hop): boolean {
+  if (!hasAction) return false
   if (step?.isAtProvider && about?.tags?.data?.wasFoundCharged) return true
   if (about?.tags?.data?.verdict === undefined) return false
   return !leadsToPush || (about.job ?? about.tags.branch) === undefined
@@ -96,5 +100,5 @@ function findRetryStep(job: Job, { data, step }: Hop, ctx: LoadCtx): number | un
     .filter((each) => each.step < step && (needsRead ? each.data?.operation === 'read' : each.leadsToId))
     .map((each) => each.step)
   if (steps.length > 0) return Math.max(...steps)
-  return !needsRead && boxPlan(ctx).generators?.[legOf(job.about)] ? 0 : undefined
+  return !needsRead && boxPlan(ctx).generators?.[job.leg] ? 0 : undefined
 }

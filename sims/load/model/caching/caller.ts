@@ -4,7 +4,7 @@
 
 import type { Keyspace } from '../../../../src/design/flowPlan.ts'
 import { keyIn } from '../../../../src/design/rowKeys.ts'
-import { rowKeyOf } from '../actions/caller.ts'
+import { jobRowKeyOf } from '../actions/caller.ts'
 import type { CallAttempt } from '../calls/attempts.ts'
 import { type Call, type LoadCtx, plansOf } from '../calls/callState.ts'
 import { route } from '../calls/choose.ts'
@@ -60,8 +60,9 @@ export function updateCaches(
     if (version === undefined) return
     setCacheBit(job, hops[one.hop]!)
   }
-  const key = rowKeyOf(job.about, hops[one.hop]!) ?? job.about?.key
-  if ((unlessHit ?? invalidates) === undefined || key === undefined) return
+  if ((unlessHit ?? invalidates) === undefined) return
+  const key = jobRowKeyOf(job, hops[one.hop]!) ?? job.about?.key
+  if (key === undefined) return
   const { version = 0, ageUs = 0, row } = answer
   const writes = isWriteHop(job, hops[one.hop]!)
   if (writes && invalidates !== undefined) {

@@ -59,7 +59,7 @@ export function advanceJob<Memory extends CallerMemory>(
 ): void {
   const job = memory.jobs.list[at]!
   const hops = hopsOf(job, ctx)
-  const waitUs = job.step < 0 && job.about?.tags?.data ? generateId(memory, job, ctx) : 0
+  const waitUs = job.step < 0 && job.hasAction ? generateId(memory, job, ctx) : 0
   if (waitUs > 0) return addToAgenda(memory, waitUs, at, AWAITS_ID, ctx)
   if (job.why !== '' || job.open !== 0 || !beginNextStep(job, hops)) return done(memory, at, ctx)
   const { step } = job
@@ -153,7 +153,7 @@ function onAnswer<Memory extends CallerMemory>(
   if (found !== null && (m.flow === undefined || !hopOf(memory, one, ctx).isCacheOnly)) job.found = found
   if (job.isDetached) ctx.note('asyncReply', job.n, from)
   if (m.why === '') updateCaches(job, memory.calls, one, m, ctx)
-  if (m.why === '' && job.about?.tags?.data) onDataReply(memory, job, hopOf(memory, one, ctx), m, ctx)
+  if (m.why === '' && job.hasAction) onDataReply(memory, job, hopOf(memory, one, ctx), m, ctx)
   endAttempt(memory, one, m.why, ctx, done, m.$meta?.cause)
 }
 
@@ -202,7 +202,7 @@ function endAttempt<Memory extends CallerMemory>(
   if (waitsForTwin(memory, call, one, isFailure, ctx)) return
   if (isBroken && tryNextServer(memory, one, cause, ctx)) return
   const failure = isFailure &&
-    job.about?.tags?.data && { server: plan.to[one.server]!, why, isTimeout: one.dueUs <= nowUs }
+    job.hasAction && { server: plan.to[one.server]!, why, isTimeout: one.dueUs <= nowUs }
   if (isFailure && mayRetry(memory, call, plan, one, nowUs, ctx)) {
     if (failure) reportFailure(memory, job, plan, { ...failure, next: 'retry' }, ctx)
     recordResend(memory.tries.resends, job, call.box, why === 'timeout' ? why : 'error', ctx)

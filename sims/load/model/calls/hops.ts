@@ -33,8 +33,8 @@ export function hopsIn({ plan }: Planned, leg: number): readonly Hop[] {
   return latest.lists[leg - NO_FLOW] ?? NO_HOPS
 }
 
-export function hopsOf({ about }: Job, node: Planned): readonly Hop[] {
-  return hopsIn(node, legOf(about))
+export function hopsOf({ leg }: Job, node: Planned): readonly Hop[] {
+  return hopsIn(node, leg)
 }
 
 function resolve(plan: Plan): Resolved {
@@ -94,7 +94,7 @@ export function legAtConsumer(
 }
 
 /** Whether the hop writes its key for this request. */
-export function isWriteHop({ about }: Job, { operation, leadsToWrite }: Hop): boolean {
-  if (about?.tags?.flow === undefined) return about?.writes === true
-  return leadsToWrite ?? (operation ?? about.tags.operation) === 'write'
+export function isWriteHop({ about, leg }: Job, { operation, leadsToWrite }: Hop): boolean {
+  if (leg === NO_FLOW) return about?.writes === true
+  return leadsToWrite ?? (operation ?? about!.tags!.operation) === 'write'
 }

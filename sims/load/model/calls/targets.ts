@@ -1,6 +1,5 @@
 // Restricts a balancer's choice to the targets of the request's flow.
 
-import { legOf } from '../requests/requestMetadata.ts'
 import type { Job } from '../servers/jobs.ts'
 import { type Call, type LoadCtx, preferLocal } from './callState.ts'
 import { type BalancerState, route } from './choose.ts'
@@ -14,7 +13,7 @@ export function targetsOf(call: Call, hop: Hop, job: Job, ctx: LoadCtx): Balance
   if (hop.servers === undefined) return call
   const servers = call.servers.map((health, i) => (hop.servers!.includes(i) ? health : EXCLUDED))
   const usable = preferLocal(usableOf(servers, hop.panic, ctx.broken.trustsChecks === true), hop)
-  return { servers, usable, turn: call.flowTurns?.[legOf(job.about)] ?? 0 }
+  return { servers, usable, turn: call.flowTurns?.[job.leg] ?? 0 }
 }
 
 export function routeHop(call: Call, hop: Hop, job: Job, key: number, ctx: LoadCtx): number {
@@ -22,7 +21,7 @@ export function routeHop(call: Call, hop: Hop, job: Job, key: number, ctx: LoadC
   const server = route(targets, hop, key, ctx)
   if (targets !== call) {
     call.flowTurns ??= {}
-    call.flowTurns[legOf(job.about)] = targets.turn
+    call.flowTurns[job.leg] = targets.turn
   }
   return server
 }

@@ -2,14 +2,15 @@
 
 import { boxPlan, type CallPlan, cachePlan } from '../../../../src/design/plan.ts'
 import { keyIn, keyOutside } from '../../../../src/design/rowKeys.ts'
-import { leaseLineage, rowKeyOf, withStep } from '../actions/caller.ts'
+import { jobRowKeyOf, leaseLineage, withStep } from '../actions/caller.ts'
 import type { DataMemory } from '../actions/events.ts'
 import { cacheKeyOf } from '../caching/caller.ts'
 import { assignSequence, streamIndexOf } from '../kafka/client.ts'
 import { buildSharedLimitRequest, type SharedLimitRequest } from '../limits/limits.ts'
 import { jobEpoch, stamp } from '../requests/epochs.ts'
-import type { Ask, RequestMetadata, Tags } from '../requests/messages.ts'
-import { type Draft, isWrite, withLeg, withMetadata } from '../requests/requestMetadata.ts'
+import { tagsAfter } from '../requests/flowTags.ts'
+import type { Ask, RequestMetadata } from '../requests/messages.ts'
+import { isWrite, NO_FLOW, withMetadata } from '../requests/requestMetadata.ts'
 import type { FleetMemory } from '../sampling/weight.ts'
 import type { Job, Jobs } from '../servers/jobs.ts'
 import type { Entry } from '../structures/agenda.ts'
@@ -36,9 +37,7 @@ export interface CallerMemory extends DataMemory, FleetMemory {
  */
 export function routingKey(job: Job, plan: Hop, ctx: LoadCtx): number {
   const limit = sharedLimit(job, plan, ctx)
-  return limit === null
-    ? (rowKeyOf(job.about, plan) ?? originKeyOf(job, ctx) ?? job.size)
-    : hashOf(limit.whose)
+  return limit === null ? (jobRowKeyOf(job, plan) ?? originKeyOf(job, ctx) ?? job.size) : hashOf(limit.whose)
 }
 
 function sharedLimit({ about, from }: Job, { counts }: CallPlan, ctx: LoadCtx): SharedLimitRequest | null {
@@ -60,13 +59,10 @@ export function hopOf({ jobs }: CallerMemory, one: CallAttempt, ctx: LoadCtx): H
 /** The metadata that the callee receives. In a flow, the hop sets the operation and extends the lineage. */
 export function metadataFor(job: Job, hop: Hop, ctx: LoadCtx, server = 0): RequestMetadata | null {
   const { about } = job
-  if (about?.tags?.flow === undefined) return cacheKeyOf(about, hop)
-  const { operation, pathId = 0 } = hop
-  const key = rowKeyOf(about, hop) ?? originKeyOf(job, ctx)
-  const lineage = ((about.tags.lineage ?? 0) + pathId + leaseLineage(job, hop, ctx)) >>> 0
-  const tags: Draft<Tags> = Object.assign({}, withLeg(about.tags, hop.legs?.[server]))
-  tags.lineage = lineage
-  if (operation) tags.operation = operation
+  if (about === null || job.leg === NO_FLOW) return cacheKeyOf(about, hop)
+  const key = jobRowKeyOf(job, hop) ?? originKeyOf(job, ctx)
+  const pathId = (hop.pathId ?? 0) + leaseLineage(job, hop, ctx)
+  const tags = tagsAfter(about.tags!, { pathId, operation: hop.operation, leg: hop.legs?.[server] })
   const { user, job: id, jobs, $meta } = about
   const writes = key === undefined ? about.writes : isWriteHop(job, hop)
   const own = {
@@ -78,7 +74,7 @@ export function metadataFor(job: Job, hop: Hop, ctx: LoadCtx, server = 0): Reque
     tags,
     $meta,
   }
-  return withStep(own as RequestMetadata, hop)
+  return job.hasAction ? withStep(own as RequestMetadata, hop) : (own as RequestMetadata)
 }
 
 export function transmit(memory: CallerMemory, one: CallAttempt, ctx: LoadCtx): void {
@@ -96,8 +92,8 @@ export function transmit(memory: CallerMemory, one: CallAttempt, ctx: LoadCtx): 
   const leftUs = !plan.deadline ? 0 : Math.min(one.dueUs, job.dueUs || one.dueUs) - nowUs
   const plain: Ask = { type: 'Ask', n: job.n, c: one.c, try: nth, size: job.size, leftUs }
   // A server that acts as a rate limit counter must not read or write the request's key, or apply the request's job.
-  const hasData = job.about?.key !== undefined || job.about?.job !== undefined
-  const about = plan.counts && hasData ? flowTagOf(job) : metadataFor(job, plan, ctx, one.server)
+  const isCount = plan.counts && (job.about?.key !== undefined || job.about?.job !== undefined)
+  const about = isCount ? flowTagOf(job) : metadataFor(job, plan, ctx, one.server)
   const request = stamp(withMetadata(plain, about, nowUs), memory.tries.bootUs, jobEpoch(about))
   const extra =
     sharedLimit(job, plan, ctx) ??

@@ -33,7 +33,7 @@ export const NO_PATH: Path = [NO_FLOW, 0, 0, NO_FLOW]
 export function pathOf(about: RequestMetadata | null): Path | null {
   const tags = about?.tags
   if (tags === undefined || (tags.flow === undefined && tags.branch === undefined)) return null
-  return Object.freeze([flowOf(about), tags.lineage ?? 0, tags.branch ?? 0, legOf(about)] as const)
+  return [flowOf(about), tags.lineage ?? 0, tags.branch ?? 0, legOf(about)]
 }
 
 /** Where a broker appended a batch. */

@@ -6,7 +6,7 @@ import type { RequestData } from '../actions/request.ts'
 import type { Cause, Wait } from '../requests/causes.ts'
 import { callEpoch } from '../requests/epochs.ts'
 import type { Ask, FailureReason, RequestMetadata } from '../requests/messages.ts'
-import { type FoundVersion, metadataOf } from '../requests/requestMetadata.ts'
+import { type FoundVersion, legOf, metadataOf } from '../requests/requestMetadata.ts'
 
 export interface Job {
   readonly n: number
@@ -21,6 +21,9 @@ export interface Job {
   /** The request's deadline, or 0 if none is known. */
   readonly dueUs: number
   about: RequestMetadata | null
+  // Every call needs these two facts about the request's tags, which are slow to read because they have many shapes.
+  readonly leg: number
+  readonly hasAction: boolean
   /**
    * A job makes its downstream calls in sequential steps. `step` is the current step, and `open` is the number of its
    * calls that have not finished.
@@ -114,6 +117,8 @@ function createJob(
     n,
     size,
     about,
+    leg: legOf(about),
+    hasAction: about?.tags?.data !== undefined,
     from,
     c,
     callEpoch: epoch,

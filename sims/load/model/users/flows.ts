@@ -4,6 +4,7 @@ import type { FlowPlan } from '../../../../src/design/flowPlan.ts'
 import { MAX_RATE } from '../../../../src/design/index.ts'
 import { type UsersPlan, usersPlan } from '../../../../src/design/plan.ts'
 import type { Ctx, NodeView } from '../../system.ts'
+import { firstTagsOf } from '../requests/flowTags.ts'
 import type { RequestMetadata } from '../requests/messages.ts'
 import { drawRequestMetadata, NO_FLOW } from '../requests/requestMetadata.ts'
 import { noLatencies } from '../structures/latency.ts'
@@ -108,5 +109,9 @@ export function drawFlowRequest(plan: UsersPlan, flow: number, ctx: Dice): Reque
 function drawRequest(plan: UsersPlan, flow: number, ctx: Dice): RequestMetadata | null {
   if (flow === NO_FLOW) return drawRequestMetadata(plan, plan, ctx)
   const drawn = drawRequestMetadata(plan, plan.flows![flow]!, ctx)
-  return Object.assign({ tags: drawn?.writes ? ({ flow, operation: 'write' } as const) : { flow } }, drawn)
+  const tags = firstTagsOf(plan.flows![flow]!, flow, drawn?.writes === true)
+  const { key, writes, user } = drawn ?? {}
+  return key === undefined || writes === undefined || user !== undefined
+    ? { tags, ...drawn }
+    : { tags, key, writes }
 }
