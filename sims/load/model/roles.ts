@@ -7,6 +7,11 @@ export function isQueue(node: NodeView): node is NodeView<'queue' | 'log' | 'bro
   return node.process === 'queue' || node.process === 'log' || isKafka(node)
 }
 
+/** True if the node only passes requests on, so that it holds no write, job or cached value. */
+export function isStateless(node: NodeView): node is NodeView<'service' | 'balancer'> {
+  return node.process === 'service' || node.process === 'balancer'
+}
+
 export function isKafka(node: NodeView): node is NodeView<'broker' | 'controller'> {
   return node.process === 'broker' || node.process === 'controller'
 }

@@ -20,7 +20,16 @@ export function passesJobsOn(
   leg: number,
 ): boolean {
   const mayWrite = ({ operation, leadsToWrite }: Hop) => leadsToWrite ?? operation !== 'read'
-  return listAwaited(worker, nodes, flow, leg, mayWrite).some((node) => isDatabase(node) || isQueue(node))
+  return listAwaited(worker, nodes, flow, leg, mayWrite).some(({ node }) => isDatabase(node) || isQueue(node))
+}
+
+/** Whether no step of the flow writes, enqueues a job or continues after the response. */
+export function onlyReads(users: NodeView, nodes: readonly NodeView[], flow: number): boolean {
+  const isRead = ({ asyncMode, operation = 'read', data }: Hop) =>
+    asyncMode === undefined && operation === 'read' && (data?.operation ?? 'read') === 'read'
+  return listAwaited(users, nodes, flow).every(
+    ({ node, leg }) => !isQueue(node) && hopsIn(node, leg).every(isRead),
+  )
 }
 
 /** Returns `start` and the nodes that it waits for in a flow, once per visit. Counters and leases are left out. */
@@ -30,7 +39,7 @@ function listAwaited(
   flow: number,
   leg = flow,
   follows = (_: Hop) => true,
-): NodeView[] {
+): { readonly node: NodeView; readonly leg: number }[] {
   const byId = new Map(nodes.map((node) => [node.id, node]))
   const reached = new Map([[`${start.id} ${leg}`, { node: start, leg }]])
   for (const stop of reached.values()) {
@@ -41,7 +50,7 @@ function listAwaited(
         reached.set(`${id} ${next}`, { node: byId.get(id)!, leg: next })
       }
   }
-  return [...reached.values()].map(({ node }) => node)
+  return [...reached.values()]
 }
 
 /**
@@ -136,7 +145,8 @@ export function countGroups(queue: NodeView): number {
 
 /** The groups that have a job for each record of the leg. A record that no group reads stays in the first one's backlog. */
 export function groupsFor(queue: NodeView, leg: number): readonly number[] {
-  const groups = Array.from({ length: countGroups(queue) }, (_, group) => group)
-  const subscribed = groups.filter((group) => isSubscribed(queue, leg, group))
+  const subscribed: number[] = []
+  for (let group = 0, count = countGroups(queue); group < count; group++)
+    if (isSubscribed(queue, leg, group)) subscribed.push(group)
   return subscribed.length > 0 ? subscribed : [0]
 }

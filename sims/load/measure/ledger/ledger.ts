@@ -2,7 +2,7 @@
 // mostly updates counters and appends frozen entries, which checkpoints can share. The audit interprets the entries
 // when the outcome is requested.
 
-import { boxPlan } from '../../../../src/design/plan.ts'
+import { boxPlan, usersPlan } from '../../../../src/design/plan.ts'
 import { asProcess, type Incidents, noIncidents, recordIncident } from '../../../../src/kit/index.ts'
 import { hasAsyncCall } from '../../model/calls/asyncCalls.ts'
 import type { Call } from '../../model/calls/callState.ts'
@@ -11,18 +11,19 @@ import type { Capture } from '../../model/changes/feed.ts'
 import { keyField } from '../../model/databases/store.ts'
 import type { Takeover } from '../../model/kafka/state.ts'
 import { POISON_SIZE } from '../../model/queues/messages.ts'
-import {
-  type DataReceipt,
-  type Proposal,
-  type Receipts,
-  requestKey,
-  type UserReceipt,
-} from '../../model/requests/receipts.ts'
-import { isDatabase, isKafka, isQueue, isReplicated, isWriteBack } from '../../model/roles.ts'
-import { add, has } from '../../model/structures/marks.ts'
+import type { DataReceipt, Proposal, Receipts, UserReceipt } from '../../model/requests/receipts.ts'
+import { isDatabase, isKafka, isQueue, isReplicated, isStateless, isWriteBack } from '../../model/roles.ts'
 import type { NodeView, WorldView } from '../../system.ts'
 import { emptyHistory, type History, updateHistory } from '../invariants/history.ts'
-import { backingStores, countComponents, countGroups, downstreamOf, groupsFor, homeOf } from './design.ts'
+import {
+  backingStores,
+  countComponents,
+  countGroups,
+  downstreamOf,
+  groupsFor,
+  homeOf,
+  onlyReads,
+} from './design.ts'
 import { type Disasters, recordWipe, surveyTables, watchTable } from './disasters.ts'
 import { addEntry, type Entries, type Fact, noEntries } from './entries.ts'
 import { type JobRef, listHeldJobs } from './heldJobs.ts'
@@ -48,7 +49,7 @@ import {
  * before the read began.
  */
 interface OutdatedRead {
-  readonly n: number
+  readonly size: number
   readonly node: number
   readonly key: number
   readonly version: number
@@ -64,14 +65,11 @@ export interface Ledger {
   readonly staleReads: Incidents
   readonly deadLetters: Incidents
   readonly lateChanges: LateChanges
-  /**
-   * Outdated reads, keyed by request and kept until the request ends. `outdatedNumbers` is a bitset of their request
-   * numbers modulo `OUTDATED_BITS`, which spares most requests the lookup.
-   */
-  readonly outdatedReads: Record<string, OutdatedRead>
-  outdatedNumbers: number[]
+  /** Outdated reads by request number, kept until the request ends. Requests that share a number differ in `size`. */
+  readonly outdatedReads: Record<number, OutdatedRead[]>
   outdatedCount: number
   readonly hasOneStore: boolean
+  readonly readOnlyFlows: readonly number[]
   readonly disasters: Disasters
   // The following arrays are indexed by node.
   readonly receiptsSeen: number[]
@@ -92,7 +90,6 @@ export interface Ledger {
 }
 
 const OUTDATED_READS_PER_CLEANUP = 256
-const OUTDATED_BITS = 8192
 
 export function emptyLedger(nodes: readonly NodeView[]): Ledger {
   const homes = nodes.map((node) => homeOf(node, nodes))
@@ -110,10 +107,10 @@ export function emptyLedger(nodes: readonly NodeView[]): Ledger {
     deadLetters: noIncidents(),
     lateChanges: { incidents: noIncidents(), positions: {} },
     outdatedReads: {},
-    outdatedNumbers: [],
     outdatedCount: 0,
     disasters: {},
     hasOneStore: countComponents(nodes.filter(isDatabase)) === 1,
+    readOnlyFlows: listReadOnlyFlows(nodes),
     receiptsSeen: nodes.map(() => 0),
     resendsSeen: nodes.map(() => 0),
     deadLettersSeen: nodes.map(() => 0),
@@ -127,6 +124,13 @@ export function emptyLedger(nodes: readonly NodeView[]): Ledger {
   }
 }
 
+function listReadOnlyFlows(nodes: readonly NodeView[]): number[] {
+  const senders = new Map(
+    nodes.flatMap((node) => Object.keys(usersPlan(node).flows ?? {}).map((flow) => [Number(flow), node])),
+  )
+  return [...senders].flatMap(([flow, users]) => (onlyReads(users, nodes, flow) ? flow : []))
+}
+
 type Receipt = UserReceipt | DataReceipt | Proposal | Takeover
 
 /** The parts of a node's memory that report to the ledger. Reading a missing field is faster than testing with `in`. */
@@ -137,38 +141,55 @@ interface Reporter {
 }
 
 export function updateLedger(ledger: Ledger, world: WorldView, index: number): void {
-  const { process, memory, disk } = world.nodes[index]!
-  const receipts = (memory as Reporter | null)?.receipts
-  const tries = (memory as Reporter | null)?.tries
+  const node = world.nodes[index]!
+  const memory = node.memory as Reporter | null
   if (memory === null) recordCrash(ledger, world, index)
-  else if (receipts !== undefined) {
-    const { total, latest } = receipts
-    for (let i = latest.length - (total - ledger.receiptsSeen[index]!); i < latest.length; i++)
-      recordReceipt(ledger, world, index, latest[i]!)
-    ledger.receiptsSeen[index] = total
-  }
+  else if (!isStateless(node)) recordReceipts(ledger, world, index, memory)
   if (ledger.history !== null) updateHistory(ledger.history, world, index)
-  if (tries !== undefined) recordResends(ledger, world, index, tries.resends)
+  const tries = memory?.tries
+  if (tries !== undefined && tries.resends.total > 0) recordResends(ledger, world, index, tries.resends)
   if (ledger.dropsSeen[index] !== null) recordDrops(ledger, world, index)
-  if (process === 'queue') {
-    for (const id of disk.dead.slice(ledger.deadLettersSeen[index])) {
-      const { n, size } = disk.jobs[id]!
-      const mechanism =
-        size === POISON_SIZE
-          ? 'A poison message failed in its consumer on every delivery.'
-          : 'The job used up its delivery attempts without being acknowledged.'
-      recordIncident(ledger.deadLetters, world, null, { mechanism, request: n })
-    }
-    ledger.deadLettersSeen[index] = disk.dead.length
-  }
-  if (process === 'worker' && world.broken?.deletesFirst) recordReleases(ledger, world, index)
+  if (!isStateless(node) && node.process !== 'users') watchData(ledger, world, index)
+}
+
+function recordReceipts(ledger: Ledger, world: WorldView, index: number, { receipts }: Reporter): void {
+  if (receipts === undefined) return
+  const { total, latest } = receipts
+  for (let i = latest.length - (total - ledger.receiptsSeen[index]!); i < latest.length; i++)
+    recordReceipt(ledger, world, index, latest[i]!)
+  ledger.receiptsSeen[index] = total
+}
+
+/** Records what has become of a node's writes and jobs, where that leaves no receipt. */
+function watchData(ledger: Ledger, world: WorldView, index: number): void {
+  const node = world.nodes[index]!
+  if (node.process === 'queue') return recordDeadLetters(ledger, world, index, node)
+  if (node.process === 'worker' && world.broken?.deletesFirst) recordReleases(ledger, world, index)
   const home = ledger.homes[index]!
-  const capture = (memory as Reporter | null)?.capture
-  if (capture) recordLateChanges(ledger.lateChanges, ledger.tally, world, world.nodes[index]!, home, capture)
   const shard = ledger.shards[home] ?? null
-  if (shard !== null && process !== 'failoverManager')
+  if (node.process !== 'store' && shard === null) return
+  const capture = (node.memory as Reporter | null)?.capture
+  if (capture) recordLateChanges(ledger.lateChanges, ledger.tally, world, node, home, capture)
+  if (shard !== null && node.process !== 'failoverManager')
     watchShard(shard, world, index, (fact) => append(ledger, world, home, fact))
-  if (process === 'store' || shard !== null) watchDisasters(ledger, world, index)
+  watchDisasters(ledger, world, index)
+}
+
+function recordDeadLetters(
+  ledger: Ledger,
+  world: WorldView,
+  index: number,
+  { disk }: NodeView<'queue'>,
+): void {
+  for (let i = ledger.deadLettersSeen[index]!; i < disk.dead.length; i++) {
+    const { n, size } = disk.jobs[disk.dead[i]!]!
+    const mechanism =
+      size === POISON_SIZE
+        ? 'A poison message failed in its consumer on every delivery.'
+        : 'The job used up its delivery attempts without being acknowledged.'
+    recordIncident(ledger.deadLetters, world, null, { mechanism, request: n })
+  }
+  ledger.deadLettersSeen[index] = disk.dead.length
 }
 
 /** A deleted job is lost when its worker crashes or gives up on it. Neither leaves a receipt. */
@@ -221,21 +242,27 @@ function recordResends(ledger: Ledger, world: WorldView, node: number, resends: 
     if (resend.isWrite || ledger.feedsQueue.includes(true)) append(ledger, world, node, resend)
 }
 
+/** Whether a request that is no write can still leave data behind, so that the audit needs its result. */
+function mayEnqueue({ feedsQueue, readOnlyFlows }: Ledger, users: number, flow: number): boolean {
+  return feedsQueue[users]! && !readOnlyFlows.includes(flow)
+}
+
 function recordReceipt(ledger: Ledger, world: WorldView, node: number, receipt: Receipt): void {
   switch (receipt.kind) {
     case 'started':
       return startRequest(ledger.tally, world, node, receipt)
     case 'failed':
       endRequest(ledger.tally, world, node, receipt)
-      if (receipt.isWrite || ledger.feedsQueue[node])
+      if (receipt.isWrite || mayEnqueue(ledger, node, receipt.flow))
         append(ledger, world, node, { kind: 'failed', n: receipt.n, size: receipt.size })
       return
     case 'succeeded': {
       const { n, size, isWrite } = receipt
       const start = endRequest(ledger.tally, world, node, receipt)
       if (isWrite) addLatency(ledger.tally.writeLatencies, world.nowUs - start.atUs)
-      if (isWrite || ledger.feedsQueue[node]) append(ledger, world, node, { kind: 'acknowledged', n, size })
-      if (has(ledger.outdatedNumbers, n % OUTDATED_BITS)) checkStaleRead(ledger, world, receipt, start.row)
+      if (isWrite || mayEnqueue(ledger, node, start.flow))
+        append(ledger, world, node, { kind: 'acknowledged', n, size })
+      if (ledger.outdatedReads[n] !== undefined) checkStaleRead(ledger, world, receipt, start.row)
       return
     }
     case 'takeover':
@@ -262,35 +289,42 @@ function recordReceipt(ledger: Ledger, world: WorldView, node: number, receipt: 
   }
 }
 
-function recordRead(
+type Hit = DataReceipt & { kind: 'hit' }
+
+function findNewerStore(
   ledger: Ledger,
-  world: WorldView,
+  { nodes }: WorldView,
   node: number,
-  read: DataReceipt & { kind: 'hit' },
-): void {
-  const { key, version } = read
+  { key, version }: Hit,
+): number | null {
   const name = keyField(key)
-  const versionsAt = (store: number) =>
-    ledger.shards[store]?.newest ?? asProcess(world.nodes[store]!, 'store').disk
-  const newer = ledger.backingStores[node]!.find((store) => (versionsAt(store)[name] ?? 0) > version)
-  if (newer === undefined) return
+  for (const store of ledger.backingStores[node]!) {
+    const versions = ledger.shards[store]?.newest ?? asProcess(nodes[store]!, 'store').disk
+    if ((versions[name] ?? 0) > version) return store
+  }
+  return null
+}
+
+function recordRead(ledger: Ledger, world: WorldView, node: number, read: Hit): void {
+  const { n, size, key, version } = read
+  const newer = findNewerStore(ledger, world, node, read)
+  if (newer === null) return
   const mechanism = describeStaleRead(world, world.nodes[node]!, ledger.shards[newer] ?? null, {
     key,
     version,
     enqueuedUs: ledger.recentWrites[newer]!.enqueuedUs[key],
   })
-  add(ledger.outdatedNumbers, read.n % OUTDATED_BITS)
   const { row, nowUs: atUs } = world
-  ledger.outdatedReads[requestKey(read)] = { n: read.n, node, key, version, row, atUs, mechanism }
+  const outdated = { size, node, key, version, row, atUs, mechanism }
+  const others = ledger.outdatedReads[n]?.filter((other) => other.size !== size)
+  ledger.outdatedReads[n] = others === undefined ? [outdated] : [...others, outdated]
   if (++ledger.outdatedCount % OUTDATED_READS_PER_CLEANUP === 0) forgetEndedReads(ledger, atUs)
 }
 
 function forgetEndedReads(ledger: Ledger, nowUs: number): void {
   const oldestUs = oldestPendingUs(ledger.tally) ?? nowUs
-  ledger.outdatedNumbers = []
-  for (const [request, { n, atUs }] of Object.entries(ledger.outdatedReads))
-    if (atUs < oldestUs) delete ledger.outdatedReads[request]
-    else add(ledger.outdatedNumbers, n % OUTDATED_BITS)
+  for (const [n, reads] of Object.entries(ledger.outdatedReads))
+    if (reads.every(({ atUs }) => atUs < oldestUs)) delete ledger.outdatedReads[Number(n)]
 }
 
 function checkStaleRead(
@@ -299,10 +333,11 @@ function checkStaleRead(
   end: UserReceipt & { kind: 'succeeded' },
   startRow: number,
 ): void {
-  const request = requestKey(end)
-  const read = ledger.outdatedReads[request]
+  const reads = ledger.outdatedReads[end.n]!
+  const read = reads.find(({ size }) => size === end.size)
   if (read === undefined) return
-  delete ledger.outdatedReads[request]
+  if (reads.length === 1) delete ledger.outdatedReads[end.n]
+  else ledger.outdatedReads[end.n] = reads.filter((other) => other !== read)
   // The read is not stale if a retry or a hedged request eventually fetched a newer version.
   if (ledger.hasOneStore && end.version > read.version) return
   const { node, key, version, mechanism } = read

@@ -142,7 +142,7 @@ export function endRequest(
   world: WorldView,
   node: number,
   receipt: Exclude<UserReceipt, { kind: 'started' }>,
-): EventRef {
+): EventRef & Pick<Pending, 'flow'> {
   const { slot, cause } = receipt
   const ending = receipt.kind === 'failed' ? 'failed' : receipt.isDeclined ? 'declined' : 'confirmed'
   const isOk = ending !== 'failed'

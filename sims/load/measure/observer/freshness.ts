@@ -11,15 +11,16 @@ import { awaitedHopsOf } from '../ledger/design.ts'
 import { forgetAfter, noWriteTimes, recordWriteTime, type WriteTimes, writtenUs } from './writeTimes.ts'
 
 export interface Freshness {
+  // All three are keyed by node index.
   /** For each store and key, the time at which each version was written. */
-  readonly written: Record<NodeId, Record<string, WriteTimes>>
+  readonly written: Record<number, Record<number, WriteTimes>>
   /** The number of writes (for a store) or hits (for a cache) that have been checked. */
-  readonly seen: Record<NodeId, number>
+  readonly seen: Record<number, number>
   /**
    * For each cache, the stores behind it. Empty if the stores' versions cannot be compared, for example because the
    * stores belong to different components.
    */
-  readonly sources: Record<NodeId, readonly NodeId[]>
+  readonly sources: Record<number, readonly number[]>
 }
 
 interface Stale {
@@ -36,56 +37,82 @@ export function emptyFreshness(): Freshness {
   return { written: {}, seen: {}, sources: {} }
 }
 
-export function checkFreshness(freshness: Freshness, world: WorldView, node: NodeView, report: Report): void {
-  if (node.memory === null) afterCrash(freshness, node)
-  else if (node.process === 'store') afterStore(freshness, node, world.nowUs)
+export function checkFreshness(freshness: Freshness, world: WorldView, index: number, report: Report): void {
+  const node = world.nodes[index]!
+  if (node.memory === null) afterCrash(freshness, index, node)
+  else if (node.process === 'store') afterStore(freshness, index, node, world.nowUs)
   else if (node.process === 'cache' && cachePlan(node).versionCheck !== false) {
-    const stale = findStaleHit(freshness, world, node)
+    const stale = findStaleHit(freshness, world, index, node)
     if (stale !== null) report.violate('fresh', node.id, stale.key, stale.version, stale.later)
   }
 }
 
-function afterStore({ written, seen }: Freshness, { id, memory }: NodeView<'store'>, nowUs: number): void {
+function afterStore(
+  { written, seen }: Freshness,
+  index: number,
+  { memory }: NodeView<'store'>,
+  nowUs: number,
+): void {
   const { writes, written: latest, backup } = memory!
   // A restore reuses version numbers, so they no longer tell when a cached value was replaced.
-  if (backup?.table.markerId) return void delete written[id]
-  if (latest === null || writes === seen[id]) return
-  seen[id] = writes
-  written[id] ??= {}
-  const name = keyField(latest.key)
-  written[id][name] ??= noWriteTimes()
-  recordWriteTime(written[id][name], latest.version, nowUs)
+  if (backup?.table.markerId) return void delete written[index]
+  if (latest === null || writes === seen[index]) return
+  seen[index] = writes
+  written[index] ??= {}
+  written[index][latest.key] ??= noWriteTimes()
+  recordWriteTime(written[index][latest.key]!, latest.version, nowUs)
 }
 
 /**
  * Discards the writes that were lost in a crash before they reached the disk. None of those writes had been
  * acknowledged.
  */
-function afterCrash({ written, seen }: Freshness, { id, process, disk }: NodeView): void {
-  delete seen[id]
+function afterCrash({ written, seen }: Freshness, index: number, { process, disk }: NodeView): void {
+  delete seen[index]
   if (process !== 'store') return
-  for (const [name, times] of Object.entries(written[id] ?? {})) forgetAfter(times, disk[name] ?? 0)
+  for (const [key, times] of Object.entries(written[index] ?? {}))
+    forgetAfter(times, disk[keyField(Number(key))] ?? 0)
 }
 
 /**
  * Checks the value that the cache has just served. If the value was stale, returns its key and version and the newer
  * version. Otherwise returns null.
  */
-function findStaleHit(freshness: Freshness, world: WorldView, node: NodeView<'cache'>): Stale | null {
+function findStaleHit(
+  freshness: Freshness,
+  world: WorldView,
+  index: number,
+  node: NodeView<'cache'>,
+): Stale | null {
   const { written, seen, sources } = freshness
   const { hits, told, entries } = node.memory!
-  if (hits === seen[node.id]) return null
-  seen[node.id] = hits
+  if (hits === seen[index]) return null
+  seen[index] = hits
   if (told === null) return null
   const { key, version } = told
   const floor = floorOf(entries, key)
   if (version < floor) return { key, version, later: floor }
-  sources[node.id] ??= storesBehind(node, world.nodes)
-  const name = keyField(key)
-  const store = sources[node.id]!.find((id) => written[id]?.[name] !== undefined)
-  const replacedUs = store === undefined ? undefined : writtenUs(written[store]![name]!, version + 1)
+  sources[index] ??= indexesOf(storesBehind(node, world.nodes), world.nodes)
+  const replacedUs = findWrittenUs(written, sources[index], key, version + 1)
   const isOver = replacedUs !== undefined && world.nowUs - replacedUs > cachePlan(node).ttlUs * SLOWEST_CLOCK
   return isOver ? { key, version, later: version + 1 } : null
+}
+
+function findWrittenUs(
+  written: Freshness['written'],
+  stores: readonly number[],
+  key: number,
+  version: number,
+): number | undefined {
+  for (const store of stores) {
+    const times = written[store]?.[key]
+    if (times !== undefined) return writtenUs(times, version)
+  }
+  return undefined
+}
+
+function indexesOf(ids: readonly NodeId[], nodes: readonly NodeView[]): number[] {
+  return ids.map((id) => nodes.findIndex((node) => node.id === id))
 }
 
 function storesBehind(node: NodeView, nodes: readonly NodeView[]): readonly NodeId[] {

@@ -28,8 +28,8 @@ export interface ObservedJobs {
   readonly queues: Record<string, { safe: number; done: number }>
   /** For each log, the number of records synced to its disk and each group's committed offsets. */
   readonly logs: Record<string, { safe: number; groups: LogDisk['groups'] }>
-  /** For each store, the number of jobs applied since the store started, and bitmasks of all applied jobs. */
-  readonly stores: Record<string, { effects: number; marks: Record<string, number> }>
+  /** By a store's node index, the number of jobs applied since the store started, and bitmasks of all applied jobs. */
+  readonly stores: Record<number, { effects: number; marks: Record<string, number> }>
 }
 
 export function emptyObservedJobs(): ObservedJobs {
@@ -40,16 +40,16 @@ export function checkJobs(
   seen: ObservedJobs,
   entries: Entries,
   world: WorldView,
-  node: NodeView,
+  index: number,
   report: Report,
 ): void {
+  const node = world.nodes[index]!
   if (node.memory === null && (node.process === 'log' || node.process === 'queue'))
     afterCrash(seen, entries, world, node)
   if (node.process === 'log') afterLog(seen, world, node, report)
   else if (node.process === 'queue') afterQueue(seen, world, node, report)
-  else if (node.process === 'store') afterStore(seen, world, node, report)
+  else if (node.process === 'store') afterStore(seen, world, index, node, report)
   else if (node.process === 'worker') afterWorker(seen, node)
-  if (seen.orphans.length > 0) checkOrphans(seen, world, report)
 }
 
 /** Once a disk is lost, only the ledger knows which of its jobs were unfinished. */
@@ -121,10 +121,16 @@ function afterLog(seen: ObservedJobs, world: WorldView, node: NodeView<'log'>, r
   })
 }
 
-function afterStore(seen: ObservedJobs, world: WorldView, node: NodeView<'store'>, report: Report): void {
+function afterStore(
+  seen: ObservedJobs,
+  world: WorldView,
+  index: number,
+  node: NodeView<'store'>,
+  report: Report,
+): void {
   const { memory } = node
-  seen.stores[node.id] ??= { effects: 0, marks: {} }
-  const known = seen.stores[node.id]!
+  seen.stores[index] ??= { effects: 0, marks: {} }
+  const known = seen.stores[index]
   // After a crash, only the jobs on disk count as applied.
   if (memory === null || memory.effects < known.effects)
     Object.assign(known, { effects: 0, marks: { ...node.disk } })
@@ -144,7 +150,7 @@ function afterWorker(seen: ObservedJobs, { memory }: NodeView<'worker'>): void {
   seen.orphans = seen.orphans.filter(({ job }) => !worker.finished.includes(job))
 }
 
-function checkOrphans(seen: ObservedJobs, world: WorldView, report: Report): void {
+export function checkOrphans(seen: ObservedJobs, world: WorldView, report: Report): void {
   const held = new Set(world.nodes.flatMap(listHeldJobs).map(({ job }) => job))
   const lost = seen.orphans.find(({ job }) => !held.has(job))
   if (lost === undefined) return

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../../src/kit/index.ts'
 import { activeCallsOf, type Call, MAX_TOKENS, MILLITOKENS_PER_TOKEN } from '../../model/calls/callState.ts'
 import { type Hop, hopsIn } from '../../model/calls/hops.ts'
 import { NO_FLOW } from '../../model/requests/requestMetadata.ts'
-import { isQueue, isServer } from '../../model/roles.ts'
+import { isQueue, isServer, isStateless } from '../../model/roles.ts'
 import { activeJobCount } from '../../model/servers/jobs.ts'
 import { activeRequestCount, queuedRequestCount } from '../../model/servers/service.ts'
 import type { NodeView, Observer, Report, ServerName, WorldView } from '../../system.ts'
@@ -14,7 +14,7 @@ import { hasDisasterSince } from '../ledger/disasters.ts'
 import { estimateBytes } from '../ledger/entries.ts'
 import { emptyLedger, type Ledger, updateLedger } from '../ledger/ledger.ts'
 import { checkFreshness, emptyFreshness, type Freshness } from './freshness.ts'
-import { checkJobs, emptyObservedJobs, type ObservedJobs } from './jobs.ts'
+import { checkJobs, checkOrphans, emptyObservedJobs, type ObservedJobs } from './jobs.ts'
 import { type Level, raiseLevel, resetLevels } from './levels.ts'
 import { checkRecovery, initialRecovery, type Recovery } from './recovery.ts'
 import { afterScaler, type ObservedScaler } from './scaling.ts'
@@ -77,14 +77,16 @@ export const observer: Observer = {
   after(truth, world, index, report) {
     const node = world.nodes[index]!
     updateLedger(truth.ledger, world, index)
-    checkJobs(truth.jobs, truth.ledger.entries, world, node, report)
-    checkFreshness(truth.keys, world, node, report)
+    const holdsData = !isStateless(node) && node.process !== 'users'
+    if (holdsData) checkJobs(truth.jobs, truth.ledger.entries, world, index, report)
+    if (truth.jobs.orphans.length > 0) checkOrphans(truth.jobs, world, report)
+    if (holdsData) checkFreshness(truth.keys, world, index, report)
     if (!node.up || node.memory === null) {
       truth.seen[index] = null
       resetLevels(truth.levels, node.id)
       return
     }
-    truth.seen[index] ??= { passed: 0, requests: 0, busyUs: 0, places: 0, pools: [], freeRetries: [] }
+    truth.seen[index] ??= nothingSeen(node.memory.calls)
     const seen = truth.seen[index]
     const requests = requestsOf(node)
     truth.requests[index]! += requests - seen.requests
@@ -98,9 +100,15 @@ export const observer: Observer = {
       afterServer(truth, seen, node, report)
     }
     const { calls } = node.memory
+    if (calls.length === 0) return
     const plans = hopsIn(node, NO_FLOW)
     for (let i = 0; i < calls.length; i++) afterCall(seen, world, node.id, calls[i]!, plans[i]!, report)
   },
+}
+
+function nothingSeen(calls: readonly Call[]): ObservedServer {
+  const [pools, freeRetries] = [calls.map(() => 0), calls.map(() => 0)]
+  return { passed: 0, requests: 0, busyUs: 0, places: 0, pools, freeRetries }
 }
 
 /** Only the lists that are indexed by node can be longer in a fresh state. */
@@ -135,17 +143,20 @@ function afterServer(truth: Truth, seen: ObservedServer, node: NodeView<ServerNa
   const { came, served, refused, failed, expired } = memory
   const known = served + refused + failed + expired + activeRequestCount(memory)
   if (known !== came) report.violate('accounted', node.id, came, known)
-  const plan = boxPlan(node)
+  const { places } = boxPlan(node)
   const waiting = queuedRequestCount(memory)
-  if (plan.places > seen.places) seen.places = plan.places
-  if (waiting > seen.places) report.violate('boundKept', node.id, waiting, plan.places)
-  const { passed } = memory.limits
-  if (passed === seen.passed) return
-  for (const whose of memory.limits.batch.slice(seen.passed - passed)) {
-    const excess = raiseLevel(truth.levels, node.id, memory.limits, whose)
+  if (places > seen.places) seen.places = places
+  if (waiting > seen.places) report.violate('boundKept', node.id, waiting, places)
+  if (memory.limits.passed !== seen.passed) checkLimits(truth, seen, node, report)
+}
+
+function checkLimits(truth: Truth, seen: ObservedServer, node: NodeView<ServerName>, report: Report): void {
+  const { limits } = node.memory!
+  for (const whose of limits.batch.slice(seen.passed - limits.passed)) {
+    const excess = raiseLevel(truth.levels, node.id, limits, whose)
     if (excess !== null) report.violate('limitKept', whose, excess.count, excess.limit, excess.burst)
   }
-  seen.passed = passed
+  seen.passed = limits.passed
 }
 
 function afterCall(
@@ -156,24 +167,38 @@ function afterCall(
   plan: Hop,
   report: Report,
 ): void {
-  const { box, again, earned, breakers, usable } = call
   const active = activeCallsOf(call)
-  const max = Math.max(seen.pools[plan.call] ?? 0, plan.pool || active)
-  seen.pools[plan.call] = max
-  if (plan.pool > 0 && active > max) report.violate('poolKept', id, box, active, plan.pool)
+  const size = plan.pool || active
+  if (size > seen.pools[plan.call]!) seen.pools[plan.call] = size
+  if (active > seen.pools[plan.call]!) report.violate('poolKept', id, call.box, active, plan.pool)
+  if (call.again > 0) checkBudget(seen, id, call, plan, report)
+  if (plan.breakAt > 0) checkProbes(id, call, plan, report)
+  if (call.usable.length === 0) checkNoneIsUp(world, id, plan, report)
+}
+
+function checkBudget(
+  { freeRetries }: ObservedServer,
+  id: NodeId,
+  { box, again, earned }: Call,
+  plan: Hop,
+  report: Report,
+): void {
   const paid = MAX_TOKENS + Math.floor(earned / MILLITOKENS_PER_TOKEN)
-  if (plan.isUnbudgeted) seen.freeRetries[plan.call] = again
-  else if (again - (seen.freeRetries[plan.call] ?? 0) > paid && !plan.triesNextServer)
+  if (plan.isUnbudgeted) freeRetries[plan.call] = again
+  else if (again - freeRetries[plan.call]! > paid && !plan.triesNextServer)
     report.violate('budgetKept', id, box, again, paid)
-  if (plan.breakAt > 0)
-    for (const { state, probes } of breakers)
-      if (state === 'half' && probes > plan.probes) report.violate('probesOnly', id, box, probes, plan.probes)
-  // A caller must consider at least one server usable while any is up. Calls to a cache are exempt, because callers
-  // bypass an unhealthy cache on purpose.
-  if (
-    usable.length === 0 &&
-    plan.cache === undefined &&
-    plan.to.some((to) => world.nodes.some((one) => one.id === to && one.up))
-  )
-    report.violate('someServe', id, box, plan.to.length)
+}
+
+function checkProbes(id: NodeId, { box, breakers }: Call, plan: Hop, report: Report): void {
+  for (const { state, probes } of breakers)
+    if (state === 'half' && probes > plan.probes) report.violate('probesOnly', id, box, probes, plan.probes)
+}
+
+/**
+ * A caller must consider at least one server usable while any is up. Calls to a cache are exempt, because callers bypass
+ * an unhealthy cache on purpose.
+ */
+function checkNoneIsUp({ nodes }: WorldView, id: NodeId, { box, cache, to }: Hop, report: Report): void {
+  if (cache === undefined && nodes.some((node) => node.up && to.includes(node.id)))
+    report.violate('someServe', id, box, to.length)
 }
