@@ -13,8 +13,9 @@ export interface Station {
   readonly slots: number
   readonly holdUs: number
   readonly places: number
-  /** Constant service times halve the queue (Pollaczek-Khinchine), which is modeled by counting half requests. */
-  readonly isConstant?: boolean
+  /** The squared coefficients of variation of the gaps between arrivals and of the holding times. 1 is random. */
+  readonly arrivalVariability: number
+  readonly holdVariability: number
 }
 
 export interface Crowd {
@@ -40,6 +41,7 @@ const MIN_SLACK = 1e-6
 /** Odds beyond these make no difference. */
 const MAX_ODDS = 1e12
 const MAX_EXPONENT = 40
+const MAX_PARTS = 16
 /** A queue that is this many times longer than in a steady state is a backlog, which keeps every slot busy. */
 const BACKLOG_FACTOR = 10
 
@@ -56,7 +58,8 @@ export function waitingIn({ level }: Crowd): number {
 }
 
 export function stepCrowd(crowd: Crowd, station: Station, elapsedUs: number, random: Random): void {
-  const parts = station.isConstant ? 2 : 1
+  // Less variability shortens the queue in proportion (Kingman 1961), which is modeled by splitting each request.
+  const parts = Math.min(MAX_PARTS, 2 / (station.arrivalVariability + station.holdVariability))
   const shape = shapeOf(station, parts)
   const before = crowd.level > 0 ? crowd.level * parts : crowd.level
   const after = move(clamp(before, shape), shape, elapsedUs * parts, random)
@@ -78,7 +81,9 @@ function shapeOf(station: Station, parts: number): Shape {
   const utilization = Math.abs(1 - measured) < MIN_SLACK ? 1 - MIN_SLACK : measured
   const decay = -ln(utilization)
   const driftPerUs = (utilization - 1) * capacity
-  const odds = oddsOfFreeSlot(station.slots, utilization * station.slots)
+  // Regular arrivals find a free slot as often as random ones do among more slots (Hayward's approximation).
+  const slots = Math.round((2 * station.slots) / (1 + station.arrivalVariability))
+  const odds = oddsOfFreeSlot(slots, utilization * slots)
   return {
     floor: -ln(Math.max(1 / MAX_ODDS, 1 + odds * (1 - utilization))) / decay,
     ceiling: station.places * parts + 1,

@@ -90,8 +90,16 @@ export function placeKey(key: number, count: number, tiers?: readonly number[]):
   if (tiers === undefined) return mix(key) % count
   const total = tiers.reduce((sum, size) => sum + size, 0)
   const rank = rankOf(key)
-  let left = rank >= 1 && rank <= total ? rank - 1 : mix(key) % total
+  let left = rank >= 1 && rank <= total ? firstSharer(rank, total) - 1 : mix(key) % total
   let tier = 0
   while (tier < count - 1 && left >= tiers[tier]!) left -= tiers[tier++]!
   return tier
+}
+
+/** Hot keys that the real hash puts on one shard stay together. Returns the rank of the hottest of them. */
+function firstSharer(rank: number, shards: number): number {
+  if (rank > GROUPS_PER_OCTAVE) return rank
+  let first = 1
+  while (mix(first) % shards !== mix(rank) % shards) first++
+  return first
 }

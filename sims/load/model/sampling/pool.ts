@@ -3,7 +3,14 @@
 import { S } from '../../../../src/kit/util/time.ts'
 import type { LoadCtx } from '../calls/callState.ts'
 import type { Job } from '../servers/jobs.ts'
-import { type Arrivals, arrivalsPerUs, awaitArrivals, countArrival, noArrivals } from './arrivals.ts'
+import {
+  type Arrivals,
+  arrivalsPerUs,
+  awaitArrivals,
+  countArrival,
+  noArrivals,
+  variabilityOf,
+} from './arrivals.ts'
 import { type Crowd, emptyCrowd, stepCrowd } from './crowd.ts'
 import { type Holding, meanHoldUs, noHolding, trackHolding } from './holding.ts'
 
@@ -37,7 +44,14 @@ export function joinPool(
   awaitArrivals(calls, nowUs)
   trackHolding(connections, connections.open, nowUs)
   const holdUs = Math.max(1, meanHoldUs(connections))
-  const station = { arrivalsPerUs: weight * arrivalsPerUs(calls), slots: size, holdUs, places: 0 }
+  const station = {
+    arrivalsPerUs: weight * arrivalsPerUs(calls),
+    slots: size,
+    holdUs,
+    places: 0,
+    arrivalVariability: variabilityOf(calls),
+    holdVariability: 1,
+  }
   // The real calls between two sampled ones give the pool time to change, even if these two come together.
   stepCrowd(crowd, station, Math.max(elapsedUs, holdUs), () => ctx.random('crowd'))
   countArrival(calls, n, attempt)

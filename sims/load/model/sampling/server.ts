@@ -6,7 +6,14 @@ import { ln, MS } from '../../../../src/kit/index.ts'
 import type { LoadCtx } from '../calls/callState.ts'
 import type { Resource } from '../requests/causes.ts'
 import type { Ask } from '../requests/messages.ts'
-import { type Arrivals, arrivalsPerUs, awaitArrivals, countArrival, noArrivals } from './arrivals.ts'
+import {
+  type Arrivals,
+  arrivalsPerUs,
+  awaitArrivals,
+  countArrival,
+  noArrivals,
+  variabilityOf,
+} from './arrivals.ts'
 import { type Crowd, capacityPerUs, emptyCrowd, type Station, stepCrowd, stepStalledCrowd } from './crowd.ts'
 import { type Holding, meanHoldUs, noHolding, trackHolding } from './holding.ts'
 
@@ -101,7 +108,8 @@ function stationOf(crowd: ServerCrowd, ctx: LoadCtx): Station {
     slots: Math.max(1, isWorkers ? plan.workers : plan.threads),
     holdUs: Math.max(1e-3, isWorkers ? meanWorkUs(plan) : meanThreadUs(crowd, plan)),
     places: ctx.broken.unbounded === true ? MAX_PLACES : plan.places,
-    isConstant: isWorkers && plan.spread === 'constant',
+    arrivalVariability: variabilityOf(crowd.requests),
+    holdVariability: isWorkers && plan.spread === 'constant' ? 0 : 1,
   }
 }
 
